@@ -95,6 +95,11 @@ export const cliErrors = {
     what: "No storage service has the revealed results, so they cannot be spot-checked.",
     hint: "Recompute all of them (`--share 1`) to check the result root.",
   },
+  CHECKPOINTS_RELEASED: {
+    exit: exitCode.verification,
+    what: "A long task is only partly checked, because its old checkpoints are no longer stored.",
+    hint: "Nobody withheld them: a checkpoint is released once three later segments are final. To check every segment, follow the run with `conun job get JOB --check 1` from its start.",
+  },
   DEMO_FAILED: {
     exit: exitCode.verification,
     what: "The demo did not end as expected.",

@@ -1,13 +1,14 @@
 import { readdirSync, statSync } from "node:fs";
 import { createRequire } from "node:module";
 import { join } from "node:path";
-import { Conun, con, type Job, transfer } from "@conun/sdk";
+import { Conun, con, Job, transfer } from "@conun/sdk";
 import { httpStorage, publishInputs, publishJobManifest } from "@conun/sdk/storage";
 import { checkpointParts, MAX_CHECKPOINT_BYTES, parseInputRegion, resumeInput, toBytes, toHex } from "@conun/vm";
 import { expect } from "chai";
 import { TypedDataEncoder, Wallet } from "ethers";
 import { at } from "../../scripts/lib/workspace.ts";
 import { localRun } from "../../sdk/src/dispute/recompute.ts";
+import { RunJobs } from "../../sdk/src/requester/segments/jobs.ts";
 import { deriveRunKey } from "../../sdk/src/requester/segments/key.ts";
 import { describeLinks, encodeLinks, verifyLinks } from "../../sdk/src/requester/segments/links.ts";
 import { storageError } from "../../sdk/src/storage/errors.ts";
@@ -159,18 +160,23 @@ describeScenarios("long runs", con("1000"), (stage) => {
     const verdicts = ({ results }) => results.map(({ jobId, verdict }) => [jobId, verdict]);
     expect(verdicts(await job.verify())).to.deep.equal(jobs.map(({ id }) => [id, "right"]));
 
-    /** Computes here, but makes something else of the second segment. */
-    const changing = (change) => async (material, input, options) => {
-      const result = await localRun()(material, input, options);
-      return material.spec.tasksRoot === jobs[1].spec.tasksRoot ? change(result) : result;
-    };
+    /** Computes here, but makes something else of one segment. */
+    const changing =
+      (change, at = 1) =>
+      async (material, input, options) => {
+        const result = await localRun()(material, input, options);
+        return material.spec.tasksRoot === jobs[at].spec.tasksRoot ? change(result) : result;
+      };
     const differing = changing((result) => ({ ...result, steps: result.steps - 1n }));
-    const lacking = changing(() => Promise.reject(storageError("STORAGE_NOT_FOUND", "The checkpoint is gone.")));
-    for (const [run, verdict] of [
-      [differing, "wrong"],
-      [lacking, "withheld"],
+    const failing = (code, at?: number) => changing(() => Promise.reject(storageError(code, "No checkpoint.")), at);
+    const lacking = failing("STORAGE_NOT_FOUND");
+    for (const [run, verdict, at] of [
+      [differing, "wrong", 1],
+      [failing("STORAGE_NOT_FOUND", count - 3), "released", count - 3],
+      [failing("STORAGE_NOT_FOUND", count - 2), "withheld", count - 2],
+      [failing("STORAGE_UNREACHABLE"), "withheld", 1],
     ]) {
-      expect(verdicts({ results: (await job.verify({ run })).wrong })).to.deep.equal([[jobs[1].id, verdict]]);
+      expect(verdicts({ results: (await job.verify({ run })).wrong })).to.deep.equal([[jobs[at].id, verdict]]);
     }
     const gathered = (run) => job.gather({ check: { share: 1, run } });
     expect(await errorOf(gathered(differing))).to.include({ code: "SEGMENT_FORGED" });
@@ -289,5 +295,44 @@ describeScenarios("long runs", con("1000"), (stage) => {
       expect(message).to.contain(why);
     }
     expect([await owner.longRun(job), await owner.balance()]).to.deep.equal([undefined, con("9")]);
+  });
+
+  it("polls no job while the chain is idle, and follows the segments again only when the run has changed", async () => {
+    const { market, requester } = stage();
+    const job = await requester.map(PROGRAM, [inputOf(9)], { ...JOB, timeouts: { verify: 3_600 } });
+    const run = await requester.startLongRun(job, { budget: BUDGET, maxUnconfirmed: 3 });
+    const stop = new AbortController();
+    const driving = errorOf(run.drive({ signal: stop.signal }));
+    const [{ read }, { state }] = [RunJobs.prototype, Job.prototype];
+    try {
+      await when(run, "three unsettled segments", ({ segments }) => segments === 3);
+      worker.signal("SIGSTOP");
+      let quietPolls = 0;
+      RunJobs.prototype.read = function (signal) {
+        quietPolls++;
+        return read.call(this, signal);
+      };
+      Job.prototype.state = function (options) {
+        quietPolls = 0;
+        return state.call(this, options);
+      };
+      await until("ten polls that read no job", () => quietPolls >= 10);
+
+      const before = await run.state();
+      await market.request("evm_mine");
+      expect(await run.state()).to.equal(before);
+      await transfer(requester.client, { to: run.account, amount: 1n });
+      expect((await run.state()).left).to.equal(before.left + 1n);
+      // The worker is stopped, so only the loop can settle them.
+      await market.request("evm_increaseTime", 7_200);
+      await market.request("evm_mine");
+      await when(run, "three final segments", ({ tasks }) => tasks[0].segments[2].result.final);
+    } finally {
+      RunJobs.prototype.read = read;
+      Job.prototype.state = state;
+      worker.signal("SIGCONT");
+      stop.abort();
+      await driving;
+    }
   });
 });

@@ -16,7 +16,7 @@ interface AuditOptions {
 
 /**
  * `conun audit-job JOB`: computes revealed results again, of long tasks in all segments. Fails with RESULTS_WRONG while a wrong one stands, with
- * RESULTS_WITHHELD where results are not served and nothing can be said.
+ * RESULTS_WITHHELD where results are not served, and with CHECKPOINTS_RELEASED if only old segments could not be checked.
  */
 export async function auditCommand(
   context: Context,
@@ -34,7 +34,7 @@ export async function auditCommand(
   });
   const games: PlayedGame[] = [];
   const states = new Map<JobId, JobState>();
-  const suspects = found.wrong.filter(({ verdict }) => verdict !== "withheld");
+  const suspects = found.wrong.filter(isWrong);
   for (const jobId of new Set([job.id, ...suspects.map((result) => result.jobId)])) {
     const one = jobId === job.id ? job : await conun.attach(jobId, { signal });
     const accused = open.filter((result) => result.jobId === jobId);
@@ -83,18 +83,28 @@ export async function auditCommand(
       ]),
     ].join("\n"),
   );
-  const wrong = standing.filter(({ verdict }) => verdict !== "withheld");
+  if (standing.length === 0) return;
+  const details = { jobId: job.id };
+  const wrong = standing.filter(isWrong);
+  const withheld = standing.filter(({ verdict }) => verdict === "withheld");
+  if (wrong.length + withheld.length === 0) {
+    const old = `${count(standing.length, "old segment")} of job ${job.id}`;
+    throw cliError("CHECKPOINTS_RELEASED", `Nothing wrong was found, but ${old} can no longer be recomputed.`, {
+      details,
+    });
+  }
   const [code, what, failed] =
     wrong.length > 0
       ? (["RESULTS_WRONG", "wrong", wrong] as const)
-      : (["RESULTS_WITHHELD", "not served", standing] as const);
-  if (failed.length === 0) return;
+      : (["RESULTS_WITHHELD", "not served", withheld] as const);
   const are = `${count(failed.length, "result")} of job ${job.id} ${failed.length === 1 ? "is" : "are"} ${what}.`;
   const hint =
-    "A segment cannot be recomputed once its checkpoint is deleted, so the task's result is not fully checked.";
+    "A segment cannot be recomputed without the checkpoint before it. Check the storage service, and try again.";
   const lacksCheckpoints = wrong.length === 0 && failed.some(isLater);
-  throw cliError(code, are, { ...(lacksCheckpoints && { hint }), details: { jobId: job.id } });
+  throw cliError(code, are, { ...(lacksCheckpoints && { hint }), details });
 }
+
+const isWrong = ({ verdict }: VerifiedResult): boolean => verdict === "wrong" || verdict === "ask";
 
 const SAID: Readonly<Record<VerifiedResult["verdict"], string>> = {
   right: "right",
@@ -102,6 +112,7 @@ const SAID: Readonly<Record<VerifiedResult["verdict"], string>> = {
   wrong: "WRONG",
   ask: "WRONG, its leaves are withheld",
   withheld: "not served",
+  released: "final, not checked: its checkpoint was released",
 };
 
 function plain(result: VerifiedResult): Record<string, unknown> {

@@ -51,7 +51,7 @@ export class Chains {
   readonly results: RunResults;
   readonly #storages: Storages;
   readonly #links = new Map<JobId, VerifiedLinks>();
-  readonly #read = new WeakMap<RunView, readonly Chain[]>();
+  readonly #read = new WeakMap<RunView["revision"], readonly Chain[]>();
 
   constructor(storages: Storages) {
     this.#storages = storages;
@@ -65,12 +65,12 @@ export class Chains {
 
   /** Throws `SEGMENT_FORGED`, and StorageError if the links of a job cannot be read. */
   async read(view: RunView, signal: AbortSignal | undefined): Promise<readonly Chain[]> {
-    const known = this.#read.get(view);
+    const known = this.#read.get(view.revision);
     if (known !== undefined) return known;
     const next = await this.#continuations(view, signal);
     const tasks = Array.from({ length: Number(view.first.state.spec.taskCount) }, (_, index) => index);
     const chains = await mapAtOnce(READS_AT_ONCE, tasks, (index) => this.#follow(view, index, next, signal));
-    if (chains.every(({ task }) => task.problem === undefined)) this.#read.set(view, chains);
+    if (chains.every(({ task }) => task.problem === undefined)) this.#read.set(view.revision, chains);
     return chains;
   }
 

@@ -41,8 +41,7 @@ export const costOf = (first: JobSpec, tasks: number, { terms }: Prices): CostEs
   estimateCost({ ...first, taskCount: BigInt(tasks) }, undefined, terms);
 
 /** Gas that ends a run: it closes the open jobs and returns the money. */
-export const gasToEnd = ({ later }: RunView): bigint =>
-  GAS.refund + GAS.close * BigInt(later.filter(({ isRefunded }) => !isRefunded).length);
+export const gasToEnd = ({ open }: RunView): bigint => GAS.refund + GAS.close * BigInt(open.length);
 
 /** What the run's account lacks to post a job of one task and still end the run; undefined if nothing. */
 export function shortageOf(view: RunView, prices: Prices): Omit<Pause, "keptUntil"> | undefined {

@@ -11,7 +11,7 @@ import { sum } from "../../protocol/amounts.ts";
 import type { MarketEvent } from "../../protocol/events.ts";
 import type { Address, Hex, JobId } from "../../protocol/primitives.ts";
 import type { JobState } from "../../protocol/state.ts";
-import { isDone } from "../track/progress.ts";
+import { isDone, isOver, progressOf } from "../track/progress.ts";
 import { type RunRecord, readRecord } from "./record.ts";
 import type { SegmentJob } from "./types.ts";
 
@@ -35,6 +35,10 @@ export interface RunView {
   readonly first: RunJob;
   /** The jobs of the run's account, oldest first. */
   readonly later: readonly RunJob[];
+  /** Those of them that are not refunded yet. */
+  readonly open: readonly RunJob[];
+  /** The same object in successive views that differ only in their block and time, and so lead to the same segments. */
+  readonly revision: { readonly summary: string };
   /** Wei of CON in the account, and in its jobs. */
   readonly balance: bigint;
   readonly held: bigint;
@@ -75,6 +79,7 @@ export class RunJobs {
       if (rewoundTo !== undefined) {
         this.#later = this.#later.filter(({ block }) => block <= rewoundTo);
         this.#refunded.clear();
+        this.#last = undefined;
       }
       for (const posted of events.flatMap((event) => postedJob(client, event) ?? [])) {
         this.#later.push({ job: this.#jobOf(posted), block: posted.log.blockNumber });
@@ -82,25 +87,28 @@ export class RunJobs {
     }
     const { number: block, timestamp: now } = head;
     if (this.#reader.cursor?.hash !== head.hash) throw lacksBlock(block);
-    const [record, balance, gas, first, later] = await Promise.all([
+    const unread = this.#later.filter(({ job }) => !this.#refunded.has(job.id));
+    const [record, balance, gas, first, read] = await Promise.all([
       readRecord(this.first, { block, signal }),
       getBalance(client, { address: account, block, signal }),
       answered(client.provider.getBalance(account, block), "Reading the gas balance", signal),
       this.#readJob(this.first, block, now, signal),
-      mapAtOnce(READS_AT_ONCE, this.#later, ({ job }) => this.#readJob(job, block, now, signal)),
+      mapAtOnce(READS_AT_ONCE, unread, ({ job }) => this.#readJob(job, block, now, signal)),
     ]);
-    const isIdle = isDone(first.state, now) && later.every(({ isRefunded }) => isRefunded);
-    // Closing the first job is no progress: it is also a step of giving the run up.
-    const worked = first.state.timeline.filter(({ name }) => name !== "JobClosed" && name !== "JobRefunded");
-    const states = [{ ...first.state, timeline: worked }, ...later.map(({ state }) => state)];
-    const newest = isIdle ? Math.max(...states.map(lastBlockOf)) : Infinity;
-    const view = {
-      ...{ block, now, first, later, balance, gas },
+    const open = read.filter(({ isRefunded }) => !isRefunded);
+    const later = this.#later.map(
+      ({ job }) => this.#refunded.get(job.id) ?? (open.find((one) => one.job === job) as RunJob),
+    );
+    const newest = open.length === 0 && isDone(first.state, now) ? lastProgressOf(first, later) : Infinity;
+    const found = {
+      ...{ block, now, first, later, open, balance, gas },
       // Wallet tools offer to revoke allowances. A run without a record returns its money.
       record: record ?? { account, maxUnconfirmed: 0, cancelled: true },
-      held: sum(later.map(({ state, isRefunded }) => (isRefunded ? 0n : heldBy(state, block)))),
+      held: sum(open.map(({ state }) => heldBy(state, block))),
       keptUntil: newest > block ? undefined : (await requireBlock(client, newest, signal)).timestamp + KEPT_SECONDS,
     };
+    const [summary, before] = [summaryOf(found), this.#last?.view.revision];
+    const view = { ...found, revision: before?.summary === summary ? before : { summary } };
     this.#last = { hash: head.hash, view };
     return view;
   }
@@ -118,6 +126,35 @@ export class RunJobs {
 }
 
 const lastBlockOf = ({ timeline, postedBlock }: JobState): number => timeline.at(-1)?.log.blockNumber ?? postedBlock;
+
+/** The last block in which the run has moved. Closing the first job does not count: it is also a step of giving the run up. */
+function lastProgressOf(first: RunJob, later: readonly RunJob[]): number {
+  const timeline = first.state.timeline.filter(({ name }) => name !== "JobClosed" && name !== "JobRefunded");
+  return later.reduce(
+    (last, { state }) => Math.max(last, lastBlockOf(state)),
+    lastBlockOf({ ...first.state, timeline }),
+  );
+}
+
+/** Everything that can change in a view without a reorganisation, including the deadlines that have passed. */
+function summaryOf({
+  now,
+  record,
+  first,
+  later,
+  open,
+  balance,
+  held,
+  gas,
+  keptUntil,
+}: Omit<RunView, "revision">): string {
+  const jobs = [first, ...open].map(({ state }) => [
+    ...[state.jobId, state.timeline.length, state.timeline.at(-1)?.log.blockHash],
+    ...[progressOf(state, now).waiting, isOver(state, now)],
+  ]);
+  const isExpired = now > (keptUntil ?? Infinity);
+  return [Object.values(record), later.length, balance, held, gas, keptUntil, isExpired, jobs].join();
+}
 
 /** Whether the requester has got back all of its own budget that was not spent. It is spent before what others add. */
 const isPaidOut = ({ spec, spent, refunded }: JobState): boolean =>

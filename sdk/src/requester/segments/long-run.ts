@@ -119,7 +119,7 @@ class Run implements LongRun {
   readonly #jobs: RunJobs;
   readonly #chains: Chains;
   readonly #inTurn = pLimit(1);
-  readonly #states = new WeakMap<object, LongRunState>();
+  readonly #states = new WeakMap<object, { readonly view: RunView; readonly state: LongRunState }>();
   #key: Hex | undefined;
   #driver: Driver | undefined;
   #relayed = false;
@@ -169,6 +169,7 @@ class Run implements LongRun {
     const signal = AbortSignal.any([options.signal, driver?.over.signal].filter((one) => one !== undefined));
     try {
       let [last, readAt, changedAt] = ["", performance.now(), 0];
+      let summarised: LongRunState | undefined;
       for (; ; await nextLook(this.job.client.pollingMs, signal)) {
         const read = await this.#read(signal).catch((error: unknown) => {
           const isPassing =
@@ -182,7 +183,8 @@ class Run implements LongRun {
         if (read === undefined) continue;
         readAt = performance.now();
         const { view, state } = read;
-        const summary = summaryOf(state);
+        const summary = state === summarised ? last : summaryOf(state);
+        summarised = state;
         if (summary !== last) {
           yield state;
           changedAt = performance.now();
@@ -282,8 +284,11 @@ class Run implements LongRun {
   ): Promise<{ view: RunView; chains: readonly Chain[]; state: LongRunState }> {
     const view = await this.#view(signal);
     const chains = await this.#chains.read(view, signal);
-    const state = this.#states.get(chains) ?? (await stateOf(this.job.client, view, chains, signal));
-    this.#states.set(chains, state);
+    const known = this.#states.get(chains);
+    // Whether a run without open jobs is paused depends on the block's prices.
+    const isCurrent = known !== undefined && (known.view === view || view.keptUntil === undefined);
+    const state = isCurrent ? known.state : await stateOf(this.job.client, view, chains, signal);
+    this.#states.set(chains, { view, state });
     return { view, chains, state };
   }
 

@@ -9,11 +9,11 @@ import { OUTPUTS_KEPT_SECONDS } from "../track/outputs.ts";
 import { isDone } from "../track/progress.ts";
 import type { Chain, Chains } from "./chains.ts";
 import { returnGas } from "./funds.ts";
-import { KEPT_SECONDS, type RunJobs, type RunView } from "./jobs.ts";
+import { KEPT_SECONDS, type RunJob, type RunJobs, type RunView } from "./jobs.ts";
 import { Poster } from "./post.ts";
 import { keepRun, takeObsolete } from "./retention.ts";
 import { stateOf } from "./state.ts";
-import type { DriveOptions } from "./types.ts";
+import type { DriveOptions, SegmentJob } from "./types.ts";
 
 export interface LoopOptions extends DriveOptions {
   /** For a relay: it waits for a top-up while the run is paused, and for a cancellation after a forged link. */
@@ -42,13 +42,14 @@ export class Loop {
   readonly #poster: Poster;
   readonly #over = new AbortController();
   readonly #signal: AbortSignal;
-  readonly #firstSettling: Settling;
+  readonly #settling = new Map<JobId, Settling>();
   /** What runs beside the steps, by name. */
   readonly #background = new Map<string, Promise<void>>();
   #renewedAt = -Infinity;
   /** No view of an earlier block shows what this loop has sent. */
   #sentAt = 0;
-  #lastStep: { readonly view: RunView; readonly isPaused: boolean } | undefined;
+  /** `isWaiting`: nothing can be posted or closed before the run changes. */
+  #lastStep: { readonly view: RunView; readonly isPaused: boolean; readonly isWaiting: boolean } | undefined;
   #hasFailed = false;
 
   /** @param jobs With a client that signs with the run key. */
@@ -59,7 +60,6 @@ export class Loop {
     this.#options = options;
     this.#poster = new Poster(jobs.client, storages, jobs.first, chains.results);
     this.#signal = AbortSignal.any([this.#over.signal, ...(options.signal ? [options.signal] : [])]);
-    this.#firstSettling = new Settling(jobs.client, { signal: this.#signal });
   }
 
   /** Resolves when the money is back, or the run is paused. Throws `SEGMENT_FORGED`, and the signal's reason. */
@@ -97,12 +97,11 @@ export class Loop {
     const signal = this.#signal;
     const view = await this.#jobs.read(signal);
     if (view.block < this.#sentAt) return false;
-    for (const { job, isRefunded } of view.later) {
-      if (!isRefunded) this.#beside(`settle ${job.id}`, () => job.settle({ signal }));
-    }
+    for (const one of view.open) this.#beside(`settle ${one.job.id}`, () => this.#settleLater(one, view.now));
     if (view.record.cancelled) return this.#refund(view);
     if (!view.first.isRefunded) this.#beside(SETTLE_FIRST, () => this.#settleFirst(view));
-    if (view === this.#lastStep?.view) return false;
+    const [last, renews] = [this.#lastStep, performance.now() > this.#renewedAt + RENEW_MS];
+    if (view === last?.view || (last?.isWaiting && view.revision === last.view.revision && !renews)) return false;
 
     const isExpired = view.now > (view.keptUntil ?? Infinity);
     const chains = await this.#chains.read(view, signal).catch((error: unknown) => {
@@ -122,10 +121,13 @@ export class Loop {
 
     const isPaused = status === "paused";
     const isLeaving = isPaused && this.#options.stays !== true;
-    await this.#keep(chains, KEPT_SECONDS, isLeaving || performance.now() > this.#renewedAt + RENEW_MS);
-    const problem = chains.find(({ task }) => task.problem !== undefined);
-    if (problem === undefined) this.#closeVoid(view, chains);
-    this.#lastStep = problem === undefined ? { view, isPaused } : undefined;
+    await this.#keep(chains, KEPT_SECONDS, isLeaving || renews);
+    this.#lastStep = undefined;
+    if (chains.every(({ task }) => task.problem === undefined)) {
+      const unused = voidJobs(view, chains);
+      for (const job of unused) this.#close(job);
+      this.#lastStep = { view, isPaused, isWaiting: heads.length + unused.length === 0 };
+    }
     return isLeaving;
   }
 
@@ -149,17 +151,25 @@ export class Loop {
 
   /** Only its requester can close the first job before its deadline. */
   async #settleFirst({ first: { state }, now }: RunView): Promise<void> {
-    if (!isDone(state, now)) await this.#firstSettling.moveOn(state, now);
+    if (!isDone(state, now)) await this.#settlingOf(state.jobId).moveOn(state, now);
     else if (now >= state.spec.postingDeadline) await closeOnce(this.#jobs.client, state, { signal: this.#signal });
   }
 
-  /** Closes the jobs that only continue refuted results, so that no further worker is paid for them. */
-  #closeVoid({ later }: RunView, chains: readonly Chain[]): void {
-    const used = new Set<JobId>(chains.flatMap(({ task }) => task.segments.map(({ job }) => job.id)));
-    for (const { job, state } of later) {
-      if (!state.closed && !used.has(job.id))
-        this.#beside(`close ${job.id}`, () => job.leave({ signal: this.#signal, closeOnly: true }));
-    }
+  /** Works from the view until the job is done, so that waiting jobs do not poll the chain themselves. */
+  async #settleLater({ job, state }: RunJob, now: number): Promise<unknown> {
+    if (!isDone(state, now)) return this.#settlingOf(job.id).moveOn(state, now);
+    this.#settling.delete(job.id);
+    return job.settle({ signal: this.#signal });
+  }
+
+  #settlingOf(jobId: JobId): Settling {
+    const settling = this.#settling.get(jobId) ?? new Settling(this.#jobs.client, { signal: this.#signal });
+    this.#settling.set(jobId, settling);
+    return settling;
+  }
+
+  #close(job: SegmentJob): void {
+    this.#beside(`close ${job.id}`, () => job.leave({ signal: this.#signal, closeOnly: true }));
   }
 
   /** Releases old checkpoints, and renews the pins of what is still needed. A failure does not hold the run up. */
@@ -177,19 +187,25 @@ export class Loop {
    * One step of ending the run: closes its jobs, returns its CON, and then its gas. It sends the amounts of the view, so a
    * top-up that has arrived since stays in the account.
    */
-  async #refund({ first, later, balance, gas }: RunView): Promise<boolean> {
+  async #refund({ first, open, balance, gas }: RunView): Promise<boolean> {
     const { client } = this.#jobs;
     const [to, signal] = [first.state.spec.requester, this.#signal];
-    const open = later.filter(({ state }) => !state.closed);
-    for (const { job } of open) this.#beside(`close ${job.id}`, () => job.leave({ signal, closeOnly: true }));
-    if (open.length > 0) return false;
+    const unclosed = open.filter(({ state }) => !state.closed);
+    for (const { job } of unclosed) this.#close(job);
+    if (unclosed.length > 0) return false;
     if (balance > 0n) {
       this.#sentAt = (await transfer(client, { to, amount: balance, signal })).receipt.blockNumber;
       return false;
     }
-    if (!later.every(({ isRefunded }) => isRefunded)) return this.#options.leaves === true;
+    if (open.length > 0) return this.#options.leaves === true;
     await this.#background.get(SETTLE_FIRST);
     await returnGas(client, to, gas, signal);
     return true;
   }
+}
+
+/** The unclosed jobs that only continue refuted results: no further worker should be paid for them. */
+function voidJobs({ open }: RunView, chains: readonly Chain[]): SegmentJob[] {
+  const used = new Set<JobId>(chains.flatMap(({ task }) => task.segments.map(({ job }) => job.id)));
+  return open.filter(({ job, state }) => !state.closed && !used.has(job.id)).map(({ job }) => job);
 }

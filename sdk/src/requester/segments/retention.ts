@@ -10,6 +10,12 @@ import type { Segment, SegmentJob } from "./types.ts";
 const FINAL_AFTER = 3;
 const PINS_AT_ONCE = 4;
 
+/** How many of a task's segments, from the first, have checkpoints that are no longer kept. May be negative. */
+export function releasedCount(segments: readonly Segment[]): number {
+  const unconfirmed = segments.findIndex(({ result }) => result?.final !== true);
+  return (unconfirmed < 0 ? segments.length : unconfirmed) - FINAL_AFTER;
+}
+
 /** Keeps what a run needs to continue and to be verified: program, links, newest checkpoints and results. */
 export async function keepRun(
   first: SegmentJob,
@@ -45,8 +51,7 @@ export function takeObsolete(first: SegmentJob, chains: readonly Chain[], stored
   const keysOf = ({ result }: Segment): Hex[] => (result ? [toHex(result.leaf.outputRoot), result.root] : []);
   const [old, needed] = [new Set<Hex>(), new Set<Hex>()];
   for (const { segments } of chains.map(({ task }) => task)) {
-    const unconfirmed = segments.findIndex(({ result }) => result?.final !== true);
-    const end = (unconfirmed < 0 ? segments.length : unconfirmed) - FINAL_AFTER;
+    const end = releasedCount(segments);
     for (const [at, segment] of segments.entries()) {
       for (const key of keysOf(segment)) (at < end ? old : needed).add(key);
       if (segment.job.id === first.id && segment.result) needed.add(segment.result.root);

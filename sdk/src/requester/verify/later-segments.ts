@@ -1,6 +1,7 @@
 import { sum } from "../../protocol/amounts.ts";
 import { batchOf } from "../../protocol/spec.ts";
 import { StorageError } from "../../storage/errors.ts";
+import { releasedCount } from "../segments/retention.ts";
 import type { LongRun, SegmentJob } from "../segments/types.ts";
 import { chosenBatches, revealed, type Verification, type VerifiedResult, type VerifyOptions } from "./verify.ts";
 
@@ -14,11 +15,13 @@ export async function verifyLaterSegments(
   const parts = [first];
   for (const { index, segments } of tasks) {
     if (options.batches?.includes(batchOf(run.job.spec, index)) === false) continue;
-    for (const { job, index } of segments.slice(1)) {
+    const released = releasedCount(segments);
+    for (const [previous, { job, index }] of segments.slice(1).entries()) {
       const chosen = { ...options, batches: [batchOf(job.spec, index)], segment: true };
       const verifying = job.verify(chosen).catch((error: unknown) => {
         if (!(error instanceof StorageError)) throw error;
-        return withheld(job, chosen);
+        const isReleased = previous < released && error.code === "STORAGE_NOT_FOUND";
+        return unchecked(job, isReleased ? "released" : "withheld", chosen);
       });
       parts.push(await verifying);
     }
@@ -34,13 +37,17 @@ export async function verifyLaterSegments(
 }
 
 /** The verification of a segment that cannot be computed, because the checkpoint before it is not served. */
-async function withheld(job: SegmentJob, options: VerifyOptions): Promise<Verification> {
+async function unchecked(
+  job: SegmentJob,
+  verdict: "released" | "withheld",
+  options: VerifyOptions,
+): Promise<Verification> {
   const nothing = { recomputed: 0, steps: 0n, seconds: 0 };
   const results = chosenBatches(await job.state(options), options).flatMap((batch) =>
     revealed(batch).map(
       ({ slot, turn, owner, status }): VerifiedResult => ({
         ...{ jobId: job.id, batch: batch.batch, slot, turn, owner, status, ...nothing },
-        ...{ verdict: "withheld", tasks: [], wrong: [], withheld: undefined, challengeUntil: undefined },
+        ...{ verdict, tasks: [], wrong: [], withheld: undefined, challengeUntil: undefined },
       }),
     ),
   );

@@ -39,7 +39,9 @@ export type VerifyProgress =
   | ChallengeProgress;
 
 /** One result that was looked at: what one worker revealed for one batch. That of a later segment has another `jobId`. */
-export interface VerifiedResult extends AssignmentRef, Omit<Examination, "ask" | "truth"> {
+export interface VerifiedResult extends AssignmentRef, Omit<Examination, "ask" | "truth" | "verdict"> {
+  /** `released`: a final segment that cannot be recomputed, because its run no longer keeps the checkpoint before it. */
+  readonly verdict: Examination["verdict"] | "released";
   readonly owner: Address;
   readonly status: AssignmentState["status"];
   /** Numbers in the job of the tasks that are wrong. */
@@ -61,7 +63,7 @@ export interface Verification {
   readonly recomputed: number;
   readonly steps: bigint;
   readonly seconds: number;
-  /** Results that are wrong, or that are not served and cannot be told right. */
+  /** Results that are wrong, or that are withheld or released and cannot be told right. */
   readonly wrong: readonly VerifiedResult[];
   /** Games that were played, with their ends. */
   readonly games: readonly PlayedGame[];
