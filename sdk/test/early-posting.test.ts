@@ -221,6 +221,7 @@ describe("posting a job while its trial tasks run", function () {
       for (const [options, why] of [
         [{ budget: undefined }, "need a budget"],
         [{ resolver: "votes" }, "need an optimistic job"],
+        [{ prepaid: true }, "prepaid balance"],
         [{ limits: { seconds: 5 } }, "limit on a task's steps"],
         [{ checkpoints: { seconds: 0 } }, "positive"],
         [{ checkpoints: { steps: PROVABLE_STEPS + 1n } }, `1 to ${PROVABLE_STEPS} steps`],

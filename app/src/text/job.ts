@@ -43,6 +43,8 @@ export const jobWords = texts({
     onItsWay: "on its way",
     notHere: "The data is not available yet. Retrying automatically.",
     continues: "The task has saved a checkpoint, and continues in another job.",
+    longCommands:
+      "To add budget to these long tasks or to stop them, their requester runs conun job fund or conun job cancel with the id of this job.",
     noOutput: "no output",
     endedCode: (code: number) => `exited with code ${code}`,
     endedTrap: (why: string) => `was stopped: ${why}`,
@@ -171,6 +173,8 @@ export const jobWords = texts({
     onItsWay: "오는 중",
     notHere: "아직 데이터를 받지 못했습니다. 자동으로 다시 요청합니다.",
     continues: "체크포인트를 저장했으며, 다른 작업에서 이어서 계산합니다.",
+    longCommands:
+      "이 긴 일감에 예산을 더하거나 멈추려면, 요청자가 이 작업의 ID로 conun job fund 또는 conun job cancel을 실행하세요.",
     noOutput: "출력 없음",
     endedCode: (code: number) => `코드 ${code}(으)로 끝남`,
     endedTrap: (why: string) => `중단됨: ${why}`,

@@ -71,7 +71,8 @@ export const newWords = texts({
     memoryLimit: "It exceeded the memory limit. You can raise the limit in the settings.",
     fault: "It performed an invalid operation, such as reading outside its memory or dividing by zero.",
     endless: (steps: string) => `The program did not finish within ${steps} steps.`,
-    endlessHint: "It may never finish. Check it for an infinite loop.",
+    endlessHint:
+      "It may never finish. Check it for an infinite loop. If it is just long, post it with conun job run and --budget: this page cannot post long tasks.",
     endlessSure: "It does finish; it just takes long. Let me post it.",
     cut: (steps: string) => `Tasks take more than the ${steps} steps that your settings allow.`,
     cutHint: "They would be stopped before they produce a result.",
@@ -244,7 +245,8 @@ export const newWords = texts({
     memoryLimit: "일감에 허용된 것보다 많은 메모리가 필요합니다. 세부 설정을 확인하세요.",
     fault: "메모리 밖을 읽거나 0으로 나누는 것처럼 할 수 없는 일을 했습니다.",
     endless: (steps: string) => `프로그램이 ${steps} 단계 안에 끝나지 않았습니다.`,
-    endlessHint: "영영 끝나지 않을 수도 있습니다. 끝없이 도는 반복문이 있는지 확인하세요.",
+    endlessHint:
+      "영영 끝나지 않을 수도 있습니다. 끝없이 도는 반복문이 있는지 확인하세요. 오래 걸릴 뿐이라면 conun job run에 --budget을 주어 올리세요. 이 페이지에서는 긴 일감을 올릴 수 없습니다.",
     endlessSure: "끝나는 프로그램이고 오래 걸릴 뿐입니다. 올리겠습니다.",
     cut: (steps: string) => `일감 하나에 세부 설정에서 허용한 ${steps} 단계보다 많이 필요합니다.`,
     cutHint: "결과가 나오기 전에 중단됩니다.",

@@ -77,6 +77,7 @@ export function Results({ job, states, situation, findings, suspects, open }: Re
           {findingWords.suspectFiles}
         </p>
       )}
+      {slots.some(({ delay }) => delay === "continues") ? <p class="note">{t.longCommands}</p> : null}
       {ready.count === 0 ? (
         <p class="note">{t.noResults}</p>
       ) : isComing ? (
