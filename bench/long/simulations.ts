@@ -12,13 +12,29 @@ import type { BenchContext } from "../lib/report.ts";
 export interface Simulation {
   readonly name: "c" | "numpy";
   readonly path: string;
+  /** The command that runs it natively. @param binary Where it may put a compiled program. */
+  nativeCommand(binary: string, signal: AbortSignal): Promise<readonly [file: string, ...args: string[]]>;
 }
 
-export const LATTICE: Simulation = { name: "c", path: join(import.meta.dirname, "programs", "lattice.c") };
-export const WEATHER: Simulation = { name: "numpy", path: join(import.meta.dirname, "programs", "weather.py") };
-export const SIMULATIONS: readonly Simulation[] = [LATTICE, WEATHER];
-
 const execute = promisify(execFile);
+
+export const LATTICE: Simulation = {
+  name: "c",
+  path: join(import.meta.dirname, "programs", "lattice.c"),
+  async nativeCommand(binary, signal) {
+    // Fused multiply-adds round differently from WebAssembly, which has none.
+    await execute("gcc", ["-O3", "-march=native", "-ffp-contract=off", this.path, "-o", binary], { signal });
+    return [binary];
+  },
+};
+export const WEATHER: Simulation = {
+  name: "numpy",
+  path: join(import.meta.dirname, "programs", "weather.py"),
+  async nativeCommand(_, signal) {
+    return [await nativePython(signal), this.path];
+  },
+};
+export const SIMULATIONS: readonly Simulation[] = [LATTICE, WEATHER];
 
 /** What a native run prints. The longest run so far is cached: a shorter one prints its first lines. */
 export async function nativeOutput(simulation: Simulation, epochs: number, { signal }: BenchContext): Promise<string> {
@@ -29,10 +45,7 @@ export async function nativeOutput(simulation: Simulation, epochs: number, { sig
   if (lines.length >= epochs) return lines.slice(0, epochs).join("");
 
   await mkdir(folder, { recursive: true });
-  const isC = simulation === LATTICE;
-  // Fused multiply-adds round differently from WebAssembly, which has none.
-  if (isC) await execute("gcc", ["-O3", "-march=native", "-ffp-contract=off", simulation.path, "-o", stem], { signal });
-  const [file, args] = isC ? [stem, []] : [await nativePython(signal), [simulation.path]];
+  const [file, ...args] = await simulation.nativeCommand(stem, signal);
   const running = execute(file, args, { signal, maxBuffer: 2 ** 28 });
   running.child.stdin?.end(`${epochs}\n`);
   const { stdout } = await running;

@@ -1,11 +1,10 @@
 import { availableParallelism } from "node:os";
 import type { CheckProgress, Job, NamedProgram, TaskResult } from "@conun/sdk";
-import { type Conun, conunPaths } from "@conun/sdk/node";
+import type { Conun } from "@conun/sdk/node";
 import { inputRegion, taskSeed } from "@conun/vm";
-import { createPool, type ExecutedTask } from "@conun/vm/pool";
+import { loadProgram } from "../lib/loaded.ts";
 import type { BenchContext } from "../lib/report.ts";
 
-const LIMITS = { steps: 10n ** 12n, pages: 8192, outputBytes: 10 * 2 ** 20 };
 const HOUR = 3600;
 
 /** A program and what its tasks read. */
@@ -20,28 +19,19 @@ function stopwatch(): () => number {
   return () => (performance.now() - began) / 1000;
 }
 
-/**
- * A plain loop in a process on each core. Starting them and pinning the program is not counted. As after `conun validate`, this
- * machine has pinned a script's engine from then on.
- */
+/** A plain loop in a process on each core. Starting them and pinning the program is not counted. */
 export async function atHome({ program, inputs }: Work, { signal }: BenchContext) {
   const cores = Math.min(availableParallelism(), inputs.length);
-  await using pool = createPool({ size: cores, cache: conunPaths().pinnedCode });
-  await pool.start();
-  const { programId } = await pool.load(program.bytes, { signal });
+  await using loaded = await loadProgram(program.bytes, cores, signal);
   const regions = inputs.map((text, task) =>
     inputRegion({ stdin: Buffer.from(text), args: [program.name], seed: taskSeed(task) }),
   );
   const each = Math.ceil(regions.length / cores);
   const seconds = stopwatch();
   const parts = await Promise.all(
-    Array.from({ length: cores }, (_, core) =>
-      pool.runMany(programId, regions.slice(core * each, (core + 1) * each), LIMITS, { signal }),
-    ),
+    Array.from({ length: cores }, (_, core) => loaded.run(regions.slice(core * each, (core + 1) * each))),
   );
-  const results: readonly ExecutedTask[] = parts.flat();
-  if (results.some(({ kind, code }) => kind !== "halted" || code !== 0)) throw new Error(`${program.name} fails`);
-  return { results, seconds: seconds() };
+  return { results: parts.flat(), seconds: seconds() };
 }
 
 /** What came of a job, with seconds since `map` was called. */

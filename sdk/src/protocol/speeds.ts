@@ -41,10 +41,10 @@ export function priceAtSpeed(ordinary: bigint, stepsPerSecond: number): bigint {
   return level === 0 || marked < LEAST_MARKED ? ordinary : marked;
 }
 
-/** Steps a second that a step price was set for; the ordinary speed unless {@link priceAtSpeed} made it. */
+/** Steps a second that a step price was set for; the ordinary speed unless `priceAtSpeed` made it. */
 export const speedOfPrice = (stepPrice: bigint): number => Number(ORDINARY_STEPS) * factorOf(levelOf(stepPrice));
 
-/** The step price at which an ordinary program costs as much by the hour: the inverse of {@link priceAtSpeed}, to six digits. */
+/** The step price at which an ordinary program costs as much by the hour: the inverse of `priceAtSpeed`, to six digits. */
 export function ordinaryPrice(stepPrice: bigint): bigint {
   const level = levelOf(stepPrice);
   return level === 0 ? stepPrice : BigInt(Number((Number(stepPrice) * factorOf(level)).toPrecision(6)));
