@@ -2,7 +2,7 @@ import { con, type Estimate, NOBODY } from "@conun/sdk";
 import { encodeExtension, ratesOf } from "@conun/sdk/protocol";
 import { expect } from "chai";
 import { describeTrialEnd, describeTrialWait, planLines, shortPlan } from "../src/commands/job/plan/plan-lines.ts";
-import { describeSlowness } from "../src/commands/job/plan/warnings.ts";
+import { describeNoCheckpoints, describeSlowness } from "../src/commands/job/plan/warnings.ts";
 import { describeShortfall } from "../src/commands/job/track/short.ts";
 import { aboutCon } from "../src/output/money.ts";
 
@@ -26,6 +26,14 @@ function lines(changes: object = {}, reader = ENGLISH): string[] {
 }
 
 describe("the plan before a job", () => {
+  it("says what to do about a budget that is too small for checkpoints", () => {
+    const error = { code: "BUDGET_TOO_SMALL", message: "", details: { needed: con("0.023168164229056273") } };
+    expect(describeNoCheckpoints(error)).to.match(/budget of 0\.02317 CON; raise --budget.*--segment-seconds/);
+    expect(describeNoCheckpoints({ code: "STATE_TOO_LARGE", message: "Too large.", details: {} })).to.match(
+      /Too large/,
+    );
+  });
+
   it("has four lines with few digits: price, when results come and are final, what may go wrong", () => {
     const [price, when, final, risk, ...more] = lines();
     expect(price).to.equal(

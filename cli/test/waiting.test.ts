@@ -1,5 +1,6 @@
 import { readdir, readFile, writeFile } from "node:fs/promises";
 import type { Job, TaskResult } from "@conun/sdk";
+import { SegmentExit } from "@conun/vm";
 import { expect } from "chai";
 import { until } from "../../test/lib/until.ts";
 import { requireAble } from "../src/commands/job/plan/warnings.ts";
@@ -8,7 +9,9 @@ import { ResultFolder } from "../src/commands/job/results/results.ts";
 import { disputesText, forgeriesText, runRows, speedOf, speedText } from "../src/commands/job/results/summary.ts";
 import { leavingText, type Standing } from "../src/commands/job/settle/leaving.ts";
 import { etaText, JobScreen, progressText } from "../src/commands/job/track/follow.ts";
+import { segmentsText, taskText } from "../src/commands/job/track/segments.ts";
 import { SILENT, watchSilence } from "../src/commands/job/track/silence.ts";
+import { standingOfRun } from "../src/commands/job/track/standing.ts";
 import { activity } from "../src/output/activity.ts";
 import { aside, type Drawn, leaveLine, takeLine } from "../src/output/last-line.ts";
 import type { Output } from "../src/output/output.ts";
@@ -22,6 +25,43 @@ describe("what is said while one waits", () => {
     expect(progressText({ ...counts, settled: 2, revealed: 9, refunded: 1 })).to.equal(
       "11/12 results in, 2 final, 1 ended without a result, spent 0 CON",
     );
+  });
+
+  describe("of long tasks", () => {
+    const ended = (code: number) => ({
+      ...{ status: "ended", final: true, steps: 1_000n },
+      segments: [{ result: { leaf: { kind: "halted", code } } }],
+    });
+    const RUN = { status: "running", segments: 1, steps: 0n, spent: 0n, left: 10n ** 18n, reserved: 0n };
+    const WAITING = { ...RUN, tasks: [{ status: "suspended", segments: [] }] };
+
+    it("a task that has failed says why", () => {
+      expect([0, 3, SegmentExit.stateTooLarge].map((code) => taskText(ended(code)))).to.deep.equal([
+        "ended after 1 segment, 1.00e3 steps; final",
+        "failed after 1 segment, 1.00e3 steps: exit code 3; final",
+        "failed after 1 segment, 1.00e3 steps: its state is too large for a checkpoint; final",
+      ]);
+      const run = { ...RUN, status: "finished", tasks: [ended(0), ended(SegmentExit.stateTooLarge)] };
+      expect([segmentsText(run).slice(0, 3), standingOfRun(run)]).to.deep.equal(["1/2", "incomplete"]);
+    });
+
+    it("a run that waits for reserved money says so", () => {
+      const shortage = { reason: "budget", needed: 10n ** 17n };
+      expect(segmentsText({ ...WAITING, reserved: 9n * 10n ** 17n, shortage })).to.match(
+        /1 CON left \(0\.9 CON of it reserved\); waiting until earlier segments are final: 0\.1 CON more.*job fund/,
+      );
+    });
+
+    it("a first segment is not counted as a result", () => {
+      const lines: string[] = [];
+      const bar = { tell: (_, text: string) => void lines.push(text), end() {} };
+      using screen = new JobScreen({ out: { live: true, note() {} } }, { client: { pollingMs: 100 } }, bar);
+      const job = { id: "0x12" };
+      screen.expectSegments(job);
+      screen.progress(job, { tasks: 1, settled: 1, refunded: 0, revealed: 0, done: true });
+      screen.segments(job, WAITING, false);
+      expect(lines).to.deep.equal(["0/1 results in, 1 segment, 0 steps, spent 0 CON, 1 CON left"]);
+    });
   });
 
   it("the remaining time follows from the rate so far", () => {

@@ -45,6 +45,11 @@ class Executing(WithStandIn):
         self.assertRaisesRegex(RuntimeError, "after shutdown", pool.submit, abs, 1)
         self.assertRaisesRegex(ValueError, "chunksize", pool.map, abs, [1], chunksize=0)
 
+    def test_wrong_arguments_get_advice(self):
+        self.assertRaisesRegex(TypeError, "Leave out max_workers", conun.Executor, 4)
+        self.assertRaisesRegex(TypeError, "Leave out max_workers", conun.Executor, max_workers=4)
+        self.assertRaisesRegex(TypeError, "A job id is a string", conun.attach, 9999)
+
     def test_asyncio_and_a_map_over_the_results_of_another(self):
         async def both(pool):
             loop = asyncio.get_running_loop()

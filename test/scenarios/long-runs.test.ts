@@ -300,12 +300,18 @@ describeScenarios("long runs", con("1000"), (stage) => {
   it("polls no job while the chain is idle, and follows the segments again only when the run has changed", async () => {
     const { market, requester } = stage();
     const job = await requester.map(PROGRAM, [inputOf(9)], { ...JOB, timeouts: { verify: 3_600 } });
-    const run = await requester.startLongRun(job, { budget: BUDGET, maxUnconfirmed: 3 });
+    const run = await requester.startLongRun(job, { budget: 5n * FEE });
     const stop = new AbortController();
     const driving = errorOf(run.drive({ signal: stop.signal }));
     const [{ read }, { state }] = [RunJobs.prototype, Job.prototype];
     try {
-      await when(run, "three unsettled segments", ({ segments }) => segments === 3);
+      const short = await when(
+        run,
+        "all money is reserved",
+        ({ shortage, segments }) => segments > 1 && shortage !== undefined,
+      );
+      expect([short.status, short.shortage.reason]).to.deep.equal(["running", "budget"]);
+      expect([short.segments, short.reserved]).to.deep.equal([3, 2n * short.jobs[1].spec.budget]);
       worker.signal("SIGSTOP");
       let quietPolls = 0;
       RunJobs.prototype.read = function (signal) {

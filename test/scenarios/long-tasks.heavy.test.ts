@@ -153,7 +153,7 @@ describeScenarios("long tasks", con("1"), (stage) => {
     const jobId = await jobIn(command);
     await ended(command, 4);
     expect(command.out).to.equal("");
-    expect(command.log).to.include("The run is paused").and.include(`conun job fund ${jobId} CON`);
+    expect(command.log).to.include("The run is paused").and.include(`conun job fund ${jobId} AMOUNT`);
 
     expect(await json(["job", "fund", jobId, "1", "--yes"])).to.include({ relayed: true });
     const { spent, refunded } = await json(["job", "get", jobId, "--out", path("funded")]);

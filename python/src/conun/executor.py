@@ -28,6 +28,7 @@ class Executor(concurrent.futures.Executor):
 
     def __init__(
         self,
+        max_workers: None = None,
         *,
         budget: float | Decimal | None = None,
         network: str | None = None,
@@ -37,6 +38,8 @@ class Executor(concurrent.futures.Executor):
         seed: int | None = None,
         trial: bool | float = True,
     ) -> None:
+        if max_workers is not None:
+            raise TypeError("Leave out max_workers: all free workers take part. To limit the cost, give budget=.")
         self._dispatcher = Dispatcher(JobOptions.of(budget, network, files, progress, options, seed, trial), Caller())
 
     @property

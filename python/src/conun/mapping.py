@@ -127,6 +127,8 @@ def attach(
     job: its id, or the beginning of it.
     options: further ones of `conun job get`, such as ["--check", "1"]. The others are those of `map`.
     """
+    if not isinstance(job, str):
+        raise TypeError(f'A job id is a string such as "0x6a39ed3a", as in `results.job`; got {type(job).__name__}.')
     if not re.fullmatch(r"(0x)?[0-9a-fA-F]{1,64}", job):
         raise ValueError(f"{job!r} is not a job id.")
     chosen = JobOptions.of(network=network, options=options)

@@ -1,4 +1,5 @@
 import type { TaskResult } from "@conun/vm";
+import type { ConunError } from "../errors/error.ts";
 import type { NoQuorum } from "../protocol/market.ts";
 import type { Address, Hex } from "../protocol/primitives.ts";
 import type { InputsProgress } from "../storage/publish/inputs.ts";
@@ -98,7 +99,7 @@ export interface JobOptions {
    */
   readonly checkpoints?: CheckpointOptions | false | undefined;
   /** Called with the reason if long tasks cannot have checkpoints. They are then measured to their end. */
-  readonly onCheckpointsRefused?: ((reason: Error) => void) | undefined;
+  readonly onCheckpointsRefused?: ((reason: ConunError) => void) | undefined;
   /** Called when tasks are posted again, or cannot be. */
   readonly onRepost?: ((repost: Repost) => void) | undefined;
   /** Gives wei of CON for a repost, up to what is wished, in addition to the budget. A pipeline lends its own this way. */

@@ -341,12 +341,12 @@ class Run implements LongRun {
   }
 }
 
-function summaryOf({ status, paused, tasks, spent, left, jobs }: LongRunState): string {
+function summaryOf({ status, paused, shortage, tasks, spent, left, jobs }: LongRunState): string {
   const ofTasks = tasks.map(({ status, problem, segments }) => {
     const final = segments.filter(({ result }) => result?.final).length;
     return [status, problem, segments.length, final, segments.at(-1)?.result?.root];
   });
-  return [status, paused?.reason, spent, left, jobs.length, ofTasks].join();
+  return [status, (paused ?? shortage)?.reason, spent, left, jobs.length, ofTasks].join();
 }
 
 /** Wei of CON that one account has sent another, since the job was posted unless a block is given. */

@@ -95,6 +95,8 @@ export interface LongRunState {
   /** `finished`: every task is final or unsolved. */
   readonly status: "running" | "paused" | "cancelled" | "finished";
   readonly paused?: Pause | undefined;
+  /** What a running run lacks for its next segment. It waits for its open jobs, which may return enough. */
+  readonly shortage?: Omit<Pause, "keptUntil"> | undefined;
   readonly tasks: readonly LongTask[];
   /** Revealed segments and their steps, without those that follow a refuted one. */
   readonly segments: number;
@@ -103,6 +105,8 @@ export interface LongRunState {
   readonly spent: bigint;
   /** Wei of CON in the run's account and in its jobs, without the first job. */
   readonly left: bigint;
+  /** The part of `left` that segments hold until they are final. */
+  readonly reserved: bigint;
   /** Wei of the native token in the run's account. */
   readonly gas: bigint;
   /** All jobs in the order of their posting, from the first one. */

@@ -18,7 +18,7 @@ export function stateTooLarge(task: number, details: Details = {}): ConunError {
 export function taskContinues(jobId: JobId, task: number, isContinued: boolean): ConunError {
   const hint = isContinued
     ? `Follow it with \`conun job get ${jobId}\`.`
-    : `If this job is a later segment of a run, ask for the run's first job. Otherwise give it a budget to go on: \`conun job fund ${jobId} CON\`.`;
+    : `If this job is a later segment of a run, ask for the run's first job. Otherwise give it a budget to go on: \`conun job fund ${jobId} AMOUNT\`.`;
   const message = `Task ${task} has no result yet: it has saved a checkpoint, and continues in another job.`;
   return failure("TASK_CONTINUES", message, { hint, details: { jobId, task } });
 }
@@ -41,7 +41,7 @@ export function stoppedRun(jobId: JobId, state: LongRunState, more: Details = {}
   const details = { jobId, ...more };
   const open = tasks.filter((task) => task.status !== "ended");
   const which = `${open.length} of ${tasks.length} tasks`;
-  const fund = `\`conun job fund ${jobId} CON\``;
+  const fund = `\`conun job fund ${jobId} AMOUNT\``;
   if (paused !== undefined) {
     const { reason, needed, keptUntil } = paused;
     const lack = reason === "gas" ? "has no gas left" : `needs at least ${formatCon(needed)} CON more`;

@@ -1,5 +1,6 @@
 import pLimit, { type LimitFunction } from "p-limit";
 import type { ResultRoot } from "../../protocol/primitives.ts";
+import { batchOf } from "../../protocol/spec.ts";
 import type { JobState } from "../../protocol/state.ts";
 import type { LongRunState, LongTask, Segment } from "../segments/types.ts";
 import { endedWith } from "../track/segment-errors.ts";
@@ -18,9 +19,8 @@ interface Parts extends Pick<CheckOptions, "share" | "liars" | "run" | "onWrong"
 type Verdict = "pending" | "passed" | "right" | "wrong" | "failed";
 
 const keyOf = (jobId: string, batch: bigint, root: ResultRoot): string => `${jobId} ${batch} ${root}`.toLowerCase();
-const batchOf = ({ job, index }: Segment): bigint => BigInt(Math.floor(index / job.spec.batchSize));
 const keyOfSegment = (one: Segment): string | undefined =>
-  one.result && keyOf(one.job.id, batchOf(one), one.result.root);
+  one.result && keyOf(one.job.id, batchOf(one.job.spec, one.index), one.result.root);
 const secret = (): number => (crypto.getRandomValues(new Uint32Array(1))[0] as number) / 2 ** 32;
 
 /**
@@ -89,7 +89,7 @@ export class SegmentChecker {
     const { share = CHECKED_SHARE, signal } = this.#parts;
     try {
       const state = await segment.job.state({ signal });
-      const attempts = state.batches.get(batchOf(segment))?.assignments ?? [];
+      const attempts = state.batches.get(batchOf(segment.job.spec, segment.index))?.assignments ?? [];
       for (const { owner, status } of attempts) if (status === "refuted") this.#dishonest.add(owner.toLowerCase());
       const owners = attempts.flatMap((one) =>
         one.resultRoot === segment.result?.root ? one.owner.toLowerCase() : [],

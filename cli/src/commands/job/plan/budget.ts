@@ -30,6 +30,7 @@ import {
   describeEmptiness,
   describeFailures,
   describeHurry,
+  describeNoCheckpoints,
   describeRefusal,
   describeSameness,
   describeSlowness,
@@ -93,8 +94,7 @@ export async function agreeOnBudget(
       warn(describeSlowness(measured));
     },
     onTopUpError: (error) => warn(topUpFailure(error)),
-    onCheckpointsRefused: ({ message }) =>
-      warn(`the tasks run without checkpoints, and must end within 2^40 steps: ${message}`),
+    onCheckpointsRefused: (error) => warn(describeNoCheckpoints(error)),
   } satisfies Partial<Agreed>;
   const short = (plan: Parameters<typeof shortPlan>[0], budget: bigint): string =>
     shortPlan(plan, budget, ratesOf(client.chainId, client.money), readerOf(context));

@@ -75,7 +75,10 @@ export function describeEstimate(
     ["worker's stake", `${aboutCon(estimate.spec.bond)} per batch`],
     [
       "paid",
-      `${expectedWindow(estimate)} s after a batch's last result; to use results earlier, run job get --revealed and check them yourself`,
+      // The trial of a long task says nothing about the window of a segment.
+      long === undefined
+        ? `${expectedWindow(estimate)} s after a batch's last result; to use results earlier, run job get --revealed and check them yourself`
+        : undefined,
     ],
     ["gas to post", `${estimate.gas.units} (${roughAmount(estimate.gas.cost, "up")} ${coinName(client.deployment)})`],
     ...(prices === undefined ? [] : priceRows(estimate.spec.maxStepPrice, prices)),

@@ -1,5 +1,5 @@
-import { coinName, duration } from "@conun/cli-kit";
-import { type Estimate, expectedWindow, formatCon } from "@conun/sdk";
+import { coinName, duration, roughAmount } from "@conun/cli-kit";
+import { type Estimate, expectedWindow } from "@conun/sdk";
 import type { Conun } from "@conun/sdk/node";
 import { ratesOf } from "@conun/sdk/protocol";
 import type { Context } from "../../../globals.ts";
@@ -46,7 +46,7 @@ export async function longPlan(
     ["budget", `at most ${aboutCon(budget)}${bought}; the unspent part is refunded`],
     [
       "gas",
-      `up to ${formatCon(gas)} ${coinName(client.deployment)} in addition to the budget; the unspent part is refunded`,
+      `up to ${roughAmount(gas, "up")} ${coinName(client.deployment)} in addition to the budget; the unspent part is refunded`,
     ],
     ["relay", relay],
     ["results", `spot-checked and open to fraud proofs; final up to ${duration(window)} after they arrive`],

@@ -1,5 +1,5 @@
-import { duration } from "@conun/cli-kit";
-import type { Client, JobSpec, Measurement } from "@conun/sdk";
+import { duration, roughCon } from "@conun/cli-kit";
+import type { Client, ConunError, JobSpec, Measurement } from "@conun/sdk";
 import { missingIn } from "@conun/sdk/scripts";
 import type { RefusalReason } from "@conun/worker-node";
 import { defaultTaskSeconds, refusedByDefault } from "@conun/worker-node/cli";
@@ -31,6 +31,15 @@ export function describeFailures(measured: Measurement | undefined): string | un
   const words = quoted(first.log);
   const advice = first.trap === "outOfSteps" ? ENDLESS : adviceOn(words);
   return [`${name} ended with ${how} locally${more}`, advice ?? "", words].filter((part) => part !== "").join("; ");
+}
+
+/** Why long tasks get no checkpoints, and what follows from that. */
+export function describeNoCheckpoints({ code, message, details: { needed } }: ConunError): string {
+  const why =
+    code === "BUDGET_TOO_SMALL" && typeof needed === "bigint"
+      ? `checkpoints need a budget of ${roughCon(needed, "up")}; raise --budget, or shorten the segments with --segment-seconds`
+      : message;
+  return `the tasks run without checkpoints, so one is first run to its end here, within 2^40 steps: ${why}`;
 }
 
 /** That the tasks which were run here gave nothing, where no failure says why; undefined if one wrote something. */

@@ -37,7 +37,9 @@ export async function cancelJob(context: Context, job: Job) {
   const { running } = after;
   const refunded = after.refunded - [...before.refunded.values()].reduce((sum, amount) => sum + amount, 0n);
   const rest =
-    running === 0 ? "" : `; ${running} tasks are still running; settle them with: ${COMMAND} job get ${job.id}`;
+    running === 0
+      ? ""
+      : `; ${running === 1 ? "1 task is" : `${running} tasks are`} still running; settle the job with: ${COMMAND} job get ${job.id}`;
   return {
     value: { ok: true, jobId: job.id, alreadyClosed: before.closed, refunded, running },
     text: `${before.closed ? "was already closed" : "closed"}; ${conText(refunded)} refunded${before.closed ? " now" : ""}${rest}`,

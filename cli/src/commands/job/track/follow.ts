@@ -39,7 +39,7 @@ export class JobScreen implements Disposable {
   #shown: { readonly job: Job; readonly since: number; readonly before: number; progress: Progress } | undefined;
   #checked: Pick<CheckProgress, "results" | "recomputed"> = { results: 0, recomputed: 0 };
   #tenth = -1;
-  #segments: { readonly job: Job; readonly state: LongRunState } | undefined;
+  #segments: { readonly job: Job; readonly state?: LongRunState } | undefined;
   /** Notes that wait while somebody has the screen to itself. */
   #held: string[] | undefined;
 
@@ -80,9 +80,15 @@ export class JobScreen implements Disposable {
     this.#draw();
   }
 
-  /** Long tasks have moved on. Their job's own progress tells only of their first segments. */
+  /** Keeps a job's own progress off the screen: of long tasks, it tells only of their first segments. */
+  expectSegments(job: Job): void {
+    this.#segments = { job };
+  }
+
+  /** Long tasks have moved on. */
   segments(job: Job, state: LongRunState, isRelayed: boolean): void {
-    if (isRelayed && this.#segments?.job.id !== job.id && state.status === "running")
+    const isFirst = this.#segments?.job.id !== job.id || this.#segments.state === undefined;
+    if (isRelayed && isFirst && state.status === "running")
       this.detail("the storage service's relay continues the tasks, so this command may be stopped");
     this.#segments = { job, state };
     this.#draw();
@@ -131,8 +137,9 @@ export class JobScreen implements Disposable {
   #draw(): void {
     if (this.#shown === undefined || this.#held !== undefined) return;
     const { job, progress, since, before } = this.#shown;
-    const long = this.#segments?.job.id === job.id ? this.#segments.state : undefined;
-    if (long !== undefined) {
+    if (this.#segments?.job.id === job.id) {
+      const long = this.#segments.state;
+      if (long === undefined) return;
       const share = long.tasks.filter(({ status }) => status === "ended").length / long.tasks.length;
       this.#bar.tell(share, segmentsText(long), this.#isMinor(share));
       return;

@@ -116,6 +116,8 @@ export async function showRun(
   };
 
   const { signal } = context;
+  // Reading the results reports a failure of this.
+  if ((await job.longRun({ signal }).catch(() => undefined)) !== undefined) screen.expectSegments(job);
   try {
     return await runJob(conun, job, { policy, store: records, signal, onEvent, onAnswer: screen.heard });
   } catch (error) {

@@ -1,36 +1,56 @@
 /** How the run of a job's long tasks is shown. */
 import { roughCon } from "@conun/cli-kit";
 import type { LongRun, LongRunState, LongSegment, LongTask } from "@conun/sdk";
-import { isSuspended } from "@conun/vm";
+import { isSuspended, SegmentExit, trapName } from "@conun/vm";
 import { COMMAND } from "../../../name.ts";
 import { count, type Row, table, timeText } from "../../../output/output.ts";
 import { shortId } from "../job-id.ts";
+import { outcome } from "../results/results.ts";
 
 /** Tasks that `job describe` lists. */
 const LISTED = 20;
 
-const stepsText = (steps: bigint): string => `${Number(steps).toExponential(2).replace("e+", "e")} steps`;
+const stepsText = (steps: bigint): string =>
+  `${steps === 0n ? 0 : Number(steps).toExponential(2).replace("e+", "e")} steps`;
 
-/** Progress and cost so far, in one line. */
-export function segmentsText({ tasks, segments, steps, spent, left }: LongRunState): string {
-  const ended = tasks.filter(({ status }) => status === "ended").length;
-  const work = `${count(segments, "segment")}, ${stepsText(steps)}`;
-  return `${ended}/${tasks.length} results in, ${work}, spent ${roughCon(spent)}, ${roughCon(left)} left`;
+/** Whether a task has ended by itself, and not because its state has outgrown a checkpoint. */
+export function hasResult({ status, segments }: LongTask): boolean {
+  const leaf = segments.at(-1)?.result?.leaf;
+  return status === "ended" && !(leaf?.kind === "halted" && leaf.code === SegmentExit.stateTooLarge);
 }
 
-export function taskText({ status, final, steps, segments }: LongTask): string {
+const lackText = ({ reason, needed }: NonNullable<LongRunState["shortage"]>): string =>
+  reason === "gas" ? "no gas is left" : `${roughCon(needed, "up")} more is needed`;
+
+/** Progress and cost so far, in one line. */
+export function segmentsText({ tasks, segments, steps, spent, left, reserved, shortage }: LongRunState): string {
+  const held = reserved === 0n ? "" : ` (${roughCon(reserved)} of it reserved)`;
+  const money = `spent ${roughCon(spent)}, ${roughCon(left)} left${held}`;
+  const waits =
+    shortage &&
+    `; waiting until earlier segments are final: ${lackText(shortage)}; \`${COMMAND} job fund\` adds it now`;
+  const work = `${count(segments, "segment")}, ${stepsText(steps)}`;
+  return `${tasks.filter(hasResult).length}/${tasks.length} results in, ${work}, ${money}${waits ?? ""}`;
+}
+
+export function taskText(task: LongTask): string {
+  const { status, final, steps, segments } = task;
   const work = `${count(segments.filter(({ result }) => result !== undefined).length, "segment")}, ${stepsText(steps)}`;
-  if (status === "ended") return `ended after ${work}; ${final ? "final" : "not final"}`;
+  const leaf = segments.at(-1)?.result?.leaf;
+  if (status === "ended" && leaf !== undefined) {
+    const how = outcome({ ...leaf, trap: leaf.kind === "trapped" ? trapName(leaf.code) : undefined });
+    const why = hasResult(task) ? how : "its state is too large for a checkpoint";
+    return `${why === "ok" ? `ended after ${work}` : `failed after ${work}: ${why}`}; ${final ? "final" : "not final"}`;
+  }
   if (status === "unsolved") return `has no result after ${work}`;
   return `${status === "running" ? "continues" : "waits at a checkpoint"} after ${work}`;
 }
 
 export function segmentRows({ id, account }: LongRun, state: LongRunState): Row[] {
   const { status, paused, tasks } = state;
-  const fund = `\`${COMMAND} job fund ${shortId(id)} CON\` resumes it`;
-  const lack = paused?.reason === "gas" ? "no gas is left" : `${roughCon(paused?.needed ?? 0n, "up")} more is needed`;
+  const fund = `\`${COMMAND} job fund ${shortId(id)} AMOUNT\` resumes it`;
   return [
-    ["run", paused === undefined ? status : `paused: ${lack}; ${fund} until ${timeText(paused.keptUntil)}`],
+    ["run", paused === undefined ? status : `paused: ${lackText(paused)}; ${fund} until ${timeText(paused.keptUntil)}`],
     ["progress", segmentsText(state)],
     ["paid from", account],
     ...tasks.slice(0, LISTED).map((task): Row => [`task ${task.index}`, taskText(task)]),

@@ -8,6 +8,7 @@ import {
   type Progress,
   progressOf,
 } from "@conun/sdk";
+import { hasResult } from "./segments.ts";
 
 /** Where a job stands, in a word. */
 export type Standing = "waiting" | "running" | "not final" | "done" | "incomplete" | "cancelled" | "expired" | "paused";
@@ -35,7 +36,7 @@ export function standingBy(
 /** Where the run of a job's long tasks stands. */
 export function standingOfRun({ status, tasks }: LongRunState): Standing {
   const hasAllEnded = tasks.every((task) => task.status === "ended");
-  if (status === "finished") return hasAllEnded ? "done" : "incomplete";
+  if (status === "finished") return tasks.every(hasResult) ? "done" : "incomplete";
   return status === "running" && hasAllEnded ? "not final" : status;
 }
 
