@@ -1,6 +1,7 @@
 #!/usr/bin/env node
 import { fileURLToPath } from "node:url";
 import { endSoon, launch } from "@conun/worker-node/launch";
+import { nextCommand } from "./resident.ts";
 
 launch(fileURLToPath(import.meta.url), async () => {
   // Loading takes a moment; an interruption meanwhile ends the process as any later one does.
@@ -10,5 +11,7 @@ launch(fileURLToPath(import.meta.url), async () => {
   const ended = run(process.argv.slice(2));
   process.off("SIGINT", early).off("SIGTERM", early);
   process.exitCode = await ended;
+  for (let argv = await nextCommand(); argv !== undefined; argv = await nextCommand())
+    process.exitCode = await run(argv);
   endSoon();
 });

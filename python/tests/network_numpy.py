@@ -6,6 +6,7 @@ import unittest
 from tables import TABLES, assert_same_tables
 
 import conun
+from conun import resident
 
 
 class Numpy(unittest.TestCase):
@@ -25,3 +26,14 @@ class Numpy(unittest.TestCase):
 
         [(line, test, least)] = conun.map(fit, [6])
         self.assertEqual((len(line), line.slope, test.df, least.x.round(3).tolist()), (5, 2, 2, [6]))
+
+    def test_later_maps_run_in_the_same_process(self):
+        import numpy as np
+
+        self.assertEqual(list(conun.map(lambda top: int(np.arange(top).sum()), [4, 5])), [6, 10])
+        first = list(resident._idle)
+        self.assertEqual(list(conun.map(lambda top: int(np.arange(top).max()), [4, 5])), [3, 4])
+        # This function is too large to travel with the inputs, so the program differs.
+        table = np.arange(100_000)
+        self.assertEqual(list(conun.map(lambda index: int(table[index]), [7, 8])), [7, 8])
+        self.assertEqual((len(first), list(resident._idle)), (1, first))

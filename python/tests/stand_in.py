@@ -2,7 +2,7 @@
 
 Its jobs are folders in STAND_IN. Options that only it has: `--hang` computes nothing; `--forge FILE` gives that file
 as every output; `--correct` replaces the first result later; `--slow` has trial tasks that never end;
-`--refute` finds a forged segment after the last result.
+`--refute` finds a forged segment after the last result; `--stay` waits for a further command.
 """
 
 import base64
@@ -96,7 +96,7 @@ def run_map(script):
             return
     job = f"0x{os.urandom(32).hex()}"
     size = sum(map(len, inputs)) + sum(one.stat().st_size for one in Path(option("--files")).iterdir())
-    log("posted", job=job, tasks=len(inputs), budget=option("--budget"), bytes=size)
+    log("posted", job=job, tasks=len(inputs), budget=option("--budget"), bytes=size, pid=os.getpid())
     tell("posted", jobId=job)
     if "--slow" in sys.argv:
         tell("progress", text="0/3 results in, 7 checkpoints, spent 0.1 CON")
@@ -118,6 +118,12 @@ def run_map(script):
 if __name__ == "__main__":
     if sys.argv[2] == "map":
         run_map(sys.argv[3])
+        while "--stay" in sys.argv and os.environ["CONUN_RESIDENT"] == "1":
+            for stream in sys.stderr, sys.stdout:
+                print('{"event":"idle"}', file=stream, flush=True)
+            sys.argv[1:] = json.loads(sys.stdin.buffer.raw.readline().strip() or "[]")
+            if sys.argv[1:]:
+                run_map(sys.argv[3])
     else:
         log("settled", job=sys.argv[3])
         tell("cost", spent=str(SPENT), most=str(SPENT))

@@ -1,14 +1,20 @@
 import { type PinnedProgram, pin } from "@conun/vm";
 
 type Pinner = (program: Uint8Array) => Promise<PinnedProgram>;
+type QuickTest = (program: Uint8Array) => Promise<boolean>;
 
 let pinner: Pinner = async (program) => pin(program);
+let isQuick: QuickTest = async () => false;
 const pinned = new WeakMap<Uint8Array, Promise<PinnedProgram>>();
 
 /** Has programs pinned in a faster way, which gives the same; the Node entry has one. */
-export function pinBy(faster: Pinner): void {
+export function pinBy(faster: Pinner, isFasterQuick: QuickTest): void {
   pinner = faster;
+  isQuick = isFasterQuick;
 }
+
+/** Whether a valid program is known to be pinned quickly enough to do it before it is needed. */
+export const pinsQuickly = (program: Uint8Array): Promise<boolean> => isQuick(program);
 
 /** Pins bytes that their owner may have changed since the last time. Throws ProgramRefused. */
 export function pinAnew(program: Uint8Array): Promise<PinnedProgram> {

@@ -1,8 +1,11 @@
-import { isResumable, MAX_CHECKPOINT_BYTES, pin, TrapReason } from "@conun/vm";
+import { isResumable, MAX_CHECKPOINT_BYTES, pin, resumable, TrapReason } from "@conun/vm";
 import { expect } from "chai";
 import { mixed, mixer, mixerInput, readMixed } from "../../test/lib/programs.ts";
 import { until } from "../../test/lib/until.ts";
+import { withCustomSection } from "../../vm/src/wasm/sections.ts";
 import { ConunError, con, getJob } from "../src/index.ts";
+import { isQuickToPin, pinCached } from "../src/node/pin-cached.ts";
+import { pinBy } from "../src/pinning.ts";
 import { decodeExtension, ORDINARY_STEPS, PROVABLE_STEPS } from "../src/protocol/index.ts";
 import { gasFor } from "../src/requester/segments/funds.ts";
 import { THREAD_RUNTIME } from "../src/requester/verify/runtime.ts";
@@ -12,11 +15,11 @@ const NOTHING = new Uint8Array();
 const outOfSteps = (steps) => ({ kind: "trapped", code: TrapReason.outOfSteps, steps, output: NOTHING, log: NOTHING });
 const inputs = (count) => Array.from({ length: count }, (_, task) => mixerInput(10, task));
 
-/** Four threads on which every task outlasts a slice of three seconds, and then runs until the test ends it. */
-function slowRuntime() {
+/** Four threads on which every task outlasts a slice of some seconds, and then runs until the test ends it. */
+function slowRuntime(seconds = 3) {
   const held = [];
   const run = async (task) => {
-    if (task.limits.steps < PROVABLE_STEPS) return { ...outOfSteps(task.limits.steps), seconds: 3 };
+    if (task.limits.steps < PROVABLE_STEPS) return { ...outOfSteps(task.limits.steps), seconds };
     const { promise, resolve, reject } = Promise.withResolvers();
     task.signal.addEventListener("abort", () => reject(task.signal.reason));
     held.push({
@@ -44,6 +47,14 @@ describe("posting a job while its trial tasks run", function () {
     const account = (job) => getJob(conun.client, { jobId: job.id });
     return { conun, held: runtime.held, account };
   }
+
+  it("hashes a loaded program once for all its jobs", async () => {
+    const conun = await bench.conun(0, { deployment: bench.deployment });
+    const loaded = await conun.load(withCustomSection(mixer, "filling", new Uint8Array(2 ** 20)));
+    const first = await conun.prepare(loaded, inputs(1));
+    loaded.bytes.fill(1, -8); // hashing it again would give another manifest
+    expect((await conun.prepare(loaded, inputs(1))).spec.manifestDigest).to.equal(first.spec.manifestDigest);
+  });
 
   it("posts single tasks at the highest limit, and tops up the starter budget after the first success", async () => {
     const { conun, held, account } = await connect();
@@ -112,10 +123,11 @@ describe("posting a job while its trial tasks run", function () {
     const ENDLESS = [mixerInput(-1, 1), mixerInput(-1, 2)];
     const plain = pin(mixer).id;
     /** The plain program is slow. The resumable one really saves a checkpoint, seemingly at 10^9 steps a second. */
-    async function connectLong() {
-      const slow = slowRuntime();
+    async function connectLong(onSlice = () => undefined, sliceSeconds = 3) {
+      const slow = slowRuntime(sliceSeconds);
       const run = async (task) => {
         if (task.program.id === plain) return slow.run(task);
+        onSlice();
         const result = await THREAD_RUNTIME.run({ ...task, limits: { ...task.limits, steps: 2n ** 27n } });
         return { ...result, seconds: Number(result.steps) / 1e9 };
       };
@@ -135,6 +147,26 @@ describe("posting a job while its trial tasks run", function () {
       expect([job.spec.budget + left, await conun.balance()]).to.deep.equal([con("5"), before - con("5")]);
       expect(await job.cancel()).to.deep.equal({ refunded: con("5"), running: 0 });
       expect(await conun.balance()).to.equal(before);
+    });
+
+    it("takes one checkpoint while the trial still runs, and stores only the resumable program", async () => {
+      pinBy(pinCached, isQuickToPin);
+      const trialsAtSlice = [];
+      const { conun, held } = await connectLong(() => trialsAtSlice.push(held.map(({ signal }) => signal.aborted)));
+      const stored = [];
+      const onProgramStored = (bytes) => stored.push(bytes);
+      const { spec } = await conun.prepare(mixer, ENDLESS, { budget: con("5"), checkpoints: {}, onProgramStored });
+      expect(trialsAtSlice).to.deep.equal([[false, false]]);
+      expect([spec.programId, stored]).to.deep.equal([pin(resumable(mixer)).id, [resumable(mixer).length]]);
+    });
+
+    it("drops that checkpoint if the tasks end within the trial", async () => {
+      pinBy(pinCached, isQuickToPin);
+      const { conun, held } = await connectLong(() => {
+        for (const one of held) one.finish();
+      }, 0);
+      const { spec, measured } = await conun.prepare(mixer, inputs(2), { budget: con("5"), checkpoints: {} });
+      expect([spec.programId, measured.segments, measured.results.length]).to.deep.equal([plain, undefined, 2]);
     });
 
     it("a small budget shortens the segments; one that is too small for any is named when the task does not end", async () => {

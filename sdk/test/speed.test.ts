@@ -23,6 +23,7 @@ describe("the speed of a program", () => {
     expect(await speed()).to.equal(8e9);
     expect(await speed()).to.equal(8e9);
     expect(runs.map(({ isRepeat }) => isRepeat)).to.deep.equal([undefined, undefined, true]);
+    expect(runs.map(({ isCutOff }) => isCutOff)).to.deep.equal([undefined, undefined, true]);
   });
 
   it("does not count the seconds in which a sole short task was compiled", async () => {

@@ -13,6 +13,7 @@ from collections.abc import Callable, Iterator
 from pathlib import Path
 from typing import IO, Any
 
+from . import resident
 from .errors import ConunError
 from .launcher import find_command
 from .receiving import error_of
@@ -37,19 +38,13 @@ class Command:
 
     def __init__(self, arguments_in: Callable[[Path], list[str]]) -> None:
         """arguments_in: gives the words after `conun job`, and may write files into a folder that ends with it."""
-        program = find_command()
+        self._setting = resident.Setting.current()
         self._folder = tempfile.TemporaryDirectory(prefix="conun-")
         arguments = [*arguments_in(Path(self._folder.name)), "--stream", "--log-format", "json"]
-        self._process = subprocess.Popen(
-            [*program, "job", *arguments],
-            env={"CONUN_PYTHON": sys.executable, **os.environ},
-            stdin=subprocess.PIPE,
-            stdout=subprocess.PIPE,
-            stderr=subprocess.PIPE,
-            # Ctrl-C is ours: the command would leave its job running.
-            start_new_session=True,
-            creationflags=getattr(subprocess, "CREATE_NEW_PROCESS_GROUP", 0),
-        )
+        self._process = resident.start(self._setting, arguments)
+        # A process that was told to stop is not reused, and one that is reused is no longer ours to stop.
+        self._lock = threading.RLock()
+        self._is_stopped = self._is_released = False
         self._events: collections.deque[dict[str, Any]] = collections.deque()
         self._news = threading.Event()
         self._has_exited = False
@@ -75,40 +70,61 @@ class Command:
     def post(self) -> None:
         """Answers the event `trial`."""
         assert self._process.stdin
-        with contextlib.suppress(OSError, ValueError):
-            self._process.stdin.write(b"y")
-            self._process.stdin.flush()
+        with self._lock, contextlib.suppress(OSError, ValueError):
+            if not self._is_released:
+                self._process.stdin.write(b"y")
+                self._process.stdin.flush()
 
     def cancel(self) -> None:
         """Closing the pipe is not enough: a forked process may hold it too."""
         assert self._process.stdin
-        with contextlib.suppress(OSError, ValueError), self._process.stdin as pipe:
-            pipe.write(b"\n")
+        if self._claim_to_stop():
+            with contextlib.suppress(OSError, ValueError), self._process.stdin as pipe:
+                pipe.write(b"\n")
 
     def interrupt(self) -> None:
         """Ends the command as Ctrl-C would, which leaves its job running."""
+        if not self._claim_to_stop():
+            return
         with contextlib.suppress(OSError):
             if sys.platform == "win32":
                 self._process.send_signal(signal.CTRL_BREAK_EVENT)
             elif self._process.returncode is None:
                 os.killpg(self._process.pid, signal.SIGINT)
 
+    def _claim_to_stop(self) -> bool:
+        with self._lock:
+            self._is_stopped = True
+            return not self._is_released
+
     def _follow(self) -> None:
         try:
-            with self._folder, self._process as process:
+            with self._folder, contextlib.ExitStack() as ending:
+                process = ending.enter_context(self._process)
                 notes = threading.Thread(target=self._read, args=[process.stderr], daemon=True)
                 notes.start()
                 assert process.stdout
-                self._read(process.stdout)
+                is_idle = self._read(process.stdout)
                 notes.join()
+                with self._lock:
+                    self._is_released = is_idle and not self._is_stopped
+                if self._is_released:
+                    ending.pop_all()
+                    resident.keep(process, self._setting)
+                elif is_idle:
+                    resident.end(process)
         finally:
             self._has_exited = True
             self._news.set()
 
-    def _read(self, pipe: IO[bytes]) -> None:
+    def _read(self, pipe: IO[bytes]) -> bool:
+        """Returns whether the process stays for another command."""
         for line in pipe:
+            if line.rstrip() == b'{"event":"idle"}':
+                return True
             try:
                 self._events.append(json.loads(line))
             except ValueError:
                 self._events.append({"note": line.decode(errors="replace").rstrip()})
             self._news.set()
+        return False

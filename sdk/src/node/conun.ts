@@ -12,7 +12,7 @@ import { LocalRuntime } from "./local-runtime.ts";
 import { openNetwork } from "./members.ts";
 import type { NetworkDefinition } from "./networks.ts";
 import { paymentTurn } from "./payment-turn.ts";
-import { pinCached } from "./pin-cached.ts";
+import { isQuickToPin, pinCached } from "./pin-cached.ts";
 import { useProxy } from "./proxy.ts";
 import { buildProgram } from "./scripts/program.ts";
 
@@ -54,7 +54,7 @@ export class Conun extends BrowserConun {
     try {
       if (signer !== undefined && client.address !== undefined) assertKeyAllowed(client.address, client.chainId);
       if (client.address !== undefined) takeTurnsBy(client, paymentTurn(client));
-      pinBy(pinCached);
+      pinBy(pinCached, isQuickToPin);
       const storages = openStorages(resolved.storage, resolved.storageToken);
       const conun = new Conun(client, storages, resolved.loader ?? fileLoader);
       chosenRuntimes.set(client, resolved.runtime ?? conun.#runtime);

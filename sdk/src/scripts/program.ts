@@ -76,6 +76,11 @@ export interface ScriptOptions {
   readonly snapshot?: boolean | undefined;
   /** Where that is done, and kept; in this thread, and each time, if left out. */
   readonly preparer?: Preparer | undefined;
+  /**
+   * Called in place of packing a script with the numpy engine. It may return an earlier result of `pack` if `script`, which is
+   * all that the program depends on, is deeply equal to the one of that time.
+   */
+  readonly reuse?: ((script: unknown, pack: () => Promise<Uint8Array>) => Promise<Uint8Array>) | undefined;
 }
 
 const HERE: Preparer = { run: runHere, keep: (_, make) => make() };
@@ -107,9 +112,11 @@ export async function programOf({ name, bytes }: NamedProgram, options: ScriptOp
   };
   const { science = [], imports = [...packages.keys()].map((path) => `/${path}`) } =
     language === "python" ? pythonNeeds(source, modules, data.keys(), options.required) : {};
-  if (science.length > 0 && options.science !== undefined) {
-    const engine = { engine: "science", version: SCIENCE.wheel.sha256, ...(await options.science()) } as const;
-    return { bytes: await snapshotScript({ ...script, ...engine, imports }, preparer), name };
+  const { science: scienceFiles, reuse = (_, pack) => pack() } = options;
+  if (science.length > 0 && scienceFiles !== undefined) {
+    const whole = { ...script, engine: "science", version: SCIENCE.wheel.sha256, imports } as const;
+    const pack = async (): Promise<Uint8Array> => snapshotScript({ ...whole, ...(await scienceFiles()) }, preparer);
+    return { bytes: await reuse(whole, pack), name };
   }
   const needs312 = language === "python" && needsPython312(source, modules, data.keys(), options.required);
   const module = (needs312 && options.python312) || (() => options.engine(language));

@@ -8,7 +8,7 @@ import { isVariable } from "../wasm/initial.ts";
 import { Reader } from "../wasm/reader.ts";
 import { DATA_SECTION, GLOBAL_SECTION, MEMORY_SECTION, sectionsOf } from "../wasm/sections.ts";
 import { DiskCache } from "./disk-cache.ts";
-import { decodeCode, type PinnedCode, pinCode, pinWithCode, withoutData } from "./pinned-code.ts";
+import { decodeCode, type PinnedCode, pinCode, pinningCost, pinWithCode, withoutData } from "./pinned-code.ts";
 import { regionRoot } from "./region-roots.ts";
 
 /**
@@ -46,6 +46,13 @@ export class CodeCache {
   /** What `pin` gives, made in this thread. Throws ProgramRefused. */
   async pin(program: Uint8Array): Promise<PinnedProgram> {
     return (await this.pinWith(program, () => pinCode(withoutData(program)))) ?? pin(program);
+  }
+
+  /** Whether {@link pin} takes about a second at most: the program's code is small, or cached. */
+  async isQuick(program: Uint8Array): Promise<boolean> {
+    if (pinningCost(program).seconds <= 1) return true;
+    const key = keyOf(program);
+    return key !== undefined && (this.#inUse.get(key)?.deref() !== undefined || (await this.#files.has(key)));
   }
 
   /**

@@ -218,6 +218,14 @@ describe("the cache of pinned code", function () {
     expect((await new CodeCache(folder).pin(other)).id).to.equal(pin(other).id);
   });
 
+  it("calls pinning quick only for little code, or code that it has", async () => {
+    const much = program(`(func (export "_start") ${"(drop (f64.const 1))".repeat(120_000)})`);
+    const cache = new CodeCache(folder);
+    expect([await cache.isQuick(echo), await cache.isQuick(much)]).to.deep.equal([true, false]);
+    await cache.codeOf(much, () => Uint8Array.of(1));
+    expect([await cache.isQuick(much), await cache.isQuick(resumable(much))]).to.deep.equal([true, false]);
+  });
+
   it("reads a file of several parts, unless a late one is damaged or missing", async () => {
     const [files, key, bytes] = [new DiskCache(folder, "big", 2 ** 30), "0".repeat(64), randomBytes(17 * 2 ** 20)];
     await files.keep(key, () => bytes);

@@ -1,6 +1,14 @@
 /** `conun job map --stream`: a map for another program, which reads lines of JSON and holds our standard input. */
 
-import { getJob, type Job, type JobId, type Repost, type RunSummary, type TaskResult } from "@conun/sdk";
+import {
+  getJob,
+  type Job,
+  type JobId,
+  type LoadedProgram,
+  type Repost,
+  type RunSummary,
+  type TaskResult,
+} from "@conun/sdk";
 import type { Conun } from "@conun/sdk/node";
 import { ratesOf } from "@conun/sdk/protocol";
 import { splitOutput } from "@conun/vm/pack";
@@ -9,6 +17,7 @@ import { cliError } from "../../errors.ts";
 import type { Context } from "../../globals.ts";
 import { COMMAND } from "../../name.ts";
 import { toJson } from "../../output/output.ts";
+import { loadOnce, mayStay, offerToStay } from "../../resident.ts";
 import { programAt, type SourceOptions } from "../program/source.ts";
 import type { InputSource } from "./inputs/inputs.ts";
 import { withInputs } from "./inputs/with-inputs.ts";
@@ -38,13 +47,14 @@ export async function streamCommand(given: Context, program: string, options: St
   }
   using reader = watchReader();
   const context = { ...given, signal: AbortSignal.any([given.signal, reader.gone]) };
+  let completed: LoadedProgram | undefined;
   await withInputs(context, program, options, async (opened, bar) => {
     // Before an engine is fetched: the network may not be there.
     await using conun = await connect(given, { signer: "required" });
     const yes = context.yes || ratesOf(conun.client.chainId, conun.client.money).playMoney;
     const imports: string[] = [];
     const place = await programAt(context, program, options, (paths) => imports.push(...paths));
-    const loaded = await loadTold(context, conun, place);
+    const loaded = await loadOnce(place, () => loadTold(context, conun, place));
     const { inputs } = await findRowForm(context, conun, loaded, opened, options);
     const warnOfFiles = fileWarning(context);
     const review: MapOrder["review"] = async ({ tried = [], trial }) => {
@@ -83,6 +93,7 @@ export async function streamCommand(given: Context, program: string, options: St
     const repost = { ...repostOptions(context, options), onRepost };
     try {
       await tellResults(context, conun, job, { ...options, final: true, repost, hasTrial }, warnOfFiles);
+      completed = loaded;
     } catch (error) {
       if (!reader.gone.aborted) throw error;
       for (const id of posted) {
@@ -95,6 +106,7 @@ export async function streamCommand(given: Context, program: string, options: St
       }
     }
   });
+  if (completed !== undefined && !context.signal.aborted) offerToStay(completed);
 }
 
 /** A task that fails is a result like others. @throws As `waitFor`, and where tasks stay without a result. */
@@ -186,7 +198,13 @@ export function watchReader(): Reader {
       signal.addEventListener("abort", () => reject(signal.reason), { once: true });
       approve = resolve;
     });
-  process.stdin.on("data", hear).on("end", leave).on("error", leave);
+  process.stdin.on("data", hear).on("end", leave).on("error", leave).resume();
+  if (process.stdin.readableEnded) leave();
   for (const stream of [process.stdout, process.stderr]) stream.removeAllListeners("error").on("error", leave);
-  return { gone: gone.signal, approval, [Symbol.dispose]: () => void process.stdin.destroy() };
+  const release = (): void => {
+    if (mayStay() && !gone.signal.aborted)
+      process.stdin.off("data", hear).off("end", leave).off("error", leave).pause();
+    else process.stdin.destroy();
+  };
+  return { gone: gone.signal, approval, [Symbol.dispose]: release };
 }

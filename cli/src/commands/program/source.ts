@@ -6,6 +6,7 @@ import { type Command, Option } from "commander";
 import { cliError } from "../../errors.ts";
 import type { Context } from "../../globals.ts";
 import { doing } from "../../output/activity.ts";
+import { mayStay, reuse } from "../../resident.ts";
 import { describeClockSeed } from "../job/plan/clock-seed.ts";
 import { following } from "./following.ts";
 
@@ -69,6 +70,7 @@ export async function readProgram(
     language: lang,
     snapshot,
     requirements,
+    reuse: mayStay() ? reuse : undefined,
     onFetch: ({ name, version }) => out.note(`downloading ${name} (${version}), once for this machine`),
     onModules: (paths) => {
       onModules?.(paths);

@@ -7,11 +7,11 @@ import { pinBy } from "../../pinning.ts";
 import type { NamedProgram } from "../../requester/plan/program.ts";
 import { PYTHON_312 } from "../../scripts/engines.ts";
 import { withData } from "../../scripts/files.ts";
-import { languageOf, programOf } from "../../scripts/program.ts";
+import { languageOf, programOf, type ScriptOptions } from "../../scripts/program.ts";
 import { foreignImports, type PythonPackages } from "../../scripts/python-needs.ts";
 import { decodeText } from "../../scripts/text.ts";
 import type { Following } from "../packages/progress.ts";
-import { pinCached } from "../pin-cached.ts";
+import { isQuickToPin, pinCached } from "../pin-cached.ts";
 import { findDeclaration } from "../requirements/declared.ts";
 import { reviewBundle, reviewSources } from "../upload/sources.ts";
 import { type EngineOptions, engineOf, openEngine } from "./engines.ts";
@@ -20,7 +20,7 @@ import { bundled } from "./javascript.ts";
 import { modulesBeside } from "./modules.ts";
 import { nodePreparer } from "./preparer.ts";
 
-export interface BuildOptions extends EngineOptions, Following {
+export interface BuildOptions extends EngineOptions, Following, Pick<ScriptOptions, "reuse"> {
   /** A folder whose files the program finds below `/data`, or one file. */
   readonly files?: string | undefined;
   /** Language of a script whose name does not tell; with it the place may be the script's text itself. */
@@ -58,7 +58,7 @@ const NAMES: Readonly<Record<ScriptLanguage, string>> = {
  */
 export async function buildProgram(place: string, options: BuildOptions = {}): Promise<NamedProgram> {
   const { language, signal, snapshot } = options;
-  pinBy(pinCached); // an engine is pinned for its snapshot: whoever posts the program need not do that again
+  pinBy(pinCached, isQuickToPin); // an engine is pinned for its snapshot: whoever posts the program need not do that again
   const path = place.startsWith("file:") ? fileURLToPath(place) : place;
   const compiled =
     language === undefined && !path.endsWith(".wasm") && !languageOf(path) && (await fromSources(path, options));
@@ -83,7 +83,7 @@ export async function buildProgram(place: string, options: BuildOptions = {}): P
   const required =
     written === "python" ? await requiredBy(found && path, source.bytes, modules, files, options) : undefined;
   return programOf(source, {
-    ...{ language, files, modules, required, snapshot },
+    ...{ language, files, modules, required, snapshot, reuse: options.reuse },
     engine: (needed) => engineOf(needed, options),
     science: async () => (await import("./science.ts")).scienceFiles(options),
     python312: () => openEngine(PYTHON_312, options),

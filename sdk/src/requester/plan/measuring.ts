@@ -129,10 +129,15 @@ export class Measuring {
     return early;
   }
 
-  /** In place of {@link largest}, which may follow: the tasks that do not end within the trial's steps, or else these seconds. */
-  async unfinished(sizes: InputSizes, seconds: number): Promise<Unfinished | undefined> {
+  /**
+   * In place of {@link largest}, which may follow: the tasks that do not end within the trial's steps, or else these seconds.
+   *
+   * @param afterSlice Seconds that they get in any case, however long their slice took.
+   */
+  async unfinished(sizes: InputSizes, seconds: number, afterSlice = 0): Promise<Unfinished | undefined> {
     const { ended } = await this.#startAll(sizes);
-    await (this.#trialSteps === undefined ? this.#computed(ended, 1000 * seconds) : ended);
+    const least = afterSlice > 0 ? afterSlice + (this.#slice?.seconds ?? 0) : 0;
+    await (this.#trialSteps === undefined ? this.#computed(ended, 1000 * Math.max(seconds, least)) : ended);
     this.#signal.throwIfAborted();
     const [first, ...others] = this.#unfinished.values();
     const soFar = first && this.#lowerBounds();

@@ -9,6 +9,7 @@ import {
 } from "@conun/vm";
 import { ConunError } from "../../errors/error.ts";
 import { failure } from "../../errors/failure.ts";
+import { pinsQuickly } from "../../pinning.ts";
 import { formatCon, max, min } from "../../protocol/amounts.ts";
 import type { JobSpec } from "../../protocol/market.ts";
 import { NOBODY, ZERO_HASH } from "../../protocol/primitives.ts";
@@ -34,6 +35,10 @@ export const SEGMENT_SECONDS = { usual: 120, least: 15 } as const;
 const TRIAL_SECONDS = 5;
 /** Seconds of the slice that shows the speed and the size of a checkpoint. */
 const SLICE_SECONDS = 2;
+/** The slice starts this many seconds before the trial ends, if a thread is free for it. */
+const SLICE_LEAD_SECONDS = 3.5;
+/** Preparing the slice blocks this thread, so the trial's processes first get this long to receive their program. */
+const HEAD_START_SECONDS = 0.5;
 /** A segment lasts this many times as long as uploading and downloading its checkpoint. */
 const TIMES_TRANSFER = 20;
 const BYTES_PER_SECOND = 20e6;
@@ -89,10 +94,27 @@ const resumables = new WeakMap<LoadedProgram, Promise<LoadedProgram>>();
 
 /** The program that suspends itself. Throws `PROGRAM_REFUSED` if it cannot be made to. */
 export function resumableOf(program: LoadedProgram): Promise<LoadedProgram> {
-  const loaded =
-    resumables.get(program) ?? loadProgram({ bytes: resumable(program.bytes), name: program.name }, undefined);
+  return resumables.get(program) ?? loadResumable(program, resumable(program.bytes));
+}
+
+function loadResumable(program: LoadedProgram, bytes: Uint8Array): Promise<LoadedProgram> {
+  const loaded = loadProgram({ bytes, name: program.name }, undefined);
   resumables.set(program, loaded);
   return loaded;
+}
+
+/** As {@link resumableOf}, but undefined if it fails, or would take long: an engine takes minutes the first time. */
+async function resumableIfQuick(program: LoadedProgram): Promise<LoadedProgram | undefined> {
+  if (resumables.has(program)) return resumableOf(program).catch(() => undefined);
+  const bytes = resumable(program.bytes);
+  return (await pinsQuickly(bytes)) ? loadResumable(program, bytes).catch(() => undefined) : undefined;
+}
+
+/** A run of the resumable program until its first checkpoint. */
+interface Slice {
+  readonly task: number;
+  readonly ended: Promise<Ended | undefined>;
+  stop(): void;
 }
 
 /** Whether a job runs this program, with or without checkpoints. */
@@ -114,6 +136,7 @@ export class SegmentMeasuring {
   readonly #trialSeconds: number;
   #first: readonly SizedTask[] = [];
   #measuring: Measuring;
+  #slice: Slice | undefined;
 
   /** @param requireKey Throws `RUN_KEY_INVALID` if the signer cannot control a run. */
   constructor(
@@ -146,13 +169,8 @@ export class SegmentMeasuring {
 
   /** @throws As `Measuring.largest`; `STATE_TOO_LARGE`, `PROGRAM_REFUSED` or `BUDGET_TOO_SMALL` if a task needs checkpoints and cannot have them. */
   async largest(...[sizes, mayStop]: Parameters<Measuring["largest"]>): Promise<Measurement | undefined> {
-    const unfinished = await this.#measuring.unfinished(sizes, this.#trialSeconds);
-    if (unfinished === undefined) return this.#measuring.largest(sizes);
-    const planned = await this.#plan(unfinished, sizes).catch((error: unknown) => {
-      if (this.#isNamed || !isObstacle(error)) throw error;
-      this.#options.onCheckpointsRefused?.(error);
-      return error;
-    });
+    const planned = await this.#planIfLong(sizes).finally(() => this.#slice?.stop());
+    if (planned === "short") return this.#measuring.largest(sizes);
     if (planned !== undefined && !(planned instanceof ConunError)) return planned;
     if (!this.#measuring.runsToEnd) {
       this.#measuring.stop();
@@ -166,11 +184,43 @@ export class SegmentMeasuring {
 
   stop(): void {
     this.#measuring.stop();
+    this.#slice?.stop();
+  }
+
+  /** @returns As `#plan`, or the obstacle to checkpoints; `short` if all tasks end within the trial. */
+  async #planIfLong(sizes: InputSizes): Promise<Measurement | ConunError | "short" | undefined> {
+    if (this.#measuring.runsToEnd && this.#trialSeconds >= TRIAL_SECONDS) await this.#prepareSlice(sizes);
+    const unfinished = await this.#measuring.unfinished(sizes, this.#trialSeconds);
+    if (unfinished === undefined) return "short";
+    return this.#plan(unfinished, sizes).catch((error: unknown) => {
+      if (this.#isNamed || !isObstacle(error)) throw error;
+      this.#options.onCheckpointsRefused?.(error);
+      return error;
+    });
+  }
+
+  /** Uses the end of the trial for what a long task needs next. */
+  async #prepareSlice(sizes: InputSizes): Promise<void> {
+    const likely = await this.#measuring.unfinished(sizes, this.#trialSeconds - SLICE_LEAD_SECONDS, HEAD_START_SECONDS);
+    if (likely === undefined || likely.tasks.length >= this.#runtime.threads) return;
+    await this.#timed(likely.soFar);
+    const program = await resumableIfQuick(this.#program);
+    if (program !== undefined) this.#startSlice(program, likely);
+  }
+
+  /** Starts the slice of the first unfinished task, unless that was done. */
+  #startSlice(program: LoadedProgram, { tasks: [task], soFar }: Unfinished): Slice {
+    if (this.#slice?.task === task.index) return this.#slice;
+    this.#slice?.stop();
+    const measuring = new Measuring(program, this.#segmentOptions, this.#runtime);
+    const ended = this.#runSlice(measuring, task, this.#speedOf({ steps: soFar.meanSteps, seconds: soFar.seconds }));
+    ended.catch(() => undefined); // nobody listens unless the task is long
+    this.#slice = { task: task.index, ended, stop: () => measuring.stop() };
+    return this.#slice;
   }
 
   /** @returns Undefined if the task is not long after all, or this machine cannot run its slice. */
   async #plan({ tasks, soFar }: Unfinished, sizes: InputSizes): Promise<Measurement | undefined> {
-    const [task] = tasks;
     if (sizes.count > LONG_RUN_LIMITS.tasks) {
       const hint = "Split the inputs into several jobs.";
       throw failure("ARGUMENT_INVALID", `A job with checkpoints has at most ${LONG_RUN_LIMITS.tasks} tasks.`, { hint });
@@ -181,10 +231,8 @@ export class SegmentMeasuring {
     await this.#requireKey?.();
     const program = await resumableOf(this.#program);
     this.#measuring.stop();
-    const limits = { ...this.#options.limits, outputBytes: this.#outputBytes };
-    const options = { ...this.#options, limits };
-    this.#measuring = new Measuring(program, options, this.#runtime);
-    const slice = await this.#slice(task, plainSpeed).finally(() => this.#measuring.stop());
+    const options = this.#segmentOptions;
+    const slice = await this.#startSlice(program, { tasks, soFar }).ended;
     if (slice === undefined || !isSuspended(slice)) return undefined;
     const { length, pages, inputBytes, printedBytes } = readCheckpoint(slice.output);
     const bounds = await this.#timed(soFar);
@@ -209,21 +257,25 @@ export class SegmentMeasuring {
   }
 
   /** Runs the resumable program until its first checkpoint. */
-  async #slice(task: SizedTask, speed: number): Promise<Ended | undefined> {
+  async #runSlice(measuring: Measuring, task: SizedTask, speed: number): Promise<Ended | undefined> {
     const { steps: named = PROVABLE_STEPS } = this.#options.checkpoints || {};
     const usual = max(SHORT_STEPS, stepsIn(Math.min(SLICE_SECONDS, this.#trialSeconds), speed));
     const steps = min(max(named, leastSegmentSteps(0)), usual);
     const most = steps + this.#leastSteps;
-    let slice = await this.#measuring.run(task, steps);
+    let slice = await measuring.run(task, steps);
     // With much memory, these steps do not pay for a checkpoint.
     while (slice !== undefined && isOutOfSteps(slice) && slice.limit < most)
-      slice = await this.#measuring.run(task, min(most, 3n * slice.limit));
+      slice = await measuring.run(task, min(most, 3n * slice.limit));
     if (slice !== undefined && isOutOfSteps(slice))
       throw failure("PROGRAM_REFUSED", `Task ${task.index} runs code in which it cannot save a checkpoint.`, {
         hint: "Split its work into several inputs.",
       });
     if (slice?.kind === "halted" && slice.code === SegmentExit.stateTooLarge) throw stateTooLarge(task.index);
     return slice;
+  }
+
+  get #segmentOptions(): EstimateOptions {
+    return { ...this.#options, limits: { ...this.#options.limits, outputBytes: this.#outputBytes } };
   }
 
   /** State may grow, so the limit holds any checkpoint, not only that of the slice. */

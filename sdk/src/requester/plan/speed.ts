@@ -40,7 +40,7 @@ export class SpeedMeter implements TaskRuntime {
     // A fault is billed at the step limit, not at the steps that ran.
     if (steps < TIMED_STEPS || !(cpuSeconds > 0) || (kind === "trapped" && !isOutOfSteps(result))) return result;
     const isBrief = task.limits.steps <= SHORT_STEPS && cpuSeconds < SETTLED_SECONDS;
-    if (this.#timings.length === 0 && isBrief) this.#cold = task;
+    if (this.#timings.length === 0 && isBrief) this.#cold = isOutOfSteps(result) ? { ...task, isCutOff: true } : task;
     this.#timings.push({ steps: Number(steps), cpuSeconds });
     return result;
   }

@@ -24,7 +24,7 @@ import { heldWindowSeconds } from "../../protocol/windows.ts";
 import type { ExpectedJob } from "../../storage/outputs/push.ts";
 import { publishInputs } from "../../storage/publish/inputs.ts";
 import { publishJobManifest, publishProgram } from "../../storage/publish/objects.ts";
-import type { Storage } from "../../storage/storage.ts";
+import type { Storage, Stored } from "../../storage/storage.ts";
 import type { EstimateOptions, MapOptions } from "../options.ts";
 import { LEAST_BATCHES } from "../plan/batching.ts";
 import { type CostEstimate, estimateCost, little } from "../plan/cost.ts";
@@ -162,9 +162,10 @@ async function storeAndPlan(
   const soFar = await measuring?.first(first);
   if (soFar !== undefined) options.onMeasured?.(soFar);
   signal?.throwIfAborted();
-  const publish = ({ bytes }: LoadedProgram) => publishProgram(bytes, storage, { signal }, options.onProgramStored);
-  const likely = await plannedProgram(given, soFar);
-  const storedFirst = await publish(likely);
+  // A task that still runs may need the resumable program, which shares no block with the plain one.
+  const isUndecided = measuring !== undefined && soFar === undefined && allowsSegments(options, chain);
+  const likely = isUndecided ? undefined : await plannedProgram(given, soFar);
+  const storedFirst = likely && (await storeProgram(likely, storage, options));
   const { checkpoint, onStored: onProgress } = options;
   const before = typeof checkpoint === "function" ? await checkpoint(given.name) : checkpoint;
   const hashesAll = (before?.stored.size ?? 0) === 0;
@@ -173,7 +174,7 @@ async function storeAndPlan(
   const measured = await measuring?.largest(sizes(), earlyRule(client, options, chain, published.taskCount));
   if (soFar === undefined && measured !== undefined) options.onMeasured?.(measured);
   const program = await plannedProgram(given, measured);
-  const stored = program === likely ? storedFirst : await publish(program);
+  const stored = (program === likely && storedFirst) || (await storeProgram(program, storage, options));
   lastStored.set(client, {
     cid: stored.cid,
     bytes: program.bytes,
@@ -219,6 +220,16 @@ async function storeAndPlan(
     ...(trial && { trial }),
     ...(isLong && { runBudget: rest }),
   };
+}
+
+const programCids = new WeakMap<LoadedProgram, string>();
+
+/** A program that was stored before is hashed again only if the storage lacks it. */
+async function storeProgram(program: LoadedProgram, storage: Storage, options: MapOptions): Promise<Stored> {
+  const known = { signal: options.signal, cid: programCids.get(program) };
+  const stored = await publishProgram(program.bytes, storage, known, options.onProgramStored);
+  programCids.set(program, stored.cid);
+  return stored;
 }
 
 /** The program that a job runs: the resumable one if its tasks were found to need checkpoints. */

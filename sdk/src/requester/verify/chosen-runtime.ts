@@ -8,6 +8,8 @@ export interface TaskRun {
   readonly limits: TaskLimits;
   /** It has run before, and is now timed: it should run where its code is already optimised. */
   readonly isRepeat?: boolean | undefined;
+  /** It is known to run out of steps, so the speculative form, which has no result then, need not run. */
+  readonly isCutOff?: boolean | undefined;
   /** The program saves checkpoints, so a run with a lower step limit says nothing about its result. */
   readonly isResumable?: boolean | undefined;
   readonly signal?: AbortSignal | undefined;

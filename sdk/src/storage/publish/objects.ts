@@ -32,7 +32,7 @@ export async function publishProgram(
     throw storageError("STORAGE_TOO_LARGE", `The program has ${program.length} bytes, more than ${MAX_PROGRAM_BYTES}.`);
   }
   const isSmall = program.length <= LEAF_BYTES;
-  const cid = isSmall ? undefined : await contentCid(program);
+  const cid = isSmall ? undefined : (options?.cid ?? (await contentCid(program)));
   const put = (how: PutOptions): Promise<Stored> =>
     storage.put(isSmall || onProgress === undefined ? program : told(program, onProgress), { ...options, ...how });
   const stored = await put({ onlyMissing: true, cid }).catch((error: unknown) => {

@@ -1,0 +1,72 @@
+/** Keeps the process of a streamed map for its reader's next one, with the numpy engine packed, pinned and compiled. */
+import { isDeepStrictEqual } from "node:util";
+import type { LoadedProgram, NamedProgram } from "@conun/sdk";
+import type { BuildOptions } from "@conun/sdk/node";
+
+/** The reader ends an idle process much sooner, unless it has died and a fork of it holds the pipe. */
+const MAX_IDLE_MS = 600_000;
+
+let built: { readonly script: unknown; readonly bytes: Uint8Array } | undefined;
+let loaded: LoadedProgram | undefined;
+let isOffered = false;
+
+/** Whether the reader can send a further command. */
+export const mayStay = (): boolean => process.env.CONUN_RESIDENT === "1";
+
+/** Packs a script unless it equals the last one. Nothing in this process changes the bytes. */
+export const reuse: NonNullable<BuildOptions["reuse"]> = async (script, pack) => {
+  if (built === undefined || !isDeepStrictEqual(built.script, script)) built = { script, bytes: await pack() };
+  return built.bytes;
+};
+
+/** Loads a program of {@link reuse} once. The last one is held while the next is loaded, so that they share their code. */
+export async function loadOnce(
+  program: NamedProgram | string,
+  load: () => Promise<LoadedProgram>,
+): Promise<LoadedProgram> {
+  if (typeof program === "string" || program.bytes !== built?.bytes) return load();
+  if (loaded?.bytes !== program.bytes) loaded = await load();
+  return loaded;
+}
+
+/** Called when a map is complete. The process stays only if it holds that map's program. */
+export function offerToStay(program: LoadedProgram): void {
+  isOffered = program === loaded;
+}
+
+/** The arguments of the next command, which come as a line of JSON. Undefined if the process is to end. */
+export async function nextCommand(): Promise<string[] | undefined> {
+  if (!isOffered || !process.stdin.readable) return undefined;
+  isOffered = false;
+  for (const stream of [process.stderr, process.stdout]) stream.write('{"event":"idle"}\n');
+  const line = await readLine();
+  try {
+    const words: unknown = JSON.parse(line);
+    return Array.isArray(words) && words.every((word) => typeof word === "string") ? words : undefined;
+  } catch {
+    return undefined;
+  }
+}
+
+/** Empty if none comes. What follows the line stays unread, unlike with `readline`: it cancels the command. */
+function readLine(): Promise<string> {
+  const { stdin } = process;
+  return new Promise((resolve) => {
+    let read = Buffer.alloc(0);
+    const finish = (line: string): void => {
+      clearTimeout(timer);
+      stdin.off("data", take).off("end", giveUp).off("error", giveUp).pause();
+      resolve(line);
+    };
+    const giveUp = (): void => finish("");
+    const take = (data: Buffer): void => {
+      read = Buffer.concat([read, data]);
+      const end = read.indexOf("\n");
+      if (end < 0) return;
+      finish(read.toString("utf8", 0, end));
+      if (end + 1 < read.length) stdin.unshift(read.subarray(end + 1));
+    };
+    const timer = setTimeout(giveUp, MAX_IDLE_MS);
+    stdin.on("data", take).on("end", giveUp).on("error", giveUp).resume();
+  });
+}
