@@ -23,6 +23,17 @@ import numpy as np
 a = np.random.default_rng(1).random((900, 900))
 print((a @ a).sum(), np.linalg.eigvalsh(a + a.T)[-1], np.sort(np.exp(a).ravel())[1000], sys.stdin.read())
 sys.exit(3)`;
+const SCIENCE = `import sys
+import numpy as np
+import pandas as pd
+from scipy.integrate import solve_ivp
+from sklearn.ensemble import RandomForestRegressor
+table = pd.DataFrame(np.random.default_rng(1).random((5000, 8)), columns=list("abcdefgh"))
+forest = RandomForestRegressor(50, max_depth=12, random_state=1).fit(table, table.a * table.b + table.c)
+path = solve_ivp(lambda t, y: [y[1], -np.sin(y[0])], [0, 100], [1, 0], rtol=1e-9)
+print(forest.predict(table).sum(), path.y[0, -1], table.groupby(table.a > 0.5).b.mean(), sys.stdin.read())
+sys.exit(3)`;
+const SCRIPTS = { "without packages": PLAIN, "with numpy": NUMPY, "with pandas, scipy and scikit-learn": SCIENCE };
 
 describe("Python in segments", function () {
   this.timeout(1_200_000);
@@ -34,7 +45,7 @@ describe("Python in segments", function () {
   });
   after(() => Promise.all([pool.stop(), rm(folder, { recursive: true })]));
 
-  for (const [name, script] of Object.entries({ "without packages": PLAIN, "with numpy": NUMPY })) {
+  for (const [name, script] of Object.entries(SCRIPTS)) {
     it(`ends like one run, ${name}`, async () => {
       await writeFile(join(folder, "task.py"), script);
       const { bytes } = await buildProgram(join(folder, "task.py"));

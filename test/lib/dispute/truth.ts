@@ -2,17 +2,18 @@ import { type Hex, type Job, type JobMaterial, type JobSpec, storageSource } fro
 import { httpStorage, type TaskResult } from "@conun/sdk/storage";
 import {
   type CompiledProgram,
-  compileProgram,
   type Image,
   initialOpening,
   lower,
   outputRoot,
-  pin,
+  type PinnedProgram,
   type ResultLeaf,
   Runner,
   TaskTrace,
   toHex,
 } from "@conun/vm";
+import { compileOnce } from "../../../sdk/src/dispute/programs.ts";
+import { pinOnce } from "../../../sdk/src/pinning.ts";
 import type { Stage } from "../scenario.ts";
 
 /** One task of a job: its input, and what truly becomes of it. */
@@ -35,17 +36,18 @@ export class Truth {
   readonly #runner = new Runner();
   readonly #tasks = new Map<number, Promise<Task>>();
 
-  private constructor({ spec, program, inputs }: JobMaterial) {
-    const { module } = pin(program);
+  private constructor({ spec, inputs }: JobMaterial, { module }: PinnedProgram, compiled: CompiledProgram) {
     this.spec = spec;
     this.#image = lower(module);
-    this.#compiled = compileProgram(module);
+    this.#compiled = compiled;
     this.#inputs = inputs;
   }
 
   static async of({ market, requester }: Stage, { id }: Job): Promise<Truth> {
     const storages = { storage: httpStorage({ url: market.storage.url }), providers: [] };
-    return new Truth(await storageSource(requester.client, storages).job(id));
+    const material = await storageSource(requester.client, storages).job(id);
+    const pinned = await pinOnce(material.program);
+    return new Truth(material, pinned, await compileOnce(pinned));
   }
 
   task(index: number): Promise<Task> {

@@ -5,6 +5,7 @@ import { headOf } from "../wasm/sections.ts";
 import { broken, failureOf, MAX_MODULE_BYTES, readPinned } from "./answers.ts";
 import type { CodeCache } from "./code-cache.ts";
 import { decodeJson, encodeJson, encodeRun, framePieces, joinParts, KEPT_IMAGES, Kind, keep } from "./frames.ts";
+import { growthOf } from "./pinned-code.ts";
 import { type ExecutorProcess, ProcessGone } from "./process.ts";
 import type { TraceAnswer, TraceRequest } from "./trace-frames.ts";
 
@@ -27,7 +28,7 @@ const FOR_A_MEGABYTE = { code: 0.25, data: 0.04 } as const;
 /** Seconds that a process takes before it can tell anything of a valid program's traces, roughly. */
 export function loweringSeconds(program: Uint8Array): number {
   const code = headOf(program).length;
-  return (FOR_A_MEGABYTE.code * code + FOR_A_MEGABYTE.data * (program.length - code)) / 1e6;
+  return (FOR_A_MEGABYTE.code * growthOf(program) * code + FOR_A_MEGABYTE.data * (program.length - code)) / 1e6;
 }
 
 /** One process that holds traces, and works on their questions in turn. Where it is lost, another begins them anew. */

@@ -2,8 +2,18 @@ import { mkdtemp, rm } from "node:fs/promises";
 import { getPriority, tmpdir } from "node:os";
 import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
-import { codeChunk, HostFailure, initialOpening, inputRegion, lower, pin, TaskTrace, VmError } from "@conun/vm";
-import { CodeCache, type TracedTask, TracePool } from "@conun/vm/pool";
+import {
+  codeChunk,
+  HostFailure,
+  initialOpening,
+  inputRegion,
+  lower,
+  pin,
+  resumable,
+  TaskTrace,
+  VmError,
+} from "@conun/vm";
+import { CodeCache, loweringSeconds, type TracedTask, TracePool } from "@conun/vm/pool";
 import { expect } from "chai";
 import { pinCode } from "../../src/pool/pinned-code.ts";
 import { withCustomSection } from "../../src/wasm/sections.ts";
@@ -97,5 +107,11 @@ describe("traces in processes of their own", function () {
       .to.be.instanceOf(VmError)
       .and.include({ code: "pool-stopped" });
     expect(pool.pids).to.deep.equal([]);
+  });
+});
+
+describe("the estimated time of lowering", () => {
+  it("allows for the code that checkpoints add", () => {
+    expect(loweringSeconds(resumable(echo)) / loweringSeconds(echo)).to.be.within(1.9, 2.1);
   });
 });
