@@ -3,7 +3,7 @@ import type { Checker } from "../wasm/checker.ts";
 import { CLAUSE, type Code } from "../wasm/code.ts";
 import { encodeValue } from "../wasm/encode.ts";
 import { Op } from "../wasm/opcodes.ts";
-import type { RewrittenBody } from "../wasm/places.ts";
+import { packPlaces, type RewrittenBody } from "../wasm/places.ts";
 import { type Body, EXNREF, type FuncType, type Module, VOID } from "../wasm/types.ts";
 import { Writer } from "../wasm/writer.ts";
 import { type Flight, zeroOf } from "./flight.ts";
@@ -91,7 +91,7 @@ class BodyLowering {
     const runs = this.source.locals.map(({ count, type }) => ({ count, type: flight.plain(type) }));
     const body = new Writer(out.length + 16 * runs.length + 16);
     body.locals(this.kept ? [...runs, { count: this.kept, type: flight.caught }] : runs).raw(out.view());
-    return { bytes: body.view(), places };
+    return { bytes: body.view(), places: packPlaces(places) };
   }
 
   private throwsAt(op: number, a: number): boolean {

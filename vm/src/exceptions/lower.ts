@@ -96,7 +96,7 @@ export function lowerExceptions(context: CheckContext, facts: readonly BodyFacts
     [START_SECTION, start === undefined ? null : (out) => out.u32(start)],
     [CODE_SECTION, bodyPieces(bodies)],
   ]);
-  const places = withPlaces ? lowered.map((body) => Int32Array.from(body.places)) : [];
+  const places = lowered.map((body) => body.places);
   return { bytes: replaceSections(module.bytes, sections), places };
 }
 

@@ -1,7 +1,7 @@
 import { Builtin, type LinkedFunction, type Program, type Source } from "../shim/link.ts";
 import { openFunction, referencedFunctions } from "../wasm/check.ts";
 import type { CheckContext } from "../wasm/checker.ts";
-import { Op } from "../wasm/opcodes.ts";
+import { isArithmeticOrAccess, Op } from "../wasm/opcodes.ts";
 import { EXNREF, type FuncType } from "../wasm/types.ts";
 import { planCharges } from "./charge.ts";
 import { type Callee, costsOf } from "./costs.ts";
@@ -42,7 +42,9 @@ export function bodyFacts(context: CheckContext, func: number): BodyFacts {
   let throws = false;
   let exceptions = checker.locals.includes(EXNREF);
   for (let index = 0; index < length; index++) {
-    switch (op[index]) {
+    const current = op[index] as number;
+    if (isArithmeticOrAccess(current) || (current >= Op.localGet && current <= Op.globalSet)) continue;
+    switch (current) {
       case Op.call:
         callSites++;
         calls.add(a[index] as number);

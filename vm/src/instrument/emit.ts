@@ -1,7 +1,7 @@
 import { Builtin, type LinkedFunction } from "../shim/link.ts";
 import type { Code } from "../wasm/code.ts";
 import { MAX_TABLE_ENTRIES } from "../wasm/limits.ts";
-import { Op } from "../wasm/opcodes.ts";
+import { isArithmeticOrAccess, Op } from "../wasm/opcodes.ts";
 import {
   F32,
   type FuncType,
@@ -296,7 +296,8 @@ class Emitter {
         this.charge(otherwise, index < paid.end);
       }
       this.mark(false);
-      this.instruction(index, op);
+      if (isArithmeticOrAccess(op)) this.copy(index);
+      else this.instruction(index, op);
       this.mark(true);
       if (sinks?.[index]) this.canonicalise(sinks[index] as number);
       const lanes = this.vectorSinks?.[index] ?? 0;

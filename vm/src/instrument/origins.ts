@@ -78,33 +78,42 @@ export class Origins {
 
 /** Takes down where code comes from, while functions are written one after another. */
 export class OriginsRecorder {
-  private readonly places: number[] = [];
-  private readonly sources: number[] = [];
+  // Typed arrays lie outside the heap: the largest programs have 60 million marks.
+  private places: Int32Array = new Int32Array(1024);
+  private sources: Int32Array = new Int32Array(1024);
+  private length = 0;
   /** First mark of the function that is being written. */
   private first = 0;
 
   /** From byte `at` of the function's code on, code comes from the instruction at `offset`, or was added for it. */
   mark(at: number, offset: number, added: boolean): void {
-    this.places.push(at);
-    this.sources.push(added ? ~offset : offset);
+    // A mark that no code follows is replaced.
+    if (this.length > this.first && this.places[this.length - 1] === at) this.length--;
+    if (this.length === this.places.length) [this.places, this.sources] = [doubled(this.places), doubled(this.sources)];
+    this.places[this.length] = at;
+    this.sources[this.length++] = added ? ~offset : offset;
   }
 
   /** The marks of the function that is being written move by so many bytes: what stands before its code is known now. */
   move(bytes: number): void {
-    for (let index = this.first; index < this.places.length; index++) (this.places[index] as number) += bytes;
+    for (let index = this.first; index < this.length; index++) (this.places[index] as number) += bytes;
   }
 
   /** The function is written. */
   next(): void {
-    this.first = this.places.length;
+    this.first = this.length;
   }
 
   /** @param base Where in the pinned module the bytes begin that all functions were written to. */
   finish(base: number, functions: ReadonlyMap<number, OriginFunction>): Origins {
-    return new Origins(
-      functions,
-      Int32Array.from(this.places, (place) => place + base),
-      Int32Array.from(this.sources),
-    );
+    this.first = 0;
+    this.move(base);
+    return new Origins(functions, this.places.subarray(0, this.length), this.sources.subarray(0, this.length));
   }
+}
+
+function doubled(list: Int32Array): Int32Array {
+  const larger = new Int32Array(2 * list.length);
+  larger.set(list);
+  return larger;
 }

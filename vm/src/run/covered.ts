@@ -63,14 +63,14 @@ export function coveredTests(
       index += test.length - 1;
       continue;
     }
-    const operands = isVector(op) ? (vectorOp(op) as VectorOp).pops.length : 2;
-    const given = stack.slice(Math.max(0, top + 1 - operands), top + 1);
     checker.step(index);
     if (BARRIERS.has(op)) {
-      stack.length = 0;
-      locals.clear();
+      if (stack.length > 0) stack.length = 0;
+      if (locals.size > 0) locals.clear();
       continue;
     }
+    const operands = isVector(op) ? (vectorOp(op) as VectorOp).pops.length : 2;
+    const given = stack.slice(Math.max(0, top + 1 - operands), top + 1);
     const { height } = checker;
     if (op === Op.localSet) locals.set(a, given.at(-1) ?? { tests: [] });
     else if (op === Op.localTee) {

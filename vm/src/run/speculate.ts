@@ -266,7 +266,7 @@ class Rewriter {
   private copy(from: number, to: number): void {
     const { at, length } = this.code;
     const end = to < length ? (at[to] as number) : this.source.end;
-    this.out.raw(this.module.bytes.subarray(at[from] as number, end));
+    this.out.copy(this.module.bytes, at[from] as number, end);
   }
 
   private test(): void {

@@ -98,6 +98,7 @@ function findSummands(checker: Checker): ReadonlyMap<number, readonly number[]> 
   const found = new Map<number, readonly number[]>();
   /** For each operand the local that it was read from, or -1. */
   const origin: number[] = [];
+  let known = 0;
   let nest: Nest | undefined;
   for (let index = 0; index < code.length; index++) {
     const op = code.op[index] as number;
@@ -110,8 +111,8 @@ function findSummands(checker: Checker): ReadonlyMap<number, readonly number[]> 
     } else if (nest && (op === Op.localSet || op === Op.localTee)) nest.assigned.add(a);
     checker.step(index);
     // What takes an operand and leaves nothing forgets the one below: then a local is missed, no more.
-    for (let at = Math.max(0, Math.min(origin.length, checker.height - 1)); at < checker.height; at++) origin[at] = -1;
-    origin.length = checker.height;
+    for (let at = Math.max(0, Math.min(known, checker.height - 1)); at < checker.height; at++) origin[at] = -1;
+    known = checker.height;
     if (op === Op.localGet) origin[checker.height - 1] = a;
     if (op !== Op.end || nest?.depth !== checker.depth) continue;
     const { head, nested, added, assigned } = nest;

@@ -6,7 +6,7 @@ import { blockType, type Checker } from "../wasm/checker.ts";
 import type { Code } from "../wasm/code.ts";
 import { encodeValue } from "../wasm/encode.ts";
 import { Op } from "../wasm/opcodes.ts";
-import type { RewrittenBody } from "../wasm/places.ts";
+import { packPlaces, type RewrittenBody } from "../wasm/places.ts";
 import { type Body, type FuncType, type Module, type ValType, VECTOR_BLOCK } from "../wasm/types.ts";
 import { isVector } from "../wasm/vectors.ts";
 import { Writer } from "../wasm/writer.ts";
@@ -69,7 +69,7 @@ class BodyRewriter {
   private readonly writes: (() => void)[] = [];
   private readonly places: number[] = [];
   /** Instructions that are yet to be listed as copied. */
-  private pending = { from: 0, to: 0 };
+  private readonly pending = { from: 0, to: 0 };
 
   constructor(func: number, checker: Checker, around: Surroundings) {
     this.func = func;
@@ -107,7 +107,7 @@ class BodyRewriter {
     const added = this.locals.slice(checker.locals.length).map((local) => ({ count: 1, type: local }));
     const body = new Writer(out.length + 6 * (locals.length + added.length) + 8).locals([...locals, ...added]);
     body.raw(out.op(Op.end).view());
-    return { bytes: body.view(), places: this.places };
+    return { bytes: body.view(), places: packPlaces(this.places) };
   }
 
   private get source(): Body {
@@ -120,7 +120,8 @@ class BodyRewriter {
     const open: number[] = [];
     for (let index = 0; index < code.length; index++) {
       if (this.shape.live[index] === 0) continue;
-      const [op, a] = [code.op[index], code.a[index] as number];
+      const op = code.op[index];
+      const a = code.a[index] as number;
       if (op === Op.block || op === Op.loop || op === Op.if) open.push(index);
       else if (op === Op.end) open.pop();
       const suspends = op === Op.call ? call[a] : op === Op.callIndirect && indirect[a];
@@ -138,7 +139,7 @@ class BodyRewriter {
   private write(write: () => unknown): void {
     const { from, to } = this.pending;
     if (to > from) this.writes.push(() => this.copyNow(from, to));
-    this.pending = { from: 0, to: 0 };
+    this.pending.from = this.pending.to = 0;
     this.writes.push(write);
   }
 

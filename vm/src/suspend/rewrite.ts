@@ -4,7 +4,7 @@ import { type Rewiring, shimGlobals } from "../shim/link.ts";
 import { codeOf, openFunction } from "../wasm/check.ts";
 import type { CheckContext } from "../wasm/checker.ts";
 import { encodeExports, encodeGlobals, encodeLimits, encodeTypes } from "../wasm/encode.ts";
-import type { Rewritten, RewrittenBody } from "../wasm/places.ts";
+import { packPlaces, type Rewritten, type RewrittenBody } from "../wasm/places.ts";
 import {
   bodiesOf,
   bodyPieces,
@@ -84,7 +84,8 @@ export function makeSuspendable(
     const func = module.importedFuncs + index;
     if (around.reach.call[func]) return rewriteBody(func, openFunction(context, func), around);
     const body = module.bodies[index] as Body;
-    return { bytes, places: withPlaces ? [...codeOf(context, body).at].flatMap((at) => [at - body.start, at]) : [] };
+    const places = withPlaces ? [...codeOf(context, body).at].flatMap((at) => [at - body.start, at]) : [];
+    return { bytes, places: packPlaces(places) };
   });
   defineGlue(module, additions, around, { entry, saved, droppable: [...droppable.values()] });
 
@@ -105,7 +106,7 @@ export function makeSuspendable(
   if (module.memories.length === 0) sections.set(MEMORY_SECTION, (out) => encodeLimits(out.op(1), { min: 0, max: 0 }));
   return {
     bytes: replaceSections(module.bytes, sections),
-    places: withPlaces ? bodies.map(({ places }) => Int32Array.from(places)) : [],
+    places: bodies.map(({ places }) => places),
     rewiring: {
       fuel: runtime.fuel,
       shimGlobals: module.globals.length,

@@ -3,7 +3,7 @@ import { typeOf } from "../wasm/check.ts";
 import type { Checker } from "../wasm/checker.ts";
 import type { Code } from "../wasm/code.ts";
 import { Op } from "../wasm/opcodes.ts";
-import type { RewrittenBody } from "../wasm/places.ts";
+import { packPlaces, type RewrittenBody } from "../wasm/places.ts";
 import { F32, F64, type FuncType, I32, I64, type Module, V128, VECTOR_BLOCK, type ValType } from "../wasm/types.ts";
 import { isVector, type VectorOp, vectorOp } from "../wasm/vectors.ts";
 import { Writer } from "../wasm/writer.ts";
@@ -16,6 +16,8 @@ export interface Surroundings {
   readonly pair: number;
   /** Index of the function of an instruction. */
   readonly helper: (name: string) => number;
+  /** For each global vector the global that holds its high half. */
+  readonly highGlobals: ReadonlyMap<number, number>;
   readonly withPlaces: boolean;
 }
 
@@ -53,12 +55,10 @@ class BodyLowering {
   /** Where the body ends in the module. */
   private readonly end: number;
   private readonly around: Surroundings;
-  private readonly out = new Writer(4096);
+  private readonly out: Writer;
   private readonly locals: HalvedLocals;
   /** How many of them are parameters. */
   private readonly params: number;
-  /** High halves of global vectors stand behind all globals. */
-  private readonly highGlobals = new Map<number, number>();
 
   constructor(module: Module, func: number, checker: Checker, around: Surroundings) {
     this.module = module;
@@ -70,30 +70,36 @@ class BodyLowering {
     this.locals = halvedLocals(checker.locals);
     this.type = typeOf(module, func);
     this.params = halved(this.type.params).length;
-    module.globalTypes.forEach(({ type }, index) => {
-      if (type === V128) this.highGlobals.set(index, module.globalTypes.length + this.highGlobals.size);
-    });
+    this.out = new Writer(this.end - (this.code.at[0] as number) + 16);
   }
 
   run(): LoweredBody {
     const { code, checker, shape } = this;
     const places: number[] = [];
-    let hasVectors = checker.locals.includes(V128) || takesVectors(this.type);
+    const hasVectors = checker.locals.includes(V128) || takesVectors(this.type) || this.meetsVectors();
     for (let index = 0; index < code.length; index++) {
       if (shape.live[index] !== 0) {
-        const [op, a] = [code.op[index] as number, code.a[index] as number];
         if (this.around.withPlaces) places.push(this.out.length, code.at[index] as number);
-        hasVectors ||= this.meetsVector(op, a);
-        this.instruction(index, op, a);
+        const op = code.op[index] as number;
+        if (hasVectors || (op >= Op.localGet && op <= Op.localTee)) this.instruction(index, op, code.a[index] as number);
+        else this.copy(index);
       }
-      checker.step(index);
+      if (hasVectors) checker.step(index);
     }
     const own = this.locals.types.slice(this.params);
     const body = new Writer(this.out.length + own.length * 2 + 16);
     const temporaries = [...Array.from({ length: WORDS }, () => I64), I32];
     body.locals([...own, ...temporaries].map((type) => ({ count: 1, type })));
     body.raw(this.out.view());
-    return { bytes: body.bytes(), places, hasVectors };
+    return { bytes: body.view(), places: packPlaces(places), hasVectors };
+  }
+
+  private meetsVectors(): boolean {
+    const { op, a, length } = this.code;
+    for (let index = 0; index < length; index++) {
+      if (this.shape.live[index] !== 0 && this.meetsVector(op[index] as number, a[index] as number)) return true;
+    }
+    return false;
   }
 
   private meetsVector(op: number, a: number): boolean {
@@ -108,7 +114,7 @@ class BodyLowering {
         return a === VECTOR_BLOCK || (a >= 0 && takesVectors(module.types[a] as FuncType));
       case Op.globalGet:
       case Op.globalSet:
-        return this.highGlobals.has(a);
+        return this.around.highGlobals.has(a);
       default:
         return isVector(op);
     }
@@ -130,7 +136,6 @@ class BodyLowering {
 
   private instruction(index: number, op: number, a: number): void {
     const { out, checker, locals } = this;
-    const top = checker.stack[checker.height - 1];
     if (isVector(op)) {
       this.vector(vectorOp(op) as VectorOp, index);
       return;
@@ -148,7 +153,7 @@ class BodyLowering {
       }
       case Op.globalGet:
       case Op.globalSet: {
-        const high = this.highGlobals.get(a);
+        const high = this.around.highGlobals.get(a);
         if (high === undefined) this.copy(index);
         else if (op === Op.globalGet) out.indexed(op, a).indexed(op, high);
         else out.indexed(op, high).indexed(op, a);
@@ -161,7 +166,7 @@ class BodyLowering {
         else this.copy(index);
         return;
       case Op.drop:
-        out.op(...(top === V128 ? [op, op] : [op]));
+        out.op(...(checker.stack[checker.height - 1] === V128 ? [op, op] : [op]));
         return;
       case Op.select:
       case Op.selectTyped:

@@ -24,7 +24,8 @@ export function halvedLocals(locals: Uint8Array): HalvedLocals {
   const types: ValType[] = [];
   locals.forEach((type, index) => {
     low[index] = types.length;
-    types.push(...halved([type]));
+    if (type === V128) types.push(I64, I64);
+    else types.push(type);
   });
   return { low, types };
 }

@@ -66,7 +66,10 @@ export function lowerVectors(context: CheckContext, withPlaces = false): Lowered
   requireDistinct(context);
   const helpers = new Helpers(module);
   const pair = module.types.length;
-  const around = { pair, withPlaces, helper: (name: string) => helpers.indexOf(name) };
+  // The high halves of global vectors stand behind all globals.
+  const vectors = module.globalTypes.flatMap(({ type }, index) => (type === V128 ? [index] : []));
+  const highGlobals = new Map(vectors.map((global, place) => [global, module.globalTypes.length + place]));
+  const around = { pair, withPlaces, highGlobals, helper: (name: string) => helpers.indexOf(name) };
   const lowered = module.bodies.map((_, index) => {
     const func = module.importedFuncs + index;
     return lowerBody(module, func, openFunction(context, func), around);
@@ -84,7 +87,7 @@ export function lowerVectors(context: CheckContext, withPlaces = false): Lowered
     ]),
   );
   const changed = lowered.flatMap(({ hasVectors }, index) => (hasVectors ? [index] : []));
-  return { bytes, changed, places: withPlaces ? lowered.map(({ places }) => Int32Array.from(places)) : [] };
+  return { bytes, changed, places: lowered.map(({ places }) => places) };
 }
 
 /** Vectors' low halves in their place, the high ones behind all globals, in their order. */

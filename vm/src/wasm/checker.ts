@@ -281,7 +281,41 @@ export class Checker {
       this.push(plainResult(op));
       return;
     }
+    if (isLoad(op) || isStore(op)) {
+      this.access(op, code.b[index] as number);
+      return;
+    }
+    // Cases are tried one after another, so the frequent ones come first.
     switch (op) {
+      case Op.localGet:
+        this.push(this.local(a));
+        return;
+      case Op.localSet:
+        this.expect(this.local(a));
+        return;
+      case Op.localTee: {
+        const type = this.local(a);
+        this.expect(type);
+        this.push(type);
+        return;
+      }
+      case Op.globalGet:
+      case Op.globalSet: {
+        const global = this.context.module.globalTypes[a >>> 0];
+        if (global === undefined) this.invalid(`unknown global ${a >>> 0}`);
+        if (op === Op.globalGet) this.push(global.type);
+        else {
+          if (!global.mutable) this.invalid("global is immutable");
+          this.expect(global.type);
+        }
+        return;
+      }
+      case Op.i32Const:
+      case Op.i64Const:
+      case Op.f32Const:
+      case Op.f64Const:
+        this.push(CONSTANTS[op] as ValType);
+        return;
       case Op.nop:
         return;
       case Op.unreachable:
@@ -371,29 +405,6 @@ export class Checker {
         this.expectAll([a, a, I32]);
         this.push(a);
         return;
-      case Op.localGet:
-        this.push(this.local(a));
-        return;
-      case Op.localSet:
-        this.expect(this.local(a));
-        return;
-      case Op.localTee: {
-        const type = this.local(a);
-        this.expect(type);
-        this.push(type);
-        return;
-      }
-      case Op.globalGet:
-      case Op.globalSet: {
-        const global = this.context.module.globalTypes[a >>> 0];
-        if (global === undefined) this.invalid(`unknown global ${a >>> 0}`);
-        if (op === Op.globalGet) this.push(global.type);
-        else {
-          if (!global.mutable) this.invalid("global is immutable");
-          this.expect(global.type);
-        }
-        return;
-      }
       case Op.tableGet: {
         const type = this.table(a);
         this.expect(I32);
@@ -449,12 +460,6 @@ export class Checker {
         this.memory();
         this.expectAll(RANGE);
         return;
-      case Op.i32Const:
-      case Op.i64Const:
-      case Op.f32Const:
-      case Op.f64Const:
-        this.push(CONSTANTS[op] as ValType);
-        return;
       case Op.refNull:
         this.push(a);
         return;
@@ -470,20 +475,17 @@ export class Checker {
         this.push(FUNCREF);
         return;
     }
-    if (isVector(op)) {
-      this.vector(vectorOp(op) as VectorOp, a, code.b[index] as number);
-      return;
-    }
+    if (!isVector(op)) this.invalid(`unexpected ${opName(op)}`);
+    this.vector(vectorOp(op) as VectorOp, a, code.b[index] as number);
+  }
+
+  private access(op: number, alignment: number): void {
     this.memory();
-    if ((code.b[index] as number) > memoryWidth(op)) this.invalid("alignment must not be larger than natural");
+    if (alignment > memoryWidth(op)) this.invalid("alignment must not be larger than natural");
     const type = memoryType(op);
-    if (isStore(op)) {
-      this.expect(type);
-      this.expect(I32);
-    } else if (isLoad(op)) {
-      this.expect(I32);
-      this.push(type);
-    } else this.invalid(`unexpected ${opName(op)}`);
+    if (isStore(op)) this.expect(type);
+    this.expect(I32);
+    if (isLoad(op)) this.push(type);
   }
 
   /** What an exception of this kind carries. */

@@ -78,12 +78,16 @@ function zeroByte(reader: Reader): void {
 
 type Columns = Pick<Code, "op" | "a" | "b" | "at">;
 
-const columns = (length: number): Columns => ({
-  op: new Uint16Array(length),
-  a: new Int32Array(length),
-  b: new Int32Array(length),
-  at: new Int32Array(length),
-});
+/** All four share a buffer: allocating one takes longer than decoding a short function. */
+function columns(length: number): Columns {
+  const buffer = new ArrayBuffer(14 * length);
+  return {
+    op: new Uint16Array(buffer, 12 * length, length),
+    a: new Int32Array(buffer, 0, length),
+    b: new Int32Array(buffer, 4 * length, length),
+    at: new Int32Array(buffer, 8 * length, length),
+  };
+}
 
 /** Where bodies of at most so many bytes are decoded, one after another: only then it is known how long their code is. */
 const SPACE = 65_536;
@@ -111,8 +115,22 @@ export function readCode(module: Module, body: Body): Code {
     a[length] = 0;
     b[length] = 0;
     at[length] = start;
-    if (isPlain(code)) {
+    // The frequent instructions come first: the cases of the switch below are tried one after another.
+    if (code >= Op.localGet && code <= Op.globalSet) {
+      a[length++] = reader.u32();
+      continue;
+    }
+    if (code === Op.i32Const) {
+      a[length++] = reader.s32();
+      continue;
+    }
+    if (isPlain(code) || code === Op.end) {
       length++;
+      continue;
+    }
+    if (isLoad(code) || isStore(code)) {
+      b[length] = alignment(reader);
+      a[length++] = reader.u32();
       continue;
     }
     if (isVector(code)) {
@@ -131,11 +149,6 @@ export function readCode(module: Module, body: Body): Code {
       continue;
     }
     switch (code) {
-      case Op.localGet:
-      case Op.localSet:
-      case Op.localTee:
-      case Op.globalGet:
-      case Op.globalSet:
       case Op.br:
       case Op.brIf:
       case Op.call:
@@ -151,9 +164,6 @@ export function readCode(module: Module, body: Body): Code {
       case Op.rethrow:
       case Op.delegate:
         a[length] = reader.u32();
-        break;
-      case Op.i32Const:
-        a[length] = reader.s32();
         break;
       case Op.i64Const:
         a[length] = reader.s64();
@@ -223,7 +233,6 @@ export function readCode(module: Module, body: Body): Code {
       case Op.unreachable:
       case Op.nop:
       case Op.else:
-      case Op.end:
       case Op.return:
       case Op.drop:
       case Op.select:
@@ -232,20 +241,16 @@ export function readCode(module: Module, body: Body): Code {
       case Op.catchAll:
         break;
       default:
-        if (!isLoad(code) && !isStore(code)) unsupported(code, start);
-        b[length] = alignment(reader);
-        a[length] = reader.u32();
+        unsupported(code, start);
     }
     length++;
   }
-  return {
-    length,
-    op: op.slice(0, length),
-    a: a.slice(0, length),
-    b: b.slice(0, length),
-    at: at.slice(0, length),
-    tables,
-  };
+  const own = columns(length);
+  own.op.set(op.subarray(0, length));
+  own.a.set(a.subarray(0, length));
+  own.b.set(b.subarray(0, length));
+  own.at.set(at.subarray(0, length));
+  return { length, op: own.op, a: own.a, b: own.b, at: own.at, tables };
 }
 
 /** Bits of the kind of a clause of `try_table`: it hands on the exception itself; it catches whatever comes. */

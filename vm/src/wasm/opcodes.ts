@@ -206,6 +206,11 @@ export function isPlain(op: number): boolean {
   return (op >= 0x45 && op <= 0xc4) || (op >= 0xfc00 && op <= 0xfc07);
 }
 
+/** Whether it is a load, a store, a numeric constant or a plain instruction: most passes only copy or skip these. */
+export function isArithmeticOrAccess(op: number): boolean {
+  return (op >= Op.i32Const && op <= 0xc4) || (op >= Op.i32Load && op <= Op.i64Store32);
+}
+
 /** Whether its result, if it is a NaN, has bits that an engine chooses. */
 export function makesNan(op: number): boolean {
   return (

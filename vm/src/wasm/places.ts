@@ -4,8 +4,14 @@ import type { Module } from "./types.ts";
 export interface RewrittenBody {
   readonly bytes: Uint8Array;
   /** Pairs: an offset behind the locals, and the offset in the module that the code there comes from. */
-  readonly places: readonly number[];
+  readonly places: Int32Array;
 }
+
+const NO_PLACES = new Int32Array(0);
+
+/** Moves a body's places off the heap, which cannot hold those of all bodies of the largest programs. */
+export const packPlaces = (places: readonly number[]): Int32Array =>
+  places.length === 0 ? NO_PLACES : new Int32Array(places);
 
 /** A module that was written anew. */
 export interface Rewritten {

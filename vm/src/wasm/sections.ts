@@ -98,7 +98,9 @@ export function bodyPieces(bodies: readonly Uint8Array[]): Uint8Array[] {
     sizes.u32(number);
     return sizes.view().subarray(length);
   };
-  return [size(bodies.length), ...bodies.flatMap((body) => [size(body.length), body])];
+  const pieces = [size(bodies.length)];
+  for (const body of bodies) pieces.push(size(body.length), body);
+  return pieces;
 }
 
 /** The bodies of a module with their locals, unread. */

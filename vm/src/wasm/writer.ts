@@ -83,7 +83,10 @@ export class Writer {
   /** The few bytes of an instruction, from `start` to `end`: without a view of them. */
   copy(bytes: Uint8Array, start: number, end: number): void {
     this.reserve(end - start);
-    for (let at = start; at < end; at++) this.buffer[this.length++] = bytes[at] as number;
+    const { buffer } = this;
+    let { length } = this;
+    for (let at = start; at < end; at++) buffer[length++] = bytes[at] as number;
+    this.length = length;
   }
 
   name(value: string): void {

@@ -115,7 +115,28 @@ export class FunctionLowering {
       lowerPlain(asm, operands, op);
       return;
     }
+    if (isLoad(op) || isStore(op)) {
+      lowerMemory(asm, operands, op, a);
+      return;
+    }
     switch (op) {
+      case Op.localGet:
+        operands.pushLocal(this.local(a));
+        break;
+      case Op.localSet:
+        setLocal(asm, operands, this.local(a));
+        break;
+      case Op.localTee:
+        teeLocal(asm, operands, this.local(a));
+        break;
+      case Op.i32Const:
+      case Op.f32Const:
+        operands.pushConstant(a, 0);
+        break;
+      case Op.i64Const:
+      case Op.f64Const:
+        operands.pushConstant(a, b);
+        break;
       case Op.nop:
         break;
       case Op.unreachable:
@@ -159,26 +180,8 @@ export class FunctionLowering {
       case Op.selectTyped:
         lowerSelect(asm, operands);
         break;
-      case Op.localGet:
-        operands.pushLocal(this.local(a));
-        break;
-      case Op.localSet:
-        setLocal(asm, operands, this.local(a));
-        break;
-      case Op.localTee:
-        teeLocal(asm, operands, this.local(a));
-        break;
-      case Op.i32Const:
-      case Op.f32Const:
-        operands.pushConstant(a, 0);
-        break;
-      case Op.i64Const:
-      case Op.f64Const:
-        operands.pushConstant(a, b);
-        break;
       default:
-        if (isLoad(op) || isStore(op)) lowerMemory(asm, operands, op, a);
-        else lowerState(this.target, operands, op, a, b);
+        lowerState(this.target, operands, op, a, b);
     }
   }
 

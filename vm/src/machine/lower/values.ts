@@ -128,7 +128,9 @@ export function setLocal(asm: Assembler, operands: Operands, slot: number): void
 /** `local.tee x` is `local.set x`, then the same constant is pushed if it was one, else an alias of `x`. */
 export function teeLocal(asm: Assembler, operands: Operands, slot: number): void {
   const top = operands.height - 1;
-  const [constant, low, high] = [operands.isConstant(top), operands.low(top), operands.high(top)];
+  const constant = operands.isConstant(top);
+  const low = operands.low(top);
+  const high = operands.high(top);
   setLocal(asm, operands, slot);
   if (constant) operands.pushConstant(low, high);
   else operands.pushLocal(slot);
