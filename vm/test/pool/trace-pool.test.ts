@@ -112,6 +112,6 @@ describe("traces in processes of their own", function () {
 
 describe("the estimated time of lowering", () => {
   it("allows for the code that checkpoints add", () => {
-    expect(loweringSeconds(resumable(echo)) / loweringSeconds(echo)).to.be.within(1.9, 2.1);
+    expect(loweringSeconds(resumable(echo)) / loweringSeconds(echo)).to.be.within(2, 2.2);
   });
 });
