@@ -3,6 +3,7 @@ import { expect } from "chai";
 import { mixed, mixer, mixerInput, readMixed } from "../../test/lib/programs.ts";
 import { until } from "../../test/lib/until.ts";
 import { withCustomSection } from "../../vm/src/wasm/sections.ts";
+import { program } from "../../vm/test/lib/programs.ts";
 import { ConunError, con, getJob } from "../src/index.ts";
 import { isQuickToPin, pinCached } from "../src/node/pin-cached.ts";
 import { pinBy } from "../src/pinning.ts";
@@ -246,6 +247,21 @@ describe("posting a job while its trial tasks run", function () {
       expect(job.spec.limits.steps).to.equal(120n * ORDINARY_STEPS);
       expect((await conun.map(mixer, ENDLESS, options)).id).to.equal(job.id);
       expect(await conun.balance()).to.equal(before - con("5"));
+    });
+
+    it("a large state is found although its reserve leaves the first slice few steps to fill it", async () => {
+      const filling = program(`(func (export "_start") (local $at i32)
+        (drop (memory.grow (i32.const 4200)))
+        (loop $fill
+          (i64.store (local.tee $at (i32.add (local.get $at) (i32.const 8))) (i64.const 7))
+          (br_if $fill (i32.lt_u (local.get $at) (i32.const 275000000))))
+        (loop $ever (br $ever)))`);
+      const slow = slowRuntime();
+      const run = (task) =>
+        task.isResumable ? THREAD_RUNTIME.run(task) : Promise.resolve(outOfSteps(task.limits.steps));
+      const conun = await bench.conun(0, { deployment: bench.deployment, runtime: { ...slow, run } });
+      const options = { budget: con("5"), key: "large", checkpoints: { steps: 2_230_000_000n } };
+      expect(await conun.estimate(filling, [""], options).catch((one) => one)).to.include({ code: "STATE_TOO_LARGE" });
     });
 
     it("a segment length is refused where there can be no checkpoints", async () => {

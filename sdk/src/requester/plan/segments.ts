@@ -263,8 +263,8 @@ export class SegmentMeasuring {
     const steps = min(max(named, leastSegmentSteps(0)), usual);
     const most = steps + this.#leastSteps;
     let slice = await measuring.run(task, steps);
-    // With much memory, these steps do not pay for a checkpoint.
-    while (slice !== undefined && isOutOfSteps(slice) && slice.limit < most)
+    // With much memory, these steps do not pay for a checkpoint, or leave too few to fill the memory.
+    while (slice !== undefined && (isOutOfSteps(slice) || mayHideLargeState(slice)) && slice.limit < most)
       slice = await measuring.run(task, min(most, 3n * slice.limit));
     if (slice !== undefined && isOutOfSteps(slice))
       throw failure("PROGRAM_REFUSED", `Task ${task.index} runs code in which it cannot save a checkpoint.`, {
@@ -317,6 +317,16 @@ export class SegmentMeasuring {
     const hint = "Give a larger budget: you pay only for what the job uses, and the unspent part is refunded.";
     throw failure("BUDGET_TOO_SMALL", message, { hint, details: { budget, needed: enough, suggestedBudget: needed } });
   }
+}
+
+/** Whether a slice has suspended with more memory than a checkpoint holds, or early because it was about to take much more. */
+function mayHideLargeState(slice: Ended): boolean {
+  if (!isSuspended(slice)) return false;
+  const { pages, inputBytes, printedBytes } = readCheckpoint(slice.output);
+  const bytes = pages * PAGE + inputBytes + printedBytes;
+  return (
+    bytes > MAX_CHECKPOINT_BYTES || slice.limit - slice.steps > leastSegmentSteps(bytes + MAX_CHECKPOINT_BYTES / 2)
+  );
 }
 
 /** Reasons for which a job is planned without checkpoints. */
