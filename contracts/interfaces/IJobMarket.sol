@@ -32,7 +32,7 @@ import {IMarketPrepaid} from "./IMarketPrepaid.sol";
 /// |---|---|---|
 /// | None, Released, Expired, Refuted | Claimed | `claim`, `claimFree`, the next turn of the slot |
 /// | Claimed | Committed | `commit`, `claimAndCommit`, `claimFreeAndCommit` |
-/// | Claimed | Released | `release` by its operator or owner; a backup's `claimAndCommit` or `claimFreeAndCommit` |
+/// | Claimed | Released | `release` or `handBack` by its holder; a backup's `claimAndCommit`, `claimFreeAndCommit` |
 /// | Claimed | Expired | `expire`, a claim that displaces it, or `settle` |
 /// | Committed | Revealed | `reveal` |
 /// | Committed | Refuted | `settle`, not revealed in time |

@@ -14,6 +14,15 @@ interface IMarketAnnex is IMarketTypes {
     /// @notice Gives a claimed slot back, for a quarter of the expiry penalty; operator or owner.
     function release(JobSpec calldata spec, uint64 batch, uint8 slot) external;
 
+    /// @notice As `release`, but free if the claim is one of the first three of its slot, the owner's allowance
+    /// covers its bond, and the job's posting deadline is at least `fillTimeout` away. Other workers then get that time
+    /// to fill the slot. Markets of version 1 lack this function.
+    function handBack(JobSpec calldata spec, uint64 batch, uint8 slot) external;
+
+    /// @notice Units of bonds that an owner can still hand back for free in this UTC day: its stake of one second ago,
+    /// less what it has handed back. Markets of version 1 lack this function.
+    function handBackAllowance(address owner) external view returns (uint256 units);
+
     /// @notice Says where the outputs of a revealed result are; operator or owner. For who moved them, or whose result
     /// somebody else revealed with another place.
     function announce(JobId jobId, uint64 batch, uint8 slot, string calldata hint) external;

@@ -37,6 +37,7 @@ struct Undelivered {
 /// @param stoppedAt When the guardian's stop began.
 /// @param rewards Who has the rewards for refuted results: `Rewards`.
 /// @param holds Open contests plus refutations of an allotment's results in a job of version 2; zero: not held.
+/// @param handedBack Units of the bonds that an owner handed back for free, by UTC day.
 struct MarketState {
     mapping(JobId => uint256 word) jobs;
     mapping(JobId => mapping(uint64 batch => Batches.State)) batches;
@@ -52,4 +53,5 @@ struct MarketState {
     uint256 stoppedAt;
     Rewards.State rewards;
     mapping(JobId => mapping(AllotmentId => uint256 count)) holds;
+    mapping(address owner => mapping(uint256 day => uint256 units)) handedBack;
 }

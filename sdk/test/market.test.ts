@@ -21,6 +21,7 @@ import {
   getBarred,
   getCredit,
   getDrawn,
+  getHandBackAllowance,
   getJob,
   getJobSpec,
   getJobState,
@@ -33,6 +34,7 @@ import {
   getTerms,
   getWorstCase,
   type Hex,
+  handBack,
   isContractError,
   type Job,
   type JobSpec,
@@ -561,6 +563,23 @@ describe("SDK on a real chain", function () {
     expect((turn?.penaltyUnits ?? 0n) > 0n).to.equal(true);
     await Promise.all([job.settle(), again.cancel()]);
     await marketActions(conun.client).collectFees();
+  });
+
+  it("hands a claim back for free, and for the penalty where the client found a market of version 1", async () => {
+    const { operator } = workers[0] as TestWorker;
+    const owner = (await getOwnerOf(operator, { operator: operator.address as Address })) as Address;
+    const old = { ...operator, deployment: { ...operator.deployment, marketVersion: 1 } } as Client;
+    const penalties: bigint[] = [];
+    for (const client of [operator, old]) {
+      const job = await map({ batchSize: 5 });
+      await claim(operator, { spec: job.spec, claims: [{ batch: 0n, slot: 0 }] });
+      const { events } = await handBack(client, { spec: job.spec, batch: 0n, slot: 0 });
+      penalties.push(...events.flatMap((event) => (event.name === "AssignmentReleased" ? [event.penaltyUnits] : [])));
+      await job.cancel();
+    }
+    expect(penalties.map((units) => units > 0n)).to.deep.equal([false, true]);
+    expect((await getHandBackAllowance(operator, { owner })) > 0n).to.equal(true);
+    expect(await getHandBackAllowance(old, { owner })).to.equal(0n);
   });
 
   it("refuses to post what cannot run or cannot be paid, before anything is spent", async () => {

@@ -1,7 +1,7 @@
 import { expect } from "chai";
 import { codeOf } from "./chain/code.ts";
 import { KNOWN, knownAs } from "./known.ts";
-import { AGAINST_VERSION_2, MENDED, WRITTEN } from "./mended.ts";
+import { AGAINST_VERSION_2, HAND_BACKS, MENDED, WRITTEN } from "./mended.ts";
 import type { Sequence } from "./moves/move.ts";
 import { isFind, Judge } from "./search/judge.ts";
 import { asTest } from "./search/print.ts";
@@ -43,6 +43,18 @@ describe("a coalition that looks for profit", function () {
       for (const move of moves) await episode.make(move);
       await episode.end();
       expect([...episode.cast.scene.events.keys()]).to.include(event);
+      await bringsNothing({ ...setting, moves });
+    });
+  }
+
+  for (const [name, { moves, ...setting }] of Object.entries(HAND_BACKS)) {
+    it(`gains nothing by handing back ${name} at the last moment`, async () => {
+      const episode = await judge.begin(setting);
+      for (const move of moves) await episode.make(move);
+      const released = episode.cast.scene.events.get("AssignmentReleased") ?? [];
+      expect(released.map(({ call, fields }) => [call.name, fields.penaltyUnits])).to.deep.equal([
+        ["market.handBack", 0n],
+      ]);
       await bringsNothing({ ...setting, moves });
     });
   }

@@ -33,6 +33,8 @@ export const KNOWN: readonly Known[] = [
       world: "proofs",
       coalition: ["ann"],
       stranger: "leaves",
+      // The lottery, which depends on the deployed code, must let the copier claim.
+      luck: 2,
       moves: [
         { before: "market.deliver" },
         { by: "ann", call: "disputeGame.demand", about: "ResultRevealed" },

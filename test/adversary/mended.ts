@@ -138,6 +138,21 @@ export const AGAINST_VERSION_2: Readonly<Record<string, readonly [event: string,
   ],
 };
 
+const LATE_HAND_BACK: Sequence["moves"] = [
+  { wait: 300 },
+  { by: "ann", call: "market.claim", about: "JobPosted" },
+  { wait: 1_700 },
+  { by: "ann", call: "market.handBack", about: "BatchClaimed", each: true },
+  { wait: 10 },
+];
+
+/** Free hand-backs at the last moment of a claim, which lasts half an hour. */
+export const HAND_BACKS: Readonly<Record<string, Sequence>> = {
+  "a vote": { world: "votes", coalition: ["ann"], moves: LATE_HAND_BACK },
+  "a batch whose price rises": { world: "rising", coalition: ["ann"], moves: LATE_HAND_BACK },
+  "a replica": { world: "busy", coalition: ["ann"], moves: LATE_HAND_BACK },
+};
+
 /** Written by hand, and never given to the search. On the contracts of c25de997 each is a find. */
 export const WRITTEN: Readonly<Record<string, Sequence>> = {
   "a pot's money for a result that is known": {

@@ -64,6 +64,7 @@ import { StateCheck } from "./services/state-check.ts";
 import { ProfitLog } from "./services/status/profit-log.ts";
 import { Refutations } from "./services/status/refutations.ts";
 import { Reporter } from "./services/status/reporter.ts";
+import { StopCost } from "./services/status/stop-cost.ts";
 import { Unopened } from "./services/status/unopened.ts";
 import { UpgradeWatch } from "./services/upgrade-watch.ts";
 import { Inspector } from "./services/watch/inspector.ts";
@@ -279,9 +280,10 @@ export function compose({
     ...{ ...shared, deployment: network.deployment, upgrades: network.upgrades, onLeft },
     ...{ claims, commitments, defence, disputes, pledges },
   });
+  const stopCost = new StopCost({ ...shared, preparer });
   const reporter = new Reporter({
     ...{ ...shared, upgrade, crew: phones, fleet, metrics },
-    ...{ disputes, doubtCheck, duties, refutations, replays, unopened, watcher, windDown },
+    ...{ disputes, doubtCheck, duties, refutations, replays, stopCost, unopened, watcher, windDown },
   });
   const treasurer = new Treasurer(shared);
   const rewardClaims = new RewardClaims(shared);
@@ -302,7 +304,7 @@ export function compose({
       ],
       ...[new StandDown({ ...shared, preparer, soundness }), doubtCheck, committer],
       ...[new LapsedClaims(shared), duties, unopened, watcher, disputes],
-      ...[rewards, bookmark, reporter, treasurer, rewardClaims],
+      ...[rewards, bookmark, stopCost, reporter, treasurer, rewardClaims],
       pledges,
       new Refunds(shared),
       new SeedKeeper({ ...shared, profit }),

@@ -1,12 +1,17 @@
+import { once } from "node:events";
 import { join } from "node:path";
-import { close, getJobState, toUnits } from "@conun/sdk";
+import { close, formatCon, fromUnits, getJobState, toUnits } from "@conun/sdk";
 import { saveNetwork } from "@conun/sdk/node";
+import { resumable } from "@conun/vm";
 import { expect } from "chai";
 import { type Program, start } from "../../test/lib/process.ts";
+import { mixer, mixerInput, TURNS_A_SECOND } from "../../test/lib/programs.ts";
 import { startSigner, type TestSigner } from "../../test/lib/signer.ts";
 import { until } from "../../test/lib/until.ts";
+import { createLog } from "../src/log.ts";
+import { createWorker } from "../src/node.ts";
 import { readStatus } from "../src/services/status/status-file.ts";
-import { endlessJob, eventsOf, loseAllNodes, stakeOf } from "./lib/power.ts";
+import { endlessJob, eventsOf, loseAllNodes, openFleet, stakeOf } from "./lib/power.ts";
 import { SEED, seeded } from "./lib/seeded.ts";
 import { primesUpTo, Stage } from "./lib/stage.ts";
 
@@ -69,20 +74,73 @@ describe("switching a machine off", function () {
     await close(stage.requester, { spec });
   });
 
-  it("releases a long claim for the market's least penalty, also when a logout sends two signals", async () => {
+  it("hands a long claim back for free, also when a logout sends two signals", async () => {
     const before = await stakeOf(stage, OWNER);
     const { jobId, spec } = await stage.post(LONG);
     const worker = command(["start"]);
     await untilRunning(worker);
+    await until("the stop is known to be free", () => status()?.stopCost === "0");
     expect(status()?.claimed).to.include({ batches: 1 });
+    const told = command(["status"]);
+    await told.ended;
+    expect(told.out).to.contain("hands unfinished claims back at no cost in stake");
     worker.signal("SIGTERM");
     expect(await worker.end("SIGHUP")).to.equal(0);
+    expect(await eventsOf(stage, jobId), worker.log).to.include("AssignmentReleased");
+    expect(worker.log).to.contain("the release cost no stake");
+    expect(worker.log).to.contain("it is safe to switch this machine off");
+    expect(await stakeOf(stage, OWNER)).to.equal(before);
+    await close(stage.requester, { spec });
+  });
+
+  it("leaves the batch of a stopped worker to another one, and the stake of the first unchanged", async () => {
+    await using stack = new AsyncDisposableStack();
+    async function hire(owner: number, modules = {}) {
+      await stage.staff(owner, owner + 1);
+      const dataDir = stage.folder();
+      const place = { dataDir, lockDir: dataDir, log: createLog("silent"), config: { work: { cores: 1 } } };
+      const chain = { operator: stage.wallet(owner + 1), rpc: stage.node.url, deployment: stage.deployment };
+      const worker = await createWorker({ ...place, ...chain }, modules);
+      stack.defer(() => worker.stop());
+      await worker.start();
+      return worker;
+    }
+    // The first worker times the job by a slice, and then never gets through the whole task.
+    const execute = (run) => (task, signal: AbortSignal) =>
+      task.limits.steps < LONG.limits.steps
+        ? run(task, signal)
+        : once(signal, "abort").then(() => signal.throwIfAborted());
+    const first = await hire(5, { execute });
+    const before = await stakeOf(stage, 5);
+    const inputs = [{ stdin: mixerInput(TURNS_A_SECOND, 1) }];
+    const { jobId } = await stage.post({ ...LONG, program: mixer, inputs });
+    await until("the batch is claimed", () => first.status().claimed);
+    await first.drain();
+    await hire(7);
+    await until("the batch is paid", async () => (await eventsOf(stage, jobId)).includes("BatchSettled"));
+    const { assignments } = (await getJobState(stage.requester, { jobId })).batches.get(0n);
+    expect(assignments.map(({ owner, status }) => [owner, status])).to.deep.equal([
+      [stage.wallet(5).address, "released"],
+      [stage.wallet(7).address, "paid"],
+    ]);
+    expect(await stakeOf(stage, 5)).to.equal(before);
+  });
+
+  it("says beforehand what a hand-back costs when no other worker can claim the batch any more", async () => {
+    const before = await stakeOf(stage, OWNER);
+    const { jobId, spec } = await stage.post(LONG);
+    const worker = command(["start"]);
+    await untilRunning(worker);
+    await stage.pass(3600);
+    const told = await until("the stop has a price", () => BigInt(status()?.stopCost ?? 0) || undefined);
+    expect(await worker.end("SIGTERM")).to.equal(0);
     const { timeline } = await getJobState(stage.requester, { jobId });
     const released = timeline.find((event) => event.name === "AssignmentReleased") ?? expect.fail(worker.log);
     expect(before - (await stakeOf(stage, OWNER)))
       .to.equal(released.penaltyUnits)
-      .and.be.below(toUnits(spec.bond) / 100n);
-    expect(worker.log).to.contain("it is safe to switch this machine off");
+      .and.be.within(1n, toUnits(spec.bond) / 100n);
+    expect(fromUnits(released.penaltyUnits)).to.be.at.most(told);
+    expect(worker.log).to.contain(`the release cost ${formatCon(fromUnits(released.penaltyUnits))} CON of stake`);
     await close(stage.requester, { spec });
   });
 
@@ -111,6 +169,26 @@ describe("switching a machine off", function () {
     expect(await stakeOf(stage, OWNER)).to.equal(before);
   });
 
-  it(`a fleet loses no stake when its nodes are killed one by one, the last one too (seed ${SEED})`, () =>
-    loseAllNodes(stage, 3, seeded(SEED), "SIGKILL"));
+  it(`a fleet loses no stake when its nodes are killed in the middle of segments, the last one too (seed ${SEED})`, () =>
+    loseAllNodes(stage, 3, seeded(SEED), "SIGKILL", {
+      ...endlessJob(0n, 4),
+      program: resumable(mixer),
+      inputs: [1, 2, 3, 4].map((value) => ({ stdin: mixerInput(2 ** 31 - 1, value) })),
+      limits: { steps: 3n * 10n ** 9n, pages: 2n, outputBytes: 2n ** 20n },
+    }));
+
+  it("a fleet hands a batch back for free when its nodes are gone and the time does not suffice", async () => {
+    await using stack = new AsyncDisposableStack();
+    await stage.anvil.request("anvil_setBalance", stage.wallet(10).address, `0x${(10n ** 20n).toString(16)}`);
+    const { hub, nodes, seats } = await openFleet(stage, 9, stack);
+    const before = await stakeOf(stage, 9);
+    const { jobId } = await stage.post({ ...LONG, postingDeadline: hub.status().chain.blockTime + 100_000 });
+    await until("a node runs a claimed task", () => hub.status().claimed && seats().some(({ running }) => running > 0));
+    for (const node of nodes.values()) node.signal("SIGKILL");
+    await until("the nodes are gone", () => seats().length === 0);
+    const { due } = hub.status().claimed;
+    await stage.pass(due - (await stage.requester.provider.getBlock("latest")).timestamp - 30);
+    await until("it is handed back", async () => (await eventsOf(stage, jobId)).includes("AssignmentReleased"));
+    expect(await stakeOf(stage, 9)).to.equal(before);
+  });
 });

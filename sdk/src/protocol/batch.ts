@@ -43,7 +43,7 @@ export function reduceBatch(spec: BatchRules, state: BatchState, event: BatchEve
     case "BatchClaimed": {
       // An audit has a price of its own.
       const stepPrice = isAuditSlot(spec, event.slot) ? state.stepPrice : event.stepPrice;
-      const { assignments } = markDisplaced(spec, state, event);
+      const { assignments } = markDisplaced(state, event);
       return { ...state, stepPrice, assignments: [...assignments, claimed(state, event)] };
     }
     case "ResultCommitted": {
@@ -56,8 +56,12 @@ export function reduceBatch(spec: BatchRules, state: BatchState, event: BatchEve
     }
     case "OutputsAnnounced":
       return attempt(state, event, { hint: event.hint });
-    case "AssignmentReleased":
-      return leave(spec, attempt(state, event, { status: "released", penaltyUnits: event.penaltyUnits, contests: 0 }));
+    case "AssignmentReleased": {
+      const { penaltyUnits, slot } = event;
+      const mayBeBackup = slot === 0 && penaltyUnits === 0n && backupDelayOf({ extension: ZERO_HASH, ...spec }) !== 0;
+      const place = mayBeBackup ? { releasedIn: event.log.transactionHash } : {};
+      return leave(spec, attempt(state, event, { status: "released", penaltyUnits, contests: 0, ...place }));
+    }
     case "AssignmentExpired":
       return leave(spec, attempt(state, event, { status: "expired", penaltyUnits: event.penaltyUnits }));
     case "AssignmentPaid":
@@ -149,12 +153,11 @@ function letGo(state: BatchState): BatchState {
   return edit(state, ({ status }) => status === "revealed", { status: "released" });
 }
 
-/** A backup's claim follows the release of the claim before it, which costs nothing; giving a slot back has a penalty. */
-function markDisplaced(spec: BatchRules, state: BatchState, { slot, turn }: MarketEvent<"BatchClaimed">): BatchState {
-  if (slot !== 0 || turn === 0 || backupDelayOf({ extension: ZERO_HASH, ...spec }) === 0) return state;
+/** A backup's claim is in one transaction with the release of the claim before it; a free hand-back has its own. */
+function markDisplaced(state: BatchState, { slot, turn, log }: MarketEvent<"BatchClaimed">): BatchState {
   const wasDisplaced = (one: AssignmentState): boolean =>
-    one.slot === 0 && one.turn === turn - 1 && one.status === "released" && one.penaltyUnits === 0n;
-  return edit(state, wasDisplaced, { displaced: true });
+    one.releasedIn !== undefined && one.releasedIn === log.transactionHash && one.turn === turn - 1;
+  return slot === 0 ? edit(state, wasDisplaced, { displaced: true }) : state;
 }
 
 function claimed(state: BatchState, event: MarketEvent<"BatchClaimed">): AssignmentState {

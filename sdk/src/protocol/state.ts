@@ -30,6 +30,8 @@ export interface AssignmentState {
   readonly withheld?: bigint;
   /** Set where it was released because a backup took its claim over. */
   readonly displaced?: true;
+  /** In a job with backups: the transaction that released it without a penalty. */
+  readonly releasedIn?: Hex;
   /** Units of its bond burned for a broken deadline or for giving back. */
   readonly penaltyUnits: bigint | undefined;
   /** Units of its bond slashed because it was outvoted or refuted. */

@@ -1,7 +1,7 @@
 import { expect } from "chai";
 import { BATCH_CASES } from "../../../test/lib/batch-cases.ts";
 import type { JobSpec } from "../../src/index.ts";
-import { type BatchEvent, lastAttempt, reduceBatch, untouched } from "../../src/protocol/batch.ts";
+import { type BatchEvent, isBarred, lastAttempt, reduceBatch, untouched } from "../../src/protocol/batch.ts";
 import { NOBODY, ZERO_HASH } from "../../src/protocol/primitives.ts";
 
 describe("protocol: a batch by its events", () => {
@@ -17,4 +17,23 @@ describe("protocol: a batch by its events", () => {
       expect({ status, round, slots: opened, stepPrice, slotStates }).to.deep.equal(batch);
     });
   }
+
+  it("bars an owner that handed its claim back for free, but not one that a backup displaced", () => {
+    const [first, second, resolver] = ["01", "02", "05"].map((byte) => `0x${byte.repeat(20)}`);
+    const extension = `0x0000003c00000001${"0".repeat(48)}`;
+    const job = { version: 2, resolver, replicas: 1, maxReplicas: 1, taskCount: 1n, batchSize: 1, extension };
+    const event = (name, turn, transactionHash, more) => ({ name, slot: 0, turn, log: { transactionHash }, ...more });
+    const barred = ["0xb", "0xc"].map((claimedIn) => {
+      const events = [
+        event("BatchClaimed", 0, "0xa", { owner: first }),
+        event("AssignmentReleased", 0, "0xb", { penaltyUnits: 0n }),
+        event("BatchClaimed", 1, claimedIn, { owner: second }),
+      ];
+      return isBarred(
+        events.reduce((before, one) => reduceBatch(job, before, one), untouched(job, 0n)),
+        first,
+      );
+    });
+    expect(barred).to.deep.equal([false, true]);
+  });
 });

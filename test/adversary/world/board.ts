@@ -78,12 +78,14 @@ export class Board {
       this.void ||= fields.resolver === scene.contracts.address("disputeGame");
       for (const job of this.jobs.values()) this.#tell(job);
     });
-    scene.on("*", (_, { name, fields, address }) => {
+    scene.on("*", (_, { name, fields, address, call }) => {
       const job = this.jobs.get(fields.jobId as Hex);
       const state = job?.batches[Number(fields.batch)];
       if (job === undefined || state === undefined || address !== scene.contracts.address("market")) return;
+      // The call stands for the hash of its transaction.
+      const event = { name, ...fields, log: { transactionHash: call } } as unknown as BatchEvent;
       // Events that the SDK does not follow leave the batch as it is.
-      job.batches[Number(state.batch)] = reduceBatch(job.spec, state, { name, ...fields } as BatchEvent) ?? state;
+      job.batches[Number(state.batch)] = reduceBatch(job.spec, state, event) ?? state;
       // The end of a contest may lift a hold, which shortens the windows of other batches.
       if (name === "ContestEnded" && hasHolds(job.spec)) this.#tell(job);
       else for (const follower of this.#followers) follower(job, state.batch);

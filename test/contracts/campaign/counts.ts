@@ -44,6 +44,7 @@ export const COUNTS = [
   "copy refused",
   "claim taken over",
   "settlement refused by a hold",
+  "claim handed back for free",
 ] as const;
 
 export type CountName = (typeof COUNTS)[number];

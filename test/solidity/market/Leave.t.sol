@@ -5,7 +5,7 @@ import {IMarketTypes} from "../../../contracts/interfaces/IMarketTypes.sol";
 import {AllotmentId, JobId, Timestamp} from "../../../contracts/types/Types.sol";
 import {MarketTest} from "../helpers/MarketTest.sol";
 
-/// @dev release and expire: what leaving costs, and what it does to the batch.
+/// @dev release, handBack and expire: what leaving costs, and what it does to the batch.
 contract LeaveTest is MarketTest {
     bytes32 private constant ROOT = keccak256("root");
 
@@ -137,5 +137,82 @@ contract LeaveTest is MarketTest {
         _claim(spec, workers[1], 0, 1);
         _release(spec, workers[1], 0, 1);
         assertEq(Timestamp.unwrap(market.batch(id, 0).fillDeadline), 0, "no time runs");
+    }
+
+    // ------------------------------------------------------------------ handBack
+
+    /// @dev Units of stake that it costs.
+    function _handBack(address worker, uint64 batch, uint8 slot) private returns (uint256) {
+        uint256 before = registry.account(worker).stake;
+        vm.prank(worker);
+        market.handBack(spec, batch, slot);
+        return before - registry.account(worker).stake;
+    }
+
+    function _claimAndHandBack(address worker, uint64 batch) private returns (uint256) {
+        _claim(spec, worker, batch, 0);
+        return _handBack(worker, batch, 0);
+    }
+
+    function testFuzz_handBack_isFreeAndBars(uint32 held) public {
+        _claim(spec, workers[0], 0, 0);
+        _pass(bound(held, 0, spec.commitTimeout));
+        assertEq(_handBack(workers[0], 0, 0), 0, "free");
+        assertEq(market.handBackAllowance(workers[0]), (STAKE - spec.bond) / UNIT, "the allowance pays");
+        assertEq(_reserved(workers[0]), 0, "the bond is back");
+        assertEq(market.job(id).free, spec.budget, "the budget is free");
+        _expect(abi.encodeWithSelector(IMarketTypes.OwnerBarred.selector, id, 0, workers[0]));
+        _claim(spec, workers[0], 0, 0);
+    }
+
+    /// @dev Many owners cannot hold one slot for longer.
+    function test_handBack_isFreeThreeTimesForASlot() public {
+        for (uint256 i = 0; i < 3; i++) assertEq(_claimAndHandBack(workers[i], 0), 0, "free");
+        assertEq(_claimAndHandBack(workers[3], 0), _penalty(0) / 4, "the fourth pays");
+        assertEq(market.handBackAllowance(workers[3]), registry.stakeAt(workers[3], vm.getBlockTimestamp() - 1));
+    }
+
+    function test_handBack_isFreeUpToTheStakeEachDay() public {
+        (spec.bond, spec.taskCount, spec.salt) = (uint96(STAKE / 2), 40, keccak256("another"));
+        id = _post(spec);
+        assertEq(_claimAndHandBack(workers[0], 0) + _claimAndHandBack(workers[0], 1), 0, "two bonds are the stake");
+        assertEq(_claimAndHandBack(workers[0], 2), _penalty(0) / 4, "the third pays");
+        _pass(1);
+        assertEq(market.handBackAllowance(workers[0]), 0, "more is used than is staked now");
+        _pass(1 days);
+        assertEq(_claimAndHandBack(workers[0], 3), 0, "the next day");
+    }
+
+    /// @dev A batch cannot be held for free until nobody can claim it any more.
+    function test_handBack_paysNearThePostingDeadline() public {
+        vm.warp(spec.postingDeadline - 1_000);
+        assertEq(_claimAndHandBack(workers[0], 0), 0, "others have the fill time");
+        _pass(1);
+        assertEq(_claimAndHandBack(workers[1], 0), _penalty(0) / 4, "they have less");
+    }
+
+    /// @dev However briefly it was held, so that free releases cannot keep a voter or an auditor out.
+    function test_handBack_leavesOthersTheFullFillTime() public {
+        _claimAndCommit(spec, workers[0], 0, 0, ROOT, 1e9);
+        _pass(990);
+        _claim(spec, workers[1], 0, 1);
+        assertEq(_handBack(workers[1], 0, 1), 0, "free");
+        assertEq(Timestamp.unwrap(market.batch(id, 0).fillDeadline), vm.getBlockTimestamp() + 1_000, "all of it");
+    }
+
+    function test_handBack_refusesStrangersCommitmentsAndExpiredClaims() public {
+        _claimAndCommit(spec, workers[0], 0, 0, ROOT, 1e9);
+        _claim(spec, workers[1], 0, 1);
+        uint256 deadline = vm.getBlockTimestamp() + spec.commitTimeout;
+        vm.expectRevert(abi.encodeWithSelector(IMarketTypes.NotAssignmentHolder.selector, id, 0, 1, address(this)));
+        market.handBack(spec, 0, 1);
+        vm.startPrank(workers[0]);
+        vm.expectPartialRevert(IMarketTypes.AssignmentNotClaimed.selector);
+        market.handBack(spec, 0, 0);
+        vm.stopPrank();
+        vm.warp(deadline + 1);
+        vm.startPrank(workers[1]);
+        vm.expectRevert(abi.encodeWithSelector(IMarketTypes.ClaimExpired.selector, id, 0, 1, deadline));
+        market.handBack(spec, 0, 1);
     }
 }

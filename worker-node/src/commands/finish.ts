@@ -52,6 +52,12 @@ export async function finishCommand(context: CommandContext): Promise<number> {
 }
 
 const summaryOf = (status: WorkerStatus): string =>
-  [status.claimed?.batches, status.commitments.length, status.disputes.running.length, atRisk(status)?.safeAt].join();
+  [
+    status.claimed?.batches,
+    status.stopCost,
+    status.commitments.length,
+    status.disputes.running.length,
+    atRisk(status)?.safeAt,
+  ].join();
 
 const sentence = (text: string): string => `${text.charAt(0).toUpperCase()}${text.slice(1).replace(/\.?$/, ".")}`;

@@ -170,7 +170,10 @@ function addStake(stake: Command, act: Actions<CommandContext>): void {
   owner(stake.command("setup"))
     .description("stake and authorise this machine's operator in one step; needs the wallet and the operator key here")
     .argument("[con]", "stake to allocate to the operator; default: what `simulate` recommends")
-    .option("--votes <con>", "amount for quorum jobs; the rest is for optimistic jobs (default: half)")
+    .option(
+      "--votes <con>",
+      "amount for quorum jobs; the rest is for optimistic jobs (default: half of a given stake, else as recommended)",
+    )
     .option("--gas <con>", GAS)
     .action(act(async () => (await stakes()).stakeSetup));
   owner(stake.command("move"))

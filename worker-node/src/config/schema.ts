@@ -102,7 +102,7 @@ export const configSchema = z
         cores: count.default(Math.max(1, Math.floor(availableParallelism() / 2))),
         /**
          * Maximum run time of a task. The worker skips or releases longer ones. Only a job's first batches, claimed
-         * before any task was timed, may take four times as long, because releasing them would cost stake.
+         * before any task was timed, may take four times as long, because releasing them can cost stake.
          */
         max_task_seconds: positive.default(300),
         /** The same for a segment of a long task. If only `work.max_task_seconds` is set, that applies. */
@@ -126,9 +126,9 @@ export const configSchema = z
          */
         short_batch_seconds: z.coerce.number().nonnegative().default(20),
         /**
-         * When to claim a batch. `before` it is computed: no other worker takes it meanwhile, but releasing it costs a
-         * small penalty. `after`: a shutdown or a pause costs no stake, but the work is unpaid if another worker claims
-         * the batch first. `auto` means `after` with `run.mode = "auto"` and no fleet, and `before` otherwise.
+         * When to claim a batch. `before` it is computed: no other worker takes it meanwhile, but a power cut can cost
+         * the expiry penalty. `after`: unfinished work never costs stake, but it is unpaid if another worker claims the
+         * batch first. `auto` means `after` with `run.mode = "auto"` and no fleet, and `before` otherwise.
          */
         claim: z.enum(["auto", "before", "after"]).default("auto"),
         /**

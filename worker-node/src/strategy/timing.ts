@@ -69,7 +69,7 @@ export function lookaheadFor(mode: Mode, configured: number, taskSeconds: number
   return taskSeconds > turn ? 0 : Math.min(configured, turn);
 }
 
-/** A task that was claimed before any was timed may run this many times `work.max_task_seconds`: releasing it costs stake. */
+/** A task that was claimed before any was timed may run this many times `work.max_task_seconds`: releasing it can cost stake. */
 export const OVERTIME = 4;
 
 /** Whether a batch of unknown duration can be claimed without risk: it is finished in time even if all tasks use all steps. */

@@ -33,23 +33,20 @@ export function startNode(folder: string, name: string, joinCode: string): Progr
   return start("worker-node/src/main.ts", ["join", "--name", name], { name, folder, env });
 }
 
-/**
- * Has a fleet of two nodes claim a batch, cuts the power of one after the other in the middle of a task, and requires that the
- * batch is paid and no stake lost. The coordinator's own machine is set never to compute.
- *
- * @param signal SIGKILL closes the connection; after SIGSTOP it just stays silent, as after a power cut.
- */
-export async function loseAllNodes(stage: Stage, owner: number, draw: () => number, signal: NodeJS.Signals) {
+/** A coordinator whose own machine is set never to compute, with two free nodes. */
+export async function openFleet(stage: Stage, owner: number, stack: AsyncDisposableStack) {
   await stage.staff(owner, owner + 1);
-  const before = await stakeOf(stage, owner);
   const dataDir = stage.folder();
   const file = join(dataDir, "fleet.toml");
   writeFileSync(file, '[groups.default]\nmode = "always"\ncores = 1\n');
-  await using stack = new AsyncDisposableStack();
   const hub = await createWorker({
     ...{ operator: stage.wallet(owner + 1), rpc: stage.node.url, deployment: stage.deployment },
     ...{ dataDir, lockDir: dataDir, log: createLog("silent") },
-    config: { run: { mode: "never" }, work: { cores: 1 }, fleet: { enabled: true, port: 0, file } },
+    config: {
+      run: { mode: "never" },
+      work: { cores: 1, short_batch_seconds: 0 },
+      fleet: { enabled: true, port: 0, file },
+    },
   });
   stack.defer(() => hub.stop());
   await hub.start();
@@ -57,7 +54,26 @@ export async function loseAllNodes(stage: Stage, owner: number, draw: () => numb
   for (const node of nodes.values()) stack.defer(async () => void (await node.end("SIGKILL")));
   const seats = () => hub.status().fleet?.seats ?? [];
   await until("both nodes are free", () => seats().filter(({ hold }) => hold === undefined).length === 2);
-  const { jobId } = await stage.post(endlessJob(3n * 10n ** 9n, 4));
+  return { hub, nodes, seats };
+}
+
+/**
+ * Has a fleet of two nodes claim a batch, cuts the power of one after the other in the middle of a task, and requires that the
+ * batch is paid and no stake lost.
+ *
+ * @param signal SIGKILL closes the connection; after SIGSTOP it just stays silent, as after a power cut.
+ */
+export async function loseAllNodes(
+  stage: Stage,
+  owner: number,
+  draw: () => number,
+  signal: NodeJS.Signals,
+  job = endlessJob(3n * 10n ** 9n, 4),
+) {
+  await using stack = new AsyncDisposableStack();
+  const { hub, nodes, seats } = await openFleet(stage, owner, stack);
+  const before = await stakeOf(stage, owner);
+  const { jobId } = await stage.post(job);
   while (nodes.size > 0) {
     // The seed chooses the node, and at which look at a running task it goes.
     const name = [...nodes.keys()][Math.floor(draw() * nodes.size)] as string;

@@ -1,5 +1,6 @@
 import { expect } from "chai";
 import { atRisk, leftOpen } from "../../src/services/status/left-open.ts";
+import { switchOffText } from "../../src/services/status/switch-off.ts";
 import type { WorkerStatus } from "../../src/services/status/worker-status.ts";
 import { word } from "../lib/samples.ts";
 
@@ -40,6 +41,15 @@ describe("what a worker leaves open", () => {
     expect(leftOpen(statusOf([], [], { batches: 2, due: NOON + 60, bonds: TENTH }), NOON)).to.deep.equal([
       "2 batches are claimed and not done: start again before 2026-01-01T12:01:00Z, or up to 0.1 CON can be lost",
     ]);
+  });
+
+  it("is followed by what an orderly stop would cost, where that is known", () => {
+    const status = statusOf([], [], { batches: 2, due: NOON + 60, bonds: TENTH });
+    const [unknown, free, paid] = [undefined, "0", TENTH].map((stopCost) =>
+      switchOffText({ ...status, stopCost }, NOON),
+    );
+    const stop = `${unknown}; stopping the worker first (Ctrl-C or SIGTERM) hands unfinished claims back`;
+    expect([free, paid]).to.deep.equal([`${stop} at no cost in stake`, `${stop} for up to 0.1 CON of stake`]);
   });
 
   it("is told with its end, one time to be back, and what can be lost", () => {

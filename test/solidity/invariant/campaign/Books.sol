@@ -154,7 +154,8 @@ abstract contract Books is Cast {
         Prepaid,
         CopyRefused,
         TakenOver,
-        HeldBack
+        HeldBack,
+        HandedBack
     }
 
     /// @dev Tokens of an account, with what the market owes it.

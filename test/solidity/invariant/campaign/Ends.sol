@@ -12,6 +12,7 @@ abstract contract Ends is Draws {
         Claim,
         Commit,
         Release,
+        HandBack,
         Expire,
         Reveal,
         Settle,
@@ -49,6 +50,8 @@ abstract contract Ends is Draws {
 
     /// @dev Whose move it was that may have refuted a result.
     address internal accuser;
+    /// @dev Units of the bonds that were handed back for free.
+    mapping(uint256 owner => mapping(uint256 day => uint256)) private handedBack;
 
     /// @dev A result that its judge stood for was paid.
     function _paidProvable(uint256 job, uint256 batch, uint256 slot) internal virtual;
@@ -105,6 +108,25 @@ abstract contract Ends is Draws {
         batch.leftUntil = uint32(_max(batch.leftUntil, until));
     }
 
+    function _isLeaving(Entry memory entry) internal pure returns (bool) {
+        return entry.kind == Kind.Release || entry.kind == Kind.HandBack;
+    }
+
+    /// @dev Whether a hand-back is free: in one day, an owner hands back bonds up to its stake of a second ago.
+    function _bookAllowance(JobBook storage job, SlotBook storage book, uint256 id) private returns (bool) {
+        if (book.current.turn > 2 || time + FILL > job.spec.postingDeadline) return false;
+        uint256 owner = allotments[id].owner;
+        StakeBook[] storage past = pastStakes[owner];
+        uint256 known = past.length;
+        // The first entry was staked before the episode began.
+        while (known > 1 && past[known - 1].since >= time) known--;
+        uint256 used = handedBack[owner][time / 1 days] + job.spec.bond / UNIT;
+        if (used > past[known - 1].units) return false;
+        handedBack[owner][time / 1 days] = used;
+        _count(Count.HandedBack);
+        return true;
+    }
+
     function _bookReleased(
         Entry memory entry,
         JobBook storage job,
@@ -113,7 +135,9 @@ abstract contract Ends is Draws {
         uint256 from
     ) private {
         uint256 penalty = 0;
-        if (entry.kind == Kind.Release) {
+        if (entry.kind == Kind.HandBack && !_isExcused(job, book) && _bookAllowance(job, book, id)) {
+            _leave(entry, time + FILL);
+        } else if (_isLeaving(entry)) {
             uint256 held = time - book.claimedAt;
             _leave(entry, time + (held < FILL ? held : FILL));
             if (!_isExcused(job, book)) penalty = _up(_expiry(job, entry.batch, held), 4);
@@ -130,7 +154,7 @@ abstract contract Ends is Draws {
         }
         _free(id, job.spec.bond / UNIT, penalty);
         _burn(penalty);
-        if (entry.kind == Kind.Release || penalty != 0) barred[entry.job][entry.batch][allotments[id].owner] = true;
+        if (_isLeaving(entry) || penalty != 0) barred[entry.job][entry.batch][allotments[id].owner] = true;
         _count(Count.Released);
     }
 

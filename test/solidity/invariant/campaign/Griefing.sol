@@ -48,6 +48,7 @@ abstract contract Griefing is Duties {
             data = abi.encodeCall(market.uncontest, (book.spec, uint64(batch), uint8(slot), place.current.turn));
         } else if (which == 5) {
             data = abi.encodeCall(market.release, (book.spec, uint64(batch), uint8(slot)));
+            if (_chance(50)) data = abi.encodeCall(market.handBack, (book.spec, uint64(batch), uint8(slot)));
         } else {
             return;
         }

@@ -67,7 +67,7 @@ abstract contract Headers is Ends {
         else if (legal) return;
         else if (entry.kind == Kind.Claim) legal = !(from == COMMITTED || from == REVEALED) && to <= COMMITTED;
         else if (entry.kind == Kind.Commit) legal = from == CLAIMED && to == COMMITTED;
-        else if (entry.kind == Kind.Release) legal = from == CLAIMED && to == RELEASED;
+        else if (_isLeaving(entry)) legal = from == CLAIMED && to == RELEASED;
         else if (entry.kind == Kind.Expire) legal = from == CLAIMED && to == EXPIRED;
         else if (entry.kind == Kind.Reveal) legal = from == COMMITTED && to == REVEALED;
         else if (entry.kind == Kind.Judge)

@@ -220,9 +220,13 @@ abstract contract Working is Posting {
 
     function _release(uint256 job, uint256 batch, uint256 slot) internal returns (bool) {
         address holder = _holder(AllotmentId.unwrap(slots[job][batch][slot].current.allotmentId));
-        bytes memory data = abi.encodeCall(market.release, (jobs[job].spec, uint64(batch), uint8(slot)));
+        bool handsBack = _chance(60);
+        bytes memory data =
+            handsBack
+                ? abi.encodeCall(market.handBack, (jobs[job].spec, uint64(batch), uint8(slot)))
+                : abi.encodeCall(market.release, (jobs[job].spec, uint64(batch), uint8(slot)));
         _require(_call(holder, address(market), 0, data), "a holder who has time leaves");
-        _book(job, batch, Kind.Release);
+        _book(job, batch, handsBack ? Kind.HandBack : Kind.Release);
         return true;
     }
 

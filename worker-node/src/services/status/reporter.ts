@@ -17,6 +17,7 @@ import type { WindDown } from "../work/wind-down.ts";
 import { type ProfitStatus, profitOf } from "./profit.ts";
 import type { Refutations } from "./refutations.ts";
 import { writeMetrics, writeStatus } from "./status-file.ts";
+import type { StopCost } from "./stop-cost.ts";
 import { toldHold } from "./told-hold.ts";
 import type { Unopened } from "./unopened.ts";
 import type { EndpointStatus, WorkerStatus } from "./worker-status.ts";
@@ -50,6 +51,7 @@ export class Reporter
       readonly metrics: Pick<Metrics, "text">;
       readonly refutations: Refutations;
       readonly replays: Pick<ReplayLoad, "status">;
+      readonly stopCost: Pick<StopCost, "wei">;
       readonly upgrade: Pick<UpgradeWatch, "newer">;
       readonly unopened: Pick<Unopened, "all">;
       readonly watcher: Watcher;
@@ -134,6 +136,7 @@ export class Reporter
       jobs: [...market.jobs].length,
       drafts: stages,
       claimed: due.length === 0 ? undefined : { batches: due.length, due: Math.min(...due), bonds: String(bonds) },
+      stopCost: this.parts.stopCost.wei?.toString(),
       waitingTasks,
       commitments: duties.waiting,
       unopened: duties.unopened,

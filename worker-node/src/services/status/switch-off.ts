@@ -1,4 +1,4 @@
-import { timeText } from "@conun/cli-kit";
+import { roughAmount, timeText } from "@conun/cli-kit";
 import { atRisk, leftOpen } from "./left-open.ts";
 import type { WorkerStatus } from "./worker-status.ts";
 
@@ -10,5 +10,12 @@ export function switchOffText(status: WorkerStatus, now = Date.now() / 1000): st
   if (open === undefined) return SAFE_TO_SWITCH_OFF;
   const safeAt = atRisk(status, now)?.safeAt;
   const until = safeAt === undefined ? "until its results are final" : `until ${timeText(safeAt)}`;
-  return `keep this machine on ${until}; ${open}`;
+  return `keep this machine on ${until}; ${open}${stopText(status)}`;
+}
+
+function stopText({ stopCost }: WorkerStatus): string {
+  if (stopCost === undefined) return "";
+  const cost =
+    stopCost === "0" ? "at no cost in stake" : `for up to ${roughAmount(BigInt(stopCost), "up")} CON of stake`;
+  return `; stopping the worker first (Ctrl-C or SIGTERM) hands unfinished claims back ${cost}`;
 }

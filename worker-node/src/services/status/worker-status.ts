@@ -72,6 +72,11 @@ export interface WorkerStatus {
   readonly drafts: Readonly<Record<string, number>>;
   /** Batches that are claimed and have no result on chain yet, when the first is due, in Unix seconds, and their bonds. */
   readonly claimed?: { readonly batches: number; readonly due: number; readonly bonds?: string } | undefined;
+  /**
+   * The most stake that an orderly stop would lose by handing those claims back, in wei of CON. Undefined without claims, while
+   * it is not known, and for a fleet coordinator, which keeps its claims.
+   */
+  readonly stopCost?: string | undefined;
   /** Tasks of batches in hand that have not begun. */
   readonly waitingTasks?: number;
   readonly commitments: readonly Waiting[];

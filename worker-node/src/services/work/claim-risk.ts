@@ -5,7 +5,7 @@ import type { PreparedJob } from "./preparer.ts";
 /** Seconds until a coordinator notices that a node has lost power. */
 const NOTICE_SECONDS = 10;
 
-/** The market charges for every claim that is given back, so a PC that may be switched off claims only what it has computed. */
+/** A claim that expires after a power cut has a penalty, so a PC that may be switched off claims only what it has computed. */
 export function claimsBeforeComputing({ fleet, run, work }: Config): boolean {
   return work.claim === "auto" ? fleet.enabled || run.mode !== "auto" : work.claim === "before";
 }

@@ -1,5 +1,14 @@
 import { randomBytes } from "node:crypto";
-import { claimFree, claimFreeAndCommit, commit, type Hex, type JobId, release } from "@conun/sdk";
+import {
+  claimFree,
+  claimFreeAndCommit,
+  commit,
+  formatCon,
+  fromUnits,
+  type Hex,
+  handBack,
+  type JobId,
+} from "@conun/sdk";
 import { commitment as commitmentOf, toHex } from "@conun/vm";
 import { toBeHex } from "ethers";
 import { batchOf } from "../../chain/outbox.ts";
@@ -22,7 +31,7 @@ const GROUP = 16;
 /** Sends claims, commitments and releases; the journal knows every commitment before the chain does. */
 export class Committer
   extends Component<
-    Pick<Shared, "account" | "config" | "drafts" | "draws" | "journal" | "outbox" | "results" | "wake"> & {
+    Pick<Shared, "account" | "config" | "drafts" | "draws" | "journal" | "log" | "outbox" | "results" | "wake"> & {
       readonly doubts: Pick<Doubts, "has">;
       readonly profit: Profit;
       readonly retries: Retries;
@@ -175,11 +184,15 @@ export class Committer
   }
 
   async #release(draft: Draft): Promise<void> {
-    const { outbox } = this.parts;
+    const { log, outbox } = this.parts;
     const { job, batch, held, failure: reason } = draft;
     if (held !== undefined) {
       const facts = { job: job.id, batch: `${batch}`, reason };
-      await outbox.send(release, { spec: job.spec, batch, slot: held.slot }, "released a batch", facts, "warn");
+      const claim = { spec: job.spec, batch, slot: held.slot };
+      const { events } = await outbox.send(handBack, claim, "released a batch", facts, "warn");
+      const lost = fromUnits(events.find((event) => event.name === "AssignmentReleased")?.penaltyUnits ?? 0n);
+      if (lost === 0n) log.info(facts, "the release cost no stake");
+      else log.warn(facts, `the release cost ${formatCon(lost)} CON of stake`);
     }
     draft.end();
   }

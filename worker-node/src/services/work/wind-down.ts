@@ -38,7 +38,7 @@ export class WindDown
 
   /**
    * While the worker stops: drops what is not claimed, and releases the claims whose results would not be revealed in time.
-   * A release costs a quarter of what an expired claim does, and an unrevealed commitment the whole bond.
+   * A release costs at most a quarter of what an expired claim does, and an unrevealed commitment the whole bond.
    *
    * @param seconds Left to compute and commit.
    */

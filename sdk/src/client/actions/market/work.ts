@@ -130,6 +130,29 @@ export function release(
 }
 
 /**
+ * As {@link release}, but free where the owner's daily allowance covers the claim. On a market of version 1 it is a release.
+ * @throws ConunError ContractError `AssignmentNotClaimed`, `NotAssignmentHolder`.
+ * @example await handBack(client, { spec, batch: 0n, slot: 0 });
+ */
+export function handBack(
+  client: Client,
+  parameters: WriteParameters<"spec" | "batch" | "slot">,
+): Promise<Written<"market">> {
+  if (client.deployment.marketVersion !== 2) return release(client, parameters);
+  return writeContract(client, "market", "handBack", numbered(parameters), parameters);
+}
+
+/**
+ * Units of bonds that an owner can still hand back for free in this UTC day; none on a market of version 1.
+ * @throws ConunError `CHAIN_UNAVAILABLE`.
+ * @example const units = await getHandBackAllowance(client, { owner });
+ */
+export async function getHandBackAllowance(client: Client, parameters: ReadParameters<"owner">): Promise<bigint> {
+  if (client.deployment.marketVersion !== 2) return 0n;
+  return readContract(client, "market", "handBackAllowance", parameters, parameters);
+}
+
+/**
  * Ends a claim whose deadline is over, without claiming the slot; anyone may call.
  * @throws ConunError ContractError `ClaimNotExpired`, `AssignmentNotClaimed`.
  * @example await expire(client, { spec, batch: 0n, slot: 0 });
