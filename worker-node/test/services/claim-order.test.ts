@@ -1,5 +1,5 @@
 import { mock } from "node:test";
-import { OPEN_LOTTERY } from "@conun/sdk/protocol";
+import { encodeExtension, OPEN_LOTTERY } from "@conun/sdk/protocol";
 import { expect } from "chai";
 import { ClaimOrder } from "../../src/services/work/claim-order.ts";
 import type { PreparedJob } from "../../src/services/work/preparer.ts";
@@ -106,6 +106,35 @@ describe("the order of claims", () => {
       [false, false],
       [true, false],
       [true, true],
+    ]);
+  });
+
+  it("backs up a dead worker's segment by the job's delay, however slow its own first timing was", () => {
+    const extension = encodeExtension({ replaySpeed: 10n ** 9n, backupDelay: 150 });
+    const spec = {
+      version: 2,
+      taskCount: 1n,
+      batchSize: 1,
+      replicas: 1,
+      maxReplicas: 1,
+      commitTimeout: 900,
+      resolver: account(1),
+      postingDeadline: 2 * NOW,
+      extension,
+    };
+    const claim = assignmentOf({ ...selfOf(1), status: "claimed", deadline: NOW + 900 });
+    const job = jobOf(spec, [batchOf([claim], { batch: 0n, slots: 1, stepPrice: 1n })]);
+    const due = (timing, age) => {
+      const order = new ClaimOrder({
+        ...{ clock: { now: () => NOW + age }, computer: { cores: 1 }, market: { jobs: [job], atWork: [] } },
+        pace: { seconds: () => undefined, lastBegunAt: () => NOW, records: () => new Map() },
+        preparer: { turnSeconds: TURN },
+      } as never);
+      const search = { cursor: 0n, busy: new Set(), now: NOW + age, drawn: OPEN_LOTTERY, want: 1 };
+      return order.backups({ job, timing, taskSeconds: 430 } as PreparedJob, selfOf(0), search).length;
+    };
+    expect([due("bounded", 200), due("bounded", 220), due("measured", 220), due("measured", 610)]).to.deep.equal([
+      0, 1, 0, 1,
     ]);
   });
 

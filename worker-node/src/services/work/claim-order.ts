@@ -103,8 +103,11 @@ export class ClaimOrder extends Component<
     const { job } = prepared;
     const fresh = { ...search, want: 1, audits: new Set<bigint>() };
     if (prepared.short?.changedAt !== job.changedAt && pickBatches(job, self, fresh).picks.length > 0) return [];
-    const usual = pace.seconds(job) ?? this.#longest(prepared);
-    const overdue = Math.max(decodeExtension(job.spec).backupDelay, overdueAfter(usual, preparer.turnSeconds));
+    const { backupDelay } = decodeExtension(job.spec);
+    // A first timing of a segment runs on cold code, and may be several times too long.
+    const longest = prepared.timing === "bounded" ? backupDelay : Number.POSITIVE_INFINITY;
+    const usual = pace.seconds(job) ?? Math.min(longest, this.#longest(prepared));
+    const overdue = Math.max(backupDelay, overdueAfter(usual, preparer.turnSeconds));
     const times = { overdue, exhaustedAt: pace.lastBegunAt(job), now: clock.now() };
     const tail = { id: job.id, claims: openClaims(job), workers: market.atWork, records: pace.records(job), ...times };
     // A sample shows too little of the others to compare their records, and only some of them will have found a given claim.
