@@ -10,6 +10,7 @@ export default library({
   "pay/index": "src/pay/index.ts",
   "pay/parts": "src/pay/parts.ts",
   "protocol/index": "src/protocol/index.ts",
+  "runtimes/index": "src/runtimes/index.ts",
   "scripts/index": "src/scripts/index.ts",
   "storage/index": "src/storage/index.ts",
   "storage/parts": "src/storage/service/parts.ts",

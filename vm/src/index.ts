@@ -40,7 +40,7 @@ export {
 } from "./formats/input.ts";
 export { MACHINE_LIMITS, MACHINE_VERSION, type MachineLimits, QUICK_START_STEPS } from "./formats/limits.ts";
 export { limitsHash, programId } from "./formats/program.ts";
-export { TAGS } from "./formats/tags.ts";
+export { TAGS, tag } from "./formats/tags.ts";
 export { keccak } from "./hash/keccak.ts";
 export type { Origin, Origins } from "./instrument/origins.ts";
 export { TRACE_STEPS } from "./machine/encoding.ts";

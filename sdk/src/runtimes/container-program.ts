@@ -1,0 +1,85 @@
+// The program of a container job: docs/design/formats.md, "Container programs".
+import { keccak, type ProgramId, tag, toHex } from "@conun/vm";
+import * as z from "zod/mini";
+import { failure } from "../errors/failure.ts";
+import type { ProgramTraits } from "./runtime.ts";
+
+/** A step of a container is a microsecond of the time that it runs. */
+export const CONTAINER_STEPS_PER_SECOND = 1_000_000;
+const MAX_PROGRAM_BYTES = 262_144;
+const MAX_LAYERS = 127;
+
+const PREFIX = new TextEncoder().encode('{"kind":"conun/container"');
+
+const between = (least: number, most: number): z.ZodMiniInt => z.int().check(z.gte(least), z.lte(most));
+const word = z.string().check(z.refine((text) => !text.includes("\0"), "contains a zero byte"));
+
+const blob = z.strictObject({
+  mediaType: z.string().check(z.maxLength(200)),
+  digest: z.string().check(z.regex(/^sha256:[0-9a-f]{64}$/)),
+  size: z.int().check(z.nonnegative()),
+  /** The blob in storage, or its ciphertext if there is a `key`. */
+  stored: z.strictObject({ cid: z.string().check(z.maxLength(200)), size: z.int().check(z.nonnegative()) }),
+  key: z.optional(z.string().check(z.regex(/^0x[0-9a-f]{64}$/))),
+});
+
+const schema = z.strictObject({
+  kind: z.literal("conun/container"),
+  version: z.literal(1),
+  platform: z.enum(["linux/amd64", "linux/arm64"]),
+  config: blob,
+  layers: z.array(blob).check(z.maxLength(MAX_LAYERS)),
+  /** Replaces the image's entry point and command, unless it is empty. A task's arguments follow it. */
+  command: z.array(word),
+  environment: z.record(z.string().check(z.regex(/^[A-Za-z_][A-Za-z0-9_]*$/)), word),
+  threads: between(1, 1024),
+  processes: between(1, 65_536),
+  diskBytes: between(1, 2 ** 44),
+  gpus: between(0, 16),
+  gpuMemoryBytes: between(0, 2 ** 44),
+});
+
+/** An OCI image by the digests of its parts, a command, and resources. Memory, time and output are limits of the job. */
+export type ContainerProgram = z.infer<typeof schema>;
+export type ImageBlob = z.infer<typeof blob>;
+
+export const isContainerProgram = (bytes: Uint8Array): boolean => PREFIX.every((byte, i) => bytes[i] === byte);
+
+/** @throws ConunError `PROGRAM_REFUSED` */
+export function encodeContainerProgram(program: ContainerProgram): Uint8Array {
+  const bytes = new TextEncoder().encode(JSON.stringify(checked(program)));
+  checkSize(bytes);
+  return bytes;
+}
+
+/** Reads bytes of untrusted origin. @throws ConunError `PROGRAM_REFUSED` */
+export function decodeContainerProgram(bytes: Uint8Array): ContainerProgram {
+  checkSize(bytes);
+  let value: unknown;
+  try {
+    value = JSON.parse(new TextDecoder("utf-8", { fatal: true }).decode(bytes));
+  } catch (cause) {
+    throw failure("PROGRAM_REFUSED", "The container program is not JSON in UTF-8.", { cause });
+  }
+  return checked(value);
+}
+
+export function containerProgramId(bytes: Uint8Array): ProgramId {
+  return toHex(keccak(Uint8Array.from([...tag("container"), ...keccak(bytes)]))) as ProgramId;
+}
+
+export function containerTraits({ threads, gpus, gpuMemoryBytes }: ContainerProgram): ProgramTraits {
+  const resources = { threads, gpus, gpuMemoryBytes };
+  return { isDeterministic: false, stepsPerSecond: CONTAINER_STEPS_PER_SECOND, resources };
+}
+
+function checkSize({ length }: Uint8Array): void {
+  if (length <= MAX_PROGRAM_BYTES) return;
+  throw failure("PROGRAM_REFUSED", `The container program has ${length} bytes; the limit is ${MAX_PROGRAM_BYTES}.`);
+}
+
+function checked(value: unknown): ContainerProgram {
+  const parsed = schema.safeParse(value);
+  if (parsed.success) return parsed.data;
+  throw failure("PROGRAM_REFUSED", `Not a valid container program: ${z.prettifyError(parsed.error).slice(0, 500)}`);
+}

@@ -1,0 +1,2 @@
+export * from "./container-program.ts";
+export type * from "./runtime.ts";

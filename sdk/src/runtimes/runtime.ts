@@ -1,0 +1,54 @@
+import type { ProgramId, TaskLimits, TaskResult } from "@conun/vm";
+import type { Storage } from "../storage/storage.ts";
+
+/** What one task occupies while it runs, besides the memory of its job's limits. */
+export interface Resources {
+  readonly threads: number;
+  readonly gpus: number;
+  /** Least memory of each GPU. */
+  readonly gpuMemoryBytes: number;
+}
+
+/** What planning, scheduling and verification need to know of a program. They ask this, never which runtime it has. */
+export interface ProgramTraits {
+  /** The same input gives the same output and steps everywhere. Fraud proofs, votes and repeated runs need this. */
+  readonly isDeterministic: boolean;
+  /** Set if steps count time, not instructions: the steps of one second. */
+  readonly stepsPerSecond?: number | undefined;
+  readonly resources: Resources;
+}
+
+/** One task to execute. */
+export interface Execution {
+  /** The input region: docs/design/formats.md, section 3. */
+  readonly region: Uint8Array;
+  readonly limits: TaskLimits;
+  /** Names the task across restarts, so that it finds its checkpoint folder again. */
+  readonly key?: string | undefined;
+  readonly signal?: AbortSignal | undefined;
+}
+
+/** How a task ended. `seconds` is the time that it ran, without any wait for a thread, if the runtime knows it. */
+export type Executed = TaskResult & { readonly seconds?: number };
+
+/** A program that is ready to run, until it is disposed of. */
+export interface Executable extends Disposable {
+  readonly id: ProgramId;
+  readonly traits: ProgramTraits;
+  /** @throws HostFailure if this machine cannot finish the task, which is no result; the signal's reason. */
+  run(task: Execution): Promise<Executed>;
+}
+
+export interface LoadOptions {
+  /** Where the parts that the program refers to are, such as the layers of an image. */
+  readonly storage: Storage;
+  readonly providers?: readonly string[] | undefined;
+  readonly signal?: AbortSignal | undefined;
+}
+
+/** A way to run programs: WebAssembly, or OCI containers. */
+export interface Runtime {
+  /** Whether these bytes are meant for this runtime. It does not validate them. */
+  accepts(program: Uint8Array): boolean;
+  load(program: Uint8Array, options: LoadOptions): Promise<Executable>;
+}
