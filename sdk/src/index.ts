@@ -77,6 +77,20 @@ export type {
   Provenance,
   WorkSum,
 } from "./history/questions.ts";
+export { getPoolsContract, hasPools } from "./pools/contract.ts";
+export * from "./pools/manage.ts";
+export type { ContainerCapacity, WorkerProfile } from "./pools/profile.ts";
+export {
+  findPool,
+  getPoolMembers,
+  isPoolMember,
+  type ListPoolsParameters,
+  listPools,
+  type Pool,
+  type PoolParameters,
+} from "./pools/read.ts";
+export { isPoolName, type PoolReference } from "./pools/reference.ts";
+export * from "./pools/workers.ts";
 export type { ContractAbi, ContractAt, ContractName } from "./protocol/abi/contracts.ts";
 export type { AbiFields, AbiNamed, AbiNames, AbiValue } from "./protocol/abi/types.ts";
 export { CON, con, formatCon, fromUnits, PRICED_STEPS, toUnits, UNIT } from "./protocol/amounts.ts";

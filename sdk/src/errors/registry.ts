@@ -37,6 +37,14 @@ export const sdkErrors = {
     ],
     CONFIG_INVALID: ["A configuration file is unreadable, or holds wrong values.", "Correct the file that is named."],
     JOB_UNKNOWN: ["No job of this id was posted on this chain's market.", "Check the id and the network."],
+    POOL_UNKNOWN: [
+      "No pool has this number, or the signer manages no pool of this name.",
+      "`conun pool list` shows the pools. Refer to another manager's pool by its number.",
+    ],
+    POOLS_UNSUPPORTED: [
+      "The market is of version 1, which has no worker pools.",
+      "Ask the network's validators to run `conun network upgrade`, or use another network.",
+    ],
     GAME_UNKNOWN: [
       "This resolver has no dispute with this id.",
       "Check the id and the network; list disputes with `conun dispute list` or `listDisputes`.",

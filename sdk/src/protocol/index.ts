@@ -16,7 +16,15 @@ export {
   nextAttempt,
 } from "./filling.ts";
 export { keeperExtension, keeperOf } from "./keeper.ts";
-export { type Drawn, drawLottery, type Lottery, lotteryEnd, OPEN_LOTTERY, ticketsOf } from "./lottery.ts";
+export {
+  type Drawn,
+  drawLottery,
+  type Lottery,
+  lotteryBlocksOf,
+  lotteryEnd,
+  OPEN_LOTTERY,
+  ticketsOf,
+} from "./lottery.ts";
 export { coinsPerConOf, referencePriceOf } from "./network-prices.ts";
 export { hasMembers, OWN_CHAIN } from "./own-chain.ts";
 export { BlockPace, type Moment } from "./pace.ts";

@@ -1,4 +1,6 @@
 import { keccak, toBytes } from "@conun/vm";
+import { decodeExtension } from "./extension.ts";
+import type { ChainParameters, JobSpec } from "./market.ts";
 import type { Address, Hex } from "./primitives.ts";
 
 /** Whether an owner may claim a slot as far as the lottery goes. */
@@ -29,6 +31,14 @@ const TICKET_BYTES = 16;
 
 /** No lottery, or it is over: all may claim. */
 export const OPEN_LOTTERY: Drawn = () => true;
+
+/** The length of a job's lotteries, for first claims and for audits; zero if it has none, like every job in a pool. */
+export function lotteryBlocksOf(
+  spec: Pick<JobSpec, "extension">,
+  chain: Pick<ChainParameters, "lotteryBlocks">,
+): number {
+  return decodeExtension(spec).pool === 0 ? chain.lotteryBlocks : 0;
+}
 
 /** From when on all may claim a job's slots, however few blocks were made. Unix seconds. */
 export function lotteryEnd(postedAt: number): number {

@@ -1,0 +1,24 @@
+import { failure } from "../errors/failure.ts";
+
+/** A pool's number (also as decimal text), or the name of a pool that the signer manages. */
+export type PoolReference = number | string;
+
+const MAX_POOL = 2 ** 32 - 1;
+
+/** Whether the text is a valid pool name. It starts with a letter, so it is never a number or an address. */
+export const isPoolName = (text: string): boolean => /^[a-z][a-z0-9-]{0,31}$/.test(text);
+
+/** Returns the name, or throws `ARGUMENT_INVALID`. */
+export function poolName(text: string): string {
+  if (typeof text === "string" && isPoolName(text)) return text;
+  const rule = "use 1 to 32 lowercase letters, digits and hyphens, starting with a letter";
+  throw failure("ARGUMENT_INVALID", `${JSON.stringify(text)} is not a pool name: ${rule}.`);
+}
+
+/** The number in a reference, or else its name. Throws `ARGUMENT_INVALID` if it is neither. */
+export function parsePoolReference(pool: PoolReference): number | string {
+  if (typeof pool !== "number" && !/^\d+$/.test(pool)) return poolName(pool);
+  const id = Number(pool);
+  if (Number.isInteger(id) && id >= 1 && id <= MAX_POOL) return id;
+  throw failure("ARGUMENT_INVALID", `pool: ${pool} is not a whole number from 1 to ${MAX_POOL}.`);
+}
