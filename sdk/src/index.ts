@@ -207,7 +207,15 @@ export type {
 export type { ChallengerOptions } from "./requester/verify/challenger.ts";
 export type { TaskRun, TaskRuntime } from "./requester/verify/chosen-runtime.ts";
 export type { Contestable } from "./requester/verify/contest.ts";
-export type { BoughtResult, BuyChecks, CheckOptions, CheckProgress, WrongResult } from "./requester/verify/options.ts";
+export type {
+  BoughtResult,
+  BuyChecks,
+  CheckOptions,
+  CheckProgress,
+  PostedCheck,
+  Verdict,
+  WrongResult,
+} from "./requester/verify/options.ts";
 export type { Recheck, RecheckOptions, RecheckProgress } from "./requester/verify/recheck.ts";
 export type { Replay } from "./requester/verify/replay.ts";
 export type { Verification, VerifiedResult, VerifyOptions, VerifyProgress } from "./requester/verify/verify.ts";
@@ -215,6 +223,7 @@ export type { Meaning } from "./rpc/answers.ts";
 export type { EndpointHealth } from "./rpc/endpoint.ts";
 export { RpcPool, type RpcPoolOptions } from "./rpc/pool.ts";
 export type { RpcSource } from "./rpc/provider.ts";
+export { type Guarantee, guaranteeOf } from "./runtimes/guarantee.ts";
 export type { JobManifest } from "./storage/codec/manifest.ts";
 export type { InputsReader, StoredTask } from "./storage/read/inputs.ts";
 export type { StorageSource } from "./storage/storages.ts";

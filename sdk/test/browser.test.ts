@@ -264,6 +264,7 @@ const EXPORTS: readonly string[] = [
   "getWordGas",
   "getWorkerProfile",
   "getWorstCase",
+  "guaranteeOf",
   "handBack",
   "hasPools",
   "hash",

@@ -11,13 +11,18 @@ import { type DisputeSource, storageSource } from "../dispute/source.ts";
 import { ConunError } from "../errors/error.ts";
 import { failure } from "../errors/failure.ts";
 import type { AssignmentRef } from "../protocol/dispute.ts";
+import { decodeExtension } from "../protocol/extension.ts";
 import { keeperOf } from "../protocol/keeper.ts";
 import type { JobSpec } from "../protocol/market.ts";
 import { hasMembers } from "../protocol/own-chain.ts";
 import { type JobId, sameAddress, ZERO_HASH } from "../protocol/primitives.ts";
+import { isProvable } from "../protocol/slots.ts";
 import { batchOf } from "../protocol/spec.ts";
 import type { JobState } from "../protocol/state.ts";
 import { nextLook, pollUntilFound, TOGETHER_MS } from "../rpc/poll.ts";
+import { MAX_CONTAINER_PROGRAM_BYTES } from "../runtimes/container-program.ts";
+import { describeProgram, WASM_TRAITS } from "../runtimes/describe.ts";
+import { type Guarantee, guaranteeOf } from "../runtimes/guarantee.ts";
 import type { JobManifest } from "../storage/codec/manifest.ts";
 import { parseManifestUri } from "../storage/manifest-uri.ts";
 import { type InputsReader, openInputs } from "../storage/read/inputs.ts";
@@ -103,6 +108,7 @@ export class Job {
   /** The last ending that was begun: two at once would send the same transactions. */
   #ending: Promise<unknown> = Promise.resolve();
   #state: JobState | undefined;
+  #guarantee: Guarantee | undefined;
   #run: Promise<LongRun | undefined> | undefined;
   /** The last look, and when it began, in milliseconds from any start. */
   #look: { readonly at: number; readonly found: Promise<Look> } | undefined;
@@ -176,6 +182,19 @@ export class Job {
     const { storage, providers } = this.#requireStorages();
     const { signal } = options;
     return fetchJobManifest(this.hint, this.spec.manifestDigest, storage, { providers, signal });
+  }
+
+  /** Why its results can be believed, and who can read its data. Throws StorageError where nobody serves a pool job's manifest. */
+  async guarantee(options: { signal?: AbortSignal | undefined } = {}): Promise<Guarantee> {
+    const { spec } = this;
+    if (isProvable(spec) || decodeExtension(spec).pool === 0) return guaranteeOf(spec, WASM_TRAITS);
+    if (this.#guarantee !== undefined) return this.#guarantee;
+    const manifest = await this.manifest(options);
+    const isPrivate = "envelope" in manifest && manifest.envelope !== undefined;
+    const mayBeContainer = !isPrivate && manifest.program.size <= MAX_CONTAINER_PROGRAM_BYTES;
+    const traits = mayBeContainer ? describeProgram(await this.program(options)).traits : WASM_TRAITS;
+    this.#guarantee = guaranteeOf(spec, { ...traits, isPrivate });
+    return this.#guarantee;
   }
 
   /** Its program, as its author wrote it. Throws StorageError where nobody serves it. */

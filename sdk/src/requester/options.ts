@@ -1,11 +1,12 @@
 import type { TaskResult } from "@conun/vm";
 import type { ConunError } from "../errors/error.ts";
 import type { NoQuorum } from "../protocol/market.ts";
-import type { Address, Hex } from "../protocol/primitives.ts";
+import type { Address, Hex, JobId } from "../protocol/primitives.ts";
 import type { InputsProgress } from "../storage/publish/inputs.ts";
 import type { InputsCheckpoint } from "../storage/publish/uploads.ts";
 import type { Measurement, MeasuringProgress } from "./plan/measure.ts";
 import type { Repost } from "./submit/repost/options.ts";
+import type { CheckOptions } from "./verify/options.ts";
 
 /** Limits where the requester names none; `seconds` only for tasks that could not be measured. */
 export const DEFAULT_LIMITS = { memoryBytes: 512 * 2 ** 20, outputBytes: 10 * 2 ** 20, seconds: 300 } as const;
@@ -18,13 +19,15 @@ export interface LimitOptions {
    * early gets the most that the market allows.
    */
   readonly steps?: bigint | undefined;
-  /** Bytes of linear memory; 512 MiB. */
+  /** Bytes of linear memory; 512 MiB. For a container, all of its memory; 2 GiB. */
   readonly memoryBytes?: number | undefined;
   /** Bytes of output; 10 MiB. */
   readonly outputBytes?: number | undefined;
   /**
    * Time on a machine of 200 million steps a second, after which tasks are cut off, here and at workers. If left out, a task
    * may take what the market allows, 2^40 steps; 300 where none could be measured.
+   *
+   * For a container, seconds of running time. If left out, ten times the longest trial task, or up to four hours without one.
    */
   readonly seconds?: number | undefined;
 }
@@ -64,9 +67,24 @@ export interface CheckpointOptions {
 }
 
 /** How a job is to be run. */
-export interface JobOptions {
+export interface JobOptions extends Pick<CheckOptions, "tolerance" | "compare"> {
   /** Wei of CON that the job may cost at most, fees included. All of it is escrowed; what is not spent comes back. */
   readonly budget: bigint;
+  /** Only members of this pool may claim: its number, or the name of one that the signer manages. */
+  readonly pool?: number | string | undefined;
+  /** Encrypts program, inputs and outputs to the pool. */
+  readonly private?: boolean | undefined;
+  /** Owners in the pool that are asked not to claim. The market does not enforce it. */
+  readonly exclude?: readonly Address[] | undefined;
+  /**
+   * Whether a container job of more than 32 tasks is preceded by a paid trial on a member, which shows how long tasks take and
+   * whether the program works. True for `map`, false for `prepare`; an estimate has none.
+   */
+  readonly trial?: boolean | undefined;
+  /** Called when the trial is posted, and when no member claims it for a while, with the reason. */
+  readonly onTrial?:
+    | ((trial: { readonly jobId: JobId; readonly tasks: number; readonly waiting?: string }) => void)
+    | undefined;
   /**
    * Who judges results: `votes` of replicas, `proofs` in the network's own game, or a resolver by its address. With
    * proofs one worker a batch is enough, as long as somebody recomputes it: whoever finds a wrong result is paid for it.

@@ -6,7 +6,7 @@ import type { ProgramTraits } from "./runtime.ts";
 
 /** A step of a container is a microsecond of the time that it runs. */
 export const CONTAINER_STEPS_PER_SECOND = 1_000_000;
-const MAX_PROGRAM_BYTES = 262_144;
+export const MAX_CONTAINER_PROGRAM_BYTES = 262_144;
 const MAX_LAYERS = 127;
 
 const PREFIX = new TextEncoder().encode('{"kind":"conun/container"');
@@ -68,14 +68,17 @@ export function containerProgramId(bytes: Uint8Array): ProgramId {
   return toHex(keccak(Uint8Array.from([...tag("container"), ...keccak(bytes)]))) as ProgramId;
 }
 
-export function containerTraits({ threads, gpus, gpuMemoryBytes }: ContainerProgram): ProgramTraits {
+export function containerTraits({ threads, gpus, gpuMemoryBytes, platform }: ContainerProgram): ProgramTraits {
   const resources = { threads, gpus, gpuMemoryBytes };
-  return { isDeterministic: false, stepsPerSecond: CONTAINER_STEPS_PER_SECOND, resources };
+  return { isDeterministic: false, stepsPerSecond: CONTAINER_STEPS_PER_SECOND, resources, platform };
 }
 
 function checkSize({ length }: Uint8Array): void {
-  if (length <= MAX_PROGRAM_BYTES) return;
-  throw failure("PROGRAM_REFUSED", `The container program has ${length} bytes; the limit is ${MAX_PROGRAM_BYTES}.`);
+  if (length <= MAX_CONTAINER_PROGRAM_BYTES) return;
+  throw failure(
+    "PROGRAM_REFUSED",
+    `The container program has ${length} bytes; the limit is ${MAX_CONTAINER_PROGRAM_BYTES}.`,
+  );
 }
 
 function checked(value: unknown): ContainerProgram {

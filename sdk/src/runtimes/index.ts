@@ -1,2 +1,5 @@
 export * from "./container-program.ts";
+export * from "./describe.ts";
+export * from "./guarantee.ts";
+export * from "./price.ts";
 export type * from "./runtime.ts";

@@ -16,6 +16,8 @@ export interface ProgramTraits {
   /** Set if steps count time, not instructions: the steps of one second. */
   readonly stepsPerSecond?: number | undefined;
   readonly resources: Resources;
+  /** Set if it runs only on workers of this platform, such as `linux/amd64`. */
+  readonly platform?: string | undefined;
 }
 
 /** One task to execute. */

@@ -3,6 +3,7 @@ import { MILLION } from "../../protocol/amounts.ts";
 import type { JobSpec } from "../../protocol/market.ts";
 import { NOBODY, ZERO_HASH } from "../../protocol/primitives.ts";
 import { batchCount } from "../../protocol/spec.ts";
+import { type Guarantee, guaranteeOf } from "../../runtimes/guarantee.ts";
 import { getWordGas } from "../../transactions/word-gas.ts";
 import type { EstimateOptions } from "../options.ts";
 import { earlyRule, measuringFor, plannedProgram, planWork, viewChain } from "../submit/prepare.ts";
@@ -17,6 +18,9 @@ import type { LoadedProgram } from "./program.ts";
 
 /** What a job is expected to cost and how it will be cut. */
 export interface Estimate extends CostEstimate {
+  readonly guarantee: Guarantee;
+  /** What cannot be known before the job runs, for the user. `expected` is then the most that the tasks can cost. */
+  readonly unknown?: string;
   readonly tasks: number;
   readonly batches: bigint;
   /** By the hour and by the job, in CON and in money that people know. */
@@ -83,6 +87,7 @@ export async function estimateJob(
   const units = REQUESTER.gas + REQUESTER.words * wordGas;
   return {
     ...cost,
+    guarantee: guaranteeOf(spec, { ...program.traits, isPrivate: options.private }),
     tasks: taskCount,
     batches: batchCount(spec),
     price: estimatePrice(client, options, { spec, expected: cost.expected, quote: chain.quote }),

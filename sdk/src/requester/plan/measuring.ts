@@ -233,11 +233,13 @@ export class Measuring {
 
   /** Runs a task once, and keeps nothing of it. Gives nothing if this machine cannot run it. */
   async run({ index, task }: SizedTask, steps: bigint): Promise<Ended | undefined> {
+    const { pinned } = this.#program;
+    if (pinned === undefined) return undefined;
     const { stdin, args = [], seed = taskSeed(index) } = typeof task === "function" ? await task() : task;
     const { pages, outputBytes } = planSpace(this.#options);
     const limits = { steps, pages: Number(pages), outputBytes: Number(outputBytes) };
     const run = {
-      program: this.#program.pinned,
+      program: pinned,
       region: inputRegion({ stdin, args, seed }),
       limits,
       isResumable: isResumable(this.#program.bytes),

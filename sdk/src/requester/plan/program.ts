@@ -3,6 +3,7 @@ import { fetchWithCredentials, withoutCredentials } from "../../credentials.ts";
 import { failure } from "../../errors/failure.ts";
 import { pinAnew } from "../../pinning.ts";
 import type { ProgramId } from "../../protocol/primitives.ts";
+import { describeProgram, type ProgramDescription } from "../../runtimes/describe.ts";
 
 /** A program: its bytes, with its name if wanted, or where to read them. */
 export type Program = Uint8Array | NamedProgram | URL | string;
@@ -17,9 +18,10 @@ export interface NamedProgram {
 export type ProgramLoader = (place: string, signal?: AbortSignal) => Promise<Uint8Array>;
 
 /** A program as it was given, and as the machine runs it. */
-export interface LoadedProgram {
+export interface LoadedProgram extends ProgramDescription {
   readonly bytes: Uint8Array;
-  readonly pinned: PinnedProgram;
+  /** Undefined for a container program. */
+  readonly pinned: PinnedProgram | undefined;
   readonly id: ProgramId;
   /** What it finds as its first argument where a task has none: the name of its file. */
   readonly name: string;
@@ -41,11 +43,13 @@ export async function loadProgram(
 ): Promise<LoadedProgram> {
   if (isLoaded(program)) return program;
   const { bytes, name } = await bytesOf(program, loader, signal);
+  const { id, ...described } = describeProgram(bytes);
+  if (id !== undefined) return { ...described, bytes, pinned: undefined, id, name };
   const pinned = await pinAnew(bytes).catch((error: unknown) => {
     if (!(error instanceof ProgramRefused)) throw error;
     throw failure("PROGRAM_REFUSED", error.message, { hint: error.hint, details: { problems: error.report.problems } });
   });
-  return { bytes, pinned, id: pinned.id, name };
+  return { ...described, bytes, pinned, id: pinned.id, name };
 }
 
 const isLoaded = (program: Program): program is LoadedProgram => typeof program === "object" && "pinned" in program;

@@ -3,7 +3,7 @@ import type { Address, JobId, ResultRoot } from "../../protocol/primitives.ts";
 import type { BatchState } from "../../protocol/state.ts";
 import type { Job, ResultsOptions } from "../job.ts";
 import type { LongRunState } from "../segments/types.ts";
-import type { CheckOptions, CheckProgress, WrongResult } from "../verify/options.ts";
+import type { CheckOptions, CheckProgress, Verdict, WrongResult } from "../verify/options.ts";
 import type { RunNews, RunOptions, RunPolicy, RunRecord } from "./types.ts";
 
 export interface DeliveryOptions extends Pick<RunOptions, "store"> {
@@ -16,6 +16,7 @@ export interface DeliveryOptions extends Pick<RunOptions, "store"> {
 /** Passes the checked results of one job to the run's listener, and remembers what the checks found. */
 export class Delivery {
   readonly wrong: WrongResult[] = [];
+  readonly verdicts: Verdict[] = [];
   /** The jobs that have run some of its tasks again, because they ran out of steps. */
   readonly reposts = new Set<JobId>();
   checks: CheckProgress | undefined;
@@ -83,17 +84,20 @@ export class Delivery {
   }
 
   readonly onWrong = (results: readonly WrongResult[]): void => {
-    const { dishonest, emit } = this.#options;
-    const known = dishonest.size;
-    for (const one of results) {
-      this.wrong.push(one);
-      dishonest.add(one.owner);
-    }
+    const { emit } = this.#options;
+    for (const one of results) this.wrong.push(one);
     emit({ type: "wrong", results });
     this.#challenge(results);
+    this.#distrust(results.map(({ owner }) => owner));
+  };
+
+  #distrust(owners: readonly Address[]): void {
+    const { dishonest } = this.#options;
+    const known = dishonest.size;
+    for (const owner of owners) dishonest.add(owner);
     if (dishonest.size === known) return;
     this.#remember((record) => ({ dishonest: [...new Set([...(record.dishonest ?? []), ...dishonest])] }));
-  };
+  }
 
   isComputedHere({ firstTask, count }: BatchState): boolean {
     return !this.#isLocal.subarray(Number(firstTask), Number(firstTask) + count).includes(0);
@@ -134,6 +138,12 @@ export class Delivery {
         if (checks.isComplete) this.#complete.resolve();
       },
       onWrong: this.onWrong,
+      onPosted: (posted) => emit({ type: "checking", posted }),
+      onVerdict: (verdict) => {
+        this.verdicts.push(verdict);
+        this.#distrust(verdict.liars);
+        emit({ type: "verdict", verdict });
+      },
     };
   }
 

@@ -30,7 +30,7 @@ interface Ending {
   readonly unfinished?: number;
 }
 
-export interface JobOutcome extends Ending, Pick<Delivery, "checks" | "wrong"> {
+export interface JobOutcome extends Ending, Pick<Delivery, "checks" | "wrong" | "verdicts"> {
   /** Of the job, its reposts and its later segments. */
   readonly states: readonly JobState[];
   /** Of the jobs that checked its results. */
@@ -120,8 +120,8 @@ export class JobRun {
       ending = { ...ending, settled: await billOf(receipt, await this.#job.longRun({ signal }), signal) };
     }
     const bought = (await this.#buyer?.end(this.#stays, signal)) ?? [];
-    const { checks, wrong } = this.#delivery;
-    return { ...ending, bought, checks, wrong, states: await this.#states(signal) };
+    const { checks, wrong, verdicts } = this.#delivery;
+    return { ...ending, bought, checks, wrong, verdicts, states: await this.#states(signal) };
   }
 
   /** Follows the job until the chain has finished it. */

@@ -86,5 +86,6 @@ export async function run(conun: RunConnection, original: Job, options: RunOptio
 
   const totals = { steps: steps.reduce((all, one) => all + one, 0), dishonest, signal };
   const summary = await summarise(original.client, [...outcomes.values()], totals);
-  return { results: endings.length - count(MISSING), failed: count(FAILED), lastJob, ...summary };
+  const guarantee = await original.guarantee({ signal });
+  return { guarantee, results: endings.length - count(MISSING), failed: count(FAILED), lastJob, ...summary };
 }

@@ -13,7 +13,7 @@ export async function summarise(
   client: Client,
   outcomes: readonly JobOutcome[],
   { steps, dishonest, signal }: { steps: number; dishonest: Iterable<Address>; signal: AbortSignal | undefined },
-): Promise<Omit<RunSummary, "results" | "failed" | "lastJob">> {
+): Promise<Omit<RunSummary, "results" | "failed" | "lastJob" | "guarantee">> {
   const total = (of: (outcome: JobOutcome) => number | undefined): number =>
     outcomes.reduce((all, outcome) => all + (of(outcome) ?? 0), 0);
   const states = outcomes.flatMap((outcome) => outcome.states);
@@ -25,6 +25,7 @@ export async function summarise(
   const timedSteps = total(({ checks }) => Number(checks?.timed?.steps ?? 0n));
   const secondsPerStep = total(({ checks }) => checks?.timed?.seconds) / timedSteps;
   return {
+    verdicts: outcomes.flatMap(({ verdicts }) => verdicts),
     workers: new Set(states.flatMap(revealers)).size,
     localSeconds: timedSteps === 0 ? undefined : steps * secondsPerStep,
     checked: {

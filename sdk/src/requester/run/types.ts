@@ -1,4 +1,5 @@
 import type { Address, JobId } from "../../protocol/primitives.ts";
+import type { Guarantee } from "../../runtimes/guarantee.ts";
 import type { Job, Settled } from "../job.ts";
 import type { MapOptions } from "../options.ts";
 import type { LongRunState } from "../segments/types.ts";
@@ -9,7 +10,7 @@ import type { Progress } from "../track/progress.ts";
 import type { WaitTimeouts } from "../track/waiting.ts";
 import type { ChallengeOptions } from "../verify/challenge.ts";
 import type { BuyerConnection } from "../verify/check-buyer.ts";
-import type { CheckOptions, CheckProgress, WrongResult } from "../verify/options.ts";
+import type { CheckOptions, CheckProgress, PostedCheck, Verdict, WrongResult } from "../verify/options.ts";
 import type { VerifyProgress } from "../verify/verify.ts";
 
 /** What a run needs of a `Conun`. */
@@ -41,7 +42,9 @@ export interface RunPolicy {
   /** With `false`, the job stays open until the chain has accepted a worker's result for every batch. Default: true. */
   readonly leave?: boolean | undefined;
   /** Local backups are on by default for a job that this run closes. */
-  readonly check?: Omit<CheckOptions, "onWrong" | "onProgress" | "onBackup" | "backedUp"> | undefined;
+  readonly check?:
+    | Omit<CheckOptions, "onWrong" | "onProgress" | "onBackup" | "backedUp" | "onPosted" | "onVerdict">
+    | undefined;
   /** With `false`, outputs are not downloaded, as in `Job.results`. */
   readonly outputs?: boolean | undefined;
   readonly challenge?: ChallengePolicy | false | undefined;
@@ -86,6 +89,12 @@ export type RunNews =
   | { readonly type: "progress"; readonly progress: Progress }
   /** The tasks run in segments. `progress` is then about the first segments only. */
   | { readonly type: "segments"; readonly state: LongRunState; readonly isRelayed: boolean }
+  /** No member of the job's pool has claimed a batch for a while. */
+  | { readonly type: "waiting"; readonly reason: string }
+  /** Other members were asked to check or redo tasks. */
+  | { readonly type: "checking"; readonly posted: PostedCheck }
+  /** The checks of a job that rests on trust in a pool have ended. */
+  | { readonly type: "verdict"; readonly verdict: Verdict }
   | { readonly type: "checks"; readonly checks: CheckProgress }
   /** A task comes again when its result changes. The run waits for the listener. */
   | { readonly type: "result"; readonly result: TaskResult }
@@ -144,6 +153,9 @@ export interface RunOptions {
 export type Forgeries = Readonly<Record<"detected" | "refuted" | "accepted" | "open", number>>;
 
 export interface RunSummary {
+  readonly guarantee: Guarantee;
+  /** One for the job and each of its reposts and retries, if it rests on trust in a pool. */
+  readonly verdicts: readonly Verdict[];
   /** Tasks that have a result, and those of them that ended with a trap or a non-zero exit code. */
   readonly results: number;
   readonly failed: number;

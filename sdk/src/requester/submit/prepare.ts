@@ -21,6 +21,7 @@ import { type Address, address, type Hex, NOBODY, ZERO_HASH } from "../../protoc
 import { replaySeconds } from "../../protocol/revealing.ts";
 import { jobIdOf } from "../../protocol/spec.ts";
 import { heldWindowSeconds } from "../../protocol/windows.ts";
+import { type Guarantee, guaranteeOf } from "../../runtimes/guarantee.ts";
 import type { ExpectedJob } from "../../storage/outputs/push.ts";
 import { publishInputs } from "../../storage/publish/inputs.ts";
 import { publishJobManifest, publishProgram } from "../../storage/publish/objects.ts";
@@ -53,6 +54,7 @@ export interface PreparedJob {
   readonly spec: JobSpec;
   /** URI of its manifest. */
   readonly hint: string;
+  readonly guarantee: Guarantee;
   readonly measured: Measurement | undefined;
   readonly cost: CostEstimate;
   /** Tasks that were run here and ended within the job's limits: an honest worker has the very same results. */
@@ -214,6 +216,7 @@ async function storeAndPlan(
   return {
     spec,
     hint: manifest.hint,
+    guarantee: guaranteeOf(spec, { ...program.traits, isPrivate: options.private }),
     measured,
     cost,
     tried,

@@ -27,6 +27,10 @@ export interface TaskResult {
   readonly code: number;
   /** Name of the trap; undefined if it halted. */
   readonly trap: string | undefined;
+  /** The end of a failed container task's standard error. */
+  readonly log?: Uint8Array;
+  /** Why a task of a container job was stopped or has no result, in words that name the limit. */
+  readonly reason?: string;
   readonly steps: bigint;
   readonly batch: bigint;
   /** The result root that it is part of. */
@@ -37,8 +41,12 @@ export interface TaskResult {
    * What this machine knows of it. `recomputed`: it has computed the same. `corrected`: a worker's result was wrong, and this
    * is what it has computed. `sampled`: no lie of its worker was found. `unchecked`: nothing could be computed here, or was to be.
    * Missing where no check was asked for.
+   *
+   * In a job that rests on trust in a pool, a `corrected` result may come from another member. `unverified`: runs of the job's
+   * tasks disagree, and nobody could tell which is right. `refuted`: its member was outvoted and nobody has redone the task, so
+   * it is handed out as trapped, without an output.
    */
-  readonly check?: "recomputed" | "corrected" | "sampled" | "unchecked";
+  readonly check?: "recomputed" | "corrected" | "sampled" | "unchecked" | "unverified" | "refuted";
   /** The job that ran it again, because it ran out of steps, or that ran its last segment; `batch` and `root` are that one's. */
   readonly repost?: JobId;
   /** How many segments it ran in, if more than one. `steps` counts all of them. */

@@ -1,15 +1,34 @@
 import type { DisputeSource, RunResult } from "../../dispute/source.ts";
-import type { Address, ResultRoot } from "../../protocol/primitives.ts";
+import type { Address, JobId, ResultRoot } from "../../protocol/primitives.ts";
 import type { TriedTask } from "../plan/measure.ts";
+import type { TaskResult } from "../track/outputs.ts";
 import type { Accused } from "./challenge.ts";
 
-/** How results are checked while they arrive. Without `buy`, checking signs nothing and spends nothing. */
+/**
+ * How results are checked. Without `buy`, checking WebAssembly signs nothing and spends nothing. Container results are checked by
+ * other members, which the job's requester pays out of its budget.
+ */
 export interface CheckOptions {
   /**
    * Part of the job's tasks, 0 to 1, that is computed again; 0.02. One task of each of the first eight workers comes on top, unless it is 0.
    * All results of a worker that has lied are computed again, whatever this says.
    */
   readonly share?: number | undefined;
+  /**
+   * Containers: the relative difference up to which two numbers count as equal; 0 compares bytes. By default what the job was
+   * checked with before, or 0.0001.
+   */
+  readonly tolerance?: number | undefined;
+  /** Containers: whether two successful runs of a task agree, in place of the built-in comparison. */
+  readonly compare?: ((a: TaskResult, b: TaskResult, task: number) => boolean | Promise<boolean>) | undefined;
+  /** Containers: seconds for which a check waits for a member to claim it; 300. Tasks that are redone wait 12 times as long. */
+  readonly patience?: number | undefined;
+  /** Containers: with false, checks that were posted before are read, and no new one is posted. */
+  readonly post?: boolean | undefined;
+  /** Called when a job that checks or redoes tasks is posted. */
+  readonly onPosted?: ((posted: PostedCheck) => void) | undefined;
+  /** Called when the checks of a job that rests on trust in a pool have ended. */
+  readonly onVerdict?: ((verdict: Verdict) => void) | undefined;
   /** Tasks that were run here before; if left out, those that were measured when this `Job` was posted. */
   readonly tried?: readonly TriedTask[] | undefined;
   /** Trial runs that had not ended when the job was posted, by task. They never reject. */
@@ -44,6 +63,34 @@ export interface CheckOptions {
   /** Called before a task is computed again, which may hold this thread for seconds. */
   readonly onRecompute?: ((task: number) => void) | undefined;
   readonly onProgress?: ((progress: CheckProgress) => void) | undefined;
+}
+
+/** A job that has other members of a pool run tasks again. */
+export interface PostedCheck {
+  readonly jobId: JobId;
+  /** `check`: a sample. `tiebreak`: a task whose results differ. `redo`: the tasks of a member that was named. */
+  readonly purpose: "check" | "tiebreak" | "redo";
+  readonly tasks: number;
+  /** One sentence for the user. */
+  readonly message: string;
+}
+
+/** What the spot checks of a job that rests on trust in a pool have found. */
+export interface Verdict {
+  /**
+   * - `passed`: every member that contributed was checked, and agreed.
+   * - `corrected`: the `liars` were outvoted, and their tasks redone.
+   * - `unchecked`: checks are off, or no other member can run the job.
+   * - `unreproducible`: outputs differ from run to run, so checks say nothing.
+   * - `disputed`: the `suspects` disagree, and there was no third opinion.
+   * - `incomplete`: some checks or tasks to redo found no member or no budget.
+   */
+  readonly outcome: "passed" | "corrected" | "unchecked" | "unreproducible" | "disputed" | "incomplete";
+  /** Owners whose results were discarded. */
+  readonly liars: readonly Address[];
+  readonly suspects: readonly Address[];
+  /** For the user: what was found, and what to do. */
+  readonly message: string;
 }
 
 /**

@@ -1,0 +1,30 @@
+import type { ProgramId } from "@conun/vm";
+import {
+  containerProgramId,
+  containerTraits,
+  decodeContainerProgram,
+  type ImageBlob,
+  isContainerProgram,
+} from "./container-program.ts";
+import type { ProgramTraits } from "./runtime.ts";
+
+export interface ProgramDescription {
+  readonly traits: ProgramTraits;
+  /** Stored objects that the program refers to, which are kept as long as its job. */
+  readonly blobs: readonly ImageBlob["stored"][];
+  /** Undefined for WebAssembly, whose id is known only once it is pinned. */
+  readonly id?: ProgramId | undefined;
+}
+
+export const WASM_TRAITS: ProgramTraits = {
+  isDeterministic: true,
+  resources: { threads: 1, gpus: 0, gpuMemoryBytes: 0 },
+};
+
+/** What a program says of itself, without a runtime that can run it. @throws ConunError `PROGRAM_REFUSED` */
+export function describeProgram(bytes: Uint8Array): ProgramDescription {
+  if (!isContainerProgram(bytes)) return { traits: WASM_TRAITS, blobs: [] };
+  const program = decodeContainerProgram(bytes);
+  const blobs = new Map([program.config, ...program.layers].map(({ stored }) => [stored.cid, stored]));
+  return { traits: containerTraits(program), blobs: [...blobs.values()], id: containerProgramId(bytes) };
+}
