@@ -111,6 +111,8 @@ export function openFleet(given: Given) {
         return loaded;
       },
       has: (id: ProgramId): boolean => programs.has(id),
+      run: (...given: Parameters<Pool["run"]>) => pool.run(...given),
+      runMany: (...given: Parameters<Pool["runMany"]>) => pool.runMany(...given),
       unload(id: ProgramId): void {
         pool.unload(id);
         programs.delete(id);

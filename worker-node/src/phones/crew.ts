@@ -129,7 +129,8 @@ export class Crew extends Component<CrewParts> {
     const phone = this.#active(id);
     if (phone === undefined) return { pile: 0, tasks: [] };
     const taken = new Set<Waiting>(this.#here.flatMap(({ lent }) => lent));
-    const isFree = (one: Waiting): one is Lent => one.run.work !== undefined && !taken.has(one);
+    const isFree = (one: Waiting): one is Lent =>
+      one.run.work !== undefined && !one.run.work.isPrivate && !taken.has(one);
     const free = dispatcher.cores === 0 ? [] : dispatcher.waiting.filter(isFree);
     const most = phoneShare(secondsOf(free), computer.cores, phone);
     phone.lent = pick(free, { ...phone, seconds: PHONE_SECONDS * phone.speed, most });

@@ -8,6 +8,8 @@ export interface BatchWork {
   readonly batch: bigint;
   /** As its author wrote it. */
   readonly program: Uint8Array;
+  /** Phones get none of its tasks. */
+  readonly isPrivate?: boolean;
   /** Wei that a task of so many steps brings. */
   readonly pay: (steps: bigint) => bigint;
   /** Whether it was claimed before it ran: not finishing it costs stake. */

@@ -1,7 +1,8 @@
 import type { JobSpec, TaskLimits } from "@conun/sdk";
+import type { Executable, Execution } from "@conun/sdk/runtimes";
 import { type ProgramId, VmError, type TaskLimits as VmLimits } from "@conun/vm";
 import type { ExecutedTask, Pool, RunOptions } from "@conun/vm/pool";
-import { WorkerError, workerError } from "../errors.ts";
+import { workerError } from "../errors.ts";
 import { Coalescer } from "./coalescer.ts";
 
 /** A replay that takes longer is given up: no interpreter is that slow on what is replayed. */
@@ -10,6 +11,8 @@ const REPLAY_SECONDS = 600;
 export interface Task {
   readonly jobId: string;
   readonly programId: ProgramId;
+  /** The loaded program of a job. Self-tests, disputes and fleet nodes have none: they use the pool's copy of `programId`. */
+  readonly executable?: Executable;
   readonly index: bigint;
   /** The input region, see docs/design/formats.md, section 3. */
   readonly input: Uint8Array;
@@ -31,7 +34,7 @@ export interface Task {
 export function taskOf(
   { id, spec }: { readonly id: string; readonly spec: Pick<JobSpec, "limits"> },
   programId: ProgramId,
-  own: Pick<Task, "index" | "input" | "timeoutSeconds" | "urgent">,
+  own: Pick<Task, "executable" | "index" | "input" | "timeoutSeconds" | "urgent">,
 ): Task {
   return { jobId: id, programId, limits: spec.limits, ...own };
 }
@@ -65,20 +68,41 @@ export function isSame(a: Outcome, b: Outcome): boolean {
  */
 export type Execute = (task: Task, signal: AbortSignal) => Promise<Outcome>;
 
-/** Runs tasks on a pool of processes that holds their programs already. */
+/** An execution with the worker's scheduling hints, which a runtime may ignore. */
+type Scheduled = Execution & Partial<Pick<Task, "group" | "spare" | "timeoutSeconds" | "urgent">>;
+
+function executionOf({ jobId, index, input, limits, ...hints }: Task, signal: AbortSignal): Scheduled {
+  return { ...hints, region: input, limits: vmLimits(limits), key: `${jobId}-${index}`, signal };
+}
+
+/** Runs each task in the runtime that loaded its program; without one, on a pool that holds the program already. */
 export function poolExecute(pool: Pick<Pool, "run" | "runMany">): Execute {
-  const coalescer = new Coalescer((asked: readonly Asked[]) => runTogether(pool, asked));
+  const run = poolRun(pool);
   return async (task, signal) => {
-    const together = task.group && (await coalescer.add(task.group, { task, signal }));
-    const result = together ?? (await onPool(task, signal, (...rest) => pool.run(task.programId, ...rest)));
-    const { kind, code, output, steps } = result;
+    const execution = executionOf(task, signal);
+    const { kind, code, output, steps } = await withHostFailure(
+      signal,
+      () => task.executable?.run(execution) ?? run(task.programId, execution),
+    );
     return { kind, code, output, steps };
   };
 }
 
+/** Runs a program that a pool holds. Tasks of one group go to a process together. */
+export function poolRun(
+  pool: Pick<Pool, "run" | "runMany">,
+): (program: ProgramId, execution: Scheduled) => Promise<ExecutedTask> {
+  const coalescer = new Coalescer((asked: readonly Asked[]) => runTogether(pool, asked));
+  return async (program, execution) => {
+    const { group, region, limits } = execution;
+    const together = group && (await coalescer.add(group, { program, execution }));
+    return together ?? pool.run(program, region, limits, runOptions(execution));
+  };
+}
+
 interface Asked {
-  readonly task: Task;
-  readonly signal: AbortSignal;
+  readonly program: ProgramId;
+  readonly execution: Scheduled;
 }
 
 /** Results of a group; undefined if one of them failed: each is run alone then, and it is known which. */
@@ -86,12 +110,13 @@ async function runTogether(
   pool: Pick<Pool, "runMany">,
   asked: readonly Asked[],
 ): Promise<readonly (ExecutedTask | undefined)[]> {
-  const [{ task, signal }] = asked as [Asked];
-  const inputs = asked.map(({ task: { input } }) => input);
+  const [{ program, execution }] = asked as [Asked];
+  const regions = asked.map(({ execution: { region } }) => region);
   try {
-    return await onPool(task, signal, (_, ...rest) => pool.runMany(task.programId, inputs, ...rest));
+    return await pool.runMany(program, regions, execution.limits, runOptions(execution));
   } catch (error) {
-    if (!(error instanceof WorkerError)) throw error;
+    execution.signal?.throwIfAborted();
+    if (!(error instanceof VmError)) throw error;
     return asked.map(() => undefined);
   }
 }
@@ -101,17 +126,21 @@ async function runTogether(
  * process.
  */
 export function poolReplay(pool: Pool) {
-  return (task: Task, signal: AbortSignal): Promise<ExecutedTask> =>
-    onPool({ ...task, timeoutSeconds: REPLAY_SECONDS }, signal, (...rest) => pool.replay(task.programId, ...rest));
+  return (task: Task, signal: AbortSignal): Promise<ExecutedTask> => {
+    const execution = executionOf({ ...task, timeoutSeconds: REPLAY_SECONDS }, signal);
+    const { region, limits } = execution;
+    return withHostFailure(signal, () => pool.replay(task.programId, region, limits, runOptions(execution)));
+  };
 }
 
-async function onPool<T>(
-  { input, limits, timeoutSeconds, urgent, spare }: Task,
-  signal: AbortSignal,
-  run: (region: Uint8Array, limits: VmLimits, options: RunOptions) => Promise<T>,
-): Promise<T> {
+function runOptions({ signal, timeoutSeconds, urgent, spare }: Scheduled): RunOptions {
+  const timeout = timeoutSeconds === undefined ? {} : { timeoutMs: timeoutSeconds * 1000 };
+  return { ...(signal && { signal }), ...timeout, urgent, spare };
+}
+
+async function withHostFailure<T>(signal: AbortSignal, run: () => Promise<T>): Promise<T> {
   try {
-    return await run(input, vmLimits(limits), { signal, timeoutMs: timeoutSeconds * 1000, urgent, spare });
+    return await run();
   } catch (error) {
     signal.throwIfAborted();
     if (!(error instanceof VmError)) throw error;

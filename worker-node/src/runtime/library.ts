@@ -1,49 +1,62 @@
-import { batchRange, describeError } from "@conun/sdk";
+import { batchRange, describeError, type JobSpec } from "@conun/sdk";
 import { LONGEST_TIMER_MS } from "@conun/sdk/node";
 import { isProvable } from "@conun/sdk/protocol";
+import type { Executable, Runtime } from "@conun/sdk/runtimes";
 import {
   fetchJobManifest,
   fetchProgram,
   type InputsReader,
+  type JobManifest,
   openInputs,
   parseHint,
   type Storage,
   StorageError,
 } from "@conun/sdk/storage";
-import { type ProgramId, VmError } from "@conun/vm";
-import type { Pool } from "@conun/vm/pool";
+import { VmError } from "@conun/vm";
 import type { Logger } from "pino";
 import { WorkerError, type WorkerErrorCode, workerError } from "../errors.ts";
 import type { EngineBlocks } from "../store/engine-blocks.ts";
 import type { JobDataCache } from "../store/job-data-cache.ts";
 import { type Refusal, type RefusalReason, refuse } from "../strategy/refusal.ts";
 import type { JobView } from "../strategy/view.ts";
+import { type OpenedJob, publicJob } from "./opened-job.ts";
+import { PoolRuntime, type ProgramPool, type WorkerLoadOptions } from "./pool-runtime.ts";
 import { RecentPrograms } from "./recent-programs.ts";
 import type { StorageClients } from "./storage.ts";
 import type { ProgramSharing } from "./storage-sharing.ts";
 
 /** Program and inputs of a job as storage has them, checked but for the program's id. */
 export interface Parts {
+  readonly manifest: JobManifest;
+  readonly providers: readonly string[];
   /** As its author wrote it. */
   readonly program: Uint8Array;
   readonly reader: InputsReader;
 }
 
 /** Program and inputs of a job, checked against what the chain says. */
-export interface Material extends Parts, Disposable {
+export interface Material extends Parts, Pick<OpenedJob, "isPrivate" | "sealResult">, Disposable {
   /** The program. It stays loaded until the material is disposed of, a large one a little longer. */
-  readonly programId: ProgramId;
+  readonly executable: Executable;
   /** Input regions of a batch, proven to belong to the tasks root. Throws MaterialError. */
   inputs(batch: bigint, signal: AbortSignal): Promise<readonly Uint8Array[]>;
 }
 
 export type MaterialJob = Pick<JobView, "id" | "spec" | "hint">;
 
+/** A runtime as the worker uses it. */
+export interface WorkerRuntime extends Runtime {
+  /** Why this worker does not run a job of this runtime. It is asked before anything else is downloaded. */
+  refusalOf?(spec: JobSpec, program: Uint8Array): Promise<Refusal | undefined>;
+}
+
 export interface JobLibraryParts {
   readonly storages: Pick<StorageClients, "reader">;
   /** Keeps what is fetched of jobs whose results may have to be defended. */
   readonly jobData: Pick<JobDataCache, "keeping">;
-  readonly pool: Pick<Pool, "load" | "unload" | "has">;
+  /** Runs the programs that none of `runtimes` accepts. */
+  readonly pool: ProgramPool;
+  readonly runtimes?: readonly WorkerRuntime[] | undefined;
   readonly blocks?: EngineBlocks | undefined;
   /** Needs `blocks`. */
   readonly sharing?: ProgramSharing | undefined;
@@ -83,14 +96,12 @@ export class MaterialError extends WorkerError {
 /** Fetches programs and inputs of jobs, and checks them against what the chain says. */
 export class JobLibrary {
   readonly #parts: JobLibraryParts;
-  /** The holds on each program. Jobs, checks and disputes share the pool's one copy. */
-  readonly #holds = new Map<string, Set<Disposable>>();
+  readonly #wasm: PoolRuntime;
   readonly #recent = new RecentPrograms();
-  /** The ids that this worker has computed, by the programs that are still in memory. */
-  readonly #ids = new WeakMap<Uint8Array, ProgramId>();
 
   constructor(parts: JobLibraryParts) {
     this.#parts = parts;
+    this.#wasm = new PoolRuntime(parts.pool, parts.timeoutMs);
   }
 
   /**
@@ -133,7 +144,7 @@ export class JobLibrary {
         storage.get(cid, { ...given, timeout: timeoutFor(given?.maxBytes ?? 0, timeout) });
       return openInputs(index, spec.tasksRoot, Object.assign(Object.create(storage), { get }), lasting);
     });
-    return { program, reader };
+    return { manifest, providers, program, reader };
   }
 
   /**
@@ -142,54 +153,45 @@ export class JobLibrary {
    * @throws MaterialError, or the signal's reason.
    */
   async material(job: MaterialJob, signal: AbortSignal): Promise<Material> {
-    const { pool } = this.#parts;
     const parts = await this.parts(job, signal);
-    const hold = this.hold(job.spec.programId);
-    try {
-      const programId = await attempt("program-invalid", signal, () => this.#load(job, parts.program, signal));
-      if (programId !== job.spec.programId) {
-        if (!this.#holds.has(programId)) pool.unload(programId);
-        const detail = `the program in storage has the id ${programId}, the job names ${job.spec.programId}`;
-        throw new MaterialError(refuse("program-invalid", detail), undefined);
-      }
-      let isDisposed = false;
-      return {
-        ...parts,
-        programId,
-        inputs: (batch, stop) => inputsOf(job, parts.reader, batch, stop),
-        [Symbol.dispose]: () => {
-          if (!isDisposed) this.#recent.linger(parts.program, hold);
-          isDisposed = true;
-        },
-      };
-    } catch (error) {
-      hold[Symbol.dispose]();
-      throw error;
+    const opened = await this.#open(job, parts, signal);
+    const { program, isPrivate } = opened;
+    const executable = await attempt("program-invalid", signal, () => this.#load(job, program, parts, signal));
+    if (!opened.checkId(executable.id)) {
+      executable[Symbol.dispose]();
+      const detail = `the program in storage has the id ${executable.id}, the job names ${job.spec.programId}`;
+      throw new MaterialError(refuse("program-invalid", detail), undefined);
     }
-  }
-
-  async #load(job: MaterialJob, program: Uint8Array, signal: AbortSignal): Promise<ProgramId> {
-    const { log, pool, timeoutMs } = this.#parts;
-    const known = this.#ids.get(program);
-    if (known !== undefined && pool.has(known)) return known;
-    const onLongPin = (words: string) => log?.info({ job: job.id }, words);
-    const { programId } = await pool.load(program, { signal, timeoutMs, onLongPin });
-    this.#ids.set(program, programId);
-    return programId;
-  }
-
-  /** Keeps a program from being unloaded. Take the hold before loading it; disposing of the last hold unloads it. */
-  hold(program: string): Disposable {
-    const holds = this.#holds.get(program) ?? new Set();
-    const hold: Disposable = {
+    let isDisposed = false;
+    return {
+      ...{ ...parts, program, executable, isPrivate },
+      inputs: (batch, stop) => inputsOf(job, parts.reader, opened, batch, stop),
+      sealResult: (index, outcome) => opened.sealResult(index, outcome),
       [Symbol.dispose]: () => {
-        if (!holds.delete(hold) || holds.size > 0) return;
-        this.#holds.delete(program);
-        this.#parts.pool.unload(program as ProgramId);
+        if (!isDisposed) this.#recent.linger(program, executable);
+        isDisposed = true;
       },
     };
-    this.#holds.set(program, holds.add(hold));
-    return hold;
+  }
+
+  async #open({ spec }: MaterialJob, { program }: Parts, _signal: AbortSignal): Promise<OpenedJob> {
+    return publicJob(spec, program);
+  }
+
+  async #load(job: MaterialJob, program: Uint8Array, { providers }: Parts, signal: AbortSignal): Promise<Executable> {
+    const { log, runtimes = [], storages } = this.#parts;
+    const runtime: WorkerRuntime = runtimes.find((one) => one.accepts(program)) ?? this.#wasm;
+    const refusal = await runtime.refusalOf?.(job.spec, program);
+    if (refusal !== undefined) throw new MaterialError(refusal, undefined);
+    const onLongPin = (words: string) => log?.info({ job: job.id }, words);
+    const options: WorkerLoadOptions = { storage: storages.reader(providers), providers, signal, onLongPin };
+    using _hold = this.hold(job.spec.programId);
+    return await runtime.load(program, options);
+  }
+
+  /** Keeps a WebAssembly program from being unloaded: see {@link PoolRuntime.hold}. */
+  hold(program: string): Disposable {
+    return this.#wasm.hold(program);
   }
 }
 
@@ -204,13 +206,15 @@ export function release(material: Promise<Material>): void {
 async function inputsOf(
   { spec }: MaterialJob,
   reader: InputsReader,
+  opened: OpenedJob,
   batch: bigint,
   signal: AbortSignal,
 ): Promise<readonly Uint8Array[]> {
   const { firstTask, count } = batchRange(spec, batch);
   const first = Number(firstTask);
   const tasks = await attempt("inputs-unavailable", signal, () => reader.tasks(first, first + count, { signal }));
-  return tasks.map(({ region }) => region);
+  const open = () => Promise.all(tasks.map(({ region }, i) => opened.openInput(firstTask + BigInt(i), region)));
+  return attempt("content-wrong", signal, open);
 }
 
 /** Runs a step; what it throws becomes a MaterialError with the reason, unless the signal fired. */
@@ -219,12 +223,14 @@ async function attempt<T>(reason: RefusalReason, signal: AbortSignal, step: () =
     return await step();
   } catch (error) {
     signal.throwIfAborted();
+    if (error instanceof MaterialError) throw error;
     if (error instanceof VmError && error.code.startsWith("host-")) {
       throw new MaterialError(refuse("host-failure", error.message), error);
     }
     const wrong =
       error instanceof StorageError && (error.code === "STORAGE_WRONG_ROOT" || error.code === "STORAGE_CORRUPT");
+    const missing = reason === "program-invalid" && error instanceof StorageError ? "program-unavailable" : reason;
     const detail = error instanceof Error ? error.message : String(error);
-    throw new MaterialError(refuse(wrong ? "content-wrong" : reason, detail), error);
+    throw new MaterialError(refuse(wrong ? "content-wrong" : missing, detail), error);
   }
 }

@@ -13,7 +13,8 @@ import { jobOf, SELF } from "../lib/samples.ts";
 
 const { signal } = new AbortController();
 const job = jobOf();
-const prepared = { job, known: new Map(), taskSeconds: 1, material: { inputs: async () => [] } };
+const material = { inputs: async () => [], sealResult: (_, outcome) => outcome };
+const prepared = { job, known: new Map(), taskSeconds: 1, material };
 
 /** A runner on a machine that fails at every task. */
 function failing(suspended: string[]): BatchRunner {

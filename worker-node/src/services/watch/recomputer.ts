@@ -88,7 +88,8 @@ export class Recomputer extends Component<Pick<Shared, "computer" | "library" | 
     const [stored] = await material.reader.tasks(index, index + 1, { signal });
     if (stored === undefined) throw new RangeError(`there is no task ${index}`);
     const timeoutSeconds = this.parts.maxTaskSeconds;
-    return taskOf(job, material.programId, { index: BigInt(index), input: stored.region, timeoutSeconds });
+    const { executable } = material;
+    return taskOf(job, executable.id, { executable, index: BigInt(index), input: stored.region, timeoutSeconds });
   }
 
   /** Program and inputs of a job; those used last are held. */

@@ -88,7 +88,7 @@ export class BatchRunner extends Component<
     const prepared = preparer.known(job) ?? preparer.get(job);
     if ("reason" in prepared) throw new MaterialError(prepared, undefined);
     const tasks = (await preparer.tasks(prepared, batch, signal)).map((task) => ({ ...task, urgent: true }));
-    return resultOf(batchRange(job.spec, batch).firstTask, (await computer.run({ tasks, signal })).outcomes);
+    return sealedResult(prepared, batch, (await computer.run({ tasks, signal })).outcomes);
   }
 
   /** Takes in that a batch could not be worked on: where it is the job or this machine, the job is put aside. */
@@ -143,7 +143,8 @@ export class BatchRunner extends Component<
     const stepPrice = job.batches.get(batch)?.stepPrice ?? job.spec.minStepPrice;
     const pay = (steps: bigint) => taskPay(job.spec, stepPrice, steps, providerFee);
     const samples = tasks.flatMap(({ index }) => known.get(index) ?? []);
-    const work = { job, batch, program: material.program, pay, samples, isClaimed: draft.mode === "claim-first" };
+    const { program, isPrivate } = material;
+    const work = { job, batch, program, isPrivate, pay, samples, isClaimed: draft.mode === "claim-first" };
     if (fresh.length === 0) computer.sampled?.(work);
     const maxOutputBytes = config.work.maxBatchOutputBytes;
     const run = { tasks: fresh, ...taskSeconds, signal: abort.signal, onStart, onDone, maxOutputBytes, work };
@@ -154,7 +155,7 @@ export class BatchRunner extends Component<
     const outputBytes = all.reduce((sum, { output }) => sum + output.length, 0);
     checkOutputBytes(outputBytes, maxOutputBytes);
     if (fresh.length > 0) preparer.timed(prepared, outcomes, coreSeconds);
-    const { resultRoot, totalSteps, bundle } = resultOf(batchRange(job.spec, batch).firstTask, all);
+    const { resultRoot, totalSteps, bundle } = await sealedResult(prepared, batch, all);
     const name = bundleName(job.id, batch, resultRoot);
     await this.#withRoom(() => bundles.put(name, bundle), ROOM_MS.first, abort.signal);
     doubts.computed(name);
@@ -174,4 +175,14 @@ export class BatchRunner extends Component<
       }
     }
   }
+}
+
+async function sealedResult(
+  { job, material }: PreparedJob,
+  batch: bigint,
+  outcomes: readonly Outcome[],
+): Promise<Result> {
+  const { firstTask } = batchRange(job.spec, batch);
+  const sealed = outcomes.map((outcome, i) => material.sealResult(firstTask + BigInt(i), outcome));
+  return resultOf(firstTask, await Promise.all(sealed));
 }

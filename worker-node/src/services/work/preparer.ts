@@ -250,8 +250,9 @@ export class Preparer extends Component<
     const { firstTask } = batchRange(job.spec, batch);
     const timeoutSeconds = this.policyOf({ material }).maxTaskSeconds * (timing === "measured" ? 1 : OVERTIME);
     const inputs = await material.inputs(batch, signal);
+    const { executable } = material;
     return inputs.map((input, i) =>
-      taskOf(job, material.programId, { index: firstTask + BigInt(i), input, timeoutSeconds }),
+      taskOf(job, executable.id, { executable, index: firstTask + BigInt(i), input, timeoutSeconds }),
     );
   }
 
