@@ -9,6 +9,7 @@ export default library({
   "node/index": "src/node/index.ts",
   "pay/index": "src/pay/index.ts",
   "pay/parts": "src/pay/parts.ts",
+  "private/index": "src/private/index.ts",
   "protocol/index": "src/protocol/index.ts",
   "runtimes/index": "src/runtimes/index.ts",
   "scripts/index": "src/scripts/index.ts",

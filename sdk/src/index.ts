@@ -91,6 +91,7 @@ export {
 } from "./pools/read.ts";
 export { isPoolName, type PoolReference } from "./pools/reference.ts";
 export * from "./pools/workers.ts";
+export { isPrivate } from "./private/spec.ts";
 export type { ContractAbi, ContractAt, ContractName } from "./protocol/abi/contracts.ts";
 export type { AbiFields, AbiNamed, AbiNames, AbiValue } from "./protocol/abi/types.ts";
 export { CON, con, formatCon, fromUnits, PRICED_STEPS, toUnits, UNIT } from "./protocol/amounts.ts";

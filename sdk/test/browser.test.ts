@@ -272,6 +272,7 @@ const EXPORTS: readonly string[] = [
   "isContractError",
   "isDone",
   "isPoolMember",
+  "isPrivate",
   "isPoolName",
   "jobId",
   "jobIdOf",

@@ -60,6 +60,10 @@ export const sdkErrors = {
     JOB_NOT_PROVABLE: ["Only the requester can fund a quorum job.", "Let the requester fund it."],
   }),
   ...errorTable(exitCode.verification, {
+    ENVELOPE_INVALID: [
+      "A private job's envelope is malformed or belongs to another job, or the job names a resolver or no pool.",
+      "Workers refuse such a job. Post it again, without changing the specification that was prepared.",
+    ],
     EVIDENCE_INVALID: [
       "The evidence bundle is malformed, or does not prove its claim.",
       "Get the bundle again, or make one from the chain: `conun dispute evidence GAME`.",
@@ -152,6 +156,11 @@ export const sdkErrors = {
     SIGNER_REFUSED: [
       "The external signer does not respond, or refused the request.",
       "Check that it runs at this address, holds the account, and is set up for this chain.",
+    ],
+    JOB_PRIVATE: ["The job is private, and this account has no key for it.", "Use the wallet that posted the job."],
+    ENCRYPTION_KEY_UNAVAILABLE: [
+      "No key for private jobs can be derived from this signer.",
+      "Use an account with a private key, and a signer that gives the same signature each time.",
     ],
     RUN_KEY_INVALID: [
       "The key of a long run cannot be derived, or is not the one that the run was started with.",

@@ -1,12 +1,12 @@
 import { concat, keccak, toBytes, toHex } from "@conun/vm";
-import { BaseWallet, computeAddress, Signature, SigningKey, verifyTypedData } from "ethers";
+import { BaseWallet, computeAddress, SigningKey } from "ethers";
 import type { Client } from "../../client/client.ts";
 import { createClient } from "../../client/create.ts";
+import { secretSignature } from "../../client/secret-signature.ts";
 import { signing } from "../../client/write.ts";
 import { failure } from "../../errors/failure.ts";
-import { chainError } from "../../errors/revert.ts";
 import { hasMembers } from "../../protocol/own-chain.ts";
-import { type Address, type Hex, type JobId, sameAddress, ZERO_HASH } from "../../protocol/primitives.ts";
+import { type Address, type Hex, type JobId, ZERO_HASH } from "../../protocol/primitives.ts";
 import type { SegmentJob } from "./types.ts";
 
 const TYPES = {
@@ -42,22 +42,15 @@ export async function requireStableKey(client: Client): Promise<void> {
 }
 
 async function signatureOf(client: Client, id: JobId): Promise<Uint8Array> {
-  const { signer, address } = signing(client);
-  const { chainId, deployment } = client;
-  const domain = { name: "CONUN long runs", version: "1", chainId, verifyingContract: deployment.market };
   const message = { warning: WARNING, jobId: id };
-  const signature = await signer.signTypedData(domain, TYPES, message).catch((error: unknown) => {
-    throw chainError(error, "Signing for the run key");
+  const seed = await secretSignature(client, {
+    name: "CONUN long runs",
+    types: TYPES,
+    message,
+    purpose: "the run key",
   });
-  try {
-    // A contract's signature may be public, or empty.
-    if (sameAddress(verifyTypedData(domain, TYPES, message, signature), address)) {
-      const { r, s } = Signature.from(signature);
-      return concat([toBytes(r as Hex), toBytes(s as Hex)]);
-    }
-  } catch {
-    // The parser's error quotes the signature, which is secret.
-  }
+  if (seed !== undefined) return seed;
+  const { address } = signing(client);
   throw failure("RUN_KEY_INVALID", `${address} does not sign with a private key, so no run key can be derived.`);
 }
 

@@ -1,0 +1,94 @@
+import { concat, type Hex, type ProgramId, toBytes, toHex } from "@conun/vm";
+import { failure } from "../errors/failure.ts";
+import { decodeExtension } from "../protocol/extension.ts";
+import type { JobSpec } from "../protocol/market.ts";
+import { NOBODY } from "../protocol/primitives.ts";
+import type { TaskResult } from "../storage/codec/outputs-bundle.ts";
+import type { InputsReader } from "../storage/read/inputs.ts";
+import type { AccountKey } from "./account-key.ts";
+import { decryptBlob } from "./blobs.ts";
+import { deriveKey } from "./cipher.ts";
+import { type BoundJob, type JobSecrets, openEnvelope } from "./envelope.ts";
+import { PRIVATE_PROGRAM_PREFIX, RESULT_OVERHEAD_BYTES, taskLimitsOf } from "./spec.ts";
+import { TaskCipher } from "./tasks.ts";
+
+/** The `programId` on chain of a program with this key. The program's own id would let anyone confirm a guess. */
+export async function privateProgramId(programKey: Hex): Promise<ProgramId> {
+  const digest = await deriveKey(toBytes(programKey), "program-id");
+  return `${PRIVATE_PROGRAM_PREFIX}${toHex(digest.subarray(0, 16)).slice(2)}` as ProgramId;
+}
+
+/** A private job whose envelope is open. `index` counts tasks within the job. */
+export class PrivateJob {
+  /** The specification as the tasks run: with the program's own id, and the output limit before encryption. */
+  readonly plainSpec: JobSpec;
+  readonly #spec: JobSpec;
+  readonly #secrets: JobSecrets;
+  readonly #tasks: TaskCipher;
+
+  private constructor(spec: JobSpec, secrets: JobSecrets, tasks: TaskCipher) {
+    this.#spec = spec;
+    this.#secrets = secrets;
+    this.#tasks = tasks;
+    this.plainSpec = { ...spec, programId: secrets.program.id, limits: taskLimitsOf(spec) };
+  }
+
+  /**
+   * @param envelope From the job's manifest.
+   * @throws ConunError `JOB_PRIVATE` if the key is not among its readers; `ENVELOPE_INVALID` if no worker should run it.
+   */
+  static async open(job: BoundJob, envelope: string | undefined, key: AccountKey): Promise<PrivateJob> {
+    const { spec } = job;
+    const invalid = (why: string): Error => failure("ENVELOPE_INVALID", `The private job ${why}.`);
+    if (envelope === undefined) throw invalid("has no envelope");
+    if (spec.resolver !== NOBODY) throw invalid("names a resolver, which could force its data on chain");
+    if (decodeExtension(spec).pool === 0) throw invalid("names no pool");
+    if (spec.limits.outputBytes < RESULT_OVERHEAD_BYTES) throw invalid("has no room for an encrypted result");
+    const secrets = await openEnvelope(job, envelope, key);
+    return new PrivateJob(spec, secrets, await TaskCipher.of(secrets.key));
+  }
+
+  /** What the manifest of a public job would say. */
+  get labels(): Pick<JobSecrets, "name" | "description" | "mediaType"> {
+    const { name, description, mediaType } = this.#secrets;
+    return { name, description, mediaType };
+  }
+
+  /** The program as its author wrote it. Compare its id with that of {@link plainSpec}. Throws `STORAGE_CORRUPT`. */
+  async decryptProgram(stored: Uint8Array): Promise<Uint8Array> {
+    const pieces: Uint8Array[] = [];
+    for await (const piece of decryptBlob(this.#secrets.program, [stored])) pieces.push(piece);
+    return concat(pieces);
+  }
+
+  /** A reader whose tasks are decrypted. Its root and its proofs remain those of the ciphertext. */
+  decryptInputs(reader: InputsReader): InputsReader {
+    return {
+      taskCount: reader.taskCount,
+      tasksRoot: reader.tasksRoot,
+      proof: (index, options) => reader.proof(index, options),
+      clearCache: () => reader.clearCache?.(),
+      tasks: async (from, to, options) => {
+        const stored = await reader.tasks(from, to, options);
+        return Promise.all(
+          stored.map(async ({ index, region }) => ({ index, region: await this.#tasks.decryptInput(index, region) })),
+        );
+      },
+    };
+  }
+
+  /** The stored form of an input region, as {@link TaskCipher.encryptInput}. */
+  encryptInput(index: number, region: Uint8Array): ReturnType<TaskCipher["encryptInput"]> {
+    return this.#tasks.encryptInput(index, region);
+  }
+
+  /** What a worker commits to and uploads for a task. Equal results give equal bytes. */
+  encryptResult(index: number, result: TaskResult): Promise<TaskResult> {
+    return this.#tasks.encryptResult(index, result, this.#spec.limits);
+  }
+
+  /** Undefined if a worker has published something else than an encrypted result of this task. */
+  decryptResult(index: number, published: TaskResult): Promise<TaskResult | undefined> {
+    return this.#tasks.decryptResult(index, published, this.#spec.limits);
+  }
+}

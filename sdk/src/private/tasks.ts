@@ -1,0 +1,74 @@
+// Inputs and results of a private job's tasks: docs/design/formats.md, "Private jobs".
+import { type Hex, INPUT_HEADER_BYTES, type TaskInput, taskSeed, toBytes } from "@conun/vm";
+import { min } from "../protocol/amounts.ts";
+import type { TaskLimits } from "../protocol/market.ts";
+import type { TaskResult } from "../storage/codec/outputs-bundle.ts";
+import { storageError } from "../storage/errors.ts";
+import { CIPHER_OVERHEAD_BYTES, Cipher, paddedLength } from "./cipher.ts";
+import { RESULT_OVERHEAD_BYTES, roundSteps } from "./spec.ts";
+
+const LENGTH_BYTES = 4;
+const RESULT_HEADER_BYTES = RESULT_OVERHEAD_BYTES - CIPHER_OVERHEAD_BYTES;
+const KINDS = ["halted", "trapped"] as const;
+
+const viewOf = (bytes: Uint8Array): DataView => new DataView(bytes.buffer, bytes.byteOffset, bytes.length);
+
+/** Encrypts and decrypts what the tasks of one job read and write. `index` counts tasks within the job. */
+export class TaskCipher {
+  readonly #cipher: Cipher;
+
+  private constructor(cipher: Cipher) {
+    this.#cipher = cipher;
+  }
+
+  static async of(jobKey: Hex): Promise<TaskCipher> {
+    return new TaskCipher(await Cipher.of(toBytes(jobKey)));
+  }
+
+  /** The task that is stored in place of an input region. */
+  async encryptInput(index: number, region: Uint8Array): Promise<TaskInput> {
+    const header = new Uint8Array(LENGTH_BYTES);
+    viewOf(header).setUint32(0, region.length, true);
+    const length = paddedLength(LENGTH_BYTES + region.length);
+    const stdin = await this.#cipher.encrypt({ purpose: "input", index }, [header, region], length);
+    return { stdin, seed: taskSeed(index) };
+  }
+
+  /** The input region inside a stored one. @throws StorageError `STORAGE_CORRUPT` */
+  async decryptInput(index: number, stored: Uint8Array): Promise<Uint8Array> {
+    const plain = await this.#cipher.decrypt({ purpose: "input", index }, stored.subarray(INPUT_HEADER_BYTES));
+    if (plain !== undefined && plain.length >= LENGTH_BYTES) {
+      const end = LENGTH_BYTES + viewOf(plain).getUint32(0, true);
+      if (end <= plain.length) return plain.subarray(LENGTH_BYTES, end);
+    }
+    throw storageError("STORAGE_CORRUPT", `The input of task ${index} is not encrypted with the job's key.`);
+  }
+
+  /** The result that is published in place of a task's own. @param limits As in the job's specification. */
+  async encryptResult(index: number, result: TaskResult, limits: TaskLimits): Promise<TaskResult> {
+    const header = new Uint8Array(RESULT_HEADER_BYTES);
+    const view = viewOf(header);
+    view.setUint32(0, KINDS.indexOf(result.kind), true);
+    view.setUint32(4, result.code, true);
+    view.setBigUint64(8, result.steps, true);
+    view.setBigUint64(16, BigInt(result.output.length), true);
+    const room = Number(limits.outputBytes) - CIPHER_OVERHEAD_BYTES;
+    const length = Math.min(room, paddedLength(RESULT_HEADER_BYTES + result.output.length));
+    const output = await this.#cipher.encrypt({ purpose: "result", index }, [header, result.output], length);
+    return { kind: "halted", code: 0, steps: billedSteps(result.steps, limits), output };
+  }
+
+  /** A task's own result; undefined if the published one does not decrypt, or bills other steps than it contains. */
+  async decryptResult(index: number, published: TaskResult, limits: TaskLimits): Promise<TaskResult | undefined> {
+    const plain = await this.#cipher.decrypt({ purpose: "result", index }, published.output);
+    if (plain === undefined || plain.length < RESULT_HEADER_BYTES) return undefined;
+    const view = viewOf(plain);
+    const kind = KINDS[view.getUint32(0, true)];
+    const steps = view.getBigUint64(8, true);
+    const end = RESULT_HEADER_BYTES + Number(view.getBigUint64(16, true));
+    if (kind === undefined || end > plain.length || published.steps !== billedSteps(steps, limits)) return undefined;
+    return { kind, code: view.getUint32(4, true), steps, output: plain.subarray(RESULT_HEADER_BYTES, end) };
+  }
+}
+
+const billedSteps = (steps: bigint, limits: TaskLimits): bigint => min(roundSteps(steps), limits.steps);
