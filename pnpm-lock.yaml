@@ -527,6 +527,9 @@ importers:
       https-proxy-agent:
         specifier: 7.0.6
         version: 7.0.6(supports-color@10.2.2)
+      modern-tar:
+        specifier: 0.8.7
+        version: 0.8.7
       multiformats:
         specifier: 14.0.5
         version: 14.0.5
@@ -542,6 +545,9 @@ importers:
       quickjs-wasi:
         specifier: 3.7.1
         version: 3.7.1
+      smol-toml:
+        specifier: 1.9.1
+        version: 1.9.1
       undici:
         specifier: 7.30.2
         version: 7.30.2

@@ -7,6 +7,7 @@ import {
   type ExpectedJob,
   MAX_INDEX_BYTES,
   MAX_MANIFEST_BYTES,
+  manifestObjects,
   type OutputsPush,
   type Pin,
   reasonOf,
@@ -139,8 +140,9 @@ export class OutputUploads {
 
   /** CIDs of all that a job consists of, as far as it is here. */
   async #materialOf(manifest: string): Promise<string[]> {
-    const { program, inputs } = decodeJobManifest(await this.#node.get(manifest, { maxBytes: MAX_MANIFEST_BYTES }));
-    const all = [manifest, program.cid, inputs.cid];
+    const decoded = decodeJobManifest(await this.#node.get(manifest, { maxBytes: MAX_MANIFEST_BYTES }));
+    const { inputs } = decoded;
+    const all = [manifest, ...manifestObjects(decoded)];
     if (!this.#options.isMember && !(await this.#node.has(inputs.cid))) return all;
     const { chunks } = decodeInputsIndex(await this.#node.get(inputs.cid, { maxBytes: MAX_INDEX_BYTES }));
     return [...all, ...chunks.map(({ cid }) => cid)];

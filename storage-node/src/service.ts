@@ -3,6 +3,7 @@ import { isIP } from "node:net";
 import {
   type GroupStatus,
   httpStorage,
+  MANIFEST_VERSION,
   type Storage,
   type StorageLogger,
   type StorageService,
@@ -119,7 +120,13 @@ class Service implements StorageService {
         relay,
         group,
         logger: this.#logger,
-        status: () => ({ ...this.#node.status(), ...offered, url: this.url, group: group?.status() }),
+        status: () => ({
+          ...this.#node.status(),
+          ...offered,
+          manifestVersion: MANIFEST_VERSION,
+          url: this.url,
+          group: group?.status(),
+        }),
       });
       this.#group = group;
       group?.start();

@@ -5,7 +5,7 @@ import type { StorageService, StorageServiceOptions } from "@conun/storage-node"
 import type { Hex } from "@conun/vm";
 import { expect } from "chai";
 import { Wallet } from "ethers";
-import type { JobManifest } from "../../sdk/src/storage/codec/manifest.ts";
+import { type JobManifest, jobManifest } from "../../sdk/src/storage/codec/manifest.ts";
 import { encodeOutputsBundle, outputsBundleSize, type TaskResult } from "../../sdk/src/storage/codec/outputs-bundle.ts";
 import { httpStorage, type ServiceClient } from "../../sdk/src/storage/http/http-storage.ts";
 import { type ExpectedJob, pushPath, SIGNATURE_HEADER, signPush } from "../../sdk/src/storage/outputs/push.ts";
@@ -353,6 +353,21 @@ describe("storage with a token: outputs of a job's workers", () => {
     fixture.now = (start + 38 * day) * 1000;
     await fixture.service.collect();
     for (const each of [...material, cid]) expect(await fixture.worker.has(each), each).to.equal(false);
+  });
+
+  it("the blobs and the envelope of a manifest stay as long as its job, whose outputs are taken", async () => {
+    const fixture = await new UploadFixture().open({ retention: { defaultSeconds: 60, unpinnedSeconds: 0 } });
+    const { requester } = fixture;
+    const layer = await requester.put(noise(2 ** 21, 1));
+    const [envelope, unlisted] = [await requester.put(noise(9, 2)), await requester.put(noise(9, 3))];
+    const manifest = jobManifest({ ...(await fixture.material()), blobs: [layer], envelope });
+    await requester.expectOutputs({ ...fixture.job, manifest: (await publishJobManifest(manifest, requester)).cid });
+    fixture.now += 86_400_000;
+    await fixture.service.collect();
+    const kept = await Promise.all([layer, envelope, unlisted].map(({ cid }) => requester.has(cid)));
+    expect(kept).to.deep.equal([true, true, false]);
+    fixture.hold(0, 0);
+    expect(await fixture.push(bundleOf(0), 0)).to.include({ until: LATE });
   });
 
   it("what is no job manifest is no job", async () => {

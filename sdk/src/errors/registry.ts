@@ -218,6 +218,14 @@ export const sdkErrors = {
       "Fix the errors in the message. CONUN_CFLAGS=-IFOLDER adds a folder of headers.",
     ],
     CACHE_UNWRITABLE: ["The cache cannot be written.", "Free disk space."],
+    IMAGE_INVALID: [
+      "A container image is unreadable, damaged or over a limit.",
+      "Save it again with `podman save --format oci-archive -o FILE IMAGE`, or `skopeo copy docker://IMAGE oci:FOLDER`.",
+    ],
+    IMAGE_BUILD_FAILED: [
+      "The image of a Python script cannot be built.",
+      "Check the names and versions of the script's packages. PyPI packages need a wheel for Linux.",
+    ],
     FILES_UNREADABLE: ["A folder bundled with the program cannot be packed.", "Name a folder of ordinary files."],
     TASK_TOO_LONG: [
       "A task that was run here did not end within the 2^40 steps that the market allows.",

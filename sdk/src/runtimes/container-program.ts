@@ -7,7 +7,7 @@ import type { ProgramTraits } from "./runtime.ts";
 /** A step of a container is a microsecond of the time that it runs. */
 export const CONTAINER_STEPS_PER_SECOND = 1_000_000;
 export const MAX_CONTAINER_PROGRAM_BYTES = 262_144;
-const MAX_LAYERS = 127;
+export const MAX_LAYERS = 127;
 
 const PREFIX = new TextEncoder().encode('{"kind":"conun/container"');
 

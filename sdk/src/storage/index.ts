@@ -9,6 +9,7 @@ export {
   encodeJobManifest,
   type InputsIndex,
   type JobManifest,
+  jobManifest,
   manifestDigest,
 } from "./codec/manifest.ts";
 export {

@@ -117,6 +117,8 @@ export interface Storage {
   addresses(options?: AbortOptions): Promise<readonly string[]>;
   /** Where storing asks for permission: lets the workers of a job store its outputs. Asked again, for a longer time. */
   expectOutputs?(job: ExpectedJob, options?: AbortOptions): Promise<void>;
+  /** For a storage service: the latest version of the job manifest that it reads. */
+  manifestVersion?(options?: AbortOptions): Promise<number>;
   /** Where storage signs receipts for outputs: the address by which a job names it as its keeper. */
   keeper?(options?: AbortOptions): Promise<Hex | undefined>;
   /** Where storage is elsewhere: what a bundle says of its outputs, and their roots; what is missing is fetched there. */

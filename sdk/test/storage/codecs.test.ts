@@ -9,6 +9,7 @@ import {
   encodeJobManifest,
   type InputsIndex,
   type JobManifest,
+  jobManifest,
   manifestDigest,
 } from "../../src/storage/codec/manifest.ts";
 import {
@@ -193,6 +194,28 @@ describe("storage: manifests", () => {
   it("come back as they were", () => {
     expect(decodeJobManifest(encodeJobManifest(manifest))).to.deep.equal(manifest);
     expect(decodeInputsIndex(encodeInputsIndex(index))).to.deep.equal(index);
+  });
+
+  it("have version 2 only if they list blobs or excluded owners, or have an envelope", () => {
+    expect(jobManifest({ ...manifest, blobs: [], exclude: [], envelope: undefined })).to.deep.equal(manifest);
+    const object = { cid: CID, size: 7 };
+    for (const added of [
+      { blobs: [object] },
+      { exclude: [`0x${"ab".repeat(20)}`] },
+      { envelope: "AA==" },
+      { envelope: object },
+    ]) {
+      const bytes = encodeJobManifest(jobManifest({ ...manifest, ...added }));
+      expect(bytes).to.deep.equal(text({ ...manifest, version: 2, ...added }));
+      expect(decodeJobManifest(bytes)).to.deep.include(added);
+      corrupt(() => decodeJobManifest(text({ ...manifest, ...added })));
+    }
+    for (const added of [{ blobs: [{ cid: "bafy", size: 1 }] }, { exclude: ["me"] }, { envelope: "not base64" }]) {
+      corrupt(() => decodeJobManifest(text({ ...manifest, version: 2, ...added })));
+    }
+    expect(() => encodeJobManifest(jobManifest({ ...manifest, envelope: "A".repeat(65_536) }))).to.throw(
+      "the limit is",
+    );
   });
 
   it("are refused with unknown, missing or wrong keys", () => {

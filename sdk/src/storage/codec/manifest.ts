@@ -14,15 +14,29 @@ const cid = z.string().check(z.refine(isCid, "not the CID of a file"));
 const root = z.templateLiteral(["0x", z.string().check(z.regex(/^[0-9a-f]{64}$/))]);
 const stored = z.strictObject({ cid, size });
 
-const jobManifestSchema = z.strictObject({
-  kind: z.literal("conun/job"),
-  version: z.literal(1),
-  name: z.string().check(z.maxLength(200)),
-  description: z.string().check(z.maxLength(10_000)),
-  program: stored,
-  inputs: stored,
-  outputs: z.strictObject({ mediaType: z.string().check(z.maxLength(200)) }),
-});
+const MAX_LISTED = 1024;
+
+const jobManifestSchema = z
+  .strictObject({
+    kind: z.literal("conun/job"),
+    version: z.literal([1, 2]),
+    name: z.string().check(z.maxLength(200)),
+    description: z.string().check(z.maxLength(10_000)),
+    program: stored,
+    inputs: stored,
+    outputs: z.strictObject({ mediaType: z.string().check(z.maxLength(200)) }),
+    /** Further objects that are kept as long as the job, such as the layers of an image. */
+    blobs: z.optional(z.array(stored).check(z.maxLength(MAX_LISTED))),
+    /** Owners that are asked not to claim the job, in lower case. */
+    exclude: z.optional(z.array(z.string().check(z.regex(/^0x[0-9a-f]{40}$/))).check(z.maxLength(MAX_LISTED))),
+    /** The encrypted key of a private job: in base64, or as a stored object. */
+    envelope: z.optional(z.union([z.string().check(z.regex(/^[A-Za-z0-9+/]+={0,2}$/)), stored])),
+  })
+  .check(
+    z.refine((manifest) => manifest.version === versionFor(manifest), {
+      error: "the version must be 2 if there are blobs, exclude or envelope, and 1 otherwise",
+    }),
+  );
 
 const inputsIndexSchema = z
   .strictObject({
@@ -43,9 +57,39 @@ export type JobManifest = z.infer<typeof jobManifestSchema>;
 /** Where a job's inputs are: `docs/design/formats.md`, section 7. */
 export type InputsIndex = z.infer<typeof inputsIndexSchema>;
 
+/** The latest version of the job manifest. */
+export const MANIFEST_VERSION = 2;
+
+function versionFor({ blobs, exclude, envelope }: Partial<Record<"blobs" | "exclude" | "envelope", unknown>>): 1 | 2 {
+  return (blobs ?? exclude ?? envelope) === undefined ? 1 : 2;
+}
+
+/** A job manifest in the lowest version that can hold its fields. Empty lists are left out. */
+export function jobManifest({
+  blobs,
+  exclude,
+  envelope,
+  ...fields
+}: Omit<JobManifest, "kind" | "version">): JobManifest {
+  const added = {
+    ...(blobs?.length ? { blobs: blobs.map(({ cid, size }) => ({ cid, size })) } : {}),
+    ...(exclude?.length ? { exclude: exclude.map((owner) => owner.toLowerCase()) } : {}),
+    ...(envelope === undefined ? {} : { envelope }),
+  };
+  return { ...fields, kind: "conun/job", version: versionFor(added), ...added };
+}
+
+/** CIDs of the objects that a manifest names directly. */
+export function manifestObjects({ program, inputs, blobs = [], envelope }: JobManifest): string[] {
+  return [program, inputs, ...blobs, ...(typeof envelope === "object" ? [envelope] : [])].map(({ cid }) => cid);
+}
+
 /** Bytes of a manifest, keys in the order of the format. Throws StorageError `STORAGE_BAD_INPUT`. */
 export function encodeJobManifest(manifest: JobManifest): Uint8Array {
-  return encode(check(jobManifestSchema, manifest, "job manifest", "STORAGE_BAD_INPUT"));
+  const bytes = encode(check(jobManifestSchema, manifest, "job manifest", "STORAGE_BAD_INPUT"));
+  if (bytes.length <= MAX_MANIFEST_BYTES) return bytes;
+  const message = `The job manifest has ${bytes.length} bytes; the limit is ${MAX_MANIFEST_BYTES}.`;
+  throw storageError("STORAGE_BAD_INPUT", message);
 }
 
 /** Bytes of an index, keys in the order of the format. Throws StorageError `STORAGE_BAD_INPUT`. */

@@ -77,6 +77,7 @@ const statusSchema = z.object({
   addresses: z.array(z.string()),
   writes: z.optional(z.string()),
   relay: z.optional(z.boolean()),
+  manifestVersion: z.optional(z.int()),
   keeper: z.optional(z.string().check(z.regex(/^0x[0-9a-fA-F]{40}$/))),
 });
 const jobSchema = z.object({ jobId: z.string() });
@@ -88,6 +89,8 @@ const resumedSchema = z.extend(storedSchema, {
 const RELAY_TIMEOUT = 45_000;
 /** Milliseconds for what is done with whole bundles: what a service allows for one request. */
 const BUNDLE_TIMEOUT = 600_000;
+/** The slowest disk of a service that is waited for: 10 MB a second. */
+const PINNED_BYTES_PER_MS = 10_000;
 /** Most that a service says of the outputs of a batch. */
 const MAX_HEAD_BYTES = 64 * 2 ** 20;
 
@@ -136,7 +139,9 @@ class HttpStorage implements ServiceClient {
       },
       { signal, concurrency: this.#endpoint.concurrency },
     );
-    await this.pin(stored.cid, { until, signal });
+    // The service reads all blocks again before it pins them.
+    const timeout = Math.min(BUNDLE_TIMEOUT, DEFAULT_TIMEOUT + Math.floor(stored.size / PINNED_BYTES_PER_MS));
+    await this.pin(stored.cid, { until, signal, timeout });
     return stored;
   }
 
@@ -192,6 +197,10 @@ class HttpStorage implements ServiceClient {
 
   async keeper({ signal }: AbortOptions = {}): Promise<Hex | undefined> {
     return (await this.#json({ path: "v0/status" }, statusSchema, signal)).keeper as Hex | undefined;
+  }
+
+  async manifestVersion({ signal }: AbortOptions = {}): Promise<number> {
+    return (await this.#json({ path: "v0/status" }, statusSchema, signal)).manifestVersion ?? 1;
   }
 
   async mayStore({ signal }: AbortOptions = {}): Promise<boolean> {

@@ -5,7 +5,7 @@ import { encodeJobManifest, type JobManifest, manifestDigest } from "../codec/ma
 import { bundleTree, encodeOutputsBundle, type OutputsBundle } from "../codec/outputs-bundle.ts";
 import { StorageError, storageError } from "../errors.ts";
 import { buildManifestUri } from "../manifest-uri.ts";
-import type { PutOptions, Storage, Stored } from "../storage.ts";
+import type { AbortOptions, Content, PutOptions, Storage, Stored } from "../storage.ts";
 
 /** Largest program that is stored or fetched unless the caller says otherwise. */
 export const MAX_PROGRAM_BYTES: number = 640 * 2 ** 20;
@@ -33,14 +33,18 @@ export async function publishProgram(
   }
   const isSmall = program.length <= LEAF_BYTES;
   const cid = isSmall ? undefined : (options?.cid ?? (await contentCid(program)));
-  const put = (how: PutOptions): Promise<Stored> =>
-    storage.put(isSmall || onProgress === undefined ? program : told(program, onProgress), { ...options, ...how });
-  const stored = await put({ onlyMissing: true, cid }).catch((error: unknown) => {
-    if (error instanceof StorageError && error.code === "STORAGE_NOT_FOUND") return put({ onlyMissing: false });
-    throw error;
-  });
+  const open = (): Content => (isSmall || onProgress === undefined ? program : told(program, onProgress));
+  const stored = await putMissing(open, storage, { ...options, cid });
   onProgress?.(program.length);
   return stored;
+}
+
+/** Sends only the blocks that a service lacks, or all of them if it drops one of the others meanwhile. */
+export function putMissing(open: () => Content, storage: Storage, options: PutOptions): Promise<Stored> {
+  return storage.put(open(), { ...options, onlyMissing: true }).catch((error: unknown) => {
+    if (!(error instanceof StorageError) || error.code !== "STORAGE_NOT_FOUND") throw error;
+    return storage.put(open(), { ...options, onlyMissing: false, cid: undefined });
+  });
 }
 
 /** Bytes as a stream, which a storage reads as fast as it stores them. */
@@ -51,6 +55,17 @@ async function* told(bytes: Uint8Array, onRead: (bytes: number) => void): AsyncG
   }
 }
 
+/** Throws StorageError `STORAGE_DENIED` if a storage service is too old for jobs with this version of the manifest. */
+export async function requireManifestVersion(
+  version: number,
+  storage: Storage,
+  { signal }: AbortOptions = {},
+): Promise<void> {
+  if (version === 1 || ((await storage.manifestVersion?.({ signal })) ?? version) >= version) return;
+  const message = `The storage service is too old for container jobs and private jobs: it cannot read job manifests of version ${version}.`;
+  throw storageError("STORAGE_DENIED", message, undefined, "Upgrade the storage service, or use another one.");
+}
+
 /** Stores a job manifest. Throws StorageError, `STORAGE_BAD_INPUT` if it does not follow the format. */
 export async function publishJobManifest(
   manifest: JobManifest,
@@ -58,6 +73,7 @@ export async function publishJobManifest(
   options?: PutOptions,
 ): Promise<Published & { readonly digest: Hex }> {
   const bytes = encodeJobManifest(manifest);
+  await requireManifestVersion(manifest.version, storage, options);
   return { ...(await publish(bytes, storage, options)), digest: manifestDigest(bytes) };
 }
 

@@ -9,7 +9,14 @@ export { type BlockSource, fetchBlock, ProviderBook } from "../blocks/source.ts"
 export { contentCid, writeFile } from "../blocks/write-file.ts";
 export { checkBlock, DAG_PB, LEAF_BYTES, MAX_BLOCK_BYTES, parseCid } from "../cid.ts";
 export { checkJsonSize, listOf } from "../codec/json.ts";
-export { decodeInputsIndex, decodeJobManifest, MAX_INDEX_BYTES, MAX_MANIFEST_BYTES } from "../codec/manifest.ts";
+export {
+  decodeInputsIndex,
+  decodeJobManifest,
+  MANIFEST_VERSION,
+  MAX_INDEX_BYTES,
+  MAX_MANIFEST_BYTES,
+  manifestObjects,
+} from "../codec/manifest.ts";
 export { bundleLimits, checkedBundle } from "../codec/outputs-bundle.ts";
 export { StorageError, type StorageErrorCode, storageError } from "../errors.ts";
 export { firstOf } from "../first-of.ts";

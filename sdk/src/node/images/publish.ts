@@ -1,0 +1,111 @@
+import type { Hex } from "@conun/vm";
+import * as z from "zod/mini";
+import { encryptBlob } from "../../private/blobs.ts";
+import type { ImageBlob } from "../../runtimes/container-program.ts";
+import { writeFile } from "../../storage/blocks/write-file.ts";
+import { MANIFEST_VERSION } from "../../storage/codec/manifest.ts";
+import { StorageError } from "../../storage/errors.ts";
+import { putMissing, requireManifestVersion } from "../../storage/publish/objects.ts";
+import type { Storage, Stored } from "../../storage/storage.ts";
+import { type Following, megabytes } from "../packages/progress.ts";
+import {
+  type ByteStream,
+  checkImageSize,
+  type LocalBlob,
+  type LocalImage,
+  type StoredImage,
+  totalSize,
+  verified,
+} from "./image.ts";
+import { readRecord, writeRecord } from "./records.ts";
+
+export interface PublishImageOptions extends Following {
+  /** Gives the key for a digest. With it, every blob is encrypted, except those of public packages. */
+  readonly blobKey?: ((digest: string) => Hex | Promise<Hex>) | undefined;
+}
+
+/** Where the blobs of an image go. */
+interface Destination {
+  readonly verb: string;
+  keeps(stored: Stored): Promise<boolean>;
+  put(open: () => ByteStream): Promise<Stored>;
+}
+
+const storedSchema = z.object({ cid: z.string(), size: z.int() });
+
+/**
+ * Stores the blobs of an image as streams, and checks their digests. A blob whose CID this machine knows is not read again
+ * while the storage has it.
+ *
+ * @throws ConunError `IMAGE_INVALID`; StorageError, `STORAGE_DENIED` if the service is too old for container jobs.
+ */
+export async function publishImage(
+  image: LocalImage,
+  storage: Storage,
+  options: PublishImageOptions = {},
+): Promise<StoredImage> {
+  const { signal } = options;
+  await requireManifestVersion(MANIFEST_VERSION, storage, { signal });
+  return transfer(image, options, {
+    verb: "uploading",
+    keeps: (stored) => renew(stored, storage, signal),
+    put: (open) => putMissing(open, storage, { signal }),
+  });
+}
+
+/** What {@link publishImage} will return, without storing anything. */
+export function describeImage(image: LocalImage, options: PublishImageOptions = {}): Promise<StoredImage> {
+  return transfer(image, options, {
+    verb: "checking",
+    keeps: async () => true,
+    put: (open) => writeFile(open(), async () => undefined, { signal: options.signal }),
+  });
+}
+
+async function transfer(
+  { platform, config, layers }: LocalImage,
+  { blobKey, onProgress }: PublishImageOptions,
+  destination: Destination,
+): Promise<StoredImage> {
+  checkImageSize(layers);
+  const total = totalSize([config, ...layers]);
+  let done = 0;
+
+  async function* read(blob: LocalBlob): ByteStream {
+    let sent = done;
+    for await (const part of verified(blob.open(), blob)) {
+      sent += part.length;
+      onProgress?.(`${destination.verb} the image: ${megabytes(sent)} of ${megabytes(total)}`, sent / total);
+      yield part;
+    }
+  }
+
+  async function send(blob: LocalBlob): Promise<ImageBlob> {
+    const { mediaType, digest, size } = blob;
+    const key = blob.isPublic ? undefined : await blobKey?.(digest);
+    const record = ["stored", digest, size, key];
+    let stored = await readRecord(record, storedSchema);
+    if (stored === undefined || !(await destination.keeps(stored))) {
+      stored = await destination.put(() => (key === undefined ? read(blob) : encryptBlob({ key, size }, read(blob))));
+      await writeRecord(record, stored);
+    }
+    done += size;
+    return { mediaType, digest, size, stored: { cid: stored.cid, size: stored.size }, ...(key && { key }) };
+  }
+
+  const sent: ImageBlob[] = [];
+  for (const layer of layers) sent.push(await send(layer));
+  return { platform, config: await send(config), layers: sent };
+}
+
+/** Pins an object again. False if the storage lacks it, or takes too long to find all its blocks. */
+async function renew({ cid }: Stored, storage: Storage, signal: AbortSignal | undefined): Promise<boolean> {
+  try {
+    if (!(await storage.has(cid, { signal }))) return false;
+    await storage.pin(cid, { signal });
+    return true;
+  } catch (error) {
+    if (error instanceof StorageError && ["STORAGE_NOT_FOUND", "STORAGE_TIMEOUT"].includes(error.code)) return false;
+    throw error;
+  }
+}
