@@ -6,7 +6,7 @@ import { Wallet } from "ethers";
 import { AccountKey, accountKeyOf, stableAccountKeyOf } from "../src/private/account-key.ts";
 import { decryptBlob, encryptBlob, encryptedBlobSize } from "../src/private/blobs.ts";
 import { paddedLength } from "../src/private/cipher.ts";
-import { createEnvelope, isPublicKey } from "../src/private/envelope.ts";
+import { createEnvelope, isPublicKey, openEnvelope } from "../src/private/envelope.ts";
 import { PrivateJob, privateProgramId } from "../src/private/private-job.ts";
 import { isPrivate, RESULT_OVERHEAD_BYTES, roundSteps } from "../src/private/spec.ts";
 import { TaskCipher } from "../src/private/tasks.ts";
@@ -157,7 +157,8 @@ describe("private jobs: keys and envelope", () => {
   });
 
   it("opens for its readers and its own job only", async () => {
-    const [member, late] = await Promise.all(["member", "late"].map((seed) => AccountKey.fromSeed(text(seed))));
+    const [member, late] = [1, 2].map((n) => clientOf(new Wallet(word(n))));
+    const { publicKey } = await accountKeyOf(member);
     const program = { id: word(4), key: word(5), size: 3 };
     const spec = {
       ...{ version: 2, requester: account(1), salt: word(1), programId: await privateProgramId(program.key) },
@@ -169,12 +170,12 @@ describe("private jobs: keys and envelope", () => {
     };
     const job = { chainId: 1, market, spec };
     const secrets = { key: word(6), program, name: "trial", description: "", mediaType: "text/csv" };
-    const envelope = await createEnvelope(job, secrets, [member.publicKey]);
-    const opened = await PrivateJob.open(job, envelope, member);
+    const envelope = await createEnvelope(job, secrets, [publicKey]);
+    const opened = await PrivateJob.open(member, spec, { envelope });
     expect(opened.labels.name).to.equal("trial");
     expect([isPrivate(spec), isPrivate(opened.plainSpec)]).to.deep.equal([true, false]);
     expect(opened.plainSpec.limits.outputBytes).to.equal(100n);
-    expect((await failureOf(PrivateJob.open(job, envelope, late))).code).to.equal("JOB_PRIVATE");
+    expect((await failureOf(PrivateJob.open(late, spec, { envelope }))).code).to.equal("JOB_PRIVATE");
 
     const specs = [{ requester: account(2) }, { programId: word(8) }, { tasksRoot: word(8) }, { bond: 1n }];
     const others = [
@@ -182,7 +183,7 @@ describe("private jobs: keys and envelope", () => {
       ...[{ chainId: 2 }, { market: account(8) }],
     ];
     for (const change of others) {
-      const { message } = await failureOf(PrivateJob.open({ ...job, ...change }, envelope, member));
+      const { message } = await failureOf(openEnvelope({ ...job, ...change }, envelope, await accountKeyOf(member)));
       expect(message).to.contain("made for another");
     }
     for (const [change, reason] of [
@@ -190,8 +191,8 @@ describe("private jobs: keys and envelope", () => {
       [{ extension: ZERO_HASH }, "names no pool"],
     ]) {
       const unsafe = { ...job, spec: { ...spec, ...change } };
-      const own = await createEnvelope(unsafe, secrets, [member.publicKey]);
-      expect((await failureOf(PrivateJob.open(unsafe, own, member))).message).to.contain(reason);
+      const own = await createEnvelope(unsafe, secrets, [publicKey]);
+      expect((await failureOf(PrivateJob.open(member, unsafe.spec, { envelope: own }))).message).to.contain(reason);
     }
   });
 });

@@ -150,6 +150,7 @@ export function compose({
   const library = new JobLibrary({
     ...stores,
     blocks: programBlocks,
+    client,
     sharing: new ProgramSharing({ blocks: programBlocks, config: config.storage, storages, signal }),
     log,
     storages,

@@ -148,6 +148,8 @@ const REFUSALS: Readonly<Record<RefusalReason, string>> = {
   "outputs-refused": "결과를 저장할 곳이 없습니다.",
   "keeper-not-found": "결과 보관자가 응답하지 않거나 결과를 받지 않습니다.",
   "keeper-owes": "이 작업의 보관자가 앞선 결과의 수령증을 아직 주지 않았습니다.",
+  "not-a-reader": "비공개 작업이며, 이 작업자에게는 그 키가 없습니다.",
+  "envelope-invalid": "비공개 작업의 키가 이 작업과 맞지 않습니다.",
   "content-wrong": "저장소의 내용이 작업과 맞지 않습니다.",
   "program-invalid": "실행할 수 없는 프로그램입니다.",
   "host-failure": "이 컴퓨터에서 일감이 실패했습니다.",

@@ -2,6 +2,7 @@
 import { base64, bech32 } from "@scure/base";
 import { Encrypter } from "age-encryption";
 import * as z from "zod/mini";
+import type { Client } from "../client/client.ts";
 import { failure } from "../errors/failure.ts";
 import type { JobSpec } from "../protocol/market.ts";
 import { type Address, ZERO_HASH } from "../protocol/primitives.ts";
@@ -31,12 +32,20 @@ const envelopeSchema = z.strictObject({
 /** What only the readers of a private job know. */
 export type JobSecrets = z.infer<typeof secretsSchema>;
 
+export type JobLabels = Pick<JobSecrets, "name" | "description" | "mediaType">;
+
 /** A job on a market. */
 export interface BoundJob {
   readonly chainId: number;
   readonly market: Address;
   readonly spec: JobSpec;
 }
+
+export const boundJob = ({ chainId, deployment }: Client, spec: JobSpec): BoundJob => ({
+  chainId,
+  market: deployment.market,
+  spec,
+});
 
 /** Covers chain, market and the whole specification, except for the digest of the manifest, which holds the envelope. */
 const bindingOf = (job: BoundJob): string => jobIdOf({ ...job, spec: { ...job.spec, manifestDigest: ZERO_HASH } });

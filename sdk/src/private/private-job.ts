@@ -1,14 +1,16 @@
 import { concat, type Hex, type ProgramId, toBytes, toHex } from "@conun/vm";
+import type { Client } from "../client/client.ts";
 import { failure } from "../errors/failure.ts";
 import { decodeExtension } from "../protocol/extension.ts";
 import type { JobSpec } from "../protocol/market.ts";
 import { NOBODY } from "../protocol/primitives.ts";
+import type { JobManifest } from "../storage/codec/manifest.ts";
 import type { TaskResult } from "../storage/codec/outputs-bundle.ts";
 import type { InputsReader } from "../storage/read/inputs.ts";
-import type { AccountKey } from "./account-key.ts";
+import { accountKeyOf } from "./account-key.ts";
 import { decryptBlob } from "./blobs.ts";
 import { deriveKey } from "./cipher.ts";
-import { type BoundJob, type JobSecrets, openEnvelope } from "./envelope.ts";
+import { boundJob, type JobLabels, type JobSecrets, openEnvelope } from "./envelope.ts";
 import { PRIVATE_PROGRAM_PREFIX, RESULT_OVERHEAD_BYTES, taskLimitsOf } from "./spec.ts";
 import { TaskCipher } from "./tasks.ts";
 
@@ -34,22 +36,22 @@ export class PrivateJob {
   }
 
   /**
-   * @param envelope From the job's manifest.
-   * @throws ConunError `JOB_PRIVATE` if the key is not among its readers; `ENVELOPE_INVALID` if no worker should run it.
+   * Opens a job of the client's market with the key of the client's account.
+   *
+   * @throws ConunError `JOB_PRIVATE` if the account is not among its readers; `ENVELOPE_INVALID` if no worker should run it.
    */
-  static async open(job: BoundJob, envelope: string | undefined, key: AccountKey): Promise<PrivateJob> {
-    const { spec } = job;
+  static async open(client: Client, spec: JobSpec, { envelope }: Pick<JobManifest, "envelope">): Promise<PrivateJob> {
     const invalid = (why: string): Error => failure("ENVELOPE_INVALID", `The private job ${why}.`);
-    if (envelope === undefined) throw invalid("has no envelope");
+    if (typeof envelope !== "string") throw invalid("has no envelope in its manifest");
     if (spec.resolver !== NOBODY) throw invalid("names a resolver, which could force its data on chain");
     if (decodeExtension(spec).pool === 0) throw invalid("names no pool");
     if (spec.limits.outputBytes < RESULT_OVERHEAD_BYTES) throw invalid("has no room for an encrypted result");
-    const secrets = await openEnvelope(job, envelope, key);
+    const secrets = await openEnvelope(boundJob(client, spec), envelope, await accountKeyOf(client));
     return new PrivateJob(spec, secrets, await TaskCipher.of(secrets.key));
   }
 
   /** What the manifest of a public job would say. */
-  get labels(): Pick<JobSecrets, "name" | "description" | "mediaType"> {
+  get labels(): JobLabels {
     const { name, description, mediaType } = this.#secrets;
     return { name, description, mediaType };
   }
@@ -59,6 +61,11 @@ export class PrivateJob {
     const pieces: Uint8Array[] = [];
     for await (const piece of decryptBlob(this.#secrets.program, [stored])) pieces.push(piece);
     return concat(pieces);
+  }
+
+  /** The input region inside a stored one. Throws StorageError `STORAGE_CORRUPT`. */
+  decryptInput(index: number, stored: Uint8Array): Promise<Uint8Array> {
+    return this.#tasks.decryptInput(index, stored);
   }
 
   /** A reader whose tasks are decrypted. Its root and its proofs remain those of the ciphertext. */
@@ -71,7 +78,7 @@ export class PrivateJob {
       tasks: async (from, to, options) => {
         const stored = await reader.tasks(from, to, options);
         return Promise.all(
-          stored.map(async ({ index, region }) => ({ index, region: await this.#tasks.decryptInput(index, region) })),
+          stored.map(async ({ index, region }) => ({ index, region: await this.decryptInput(index, region) })),
         );
       },
     };

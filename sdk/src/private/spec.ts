@@ -3,6 +3,7 @@ import type { JobSpec, TaskLimits } from "../protocol/market.ts";
 
 /** `conun/v1/private` in ASCII: the first half of every private job's `programId`. */
 export const PRIVATE_PROGRAM_PREFIX = "0x636f6e756e2f76312f70726976617465";
+const PRIVATE_PROGRAM = new RegExp(`^${PRIVATE_PROGRAM_PREFIX}`, "i");
 
 /** Bytes that encryption adds to a task's output, besides padding: nonce, result header and authentication tag. */
 export const RESULT_OVERHEAD_BYTES = 52;
@@ -10,8 +11,7 @@ export const RESULT_OVERHEAD_BYTES = 52;
 const STEP_BITS = 4;
 
 /** Whether a job's program, inputs and outputs are encrypted. */
-export const isPrivate = ({ programId }: { readonly programId: string }): boolean =>
-  programId.toLowerCase().startsWith(PRIVATE_PROGRAM_PREFIX);
+export const isPrivate = ({ programId }: { readonly programId: string }): boolean => PRIVATE_PROGRAM.test(programId);
 
 /** The limits under which a job's tasks run. A private job's output limit on chain includes the encryption's overhead. */
 export function taskLimitsOf(spec: Pick<JobSpec, "programId" | "limits">): TaskLimits {

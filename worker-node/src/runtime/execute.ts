@@ -1,4 +1,5 @@
 import type { JobSpec, TaskLimits } from "@conun/sdk";
+import { taskLimitsOf } from "@conun/sdk/private";
 import type { Executable, Execution } from "@conun/sdk/runtimes";
 import { type ProgramId, VmError, type TaskLimits as VmLimits } from "@conun/vm";
 import type { ExecutedTask, Pool, RunOptions } from "@conun/vm/pool";
@@ -32,11 +33,11 @@ export interface Task {
 }
 
 export function taskOf(
-  { id, spec }: { readonly id: string; readonly spec: Pick<JobSpec, "limits"> },
+  { id, spec }: { readonly id: string; readonly spec: Pick<JobSpec, "limits" | "programId"> },
   programId: ProgramId,
   own: Pick<Task, "executable" | "index" | "input" | "timeoutSeconds" | "urgent">,
 ): Task {
-  return { jobId: id, programId, limits: spec.limits, ...own };
+  return { jobId: id, programId, limits: taskLimitsOf(spec), ...own };
 }
 
 /** A task in words. */

@@ -1,5 +1,6 @@
-import { batchRange, describeError, type JobSpec } from "@conun/sdk";
+import { batchRange, type Client, describeError, isPrivate, type JobSpec } from "@conun/sdk";
 import { LONGEST_TIMER_MS } from "@conun/sdk/node";
+import { PrivateJob } from "@conun/sdk/private";
 import { isProvable } from "@conun/sdk/protocol";
 import type { Executable, Runtime } from "@conun/sdk/runtimes";
 import {
@@ -19,7 +20,7 @@ import type { EngineBlocks } from "../store/engine-blocks.ts";
 import type { JobDataCache } from "../store/job-data-cache.ts";
 import { type Refusal, type RefusalReason, refuse } from "../strategy/refusal.ts";
 import type { JobView } from "../strategy/view.ts";
-import { type OpenedJob, publicJob } from "./opened-job.ts";
+import { decryptedJob, type OpenedJob, publicJob } from "./opened-job.ts";
 import { PoolRuntime, type ProgramPool, type WorkerLoadOptions } from "./pool-runtime.ts";
 import { RecentPrograms } from "./recent-programs.ts";
 import type { StorageClients } from "./storage.ts";
@@ -32,6 +33,8 @@ export interface Parts {
   /** As its author wrote it. */
   readonly program: Uint8Array;
   readonly reader: InputsReader;
+  /** The keys, if program and inputs are encrypted. */
+  readonly privateJob: PrivateJob | undefined;
 }
 
 /** Program and inputs of a job, checked against what the chain says. */
@@ -51,6 +54,8 @@ export interface WorkerRuntime extends Runtime {
 }
 
 export interface JobLibraryParts {
+  /** Signs as the operator, whose key opens private jobs. Without it they are declined. */
+  readonly client?: Client | undefined;
   readonly storages: Pick<StorageClients, "reader">;
   /** Keeps what is fetched of jobs whose results may have to be defended. */
   readonly jobData: Pick<JobDataCache, "keeping">;
@@ -120,6 +125,7 @@ export class JobLibrary {
     const manifest = await attempt("manifest-unavailable", signal, () =>
       fetchJobManifest(hint, spec.manifestDigest, storage, options),
     );
+    const privateJob = isPrivate(spec) ? await this.#openEnvelope(spec, manifest) : undefined;
     const { size } = manifest.program;
     const tell = () =>
       log?.info(
@@ -144,7 +150,19 @@ export class JobLibrary {
         storage.get(cid, { ...given, timeout: timeoutFor(given?.maxBytes ?? 0, timeout) });
       return openInputs(index, spec.tasksRoot, Object.assign(Object.create(storage), { get }), lasting);
     });
-    return { manifest, providers, program, reader };
+    return { manifest, providers, program, reader, privateJob };
+  }
+
+  async #openEnvelope(spec: JobSpec, manifest: JobManifest): Promise<PrivateJob> {
+    const { client } = this.#parts;
+    if (client === undefined) throw new MaterialError(refuse("not-a-reader", "this process has no key"), undefined);
+    return PrivateJob.open(client, spec, manifest).catch((error: unknown) => {
+      const { code, message } = describeError(error);
+      throw new MaterialError(
+        refuse(code === "ENVELOPE_INVALID" ? "envelope-invalid" : "not-a-reader", message),
+        error,
+      );
+    });
   }
 
   /**
@@ -155,16 +173,19 @@ export class JobLibrary {
   async material(job: MaterialJob, signal: AbortSignal): Promise<Material> {
     const parts = await this.parts(job, signal);
     const opened = await this.#open(job, parts, signal);
-    const { program, isPrivate } = opened;
-    const executable = await attempt("program-invalid", signal, () => this.#load(job, program, parts, signal));
+    const { program } = opened;
+    const loading = attempt("program-invalid", signal, () => this.#load(job, program, parts, signal));
+    const executable = await (opened.isPrivate ? loading.catch(withoutProgramDetails) : loading);
     if (!opened.checkId(executable.id)) {
       executable[Symbol.dispose]();
       const detail = `the program in storage has the id ${executable.id}, the job names ${job.spec.programId}`;
-      throw new MaterialError(refuse("program-invalid", detail), undefined);
+      throw opened.isPrivate
+        ? invalidPrivateProgram()
+        : new MaterialError(refuse("program-invalid", detail), undefined);
     }
     let isDisposed = false;
     return {
-      ...{ ...parts, program, executable, isPrivate },
+      ...{ ...parts, program, executable, isPrivate: opened.isPrivate },
       inputs: (batch, stop) => inputsOf(job, parts.reader, opened, batch, stop),
       sealResult: (index, outcome) => opened.sealResult(index, outcome),
       [Symbol.dispose]: () => {
@@ -174,8 +195,9 @@ export class JobLibrary {
     };
   }
 
-  async #open({ spec }: MaterialJob, { program }: Parts, _signal: AbortSignal): Promise<OpenedJob> {
-    return publicJob(spec, program);
+  async #open({ spec }: MaterialJob, { program, privateJob }: Parts, signal: AbortSignal): Promise<OpenedJob> {
+    if (privateJob === undefined) return publicJob(spec, program);
+    return attempt("content-wrong", signal, () => decryptedJob(privateJob, program));
   }
 
   async #load(job: MaterialJob, program: Uint8Array, { providers }: Parts, signal: AbortSignal): Promise<Executable> {
@@ -193,6 +215,14 @@ export class JobLibrary {
   hold(program: string): Disposable {
     return this.#wasm.hold(program);
   }
+}
+
+const invalidPrivateProgram = (): MaterialError =>
+  new MaterialError(refuse("program-invalid", "the job is private, so the reason is not logged"), undefined);
+
+/** The reason for refusing a program quotes it, and logs and alerts may leave this machine. */
+function withoutProgramDetails(error: unknown): never {
+  throw error instanceof MaterialError && error.refusal.reason === "program-invalid" ? invalidPrivateProgram() : error;
 }
 
 /** Disposes of material that may still be loading. */

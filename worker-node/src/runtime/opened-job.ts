@@ -1,4 +1,5 @@
 import type { JobSpec } from "@conun/sdk";
+import type { PrivateJob } from "@conun/sdk/private";
 import type { ProgramId } from "@conun/vm";
 import type { Outcome } from "./execute.ts";
 
@@ -22,5 +23,16 @@ export function publicJob(spec: Pick<JobSpec, "programId">, program: Uint8Array)
     checkId: (id) => id === spec.programId,
     openInput: (_, region) => region,
     sealResult: (_, outcome) => outcome,
+  };
+}
+
+/** A private job whose envelope is open. Throws StorageError if the stored program does not decrypt. */
+export async function decryptedJob(job: PrivateJob, stored: Uint8Array): Promise<OpenedJob> {
+  return {
+    program: await job.decryptProgram(stored),
+    isPrivate: true,
+    checkId: (id) => id === job.plainSpec.programId,
+    openInput: (index, region) => job.decryptInput(Number(index), region),
+    sealResult: (index, outcome) => job.encryptResult(Number(index), outcome),
   };
 }

@@ -1,4 +1,5 @@
 import { formatCon, type JobSpec } from "@conun/sdk";
+import { taskLimitsOf } from "@conun/sdk/private";
 import { begins, canBeJoined, isProvable, PROVABLE_STEPS, shareOf, windowSeconds } from "@conun/sdk/protocol";
 import { taskPay } from "./price.ts";
 import { type Refusal, refuse } from "./refusal.ts";
@@ -131,7 +132,7 @@ function judgeSizes(spec: JobSpec, policy: Policy): Refusal | undefined {
   if (memory > BigInt(policy.maxMemoryBytes)) {
     return refuse("memory-too-large", `${mib(memory)} MiB of ${mib(BigInt(policy.maxMemoryBytes))} MiB`);
   }
-  const { outputBytes } = spec.limits;
+  const { outputBytes } = taskLimitsOf(spec);
   if (outputBytes > BigInt(policy.maxOutputBytes)) {
     return refuse("output-too-large", `${mib(outputBytes)} MiB a task of ${mib(BigInt(policy.maxOutputBytes))} MiB`);
   }

@@ -50,6 +50,10 @@ export const REFUSALS = {
   "outputs-refused": "No storage that the job names, and none of `storage.publish`, takes its outputs from workers.",
   "keeper-not-found": "Payment needs a receipt from a storage attester that does not answer, or rejects its outputs.",
   "keeper-owes": "Its storage attester owes a receipt for your outputs: `conun-worker status` shows which, and why.",
+  "not-a-reader":
+    "The job is private, and this worker has no key for it. A job is encrypted to the workers that had joined its pool and " +
+    "published their keys when it was posted.",
+  "envelope-invalid": "The job is private, but its keys belong to another job, or it names a resolver or no pool.",
   "content-wrong": "What storage served is not what the job names on chain.",
   "program-invalid": "The machine refuses the program, or it is not the one the job names.",
   "host-failure": "This machine could not run a task of it (memory, time, a killed process).",
