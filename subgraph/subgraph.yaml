@@ -201,6 +201,35 @@ dataSources:
         - event: Withdrawn(indexed address,uint256)
           handler: handleWithdrawn
   - kind: ethereum/contract
+    name: WorkerPools
+    network: local
+    source:
+      address: "0x0000000000000000000000000000000000000006"
+      abi: WorkerPools
+      startBlock: 0
+    mapping:
+      kind: ethereum/events
+      apiVersion: 0.0.9
+      language: wasm/assemblyscript
+      file: ./src/pools.ts
+      entities: []
+      abis:
+        - name: WorkerPools
+          file: ../contracts/src/generated/abi/WorkerPools.json
+      eventHandlers:
+        - event: PoolAccepted(indexed uint32,indexed address)
+          handler: handlePoolAccepted
+        - event: PoolCreated(indexed uint32,indexed address,string)
+          handler: handlePoolCreated
+        - event: PoolMemberAdded(indexed uint32,indexed address)
+          handler: handlePoolMemberAdded
+        - event: PoolMemberRemoved(indexed uint32,indexed address)
+          handler: handlePoolMemberRemoved
+        - event: PoolOffered(indexed uint32,indexed address)
+          handler: handlePoolOffered
+        - event: WorkerProfileSet(indexed address,indexed address,bytes)
+          handler: handleWorkerProfileSet
+  - kind: ethereum/contract
     name: TokenSale
     network: local
     source:

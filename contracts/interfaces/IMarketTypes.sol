@@ -113,9 +113,10 @@ interface IMarketTypes {
     /// @param callback Contract to notify of settled batches; zero: none.
     /// @param project Registered project that the job belongs to; zero: none. With a budget of zero it pays no fees.
     /// @param extension Bits 0 to 159: the storage attester, see `IMarketDelivery`; zero: results are paid wherever
-    /// their outputs are. All other bits are zero in version 1. In version 2, bits 160 to 191 are reserved and zero;
-    /// 192 to 223 are `replaySpeed`, in millions of steps a second, at least one; 224 to 255 are `backupDelay`, the
-    /// seconds after which a claim can be taken over, zero for never. Quorum jobs ignore both.
+    /// their outputs are. All other bits are zero in version 1. In version 2, bits 160 to 191 are the pool whose
+    /// members alone may claim (`IWorkerPools`), zero for anybody; 192 to 223 are `replaySpeed`, in millions of steps a
+    /// second, at least one; 224 to 255 are `backupDelay`, the seconds after which a claim can be taken over, zero for
+    /// never. Quorum jobs ignore the last two.
     struct JobSpec {
         uint16 version;
         address requester;

@@ -5,6 +5,7 @@ pragma solidity ^0.8.28;
 
 import {IConunToken} from "./IConunToken.sol";
 import {IMarketTypes} from "./IMarketTypes.sol";
+import {IWorkerPools} from "./IWorkerPools.sol";
 import {IWorkerRegistry} from "./IWorkerRegistry.sol";
 import {AllotmentId, JobId, ResultRoot} from "../types/Types.sol";
 
@@ -100,6 +101,9 @@ interface IMarketWork is IMarketTypes {
 
     /// @notice Where the market reserves stake.
     function registry() external view returns (IWorkerRegistry);
+
+    /// @notice The worker pools that jobs can name. Markets of version 1 do not have this function.
+    function pools() external view returns (IWorkerPools);
 
     /// @notice The rest of the market's code; it runs on the market's storage, and has none of its own.
     function annex() external view returns (address);

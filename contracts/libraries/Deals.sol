@@ -106,6 +106,11 @@ library Deals {
         return uint160(self.extension) != 0;
     }
 
+    /// @notice The pool whose members alone may claim; zero if anybody may.
+    function pool(Deal memory self) internal pure returns (uint32) {
+        return uint32(self.extension >> 160);
+    }
+
     /// @notice Steps a second by which a window grows with the revealed steps. Zero for version 1 and for quorum jobs,
     /// whose windows are fixed and are never held.
     function replaySpeed(Deal memory self) internal pure returns (uint256 speed) {

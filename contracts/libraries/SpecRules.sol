@@ -67,11 +67,10 @@ library SpecRules {
         if (beyond != 0) revert();
     }
 
-    /// @dev Version 1 has only the storage attester. In version 2, the 32 bits above it are reserved.
+    /// @dev Version 1 has only the storage attester.
     function _isExtensionValid(Deals.Deal memory deal, uint256 version) private pure returns (bool) {
-        uint256 upper = deal.extension >> 160;
-        if (version == 1) return upper == 0;
-        return uint32(upper) == 0 && (deal.replaySpeed() != 0 || !deal.isProvable());
+        if (version == 1) return deal.extension >> 160 == 0;
+        return deal.replaySpeed() != 0 || !deal.isProvable();
     }
 
     function _checkNumbers(Deals.Deal memory deal) private pure {

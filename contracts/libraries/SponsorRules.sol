@@ -37,6 +37,8 @@ library SponsorRules {
         if (spec.auditRate > MOST_AUDIT_RATE) return "auditRate";
         // The author chooses the replay speed, and must not leave watchers too little time to recompute what is paid.
         if (uint32(uint256(spec.extension) >> 192) * MILLION > Windows.SLOWEST_STEPS) return "extension";
+        // Nor may the author choose who earns the grant, and who audits.
+        if (uint32(uint256(spec.extension) >> 160) != 0) return "pool";
         uint256 steps = Math.min(spec.batchSize, spec.taskCount) * spec.limits.steps;
         if (steps > MOST_BATCH_STEPS) return "batchSize";
         uint256 pay = (steps * price) / Pricing.PRICED_STEPS;

@@ -2,6 +2,7 @@
 pragma solidity 0.8.37;
 
 import {Drawing} from "./Drawing.sol";
+import {Pooling} from "./Pooling.sol";
 import {Reserving} from "./Reserving.sol";
 import {IMarketWork} from "../interfaces/IMarketWork.sol";
 import {Attempt, Attempts} from "../libraries/Attempts.sol";
@@ -17,7 +18,7 @@ import {AllotmentId, JobId} from "../types/Types.sol";
 /// somebody has committed to can be filled to its end whatever has happened since: otherwise one could get a result and
 /// leave its maker alone, or lie without an audit. Version 2 has backups: a claim that is old enough can be taken over
 /// by another owner that commits to a result at once.
-abstract contract Claiming is IMarketWork, Drawing, Reserving {
+abstract contract Claiming is IMarketWork, Reserving, Drawing, Pooling {
     using Batches for Batches.Batch;
     using Batches for Batches.State;
     using Deals for Deals.Deal;
@@ -136,6 +137,7 @@ abstract contract Claiming is IMarketWork, Drawing, Reserving {
         } else {
             (claimant.allotmentId, claimant.owner) = REGISTRY.reserve(msg.sender, deal.bond * number);
         }
+        _requirePoolMember(deal, claimant.owner);
         _readLottery(claimant.lottery, deal, claimant.owner);
     }
 
@@ -199,7 +201,7 @@ abstract contract Claiming is IMarketWork, Drawing, Reserving {
         _requireBatch(deal, index);
         if (batch_.slots == 0) batch_.open(deal.firstSlots(), deal.quorum());
         Lottery.State memory lottery = claimant.lottery;
-        if (slot == batch_.slots) lottery = _openAudit(deal.id, claimant.owner, index, state, batch_);
+        if (slot == batch_.slots) lottery = _openAudit(deal, claimant.owner, index, state, batch_);
         _requireSlot(deal.id, index, slot, batch_);
         _requireFree(deal, index, slot, state, batch_);
         _requireInTime(deal, index, batch_, isBackup);
@@ -239,17 +241,17 @@ abstract contract Claiming is IMarketWork, Drawing, Reserving {
 
     /// @dev The slot behind the last one is open if the batch was drawn for an audit. It has a lottery of its own.
     function _openAudit(
-        JobId id,
+        Deals.Deal memory deal,
         address owner,
         uint64 index,
         Batches.State storage state,
         Batches.Batch memory batch_
     ) private returns (Lottery.State memory lottery) {
-        (AuditStatus status, ) = _auditStatus(id, index, batch_);
+        (AuditStatus status, ) = _auditStatus(deal.id, index, batch_);
         if (status != AuditStatus.Drawn) return lottery;
-        lottery = _auditLottery(batch_, owner);
+        lottery = _auditLottery(deal, batch_, owner);
         batch_.openAudit(state, FILL_TIMEOUT);
-        emit AuditOpened(id, index, uint8(batch_.slots));
+        emit AuditOpened(deal.id, index, uint8(batch_.slots));
     }
 
     /// @dev Every claim of a slot is an attempt of its own.

@@ -17,21 +17,26 @@ import {Math} from "@openzeppelin/contracts/utils/math/Math.sol";
 /// audited has nothing to do for that, and no call shows what is to be audited.
 abstract contract Drawing is MarketBase {
     using Batches for Batches.Batch;
+    using Deals for Deals.Deal;
 
     // ------------------------------------------------------------------ lotteries
 
-    /// @dev The lottery of a job, with the weight of an owner.
+    /// @dev The lottery of a job, with the weight of an owner. Pools have none, because its weights are shares of all
+    /// stake, and members would wait for outsiders that cannot claim.
     function _readLottery(Lottery.State memory lottery, Deals.Deal memory deal, address owner) internal view {
-        _readLottery(lottery, deal.seed, deal.postedAt, deal.postedAt, owner);
+        _readLottery(lottery, deal.pool() == 0 ? deal.seed : 0, deal.postedAt, deal.postedAt, owner);
     }
 
     /// @dev The lottery for the slot of an audit that is not open yet.
     function _auditLottery(
+        Deals.Deal memory deal,
         Batches.Batch memory batch_,
         address owner
     ) internal view returns (Lottery.State memory lottery) {
         uint256 since = batch_.fillEnd(FILL_TIMEOUT);
-        if (batch_.committed == batch_.slots) {
+        if (deal.pool() != 0) {
+            lottery.open = true;
+        } else if (batch_.committed == batch_.slots) {
             // From the last commitment on, which is before the seed: stake that comes after it has no say.
             _readLottery(lottery, batch_.seed, since, since, owner);
         } else if (batch_.audited == Batches.AUDIT_OFFERED) {

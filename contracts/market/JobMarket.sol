@@ -21,8 +21,9 @@ import {AllotmentId, JobId, ResultRoot} from "../types/Types.sol";
 
 /// @title The market
 /// @dev Immutable. Its own code is the way of every job to payment; all else is in the annex and in
-/// `MarketEndings`, which work on this storage.
-contract JobMarket is IMarketWork, Posting, Claiming, Revealing, Settling, Governing {
+/// `MarketEndings`, which work on this storage. The order of the bases matters: tools expect `MarketEndings` to be the
+/// first contract that the constructor deploys, and `WorkerPools` the second.
+contract JobMarket is IMarketWork, Settling, Claiming, Posting, Revealing, Governing {
     using Batches for Batches.Batch;
     using Batches for Batches.State;
 

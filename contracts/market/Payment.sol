@@ -102,7 +102,8 @@ abstract contract Payment is Reserving {
         Deals.Deal memory deal = all.deal;
         _saveJob(deal);
         if (all.fees != 0) _state.terms.addFees(all.fees);
-        uint256 recorded = deal.isProvable() ? TermsBook.providerFeeOf(deal.terms) : 0;
+        // In a pool a requester could pay its own workers without competition, so this work earns no record or reward.
+        uint256 recorded = deal.isProvable() && deal.pool() == 0 ? TermsBook.providerFeeOf(deal.terms) : 0;
         for (uint256 i = 0; i < all.payouts.length; i++) {
             (address owner, uint256 amount) = all.payouts.get(i);
             if (recorded != 0) _recordFee(owner, amount, recorded);

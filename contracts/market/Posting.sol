@@ -1,8 +1,8 @@
 // SPDX-License-Identifier: Apache-2.0
 pragma solidity 0.8.37;
 
-import {MarketBase} from "./MarketBase.sol";
 import {Resolver} from "./MarketState.sol";
+import {Pooling} from "./Pooling.sol";
 import {IFeeWaiver} from "../interfaces/IFeeWaiver.sol";
 import {IMarketWork} from "../interfaces/IMarketWork.sol";
 import {Deals} from "../libraries/Deals.sol";
@@ -13,7 +13,7 @@ import {TermsBook} from "../libraries/TermsBook.sol";
 import {JobId} from "../types/Types.sol";
 
 /// @title The market for requesters until a job stands: post, postWithPermit, postPrepaid
-abstract contract Posting is IMarketWork, MarketBase {
+abstract contract Posting is IMarketWork, Pooling {
     using Deals for Deals.Deal;
 
     /// @inheritdoc IMarketWork
@@ -66,6 +66,7 @@ abstract contract Posting is IMarketWork, MarketBase {
         deal.read(spec, current);
         bool waived = spec.project == 0 || _isWaived(spec.project);
         SpecRules.check(spec, deal, MIN_COMMIT_TIMEOUT, MIN_WINDOW, MAX_POSTING, _isAdded(deal.resolver), waived);
+        _requirePoolExists(deal);
         id = Ids.job(spec);
         if (_state.jobs[id] != 0) revert JobAlreadyPosted(id);
         deal.free = spec.budget;

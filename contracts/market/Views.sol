@@ -92,7 +92,7 @@ abstract contract Views is IMarketAnnex, Drawing {
         _load(deal, spec);
         Lottery.State memory lottery;
         Batches.Batch memory batch_ = _state.batches[deal.id][batchIndex].load();
-        if (slot == batch_.slots && batch_.auditRate(FILL_TIMEOUT) != 0) lottery = _auditLottery(batch_, owner);
+        if (slot == batch_.slots && batch_.auditRate(FILL_TIMEOUT) != 0) lottery = _auditLottery(deal, batch_, owner);
         else _readLottery(lottery, deal, owner);
         may = lottery.mayClaim(deal.id, batchIndex, slot, owner);
         if (lottery.open) return (may, 0);

@@ -1,4 +1,4 @@
-import { type CONTRACT_KEYS, type Deployment, ECONOMY_KEYS } from "@conun/contracts";
+import { type CONTRACT_KEYS, type Deployment, ECONOMY_KEYS, poolsAddressOf } from "@conun/contracts";
 import {
   artifactOf,
   codeHash,
@@ -73,12 +73,14 @@ const chainInOrder = ({ chainParameters: c }: FullParameters) => [
 
 const gameInOrder = ({ gameParameters: g }: FullParameters) => [g.answerFloor, g.gameFloor, g.minFee, g.maxFee];
 
-/** Words that an immutable may hold because they depend on the contract's own address: it, its EIP-712 domain, its part. */
+/** Words that an immutable may hold because they depend on the contract's own address: it, its EIP-712 domain, its parts. */
 async function ownWords(provider: Provider, address: string): Promise<Set<string>> {
   const abi = [
     "function eip712Domain() view returns (bytes1, string name, string version, uint256 chainId, address, bytes32, uint256[])",
   ];
-  const words = new Set([address, partOf(address)].map((own) => zeroPadValue(own, 32).toLowerCase()));
+  const words = new Set(
+    [address, partOf(address), poolsAddressOf(address)].map((own) => zeroPadValue(own, 32).toLowerCase()),
+  );
   try {
     const { name, version, chainId } = await new Contract(address, abi, provider).getFunction("eip712Domain")();
     words.add(TypedDataEncoder.hashDomain({ name, version, chainId, verifyingContract: address }).toLowerCase());
@@ -119,6 +121,7 @@ export async function checkCode(
     ["annex part", "MarketDelivery", partOf(deployment.annex), given.annex],
     ["delivery part", "MarketRewards", partOf(partOf(deployment.annex)), given.annex],
     ["market part", "MarketEndings", partOf(deployment.market), given.annex],
+    ["market pools", "WorkerPools", poolsAddressOf(deployment.market), [deployment.registry]],
   ] as const;
   for (const [key, name, address, values] of [...contracts, ...parts]) {
     if (address === undefined && OF_FEES.has(key)) continue;

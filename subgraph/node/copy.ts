@@ -1,6 +1,6 @@
 import { cp, readFile, writeFile } from "node:fs/promises";
 import { join } from "node:path";
-import type { Address, Deployment } from "@conun/contracts";
+import { type Address, type Deployment, poolsAddressOf } from "@conun/contracts";
 import { parse, stringify } from "yaml";
 import { subgraphError } from "./errors.ts";
 
@@ -25,6 +25,7 @@ export const ADDRESS_OF: Readonly<Record<string, (deployment: Deployment) => Add
   ConunTimelock: ({ timelock }) => timelock,
   WorkerRegistry: ({ registry }) => registry,
   JobMarket: ({ market }) => market,
+  WorkerPools: ({ market }) => poolsAddressOf(market),
   TokenSale: ({ sale }) => orNowhere(sale),
   FeeSplitter: ({ splitter }) => orNowhere(splitter),
   RewardDistributor: ({ rewards }) => orNowhere(rewards),

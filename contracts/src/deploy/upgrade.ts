@@ -11,6 +11,7 @@ import {
 } from "ethers";
 import type { Address, Deployment } from "../deployment.ts";
 import { iJobMarketAbi } from "../generated/abi/IJobMarket.ts";
+import { poolsAddressOf } from "../pools.ts";
 import { encodeUpgrade, succeeds, type Upgrade } from "../upgrade.ts";
 import { codeHash, partOf } from "./code.ts";
 import { artifactOf } from "./resolver.ts";
@@ -98,6 +99,7 @@ export async function isUpToDate(provider: Provider, deployment: Deployment): Pr
   const addresses = {
     JobMarket: market,
     MarketEndings: partOf(market),
+    WorkerPools: poolsAddressOf(market),
     MarketAnnex: annex,
     MarketDelivery: partOf(annex),
     MarketRewards: partOf(partOf(annex)),

@@ -3,6 +3,7 @@ import { contractAddress } from "../client/address.ts";
 import type { Client } from "../client/client.ts";
 import { ConunError } from "../errors/error.ts";
 import { failure } from "../errors/failure.ts";
+import { hasPools } from "../pools/contract.ts";
 import { address, jobId } from "../protocol/primitives.ts";
 import { type Place, startOf } from "./blocks.ts";
 import { readDisputes } from "./chain/disputes.ts";
@@ -39,7 +40,7 @@ const TOO_LATE = 1e11;
 export async function jobs(client: Client, question: JobsQuestion): Promise<PastJobs & Provenance> {
   if (question.requester !== undefined) address(question.requester, "requester");
   return answer(client, question, {
-    subgraph: (view) => askJobs(view, question),
+    subgraph: (view) => askJobs(view, question, hasPools(client)),
     chain: () => readJobs(client, question),
   });
 }
@@ -78,7 +79,7 @@ export async function prices(client: Client, question: PricesQuestion): Promise<
 
 /** What jobs since a time have paid, for a median. Throws `SUBGRAPH_UNUSABLE`, `CHAIN_UNAVAILABLE`. */
 export async function deals(client: Client, since: number, signal: AbortSignal | undefined): Promise<Deal[]> {
-  return askDeals(await openSubgraph(client, { signal }), since);
+  return askDeals(await openSubgraph(client, { signal }), since, hasPools(client));
 }
 
 /** See `History.disputes`. */

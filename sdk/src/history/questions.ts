@@ -48,6 +48,8 @@ export interface PastJob extends JobTotals {
   readonly requester: Address;
   /** What its manifest calls it, if that is the job's own and names it. Only the subgraph knows: the chain holds none. */
   readonly name: string | undefined;
+  /** The pool whose members alone may claim it; absent if anybody may. */
+  readonly pool?: number;
   readonly tasks: bigint;
   readonly batches: bigint;
   /** Block that it was posted in. */
@@ -120,7 +122,7 @@ export interface Percentiles {
   readonly p90: bigint;
 }
 
-/** What batches were paid for that got a result. */
+/** What batches were paid for that got a result. Jobs in pools do not count. */
 export interface PastPrices {
   readonly hours: number;
   /** How many there were. */

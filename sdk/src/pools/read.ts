@@ -20,6 +20,8 @@ export interface Pool {
 /** Parameters of a read about one pool. */
 export interface PoolParameters extends ReadOptions {
   readonly pool: PoolReference;
+  /** The account among whose pools a name is looked up; the signer by default. */
+  readonly manager?: Address | undefined;
 }
 
 /** Parameters of {@link listPools}. */
@@ -42,12 +44,12 @@ async function readPools(client: Client, first: number, count: number, options: 
   return pools.map((pool) => ({ ...pool, nextManager: pool.nextManager === NOBODY ? undefined : pool.nextManager }));
 }
 
-/** The number of a pool. A name is looked up among the signer's own pools only; a number is not looked up. */
-export async function poolId(client: Client, { pool, ...options }: PoolParameters): Promise<number> {
+/** The number of a pool. A name is looked up among one manager's pools only; a number is not looked up. */
+export async function poolId(client: Client, parameters: PoolParameters): Promise<number> {
+  const { pool, manager = client.address, ...options } = parameters;
   const name = parsePoolReference(pool);
   if (typeof name === "number") return name;
   const contract = await getPoolsContract(client, options);
-  const manager = client.address;
   if (manager === undefined) {
     throw failure("POOL_UNKNOWN", `The name "${name}" refers to a pool of the signer's, and there is no signer.`);
   }
@@ -85,7 +87,8 @@ export async function listPools(client: Client, parameters: ListPoolsParameters 
       (pool.memberCount > 0 && (await isPoolMember(client, { ...options, pool: pool.id, owner: member }))));
   const found: Pool[] = [];
   for (let first = from; found.length < limit; first += PAGE) {
-    const page = await readPools(client, first, PAGE, options);
+    const count = manager === undefined && member === undefined ? Math.min(PAGE, limit - found.length) : PAGE;
+    const page = await readPools(client, first, count, options);
     const matching = await Promise.all(page.map(matches));
     found.push(...page.filter((_, index) => matching[index]));
     if (page.length < PAGE) break;

@@ -76,7 +76,8 @@ export function endBatch(
 ): void {
   const settlement = new Settlement(batch.id);
   const fees = paid.minus(batch.earned);
-  const price = batch.stepPrice;
+  // A price in a pool faces no competition, so it is not a market price.
+  const price = job.pool == 0 ? batch.stepPrice : null;
   settlement.job = job.id;
   settlement.batch = batch.id;
   settlement.resultRoot = root;

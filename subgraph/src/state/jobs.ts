@@ -34,6 +34,7 @@ export function jobFrom(event: JobPosted): Job {
   job.callback = orNull(spec.callback);
   job.project = spec.project == Bytes.fromHexString("0x" + "00".repeat(32)) ? null : spec.project;
   job.keeper = orNull(Address.fromBytes(Bytes.fromUint8Array(spec.extension.slice(12))));
+  job.pool = poolIn(spec.extension);
   job.hint = event.params.hint;
   job.block = event.block.number;
   job.postedAt = event.block.timestamp;
@@ -50,7 +51,14 @@ export function jobFrom(event: JobPosted): Job {
   return job;
 }
 
-function orNull(address: Address): Bytes | null {
+/** Bits 160 to 191 of an extension. */
+function poolIn(extension: Bytes): i32 {
+  let pool = 0;
+  for (let i = 8; i < 12; i++) pool = (pool << 8) | (extension[i] as i32);
+  return pool;
+}
+
+export function orNull(address: Address): Bytes | null {
   return address.equals(Address.zero()) ? null : address;
 }
 

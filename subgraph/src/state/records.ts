@@ -11,7 +11,7 @@ const MILLION = BigInt.fromI32(1_000_000);
  */
 export function addFee(owner: Owner, earned: BigInt, job: Job, event: ethereum.Event): void {
   const rate = feeRate(job);
-  if (rate.isZero()) return;
+  if (rate.isZero() || job.pool != 0) return;
   const record = recordAt(owner, event.block.timestamp);
   const call = event.transaction.hash.concat(job.id);
   const before = record.lastCall.equals(call) ? record.lastCallEarned : BigInt.zero();

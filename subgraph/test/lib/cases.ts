@@ -33,6 +33,7 @@ export const ADDRESSES: Readonly<Record<ContractName, string>> = {
   WorkerRegistry: `0x${"3".padStart(40, "0")}`,
   JobMarket: `0x${"4".padStart(40, "0")}`,
   DisputeGame: `0x${"5".padStart(40, "0")}`,
+  WorkerPools: `0x${"6".padStart(40, "0")}`,
   TokenSale: `0x${"10".padStart(40, "0")}`,
   FeeSplitter: `0x${"11".padStart(40, "0")}`,
   RewardDistributor: `0x${"12".padStart(40, "0")}`,

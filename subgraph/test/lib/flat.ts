@@ -18,6 +18,7 @@ export const ABIS = {
   WorkerRegistry: abis.workerRegistryAbi,
   JobMarket: abis.jobMarketAbi,
   DisputeGame: abis.disputeGameAbi,
+  WorkerPools: abis.workerPoolsAbi,
   TokenSale: abis.tokenSaleAbi,
   FeeSplitter: abis.feeSplitterAbi,
   RewardDistributor: abis.rewardDistributorAbi,

@@ -13,7 +13,7 @@ const KINDS: ReadonlyMap<string, Kind> = new Map([
   ["0x686cbd267474b5c3e8a6ce509b62e2d670e4d20c93fbad79ac2fc652ae366911", "vault"],
   ["0xf6fe00d19ee0b29598d3d0d1778ce386a78fddb77cbd9dbce0bd082c5a08fa19", "registry"],
   ["0x63eed1719ff316ec6d634cd0eefd85a8cf10f293fb73465543f277423e107d9f", "market"],
-  ["0x16c9dfe338b0f0789946bd4280cd39c6205f234a5d690a90ed669fe443783d36", "market"],
+  ["0x7aa5460b29f90b37503b464fcb9088f5ff18bf90c7011f53e508c26ae49c2573", "market"],
 ]);
 
 const [PUSH0, PUSH32] = [0x5f, 0x7f];

@@ -1,6 +1,7 @@
 import type { Client } from "../../client/client.ts";
 import { postedJob } from "../../client/events/jobs.ts";
 import type { MarketEvent } from "../../protocol/events.ts";
+import { decodeExtension } from "../../protocol/extension.ts";
 import type { JobId } from "../../protocol/primitives.ts";
 import { batchCount } from "../../protocol/spec.ts";
 import { firstTotals, reduceTotals, TOTALLED } from "../../protocol/totals.ts";
@@ -64,5 +65,7 @@ function addPosted(client: Client, jobs: Record<JobId, GatheredJob>, event: Mark
   const { jobId: id, spec, log } = posted;
   const { requester, taskCount: tasks } = spec;
   const block = log.blockNumber;
-  jobs[id] = { id, requester, name: undefined, tasks, batches: batchCount(spec), ...firstTotals(spec), block };
+  const { pool } = decodeExtension(spec);
+  const job = { id, requester, name: undefined, tasks, batches: batchCount(spec), ...firstTotals(spec), block };
+  jobs[id] = pool === 0 ? job : { ...job, pool };
 }

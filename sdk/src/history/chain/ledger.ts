@@ -1,5 +1,6 @@
 import { type BatchRules, isBatchEvent, reduceBatch, untouched } from "../../protocol/batch.ts";
 import type { MarketEvent } from "../../protocol/events.ts";
+import { decodeExtension } from "../../protocol/extension.ts";
 import type { JobSpec } from "../../protocol/market.ts";
 import { type JobId, NOBODY, ZERO_HASH } from "../../protocol/primitives.ts";
 import { batchCount } from "../../protocol/spec.ts";
@@ -30,7 +31,7 @@ export interface LoggedAttempt extends AssignmentState {
   readonly changedAt: number;
 }
 
-/** A batch that got its result. */
+/** A batch that got its result. One of a job in a pool has no `stepPrice`, which would not be a market price. */
 export interface LoggedResult extends Pick<BatchState, "stepPrice" | "totalSteps"> {
   readonly id: string;
   readonly time: number;
@@ -86,7 +87,8 @@ export function ledgerOf(events: readonly LoggedEvent[]): Ledger {
       attempts.set(id, { ...one, id, jobId, batch, claimedAt: was?.claimedAt ?? time, revealedAt, changedAt });
     }
     if (told.name === "BatchSettled") {
-      settled.push({ id: batchId(jobId, batch), time, stepPrice: state.stepPrice, totalSteps: state.totalSteps });
+      const stepPrice = decodeExtension(rules).pool === 0 ? state.stepPrice : undefined;
+      settled.push({ id: batchId(jobId, batch), time, stepPrice, totalSteps: state.totalSteps });
     }
   }
   return { jobs, attempts, settled };

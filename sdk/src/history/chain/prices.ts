@@ -1,6 +1,8 @@
 import type { Client } from "../../client/client.ts";
 import { eventsNamed } from "../../client/events/logs.ts";
+import { hasPools } from "../../pools/contract.ts";
 import type { MarketEvent } from "../../protocol/events.ts";
+import { decodeExtension } from "../../protocol/extension.ts";
 import type { JobSpec } from "../../protocol/market.ts";
 import { isAuditSlot } from "../../protocol/slots.ts";
 import { startOf } from "../blocks.ts";
@@ -53,8 +55,8 @@ async function pricesOf(
   const priceOf = (batch: Settled): bigint | undefined => {
     const [all = [], spec] = [claims.get(keyOf(batch)), specs.get(batch.jobId)];
     if (spec !== undefined) return all.find(({ slot }) => !isAuditSlot(spec, slot))?.stepPrice;
-    // The first slot is no audit's, whatever the job.
-    return all[0]?.slot === 0 ? all[0].stepPrice : undefined;
+    // The first slot is no audit's, whatever the job. But only the specification tells whether the job is in a pool.
+    return all[0]?.slot === 0 && !hasPools(client) ? all[0].stepPrice : undefined;
   };
   const { deployment, maxLogRange } = client;
   let missing = batches;
@@ -74,7 +76,8 @@ async function pricesOf(
     missing = missing.filter((batch) => priceOf(batch) === undefined);
   }
   return batches.flatMap((batch) => {
-    const stepPrice = priceOf(batch);
-    return stepPrice === undefined ? [] : [{ block: batch.log.blockNumber, stepPrice }];
+    const [stepPrice, spec] = [priceOf(batch), specs.get(batch.jobId)];
+    const isInPool = spec !== undefined && decodeExtension(spec).pool !== 0;
+    return stepPrice === undefined || isInPool ? [] : [{ block: batch.log.blockNumber, stepPrice }];
   });
 }

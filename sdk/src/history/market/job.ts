@@ -1,5 +1,6 @@
 import { mapAtOnce } from "../../concurrent.ts";
 import type { MarketEvent } from "../../protocol/events.ts";
+import { decodeExtension } from "../../protocol/extension.ts";
 import type { AssignmentStatus, BatchStatus } from "../../protocol/market.ts";
 import type { BatchState, JobState } from "../../protocol/state.ts";
 import type { ChainSource } from "../chain/source.ts";
@@ -65,6 +66,8 @@ export interface JobView {
   /** Equal results that are asked for. */
   readonly replicas: number;
   readonly isProvable: boolean;
+  /** The pool whose members alone may claim it; absent if anybody may. */
+  readonly pool?: number;
   /** Wei for 10^9 steps, at most. */
   readonly stepPrice: bigint;
   /** Unix seconds after which nobody begins anything any more. */
@@ -117,6 +120,7 @@ interface JobFields extends Described, Record<Text | "maxStepPrice" | keyof Budg
   readonly requester: { readonly id: string };
   readonly replicas: number;
   readonly resolver: object | null;
+  readonly pool?: number;
   readonly closedAt: string | null;
   readonly challenges: readonly {
     readonly id: string;
@@ -142,10 +146,10 @@ interface Rows {
 const AT_ONCE = 1000;
 const REQUESTS = 6;
 
-const JOB = `($id: ID!, $job: String!, $where: Batch_filter!) {
+const jobQuery = (pool: string): string => `($id: ID!, $job: String!, $where: Batch_filter!) {
   job(id: $id) {
     requester { id } taskCount batchSize batchCount replicas resolver { id } postingDeadline closedAt block postedAt
-    maxStepPrice funded reserved spent refunded settledBatches manifestDigest manifest { digest name }
+    maxStepPrice funded reserved spent refunded settledBatches manifestDigest manifest { digest name } ${pool}
     challenges(first: ${MOST_DISPUTES}, orderBy: block, orderDirection: desc) {
       id challenger time assignment { batch { number } } game { state winner ending }
     }
@@ -172,7 +176,9 @@ interface Seen {
 async function ask(subgraph: SubgraphSource, id: string, seen: Seen | undefined, signal: AbortSignal): Promise<Seen> {
   const fresh = new Map<number, Batch>();
   const page = async (numbers: object) => {
-    const rows = await subgraph.follow<Rows>(JOB, { id, job: id, where: { job: id, ...numbers } }, signal, seen?.mark);
+    const rows = await subgraph.withPoolField((pool) =>
+      subgraph.follow<Rows>(jobQuery(pool), { id, job: id, where: { job: id, ...numbers } }, signal, seen?.mark),
+    );
     for (const { number, status, assignments } of rows.batches) {
       const attempts = assignments.map(
         // An attempt's id ends with a byte for its slot and one for its turn.
@@ -222,6 +228,7 @@ async function ask(subgraph: SubgraphSource, id: string, seen: Seen | undefined,
     batchSize: Number(job.batchSize),
     replicas: job.replicas,
     isProvable: job.resolver !== null,
+    ...(job.pool ? { pool: job.pool } : {}),
     stepPrice: BigInt(job.maxStepPrice),
     deadline: Number(job.postingDeadline),
     isClosed: job.closedAt !== null,
@@ -276,6 +283,7 @@ async function viewOfState(chain: ChainSource, state: JobState, signal: AbortSig
     ({ log }) => times.get(log.blockNumber) ?? 0,
   );
   const timesOf = attemptTimes(timeline, times);
+  const { pool } = decodeExtension(spec);
   return {
     id: state.jobId,
     requester: spec.requester.toLowerCase(),
@@ -286,6 +294,7 @@ async function viewOfState(chain: ChainSource, state: JobState, signal: AbortSig
     batchSize: spec.batchSize,
     replicas: spec.replicas,
     isProvable,
+    ...(pool !== 0 && { pool }),
     stepPrice: spec.maxStepPrice,
     deadline: spec.postingDeadline,
     isClosed: state.closed,

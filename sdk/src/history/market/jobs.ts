@@ -1,4 +1,5 @@
 import { isHeld } from "../../protocol/attempts.ts";
+import { decodeExtension } from "../../protocol/extension.ts";
 import type { LoggedJob } from "../chain/ledger.ts";
 import type { Question } from "../chronicle.ts";
 import { batchId, newest } from "../ids.ts";
@@ -9,6 +10,8 @@ export interface JobRow {
   readonly id: string;
   readonly requester: string;
   readonly name: string | undefined;
+  /** The pool whose members alone may claim it; absent if anybody may. */
+  readonly pool?: number;
   readonly batches: number;
   /** Batches that ended with a result, and without. */
   readonly settled: number;
@@ -67,24 +70,29 @@ export interface NewsQuestion {
 type Counted = "batchCount" | "settledBatches" | "refundedBatches" | "spent" | "funded" | "refunded";
 interface Row extends Described, Record<Counted | "id" | "postingDeadline" | "postedAt" | "block", string> {
   readonly requester: { readonly id: string };
+  readonly pool?: number;
   readonly closedAt: string | null;
   readonly batches: readonly { readonly status: string }[];
 }
 
 const LOOKED_AT = 100;
-const FIELDS = `
-  id requester { id } manifestDigest manifest { digest name } batchCount settledBatches refundedBatches
+const fields = (pool: string): string => `
+  id ${pool} requester { id } manifestDigest manifest { digest name } batchCount settledBatches refundedBatches
   spent funded refunded closedAt postingDeadline postedAt block
   batches(where: { held_gt: 0 }, first: ${LOOKED_AT}) { status }`;
-const JOBS = `jobs(where: $where, first: $first, orderBy: block, orderDirection: desc) { ${FIELDS} }`;
-const PAGE = `($where: Job_filter!, $first: Int!) { market(id: "market") { jobCount } ${JOBS} }`;
-const NEWS = `($where: Job_filter!, $first: Int!, $ids: [Bytes!]!) {
-  ${JOBS} known: jobs(where: { id_in: $ids }, first: 1000, orderBy: block, orderDirection: desc) { ${FIELDS} } }`;
+const jobsQuery = (pool: string): string =>
+  `jobs(where: $where, first: $first, orderBy: block, orderDirection: desc) { ${fields(pool)} }`;
+const pageQuery = (pool: string): string =>
+  `($where: Job_filter!, $first: Int!) { market(id: "market") { jobCount } ${jobsQuery(pool)} }`;
+const newsQuery = (pool: string): string => `($where: Job_filter!, $first: Int!, $ids: [Bytes!]!) {
+  ${jobsQuery(pool)}
+  known: jobs(where: { id_in: $ids }, first: 1000, orderBy: block, orderDirection: desc) { ${fields(pool)} } }`;
 
 const rowOf = (job: Row): JobRow => ({
   id: job.id,
   requester: job.requester.id,
   name: ownName(job),
+  ...(job.pool ? { pool: job.pool } : {}),
   batches: Number(job.batchCount),
   settled: Number(job.settledBatches),
   refunded: Number(job.refundedBatches),
@@ -107,10 +115,12 @@ const heldIn = ({ id, batches }: LoggedJob) =>
 
 function loggedRow(job: LoggedJob): JobRow {
   const held = heldIn(job);
+  const { pool } = decodeExtension(job.spec);
   return {
     id: job.id,
     requester: job.spec.requester.toLowerCase(),
     name: undefined,
+    ...(pool !== 0 && { pool }),
     batches: Number(job.batchCount),
     settled: Number(job.settledBatches),
     refunded: Number(job.refundedBatches),
@@ -156,10 +166,12 @@ export const jobsPage = (
   return {
     async subgraph(subgraph, signal) {
       const rest = after ? [{ or: [{ block_lt: after.block }, { block: after.block, id_lt: after.id }] }] : [];
-      const { jobs, market } = await subgraph.ask<{
-        readonly jobs: readonly Row[];
-        readonly market: { readonly jobCount: number } | null;
-      }>(PAGE, { where: { and: [...and, ...rest] }, first }, signal);
+      const { jobs, market } = await subgraph.withPoolField((pool) =>
+        subgraph.ask<{
+          readonly jobs: readonly Row[];
+          readonly market: { readonly jobCount: number } | null;
+        }>(pageQuery(pool), { where: { and: [...and, ...rest] }, first }, signal),
+      );
       return pageOf(jobs.map(rowOf), market?.jobCount ?? 0);
     },
     async chain(chain, signal) {
@@ -181,10 +193,8 @@ export const jobsPage = (
 export const jobNews = (filter: JobListFilter, { since, ids, first }: NewsQuestion): Question<JobNews> => ({
   async subgraph(subgraph, signal) {
     const where = { and: [...conditions(filter), { block_gte: since }] };
-    const { jobs, known } = await subgraph.ask<Record<"jobs" | "known", readonly Row[]>>(
-      NEWS,
-      { where, first, ids },
-      signal,
+    const { jobs, known } = await subgraph.withPoolField((pool) =>
+      subgraph.ask<Record<"jobs" | "known", readonly Row[]>>(newsQuery(pool), { where, first, ids }, signal),
     );
     return { fresh: jobs.map(rowOf), known: known.map(rowOf) };
   },

@@ -27,6 +27,7 @@ export interface Meta {
 /** A subgraph, as the questions of a chronicle ask it. */
 export class SubgraphSource {
   readonly options: ChronicleOptions;
+  #hasPoolField = true;
   #compared: { readonly at: number; readonly done: Promise<boolean> } | undefined;
 
   constructor(options: ChronicleOptions) {
@@ -70,6 +71,18 @@ export class SubgraphSource {
     const told = await this.ask<T & Marks>(text, { ...variables, where, before: since ?? {} }, signal);
     if (since && told.before.length === 0) throw new SubgraphUnusable("Blocks were undone.");
     return { ...told, mark: told.last[0] };
+  }
+
+  /** Runs a query with the field `pool` of a job, or with "" on a subgraph that is older than pools. */
+  async withPoolField<T>(ask: (field: string) => Promise<T>): Promise<T> {
+    if (!this.#hasPoolField) return ask("");
+    try {
+      return await ask("pool");
+    } catch (error) {
+      if (!(error instanceof SubgraphUnusable && /field [`"]pool[`"]/.test(error.message))) throw error;
+      this.#hasPoolField = false;
+      return ask("");
+    }
   }
 
   /** The last comparison while it holds; one that failed is made again. */

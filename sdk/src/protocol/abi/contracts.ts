@@ -5,6 +5,7 @@ import {
   jobMarketAbi,
   machineAbi,
   rewardDistributorAbi,
+  workerPoolsAbi,
   workerRegistryAbi,
 } from "@conun/contracts";
 import { Interface } from "ethers";
@@ -15,6 +16,7 @@ import type { AbiItem } from "./types.ts";
 export const abis = {
   market: jobMarketAbi,
   registry: workerRegistryAbi,
+  pools: workerPoolsAbi,
   token: conunTokenAbi,
   machine: machineAbi,
   disputeGame: disputeGameAbi,
