@@ -15,6 +15,7 @@ import {
 import { addNetworkCommands } from "./commands/network/commands.ts";
 import { addPayCommands } from "./commands/pay/commands.ts";
 import { addPipelineCommands } from "./commands/pipeline/commands.ts";
+import { addPoolCommands } from "./commands/pool/commands.ts";
 import { addProgramCommands } from "./commands/program/commands.ts";
 import { addSourceOptions, PROGRAM } from "./commands/program/source.ts";
 import { addVmCommands } from "./commands/vm/commands.ts";
@@ -216,6 +217,7 @@ export function createProgram(
   if (serve !== undefined) dev.option("--graph-port <n>", "port of the subgraph", whole(0, 65535), 8000);
 
   addNetworkCommands(program, act);
+  addPoolCommands(program, act);
 
   const storage = program.command("storage").description("store programs, inputs and outputs for a network");
   storage

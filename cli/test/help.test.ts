@@ -45,7 +45,7 @@ describe("conun --help", () => {
     expect(groups).to.deep.equal([
       ["Jobs:", ["demo", "job", "pipeline", "audit-job", "dispute"]],
       ["Programs:", ["validate", "program", "vm"]],
-      ["Network:", ["dev", "network", "storage"]],
+      ["Network:", ["dev", "network", "pool", "storage"]],
       ["Token:", ["wallet", "prepaid", "sale", "vesting", "fees", "research", "treasury", "vote"]],
       ["Payments:", ["pay", "gateway"]],
       ["Help:", ["help"]],

@@ -5,6 +5,7 @@ export const workersWords = texts({
   en: {
     lead: "The workers on this network, by owner. Every worker needs a stake, and loses stake for wrong results.",
     join: "Earn with your computer",
+    pools: "Pools",
     people: "Owners",
     active: "Active in the last hour",
     deposits: "Total staked",
@@ -35,6 +36,7 @@ export const workersWords = texts({
   ko: {
     lead: "여기서 계산하는 사람들입니다. 누구나 먼저 보증금을 맡기고, 결과가 틀리면 잃습니다.",
     join: "내 컴퓨터로 벌기",
+    pools: "풀",
     people: "참여자",
     active: "최근 한 시간 안에 일함",
     deposits: "전체 보증금",

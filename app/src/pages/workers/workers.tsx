@@ -47,13 +47,18 @@ function Everybody({ workers }: { readonly workers: readonly Worker[] }): JSX.El
 /** Who computes on the network: what they put up, did and earned. */
 export default function Workers(): JSX.Element {
   const workers = useQuery("workers", (signal) => ask(workersQuestion(), signal), { every: EVERY_MS });
-  const join = (
-    <a class="button" href={href("/earn")}>
-      {t.join}
-    </a>
+  const actions = (
+    <>
+      <a class="button quiet" href={href("/pools")}>
+        {t.pools}
+      </a>
+      <a class="button" href={href("/earn")}>
+        {t.join}
+      </a>
+    </>
   );
   return (
-    <Page title={common.workers} lead={t.lead} actions={join}>
+    <Page title={common.workers} lead={t.lead} actions={actions}>
       <Answer of={workers} lines={10}>
         {(found) =>
           found.length === 0 ? (

@@ -1,0 +1,71 @@
+import {
+  type Address,
+  findPool,
+  getPoolMembers,
+  getPoolWorkers,
+  isPoolName,
+  listPools,
+  type PoolWorker,
+} from "@conun/sdk";
+import { connect } from "../../connect.ts";
+import type { Context } from "../../globals.ts";
+import { COMMAND } from "../../name.ts";
+import { count, mibText, pairs, table } from "../../output/output.ts";
+import { ownAddress } from "../wallet.ts";
+
+/** `conun pool list`. */
+export async function poolList(
+  context: Context,
+  { manager, member }: { readonly manager?: Address; readonly member?: Address },
+): Promise<void> {
+  await using conun = await connect(context, { signer: "none" });
+  const pools = await listPools(conun.client, { manager, member, signal: context.signal });
+  const text = table(pools, {
+    pool: (pool) => pool.id,
+    name: (pool) => pool.name,
+    members: (pool) => pool.memberCount,
+    manager: (pool) => pool.manager,
+  });
+  context.out.result({ ok: true, pools }, pools.length > 0 ? text : `no pools; \`${COMMAND} pool create\` makes one`);
+}
+
+/** `conun pool show POOL`. */
+export async function poolShow(context: Context, reference: string): Promise<void> {
+  const { signal } = context;
+  await using conun = await connect(context, { signer: "none" });
+  const { client } = conun;
+  const manager = isPoolName(reference) ? await ownAddress(context) : undefined;
+  const pool = await findPool(client, { pool: reference, manager, signal });
+  const asked = { pool: pool.id, signal };
+  const [owners, workers] = await Promise.all([getPoolMembers(client, asked), getPoolWorkers(client, asked)]);
+  const members = owners.map((owner) => ({
+    owner,
+    workers: workers.filter((one) => one.owner === owner).map(({ operator, profile }) => ({ operator, ...profile })),
+  }));
+  const heading = pairs([
+    ["pool", `${pool.id} (${pool.name})`],
+    ["manager", pool.manager],
+    ["offered to", pool.nextManager],
+    ["members", String(owners.length)],
+  ]);
+  const sections = owners.map((owner) => {
+    const lines = workers.filter((one) => one.owner === owner).flatMap(describeWorker);
+    return [`owner ${owner}`, ...(lines.length > 0 ? lines : ["  no worker has published a profile"])].join("\n");
+  });
+  context.out.result({ ok: true, pool, members }, [heading, ...sections].join("\n\n"));
+}
+
+function describeWorker({ operator, profile: { publicKey, containers } }: PoolWorker): string[] {
+  const gpus = containers?.gpus.map(({ model, memory }) => `${model} (${mibText(memory)})`).join(", ");
+  const details = pairs([
+    ["private jobs", publicKey === undefined ? "no" : "yes"],
+    [
+      "containers",
+      containers === undefined
+        ? "no"
+        : `${containers.platform}, ${count(containers.threads, "thread")}, ${mibText(containers.memory)}`,
+    ],
+    ["GPUs", gpus === "" ? "none" : gpus],
+  ]);
+  return [`  worker ${operator}`, ...details.split("\n").map((line) => `    ${line}`)];
+}
