@@ -51,7 +51,14 @@ describe("errors", () => {
     const codes = [...Object.keys(sdkErrors), ...Object.keys(EXPLAINED).map(contractErrorCode)];
     const twice = codes.filter((code, i) => codes.indexOf(code) !== i);
     // The SDK finds the same out earlier.
-    const earlier = ["BUDGET_TOO_SMALL", "GAME_UNKNOWN", "JOB_NOT_PROVABLE", "JOB_UNKNOWN", "PREPAID_TOO_LOW"];
+    const earlier = [
+      "BUDGET_TOO_SMALL",
+      "GAME_UNKNOWN",
+      "JOB_NOT_PROVABLE",
+      "JOB_UNKNOWN",
+      "POOL_UNKNOWN",
+      "PREPAID_TOO_LOW",
+    ];
     expect(twice).to.have.members(earlier);
   });
 

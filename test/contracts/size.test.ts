@@ -6,7 +6,7 @@ import { dataLength } from "ethers";
 const LIMIT = 24_576;
 /** EIP-3860: what it accepts to make one, with the arguments. */
 const INIT_LIMIT = 49_152;
-const GAME_ARGUMENTS = 12 * 32;
+const MOST_ARGUMENTS = 12 * 32;
 
 describe("contract sizes", () => {
   for (const name of [
@@ -15,6 +15,7 @@ describe("contract sizes", () => {
     "TimedSeed",
     "ConunTimelock",
     "WorkerRegistry",
+    "WorkerPools",
     "JobMarket",
     "MarketAnnex",
     "MarketDelivery",
@@ -43,9 +44,15 @@ describe("contract sizes", () => {
     });
   }
 
+  it("the market and its annex, which bring the code of their parts, can be sent to a chain", () => {
+    for (const name of ["JobMarket", "MarketAnnex"]) {
+      expect(dataLength(artifactOf(name).bytecode) + MOST_ARGUMENTS, name).to.be.at.most(INIT_LIMIT);
+    }
+  });
+
   it("a game, which brings the code of its annex, can be sent to a chain", () => {
     for (const name of ["DisputeGame", "MeasuredDisputeGame"]) {
-      expect(dataLength(artifactOf(name).bytecode) + GAME_ARGUMENTS, name).to.be.at.most(INIT_LIMIT);
+      expect(dataLength(artifactOf(name).bytecode) + MOST_ARGUMENTS, name).to.be.at.most(INIT_LIMIT);
     }
   });
 });

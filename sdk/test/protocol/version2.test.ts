@@ -25,14 +25,21 @@ describe("protocol: specifications of version 2", () => {
   it("packs the extension as the market reads it", () => {
     const field = fc.integer({ min: 0, max: 2 ** 32 - 1 });
     fc.assert(
-      fc.property(field, field, fc.constantFrom(SOMEBODY, undefined), (millions, backupDelay, attester) => {
-        const fields = { attester, replaySpeed: BigInt(millions) * 10n ** 6n, backupDelay };
-        const extension = encodeExtension(fields);
-        const word = (BigInt(backupDelay) << 224n) | (BigInt(millions) << 192n) | BigInt(attester ?? 0);
-        expect([extension.length, BigInt(extension)]).to.deep.equal([66, word]);
-        expect(decodeExtension({ extension })).to.deep.equal(fields);
-        expect(keeperOf({ extension })).to.equal(attester);
-      }),
+      fc.property(
+        field,
+        field,
+        field,
+        fc.constantFrom(SOMEBODY, undefined),
+        (millions, backupDelay, pool, attester) => {
+          const fields = { attester, pool, replaySpeed: BigInt(millions) * 10n ** 6n, backupDelay };
+          const extension = encodeExtension(fields);
+          const word =
+            (BigInt(backupDelay) << 224n) | (BigInt(millions) << 192n) | (BigInt(pool) << 160n) | BigInt(attester ?? 0);
+          expect([extension.length, BigInt(extension)]).to.deep.equal([66, word]);
+          expect(decodeExtension({ extension })).to.deep.equal(fields);
+          expect(keeperOf({ extension })).to.equal(attester);
+        },
+      ),
     );
   });
 
@@ -47,6 +54,7 @@ describe("protocol: specifications of version 2", () => {
     expect(() => stored(-1n)).to.throw("replaySpeed");
     for (const backupDelay of [-1, 0.5, 2 ** 32])
       expect(() => encodeExtension({ backupDelay })).to.throw("backupDelay");
+    for (const pool of [-1, 0.5, 2 ** 32]) expect(() => encodeExtension({ pool })).to.throw("pool");
   });
 
   // The same figures as in test/solidity/market/Holds.t.sol.

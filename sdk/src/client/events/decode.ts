@@ -21,7 +21,9 @@ export function decodeEvent<C extends ContractName>(
   if (item?.name === undefined || item.type !== "event") return undefined;
   try {
     const values = codec.decodeEventLog(item.name, log.data, log.topics);
-    return { name: item.name, ...decodeFields(item.inputs ?? [], values), log: place } as unknown as ContractEvent<C>;
+    // `PoolCreated` has a field called `name`, which must not replace the event's.
+    const { name: _, ...fields } = decodeFields(item.inputs ?? [], values);
+    return { name: item.name, ...fields, log: place } as unknown as ContractEvent<C>;
   } catch {
     return undefined;
   }
