@@ -5,7 +5,7 @@ import { contractErrorCode, contractErrors, type ErrorTable, exitCode, sdkErrors
 import { economyErrors } from "@conun/sdk/economy";
 import { payErrors } from "@conun/sdk/pay";
 import { storageErrors } from "@conun/sdk/storage";
-import { TrapReason } from "@conun/vm";
+import { ContainerTrap, TrapReason } from "@conun/vm";
 import { workerErrors } from "@conun/worker-node";
 import { subgraphErrors } from "../../subgraph/node/errors.ts";
 import { entriesTold } from "./comments.ts";
@@ -45,8 +45,10 @@ function section(
 
 /** Why tasks trap: no error, but looked for where errors are. */
 function trapsSection(): string {
-  const { entries } = entriesTold("vm/src/trap.ts", "TrapReason");
-  const rows = Object.entries(TrapReason).map(([name, code]) => [String(code), `\`${name}\``, entries.get(name) ?? ""]);
+  const rows = Object.entries({ TrapReason, ContainerTrap }).flatMap(([list, reasons]) => {
+    const { entries } = entriesTold("vm/src/trap.ts", list);
+    return Object.entries(reasons).map(([name, code]) => [String(code), `\`${name}\``, entries.get(name) ?? ""]);
+  });
   return `## Traps\n\nA trap is not an error of the market. It is the task's result, and the worker is paid for it.\n\n${table(["Trap", "Name", "Cause"], rows)}`;
 }
 

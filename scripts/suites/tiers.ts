@@ -10,7 +10,7 @@ export const SMOKE: readonly string[] = ["test/scenarios/commands.test.ts", "tes
 /** Tests of the contracts alone. They run with the unit tests even if they start a chain. */
 const CONTRACT_TESTS = /^test\/(solidity|contracts|onchain|economics|adversary)\//;
 
-/** Modules that start a chain, a server or one of our commands. */
+/** Modules that start a chain, a server, a container or one of our commands. */
 export const SERVICES: readonly string[] = [
   "@conun/storage-node",
   "cli/src/local/anvil.ts",
@@ -19,6 +19,7 @@ export const SERVICES: readonly string[] = [
   "subgraph/test/lib/indexed.ts",
   "test/lib/anvil.ts",
   "test/lib/command.ts",
+  "test/lib/podman.ts",
   "worker-node/test/lib/postgres.ts",
 ];
 

@@ -93,7 +93,7 @@ export {
 export { cpuStopwatch } from "./run/stopwatch.ts";
 export { EXPORTS, HOST_MODULE, HOST_WORDS } from "./shim/host.ts";
 export { isResumable, resumable, withoutCheckpoints } from "./suspend/marker.ts";
-export { Status, TrapReason, trapName } from "./trap.ts";
+export { ContainerTrap, Status, TrapReason, trapName } from "./trap.ts";
 export { treeDepth, verifyPath, zeroSubtree } from "./trees/binary.ts";
 export {
   CHUNK_BYTES,

@@ -33,7 +33,7 @@ export const TrapReason = {
   stackOverflow: 3,
   /** More output than the job's output limit. */
   outputLimit: 4,
-  /** The program's initial memory is larger than the job's page limit. */
+  /** The program's initial memory is larger than the job's page limit, or a container needed more than that limit. */
   memoryLimit: 5,
   /** A trap of the engine: bounds, division, conversion, indirect call. */
   fault: 6,
@@ -41,7 +41,19 @@ export const TrapReason = {
 
 export type TrapReason = (typeof TrapReason)[keyof typeof TrapReason];
 
-const NAMES = new Map<number, string>(Object.entries(TrapReason).map(([name, code]) => [code, name]));
+/** Trap reasons that only containers have. They also use `outputLimit` and `memoryLimit` of {@link TrapReason}. */
+export const ContainerTrap = {
+  /** A container ran longer than the job's time limit. */
+  timeLimit: 64,
+  /** A container tried to start more processes and threads than its limit. */
+  processLimit: 65,
+  /** A container's files in `/tmp`, `/out` and `/checkpoint` exceeded its disk limit. */
+  diskLimit: 66,
+} as const;
+
+const NAMES = new Map<number, string>(
+  Object.entries({ ...TrapReason, ...ContainerTrap }).map(([name, code]) => [code, name]),
+);
 
 /** Name of a trap reason, for people; `unknown(<code>)` if it is not in the list. */
 export function trapName(code: number): string {

@@ -1,0 +1,54 @@
+// How a container task reports a failure: docs/design/containers.md, "Results".
+import { ContainerTrap, type TaskResult, TrapReason } from "@conun/vm";
+
+/** The limits that can end a container task: the trap reason of each, and the flag that raises it. */
+export const CONTAINER_LIMITS = {
+  time: { code: ContainerTrap.timeLimit, flag: "--seconds" },
+  memory: { code: TrapReason.memoryLimit, flag: "--memory" },
+  output: { code: TrapReason.outputLimit, flag: "--max-output" },
+  process: { code: ContainerTrap.processLimit, flag: "--processes" },
+  disk: { code: ContainerTrap.diskLimit, flag: "--disk" },
+} as const;
+
+export type ContainerLimit = keyof typeof CONTAINER_LIMITS;
+
+type Ending = Pick<TaskResult, "kind" | "code">;
+
+const MARK = new TextEncoder().encode("CONUNLOG");
+/** A trailer is the log, its length as a little-endian u32, and the mark. */
+export const LOG_TRAILER_BYTES: number = 4 + MARK.length;
+
+/** Names the limit that ended a task, with its value if given, and how to raise it. Undefined for other endings. */
+export function exceededLimit({ kind, code }: Ending, value?: string): string | undefined {
+  const found = Object.entries(CONTAINER_LIMITS).find(([, limit]) => limit.code === code);
+  if (kind !== "trapped" || found === undefined) return undefined;
+  const [name, { flag }] = found;
+  return `The task exceeded its ${name} limit${value === undefined ? "" : ` of ${value}`}. Raise it with ${flag}.`;
+}
+
+/** Appends as much of the end of a failed task's log as fits in `maxBytes`. The output is never shortened. */
+export function withLog(output: Uint8Array, log: Uint8Array, maxBytes: number): Uint8Array {
+  const room = maxBytes - output.length - LOG_TRAILER_BYTES;
+  if (room < 0) return output;
+  const kept = log.subarray(Math.max(0, log.length - room));
+  const joined = new Uint8Array(output.length + kept.length + LOG_TRAILER_BYTES);
+  joined.set(output);
+  joined.set(kept, output.length);
+  new DataView(joined.buffer).setUint32(output.length + kept.length, kept.length, true);
+  joined.set(MARK, joined.length - MARK.length);
+  return joined;
+}
+
+/** Separates a failed task's output from its log. The output of a successful task is never changed. */
+export function splitLog({
+  kind,
+  code,
+  output,
+}: Ending & Pick<TaskResult, "output">): Pick<TaskResult, "output" | "log"> {
+  const whole = { output, log: new Uint8Array(0) };
+  const end = output.length - LOG_TRAILER_BYTES;
+  if ((kind === "halted" && code === 0) || end < 0) return whole;
+  if (!MARK.every((byte, i) => output[end + 4 + i] === byte)) return whole;
+  const start = end - new DataView(output.buffer, output.byteOffset).getUint32(end, true);
+  return start < 0 ? whole : { output: output.subarray(0, start), log: output.subarray(start, end) };
+}
