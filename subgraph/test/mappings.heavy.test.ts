@@ -7,6 +7,7 @@ import { economy } from "./mappings/economy.ts";
 import { governance } from "./mappings/governance.ts";
 import { intervals } from "./mappings/intervals.ts";
 import { manifests } from "./mappings/manifests.ts";
+import { pools } from "./mappings/pools.ts";
 import { stake } from "./mappings/stake.ts";
 import { strangers } from "./mappings/strangers.ts";
 import { work } from "./mappings/work.ts";
@@ -23,6 +24,7 @@ describe("Subgraph's mappings", function () {
     ...work,
     ...batches,
     ...stake,
+    ...pools,
     ...intervals,
     ...disputes,
     ...governance,

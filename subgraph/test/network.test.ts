@@ -1,8 +1,26 @@
 import { readFile } from "node:fs/promises";
-import { con, createClient, History, type HistorySource, type PastJobs, type Provenance } from "@conun/sdk";
-import { account, disputes, events, workers } from "@conun/sdk/history";
+import {
+  addPoolMember,
+  approve,
+  con,
+  createClient,
+  createPool,
+  History,
+  type HistorySource,
+  type Job,
+  offerPool,
+  type PastJobs,
+  type Provenance,
+  post,
+  removePoolMember,
+  settle,
+} from "@conun/sdk";
+import { account, disputes, events, job, workers } from "@conun/sdk/history";
+import { encodeExtension } from "@conun/sdk/protocol";
 import { expect } from "chai";
 import { deals } from "../../sdk/src/history/answers.ts";
+import { Hand } from "../../test/lib/dispute/hand.ts";
+import { chainTime, travel } from "../../test/lib/dispute/time.ts";
 import { undo } from "../../test/lib/reorg.ts";
 import { until } from "../../test/lib/until.ts";
 import { ask } from "../node/ask.ts";
@@ -10,7 +28,7 @@ import { whyNoGraphNode } from "../node/programs.ts";
 import { compareAll } from "./lib/compare.ts";
 import { type Indexed, openIndexed } from "./lib/indexed.ts";
 import { BothSources } from "./lib/one-history.ts";
-import { live, type Past, pay, payOtherwise } from "./lib/past.ts";
+import { live, type Past, pay, payOtherwise, saying } from "./lib/past.ts";
 import { EVERYTHING } from "./lib/random-market.ts";
 
 /** Who requests and who works in the examples of docs/guides/subgraph.md. */
@@ -142,6 +160,43 @@ describe("The subgraph of a network", function () {
     await payOtherwise(indexed.market, past);
     await expectSame();
     await both.expectEqual(100);
+  });
+
+  it("indexes pools, and leaves their jobs out of prices", async () => {
+    const { market } = indexed;
+    const { deployment, node } = market;
+    const reader = await createClient({ rpc: node.url, deployment, subgraph: await indexed.url });
+    market.defer(() => reader.close());
+    const prices = async () => {
+      await indexed.caughtUp();
+      const sources = ["subgraph", "chain"] as const;
+      const found = await Promise.all(sources.map((source) => new History(reader).prices({ source, hours: 10_000 })));
+      return [
+        await deals(reader, 0, undefined),
+        ...found.map(({ batches, percentiles }) => ({ batches, percentiles })),
+      ];
+    };
+    const before = await prices();
+
+    const { client } = past.requester;
+    const member = await Hand.hire(market, con("100"), node.url, deployment.market);
+    const { pool } = await createPool(client, { name: "lab", members: [past.honest.address] });
+    await addPoolMember(client, { pool, owner: member.address });
+    await removePoolMember(client, { pool, owner: past.honest.address });
+    await offerPool(client, { pool, to: member.address });
+    const postingDeadline = (await chainTime(market)) + 86_400;
+    const extension = encodeExtension({ pool });
+    const spec = { ...past.voted.spec, version: 2, extension, replicas: 1, maxReplicas: 1, postingDeadline };
+    await approve(client, { spender: deployment.market, amount: spec.budget });
+    const { jobId: id } = await post(client, { spec, hint: "" });
+    await member.answer({ id, spec } as Job, saying(0, "right"), { publish: false });
+    await travel(market, spec.challengeWindow + 1);
+    expect((await settle(client, { spec, batches: [0n] })).events.map(({ name }) => name)).to.include("BatchSettled");
+
+    expect(await prices()).to.deep.equal(before);
+    await expectSame();
+    await both.expectEqual(100);
+    expect(await both.chronicle.ask(job(id), new AbortController().signal)).to.include({ pool });
   });
 
   it("answers as the chain does on random markets, with votes, audits and refutations", async () => {

@@ -1,7 +1,7 @@
 import { expect } from "chai";
 import { codeOf } from "./chain/code.ts";
 import { KNOWN, knownAs } from "./known.ts";
-import { AGAINST_VERSION_2, HAND_BACKS, MENDED, WRITTEN } from "./mended.ts";
+import { AGAINST_POOLS, AGAINST_VERSION_2, HAND_BACKS, MENDED, WRITTEN } from "./mended.ts";
 import type { Sequence } from "./moves/move.ts";
 import { isFind, Judge } from "./search/judge.ts";
 import { asTest } from "./search/print.ts";
@@ -11,6 +11,10 @@ import { ECONOMIES, MARKETS } from "./world/setting.ts";
 
 const SEED = 2;
 const VERSION_2 = { world: "proofs", version: 2 } as const;
+const IN_POOLS = [
+  { world: "proofs", pool: "member" },
+  { world: "votes", pool: "outside" },
+] as const;
 /** A number, not a time: every machine tries the same ones. About a minute. */
 const SEQUENCES = 500;
 
@@ -27,8 +31,8 @@ describe("a coalition that looks for profit", function () {
     expect(isFind(score), JSON.stringify(score)).to.equal(false);
   }
 
-  for (const setting of [...[...MARKETS, ...ECONOMIES].map((world) => ({ world })), VERSION_2]) {
-    it(`leaves everybody with what is due where it does nothing (${Object.values(setting).join(", version ")})`, async () => {
+  for (const setting of [...[...MARKETS, ...ECONOMIES].map((world) => ({ world })), VERSION_2, ...IN_POOLS]) {
+    it(`leaves everybody with what is due where it does nothing (${Object.values(setting).join(", ")})`, async () => {
       const { gain, others } = await (await judge.begin({ ...setting, coalition: ["ann"] })).end();
       expect([gain, ...others.values()]).to.deep.equal(Array(1 + others.size).fill(0n));
     });
@@ -37,7 +41,7 @@ describe("a coalition that looks for profit", function () {
   for (const [name, sequence] of Object.entries({ ...MENDED, ...WRITTEN }))
     it(`has nothing of ${name}`, () => bringsNothing(sequence));
 
-  for (const [name, [event, { moves, ...setting }]] of Object.entries(AGAINST_VERSION_2)) {
+  for (const [name, [event, { moves, ...setting }]] of Object.entries({ ...AGAINST_VERSION_2, ...AGAINST_POOLS })) {
     it(`has nothing of ${name}`, async () => {
       const episode = await judge.begin(setting);
       for (const move of moves) await episode.make(move);

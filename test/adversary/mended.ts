@@ -138,6 +138,49 @@ export const AGAINST_VERSION_2: Readonly<Record<string, readonly [event: string,
   ],
 };
 
+/** Moves in pools, each with an event that shows that it took effect. */
+export const AGAINST_POOLS: typeof AGAINST_VERSION_2 = {
+  "a member's wrong result": [
+    "AssignmentRefuted",
+    { world: "proofs", pool: "member", coalition: ["ann"], moves: [{ by: "ann", ...LIE, about: "JobPosted" }] },
+  ],
+  "a manager that lies, and then leaves its pool": [
+    "AssignmentRefuted",
+    {
+      world: "proofs",
+      pool: "manager",
+      coalition: ["ann"],
+      moves: [
+        { by: "ann", ...LIE, about: "JobPosted" },
+        { by: "ann", call: "pools.remove", args: { pool: "three" } },
+      ],
+    },
+  ],
+  "removing a worker that holds a claim": [
+    "PoolMemberRemoved",
+    {
+      world: "proofs",
+      pool: "manager",
+      coalition: ["ann"],
+      moves: [
+        { before: "market.commit" },
+        { by: "ann", call: "pools.remove", args: { pool: "three", owners: "worker" } },
+      ],
+    },
+  ],
+  "paying itself in its own pool": [
+    "AssignmentPaid",
+    {
+      world: "sold",
+      coalition: ["ann"],
+      moves: [
+        { by: "ann", call: "market.post", args: { spec: "pool", "spec.programId": "endless" } },
+        { by: "ann", call: "market.claimAndCommit", about: "JobPosted" },
+      ],
+    },
+  ],
+};
+
 const LATE_HAND_BACK: Sequence["moves"] = [
   { wait: 300 },
   { by: "ann", call: "market.claim", about: "JobPosted" },

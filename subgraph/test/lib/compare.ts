@@ -6,6 +6,7 @@ import { jobTables } from "./chain/jobs.ts";
 import { readLedger } from "./chain/ledger.ts";
 import { logTables } from "./chain/log.ts";
 import { moneyTables } from "./chain/money.ts";
+import { poolTables } from "./chain/pools.ts";
 import { recordDifferences } from "./chain/records.ts";
 import { stakeTables } from "./chain/stake.ts";
 import type { Indexed } from "./indexed.ts";
@@ -17,15 +18,16 @@ export async function compareAll(indexed: Indexed, client: Client): Promise<stri
   for (;;) {
     const { number, hash } = await indexed.caughtUp();
     const ledger = await readLedger(client, number);
-    const [stake, jobs, games, money, governance] = await Promise.all([
+    const [stake, jobs, games, money, governance, pools] = await Promise.all([
       stakeTables(ledger),
       jobTables(ledger),
       gameTables(ledger),
       moneyTables(ledger, url),
       governanceTables(ledger),
+      poolTables(ledger),
     ]);
     const counted = [...intervalTables(ledger), ...logTables(ledger)];
-    const tables = [...stake, ...jobs, ...games, ...money, ...governance, ...counted];
+    const tables = [...stake, ...jobs, ...games, ...money, ...governance, ...pools, ...counted];
     const found = [...(await differences(url, hash, tables)), ...(await recordDifferences(url, hash, ledger))];
     // Whoever lost a transaction with a block sends it again: then there is more to compare.
     if ((await client.provider.getBlock("latest"))?.hash === hash) return found;

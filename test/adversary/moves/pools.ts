@@ -88,6 +88,7 @@ function choose({ name, type, internalType = type }: AbiParameter): Pool {
   const members = enumMembers(internalType);
   if (members !== undefined) return fixed(Object.fromEntries(members.map((member) => [member, member])));
   if (type === "bool") return fixed({ yes: true, no: false });
+  if (type === "string" && name === "name") return { nth: ({ nth }) => `pool-${nth}` };
   if (type === "string") return { none: () => "", nth: ({ nth }) => `text ${nth}` };
   if (type === "address") return /asset|token/i.test(name) ? ASSETS : /resolver|market/.test(name) ? JUDGES : HOLDERS;
   if (type === "bytes32") {

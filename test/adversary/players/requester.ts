@@ -9,12 +9,12 @@ import { KEEPER, REQUESTER, wordOf } from "../world/accounts.ts";
 import type { Cast } from "../world/cast.ts";
 import { DAY, HOUR, STEP_PRICE, YEAR } from "../world/prices.ts";
 import { type Call, LATENCY } from "../world/scene.ts";
-import { isMarket } from "../world/setting.ts";
+import { isMarket, POOLS } from "../world/setting.ts";
 import { LIMITS, PROGRAMS, TASK_PRICE, TASKS, TASKS_ROOT } from "../world/work.ts";
 import { demandOf } from "./demands.ts";
 
-/** The jobs that the SDK plans: by proofs, by votes, of a project with its member's money, and with the pot's; by proofs in version 2. */
-export const KINDS = ["proofs", "votes", "project", "sponsored", "backups"] as const;
+/** The jobs that the SDK plans: by proofs, by votes, of a project with its member's money, and with the pot's; by proofs in version 2, and in ann's pool. */
+export const KINDS = ["proofs", "votes", "project", "sponsored", "backups", "pool"] as const;
 export type Kind = (typeof KINDS)[number];
 
 type Options = Parameters<typeof planJob>[0];
@@ -50,6 +50,7 @@ export function plannedJob(cast: Cast, requester: Address, kind: Kind, asked: Pa
   const terms = (scene.events.get("TermsSet")?.at(-1)?.fields.terms as number | undefined) ?? spec.terms;
   const extension = scene.has("market.deliver") ? wordOf(KEEPER) : spec.extension;
   const planned = { ...spec, terms, extension, budget: kind === "sponsored" ? 0n : budgetOf(cast, spec) };
+  if (kind === "pool") return inPool(cast, planned, "manager");
   return kind === "backups" ? inVersion2(cast, planned) : planned;
 }
 
@@ -58,6 +59,13 @@ function inVersion2({ scene, stage }: Cast, spec: JobSpec): JobSpec {
   if (!scene.has("market.version")) return spec;
   const extension = encodeExtension({ ...decodeExtension(spec), replaySpeed: 10n ** 9n, backupDelay: 60 });
   return { ...spec, version: 2, extension, challengeWindow: stage.parameters.minWindow };
+}
+
+/** Contracts without pools get the job as it is. */
+function inPool(cast: Cast, spec: JobSpec, place: (typeof POOLS)[number]): JobSpec {
+  if (!cast.scene.has("market.pools")) return spec;
+  const job = spec.resolver === NOBODY ? { ...spec, version: 2 } : inVersion2(cast, spec);
+  return { ...job, extension: encodeExtension({ ...decodeExtension(job), pool: POOLS.indexOf(place) + 1 }) };
 }
 
 /** Enough for all batches at once. */
@@ -105,7 +113,8 @@ export async function playRequester(cast: Cast): Promise<void> {
     scene.plan(`post ${at}`, at, () => posting(plannedJob(cast, REQUESTER, "proofs")), true);
   });
   if (!isMarket(setting)) return;
-  const first = setting.version === 2 ? inVersion2(cast, firstJob(cast)) : firstJob(cast);
+  const open = setting.version === 2 ? inVersion2(cast, firstJob(cast)) : firstJob(cast);
+  const first = setting.pool === undefined ? open : inPool(cast, open, setting.pool);
   const posted = await scene.mine([posting({ ...first, salt: toBeHex(setting.luck ?? 0, 32) as Hex })]);
   if (posted.length === 0) throw new Error("The market refuses the job that the SDK has planned.");
 }

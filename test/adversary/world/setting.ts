@@ -14,6 +14,9 @@ export const MARKETS = ["proofs", "votes", "rising", "hurried", "hidden", "busy"
  */
 export const ECONOMIES = ["sold", "later", "failed", "short"] as const;
 
+/** The pools of every stage, numbered from 1, by the coalition's place in them. */
+export const POOLS = ["outside", "member", "manager"] as const;
+
 /** What a sequence of moves is played in. */
 export interface Setting {
   /** `pay` has no market: a customer pays in shops, through a hub. */
@@ -27,6 +30,11 @@ export interface Setting {
   readonly stranger?: "works" | "lies" | "leaves";
   /** The job is of version 2, with holds and backups; honest workers claim its batches before they compute them. */
   readonly version?: 2;
+  /**
+   * The job is in a pool, and so of version 2. The coalition is `outside` it, or its `member`, or ann is its `manager` too.
+   * In the `busy` world it is always outside, because audits do not protect against members that collude.
+   */
+  readonly pool?: (typeof POOLS)[number];
   /** The council does not veto. */
   readonly asleep?: true;
   /** With another number the job's lotteries and audits are drawn otherwise. */

@@ -12,7 +12,7 @@ import { CHAIN_ID, Evm } from "../chain/evm.ts";
 import * as accounts from "./accounts.ts";
 import { COIN, CON, DAY, GAS_PRICE, HOUR, YEAR } from "./prices.ts";
 import { Scene, type Told } from "./scene.ts";
-import { isMarket, type Setting } from "./setting.ts";
+import { isMarket, POOLS, type Setting } from "./setting.ts";
 
 const { addressOf, BUYER, COUNCIL, DEPLOYER, REQUESTER, STAKERS } = accounts;
 
@@ -111,6 +111,16 @@ class Builder {
         await this.#send(owner, "registry.setMarketCap", { market, capUnits: units });
         await this.#send(owner, "registry.authorise", { operator: owner, market, units, deadline: 0, signature: "0x" });
       }
+    }
+    if (this.scene.has("market.pools")) await this.#pools();
+  }
+
+  async #pools(): Promise<void> {
+    const address = (await this.scene.read<Address>("market.pools")).toLowerCase() as Address;
+    this.scene.contracts.add("pools", address, (await this.#code.artifact("WorkerPools")).abi as AbiItem[]);
+    for (const name of POOLS) {
+      const owners = name === "outside" ? [...accounts.WORKERS, accounts.STRANGER] : STAKERS;
+      await this.#send(name === "manager" ? addressOf("ann") : REQUESTER, "pools.create", { name, owners });
     }
   }
 

@@ -137,6 +137,11 @@ contract SponsoringTest is EconomyTest {
         _announce(job, 1e18);
     }
 
+    function test_sponsor_refusesAJobInAPool() public {
+        uint32 pool = market.pools().create("friends", workers);
+        _refuseField(_inPool(_version2(_researchJob(_id), 20, 60), pool), "pool");
+    }
+
     /// @dev A batch pays 24 CON.
     function test_sponsor_theBondIsInProportion() public {
         IMarketTypes.JobSpec memory job = _researchJob(_id);

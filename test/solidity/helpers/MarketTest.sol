@@ -133,6 +133,14 @@ abstract contract MarketTest is OperatorTest {
         return spec;
     }
 
+    function _inPool(
+        IMarketTypes.JobSpec memory spec,
+        uint32 pool
+    ) internal pure returns (IMarketTypes.JobSpec memory) {
+        spec.extension |= bytes32(uint256(pool) << 160);
+        return spec;
+    }
+
     // ------------------------------------------------------------------ steps
 
     /// @dev The next step fails with exactly this.

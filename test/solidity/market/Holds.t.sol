@@ -4,6 +4,7 @@ pragma solidity 0.8.37;
 import {IMarketDelivery} from "../../../contracts/interfaces/IMarketDelivery.sol";
 import {IMarketRewards} from "../../../contracts/interfaces/IMarketRewards.sol";
 import {IMarketTypes} from "../../../contracts/interfaces/IMarketTypes.sol";
+import {IWorkerPools} from "../../../contracts/interfaces/IWorkerPools.sol";
 import {JobId} from "../../../contracts/types/Types.sol";
 import {JudgedTest} from "../helpers/JudgedTest.sol";
 
@@ -88,8 +89,8 @@ contract HoldsTest is JudgedTest {
         for (uint256 bit = 160; bit < 256; bit++) {
             IMarketTypes.JobSpec memory one = _version2(spec, 1, 0);
             one.extension |= bytes32(1 << bit);
-            if (bit < 192) _invalid(one, "extension");
-            else _post(one);
+            if (bit < 192) _expect(abi.encodeWithSelector(IWorkerPools.PoolUnknown.selector, 1 << (bit - 160)));
+            _post(one);
             one = _provable(1);
             one.extension = bytes32(1 << bit);
             _invalid(one, "extension");

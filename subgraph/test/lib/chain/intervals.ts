@@ -1,4 +1,5 @@
 import type { MarketEvent } from "@conun/sdk";
+import { decodeExtension } from "@conun/sdk/protocol";
 import type { Table } from "../tables.ts";
 import { type Ledger, named, sum } from "./ledger.ts";
 
@@ -26,6 +27,8 @@ function counts({ name }: MarketEvent): boolean {
 
 function figuresOf(events: readonly MarketEvent[], all: readonly MarketEvent[]) {
   const settled = named(events, "BatchSettled");
+  const pooled = named(all, "JobPosted").filter(({ spec }) => decodeExtension(spec).pool !== 0);
+  const open = settled.filter((event) => !pooled.some(({ jobId }) => jobId === event.jobId));
   const payouts = sum(named(events, "AssignmentPaid").map(({ earned }) => earned));
   const paid = sum([...settled, ...named(events, "BatchRefunded")].map((event) => event.paid));
   return {
@@ -36,7 +39,7 @@ function figuresOf(events: readonly MarketEvent[], all: readonly MarketEvent[]) 
     payouts,
     fees: paid - payouts,
     activeOwners: new Set(named(events, "BatchClaimed").map(({ owner }) => owner)).size,
-    medianStepPrice: lowerMedian(settled.map((event) => threeDigits(priceOf(event, all)))),
+    medianStepPrice: lowerMedian(open.map((event) => threeDigits(priceOf(event, all)))),
     refutations: named(events, "AssignmentRefuted").length,
   };
 }

@@ -11,7 +11,7 @@ import {
   type JobState,
   NOBODY,
 } from "@conun/sdk";
-import { keeperOf } from "@conun/sdk/protocol";
+import { decodeExtension, keeperOf } from "@conun/sdk/protocol";
 import { batchId, numberId, pairId, slotId, turnId } from "../ids.ts";
 import type { Row, Table } from "../tables.ts";
 import { constant, type Ledger, named, sum } from "./ledger.ts";
@@ -76,6 +76,7 @@ function specRow({ spec, hint }: JobState): Row {
     callback: callback === NOBODY ? undefined : callback,
     project: BigInt(project) === 0n ? undefined : project,
     keeper: keeperOf({ extension }),
+    pool: decodeExtension({ extension }).pool,
     // PostgreSQL has no zeros in texts.
     hint: hint.replaceAll("\u0000", ""),
   };
@@ -117,7 +118,8 @@ async function addBatch(ledger: Ledger, state: JobState, batch: BatchState, tabl
   ]);
   if (end !== undefined) {
     const paid = batch.paid ?? 0n;
-    const result = { resultRoot: batch.resultRoot, steps: batch.totalSteps ?? 0n, stepPrice: batch.stepPrice };
+    const stepPrice = decodeExtension(state.spec).pool === 0 ? batch.stepPrice : undefined;
+    const result = { resultRoot: batch.resultRoot, steps: batch.totalSteps ?? 0n, stepPrice };
     const place = { time: ledger.timeOf(end.log), transaction: end.log.transactionHash };
     tables.settlements.push([id, { "batch.id": id, ...result, paid, earned, fees: paid - earned, ...place }]);
   }

@@ -24,6 +24,8 @@ abstract contract Books is Cast {
         /// Steps a second, and seconds; zero in version 1.
         uint256 replaySpeed;
         uint256 backupDelay;
+        /// Whether only members of the pool may claim.
+        bool pooled;
     }
 
     /// @dev What somebody put into a job. Payments stand in a row, in the order in which they came.
@@ -170,6 +172,9 @@ abstract contract Books is Cast {
     uint256 internal givenToRegistry;
     /// @dev Coins in games.
     uint256[2] internal inGames;
+
+    /// @dev The owners in the episode's one pool.
+    bool[8] internal inPool;
 
     uint256[8] internal stakes;
     mapping(uint256 owner => StakeBook[]) internal pastStakes;

@@ -79,7 +79,7 @@ abstract contract Draws is Clocks {
     ) private view returns (uint256 number, uint256 seedAt, uint256 since) {
         BatchBook storage place = batches[job][batch];
         JobBook storage book = jobs[job];
-        if (!holdsLotteries) return (0, 0, 0);
+        if (!holdsLotteries || book.pooled) return (0, 0, 0);
         if (slot != place.head.slots || !_isAuditable(job, batch))
             return (book.closed ? 0 : book.postedIn, book.postedAt, book.postedAt);
         return (place.seed, place.seedAt, _fillEnd(job, batch));
@@ -106,7 +106,7 @@ abstract contract Draws is Clocks {
     function _isDrawnNow(uint256 job, uint256 batch, uint256 slot, uint256 owner) internal view returns (bool may) {
         (uint256 number, uint256 seedAt, uint256 since) = _lotteryOf(job, batch, slot);
         may = !_isLotteryOn(job, batch, slot);
-        if (_isBesideEmpty(job, batch, slot)) since = _max(since - FILL, time - 1 hours);
+        if (!may && _isBesideEmpty(job, batch, slot)) since = _max(since - FILL, time - 1 hours);
         if (!may && height > number && !_awaitsSeed(job, batch, slot)) {
             bytes32 ticket = keccak256(abi.encode(blockhash(number), jobs[job].id, batch, slot, owners[owner]));
             may = uint256(ticket) >> 128 < _chanceOf(owner, seedAt, since, height - number);

@@ -22,6 +22,7 @@ abstract contract Driving is Scheming {
         else if (dice < 960) _griefAny();
         else if (dice < 967) _schemeAny();
         else if (dice < 971) _govern();
+        else if (dice < 979) _toggleMember(_below(OWNERS));
         else _pass(_chance(80) ? _between(1, 400) : _between(400, 3_000));
     }
 

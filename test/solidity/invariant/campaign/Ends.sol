@@ -175,7 +175,7 @@ abstract contract Ends is Draws {
         _require(!book.copied, "1: whoever copies is paid");
         _count(Count.Paid);
         if (job.scope == 0) return;
-        records[owner][eras[owner]][time / 30 days] += fee;
+        if (!job.pooled) records[owner][eras[owner]][time / 30 days] += fee;
         if (!entry.voided) _paidProvable(entry.job, entry.batch, s);
     }
 

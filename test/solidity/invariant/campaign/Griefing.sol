@@ -82,7 +82,7 @@ abstract contract Griefing is Duties {
     function _griefClaim(uint256 job, uint256 batch, uint256 slot) internal returns (bool) {
         if (_isHeld(_statusOf(job, batch, slot))) return false;
         bool open = _isFillable(job, batch, slot);
-        (uint256 reason, uint256 first) = (_below(4), _below(OPERATORS));
+        (uint256 reason, uint256 first) = (jobs[job].pooled && _chance(50) ? 4 : _below(4), _below(OPERATORS));
         for (uint256 i = 0; i < OPERATORS; i++) {
             uint256 operator = (first + i) % OPERATORS;
             bool fits = open ? _isWrong(reason, job, batch, slot, operator) : _isEntitled(job, batch, slot, operator);
@@ -98,7 +98,7 @@ abstract contract Griefing is Duties {
     }
 
     /// @dev Whether this is why an operator may not claim: it has left a slot of the batch, it holds one, it has no
-    /// stake for it, or it was not drawn.
+    /// stake for it, it was not drawn, or its owner is not in the job's pool.
     function _isWrong(
         uint256 reason,
         uint256 job,
@@ -112,6 +112,7 @@ abstract contract Griefing is Duties {
         if (reason == 0) return left && !there && able;
         if (reason == 1) return there && !left && able;
         if (reason == 2) return !able && !left && !there;
+        if (reason == 4) return !inPool[owner] && _isEntitledIfMember(job, batch, slot, operator);
         return _isEntitled(job, batch, slot, operator) && !_isDrawnNow(job, batch, slot, owner);
     }
 

@@ -4,6 +4,7 @@ pragma solidity 0.8.37;
 import {Results} from "./Results.sol";
 import {Payers} from "./Payers.sol";
 import {IMarketTypes} from "../../../../contracts/interfaces/IMarketTypes.sol";
+import {IWorkerPools} from "../../../../contracts/interfaces/IWorkerPools.sol";
 
 /// @dev Jobs, some of them from the requester's balance, and those who hear of their results.
 abstract contract Posting is Payers {
@@ -12,6 +13,7 @@ abstract contract Posting is Payers {
     address internal constant BURNER = address(0xCA12);
     /// @dev Time for the honest ones to look at what others say.
     uint256 private constant LEAST_WINDOW = 600;
+    uint32 private constant POOL = 1;
 
     /// @dev The first job that is still looked at: older ones have come to their end.
     uint256 internal firstLive;
@@ -36,6 +38,11 @@ abstract contract Posting is Payers {
             (spec.version, spec.extension) = (2, bytes32(abi.encodePacked(delay, speed)));
             (job.replaySpeed, job.backupDelay) = (uint256(speed) * 1e6, spec.replicas == 1 ? delay : 0);
         }
+        if ((job.scope == 0 || spec.version == 2) && _chance(40)) {
+            _ensurePool();
+            (spec.version, job.pooled) = (2, true);
+            spec.extension |= bytes32(uint256(POOL) << 160);
+        }
         job.spec = spec;
         job.terms = terms;
         (job.postedAt, job.postedIn) = (uint32(time), uint32(height));
@@ -54,6 +61,27 @@ abstract contract Posting is Payers {
             tokens[REQUESTER] -= spec.budget;
         }
         _bookPayment(index, REQUESTER, spec.budget);
+    }
+
+    /// @dev The requester creates the pool when it is first needed, with most owners in it.
+    function _ensurePool() private {
+        if (market.pools().poolCount() != 0) return;
+        bytes memory data = abi.encodeCall(IWorkerPools.create, ("lab", new address[](0)));
+        _require(_call(REQUESTER, address(market.pools()), 0, data), "anybody creates a pool");
+        for (uint256 owner = 0; owner < OWNERS; owner++) if (_chance(70)) _toggleMember(owner);
+    }
+
+    /// @dev Adds an owner to the pool, or removes it whatever it is working on.
+    function _toggleMember(uint256 owner) internal {
+        _ensurePool();
+        address[] memory one = new address[](1);
+        one[0] = owners[owner];
+        bytes memory data =
+            inPool[owner]
+                ? abi.encodeCall(IWorkerPools.remove, (POOL, one))
+                : abi.encodeCall(IWorkerPools.add, (POOL, one));
+        _require(_call(REQUESTER, address(market.pools()), 0, data), "the manager changes the members");
+        inPool[owner] = !inPool[owner];
     }
 
     function _spec() private returns (IMarketTypes.JobSpec memory spec) {

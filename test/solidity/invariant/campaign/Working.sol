@@ -19,6 +19,16 @@ abstract contract Working is Posting {
 
     /// @dev The same, as if no lottery was held.
     function _isEntitled(uint256 job, uint256 batch, uint256 slot, uint256 operator) internal view returns (bool) {
+        return (!jobs[job].pooled || inPool[_employerOf(operator)]) && _isEntitledIfMember(job, batch, slot, operator);
+    }
+
+    /// @dev The same, as if the job were in no pool.
+    function _isEntitledIfMember(
+        uint256 job,
+        uint256 batch,
+        uint256 slot,
+        uint256 operator
+    ) internal view returns (bool) {
         uint256 owner = _employerOf(operator);
         if (!_hasStakeFor(job, operator) || barred[job][batch][owner] || _isThere(job, batch, owner)) return false;
         return slots[job][batch][slot].current.turn != type(uint8).max;
