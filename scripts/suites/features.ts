@@ -28,6 +28,7 @@ export const FEATURES: Readonly<Record<string, readonly Entry[]>> = {
   "guides/jobs": [`geth:${scenario("defaults")}`],
   "guides/long-tasks": [[scenario("long-tasks"), "100 segments|pauses|forged|from its checkpoints|in the plan"]],
   "guides/pipelines": [`geth:${scenario("defaults")}`],
+  "guides/pools": ["cli/test/pool.test.ts", "sdk/test/pools.test.ts"],
   "guides/pricing": ["cli/test/no-options.test.ts"],
   "guides/programs": [
     "cli/test/program.test.ts",

@@ -12,7 +12,7 @@ const NOT_CALLED = ["annex", "machine", "dollar", "feed", "development", "reserv
 /** What the worlds of the market leave to those of the economy, and the other way round. */
 const ELSEWHERE = {
   market: ["timelock", "treasury", "research"],
-  economy: ["disputeGame", "seed"],
+  economy: ["disputeGame", "seed", "pools"],
   pay: [] as string[],
 };
 /** Events that come with nearly everything. */

@@ -69,6 +69,7 @@ export async function startStaff(
           ),
   ]);
   if (given > 0n) out.note(`${folder.settings.name} gave the workers ${roughCon(given)} for stake and gas`);
+  for (const { owner } of applicants) out.note(`worker owner ${owner.address}`);
   const all = stage.move();
   return { stop: () => all.disposeAsync() };
 }

@@ -1,0 +1,55 @@
+import { createClient, createPool } from "@conun/sdk";
+import { expect } from "chai";
+import { barriers } from "../lib/axe.ts";
+import { hasBrowser, openStage } from "../lib/stage.ts";
+import { installWallet } from "../lib/wallet.ts";
+
+describe("worker pools in the web app", function () {
+  this.timeout(180_000);
+
+  it("are created, and their members are added and removed by the manager only", async function () {
+    if (!hasBrowser) return this.skip();
+    const stage = await openStage();
+    const { chain, deployment, account } = stage.market;
+    const [reader, owner] = [account(2).address, account(10).address];
+    const other = await createClient({ rpc: chain.rpc, deployment, signer: account(1) });
+    const { pool } = await createPool(other, { name: "lab", members: [owner] }).finally(() => other.close());
+    const { page, errors } = await stage.page("#/workers", {
+      width: 360,
+      before: (one) => installWallet(one, { rpc: chain.rpc, address: reader }),
+    });
+    const press = (name: string) => page.getByRole("button", { name, exact: true }).click();
+    const agree = async (name: string) => {
+      const dialog = page.getByRole("dialog");
+      await dialog.getByRole("button", { name, exact: true }).click();
+      await dialog.waitFor({ state: "detached" });
+    };
+
+    await page.getByRole("link", { name: "Pools" }).click();
+    await page.getByLabel("Name").fill("<b>lab</b>");
+    expect(await page.getByRole("button", { name: "Create a pool" }).isDisabled()).to.equal(true);
+    await page.getByLabel("Name").fill("lab");
+    await press("Create a pool");
+    await page.getByRole("button", { name: /Test Wallet/ }).click();
+    await agree("Create a pool");
+
+    await page.getByRole("link", { name: `Pool ${pool + 1}`, exact: true }).click();
+    await page.getByText("This pool has no members").waitFor();
+    await page.getByLabel("Address of the owner").fill(owner);
+    await press("Add member");
+    await agree("Add member");
+    await page.locator(`table a[title="${owner}"]`).waitFor();
+    expect(await barriers(page)).to.deep.equal([]);
+    expect(await page.evaluate(() => document.documentElement.scrollWidth - innerWidth)).to.be.at.most(0);
+    await press("Remove");
+    await agree("Remove");
+    await page.getByText("This pool has no members").waitFor();
+
+    await page.goto(`${stage.url}#/pools/${pool}`);
+    await page.locator(`table a[title="${owner}"]`).waitFor();
+    expect(await page.getByRole("button", { name: /Remove|Add member/ }).count()).to.equal(0);
+    await page.goto(`${stage.url}#/pools/999`);
+    await page.getByText("There is no pool with this number.").waitFor();
+    expect(errors).to.deep.equal([]);
+  });
+});
