@@ -70,12 +70,12 @@ describe("conun program", function () {
   it("a package with compiled parts is said not to run, and another one how it is brought", () => {
     for (const name of ["torch", "torch._C"]) {
       expect(adviceOn(`ModuleNotFoundError: No module named '${name}'`)).to.match(
-        /^torch is not supported, even with --files/,
+        /^torch is not supported, even with --files.*--native \(native=True\)/,
       );
     }
     expect(adviceOn("ModuleNotFoundError: No module named 'numpy'")).to.match(/^Write `import numpy`/);
-    expect(adviceOn("ModuleNotFoundError: No module named 'simpy'")).to.match(/Put packages .* into --files/);
-    expect(adviceOn("OSError: decoder jpeg not available")).to.match(/^Pillow has no JPEG.*use PNG/);
+    expect(adviceOn("ModuleNotFoundError: No module named 'simpy'")).to.match(/Put packages .* into --files.*--native/);
+    expect(adviceOn("OSError: decoder jpeg not available")).to.match(/^Pillow has no JPEG.*use PNG.*--native/);
   });
 
   it("new: leaves a folder alone that holds files", async () => {

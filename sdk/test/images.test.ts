@@ -1,16 +1,6 @@
-import { execFileSync } from "node:child_process";
-import { createHash, randomBytes } from "node:crypto";
-import {
-  existsSync,
-  mkdirSync,
-  readFileSync,
-  rmSync,
-  statSync,
-  symlinkSync,
-  truncateSync,
-  writeFileSync,
-} from "node:fs";
-import { dirname, join } from "node:path";
+import { randomBytes } from "node:crypto";
+import { existsSync, readFileSync, rmSync, statSync, symlinkSync, truncateSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
 import { buffer } from "node:stream/consumers";
 import { gzipSync } from "node:zlib";
 import { expect } from "chai";
@@ -19,8 +9,8 @@ import { describeImage, publishImage } from "../src/node/images/publish.ts";
 import { readImage } from "../src/node/images/read.ts";
 import { httpStorage } from "../src/storage/http/http-storage.ts";
 import { Bench, failsWith } from "./storage/helpers.ts";
+import { configOf, Layout, OCI, refusal, sha256 } from "./support/images.ts";
 
-const OCI = "application/vnd.oci.image";
 const MIB = 2 ** 20;
 const bench = new Bench();
 const cacheBefore = process.env.XDG_CACHE_HOME;
@@ -33,52 +23,8 @@ after(async () => {
   await bench.clean();
 });
 
-const sha256 = (bytes: Uint8Array | string) => `sha256:${createHash("sha256").update(bytes).digest("hex")}`;
-const refusal = (work: Promise<unknown>) =>
-  work.then(
-    () => "accepted",
-    (error) => `${error.code}: ${error.message}`,
-  );
-const configOf = (layers: Uint8Array[], architecture = "amd64") =>
-  JSON.stringify({ os: "linux", architecture, rootfs: { type: "layers", diff_ids: layers.map(sha256) } });
-
-class Layout {
-  readonly folder = bench.folder();
-
-  write(name: string, content: Uint8Array | string) {
-    mkdirSync(dirname(join(this.folder, name)), { recursive: true });
-    writeFileSync(join(this.folder, name), content);
-  }
-
-  path(digest: string) {
-    return join(this.folder, "blobs", ...digest.split(":"));
-  }
-
-  blob(mediaType: string, content: Uint8Array | string) {
-    this.write(`blobs/${sha256(content).replace(":", "/")}`, content);
-    return { mediaType, digest: sha256(content), size: Buffer.byteLength(content) };
-  }
-
-  image(contents: Uint8Array[], architecture = "amd64", layerType = `${OCI}.layer.v1.tar`) {
-    const config = this.blob(`${OCI}.config.v1+json`, configOf(contents, architecture));
-    const layers = contents.map((content) => this.blob(layerType, content));
-    return this.blob(`${OCI}.manifest.v1+json`, JSON.stringify({ schemaVersion: 2, config, layers }));
-  }
-
-  index(...manifests: object[]) {
-    this.write("index.json", JSON.stringify({ schemaVersion: 2, manifests }));
-    return this.folder;
-  }
-
-  archive(format = "gnu") {
-    const path = join(bench.folder(), "image.tar");
-    execFileSync("tar", [`--format=${format}`, "-cf", path, "-C", this.folder, "."]);
-    return path;
-  }
-}
-
 const layoutOf = (...layers: Uint8Array[]) => {
-  const layout = new Layout();
+  const layout = new Layout(bench);
   layout.index(layout.image(layers));
   return layout;
 };
@@ -97,7 +43,7 @@ describe("images: reading", () => {
   });
 
   it("chooses the platform from a nested index, and skips platforms that were not saved", async () => {
-    const layout = new Layout();
+    const layout = new Layout(bench);
     const on = (architecture: string, entry: object) => ({ ...entry, platform: { os: "linux", architecture } });
     const absent = { mediaType: `${OCI}.manifest.v1+json`, digest: sha256("absent"), size: 6 };
     const manifests = [
@@ -115,7 +61,7 @@ describe("images: reading", () => {
   });
 
   it("reads Docker's archives, with linked and compressed layers", async () => {
-    const layout = new Layout();
+    const layout = new Layout(bench);
     const config = configOf([one, one, two]);
     const Config = `${sha256(config).slice(7)}.json`;
     layout.write(Config, config);
@@ -221,6 +167,12 @@ describe("images: publishing and fetching", () => {
     );
     const error = await failsWith("STORAGE_DENIED", publishImage(await readImage(layoutOf(large).folder), storage));
     expect([error.hint, traffic.sent]).to.deep.equal(["Upgrade the storage service, or use another one.", 0]);
+  });
+
+  it("refuses an image that is larger than the service's quota, before any upload", async () => {
+    const { url } = await bench.service({ quotaBytes: 5 * MIB });
+    await failsWith("STORAGE_FULL", publishImage(await readImage(layoutOf(large).folder), httpStorage({ url })));
+    expect(await (await fetch(`${url}/v0/status`)).json()).to.include({ bytes: 0 });
   });
 
   it("continues a download that broke off, and starts again if the first part is damaged", async () => {

@@ -13,8 +13,11 @@ export function handleJobManifest(content: Bytes): void {
   if (content.length > MAX_BYTES) return;
   const parsed = json.try_fromBytes(content);
   if (parsed.isError) return;
-  const fields = objectOf(parsed.value, 7);
-  if (fields === null || textAt(fields, "kind", MAX_NAME) != "conun/job" || sizeAt(fields, "version") != 1) return;
+  if (parsed.value.kind != JSONValueKind.OBJECT) return;
+  const fields = parsed.value.toObject();
+  const added = addedKeys(fields);
+  if (added < 0 || fields.entries.length != 7 + added || textAt(fields, "kind", MAX_NAME) != "conun/job") return;
+  if (sizeAt(fields, "version") != (added == 0 ? 1 : 2)) return;
   const name = textAt(fields, "name", MAX_NAME);
   const description = textAt(fields, "description", MAX_DESCRIPTION);
   const program = objectOf(fields.get("program"), 2);
@@ -38,6 +41,17 @@ export function handleJobManifest(content: Bytes): void {
   manifest.inputsSize = BigInt.fromI64(inputsSize);
   manifest.mediaType = mediaType;
   manifest.save();
+}
+
+/** How many of the optional keys of version 2 a manifest has; -1 if one has a value of the wrong kind. They are not indexed. */
+function addedKeys(fields: TypedMap<string, JSONValue>): i32 {
+  const blobs = fields.get("blobs");
+  const exclude = fields.get("exclude");
+  const envelope = fields.get("envelope");
+  if (blobs !== null && blobs.kind != JSONValueKind.ARRAY) return -1;
+  if (exclude !== null && exclude.kind != JSONValueKind.ARRAY) return -1;
+  if (envelope !== null && envelope.kind != JSONValueKind.STRING && objectOf(envelope, 2) === null) return -1;
+  return (blobs === null ? 0 : 1) + (exclude === null ? 0 : 1) + (envelope === null ? 0 : 1);
 }
 
 /** An object with so many keys, or null. */

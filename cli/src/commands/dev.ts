@@ -82,7 +82,7 @@ export const devCommand =
           import("../local/pay.ts"),
         ],
       );
-      const market = await startLocalMarket({ port, storagePort, sale: {}, signal });
+      const market = await startLocalMarket({ port, storagePort, storesOnDisk: true, sale: {}, signal });
       stage.defer(() => market.stop());
       const { chain, deployment, storage } = market;
       const accounts = Array.from({ length: GIFTED }, (_, index) => developmentAddress(index));

@@ -12,6 +12,7 @@ import { createStorageService, type StorageService } from "@conun/storage-node";
 import { HDNodeWallet, JsonRpcProvider, Mnemonic } from "ethers";
 import { cliError } from "../errors.ts";
 import { type Chain, startChain } from "./anvil.ts";
+import { temporaryFolder } from "./folder.ts";
 
 /** A market on this machine: chain, contracts, storage. */
 export interface LocalMarket {
@@ -43,6 +44,8 @@ export interface LocalMarketOptions {
   readonly port?: number;
   /** HTTP port of the storage service; 0 (the default) takes any free one. */
   readonly storagePort?: number;
+  /** Keeps stored content in a temporary folder instead of in memory, for container images. */
+  readonly storesOnDisk?: boolean;
   /** Has a sale, locked CON and votes as well; what the sale differs in from that of the local chain. */
   readonly sale?: LocalSaleOptions;
   /** Seconds for which a slash rests at least; as on the local chain if left out. */
@@ -55,7 +58,7 @@ const CLOCKS = { answerFloor: 120, gameFloor: 240 } as const;
 
 const PATH = "m/44'/60'/0'/0/";
 
-/** Starts a market on this machine; all of it listens on the loopback interface only and is kept in memory. */
+/** Starts a market on this machine; all of it listens on the loopback interface only, and nothing outlasts it. */
 export async function startLocalMarket(options: LocalMarketOptions): Promise<LocalMarket> {
   return startMarketOn(await startChain({ port: options.port ?? 0, signal: options.signal }), options);
 }
@@ -65,8 +68,10 @@ export async function startMarketOn(chain: Chain, options: Omit<LocalMarketOptio
   const { signal, quarantine = parametersOf.local.quarantine } = options;
   await using started = new AsyncDisposableStack();
   started.defer(() => chain.stop());
+  const folder = options.storesOnDisk ? temporaryFolder("conun-storage-") : undefined;
+  started.defer(() => folder?.remove());
   const storage = createStorageService({
-    dataDir: null,
+    dataDir: folder?.path ?? null,
     httpPort: options.storagePort ?? 0,
     keeper: true,
     compress: false,

@@ -237,7 +237,7 @@ export const sdkErrors = {
     ],
     REQUIREMENTS_UNMET: [
       "A Python script's requirements cannot be packed with it.",
-      "Each package needs a pure-Python wheel on your index: native code and source distributions cannot be used.",
+      "Each package needs a pure-Python wheel on your index: native code and source distributions cannot be used. For native code, run the script in a pool with --native (native=True).",
     ],
     SCRIPT_INVALID: ["A script, or what it imports, cannot be read.", "Fix the error in the message."],
     PROGRAM_REFUSED: [

@@ -1,13 +1,20 @@
 import type { Eip1193Provider, Signer } from "ethers";
 import { LOCAL_CHAIN_ID } from "../client/client.ts";
 import { createClient } from "../client/create.ts";
+import { failure } from "../errors/failure.ts";
 import { pinBy } from "../pinning.ts";
 import { Conun as BrowserConun, type ConnectOptions as RpcOptions } from "../requester/conun.ts";
-import type { ProgramLoader } from "../requester/plan/program.ts";
+import type { Job } from "../requester/job.ts";
+import type { EstimateOptions, MapOptions } from "../requester/options.ts";
+import type { Estimate } from "../requester/plan/estimate.ts";
+import type { TaskInputs } from "../requester/plan/inputs.ts";
+import type { NamedProgram, Program, ProgramLoader } from "../requester/plan/program.ts";
+import type { PreparedJob } from "../requester/submit/prepare.ts";
 import { takeTurnsBy } from "../requester/submit/turns.ts";
 import { chosenRuntimes } from "../requester/verify/chosen-runtime.ts";
 import { openStorages, type StorageSource } from "../storage/storages.ts";
 import { assertKeyAllowed, developmentSigner } from "./devkeys.ts";
+import { type ContainerOptions, containerOptionsIn, withoutContainerOptions } from "./images/options.ts";
 import { LocalRuntime } from "./local-runtime.ts";
 import { openNetwork } from "./members.ts";
 import type { NetworkDefinition } from "./networks.ts";
@@ -23,6 +30,8 @@ export interface NetworkConnectOptions extends Omit<RpcOptions, "rpc" | "deploym
   /** In place of the network's own. */
   readonly rpc?: RpcOptions["rpc"] | undefined;
 }
+
+type WithContainer<T> = T & ContainerOptions;
 
 /** How to connect from Node. */
 export type NodeConnectOptions = RpcOptions | NetworkConnectOptions;
@@ -63,6 +72,54 @@ export class Conun extends BrowserConun {
       await client.close();
       throw error;
     }
+  }
+
+  /**
+   * Makes a container program, as {@link buildContainerProgram} does. With `private`, its image is encrypted with keys that follow
+   * from a signature of the signer.
+   */
+  async buildContainer(place: string | undefined, options: WithContainer<MapOptions> = {}): Promise<NamedProgram> {
+    const { buildContainerProgram } = await import("./images/program.ts");
+    const key = options.private
+      ? await (await import("../private/index.ts")).stableAccountKeyOf(this.client)
+      : undefined;
+    return buildContainerProgram(place, { ...options, blobKey: key && ((digest) => key.blobKey(digest)) });
+  }
+
+  override async estimate(
+    program: Program,
+    inputs: TaskInputs,
+    options: WithContainer<EstimateOptions> = {},
+  ): Promise<Estimate> {
+    return super.estimate(await this.#built(program, options), inputs, withoutContainerOptions(options));
+  }
+
+  override async prepare(
+    program: Program,
+    inputs: TaskInputs,
+    options: WithContainer<MapOptions> = {},
+  ): Promise<PreparedJob> {
+    return super.prepare(await this.#built(program, options), inputs, withoutContainerOptions(options));
+  }
+
+  /**
+   * Also runs containers in a pool: a Python script with `native`, or a saved image with `image`.
+   *
+   * @example
+   * const job = await conun.map("classify.py", photos, { pool: "lab", native: true, threads: 4 });
+   */
+  override async map(program: Program, inputs: TaskInputs, options: WithContainer<MapOptions> = {}): Promise<Job> {
+    return super.map(await this.#built(program, options), inputs, withoutContainerOptions(options));
+  }
+
+  async #built(program: Program, options: WithContainer<EstimateOptions>): Promise<Program> {
+    const [given] = containerOptionsIn(options);
+    if (given === undefined) return program;
+    if (!options.native && !options.image) {
+      throw failure("ARGUMENT_INVALID", `${given}: this option needs \`native\` or \`image\`.`);
+    }
+    if (typeof program === "string" || program instanceof URL) return this.buildContainer(String(program), options);
+    throw failure("ARGUMENT_INVALID", `${given}: the program must be the path of a script or of an image.`);
   }
 
   override async close(): Promise<void> {

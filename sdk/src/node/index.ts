@@ -12,6 +12,8 @@ export { Conun, fileLoader, type NetworkConnectOptions, type NodeConnectOptions 
 export { assertKeyAllowed, developmentAddress, developmentSigner, isDevelopmentKey } from "./devkeys.ts";
 export { fetchImageBlob } from "./images/fetch.ts";
 export type { ImagePlatform, LocalBlob, LocalImage, StoredImage } from "./images/image.ts";
+export type { ContainerBuildOptions, ContainerOptions } from "./images/options.ts";
+export { buildContainerProgram } from "./images/program.ts";
 export { type PublishImageOptions, publishImage } from "./images/publish.ts";
 export { type ReadImageOptions, readImage } from "./images/read.ts";
 export * from "./keystore.ts";

@@ -11,6 +11,16 @@ export const MAX_LAYERS = 127;
 
 const PREFIX = new TextEncoder().encode('{"kind":"conun/container"');
 
+/** The least and the most that a task can ask for. */
+export const RESOURCE_RANGES: Readonly<Record<"threads" | "diskBytes" | "gpus" | "gpuMemoryBytes", Range>> = {
+  threads: [1, 1024],
+  diskBytes: [1, 2 ** 44],
+  gpus: [0, 16],
+  gpuMemoryBytes: [0, 2 ** 44],
+};
+
+type Range = readonly [least: number, most: number];
+
 const between = (least: number, most: number): z.ZodMiniInt => z.int().check(z.gte(least), z.lte(most));
 const word = z.string().check(z.refine((text) => !text.includes("\0"), "contains a zero byte"));
 
@@ -32,11 +42,11 @@ const schema = z.strictObject({
   /** Replaces the image's entry point and command, unless it is empty. A task's arguments follow it. */
   command: z.array(word),
   environment: z.record(z.string().check(z.regex(/^[A-Za-z_][A-Za-z0-9_]*$/)), word),
-  threads: between(1, 1024),
+  threads: between(...RESOURCE_RANGES.threads),
   processes: between(1, 65_536),
-  diskBytes: between(1, 2 ** 44),
-  gpus: between(0, 16),
-  gpuMemoryBytes: between(0, 2 ** 44),
+  diskBytes: between(...RESOURCE_RANGES.diskBytes),
+  gpus: between(...RESOURCE_RANGES.gpus),
+  gpuMemoryBytes: between(...RESOURCE_RANGES.gpuMemoryBytes),
 });
 
 /** An OCI image by the digests of its parts, a command, and resources. Memory, time and output are limits of the job. */

@@ -54,6 +54,12 @@ export interface Pin extends Stored {
   readonly until: number | null;
 }
 
+export interface ServiceLimits {
+  /** The latest version of the job manifest that the service reads. */
+  readonly manifestVersion: number;
+  readonly quotaBytes: number;
+}
+
 /** Chunks of a job's inputs that are to be made of outputs. */
 export interface OutputsJoin {
   /** Tasks of the whole job, and how many make a chunk: a power of two. */
@@ -117,8 +123,8 @@ export interface Storage {
   addresses(options?: AbortOptions): Promise<readonly string[]>;
   /** Where storing asks for permission: lets the workers of a job store its outputs. Asked again, for a longer time. */
   expectOutputs?(job: ExpectedJob, options?: AbortOptions): Promise<void>;
-  /** For a storage service: the latest version of the job manifest that it reads. */
-  manifestVersion?(options?: AbortOptions): Promise<number>;
+  /** What a storage service can take. */
+  limits?(options?: AbortOptions): Promise<ServiceLimits>;
   /** Where storage signs receipts for outputs: the address by which a job names it as its keeper. */
   keeper?(options?: AbortOptions): Promise<Hex | undefined>;
   /** Where storage is elsewhere: what a bundle says of its outputs, and their roots; what is missing is fetched there. */

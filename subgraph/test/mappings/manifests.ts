@@ -29,6 +29,12 @@ const CONTENTS: readonly string[] = [
   ...[0, 2 ** 53 - 1, 2 ** 53, 1e300, 1.5, -1, "1"].map((size) => changed({ program: { ...file, size } })),
   ...[65_536, 65_537].map((length) => changed({ name: "long" }).padEnd(length)),
   ...[{ version: 2 }, { kind: "conun/inputs" }, { name: undefined }, { more: 1 }, { inputs: [] }].map(changed),
+  ...[
+    { blobs: [file], exclude: [`0x${"ab".repeat(20)}`], envelope: "AA==" },
+    { envelope: file },
+    { blobs: file },
+  ].flatMap((added) => [1, 2, 3].map((version) => changed({ version, ...added }))),
+  changed({ version: 2, blobs: [file], more: 1 }),
   changed({ inputs: { ...file, cid: "c".repeat(1000) } }),
   ...["[]", "null", "{", ""],
 ];

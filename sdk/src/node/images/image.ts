@@ -108,6 +108,6 @@ export async function* verified(
   }
   if (digester.size === size && digester.digest === digest) return;
   throw failure("IMAGE_INVALID", `The image's blob ${digest} does not match its digest or size.`, {
-    hint: "It is damaged, or its files changed while they were read. Build or save the image again.",
+    hint: "It is damaged, or its files changed while they were read. Try again, save the image again, or delete the folder `images` in the cache.",
   });
 }

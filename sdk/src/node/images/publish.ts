@@ -4,7 +4,7 @@ import { encryptBlob } from "../../private/blobs.ts";
 import type { ImageBlob } from "../../runtimes/container-program.ts";
 import { writeFile } from "../../storage/blocks/write-file.ts";
 import { MANIFEST_VERSION } from "../../storage/codec/manifest.ts";
-import { StorageError } from "../../storage/errors.ts";
+import { StorageError, storageError } from "../../storage/errors.ts";
 import { putMissing, requireManifestVersion } from "../../storage/publish/objects.ts";
 import type { Storage, Stored } from "../../storage/storage.ts";
 import { type Following, megabytes } from "../packages/progress.ts";
@@ -46,6 +46,13 @@ export async function publishImage(
 ): Promise<StoredImage> {
   const { signal } = options;
   await requireManifestVersion(MANIFEST_VERSION, storage, { signal });
+  const [size, quota] = [totalSize(image.layers), (await storage.limits?.({ signal }))?.quotaBytes];
+  if (quota !== undefined && size > quota) {
+    const message = `The image has ${megabytes(size)}, more than the storage service's whole quota of ${megabytes(quota)}.`;
+    const hint =
+      "Raise the quota (`conun storage start --quota`, or `storage_gib` of a validator), or use a smaller image.";
+    throw storageError("STORAGE_FULL", message, undefined, hint);
+  }
   return transfer(image, options, {
     verb: "uploading",
     keeps: (stored) => renew(stored, storage, signal),

@@ -106,9 +106,10 @@ export interface Wanted {
 export function resolveWheels(wanted: Wanted, signal: AbortSignal | undefined): Promise<Resolution> {
   return withFolder(async (folder) => {
     const [requirements, constraints, wheels] = [join(folder, "r.txt"), join(folder, "c.txt"), join(folder, "wheels")];
+    const provided = [...PROVIDED].map(([name, version]) => ({ name, version }));
     await mkdir(wheels);
     await writeFile(requirements, wanted.lines.join("\n"));
-    await writeFile(constraints, [...wanted.constraints, ...(await writePlaceholders(folder))].join("\n"));
+    await writeFile(constraints, [...wanted.constraints, ...(await writePlaceholders(folder, provided))].join("\n"));
     const args = [
       ...["download", "--dest", wheels, "--requirement", requirements, "--constraint", constraints],
       ...["--only-binary=:all:", "--platform=any", "--abi=none", `--python-version=${PYTHON_VERSION}`],
@@ -129,15 +130,25 @@ export function resolveWheels(wanted: Wanted, signal: AbortSignal | undefined): 
 
 export const distributionOf = (wheel: string): string => normalized(wheel.split("-")[0] as string);
 
-/** Writes an empty wheel for each of the engine's distributions. Returns the constraints that make pip take those. */
-async function writePlaceholders(folder: string): Promise<string[]> {
+/**
+ * Writes an empty wheel for each distribution that workers already have. `extras` are further lines of its metadata.
+ *
+ * @returns The constraints that make an installer take those wheels.
+ */
+export async function writePlaceholders(
+  folder: string,
+  provided: Iterable<{ readonly name: string; readonly version: string; readonly extras?: readonly string[] }>,
+): Promise<string[]> {
   const { strToU8, zipSync } = await import("fflate");
-  const written = [...PROVIDED].map(async ([name, version]) => {
+  const written = [...provided].map(async ({ name, version, extras = [] }) => {
     const stem = `${name.replaceAll("-", "_")}-${version}`;
     const path = join(folder, `${stem}-py3-none-any.whl`);
-    const METADATA = strToU8(`Metadata-Version: 2.1\nName: ${name}\nVersion: ${version}\n`);
+    const METADATA = strToU8(`Metadata-Version: 2.1\nName: ${name}\nVersion: ${version}\n${extras.join("\n")}\n`);
     const WHEEL = strToU8("Wheel-Version: 1.0\nRoot-Is-Purelib: true\nTag: py3-none-any\n");
-    await writeFile(path, zipSync({ [`${stem}.dist-info`]: { METADATA, WHEEL } }, { level: 0 }));
+    await writeFile(
+      path,
+      zipSync({ [`${stem}.dist-info`]: { METADATA, WHEEL, RECORD: new Uint8Array() } }, { level: 0 }),
+    );
     return `${name} @ ${pathToFileURL(path)}`;
   });
   return Promise.all(written);
@@ -160,7 +171,7 @@ function unmet(source: string, { stdout = "", stderr = "", killed }: Failed): Er
   const words = new Set(conflict.split(/[^\w-]+/).map(normalized));
   const fixed = [...PROVIDED].filter(([name]) => words.has(name)).map((pin) => pin.join(" "));
   const why = killed ? `pip did not finish within ${TIMEOUT_MS / 1000} s.` : shown;
-  const hint = `Workers have ${fixed.join(", ")}, and no other version can be used: allow it, or give --no-requirements.`;
+  const hint = `Workers have ${fixed.join(", ")}, and no other version can be used: allow it, or give --no-requirements. In a pool, --native (native=True) can install any version.`;
   return failure("REQUIREMENTS_UNMET", `The requirements in ${source} cannot be met on workers.\n${why}`, {
     ...(fixed.length > 0 && { hint }),
   });

@@ -1,10 +1,10 @@
-import type { Dirent } from "node:fs";
-import { readdir, readFile, realpath, stat } from "node:fs/promises";
+import type { Dirent, Stats } from "node:fs";
+import { access, constants, readdir, readFile, realpath, stat } from "node:fs/promises";
 import { basename, join, sep } from "node:path";
 import { ConunError } from "../../errors/error.ts";
 import { failure } from "../../errors/failure.ts";
 import { isJunk, MOST_PACKED_BYTES } from "../../scripts/files.ts";
-import { secretsWarning } from "../../scripts/secrets.ts";
+import { SecretScan } from "../../scripts/secrets.ts";
 import type { Following } from "../packages/progress.ts";
 import { isInside, misencodedName } from "../upload/paths.ts";
 
@@ -19,17 +19,41 @@ export async function readFiles(
   { onNotice, signal }: Following = {},
 ): Promise<Map<string, Uint8Array>> {
   const files = new Map<string, Uint8Array>();
+  const scan = new SecretScan();
+  for (const { name, path } of await listFiles(folder, MOST_PACKED_BYTES, signal)) {
+    signal?.throwIfAborted();
+    const content = await readFile(path).catch((cause: unknown) => Promise.reject(unreadable(path, cause)));
+    files.set(name, content);
+    scan.check(path, content);
+  }
+  if (scan.warning !== undefined) onNotice?.(scan.warning);
+  return files;
+}
+
+export interface ListedFile {
+  /** Its path in the folder, with `/` between names. */
+  readonly name: string;
+  /** Begins with the folder as it was given. */
+  readonly path: string;
+  readonly stats: Stats;
+}
+
+/** The files that {@link readFiles} would read, which may have `maxBytes` together. It throws the same errors. */
+export async function listFiles(folder: string, maxBytes: number, signal?: AbortSignal): Promise<ListedFile[]> {
+  const files: ListedFile[] = [];
   const root = await realpath(folder).catch((cause: unknown) => {
     throw refused(`The folder ${folder} cannot be read.`, "Name an existing folder or file.", cause);
   });
   let bytes = 0;
   const take = async (path: string, name: string): Promise<void> => {
-    bytes += (await stat(path)).size;
-    if (bytes > MOST_PACKED_BYTES) {
+    const stats = await stat(path);
+    bytes += stats.size;
+    if (bytes > maxBytes) {
       const hint = "Give each task its own part as input, or leave out what no task needs.";
-      throw refused(`${folder} has more than ${MOST_PACKED_BYTES / 2 ** 20} MiB.`, hint);
+      throw refused(`${folder} has more than ${maxBytes / 2 ** 20} MiB.`, hint);
     }
-    files.set(name, await readFile(path));
+    await access(path, constants.R_OK);
+    files.push({ name, path: kind.isFile() ? folder : join(folder, name), stats });
   };
   const walk = async (place: string, name: string): Promise<void> => {
     const entries = (await readdir(place, { withFileTypes: true })).filter((entry) => !isJunk(entry.name));
@@ -52,12 +76,8 @@ export async function readFiles(
     signal?.throwIfAborted();
     if (cause instanceof ConunError) throw cause;
     const { path = folder } = cause as NodeJS.ErrnoException;
-    throw refused(`${path} cannot be read.`, "Make it readable, or move it out of the folder.", cause);
+    throw unreadable(path, cause);
   });
-  const warning = secretsWarning(
-    [...files].map(([name, content]) => [kind.isFile() ? folder : join(folder, name), content]),
-  );
-  if (warning !== undefined) onNotice?.(warning);
   return files;
 }
 
@@ -75,3 +95,6 @@ async function target(root: string, path: string): Promise<Pick<Dirent, "isFile"
 function refused(message: string, hint: string, cause?: unknown): Error {
   return failure("FILES_UNREADABLE", message, { hint, cause });
 }
+
+const unreadable = (path: string, cause: unknown): Error =>
+  refused(`${path} cannot be read.`, "Make it readable, or move it out of the folder.", cause);

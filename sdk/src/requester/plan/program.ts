@@ -4,6 +4,7 @@ import { failure } from "../../errors/failure.ts";
 import { pinAnew } from "../../pinning.ts";
 import type { ProgramId } from "../../protocol/primitives.ts";
 import { describeProgram, type ProgramDescription } from "../../runtimes/describe.ts";
+import type { AbortOptions, Storage } from "../../storage/storage.ts";
 
 /** A program: its bytes, with its name if wanted, or where to read them. */
 export type Program = Uint8Array | NamedProgram | URL | string;
@@ -12,13 +13,18 @@ export type Program = Uint8Array | NamedProgram | URL | string;
 export interface NamedProgram {
   readonly bytes: Uint8Array;
   readonly name: string;
+  /** Stores what the bytes refer to, such as the layers of an image. It is called when a job is prepared. */
+  readonly publish?: (
+    storage: Storage,
+    job?: AbortOptions & { readonly private?: boolean | undefined },
+  ) => Promise<void>;
 }
 
 /** Reads what is at a place; for places that are not http(s). */
 export type ProgramLoader = (place: string, signal?: AbortSignal) => Promise<Uint8Array>;
 
 /** A program as it was given, and as the machine runs it. */
-export interface LoadedProgram extends ProgramDescription {
+export interface LoadedProgram extends ProgramDescription, Pick<NamedProgram, "publish"> {
   readonly bytes: Uint8Array;
   /** Undefined for a container program. */
   readonly pinned: PinnedProgram | undefined;
@@ -42,9 +48,9 @@ export async function loadProgram(
   signal?: AbortSignal,
 ): Promise<LoadedProgram> {
   if (isLoaded(program)) return program;
-  const { bytes, name } = await bytesOf(program, loader, signal);
+  const { bytes, name, publish } = await bytesOf(program, loader, signal);
   const { id, ...described } = describeProgram(bytes);
-  if (id !== undefined) return { ...described, bytes, pinned: undefined, id, name };
+  if (id !== undefined) return { ...described, bytes, pinned: undefined, id, name, ...(publish && { publish }) };
   const pinned = await pinAnew(bytes).catch((error: unknown) => {
     if (!(error instanceof ProgramRefused)) throw error;
     throw failure("PROGRAM_REFUSED", error.message, { hint: error.hint, details: { problems: error.report.problems } });

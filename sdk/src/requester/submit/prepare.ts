@@ -161,6 +161,7 @@ async function storeAndPlan(
   const { signal } = options;
   const { first, all, sizes } = await peekInputs(inputs, MEASURED_TASKS, given.name, options.seed);
   if (first.length === 0) throw failure("ARGUMENT_INVALID", "inputs: there is no task.");
+  await given.publish?.(storage, options);
   const soFar = await measuring?.first(first);
   if (soFar !== undefined) options.onMeasured?.(soFar);
   signal?.throwIfAborted();

@@ -76,7 +76,7 @@ export function anyMember(first: string, others: readonly string[]): Storage {
     pin: (cid, options) => ask((one) => one.pin(cid, options), options),
     unpin: (cid, options) => ask((one) => one.unpin(cid, options), options),
     addresses: (options) => ask((one) => one.addresses(options), options),
-    manifestVersion: (options) => ask((one) => one.manifestVersion(options), options),
+    limits: (options) => ask((one) => one.limits(options), options),
     keeper: (options) => ask((one) => one.keeper(options), options),
     describeOutputs: (cid, options) => ask((one) => one.describeOutputs(cid, options), options),
     joinOutputs: (join, options) => ask((one) => one.joinOutputs(join, options), options),

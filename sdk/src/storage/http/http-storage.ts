@@ -30,6 +30,7 @@ import type {
   RelayedRun,
   RelayOptions,
   ResumeChunk,
+  ServiceLimits,
   Storage,
   Stored,
 } from "../storage.ts";
@@ -78,6 +79,7 @@ const statusSchema = z.object({
   writes: z.optional(z.string()),
   relay: z.optional(z.boolean()),
   manifestVersion: z.optional(z.int()),
+  quotaBytes: z.optional(z.number()),
   keeper: z.optional(z.string().check(z.regex(/^0x[0-9a-fA-F]{40}$/))),
 });
 const jobSchema = z.object({ jobId: z.string() });
@@ -199,8 +201,9 @@ class HttpStorage implements ServiceClient {
     return (await this.#json({ path: "v0/status" }, statusSchema, signal)).keeper as Hex | undefined;
   }
 
-  async manifestVersion({ signal }: AbortOptions = {}): Promise<number> {
-    return (await this.#json({ path: "v0/status" }, statusSchema, signal)).manifestVersion ?? 1;
+  async limits({ signal }: AbortOptions = {}): Promise<ServiceLimits> {
+    const status = await this.#json({ path: "v0/status" }, statusSchema, signal);
+    return { manifestVersion: status.manifestVersion ?? 1, quotaBytes: status.quotaBytes ?? Number.POSITIVE_INFINITY };
   }
 
   async mayStore({ signal }: AbortOptions = {}): Promise<boolean> {

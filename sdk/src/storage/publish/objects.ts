@@ -61,7 +61,7 @@ export async function requireManifestVersion(
   storage: Storage,
   { signal }: AbortOptions = {},
 ): Promise<void> {
-  if (version === 1 || ((await storage.manifestVersion?.({ signal })) ?? version) >= version) return;
+  if (version === 1 || ((await storage.limits?.({ signal }))?.manifestVersion ?? version) >= version) return;
   const message = `The storage service is too old for container jobs and private jobs: it cannot read job manifests of version ${version}.`;
   throw storageError("STORAGE_DENIED", message, undefined, "Upgrade the storage service, or use another one.");
 }

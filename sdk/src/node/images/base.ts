@@ -1,0 +1,133 @@
+// The lower layers of a Python image, and what they contain.
+import { posix } from "node:path";
+import { Readable } from "node:stream";
+import { text } from "node:stream/consumers";
+import zlib from "node:zlib";
+import { createTarDecoder, type ParsedTarEntry } from "modern-tar";
+import * as z from "zod/mini";
+import { failure } from "../../errors/failure.ts";
+import type { Following } from "../packages/progress.ts";
+import { normalized } from "../requirements/declared.ts";
+import { type ByteStream, type LocalBlob, type LocalImage, MAX_JSON_BYTES, MEDIA_TYPES, verified } from "./image.ts";
+import { transformed } from "./layers.ts";
+import { configOf } from "./read.ts";
+import { readRecord, writeRecord } from "./records.ts";
+
+const distributionSchema = z.object({
+  name: z.string(),
+  version: z.string(),
+  /** The lines of its metadata that define its extras. */
+  extras: z.array(z.string()),
+});
+const factsSchema = z.object({
+  /** The command that starts Python. */
+  python: z.string(),
+  /** Such as "3.12". */
+  version: z.string(),
+  /** The C library as wheels name it, such as "manylinux_2_28". */
+  libc: z.string(),
+  distributions: z.array(distributionSchema),
+});
+
+export type Distribution = z.infer<typeof distributionSchema>;
+export type BaseFacts = z.infer<typeof factsSchema>;
+
+export interface PythonBase extends BaseFacts {
+  readonly image: LocalImage;
+}
+
+export const DEFAULT_PATH = "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin";
+export const GLIBC = "2.28";
+export const manylinux = (glibc: string): string => `manylinux_${glibc.replace(".", "_")}`;
+
+/** Matches the metadata file of an installed distribution. The first group is the folder on the import path. */
+export const METADATA: RegExp = /^(.*\/(?:site|dist)-packages)\/[^/]+\.(?:dist-info\/METADATA|egg-info\/PKG-INFO)$/;
+const INTERESTING = /\/(python3\.\d+|libc-2\.\d+\.so|alpine-release)$/;
+
+export function distributionOf(metadata: string): Distribution[] {
+  const lines = metadata
+    .split(/\r?\n\r?\n/, 1)
+    .join()
+    .split(/\r?\n/);
+  const field = (name: string) =>
+    lines
+      .find((line) => line.startsWith(`${name}: `))
+      ?.slice(name.length + 2)
+      .trim();
+  const [name = "", version = ""] = [field("Name"), field("Version")];
+  if (!/^\w[\w.-]*$/.test(name) || !/^\d[\w.+!]*$/.test(version)) return [];
+  const extras = lines.filter((line) => /^(Provides-Extra:|Requires-Dist:.*;.*\bextra\s*==)/.test(line));
+  return [{ name: normalized(name), version, extras }];
+}
+
+/**
+ * Finds the Python of an image, and its packages. The layers are read once for each machine.
+ *
+ * @throws ConunError `IMAGE_BUILD_FAILED` if it has no Python, `IMAGE_INVALID`.
+ */
+export async function inspectBase(image: LocalImage, following: Following): Promise<PythonBase> {
+  const record = ["base", image.config.digest, image.layers.map(({ digest }) => digest)];
+  const known = await readRecord(record, factsSchema);
+  if (known !== undefined) return { ...known, image };
+  const files = await interestingFiles(image.layers, following);
+  const names = [...files.keys()].sort((a, b) => b.localeCompare(a, "en", { numeric: true }));
+  const path = (await configOf(image.config)).config?.Env?.findLast((one) => one.startsWith("PATH="))?.slice(5);
+  const pythonIn = (folder: string) =>
+    names.find((name) => posix.dirname(name) === folder && /python3\.\d+$/.test(name));
+  const python = (path ?? DEFAULT_PATH).split(":").map(pythonIn).find(Boolean);
+  if (python === undefined) {
+    const hint = "Use an image that has a command such as python3.12, or leave out the base.";
+    throw failure("IMAGE_BUILD_FAILED", "The base image has no Python 3 on its PATH.", { hint });
+  }
+  const version = posix.basename(python).slice("python".length);
+  const folders = [
+    ...["lib", "lib64"].map((lib) => posix.join(python, `../../${lib}/python${version}/site-packages`)),
+    ...[`../../local/lib/python${version}`, "../../lib/python3"].map((lib) => posix.join(python, lib, "dist-packages")),
+  ];
+  const installed = folders.flatMap((folder) => names.filter((name) => METADATA.exec(name)?.[1] === folder));
+  // From version 2.34 on, the file's name no longer tells the version.
+  const glibc = names.map((name) => /^(?:\/usr)?\/lib.*\/libc-(2\.\d+)\.so$/.exec(name)?.[1]).find(Boolean) ?? GLIBC;
+  const isMusl = files.has("/etc/alpine-release");
+  const distributions = installed.flatMap((name) => distributionOf(files.get(name) ?? ""));
+  const facts = {
+    python,
+    version,
+    libc: isMusl ? "unknown-linux-musl" : manylinux(glibc < GLIBC ? "2.17" : GLIBC),
+    distributions,
+  };
+  await writeRecord(record, facts);
+  return { ...facts, image };
+}
+
+/** Interpreters, C libraries and metadata in the image's file system, by absolute path. Only metadata has its content. */
+async function interestingFiles(layers: readonly LocalBlob[], { onProgress, signal }: Following) {
+  const files = new Map<string, string>();
+  for (const [index, layer] of layers.entries()) {
+    onProgress?.("searching the base image for Python", index / layers.length);
+    const added = new Map<string, string>();
+    const tar = Readable.toWeb(Readable.from(uncompressed(layer), { objectMode: false })) as ReadableStream<Uint8Array>;
+    const entries = tar.pipeThrough(createTarDecoder(), { ...(signal && { signal }) });
+    for await (const { header, body } of entries as unknown as AsyncIterable<ParsedTarEntry>) {
+      const name = posix.join("/", header.name);
+      // A whiteout removes a path of the lower layers, or all that they have in a folder.
+      const removed = name.replace(/\/\.wh\.\.wh\.\.opq$/, "").replace(/\/\.wh\.([^/]+)$/, "/$1");
+      if (removed !== name) {
+        for (const lower of files.keys()) if (`${lower}/`.startsWith(`${removed}/`)) files.delete(lower);
+      } else if (METADATA.test(name) && header.size <= MAX_JSON_BYTES) {
+        added.set(name, await text(body as unknown as ByteStream));
+      } else if (INTERESTING.test(name)) added.set(name, "");
+      if (!body.locked) await body.cancel();
+    }
+    for (const [name, content] of added) files.set(name, content);
+  }
+  return files;
+}
+
+function uncompressed(layer: LocalBlob): ByteStream {
+  const content = verified(layer.open(), layer);
+  if (layer.mediaType === MEDIA_TYPES.tar) return content;
+  if (layer.mediaType === MEDIA_TYPES.gzip) return transformed(content, zlib.createGunzip());
+  if (zlib.createZstdDecompress !== undefined) return transformed(content, zlib.createZstdDecompress());
+  const hint = "Use Node.js 22.15 or newer, or save the image with gzip.";
+  throw failure("IMAGE_INVALID", "This Node.js cannot read layers that are compressed with zstd.", { hint });
+}

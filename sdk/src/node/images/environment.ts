@@ -1,0 +1,105 @@
+// What a Python script declares about its environment: its PEP 723 header, or a requirements file.
+import { dirname } from "node:path";
+import { parse } from "smol-toml";
+import * as z from "zod/mini";
+import { failure } from "../../errors/failure.ts";
+import { type Declaration, type Requirements, readRequirements, requirementOf } from "../requirements/declared.ts";
+
+export interface Environment extends Requirements {
+  /** The folder that relative paths in requirements start from. */
+  readonly folder: string | undefined;
+  /** A version specifier of PEP 440. */
+  readonly requiresPython: string | undefined;
+  /** Packages of conda-forge. */
+  readonly conda: readonly string[];
+  /** The CUDA version that the workers' drivers support. Without it, conda-forge's CPU builds are chosen. */
+  readonly cuda: string | undefined;
+}
+
+/** In the order of preference. */
+const PYTHON_VERSIONS = ["3.12", "3.13", "3.14", "3.11", "3.10", "3.15", "3.9"];
+const CLAUSE = /^\s*(~=|===?|!=|<=?|>=?)\s*(\d+(?:\.\d+){0,2})(\.\*|(?:a|b|rc)\d+)?\s*$/;
+
+const matching = (pattern: RegExp, message: string) => z.string().check(z.regex(pattern, message));
+const headerSchema = z.object({
+  dependencies: z.optional(z.array(matching(/^\s*\w.*$/, "not a requirement"))),
+  "requires-python": z.optional(
+    z.string().check(z.refine((text) => text.split(",").every((one) => CLAUSE.test(one)), "not a version specifier")),
+  ),
+  tool: z.optional(
+    z.object({
+      conun: z.optional(
+        z.strictObject(
+          {
+            conda: z.optional(z.array(matching(/^\w[\w.*=<>!~,|+ -]*$/, "not a package of conda-forge"))),
+            cuda: z.optional(matching(/^\d+(\.\d+)?$/, 'not a version such as "12.9"')),
+          },
+          "it may have only the keys conda and cuda",
+        ),
+      ),
+    }),
+  ),
+});
+
+/** @throws ConunError `IMAGE_BUILD_FAILED` for an invalid header, `REQUIREMENTS_UNMET` for an unreadable file. */
+export async function readEnvironment(declaration: Declaration | undefined): Promise<Environment> {
+  const { path, header } = declaration ?? {};
+  const declared = parseHeader(path, header ?? "");
+  const { listed, options } =
+    path !== undefined && header === undefined
+      ? await readRequirements(path)
+      : { listed: (declared.dependencies ?? []).map(requirementOf), options: [] };
+  return {
+    // The client library is for the requester's side of a project.
+    listed: listed.filter(({ name }) => name !== "conun"),
+    options,
+    folder: path && dirname(path),
+    requiresPython: declared["requires-python"],
+    conda: declared.tool?.conun?.conda ?? [],
+    cuda: declared.tool?.conun?.cuda,
+  };
+}
+
+function parseHeader(path: string | undefined, header: string): z.infer<typeof headerSchema> {
+  try {
+    return headerSchema.parse(parse(header));
+  } catch (cause) {
+    const why = cause instanceof z.core.$ZodError ? z.prettifyError(cause) : (cause as Error).message;
+    throw failure("IMAGE_BUILD_FAILED", `The header of ${path} is invalid: ${why}`, { cause, hint: "Fix the header." });
+  }
+}
+
+/** Whether a specifier allows some release of a Python version such as "3.12". */
+function allows(specifier: string, version: string): boolean {
+  const holds = (clause: string, release: readonly number[]): boolean => {
+    const [, operator = "", text = ""] = CLAUSE.exec(clause) ?? [];
+    const bound = text.split(".").map(Number);
+    const order = release.map((part, i) => part - (bound[i] ?? 0)).find((step) => step !== 0) ?? 0;
+    const startsWith = (prefix: readonly number[]): boolean => prefix.every((part, i) => part === release[i]);
+    if (operator === "~=") return order >= 0 && startsWith(bound.slice(0, -1));
+    if (operator.startsWith("==") || operator === "!=") return startsWith(bound) === (operator !== "!=");
+    return order === 0 ? operator.endsWith("=") : operator.startsWith(order > 0 ? ">" : "<");
+  };
+  const releases = Array.from({ length: 100 }, (_, patch) => [...version.split(".").map(Number), patch]);
+  return releases.some((release) => specifier.split(",").every((clause) => holds(clause, release)));
+}
+
+/**
+ * The Python version of an image, such as "3.12".
+ *
+ * @param given The version that the caller needs, or that a base image has.
+ * @throws ConunError `IMAGE_BUILD_FAILED` if `requires-python` excludes it.
+ */
+export function pythonVersionOf({ requiresPython, conda }: Environment, given: string | undefined): string {
+  const fixed = given ?? conda.map((spec) => /^python[ =]+(3\.\d+)/.exec(spec)?.[1]).find(Boolean);
+  if (fixed !== undefined && !/^3\.\d+$/.test(fixed)) {
+    throw failure("ARGUMENT_INVALID", `python: "${fixed}" is not a version such as "3.12".`);
+  }
+  const candidates = fixed === undefined ? PYTHON_VERSIONS : [fixed];
+  const chosen = candidates.find((version) => requiresPython === undefined || allows(requiresPython, version));
+  if (chosen !== undefined) return chosen;
+  const message = `The script requires Python ${requiresPython}, but the image can have only ${candidates.join(", ")}.`;
+  throw failure("IMAGE_BUILD_FAILED", message, {
+    hint: "Change `requires-python`, or use a base image with that version.",
+  });
+}

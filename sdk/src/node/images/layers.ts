@@ -1,0 +1,111 @@
+// Reproducible layers: sorted entries, owned by root, readable by all, with no times.
+import { readdir, readFile, readlink, stat } from "node:fs/promises";
+import { join, posix } from "node:path";
+import { type Duplex, pipeline, Readable } from "node:stream";
+import { createGzip } from "node:zlib";
+import { createTarPacker, type TarPackController } from "modern-tar";
+import { type ByteStream, fileStream, type LocalBlob } from "./image.ts";
+
+/** A file on this machine. */
+export interface SourceFile {
+  readonly path: string;
+  readonly size: number;
+}
+
+export type LayerEntry = SourceFile | { readonly bytes: Uint8Array } | { readonly link: string };
+
+/** By their paths in the image, without a leading slash. Folders follow from these paths. */
+export type LayerEntries = Map<string, LayerEntry>;
+
+export interface Layer extends LocalBlob {
+  /** The digest of the uncompressed layer. */
+  readonly diffId: string;
+}
+
+const CHUNK_BYTES = 2 ** 20;
+const mtime = new Date(0);
+
+export const textEntry = (text: string): LayerEntry => ({ bytes: Buffer.from(text) });
+
+/** The files and links below a folder, by their relative paths. `skips` is also asked for folders. */
+export async function entriesBelow(root: string, skips: (name: string) => boolean): Promise<LayerEntries> {
+  const entries: LayerEntries = new Map();
+  const folders = [""];
+  for (const folder of folders) {
+    for (const entry of await readdir(join(root, folder), { withFileTypes: true })) {
+      const name = posix.join(folder, entry.name);
+      const path = join(root, name);
+      if (skips(name)) continue;
+      if (entry.isDirectory()) folders.push(name);
+      else if (entry.isSymbolicLink()) entries.set(name, { link: (await readlink(path)).replaceAll("\\", "/") });
+      else entries.set(name, { path, size: (await stat(path)).size });
+    }
+  }
+  return entries;
+}
+
+/** @param onShare Called with the share of the bytes that are packed. */
+export async function* packLayer(entries: LayerEntries, onShare?: (share: number) => void): ByteStream {
+  const { readable, controller } = createTarPacker();
+  addAll(controller, entries, onShare).catch((error: unknown) => controller.error(error));
+  // The packer's chunks are as small as a header, and each costs a call in every later stage.
+  let [parts, size]: [Uint8Array[], number] = [[], 0];
+  for await (const part of readable as unknown as ByteStream) {
+    parts.push(part);
+    size += part.length;
+    if (size < CHUNK_BYTES) continue;
+    yield Buffer.concat(parts);
+    [parts, size] = [[], 0];
+  }
+  yield Buffer.concat(parts);
+}
+
+/** The fastest level: it shrinks packages to a third, and higher ones take several times as long for a tenth less. */
+export const gzipped = (content: ByteStream): ByteStream =>
+  transformed(content, createGzip({ level: 1, chunkSize: CHUNK_BYTES }));
+
+/** An error of the content or of the transform is thrown to the reader. */
+export const transformed = (content: ByteStream, transform: Duplex): ByteStream =>
+  pipeline(Readable.from(content, { objectMode: false }), transform, () => undefined);
+
+async function addAll(tar: TarPackController, entries: LayerEntries, onShare?: (share: number) => void): Promise<void> {
+  const folders = new Set(["."]);
+  const addFolder = async (name: string): Promise<void> => {
+    if (folders.has(name)) return;
+    folders.add(name);
+    await addFolder(posix.dirname(name));
+    await tar.add({ name: `${name}/`, type: "directory", size: 0, mode: 0o755, mtime }).close();
+  };
+  const total = [...entries.values()].reduce((sum, entry) => sum + sizeOf(entry), 0);
+  let done = 0;
+  for (const [name, entry] of [...entries].sort(([a], [b]) => (a < b ? -1 : 1))) {
+    await addFolder(posix.dirname(name));
+    if ("link" in entry) {
+      await tar.add({ name, type: "symlink", linkname: entry.link, size: 0, mode: 0o777, mtime }).close();
+      continue;
+    }
+    const open = (start: Uint8Array) =>
+      tar.add({ name, type: "file", size: sizeOf(entry), mode: modeOf(start), mtime }).getWriter();
+    let writer: ReturnType<typeof open> | undefined;
+    for await (const part of await partsOf(entry)) {
+      writer ??= open(part);
+      await writer.write(part);
+      done += part.length;
+      onShare?.(done / Math.max(1, total));
+    }
+    await (writer ?? open(new Uint8Array())).close();
+  }
+  tar.finalize();
+}
+
+const sizeOf = (entry: LayerEntry): number =>
+  "size" in entry ? entry.size : "bytes" in entry ? entry.bytes.length : 0;
+
+async function partsOf(entry: SourceFile | { readonly bytes: Uint8Array }): Promise<ByteStream | Uint8Array[]> {
+  if ("bytes" in entry) return [entry.bytes];
+  return entry.size <= CHUNK_BYTES ? [await readFile(entry.path)] : fileStream(entry.path);
+}
+
+/** Programs and scripts are recognized by their content, because Windows has no permission bits. */
+const modeOf = (start: Uint8Array): number =>
+  /^(2321|7f454c46)/.test(Buffer.from(start.subarray(0, 4)).toString("hex")) ? 0o755 : 0o644;

@@ -1,0 +1,54 @@
+import type { BuildOptions } from "../scripts/program.ts";
+import type { ImagePlatform } from "./image.ts";
+import type { PublishImageOptions } from "./publish.ts";
+
+/** What makes a program a container program, and what its tasks get. Memory, time and output are limits of the job. */
+export interface ContainerOptions
+  extends Pick<BuildOptions, "files" | "requirements" | "onModules" | "onNotice" | "onProgress"> {
+  /** Builds an image from a Python script and its requirements. */
+  readonly native?: boolean | undefined;
+  /** Runs a saved image: an OCI layout or a `docker save` archive. `true` says that the program's path is that image. */
+  readonly image?: string | boolean | undefined;
+  /** With `image`: replaces the image's entry point and command. A task's arguments follow it. */
+  readonly command?: readonly string[] | undefined;
+  /** With `native`: a saved image with Python, in place of the base from conda-forge. */
+  readonly base?: string | undefined;
+  /** With `native`: the Python version, such as "3.13". Default: 3.12 if `requires-python` allows it. */
+  readonly python?: string | undefined;
+  /** Default: that of the saved image, or else linux/amd64. */
+  readonly platform?: ImagePlatform | undefined;
+  /** CPU threads of one task. Default 1. */
+  readonly threads?: number | undefined;
+  /** GPUs of one task. Default 0, or 1 with `gpuMemory`. */
+  readonly gpus?: number | undefined;
+  /** Least bytes of memory of each GPU. */
+  readonly gpuMemory?: number | undefined;
+  /** Bytes of scratch space of one task. Default 1 GiB. */
+  readonly disk?: number | undefined;
+}
+
+export interface ContainerBuildOptions extends ContainerOptions, PublishImageOptions {}
+
+const CONTAINER_OPTIONS = [
+  "native",
+  "image",
+  "command",
+  "base",
+  "python",
+  "platform",
+  "threads",
+  "gpus",
+  "gpuMemory",
+  "disk",
+  "files",
+  "requirements",
+] as const;
+
+/** The names of the container options that are set. */
+export const containerOptionsIn = (options: ContainerOptions): string[] =>
+  CONTAINER_OPTIONS.filter((name) => options[name] !== undefined && options[name] !== false);
+
+export const withoutContainerOptions = <T extends ContainerOptions>(options: T): T => ({
+  ...options,
+  ...Object.fromEntries(CONTAINER_OPTIONS.map((name) => [name, undefined])),
+});

@@ -1,0 +1,96 @@
+import { basename, resolve } from "node:path";
+import { fileURLToPath } from "node:url";
+import { failure } from "../../errors/failure.ts";
+import type { NamedProgram } from "../../requester/plan/program.ts";
+import { type ContainerProgram, encodeContainerProgram, RESOURCE_RANGES } from "../../runtimes/container-program.ts";
+import { withLayers } from "./compose.ts";
+import { dataLayer } from "./data-layer.ts";
+import type { LocalImage } from "./image.ts";
+import type { ContainerBuildOptions } from "./options.ts";
+import { describeImage, publishImage } from "./publish.ts";
+import { configOf, readImage } from "./read.ts";
+
+const DEFAULT_DISK_BYTES = 2 ** 30;
+/** Threads count as processes, and libraries start several pools of them. */
+const PROCESSES = { least: 256, perThread: 16 } as const;
+
+const invalid = (message: string, hint: string): Error => failure("ARGUMENT_INVALID", message, { hint });
+
+/**
+ * Makes a container program of a Python script, or of a saved image. It needs no container engine and uploads nothing: the image
+ * is stored when a job is prepared.
+ *
+ * @param place The script, or with `image: true` the image. Undefined if `image` is a path.
+ * @throws ConunError `ARGUMENT_INVALID`, `PROGRAM_UNREADABLE`, `FILES_UNREADABLE`, `REQUIREMENTS_UNMET`, `PACKAGE_MISSING`,
+ *   `IMAGE_BUILD_FAILED`, `IMAGE_INVALID`, `CACHE_UNWRITABLE`.
+ *
+ * @example
+ * const program = await buildContainerProgram("classify.py", { files: "weights", threads: 4 });
+ * const job = await conun.map(program, photos, { pool: "lab" });
+ */
+export async function buildContainerProgram(
+  place: string | undefined,
+  options: ContainerBuildOptions = {},
+): Promise<Required<NamedProgram>> {
+  const { blobKey, command = [], image: saved, onProgress, signal } = options;
+  const resources = resourcesOf(options);
+  const path = pathOf(place, options);
+  const image = saved
+    ? await savedImage(path, options)
+    : await (await import("./python.ts")).buildPythonImage(path, { ...options, gpus: resources.gpus });
+  const stored = await describeImage(image, { blobKey, onProgress, signal });
+  const program = { kind: "conun/container", version: 1, ...stored, environment: {} } as const;
+  return {
+    name: basename(resolve(path)),
+    bytes: encodeContainerProgram({ ...program, command: [...command], ...resources }),
+    async publish(storage, { private: isPrivate, signal } = {}) {
+      if (isPrivate && blobKey === undefined) {
+        const hint = "Build it with `conun.buildContainer(path, { private: true })`.";
+        throw invalid("The image of a private job must be encrypted, and this one is not.", hint);
+      }
+      const published = await publishImage(image, storage, { blobKey, onProgress, signal });
+      if (JSON.stringify(published) === JSON.stringify(stored)) return;
+      throw failure("IMAGE_INVALID", "The storage gave the image other CIDs than expected.", { hint: "Try again." });
+    },
+  };
+}
+
+function pathOf(place: string | undefined, { base, command = [], image, native }: ContainerBuildOptions): string {
+  if (image && (native || base !== undefined || (image !== true && place !== undefined && place !== image))) {
+    throw invalid(
+      "An image runs its own command, not a script.",
+      "To run a Python script in it, use --native --base IMAGE.",
+    );
+  }
+  if (!image && command.length > 0) throw invalid("A command needs an image.", "Name one with --image.");
+  const path = typeof image === "string" ? image : place;
+  if (!path) throw invalid("There is neither a script nor an image.", "Name one of them.");
+  return path.startsWith("file:") ? fileURLToPath(path) : path;
+}
+
+function resourcesOf(
+  options: ContainerBuildOptions,
+): Pick<ContainerProgram, "threads" | "processes" | "diskBytes" | "gpus" | "gpuMemoryBytes"> {
+  const { threads = 1, gpuMemory = 0, gpus = gpuMemory > 0 ? 1 : 0, disk = DEFAULT_DISK_BYTES } = options;
+  for (const [name, value, [least, most]] of [
+    ["threads", threads, RESOURCE_RANGES.threads],
+    ["gpus", gpus, RESOURCE_RANGES.gpus],
+    ["gpuMemory", gpuMemory, gpus === 0 ? [0, 0] : RESOURCE_RANGES.gpuMemoryBytes],
+    ["disk", disk, RESOURCE_RANGES.diskBytes],
+  ] as const) {
+    if (Number.isInteger(value) && value >= least && value <= most) continue;
+    throw invalid(`${name}: ${value} is not a whole number from ${least} to ${most}.`, "Correct it.");
+  }
+  const processes = PROCESSES.least + PROCESSES.perThread * threads;
+  return { threads, processes, diskBytes: disk, gpus, gpuMemoryBytes: gpuMemory };
+}
+
+async function savedImage(path: string, options: ContainerBuildOptions): Promise<LocalImage> {
+  const { blobKey, command = [], files } = options;
+  const image = await readImage(path, options);
+  const { config } = await configOf(image.config);
+  if ([command, config?.Entrypoint ?? [], config?.Cmd ?? []].flat().length === 0) {
+    throw invalid(`The image ${path} has no command.`, "Give one: after -- on the command line, or as `command`.");
+  }
+  return files === undefined ? image : withLayers(image, [await dataLayer(files, blobKey === undefined, options)]);
+}

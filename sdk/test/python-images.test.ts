@@ -1,0 +1,202 @@
+import { createHash } from "node:crypto";
+import { mkdirSync, symlinkSync, utimesSync, writeFileSync } from "node:fs";
+import { dirname, join } from "node:path";
+import { buffer } from "node:stream/consumers";
+import { gunzipSync } from "node:zlib";
+import { expect } from "chai";
+import { packTar, unpackTar } from "modern-tar";
+import { inspectBase } from "../src/node/images/base.ts";
+import { pythonVersionOf, readEnvironment } from "../src/node/images/environment.ts";
+import { buildContainerProgram } from "../src/node/images/program.ts";
+import { buildPythonImage } from "../src/node/images/python.ts";
+import { configOf, readImage } from "../src/node/images/read.ts";
+import { indexVariables } from "../src/node/images/uv.ts";
+import { decodeContainerProgram } from "../src/runtimes/container-program.ts";
+import { httpStorage } from "../src/storage/http/http-storage.ts";
+import { Bench, noise } from "./storage/helpers.ts";
+import { Layout, refusal } from "./support/images.ts";
+
+const bench = new Bench();
+const environment = { ...process.env };
+before(() => {
+  Object.assign(process.env, { XDG_CACHE_HOME: bench.folder(), MAMBA_EXE: join(bench.folder(), "micromamba") });
+});
+after(async () => {
+  for (const name of ["XDG_CACHE_HOME", "MAMBA_EXE"]) delete process.env[name];
+  Object.assign(process.env, environment);
+  await bench.clean();
+});
+
+function folderOf(files: Record<string, string | Uint8Array>) {
+  const folder = bench.folder();
+  for (const [name, content] of Object.entries(files)) {
+    mkdirSync(dirname(join(folder, name)), { recursive: true });
+    writeFileSync(join(folder, name), content);
+  }
+  return folder;
+}
+const scriptOf = (text: string, beside = {}) => join(folderOf({ "main.py": text, ...beside }), "main.py");
+const header = (...lines: string[]) => ["# /// script", ...lines.map((line) => `# ${line}`), "# ///", ""].join("\n");
+const metadata = (name: string, version: string, folder = "usr/local/lib/python3.11/site-packages") => ({
+  [`${folder}/${name}-${version}.dist-info/METADATA`]: `Name: ${name}\nVersion: ${version}\n\nVersion: 0`,
+});
+
+/** An image whose layers have these files. */
+async function baseOf(...layers: Record<string, string>[]) {
+  const tars = layers.map((files) =>
+    packTar(Object.entries(files).map(([name, body]) => ({ header: { name, size: body.length }, body }))),
+  );
+  const layout = new Layout(bench);
+  return layout.index(layout.image(await Promise.all(tars)));
+}
+const python311 = () => baseOf({ "usr/local/bin/python3.11": "", ...metadata("numpy", "2.1") });
+
+describe("Python images: what a script declares", () => {
+  const versionFor = async (specifier: string, given?: string) =>
+    pythonVersionOf(
+      await readEnvironment({ path: "a.py", header: `requires-python = "${specifier}"`, isImplicit: false }),
+      given,
+    );
+
+  it("selects a Python version that requires-python allows", async () => {
+    const chosen = {
+      ...{ ">=3.9": "3.12", ">=3.13": "3.13", ">3.12": "3.12", "<3.12": "3.11", "==3.10.*": "3.10", "~=3.10": "3.12" },
+      ...{ "~=3.11.4": "3.11", ">=3.10, !=3.12.*, <3.13": "3.11", "==3.14": "3.14", "<=3.9.7": "3.9" },
+    };
+    for (const [specifier, version] of Object.entries(chosen))
+      expect(await versionFor(specifier), specifier).to.equal(version);
+    expect(await versionFor(">=3.9", "3.14")).to.equal("3.14");
+    expect(await refusal(versionFor(">=3.13", "3.11"))).to.include("requires Python >=3.13");
+    expect(await refusal(versionFor(">=4"))).to.include("requires Python >=4");
+  });
+
+  it("is refused if it is invalid, or names another channel or an option of micromamba", async () => {
+    const cases = [
+      ["dependencies = [", "is invalid"],
+      ['requires-python = "new"', "not a version specifier"],
+      ['dependencies = ["--index-url=x"]', "not a requirement"],
+      ['tool.conun.conda = ["bioconda::bwa"]', "not a package of conda-forge"],
+      ['tool.conun.conda = ["--file=x"]', "not a package of conda-forge"],
+      ['tool.conun.comda = ["ffmpeg"]', "only the keys conda and cuda"],
+    ] as const;
+    for (const [line, words] of cases) {
+      expect(await refusal(buildContainerProgram(scriptOf(header(line)))))
+        .to.match(/^IMAGE_BUILD_FAILED/)
+        .and.include(words);
+    }
+  });
+
+  it("needs micromamba unless there is a base", async () => {
+    const error = await buildContainerProgram(scriptOf("print(1)")).catch((reason) => reason);
+    expect(error.message).to.include("needs micromamba");
+    expect(error.hint).to.match(/^Install it .* --base/);
+  });
+
+  it("passes pip's index to uv, unless uv has its own", () => {
+    const pip = { PIP_CONFIG_FILE: "/dev/null", PIP_INDEX_URL: "https://me:a%40b@index.example/simple" };
+    expect(indexVariables(pip)).to.deep.equal({ UV_DEFAULT_INDEX: "https://me:a%40b@index.example/simple/" });
+    expect(indexVariables({ ...pip, UV_DEFAULT_INDEX: "https://own.example" })).to.deep.equal({});
+    expect(indexVariables({ PIP_CONFIG_FILE: "/dev/null" })).to.deep.equal({});
+  });
+});
+
+describe("Python images: on a base image", () => {
+  it("finds the first Python on the PATH, and the packages that no upper layer removed", async () => {
+    const path = await baseOf(
+      { "usr/bin/python3.13": "", ...metadata("other", "1", "usr/lib/python3.13/site-packages") },
+      { "usr/local/bin/python3.1": "", "usr/local/bin/python3.11": "", ...metadata("NumPy", "1.0") },
+      { "usr/local/lib/python3.11/site-packages/.wh.NumPy-1.0.dist-info": "", ...metadata("NumPy", "2.1") },
+    );
+    expect(await inspectBase(await readImage(path), {})).to.deep.include({
+      ...{ python: "/usr/local/bin/python3.11", version: "3.11", libc: "manylinux_2_28" },
+      distributions: [{ name: "numpy", version: "2.1", extras: [] }],
+    });
+  });
+
+  it("adds the files and the script with only the modules that it imports", async () => {
+    const text = `${header('dependencies = ["NumPy", "conun"]')}from lab import tools`;
+    const script = scriptOf(text, { "lab/tools.py": "", "unrelated.py": "" });
+    const files = folderOf({ "deep/run.sh": "#!/bin/sh", empty: "", large: noise(2 ** 21 + 1, 1) });
+    symlinkSync("empty", join(files, "linked"));
+    const { config, layers } = await buildPythonImage(script, { base: await python311(), files });
+    const [, data, app] = await Promise.all(layers.map((layer) => buffer(layer.open())));
+    const tars = [data as Buffer, gunzipSync(app as Buffer)];
+    const entries = (await Promise.all(tars.map((tar) => unpackTar(tar)))).flat();
+    expect(entries.map(({ header }) => `${header.name} ${header.mode?.toString(8)}`)).to.deep.equal([
+      ...["data/ 755", "data/deep/ 755", "data/deep/run.sh 755", "data/empty 644", "data/large 644", "data/linked 644"],
+      ...["app/ 755", "app/lab/ 755", "app/lab/tools.py 644", "app/main.py 644"],
+      ...["opt/ 755", "opt/conun/ 755", "opt/conun/sitecustomize.py 644"],
+    ]);
+    expect(Buffer.compare(entries[4]?.data as Uint8Array, noise(2 ** 21 + 1, 1))).to.equal(0);
+    const parsed = await configOf(config);
+    expect(parsed.config?.Cmd).to.deep.equal(["/usr/local/bin/python3.11", "/app/main.py"]);
+    expect(parsed.rootfs.diff_ids.slice(1)).to.deep.equal(
+      tars.map((tar) => `sha256:${createHash("sha256").update(tar).digest("hex")}`),
+    );
+  });
+
+  it("gives the same program for the same content, and notices a file that keeps its size and time", async () => {
+    const base = await python311();
+    const build = async (files: string) => (await buildContainerProgram(scriptOf("print(1)"), { base, files })).bytes;
+    const files = folderOf({ weights: "old" });
+    utimesSync(join(files, "weights"), 5, 5);
+    const first = await build(files);
+    expect(await build(folderOf({ weights: "old" }))).to.deep.equal(first);
+    writeFileSync(join(files, "weights"), "new");
+    utimesSync(join(files, "weights"), 5, 5);
+    expect(await build(files)).to.not.deep.equal(first);
+  });
+
+  it("uploads under 100 KB after an edit of the script, and refuses files that changed since the build", async () => {
+    const { url } = await bench.service();
+    let sent = 0;
+    const storage = httpStorage({
+      url,
+      fetch: (address, init) => {
+        sent += (init?.body as Uint8Array | undefined)?.length ?? 0;
+        return fetch(address, init);
+      },
+    });
+    const options = { base: await python311(), files: folderOf({ weights: noise(2 ** 21, 2) }) };
+    await (await buildContainerProgram(scriptOf("print(1)"), options)).publish(storage);
+    expect(sent).to.be.above(2 ** 21);
+    sent = 0;
+    const edited = await buildContainerProgram(scriptOf("print(2)"), options);
+    await edited.publish(storage);
+    expect(sent).to.be.within(1, 100_000);
+    expect(await refusal(edited.publish(storage, { private: true }))).to.include("must be encrypted");
+
+    const files = folderOf({ weights: "old" });
+    const stale = await buildContainerProgram(scriptOf("print(1)"), { ...options, files });
+    for (const content of ["new", "longer"]) {
+      writeFileSync(join(files, "weights"), content);
+      expect(await refusal(stale.publish(storage))).to.match(/^(IMAGE_INVALID|FILES_UNREADABLE)/);
+    }
+  });
+
+  it("refuses options that contradict each other or the image", async () => {
+    const [base, script] = [await python311(), scriptOf("print(1)")];
+    const cases = {
+      "no Python 3 on its PATH": [script, { base: await baseOf({ "bin/sh": "" }) }],
+      "has Python 3.11": [script, { base, python: "3.12" }],
+      "requires Python >=3.12": [scriptOf(header('requires-python = ">=3.12"')), { base }],
+      "cannot be added to a base": [scriptOf(header('tool.conun.conda = ["ffmpeg"]')), { base }],
+      "not a Python script": ["main.js", { base }],
+      "not a script": [script, { image: base }],
+      "needs an image": [script, { base, command: ["sh"] }],
+      "has no command": [undefined, { image: base }],
+      "threads: 0": [script, { base, threads: 0 }],
+      "gpuMemory: 5": [script, { base, gpus: 0, gpuMemory: 5 }],
+    } as const;
+    for (const [words, [place, options]] of Object.entries(cases)) {
+      expect(await refusal(buildContainerProgram(place, options))).to.include(words);
+    }
+  });
+
+  it("runs a saved image with a command, files and resources", async () => {
+    const options = { image: true, command: ["cat"], files: folderOf({ a: "a" }), threads: 4, gpuMemory: 2 ** 30 };
+    const program = decodeContainerProgram((await buildContainerProgram(await python311(), options)).bytes);
+    expect(program).to.deep.include({ command: ["cat"], threads: 4, gpus: 1, gpuMemoryBytes: 2 ** 30 });
+    expect(program.layers).to.have.length(2);
+  });
+});
