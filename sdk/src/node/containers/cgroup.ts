@@ -1,0 +1,88 @@
+import { type FSWatcher, readFileSync, watch } from "node:fs";
+import { basename, dirname, join } from "node:path";
+
+const ROOT = "/sys/fs/cgroup";
+
+/** A file's text; empty once the process or the group is gone. */
+function read(...path: string[]): string {
+  try {
+    return readFileSync(join(...path), "utf8");
+  } catch {
+    return "";
+  }
+}
+
+/** The value after `key` in a file of counters, or the file's only value. NaN if there is none. */
+function counter(folder: string, file: string, key?: string): number {
+  const text = read(folder, file);
+  return Number.parseInt(key === undefined ? text : (new RegExp(`^${key} (\\d+)`, "m").exec(text)?.[1] ?? ""), 10);
+}
+
+/** What the kernel counts for one container, under cgroup v1 or v2. */
+export class Cgroup {
+  readonly #isUnified: boolean;
+  readonly #memory: string;
+  readonly #cpu: string;
+  /** The container's own group first. crun nests it in a systemd scope, and either may count a refused process. */
+  readonly #pids: readonly [string, ...string[]];
+
+  private constructor(isUnified: boolean, memory: string, cpu: string, pids: string) {
+    const outer = (folder: string): string => (basename(folder) === "container" ? dirname(folder) : folder);
+    this.#isUnified = isUnified;
+    this.#memory = outer(memory);
+    this.#cpu = outer(cpu);
+    this.#pids = [pids, outer(pids)];
+  }
+
+  /** The group of a container's process; undefined if it has none of its own, or has ended. */
+  static of(pid: number): Cgroup | undefined {
+    return Cgroup.parse(read(`/proc/${pid}/cgroup`));
+  }
+
+  /** @param text The content of /proc/PID/cgroup. */
+  static parse(text: string, root: string = ROOT): Cgroup | undefined {
+    const folders = new Map<string, string>();
+    for (const [, controllers = "", path = ""] of text.matchAll(/^\d+:([^:]*):(.*\/libpod-[0-9a-f]{64}.*)$/gm)) {
+      for (const controller of controllers.split(",")) folders.set(controller, join(root, controllers, path));
+    }
+    const isUnified = !/[:,]memory[:,]/.test(text);
+    const [memory, cpu, pids] = ["memory", "cpuacct", "pids"].map((name) => folders.get(isUnified ? "" : name));
+    return memory && cpu && pids ? new Cgroup(isUnified, memory, cpu, pids) : undefined;
+  }
+
+  /** Which limit the kernel has enforced, or `host` if it killed a process because the whole machine lacked memory. */
+  exceeded(): "memory" | "process" | "host" | undefined {
+    const memory = this.#memory;
+    if (counter(memory, this.#isUnified ? "memory.events" : "memory.oom_control", "oom_kill") > 0) {
+      const isBelowLimit = this.#isUnified
+        ? counter(memory, "memory.events", "oom") === 0
+        : counter(memory, "memory.max_usage_in_bytes") < 0.9 * counter(memory, "memory.limit_in_bytes");
+      return isBelowLimit ? "host" : "memory";
+    }
+    return this.#pids.some((folder) => counter(folder, "pids.events", "max") > 0) ? "process" : undefined;
+  }
+
+  /** The counters vanish with the container, so polling alone would miss a task that ends right after an event. */
+  watch(onChange: () => void): FSWatcher[] {
+    const files = [...new Set(this.#pids)].map((folder) => join(folder, "pids.events"));
+    if (this.#isUnified) files.push(join(this.#memory, "memory.events"));
+    return files.flatMap((file) => {
+      try {
+        return [watch(file, onChange).on("error", () => undefined)];
+      } catch {
+        return [];
+      }
+    });
+  }
+
+  /** NaN once the group is gone. */
+  cpuSeconds(): number {
+    return this.#isUnified
+      ? counter(this.#cpu, "cpu.stat", "usage_usec") / 1e6
+      : counter(this.#cpu, "cpuacct.usage") / 1e9;
+  }
+
+  pids(): string[] {
+    return read(this.#pids[0], "cgroup.procs").match(/\d+/g) ?? [];
+  }
+}

@@ -1,0 +1,51 @@
+// Folders that a task has written to. Their depth and permissions are the task's choice, so coreutils walk them.
+import { chmod, mkdir, readdir, stat, statfs } from "node:fs/promises";
+import { execute, isRoot } from "./host.ts";
+
+/** Below this much free space, a task's failure may be the machine's. */
+const MIN_FREE_BYTES = 128 * 2 ** 20;
+
+/** Creates a folder in which the container's user can write. Its parent keeps other users of the machine out. */
+export async function createMountFolder(path: string): Promise<void> {
+  await mkdir(path, { recursive: true });
+  await chmod(path, 0o777);
+}
+
+/** Restores this user's access to everything in a folder that no container uses any more. It follows no links. */
+export async function restoreAccess(path: string): Promise<void> {
+  if (!isRoot()) await execute("chmod", ["-R", "u+rwX", "--", path]).catch(() => undefined);
+}
+
+export async function removeFolder(path: string): Promise<void> {
+  await restoreAccess(path);
+  await execute("rm", ["-rf", "--", path]);
+}
+
+/** The disk space that folders occupy. It follows no links. */
+export async function usedBytes(folders: readonly string[]): Promise<number> {
+  // du fails if a file disappears meanwhile, but still prints its totals.
+  const stdout = await execute("du", ["-skc", "--", ...folders], { maxBuffer: 2 ** 26 }).then(
+    (result) => result.stdout,
+    (error: { stdout?: string }) => error.stdout ?? "",
+  );
+  const total = Number.parseInt(stdout.trimEnd().split("\n").at(-1) ?? "", 10);
+  if (Number.isNaN(total)) throw new Error(`du cannot measure ${folders.join(", ")}.`);
+  return total * 1024;
+}
+
+/** The space of deleted files that processes hold open, such as Python's temporary files, on the device of `input`. */
+export async function deletedBytes(pids: readonly string[], input: { dev: number; ino: number }): Promise<number> {
+  const sizes = new Map<number, number>();
+  for (const pid of pids) {
+    for (const descriptor of await readdir(`/proc/${pid}/fd`).catch(() => [])) {
+      const file = await stat(`/proc/${pid}/fd/${descriptor}`).catch(() => undefined);
+      if (file?.nlink === 0 && file.dev === input.dev && file.ino !== input.ino) sizes.set(file.ino, file.blocks * 512);
+    }
+  }
+  return [...sizes.values()].reduce((sum, size) => sum + size, 0);
+}
+
+export async function isDiskFull(path: string): Promise<boolean> {
+  const { bavail, bsize } = await statfs(path);
+  return bavail * bsize < MIN_FREE_BYTES;
+}

@@ -1,0 +1,169 @@
+import { type ChildProcess, type StdioOptions, spawn } from "node:child_process";
+import { existsSync } from "node:fs";
+import { lstat, mkdir } from "node:fs/promises";
+import { homedir, tmpdir } from "node:os";
+import { dirname, join } from "node:path";
+import { HostFailure } from "@conun/vm";
+import { writeAtomic } from "../atomic.ts";
+import { digestOf } from "../packages/download.ts";
+import { execute, findProgram, hostPlatform, isRoot } from "./host.ts";
+
+const COMMAND_TIMEOUT_MS = 120_000;
+const IMPORT_TIMEOUT_MS = 3_600_000;
+
+/** Replaces the machine's containers.conf, which could add volumes, devices or variables to every container. */
+const CONFIGURATION = `[containers]
+base_hosts_file = "none"
+host_containers_internal_ip = "none"
+`;
+/** Images come only from layouts whose digests have been checked. */
+const POLICY = { default: [{ type: "reject" }], transports: { oci: { "": [{ type: "insecureAcceptAnything" }] } } };
+
+/** The path of Podman: the given path or name, or else `podman` on the search path. */
+export const findPodman = (setting: string = "podman"): string | undefined => findProgram(setting);
+
+export interface PodmanOptions {
+  /** Holds images, running tasks and checkpoints. It is created if needed, and several processes may share it. */
+  readonly directory: string;
+  /** Path of Podman. Default: `podman` on the search path. */
+  readonly podman?: string | undefined;
+  /** Folders with CDI specifications. Default: /etc/cdi and /var/run/cdi. */
+  readonly cdiDirectories?: readonly string[] | undefined;
+}
+
+/** The Podman command, with a store and a configuration of its own. */
+export class Podman {
+  readonly #path: string;
+  readonly #flags: readonly string[];
+  readonly #env: NodeJS.ProcessEnv;
+  readonly #directory: string;
+
+  private constructor(path: string, flags: readonly string[], env: NodeJS.ProcessEnv, directory: string) {
+    this.#path = path;
+    this.#flags = flags;
+    this.#env = env;
+    this.#directory = directory;
+  }
+
+  /** @throws HostFailure if this machine has no Podman that can use the directory, which must be absolute. */
+  static async open({ directory, podman, cdiDirectories = [] }: PodmanOptions): Promise<Podman> {
+    if (hostPlatform() === undefined)
+      throw new Unavailable("Containers need Linux on x64 or arm64.", "Use such a machine.");
+    const path = findPodman(podman);
+    if (path === undefined) {
+      const where = podman === undefined ? "on the search path" : `at ${podman}`;
+      throw new Unavailable(
+        `Podman is not ${where}.`,
+        "Install Podman 5, or set the path of the one that is installed.",
+      );
+    }
+    if (/[:,]/.test(directory)) {
+      throw new Unavailable(`Podman cannot use ${directory}.`, "Choose a folder whose path has no colon and no comma.");
+    }
+    const PATH = [dirname(path), process.env.PATH, "/usr/bin:/usr/sbin:/bin:/sbin"].filter(Boolean).join(":");
+    const isUnified = existsSync("/sys/fs/cgroup/cgroup.controllers");
+    // crun starts faster, but refuses hybrid cgroups.
+    const runtime = (isUnified ? ["crun", "runc"] : ["runc", "crun"])
+      .map((name) => findProgram(name, PATH))
+      .find(Boolean);
+    if (runtime === undefined) throw new Unavailable("Podman has no OCI runtime.", "Install crun or runc.");
+
+    const session = isRoot()
+      ? undefined
+      : [process.env.XDG_RUNTIME_DIR, `/run/user/${process.getuid?.()}`].find(exists);
+    const hasSystemd = exists("/run/systemd/system") && (isRoot() || exists(session && join(session, "bus")));
+    const state = await stateFolder(isRoot() ? "/run" : (session ?? tmpdir()), directory);
+    await writeAtomic(join(directory, "containers.conf"), CONFIGURATION, { flush: false });
+    await writeAtomic(join(directory, "policy.json"), JSON.stringify(POLICY), { flush: false });
+    const flags = [
+      `--root=${join(directory, "store")}`,
+      `--runroot=${state}`,
+      `--tmpdir=${join(state, "libpod")}`,
+      "--transient-store",
+      "--storage-driver=overlay",
+      "--storage-opt=overlay.skip_mount_home=true",
+      `--runtime=${runtime}`,
+      `--cgroup-manager=${isUnified && hasSystemd ? "systemd" : "cgroupfs"}`,
+      "--events-backend=none",
+      "--default-mounts-file=/dev/null",
+      "--log-level=error",
+      ...cdiDirectories.map((folder) => `--cdi-spec-dir=${folder}`),
+    ];
+    const env = {
+      PATH,
+      HOME: homedir(),
+      XDG_RUNTIME_DIR: session,
+      DBUS_SESSION_BUS_ADDRESS: session && hasSystemd ? `unix:path=${join(session, "bus")}` : undefined,
+      CONTAINERS_CONF: join(directory, "containers.conf"),
+    };
+    return new Podman(path, flags, env, directory);
+  }
+
+  /** Runs a command to its end and returns its output. @throws HostFailure */
+  async call(
+    args: readonly string[],
+    timeout: number = COMMAND_TIMEOUT_MS,
+    more: NodeJS.ProcessEnv = {},
+  ): Promise<string> {
+    try {
+      const options = { env: { ...this.#env, ...more }, cwd: this.#directory, timeout, killSignal: "SIGKILL" } as const;
+      return (await execute(this.#path, [...this.#flags, ...args], options)).stdout;
+    } catch (cause) {
+      const { stderr, code, signal } = cause as { stderr?: string; code?: unknown; signal?: string };
+      const why = stderr?.trim().slice(-1000) || String(code ?? signal);
+      throw new HostFailure("host-broken", `podman ${args[0]} failed: ${why}`, { cause });
+    }
+  }
+
+  /** Imports an OCI layout. The files of layers that the store has may be missing. */
+  async import(layout: string, name: string): Promise<void> {
+    const policy = `--signature-policy=${join(this.#directory, "policy.json")}`;
+    await this.call(["pull", "--quiet", policy, `oci:${layout}:${name}`], IMPORT_TIMEOUT_MS, { TMPDIR: layout });
+  }
+
+  /** Removes containers, also running and paused ones. */
+  async remove(...names: string[]): Promise<void> {
+    await this.call(removal(names));
+  }
+
+  /**
+   * Starts `podman run` for the container `name`, with a guard process that removes the container if this process dies.
+   * Both have their own process group, so that Ctrl-C reaches only this process.
+   */
+  start(name: string, args: readonly string[], cwd: string, stdio: StdioOptions): ChildProcess {
+    const options = { env: this.#env, cwd, detached: true };
+    const client = spawn(this.#path, [...this.#flags, "run", `--name=${name}`, ...args], { ...options, stdio });
+    if (client.pid === undefined) return client;
+    // `read` returns when this process's end of the pipe closes. The container may not exist yet, hence the retries.
+    const script = `read _; for _ in 1 2 3 4 5 6 7 8; do "$@"; kill -0 ${client.pid} || exit; sleep 2; done`;
+    const command = ["-c", script, "conun-container-guard", this.#path, ...this.#flags, ...removal([name])];
+    const guard = spawn("/bin/sh", command, { ...options, stdio: ["pipe", "ignore", "ignore"] });
+    guard.on("error", (error) => client.emit("error", error));
+    client.once("exit", () => guard.kill("SIGKILL"));
+    return client;
+  }
+}
+
+/** This machine cannot run containers at all. */
+export class Unavailable extends HostFailure {
+  readonly problem: string;
+  readonly fix: string;
+
+  constructor(problem: string, fix: string) {
+    super("host-broken", `${problem} ${fix}`);
+    this.problem = problem;
+    this.fix = fix;
+  }
+}
+
+const removal = (names: readonly string[]): string[] => ["rm", "--force", "--time=0", "--ignore", ...names];
+
+const exists = (path: string | undefined): boolean => path !== undefined && existsSync(path);
+
+/** Podman's state must not survive a reboot, and its path must be short. */
+async function stateFolder(parent: string, directory: string): Promise<string> {
+  const folder = join(parent, `conun-${digestOf(directory).slice(0, 16)}`);
+  await mkdir(folder, { recursive: true, mode: 0o700 });
+  if ((await lstat(folder)).uid === process.getuid?.()) return folder;
+  throw new Unavailable(`${folder} belongs to another user.`, "Remove it.");
+}

@@ -1,0 +1,91 @@
+import { readFileSync } from "node:fs";
+import { isRoot } from "./host.ts";
+
+/** The OCI runtime itself needs this much to start a container. */
+const MIN_MEMORY_BYTES = 32 * 2 ** 20;
+const MIN_PROCESSES = 16;
+const MAX_OPEN_FILES = 65_536;
+/** Podman's own time-out counts paused time. It ends a container whose worker and guard process were both killed. */
+const MAX_PAUSED_SECONDS = 86_400;
+
+export interface ContainerLimits {
+  readonly seconds: number;
+  readonly memoryBytes: number;
+  readonly outputBytes: number;
+  readonly diskBytes: number;
+  readonly processes: number;
+  readonly threads: number;
+}
+
+export interface ContainerSpec {
+  /** The id of an image in the store. */
+  readonly image: string;
+  readonly command: readonly string[];
+  /** Entries of the form NAME=VALUE; a later one replaces an earlier one. */
+  readonly environment: readonly string[];
+  readonly stdin: Uint8Array;
+  readonly limits: ContainerLimits;
+  /** CDI names. */
+  readonly devices: readonly string[];
+  /** A folder that outlives the container, to be its /checkpoint. */
+  readonly checkpoint?: string | undefined;
+}
+
+/** The limits as they are enforced. */
+export const effectiveLimits = (limits: ContainerLimits): ContainerLimits => ({
+  ...limits,
+  memoryBytes: Math.max(limits.memoryBytes, MIN_MEMORY_BYTES),
+  processes: Math.max(limits.processes, MIN_PROCESSES),
+});
+
+/**
+ * The arguments of `podman run`: all of a task's isolation.
+ *
+ * @param mounts Folders of the host by their path in the container.
+ */
+export function runArguments(spec: ContainerSpec, mounts: Readonly<Record<string, string>>, pidFile: string): string[] {
+  const { seconds, memoryBytes, diskBytes, processes, threads } = spec.limits;
+  return [
+    `--pidfile=${pidFile}`,
+    "--pull=never",
+    "--interactive",
+    "--log-driver=passthrough",
+    "--sdnotify=ignore",
+    "--systemd=false",
+    "--network=none",
+    "--hostname=task",
+    // Without root, the container's root is this user, who must be able to read and delete the task's files.
+    `--user=${isRoot() ? "65534:65534" : "0:0"}`,
+    "--cap-drop=all",
+    "--security-opt=no-new-privileges",
+    "--read-only",
+    "--read-only-tmpfs=false",
+    "--ipc=none",
+    `--tmpfs=/dev/shm:rw,nosuid,nodev,mode=1777,size=${memoryBytes}`,
+    ...Object.entries(mounts).map(([target, source]) => `--volume=${source}:${target}:rw,nosuid,nodev,Z`),
+    ...spec.devices.map((device) => `--device=${device}`),
+    `--memory=${memoryBytes}`,
+    `--memory-swap=${memoryBytes}`,
+    `--cpus=${threads}`,
+    `--pids-limit=${processes}`,
+    `--timeout=${Math.min(Math.ceil(seconds) + MAX_PAUSED_SECONDS, 2 ** 31 - 1)}`,
+    // This also bounds files in /dev/shm. A file that reaches it is over the disk limit.
+    `--ulimit=fsize=${Math.max(diskBytes, memoryBytes) + 2 ** 20}`,
+    `--ulimit=nofile=${Math.min(ownLimit("open files") ?? MAX_OPEN_FILES, MAX_OPEN_FILES)}`,
+    `--ulimit=nproc=${ownLimit("processes") ?? -1}`,
+    "--ulimit=core=0",
+    "--http-proxy=false",
+    "--unsetenv-all",
+    // Podman would fill in a name without a value from its own environment.
+    ...spec.environment.filter((entry) => /^[^=\s]+=/.test(entry)).map((entry) => `--env=${entry}`),
+    "--",
+    spec.image,
+    ...spec.command,
+  ];
+}
+
+/** A hard limit of this process, which a container cannot exceed. Undefined if there is none. */
+function ownLimit(name: string): number | undefined {
+  const hard = new RegExp(`^Max ${name} +\\S+ +(\\d+)`, "m").exec(readFileSync("/proc/self/limits", "utf8"))?.[1];
+  return hard === undefined ? undefined : Number(hard);
+}

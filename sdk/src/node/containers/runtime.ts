@@ -1,0 +1,261 @@
+import { writeFile } from "node:fs/promises";
+import { join } from "node:path";
+import { HostFailure } from "@conun/vm";
+import { failure } from "../../errors/failure.ts";
+import {
+  containerProgramId,
+  containerTraits,
+  decodeContainerProgram,
+  isContainerProgram,
+} from "../../runtimes/container-program.ts";
+import type { Executable, Executed, Execution, LoadOptions, Resources, Runtime } from "../../runtimes/runtime.ts";
+import { Admission } from "./admission.ts";
+import { Container, type Finished } from "./container.ts";
+import { checkpointName, createDirectory, fetchResuming, hasCheckpoint, sweep, touch } from "./directory.ts";
+import { removeFolder } from "./folders.ts";
+import { chooseGpus, type Gpu } from "./gpus.ts";
+import { hostPlatform } from "./host.ts";
+import { hostImage } from "./host-image.ts";
+import { ImageStore } from "./image-store.ts";
+import { ownedName } from "./owned-names.ts";
+import { Podman, type PodmanOptions } from "./podman.ts";
+import type { ContainerSpec } from "./run-arguments.ts";
+import { type ContainerCheck, failedCheck, type Probe, selfTest, tryGpu } from "./self-test.ts";
+import { taskResult, unstartedResult } from "./task-result.ts";
+import { commandOf, taskSpec } from "./task-spec.ts";
+
+const DEFAULT_IMAGE_BYTES = 20 * 2 ** 30;
+const SWEEP_MS = 3_600_000;
+const INTERRUPTED = { kind: "interrupted" } as const;
+
+export interface ContainerRuntimeOptions extends PodmanOptions {
+  /** The most disk space that unpacked images keep. Default: 20 GiB. */
+  readonly maxImageBytes?: number | undefined;
+  /** The GPUs that tasks may use, from `findGpus`. Default: none. */
+  readonly gpus?: readonly Gpu[] | undefined;
+}
+
+/** Runs container programs with Podman: docs/design/containers.md. The caller schedules threads and memory. */
+export class ContainerRuntime implements Runtime {
+  readonly gpus: readonly Gpu[];
+  readonly #directory: string;
+  readonly #podman: Podman;
+  readonly #images: ImageStore;
+  readonly #admission: Admission;
+  /** The containers of tasks, and whether each has a GPU. */
+  readonly #running = new Map<Container, boolean>();
+  readonly #checkpoints = new Set<string>();
+  /** What {@link close} waits for. */
+  readonly #pending = new Set<Promise<unknown>>();
+  readonly #closing = new AbortController();
+  readonly #sweeper: NodeJS.Timeout;
+  #endedCpuSeconds = 0;
+
+  private constructor(directory: string, podman: Podman, options: ContainerRuntimeOptions) {
+    this.gpus = options.gpus ?? [];
+    this.#directory = directory;
+    this.#podman = podman;
+    this.#images = new ImageStore(podman, directory, options.maxImageBytes ?? DEFAULT_IMAGE_BYTES);
+    this.#admission = new Admission(this.gpus);
+    const renewAndSweep = () => Promise.all([...this.#checkpoints].map(touch)).then(() => sweep(directory, podman));
+    this.#sweeper = setInterval(() => this.#track(renewAndSweep()), SWEEP_MS).unref();
+  }
+
+  /** Also removes what killed processes have left. It does not run the {@link selfTest}. @throws HostFailure */
+  static async open(options: ContainerRuntimeOptions): Promise<ContainerRuntime> {
+    try {
+      const directory = await createDirectory(options.directory);
+      const podman = await Podman.open({ ...options, directory });
+      await sweep(directory, podman);
+      return new ContainerRuntime(directory, podman, options);
+    } catch (error) {
+      throw asHostFailure(error);
+    }
+  }
+
+  /** The processor time that all tasks have used so far. */
+  get cpuSeconds(): number {
+    return [...this.#running.keys()].reduce((sum, { cpuSeconds }) => sum + cpuSeconds, this.#endedCpuSeconds);
+  }
+
+  /** Whether the task with this key has saved anything in /checkpoint. */
+  hasCheckpoint(key: string): boolean {
+    return hasCheckpoint(this.#directory, key);
+  }
+
+  accepts(program: Uint8Array): boolean {
+    return isContainerProgram(program);
+  }
+
+  /** @throws ConunError `PROGRAM_REFUSED`, `IMAGE_INVALID`; StorageError; HostFailure; the signal's reason. */
+  async load(bytes: Uint8Array, options: LoadOptions): Promise<Executable> {
+    const program = decodeContainerProgram(bytes);
+    const [id, traits] = [containerProgramId(bytes), containerTraits(program)];
+    if (program.platform !== hostPlatform()) {
+      throw new HostFailure(
+        "host-broken",
+        `The image is for ${program.platform}, and this machine is ${hostPlatform()}.`,
+      );
+    }
+    if (chooseGpus(this.gpus, traits.resources) === undefined) {
+      const memory = `${Math.ceil(program.gpuMemoryBytes / 2 ** 20)} MiB`;
+      throw new HostFailure("host-broken", `This machine does not offer ${program.gpus} GPU(s) of at least ${memory}.`);
+    }
+    const signal = AbortSignal.any([this.#closing.signal, ...(options.signal ? [options.signal] : [])]);
+    signal.throwIfAborted();
+    const fetching = { ...options, signal };
+    const image = await this.#track(
+      this.#images.acquire(
+        { ...program, fetch: (blob, file) => fetchResuming(this.#directory, blob, file, fetching) },
+        signal,
+      ),
+    ).catch((error) => Promise.reject(signal.aborted ? signal.reason : asHostFailure(error)));
+    if (commandOf(program, image).length === 0) {
+      await image.release();
+      throw failure("PROGRAM_REFUSED", "The image has no command.", { hint: "Give the job a command." });
+    }
+    const run = async (task: Execution): Promise<Executed> => {
+      let spec: Omit<ContainerSpec, "devices">;
+      try {
+        spec = taskSpec(program, image, task);
+      } catch (error) {
+        return unstartedResult((error as Error).message, task.limits.outputBytes);
+      }
+      const checkpoint =
+        task.key === undefined ? undefined : join(this.#directory, "checkpoints", checkpointName(task.key, id));
+      return this.#track(this.#run({ ...spec, checkpoint }, traits.resources, task));
+    };
+    return { id, traits, run, [Symbol.dispose]: () => void this.#track(image.release()) };
+  }
+
+  /** Freezes running tasks and holds new ones back. A task with a GPU is ended, to free its memory, and runs again later. */
+  async pause(): Promise<void> {
+    this.#admission.setPaused(true);
+    await Promise.all([...this.#running].map(([container, hasGpu]) => hold(container, hasGpu)));
+  }
+
+  async resume(): Promise<void> {
+    this.#admission.setPaused(false);
+    await Promise.all([...this.#running.keys()].map((container) => container.setPaused(false)));
+  }
+
+  /** Observes the memory limit, the process limit, the missing network and a pause in real containers. */
+  selfTest(): Promise<ContainerCheck> {
+    return this.#track(selfTest(this.#podman, this.#probe));
+  }
+
+  /** Starts a container with a GPU, even while a task has it. */
+  tryGpu(gpu: Gpu): Promise<ContainerCheck> {
+    return this.#track(tryGpu(gpu, this.#probe));
+  }
+
+  /** Ends all tasks with a HostFailure and removes their containers. Their checkpoints stay. */
+  async close(): Promise<void> {
+    const reason = new HostFailure("host-killed", "The container runtime was closed.");
+    clearInterval(this.#sweeper);
+    this.#closing.abort(reason);
+    this.#admission.close(reason);
+    for (const container of this.#running.keys()) container.stop(INTERRUPTED);
+    while (this.#pending.size > 0) await Promise.allSettled(this.#pending);
+    await this.#images.idle();
+  }
+
+  #track<T>(work: Promise<T>): Promise<T> {
+    const forget = (): boolean => this.#pending.delete(work);
+    this.#pending.add(work);
+    work.then(forget, forget);
+    return work;
+  }
+
+  async #run(spec: Omit<ContainerSpec, "devices">, resources: Resources, task: Execution): Promise<Executed> {
+    // If a task runs twice at once, the second run gets a checkpoint folder that is not kept.
+    const checkpoint = spec.checkpoint && !this.#checkpoints.has(spec.checkpoint) ? spec.checkpoint : undefined;
+    if (checkpoint !== undefined) this.#checkpoints.add(checkpoint);
+    try {
+      for (;;) {
+        if (checkpoint !== undefined) await touch(checkpoint);
+        const gpus = await this.#admission.enter(resources, task.signal);
+        const result = await this.#attempt({ ...spec, checkpoint }, gpus, task);
+        if (result === undefined) continue;
+        if (checkpoint !== undefined) await removeFolder(checkpoint).catch(() => undefined);
+        return result;
+      }
+    } finally {
+      if (checkpoint !== undefined) this.#checkpoints.delete(checkpoint);
+    }
+  }
+
+  /** @returns Undefined if the container was interrupted. */
+  async #attempt(
+    spec: Omit<ContainerSpec, "devices">,
+    gpus: Gpu[],
+    { limits, signal }: Execution,
+  ): Promise<Executed | undefined> {
+    const container = this.#container({ ...spec, devices: gpus.map(({ device }) => device) });
+    const interrupt = (): void => container.stop(INTERRUPTED);
+    this.#running.set(container, gpus.length > 0);
+    signal?.addEventListener("abort", interrupt);
+    if (signal?.aborted || this.#closing.signal.aborted) interrupt();
+    if (this.#admission.isPaused) void hold(container, gpus.length > 0);
+    let result: Executed | undefined;
+    try {
+      const { ending, ...run } = await container.run();
+      if (ending.kind === "interrupted") return undefined;
+      result = await taskResult({ ...run, ending }, container.mounts["/out"], container.limits, limits.steps);
+      return result;
+    } catch (error) {
+      throw asHostFailure(error);
+    } finally {
+      signal?.removeEventListener("abort", interrupt);
+      this.#running.delete(container);
+      this.#endedCpuSeconds += container.cpuSeconds;
+      const removed = this.#track(container.remove().finally(() => this.#admission.release(gpus)));
+      // A result need not wait. Without one the container may still be writing to its checkpoint.
+      if (result === undefined) await removed.catch(() => undefined);
+    }
+  }
+
+  #container(spec: ContainerSpec): Container {
+    return new Container(this.#podman, join(this.#directory, "work", ownedName()), spec);
+  }
+
+  readonly #probe: Probe = async ({ programs, script, limits, devices = [], during }): Promise<Finished> => {
+    const source = await hostImage(programs);
+    const image = await this.#images.acquire({ ...source, fetch: (blob, file) => writeFile(file, blob.open()) });
+    const [command, environment] = [["sh", "-c", script], image.settings.Env ?? []];
+    const container = this.#container({
+      image: image.id,
+      command,
+      environment,
+      stdin: new Uint8Array(0),
+      limits,
+      devices,
+    });
+    try {
+      const watching = during?.(container).catch((error) => container.stop(asHostFailure(error) as Error));
+      return await container.run().finally(() => watching);
+    } finally {
+      await container.remove().catch(() => undefined);
+      await image.release();
+    }
+  };
+}
+
+/** Opens a runtime, runs its self-test and closes it. It never throws. */
+export async function checkContainers(options: ContainerRuntimeOptions): Promise<ContainerCheck> {
+  const check = (runtime: ContainerRuntime) => runtime.selfTest().finally(() => runtime.close());
+  return ContainerRuntime.open(options).then(check, failedCheck);
+}
+
+function hold(container: Container, hasGpu: boolean): Promise<void> {
+  if (hasGpu) container.stop(INTERRUPTED);
+  return container.setPaused(true);
+}
+
+/** Errors of the file system and of helper programs are the machine's. */
+function asHostFailure(error: unknown): unknown {
+  const isSystem = error instanceof Error && ("syscall" in error || "cmd" in error);
+  return isSystem
+    ? new HostFailure("host-broken", `The container runtime failed: ${error.message}`, { cause: error })
+    : error;
+}

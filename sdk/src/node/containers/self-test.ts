@@ -1,0 +1,139 @@
+// Podman accepts limits that it cannot enforce, so a machine is judged by what real containers do on it.
+import { readlink, writeFile } from "node:fs/promises";
+import { join } from "node:path";
+import { setTimeout as sleep } from "node:timers/promises";
+import type { Container, Finished } from "./container.ts";
+import type { Gpu } from "./gpus.ts";
+import { findProgram } from "./host.ts";
+import { type Podman, Unavailable } from "./podman.ts";
+import type { ContainerLimits } from "./run-arguments.ts";
+
+export type ContainerCheck =
+  | { readonly ok: true; readonly detail: string }
+  | { readonly ok: false; readonly cause: string; readonly fix: string };
+
+/** Runs a shell script in an image of this machine's `programs`. `during` runs beside the container. */
+export type Probe = (trial: {
+  readonly programs: readonly string[];
+  readonly script: string;
+  readonly limits: ContainerLimits;
+  readonly devices?: readonly string[];
+  readonly during?: (container: Container) => Promise<void>;
+}) => Promise<Finished>;
+
+const PROGRAMS = ["sh", "cat", "readlink", "sleep"];
+const MIB = 2 ** 20;
+const LIMITS = { seconds: 60, memoryBytes: 32 * MIB, outputBytes: MIB, diskBytes: MIB, processes: 16, threads: 1 };
+
+/** Prints its network, then a line every 20 ms until it is told to start more processes than it may. */
+const PROCESS_SCRIPT = `readlink /proc/self/ns/net; cat /proc/net/route
+until [ -e /tmp/go ]; do echo; sleep 0.02; done
+(i=0; while [ $i -lt 32 ]; do sleep 3 & i=$((i + 1)); done); exec sleep 3`;
+/** Doubles a string to 128 MiB. */
+const MEMORY_SCRIPT = "x=x; i=0; while [ $i -lt 27 ]; do x=$x$x; i=$((i + 1)); done";
+
+export async function selfTest(podman: Podman, probe: Probe): Promise<ContainerCheck> {
+  const cause = await firstProblem(probe).catch((error: Error) => error.message);
+  if (cause !== undefined) return { ok: false, ...(await diagnose(podman, cause)) };
+  return { ok: true, detail: "Containers have no network, obey their memory and process limits, and can be paused." };
+}
+
+async function firstProblem(probe: Probe): Promise<string | undefined> {
+  const memory = await probe({ programs: PROGRAMS, script: MEMORY_SCRIPT, limits: LIMITS });
+  if (!hasExceeded(memory, "memory")) return `The memory limit is not enforced (${outcome(memory)}).`;
+  let hasPaused = false;
+  const during = async (container: Container): Promise<void> => {
+    while (container.outputBytes === 0 && !container.hasExited) await sleep(20);
+    await container.setPaused(true);
+    // What was printed before the pause may still be in the pipe.
+    await sleep(100);
+    const printed = container.outputBytes;
+    await sleep(200);
+    hasPaused = !container.hasExited && container.outputBytes === printed;
+    await container.setPaused(false);
+    if (!container.hasExited) await writeFile(join(container.mounts["/tmp"], "go"), "");
+  };
+  const run = await probe({ programs: PROGRAMS, script: PROCESS_SCRIPT, limits: LIMITS, during });
+  if (!hasPaused) return `A container could not be paused (${outcome(run)}).`;
+  if (!hasExceeded(run, "process")) return `The process limit is not enforced (${outcome(run)}).`;
+  const [namespace = "", _header, ...routes] = Buffer.from(run.stdout).toString().trim().split("\n");
+  const isOwn = namespace.startsWith("net:") && namespace !== (await readlink("/proc/self/ns/net"));
+  return isOwn && routes.length === 0 ? undefined : "A container can reach a network.";
+}
+
+const hasExceeded = ({ ending }: Finished, limit: string): boolean =>
+  ending.kind === "exceeded" && ending.limit === limit;
+
+function outcome({ ending, log }: Finished): string {
+  if (ending.kind === "interrupted") return "the test container had to be ended";
+  if (ending.kind === "exceeded") return `the test container exceeded its ${ending.limit} limit`;
+  const said = Buffer.from(log).toString().trim().slice(-300);
+  return `the test container exited with code ${ending.code}${said === "" ? "" : `: ${said}`}`;
+}
+
+interface PodmanHost {
+  readonly cgroupVersion: string;
+  readonly cgroupManager: string;
+  readonly cgroupControllers: readonly string[] | null;
+  readonly security: { readonly rootless: boolean };
+}
+
+async function diagnose(podman: Podman, cause: string): Promise<{ cause: string; fix: string }> {
+  const host = await podman.call(["info", "--format={{json .Host}}"]).then(JSON.parse, () => undefined);
+  return { cause, fix: fixFor(cause, host) };
+}
+
+/** @param host What `podman info` says, if it works. */
+export function fixFor(cause: string, host: PodmanHost | undefined): string {
+  if (/unknown flag/.test(cause)) return "Install Podman 5.";
+  if (/almost full|no space left/.test(cause)) return "Free some disk space, or choose a folder on another disk.";
+  if (/newuidmap|subuid|UIDs or GIDs|user namespace|cannot clone/.test(cause)) {
+    return "Allow user namespaces, install the package uidmap, and give this user a range in /etc/subuid and /etc/subgid.";
+  }
+  if (/overlay/.test(cause))
+    return "Choose a folder on a local ext4, XFS or Btrfs file system, or install fuse-overlayfs.";
+  if (host?.security.rootless) {
+    if (host.cgroupVersion === "v1") {
+      return "Without root, limits need cgroup v2: start Linux with systemd.unified_cgroup_hierarchy=1.";
+    }
+    if (host.cgroupManager !== "systemd") {
+      return "Give this user a systemd session: install dbus-user-session, and run `sudo loginctl enable-linger` with its name.";
+    }
+    if (["cpu", "memory", "pids"].some((name) => !host.cgroupControllers?.includes(name))) {
+      return "Add `Delegate=cpu memory pids` under [Service] with `sudo systemctl edit user@.service`, and restart the machine.";
+    }
+  }
+  return "Run `podman info` as this user, and check that Podman 5 can run a container with --memory and --pids-limit.";
+}
+
+/** Starts a container with the device. For an NVIDIA card, the driver's nvidia-smi must list it there. */
+export async function tryGpu({ device }: Gpu, probe: Probe): Promise<ContainerCheck> {
+  const isNvidia = device.startsWith("nvidia.com/") && findProgram("nvidia-smi") !== undefined;
+  const programs = isNvidia ? [...PROGRAMS, "nvidia-smi"] : PROGRAMS;
+  const limits = { ...LIMITS, memoryBytes: 512 * MIB, processes: 64 };
+  const cause = await probe({ programs, script: isNvidia ? "nvidia-smi -L" : ":", limits, devices: [device] }).then(
+    (run) =>
+      run.ending.kind === "exited" && run.ending.code === 0 ? undefined : `${device} does not work: ${outcome(run)}.`,
+    (error: Error) => error.message,
+  );
+  if (cause === undefined) {
+    return {
+      ok: true,
+      detail: isNvidia ? `nvidia-smi lists ${device} in a container.` : `A container starts with ${device}.`,
+    };
+  }
+  const fix =
+    "Describe the device in /etc/cdi. For NVIDIA: `sudo nvidia-ctk cdi generate --output=/etc/cdi/nvidia.yaml`.";
+  return { ok: false, cause, fix };
+}
+
+/** The check of a machine on which the runtime could not be opened. */
+export function failedCheck(error: Error): ContainerCheck {
+  if (error instanceof Unavailable) return { ok: false, cause: error.problem, fix: error.fix };
+  const isFolder = /EACCES|EROFS|ENOTDIR|EEXIST/.test(error.message);
+  return {
+    ok: false,
+    cause: error.message,
+    fix: isFolder ? "Choose a folder that this user can write to." : fixFor(error.message, undefined),
+  };
+}

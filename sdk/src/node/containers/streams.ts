@@ -1,0 +1,75 @@
+import { closeSync, constants, fstatSync, openSync, type Stats } from "node:fs";
+import { rm, writeFile } from "node:fs/promises";
+import { Socket } from "node:net";
+import { join } from "node:path";
+import { execute } from "./host.ts";
+
+const MAX_LOG_BYTES = 65_536;
+
+/**
+ * A container's standard streams. Input is a deleted file and the outputs are named pipes, because a program cannot
+ * open /dev/stdin or /dev/stdout if they are sockets, as Node's pipes are.
+ */
+export class Streams {
+  /** Bytes written to standard output so far. */
+  outputBytes = 0;
+  /** The end of standard error. */
+  log: Buffer = Buffer.alloc(0);
+  readonly input: Stats;
+  /** The container's ends, until {@link handOver}. */
+  readonly descriptors: readonly [number, number, number];
+  readonly #chunks: Buffer[] = [];
+  readonly #readers: Socket[] = [];
+  readonly #closed: Promise<unknown>[] = [];
+  #error: Error | undefined;
+
+  private constructor(folder: string, maxOutputBytes: number) {
+    const stdin = openSync(join(folder, "stdin"), "r");
+    const stdout = this.#pipe(join(folder, "stdout"), (chunk) => {
+      if (this.outputBytes < maxOutputBytes) this.#chunks.push(chunk.subarray(0, maxOutputBytes - this.outputBytes));
+      this.outputBytes += chunk.length;
+    });
+    const stderr = this.#pipe(join(folder, "stderr"), (chunk) => {
+      this.log = Buffer.concat([this.log, chunk]).subarray(-MAX_LOG_BYTES);
+    });
+    this.input = fstatSync(stdin);
+    this.descriptors = [stdin, stdout, stderr];
+  }
+
+  static async create(folder: string, stdin: Uint8Array, maxOutputBytes: number): Promise<Streams> {
+    await Promise.all([
+      writeFile(join(folder, "stdin"), stdin, { mode: 0o444 }),
+      execute("mkfifo", ["-m", "622", "stdout", "stderr"], { cwd: folder }),
+    ]);
+    const streams = new Streams(folder, maxOutputBytes);
+    await rm(join(folder, "stdin"));
+    return streams;
+  }
+
+  #pipe(path: string, onData: (chunk: Buffer) => void): number {
+    const fd = openSync(path, constants.O_RDONLY | constants.O_NONBLOCK);
+    const writer = openSync(path, constants.O_WRONLY);
+    const reader = new Socket({ fd, writable: false }).on("data", onData).on("error", (error) => {
+      this.#error = error;
+    });
+    this.#readers.push(reader);
+    this.#closed.push(new Promise((resolve) => reader.once("close", resolve)));
+    return writer;
+  }
+
+  /** Closes this process's copies of the container's ends. */
+  handOver(): void {
+    for (const descriptor of this.descriptors) closeSync(descriptor);
+  }
+
+  /** Standard output up to the limit, once every writer has closed both outputs. */
+  async finish(): Promise<Buffer> {
+    await Promise.all(this.#closed);
+    if (this.#error !== undefined) throw this.#error;
+    return Buffer.concat(this.#chunks);
+  }
+
+  destroy(): void {
+    for (const reader of this.#readers) reader.destroy();
+  }
+}

@@ -1,0 +1,56 @@
+import { parseInputRegion, toHex } from "@conun/vm";
+import { CONTAINER_STEPS_PER_SECOND, type ContainerProgram } from "../../runtimes/container-program.ts";
+import type { Execution } from "../../runtimes/runtime.ts";
+import type { HeldImage } from "./image-store.ts";
+import type { ContainerSpec } from "./run-arguments.ts";
+
+const PAGE_BYTES = 65_536;
+/** An output is held in memory, and its archive has 32-bit offsets. */
+const MAX_OUTPUT_BYTES = 2 ** 31 - 1;
+/** Linux refuses an argument of 128 KiB, and usually 2 MiB of them. */
+const MAX_WORD_BYTES = 130_000;
+const MAX_COMMAND_BYTES = 2 ** 20;
+const DEFAULT_PATH = "PATH=/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin";
+/** These libraries would otherwise start a thread for each of the machine's cores. */
+const THREAD_VARIABLES = ["OMP", "MKL", "OPENBLAS", "NUMEXPR", "NUMBA", "RAYON"].map((name) => `${name}_NUM_THREADS`);
+
+/** The program's command, or else the image's. */
+export const commandOf = ({ command }: ContainerProgram, { settings }: HeldImage): readonly string[] =>
+  command.length > 0 ? command : [...(settings.Entrypoint ?? []), ...(settings.Cmd ?? [])];
+
+/** The container of one task. @throws Error if no machine could start it. */
+export function taskSpec(
+  program: ContainerProgram,
+  image: HeldImage,
+  { region, limits }: Execution,
+): Omit<ContainerSpec, "devices"> {
+  const { stdin, args, seed } = parseInputRegion(region);
+  const { threads, processes, diskBytes } = program;
+  // The first argument is the program's name.
+  const command = [...commandOf(program, image), ...args.slice(1)];
+  const environment = [
+    DEFAULT_PATH,
+    ...(image.settings.Env ?? []),
+    "HOME=/tmp",
+    "USER=task",
+    ...THREAD_VARIABLES.map((name) => `${name}=${threads}`),
+    ...Object.entries(program.environment).map(([name, value]) => `${name}=${value}`),
+    `CONUN_SEED=${toHex(seed)}`,
+  ];
+  // Each word also costs a pointer, a zero byte and possibly an option's name.
+  const sizes = [...command, ...environment].map((word) => Buffer.byteLength(word) + 16);
+  if (sizes.some((size) => size > MAX_WORD_BYTES) || sizes.reduce((sum, size) => sum + size) > MAX_COMMAND_BYTES) {
+    throw new Error(
+      `Arguments and variables are limited to ${MAX_WORD_BYTES} bytes each and ${MAX_COMMAND_BYTES} in all. Pass large data on standard input.`,
+    );
+  }
+  const seconds = Number(limits.steps) / CONTAINER_STEPS_PER_SECOND;
+  const [memoryBytes, outputBytes] = [limits.pages * PAGE_BYTES, Math.min(limits.outputBytes, MAX_OUTPUT_BYTES)];
+  return {
+    image: image.id,
+    command,
+    environment,
+    stdin,
+    limits: { seconds, memoryBytes, outputBytes, diskBytes, processes, threads },
+  };
+}

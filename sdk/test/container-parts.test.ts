@@ -1,0 +1,122 @@
+import { rejects } from "node:assert/strict";
+import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { dirname, join } from "node:path";
+import { exceededLimit, splitLog, withLog } from "@conun/sdk/runtimes";
+import { taskFiles } from "@conun/vm/pack";
+import { expect } from "chai";
+import { Admission } from "../src/node/containers/admission.ts";
+import { Cgroup } from "../src/node/containers/cgroup.ts";
+import { findGpus } from "../src/node/containers/gpus.ts";
+import { appendFolder } from "../src/node/containers/out-archive.ts";
+import { fixFor } from "../src/node/containers/self-test.ts";
+
+describe("parts of the container runtime", () => {
+  let folder;
+  const write = (path, content, mode) => {
+    mkdirSync(dirname(join(folder, path)), { recursive: true });
+    writeFileSync(join(folder, path), content, { mode });
+  };
+  beforeEach(() => {
+    folder = mkdtempSync(join(tmpdir(), "conun-parts-"));
+  });
+  afterEach(() => rmSync(folder, { recursive: true }));
+
+  it("keeps the end of a log within the output limit, and splits only failed results", () => {
+    const split = (code, output) =>
+      Object.values(splitLog({ kind: "halted", code, output })).map((part) => Buffer.from(part).toString());
+    const joined = (maxBytes) => withLog(Buffer.from("out"), Buffer.from("0123456789"), maxBytes);
+    expect(split(1, joined(100))).to.deep.equal(["out", "0123456789"]);
+    expect(split(1, joined(19))).to.deep.equal(["out", "6789"]);
+    expect(split(1, joined(14))).to.deep.equal(["out", ""]);
+    expect(split(0, joined(100))[0]).to.have.length(25);
+    expect(split(1, joined(100).subarray(5))[0]).to.have.length(20);
+    expect(exceededLimit({ kind: "trapped", code: 66 })).to.equal(
+      "The task exceeded its disk limit. Raise it with --disk.",
+    );
+    expect(exceededLimit({ kind: "halted", code: 66 })).to.equal(undefined);
+  });
+
+  it("counts an archive's size exactly", async () => {
+    write("a/b", "content");
+    const { output } = await appendFolder(Buffer.from("printed"), folder, 1000);
+    expect([...taskFiles(output).files.keys()]).to.deep.equal(["a/b"]);
+    expect(await appendFolder(Buffer.from("printed"), folder, output.length)).to.not.equal(undefined);
+    expect(await appendFolder(Buffer.from("printed"), folder, output.length - 1)).to.equal(undefined);
+  });
+
+  it("reads the counters of cgroup v2, where crun nests a container in its scope", () => {
+    const scope = `user.slice/libpod-${"a".repeat(64)}.scope`;
+    const group = Cgroup.parse(`0::/${scope}/container\n`, folder);
+    write(`${scope}/cpu.stat`, "usage_usec 1500000\nuser_usec 1\n");
+    write(`${scope}/memory.events`, "max 9\noom 0\noom_kill 0\n");
+    write(`${scope}/container/pids.events`, "max 0\n");
+    expect([group.exceeded(), group.cpuSeconds()]).to.deep.equal([undefined, 1.5]);
+    write(`${scope}/pids.events`, "max 1\n");
+    expect(group.exceeded()).to.equal("process");
+    write(`${scope}/memory.events`, "max 0\noom 0\noom_kill 1\n");
+    expect(group.exceeded()).to.equal("host");
+    write(`${scope}/memory.events`, "max 9\noom 1\noom_kill 1\n");
+    expect(group.exceeded()).to.equal("memory");
+    expect(Cgroup.parse("0::/user.slice/session-1.scope\n", folder)).to.equal(undefined);
+  });
+
+  it("names the fix for each way in which rootless Podman lacks limits", () => {
+    const host = {
+      cgroupVersion: "v2",
+      cgroupManager: "systemd",
+      cgroupControllers: ["memory", "pids"],
+      security: { rootless: true },
+    };
+    expect(fixFor("", host)).to.include("Delegate=cpu memory pids");
+    expect(fixFor("", { ...host, cgroupManager: "cgroupfs" })).to.include("enable-linger");
+    expect(fixFor("", { ...host, cgroupVersion: "v1" })).to.include("cgroup v2");
+    expect(fixFor('exec: "newuidmap": executable file not found', undefined)).to.include("uidmap");
+  });
+
+  it("does not let small GPU tasks overtake a large one", async () => {
+    const admission = new Admission([0, 1].map((i) => ({ device: `${i}`, memoryBytes: 1 })));
+    const order = [];
+    const enter = (name, gpus, signal) =>
+      admission.enter({ gpus, gpuMemoryBytes: 0 }, signal).finally(() => order.push(name));
+    const abort = new AbortController();
+    await enter("first", 1);
+    const [large, small] = [enter("large", 2, abort.signal), enter("small", 1)];
+    await enter("no GPU", 0);
+    expect(order).to.deep.equal(["first", "no GPU"]);
+    abort.abort(new Error("cancelled"));
+    await rejects(large, /cancelled/);
+    expect(await small).to.deep.equal([{ device: "1", memoryBytes: 1 }]);
+  });
+
+  describe("findGpus", () => {
+    const { PATH } = process.env;
+    beforeEach(() => {
+      write(
+        "nvidia-smi",
+        "#!/bin/sh\necho '0, GPU-aa, 24564, NVIDIA GeForce RTX 4090'; echo '1, GPU-bb, 15360, Tesla T4'",
+        0o755,
+      );
+      process.env.PATH = folder;
+    });
+    afterEach(() => {
+      process.env.PATH = PATH;
+    });
+
+    it("takes model and memory from nvidia-smi or from the settings", async () => {
+      const tesla = { device: "nvidia.com/gpu=1", model: "Tesla T4", memoryBytes: 15 * 2 ** 30 };
+      const other = { device: "amd.com/gpu=0", model: "MI210", memoryBytes: 5 };
+      expect((await findGpus())[1]).to.deep.equal(tesla);
+      const device = "nvidia.com/gpu=GPU-bb";
+      expect(await findGpus([{ device }, other])).to.deep.equal([{ ...tesla, device }, other]);
+    });
+
+    it("refuses settings that do not name single devices", async () => {
+      const find = (...devices) => findGpus(devices.map((device) => ({ device })));
+      await rejects(find("/dev/sda"), /not a CDI name/);
+      await rejects(find("nvidia.com/gpu=all"), /name each one/);
+      await rejects(find("nvidia.com/gpu=0", "nvidia.com/gpu=GPU-aa"), /named twice/);
+      await rejects(find("amd.com/gpu=0"), /set its model and memory/);
+    });
+  });
+});

@@ -1,0 +1,455 @@
+import { rejects } from "node:assert/strict";
+import { spawn } from "node:child_process";
+import { randomBytes, randomInt } from "node:crypto";
+import { once } from "node:events";
+import { existsSync, mkdirSync, readdirSync, readFileSync, utimesSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { setTimeout as sleep } from "node:timers/promises";
+import { checkContainers, findPodman } from "@conun/sdk/node";
+import { encodeContainerProgram } from "@conun/sdk/runtimes";
+import { taskSeed } from "@conun/vm";
+import { expect } from "chai";
+import { unzipSync } from "fflate";
+import { until } from "../../test/lib/until.ts";
+import { encryptedBlobSize } from "../src/private/blobs.ts";
+import { containerBench, layerOf, MIB, processesOf, readResult, shellTask, text } from "./support/containers.ts";
+
+describe("the container runtime", function () {
+  this.timeout(120_000);
+  const GPUS = [8, 24].map((size, i) => ({
+    device: `example.org/gpu=${i}`,
+    model: "Dummy",
+    memoryBytes: size * 2 ** 30,
+  }));
+  let bench, runtime, shell, cdiDirectories;
+
+  const run = async (script, options, program = shell) => readResult(await program.run(shellTask(script, options)));
+  const listed = (name) =>
+    readdirSync(join(bench.folder, "main", name)).map((entry) => join(bench.folder, "main", name, entry));
+  /** Waits until a running task has created /tmp/NAME, and returns that task's /tmp. */
+  const reached = (name) =>
+    until(`a task creates /tmp/${name}`, () =>
+      listed("work")
+        .map((folder) => join(folder, "tmp"))
+        .find((tmp) => existsSync(join(tmp, name))),
+    );
+  const proceed = (tmp) => writeFileSync(join(tmp, "go"), "");
+  const WAIT = "until [ -e /tmp/go ]; do sleep 0.05; done";
+  /** A duration for `sleep` by which its process can be found. */
+  const longTime = () => `600.${randomInt(1e9)}`;
+  const sleeper = (time) => until("the task sleeps", () => processesOf("sleep", time)[0]);
+
+  before(async () => {
+    bench = await containerBench();
+    cdiDirectories = [join(bench.folder, "cdi")];
+    const devices = ["0", "1"].map((name) => ({
+      name,
+      containerEdits: { deviceNodes: [{ path: `/dev/gpu${name}`, hostPath: "/dev/zero" }] },
+    }));
+    mkdirSync(cdiDirectories[0]);
+    writeFileSync(
+      join(cdiDirectories[0], "dummy.json"),
+      JSON.stringify({ cdiVersion: "0.5.0", kind: "example.org/gpu", devices }),
+    );
+    runtime = await bench.open("main", { gpus: GPUS, cdiDirectories });
+    shell = await bench.load(runtime);
+  });
+  afterEach(() => runtime.resume());
+  after(() => bench.close());
+
+  describe("a task", () => {
+    it("gets its input, arguments and seed, and returns its output and files", async () => {
+      const script = `cat /dev/stdin; echo "$0|$1|$CONUN_SEED" >/dev/stdout; echo noise >&2
+        mkdir -p /out/a/b /out/empty; echo deep >/out/a/b/é.txt; chmod 000 /out/a; ln -s /data/x /out/x`;
+      const stdin = randomBytes(300_000).toString("hex");
+      const result = await shell.run(
+        shellTask("", { stdin, args: [script, "--privileged", "a b"], seed: taskSeed(255) }),
+      );
+      expect(readResult(result)).to.deep.equal({
+        ending: 0,
+        stdout: `${stdin}--privileged|a b|0x${"ff".padStart(64, "0")}\n`,
+        log: "",
+        files: { "a/b/é.txt": "deep\n" },
+        folders: ["empty"],
+      });
+      expect(text(unzipSync(result.output)["a/b/é.txt"])).to.equal("deep\n");
+      expect(text(result.log)).to.equal("noise\n");
+      expect(Number(result.steps)).to.equal(Math.max(1, Math.round(result.seconds * 1e6)));
+    });
+
+    it("stays isolated whatever its image and variables say", async () => {
+      const config = {
+        User: "1234",
+        Volumes: { "/volume": {} },
+        Env: ["CONTAINERS_CONF", "XDG*", "KEPT=yes"],
+        WorkingDir: "/tmp",
+      };
+      const environment = { ODD: "a,b\n--network=host", CONUN_SEED: "mine", MKL_NUM_THREADS: "7" };
+      using program = await bench.load(runtime, { config, environment, threads: 2 });
+      const script = `env >/out/env; cat /proc/self/status >/out/status; cat /proc/net/route >/out/routes
+        cat /sys/fs/cgroup/cpu.max /sys/fs/cgroup/cpu/cpu.cfs_quota_us >/out/cpu
+        for folder in / /bin /etc /dev /volume /tmp /dev/shm /checkpoint; do (: >$folder/x) && echo $folder; done; id -u`;
+      const { stdout, files } = await run(script, {}, program);
+      expect(stdout).to.equal(`/tmp\n/dev/shm\n/checkpoint\n${process.getuid() === 0 ? 65534 : 0}\n`);
+      expect(files.status)
+        .to.match(/CapBnd:\t0+\n/)
+        .and.match(/NoNewPrivs:\t1/)
+        .and.match(/Seccomp:\t2/);
+      expect(files.routes.trim().split("\n").slice(1)).to.deep.equal([]);
+      expect(files.cpu).to.match(/^200000\b/);
+      const threads = ["OMP_NUM_THREADS=2", "OPENBLAS_NUM_THREADS=2", "MKL_NUM_THREADS=7"];
+      const lines = [...threads, "KEPT=yes", "HOME=/tmp", "PWD=/tmp", "ODD=a,b", "--network=host"];
+      expect(files.env.split("\n")).to.include.members(lines);
+      expect(files.env).to.not.match(/CONTAINERS_CONF|XDG|mine/);
+    });
+
+    it("runs the image's own command, without a shell", async () => {
+      const config = { Entrypoint: ["/bin/tr"], Cmd: ["a-z"] };
+      using program = await bench.load(runtime, { config, command: [], layers: [layerOf("bin/.wh.sh", "")] });
+      expect(await run("", { stdin: "abc", args: ["A-Z"] }, program)).to.include({ ending: 0, stdout: "ABC" });
+      await rejects(bench.load(runtime, { command: [] }), { code: "PROGRAM_REFUSED" });
+    });
+
+    it("returns its standard error when it fails, even with an exit code that Podman also uses", async () => {
+      const failed = await run("echo out; echo part >/out/f; echo why >&2; exit 125");
+      expect(failed).to.deep.include({ ending: 125, stdout: "out\n", log: "why\n", files: { f: "part\n" } });
+    });
+
+    it("fails if its command is missing or too long", async () => {
+      using program = await bench.load(runtime, { command: ["--rm"] });
+      const missing = await run("", {}, program);
+      expect(missing.ending).to.equal(127);
+      expect(missing.log).to.match(/--rm.*not found/);
+      const long = await run("x".repeat(200_000));
+      expect(long.ending).to.equal(126);
+      expect(long.log).to.include("Pass large data on standard input");
+    });
+
+    it("fails if it leaves links or special files, which are never read", async () => {
+      const secret = join(bench.folder, "secret");
+      writeFileSync(secret, "key");
+      const result = await run(
+        `ln -s ${secret} /out/file; ln -s ${bench.folder} /out/folder; mkfifo /out/pipe; echo 1 >/out/real`,
+      );
+      expect(result).to.deep.include({ ending: 1, files: { real: "1\n" }, folders: [] });
+      expect(result.log).to.match(/"\/out\/\w+" cannot be returned/);
+    });
+
+    it("may have more than 4 GiB of memory", async () => {
+      const script = "cat /sys/fs/cgroup/memory.max || cat /sys/fs/cgroup/memory/memory.limit_in_bytes";
+      expect((await run(script, { limits: { pages: 6 * 16_384 } })).stdout).to.equal(`${6 * 2 ** 30}\n`);
+    });
+  });
+
+  describe("limits", () => {
+    const GROW = "x=x; while :; do x=$x$x; done";
+    const FILL = "head -c 3000000 /dev/zero";
+    const cases = [
+      ["time", "exec sleep 600", "timeLimit", /time limit of 0.3 s.*--seconds/, { steps: 300_000n }],
+      ["memory", GROW, "memoryLimit", /memory limit of 64 MiB.*--memory/],
+      ["memory, in a child process", `(${GROW}); exec sleep 600`, "memoryLimit", /memory limit/],
+      [
+        "processes",
+        "(while :; do sleep 600 & done); exec sleep 600",
+        "processLimit",
+        /limit of 32 processes.*--processes/,
+      ],
+      ["output", "cat /dev/zero", "outputLimit", /output limit of 1 MiB.*--max-output/],
+      ["output, with a sparse file", "dd of=/out/f bs=1 seek=2M count=0", "outputLimit", /output limit/],
+      [
+        "disk, just before the end",
+        `for d in tmp out checkpoint; do ${FILL} >/$d/f; done`,
+        "diskLimit",
+        /disk limit of 8 MiB.*--disk/,
+      ],
+      [
+        "disk, with a deleted file",
+        `exec 3>/tmp/f; rm /tmp/f; for i in 1 2 3; do ${FILL} >&3; done; exec sleep 600`,
+        "diskLimit",
+        /disk/,
+      ],
+    ];
+    for (const [name, script, ending, message, limits] of cases) {
+      it(`names the exceeded limit: ${name}`, async () => {
+        const task = shellTask(script, { limits });
+        const result = await shell.run(task);
+        expect(readResult(result).ending).to.equal(ending);
+        expect(readResult(result).log).to.match(message);
+        expect(result.output.length).to.be.at.most(task.limits.outputBytes);
+        if (ending === "timeLimit") expect(result.steps).to.equal(task.limits.steps);
+      });
+    }
+
+    it("allows an output of exactly the limit, and an input above the disk limit", async () => {
+      const options = { stdin: Buffer.alloc(9 * MIB, "x"), limits: { outputBytes: 5 } };
+      expect(await run("sleep 0.7; head -c 5", options)).to.include({ ending: 0, stdout: "xxxxx" });
+    });
+  });
+
+  describe("failures of the machine are no results", () => {
+    it("a container that is killed from outside", async () => {
+      const time = longTime();
+      const running = run(`exec sleep ${time}`);
+      process.kill(Number(await sleeper(time)), "SIGKILL");
+      await rejects(running, { code: "host-killed" });
+    });
+
+    it("a device that Podman does not know", async () => {
+      const gpu = { ...GPUS[0], device: "example.org/gpu=9" };
+      const other = await bench.open("main", { gpus: [gpu], cdiDirectories });
+      using program = await bench.load(other, { gpus: 1 });
+      await rejects(run("echo", {}, program), { code: "host-broken", message: /example.org\/gpu=9/ });
+      expect(await other.tryGpu(gpu))
+        .to.include({ ok: false })
+        .and.have.property("fix")
+        .that.includes("/etc/cdi");
+    });
+
+    it("another platform, or too few GPUs", async () => {
+      const platform = process.arch === "x64" ? "linux/arm64" : "linux/amd64";
+      await rejects(bench.load(runtime, { platform }), { code: "host-broken", message: new RegExp(platform) });
+      await rejects(bench.load(runtime, { gpus: 2, gpuMemoryBytes: 9 * 2 ** 30 }), {
+        message: /2 GPU\(s\) of at least 9216 MiB/,
+      });
+    });
+  });
+
+  describe("pauses and restarts", () => {
+    it("freezes a task, holds a new one back, and does not bill the pause", async () => {
+      const began = performance.now();
+      const first = shell.run(shellTask(`: >/tmp/frozen; ${WAIT}; : >/tmp/thawed`));
+      const tmp = await reached("frozen");
+      await runtime.pause();
+      const pausedAt = performance.now();
+      proceed(tmp);
+      let hasSecondEnded = false;
+      const second = run("echo 2").finally(() => {
+        hasSecondEnded = true;
+      });
+      await sleep(1500);
+      expect([existsSync(join(tmp, "thawed")), hasSecondEnded]).to.deep.equal([false, false]);
+      const pausedMs = performance.now() - pausedAt;
+      await runtime.resume();
+      const { code, steps } = await first;
+      expect(code).to.equal(0);
+      expect(Number(steps) / 1000).to.be.below(performance.now() - began - pausedMs);
+      expect((await second).stdout).to.equal("2\n");
+      expect(runtime.cpuSeconds).to.be.above(0);
+    });
+
+    it("keeps a checkpoint until the task has a result, also if it is cancelled while paused", async () => {
+      const time = longTime();
+      const script = `cat /checkpoint/state && exit; echo saved >/checkpoint/state; exec sleep ${time}`;
+      const abort = new AbortController();
+      const running = run(script, { key: "../job-1", signal: abort.signal });
+      await sleeper(time);
+      await runtime.pause();
+      abort.abort("enough");
+      await rejects(running, (reason) => reason === "enough");
+      expect(processesOf("sleep", time)).to.deep.equal([]);
+
+      expect(["../job-1", "job-2"].map((key) => runtime.hasCheckpoint(key))).to.deep.equal([true, false]);
+      using restarted = await bench.load(await bench.open("main"));
+      expect((await run("ls /checkpoint", { key: "job-2" }, restarted)).stdout).to.equal("");
+      expect((await run(script, { key: "../job-1" }, restarted)).stdout).to.equal("saved\n");
+      expect(listed("checkpoints")).to.deep.equal([]);
+    });
+
+    it("ends its tasks when it is closed, and lets their checkpoints expire", async () => {
+      const [other, time] = [await bench.open("main"), longTime()];
+      const running = run(`exec sleep ${time}`, { key: "old" }, await bench.load(other));
+      await sleeper(time);
+      await Promise.all([rejects(running, { code: "host-killed" }), other.close()]);
+      expect(processesOf("sleep", time)).to.deep.equal([]);
+      for (const [days, left] of [
+        [6, 1],
+        [8, 0],
+      ]) {
+        const then = new Date(Date.now() - days * 86_400_000);
+        utimesSync(listed("checkpoints")[0], then, then);
+        await bench.open("main");
+        expect(listed("checkpoints")).to.have.length(left);
+      }
+    });
+
+    for (const killsGuard of [false, true]) {
+      it(
+        killsGuard ? "removes a leftover container at the next start" : "ends the container of a killed process",
+        async () => {
+          const time = longTime();
+          const code = `
+          import { ContainerRuntime } from ${JSON.stringify(import.meta.resolve("../src/node/containers/runtime.ts"))};
+          const [directory, program, region] = process.argv.slice(1);
+          const loaded = await (await ContainerRuntime.open({ directory })).load(Buffer.from(program), {});
+          await loaded.run({ region: Buffer.from(region, "hex"), limits: { steps: 10n ** 9n, pages: 1024, outputBytes: 99 } });`;
+          const program = text(encodeContainerProgram(await bench.program()));
+          const region = Buffer.from(shellTask(`exec sleep ${time}`).region).toString("hex");
+          const args = [
+            "--conditions=conun-source",
+            "--input-type=module",
+            "-e",
+            code,
+            join(bench.folder, "main"),
+            program,
+            region,
+          ];
+          const worker = spawn(process.execPath, args, { stdio: ["ignore", "ignore", "inherit"] });
+          try {
+            await sleeper(time);
+            await bench.open("main");
+            expect(processesOf("sleep", time), "a live process keeps its container").to.have.length(1);
+            for (const pid of killsGuard ? childrenOf(worker.pid) : []) process.kill(pid, "SIGKILL");
+          } finally {
+            worker.kill("SIGKILL");
+            await once(worker, "exit");
+          }
+          if (killsGuard) expect(processesOf("sleep", time)).to.have.length(1);
+          else await until("the guard removes the container", () => processesOf("sleep", time).length === 0);
+          await bench.open("main");
+          expect(processesOf("sleep", time)).to.deep.equal([]);
+          expect(
+            [...listed("work"), ...listed("leases")].filter((path) => path.includes(`/${worker.pid}-`)),
+          ).to.deep.equal([]);
+        },
+      );
+    }
+  });
+
+  describe("GPUs", () => {
+    it("gives a device to one task at a time, the smallest that fits", async () => {
+      using any = await bench.load(runtime, { gpus: 1 });
+      using large = await bench.load(runtime, { gpus: 1, gpuMemoryBytes: 16 * 2 ** 30 });
+      const holding = (name) => `echo /dev/gpu*; : >/tmp/${name}; ${WAIT}`;
+      const tasks = [run(holding("a"), {}, any), run(holding("b"), {}, large), run("echo /dev/gpu*", {}, any)];
+      const [a, b] = [await reached("a"), await reached("b")];
+      proceed(b);
+      await tasks[2];
+      proceed(a);
+      expect((await Promise.all(tasks)).map(({ stdout }) => stdout)).to.deep.equal([
+        "/dev/gpu0\n",
+        "/dev/gpu1\n",
+        "/dev/gpu1\n",
+      ]);
+      expect((await run("echo /dev/gpu*")).stdout).to.equal("/dev/gpu*\n");
+    });
+
+    it("ends a GPU task for a pause, and runs it again from its checkpoint", async () => {
+      using both = await bench.load(runtime, { gpus: 2 });
+      const time = longTime();
+      const script = `echo /dev/gpu*; cat /checkpoint/state && exit; echo saved >/checkpoint/state; exec sleep ${time}`;
+      const running = run(script, { key: "gpu" }, both);
+      await sleeper(time);
+      await runtime.pause();
+      expect(processesOf("sleep", time)).to.deep.equal([]);
+      await runtime.resume();
+      expect(await running).to.include({ ending: 0, stdout: "/dev/gpu0 /dev/gpu1\nsaved\n" });
+    });
+
+    it("tries a device", async () => {
+      expect(await runtime.tryGpu(GPUS[1])).to.deep.equal({
+        ok: true,
+        detail: "A container starts with example.org/gpu=1.",
+      });
+    });
+  });
+
+  describe("images", () => {
+    /** Loads a program, and returns it with the number of bytes that were fetched. */
+    async function counted(target, program) {
+      let bytes = 0;
+      const get = async (...args) => {
+        const block = await bench.storage.get(...args);
+        bytes += block.length;
+        return block;
+      };
+      const loaded = await target.load(encodeContainerProgram(program), { storage: { get } });
+      return { loaded, bytes };
+    }
+
+    it("fetches only the layers that it lacks", async () => {
+      const edited = await bench.program({ layers: [layerOf("data/version", "2")] });
+      const { loaded, bytes } = await counted(runtime, edited);
+      expect(bytes).to.equal(edited.config.size + edited.layers[1].size);
+      expect((await run("cat /data/version", {}, loaded)).stdout).to.equal("2");
+      expect((await counted(runtime, edited)).bytes).to.equal(0);
+    });
+
+    it("does not give a cached layer to a program with another key", async () => {
+      const program = await bench.program();
+      const [layer] = program.layers;
+      const stored = { ...layer.stored, size: encryptedBlobSize(layer.size) };
+      await rejects(counted(runtime, { ...program, layers: [{ ...layer, stored, key: `0x${"1".repeat(64)}` }] }), {
+        code: "STORAGE_CORRUPT",
+      });
+    });
+
+    it("refuses a damaged image", async () => {
+      const program = await bench.program({ layers: [layerOf("a", "1")] });
+      const [base, top] = program.layers;
+      const forged = { ...top, digest: layerOf("a", "2").digest };
+      await rejects(counted(runtime, { ...program, layers: [base, forged] }), {
+        code: "IMAGE_INVALID",
+        message: /digest/,
+      });
+      await rejects(counted(runtime, { ...program, layers: [base] }), {
+        code: "IMAGE_INVALID",
+        message: /number of layers/,
+      });
+      await rejects(counted(runtime, { ...program, config: top }), { code: "IMAGE_INVALID", message: /not JSON/ });
+    });
+
+    it("evicts the least recently used image that is not in use", async () => {
+      const [a, b, c, d] = await Promise.all(
+        [..."abcd"].map((name) => bench.program({ layers: [layerOf(name, randomBytes(MIB))] })),
+      );
+      const small = await bench.open("small", { maxImageBytes: a.layers[0].size + 3.5 * MIB });
+      const use = async (program) => {
+        const { loaded, bytes } = await counted(small, program);
+        const leases = () => readdirSync(join(bench.folder, "small", "leases")).length;
+        const before = leases();
+        loaded[Symbol.dispose]();
+        await until("the image is released", () => leases() < before);
+        return bytes;
+      };
+      const held = await counted(small, a);
+      for (const program of [b, c, b, d]) await use(program);
+      expect(await use(b)).to.equal(0);
+      expect(await use(c)).to.be.within(MIB, 1.1 * MIB);
+      expect((await run("wc -c </a", {}, held.loaded)).stdout).to.equal(`${MIB}\n`);
+      await rejects(bench.load(small, { layers: [layerOf("e", randomBytes(3 * MIB))] }), { message: /does not fit/ });
+      await rejects(bench.load(small, { layers: [layerOf("e", randomBytes(4 * MIB))] }), { message: /does not fit/ });
+    });
+  });
+
+  describe("the self-test", () => {
+    it("passes here, also during a pause", async () => {
+      await runtime.pause();
+      const check = await runtime.selfTest();
+      expect(check.ok, check.cause).to.equal(true);
+    });
+
+    it("says what to do without Podman", async () => {
+      const check = await checkContainers({ directory: join(bench.folder, "none"), podman: "/missing/podman" });
+      expect(check).to.deep.include({ ok: false, cause: "Podman is not at /missing/podman." });
+      expect(check.fix).to.include("Install Podman");
+    });
+
+    const faults = [
+      ["--memory*) ;;", /memory limit is not enforced/],
+      ["--pids-limit*) ;;", /process limit is not enforced/],
+      ["pause|unpause) exit 0;;", /could not be paused/],
+      ['--network=none) set -- "$@" --network=host;;', /can reach a network/],
+    ];
+    for (const [pattern, cause] of faults) {
+      it(`notices a Podman that ignores ${pattern.split(/[*|)]/)[0]}`, async () => {
+        const podman = join(bench.folder, "podman");
+        const script = `#!/bin/sh\nfor word; do shift; case $word in ${pattern} *) set -- "$@" "$word";; esac; done\nexec ${findPodman()} "$@"`;
+        writeFileSync(podman, script, { mode: 0o755 });
+        const check = await checkContainers({ directory: join(bench.folder, "main"), podman });
+        expect(check.cause).to.match(cause);
+      });
+    }
+  });
+});
+
+const childrenOf = (pid) => readFileSync(`/proc/${pid}/task/${pid}/children`, "utf8").trim().split(" ").map(Number);

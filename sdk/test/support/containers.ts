@@ -1,0 +1,99 @@
+import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { ContainerRuntime, hostPlatform } from "@conun/sdk/node";
+import { encodeContainerProgram, splitLog } from "@conun/sdk/runtimes";
+import { HeliaStorage } from "@conun/storage-node";
+import { inputRegion, trapName } from "@conun/vm";
+import { taskFiles } from "@conun/vm/pack";
+import { createTar } from "nanotar";
+import { TEST_PROGRAMS } from "../../../test/lib/podman.ts";
+import { hostImage } from "../../src/node/containers/host-image.ts";
+import { imageConfig } from "../../src/node/containers/layout.ts";
+import { MEDIA_TYPES, memoryBlob } from "../../src/node/images/image.ts";
+import { configOf } from "../../src/node/images/read.ts";
+
+export const MIB = 2 ** 20;
+export const text = (bytes) => Buffer.from(bytes).toString();
+
+export const layerOf = (name, data) =>
+  memoryBlob(MEDIA_TYPES.tar, createTar([{ name, data }], { attrs: { mode: "755", uid: 0, gid: 0, mtime: 0 } }));
+
+/** A task whose only argument is a shell script, for a program whose command is `sh -c`. */
+export function shellTask(script, { stdin = "", args = [script], seed, limits, ...rest } = {}) {
+  const region = inputRegion({ stdin: Buffer.from(stdin), args: ["name", ...args], seed });
+  return { region, limits: { steps: 600_000_000n, pages: 1024, outputBytes: MIB, ...limits }, ...rest };
+}
+
+/** A result as the requester reads it. */
+export function readResult(result) {
+  const { output, log } = splitLog(result);
+  const { stdout, files, folders } = taskFiles(output);
+  const ending = result.kind === "trapped" ? trapName(result.code) : result.code;
+  const named = Object.fromEntries([...files].map(([name, content]) => [name, text(content)]));
+  return { ending, stdout: text(stdout), log: text(log), files: named, folders };
+}
+
+/** The ids of this machine's processes whose command line is exactly these words. */
+export function processesOf(...words) {
+  const commandLine = (pid) => {
+    try {
+      return readFileSync(`/proc/${pid}/cmdline`, "utf8");
+    } catch {
+      return "";
+    }
+  };
+  return readdirSync("/proc").filter((pid) => /^\d+$/.test(pid) && commandLine(pid) === `${words.join("\0")}\0`);
+}
+
+/** A folder with real storage, and the runtimes that a test opens in it. */
+export async function containerBench() {
+  const folder = mkdtempSync(join(tmpdir(), "conun-Containers-"));
+  const storage = new HeliaStorage({ dataDir: null, listen: [] });
+  await storage.start();
+  const base = await hostImage(TEST_PROGRAMS);
+  const { Env } = (await configOf(base.config)).config;
+  const runtimes = [];
+  const store = async ({ open, ...blob }) => {
+    const { cid, size } = await storage.put(open());
+    return { ...blob, stored: { cid, size } };
+  };
+  const baseLayers = await Promise.all(base.layers.map(store));
+
+  async function program({ layers = [], config = {}, ...settings } = {}) {
+    const all = [...baseLayers, ...(await Promise.all(layers.map(store)))];
+    const ids = all.map(({ digest }) => digest);
+    return {
+      kind: "conun/container",
+      version: 1,
+      platform: hostPlatform(),
+      config: await store(imageConfig(ids, { ...config, Env: [...Env, ...(config.Env ?? [])] })),
+      layers: all,
+      command: ["sh", "-c"],
+      environment: {},
+      threads: 1,
+      processes: 32,
+      diskBytes: 8 * MIB,
+      gpus: 0,
+      gpuMemoryBytes: 0,
+      ...settings,
+    };
+  }
+
+  return {
+    folder,
+    storage,
+    program,
+    load: async (runtime, settings) => runtime.load(encodeContainerProgram(await program(settings)), { storage }),
+    async open(name, options) {
+      mkdirSync(join(folder, name), { recursive: true });
+      runtimes.push(await ContainerRuntime.open({ directory: join(folder, name), ...options }));
+      return runtimes.at(-1);
+    },
+    async close() {
+      for (const runtime of runtimes) await runtime.close();
+      await storage.stop();
+      rmSync(folder, { recursive: true });
+    },
+  };
+}
