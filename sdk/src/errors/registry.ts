@@ -45,6 +45,18 @@ export const sdkErrors = {
       "The market is of version 1, which has no worker pools.",
       "Ask the network's validators to run `conun network upgrade`, or use another network.",
     ],
+    POOL_UNFIT: [
+      "No worker of the pool can run the job, so nothing was paid.",
+      "Lower the job's threads, memory or GPUs, add members, or have an owner turn containers on. `conun pool list` shows the pools.",
+    ],
+    TRIAL_FAILED: [
+      "All tasks of a container job's trial failed, so the job was not posted. Only the trial was paid.",
+      "Fix the program or raise the limit that the message names. `--allow-failures` (`trial: false`) posts the job anyway.",
+    ],
+    RUNTIME_MISSING: [
+      "This machine cannot run the job's program.",
+      "Install Podman to run container tasks here. A failed task's standard error comes with its result.",
+    ],
     GAME_UNKNOWN: [
       "This resolver has no dispute with this id.",
       "Check the id and the network; list disputes with `conun dispute list` or `listDisputes`.",
@@ -57,7 +69,10 @@ export const sdkErrors = {
       "A step has no usable outputs (all its tasks failed, or outputs are lost), so the next step cannot start.",
       "`conun job explain JOB 0 --replay` shows why. Fix the program or the step's settings, and rerun the pipeline: it resumes at that step.",
     ],
-    JOB_NOT_PROVABLE: ["Only the requester can fund a quorum job.", "Let the requester fund it."],
+    JOB_NOT_PROVABLE: [
+      "The job has no fraud proofs. Only its requester can fund it, and container and private jobs cannot be audited or challenged.",
+      "Let the requester fund it.",
+    ],
   }),
   ...errorTable(exitCode.verification, {
     ENVELOPE_INVALID: [

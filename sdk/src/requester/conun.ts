@@ -32,6 +32,7 @@ import type { PipelineStep } from "./pipeline/steps.ts";
 import type { Estimate } from "./plan/estimate.ts";
 import type { TaskInputs } from "./plan/inputs.ts";
 import { type LoadedProgram, loadProgram, type Program, type ProgramLoader } from "./plan/program.ts";
+import { connections } from "./pool/connection.ts";
 import type { RunParts } from "./segments/long-run.ts";
 import type { LongRun, LongRunOptions, StartLongRunOptions } from "./segments/types.ts";
 import { type Solvency, solvency } from "./settle/solvency.ts";
@@ -87,6 +88,7 @@ export class Conun {
     this.history = new History(client);
     this.#storages = storages;
     this.#loader = loader;
+    connections.set(client, this);
   }
 
   /**
@@ -117,7 +119,7 @@ export class Conun {
     return loadProgram(program, this.#loader, signal);
   }
 
-  /** What a job would cost; nothing is stored, signed or posted. The first tasks are run here, and the largest. */
+  /** What a job would cost; nothing is stored, signed or posted. The first WebAssembly tasks are run here, and the largest. */
   async estimate(program: Program, inputs: TaskInputs, options: EstimateOptions = {}): Promise<Estimate> {
     const { estimateJob } = await onDemand();
     return estimateJob(this.client, await this.load(program, options.signal), inputs, options);
@@ -149,14 +151,20 @@ export class Conun {
    * @throws ConunError `HINT_UNREACHABLE` before anything is sent, and as {@link map}; `DETACHED` if the signal aborts after the posting was sent.
    */
   async submit(
-    job: Pick<PreparedJob, "spec" | "hint" | "tried" | "trial" | "runBudget">,
+    job: Pick<PreparedJob, "spec" | "hint" | "tried" | "trial" | "runBudget" | "comparing">,
     options: SubmitOptions = {},
   ): Promise<Job> {
-    const { tried, trial, runBudget } = job;
+    const { tried, trial, runBudget, comparing } = job;
     try {
       const follower = trial && new (await onDemand()).TrialFollower(trial);
       await Promise.race([trial?.ended, undefined]); // throws if the trial has refused the job already
-      const posted = new Job(this.client, this.#storages, await this.#post(job, options), tried, follower);
+      const posted = new Job(
+        this.client,
+        this.#storages,
+        { ...(await this.#post(job, options)), comparing },
+        tried,
+        follower,
+      );
       await this.#startRun(posted, runBudget, options.signal);
       void follower?.follow(posted, options.maxFeePerGas);
       return posted;
@@ -237,7 +245,8 @@ export class Conun {
     return (await reposts()).prepareRepost(this, job, tasks, options);
   }
 
-  async #map(program: Program, inputs: TaskInputs, options: MapOptions): Promise<Job> {
+  async #map(program: Program, inputs: TaskInputs, given: MapOptions): Promise<Job> {
+    const options = { ...given, trial: given.trial ?? true };
     const { key } = options;
     if (key === undefined) {
       const { postEarly = options.budget === undefined ? false : "whole", checkpoints = {} } = options;
@@ -259,7 +268,7 @@ export class Conun {
       const { client, posted } = found;
       const { requireSameWork } = await onDemand();
       await requireSameWork(posted, loaded, inputs, options);
-      const job = new Job(client, this.#storages, posted);
+      const job = new Job(client, this.#storages, { ...posted, comparing: options });
       const rest = (options.budget ?? 0n) - job.spec.budget;
       // The call that posted it may have ended before it had funded the later segments.
       if (job.spec.programId !== loaded.id && rest > 0n) await this.#startRun(job, rest, signal);

@@ -10,6 +10,7 @@ import type { PlayedGame } from "../dispute/player/player-types.ts";
 import { type DisputeSource, storageSource } from "../dispute/source.ts";
 import { ConunError } from "../errors/error.ts";
 import { failure } from "../errors/failure.ts";
+import { isPrivate } from "../private/spec.ts";
 import type { AssignmentRef } from "../protocol/dispute.ts";
 import { decodeExtension } from "../protocol/extension.ts";
 import { keeperOf } from "../protocol/keeper.ts";
@@ -35,6 +36,7 @@ import { billOf, type JobReceipt, receiptOf } from "./settle/receipt.ts";
 import { closeOnce, refundAll, Settling } from "./settle/settling.ts";
 import type { TrialFollower } from "./submit/early.ts";
 import { payAndFund } from "./submit/pay.ts";
+import type { PreparedJob } from "./submit/prepare.ts";
 import { Sponsoring } from "./submit/sponsoring.ts";
 import type { ChunkOptions, RequestedData } from "./track/data-request.ts";
 import { type Explanation, explainTask } from "./track/explain.ts";
@@ -75,7 +77,7 @@ export interface Cancelled {
   readonly running: number;
 }
 
-type Posted = Omit<PostedJob, "log"> & Partial<Pick<PostedJob, "log">>;
+type Posted = Omit<PostedJob, "log"> & Partial<Pick<PostedJob, "log">> & Pick<PreparedJob, "comparing">;
 
 /** What a look at the chain tells of a job; the same object as long as that is the same. */
 interface Look {
@@ -188,12 +190,11 @@ export class Job {
   async guarantee(options: { signal?: AbortSignal | undefined } = {}): Promise<Guarantee> {
     const { spec } = this;
     if (isProvable(spec) || decodeExtension(spec).pool === 0) return guaranteeOf(spec, WASM_TRAITS);
+    if (isPrivate(spec)) return guaranteeOf(spec, { ...WASM_TRAITS, isPrivate: true });
     if (this.#guarantee !== undefined) return this.#guarantee;
-    const manifest = await this.manifest(options);
-    const isPrivate = "envelope" in manifest && manifest.envelope !== undefined;
-    const mayBeContainer = !isPrivate && manifest.program.size <= MAX_CONTAINER_PROGRAM_BYTES;
+    const mayBeContainer = (await this.manifest(options)).program.size <= MAX_CONTAINER_PROGRAM_BYTES;
     const traits = mayBeContainer ? describeProgram(await this.program(options)).traits : WASM_TRAITS;
-    this.#guarantee = guaranteeOf(spec, { ...traits, isPrivate });
+    this.#guarantee = guaranteeOf(spec, traits);
     return this.#guarantee;
   }
 

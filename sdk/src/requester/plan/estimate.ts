@@ -6,6 +6,7 @@ import { batchCount } from "../../protocol/spec.ts";
 import { type Guarantee, guaranteeOf } from "../../runtimes/guarantee.ts";
 import { getWordGas } from "../../transactions/word-gas.ts";
 import type { EstimateOptions } from "../options.ts";
+import { withPool } from "../pool/options.ts";
 import { earlyRule, measuringFor, plannedProgram, planWork, viewChain } from "../submit/prepare.ts";
 import type { CostEstimate } from "./cost.ts";
 import { peekInputs, type TaskInputs } from "./inputs.ts";
@@ -15,6 +16,7 @@ import { MEASURED_TASKS } from "./measuring.ts";
 import { type Odds, oddsOfJob } from "./odds.ts";
 import { estimatePrice, type PriceEstimate } from "./price-estimate.ts";
 import type { LoadedProgram } from "./program.ts";
+import { describeUnknown } from "./timed.ts";
 
 /** What a job is expected to cost and how it will be cut. */
 export interface Estimate extends CostEstimate {
@@ -60,8 +62,10 @@ export async function estimateJob(
   client: Client,
   program: LoadedProgram,
   inputs: TaskInputs,
-  options: EstimateOptions,
+  given: EstimateOptions,
 ): Promise<Estimate> {
+  const { traits } = program;
+  const options = await withPool(client, traits, given);
   const { signal } = options;
   const chain = await viewChain(client, options);
   const { first, all, sizes } = await peekInputs(inputs, MEASURED_TASKS, program.name, options.seed);
@@ -80,17 +84,21 @@ export async function estimateJob(
     taskCount: Math.max(1, taskCount),
     manifestDigest: ZERO_HASH,
     measured,
+    traits,
   };
   const identity = { requester: client.address ?? NOBODY, salt: ZERO_HASH };
   const { spec, cost } = await planWork(client, options, work, chain, identity);
   const [fees, wordGas] = await Promise.all([client.provider.getFeeData(), getWordGas(client)]);
   const units = REQUESTER.gas + REQUESTER.words * wordGas;
+  const { stepsPerSecond } = traits;
+  const isUnknown = stepsPerSecond !== undefined && measured === undefined;
   return {
     ...cost,
+    ...(isUnknown && { unknown: describeUnknown(spec, stepsPerSecond, options.trial !== false) }),
     guarantee: guaranteeOf(spec, { ...program.traits, isPrivate: options.private }),
     tasks: taskCount,
     batches: batchCount(spec),
-    price: estimatePrice(client, options, { spec, expected: cost.expected, quote: chain.quote }),
+    price: estimatePrice(client, options, { spec, expected: cost.expected, quote: chain.quote, stepsPerSecond }),
     auditShare: auditRateOf(spec) / Number(MILLION),
     odds: oddsOfJob(spec),
     measured,

@@ -70,7 +70,7 @@ export interface WorkView {
 export const isSponsored = ({ project, budget }: { readonly project: Hex; readonly budget: bigint | undefined }) =>
   project !== ZERO_HASH && budget === 0n;
 
-/** The numbers of a job: pure, so that the same work and options give the same job. */
+/** The numbers of a job: pure, so that the same work and options give the same job. A `pool` must be given by its number. */
 export function planJob(
   options: EstimateOptions,
   work: WorkView,
@@ -86,6 +86,7 @@ export function planJob(
   const provable = resolver !== NOBODY;
   // Version 2 changes nothing for quorum jobs, and research grants pay only for the windows of version 1.
   const version = provable && project === ZERO_HASH ? (chain.version ?? 1) : 1;
+  const pool = options.pool === undefined ? 0 : Number(options.pool);
   // Where results can be proved wrong, further replicas decide nothing; of votes never more are asked than settle it.
   const maxReplicas = provable ? replicas : Math.min(MAX_SLOTS, replicas + retries, 2 * replicas - 1);
   const taskCount = BigInt(work.taskCount);
@@ -147,7 +148,7 @@ export function planJob(
     ? planWindow({ ...shape, limits: tight }, parameters, timeouts.verify)
     : Math.max(parameters.minWindow, timeouts.verify ?? 0);
   const spec: JobSpec = {
-    version,
+    version: pool === 0 ? version : 2,
     ...identity,
     programId: work.programId,
     tasksRoot: work.tasksRoot,
@@ -178,6 +179,7 @@ export function planJob(
     project,
     extension: encodeExtension({
       attester: work.keeper,
+      pool,
       replaySpeed: version === 2 ? planReplaySpeed(speed) : 0n,
       backupDelay: version === 2 && replicas === 1 ? planBackupDelay(tasks, measured, speed, parameters) : 0,
     }),

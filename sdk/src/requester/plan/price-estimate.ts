@@ -3,6 +3,7 @@ import type { JobSpec } from "../../protocol/market.ts";
 import { type Rates, ratesOf, worthIn } from "../../protocol/rates.ts";
 import { firstSlots } from "../../protocol/slots.ts";
 import { pricePerHour } from "../../protocol/speeds.ts";
+import { PRICED_STEPS } from "../../protocol/units.ts";
 import type { EstimateOptions } from "../options.ts";
 import { planPrices, type Quote } from "./prices.ts";
 
@@ -10,7 +11,7 @@ import { planPrices, type Quote } from "./prices.ts";
 export interface PriceEstimate {
   /** Where the price of steps is from: the options, the network's median, or its reference price. */
   readonly source: "named" | Quote["source"];
-  /** Wei that an hour of an ordinary thread is paid, without protocol fees and gas. */
+  /** Wei that an hour of an ordinary thread is paid, without protocol fees and gas. For a container, an hour of a task. */
   readonly perHour: bigint;
   /** Wei of the expected cost that pay for workers' gas, and for the risk of their bonds. */
   readonly workersGas: bigint;
@@ -19,14 +20,25 @@ export interface PriceEstimate {
   readonly worth: Readonly<Record<string, { readonly job: number; readonly hour: number }>>;
 }
 
+interface PlannedJob {
+  readonly spec: JobSpec;
+  readonly expected: bigint;
+  readonly quote: Quote;
+  /** Set if steps count time. */
+  readonly stepsPerSecond?: number | undefined;
+}
+
 /** The price of a planned job. */
 export function estimatePrice(
   { chainId, money }: Pick<Client, "chainId" | "money">,
   options: EstimateOptions,
-  { spec, expected, quote }: { readonly spec: JobSpec; readonly expected: bigint; readonly quote: Quote },
+  { spec, expected, quote, stepsPerSecond }: PlannedJob,
 ): PriceEstimate {
   const rates = ratesOf(chainId, money);
-  const perHour = pricePerHour(spec.maxStepPrice);
+  const perHour =
+    stepsPerSecond === undefined
+      ? pricePerHour(spec.maxStepPrice)
+      : (spec.maxStepPrice * BigInt(3_600 * stepsPerSecond)) / PRICED_STEPS;
   const worth = (currency: string) => ({
     job: worthIn(expected, rates, currency),
     hour: worthIn(perHour, rates, currency),

@@ -1,9 +1,8 @@
-import { getTerms } from "../../client/actions/market/rules.ts";
 import type { Client } from "../../client/client.ts";
-import { PRICED_STEPS, sum } from "../../protocol/amounts.ts";
+import { sum } from "../../protocol/amounts.ts";
 import type { Address } from "../../protocol/primitives.ts";
 import type { JobState } from "../../protocol/state.ts";
-import { MILLION } from "../../protocol/units.ts";
+import { costOf } from "../settle/cost-so-far.ts";
 import { countForgeries } from "./challenges.ts";
 import type { JobOutcome } from "./job-run.ts";
 import type { RunSummary } from "./types.ts";
@@ -57,15 +56,4 @@ function revealers({ batches }: JobState): Address[] {
   return [...batches.values()].flatMap(({ assignments }) =>
     assignments.flatMap(({ resultRoot, operator }) => (resultRoot === undefined ? [] : [operator])),
   );
-}
-
-async function costOf(client: Client, { spec, spent, batches }: JobState, signal?: AbortSignal): Promise<bigint> {
-  const prices = [...batches.values()].flatMap(({ assignments, count, stepPrice = spec.maxStepPrice }) =>
-    assignments
-      .filter(({ status }) => status === "revealed")
-      .map(({ totalSteps = 0n }) => BigInt(count) * spec.taskFee + (totalSteps * stepPrice) / PRICED_STEPS),
-  );
-  if (prices.length === 0) return spent;
-  const { requesterFee } = await getTerms(client, { number: spec.terms, signal });
-  return spent + (sum(prices) * (MILLION + BigInt(requesterFee))) / MILLION;
 }

@@ -22,6 +22,8 @@ import { replaySeconds } from "../../protocol/revealing.ts";
 import { jobIdOf } from "../../protocol/spec.ts";
 import { heldWindowSeconds } from "../../protocol/windows.ts";
 import { type Guarantee, guaranteeOf } from "../../runtimes/guarantee.ts";
+import type { ProgramTraits } from "../../runtimes/runtime.ts";
+import { jobManifest } from "../../storage/codec/manifest.ts";
 import type { ExpectedJob } from "../../storage/outputs/push.ts";
 import { publishInputs } from "../../storage/publish/inputs.ts";
 import { publishJobManifest, publishProgram } from "../../storage/publish/objects.ts";
@@ -39,8 +41,12 @@ import type { LoadedProgram } from "../plan/program.ts";
 import { getQuote } from "../plan/quote.ts";
 import { allowsSegments, resumableOf, SegmentMeasuring, withUsableMeasurement } from "../plan/segments.ts";
 import { SpeedMeter, withinBudget } from "../plan/speed.ts";
+import { leastBond, timedCost, timedOptions } from "../plan/timed.ts";
 import { workersAtWork } from "../plan/workers-at-work.ts";
+import { withPool } from "../pool/options.ts";
+import { PoolTrial } from "../pool/trial.ts";
 import { OUTPUTS_KEPT_SECONDS } from "../track/outputs.ts";
+import type { CheckOptions } from "../verify/options.ts";
 import { blocksPage, runtimeOf } from "../verify/runtime.ts";
 import { type PreparedTrial, prepareTrial } from "./early.ts";
 import { requireBalance, requirePrepaid } from "./pay.ts";
@@ -63,6 +69,8 @@ export interface PreparedJob {
   readonly trial?: PreparedTrial | undefined;
   /** Wei of the budget that are held for later segments, if the tasks have checkpoints. Pass it on to `submit`. */
   readonly runBudget?: bigint | undefined;
+  /** How results are compared, if the options say so. Pass it on to `submit`. */
+  readonly comparing?: Pick<CheckOptions, "tolerance" | "compare"> | undefined;
 }
 
 /** What of the chain a plan depends on. Throws `RESOLVER_MISSING` if jobs cannot name the resolver that was chosen. */
@@ -127,11 +135,17 @@ export async function prepareJob(
   requireKey: () => Promise<void>,
 ): Promise<PreparedJob> {
   const requester = signing(client).address;
-  const options = await withUsableMeasurement(given, requireKey);
+  const options = await withUsableMeasurement(await withPool(client, program.traits, given), requireKey);
   if (options.budget !== undefined) await requireFunds(client, options.budget, options); // before anything is uploaded
   const chain = await viewChain(client, options);
   const planned = options.limits?.steps !== undefined && options.batchSize !== undefined && options.bond !== undefined;
-  const measuring = planned ? undefined : measuringFor(client, program, options, chain, requireKey);
+  const { stepsPerSecond } = program.traits;
+  const measuring =
+    stepsPerSecond !== undefined && options.trial === true && options.measured === undefined
+      ? new PoolTrial(client, program, stepsPerSecond, options, salt)
+      : planned
+        ? undefined
+        : measuringFor(client, program, options, chain, requireKey);
   try {
     return await storeAndPlan(client, storage, { program, inputs, measuring, chain, requester, salt }, options);
   } catch (error) {
@@ -183,16 +197,17 @@ async function storeAndPlan(
     bytes: program.bytes,
     inputs: hashesAll ? published.index.cid : undefined,
   });
+  const [{ blobs, traits }, { exclude = [], tolerance, compare }] = [given, options];
   const manifest = await publishJobManifest(
-    {
-      kind: "conun/job",
-      version: 1,
+    jobManifest({
       name: options.name ?? "",
       description: options.description ?? "",
       program: { cid: stored.cid, size: stored.size },
       inputs: { cid: published.index.cid, size: published.index.size },
       outputs: { mediaType: options.mediaType ?? "application/octet-stream" },
-    },
+      blobs: [...blobs],
+      exclude: [...exclude],
+    }),
     storage,
     { signal },
   );
@@ -200,7 +215,11 @@ async function storeAndPlan(
   const isKept = options.keeper !== false && client.deployment.knowsKeepers === true;
   const keeper = isKept ? await storage.keeper?.({ signal }) : undefined;
   const work = { programId: program.id, tasksRoot, taskCount, manifestDigest: manifest.digest, measured, keeper };
-  const { spec: whole, cost } = await planWork(client, options, work, chain, { requester, salt });
+  const budget = options.budget && options.budget - (measuring instanceof PoolTrial ? measuring.spent : 0n);
+  const { spec: whole, cost } = await planWork(client, { ...options, budget }, { ...work, traits }, chain, {
+    requester,
+    salt,
+  });
   if (options.budget === undefined) await requireFunds(client, whole.budget, options);
   else if (!isSponsored(whole)) requireEnough(whole.budget, cost, measured);
   const isLong = measured?.segments !== undefined;
@@ -221,6 +240,7 @@ async function storeAndPlan(
     measured,
     cost,
     tried,
+    ...((tolerance ?? compare) !== undefined && { comparing: { tolerance, compare } }),
     ...(trial && { trial }),
     ...(isLong && { runBudget: rest }),
   };
@@ -320,16 +340,25 @@ export function mayRepost(options: EstimateOptions, spec: JobSpec): boolean {
 /** A job and its cost, for the workers that there are and the money that the account has; estimated and posted alike. */
 export async function planWork(
   client: Client,
-  options: EstimateOptions,
-  work: WorkView,
+  given: EstimateOptions,
+  work: WorkView & { readonly traits: ProgramTraits },
   chain: ChainView,
   identity: Parameters<typeof planJob>[3],
 ): Promise<Pick<PreparedJob, "spec" | "cost">> {
+  const { isDeterministic, stepsPerSecond, resources } = work.traits;
+  const options =
+    isDeterministic && given.private !== true ? given : { ...given, bond: given.bond ?? leastBond(chain) };
   const hasChoice = options.batchSize === undefined && work.taskCount > LEAST_BATCHES;
   const [workers, funds] = await Promise.all([
     hasChoice ? workersAtWork(client, options.signal) : undefined,
     fundsOf(client, options),
   ]);
+  if (stepsPerSecond !== undefined) {
+    const view = { ...chain, workers, funds };
+    const plan = planJob(timedOptions(options, { stepsPerSecond, resources }, work, view), work, view, identity);
+    const cost = timedCost(plan, estimateCost(plan, work.measured, chain.terms), work.measured, funds);
+    return { spec: { ...plan, budget: options.budget ?? cost.suggestedBudget }, cost };
+  }
   const planOf = (measured: Measurement | undefined) =>
     planJob(options, { ...work, measured }, { ...chain, workers, funds }, identity);
   const suffices = (measured: Measurement): boolean => {

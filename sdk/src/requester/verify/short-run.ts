@@ -1,10 +1,17 @@
-import { HostFailure, type TaskResult, TrapReason } from "@conun/vm";
+import { HostFailure, type TaskResult, TrapReason, trapName } from "@conun/vm";
 
 /** Steps that a task may hold this thread for before anybody is told: a second or two. */
 export const SHORT_STEPS = 2_000_000_000n;
 
 export const isOutOfSteps = ({ kind, code }: Pick<TaskResult, "kind" | "code">): boolean =>
   kind === "trapped" && code === TrapReason.outOfSteps;
+
+export const isOutOfTime = ({ kind, code }: Pick<TaskResult, "kind" | "code">): boolean =>
+  kind === "trapped" && trapName(code) === "timeLimit";
+
+/** Whether a task ended at its limit of steps or of time, so that a higher one may let it finish. */
+export const isCutOff = (result: Pick<TaskResult, "kind" | "code">): boolean =>
+  isOutOfSteps(result) || isOutOfTime(result);
 
 /** Gives nothing where a task is too much for this machine, such as calls deeper than a thread can: workers have room for it. */
 export async function unlessUnable<T>(run: () => Promise<T>): Promise<T | undefined> {

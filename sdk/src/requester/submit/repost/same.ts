@@ -1,4 +1,6 @@
 /** What stays the same where tasks of a job are posted again, whoever does it and why. */
+import { isPrivate, taskLimitsOf } from "../../../private/spec.ts";
+import { decodeExtension } from "../../../protocol/extension.ts";
 import type { JobSpec } from "../../../protocol/market.ts";
 import { NOBODY } from "../../../protocol/primitives.ts";
 import { speedOfPrice } from "../../../protocol/speeds.ts";
@@ -23,16 +25,20 @@ export async function* sameTasks(
   }
 }
 
-/** Options with the room and the judges of a job, where they name none. Steps are measured anew, and prices are today's, for the same speed. */
+/** Options with the room, pool, privacy and judges of a job, where they name none. Steps are measured anew, and prices are today's, for the same speed. */
 export function sameSettings(spec: JobSpec, options: MapOptions = {}): MapOptions {
   const { limits = {}, price = {}, resolver, replicas = spec.replicas } = options;
-  const { memoryBytes = Number(spec.limits.pages) * PAGE, outputBytes = Number(spec.limits.outputBytes) } = limits;
+  const own = taskLimitsOf(spec);
+  const { memoryBytes = Number(own.pages) * PAGE, outputBytes = Number(own.outputBytes) } = limits;
+  const pool = options.pool ?? (decodeExtension(spec).pool || undefined);
   const keepsVotes = spec.resolver === NOBODY && resolver === undefined;
   const { stepsPerSecond = speedOfPrice(spec.maxStepPrice) } = price;
   return {
     ...options,
     limits: { ...limits, memoryBytes, outputBytes },
     price: { ...price, stepsPerSecond },
+    ...(pool !== undefined && { pool }),
+    ...(isPrivate(spec) && { private: true }),
     ...(keepsVotes && { resolver: "votes", replicas }),
   };
 }

@@ -1,0 +1,146 @@
+/** Planning a job whose steps count time. See docs/guides/verification.md, "Container jobs". */
+import { failure } from "../../errors/failure.ts";
+import { max, min, UNIT } from "../../protocol/amounts.ts";
+import type { JobSpec } from "../../protocol/market.ts";
+import { REFERENCE_PRICE } from "../../protocol/network-prices.ts";
+import { PROVABLE_STEPS } from "../../protocol/slots.ts";
+import { batchCount } from "../../protocol/spec.ts";
+import { timedStepPrice } from "../../runtimes/price.ts";
+import type { Resources } from "../../runtimes/runtime.ts";
+import type { EstimateOptions } from "../options.ts";
+import { LEAST_BATCHES, LEAST_WORKERS } from "./batching.ts";
+import { BATCHES_AT_ONCE, type CostEstimate, type CostView, FUNDS_PARTS, stepsHeldBy, worstCaseOf } from "./cost.ts";
+import type { Measurement } from "./measure.ts";
+import type { ChainView, WorkView } from "./plan.ts";
+import { planPrices } from "./prices.ts";
+
+/** A job of at most this many tasks has no trial: batches of one task cost little, and a broken program ends early. */
+export const FEW_TASKS = 32;
+/** Seconds of a task's default time limit: without a measurement, and at least. */
+export const TIME_LIMIT = { unknown: 4 * 3_600, least: 60 } as const;
+/** The time limit in multiples of the longest trial task: by default, and at least where the budget is small. */
+const MARGIN = { usual: 10n, least: 2n } as const;
+const START_SECONDS = 0.5;
+/** Seconds that a batch should take, and the most that its time limits add up to: a dead worker holds it that long. */
+const BATCH_SECONDS = { usual: 30, limit: 3_600 } as const;
+const BATCH_OUTPUT_BYTES = 64 * 2 ** 20;
+/** Workers claim a batch only if its time limits, one after another, fit into the deadline with this much room. */
+const DEADLINE = { factor: 1.5, seconds: 300 } as const;
+
+interface TimedProgram {
+  readonly stepsPerSecond: number;
+  readonly resources: Resources;
+}
+
+const isComplete = (measured: Measurement | undefined): measured is Measurement => measured?.cut === false;
+
+/** Tasks at their time limit that a budget should pay for. The two more are a batch's second slot and a spot check. */
+export const tasksAtLimit = (taskCount: number): bigint => BigInt(Math.min(taskCount, FEW_TASKS) + 2);
+
+/** The options with price, time limit, batch size, deadline and bond filled in. @throws ConunError `ARGUMENT_INVALID` */
+export function timedOptions(
+  options: EstimateOptions,
+  { stepsPerSecond, resources }: TimedProgram,
+  work: Pick<WorkView, "taskCount" | "measured">,
+  chain: ChainView,
+): EstimateOptions {
+  const ordinary = chain.quote?.stepPrice ?? REFERENCE_PRICE;
+  const stepPrice = options.price?.stepPrice ?? timedStepPrice(ordinary, resources, stepsPerSecond);
+  const price = { ...options.price, stepPrice };
+  const cost = { ...planPrices({ price }, chain.quote), replicas: 1, maxReplicas: 1, fee: chain.terms.requesterFee };
+  const available = options.budget ?? (chain.funds === undefined ? undefined : chain.funds / FUNDS_PARTS);
+  const steps = namedLimit(options, stepsPerSecond) ?? planLimit(work, BigInt(stepsPerSecond), cost, available);
+  const seconds = Number(steps) / stepsPerSecond;
+  const held =
+    available === undefined ? undefined : available / max(1n, BATCHES_AT_ONCE.proofs * worstCaseOf(1n, steps, cost));
+  const batchSize = options.batchSize ?? planBatchSize(work, stepsPerSecond, seconds, chain.workers, held);
+  const deadline = Math.ceil(DEADLINE.factor * batchSize * seconds) + DEADLINE.seconds;
+  const { execute = deadline } = options.timeouts ?? {};
+  if (execute < deadline) {
+    const batch = `batches of ${batchSize} with a time limit of ${seconds} s a task`;
+    throw failure("ARGUMENT_INVALID", `timeouts.execute: workers need ${deadline} s for ${batch}, not ${execute} s.`, {
+      hint: "Leave the timeout out, or lower the time limit or the batch size.",
+    });
+  }
+  return {
+    ...options,
+    price,
+    batchSize,
+    limits: { ...options.limits, steps },
+    timeouts: { ...options.timeouts, execute },
+  };
+}
+
+/** The least bond that covers a missed deadline. Nothing else is slashed where results rest on trust in a pool. */
+export const leastBond = ({ terms }: ChainView): bigint => max(1n, 10n * terms.expiryFloor) * UNIT;
+
+/** The time limit that the requester has named, in steps. @throws ConunError `ARGUMENT_INVALID` */
+export function namedLimit(
+  { limits: { steps, seconds } = {} }: EstimateOptions,
+  perSecond: number,
+): bigint | undefined {
+  if (steps !== undefined || seconds === undefined) return steps;
+  const most = Math.floor(Number(PROVABLE_STEPS) / perSecond);
+  if (seconds > 0 && seconds <= most) return BigInt(Math.ceil(seconds * perSecond));
+  throw failure("ARGUMENT_INVALID", `limits.seconds: ${seconds} is not above 0 and at most ${most}.`);
+}
+
+function planLimit(
+  { taskCount, measured }: Pick<WorkView, "taskCount" | "measured">,
+  second: bigint,
+  cost: CostView,
+  available: bigint | undefined,
+): bigint {
+  const least = max(BigInt(TIME_LIMIT.least) * second, MARGIN.least * (measured?.maxSteps ?? 0n));
+  const wished = isComplete(measured) ? MARGIN.usual * measured.maxSteps : BigInt(TIME_LIMIT.unknown) * second;
+  // `stepsHeldBy` counts two slots a task, of which one is paid.
+  const held = available === undefined ? wished : stepsHeldBy(2n * available, tasksAtLimit(taskCount), cost);
+  return min(PROVABLE_STEPS, (max(least, min(wished, held)) / second) * second);
+}
+
+/** @param held Tasks of a batch with which the budget holds enough batches at once. */
+function planBatchSize(
+  { taskCount, measured }: Pick<WorkView, "taskCount" | "measured">,
+  stepsPerSecond: number,
+  limitSeconds: number,
+  workers: number | undefined,
+  held: bigint | undefined,
+): number {
+  if (!isComplete(measured)) return 1;
+  const output = Math.max(1, ...(measured.results ?? []).map((result) => result.output.length));
+  const size = Math.min(
+    BATCH_SECONDS.usual / (START_SECONDS + Number(measured.meanSteps) / stepsPerSecond),
+    BATCH_SECONDS.limit / limitSeconds,
+    BATCH_OUTPUT_BYTES / output,
+    taskCount / Math.max(LEAST_BATCHES, 4 * (workers ?? LEAST_WORKERS)),
+    Number(held ?? Number.POSITIVE_INFINITY),
+  );
+  return Math.max(1, Math.floor(size));
+}
+
+/** A job's cost, with a suggested budget that also holds its spot checks and a redo of all its tasks. */
+export function timedCost(
+  spec: JobSpec,
+  cost: CostEstimate,
+  measured: Measurement | undefined,
+  funds: bigint | undefined,
+): CostEstimate {
+  const { worstCase } = cost;
+  const known = measured === undefined ? 0n : cost.expected;
+  const atOnce = isComplete(measured)
+    ? min(batchCount(spec), BATCHES_AT_ONCE.proofs) + 2n
+    : tasksAtLimit(Number(batchCount(spec)));
+  const wished = (5n * known) / 2n + atOnce * worstCase;
+  const suggestedBudget = funds === undefined ? wished : min(wished, max(funds / FUNDS_PARTS, known + worstCase));
+  return { ...cost, suggestedBudget };
+}
+
+/** What an estimate cannot say of such a job, for the user. */
+export function describeUnknown({ limits, taskCount }: JobSpec, stepsPerSecond: number, hasTrial: boolean): string {
+  const limit = `${Number(limits.steps) / stepsPerSecond} s`;
+  const rest =
+    hasTrial && taskCount > FEW_TASKS
+      ? "A short trial on a member, paid from the budget, sets the batch size and the default time limit."
+      : `Each task may run for ${limit}.`;
+  return `How long a task takes is unknown until a member has run one; you pay for the time used, up to the budget. ${rest}`;
+}

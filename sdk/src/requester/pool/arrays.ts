@@ -1,0 +1,100 @@
+/** Reads the arrays of NumPy's .npy and of safetensors files, of untrusted origin, without copying them. */
+
+export interface FloatArray {
+  readonly length: number;
+  /** The relative distance of neighbouring values, at most. */
+  readonly epsilon: number;
+  at(index: number): number;
+}
+
+export interface ArrayFile {
+  /** Names, types and shapes. */
+  readonly layout: string;
+  readonly metadata: string;
+  /** Arrays of types other than floating point are left as bytes. */
+  readonly arrays: readonly (FloatArray | Uint8Array)[];
+}
+
+interface FloatType {
+  readonly bytes: number;
+  readonly epsilon: number;
+  read(view: DataView, offset: number, isLittle: boolean): number;
+}
+
+const scratch = new DataView(new ArrayBuffer(4));
+
+function half(bits: number): number {
+  const [sign, exponent, fraction] = [bits >> 15 ? -1 : 1, (bits >> 10) & 31, bits & 1023];
+  if (exponent === 31) return fraction === 0 ? sign * Number.POSITIVE_INFINITY : Number.NaN;
+  return sign * (exponent === 0 ? fraction * 2 ** -24 : (1024 + fraction) * 2 ** (exponent - 25));
+}
+
+function brainFloat(bits: number): number {
+  scratch.setUint32(0, bits << 16);
+  return scratch.getFloat32(0);
+}
+
+const FLOAT_TYPES: ReadonlyMap<unknown, FloatType> = new Map<string, FloatType>([
+  ["F64", { bytes: 8, epsilon: 2 ** -52, read: (view, at, isLittle) => view.getFloat64(at, isLittle) }],
+  ["F32", { bytes: 4, epsilon: 2 ** -23, read: (view, at, isLittle) => view.getFloat32(at, isLittle) }],
+  ["F16", { bytes: 2, epsilon: 2 ** -10, read: (view, at, isLittle) => half(view.getUint16(at, isLittle)) }],
+  ["BF16", { bytes: 2, epsilon: 2 ** -7, read: (view, at, isLittle) => brainFloat(view.getUint16(at, isLittle)) }],
+]);
+
+const viewOf = (bytes: Uint8Array): DataView => new DataView(bytes.buffer, bytes.byteOffset, bytes.byteLength);
+const decode = (bytes: Uint8Array): string => new TextDecoder().decode(bytes);
+
+function arrayOf(data: Uint8Array, typeName: unknown, isLittle = true): FloatArray | Uint8Array {
+  const type = FLOAT_TYPES.get(typeName);
+  if (type === undefined || data.length % type.bytes !== 0) return data;
+  const view = viewOf(data);
+  return {
+    length: data.length / type.bytes,
+    epsilon: type.epsilon,
+    at: (i) => type.read(view, i * type.bytes, isLittle),
+  };
+}
+
+/** Undefined unless the bytes are a well-formed file of either format. */
+export const readArrays = (bytes: Uint8Array): ArrayFile | undefined =>
+  bytes.length < 12 ? undefined : (readNpy(bytes) ?? readSafetensors(bytes));
+
+function readNpy(bytes: Uint8Array): ArrayFile | undefined {
+  if (bytes[0] !== 0x93 || decode(bytes.subarray(1, 6)) !== "NUMPY") return undefined;
+  const view = viewOf(bytes);
+  const [from, length] = bytes[6] === 1 ? [10, view.getUint16(8, true)] : [12, view.getUint32(8, true)];
+  if (from + length > bytes.length) return undefined;
+  const header = decode(bytes.subarray(from, from + length)).trimEnd();
+  const data = bytes.subarray(from + length);
+  const [, order, kind, size] = /^\{'descr': '([<>])([fc])(\d+)'/.exec(header) ?? [];
+  // A complex number is two floats.
+  const type = `F${Number(size) * (kind === "c" ? 4 : 8)}`;
+  return { layout: `${header} ${data.length}`, metadata: "", arrays: [arrayOf(data, type, order === "<")] };
+}
+
+function readSafetensors(bytes: Uint8Array): ArrayFile | undefined {
+  const start = 8 + Number(viewOf(bytes).getBigUint64(0, true));
+  if (start > bytes.length || bytes[8] !== "{".charCodeAt(0)) return undefined;
+  const byName = <T>(object: Record<string, T>): [string, T][] =>
+    Object.entries(object).sort(([a], [b]) => (a < b ? -1 : 1));
+  try {
+    const { __metadata__: metadata, ...header } = JSON.parse(decode(bytes.subarray(8, start)));
+    const tensors = byName<{ dtype: unknown; shape: unknown; data_offsets: [number, number] }>(header).map(
+      ([name, { dtype, shape, data_offsets: range }]) => ({ name, dtype, shape, from: range[0], to: range[1] }),
+    );
+    // The format has no gaps and no overlaps, so every byte is compared once.
+    let end = 0;
+    for (const { from, to } of tensors.toSorted((a, b) => a.from - b.from || a.to - b.to)) {
+      if (from !== end || !Number.isInteger(to) || to < from) return undefined;
+      end = to;
+    }
+    if (start + end !== bytes.length) return undefined;
+    return {
+      layout: JSON.stringify(tensors.map(({ name, dtype, shape, from, to }) => [name, dtype, shape, to - from])),
+      metadata: JSON.stringify(byName(metadata ?? {})),
+      arrays: tensors.map(({ dtype, from, to }) => arrayOf(bytes.subarray(start + from, start + to), dtype)),
+    };
+  } catch {
+    return undefined;
+  }
+}

@@ -1,0 +1,126 @@
+/** Whether two runs of a task agree. See docs/guides/verification.md, "How results are compared". */
+import { splitOutput } from "@conun/vm/pack";
+import { failure } from "../../errors/failure.ts";
+import type { TaskResult } from "../track/outputs.ts";
+import { type FloatArray, readArrays } from "./arrays.ts";
+
+/** Different processors change float32 results by about 1e-6, and by 3e-5 after a hundred training steps. */
+export const DEFAULT_TOLERANCE = 1e-4;
+
+/** Values from which a file's typical magnitude is taken, at most. */
+const SAMPLED = 1_000;
+/** A number that is not part of a word, a hash or a version. */
+const NUMBER = /((?<![\w.])[-+]?(?:\d+\.?\d*|\.\d+)(?:[eE][-+]?\d+)?(?!\w|\.\d))/;
+const INTEGER = /^[-+]?\d+\.?$/;
+/** Decimal places from which a difference of one in the last place counts as rounding. */
+const ROUNDED_FROM = 2;
+
+type Ended = Pick<TaskResult, "kind" | "code" | "output">;
+
+export const hasFailed = ({ kind, code }: Pick<Ended, "kind" | "code">): boolean => kind !== "halted" || code !== 0;
+
+/** @throws ConunError `ARGUMENT_INVALID` */
+export function requireTolerance(tolerance: number | undefined): void {
+  if (tolerance === undefined || (tolerance >= 0 && tolerance < 1)) return;
+  throw failure("ARGUMENT_INVALID", `tolerance: ${tolerance} is not a number from 0 to below 1.`);
+}
+
+/** Whether standard output and all files agree. */
+export function outputsAgree(a: Uint8Array, b: Uint8Array, tolerance: number): boolean {
+  if (isEqual(a, b)) return true;
+  const [one, other] = [splitOutput(a), splitOutput(b)];
+  if (one.files.size !== other.files.size || one.folders.join("\0") !== other.folders.join("\0")) return false;
+  return (
+    filesAgree(one.stdout, other.stdout, tolerance) &&
+    [...one.files].every(([name, bytes]) => {
+      const theirs = other.files.get(name);
+      return theirs !== undefined && filesAgree(bytes, theirs, tolerance);
+    })
+  );
+}
+
+const isEqual = (a: Uint8Array, b: Uint8Array): boolean => a.length === b.length && a.every((byte, i) => byte === b[i]);
+
+function filesAgree(a: Uint8Array, b: Uint8Array, tolerance: number): boolean {
+  if (isEqual(a, b)) return true;
+  if (tolerance === 0) return false;
+  const [one, other] = [readArrays(a), readArrays(b)];
+  if (one !== undefined && other !== undefined) {
+    return (
+      one.layout === other.layout &&
+      textsAgree(one.metadata, other.metadata, tolerance) &&
+      one.arrays.every((array, i) => arraysAgree(array, other.arrays[i] as typeof array, tolerance))
+    );
+  }
+  const [text, otherText] = [textOf(a), textOf(b)];
+  return text !== undefined && otherText !== undefined && textsAgree(text, otherText, tolerance);
+}
+
+function textOf(bytes: Uint8Array): string | undefined {
+  try {
+    return bytes.includes(0) ? undefined : new TextDecoder("utf-8", { fatal: true }).decode(bytes);
+  } catch {
+    return undefined;
+  }
+}
+
+/** The lower quartile of the magnitudes above zero. Rounding errors of values near zero scale with their neighbours. */
+function typicalOf({ length, at }: Pick<FloatArray, "length" | "at">): number {
+  const sample: number[] = [];
+  for (let i = 0; i < length; i += Math.ceil(length / SAMPLED)) sample.push(Math.abs(at(i)));
+  const sorted = sample.filter((value) => value > 0 && Number.isFinite(value)).sort((x, y) => x - y);
+  return sorted[Math.floor((sorted.length - 1) / 4)] ?? 0;
+}
+
+function isClose(a: number, b: number, tolerance: number, typical: number): boolean {
+  if (!Number.isFinite(a) || !Number.isFinite(b)) return Object.is(a, b);
+  return Math.abs(a - b) <= tolerance * Math.max(Math.abs(a), Math.abs(b), typical);
+}
+
+function arraysAgree(a: FloatArray | Uint8Array, b: FloatArray | Uint8Array, tolerance: number): boolean {
+  if (a instanceof Uint8Array || b instanceof Uint8Array)
+    return a instanceof Uint8Array && b instanceof Uint8Array && isEqual(a, b);
+  const typical = Math.min(typicalOf(a), typicalOf(b));
+  const allowed = Math.max(tolerance, a.epsilon);
+  for (let i = 0; i < a.length; i++) if (!isClose(a.at(i), b.at(i), allowed, typical)) return false;
+  return a.length === b.length;
+}
+
+/** Words and integers must be equal. Spaces beside a number do not count, because tables pad for its sign. */
+function textsAgree(a: string, b: string, tolerance: number): boolean {
+  const [one, other] = [a.split(NUMBER), b.split(NUMBER)];
+  if (one.length !== other.length) return false;
+  const typicalIn = (parts: readonly string[]): number => {
+    const decimals = parts.filter((part, i) => i % 2 === 1 && !INTEGER.test(part));
+    return typicalOf({ length: decimals.length, at: (i) => Number(decimals[i]) });
+  };
+  // Text mixes quantities, so large ones must not hide errors in small ones.
+  const typical = Math.min(1, typicalIn(one), typicalIn(other));
+  return one.every((part, i) => {
+    const theirs = other[i] as string;
+    if (part === theirs) return true;
+    if (i % 2 === 0) return one.length > 1 && unpadded(part) === unpadded(theirs);
+    if (INTEGER.test(part) && INTEGER.test(theirs)) return /^[-+]?0+\.?$/.test(part) && Number(theirs) === 0;
+    const [x, y] = [Number(part), Number(theirs)];
+    return Number.isFinite(x - y) && (isClose(x, y, tolerance, typical) || isRoundedApart(part, theirs));
+  });
+}
+
+function unpadded(text: string): string {
+  let [from, to] = [0, text.length];
+  while (text[from] === " ") from++;
+  while (to > from && text[to - 1] === " ") to--;
+  return text.slice(from, to);
+}
+
+/** Whether two printed numbers differ by one in the last place, as nearly equal values on both sides of a rounding boundary do. */
+function isRoundedApart(a: string, b: string): boolean {
+  const lastPlace = (text: string): { unit: number; places: number } => {
+    const [digits = "", exponent = "0"] = text.split(/e/i);
+    const places = digits.split(".")[1]?.length ?? 0;
+    return { unit: 10 ** (Number(exponent) - places), places };
+  };
+  const [one, other] = [lastPlace(a), lastPlace(b)];
+  const { unit, places } = one.unit <= other.unit ? one : other;
+  return places >= ROUNDED_FROM && Math.abs(Number(a) - Number(b)) < 1.5 * unit;
+}

@@ -1,0 +1,43 @@
+/** What a job that runs tasks of another one says of itself, in its manifest's description: docs/design/formats.md. */
+import { failure } from "../../errors/failure.ts";
+import type { Address, JobId } from "../../protocol/primitives.ts";
+import type { PostedCheck } from "../verify/options.ts";
+
+/** Task numbers that fit into a description at least, whatever their order. */
+export const MOST_RANGES = 300;
+
+/** `custom` stands for the requester's own function. */
+export type Comparison = number | "custom";
+
+export interface CheckRecord {
+  readonly purpose: PostedCheck["purpose"] | "trial";
+  /** For each of its tasks, the number in the job that it belongs to. */
+  readonly tasks: readonly number[];
+  readonly tolerance?: Comparison | undefined;
+  /** In a redo: the owners whose tasks it has. */
+  readonly liars?: readonly Address[] | undefined;
+}
+
+/** Consecutive numbers as `[first, count]`. */
+export function rangesOf(tasks: readonly number[]): [first: number, count: number][] {
+  const ranges: [number, number][] = [];
+  for (const task of tasks) {
+    const last = ranges.at(-1);
+    if (last !== undefined && last[0] + last[1] === task) last[1]++;
+    else ranges.push([task, 1]);
+  }
+  return ranges;
+}
+
+export const encodeRecord = (record: CheckRecord): string =>
+  JSON.stringify({ ...record, tasks: rangesOf(record.tasks) });
+
+/** Only the requester can post such a job, and the chain holds its manifest's digest. @throws ConunError `SPEC_MISMATCH` */
+export function decodeRecord(jobId: JobId, description: string): CheckRecord {
+  try {
+    const { tasks, ...record } = JSON.parse(description) as Omit<CheckRecord, "tasks"> & { tasks: [number, number][] };
+    return { ...record, tasks: tasks.flatMap(([first, length]) => Array.from({ length }, (_, at) => first + at)) };
+  } catch (cause) {
+    throw failure("SPEC_MISMATCH", `Job ${jobId} does not say which tasks it checks.`, { cause });
+  }
+}

@@ -1,0 +1,164 @@
+import type { Client } from "../../client/client.ts";
+import { failure } from "../../errors/failure.ts";
+import { max, min, sum } from "../../protocol/amounts.ts";
+import type { Address, Hex } from "../../protocol/primitives.ts";
+import type { MapOptions } from "../options.ts";
+import type { InputSizes, SizedTask } from "../plan/inputs.ts";
+import type { Measurement } from "../plan/measure.ts";
+import type { LoadedProgram } from "../plan/program.ts";
+import { FEW_TASKS, namedLimit } from "../plan/timed.ts";
+import { costOf } from "../settle/cost-so-far.ts";
+import { trialKey } from "../submit/repost/key.ts";
+import type { TaskResult } from "../track/outputs.ts";
+import type { BuyerConnection } from "../verify/check-buyer.ts";
+import { isOutOfTime } from "../verify/short-run.ts";
+import { authorsOf } from "./authors.ts";
+import { hasFailed } from "./compare.ts";
+import { connections } from "./connection.ts";
+import { encodeRecord } from "./record.ts";
+import { fitnessFor, waitingReporter } from "./waiting.ts";
+
+/** Seconds after which a trial task counts as long. Longer ones have a batch each anyway. */
+const TRIAL_SECONDS = 60;
+/** First tasks that are tried, beside the one with the largest input. */
+const FIRST_TASKS = 2;
+/** A trial that fails is repeated by another member, so that one member cannot block a job. */
+export const TRIAL_ATTEMPTS = 2;
+/** Characters of a failed task's log that an error shows. */
+const LOG_SHOWN = 2_000;
+
+interface Attempt {
+  readonly results: readonly TaskResult[];
+  /** Members that can run the job and took no part. */
+  readonly others: readonly Address[];
+  readonly authors: readonly Address[];
+}
+
+/** Measures a program that cannot run here with a small paid job in its pool. Its results later count as spot checks. */
+export class PoolTrial {
+  /** Wei of the job's budget that the trial has used. */
+  spent = 0n;
+  readonly #client: Client;
+  readonly #program: LoadedProgram;
+  readonly #stepsPerSecond: number;
+  readonly #options: MapOptions;
+  readonly #salt: Hex;
+  #first: readonly SizedTask[] = [];
+
+  /** @param salt Of the job, by which its trial is found later. */
+  constructor(client: Client, program: LoadedProgram, stepsPerSecond: number, options: MapOptions, salt: Hex) {
+    this.#client = client;
+    this.#program = program;
+    this.#stepsPerSecond = stepsPerSecond;
+    this.#options = options;
+    this.#salt = salt;
+  }
+
+  async first(tasks: readonly SizedTask[]): Promise<undefined> {
+    this.#first = tasks.slice(0, FIRST_TASKS);
+  }
+
+  /** @throws ConunError `TRIAL_FAILED` if all of the trial's tasks fail, and as posting and waiting do. */
+  async largest({ count, largest }: InputSizes): Promise<Measurement | undefined> {
+    const conun = connections.get(this.#client);
+    if (count <= FEW_TASKS || conun === undefined) return undefined;
+    const tasks = largest === undefined || this.#first.includes(largest) ? this.#first : [...this.#first, largest];
+    const named = namedLimit(this.#options, this.#stepsPerSecond);
+    const usual = BigInt(TRIAL_SECONDS * this.#stepsPerSecond);
+    const steps = min(named ?? usual, usual);
+    const isFailure = (result: TaskResult): boolean => hasFailed(result) && (steps === named || !isOutOfTime(result));
+    let exclude = this.#options.exclude ?? [];
+    for (let attempt = 0; ; attempt++) {
+      const { results, authors, others } = await this.#attempt(conun, tasks, { steps, exclude, attempt });
+      const own = results.map((result) => ({ ...result, index: (tasks[result.index] as SizedTask).index }));
+      if (!own.every(isFailure)) return this.#measurementOf(own, isFailure);
+      if (attempt + 1 === TRIAL_ATTEMPTS || others.length === 0) throw trialFailed(own);
+      exclude = [...exclude, ...authors];
+    }
+  }
+
+  stop(): void {}
+
+  async #attempt(
+    conun: BuyerConnection,
+    tasks: readonly SizedTask[],
+    { steps, exclude, attempt }: { steps: bigint; exclude: readonly Address[]; attempt: number },
+  ): Promise<Attempt> {
+    const { pool, price, limits, timeouts, prepaid, maxFeePerGas, budget, signal, onTrial } = this.#options;
+    const inputs = await Promise.all(tasks.map(({ task }) => (typeof task === "function" ? task() : task)));
+    const key = trialKey(this.#salt, attempt);
+    const options: MapOptions = {
+      ...{ pool, private: this.#options.private, exclude, price, prepaid, maxFeePerGas, signal, key },
+      limits: { ...limits, steps },
+      timeouts: { match: timeouts?.match },
+      batchSize: 1,
+      name: "Trial",
+      description: encodeRecord({ purpose: "trial", tasks: tasks.map(({ index }) => index) }),
+    };
+    const post = async () => {
+      const { tiedUp } = await conun.estimate(this.#program, inputs, options);
+      const own = min(tiedUp, budget === undefined ? tiedUp : budget - this.spent);
+      return conun.submit(await conun.prepare(this.#program, inputs, { ...options, budget: own }), {
+        prepaid,
+        maxFeePerGas,
+      });
+    };
+    // A job with a key may have been interrupted during its trial.
+    const before = this.#options.key === undefined ? undefined : await conun.find(key, { signal });
+    const job = before ?? (await post());
+    const news = { jobId: job.id, tasks: tasks.length };
+    onTrial?.(news);
+    const report = waitingReporter(job, (waiting) => onTrial?.({ ...news, waiting }), signal);
+    try {
+      await job.wait({
+        signal,
+        until: (progress) => {
+          report(progress);
+          return progress.waiting + progress.claimed + progress.committed === 0;
+        },
+      });
+    } finally {
+      // Workers settle a closed job and refund the rest of its budget.
+      await job.leave({ maxFeePerGas }).catch(() => undefined);
+    }
+    const results: TaskResult[] = [];
+    for await (const result of job.results({ final: false, untilRevealed: true, check: false, signal }))
+      results.push(result);
+    if (results.length === 0) throw await job.unsolved(tasks.length, { signal });
+    const state = await job.state({ signal });
+    this.spent += await costOf(this.#client, state, signal);
+    const authors = [...authorsOf(state).values()];
+    const { owners } = await fitnessFor(job, signal);
+    return { results, authors, others: owners.filter((owner) => !authors.includes(owner) && !exclude.includes(owner)) };
+  }
+
+  #measurementOf(results: readonly TaskResult[], isFailure: (result: TaskResult) => boolean): Measurement {
+    const log = (result: TaskResult): Uint8Array => result.log ?? new Uint8Array(0);
+    const ended = results.filter((result) => isFailure(result) || !isOutOfTime(result));
+    for (const result of ended) this.#options.onTried?.(result.index, { ...result, log: log(result) });
+    // A task that fails at once says nothing about the time of the others.
+    const steps = results.filter((result) => !isFailure(result)).map((result) => result.steps);
+    const meanSteps = sum(steps) / BigInt(steps.length);
+    return {
+      tasks: results.length,
+      maxSteps: steps.reduce(max),
+      meanSteps,
+      seconds: Number(meanSteps) / this.#stepsPerSecond,
+      cut: ended.length < results.length,
+      failures: results
+        .filter(isFailure)
+        .map((one) => ({ task: one.index, kind: one.kind, code: one.code, trap: one.trap, log: log(one) })),
+      results: ended.map(({ index, kind, code, steps, output }) => ({ task: index, kind, code, steps, output })),
+    };
+  }
+}
+
+function trialFailed(results: readonly TaskResult[]): Error {
+  const { index: task, code, trap, reason, log } = results[0] as TaskResult;
+  const text = new TextDecoder().decode(log).slice(-LOG_SHOWN).trimEnd();
+  const how = reason ?? (trap === undefined ? `It ended with exit code ${code}.` : `It was stopped: ${trap}.`);
+  const message = `All ${results.length} trial tasks failed, so the job was not posted. Task ${task}: ${how}`;
+  // biome-ignore lint/suspicious/noControlCharactersInRegex: a member's text must not control the terminal
+  const shown = text.replace(/[\0-\x08\x0b-\x1f\x7f-\x9f]/g, "");
+  return failure("TRIAL_FAILED", shown === "" ? message : `${message}\n${shown}`, { details: { task, log: text } });
+}

@@ -1,0 +1,58 @@
+import { getWorstCase } from "../../client/actions/market/jobs.ts";
+import { decodeExtension } from "../../protocol/extension.ts";
+import { describeProgram, WASM_TRAITS } from "../../runtimes/describe.ts";
+import type { Job } from "../job.ts";
+import { PAGE } from "../plan/plan.ts";
+import type { Progress } from "../track/progress.ts";
+import { describeUnfit, type Fitness, fitnessOf, type Needs } from "./workers.ts";
+
+/** Milliseconds without any worker at a job after which the user is told why. */
+const QUIET_MS = 10_000;
+
+async function needsOf(job: Job, signal: AbortSignal | undefined): Promise<Needs> {
+  const { kind } = await job.guarantee({ signal });
+  const traits = kind === "pool" ? describeProgram(await job.program({ signal })).traits : WASM_TRAITS;
+  return { pool: decodeExtension(job.spec).pool, traits, memoryBytes: Number(job.spec.limits.pages) * PAGE, signal };
+}
+
+export const fitnessFor = async (job: Job, signal: AbortSignal | undefined): Promise<Fitness> =>
+  fitnessOf(job.client, await needsOf(job, signal));
+
+/** Why no member claims a batch of a pool's job, as far as the chain tells. */
+export async function whyUnclaimed(job: Job, { funded, spent }: Progress, signal?: AbortSignal): Promise<string> {
+  const { spec, client } = job;
+  if (funded - spent < (await getWorstCase(client, { spec, batch: 0n, signal }))) {
+    return `The budget has too little left for another batch. \`conun job fund ${job.id}\` adds to it.`;
+  }
+  const needs = await needsOf(job, signal);
+  const fitness = await fitnessOf(client, needs);
+  if (fitness.owners.length === 0) return describeUnfit(needs.pool, fitness);
+  const { length } = fitness.owners;
+  const able = `${length} member${length === 1 ? "" : "s"} of pool ${needs.pool} can run this job, but none has claimed a batch.`;
+  const allow = `conun-worker containers allow --pool ${needs.pool} --requester ${spec.requester}`;
+  const causes =
+    needs.traits.platform === undefined
+      ? "Workers may be offline or busy, or decline the job's price or limits."
+      : `Workers may be offline, busy or still loading the image, or their owners have not run \`${allow}\`.`;
+  return [able, causes, ...(fitness.reasons === "" ? [] : [`Of the others, ${fitness.reasons}.`])].join(" ");
+}
+
+/** A listener for each poll of a pool's job. It reports the reason once whenever nobody has worked on the job for a while. */
+export function waitingReporter(
+  job: Job,
+  report: (reason: string) => void,
+  signal?: AbortSignal,
+): (progress: Progress) => void {
+  let since: number | undefined;
+  return (progress) => {
+    const { waiting, claimed, committed, closed, done } = progress;
+    const isIdle = waiting > 0 && claimed + committed === 0 && !closed && !done;
+    since = isIdle ? (since ?? performance.now()) : undefined;
+    if (since === undefined || performance.now() - since < QUIET_MS) return;
+    since = Number.POSITIVE_INFINITY;
+    // The reason is only advice; whoever follows the job notices an outage too.
+    whyUnclaimed(job, progress, signal)
+      .then(report)
+      .catch(() => undefined);
+  };
+}

@@ -1,0 +1,73 @@
+/** Which workers of a pool can run a job, by the profiles that they have published. */
+import type { Client } from "../../client/client.ts";
+import { failure } from "../../errors/failure.ts";
+import type { ContainerCapacity } from "../../pools/profile.ts";
+import { getPoolMembers } from "../../pools/read.ts";
+import { getPoolWorkers } from "../../pools/workers.ts";
+import type { Address } from "../../protocol/primitives.ts";
+import type { ProgramTraits } from "../../runtimes/runtime.ts";
+
+export interface Needs {
+  readonly pool: number;
+  readonly traits: ProgramTraits;
+  readonly memoryBytes: number;
+  readonly exclude?: readonly Address[] | undefined;
+  readonly signal?: AbortSignal | undefined;
+}
+
+export interface Fitness {
+  /** Members with a worker that can run the job. */
+  readonly owners: readonly Address[];
+  /** Why the other workers cannot, with a count for each reason; empty if all can. */
+  readonly reasons: string;
+}
+
+const size = (bytes: number): string =>
+  bytes < 2 ** 30 ? `${Math.ceil(bytes / 2 ** 20)} MiB` : `${Number((bytes / 2 ** 30).toFixed(1))} GiB`;
+
+function obstaclesOf(offer: ContainerCapacity | undefined, { traits, memoryBytes }: Needs): string[] {
+  if (offer === undefined) return ["containers off"];
+  const { threads, gpus, gpuMemoryBytes } = traits.resources;
+  const fitting = offer.gpus.filter(({ memory }) => memory >= gpuMemoryBytes).length;
+  const cards = gpus === 1 ? "no GPU" : `fewer than ${gpus} GPUs`;
+  return [
+    offer.platform !== traits.platform && `a platform other than ${traits.platform}`,
+    offer.threads < threads && `fewer than ${threads} threads`,
+    offer.memory < memoryBytes && `less than ${size(memoryBytes)} of memory`,
+    fitting < gpus && (offer.gpus.length < gpus ? cards : `${cards} of ${size(gpuMemoryBytes)}`),
+  ].filter((reason) => reason !== false);
+}
+
+/** @throws ConunError `POOL_UNKNOWN`, `CHAIN_UNAVAILABLE` */
+export async function fitnessOf(client: Client, needs: Needs): Promise<Fitness> {
+  const { pool, traits, exclude = [], signal } = needs;
+  const excluded = new Set(exclude.map((owner) => owner.toLowerCase()));
+  const all = await getPoolMembers(client, { pool, signal });
+  const members = all.filter((owner) => !excluded.has(owner.toLowerCase()));
+  if (members.length === 0)
+    return { owners: [], reasons: all.length === 0 ? "it has no members" : "all its members are excluded" };
+  // A program for every platform runs on every worker, with or without a profile.
+  if (traits.platform === undefined) return { owners: members, reasons: "" };
+  const workers = (await getPoolWorkers(client, { pool, signal })).filter(({ owner }) => members.includes(owner));
+  const judged = workers.map(({ owner, profile }) => ({ owner, obstacles: obstaclesOf(profile.containers, needs) }));
+  const counted = (count: number, what: string): string => `${count} ${what}${count === 1 ? " has" : "s have"}`;
+  const byReason = Map.groupBy(
+    judged.flatMap(({ obstacles }) => obstacles),
+    (reason) => reason,
+  );
+  const reasons = [...byReason].map(([reason, { length }]) => `${counted(length, "worker")} ${reason}`);
+  const silent = members.filter((member) => !workers.some(({ owner }) => owner === member)).length;
+  if (silent > 0) reasons.push(`${counted(silent, "member")} no worker that has published a profile`);
+  const able = judged.filter(({ obstacles }) => obstacles.length === 0);
+  return { owners: [...new Set(able.map(({ owner }) => owner))], reasons: reasons.join(", ") };
+}
+
+export const describeUnfit = (pool: number, { reasons }: Fitness): string =>
+  `No worker of pool ${pool} can run this job: ${reasons}.`;
+
+/** @throws ConunError `POOL_UNFIT` if no worker can run the job. */
+export async function requireAbleWorker(client: Client, needs: Needs): Promise<void> {
+  const fitness = await fitnessOf(client, needs);
+  if (fitness.owners.length > 0) return;
+  throw failure("POOL_UNFIT", describeUnfit(needs.pool, fitness), { details: { pool: needs.pool } });
+}
