@@ -23,6 +23,7 @@ import { History } from "../history/history.ts";
 import type { JobSpec } from "../protocol/market.ts";
 import { type Address, jobId as checkJobId, type Hex, type JobId, sameAddress } from "../protocol/primitives.ts";
 import { jobIdOf } from "../protocol/spec.ts";
+import type { Runtime } from "../runtimes/runtime.ts";
 import { openStorages, type StorageSource, type Storages } from "../storage/storages.ts";
 import { Job } from "./job.ts";
 import type { EstimateOptions, MapOptions } from "./options.ts";
@@ -40,7 +41,7 @@ import { attemptRefs, payAndDeposit, payAndPost } from "./submit/pay.ts";
 import type { PreparedJob } from "./submit/prepare.ts";
 import type { PreparedRepost } from "./submit/repost/prepare.ts";
 import type { ChallengerOptions } from "./verify/challenger.ts";
-import { chosenRuntimes, type TaskRuntime } from "./verify/chosen-runtime.ts";
+import { chosenRuntimes, nativeRuntimes, type TaskRuntime } from "./verify/chosen-runtime.ts";
 
 const onDemand = () => import("./on-demand.ts");
 const reposts = () => import("./submit/repost/job.ts");
@@ -59,6 +60,8 @@ export interface ConnectOptions extends Omit<ClientOptions, "signer"> {
   readonly loader?: ProgramLoader | undefined;
   /** Runs trial tasks, spot checks and backups. By default, processes on all cores in Node, and this thread in a browser. */
   readonly runtime?: TaskRuntime | undefined;
+  /** Run other programs than WebAssembly here, to break ties and to replay tasks. In Node by default Podman, if it is installed. */
+  readonly nativeRuntimes?: readonly Runtime[] | undefined;
 }
 
 /** How to post a job. */
@@ -106,6 +109,7 @@ export class Conun {
     const storages = openStorages(options.storage, options.storageToken);
     const client = await createClient(options);
     chosenRuntimes.set(client, options.runtime);
+    nativeRuntimes.set(client, options.nativeRuntimes);
     return new Conun(client, storages, options.loader);
   }
 

@@ -30,6 +30,7 @@ import { type InputsReader, openInputs } from "../storage/read/inputs.ts";
 import { fetchJobManifest } from "../storage/read/objects.ts";
 import type { Storages } from "../storage/storages.ts";
 import type { TriedTask } from "./plan/measure.ts";
+import type { PoolJob } from "./pool/job.ts";
 import type { LongRun } from "./segments/types.ts";
 import { type ClaimOptions, Claims } from "./settle/claims.ts";
 import { billOf, type JobReceipt, receiptOf } from "./settle/receipt.ts";
@@ -224,6 +225,9 @@ export class Job {
    * Some of each worker's tasks are computed again here, and all of one who has lied. In the place of a wrong result comes the
    * right one, with `check: "corrected"`; if the wrong one was handed out before, its task comes a second time.
    *
+   * In a container job, other members of the pool do the checking once all batches are revealed, and redo the tasks of a member that
+   * they outvote. The requester pays for that out of the budget; `check.onVerdict` hears what was found.
+   *
    * A task that saves checkpoints is followed through its segments, and comes once it has ended.
    *
    * @throws ConunError `RUN_OUT_OF_BUDGET`, `TASK_CONTINUES`, `SEGMENT_FORGED` for such tasks;
@@ -231,6 +235,13 @@ export class Job {
    * `TIMED_OUT` by the timeouts given here, `CHAIN_UNAVAILABLE`; the signal's reason.
    */
   async *results(options: ResultsOptions = {}): AsyncGenerator<TaskResult, void, undefined> {
+    if (await this.#restsOnPool(options)) {
+      const { check = {} } = options;
+      const { tolerance, compare } =
+        (check && (check.tolerance ?? check.compare) !== undefined ? check : this.#posted.comparing) ?? {};
+      const { poolResults } = await import("./on-demand.ts");
+      return yield* poolResults(this.#poolJob(), { ...options, check: check && { ...check, tolerance, compare } });
+    }
     const run = await this.longRun(options);
     if (run !== undefined) {
       const { readLongResults } = await import("./on-demand.ts");
@@ -241,6 +252,41 @@ export class Job {
       if (isSuspended(result)) await this.#refuseCheckpoint(result.index, options.signal);
       yield result;
     }
+  }
+
+  async #restsOnPool(options: { signal?: AbortSignal | undefined }): Promise<boolean> {
+    return (await this.guarantee(options)).kind === "pool";
+  }
+
+  /** Throws `JOB_NOT_PROVABLE` for a container job or a private one. */
+  async #requireRecomputable(options: { signal?: AbortSignal | undefined }): Promise<void> {
+    if (!(await this.#restsOnPool(options))) return;
+    const kind = isPrivate(this.spec) ? "private" : "container";
+    throw failure(
+      "JOB_NOT_PROVABLE",
+      `Job ${this.id} is a ${kind} job: it rests on trust in its pool, and cannot be audited or challenged.`,
+      {
+        hint: `Its requester can check all results with \`conun job get ${this.id} --check 1\`.`,
+      },
+    );
+  }
+
+  #poolJob(): PoolJob {
+    const storages = this.#requireStorages();
+    return {
+      job: this,
+      source: this.#source(),
+      jobOf: (client, posted) => new Job(client, storages, posted),
+      published: async (job, batch, signal) => {
+        const place = await job.#published(batch, signal);
+        return place && job.#fetch(...place, true, signal);
+      },
+      unchecked: (options) => this.#ownResults({ ...options, check: false, outputs: true }),
+      load: async (program, signal) => {
+        const providers = [...new Set([...parseManifestUri(this.hint).providers, ...storages.providers])];
+        return (await import("./on-demand.ts")).loadHere(this.#client, program, { ...storages, providers, signal });
+      },
+    };
   }
 
   get #isRequester(): boolean {
@@ -303,6 +349,8 @@ export class Job {
     options: { signal?: AbortSignal | undefined } = {},
   ): Promise<readonly TaskResult[] | undefined> {
     const { signal } = options;
+    if (await this.#restsOnPool(options))
+      return (await import("./on-demand.ts")).poolBatch(this.#poolJob(), batch, signal);
     const published = await this.#published(batch, signal);
     const results = published && (await this.#fetch(...published, true, signal));
     const ending = async (first: TaskResult): Promise<TaskResult> => {
@@ -527,14 +575,18 @@ export class Job {
   }
 
   /**
-   * Runs a task here, in this thread: what it writes to standard error is seen nowhere else.
+   * Runs a task here, to see what it writes to standard error: WebAssembly in this thread, a container with Podman.
    *
    * @throws ConunError `ARGUMENT_INVALID` beyond the job, `STORAGE_*` if program or inputs cannot be had.
    */
   async replay(task: number, options: { signal?: AbortSignal | undefined } = {}): Promise<Replay> {
     this.#requireTask(task);
     const { replayOf } = await import("./on-demand.ts");
-    return replayOf(this.#source(), this.id, task, options.signal);
+    const { load } = this.#poolJob();
+    const here = (await this.#restsOnPool(options))
+      ? (program: Uint8Array) => load(program, options.signal)
+      : undefined;
+    return replayOf(this.#source(), this.id, task, options.signal, here);
   }
 
   /**
@@ -548,6 +600,7 @@ export class Job {
    */
   async recheck(task: number, options: RecheckOptions = {}): Promise<Recheck | undefined> {
     this.#requireTask(task);
+    await this.#requireRecomputable(options);
     const place = await this.#published(batchOf(this.spec, task), options.signal);
     if (place === undefined) return undefined;
     const published = await fetchResults(this.spec, ...place, this.#requireStorages(), options.signal);
@@ -589,6 +642,7 @@ export class Job {
       throw failure("ARGUMENT_INVALID", `share: ${share} is not above 0 and at most 1.`);
     }
     if (options.challenge === true) signing(this.#client);
+    await this.#requireRecomputable(options);
     const storages = this.#requireStorages();
     const { verifyJob, verifyLaterSegments } = await import("./on-demand.ts");
     const own = await verifyJob(this.#client, storages, this.#source(), await this.state(options), options);
@@ -610,6 +664,7 @@ export class Job {
     options: Pick<VerifyOptions, "play" | "pledge" | "atOnce" | "onProgress" | "signal"> = {},
   ): Promise<readonly PlayedGame[]> {
     signing(this.#client);
+    await this.#requireRecomputable(options);
     const { challengeResults } = await import("./on-demand.ts");
     return challengeResults(this.#client, this.#source(), this.spec, results, options);
   }
@@ -626,6 +681,7 @@ export class Job {
    */
   async pledge(result: Omit<AssignmentRef, "jobId">, options: PledgeOptions = {}): Promise<boolean> {
     signing(this.#client);
+    await this.#requireRecomputable(options);
     const { pledgeAgainst } = await import("./on-demand.ts");
     return (await pledgeAgainst(this.#client, this.#source(), { ...result, jobId: this.id }, options)) !== undefined;
   }
@@ -660,6 +716,7 @@ export class Job {
    */
   async requestData(options: ChunkOptions): Promise<RequestedData> {
     signing(this.#client);
+    await this.#requireRecomputable(options);
     const { requestData } = await import("./on-demand.ts");
     return requestData(this.#client, { jobId: this.id, spec: this.spec }, options);
   }
@@ -676,6 +733,7 @@ export class Job {
    */
   async requestOutputs(options: RequestOutputsOptions): Promise<RequestedOutputs> {
     signing(this.#client);
+    await this.#requireRecomputable(options);
     const { requestOutputs } = await import("./track/request-outputs.ts");
     return requestOutputs(this.#client, await this.state(options), this.#requireStorages(), options);
   }

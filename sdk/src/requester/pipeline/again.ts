@@ -73,7 +73,8 @@ export async function ensureOutputs(
     if (isThere) gone = await restore(gone, resultsFrom(again, gone.length, signal));
   }
   if (gone.length === 0) return "restored";
-  if (onGone === undefined) return "gone";
+  // Only a deterministic program gives the outputs again that the chain has accepted.
+  if (onGone === undefined || !one.program.traits.isDeterministic) return "gone";
   const tasks = gone.reduce((sum, { batch }) => sum + batch.count, 0);
   await onGone({ step, job, tasks, paid: gone.reduce((sum, { batch }) => sum + (batch.paid ?? 0n), 0n) });
   const which = `The outputs of ${tasks} tasks of job ${job.id} are gone from storage`;

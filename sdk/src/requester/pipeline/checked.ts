@@ -37,7 +37,14 @@ export async function runChecked(conun: RunConnection, job: Job, options: RunOpt
   };
   // A resumed pipeline could not tell which tasks were computed here as backups.
   const policy = { ...options.policy, outputs: false, check: { ...options.policy?.check, backup: false } };
-  const { settled, checked } = await runJob(conun, job, { ...options, policy, onEvent });
+  const { settled, checked, guarantee, verdicts } = await runJob(conun, job, { ...options, policy, onEvent });
+  if (guarantee.kind === "pool") {
+    const open = verdicts.find(({ outcome }) => outcome === "disputed" || outcome === "incomplete");
+    const refusal = open && refusalOf(job, checked.unchecked, failure("PIPELINE_STOPPED", open.message));
+    // Its `results` find the redone tasks themselves.
+    const whole = await conun.withReposts(job, { repost: false });
+    return { job: whole, spent: settled?.spent, unchecked: checked.unchecked, refusal };
+  }
   const { batches } = await job.state({ signal });
   for (const [index, place] of delivered) {
     const [batch, mine] = [batches.get(place.batch), own.get(index)];

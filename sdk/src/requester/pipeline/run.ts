@@ -222,7 +222,9 @@ export class PipelineRun {
     const estimate = await conun.estimate(one.program, read(), asked);
     options.onPlanned?.(place, estimate);
     const { tiedUp, measured } = estimate;
-    const budget = await this.#purse.take(tiedUp, this.#signal);
+    // Without a measurement, all tasks at their limit would tie up far more than they cost; checks are paid on top.
+    const wished = estimate.unknown === undefined ? tiedUp : estimate.suggestedBudget;
+    const budget = await this.#purse.take(wished, this.#signal);
     try {
       return await this.#map(one, read, { ...posting, measured, budget });
     } catch (error) {

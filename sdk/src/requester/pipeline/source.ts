@@ -29,7 +29,10 @@ export async function outputSource(
   await Promise.all(jobs.map((job) => job.wait({ signal })));
   // The stored outputs of a run's first job are checkpoints.
   const runs = await Promise.all(jobs.map((job) => job.longRun({ signal })));
-  const isIndirect = jobs.some(isCorrected) || runs.some((run) => run !== undefined);
+  // Storage cannot know which results of a pool were redone, or read private ones.
+  const guarantees = await Promise.all(jobs.map((job) => job.guarantee({ signal })));
+  const isIndirect =
+    guarantees.some(({ kind }) => kind === "pool") || jobs.some(isCorrected) || runs.some((run) => run !== undefined);
   const stored = isIndirect ? undefined : await StoredOutputs.find(jobs, storages, group, signal);
   if (stored === undefined) return { read: () => joinOutputs(jobs, joining) };
   for (const tasks of stored.leftOut) onLeftOut?.(tasks);

@@ -19,7 +19,7 @@ export interface PipelineStep
       JobOptions,
       "resolver" | "replicas" | "retries" | "batchSize" | "name" | "mediaType" | "limits" | "price"
     >,
-    Pick<JobOptions, "timeouts" | "auditRate" | "bond"> {
+    Pick<JobOptions, "timeouts" | "auditRate" | "bond" | "pool" | "tolerance" | "compare"> {
   readonly program: Program;
   /**
    * Steps whose outputs it reads, one behind another, by their places in the list, from 0; they stand before it. With none

@@ -1,12 +1,16 @@
 import { LONGEST_TIMER_MS, sleep } from "../../abort.ts";
+import type { PostedJob } from "../../client/events/jobs.ts";
 import { mapAtOnce } from "../../concurrent.ts";
 import { ConunError } from "../../errors/error.ts";
 import { isHeld } from "../../protocol/attempts.ts";
 import { current } from "../../protocol/batch.ts";
+import { decodeExtension } from "../../protocol/extension.ts";
 import { type JobId, sameAddress } from "../../protocol/primitives.ts";
 import type { BatchState, JobState } from "../../protocol/state.ts";
 import { windowSeconds } from "../../protocol/windows.ts";
 import type { Job, Settled, WaitOptions } from "../job.ts";
+import { trialsOf } from "../pool/check-jobs.ts";
+import { waitingReporter } from "../pool/waiting.ts";
 import type { SegmentJob } from "../segments/types.ts";
 import type { ClaimOptions } from "../settle/claims.ts";
 import { billOf } from "../settle/receipt.ts";
@@ -35,6 +39,8 @@ export interface JobOutcome extends Ending, Pick<Delivery, "checks" | "wrong" | 
   readonly states: readonly JobState[];
   /** Of the jobs that checked its results. */
   readonly bought: readonly JobState[];
+  /** Of its trials, which were paid before its budget went into escrow. */
+  readonly trials: readonly JobState[];
 }
 
 /** How long a run that ends early waits for an auditor's reveal, which starts a batch's challenge window. */
@@ -84,7 +90,8 @@ export class JobRun {
       onWrong: this.#delivery.onWrong,
       onTrouble: (error: unknown) => void emit({ type: "trouble", doing: "buying", error }),
     };
-    const buys = this.#isOurs && client === conun.client && mayBuyChecks(job.spec);
+    // The checks of a job in a pool are posted as its results are read; the buyer closes them and adds them to the bill.
+    const buys = this.#isOurs && client === conun.client && (mayBuyChecks(job.spec) || this.#isInPool);
     this.#buyer = buys ? new CheckBuyer(conun, job, buying) : undefined;
   }
 
@@ -93,9 +100,14 @@ export class JobRun {
     const backup = this.#isOurs && policy.leave !== false;
     const reading = this.#delivery.read(
       { ...this.#waiting, drive: this.#isOurs },
-      { backup, buy: this.#buyer?.buy.bind(this.#buyer) },
+      {
+        backup,
+        post: this.#isOurs,
+        buy: mayBuyChecks(this.#job.spec) ? this.#buyer?.buy.bind(this.#buyer) : undefined,
+      },
     );
     const finished = this.#finish(reading);
+    if (this.#isInPool) this.#explainWaiting();
     let ending: Ending;
     try {
       if (policy.until === "revealed") {
@@ -121,7 +133,8 @@ export class JobRun {
     }
     const bought = (await this.#buyer?.end(this.#stays, signal)) ?? [];
     const { checks, wrong, verdicts } = this.#delivery;
-    return { ...ending, bought, checks, wrong, verdicts, states: await this.#states(signal) };
+    const trials = await this.#trials(signal);
+    return { ...ending, bought, trials, checks, wrong, verdicts, states: await this.#states(signal) };
   }
 
   /** Follows the job until the chain has finished it. */
@@ -139,6 +152,25 @@ export class JobRun {
     const { emit, onAnswer } = this.#options;
     for await (const progress of this.#job.progress({ ...this.#waiting, onAnswer }))
       emit({ type: "progress", progress });
+  }
+
+  get #isInPool(): boolean {
+    return decodeExtension(this.#job.spec).pool !== 0;
+  }
+
+  #explainWaiting(): void {
+    const signal = this.#signal;
+    const report = waitingReporter(
+      this.#job,
+      (reason) => signal.aborted || this.#options.emit({ type: "waiting", reason }),
+      signal,
+    );
+    const until = (progress: Progress): boolean => {
+      report(progress);
+      return false;
+    };
+    // `#follow` reports what fails.
+    this.#job.wait({ signal, until }).catch(() => undefined);
   }
 
   get #hasReposts(): boolean {
@@ -265,6 +297,17 @@ export class JobRun {
     this.#attached.set(jobId, repost);
     this.#delivery.reposts.add(jobId);
     return repost;
+  }
+
+  async #trials(signal: AbortSignal | undefined): Promise<JobState[]> {
+    if (!this.#isInPool) return [];
+    const trials = await trialsOf(this.#job, (await this.#job.state({ signal })).postedBlock, signal);
+    const stateOf = async ({ jobId, log }: PostedJob): Promise<JobState> => {
+      const trial = await this.#conun.attach(jobId, { fromBlock: log.blockNumber, signal });
+      if (this.#isOurs) await trial.cancel({ signal });
+      return trial.state({ signal });
+    };
+    return Promise.all(trials.map(stateOf));
   }
 
   #states(signal: AbortSignal | undefined): Promise<JobState[]> {

@@ -16,10 +16,11 @@ export async function summarise(
   const total = (of: (outcome: JobOutcome) => number | undefined): number =>
     outcomes.reduce((all, outcome) => all + (of(outcome) ?? 0), 0);
   const states = outcomes.flatMap((outcome) => outcome.states);
-  const bought = outcomes.flatMap((outcome) => outcome.bought);
-  const bills = outcomes.flatMap(({ settled, bought }) => {
+  const bought = outcomes.flatMap((outcome) => [...outcome.bought, ...outcome.trials]);
+  const bills = outcomes.flatMap(({ settled, bought, trials }) => {
     const checks = sum(bought.map(({ spent }) => spent));
-    return settled ? { ...settled, spent: settled.spent + checks, refunded: settled.refunded - checks } : [];
+    const tried = sum(trials.map(({ spent }) => spent));
+    return settled ? { ...settled, spent: settled.spent + checks + tried, refunded: settled.refunded - checks } : [];
   });
   const timedSteps = total(({ checks }) => Number(checks?.timed?.steps ?? 0n));
   const secondsPerStep = total(({ checks }) => checks?.timed?.seconds) / timedSteps;

@@ -26,7 +26,7 @@ export interface ReadOptions extends Pick<DownloadsOptions, "final" | "timeout">
   readonly signal: AbortSignal | undefined;
 }
 
-const isAllRevealed = ({ closed, waiting, claimed, committed }: Progress): boolean =>
+export const isAllRevealed = ({ closed, waiting, claimed, committed }: Progress): boolean =>
   (closed || waiting === 0) && claimed + committed === 0;
 
 /**

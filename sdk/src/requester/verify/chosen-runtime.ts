@@ -1,5 +1,6 @@
 import type { PinnedProgram, TaskLimits, TaskResult } from "@conun/vm";
 import type { Client } from "../../client/client.ts";
+import type { Runtime } from "../../runtimes/runtime.ts";
 
 /** One task to run. */
 export interface TaskRun {
@@ -26,6 +27,9 @@ export interface TaskRuntime {
    */
   run(task: TaskRun): Promise<TaskResult & { readonly seconds?: number; readonly cpuSeconds?: number }>;
 }
+
+/** What each client can run besides WebAssembly. */
+export const nativeRuntimes: WeakMap<Client, readonly Runtime[] | undefined> = new WeakMap();
 
 /** The runtime that each client was connected with. Apart from `runtime.ts`, so that connecting does not load the engine. */
 export const chosenRuntimes: WeakMap<Client, TaskRuntime | undefined> = new WeakMap();

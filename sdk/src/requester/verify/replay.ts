@@ -1,9 +1,12 @@
 import { trapName } from "@conun/vm";
-import { localRun } from "../../dispute/recompute.ts";
 import type { DisputeSource } from "../../dispute/source.ts";
 import { failure } from "../../errors/failure.ts";
 import type { JobId } from "../../protocol/primitives.ts";
+import { splitLog } from "../../runtimes/container-result.ts";
+import type { Executable } from "../../runtimes/runtime.ts";
+import { WasmRuntime } from "../../runtimes/wasm.ts";
 import { ownWords } from "../../scripts/places.ts";
+import { runTask, THREAD_RUNTIME } from "./runtime.ts";
 
 /** What a task of a job came to when it was run here. */
 export interface Replay {
@@ -16,22 +19,25 @@ export interface Replay {
   readonly trap: string | undefined;
   readonly steps: bigint;
   readonly output: Uint8Array;
-  /** What it wrote to standard error, which no worker keeps; cut at 64 KiB. */
+  /** What it wrote to standard error, which workers keep only for failed container tasks; cut at 64 KiB. */
   readonly log: Uint8Array;
 }
 
-/** Runs one task of a job in this thread. Throws what the source throws; the signal's reason. */
+/** Runs one task of a job, by default as WebAssembly in this thread. Throws what the source throws; the signal's reason. */
 export async function replayOf(
   source: DisputeSource,
   jobId: JobId,
   task: number,
   signal?: AbortSignal,
+  load: (program: Uint8Array) => Promise<Executable> = (program) => new WasmRuntime(THREAD_RUNTIME).load(program),
 ): Promise<Replay> {
   const material = await source.job(jobId, { signal });
   const [input] = await material.inputs.tasks(task, task + 1, { signal });
   if (input === undefined) throw failure("SPEC_MISMATCH", `There is no input of task ${task}.`);
-  const ended = await localRun()(material, input, { signal });
-  const { kind, code, steps, output } = ended;
+  using executable = await load(material.program);
+  const ended = await runTask(executable, material.spec, input.region, signal);
+  const { kind, code, steps } = ended;
+  const { output } = executable.traits.isDeterministic ? ended : splitLog(ended);
   const log = await ownWords(ended.log, material.program);
   return { task, kind, code, trap: kind === "trapped" ? trapName(code) : undefined, steps, output, log };
 }

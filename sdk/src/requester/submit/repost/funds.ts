@@ -36,12 +36,14 @@ export async function leftFor(
  * has them now.
  *
  * @param known From which stage on a batch counts with its price instead of its worst case.
+ * @param refunded Wei that have come back from the jobs that were posted for it.
  */
 export async function leftOf(
   client: Client,
   job: Job,
   options: MapOptions,
   known: "revealed" | "settled" = "settled",
+  refunded = 0n,
 ): Promise<bigint> {
   const { spec } = job;
   const { signal } = options;
@@ -62,17 +64,17 @@ export async function leftOf(
   };
   const held = (batchCount(spec) - BigInt(batches.size)) * worstCase + sum([...batches.values()].map(mostOf));
   const budget = sum([...payers].flatMap(([payer, paid]) => (sameAddress(payer, spec.requester) ? [paid] : [])));
-  return min(funds, max(0n, budget - spent - held - sum(others.map((other) => other.spec.budget))));
+  return min(funds, max(0n, budget + refunded - spent - held - sum(others.map((other) => other.spec.budget))));
 }
 
 /** The jobs that were posted out of a job's budget, by any run: its repost and its bought checks. */
 export async function jobsPostedFor(client: Client, job: Job, signal: AbortSignal | undefined): Promise<PostedJob[]> {
-  const { requester, programId } = job.spec;
+  const { requester } = job.spec;
   const span = { fromBlock: (await job.state({ signal })).postedBlock, signal };
   const all: PostedJob[] = [];
   for await (const event of eventsNamed(client, "market", ["JobPosted"], [undefined, [requester]], span)) {
     const posted = postedJob(client, event);
-    if (posted?.spec.programId === programId) all.push(posted);
+    if (posted !== undefined) all.push(posted);
   }
   const keys = [repostKey(job), ...all.map((_, number) => checksKey(job, number))];
   const salts = new Set(keys.map((key) => saltOf(requester, key)));

@@ -8,7 +8,7 @@ import type { EstimateOptions, MapOptions } from "../../options.ts";
 import type { Requester } from "../../pipeline/options.ts";
 import type { TaskResult } from "../../track/outputs.ts";
 import type { CheckProgress } from "../../verify/options.ts";
-import { isOutOfSteps } from "../../verify/short-run.ts";
+import { isCutOff } from "../../verify/short-run.ts";
 import { mayRepost } from "../prepare.ts";
 import { jobsPostedFor, leftFor } from "./funds.ts";
 import { repostKey } from "./key.ts";
@@ -82,8 +82,8 @@ class Reposts {
       const wasOpen = unseen > 0;
       if (isSeen[index] === 0) unseen--;
       isSeen[index] = 1;
-      if (wasOpen && isOutOfSteps(result)) cut.set(index, result);
-      else if (!(isOutOfSteps(result) && given.has(index))) {
+      if (wasOpen && isCutOff(result)) cut.set(index, result);
+      else if (!(isCutOff(result) && given.has(index))) {
         cut.delete(index);
         yield result;
       }
@@ -99,7 +99,12 @@ class Reposts {
     }
     yield* cut.values(); // the job has ended without some results: it was given up
     if (again === undefined || options.final !== false) return;
-    for await (const last of resultsOf(again, { ...options, final: true, check: checkOf(options) })) {
+    const check = checkOf(options);
+    for await (const last of resultsOf(again, {
+      ...options,
+      final: true,
+      check: check && { ...check, onVerdict: undefined },
+    })) {
       if (given.get(last.index) !== last.root) yield last;
     }
   }
@@ -187,6 +192,8 @@ function checkOf({ check = {} }: ResultsOptions): ResultsOptions["check"] {
       run: check.run,
       onWrong: check.onWrong,
       onRecompute: check.onRecompute,
+      ...{ tolerance: check.tolerance, compare: check.compare, patience: check.patience, post: check.post },
+      ...{ onPosted: check.onPosted, onVerdict: check.onVerdict },
     }
   );
 }

@@ -1,0 +1,233 @@
+/** The jobs in which other members of a pool run tasks of a job again. They are found by their keys, by any process. */
+import { parseInputRegion } from "@conun/vm";
+import { getWorstCase } from "../../client/actions/market/jobs.ts";
+import { type PostedJob, postedJob } from "../../client/events/jobs.ts";
+import { eventsNamed } from "../../client/events/logs.ts";
+import { max, min, sum } from "../../protocol/amounts.ts";
+import { isHeld } from "../../protocol/attempts.ts";
+import { current } from "../../protocol/batch.ts";
+import { type Address, address, sameAddress } from "../../protocol/primitives.ts";
+import { batchCount } from "../../protocol/spec.ts";
+import type { JobState } from "../../protocol/state.ts";
+import type { Job } from "../job.ts";
+import type { MapOptions } from "../options.ts";
+import { LEAST_BATCHES } from "../plan/batching.ts";
+import type { LoadedProgram } from "../plan/program.ts";
+import { FEW_TASKS } from "../plan/timed.ts";
+import { wasPrepaid } from "../settle/settling.ts";
+import { saltOf } from "../submit/key.ts";
+import { jobsPostedFor, leftOf } from "../submit/repost/funds.ts";
+import { checksKey, repostKey, trialKey } from "../submit/repost/key.ts";
+import { sameSettings, sameTasks } from "../submit/repost/same.ts";
+import { type Progress, stageOf } from "../track/progress.ts";
+import type { BuyerConnection } from "../verify/check-buyer.ts";
+import { authorsOf } from "./authors.ts";
+import type { PoolJob } from "./job.ts";
+import { type CheckRecord, decodeRecord, encodeRecord } from "./record.ts";
+import { TRIAL_ATTEMPTS } from "./trial.ts";
+
+/** Blocks before a job in which its trial is looked for. */
+const TRIAL_BLOCKS = 100_000;
+/** Where the budget is short, a check's time limit goes down to this multiple of the longest time that a member reported. */
+const LEAST_MARGIN = 2n;
+
+export interface CheckJob extends CheckRecord {
+  readonly job: Job;
+  /** Owners whose answers do not count. */
+  readonly exclude: readonly Address[];
+}
+
+export interface Answers {
+  /** By batch, the member whose answer counts. */
+  readonly authors: ReadonlyMap<bigint, Address>;
+  /** Excluded owners that claimed a batch anyway. */
+  readonly intruders: readonly Address[];
+}
+
+const isRunning = (state: JobState): boolean =>
+  [...state.batches.values()].some((batch) => ["claimed", "committed"].includes(stageOf(batch)));
+
+/** The trials of a job, oldest first. */
+export async function trialsOf(
+  { client, spec }: Job,
+  postedBlock: number,
+  signal: AbortSignal | undefined,
+): Promise<PostedJob[]> {
+  if (spec.taskCount <= FEW_TASKS) return [];
+  const salts = Array.from({ length: TRIAL_ATTEMPTS }, (_, attempt) =>
+    saltOf(spec.requester, trialKey(spec.salt, attempt)),
+  );
+  const span = {
+    fromBlock: Math.max(client.deployment.block, postedBlock - TRIAL_BLOCKS),
+    toBlock: postedBlock,
+    signal,
+  };
+  const trials: PostedJob[] = [];
+  for await (const event of eventsNamed(client, "market", ["JobPosted"], [undefined, [spec.requester]], span)) {
+    const posted = postedJob(client, event);
+    if (posted !== undefined && salts.includes(posted.spec.salt)) trials.push(posted);
+  }
+  return trials;
+}
+
+export class CheckJobs {
+  /** Oldest first. */
+  readonly all: CheckJob[] = [];
+  readonly #pool: PoolJob;
+  /** Undefined unless this process may post. */
+  readonly #conun: BuyerConnection | undefined;
+  readonly #signal: AbortSignal | undefined;
+  #program: LoadedProgram | undefined;
+  /** Postings take turns, so that no two count on the same money. */
+  #posting: Promise<unknown> = Promise.resolve();
+
+  constructor(pool: PoolJob, conun: BuyerConnection | undefined, signal: AbortSignal | undefined) {
+    this.#pool = pool;
+    this.#conun = conun;
+    this.#signal = signal;
+  }
+
+  get canPost(): boolean {
+    return this.#conun !== undefined;
+  }
+
+  /** Finds the jobs that were posted before. @throws StorageError if one's manifest is gone: its findings would be lost. */
+  async find(): Promise<void> {
+    const [{ job, jobOf }, signal] = [this.#pool, this.#signal];
+    const repost = saltOf(job.spec.requester, repostKey(job));
+    const trials = await trialsOf(job, (await job.state({ signal })).postedBlock, signal);
+    const checks = (await jobsPostedFor(job.client, job, signal)).filter(({ spec }) => spec.salt !== repost);
+    const read = async (posted: PostedJob): Promise<CheckJob> => {
+      const found = jobOf(job.client, posted);
+      const { description, exclude = [] } = await found.manifest({ signal });
+      return {
+        ...decodeRecord(found.id, description),
+        job: found,
+        exclude: exclude.map((owner) => address(owner, "exclude")),
+      };
+    };
+    // A trial is older than its job, and expires first.
+    for (const posted of trials)
+      await read(posted).then(
+        (trial) => this.all.push(trial),
+        () => signal?.throwIfAborted(),
+      );
+    for (const posted of checks) this.all.push(await read(posted));
+  }
+
+  /** Posts tasks again out of the job's budget. @returns Undefined if too little is left of it. */
+  post(record: CheckRecord, exclude: readonly Address[]): Promise<CheckJob | undefined> {
+    const posted = this.#posting.then(() => this.#post(record, exclude));
+    this.#posting = posted.catch(() => undefined);
+    return posted;
+  }
+
+  /**
+   * Waits until each batch is answered or held by an excluded owner, and closes the job.
+   *
+   * @param patience Seconds without any member at work after which the rest is given up. With 0, nothing is waited for.
+   */
+  async answers({ job, exclude }: CheckJob, patience: number): Promise<Answers> {
+    const signal = this.#signal;
+    const isExcluded = (owner: Address): boolean => exclude.includes(owner);
+    const worstCase = patience === 0 ? 0n : await getWorstCase(job.client, { spec: job.spec, batch: 0n, signal });
+    let workedAt = performance.now();
+    const isOver = (
+      { waiting, closed, revealed, claimed, committed, funded, spent }: Progress,
+      state: JobState,
+    ): boolean => {
+      const open = [...state.batches.values()].filter(({ status }) => status === "open");
+      const holders = open.flatMap(current).filter(isHeld);
+      if (claimed + committed > 0 && holders.some(({ owner }) => !isExcluded(owner))) {
+        workedAt = performance.now();
+        return false;
+      }
+      const isSpent = revealed === 0 && funded - spent < worstCase;
+      return waiting === 0 || closed || isSpent || performance.now() - workedAt >= 1000 * patience;
+    };
+    if (patience > 0) await job.wait({ signal, until: isOver });
+    let state = await job.state({ signal });
+    if (this.canPost && !state.closed) {
+      await job.leave({ signal });
+      // A member may have claimed just before it closed.
+      if (patience > 0) await job.wait({ signal, until: isOver });
+      state = await job.state({ signal });
+    }
+    const claimants = [...state.batches.values()].flatMap(({ assignments }) => assignments.map(({ owner }) => owner));
+    return {
+      authors: new Map([...authorsOf(state)].filter(([, owner]) => !isExcluded(owner))),
+      intruders: [...new Set(claimants.filter(isExcluded))],
+    };
+  }
+
+  async #post(record: CheckRecord, exclude: readonly Address[]): Promise<CheckJob | undefined> {
+    const [conun, { job }, signal] = [this.#conun, this.#pool, this.#signal];
+    if (conun === undefined) return undefined;
+    const program = (this.#program ??= await conun.load(await job.program({ signal }), signal));
+    const state = await job.state({ signal });
+    const prepaid = await wasPrepaid(job.client, state, signal);
+    const taskCount = record.tasks.length;
+    const plan = async (batchSize: number, steps: bigint) => {
+      const options: MapOptions = sameSettings(job.spec, {
+        ...{ prepaid, signal, exclude, batchSize, limits: { steps }, price: { stepPrice: job.spec.maxStepPrice } },
+        name: `${record.purpose === "redo" ? "Redone tasks" : "Spot checks"} of ${job.id}`,
+        description: encodeRecord(record),
+      });
+      return { options, ...(await conun.estimate(program, [""], { ...options, taskCount })) };
+    };
+    const { steps } = job.spec.limits;
+    let planned = await plan(Math.min(job.spec.batchSize, Math.ceil(taskCount / LEAST_BATCHES)), steps);
+    let left = await this.#left(prepaid);
+    if (left < planned.tiedUp) {
+      await this.#settleAnswered();
+      left = await this.#left(prepaid);
+    }
+    if (left < planned.tiedUp) planned = await plan(1, steps);
+    if (left < planned.worstCase) planned = await plan(1, max(1n, min(steps, LEAST_MARGIN * longestOf(state))));
+    if (left < planned.worstCase) return undefined;
+    const inputs = async function* () {
+      for await (const { region } of sameTasks(job, record.tasks, signal)) yield parseInputRegion(region);
+    };
+    const key = checksKey(job, (await jobsPostedFor(job.client, job, signal)).length);
+    const prepared = await conun.prepare(program, inputs(), {
+      ...planned.options,
+      key,
+      budget: min(left, planned.tiedUp),
+    });
+    // Not interrupted: a job that is on its way must be known, so that it is closed.
+    const posted = { ...record, exclude, job: await conun.submit(prepared, { prepaid }) };
+    this.all.push(posted);
+    return posted;
+  }
+
+  get #checks(): Job[] {
+    return this.all.filter(({ purpose }) => purpose !== "trial").map(({ job }) => job);
+  }
+
+  async #left(prepaid: boolean): Promise<bigint> {
+    const [{ job }, signal] = [this.#pool, this.#signal];
+    const states = await Promise.all(this.#checks.map((check) => check.state({ signal })));
+    const refunds = states.flatMap(({ refunded }) =>
+      [...refunded].filter(([payer]) => sameAddress(payer, job.spec.requester)),
+    );
+    return leftOf(job.client, job, { prepaid, signal }, "revealed", sum(refunds.map(([, wei]) => wei)));
+  }
+
+  /** Takes back what the job and its finished checks hold beyond their price. */
+  async #settleAnswered(): Promise<void> {
+    const signal = this.#signal;
+    for (const job of [this.#pool.job, ...this.#checks]) {
+      const state = await job.state({ signal });
+      const isAnswered = state.closed || BigInt(authorsOf(state).size) === batchCount(job.spec);
+      if (isAnswered && !isRunning(state)) await job.settle({ signal });
+    }
+  }
+}
+
+/** The most steps of a task, by the average of its batch. */
+function longestOf({ batches }: JobState): bigint {
+  const means = [...batches.values()].flatMap(({ assignments, count }) =>
+    assignments.map(({ totalSteps = 0n }) => totalSteps / BigInt(count)),
+  );
+  return means.reduce(max, 0n);
+}

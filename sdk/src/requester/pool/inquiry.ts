@@ -1,0 +1,214 @@
+/** Decides which members of a pool to believe. See docs/guides/verification.md, "Spot checks in a pool". */
+import type { Address } from "../../protocol/primitives.ts";
+import type { TaskResult } from "../track/outputs.ts";
+import { isOutOfTime } from "../verify/short-run.ts";
+import type { Opinions } from "./opinions.ts";
+import { type Author, HERE, type Run, type Runs } from "./runs.ts";
+import type { Doubt } from "./verdict.ts";
+
+/** Authors that are heard about one task, at most, while no two agree. */
+const MOST_AUTHORS = 4;
+/**
+ * Runs that must agree before a dissenter is named. Two can agree by chance if a program has few possible outputs, so a short task
+ * is repeated more often.
+ */
+const AGREEING_RUNS = { short: 10, long: 4, shortSeconds: 60 } as const;
+/** Rounds of sampling and redoing, each of which has brought new runs. A check that runs out of time is drawn anew. */
+const MOST_ROUNDS = 12;
+
+interface Parts {
+  readonly runs: Runs;
+  readonly opinions: Opinions;
+  /** Undefined if results cannot be compared. */
+  readonly agree: ((a: TaskResult, b: TaskResult) => boolean | Promise<boolean>) | undefined;
+  readonly share: number;
+  /** Undefined for a deterministic program, whose run on this machine is the truth. */
+  readonly stepsPerSecond: number | undefined;
+}
+
+/** Runs that agree with each other. */
+type Camp = readonly Run[];
+
+const authorsOf = (runs: readonly Run[]): Set<Author> => new Set(runs.map(({ author }) => author));
+const membersOf = (authors: Iterable<Author>): Address[] => [...authors].filter((author) => author !== HERE);
+const secret = (bound: number): number => (crypto.getRandomValues(new Uint32Array(1))[0] as number) % bound;
+
+export class Inquiry {
+  doubt: Doubt | undefined;
+  /** Tasks on which two authors agree. */
+  readonly confirmed: Set<number> = new Set();
+  readonly #parts: Parts;
+  /** By task: how many runs it had when they last agreed. */
+  readonly #agreed = new Map<number, number>();
+  /** Members of whose results none can be compared, because all ran out of time. */
+  readonly #unfinished = new Set<Author>();
+
+  constructor(parts: Parts) {
+    this.#parts = parts;
+  }
+
+  /** Samples, breaks ties and redoes tasks, until nothing is left to ask or nobody answers. */
+  async run(): Promise<void> {
+    await this.#decideAll();
+    for (let round = 0; round < MOST_ROUNDS && ((await this.#redo()) || (await this.#sample())); round++) {
+      await this.#decideAll();
+    }
+  }
+
+  /** The run whose result is handed out: the job's own if its member is believed, else the first other one that ended. */
+  async answerTo(task: number): Promise<{ readonly run: Run; readonly result: TaskResult } | undefined> {
+    let late: Awaited<ReturnType<Inquiry["answerTo"]>>;
+    for (const run of this.#parts.runs.of(task)) {
+      const result = await run.result();
+      if (result !== undefined && !isOutOfTime(result)) return { run, result };
+      // A trial has a lower time limit than its job.
+      if (result !== undefined && run.source !== "trial") late ??= { run, result };
+    }
+    return late;
+  }
+
+  /** The tasks whose members are not believed. */
+  discarded(): number[] {
+    const { runs } = this.#parts;
+    return runs.ignored.size === 0
+      ? []
+      : [...runs.authored()].filter(([, author]) => runs.ignored.has(author)).map(([task]) => task);
+  }
+
+  /** By member, the tasks whose results it has contributed. */
+  async contributions(): Promise<Map<Address, number[]>> {
+    const { runs } = this.#parts;
+    const byAuthor = new Map<Address, number[]>();
+    for (const [task, own] of runs.authored()) {
+      const author = runs.ignored.has(own) ? (await this.answerTo(task))?.run.author : own;
+      if (author === undefined || author === HERE) continue;
+      const tasks = byAuthor.get(author) ?? [];
+      byAuthor.set(author, tasks);
+      tasks.push(task);
+    }
+    return byAuthor;
+  }
+
+  /** Whether another author has confirmed one of a member's tasks. A member can see the tasks of a trial, so they do not count. */
+  isChecked(member: Address, tasks: readonly number[]): boolean {
+    const isSecret = (task: number): boolean =>
+      this.#parts.runs.of(task).some(({ author, source }) => author !== member && source !== "trial");
+    return this.#unfinished.has(member) || tasks.some((task) => this.confirmed.has(task) && isSecret(task));
+  }
+
+  async #sample(): Promise<boolean> {
+    const { opinions, share, agree } = this.#parts;
+    if (share === 0 || agree === undefined || this.doubt !== undefined) return false;
+    const questions = [];
+    for (const [member, own] of await this.contributions()) {
+      const open = own.filter((task) => !this.confirmed.has(task));
+      const missing = Math.round(share * own.length) - (own.length - open.length);
+      const tasks = await this.#draw(open, Math.max(missing, this.isChecked(member, own) ? 0 : 1));
+      if (tasks.length > 0)
+        questions.push({ purpose: "check" as const, tasks, mayAnswer: (author: Author) => author !== member });
+      else if (!this.isChecked(member, own)) this.#unfinished.add(member);
+    }
+    return (await Promise.all(questions.map((question) => opinions.ask(question)))).includes(true);
+  }
+
+  /** Random tasks, as far as their results can be compared. */
+  async #draw(open: number[], count: number): Promise<number[]> {
+    const drawn: number[] = [];
+    while (drawn.length < count && open.length > 0) {
+      const at = secret(open.length);
+      const task = open[at] as number;
+      open[at] = open.at(-1) as number;
+      open.pop();
+      const result = await this.#parts.runs.of(task)[0]?.result();
+      if (result !== undefined && !isOutOfTime(result)) drawn.push(task);
+    }
+    return drawn.sort((a, b) => a - b);
+  }
+
+  async #redo(): Promise<boolean> {
+    const tasks: number[] = [];
+    for (const task of this.discarded()) if ((await this.answerTo(task)) === undefined) tasks.push(task);
+    return tasks.length > 0 && this.#parts.opinions.ask({ purpose: "redo", tasks, mayAnswer: () => true });
+  }
+
+  /** Dissenters are named only if every difference can be decided. Otherwise the program is the likelier cause. */
+  async #decideAll(): Promise<void> {
+    const { runs, opinions, agree } = this.#parts;
+    if (agree === undefined || this.doubt !== undefined) return;
+    const outvoted: Address[] = [];
+    for (let known = -1; known !== runs.ignored.size && this.doubt === undefined; ) {
+      known = runs.ignored.size;
+      for (const task of runs.repeatedTasks) {
+        const decision = await this.#decide(task);
+        if ("outcome" in decision) {
+          this.doubt =
+            decision.outcome === "disputed" ? { ...decision, suspects: [...outvoted, ...decision.suspects] } : decision;
+          for (const member of outvoted) if (!opinions.intruders.has(member)) runs.ignored.delete(member);
+          break;
+        }
+        for (const member of decision) runs.ignored.add(member);
+        outvoted.push(...decision);
+      }
+    }
+  }
+
+  /** @returns The members that were outvoted on a task, or why nobody was. */
+  async #decide(task: number): Promise<Address[] | Doubt> {
+    const { runs, opinions, stepsPerSecond } = this.#parts;
+    const ask = (count: number, mayAnswer: (author: Author) => boolean): Promise<boolean> =>
+      opinions.ask({ purpose: "tiebreak", tasks: Array<number>(count).fill(task), mayAnswer });
+    const key = (): number => runs.of(task).length + 2 ** 20 * runs.ignored.size;
+    if (this.#agreed.get(task) === key()) return [];
+    this.confirmed.delete(task);
+    for (;;) {
+      const camps = await this.#campsOf(task);
+      const [best = [], ...others] = camps;
+      const [majority, dissenters] = [authorsOf(best), authorsOf(others.flat())];
+      if (others.length === 0) {
+        if (majority.size > 1) this.confirmed.add(task);
+        this.#agreed.set(task, key());
+        return [];
+      }
+      if (stepsPerSecond === undefined)
+        return membersOf(authorsOf(camps.filter((camp) => !authorsOf(camp).has(HERE)).flat()));
+      const all = runs.of(task);
+      const heard = authorsOf(camps.flat());
+      const disputed = { outcome: "disputed", task, suspects: membersOf(heard) } as const;
+      if (majority.size > 1 && others.every((camp) => authorsOf(camp).size < majority.size)) {
+        // If this machine or a member of the majority dissents, honest runs differ.
+        if (dissenters.has(HERE) || [...dissenters].some((author) => majority.has(author)))
+          return { outcome: "unreproducible", task };
+        const seconds = Number((await best[0]?.result())?.steps) / stepsPerSecond;
+        const wanted = seconds < AGREEING_RUNS.shortSeconds ? AGREEING_RUNS.short : AGREEING_RUNS.long;
+        if (best.length >= wanted) return membersOf(dissenters);
+        if (all.length < 3 * wanted && (await ask(wanted - best.length, (author) => majority.has(author)))) continue;
+        return disputed;
+      }
+      const asked = authorsOf(all);
+      if (heard.size < MOST_AUTHORS && (await ask(1, (author) => !asked.has(author)))) continue;
+      if (heard.size !== 2) return { outcome: "unreproducible", task };
+      // Without a third author, each of the two shows whether it agrees with itself.
+      const once = [...heard].filter((author) => all.filter((run) => run.author === author).length === 1);
+      if ((await Promise.all(once.map((one) => ask(1, (author) => author === one)))).includes(true)) continue;
+      const isUnsteady = (author: Author): boolean => camps.filter((camp) => authorsOf(camp).has(author)).length > 1;
+      return [...heard].every(isUnsteady) ? { outcome: "unreproducible", task } : disputed;
+    }
+  }
+
+  /** The comparable runs of a task, grouped by agreement, the camp with the most authors first. */
+  async #campsOf(task: number): Promise<Camp[]> {
+    const { runs, agree } = this.#parts;
+    let camps: { run: Run; result: TaskResult }[][] = [];
+    for (const run of runs.of(task)) {
+      const result = await run.result();
+      // A slow machine runs out of time without lying.
+      if (result === undefined || isOutOfTime(result)) continue;
+      const joined = new Set<(typeof camps)[number]>();
+      for (const camp of camps) {
+        for (const other of camp) if (!joined.has(camp) && (await agree?.(other.result, result))) joined.add(camp);
+      }
+      camps = [...camps.filter((camp) => !joined.has(camp)), [...[...joined].flat(), { run, result }]];
+    }
+    return camps.map((camp) => camp.map(({ run }) => run)).sort((a, b) => authorsOf(b).size - authorsOf(a).size);
+  }
+}

@@ -1,0 +1,168 @@
+/** Gets further runs of tasks: from other members of the pool, or from this machine. */
+import { HostFailure } from "@conun/vm";
+import { ConunError } from "../../errors/error.ts";
+import { type Address, type ResultRoot, ZERO_HASH } from "../../protocol/primitives.ts";
+import { batchOf } from "../../protocol/spec.ts";
+import type { Executable } from "../../runtimes/runtime.ts";
+import { sameTasks } from "../submit/repost/same.ts";
+import { taskResults } from "../track/outputs.ts";
+import type { CheckOptions, PostedCheck } from "../verify/options.ts";
+import { runTask, runtimeOf } from "../verify/runtime.ts";
+import type { CheckJob, CheckJobs } from "./check-jobs.ts";
+import type { PoolJob } from "./job.ts";
+import { withFailureDetails } from "./logs.ts";
+import { type Comparison, MOST_RANGES, rangesOf } from "./record.ts";
+import { type Author, HERE, type Runs } from "./runs.ts";
+import type { Obstacle } from "./verdict.ts";
+
+const PATIENCE_SECONDS = 300;
+/** Tasks that must be redone wait this many times as long as a check. */
+const REDO_PATIENCE = 12;
+/** Jobs that one process loses to excluded members before it stops posting. */
+const MOST_INTRUSIONS = 8;
+
+export interface Question {
+  readonly purpose: PostedCheck["purpose"];
+  readonly tasks: readonly number[];
+  readonly mayAnswer: (author: Author) => boolean;
+}
+
+interface Parts {
+  readonly pool: PoolJob;
+  readonly jobs: CheckJobs;
+  readonly runs: Runs;
+  /** Members that are asked. */
+  readonly able: readonly Address[];
+  /** All that could claim. */
+  readonly members: readonly Address[];
+  readonly mayRunHere: boolean;
+  readonly comparison: Comparison;
+  readonly options: CheckOptions;
+  readonly signal: AbortSignal | undefined;
+}
+
+const MESSAGES: Readonly<Record<PostedCheck["purpose"], (tasks: string) => string>> = {
+  check: (tasks) => `Another member checks ${tasks}.`,
+  tiebreak: (tasks) => `Results differ: members run ${tasks} again.`,
+  redo: (tasks) => `Other members redo ${tasks} of a member that was outvoted.`,
+};
+
+export class Opinions implements Disposable {
+  /** Owners that claimed a job from which they were excluded. */
+  readonly intruders: Set<Address> = new Set();
+  /** Why the last question to the members went unanswered. */
+  obstacle: Obstacle | undefined;
+  /** Tasks that were run on this machine. */
+  ranHere = 0;
+  readonly #parts: Parts;
+  /** Members that let a check pass by; they are not waited for again, except for a redo. */
+  readonly #absent = new Set<Address>();
+  #intrusions = 0;
+  #executable: Promise<Executable | undefined> | undefined;
+
+  constructor(parts: Parts) {
+    this.#parts = parts;
+  }
+
+  /** Waits for a job, and adds its answers to the runs. @returns Its tasks that have none. */
+  async collect(check: CheckJob): Promise<{ readonly open: number[]; readonly wasIntruded: boolean }> {
+    const { jobs, runs, options } = this.#parts;
+    const { patience = PATIENCE_SECONDS } = options;
+    const { authors, intruders } = await jobs.answers(check, patience * (check.purpose === "redo" ? REDO_PATIENCE : 1));
+    for (const owner of intruders) {
+      this.intruders.add(owner);
+      runs.ignored.add(owner);
+    }
+    const answered = runs.addAnswers(check, authors);
+    return { open: check.tasks.filter((_, position) => !answered.has(position)), wasIntruded: intruders.length > 0 };
+  }
+
+  /** @returns Whether anything new is known: a run, or an intruder. */
+  async ask(question: Question): Promise<boolean> {
+    const known = this.intruders.size;
+    const parts = await Promise.all(inParts(question.tasks).map((tasks) => this.#askMembers({ ...question, tasks })));
+    const open = parts.flat();
+    const ranHere = open.length > 0 && question.mayAnswer(HERE) && (await this.#runHere(open));
+    return ranHere || open.length < question.tasks.length || this.intruders.size > known;
+  }
+
+  [Symbol.dispose](): void {
+    this.#executable?.then((executable) => executable?.[Symbol.dispose]()).catch(() => undefined);
+  }
+
+  /** @returns The tasks that no member has answered. */
+  async #askMembers({ purpose, tasks, mayAnswer }: Question): Promise<readonly number[]> {
+    const { jobs, runs, able, members, comparison: tolerance, options } = this.#parts;
+    const isAllowed = (owner: Address): boolean => mayAnswer(owner) && !runs.ignored.has(owner);
+    let open = tasks;
+    while (jobs.canPost && open.length > 0 && this.#intrusions < MOST_INTRUSIONS) {
+      const asked = able.filter((owner) => isAllowed(owner) && (purpose === "redo" || !this.#absent.has(owner)));
+      if (asked.length === 0) break;
+      const liars = purpose === "redo" ? ([...runs.ignored] as Address[]) : undefined;
+      const check = await jobs.post(
+        { purpose, tasks: open, tolerance, liars },
+        members.filter((owner) => !isAllowed(owner)),
+      );
+      this.obstacle = check === undefined ? "budget" : "unanswered";
+      if (check === undefined) break;
+      const message = MESSAGES[purpose](`${open.length} task${open.length === 1 ? "" : "s"}`);
+      options.onPosted?.({ jobId: check.job.id, purpose, tasks: open.length, message });
+      const collected = await this.collect(check);
+      const isUnanswered = collected.open.length === open.length;
+      open = collected.open;
+      if (!collected.wasIntruded) {
+        for (const owner of isUnanswered ? asked : []) this.#absent.add(owner);
+        break;
+      }
+      if (isUnanswered) this.#intrusions++;
+    }
+    return open;
+  }
+
+  /** @returns Whether any task has run. */
+  async #runHere(tasks: readonly number[]): Promise<boolean> {
+    const { pool, runs, mayRunHere, options, signal } = this.#parts;
+    if (!mayRunHere) return false;
+    const { job, source, load } = pool;
+    const unable = (error: unknown): undefined => {
+      const isMissing = error instanceof ConunError && error.code === "RUNTIME_MISSING";
+      if (!isMissing && !(error instanceof HostFailure)) throw error;
+    };
+    const { spec, program } = await source.job(job.id, { signal });
+    const executable = await (this.#executable ??= load(program, signal).catch(unable));
+    if (executable === undefined) return false;
+    const { isDeterministic } = executable.traits;
+    // A native task may fill this machine.
+    const lanes = isDeterministic ? runtimeOf(job.client).threads : 1;
+    const [before, inputs] = [this.ranHere, sameTasks(job, tasks, signal)];
+    const lane = async (): Promise<void> => {
+      for await (const { index, region } of inputs) {
+        options.onRecompute?.(index);
+        const ended = await runTask(executable, spec, region, signal).catch(unable);
+        if (ended === undefined) return;
+        const place = {
+          batch: { batch: batchOf(job.spec, index), firstTask: BigInt(index) },
+          root: ZERO_HASH as ResultRoot,
+          final: true,
+        };
+        const [result] = taskResults(place, [ended]).map((one) => (isDeterministic ? one : withFailureDetails(one)));
+        runs.add(index, { author: HERE, source: "here", result: async () => result });
+        this.ranHere++;
+      }
+    };
+    await Promise.all(Array.from({ length: lanes }, lane));
+    return this.ranHere > before;
+  }
+}
+
+/** Lists whose task numbers each fit into a job's description. */
+function inParts(tasks: readonly number[]): (readonly number[])[] {
+  const ranges = rangesOf(tasks);
+  const parts: (readonly number[])[] = [];
+  for (let from = 0; ranges.length > 0; ) {
+    const count = ranges.splice(0, MOST_RANGES).reduce((all, [, length]) => all + length, 0);
+    parts.push(tasks.slice(from, from + count));
+    from += count;
+  }
+  return parts;
+}

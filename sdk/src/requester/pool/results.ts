@@ -1,0 +1,254 @@
+/** The checked results of a job that rests on trust in a pool. Loaded on demand. */
+import { failure } from "../../errors/failure.ts";
+import { getPoolMembers } from "../../pools/read.ts";
+import { decodeExtension } from "../../protocol/extension.ts";
+import { type Address, address, type ResultRoot, sameAddress, ZERO_HASH } from "../../protocol/primitives.ts";
+import { batchOf } from "../../protocol/spec.ts";
+import { describeProgram } from "../../runtimes/describe.ts";
+import type { ResultsOptions } from "../job.ts";
+import type { TaskResult } from "../track/outputs.ts";
+import { isAllRevealed } from "../track/results.ts";
+import type { CheckOptions, CheckProgress, Verdict } from "../verify/options.ts";
+import { CHECKED_SHARE } from "../verify/sampling.ts";
+import { isCutOff } from "../verify/short-run.ts";
+import { authorsOf } from "./authors.ts";
+import { CheckJobs } from "./check-jobs.ts";
+import { DEFAULT_TOLERANCE, hasFailed, outputsAgree, requireTolerance } from "./compare.ts";
+import { connections } from "./connection.ts";
+import { Inquiry } from "./inquiry.ts";
+import type { PoolJob } from "./job.ts";
+import { withFailureDetails } from "./logs.ts";
+import { Opinions } from "./opinions.ts";
+import { Runs } from "./runs.ts";
+import { type Obstacle, verdictOf } from "./verdict.ts";
+import { fitnessFor } from "./waiting.ts";
+
+/** Reads what earlier checks have found, and waits for nothing. */
+const RECORDED: CheckOptions = { share: 0, post: false, patience: 0 };
+const OUTPUTS_SECONDS = 120;
+/** The trap number of a result that was refuted; no runtime uses it. */
+const REFUTED = 255;
+
+type Place = Pick<TaskResult, "index" | "batch" | "final">;
+
+interface Outcome {
+  readonly verdict: Verdict;
+  readonly progress: CheckProgress;
+  /** Whether results that were handed out before the checks have to come again. */
+  readonly changesAll: boolean;
+  /** The tasks whose results are replaced. */
+  readonly discarded: readonly number[];
+  readonly replace: (place: Place) => Promise<TaskResult>;
+  /** A member's result as it is handed out, or what replaces it. */
+  readonly apply: (result: TaskResult) => Promise<TaskResult>;
+}
+
+/** The checks of one job by one reader. */
+class PoolChecks {
+  readonly #pool: PoolJob;
+  readonly #options: CheckOptions;
+  readonly #signal: AbortSignal | undefined;
+  readonly #jobs: CheckJobs;
+  readonly #stepsPerSecond: number | undefined;
+  readonly #isDeterministic: boolean;
+  readonly #share: number;
+
+  private constructor(pool: PoolJob, program: Uint8Array, options: CheckOptions, signal: AbortSignal | undefined) {
+    const { client, spec } = pool.job;
+    const { traits } = describeProgram(program);
+    // A deterministic program is checked on this machine, at no cost.
+    const mayPost = !traits.isDeterministic && options.post !== false && sameAddress(client.address, spec.requester);
+    this.#pool = pool;
+    this.#options = options;
+    this.#signal = signal;
+    this.#jobs = new CheckJobs(pool, mayPost ? connections.get(client) : undefined, signal);
+    this.#stepsPerSecond = traits.stepsPerSecond;
+    this.#isDeterministic = traits.isDeterministic;
+    this.#share = options.share ?? CHECKED_SHARE;
+  }
+
+  /** @throws ConunError `ARGUMENT_INVALID` */
+  static async open(pool: PoolJob, options: CheckOptions, signal: AbortSignal | undefined): Promise<PoolChecks> {
+    const { share = CHECKED_SHARE, patience = 0 } = options;
+    if (!(share >= 0 && share <= 1)) throw failure("ARGUMENT_INVALID", `check.share: ${share} is not from 0 to 1.`);
+    if (!(patience >= 0)) throw failure("ARGUMENT_INVALID", `check.patience: ${patience} is not a number of seconds.`);
+    requireTolerance(options.tolerance);
+    const program = await pool.job.program({ signal });
+    const { isDeterministic } = describeProgram(program).traits;
+    const published: PoolJob["published"] = async (...asked) =>
+      (await pool.published(...asked))?.map(withFailureDetails);
+    const checks = new PoolChecks(isDeterministic ? pool : { ...pool, published }, program, options, signal);
+    if (!isDeterministic) await checks.#jobs.find();
+    return checks;
+  }
+
+  /** Whether earlier checks may have refuted results. */
+  get hasHistory(): boolean {
+    return (this.#options.liars?.length ?? 0) > 0 || this.#jobs.all.some(({ purpose }) => purpose !== "trial");
+  }
+
+  /** A result as its member has published it, with the details of a failure. */
+  readonly detailed = (result: TaskResult): TaskResult => (this.#isDeterministic ? result : withFailureDetails(result));
+
+  /** Whether any check is expected. */
+  async willCheck(): Promise<boolean> {
+    if (this.#share === 0) return false;
+    return (
+      this.#isDeterministic ||
+      (this.#jobs.canPost && (await fitnessFor(this.#pool.job, this.#signal)).owners.length > 1)
+    );
+  }
+
+  /** Checks the results that are revealed by now. @param timeout Seconds for which outputs are waited for. */
+  async run(timeout: number): Promise<Outcome> {
+    const [pool, options, signal, jobs] = [this.#pool, this.#options, this.#signal, this.#jobs];
+    const { job } = pool;
+    const id = decodeExtension(job.spec).pool;
+    const authors = authorsOf(await job.state({ signal }));
+    const able = jobs.canPost ? (await fitnessFor(job, signal)).owners : [];
+    const members = jobs.canPost ? await getPoolMembers(job.client, { pool: id, signal }) : [];
+    const isAlone = jobs.canPost && new Set([...able, ...authors.values()]).size < 2;
+    const recorded = jobs.all.findLast(({ tolerance }) => tolerance !== undefined)?.tolerance;
+    const comparison = this.#isDeterministic
+      ? 0
+      : options.compare
+        ? "custom"
+        : (options.tolerance ?? recorded ?? DEFAULT_TOLERANCE);
+    const compare =
+      comparison === "custom"
+        ? options.compare
+        : (a: TaskResult, b: TaskResult) => outputsAgree(a.output, b.output, comparison);
+    const agree =
+      compare &&
+      ((a: TaskResult, b: TaskResult) =>
+        hasFailed(a) || hasFailed(b) ? a.kind === b.kind && a.code === b.code : compare(a, b, a.index));
+
+    const runs = new Runs(pool, authors, timeout, signal);
+    const named = [...(options.liars ?? []), ...jobs.all.flatMap(({ liars = [] }) => liars)];
+    for (const owner of named) runs.ignored.add(address(owner, "liars"));
+    // Nobody runs another account's container without asking for it.
+    const mayRunHere = this.#isDeterministic ? options.post !== false : jobs.canPost;
+    using opinions = new Opinions({ pool, jobs, runs, able, members, mayRunHere, comparison, options, signal });
+    for (const check of [...jobs.all]) await opinions.collect(check);
+    const share = isAlone ? 0 : this.#share;
+    const inquiry = new Inquiry({ runs, opinions, agree, share, stepsPerSecond: this.#stepsPerSecond });
+    await inquiry.run();
+
+    const contributions = await inquiry.contributions();
+    const unchecked = [...contributions].filter(([member, tasks]) => !inquiry.isChecked(member, tasks));
+    const discarded = inquiry.discarded();
+    let refuted = 0;
+    for (const task of discarded) if ((await inquiry.answerTo(task)) === undefined) refuted++;
+    const obstacles: [Obstacle, boolean][] = [
+      ["off", this.#share === 0 && refuted === 0],
+      ["comparison", agree === undefined && refuted === 0],
+      ["reader", !jobs.canPost && !this.#isDeterministic],
+      ["alone", isAlone],
+    ];
+    const verdict = verdictOf({
+      ...{ pool: id, comparison, doubt: inquiry.doubt, refuted, redone: discarded.length - refuted },
+      liars: [...runs.ignored] as Address[],
+      intruders: [...opinions.intruders],
+      obstacle: obstacles.find(([, holds]) => holds)?.[0] ?? opinions.obstacle ?? "unanswered",
+      unchecked: unchecked.map(([member]) => member),
+      confirmed: inquiry.confirmed.size,
+    });
+    // Without the function that found a difference, its outcome is unknown.
+    const isOpen =
+      agree === undefined && runs.ignored.size === 0 && jobs.all.some(({ purpose }) => purpose === "tiebreak");
+    const isDoubted = inquiry.doubt !== undefined || isOpen;
+    const uncheckedMembers = new Set(unchecked.map(([member]) => member));
+    const replace = async ({ index, batch, final }: Place): Promise<TaskResult> => {
+      const better = (await inquiry.answerTo(index))?.result;
+      if (better === undefined) return refutedResult({ index, batch, final }, runs.authorOf(index));
+      return { ...better, batch, final, check: isDoubted ? "unverified" : "corrected" };
+    };
+    const apply = async (result: TaskResult): Promise<TaskResult> => {
+      const author = runs.authorOf(result.index);
+      if (author === undefined) return { ...result, check: "unchecked" };
+      if (runs.ignored.has(author)) return replace(result);
+      return { ...result, check: isDoubted ? "unverified" : uncheckedMembers.has(author) ? "unchecked" : "sampled" };
+    };
+    const results = [...runs.authored()].length;
+    const withoutCheck = this.#share === 0 ? 0 : unchecked.reduce((all, [, tasks]) => all + tasks.length, 0);
+    const progress = {
+      ...{ results, recomputed: opinions.ranHere, corrected: discarded.length - refuted, trouble: undefined },
+      bought: this.#isDeterministic ? 0 : inquiry.confirmed.size,
+      unchecked: isDoubted ? results : withoutCheck + refuted,
+      isComplete: BigInt(results) === job.spec.taskCount,
+    };
+    return { verdict, progress, changesAll: isDoubted, discarded, replace, apply };
+  }
+}
+
+function refutedResult(place: Place, author: Address | undefined): TaskResult {
+  return {
+    ...{
+      ...place,
+      root: ZERO_HASH as ResultRoot,
+      kind: "trapped",
+      code: REFUTED,
+      trap: "refuted",
+      steps: 0n,
+      check: "refuted",
+    },
+    output: new Uint8Array(0),
+    reason: `The results of member ${author} were discarded, and no other member has redone this task.`,
+    text: () => "",
+  };
+}
+
+/** As `Job.results`. The checks begin when all batches are revealed. Even without checks, nothing refuted earlier is handed out. */
+export async function* poolResults(
+  pool: PoolJob,
+  options: ResultsOptions,
+): AsyncGenerator<TaskResult, void, undefined> {
+  const { job } = pool;
+  const { final = true, signal, timeouts = {}, onAnswer } = options;
+  const check = options.check === false ? RECORDED : (options.check ?? {});
+  const checks = await PoolChecks.open(pool, check, signal);
+  const published = async function* (isFinal: boolean): AsyncGenerator<TaskResult, void, undefined> {
+    for await (const result of pool.unchecked({ ...options, final: isFinal, untilRevealed: !isFinal }))
+      yield checks.detailed(result);
+  };
+  if (options.check === false && !checks.hasHistory) return yield* published(final);
+  const waits = final || check.wait === true || checks.hasHistory;
+  /** Tasks that may be posted again with a higher limit. They wait, so that the checks get their part of the budget first. */
+  const cut = new Map<number, TaskResult>();
+  if (waits) await job.wait({ signal, timeouts, onAnswer, until: isAllRevealed });
+  else {
+    const mark = (await checks.willCheck()) ? "sampled" : "unchecked";
+    for await (const result of published(false)) {
+      if (isCutOff(result)) cut.set(result.index, result);
+      else yield { ...result, check: mark };
+    }
+  }
+  const { verdict, progress, changesAll, discarded, replace, apply } = await checks.run(
+    timeouts.outputs ?? OUTPUTS_SECONDS,
+  );
+  check.onVerdict?.(verdict);
+  if (waits || changesAll) {
+    for await (const result of published(final)) yield await apply(result);
+  } else {
+    for (const index of discarded) {
+      const batch = batchOf(job.spec, index);
+      cut.delete(index);
+      yield await replace({ index, batch, final: false });
+    }
+    for (const result of cut.values()) yield await apply(result);
+  }
+  check.onProgress?.(progress);
+}
+
+/** The results of one batch, as far as earlier checks have judged them. */
+export async function poolBatch(
+  pool: PoolJob,
+  batch: bigint,
+  signal: AbortSignal | undefined,
+): Promise<TaskResult[] | undefined> {
+  const published = await pool.published(pool.job, batch, signal);
+  if (published === undefined) return undefined;
+  const checks = await PoolChecks.open(pool, RECORDED, signal);
+  const results = published.map(checks.detailed);
+  return checks.hasHistory ? Promise.all(results.map((await checks.run(0)).apply)) : results;
+}

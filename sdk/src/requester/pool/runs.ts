@@ -1,0 +1,120 @@
+/** All known runs of a job's tasks: its own, those of its trial and its checks, and those on this machine. */
+import pLimit from "p-limit";
+import { sleep } from "../../abort.ts";
+import type { Address } from "../../protocol/primitives.ts";
+import { batchOf, batchRange } from "../../protocol/spec.ts";
+import { StorageError, storageError } from "../../storage/errors.ts";
+import { ByteCache } from "../../storage/read/inputs.ts";
+import type { Job } from "../job.ts";
+import { bytesOf, type TaskResult } from "../track/outputs.ts";
+import type { CheckJob } from "./check-jobs.ts";
+import type { PoolJob } from "./job.ts";
+
+const CACHE_BYTES = 128 * 2 ** 20;
+const RETRY_MS = 500;
+
+export const HERE = "this machine";
+export type Author = Address | typeof HERE;
+
+/** One run of a task. */
+export interface Run {
+  readonly author: Author;
+  readonly source: "job" | "here" | CheckJob["purpose"];
+  /** Undefined if a check's outputs are not served. @throws StorageError if the job's own are not. */
+  result(): Promise<TaskResult | undefined>;
+}
+
+export class Runs {
+  /** Owners whose runs do not count. */
+  readonly ignored: Set<Author> = new Set();
+  readonly #pool: PoolJob;
+  readonly #authors: ReadonlyMap<bigint, Address>;
+  readonly #timeoutMs: number;
+  readonly #signal: AbortSignal | undefined;
+  /** Only tasks that were run more than once, in the order in which they were. */
+  readonly #repeated = new Map<number, Run[]>();
+  readonly #batches = new ByteCache<string, readonly TaskResult[]>(CACHE_BYTES);
+  readonly #downloading = pLimit(1);
+  /** By job: when outputs of it were first missed. */
+  readonly #missed = new Map<Job, number>();
+
+  /** @param timeout Seconds for which outputs that are not served yet are waited for. */
+  constructor(pool: PoolJob, authors: ReadonlyMap<bigint, Address>, timeout: number, signal: AbortSignal | undefined) {
+    this.#pool = pool;
+    this.#authors = authors;
+    this.#timeoutMs = 1000 * timeout;
+    this.#signal = signal;
+  }
+
+  get repeatedTasks(): number[] {
+    return [...this.#repeated.keys()];
+  }
+
+  /** The tasks that the job itself has a result for, each with its author. */
+  *authored(): Generator<[task: number, author: Address]> {
+    for (const [batch, author] of [...this.#authors].sort(([a], [b]) => Number(a - b))) {
+      const { firstTask, count } = batchRange(this.#pool.job.spec, batch);
+      for (let at = 0; at < count; at++) yield [Number(firstTask) + at, author];
+    }
+  }
+
+  authorOf(task: number): Address | undefined {
+    return this.#authors.get(batchOf(this.#pool.job.spec, task));
+  }
+
+  /** The runs of a task that count, the job's own first. */
+  of(task: number): Run[] {
+    return (this.#repeated.get(task) ?? this.#own(task)).filter(({ author }) => !this.ignored.has(author));
+  }
+
+  add(task: number, run: Run): void {
+    this.#repeated.set(task, [...(this.#repeated.get(task) ?? this.#own(task)), run]);
+  }
+
+  /** @returns The positions in the check that have an answer. */
+  addAnswers({ job, tasks, purpose: source }: CheckJob, authors: ReadonlyMap<bigint, Address>): Set<number> {
+    const answered = new Set<number>();
+    for (const [position, task] of tasks.entries()) {
+      const author = authors.get(batchOf(job.spec, position));
+      if (author === undefined) continue;
+      const unserved = (error: unknown): undefined => {
+        if (!(error instanceof StorageError)) throw error;
+      };
+      const result = () => this.#resultOf(job, position).then((found) => ({ ...found, index: task }), unserved);
+      this.add(task, { author, source, result });
+      answered.add(position);
+    }
+    return answered;
+  }
+
+  #own(task: number): Run[] {
+    const author = this.authorOf(task);
+    return author === undefined ? [] : [{ author, source: "job", result: () => this.#resultOf(this.#pool.job, task) }];
+  }
+
+  async #resultOf(job: Job, task: number): Promise<TaskResult> {
+    const batch = batchOf(job.spec, task);
+    const key = `${job.id} ${batch}`;
+    const results = await this.#downloading(async () => {
+      const found = this.#batches.get(key) ?? (await this.#download(job, batch));
+      this.#batches.set(key, found, bytesOf(found));
+      return found;
+    });
+    return results[task % job.spec.batchSize] as TaskResult;
+  }
+
+  /** A member uploads its outputs a little after it has revealed them. */
+  async #download(job: Job, batch: bigint): Promise<readonly TaskResult[]> {
+    for (; ; await sleep(RETRY_MS, this.#signal)) {
+      try {
+        const results = await this.#pool.published(job, batch, this.#signal);
+        if (results !== undefined) return results;
+        throw storageError("STORAGE_NOT_FOUND", `Batch ${batch} of job ${job.id} has no result any more.`);
+      } catch (error) {
+        const since = this.#missed.get(job) ?? performance.now();
+        this.#missed.set(job, since);
+        if (!(error instanceof StorageError) || performance.now() - since >= this.#timeoutMs) throw error;
+      }
+    }
+  }
+}

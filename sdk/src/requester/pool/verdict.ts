@@ -1,0 +1,72 @@
+import type { Address } from "../../protocol/primitives.ts";
+import type { Verdict } from "../verify/options.ts";
+import type { Comparison } from "./record.ts";
+
+/** Why differing results could not be decided. */
+export type Doubt =
+  | { readonly outcome: "unreproducible"; readonly task: number }
+  | { readonly outcome: "disputed"; readonly task: number; readonly suspects: readonly Address[] };
+
+/** Why some checks were not made. */
+export type Obstacle = "off" | "alone" | "reader" | "budget" | "unanswered" | "comparison";
+
+export interface Findings {
+  readonly pool: number;
+  readonly liars: readonly Address[];
+  /** The liars that claimed a job from which they were excluded. */
+  readonly intruders: readonly Address[];
+  readonly doubt: Doubt | undefined;
+  readonly obstacle: Obstacle;
+  readonly comparison: Comparison;
+  /** Members with results of which none was checked. */
+  readonly unchecked: readonly Address[];
+  /** Counts of tasks. */
+  readonly confirmed: number;
+  readonly redone: number;
+  readonly refuted: number;
+}
+
+const OBSTACLES: Readonly<Record<Obstacle, string>> = {
+  off: "checks are off",
+  alone: "no other member of the pool can run the job",
+  reader: "only the job's requester can pay for that",
+  budget: "too little is left of the budget",
+  unanswered: "no other member answered. `conun job get` tries again",
+  comparison: "the job was checked with a `compare` function, which was not given now",
+};
+
+const counted = (count: number, noun: string): string => `${count} ${noun}${count === 1 ? "" : "s"}`;
+
+function describeDoubt(doubt: Doubt, comparison: Comparison): string {
+  const cure = comparison === "custom" ? "change the `compare` function" : `raise the tolerance (now ${comparison})`;
+  if (doubt.outcome === "unreproducible") {
+    return `Task ${doubt.task} gives different outputs from run to run, so the results are unverified. To have them checked, seed the program from CONUN_SEED, print no times or host names, or ${cure}.`;
+  }
+  return `${doubt.suspects.join(" and ")} disagree about task ${doubt.task}, and no further run could decide it, so the results are unverified. Add a member or install Podman here, and run \`conun job get\`; if honest runs can differ, ${cure}.`;
+}
+
+export function verdictOf(findings: Findings): Verdict {
+  const { pool, liars, intruders, doubt, obstacle, unchecked, confirmed, redone, refuted } = findings;
+  const why = OBSTACLES[obstacle];
+  const sentences = [
+    ...liars.map((owner) => {
+      const deed = intruders.includes(owner) ? "claimed a check that excluded it" : "returned wrong results";
+      return `Member ${owner} ${deed}; \`conun pool remove ${pool} ${owner}\` removes it.`;
+    }),
+    redone > 0 && `${counted(redone, "task")} had to be redone by others.`,
+    refuted > 0 &&
+      `${counted(refuted, "task")} could not be redone, and ${refuted === 1 ? "counts" : "count"} as failed: ${why}.`,
+    doubt !== undefined && describeDoubt(doubt, findings.comparison),
+    doubt === undefined && unchecked.length > 0 && `The results of ${unchecked.join(", ")} were not checked: ${why}.`,
+  ].filter((sentence) => sentence !== false);
+  const isExpected = obstacle === "off" || obstacle === "alone";
+  const isIncomplete = refuted > 0 || (unchecked.length > 0 && !isExpected);
+  const clean = liars.length > 0 ? "corrected" : unchecked.length > 0 || confirmed === 0 ? "unchecked" : "passed";
+  const passed = `Spot checks confirmed ${counted(confirmed, "result")}, at least one from each member.`;
+  return {
+    outcome: doubt?.outcome ?? (isIncomplete ? "incomplete" : clean),
+    liars,
+    suspects: doubt?.outcome === "disputed" ? doubt.suspects : [],
+    message: sentences.join(" ") || (confirmed === 0 ? "There was no finished task to check." : passed),
+  };
+}
