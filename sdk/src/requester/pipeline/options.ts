@@ -1,5 +1,5 @@
 import type { Job } from "../job.ts";
-import type { EstimateOptions, JobOptions } from "../options.ts";
+import type { JobOptions } from "../options.ts";
 import type { Estimate } from "../plan/estimate.ts";
 import type { TaskInputs } from "../plan/inputs.ts";
 import type { LoadedProgram } from "../plan/program.ts";
@@ -59,6 +59,5 @@ export interface PipelineStage {
 
 /** What posts and finds jobs. */
 export interface Requester extends RunConnection {
-  estimate(program: LoadedProgram, inputs: TaskInputs, options: EstimateOptions): Promise<Estimate>;
   map(program: LoadedProgram, inputs: TaskInputs, options: JobOptions): Promise<Job>;
 }

@@ -16,7 +16,7 @@ export async function checkedOutputs(
   joining: JoinOptions,
 ): Promise<OutputSource> {
   checkGroup(joining.group ?? 1);
-  const options = { policy: { settle: false, leave: false }, signal: joining.signal };
+  const options = { policy: { settle: false, leave: false, check: { post: true } }, signal: joining.signal };
   const checked = await Promise.all(jobs.map((job) => runChecked(conun, job, options)));
   for (const { refusal } of checked) if (refusal !== undefined) throw refusal;
   return outputSource(

@@ -93,22 +93,36 @@ export class Inquiry {
   isChecked(member: Address, tasks: readonly number[]): boolean {
     const isSecret = (task: number): boolean =>
       this.#parts.runs.of(task).some(({ author, source }) => author !== member && source !== "trial");
-    return this.#unfinished.has(member) || tasks.some((task) => this.confirmed.has(task) && isSecret(task));
+    return (
+      this.#unfinished.has(member) ||
+      this.#parts.runs.vouched.has(member) ||
+      tasks.some((task) => this.confirmed.has(task) && isSecret(task))
+    );
   }
 
   async #sample(): Promise<boolean> {
-    const { opinions, share, agree } = this.#parts;
+    const { share, agree } = this.#parts;
     if (share === 0 || agree === undefined || this.doubt !== undefined) return false;
-    const questions = [];
-    for (const [member, own] of await this.contributions()) {
-      const open = own.filter((task) => !this.confirmed.has(task));
-      const missing = Math.round(share * own.length) - (own.length - open.length);
-      const tasks = await this.#draw(open, Math.max(missing, this.isChecked(member, own) ? 0 : 1));
-      if (tasks.length > 0)
-        questions.push({ purpose: "check" as const, tasks, mayAnswer: (author: Author) => author !== member });
-      else if (!this.isChecked(member, own)) this.#unfinished.add(member);
+    const samples = [...(await this.contributions())].map(([member, own]) => this.#sampleOf(member, own));
+    return (await Promise.all(samples)).includes(true);
+  }
+
+  async #sampleOf(member: Address, own: readonly number[]): Promise<boolean> {
+    const { opinions, share, stepsPerSecond } = this.#parts;
+    const isChecked = this.isChecked(member, own);
+    const open = own.filter((task) => !this.confirmed.has(task));
+    const missing = Math.round(share * own.length) - (own.length - open.length);
+    const tasks = await this.#draw(open, Math.max(missing, isChecked ? 0 : 1));
+    if (tasks.length === 0) {
+      if (!isChecked) this.#unfinished.add(member);
+      return false;
     }
-    return (await Promise.all(questions.map((question) => opinions.ask(question)))).includes(true);
+    const ask = (some: readonly number[], mayAnswer: (author: Author) => boolean): Promise<boolean> =>
+      opinions.ask({ purpose: "check", tasks: some, mayAnswer });
+    if (stepsPerSecond === undefined) return ask(tasks, (author) => author === HERE);
+    // Native tasks may be too much for this machine, so it runs only a member's one indispensable check.
+    if (await ask(tasks, (author) => author !== member && author !== HERE)) return true;
+    return !isChecked && ask(tasks.slice(0, 1), (author) => author === HERE);
   }
 
   /** Random tasks, as far as their results can be compared. */
@@ -166,6 +180,7 @@ export class Inquiry {
       const [majority, dissenters] = [authorsOf(best), authorsOf(others.flat())];
       if (others.length === 0) {
         if (majority.size > 1) this.confirmed.add(task);
+        for (const member of majority.has(HERE) ? membersOf(majority) : []) runs.vouched.add(member);
         this.#agreed.set(task, key());
         return [];
       }

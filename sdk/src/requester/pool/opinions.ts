@@ -98,9 +98,9 @@ export class Opinions implements Disposable {
     while (jobs.canPost && open.length > 0 && this.#intrusions < MOST_INTRUSIONS) {
       const asked = able.filter((owner) => isAllowed(owner) && (purpose === "redo" || !this.#absent.has(owner)));
       if (asked.length === 0) break;
-      const liars = purpose === "redo" ? ([...runs.ignored] as Address[]) : undefined;
+      const findings = purpose === "redo" && { liars: [...runs.ignored] as Address[], vouched: [...runs.vouched] };
       const check = await jobs.post(
-        { purpose, tasks: open, tolerance, liars },
+        { purpose, tasks: open, tolerance, ...findings },
         members.filter((owner) => !isAllowed(owner)),
       );
       this.obstacle = check === undefined ? "budget" : "unanswered";

@@ -16,6 +16,8 @@ export interface CheckRecord {
   readonly tolerance?: Comparison | undefined;
   /** In a redo: the owners whose tasks it has. */
   readonly liars?: readonly Address[] | undefined;
+  /** In a redo: the members that have agreed with the requester's own machine, whose runs are stored nowhere. */
+  readonly vouched?: readonly Address[] | undefined;
 }
 
 /** Consecutive numbers as `[first, count]`. */

@@ -126,6 +126,7 @@ class PoolChecks {
     const runs = new Runs(pool, authors, timeout, signal);
     const named = [...(options.liars ?? []), ...jobs.all.flatMap(({ liars = [] }) => liars)];
     for (const owner of named) runs.ignored.add(address(owner, "liars"));
+    for (const owner of jobs.all.flatMap(({ vouched = [] }) => vouched)) runs.vouched.add(owner);
     // Nobody runs another account's container without asking for it.
     const mayRunHere = this.#isDeterministic ? options.post !== false : jobs.canPost;
     using opinions = new Opinions({ pool, jobs, runs, able, members, mayRunHere, comparison, options, signal });

@@ -27,6 +27,8 @@ export interface Run {
 export class Runs {
   /** Owners whose runs do not count. */
   readonly ignored: Set<Author> = new Set();
+  /** Members that have agreed with this machine about a task. */
+  readonly vouched: Set<Address> = new Set();
   readonly #pool: PoolJob;
   readonly #authors: ReadonlyMap<bigint, Address>;
   readonly #timeoutMs: number;

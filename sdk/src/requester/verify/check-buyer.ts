@@ -8,7 +8,7 @@ import { batchOf } from "../../protocol/spec.ts";
 import { MODEST_STEPS } from "../../protocol/speeds.ts";
 import type { JobState } from "../../protocol/state.ts";
 import type { Job } from "../job.ts";
-import type { MapOptions } from "../options.ts";
+import type { EstimateOptions, MapOptions } from "../options.ts";
 import type { Estimate } from "../plan/estimate.ts";
 import type { TaskInputs } from "../plan/inputs.ts";
 import type { LoadedProgram, Program } from "../plan/program.ts";
@@ -27,7 +27,7 @@ export interface BuyerConnection {
   attach(jobId: JobId, options: { fromBlock?: number | undefined; signal?: AbortSignal | undefined }): Promise<Job>;
   find(key: string, options: { signal?: AbortSignal | undefined }): Promise<Job | undefined>;
   load(program: Program, signal?: AbortSignal): Promise<LoadedProgram>;
-  estimate(program: LoadedProgram, inputs: TaskInputs, options: MapOptions): Promise<Estimate>;
+  estimate(program: LoadedProgram, inputs: TaskInputs, options: EstimateOptions): Promise<Estimate>;
   prepare(program: LoadedProgram, inputs: TaskInputs, options: MapOptions): Promise<PreparedJob>;
   submit(job: PreparedJob, options: Pick<MapOptions, "prepaid" | "maxFeePerGas">): Promise<Job>;
 }

@@ -1,0 +1,124 @@
+import { assignmentId, commitment, parseInputRegion, toHex } from "@conun/vm";
+import { sleep } from "../../src/abort.ts";
+import { claimAndCommit, createPool, getWorstCase, reveal, settle, setWorkerProfile } from "../../src/index.ts";
+import { encodeContainerProgram } from "../../src/runtimes/index.ts";
+import { publishOutputs, publishProgram } from "../../src/storage/publish/objects.ts";
+import type { Bench } from "./bench.ts";
+
+export const CAPACITY = { platform: "linux/amd64", threads: 4, memory: 8 * 2 ** 30, gpus: [] };
+
+export const printed = (text, seconds = 1) => ({
+  kind: "halted",
+  code: 0,
+  steps: BigInt(seconds * 1e6),
+  output: new TextEncoder().encode(text),
+});
+
+/** A container program whose image no member opens. */
+export async function containerProgram(bench: Bench, resources = {}) {
+  const { cid, size } = await publishProgram(new TextEncoder().encode("{}"), bench.storage.storage);
+  const config = { mediaType: "config", digest: `sha256:${"0".repeat(64)}`, size, stored: { cid, size } };
+  const bytes = encodeContainerProgram({
+    ...{ kind: "conun/container", version: 1, platform: "linux/amd64", config, layers: [], command: ["run"] },
+    ...{ environment: {}, threads: 1, processes: 64, diskBytes: 2 ** 20, gpus: 0, gpuMemoryBytes: 0, ...resources },
+  });
+  return { bytes, name: "run" };
+}
+
+/** Workers with stake and a profile that offers containers. */
+export async function members(bench: Bench, count: number) {
+  const all = [];
+  for (let i = 0; i < count; i++) {
+    const worker = await bench.worker(2 + i);
+    await setWorkerProfile(worker.operator, { profile: { containers: CAPACITY } });
+    all.push(worker);
+  }
+  return all;
+}
+
+let pools = 0;
+
+/**
+ * A new pool whose members answer its jobs on chain, taking turns by batch.
+ *
+ * @param scripts For each member `run(stdin, job)`, `joins(job)` if it leaves some jobs alone, and `intrudes(job)` if it takes
+ * all of a job that excludes it.
+ */
+export async function scriptedPool(bench: Bench, conun, workers, scripts) {
+  const all = scripts.map((script, at) => ({ ...script, worker: workers[at], owner: workers[at].owner.address }));
+  const { pool } = await createPool(conun.client, { name: `p${++pools}`, members: all.map(({ owner }) => owner) });
+  const stopped = new AbortController();
+  /** The jobs that were seen, with their manifests. */
+  const jobs = [];
+
+  async function answer(member, job, batches, inputs) {
+    const { operator, allotmentId } = member.worker;
+    const { id: jobId, spec } = job;
+    const [claims, openings] = [[], []];
+    for (const batch of batches) {
+      const firstTask = Number(batch) * spec.batchSize;
+      const tasks = await inputs.tasks(firstTask, Math.min(Number(spec.taskCount), firstTask + spec.batchSize));
+      const results = tasks.map(({ region }) =>
+        member.run(new TextDecoder().decode(parseInputRegion(region).stdin), job),
+      );
+      const { hint, resultRoot, totalSteps } = await publishOutputs({ firstTask, results }, bench.storage.storage);
+      const place = { batch, slot: 0, turn: 0 };
+      const opening = { resultRoot, totalSteps, salt: toHex(crypto.getRandomValues(new Uint8Array(32))) };
+      const id = assignmentId({ chainId: operator.chainId, market: operator.deployment.market, jobId, ...place });
+      const allotment = `0x${allotmentId.toString(16).padStart(64, "0")}`;
+      claims.push({ ...place, commitment: commitment({ assignmentId: id, allotmentId: allotment, ...opening }) });
+      openings.push({ batch, slot: 0, ...opening, hint });
+    }
+    await claimAndCommit(operator, { spec, claims });
+    await reveal(operator, { jobId, openings });
+  }
+
+  async function serve({ jobId, log }) {
+    const job = await conun.attach(jobId, { fromBlock: log.blockNumber });
+    const manifest = await job.manifest();
+    const seen = { ...manifest, id: jobId, spec: job.spec };
+    jobs.push(seen);
+    const isExcluded = ({ owner }) => manifest.exclude?.includes(owner.toLowerCase());
+    const intruder = all.find((member) => isExcluded(member) && member.intrudes?.(seen));
+    const takers = intruder
+      ? [intruder]
+      : all.filter((member) => !isExcluded(member) && member.run && member.joins?.(seen) !== false);
+    const inputs = await job.inputs();
+    const count = Math.ceil(Number(job.spec.taskCount) / job.spec.batchSize);
+    const worstCase = await getWorstCase(conun.client, { spec: job.spec, batch: 0n });
+    const isTight = job.spec.budget < BigInt(count) * worstCase;
+    for (const [turn, member] of takers.entries()) {
+      const batches = Array.from({ length: count }, (_, batch) => BigInt(batch));
+      const own = batches.filter((batch) => Number(batch) % takers.length === turn);
+      // A budget that cannot hold all batches at once is freed batch by batch, as workers do.
+      for (const some of isTight ? own.map((batch) => [batch]) : [own].filter(({ length }) => length > 0)) {
+        await answer(member, seen, some, inputs);
+        if (!isTight) continue;
+        await bench.pass(job.spec.challengeWindow + 1);
+        await settle(member.worker.operator, { spec: job.spec, batches: some }).catch(() => undefined);
+      }
+    }
+  }
+
+  const fromBlock = await conun.client.provider.getBlockNumber();
+  const working = (async () => {
+    while (!stopped.signal.aborted) {
+      for await (const posted of conun.jobs({ fromBlock })) {
+        if (!jobs.some(({ id }) => id === posted.jobId)) await serve(posted);
+      }
+      await bench.pass(1);
+      await sleep(100);
+    }
+  })();
+  return {
+    pool,
+    jobs,
+    owners: all.map(({ owner }) => owner),
+    /** Rejects if a member fails, and never resolves. */
+    failed: working.then(() => new Promise(() => undefined)),
+    stop() {
+      stopped.abort();
+      return working;
+    },
+  };
+}
