@@ -51,6 +51,7 @@ export const FEATURES: Readonly<Record<string, readonly Entry[]>> = {
   "guides/verification": [["cli/test/checks.heavy.test.ts", "forty tasks"]],
   "guides/wallets": [browser("wallet"), "cli/test/signer.test.ts"],
   "operate/challenges": [`geth:${scenario("dispute-blocks")}`],
+  "operate/containers": ["worker-node/test/containers.test.ts"],
   "operate/data-centre": ["worker-node/test/takeover.heavy.test.ts"],
   "operate/deployment": ["test/contracts/rehearsal.heavy.test.ts"],
   "operate/desktop": [browser("worker-page")],

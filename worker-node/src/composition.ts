@@ -55,6 +55,8 @@ import { Treasurer } from "./services/duties/treasurer.ts";
 import { JobKeeper } from "./services/job-keeper.ts";
 import { Loop } from "./services/loop.ts";
 import { MemberWatch } from "./services/member-watch.ts";
+import { PoolWatch } from "./services/pool-watch.ts";
+import { ProfilePublisher } from "./services/profile-publisher.ts";
 import { Pruner } from "./services/pruner.ts";
 import { Rounds } from "./services/rounds.ts";
 import { Sampler } from "./services/sampler.ts";
@@ -88,6 +90,7 @@ import { Preparer } from "./services/work/preparer.ts";
 import { Producer } from "./services/work/producer.ts";
 import { Profit } from "./services/work/profit.ts";
 import { RefusalBook } from "./services/work/refusal-book.ts";
+import { Reservations } from "./services/work/reservations.ts";
 import { Retries } from "./services/work/retries.ts";
 import { StandDown } from "./services/work/stand-down.ts";
 import { WindDown } from "./services/work/wind-down.ts";
@@ -140,8 +143,10 @@ export function compose({
 
   const stores = openStores(database, dataDir);
   const { counts } = metrics;
-  const { fleet, ownGate, programs, scheduler, soundness, ...computing } = openComputing({
+  const policy = policyOf(config, resolvers);
+  const { containers, fleet, ownGate, programs, scheduler, soundness, ...computing } = openComputing({
     ...{ ...stores, cacheDir, config, counts, database, dataDir, idleMs, keeper, log, modules, signal, works },
+    policy,
     wake: () => loop.wake(),
   });
   const { computer } = computing;
@@ -155,6 +160,7 @@ export function compose({
     log,
     storages,
     pool: programs,
+    runtimes: [containers],
     timeoutMs,
   });
 
@@ -166,7 +172,11 @@ export function compose({
   const logPoll = new LogPoll({
     ...{ client, log, resolvers },
     accounts: () => [operator, ...(account.state.owner === undefined ? [] : [account.state.owner])],
-    onStake: () => accountKeeper.takeUp(),
+    pools: () => pools.address,
+    onStake: () => {
+      accountKeeper.takeUp();
+      pools.takeUp();
+    },
   });
   const polling: PollingSchedule = new PollingSchedule({
     ...{ client, isOwn },
@@ -204,7 +214,7 @@ export function compose({
     ...{ ...given, ...chain, ...stores, wake: () => loop.wake() },
     ...{ ...computing, config, resolvers, timeoutMs, storages, library },
     ...{
-      policy: policyOf(config, resolvers),
+      policy,
       maxTaskSeconds: Math.max(config.work.max_task_seconds, config.work.max_segment_seconds),
     },
     costs: new Costs({ client, follower, basis }),
@@ -223,7 +233,10 @@ export function compose({
     isMet: ({ job, ...place }) => disputes.isMet({ jobId: job as JobId, ...place }),
   });
   const pace = new JobPace(shared);
-  const preparer = new Preparer({ ...shared, pace });
+  const pools: PoolWatch = new PoolWatch(shared);
+  const capacity = () => containers.capacity;
+  const preparer = new Preparer({ ...shared, capacity, pace });
+  const reservations = new Reservations({ ...shared, capacity, preparer });
   const phones = scheduler && works && config.phones.enabled ? new Crew({ ...shared, ...scheduler }) : undefined;
   const helpers = scheduler === undefined ? [] : [scheduler.isDoubtful];
   const doubts = new Doubts({ ...shared, sources: [...helpers, () => soundness.hold !== undefined] });
@@ -244,8 +257,10 @@ export function compose({
   const lotteries = new LotteryOpener({ ...shared, profit });
   const helped = phones?.ahead.bind(phones);
   const order = new ClaimOrder({ ...shared, pace, preparer });
-  const batches = new BatchChoice({ ...shared, order, preparer, profit, blocks, lotteries, replays, helped });
-  const windDown = new WindDown({ ...shared, preparer });
+  const batches = new BatchChoice({
+    ...{ ...shared, order, preparer, profit, blocks, lotteries, replays, reservations, helped },
+  });
+  const windDown = new WindDown({ ...shared, containers, preparer });
   const producer = new Producer({ ...shared, jobs, batches, runner, committer, claims, stateCheck, windDown });
   if (!works) producer.drain();
 
@@ -281,9 +296,9 @@ export function compose({
     ...{ ...shared, deployment: network.deployment, upgrades: network.upgrades, onLeft },
     ...{ claims, commitments, defence, disputes, pledges },
   });
-  const stopCost = new StopCost({ ...shared, preparer });
+  const stopCost = new StopCost({ ...shared, preparer, windDown });
   const reporter = new Reporter({
-    ...{ ...shared, upgrade, crew: phones, fleet, metrics },
+    ...{ ...shared, upgrade, containers, crew: phones, fleet, metrics },
     ...{ disputes, doubtCheck, duties, refutations, replays, stopCost, unopened, watcher, windDown },
   });
   const treasurer = new Treasurer(shared);
@@ -293,7 +308,7 @@ export function compose({
     services: [
       new ClockWatch({ log }),
       new MemberWatch({ client, log, polling, storages, members: network.members, onMembers: network.onMembers }),
-      ...[accountKeeper, new Silence(playing)],
+      ...[accountKeeper, pools, new ProfilePublisher({ ...shared, containers, pools }), new Silence(playing)],
       ...[
         refutations,
         pace,
@@ -325,7 +340,7 @@ export function compose({
     ...shared,
     phones,
     fleet,
-    ...{ ownGate, loop, rounds, soundness },
+    ...{ containers, ownGate, loop, rounds, soundness },
     outlooks: new Outlooks({ ...shared, preparer }),
     producer,
     windDown,

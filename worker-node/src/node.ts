@@ -104,6 +104,7 @@ export async function createWorker(options: WorkerOptions, modules: WorkerModule
     monitor.watched = { status: () => reporter.status(), touch: () => notes.set("touched", startedAt) };
     await Promise.all([pool.start(), follower.start(until), keeper.isNew || parts.sweep(), ownGate.start()]);
     parts.soundness.start();
+    if (works) parts.containers.start();
     const left = client.tx?.pending() ?? [];
     tellLeft(left, log);
     // What they claim or commit to is not taken on anew; all that is owed begins at once.
@@ -132,7 +133,7 @@ export async function createWorker(options: WorkerOptions, modules: WorkerModule
     await fleet?.hub.stop();
     await disputes.stop();
     await follower.stop();
-    await Promise.all([pool.stop(), traces.stop()]);
+    await Promise.all([pool.stop(), traces.stop(), stopped.containers.stop()]);
     await storages.stop();
     await client.close();
     // A start that did not get so far knows nothing of what is open: what the last run wrote stays.

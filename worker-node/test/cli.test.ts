@@ -188,6 +188,15 @@ describe("conun-worker, the command", function () {
     }
   });
 
+  it("turns containers on and off, and `doctor` says why they cannot run", async () => {
+    const allow = (pool: string) => ["containers", "allow", "--pool", pool, "--requester", OWNER];
+    expect((await run(allow("lab"))).err).to.include("takes a pool's number");
+    expect(await json(...allow("3"))).to.deep.include({ pools: [3], requesters: [OWNER.toLowerCase()] });
+    const { out } = await run(["doctor"], { CONUN_CONTAINERS_PODMAN: join(folder, "no-podman") });
+    expect(out).to.match(/^fail {2}containers: .*podman.*\n +-> \w/im);
+    expect(await json("containers", "off")).to.deep.include({ pools: [], requesters: [] });
+  });
+
   it("refuses a key that others can read", async function () {
     if (process.platform === "win32") this.skip();
     chmodSync(join(folder, "password"), 0o644);

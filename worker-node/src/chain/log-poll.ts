@@ -8,6 +8,8 @@ export interface LogPollOptions {
   readonly log: Logger;
   /** Contracts beside market and registry whose logs matter. */
   readonly resolvers: readonly Address[];
+  /** The pools contract, if it is known. Its logs about those accounts are told like changes of stake. */
+  readonly pools?: () => Address | undefined;
   /** Accounts whose stake matters, and who is told when something happens to it. */
   readonly accounts: () => readonly Address[];
   readonly onStake: () => void;
@@ -27,10 +29,11 @@ export class LogPoll extends Component<LogPollOptions> {
   /** @param block The first block that may hold more than was read. */
   async isNews(block: number): Promise<boolean> {
     const { client, log, resolvers } = this.parts;
-    const { market, registry } = client.deployment;
+    const { market } = client.deployment;
     const fromBlock = Math.max(client.deployment.block, block);
     try {
-      const logs = await client.provider.getLogs({ address: [market, registry, ...resolvers], fromBlock });
+      const address = [market, ...this.#ofAccounts, ...resolvers];
+      const logs = await client.provider.getLogs({ address, fromBlock });
       const news = logs.filter((one) => (this.#told.get(nameOf(one))?.times ?? 0) < TIMES);
       if (news.some((one) => !this.#told.has(nameOf(one)) && this.#isStake(one))) this.parts.onStake();
       for (const one of news) {
@@ -48,8 +51,13 @@ export class LogPoll extends Component<LogPollOptions> {
 
   #isStake({ address, topics }: Log): boolean {
     const ours = new Set(this.parts.accounts().map((account) => zeroPadValue(account, 32).toLowerCase()));
-    const { registry } = this.parts.client.deployment;
-    return sameAddress(address as Address, registry) && topics.some((one) => ours.has(one));
+    return this.#ofAccounts.some((one) => sameAddress(address as Address, one)) && topics.some((one) => ours.has(one));
+  }
+
+  /** Contracts that keep something about accounts. */
+  get #ofAccounts(): readonly Address[] {
+    const pools = this.parts.pools?.();
+    return [this.parts.client.deployment.registry, ...(pools === undefined ? [] : [pools])];
   }
 }
 

@@ -1,5 +1,5 @@
 import { type Client, getJob, getLotteryStake, getTotalStake, type Hex, type JobId } from "@conun/sdk";
-import { type Drawn, drawLottery, lotteryEnd, OPEN_LOTTERY } from "@conun/sdk/protocol";
+import { type Drawn, drawLottery, lotteryBlocksOf, lotteryEnd, OPEN_LOTTERY } from "@conun/sdk/protocol";
 import { steadyNow } from "../steady-time.ts";
 import type { JobView, Self } from "../strategy/view.ts";
 import type { Account } from "./account.ts";
@@ -52,7 +52,7 @@ export class Lotteries {
    * @param block The newest block that is known; the answer for it is kept.
    */
   async drawn(job: JobView, { owner }: Self, block: number, signal: AbortSignal): Promise<Drawn> {
-    const blocks = (await this.#account.parameters()).lotteryBlocks;
+    const blocks = lotteryBlocksOf(job.spec, await this.#account.parameters());
     if (blocks === 0 || job.closed) return OPEN_LOTTERY;
     const known = this.#entries.get(job.id);
     if (known !== undefined && (known.block === block || (await known.drawn) === OPEN_LOTTERY)) return known.drawn;

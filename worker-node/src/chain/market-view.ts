@@ -154,6 +154,11 @@ export class MarketView {
     }
   }
 
+  setMembers(id: Hex, members: ReadonlySet<string>): void {
+    const job = this.#jobs.get(id);
+    if (job !== undefined) job.members = members;
+  }
+
   /** Batches that the operator has claimed, as long as they have not ended or withhold its pay. */
   involved({ batches }: JobView): bigint[] {
     const matters = (batch: BatchView): boolean =>

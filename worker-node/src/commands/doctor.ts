@@ -1,6 +1,7 @@
 import { exitCode } from "@conun/sdk";
 import { chainChecks } from "../doctor/chain.ts";
 import { type Check, type CheckResult, failed } from "../doctor/check.ts";
+import { containersCheck } from "../doctor/containers.ts";
 import { groupsCheck, hubsCheck } from "../doctor/hubs.ts";
 import { idleCheck } from "../doctor/idle.ts";
 import { localChecks } from "../doctor/local.ts";
@@ -11,13 +12,15 @@ import { type CommandContext, networkOf } from "./context.ts";
 export interface DoctorOptions {
   /** For a machine that only watches. */
   readonly watch?: boolean;
+  /** Runs a container on each GPU. */
+  readonly gpu?: boolean;
 }
 
 /** Checks everything that a worker needs, or a watcher. Returns the exit code: 0 unless a check failed. */
-export async function doctorCommand(context: CommandContext, { watch = false }: DoctorOptions): Promise<number> {
+export async function doctorCommand(context: CommandContext, options: DoctorOptions): Promise<number> {
   const { out, signal } = context;
   const results: CheckResult[] = [];
-  for (const check of await checksOf(context, watch)) {
+  for (const check of await checksOf(context, options)) {
     signal.throwIfAborted();
     results.push(...(await run(check)));
   }
@@ -28,12 +31,16 @@ export async function doctorCommand(context: CommandContext, { watch = false }: 
   return summary.fail > 0 ? exitCode.unexpected : exitCode.ok;
 }
 
-async function checksOf(context: CommandContext, watch: boolean): Promise<readonly Check[]> {
+async function checksOf(
+  context: CommandContext,
+  { watch = false, gpu = false }: DoctorOptions,
+): Promise<readonly Check[]> {
   const { loaded, signal } = context;
   const local = [
     ...localChecks(loaded, watch),
     poolCheck(loaded, signal),
     ...(watch ? [] : [idleCheck(loaded.config)]),
+    containersCheck(loaded, gpu),
     hubsCheck(loaded.config),
     groupsCheck(loaded.config),
   ];

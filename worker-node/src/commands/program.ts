@@ -1,4 +1,4 @@
-import { type Actions, actions, addExamples, commandLine, whole } from "@conun/cli-kit";
+import { type Actions, actions, addExamples, collect, commandLine, whole } from "@conun/cli-kit";
 import type { Command } from "commander";
 import { MAX_REPORT_DAYS } from "../store/retention.ts";
 import { VERSION } from "../version.ts";
@@ -37,10 +37,12 @@ export function createProgram(signal: AbortSignal, exit: (code: number) => void)
     .option("--valid-days <n>", "days until the operator's signed consent expires", whole(1, MAX_REPORT_DAYS), 7)
     .action(act(async () => (await import("./init.ts")).initCommand));
   addStake(program.command("stake").description("manage stake, operators and unbonding as the owner"), act);
+  addContainers(program.command("containers").description("turn container jobs on or off"), act);
   program
     .command("doctor")
     .description("check configuration, keys, chain, storage, sandbox, clock, gas and stake")
     .option("--watch", "check the requirements of `watch`: gas for challenges, but no stake")
+    .option("--gpu", "also run a container on each GPU")
     .action(act(async () => (await import("./doctor.ts")).doctorCommand));
   withCosts(program.command("page"))
     .description("serve the local setup page: stake, start, pause and stop the worker, and see its earnings")
@@ -152,6 +154,20 @@ function withCosts(command: Command): Command {
     .option("--coins-per-con <n>", "value of one CON in the native token (gas)");
 }
 
+function addContainers(containers: Command, act: Actions<CommandContext>): void {
+  containers
+    .command("allow")
+    .description("run the container jobs that these requesters post to these pools; allow only people you trust")
+    .requiredOption("--pool <number>", "a pool's number (repeatable)", collect)
+    .requiredOption("--requester <address>", "a requester (repeatable)", collect)
+    .option("--gpu <device>", "offer a GPU by its CDI name, or all NVIDIA cards with `all` (repeatable)", collect)
+    .action(act(async () => (await import("./containers.ts")).containersAllow));
+  containers
+    .command("off")
+    .description("run no container jobs")
+    .action(act(async () => (await import("./containers.ts")).containersOff));
+}
+
 const GAS = "on networks where CON pays for gas: CON to send the operator (default: 1, unless it has enough)";
 const SCOPE = "votes (quorum jobs), proofs (optimistic jobs), or another resolver's address (default: votes)";
 
@@ -172,7 +188,7 @@ function addStake(stake: Command, act: Actions<CommandContext>): void {
     .argument("[con]", "stake to allocate to the operator; default: what `simulate` recommends")
     .option(
       "--votes <con>",
-      "amount for quorum jobs; the rest is for optimistic jobs (default: half of a given stake, else as recommended)",
+      "amount for quorum, container and private jobs; the rest is for optimistic jobs (default: half of a given stake, else as recommended)",
     )
     .option("--gas <con>", GAS)
     .action(act(async () => (await stakes()).stakeSetup));

@@ -3,6 +3,7 @@ import { fromUnits } from "@conun/sdk";
 import { exposureText } from "../cli/exposure.ts";
 import { readSeatNote, type SeatState } from "../fleet/seat-note.ts";
 import { phonesText } from "../phones/describe.ts";
+import type { ContainerStatus } from "../runtime/containers.ts";
 import { leftOpen, unopenedText } from "../services/status/left-open.ts";
 import { type Obstacle, runText } from "../services/status/obstacles.ts";
 import { putOffText, takesText } from "../services/status/profit.ts";
@@ -71,6 +72,14 @@ export async function statusCommand(context: CommandContext): Promise<void> {
   out.result({ ...state, absence }, parts.join("\n\n"));
 }
 
+function containersText(status: ContainerStatus): string {
+  if (status.state === "testing") return "the self-test is running";
+  if (status.state === "unavailable") return `declined. ${status.cause} ${status.fix}`;
+  const gib = (bytes: number): string => `${(bytes / 2 ** 30).toFixed(1)} GiB`;
+  const gpus = status.gpus.map(({ model, memory }) => `${model} (${gib(memory)})`);
+  return [`on: ${status.platform}`, `${status.threads} threads`, gib(status.memory), ...gpus].join(", ");
+}
+
 function statusText({ running, pid, operator, status, stuck, active }: LocalState): string {
   const head: [string, string][] = [
     ["operator", operator ?? "none"],
@@ -103,6 +112,7 @@ function statusText({ running, pid, operator, status, stuck, active }: LocalStat
     ["endpoints", lacking.length === 0 ? undefined : `${lacking.join(", ")}: logs are left out; see conun-worker why`],
     ["tasks", running ? run && runText(run) : undefined],
     ["cores", running ? `${cores.running} of ${cores.limit} at work` : undefined],
+    ["containers", running ? status.containers && containersText(status.containers) : undefined],
     ["price", running && status.works ? status.profit && takesText(status.profit) : undefined],
     ["batches", working.length === 0 ? "none in progress" : working.join(", ")],
     ["committed", `${count("committed")} wait for reveal, ${count("revealed")} for payment`],

@@ -1,11 +1,20 @@
 import { duration, pairs, roughCon } from "@conun/cli-kit";
-import { batchRange, type Client, describeError, getGasTariff, getMarketEvents, type Hex } from "@conun/sdk";
-import { isProvable, ordinarySteps, threadSeconds } from "@conun/sdk/protocol";
+import {
+  batchRange,
+  type Client,
+  describeError,
+  getGasTariff,
+  getMarketEvents,
+  getPoolMembers,
+  type Hex,
+} from "@conun/sdk";
+import { decodeExtension, isProvable, ordinarySteps, threadSeconds } from "@conun/sdk/protocol";
 import { Account } from "../chain/account.ts";
 import { MarketView } from "../chain/market-view.ts";
 import { resolversOf } from "../chain/resolvers.ts";
 import { costBasisOf } from "../config/cost-basis.ts";
 import { policyOf } from "../config/policy.ts";
+import { remembered } from "../remembered.ts";
 import { ranOut } from "../services/status/left-open.ts";
 import { accountObstacles, type Obstacle, obstaclesIn } from "../services/status/obstacles.ts";
 import { cannotTell, type ProfitStatus, profitOf, waitsText } from "../services/status/profit.ts";
@@ -13,7 +22,7 @@ import { RefusalBook, type RefusalSummary } from "../services/work/refusal-book.
 import { refillText } from "../strategy/gas-supply.ts";
 import { judgeReckoning } from "../strategy/loss.ts";
 import { pickBatches } from "../strategy/pick.ts";
-import { judgeJob } from "../strategy/policy.ts";
+import { judgeJob, judgeMembership } from "../strategy/policy.ts";
 import { countsCosts, loadOf, reckonFewest } from "../strategy/reckoning.ts";
 import { type RefusalReason, refuse } from "../strategy/refusal.ts";
 import { type CommandContext, reading } from "./context.ts";
@@ -50,6 +59,11 @@ export async function whyCommand(context: CommandContext): Promise<void> {
   }
   const blind = cannotTell(profit);
   if (blind !== undefined) obstacles.push(blind);
+  const containers = live ? state.status?.containers : undefined;
+  if (containers?.state === "unavailable") {
+    const what = `Container jobs are declined. ${containers.cause}`;
+    obstacles.push({ code: "containers-unavailable", what, todo: containers.fix });
+  }
   const pay = payOf(state);
   if (watches) obstacles.push(WATCHES);
   const value = { running: state.running, live, obstacles, refusals, pay, profit, status: state.status };
@@ -118,9 +132,16 @@ async function summaryOf(
   const basis = costBasisOf(loaded.config, client);
   const tariff = basis.coinsPerCon === undefined ? undefined : await getGasTariff(client, basis.coinsPerCon);
   const book = new RefusalBook();
+  const pools = new Map<number, Promise<readonly string[]>>();
   for (const job of view.jobs) {
     const { providerFee } = await account.terms(job.spec);
-    const refusal = judgeJob(job, policy, { now, stepPrice: job.spec.maxStepPrice, providerFee });
+    const own = judgeJob(job, policy, { now, stepPrice: job.spec.maxStepPrice, providerFee });
+    const { pool } = decodeExtension(job.spec);
+    if (pool !== 0) {
+      const members = await remembered(pools, pool, () => getPoolMembers(client, { pool, signal }));
+      view.setMembers(job.id, new Set(members.map((member) => member.toLowerCase())));
+    }
+    const refusal = judgeMembership(job, owner) ?? own;
     const self = account.for(job.spec)?.self;
     if (refusal !== undefined || self === undefined) {
       const { resolver } = job.spec;
@@ -166,7 +187,7 @@ function payOf({ status }: LocalState): Pay {
 function whyText(obstacles: readonly Obstacle[], refusals: readonly RefusalSummary[], pay: Pay, live: boolean): string {
   const parts: string[] = [];
   const headed = Map.groupBy(obstacles, ({ code }) =>
-    code === "endpoint-logs" || code === "no-prices" ? "Warnings:" : "Blocking all work:",
+    ["endpoint-logs", "no-prices", "containers-unavailable"].includes(code) ? "Warnings:" : "Blocking all work:",
   );
   for (const [heading, some] of headed) {
     parts.push([heading, ...some.map(({ what, todo }) => `  ${what}\n    -> ${todo}`)].join("\n"));

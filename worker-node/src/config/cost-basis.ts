@@ -31,6 +31,7 @@ export function costBasisOf(
   return {
     coinsPerCon: playMoney && own === undefined ? undefined : coins,
     perCoreHour: perHour === undefined ? undefined : BigInt(Math.round(perHour * Number(CON))),
+    coresPerGpu: cost.gpu_watts / (watts || CORE_WATTS),
     ...{ gasReserve: cost.gas_reserve, risk: cost.risk, atALoss: price.at_a_loss, playMoney },
     money: perCon === undefined ? { currency: "CON", perCon: 1 } : { currency, perCon },
   };

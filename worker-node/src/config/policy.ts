@@ -7,7 +7,8 @@ import type { Config } from "./schema.ts";
  *
  * @param resolvers Contracts that may judge results.
  */
-export function policyOf({ accept, price, refuse, stake, work }: Config, resolvers: readonly Address[] = []): Policy {
+export function policyOf(config: Config, resolvers: readonly Address[] = []): Policy {
+  const { accept, containers, price, refuse, stake, work } = config;
   return {
     minPerHour: price.per_hour,
     minPerBillionSteps: price.per_billion_steps,
@@ -16,6 +17,8 @@ export function policyOf({ accept, price, refuse, stake, work }: Config, resolve
     maxMemoryBytes: work.maxMemoryBytes,
     maxOutputBytes: work.maxOutputBytes,
     segments: { maxTaskSeconds: work.max_segment_seconds, maxOutputBytes: work.maxCheckpointBytes },
+    timed: { minPerGpuHour: price.per_gpu_hour, maxMemoryBytes: containers.memory_mib * 2 ** 20 },
+    quorumPools: [...accept.pools, ...containers.pools],
     maxBatchOutputBytes: work.maxBatchOutputBytes,
     maxBondPerBatch: stake.max_per_batch,
     withoutSpare: accept.without_spare,

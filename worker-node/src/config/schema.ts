@@ -1,4 +1,4 @@
-import { availableParallelism } from "node:os";
+import { availableParallelism, totalmem } from "node:os";
 import { listOf } from "@conun/cli-kit";
 import { con } from "@conun/sdk";
 import { BOND_RISK, GAS_RESERVE } from "@conun/sdk/protocol";
@@ -46,6 +46,11 @@ const hours = z.preprocess(
 );
 const address = z.string().regex(/^0x[0-9a-fA-F]{40}$/, "must be an address: 0x and 40 hex digits");
 const digest = z.string().regex(/^0x[0-9a-fA-F]{64}$/, "must be a program id: 0x and 64 hex digits");
+const pool = count.max(2 ** 32 - 1);
+const gpu = z.union([
+  z.string().regex(/^(all|[^\s/]+\/[^\s=]+=\S+)$/, "must be `all` or a CDI name such as nvidia.com/gpu=0"),
+  z.strictObject({ device: z.string().min(1), model: z.string().min(1), memory_mib: count }),
+]);
 const lower = (values: readonly string[]) => values.map((value) => value.toLowerCase());
 
 /** All keys of the configuration file, with their defaults. Unknown keys are errors. */
@@ -128,7 +133,8 @@ export const configSchema = z
         /**
          * When to claim a batch. `before` it is computed: no other worker takes it meanwhile, but a power cut can cost
          * the expiry penalty. `after`: unfinished work never costs stake, but it is unpaid if another worker claims the
-         * batch first. `auto` means `after` with `run.mode = "auto"` and no fleet, and `before` otherwise.
+         * batch first. `auto` means `after` with `run.mode = "auto"` and no fleet, and `before` otherwise. Container jobs
+         * are always claimed before.
          */
         claim: z.enum(["auto", "before", "after"]).default("auto"),
         /**
@@ -145,10 +151,37 @@ export const configSchema = z
         replay_share: z.coerce.number().min(0).max(1).default(0),
       })
       .prefault({}),
+    containers: z
+      .strictObject({
+        /** Numbers of the pools whose container jobs run here. Containers are off unless `containers.requesters` is set too. */
+        pools: listOf(pool).default([]),
+        /** The requesters whose containers run here. Anybody can post a job to a pool, so name only people you trust. */
+        requesters: listOf(address).default([]).transform(lower),
+        /** Memory for all container tasks together. Default: half of the machine's. */
+        memory_mib: count.default(Math.floor(totalmem() / MIB / 2)),
+        /** Maximum disk limit of a container task. */
+        max_disk_gib: positive.default(10),
+        /** Maximum time limit of a container task. */
+        max_task_hours: positive.default(24),
+        /** Disk space for cached images. */
+        image_cache_gib: positive.default(20),
+        /**
+         * GPUs for container tasks: `all` (NVIDIA), CDI names such as `nvidia.com/gpu=0`, or tables with `device`, `model`
+         * and `memory_mib` for other cards. Default: none.
+         */
+        gpus: listOf(gpu).default([]),
+        /** Directories with CDI specifications. Default: Podman's own. */
+        cdi_dirs: listOf(z.string().min(1)).optional(),
+        /** Path of Podman. Default: the one on the search path. */
+        podman: z.string().min(1).optional(),
+      })
+      .prefault({}),
     price: z
       .strictObject({
         /** Minimum pay in CON per hour of one core, by the time that a job's tasks take here, after the protocol fee. */
         per_hour: amount.default(0n),
+        /** Additional minimum pay in CON per hour of one GPU. */
+        per_gpu_hour: amount.default(0n),
         /** Additional minimum price in CON per 10^9 steps. It refuses fast programs, whose steps cost less. */
         per_billion_steps: amount.default(0n),
         /** Additional minimum price in CON per task. */
@@ -179,6 +212,11 @@ export const configSchema = z
         programs: listOf(digest).default([]).transform(lower),
         /** Accept quorum jobs that have no spare slot. One wrong result voids such a batch, and nobody is paid. */
         without_spare: flag.default(false),
+        /**
+         * Pools whose quorum jobs are accepted, besides `containers.pools`. A pool's manager chooses who votes, and can add
+         * you without your consent. Other jobs of a pool need only membership.
+         */
+        pools: listOf(pool).default([]),
         /** Accepted dispute resolvers. An empty list means quorum jobs only. Default: the network's own. */
         resolvers: listOf(address)
           .optional()
@@ -327,6 +365,8 @@ export const configSchema = z
         per_kwh: money.optional(),
         /** Extra power draw under load. Default: the value measured by `simulate`, or 10.5 per core. */
         watts: positive.optional(),
+        /** Extra power draw of one GPU under load. */
+        gpu_watts: positive.default(300),
         /** Value of one CON, in the same currency. Default: the network's rate. */
         con_price: money.optional(),
         /**

@@ -7,6 +7,8 @@ import { type Hold, type HoldReason, judgeMachine, judgeTimes, type RunRules } f
 /** What runs tasks, and can stand still. */
 export interface Runner {
   readonly pids: readonly number[];
+  /** CPU time so far of its tasks that are not in `pids`. */
+  readonly cpuSeconds?: number;
   pause(): void;
   resume(): void;
 }
@@ -132,7 +134,7 @@ export class RunGate implements Standstill {
     if (byTime !== undefined || rules.mode !== "auto") return byTime;
     if (anywayUntil(stateDir, now) !== undefined) return undefined;
     this.#machine ??= machine();
-    const reading = await this.#machine.read(runner.pids);
+    const reading = await this.#machine.read(runner.pids, runner.cpuSeconds);
     // A reading that was under way at the end may have connected anew.
     if (this.#stopped) this.#machine.close();
     else this.#tell(this.#machine.unseen ?? []);

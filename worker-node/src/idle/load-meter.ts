@@ -25,19 +25,25 @@ export class LoadMeter {
     this.#timesOf = timesOf;
   }
 
-  /** @returns The share in the last seconds, from 0 to 1. */
-  async read(pids: readonly number[]): Promise<number> {
+  /**
+   * @param moreMs CPU time so far of this worker's processes that are not in `pids`.
+   * @returns The share in the last seconds, from 0 to 1.
+   */
+  async read(pids: readonly number[], moreMs = 0): Promise<number> {
     if (this.#samples.length === 0) {
-      await this.#sample(pids);
+      await this.#sample(pids, moreMs);
       await sleep(FIRST_MS);
     }
-    const { processors, now } = await this.#sample(pids);
+    const { processors, now } = await this.#sample(pids, moreMs);
     const [first] = this.#samples as [Sample];
     const all = (now.at - first.at) * processors;
     return Math.min(1, Math.max(0, (now.busy - first.busy - (now.own - first.own)) / all));
   }
 
-  async #sample(pids: readonly number[]): Promise<{ readonly processors: number; readonly now: Sample }> {
+  async #sample(
+    pids: readonly number[],
+    moreMs: number,
+  ): Promise<{ readonly processors: number; readonly now: Sample }> {
     const times = await this.#timesOf(pids);
     for (const [pid, ms] of times) {
       this.#own += Math.max(0, ms - (this.#last.get(pid) ?? 0));
@@ -45,7 +51,7 @@ export class LoadMeter {
     }
     for (const pid of this.#last.keys()) if (!times.has(pid)) this.#last.delete(pid);
     const processors = cpus();
-    const now = { at: performance.now(), busy: busyMs(processors), own: this.#own };
+    const now = { at: performance.now(), busy: busyMs(processors), own: this.#own + moreMs };
     const recent = this.#samples.filter(({ at }) => now.at - at < WINDOW_MS);
     // The last sample before the window is where it begins.
     const before = this.#samples[this.#samples.length - recent.length - 1];

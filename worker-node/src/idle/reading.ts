@@ -17,8 +17,11 @@ export interface Reading extends Presence {
 
 /** Where readings come from. */
 export interface Machine extends Pick<PresenceSource, "unseen"> {
-  /** @param own Processes of this worker, beside the one that asks. */
-  read(own: readonly number[]): Promise<Reading>;
+  /**
+   * @param own Processes of this worker, beside the one that asks.
+   * @param containerSeconds CPU time of its containers so far.
+   */
+  read(own: readonly number[], containerSeconds?: number): Promise<Reading>;
   close(): void;
 }
 

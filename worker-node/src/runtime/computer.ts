@@ -1,4 +1,5 @@
 import { workerError } from "../errors.ts";
+import { addUsage, type Capacity, type Needs, NO_USAGE, tasksThatFit } from "../strategy/resources.ts";
 import type { JobView } from "../strategy/view.ts";
 import type { Execute, Outcome, Task } from "./execute.ts";
 
@@ -24,6 +25,8 @@ export interface Run {
   readonly signal: AbortSignal;
   /** Seconds of a core that a task is expected to take: short ones are handed out several at a time. */
   readonly taskSeconds?: number;
+  /** What each task reserves. Without it, a task takes one thread. */
+  readonly needs?: Needs | undefined;
   readonly onStart?: () => void;
   /** Called for each task that has ended with a result. */
   readonly onDone?: () => void;
@@ -43,7 +46,7 @@ export interface Computed {
 
 /** Whatever runs batches. */
 export interface Computes {
-  /** Tasks that run now. */
+  /** Threads of the tasks that run now. */
   readonly running: number;
   /** Tasks that can run at a time. */
   readonly cores: number;
@@ -77,7 +80,8 @@ const SHORT_SECONDS = 1;
 
 /**
  * Runs batches one after another on all cores: while the last tasks of one are running, the first of the next are
- * handed out, so that no core waits at the end of a batch.
+ * handed out, so that no core waits at the end of a batch. A later batch overtakes one that waits for reserved resources only
+ * with what that leaves free.
  */
 export class Computer implements Computes {
   readonly cores: number;
@@ -87,6 +91,9 @@ export class Computer implements Computes {
   readonly #idleWidth: number;
   readonly #queue: Entry[] = [];
   readonly #idleQueue: Entry[] = [];
+  readonly #capacity: () => Capacity;
+  /** Of the running tasks that have needs. */
+  #reserved = NO_USAGE;
   #running = 0;
   #idleRunning = 0;
   #longRunning = 0;
@@ -97,6 +104,7 @@ export class Computer implements Computes {
    * @param width Tasks at a time.
    * @param idleWidth Of these, those of batches that wait for cores nobody else wants.
    * @param cores Of this machine: more tasks than that wait for each other.
+   * @param capacity For tasks with needs.
    */
   constructor(
     execute: Execute,
@@ -104,7 +112,9 @@ export class Computer implements Computes {
     clock: () => number = () => performance.now(),
     idleWidth = width,
     cores = width,
+    capacity: () => Capacity = () => ({ threads: cores, memoryBytes: 0, gpuMemoryBytes: [] }),
   ) {
+    this.#capacity = capacity;
     this.cores = cores;
     this.#execute = execute;
     this.#width = width;
@@ -119,6 +129,9 @@ export class Computer implements Computes {
   async run(run: Run): Promise<Computed> {
     run.signal.throwIfAborted();
     if (run.tasks.length === 1 && run.tasks[0]?.spare) return this.#runAtOnce(run.tasks[0], run.signal);
+    if (run.needs !== undefined && tasksThatFit(run.needs, this.#capacity()) === 0) {
+      throw workerError("HOST_FAILURE", "A task needs more threads, memory or GPUs than this machine offers.");
+    }
     const { promise, resolve, reject } = Promise.withResolvers<Computed>();
     const settle = (result: Computed | Error) => (result instanceof Error ? reject(result) : resolve(result));
     const outcomes = new Array<Outcome | undefined>(run.tasks.length);
@@ -154,20 +167,34 @@ export class Computer implements Computes {
       const idle = this.#queue.length === 0;
       if (idle && this.#idleRunning >= this.#idleWidth) return;
       const queue = idle ? this.#idleQueue : this.#queue;
-      const entry = queue[0];
+      const entry = this.#next(queue);
       if (entry === undefined) return;
-      const mustWait = this.#running >= this.cores && (this.#longRunning > 0 || isLong(entry.run));
-      // An urgent task runs even while the others are paused.
-      if (mustWait && !entry.run.tasks[0]?.urgent) return;
       const first = entry.next;
       entry.next += this.#group(entry, queue.length > 1);
-      if (entry.next >= entry.run.tasks.length) queue.shift();
+      if (entry.next >= entry.run.tasks.length) queue.splice(queue.indexOf(entry), 1);
       void this.#some(entry, first, entry.next);
     }
   }
 
+  /** The first batch whose next task can start. */
+  #next(queue: readonly Entry[]): Entry | undefined {
+    let used = { ...this.#reserved, threads: this.#running };
+    for (const entry of queue) {
+      const { needs, tasks } = entry.run;
+      if (needs === undefined) {
+        const isStrict = this.#longRunning > 0 || used.threads > this.#running || isLong(entry.run);
+        // An urgent task runs even while the others are paused.
+        return used.threads >= this.cores && isStrict && !tasks[0]?.urgent ? undefined : entry;
+      }
+      if (tasksThatFit(needs, this.#capacity(), used) > 0) return entry;
+      used = addUsage(used, needs);
+    }
+    return undefined;
+  }
+
   /** Tasks to hand out at once: fewer towards the end, so that all cores end together. */
   #group({ run, next }: Entry, moreToCome: boolean): number {
+    if (run.needs !== undefined) return 1;
     const left = run.tasks.length - next;
     const share = moreToCome ? left : Math.ceil(left / this.#width);
     const wanted = run.taskSeconds === undefined ? 1 : Math.floor(GROUP.seconds / run.taskSeconds);
@@ -179,7 +206,10 @@ export class Computer implements Computes {
     const idle = entry.run.idle ? 1 : 0;
     const long = isLong(entry.run) ? 1 : 0;
     const began = this.#coreMs();
-    this.#running++;
+    const { needs } = entry.run;
+    const threads = needs?.threads ?? 1;
+    this.#running += threads;
+    if (needs !== undefined) this.#reserved = addUsage(this.#reserved, needs);
     this.#idleRunning += idle;
     this.#longRunning += long;
     const { tasks, signal, onStart, onDone } = entry.run;
@@ -203,7 +233,8 @@ export class Computer implements Computes {
       this.#end(entry, asError(error));
     } finally {
       this.#coreMs();
-      this.#running--;
+      this.#running -= threads;
+      if (needs !== undefined) this.#reserved = addUsage(this.#reserved, needs, -1);
       this.#longRunning -= long;
       this.#idleRunning -= idle;
       this.#pump();
@@ -218,6 +249,8 @@ export class Computer implements Computes {
       if (at >= 0) queue.splice(at, 1);
     }
     entry.settle(result);
+    // What it kept free while it waited is open to the batches behind it.
+    if (entry.run.needs !== undefined) this.#pump();
   }
 }
 
@@ -230,7 +263,8 @@ export function checkOutputBytes(bytes: number, limit = Number.POSITIVE_INFINITY
   );
 }
 
-const isLong = ({ taskSeconds = Number.POSITIVE_INFINITY }: Run): boolean => taskSeconds >= SHORT_SECONDS;
+const isLong = ({ needs, taskSeconds = Number.POSITIVE_INFINITY }: Run): boolean =>
+  needs !== undefined || taskSeconds >= SHORT_SECONDS;
 
 function asError(reason: unknown): Error {
   return reason instanceof Error ? reason : new Error(String(reason));

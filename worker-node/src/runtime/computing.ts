@@ -5,15 +5,17 @@ import type { Logger } from "pino";
 import type { Config } from "../config/schema.ts";
 import { type Fleet, openFleet } from "../fleet/open-fleet.ts";
 import { openScheduler, type Scheduler } from "../fleet/scheduler.ts";
-import { RunGate } from "../idle/gate.ts";
+import { RunGate, type Runner } from "../idle/gate.ts";
 import { thisMachine } from "../idle/machine.ts";
 import { rulesOf } from "../idle/rules.ts";
 import type { Counts } from "../monitor/counts.ts";
 import { MeteredComputer } from "../monitor/metered-computer.ts";
 import type { Keeper } from "../store/keeper.ts";
 import type { Notes } from "../store/notes.ts";
+import type { Policy } from "../strategy/policy.ts";
 import type { WorkerModules } from "../worker.ts";
 import { Computer } from "./computer.ts";
+import { Containers } from "./containers.ts";
 import { poolExecute, poolReplay } from "./execute.ts";
 import { replaying } from "./replay.ts";
 import { IdleRepeats } from "./self-test/idle-repeats.ts";
@@ -32,6 +34,7 @@ interface Given {
   readonly log: Logger;
   readonly modules: WorkerModules;
   readonly notes: Notes;
+  readonly policy: Policy;
   readonly signal: AbortSignal;
   /** Has the worker look again. */
   readonly wake: () => void;
@@ -43,17 +46,43 @@ export function snapshotBytes({ work }: Config): number {
   return 2 * work.maxMemoryBytes;
 }
 
+function runnerOf(pool: Runner, containers: Containers): Runner {
+  return {
+    get pids() {
+      return pool.pids;
+    },
+    get cpuSeconds() {
+      return containers.cpuSeconds;
+    },
+    pause() {
+      pool.pause();
+      containers.pause();
+    },
+    resume() {
+      pool.resume();
+      containers.resume();
+    },
+  };
+}
+
 /** Makes what runs tasks: this machine's processes, the gate that holds them, and other machines where there is a fleet. */
 export function openComputing({ cacheDir, config, counts, dataDir, modules, signal, wake, works, ...given }: Given) {
-  const { idleMs, keeper, log } = given;
+  const { idleMs, keeper, log, policy } = given;
   const { cores, max_memory_mib: memoryMiB, replay_share: share } = config.work;
   const pool = (modules.pool ?? createPool)({ size: cores, memoryMiB: memoryMiB + 64, cache: cacheDir, idleMs });
   const traces = new TracePool({ size: cores, memoryBytes: snapshotBytes(config), cache: cacheDir, idleMs });
   const replay = poolReplay(pool);
   const hardware = modules.hardware?.(poolExecute(pool)) ?? poolExecute(pool);
   const soundness = new Soundness({ passes: () => passesSelfTest(pool, hardware, signal), dataDir, log, signal, wake });
+  const containers = new Containers({ config, dataDir, log, policy, wake });
   const ownGate = new RunGate({
-    ...{ rules: rulesOf(config.run), stateDir: dataDir, runner: pool, log, ordered: () => soundness.hold },
+    ...{
+      rules: rulesOf(config.run),
+      stateDir: dataDir,
+      runner: runnerOf(pool, containers),
+      log,
+      ordered: () => soundness.hold,
+    },
     ...{ onChange: () => onGate(), machine: modules.machine ?? thisMachine },
   });
   const honest = new IdleRepeats({ execute: soundness.repeating(hardware), cores, soundness, signal }).execute;
@@ -62,7 +91,7 @@ export function openComputing({ cacheDir, config, counts, dataDir, modules, sign
   });
   // Looks at results of others leave the worker's own tasks cores.
   const concurrency = Math.min(cores, config.watch.cores ?? (works ? Math.max(1, Math.floor(cores / 2)) : cores));
-  const own = new Computer(execute, cores + 1, ownGate.workingMs, concurrency, cores);
+  const own = new Computer(execute, cores + 1, ownGate.workingMs, concurrency, cores, () => containers.capacity);
   const scheduler: Scheduler | undefined =
     config.fleet.enabled || (works && config.phones.enabled)
       ? openScheduler({
@@ -94,6 +123,7 @@ export function openComputing({ cacheDir, config, counts, dataDir, modules, sign
   return {
     computer,
     concurrency,
+    containers,
     fleet,
     gate,
     ownGate,

@@ -40,6 +40,9 @@ export function taskOf(
   return { jobId: id, programId, limits: taskLimitsOf(spec), ...own };
 }
 
+/** Whether a second run of a task must give the same result. */
+export const isRepeatable = ({ executable }: Task): boolean => executable?.traits.isDeterministic ?? true;
+
 /** A task in words. */
 export function taskText({ index, jobId }: Task): string {
   return `task ${index} of job ${jobId.slice(0, 12)}..`;
@@ -69,11 +72,14 @@ export function isSame(a: Outcome, b: Outcome): boolean {
  */
 export type Execute = (task: Task, signal: AbortSignal) => Promise<Outcome>;
 
+/** Names a task across restarts. */
+export const taskKey = (jobId: string, index: bigint): string => `${jobId}-${index}`;
+
 /** An execution with the worker's scheduling hints, which a runtime may ignore. */
 type Scheduled = Execution & Partial<Pick<Task, "group" | "spare" | "timeoutSeconds" | "urgent">>;
 
 function executionOf({ jobId, index, input, limits, ...hints }: Task, signal: AbortSignal): Scheduled {
-  return { ...hints, region: input, limits: vmLimits(limits), key: `${jobId}-${index}`, signal };
+  return { ...hints, region: input, limits: vmLimits(limits), key: taskKey(jobId, index), signal };
 }
 
 /** Runs each task in the runtime that loaded its program; without one, on a pool that holds the program already. */

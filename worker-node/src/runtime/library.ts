@@ -1,4 +1,4 @@
-import { batchRange, type Client, describeError, isPrivate, type JobSpec } from "@conun/sdk";
+import { type Address, batchRange, type Client, describeError, isPrivate, type JobSpec, sameAddress } from "@conun/sdk";
 import { LONGEST_TIMER_MS } from "@conun/sdk/node";
 import { PrivateJob } from "@conun/sdk/private";
 import { isProvable } from "@conun/sdk/protocol";
@@ -168,10 +168,14 @@ export class JobLibrary {
   /**
    * The same with the program loaded and its id checked.
    *
+   * @param owner Who would claim the job; its manifest may exclude that owner.
    * @throws MaterialError, or the signal's reason.
    */
-  async material(job: MaterialJob, signal: AbortSignal): Promise<Material> {
+  async material(job: MaterialJob, signal: AbortSignal, owner?: Address): Promise<Material> {
     const parts = await this.parts(job, signal);
+    if (parts.manifest.exclude?.some((one) => sameAddress(one as Address, owner))) {
+      throw new MaterialError(refuse("excluded", `owner ${owner}`), undefined);
+    }
     const opened = await this.#open(job, parts, signal);
     const { program } = opened;
     const loading = attempt("program-invalid", signal, () => this.#load(job, program, parts, signal));

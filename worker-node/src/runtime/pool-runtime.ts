@@ -1,4 +1,4 @@
-import type { Executable, LoadOptions, ProgramTraits, Runtime } from "@conun/sdk/runtimes";
+import { type Executable, type LoadOptions, type Runtime, WASM_TRAITS } from "@conun/sdk/runtimes";
 import type { ProgramId } from "@conun/vm";
 import type { Pool, LoadOptions as PoolLoadOptions } from "@conun/vm/pool";
 import { poolRun } from "./execute.ts";
@@ -8,8 +8,6 @@ export type ProgramPool = Pick<Pool, "has" | "load" | "run" | "runMany" | "unloa
 
 /** Options of a load that only WebAssembly programs use. */
 export interface WorkerLoadOptions extends LoadOptions, Pick<PoolLoadOptions, "onLongPin"> {}
-
-const TRAITS: ProgramTraits = { isDeterministic: true, resources: { threads: 1, gpus: 0, gpuMemoryBytes: 0 } };
 
 /** Runs WebAssembly programs in the worker's sandboxed processes. */
 export class PoolRuntime implements Runtime {
@@ -39,7 +37,7 @@ export class PoolRuntime implements Runtime {
     const id =
       known !== undefined && this.#pool.has(known) ? known : (await this.#pool.load(program, options)).programId;
     this.#ids.set(program, id);
-    return { id, traits: TRAITS, run: (execution) => this.#run(id, execution), ...this.hold(id) };
+    return { id, traits: WASM_TRAITS, run: (execution) => this.#run(id, execution), ...this.hold(id) };
   }
 
   /** Keeps a program from being unloaded. Take the hold before loading it; disposing of the last hold unloads it. */

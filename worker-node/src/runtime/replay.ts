@@ -5,7 +5,7 @@ import { differences, outputRoot, type Outcome as Result, toHex } from "@conun/v
 import type { Logger } from "pino";
 import { WorkerError, workerError } from "../errors.ts";
 import { keepNewest } from "../store/prune.ts";
-import type { Execute, Outcome, Task } from "./execute.ts";
+import { type Execute, isRepeatable, type Outcome, type Task } from "./execute.ts";
 
 /**
  * Runs a task on the machine's interpreter, in a process of its own. Fails with WorkerError `HOST_FAILURE` where this
@@ -40,7 +40,7 @@ export function replaying(execute: Execute, options: ReplayOptions): Execute {
   if (share === 0) return execute;
   return async (task, signal) => {
     const outcome = await execute(task, signal);
-    if (outcome.steps > MAX_REPLAYED_STEPS || draw() >= share) return outcome;
+    if (!isRepeatable(task) || outcome.steps > MAX_REPLAYED_STEPS || draw() >= share) return outcome;
     let interpreter: Result;
     try {
       interpreter = await replay(task, signal);

@@ -1,7 +1,7 @@
 import { type Client, describeError, getAuditStatus, type JobId, type WriteOptions } from "@conun/sdk";
 import { Component } from "../component.ts";
 import { steadyNow } from "../steady-time.ts";
-import { judgeJob } from "../strategy/policy.ts";
+import { judgeJob, judgeMembership } from "../strategy/policy.ts";
 import { batchKey, type JobView } from "../strategy/view.ts";
 import type { Service, Shared } from "./service.ts";
 import type { Profit } from "./work/profit.ts";
@@ -89,7 +89,8 @@ export class SeedKeeper
     // Else anybody could have workers pay for seeds, with jobs that pay nothing.
     const { providerFee } = await account.terms(job.spec);
     const offer = { now: clock.now(), stepPrice: job.spec.maxStepPrice, providerFee };
-    if (judgeJob(job, policy, offer) !== undefined || !(await profit.paysForAudit(job, batch))) return;
+    const refusal = judgeMembership(job, account.state.owner) ?? judgeJob(job, policy, offer);
+    if (refusal !== undefined || !(await profit.paysForAudit(job, batch))) return;
     const { status } = await getAuditStatus(client, { jobId: job.id as JobId, batch, signal });
     // A node that lags may not know of the draw yet: a seed too many is cheaper than one that is lost.
     if (status === "spared") return;

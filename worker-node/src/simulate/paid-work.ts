@@ -8,6 +8,7 @@ import {
   type MarketEvent,
   NOBODY,
 } from "@conun/sdk";
+import { decodeExtension } from "@conun/sdk/protocol";
 import { Account } from "../chain/account.ts";
 import { MarketView } from "../chain/market-view.ts";
 import { each, feesOf, timesOf } from "../chain/sample.ts";
@@ -39,13 +40,15 @@ export interface PastMarket {
 /** What workers send. */
 const SENT = new Set<MarketEvent["name"]>(["BatchClaimed", "ResultCommitted", "ResultRevealed", "BatchSettled"]);
 
-/** Reads what was paid for work that was done since a time, in unix seconds. */
+/** Reads what was paid, outside pools, for work that was done since a time, in unix seconds. */
 export async function readPastMarket(client: Client, since: number, signal: AbortSignal): Promise<PastMarket> {
   const events: MarketEvent[] = [];
   for await (const range of getMarketEvents(client, { since, signal })) events.push(...range.events);
   const market = new MarketView(NOBODY, client.deployment.asksInTurn);
   market.apply(await postedBefore(client, events, signal), 0, undefined);
   market.apply(events, 0, undefined);
+  // A pool's work is open only to its members, who can also pay each other any price.
+  market.keep(({ spec }) => decodeExtension(spec).pool === 0);
   const commits = events.filter((event) => event.name === "ResultCommitted");
   const committed = new Map(commits.map((event) => [placeOf(event.jobId, event.batch, event), event.log.blockNumber]));
   const timeOf = await timesOf(client, committed.values(), signal);
@@ -65,7 +68,9 @@ export async function readPastMarket(client: Client, since: number, signal: Abor
       }
     }
   }
-  const sent = events.filter(({ name }) => SENT.has(name)).map(({ log }) => log.transactionHash);
+  const sent = events
+    .filter((event) => SENT.has(event.name) && "jobId" in event && market.job(event.jobId))
+    .map(({ log }) => log.transactionHash);
   const fees = work.length === 0 ? 0n : await feesOf(client, sent, signal);
   return { work, feePerResult: fees / BigInt(Math.max(1, work.length)) };
 }

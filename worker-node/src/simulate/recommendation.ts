@@ -33,7 +33,9 @@ export function recommendationOf(
   if (!isTrial && kept <= 0n) return undefined;
   const least = (fromUnits(PENALTIES * expiryFloor) + CON - 1n) / CON;
   const trial = least > TRIAL ? least : TRIAL;
-  const { votes, proofs } = isTrial ? { votes: trial, proofs: trial } : stake;
+  // Container and private jobs use the stake for votes, and a week without any says nothing about a pool's next one.
+  const votes = isTrial || stake.votes < trial ? trial : stake.votes;
+  const proofs = isTrial ? trial : stake.proofs;
   return { votes, proofs, isTrial, exposure: exposureOf({ ...terms, allocated: (votes + proofs) * CON }) };
 }
 

@@ -1,6 +1,15 @@
 import { formatCon, type JobSpec } from "@conun/sdk";
 import { taskLimitsOf } from "@conun/sdk/private";
-import { begins, canBeJoined, isProvable, PROVABLE_STEPS, shareOf, windowSeconds } from "@conun/sdk/protocol";
+import {
+  begins,
+  canBeJoined,
+  decodeExtension,
+  isProvable,
+  PROVABLE_STEPS,
+  shareOf,
+  windowSeconds,
+} from "@conun/sdk/protocol";
+import type { Resources } from "@conun/sdk/runtimes";
 import { taskPay } from "./price.ts";
 import { type Refusal, refuse } from "./refusal.ts";
 import type { JobView } from "./view.ts";
@@ -19,6 +28,10 @@ export interface Policy {
   readonly maxOutputBytes: number;
   /** The limits that differ for segments of long tasks. */
   readonly segments: Pick<Policy, "maxTaskSeconds" | "maxOutputBytes">;
+  /** What differs for programs that are billed by time. */
+  readonly timed: { readonly minPerGpuHour: bigint; readonly maxMemoryBytes: number };
+  /** Pools whose members may outvote this worker. */
+  readonly quorumPools: readonly number[];
   readonly maxBatchOutputBytes: number;
   readonly maxBondPerBatch: bigint | undefined;
   /** Takes jobs where several results have to agree, and none may be added where they do not. */
@@ -36,6 +49,28 @@ export interface Policy {
 /** The policy for a job whose tasks are segments, or are not. */
 export const policyFor = (policy: Policy, isSegment: boolean): Policy =>
   isSegment ? { ...policy, ...policy.segments } : policy;
+
+/** The policy for a program that is billed by time. Its runtime checks the time limit, and its steps are no instructions. */
+export const policyForTimed = (policy: Policy, { threads, gpus }: Resources): Policy => ({
+  ...policy,
+  minPerHour: policy.minPerHour * BigInt(threads) + policy.timed.minPerGpuHour * BigInt(gpus),
+  minPerBillionSteps: 0n,
+  maxTaskSeconds: Number.POSITIVE_INFINITY,
+  maxMemoryBytes: policy.timed.maxMemoryBytes,
+  maxOutputBytes: policy.maxBatchOutputBytes,
+});
+
+/** Whether a job's results rest on trust in its pool alone. Only such a job may have a program that is not deterministic. */
+export const restsOnPool = (spec: JobSpec): boolean =>
+  decodeExtension(spec).pool !== 0 && !isProvable(spec) && spec.replicas === 1;
+
+/** Why an owner may not claim a pool's job; undefined for a member, and for a job without a pool. */
+export function judgeMembership({ spec, members }: JobView, owner: string | undefined): Refusal | undefined {
+  const { pool } = decodeExtension(spec);
+  if (pool === 0 || owner === undefined || members?.has(owner.toLowerCase())) return undefined;
+  if (members === undefined) return refuse("preparing", `the members of pool ${pool} are being read`);
+  return refuse("not-in-pool", `pool ${pool}, owner ${owner}`);
+}
 
 /** Whether a job is taken for one of segments while its program is not known: single tasks that may write more than others. */
 export const looksSegmented = ({ batchSize, limits }: JobSpec, policy: Policy): boolean =>
@@ -65,6 +100,8 @@ export function judgeJob(
     if (job.closed) return refuse("job-closed", "closed");
     return refuse("posting-over", `over since ${now - spec.postingDeadline} s`);
   }
+  // Only its program tells which sizes and prices apply.
+  if (restsOnPool(spec)) return judgeTerms(spec, policy);
   return (
     judgeSpec(spec, policyFor(policy, looksSegmented(spec, policy))) ??
     judgeCeiling(spec, policy, stepPrice, providerFee)
@@ -73,12 +110,21 @@ export function judgeJob(
 
 /** What of a specification is against the policy, whatever time it is and whatever is paid; undefined if nothing. */
 export function judgeSpec(spec: JobSpec, policy: Policy): Refusal | undefined {
+  return judgeTerms(spec, policy) ?? judgeSizes(spec, policy);
+}
+
+function judgeTerms(spec: JobSpec, policy: Policy): Refusal | undefined {
   if (spec.version !== 1 && spec.version !== 2) return refuse("spec-unknown", `version ${spec.version}`);
   const judged = isProvable(spec) ? judgeProvable(spec, policy) : judgeVotes(spec, policy);
-  return judged ?? judgeLists(spec, policy) ?? judgeSizes(spec, policy);
+  return judged ?? judgeLists(spec, policy);
 }
 
 function judgeVotes(spec: JobSpec, policy: Policy): Refusal | undefined {
+  const { pool } = decodeExtension(spec);
+  // Anybody can put an owner into a pool whose other members agree on a wrong result, and being outvoted costs stake.
+  if (pool !== 0 && spec.replicas > 1 && !policy.quorumPools.includes(pool)) {
+    return refuse("pool-not-accepted", `pool ${pool}`);
+  }
   if (policy.withoutSpare || spec.replicas === 1 || spec.maxReplicas > spec.replicas) return undefined;
   return refuse("no-spare-replica", `${spec.replicas} equal results of ${spec.maxReplicas}`);
 }

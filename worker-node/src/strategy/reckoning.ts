@@ -13,6 +13,8 @@ export interface CostBasis {
   readonly coinsPerCon: bigint | undefined;
   /** Wei of CON for the electricity of an hour of a core. */
   readonly perCoreHour: bigint | undefined;
+  /** Cores that draw as much power as one GPU. */
+  readonly coresPerGpu?: number;
   /** Share by which gas may become dearer. */
   readonly gasReserve: number;
   /** Chance of losing the bond of a batch. */

@@ -9,6 +9,16 @@ export const REFUSALS = {
   "requester-not-accepted": "You accept some requesters only (`accept.requesters`), and this is not one of them.",
   "program-refused": "The program is on your list `refuse.programs`.",
   "program-not-accepted": "You accept some programs only (`accept.programs`), and this is not one of them.",
+  "not-in-pool": "Only members of its pool may claim it. The pool's manager adds the owner with `conun pool add`.",
+  "pool-not-accepted":
+    "It is a quorum job of a pool that is not in `accept.pools`: its other members could outvote you.",
+  excluded: "The job asks this owner not to claim it, usually because it checks the owner's own results.",
+  "containers-off":
+    "It is a container job, and you have not allowed its pool and requester. If you trust them, run " +
+    "`conun-worker containers allow --pool NUMBER --requester ADDRESS`.",
+  "containers-unavailable": "It is a container job, and this machine cannot run containers: see `conun-worker doctor`.",
+  "not-deterministic": "Its program is not deterministic, so votes or disputes would punish correct results.",
+  "resources-lacking": "A task needs another platform, or more threads, GPUs or disk than this worker offers.",
   "no-spare-replica":
     "Its batches have no spare slot: a single wrong result voids one, and nobody is paid. Set " +
     "`accept.without_spare` to take such jobs.",
@@ -20,13 +30,16 @@ export const REFUSALS = {
     "`conun-worker stake setup`, or `stake authorise`.",
   "price-rising":
     "It pays less than your floor or its costs now, but its price rises: it is taken once the price is high enough.",
-  "too-cheap": "It pays less than your floor (`price.per_hour`, `price.per_billion_steps`, `price.per_task`).",
+  "too-cheap":
+    "It pays less than your floor (`price.per_hour`, `price.per_gpu_hour`, `price.per_billion_steps`, `price.per_task`).",
   "at-a-loss":
     "It pays less than its gas, its electricity and its risk. It is taken when gas is cheaper, or with " +
     "`price.at_a_loss`.",
   "task-too-long":
-    "A task would take longer than `work.max_task_seconds`, or a segment than `work.max_segment_seconds`.",
-  "memory-too-large": "A task may use more memory than `work.max_memory_mib`.",
+    "A task would take longer than `work.max_task_seconds`, a segment than `work.max_segment_seconds`, or a " +
+    "container than `containers.max_task_hours`.",
+  "memory-too-large":
+    "A task may use more memory than `work.max_memory_mib`, or a container than `containers.memory_mib`.",
   "output-too-large":
     "The outputs may be larger than `work.max_output_mib`, `work.max_checkpoint_mib` or `work.max_batch_output_mib`.",
   "too-slow": "This machine cannot finish a batch in the time that the job gives.",

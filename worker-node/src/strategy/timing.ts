@@ -115,6 +115,14 @@ export function judgeTime(options: {
  */
 export const PATIENCE_SECONDS = 600;
 
+/** How many times as long as it has run a batch waits, if its duration is not known. */
+const PATIENCE_FACTOR = 4;
+
+/** The same for a batch of unknown duration: a short pause must not cost hours of work. @param held Seconds since its claim. */
+export function patienceOf(held: number, paused: number): number {
+  return Math.max(PATIENCE_SECONDS, PATIENCE_FACTOR * (held - paused));
+}
+
 /** Seconds of work left in a batch. What running tasks have done counts: a single long one is not given back half done. */
 export function secondsLeft(
   { tasks, started, done }: { readonly tasks: number; readonly started: number; readonly done: number },

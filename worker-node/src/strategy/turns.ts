@@ -34,8 +34,13 @@ export function turnsOf(
   };
 }
 
+/** The workers that may claim a job. */
+export const eligibleIn = ({ members }: Pick<JobView, "members">, atWork: readonly AtWork[]): readonly AtWork[] =>
+  members === undefined ? atWork : atWork.filter(({ owner }) => members.has(owner.toLowerCase()));
+
 /** With whom a worker takes turns on a job's batches: with nobody in a sampled job, where each has other candidates. */
-export const rivalsIn = ({ sample }: JobView, atWork: readonly AtWork[]): readonly AtWork[] => (sample ? [] : atWork);
+export const rivalsIn = (job: JobView, atWork: readonly AtWork[]): readonly AtWork[] =>
+  job.sample ? [] : eligibleIn(job, atWork);
 
 /** A worker's ticket for each batch of a job: the lowest goes first. */
 export function ticketOf(job: Hex, operator: Address): (batch: bigint) => number {

@@ -24,6 +24,8 @@ export interface JobView {
   readonly batches: ReadonlyMap<bigint, BatchView>;
   /** Set in a busy market, where the worker follows only these batches. Nothing is known of the others. */
   readonly sample?: ReadonlySet<bigint> | undefined;
+  /** The owners in the job's pool, in lower case. Undefined without a pool, and until they are read. */
+  readonly members?: ReadonlySet<string> | undefined;
   /** Batches that have not ended in which the worker's operator holds a slot: the slot by batch. */
   readonly mine: ReadonlyMap<bigint, number>;
 }

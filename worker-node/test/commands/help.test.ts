@@ -43,7 +43,7 @@ describe("conun-worker --help", () => {
       .map((section) => [section.split("\n")[0], [...section.matchAll(/^ {2}([a-z-]+)/gm)].map(([, name]) => name)])
       .filter(([heading]) => /^\w+:$/.test(String(heading)) && heading !== "Options:" && heading !== "Examples:");
     expect(groups).to.deep.equal([
-      ["Setup:", ["simulate", "init", "stake", "doctor", "page"]],
+      ["Setup:", ["simulate", "init", "stake", "containers", "doctor", "page"]],
       ["Run:", ["start", "watch", "pause", "finish", "resume"]],
       ["Monitoring:", ["status", "why", "earnings", "alert-test"]],
       ["Fleet:", ["join", "fleet", "phones"]],

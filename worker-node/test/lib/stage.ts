@@ -32,7 +32,11 @@ import { loadDeployed } from "../../../test/lib/deployed.ts";
 import type { ChainNode } from "../../../test/lib/node.ts";
 
 /** What a test may change of a job. */
-export type JobOptions = Partial<JobSpec> & { readonly inputs: readonly TaskInput[]; readonly program?: Uint8Array };
+export type JobOptions = Partial<JobSpec> & {
+  readonly inputs: readonly TaskInput[];
+  readonly program?: Uint8Array;
+  readonly exclude?: readonly string[];
+};
 
 /** The program that counts primes up to the number on its standard input. */
 export const PRIMES: Uint8Array = readFileSync(new URL("../../../examples/primes/primes.wasm", import.meta.url));
@@ -144,14 +148,14 @@ export class Stage {
   }
 
   /** Stores and posts a job. */
-  async post({ inputs, program = PRIMES, ...changes }: JobOptions): Promise<{ jobId: JobId; spec: JobSpec }> {
+  async post({ inputs, program = PRIMES, exclude, ...changes }: JobOptions): Promise<{ jobId: JobId; spec: JobSpec }> {
     const { requester, storage } = this;
     const store = httpStorage({ url: storage.url });
     const [stored, published] = await Promise.all([publishProgram(program, store), publishInputs(inputs, store)]);
     const manifest = await publishJobManifest(
       {
         kind: "conun/job",
-        version: 1,
+        ...(exclude === undefined ? { version: 1 } : { version: 2, exclude: exclude.map((one) => one.toLowerCase()) }),
         name: "test",
         description: "",
         program: stored,
@@ -165,7 +169,7 @@ export class Stage {
       version: 1,
       requester: requester.address as Hex,
       salt: `0x${(++this.#salt).toString(16).padStart(64, "0")}`,
-      programId: programId(pin(program).module),
+      programId: changes.programId ?? programId(pin(program).module),
       tasksRoot: published.tasksRoot,
       taskCount: BigInt(inputs.length),
       batchSize: 2,

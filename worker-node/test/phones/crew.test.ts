@@ -155,6 +155,16 @@ describe("a worker with fifty phones", function () {
     expect(time.now / 1000).to.equal(secondsAlone(1));
   });
 
+  it("gives a phone no task of a private job", async () => {
+    const { computer, crew, time } = stage(4);
+    const work = { job, batch: 0n, program: new Uint8Array(), pay: () => 0n, isPrivate: true };
+    const done = computer.run({ tasks: tasksOf(0n), signal, taskSeconds: 1, work });
+    const id = crew.join("curious", 2 ** 30) as string;
+    crew.report(id, { pile: 0, answers: [] });
+    expect(crew.hand(id).tasks).to.deep.equal([]);
+    await time.until(done);
+  });
+
   it("keeps the phones, their earnings and their unchecked answers from a journal of an earlier release", () => {
     const database = journal(6);
     database.exec(`

@@ -86,6 +86,66 @@ describe("computer", () => {
     expect(seconds).to.deep.equal([0.3, 20, 20]);
   });
 
+  describe("with tasks that reserve resources", () => {
+    const GIB = 2 ** 30;
+    const needs = (changes) => ({ threads: 1, memoryBytes: GIB, gpus: 0, gpuMemoryBytes: 0, ...changes });
+
+    /** Four threads, 4 GiB, and GPUs of 8 and 24 GiB. Tasks end when the test says so. */
+    function machine() {
+      const ends = new Map<string, () => void>();
+      const execute: Execute = ({ jobId, index }) =>
+        new Promise((resolve) => ends.set(`${jobId}${index}`, () => resolve(OUTCOME)));
+      const capacity = { threads: 4, memoryBytes: 4 * GIB, gpuMemoryBytes: [8 * GIB, 24 * GIB] };
+      const computer = new Computer(execute, 5, undefined, 1, 4, () => capacity);
+      return {
+        run: (name, count, more = {}) => computer.run({ tasks: tasks(count, name), signal: never, ...more }),
+        running: () => [...ends.keys()],
+        async end(...names: string[]) {
+          for (const name of names) {
+            ends.get(name)();
+            ends.delete(name);
+          }
+          await new Promise(setImmediate);
+        },
+      };
+    }
+
+    it("lets no narrow task overtake a wide one", async () => {
+      const { run, running, end } = machine();
+      run("a", 2);
+      run("wide", 1, { needs: needs({ threads: 4 }) });
+      run("b", 1, { taskSeconds: 0.5 });
+      await end("a0");
+      expect(running()).to.deep.equal(["a1"]);
+      await end("a1");
+      expect(running()).to.deep.equal(["wide0"]);
+      await end("wide0");
+      expect(running()).to.deep.equal(["b0"]);
+    });
+
+    it("uses the threads that a task waiting for a GPU or for memory does not need", async () => {
+      for (const scarce of [{ gpus: 1, gpuMemoryBytes: 16 * GIB }, { memoryBytes: 3 * GIB }]) {
+        const { run, running, end } = machine();
+        run("c", 2, { needs: needs(scarce) });
+        run("w", 3);
+        expect(running()).to.deep.equal(["c0", "w0", "w1"]);
+        await end("c0");
+        expect(running()).to.deep.equal(["w0", "w1", "c1", "w2"]);
+      }
+    });
+
+    it("frees the place of a wide batch that is given up, and refuses one that can never start", async () => {
+      const { run, running } = machine();
+      const stop = new AbortController();
+      run("a", 1);
+      const wide = run("wide", 1, { needs: needs({ threads: 4 }), signal: stop.signal }).catch(() => "stopped");
+      run("b", 1);
+      stop.abort();
+      expect([await wide, running()]).to.deep.equal(["stopped", ["a0", "b0"]]);
+      expect(await run("x", 1, { needs: needs({ gpus: 3 }) }).catch(({ code }) => code)).to.equal("HOST_FAILURE");
+    });
+  });
+
   it("drops the rest of a batch that fails, and goes on with the next", async () => {
     const began: string[] = [];
     const execute: Execute = async ({ jobId, index }) => {

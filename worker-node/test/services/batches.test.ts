@@ -13,7 +13,8 @@ import { jobOf, SELF } from "../lib/samples.ts";
 
 const { signal } = new AbortController();
 const job = jobOf();
-const material = { inputs: async () => [], sealResult: (_, outcome) => outcome };
+const executable = { traits: { isDeterministic: true } };
+const material = { executable, inputs: async () => [], sealResult: (_, outcome) => outcome };
 const prepared = { job, known: new Map(), taskSeconds: 1, material };
 
 /** A runner on a machine that fails at every task. */
@@ -57,7 +58,7 @@ function claiming(
     },
     runner: { run: async () => undefined, resume: async () => undefined, failed: () => undefined },
     committer: { claim },
-    windDown: { isFinishing: false },
+    windDown: { isFinishing: false, keeps: () => false },
     claims: { add: () => undefined },
     stateCheck: { confirms: () => true, takeUp: () => undefined },
   } as never);

@@ -27,6 +27,7 @@ describe("the batches of a machine that is switched off", () => {
     config = {},
     hold = undefined,
     startedAt = 1,
+    hasCheckpoint = false,
   }) {
     const job = jobOf();
     job.batches.set(0n, { committed: 0, slots });
@@ -36,6 +37,7 @@ describe("the batches of a machine that is switched off", () => {
     draft.run();
     Object.assign(draft, { started: 1, lastStartedAt: steadyNow() - spent * 1000 });
     const windDown = new WindDown({
+      containers: { hasCheckpoint: () => hasCheckpoint },
       ...{ dataDir, drafts, startedAt, config: parseConfig(config), computer: { cores: 4 }, gate: { hold } },
       ...{ log: createLog("silent"), preparer: { known: () => ({ job, timing: "measured", taskSeconds }) } },
     });
@@ -63,6 +65,13 @@ describe("the batches of a machine that is switched off", () => {
     announceIntent(dataDir, "restart");
     expect(stageAfterStop({})).to.equal("running");
     expect(stageAfterStop({ startedAt: Date.now() + 1000 })).to.equal("failed");
+  });
+
+  it("stay claimed if a task can resume from a checkpoint", () => {
+    expect([true, false].map((hasCheckpoint) => stageAfterStop({ hasCheckpoint }, 0))).to.deep.equal([
+      "running",
+      "failed",
+    ]);
   });
 
   it("go on during `finish`, except for unclaimed ones that are paused", () => {

@@ -10,8 +10,8 @@ describe("the stake that is recommended", () => {
       { expiryFloor: toUnits(con(floor)), limit: "half", unbondingSeconds: 604_800 },
     );
 
-  it("is what the week would have needed, and none where it would have brought nothing", () => {
-    expect(of(9, 1n, 1n)).to.include({ votes: 0n, proofs: 1n, isTrial: false });
+  it("is what the week would have needed, with some for the jobs of pools, and none where it would have brought nothing", () => {
+    expect(of(9, 1n, 1n)).to.include({ votes: 5n, proofs: 1n, isTrial: false });
     expect([of(9, 0n, 1n), of(9, -1n, 1n)]).to.deep.equal([undefined, undefined]);
   });
 
@@ -22,7 +22,7 @@ describe("the stake that is recommended", () => {
 
   it("says so where the limit at a time would have held work back", () => {
     const text = (proofs: bigint) => withRisk({ text: "" }, of(9, 1n, proofs) ?? expect.fail()).text;
-    expect(text(100n)).to.not.include("max_at_risk");
-    expect(text(400n)).to.match(/up to 200 CON at a time, 400 CON at most.*max_at_risk allows more/s);
+    expect(text(95n)).to.not.include("max_at_risk");
+    expect(text(395n)).to.match(/up to 200 CON at a time, 400 CON at most.*max_at_risk allows more/s);
   });
 });

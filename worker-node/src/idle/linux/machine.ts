@@ -16,12 +16,12 @@ export class LinuxMachine implements Machine {
     return this.#presence.unseen ?? [];
   }
 
-  async read(own: readonly number[]): Promise<Reading> {
+  async read(own: readonly number[], containerSeconds = 0): Promise<Reading> {
     const nobody = { inputIdle: undefined, fullScreen: undefined };
     const [presence = nobody, battery, otherLoad, heat] = await Promise.all([
       this.#presence.read(),
       onBattery(),
-      this.#load.read([process.pid, ...own]),
+      this.#load.read([process.pid, ...own], containerSeconds * 1000),
       temperature(),
     ]);
     return { ...presence, onBattery: battery, otherLoad, temperature: heat };

@@ -1,7 +1,7 @@
 import { checkedShare, LEAST_CHECKED, stakeOf } from "../../fleet/trust.ts";
 import type { Computed, Computes, Run } from "../computer.ts";
 import { ComputerAround } from "../computer-around.ts";
-import type { Task } from "../execute.ts";
+import { isRepeatable, type Task } from "../execute.ts";
 import type { Soundness } from "./soundness.ts";
 
 /** A task is run twice only where its batch has this many times as long. */
@@ -33,6 +33,7 @@ export class TestedComputer extends ComputerAround<{
   /** By the rule for those who compute for a worker, but a twentieth of that: the machine is its own. */
   #marked({ tasks, taskSeconds, work }: Run): readonly Task[] {
     if (work === undefined || ROOM * (taskSeconds ?? 0) > work.job.spec.commitTimeout) return tasks;
+    if (!tasks.every(isRepeatable)) return tasks;
     const share = LEAST_CHECKED * checkedShare(stakeOf(work.job.spec), this.#credit);
     const repeatsWhenIdle = (taskSeconds ?? Infinity) >= LONG_SECONDS;
     return tasks.map((task) => {

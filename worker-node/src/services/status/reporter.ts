@@ -3,6 +3,7 @@ import { Component } from "../../component.ts";
 import type { Fleet } from "../../fleet/open-fleet.ts";
 import type { Metrics } from "../../monitor/metrics.ts";
 import type { Crew } from "../../phones/crew.ts";
+import type { Containers } from "../../runtime/containers.ts";
 import { steadyNow } from "../../steady-time.ts";
 import { DAMAGED } from "../../store/damage.ts";
 import { exposureOf, mapExposure } from "../../strategy/exposure.ts";
@@ -43,6 +44,7 @@ export class Reporter
       | "startedAt"
       | "works"
     > & {
+      readonly containers: Pick<Containers, "status">;
       readonly crew?: Crew | undefined;
       readonly fleet?: Pick<Fleet, "status"> | undefined;
       readonly disputes: Disputes;
@@ -133,6 +135,7 @@ export class Reporter
         heldSeconds: Object.fromEntries([...gate.heldMs].map(([reason, ms]) => [reason, Math.round(ms / 1000)])),
       },
       cores: { limit: computer.cores, running: computer.running },
+      containers: this.parts.containers.status,
       jobs: [...market.jobs].length,
       drafts: stages,
       claimed: due.length === 0 ? undefined : { batches: due.length, due: Math.min(...due), bonds: String(bonds) },

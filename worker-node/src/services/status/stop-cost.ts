@@ -4,6 +4,7 @@ import { steadyNow } from "../../steady-time.ts";
 import { handBackCost, type OpenClaim } from "../../strategy/hand-back.ts";
 import type { Service, Shared } from "../service.ts";
 import type { Preparer } from "../work/preparer.ts";
+import type { WindDown } from "../work/wind-down.ts";
 
 /** How long the allowance is not read again; the owner's other operators spend it too. */
 const FRESH_MS = 60_000;
@@ -15,6 +16,7 @@ export class StopCost
   extends Component<
     Pick<Shared, "account" | "client" | "clock" | "config" | "drafts" | "log" | "signal"> & {
       readonly preparer: Pick<Preparer, "known">;
+      readonly windDown: Pick<WindDown, "keeps">;
     }
   >
   implements Service
@@ -25,11 +27,12 @@ export class StopCost
 
   /** The most wei of stake that handing back all claims costs; undefined if a stop hands none back, or it is not known. */
   get wei(): bigint | undefined {
-    const { clock, drafts, preparer } = this.parts;
+    const { clock, drafts, preparer, windDown } = this.parts;
     if (this.#rules === undefined) return undefined;
     const claims: OpenClaim[] = [];
-    for (const { job, batch, held } of drafts.all) {
-      if (held === undefined) continue;
+    for (const draft of drafts.all) {
+      const { job, batch, held } = draft;
+      if (held === undefined || windDown.keeps(draft)) continue;
       const terms = this.#terms.get(job.spec.terms);
       if (terms === undefined) return undefined;
       const reserved = preparer.known(job)?.worstCase(batch);

@@ -2,6 +2,7 @@ import type { ChainState } from "../../chain/follower.ts";
 import type { FleetStatus } from "../../fleet/status.ts";
 import type { HoldReason } from "../../idle/rules.ts";
 import type { PhoneStatus } from "../../phones/messages.ts";
+import type { ContainerStatus } from "../../runtime/containers.ts";
 import type { Unshown } from "../../strategy/duty.ts";
 import type { Exposure } from "../../strategy/exposure.ts";
 import type { WrongResult } from "../../strategy/wrong-result.ts";
@@ -67,6 +68,8 @@ export interface WorkerStatus {
     readonly heldSeconds: Readonly<Partial<Record<HoldReason, number>>>;
   };
   readonly cores: { readonly limit: number; readonly running: number };
+  /** Undefined while containers are off. */
+  readonly containers?: ContainerStatus | undefined;
   /** Jobs that can still be worked on. */
   readonly jobs: number;
   readonly drafts: Readonly<Record<string, number>>;

@@ -1,4 +1,4 @@
-import { getBatch, getJob, type JobId, toUnits, UNIT } from "@conun/sdk";
+import { batchRange, getBatch, getJob, type JobId, toUnits, UNIT } from "@conun/sdk";
 import { auditEnd, canBeJoined, decodeExtension, fillEnd } from "@conun/sdk/protocol";
 import type { Allocation } from "../../chain/account.ts";
 import { Component } from "../../component.ts";
@@ -8,7 +8,8 @@ import { riskLimit } from "../../strategy/exposure.ts";
 import { pickBatches, pickReserved, type Search, type Pick as Slot } from "../../strategy/pick.ts";
 import { AT_ONCE } from "../../strategy/reckoning.ts";
 import { type Refusal, type RefusalReason, refuse } from "../../strategy/refusal.ts";
-import { judgeTime, lookaheadFor, type Mode, margin, type Pace } from "../../strategy/timing.ts";
+import type { Needs } from "../../strategy/resources.ts";
+import { batchSeconds, judgeTime, lookaheadFor, type Mode, margin, type Pace } from "../../strategy/timing.ts";
 import { isReserved, type JobView } from "../../strategy/view.ts";
 import type { BlockMaker } from "../block-maker.ts";
 import type { ReplayLoad } from "../disputes/replay-load.ts";
@@ -17,8 +18,9 @@ import type { ClaimOrder } from "./claim-order.ts";
 import { batchesDespiteLoss, claimsBeforeComputing, expectedSeconds } from "./claim-risk.ts";
 import type { Draft } from "./draft.ts";
 import type { LotteryOpener } from "./lottery-opener.ts";
-import type { PreparedJob, Preparer } from "./preparer.ts";
+import { isDeterministic, longestSeconds, type PreparedJob, type Preparer } from "./preparer.ts";
 import type { Profit } from "./profit.ts";
+import type { Reservations } from "./reservations.ts";
 
 /** How much longer than expected a batch may take. */
 const SURPRISE = 2;
@@ -49,6 +51,7 @@ export class BatchChoice extends Component<
     readonly profit: Profit;
     readonly blocks: BlockMaker;
     readonly replays: Pick<ReplayLoad, "room">;
+    readonly reservations: Reservations;
     readonly lotteries: LotteryOpener;
     /** Seconds of a core that others take over. */
     readonly helped?: ((taskSeconds: number) => number) | undefined;
@@ -64,7 +67,9 @@ export class BatchChoice extends Component<
     if (onlyAudits && drawn.size === 0) return [];
     const { fillTimeout } = await account.parameters();
     const least = profit.least(prepared, await profit.stepPrice(prepared));
-    const plan = this.#plan(prepared, least, () => order.audits(prepared, self, drawn, true, fillTimeout).size > 0);
+    const hasLateAudit = () => order.audits(prepared, self, drawn, true, fillTimeout).size > 0;
+    const { needs } = prepared;
+    const plan = needs ? this.#planReserved(prepared, needs, least) : this.#plan(prepared, least, hasLateAudit);
     const limit = "reason" in plan ? plan : this.#room(job, held, plan.batches);
     if ("reason" in plan || "reason" in limit) {
       refusals.refused(job.id, limit as Refusal);
@@ -123,8 +128,9 @@ export class BatchChoice extends Component<
   async backups(prepared: PreparedJob, held: Allocation): Promise<Choice | undefined> {
     const { order, preparer, profit } = this.parts;
     const { job } = prepared;
+    if (decodeExtension(job.spec).backupDelay === 0 || !isDeterministic(prepared)) return undefined;
     const idle = this.#freeCores(() => true);
-    if (idle <= 0 || decodeExtension(job.spec).backupDelay === 0) return undefined;
+    if (idle <= 0) return undefined;
     const limit = this.#room(job, held, Math.min(AT_ONCE, Math.ceil(idle / job.spec.batchSize)));
     if ("reason" in limit) return undefined;
     const due = order.backups(prepared, held.self, await this.#search(prepared, held, limit.count));
@@ -143,8 +149,38 @@ export class BatchChoice extends Component<
 
   /** Cores that the drafts which count leave without a task; negative if tasks wait. */
   #freeCores(counts: (draft: Draft) => boolean): number {
-    const { computer, drafts, preparer } = this.parts;
-    return computer.cores - preparer.sampling - drafts.unfinished(counts);
+    const { computer, drafts, preparer, reservations } = this.parts;
+    const tasks = drafts.unfinished((draft) => counts(draft) && !reservations.reserves(draft));
+    return computer.cores - reservations.threads - preparer.sampling - tasks;
+  }
+
+  /**
+   * The same as {@link #plan} for tasks that reserve their resources. A batch is claimed only when it can start, and only if it
+   * ends in time even when each task reaches its time limit.
+   */
+  #planReserved(prepared: PreparedJob, needs: Needs, least: number): Plan | Refusal {
+    const { clock, preparer, reservations } = this.parts;
+    const { job, postedAt } = prepared;
+    const { commitTimeout, postingDeadline } = job.spec;
+    const pace = preparer.paceOf(prepared);
+    const times = {
+      ...pace,
+      ahead: 0,
+      commitTimeout,
+      posting: { from: postedAt, to: postingDeadline },
+      now: clock.now(),
+    };
+    const late = judgeTime(times);
+    if (late !== undefined) return late;
+    const free = reservations.room(job, needs);
+    if (free === 0) return refuse("waiting", "the threads, memory or GPUs that a task needs are in use");
+    const tasks = batchRange(job.spec, 0n).count;
+    const isInTime = (batches: number): boolean =>
+      judgeTime({ ...times, seconds: batchSeconds(batches * tasks, longestSeconds(prepared), free) }) === undefined;
+    let batches = Math.min(AT_ONCE, Math.max(least, Math.ceil(free / tasks)));
+    while (batches > 0 && !isInTime(batches)) batches--;
+    if (batches === 0) return refuse("waiting", "too few resources are free to finish a batch in time");
+    return { ...pace, isBusy: false, mayClaim: true, batches };
   }
 
   /**
@@ -154,7 +190,9 @@ export class BatchChoice extends Component<
    * @param hasLateAudit Whether an audit has found no free core for so long that it should wait for one here.
    */
   #plan(prepared: PreparedJob, least: number, hasLateAudit: () => boolean): Plan | Refusal {
-    const { clock, computer, config, helped, preparer } = this.parts;
+    const { clock, computer, config, helped, preparer, reservations } = this.parts;
+    const cores = computer.cores - reservations.threads;
+    if (cores <= 0) return refuse("waiting", "all cores are reserved for containers");
     const { work } = config;
     const { job, taskSeconds, timing } = prepared;
     const { spec } = job;
@@ -173,17 +211,18 @@ export class BatchChoice extends Component<
       if (late.reason === "too-slow") preparer.retime(prepared);
       return late;
     }
-    const ahead = this.#ahead();
+    const ahead = this.#ahead(cores);
+    const slower = batchSeconds(batchRange(spec, 0n).count, taskSeconds, cores) - seconds;
     // A fleet's machines come and go, and are reached over a network: its queue is as long as configured.
     const own =
       config.fleet.enabled && pace.mode === "claim-first"
         ? work.lookahead_seconds
         : lookaheadFor(pace.mode, work.lookahead_seconds, taskSeconds, preparer.longSeconds);
-    const lookahead = timing === "unknown" ? 0 : own + (helped?.(taskSeconds) ?? 0) / computer.cores;
+    const lookahead = timing === "unknown" ? 0 : own + (helped?.(taskSeconds) ?? 0) / cores;
     // Short batches are about to leave their cores.
     const free = isLong ? this.#freeCores((draft) => draft.isLong) : 0;
     // Of all cores' time: a batch may have fewer tasks than there are cores.
-    const share = Math.min(seconds, (spec.batchSize * taskSeconds) / computer.cores);
+    const share = Math.min(seconds, (spec.batchSize * taskSeconds) / cores);
     const needed = Math.max(free / spec.batchSize, (lookahead - ahead.waiting) / Math.max(share, 1e-3));
     const wanted = Math.min(AT_ONCE, Math.ceil(needed));
     const isBusy = wanted <= 0;
@@ -199,7 +238,7 @@ export class BatchChoice extends Component<
         ? 1
         : Math.max(least, Math.min(AT_ONCE, Math.floor(work.short_batch_seconds / Math.max(share, 1e-3))));
     const inTime = Array.from({ length: Math.max(together, wanted) }, (_, i) => ahead.all + i * share).filter(
-      (before) => judgeTime({ ...times, ahead: before }) === undefined,
+      (before) => judgeTime({ ...times, ahead: before + slower }) === undefined,
     );
     if (inTime.length === 0) return refuse("waiting", "the cores are busy until too late for it");
     const batches = mode === "claim-first" ? Math.min(claimable, inTime.length) : inTime.length;
@@ -219,13 +258,12 @@ export class BatchChoice extends Component<
     return batchesDespiteLoss(prepared, inHand, fallbackCores);
   }
 
-  /** Seconds of all cores for the tasks that have not begun, and for all that have not ended. */
-  #ahead(): { readonly waiting: number; readonly all: number } {
-    const { computer, drafts, preparer } = this.parts;
-    const { cores } = computer;
+  /** Seconds of the unreserved cores for the tasks that have not begun, and for all that have not ended. */
+  #ahead(cores: number): { readonly waiting: number; readonly all: number } {
+    const { drafts, preparer, reservations } = this.parts;
     let [waiting, all] = [0, 0];
     for (const { job, stage, tasks, started, done } of drafts.all) {
-      if (stage !== "running" && stage !== "claiming") continue;
+      if ((stage !== "running" && stage !== "claiming") || reservations.reserves({ job })) continue;
       const { taskSeconds = 0 } = preparer.known(job) ?? {};
       waiting += ((tasks - started) * taskSeconds) / cores;
       all += ((tasks - done) * taskSeconds) / cores;

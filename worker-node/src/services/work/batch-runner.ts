@@ -15,7 +15,7 @@ import type { JobView } from "../../strategy/view.ts";
 import type { Shared } from "../service.ts";
 import type { Doubts } from "./doubts.ts";
 import type { Draft, DraftResult } from "./draft.ts";
-import type { PreparedJob, Preparer } from "./preparer.ts";
+import { isDeterministic, type PreparedJob, type Preparer } from "./preparer.ts";
 
 /** Milliseconds between two tries on a full disk; where each try computes a batch anew they grow up to the second. */
 const ROOM_MS = { first: 2_000, computing: 300_000 } as const;
@@ -32,7 +32,7 @@ export class BatchRunner extends Component<
 
   /** Starts the tasks of a batch whose claim is on its way. {@link run} takes over; if the claim fails, they are stopped. */
   startEarly(draft: Draft, prepared: PreparedJob): void {
-    if (draft.stage !== "claiming" || this.#early.has(draft)) return;
+    if (draft.stage !== "claiming" || this.#early.has(draft) || !isDeterministic(prepared)) return;
     const result = this.#result(draft, prepared);
     result.catch(() => undefined);
     this.#early.set(draft, result);
@@ -65,6 +65,7 @@ export class BatchRunner extends Component<
     for (let waited = 0; waited < until / 2 && !signal.aborted && draft.stage === "running"; waited++) {
       const prepared = preparer.get(draft.job);
       if (!("reason" in prepared)) return this.run(draft, prepared);
+      if (prepared.reason === "containers-off") return draft.drop("containers were turned off");
       await sleep(Math.min(1000, until * 250), undefined, { signal }).catch(() => undefined);
     }
     if (signal.aborted || draft.stage !== "running") return;
@@ -87,6 +88,10 @@ export class BatchRunner extends Component<
     const { computer, preparer, signal } = this.parts;
     const prepared = preparer.known(job) ?? preparer.get(job);
     if ("reason" in prepared) throw new MaterialError(prepared, undefined);
+    if (!isDeterministic(prepared)) {
+      const message = `Batch ${batch} of job ${job.id} cannot be computed again: its program is not deterministic.`;
+      throw workerError("SECOND_COMMITMENT", message);
+    }
     const tasks = (await preparer.tasks(prepared, batch, signal)).map((task) => ({ ...task, urgent: true }));
     return sealedResult(prepared, batch, (await computer.run({ tasks, signal })).outcomes);
   }
@@ -122,7 +127,7 @@ export class BatchRunner extends Component<
   async #compute(draft: Draft, prepared: PreparedJob): Promise<DraftResult> {
     const { bundles, computer, config, doubts, preparer, wake } = this.parts;
     const { job, batch, abort } = draft;
-    const { known, material } = prepared;
+    const { known, material, needs } = prepared;
     // A lower bound would have long tasks handed out like short ones.
     const taskSeconds = prepared.timing === "unknown" ? {} : { taskSeconds: prepared.taskSeconds };
     const tasks = await preparer.tasks(prepared, batch, abort.signal);
@@ -147,7 +152,7 @@ export class BatchRunner extends Component<
     const work = { job, batch, program, isPrivate, pay, samples, isClaimed: draft.mode === "claim-first" };
     if (fresh.length === 0) computer.sampled?.(work);
     const maxOutputBytes = config.work.maxBatchOutputBytes;
-    const run = { tasks: fresh, ...taskSeconds, signal: abort.signal, onStart, onDone, maxOutputBytes, work };
+    const run = { tasks: fresh, ...taskSeconds, needs, signal: abort.signal, onStart, onDone, maxOutputBytes, work };
     const { outcomes, coreSeconds } = fresh.length === 0 ? { outcomes: [], coreSeconds: 0 } : await computer.run(run);
     let next = 0;
     const all = tasks.map(({ index }) => known.get(index) ?? (outcomes[next++] as Outcome));

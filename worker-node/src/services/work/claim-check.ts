@@ -2,14 +2,16 @@ import { sameAddress } from "@conun/sdk";
 import { lastAttempt } from "@conun/sdk/protocol";
 import { Component } from "../../component.ts";
 import { steadyNow } from "../../steady-time.ts";
+import { claimTime } from "../../strategy/claims.ts";
 import { type Chances, freeSlot } from "../../strategy/pick.ts";
-import { batchSeconds, mustRelease, PATIENCE_SECONDS, secondsLeft } from "../../strategy/timing.ts";
+import { restsOnPool } from "../../strategy/policy.ts";
+import { batchSeconds, mustRelease, PATIENCE_SECONDS, patienceOf, secondsLeft } from "../../strategy/timing.ts";
 import type { JobView } from "../../strategy/view.ts";
 import type { Service, Shared } from "../service.ts";
 import type { StateCheck } from "../state-check.ts";
 import type { Draft } from "./draft.ts";
 import type { JobPace } from "./job-pace.ts";
-import type { Preparer } from "./preparer.ts";
+import { isDeterministic, type Preparer } from "./preparer.ts";
 import type { Retries } from "./retries.ts";
 
 /** A lost run with fewer seconds left is finished: stopping it ends its processes, which then have to start again. */
@@ -71,12 +73,17 @@ export class ClaimCheck
     if (stage === "computed") return;
     const standsUntil = gate.hold?.until ?? Date.now();
     const stands = Math.max(0, (standsUntil - Date.now()) / 1000);
-    const { taskSeconds = 0 } = preparer.known(job) ?? {};
+    const prepared = preparer.known(job);
+    // Other tasks say little about such a task, which may also resume from a checkpoint: it runs for as long as time is left.
+    const isOpenEnded = prepared === undefined ? restsOnPool(job.spec) : !isDeterministic(prepared);
+    const taskSeconds = isOpenEnded ? 0 : (prepared?.taskSeconds ?? 0);
+    const paused = gate.standsMs / 1000;
+    const patience = isOpenEnded ? patienceOf(now - claimTime(job.spec, held.deadline), paused) : PATIENCE_SECONDS;
     const elapsed = (steadyNow() - (draft.startedAt ?? steadyNow())) / 1000;
     const left = stands + secondsLeft(draft, { taskSeconds, cores: computer.cores, elapsed });
     const isLate = mustRelease({ left, deadline: held.deadline, commitTimeout: job.spec.commitTimeout, now });
     // Without a free node, the coordinator runs claimed batches itself.
-    const isPaused = gate.hold?.reason !== "no-seat" && gate.standsMs > PATIENCE_SECONDS * 1000;
+    const isPaused = gate.hold?.reason !== "no-seat" && paused > patience;
     if (isPaused) draft.drop("tasks were paused for too long");
     else if (isLate) draft.drop(`${left.toFixed(0)} s of work left, ${held.deadline - now} s of time`);
   }

@@ -5,7 +5,7 @@ import { dueBackups, overdueAfter } from "../../strategy/backups.ts";
 import { openClaims, roundsLeft } from "../../strategy/claims.ts";
 import { type Picked, pickBatches, pickTakeovers, type Search, type Pick as Slot } from "../../strategy/pick.ts";
 import { batchSeconds } from "../../strategy/timing.ts";
-import { lotteryTurnsOf, placesOf, rivalsIn, turnsOf, waitOf } from "../../strategy/turns.ts";
+import { eligibleIn, lotteryTurnsOf, placesOf, rivalsIn, turnsOf, waitOf } from "../../strategy/turns.ts";
 import { type BatchView, isReserved, type JobView, type Self } from "../../strategy/view.ts";
 import type { Shared } from "../service.ts";
 import { expectedSeconds } from "./claim-risk.ts";
@@ -109,7 +109,8 @@ export class ClaimOrder extends Component<
     const usual = pace.seconds(job) ?? Math.min(longest, this.#longest(prepared));
     const overdue = Math.max(backupDelay, overdueAfter(usual, preparer.turnSeconds));
     const times = { overdue, exhaustedAt: pace.lastBegunAt(job), now: clock.now() };
-    const tail = { id: job.id, claims: openClaims(job), workers: market.atWork, records: pace.records(job), ...times };
+    const workers = eligibleIn(job, market.atWork);
+    const tail = { id: job.id, claims: openClaims(job), workers, records: pace.records(job), ...times };
     // A sample shows too little of the others to compare their records, and only some of them will have found a given claim.
     const sampled = job.sample && { records: new Map(), perTurn: SAMPLED_BACKUPS };
     return pickTakeovers(job, self, dueBackups({ ...tail, ...sampled }, self), search);

@@ -9,7 +9,7 @@ import { type WrongResult, wrongResultOf, wrongText } from "../../strategy/wrong
 import type { Service, Shared } from "../service.ts";
 import type { BatchRunner } from "./batch-runner.ts";
 import type { Doubts } from "./doubts.ts";
-import type { Preparer } from "./preparer.ts";
+import { isDeterministic, type Preparer } from "./preparer.ts";
 
 interface DoubtCheckParts extends Pick<Shared, "drafts" | "journal" | "log" | "market" | "signal" | "wake"> {
   readonly doubts: Doubts;
@@ -71,7 +71,9 @@ export class DoubtCheck extends Component<DoubtCheckParts> implements Service {
   }
 
   async #again(job: JobView, { batch, bundle, resultRoot }: Commitment): Promise<void> {
-    const { doubts, log, runner, signal, wake } = this.parts;
+    const { doubts, log, preparer, runner, signal, wake } = this.parts;
+    const prepared = preparer.known(job);
+    if (prepared !== undefined && !isDeterministic(prepared)) return;
     if (steadyNow() < (this.#notBefore.get(bundle) ?? 0)) return;
     this.#notBefore.set(bundle, Number.POSITIVE_INFINITY);
     const facts = { job: job.id, batch: `${batch}` };

@@ -2,7 +2,7 @@ import { backupAttempt, canBeJoined, isProvable, keeperOf } from "@conun/sdk/pro
 import { Component } from "../../component.ts";
 import { inFairOrder, type Offer } from "../../strategy/fairness.ts";
 import { pickBatches } from "../../strategy/pick.ts";
-import { judgeJob, judgeSample } from "../../strategy/policy.ts";
+import { judgeJob, judgeMembership, judgeSample } from "../../strategy/policy.ts";
 import { netOf } from "../../strategy/reckoning.ts";
 import { type Refusal, type RefusalReason, refuse } from "../../strategy/refusal.ts";
 import { fitsStepLimit } from "../../strategy/timing.ts";
@@ -35,8 +35,9 @@ export class JobChoice extends Component<JobChoiceParts> {
     for (const job of market.jobs) {
       const { spec } = job;
       const { providerFee } = await account.terms(spec);
-      const { gas } = account.state;
-      const first = judgeJob(job, policy, { now, stepPrice: spec.maxStepPrice, providerFee });
+      const { gas, owner } = account.state;
+      const offer = { now, stepPrice: spec.maxStepPrice, providerFee };
+      const first = judgeMembership(job, owner) ?? judgeJob(job, policy, offer);
       const broke = gas < config.gas.min_balance ? refuse("gas-low", `${gas} wei left`) : undefined;
       const prepared = first ?? broke ?? this.#owing(job) ?? this.#unstaked(job) ?? this.#prepared(job);
       if ("reason" in prepared) {
@@ -97,7 +98,9 @@ export class JobChoice extends Component<JobChoiceParts> {
     if (isOver) return refuse("resolver-void", spec.resolver);
     const provable = isProvable(spec);
     if (account.for(spec) === undefined) {
-      return provable ? refuse("no-resolver-stake", spec.resolver) : refuse("no-stake", "none for quorum jobs");
+      return provable
+        ? refuse("no-resolver-stake", spec.resolver)
+        : refuse("no-stake", "none for quorum, container and private jobs");
     }
     const short = provable ? shortage() : undefined;
     return short === undefined ? undefined : refuse("defence-short", short);

@@ -26,6 +26,8 @@ const LASTING: ReadonlySet<RefusalReason> = new Set<RefusalReason>([
   ...(["requester-refused", "requester-not-accepted", "program-refused", "program-not-accepted"] as const),
   ...(["resolver-not-accepted", "window-too-long", "no-resolver-stake", "no-stake", "bond-too-high"] as const),
   ...(["memory-too-large", "output-too-large", "too-cheap", "barred", "owner-in-batch", "program-invalid"] as const),
+  ...(["not-in-pool", "pool-not-accepted", "excluded", "containers-off"] as const),
+  ...(["not-deterministic", "resources-lacking"] as const),
 ]);
 
 /** Answers for each batch that nobody holds whether this worker will take it, and when. */

@@ -8,10 +8,11 @@ import { isOwnFailure } from "../../errors.ts";
 import { type Outcome, type Task, taskOf } from "../../runtime/execute.ts";
 import { type Material, MaterialError, release } from "../../runtime/library.ts";
 import { steadyNow } from "../../steady-time.ts";
-import { judgeSpec, type Policy, policyFor, type Sample } from "../../strategy/policy.ts";
+import { judgeSpec, type Policy, policyFor, policyForTimed, type Sample } from "../../strategy/policy.ts";
 import { type Refusal, refuse } from "../../strategy/refusal.ts";
-import { OVERTIME, type Pace, paceOf } from "../../strategy/timing.ts";
-import { firstBatchOf } from "../../strategy/turns.ts";
+import { type Capacity, type Needs, needsOf, tasksThatFit } from "../../strategy/resources.ts";
+import { batchSeconds, OVERTIME, type Pace, paceOf } from "../../strategy/timing.ts";
+import { eligibleIn, firstBatchOf } from "../../strategy/turns.ts";
 import type { JobView } from "../../strategy/view.ts";
 import type { Shared } from "../service.ts";
 import type { JobPace } from "./job-pace.ts";
@@ -22,9 +23,12 @@ import { Setbacks } from "./setbacks.ts";
 export interface PreparedJob {
   readonly job: JobView;
   readonly material: Material;
+  /** What each task reserves; undefined if it only takes a thread. */
+  readonly needs: Needs | undefined;
   /**
    * What `sample` and `taskSeconds` rest on: whole tasks that ran here, the steps that others have revealed, or only the
-   * beginning of a task, which makes them lower bounds. `bounded`: the step limit of a segment, at its program's speed.
+   * beginning of a task, which makes them lower bounds. `bounded`: the step limit of a segment, at its program's speed,
+   * or the time limit of a program that is billed by time.
    */
   timing: "measured" | "revealed" | "unknown" | "bounded";
   sample: Sample;
@@ -92,7 +96,7 @@ export class Preparer extends Component<
     | "signal"
     | "storages"
     | "wake"
-  > & { readonly pace: Pick<JobPace, "steps"> }
+  > & { readonly capacity: () => Capacity; readonly pace: Pick<JobPace, "steps"> }
 > {
   readonly #jobs = new Map<Hex, PreparedJob | "pending">();
   readonly #setbacks = new Setbacks();
@@ -118,8 +122,15 @@ export class Preparer extends Component<
     return Math.max(SHORTEST_TURN, this.turnSeconds);
   }
 
-  paceOf({ job: { spec }, taskSeconds, timing, recent }: PreparedJob): Pace {
-    const { computer, config } = this.parts;
+  paceOf(prepared: PreparedJob): Pace {
+    const { capacity, computer, config } = this.parts;
+    const { job, needs, taskSeconds, timing, recent } = prepared;
+    const { spec } = job;
+    if (needs !== undefined) {
+      const tasks = batchRange(spec, 0n).count;
+      const seconds = batchSeconds(tasks, longestSeconds(prepared), tasksThatFit(needs, capacity()));
+      return { seconds, mode: "claim-first", isLong: true };
+    }
     const worker = { cores: computer.cores, longSeconds: this.longSeconds };
     const times = { taskSeconds, isKnown: timing !== "unknown", recent };
     return paceOf(spec, times, { ...worker, shortBatchSeconds: config.work.short_batch_seconds });
@@ -127,7 +138,10 @@ export class Preparer extends Component<
 
   /** The policy with the limits for a job's kind of tasks. */
   policyOf({ material }: Pick<PreparedJob, "material">): Policy {
-    return policyFor(this.parts.policy, isResumable(material.program));
+    const { policy } = this.parts;
+    const { stepsPerSecond, resources } = material.executable.traits;
+    if (stepsPerSecond !== undefined) return policyForTimed(policy, resources);
+    return policyFor(policy, isResumable(material.program));
   }
 
   /** The prepared job, or why nothing new of it is begun. The first call begins the work. */
@@ -159,7 +173,7 @@ export class Preparer extends Component<
   timed(prepared: PreparedJob, outcomes: readonly Outcome[], coreSeconds: number): void {
     Object.assign(prepared, this.#segmentTiming(prepared, outcomes, coreSeconds));
     // The last segment of a task is shorter than the others, and says nothing about them.
-    if (prepared.timing === "bounded") return;
+    if (prepared.timing === "bounded" && isResumable(prepared.material.program)) return;
     const { length } = outcomes;
     const steps = stepsOf(outcomes);
     const weight = Math.max(LATEST_WEIGHT, 1 / ++prepared.timedBatches);
@@ -178,7 +192,7 @@ export class Preparer extends Component<
    */
   retime(prepared: PreparedJob): void {
     const { job, retiming } = prepared;
-    if (steadyNow() < retiming.at) return;
+    if (steadyNow() < retiming.at || !isDeterministic(prepared)) return;
     retiming.at = Number.POSITIVE_INFINITY;
     const isFirst = prepared.timing === "unknown";
     const time = async () => {
@@ -302,13 +316,13 @@ export class Preparer extends Component<
   }
 
   async #prepare(job: JobView): Promise<PreparedJob> {
-    const { library, signal, storages } = this.parts;
+    const { account, library, signal, storages } = this.parts;
     const places = storages.placesOf(job);
     if (!(await storages.takesOutputs(job.id, places))) {
       const detail = places.join(" ") || "the job's manifest URI names no place";
       throw new MaterialError(refuse("outputs-refused", detail), undefined);
     }
-    const loading = library.material(job, signal);
+    const loading = library.material(job, signal, account.state.owner);
     return this.#measure(job, places, loading).catch((error: unknown) => {
       release(loading);
       throw error;
@@ -331,11 +345,12 @@ export class Preparer extends Component<
     const refusal = judgeSpec(spec, this.policyOf({ material }));
     if (refusal !== undefined) throw new MaterialError(refusal, undefined);
     await this.#requireKeeper(job, places);
-    const cursor = firstBatchOf(job, account.operator, market.atWork);
+    const cursor = firstBatchOf(job, account.operator, eligibleIn(job, market.atWork));
     const timing = await this.#firstTiming(job, material, cursor);
     const pauseMs = Math.max(RETIMING_MS, timing.timing === "bounded" ? 0 : timing.taskSeconds * 1000);
     return {
       ...{ job, material, postedAt, providerFee, cursor, ...timing, timedBatches: 0 },
+      needs: needsOf(spec, material.executable.traits),
       worstCase: (batch) => (batch === last ? ofLast : full),
       retiming: { at: timing.timing === "unknown" ? 0 : steadyNow() + pauseMs, pauseMs },
       recent: [],
@@ -350,6 +365,11 @@ export class Preparer extends Component<
     batch: bigint,
   ): Promise<Timing & Pick<PreparedJob, "inputBytes" | "known">> {
     const { spec } = job;
+    const { stepsPerSecond } = material.executable.traits;
+    // Nothing of a program that is billed by time runs before it is claimed.
+    if (stepsPerSecond !== undefined) {
+      return { ...boundedTiming(job, { stepsPerSecond, checkpointBytes: 0 }), inputBytes: 0, known: new Map() };
+    }
     const remembered = this.#segments.get(spec.programId);
     if (remembered !== undefined) {
       const inputBytes = remembered.checkpointBytes * batchRange(spec, batch).count;
@@ -406,6 +426,14 @@ export class Preparer extends Component<
     const { outcomes, coreSeconds } = await computer.run({ tasks, signal, idle: when === "idle" });
     return { outcome: outcomes[0] as Outcome, seconds: coreSeconds };
   }
+}
+
+export const isDeterministic = ({ material }: Pick<PreparedJob, "material">): boolean =>
+  material.executable.traits.isDeterministic;
+
+/** Seconds of a task that uses all its steps. */
+export function longestSeconds({ job, material, stepsPerSecond }: PreparedJob): number {
+  return Number(job.spec.limits.steps) / (material.executable.traits.stepsPerSecond ?? stepsPerSecond);
 }
 
 type Timing = Pick<PreparedJob, "timing" | "sample" | "taskSeconds" | "stepsPerSecond">;

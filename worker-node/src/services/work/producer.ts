@@ -28,7 +28,7 @@ interface ProducerParts
   readonly committer: Committer;
   readonly claims: Pick<NotedClaims, "add">;
   readonly stateCheck: Pick<StateCheck, "confirms" | "takeUp">;
-  readonly windDown: Pick<WindDown, "isFinishing">;
+  readonly windDown: Pick<WindDown, "isFinishing" | "keeps">;
 }
 
 /** Takes batches on, and has them worked on until there is a result. */
@@ -50,12 +50,12 @@ export class Producer extends Component<ProducerParts> implements Service {
 
   /** From now on nothing new is begun, and what is not promised on chain is dropped. */
   drain(): void {
-    const { drafts, gate } = this.parts;
+    const { drafts, gate, windDown } = this.parts;
     this.#draining = true;
     // What stands still will not be finished in time. A hub that was just started has no seats yet: it goes on when it is back.
     const standsStill = gate.hold !== undefined && gate.hold.reason !== "no-seat";
     for (const draft of drafts.all) {
-      const isVain = draft.held === undefined || standsStill;
+      const isVain = draft.held === undefined || (standsStill && !windDown.keeps(draft));
       if (isVain && draft.stage === "running") draft.drop("the worker stops");
     }
   }

@@ -51,10 +51,10 @@ export class Profit extends Component<
 
   /** Wei that a second of a core leaves. */
   rate(prepared: PreparedJob, stepPrice: bigint): number {
-    const { job, providerFee, sample, taskSeconds } = prepared;
+    const { job, providerFee, sample } = prepared;
     const reckoning = this.#counts ? this.#fewest(prepared, stepPrice) : undefined;
     const left = reckoning ? netOf(reckoning) : taskPay(job.spec, stepPrice, sample.steps, providerFee);
-    return Number(left) / Math.max(1e-6, reckoning?.seconds ?? taskSeconds);
+    return Number(left) / Math.max(1e-6, reckoning?.seconds ?? this.#coreSeconds(prepared));
   }
 
   /** Whether batches of a job are worth it at a price, by the owner's floor and by their costs, as far as that is known. */
@@ -73,7 +73,8 @@ export class Profit extends Component<
   /** The slots, if they pay together at the price of gas of now; else all but a short last batch, or why none is taken. */
   async paying(prepared: PreparedJob, slots: readonly Slot[]): Promise<readonly Slot[] | Refusal> {
     if (!this.#counts) return slots;
-    const { job, sample, taskSeconds: seconds } = prepared;
+    const { job, sample } = prepared;
+    const seconds = this.#coreSeconds(prepared);
     const now = await this.stepPrice(prepared);
     const load = ({ batch, slot }: Slot) => {
       const stepPrice = isAuditSlot(job.spec, slot) ? job.spec.maxStepPrice : job.batches.get(batch)?.stepPrice;
@@ -131,6 +132,12 @@ export class Profit extends Component<
     return countsCosts(this.parts.costs.basis);
   }
 
+  /** Seconds of a core that cost as much electricity as one task, with all its threads and GPUs. */
+  #coreSeconds({ needs, taskSeconds }: PreparedJob): number {
+    if (needs === undefined) return taskSeconds;
+    return taskSeconds * (needs.threads + needs.gpus * (this.parts.costs.basis.coresPerGpu ?? 0));
+  }
+
   #deal(prepared: PreparedJob): Deal {
     const { job, providerFee } = prepared;
     const { mode } = this.parts.preparer.paceOf(prepared);
@@ -139,7 +146,8 @@ export class Profit extends Component<
 
   #fewest(prepared: PreparedJob, stepPrice: bigint): Reckoning {
     const { basis, tariff } = this.parts.costs;
-    const { job, sample, taskSeconds: seconds } = prepared;
+    const { job, sample } = prepared;
+    const seconds = this.#coreSeconds(prepared);
     const load = loadOf(batchRange(job.spec, 0n).count, { ...sample, seconds }, stepPrice);
     return reckonFewest(this.#deal(prepared), load, basis, tariff);
   }

@@ -1,5 +1,6 @@
 import { Component } from "../../component.ts";
 import { intentSince } from "../../idle/intent.ts";
+import type { Containers } from "../../runtime/containers.ts";
 import { steadyNow } from "../../steady-time.ts";
 import { batchSeconds } from "../../strategy/timing.ts";
 import type { Service, Shared } from "../service.ts";
@@ -11,6 +12,7 @@ import type { Preparer } from "./preparer.ts";
 export class WindDown
   extends Component<
     Pick<Shared, "computer" | "config" | "dataDir" | "drafts" | "gate" | "log" | "startedAt"> & {
+      readonly containers: Pick<Containers, "hasCheckpoint">;
       readonly preparer: Pick<Preparer, "known">;
     }
   >
@@ -36,6 +38,11 @@ export class WindDown
     }
   }
 
+  /** Whether a claim outlasts a stop because its work can resume: whoever hands a batch back may not claim it again. */
+  keeps({ job, batch, held, stage }: Draft): boolean {
+    return held !== undefined && stage === "running" && this.parts.containers.hasCheckpoint(job, batch);
+  }
+
   /**
    * While the worker stops: drops what is not claimed, and releases the claims whose results would not be revealed in time.
    * A release costs at most a quarter of what an expired claim does, and an unrevealed commitment the whole bond.
@@ -48,7 +55,7 @@ export class WindDown
     const keepsClaims = config.fleet.enabled || intentSince(dataDir, "restart") >= startedAt;
     for (const draft of drafts.all) {
       if (draft.stage !== "running" && draft.stage !== "computed") continue;
-      if (draft.held === undefined || !(keepsClaims || this.#endsWithin(draft, seconds)))
+      if (draft.held === undefined || !(keepsClaims || this.keeps(draft) || this.#endsWithin(draft, seconds)))
         draft.drop("the worker stops");
     }
   }

@@ -106,6 +106,7 @@ const CHANGES: Partial<Record<RefusalReason, readonly [what: string, todo: strin
   ],
   "output-too-large": ["a task may write too much output", "lower --max-output"],
   "no-spare-replica": ["a single wrong result makes a batch fail", "set --retries to 1 or more"],
+  "pool-not-accepted": ["its pool decides by votes", "omit --votes, or have the members set `accept.pools`"],
   "resolver-not-accepted": ["they do not accept its dispute resolver", "omit --resolver"],
 };
 

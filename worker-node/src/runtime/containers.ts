@@ -1,0 +1,180 @@
+import { join } from "node:path";
+import { batchRange, type ContainerCapacity, describeError, type JobSpec } from "@conun/sdk";
+import { type ContainerCheck, ContainerRuntime, findGpus, type Gpu, hostPlatform } from "@conun/sdk/node";
+import { decodeContainerProgram, type Executable, isContainerProgram, type LoadOptions } from "@conun/sdk/runtimes";
+import type { Logger } from "pino";
+import { Component } from "../component.ts";
+import type { Config } from "../config/schema.ts";
+import { workerError } from "../errors.ts";
+import { steadyNow } from "../steady-time.ts";
+import { allowsContainers, judgeContainerJob, judgeContainerProgram } from "../strategy/container-policy.ts";
+import type { Policy } from "../strategy/policy.ts";
+import { type Refusal, refuse } from "../strategy/refusal.ts";
+import type { Capacity } from "../strategy/resources.ts";
+import type { JobView } from "../strategy/view.ts";
+import { taskKey } from "./execute.ts";
+import type { WorkerRuntime } from "./library.ts";
+
+const MIB = 2 ** 20;
+/** A failed self-test is repeated for a container job after this time: the owner may have applied the fix. */
+const RETEST_MS = 60_000;
+
+type Failure = Extract<ContainerCheck, { readonly ok: false }>;
+
+/** Whether containers run, for `status`. */
+export type ContainerStatus =
+  | { readonly state: "testing" }
+  | ({ readonly state: "ready" } & ContainerCapacity)
+  | ({ readonly state: "unavailable" } & Omit<Failure, "ok">);
+
+/** The GPUs that the owner offers. @throws ConunError `ARGUMENT_INVALID` */
+export async function offeredGpus({ containers: { gpus } }: Config): Promise<readonly Gpu[]> {
+  if (gpus.length === 0) return [];
+  if (gpus.includes("all")) return findGpus();
+  return findGpus(
+    gpus.map((gpu) => {
+      if (typeof gpu === "string") return { device: gpu };
+      return { device: gpu.device, model: gpu.model, memoryBytes: gpu.memory_mib * MIB };
+    }),
+  );
+}
+
+/** Opens Podman with the owner's settings and runs the self-test. The runtime is returned only if that passes. */
+export async function openContainers(
+  config: Config,
+  stateDir: string,
+): Promise<Failure | { readonly ok: true; readonly detail: string; readonly runtime: ContainerRuntime }> {
+  const { containers, fleet, phones } = config;
+  if (fleet.enabled || phones.enabled) {
+    const fix = "Run containers on a worker of their own, without --fleet and --phones.";
+    return { ok: false, cause: "A worker that has a fleet or phones runs no containers.", fix };
+  }
+  try {
+    const runtime = await ContainerRuntime.open({
+      ...{ directory: join(stateDir, "containers"), podman: containers.podman, gpus: await offeredGpus(config) },
+      ...{ maxImageBytes: containers.image_cache_gib * 1024 * MIB, cdiDirectories: containers.cdi_dirs },
+    });
+    const check = await runtime.selfTest();
+    if (check.ok) return { ...check, runtime };
+    await runtime.close();
+    return check;
+  } catch (error) {
+    const { message, hint } = describeError(error);
+    return { ok: false, cause: message, fix: hint };
+  }
+}
+
+interface ContainersParts {
+  readonly config: Config;
+  readonly policy: Policy;
+  readonly dataDir: string;
+  readonly log: Logger;
+  readonly wake: () => void;
+}
+
+/** The container runtime behind the owner's settings: it takes a job only if that is allowed, fits, and the self-test passed. */
+export class Containers extends Component<ContainersParts> implements WorkerRuntime {
+  #runtime: ContainerRuntime | undefined;
+  #failure: Failure | undefined;
+  #testing: Promise<void> | undefined;
+  #testedAt = Number.NEGATIVE_INFINITY;
+  #isPaused = false;
+  #isStopped = false;
+
+  get capacity(): Capacity {
+    const { containers, work } = this.parts.config;
+    const gpuMemoryBytes = (this.#runtime?.gpus ?? []).map(({ memoryBytes }) => memoryBytes);
+    return { threads: work.cores, memoryBytes: containers.memory_mib * MIB, gpuMemoryBytes };
+  }
+
+  /** Undefined while containers are off. */
+  get status(): ContainerStatus | undefined {
+    if (this.#runtime !== undefined) {
+      const { threads, memoryBytes: memory } = this.capacity;
+      const gpus = this.#runtime.gpus.map(({ model, memoryBytes }) => ({ model, memory: memoryBytes }));
+      return { state: "ready", platform: hostPlatform() ?? "unknown", threads, memory, gpus };
+    }
+    if (this.#failure !== undefined)
+      return { state: "unavailable", cause: this.#failure.cause, fix: this.#failure.fix };
+    return this.#testing && { state: "testing" };
+  }
+
+  get cpuSeconds(): number {
+    return this.#runtime?.cpuSeconds ?? 0;
+  }
+
+  /** Begins the self-test if containers are on. Only container jobs wait for it. */
+  start(): void {
+    if (allowsContainers(this.parts.config)) void this.#test();
+  }
+
+  async stop(): Promise<void> {
+    this.#isStopped = true;
+    await this.#testing;
+    await this.#runtime?.close();
+  }
+
+  pause(): void {
+    this.#isPaused = true;
+    void this.#runtime?.pause();
+  }
+
+  resume(): void {
+    this.#isPaused = false;
+    void this.#runtime?.resume();
+  }
+
+  /** Whether a task of a batch could resume after a restart. */
+  hasCheckpoint({ id, spec }: Pick<JobView, "id" | "spec">, batch: bigint): boolean {
+    const runtime = this.#runtime;
+    if (runtime === undefined || judgeContainerJob(spec, this.parts.config) !== undefined) return false;
+    const { firstTask, count } = batchRange(spec, batch);
+    return Array.from({ length: count }, (_, i) => taskKey(id, firstTask + BigInt(i))).some((key) =>
+      runtime.hasCheckpoint(key),
+    );
+  }
+
+  accepts(program: Uint8Array): boolean {
+    return isContainerProgram(program);
+  }
+
+  async refusalOf(spec: JobSpec, program: Uint8Array): Promise<Refusal | undefined> {
+    const refusal = judgeContainerJob(spec, this.parts.config);
+    if (refusal !== undefined) return refusal;
+    await this.#test();
+    const { status } = this;
+    if (status?.state === "ready") {
+      const machine = { ...this.capacity, platform: status.platform };
+      return judgeContainerProgram(spec, decodeContainerProgram(program), machine, this.parts);
+    }
+    return refuse("containers-unavailable", this.#failure ? `${this.#failure.cause} ${this.#failure.fix}` : "stopping");
+  }
+
+  async load(program: Uint8Array, options: LoadOptions): Promise<Executable> {
+    if (this.#runtime === undefined) throw workerError("HOST_FAILURE", "Containers are not available.");
+    return this.#runtime.load(program, options);
+  }
+
+  async #test(): Promise<void> {
+    if (this.#runtime === undefined && !this.#isStopped && steadyNow() >= this.#testedAt + RETEST_MS) {
+      this.#testing ??= this.#open();
+    }
+    await this.#testing;
+  }
+
+  async #open(): Promise<void> {
+    const { config, dataDir, log, wake } = this.parts;
+    const opened = await openContainers(config, dataDir);
+    if (opened.ok) {
+      this.#runtime = opened.runtime;
+      if (this.#isPaused) this.pause();
+      log.info(this.status, "containers are ready");
+    } else if (opened.cause !== this.#failure?.cause) {
+      log.warn({ cause: opened.cause, hint: opened.fix }, "container jobs are declined");
+    }
+    this.#failure = opened.ok ? undefined : opened;
+    this.#testedAt = steadyNow();
+    this.#testing = undefined;
+    wake();
+  }
+}

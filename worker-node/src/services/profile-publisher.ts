@@ -1,0 +1,64 @@
+import { isDeepStrictEqual } from "node:util";
+import { type Address, describeError, getWorkerProfile, setWorkerProfile, type WorkerProfile } from "@conun/sdk";
+import { accountKeyOf } from "@conun/sdk/private";
+import { Component } from "../component.ts";
+import type { Containers } from "../runtime/containers.ts";
+import { steadyNow } from "../steady-time.ts";
+import type { PoolWatch } from "./pool-watch.ts";
+import type { Service, Shared } from "./service.ts";
+
+const RETRY_MS = { first: 5_000, longest: 1_800_000 } as const;
+
+interface ProfilePublisherParts
+  extends Pick<Shared, "account" | "client" | "config" | "log" | "outbox" | "signal" | "works"> {
+  readonly containers: Pick<Containers, "status">;
+  readonly pools: Pick<PoolWatch, "isMember">;
+}
+
+/**
+ * Publishes the worker's key for private jobs, and what it offers to containers, once its owner is in a pool. One profile
+ * serves all pools, so strangers who add the owner to theirs cost one transaction in all.
+ */
+export class ProfilePublisher extends Component<ProfilePublisherParts> implements Service {
+  #published: { readonly owner: Address; readonly containers: WorkerProfile["containers"] } | undefined;
+  #notBefore = 0;
+  #pauseMs: number = RETRY_MS.first;
+
+  takeUp(): void {
+    this.#published = undefined;
+  }
+
+  round(): void {
+    const { account, config, containers, log, pools, signal, works } = this.parts;
+    const { owner, gas } = account.state;
+    if (!works || !pools.isMember || owner === undefined || gas < config.gas.min_balance) return;
+    const { status } = containers;
+    if (status?.state === "testing" || steadyNow() < this.#notBefore) return;
+    const offer =
+      status?.state === "ready"
+        ? { platform: status.platform, threads: status.threads, memory: status.memory, gpus: status.gpus }
+        : undefined;
+    const wanted = { owner, containers: offer };
+    if (isDeepStrictEqual(wanted, this.#published)) return;
+    this.#notBefore = Number.POSITIVE_INFINITY;
+    this.#publish(offer).then(
+      () => {
+        this.#published = wanted;
+        this.#notBefore = 0;
+      },
+      (error: unknown) => {
+        this.#notBefore = steadyNow() + this.#pauseMs;
+        this.#pauseMs = Math.min(RETRY_MS.longest, 2 * this.#pauseMs);
+        if (!signal.aborted) log.warn({ error: describeError(error) }, "the worker's profile was not published");
+      },
+    );
+  }
+
+  async #publish(containers: WorkerProfile["containers"]): Promise<void> {
+    const { account, client, outbox, signal } = this.parts;
+    const { publicKey } = await accountKeyOf(client);
+    const profile = { publicKey, ...(containers && { containers }) };
+    if (isDeepStrictEqual(profile, await getWorkerProfile(client, { operator: account.operator, signal }))) return;
+    await outbox.send(setWorkerProfile, { profile }, "published the worker's profile", { containers });
+  }
+}

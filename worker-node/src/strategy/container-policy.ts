@@ -1,0 +1,48 @@
+import { duration } from "@conun/cli-kit";
+import type { JobSpec } from "@conun/sdk";
+import { decodeExtension } from "@conun/sdk/protocol";
+import { CONTAINER_STEPS_PER_SECOND, type ContainerProgram, containerTraits } from "@conun/sdk/runtimes";
+import type { Config } from "../config/schema.ts";
+import { judgeSpec, type Policy, policyForTimed, restsOnPool } from "./policy.ts";
+import { type Refusal, refuse } from "./refusal.ts";
+import type { Capacity } from "./resources.ts";
+
+const GIB = 2 ** 30;
+
+/** Whether the owner has turned containers on. */
+export const allowsContainers = ({ containers }: Pick<Config, "containers">): boolean =>
+  containers.pools.length > 0 && containers.requesters.length > 0;
+
+/** Whether the owner lets this job run a container; undefined if so. */
+export function judgeContainerJob(spec: JobSpec, { containers }: Pick<Config, "containers">): Refusal | undefined {
+  if (!restsOnPool(spec)) return refuse("not-deterministic", "it needs a pool, one replica and no resolver");
+  const { pool } = decodeExtension(spec);
+  if (containers.pools.includes(pool) && containers.requesters.includes(spec.requester.toLowerCase())) return undefined;
+  return refuse("containers-off", `pool ${pool}, requester ${spec.requester}`);
+}
+
+/** Whether this machine has what a container task asks for; undefined if so. */
+export function judgeContainerProgram(
+  spec: JobSpec,
+  program: ContainerProgram,
+  machine: Capacity & { readonly platform: string },
+  { config: { containers }, policy }: { readonly config: Pick<Config, "containers">; readonly policy: Policy },
+): Refusal | undefined {
+  const { platform, threads, diskBytes, gpus, gpuMemoryBytes } = program;
+  const seconds = Number(spec.limits.steps) / CONTAINER_STEPS_PER_SECOND;
+  const fitting = machine.gpuMemoryBytes.filter((bytes) => bytes >= gpuMemoryBytes).length;
+  const lacks = (detail: string): Refusal => refuse("resources-lacking", detail);
+  if (platform !== machine.platform) return lacks(`the image is for ${platform}, this machine is ${machine.platform}`);
+  if (threads > machine.threads) return lacks(`${threads} threads, work.cores is ${machine.threads}`);
+  if (gpus > fitting) return lacks(`${gpus} GPUs of ${gib(gpuMemoryBytes)} or more, containers.gpus has ${fitting}`);
+  if (diskBytes > containers.max_disk_gib * GIB) {
+    return lacks(`${gib(diskBytes)} of disk, containers.max_disk_gib is ${containers.max_disk_gib}`);
+  }
+  if (seconds > containers.max_task_hours * 3600) {
+    const detail = `a time limit of ${duration(seconds)}, containers.max_task_hours is ${containers.max_task_hours}`;
+    return refuse("task-too-long", detail);
+  }
+  return judgeSpec(spec, policyForTimed(policy, containerTraits(program).resources));
+}
+
+const gib = (bytes: number): string => `${Number((bytes / GIB).toFixed(1))} GiB`;

@@ -1,0 +1,49 @@
+import type { JobSpec } from "@conun/sdk";
+import type { ProgramTraits, Resources } from "@conun/sdk/runtimes";
+
+const PAGE_BYTES = 65_536;
+
+/** An amount of the resources that tasks occupy. */
+export interface Usage {
+  readonly threads: number;
+  readonly memoryBytes: number;
+  readonly gpus: number;
+}
+
+/** What one task reserves for as long as it runs. */
+export interface Needs extends Usage, Resources {}
+
+/** What a machine offers. Its threads are shared with tasks that reserve nothing; its memory is not. */
+export interface Capacity {
+  readonly threads: number;
+  readonly memoryBytes: number;
+  /** The memory of each GPU. */
+  readonly gpuMemoryBytes: readonly number[];
+}
+
+export const NO_USAGE: Usage = { threads: 0, memoryBytes: 0, gpus: 0 };
+
+/** Tasks that are billed by time reserve their resources. The others take one thread whenever one is free: undefined. */
+export function needsOf({ limits }: Pick<JobSpec, "limits">, traits: ProgramTraits): Needs | undefined {
+  if (traits.stepsPerSecond === undefined) return undefined;
+  return { ...traits.resources, memoryBytes: Number(limits.pages) * PAGE_BYTES };
+}
+
+export function addUsage(usage: Usage, more: Usage, times = 1): Usage {
+  return {
+    threads: usage.threads + times * more.threads,
+    memoryBytes: usage.memoryBytes + times * more.memoryBytes,
+    gpus: usage.gpus + times * more.gpus,
+  };
+}
+
+/** How many such tasks can start beside what is in use. Any GPU in use is assumed to be one that they could have had. */
+export function tasksThatFit(needs: Needs, capacity: Capacity, used: Usage = NO_USAGE): number {
+  const gpus = capacity.gpuMemoryBytes.filter((bytes) => bytes >= needs.gpuMemoryBytes).length;
+  const fitting = Math.min(
+    (capacity.threads - used.threads) / needs.threads,
+    (capacity.memoryBytes - used.memoryBytes) / Math.max(1, needs.memoryBytes),
+    needs.gpus === 0 ? Number.POSITIVE_INFINITY : (gpus - used.gpus) / needs.gpus,
+  );
+  return Math.max(0, Math.floor(fitting));
+}

@@ -1,0 +1,156 @@
+import { globSync } from "node:fs";
+import { writeFile } from "node:fs/promises";
+import { join } from "node:path";
+import { addPoolMember, createPool, getJobState, getWorkerProfile, type JobId, removePoolMember } from "@conun/sdk";
+import { encodeExtension } from "@conun/sdk/protocol";
+import { containerProgramId, encodeContainerProgram } from "@conun/sdk/runtimes";
+import { fetchOutputs, httpStorage } from "@conun/sdk/storage";
+import { expect } from "chai";
+import { publishImage } from "../../sdk/src/node/images/publish.ts";
+import { readImage } from "../../sdk/src/node/images/read.ts";
+import { testImage } from "../../test/lib/podman.ts";
+import { loadConfig } from "../src/config/load.ts";
+import { containersCheck } from "../src/doctor/containers.ts";
+import { endPause, setPause } from "../src/idle/pause.ts";
+import { createLog } from "../src/log.ts";
+import { createWorker } from "../src/node.ts";
+import type { Worker } from "../src/worker.ts";
+import { primesUpTo, Stage } from "./lib/stage.ts";
+import { until } from "./lib/wait.ts";
+
+const [OWNER, OPERATOR] = [1, 2];
+const MIB = 2 ** 20;
+const DUMMY_GPU = {
+  ...{ cdiVersion: "0.5.0", kind: "example.org/gpu" },
+  devices: [{ name: "0", containerEdits: { deviceNodes: [{ path: "/dev/dummygpu", hostPath: "/dev/zero" }] } }],
+};
+
+describe("a worker in a pool, with containers", function () {
+  this.timeout(180_000);
+  let stage: Stage;
+  let worker: Worker;
+  let dataDir: string;
+  let pool: number;
+  let owner: string;
+  let image;
+  let containers;
+
+  async function start(changes = {}): Promise<void> {
+    worker = await createWorker({
+      ...{ operator: stage.wallet(OPERATOR), rpc: stage.node.url, deployment: stage.deployment },
+      ...{ dataDir, lockDir: dataDir, log: createLog("silent") },
+      config: { work: { cores: 2, claim: "after" }, containers: { ...containers, ...changes } },
+    });
+    await worker.start();
+  }
+
+  before(async () => {
+    stage = await Stage.open();
+    await stage.staff(OWNER, OPERATOR);
+    [dataDir, owner] = [stage.folder(), stage.wallet(OWNER).address];
+    ({ pool } = await createPool(stage.requester, { name: "lab" }));
+    image = await publishImage(
+      await readImage(await testImage(stage.folder())),
+      httpStorage({ url: stage.storage.url }),
+    );
+    const cdi = stage.folder();
+    await writeFile(join(cdi, "dummy.json"), JSON.stringify(DUMMY_GPU));
+    containers = {
+      ...{ pools: [pool], requesters: [stage.requester.address], memory_mib: 2048, cdi_dirs: [cdi] },
+      gpus: [{ device: "example.org/gpu=0", model: "Dummy", memory_mib: 1024 }],
+    };
+    await start();
+  });
+  after(async () => {
+    await worker?.stop();
+    await stage?.close();
+  });
+
+  const inPool = () => ({ version: 2, extension: encodeExtension({ pool }), maxReplicas: 1 });
+
+  /** Posts a job of one batch with a task for each shell script. */
+  async function post(scripts: readonly string[], resources = {}, changes = {}): Promise<JobId> {
+    const program = encodeContainerProgram({
+      ...{ kind: "conun/container", version: 1, ...image, command: ["/bin/sh"], environment: {} },
+      ...{ threads: 1, processes: 64, diskBytes: 16 * MIB, gpus: 0, gpuMemoryBytes: 0, ...resources },
+    });
+    const { jobId } = await stage.post({
+      ...{ ...inPool(), program, programId: containerProgramId(program), commitTimeout: 3600 },
+      inputs: scripts.map((script) => ({ stdin: new TextEncoder().encode(script) })),
+      limits: { steps: 600_000_000n, pages: 16_384n, outputBytes: 4096n },
+      ...changes,
+    });
+    return jobId;
+  }
+  const timeline = async (jobId: JobId) => (await getJobState(stage.requester, { jobId })).timeline;
+  const seen = (jobId: JobId, name: string) =>
+    until(name, async () => (await timeline(jobId)).find((one) => one.name === name));
+  async function results(jobId: JobId, count = 1) {
+    const { hint, resultRoot } = await seen(jobId, "ResultRevealed");
+    const expected = { resultRoot, firstTask: 0, count, outputLimit: 4096 };
+    const fetched = await fetchOutputs(hint, expected, httpStorage({ url: stage.storage.url }));
+    return fetched.results.map(({ kind, output }) => ({ kind, text: Buffer.from(output).toString() }));
+  }
+  const refused = (jobId: JobId, reason: string) =>
+    until(reason, () => {
+      const { examples = [] } = worker.status().refusals.find((one) => one.reason === reason) ?? {};
+      return examples.find(({ job }) => job === jobId)?.detail;
+    });
+  const profile = () => getWorkerProfile(stage.requester, { operator: worker.operator });
+
+  it("waits until its owner is added, publishes its profile, and claims before it runs", async () => {
+    const jobId = await post(["ls /dev/dummygpu", "head -c 9999 /dev/zero"], { gpus: 1, threads: 2 });
+    await refused(jobId, "not-in-pool");
+    expect(await profile()).to.equal(undefined);
+    await addPoolMember(stage.requester, { pool, owner });
+    const [fine, tooLong] = await results(jobId, 2);
+    expect([fine, tooLong.kind]).to.deep.equal([{ kind: "halted", text: "/dev/dummygpu\n" }, "trapped"]);
+    const [claim, commit] = [await seen(jobId, "BatchClaimed"), await seen(jobId, "ResultCommitted")];
+    expect(claim.log.transactionHash).to.not.equal(commit.log.transactionHash);
+    const { publicKey, containers: offer } = await until("its profile", profile);
+    expect(publicKey).to.be.a("string");
+    expect(offer).to.deep.include({ threads: 2, memory: 2048 * MIB, gpus: [{ model: "Dummy", memory: 1024 * MIB }] });
+  });
+
+  it("leaves alone what excludes it, or asks for more than it has", async () => {
+    await refused(await post(["true"], {}, { exclude: [owner] }), "excluded");
+    expect(await refused(await post(["true"], { threads: 3 }), "resources-lacking")).to.include("work.cores");
+  });
+
+  it("runs WebAssembly beside a container, and resumes that from its checkpoint after a pause and a stop", async () => {
+    const jobId = await post(["cat /checkpoint/state || { echo saved > /checkpoint/state; sleep 500; }"]);
+    await seen(jobId, "BatchClaimed");
+    const written = () => globSync("containers/checkpoints/**/state", { cwd: dataDir })[0];
+    await until("it has written its checkpoint", written);
+    const { jobId: other } = await stage.post({ ...inPool(), inputs: primesUpTo(100) });
+    expect((await results(other))[0].text).to.include("25");
+    await setPause(dataDir, { until: undefined });
+    await until("it pauses", () => worker.status().run?.hold);
+    await worker.drain(1);
+    endPause(dataDir, Date.now());
+    await start();
+    expect(await results(jobId)).to.deep.equal([{ kind: "halted", text: "saved\n" }]);
+    expect((await timeline(jobId)).filter(({ name }) => name === "BatchClaimed")).to.have.length(1);
+  });
+
+  it("declines containers that cannot run, withdraws its offer, and notices its removal", async () => {
+    await worker.stop();
+    await start({ podman: join(dataDir, "no-podman") });
+    const jobId = await post(["true"]);
+    expect(await refused(jobId, "containers-unavailable")).to.match(/podman/i);
+    expect(worker.status().containers?.state).to.equal("unavailable");
+    await until("its new profile", async () => (await profile())?.containers === undefined || undefined);
+    await removePoolMember(stage.requester, { pool, owner });
+    await refused(jobId, "not-in-pool");
+  });
+
+  it("`doctor --gpu` runs a container on each card", async () => {
+    const flags = Object.fromEntries(Object.entries(containers).map(([key, value]) => [`containers.${key}`, value]));
+    const loaded = loadConfig({ env: { CONUN_CONFIG_DIR: dataDir }, flags: { ...flags, state_dir: dataDir } });
+    const checks = await containersCheck(loaded, true).run();
+    expect(checks.map(({ name, level }) => `${name} ${level}`)).to.deep.equal([
+      "containers ok",
+      "gpu example.org/gpu=0 ok",
+    ]);
+  });
+});
