@@ -141,7 +141,8 @@ class Dispatcher:
             if not calls:
                 return
             parts = [one.parts for one in calls]
-            parcel = Parcel(call, parts, options.files, options.seed, sharing.common(), list(numbered))
+            common = sharing.common()
+            parcel = Parcel(call, parts, options.files, options.seed, common, list(numbered), options.is_native)
             if any(one.has_changed() for one in calls):
                 self._caller.warn(CHANGED)
             options.warn_of(parcel, self._caller)

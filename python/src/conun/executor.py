@@ -7,12 +7,13 @@ import time
 from collections.abc import Callable, Generator, Iterable, Iterator, Sequence
 from concurrent.futures import Future
 from decimal import Decimal
-from typing import Any, ParamSpec, TypeVar
+from typing import Any, ParamSpec, TypeVar, Unpack
 
 from .call import Call
 from .dispatcher import Dispatcher
 from .errors import Caller
 from .options import JobOptions, check_function
+from .placement import Placement
 from .remote.calls import call_chunk
 
 P = ParamSpec("P")
@@ -20,7 +21,7 @@ R = TypeVar("R")
 
 
 class Executor(concurrent.futures.Executor):
-    """Runs calls on other people's machines. The functions, all that they use, and the arguments are public.
+    """Runs calls on other people's machines. Unless `private`, the functions, their data and arguments are public.
 
     Calls that are submitted close together form one job. budget: the most that all jobs may cost together, in CON.
     The other options are those of `conun.map`.
@@ -37,10 +38,12 @@ class Executor(concurrent.futures.Executor):
         options: Sequence[str] = (),
         seed: int | None = None,
         trial: bool | float = True,
+        **placement: Unpack[Placement],
     ) -> None:
         if max_workers is not None:
             raise TypeError("Leave out max_workers: all free workers take part. To limit the cost, give budget=.")
-        self._dispatcher = Dispatcher(JobOptions.of(budget, network, files, progress, options, seed, trial), Caller())
+        job = JobOptions.of(budget, network, files, progress, options, seed, trial, **placement)
+        self._dispatcher = Dispatcher(job, Caller())
 
     @property
     def jobs(self) -> list[str]:

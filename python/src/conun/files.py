@@ -6,11 +6,11 @@ from pathlib import Path
 
 from .errors import CannotTravel
 
-# The limit of `conun job map --files`.
+# The limit of `conun job map --files` for WebAssembly.
 MAX_BYTES = 600 * 2**20
 
 
-def copy_files(source: Path, target: Path) -> None:
+def copy_files(source: Path, target: Path, is_native: bool = False) -> None:
     """source: a resolved path. Nothing is copied unless all of it may be published."""
     found: dict[Path, Path] = {}
     size = 0
@@ -18,7 +18,7 @@ def copy_files(source: Path, target: Path) -> None:
         if not file.is_file():
             raise CannotTravel(f"{file} is neither a file nor a folder: leave it out of files=.")
         size += file.stat().st_size
-        if size > MAX_BYTES:
+        if size > MAX_BYTES and not is_native:
             advice = "give each task its own part as input, or leave out what no task needs"
             raise CannotTravel(f"{source} has more than {MAX_BYTES // 2**20} MiB: {advice}.")
         found[name] = file
@@ -34,7 +34,7 @@ def files_in(folder: Path, name: Path, above: list[Path]) -> Iterator[tuple[Path
             raise CannotTravel(f"{entry} is a broken link: repair or remove it.")
         path = entry.resolve()
         if not path.is_relative_to(above[0]):
-            advice = "Files are public: copy its target into the folder, or remove it."
+            advice = "Files are sent to workers: copy its target into the folder, or remove it."
             raise CannotTravel(f"{entry} is a link out of the folder. {advice}")
         if path in above:
             raise CannotTravel(f"{entry} is a link to a folder above it: remove it.")

@@ -4,13 +4,14 @@ import os
 import re
 from collections.abc import Callable, Iterable, Sequence
 from decimal import Decimal
-from typing import Any, Literal, TypedDict, TypeVar, Unpack, overload
+from typing import Any, Literal, TypeVar, Unpack, overload
 
 from .budget import con_text
 from .command import ask
 from .errors import Caller, TaskFailed
 from .options import JobOptions, check_function
 from .parcel import Parcel
+from .placement import Placement
 from .results import Results
 from .run import Choices, Posted, Run
 
@@ -19,7 +20,7 @@ B = TypeVar("B")
 R = TypeVar("R")
 
 
-class Options(TypedDict, total=False):
+class Options(Placement, total=False):
     budget: float | Decimal | None
     network: str | None
     files: str | os.PathLike[str] | None
@@ -83,8 +84,9 @@ def map(
     options: Sequence[str] = (),
     seed: int | None = None,
     trial: bool | float = True,
+    **placement: Unpack[Placement],
 ) -> Results[Any]:
-    """As Python's `map`, on other people's machines. The function, all that it uses, and the inputs are public.
+    """As Python's `map`, on other people's machines. Unless `private`, the function, its data and inputs are public.
 
     budget: the most that it may cost, in CON. Needed unless the network's CON is play money.
     network: its name; else the one that the command `conun` is configured with.
@@ -97,15 +99,20 @@ def map(
     trial: the function runs on the first two inputs in a fork of this process, side effects included, and a
         `ResultMayDiffer` warns if the sandbox gives other results: before paying, unless tasks take seconds and the
         warning is not an error. False for none, or a time limit in seconds.
+    pool: the name or number of the pool whose members alone may run the tasks.
+    private: encrypts the function, files, inputs and results to the pool.
+    native: runs the tasks in containers, with the packages of the script's PEP 723 header or requirements.txt. Results
+        then rest on trust in the pool and on spot checks, and there is no local trial.
+    base, threads, gpus, gpu_memory, memory, disk, tolerance: as the options of `conun job map`; sizes are in MiB.
     """
     check_function(function, "conun.map(function, inputs)")
-    job = JobOptions.of(budget, network, files, progress, options, seed, trial)
+    job = JobOptions.of(budget, network, files, progress, options, seed, trial, **placement)
     flags = job.map_flags
     if job.budget is not None:
         flags += ["--budget", con_text(job.budget), "--yes"]
     if return_exceptions:
         flags.append("--allow-failures")
-    parcel = Parcel(function, zip(first, *more, strict=False), job.files, job.seed)
+    parcel = Parcel(function, zip(first, *more, strict=False), job.files, job.seed, is_native=job.is_native)
     caller = Caller()
     job.warn_of(parcel, caller)
     choices = Choices(flags, ordered, not return_exceptions, progress, job.trial_seconds)

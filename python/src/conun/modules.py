@@ -75,7 +75,7 @@ def imported_sources(statements: Iterable[str], modules: dict[str, Path]) -> lis
 def read_source(folder: Path, path: Path, allowed: list[Path]) -> Source:
     file = (folder / path).resolve()
     if not any(file.is_relative_to(one) for one in allowed):
-        advice = "Modules are public: to send it, copy it into the folder, or add its real folder to sys.path."
+        advice = "Modules are sent to workers: to send it, copy it into the folder, or add its real folder to sys.path."
         raise CannotTravel(f"{folder / path} leads out of its folder through a link, to {file}. {advice}")
     content = file.read_bytes()
     try:

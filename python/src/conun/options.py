@@ -8,10 +8,12 @@ import secrets
 from collections.abc import Sequence
 from decimal import Decimal
 from pathlib import Path
+from typing import Unpack
 
 from .budget import wei_of
 from .errors import Caller, CannotTravel
 from .parcel import Parcel
+from .placement import Placement, placement_flags
 from .trial import DEFAULT_SECONDS
 
 SEED_BITS = 256
@@ -37,6 +39,7 @@ class JobOptions:
     seed: int
     is_seeded: bool
     trial_seconds: float
+    is_native: bool
 
     @staticmethod
     def of(
@@ -47,12 +50,16 @@ class JobOptions:
         options: Sequence[str] = (),
         seed: int | None = None,
         trial: bool | float = True,
+        **placement: Unpack[Placement],
     ) -> "JobOptions":
         if isinstance(options, str):
             raise TypeError('Give options as a list of words: options=["--memory", "2048"].')
         flags = [str(one) for one in options]
         if any(one.partition("=")[0] == "--seed" for one in flags):
             raise TypeError("Give the seed as an argument of its own: seed=7.")
+        if "--native" in flags:
+            raise TypeError("Give native=True as an argument of its own.")
+        is_native = bool(placement.get("native"))
         chosen = secrets.randbits(SEED_BITS) if seed is None else operator.index(seed)
         if not 0 <= chosen < 2**SEED_BITS:
             raise ValueError(f"seed must be an integer from 0 to 2**{SEED_BITS} - 1.")
@@ -63,10 +70,12 @@ class JobOptions:
             network_flags=[] if network is None else ["--network", network],
             files=None if files is None else Path(files).resolve(strict=True),
             progress=progress,
-            flags=flags,
+            flags=[*placement_flags(placement), *flags],
             seed=chosen,
             is_seeded=seed is not None,
-            trial_seconds=DEFAULT_SECONDS if trial is True else float(trial),
+            # This machine may lack the packages and the hardware of a native job.
+            trial_seconds=0 if is_native else DEFAULT_SECONDS if trial is True else float(trial),
+            is_native=is_native,
         )
 
     @property

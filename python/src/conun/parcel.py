@@ -57,8 +57,9 @@ class Parcel:
         seed: int = 0,
         common: Mapping[int, Any] | None = None,
         numbers: Sequence[int] | None = None,
+        is_native: bool = False,
     ) -> None:
-        self._common = common or {}
+        self._common, self._is_native = common or {}, is_native
         self.function, self.files, self._modules = function, files, own_modules()
         needs = self._needs = Needs({"__main__", *self._modules})
         # Inputs that may be pickled again: each with its objects, and as it was first pickled.
@@ -102,7 +103,7 @@ class Parcel:
         self._write_program(program)
         data.mkdir()
         if self.files:
-            copy_files(self.files, data)
+            copy_files(self.files, data, self._is_native)
         if (data / FUNCTION).exists():
             raise CannotTravel(f"The name {FUNCTION} is reserved: rename that file in {self.files}.")
         (data / FUNCTION).write_bytes(b"" if self._is_inline else self._function)
@@ -177,4 +178,7 @@ class Parcel:
         ]
         remote = ", ".join(f"conun.remote.{name}" for name in ("calls", "code", "making", "restoring"))
         named_by_pickles = f"if False:\n    import cloudpickle.cloudpickle, {remote}"
+        if self._is_native:
+            start = ["from conun.remote.native import main, reserve_stdout", "stdout = reserve_stdout()"]
+            return "\n".join([*start, *imports, named_by_pickles, "main(__file__, stdout)\n"])
         return "\n".join([*imports, named_by_pickles, "from conun.remote.task import main", "main(__file__)\n"])

@@ -38,6 +38,11 @@ class Results(Generic[Result]):
         return self._run.status
 
     @property
+    def guarantee(self) -> str | None:
+        """What stands behind the results, once the job is posted: see docs/guides/verification.md."""
+        return self._run.guarantee
+
+    @property
     def replaced(self) -> dict[int, Any]:
         """By the input's index, the right result where the loop has given one that was found wrong since."""
         return self._run.replaced

@@ -85,6 +85,9 @@ class Run:
             self.total, self._decoder = len(work.inputs), work.decoder
         self.cost: Cost | None = None
         self.status = ""
+        self.guarantee: str | None = None
+        # The standard error of tasks that failed in a container.
+        self._logs: dict[int, str] = {}
         self.replaced: dict[int, Any] = {}
 
     @property
@@ -151,8 +154,8 @@ class Run:
         while self._arrivals.given < self.total and not self._is_stopped:
             is_over = command.is_over
             self._advance(command)
-            # Results that have arrived may descend from the forged segment.
-            if self._error and self._error.code == "SEGMENT_FORGED":
+            # Results that have arrived may descend from the forged segment, or be the disputed ones.
+            if self._error and self._error.code in ("SEGMENT_FORGED", "RESULTS_UNVERIFIED"):
                 raise self._failure()
             # The warning comes before the first result, unless the command has failed.
             is_comparing = self._tried is not None and not (is_over and (self._error or self._awaited != set()))
@@ -163,6 +166,9 @@ class Run:
                 value, printed = answer_of(index, *answer, self._decoder)
                 self._display.make_room()
                 sys.stdout.write(printed)
+                log = self._logs.pop(index, "")
+                if isinstance(value, TaskFailed) and log not in str(value):
+                    value.add_note(f"Its standard error:\n{log}")
                 if self._choices.raises and isinstance(value, TaskFailed):
                     raise value
                 yield index, value
@@ -226,8 +232,11 @@ class Run:
 
     def _hear(self, command: Command) -> None:
         for event in command.events():
+            self.guarantee = event.get("guarantee", self.guarantee)
             match event:
                 case {"event": "result", "index": index, "outcome": outcome, "stdoutBase64": output}:
+                    if "log" in event:
+                        self._logs[index] = as_text(event["log"])
                     self._arrived(index, outcome, base64.b64decode(output))
                 case {"event": "trial", "results": results}:
                     self._tried_here(command, results, event.get("running"))

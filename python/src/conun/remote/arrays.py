@@ -5,8 +5,11 @@ import io
 import math
 from typing import Any
 
+from . import values
+
 # A statement would choose the engine with numpy for every map.
 numpy = importlib.import_module("numpy")
+FLOATS = "float16", "float32", "float64"
 
 
 def array_parts(value: Any) -> tuple[Any, ...] | None:
@@ -22,6 +25,9 @@ def array_parts(value: Any) -> tuple[Any, ...] | None:
         return None
     if value.dtype == object:
         return "numpy", "objects", value.shape, value.ravel().tolist()
+    if values.spells_floats and value.dtype.name in FLOATS:
+        shape = None if isinstance(value, numpy.generic) else value.shape
+        return "numpy", "floats", value.dtype.name, shape, value.ravel().tolist()
     file = io.BytesIO()
     numpy.save(file, value, allow_pickle=False)
     return "numpy", "scalar" if isinstance(value, numpy.generic) else "array", file.getvalue()
@@ -55,6 +61,11 @@ def array_of(*parts: Any) -> Any:
             return array.view(getattr(numpy, kind))
         case "scalar", data:
             return array_of("array", data)[()]
-        case "objects", tuple(shape), list(values) if all(type(size) is int for size in shape):
-            return numpy.fromiter(values, object, len(values)).reshape(shape)
+        case "floats", str(name), None, [float(number)] if name in FLOATS:
+            return numpy.dtype(name).type(number)
+        case "floats", str(name), tuple(shape), list(items) if name in FLOATS:
+            if all(type(size) is int for size in shape) and all(type(one) is float for one in items):
+                return numpy.array(items, name).reshape(shape)
+        case "objects", tuple(shape), list(items) if all(type(size) is int for size in shape):
+            return numpy.fromiter(items, object, len(items)).reshape(shape)
     raise ValueError("it is no array")

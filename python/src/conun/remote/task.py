@@ -57,7 +57,7 @@ def described(error: BaseException) -> Any:
     return None if vars(error) else encoded((*name, (str(error)[:MAX_EXCEPTION_CHARACTERS],), {}), set())
 
 
-def main(script: str) -> None:
+def main(script: str, on_seeded: Any = None) -> None:
     folder = os.path.dirname(script)
     stdout, value, words = sys.stdout, None, None
     printed = sys.stdout = io.StringIO()
@@ -76,6 +76,8 @@ def main(script: str) -> None:
 
         arguments = Arguments(sys.stdin.buffer).load()
         seed_generators(seed, generators)
+        if on_seeded:
+            on_seeded()
         try:
             result = function(*arguments)
         except Exception as error:

@@ -3,6 +3,9 @@
 import binascii
 from typing import Any
 
+# Whether arrays of floats are written number by number, which lets spot checks compare them within a tolerance.
+spells_floats = False
+
 
 def encoded(value: Any, own: set[str]) -> Any:
     kind = type(value)

@@ -1,0 +1,50 @@
+"""Options and tasks of jobs in containers."""
+
+import json
+import os
+import sys
+from unittest import mock
+
+import numpy
+from stand_in import WithStandIn
+
+import conun
+from conun.options import JobOptions
+from conun.receiving import answer_of
+
+
+def thirds():
+    def noisy(count):
+        os.write(1, b"a compiled library prints this\n")
+        return numpy.arange(count, dtype="float32").reshape(1, -1) / 3, numpy.float64(0.5)
+
+    return noisy
+
+
+class Native(WithStandIn):
+    def test_options_become_those_of_the_command(self):
+        job = JobOptions.of(pool="lab", native=True, private=False, gpus=1, gpu_memory=8000, tolerance=0, disk=None)
+        python = f"--python=3.{sys.version_info.minor}"
+        self.assertEqual(
+            job.flags, ["--pool=lab", "--native", "--gpus=1", "--gpu-memory=8000", "--tolerance=0", python]
+        )
+        self.assertEqual(job.trial_seconds, 0)
+
+    def test_options_that_make_no_sense_are_refused_at_once(self):
+        cases = [({"native": True}, "needs a pool"), ({"gpus": 1}, "add native=True"), ({"gpu": 1}, "no option gpu=")]
+        for options, message in cases:
+            with self.assertRaisesRegex(TypeError, message):
+                conun.map(abs, [1], **options)
+            with self.assertRaisesRegex(TypeError, message):
+                conun.Executor(**options)
+
+    def test_arrays_come_back_exactly_although_libraries_print(self):
+        [(array, scalar)] = conun.map(thirds(), [3], native=True, pool=1, progress=False)
+        expected = numpy.arange(3, dtype="float32").reshape(1, -1) / 3
+        numpy.testing.assert_array_equal(array, expected, strict=True)
+        self.assertEqual((type(scalar), scalar), (numpy.float64, 0.5))
+
+    def test_floats_are_written_as_numbers_for_the_tolerance(self):
+        spy = self.enterContext(mock.patch("conun.run.answer_of", side_effect=answer_of))
+        list(conun.map(thirds(), [2], native=True, pool=1, progress=False))
+        self.assertIn(["list", 0.0, float(numpy.float32(1 / 3))], json.loads(spy.call_args.args[2])[0][1])
