@@ -22,7 +22,7 @@ export interface Checks {
  * Checks a job's results while its page is open: unasked for whoever posted it or has found a lie in it, else when the reader
  * wants that. What was found is there again at the next visit.
  */
-export function useChecks(job: JobView): Checks {
+export function useChecks(job: JobView, canRecompute: boolean): Checks {
   const known = useSignal<Omit<Checks, "start" | "stop" | "follow">>({
     findings: NO_FINDINGS,
     isRunning: false,
@@ -33,6 +33,7 @@ export function useChecks(job: JobView): Checks {
   const isOwn = account.value?.address.toLowerCase() === job.requester.toLowerCase();
   const suspected = suspicions.value.get(job.id);
   useEffect(() => {
+    if (!canRecompute) return;
     const over = new AbortController();
     const { signal } = over;
     const show = (more: Partial<Checks>): void => {
@@ -58,7 +59,7 @@ export function useChecks(job: JobView): Checks {
     };
     run().catch((trouble: unknown) => show({ isRunning: false, trouble }));
     return () => over.abort();
-  }, [job.id, isOwn, suspected, wish.value]);
+  }, [job.id, canRecompute, isOwn, suspected, wish.value]);
   const want = (isWanted: boolean) => (): void => {
     wish.value = { isWanted };
   };

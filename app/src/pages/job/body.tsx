@@ -6,10 +6,12 @@ import { shortHex } from "../../core/format.ts";
 import { countTasks, isFinished, isOver, situationOf, statesOf } from "../../core/job.ts";
 import { suspectsOf } from "../../core/suspects.ts";
 import { useChecks } from "../../data/job-findings.ts";
+import { useGuarantee } from "../../data/job-guarantee.ts";
 import { useJobName } from "../../data/job-name.ts";
 import { matches } from "../../data/job-suspicions.ts";
 import { go, place } from "../../frame/place.ts";
 import { Account } from "../../parts/account.tsx";
+import { GuaranteeLabel } from "../../parts/guarantee.tsx";
 import { now } from "../../parts/now.ts";
 import { Page } from "../../parts/page.tsx";
 import { When } from "../../parts/time.tsx";
@@ -25,6 +27,7 @@ import { Results } from "./results.tsx";
 import { SuspectsPart } from "./suspects.tsx";
 import { TaskDialog } from "./task.tsx";
 import { TimelinePart } from "./timeline.tsx";
+import { TrustPart } from "./trust.tsx";
 
 /** Letters of a name that stand above the page. */
 const LONGEST_TITLE = 80;
@@ -53,7 +56,10 @@ export function JobBody({ job, reload }: JobProps): JSX.Element {
   const over = isOver(job, now.value);
   const states = useSame(useMemo(() => statesOf(job, now.value), [job, over]));
   const situation = situationOf(countTasks(job, states));
-  const checks = useChecks(job);
+  const guarantee = useGuarantee(job, job.postedBlock);
+  const canRecompute = guarantee !== undefined && guarantee.kind !== "pool";
+  const canRead = guarantee?.isPrivate === false;
+  const checks = useChecks(job, canRecompute);
   const { findings } = checks;
   const fates = fatesOf(job, findings.lies);
   const standing = [...fates.open, ...fates.paid];
@@ -78,23 +84,27 @@ export function JobBody({ job, reload }: JobProps): JSX.Element {
       title={title}
       lead={
         <span class="job-by">
-          {t.postedBy} <Account address={job.requester} /> <When time={job.postedAt} />
+          {t.postedBy} <Account address={job.requester} /> <When time={job.postedAt} />{" "}
+          <GuaranteeLabel guarantee={guarantee} pool={job.pool} />
         </span>
       }
       actions={<OwnerActions job={job} states={states} reload={reload} />}
     >
       <Progress job={job} states={states} situation={situation} lies={standing} suspects={suspects} open={open} />
       <SuspectsPart suspects={suspects} checks={checks} />
-      <ChecksPart job={job} checks={checks} fates={fates} />
+      {canRecompute ? <ChecksPart job={job} checks={checks} fates={fates} /> : null}
+      {guarantee?.kind === "pool" ? <TrustPart id={job.id} isPrivate={guarantee.isPrivate} /> : null}
       <RepostPart job={job} checks={checks} />
       <Money job={job} situation={situation} />
-      <Results job={job} findings={findings} suspects={suspects} states={states} situation={situation} open={open} />
+      {canRead ? (
+        <Results job={job} findings={findings} suspects={suspects} states={states} situation={situation} open={open} />
+      ) : null}
       <TimelinePart job={job} open={open} />
       <div class="job-sides">
         <Helpers job={job} isOver={isFinished(situation)} />
         <Disputes job={job} />
       </div>
-      <Details job={job} />
+      <Details job={job} isTrusted={guarantee?.kind === "pool"} />
       {task === undefined ? null : (
         <TaskDialog
           job={job}
@@ -103,6 +113,8 @@ export function JobBody({ job, reload }: JobProps): JSX.Element {
           suspects={suspects}
           states={states}
           task={task}
+          canRead={canRead}
+          canRecompute={canRecompute}
           open={open}
           close={close}
         />

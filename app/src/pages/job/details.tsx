@@ -4,6 +4,7 @@ import { jobHandle } from "../../data/job-handle.ts";
 import { useQuery } from "../../data/query.ts";
 import { Copy } from "../../parts/copy.tsx";
 import { When } from "../../parts/time.tsx";
+import { guaranteeWords } from "../../text/guarantee.ts";
 import { jobWords as t } from "../../text/job.ts";
 
 function judgeOf({ isProvable, replicas }: JobView): string {
@@ -12,7 +13,7 @@ function judgeOf({ isProvable, replicas }: JobView): string {
 }
 
 /** What only few want to know. */
-export function Details({ job }: { readonly job: JobView }): JSX.Element {
+export function Details({ job, isTrusted }: { readonly job: JobView; readonly isTrusted: boolean }): JSX.Element {
   const handle = useQuery(`spec ${job.id}`, async () => (await jobHandle(job.id, job.postedBlock)).spec.programId);
   const program = handle.known.value.data;
   return (
@@ -20,7 +21,7 @@ export function Details({ job }: { readonly job: JobView }): JSX.Element {
       <summary>{t.details}</summary>
       <dl>
         <dt>{t.judge}</dt>
-        <dd>{judgeOf(job)}</dd>
+        <dd>{isTrusted ? guaranteeWords.trusted : judgeOf(job)}</dd>
         <dt>{t.until}</dt>
         <dd>
           <When time={job.deadline} />

@@ -1,7 +1,17 @@
 import type { Output } from "../../core/outputs.ts";
 import { jobWords as t } from "../../text/job.ts";
 
-const TRAPS = ["unreachable", "outOfSteps", "stackOverflow", "outputLimit", "memoryLimit", "fault"] as const;
+const TRAPS = [
+  "unreachable",
+  "outOfSteps",
+  "stackOverflow",
+  "outputLimit",
+  "memoryLimit",
+  "timeLimit",
+  "processLimit",
+  "diskLimit",
+  "fault",
+] as const;
 
 /** How a task ended, where it did not end well. */
 export function endingOf({ ending, code, trap }: Output): string | undefined {

@@ -28,16 +28,20 @@ export interface TaskProps {
   readonly lies: readonly Lie[];
   readonly suspects: Suspects;
   readonly task: number;
+  /** Whether this browser can read the outputs, and run the program. */
+  readonly canRead: boolean;
+  readonly canRecompute: boolean;
   readonly open: (task: number) => void;
   readonly close: () => void;
 }
 
 /** One task above the page: what it gave, as large as there is room, and how that came about. */
-export function TaskDialog({ job, states, findings, lies, suspects, task, open, close }: TaskProps): JSX.Element {
+export function TaskDialog(props: TaskProps): JSX.Element {
+  const { job, states, findings, lies, suspects, task, canRead, canRecompute, open, close } = props;
   const dialog = useRef<HTMLDialogElement>(null);
   const batch = Math.floor(task / job.batchSize);
   const state = states[batch] ?? "waiting";
-  const known = useOutputs(job, isReady(state) ? [[batch, state]] : []).value.get(batch);
+  const known = useOutputs(job, canRead && isReady(state) ? [[batch, state]] : []).value.get(batch);
   const output = known && "outputs" in known ? known.outputs.find((one) => one.task === task) : undefined;
   const isSuspect = suspects.tasks.has(task);
   const cell = isSuspect ? "suspect" : (withLiesShown(states, lies)[batch] ?? state);
@@ -77,12 +81,13 @@ export function TaskDialog({ job, states, findings, lies, suspects, task, open, 
       </header>
       <div class="result-body">
         <div>
-          {isReady(state) ? (
+          {!canRead ? null : isReady(state) ? (
             <Given
               job={job}
               findings={findings}
               output={output && rightOf(output, findings)}
               isSuspect={isSuspect}
+              canRecompute={canRecompute}
               delay={delayOf(known)}
             />
           ) : (
@@ -91,7 +96,7 @@ export function TaskDialog({ job, states, findings, lies, suspects, task, open, 
         </div>
         <div>
           <Story job={job} task={task} state={state} output={output} />
-          {isReady(state) ? <CheckResult key={task} jobId={job.id} task={task} /> : null}
+          {canRecompute && isReady(state) ? <CheckResult key={task} jobId={job.id} task={task} /> : null}
         </div>
       </div>
     </dialog>
@@ -110,9 +115,10 @@ interface GivenProps {
   readonly findings: Findings;
   readonly delay: Delay | undefined;
   readonly isSuspect: boolean;
+  readonly canRecompute: boolean;
 }
 
-function Given({ job, output, findings, delay, isSuspect }: GivenProps): JSX.Element {
+function Given({ job, output, findings, delay, isSuspect, canRecompute }: GivenProps): JSX.Element {
   if (output === undefined) return delay ? <p class="note">{t[delay]}</p> : <Loading lines={8} />;
   const suffix = isSuspect ? SUSPECT_SUFFIX : "";
   const isReposted = findings.reposted.has(output.task);
@@ -132,7 +138,7 @@ function Given({ job, output, findings, delay, isSuspect }: GivenProps): JSX.Ele
         <button type="button" class="plain" onClick={() => void saveOutput(job, output, suffix)}>
           {t.download}
         </button>{" "}
-        {isReplaced || isSuspect ? null : (
+        {isReplaced || isSuspect || !canRecompute ? null : (
           <small>{findingWords[findings.confirmed.has(output.task) ? "confirmed" : "unconfirmed"]}</small>
         )}
       </p>

@@ -1,5 +1,6 @@
 import { isHeld } from "../../protocol/attempts.ts";
 import { decodeExtension } from "../../protocol/extension.ts";
+import { isProvable } from "../../protocol/slots.ts";
 import type { LoggedJob } from "../chain/ledger.ts";
 import type { Question } from "../chronicle.ts";
 import { batchId, newest } from "../ids.ts";
@@ -12,6 +13,7 @@ export interface JobRow {
   readonly name: string | undefined;
   /** The pool whose members alone may claim it; absent if anybody may. */
   readonly pool?: number;
+  readonly isProvable: boolean;
   readonly batches: number;
   /** Batches that ended with a result, and without. */
   readonly settled: number;
@@ -71,6 +73,7 @@ type Counted = "batchCount" | "settledBatches" | "refundedBatches" | "spent" | "
 interface Row extends Described, Record<Counted | "id" | "postingDeadline" | "postedAt" | "block", string> {
   readonly requester: { readonly id: string };
   readonly pool?: number;
+  readonly resolver: string | null;
   readonly closedAt: string | null;
   readonly batches: readonly { readonly status: string }[];
 }
@@ -78,7 +81,7 @@ interface Row extends Described, Record<Counted | "id" | "postingDeadline" | "po
 const LOOKED_AT = 100;
 const fields = (pool: string): string => `
   id ${pool} requester { id } manifestDigest manifest { digest name } batchCount settledBatches refundedBatches
-  spent funded refunded closedAt postingDeadline postedAt block
+  resolver spent funded refunded closedAt postingDeadline postedAt block
   batches(where: { held_gt: 0 }, first: ${LOOKED_AT}) { status }`;
 const jobsQuery = (pool: string): string =>
   `jobs(where: $where, first: $first, orderBy: block, orderDirection: desc) { ${fields(pool)} }`;
@@ -93,6 +96,7 @@ const rowOf = (job: Row): JobRow => ({
   requester: job.requester.id,
   name: ownName(job),
   ...(job.pool ? { pool: job.pool } : {}),
+  isProvable: job.resolver !== null,
   batches: Number(job.batchCount),
   settled: Number(job.settledBatches),
   refunded: Number(job.refundedBatches),
@@ -121,6 +125,7 @@ function loggedRow(job: LoggedJob): JobRow {
     requester: job.spec.requester.toLowerCase(),
     name: undefined,
     ...(pool !== 0 && { pool }),
+    isProvable: isProvable(job.spec),
     batches: Number(job.batchCount),
     settled: Number(job.settledBatches),
     refunded: Number(job.refundedBatches),
