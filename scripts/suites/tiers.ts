@@ -47,6 +47,7 @@ export const END_TO_END: readonly string[] = ["test/lib/browsers.ts", "network-n
 /** Files that repeat at volume, or for every case, what another tier checks once. */
 export const SOAK: readonly string[] = [
   "cli/test/million.heavy.test.ts",
+  "examples/test/containers.heavy.test.ts",
   "pay-node/test/crowd.heavy.test.ts",
   "sdk/test/reader.heavy.test.ts",
   "subgraph/test/history.heavy.test.ts",
