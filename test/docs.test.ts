@@ -100,6 +100,7 @@ function problemsOf(
   let command = root;
   const options = new Set(["--help", "--version", ...longOptions(root)]);
   for (const word of rest) {
+    if (word === "--") break; // a container's command
     if (word.startsWith("--")) {
       const option = word.replace(/=.*/, "").replace(/[^a-z0-9-]+$/, "");
       if (!options.has(option)) return [`${place}: ${command.name()} has no option ${option}`];

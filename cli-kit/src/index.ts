@@ -45,4 +45,4 @@ export {
 } from "./run.ts";
 export { asTypedHere, SYSTEM_VARIABLE } from "./system-service.ts";
 export { type Columns, table } from "./table.ts";
-export { problemsOf, readToml } from "./toml.ts";
+export { parseToml, problemsOf, readToml } from "./toml.ts";

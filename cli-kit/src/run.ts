@@ -116,8 +116,8 @@ export function usageText({ code, message }: CommanderError): string {
 }
 
 function flagIn(argv: readonly string[], name: string): string | undefined {
-  const at = argv.findIndex((word) => word === name || word.startsWith(`${name}=`));
-  if (at < 0) return undefined;
+  const at = argv.findIndex((word) => word === name || word.startsWith(`${name}=`) || word === "--");
+  if (at < 0 || argv[at] === "--") return undefined;
   return argv[at] === name ? argv[at + 1] : argv[at]?.slice(name.length + 1);
 }
 

@@ -41,3 +41,5 @@ export function problemsOf(
     return issue.keys.map((key) => `unknown key ${nameOf([...issue.path, key])}`).join("; ");
   });
 }
+
+export { parse as parseToml };

@@ -7,6 +7,8 @@ export const EXAMPLES = [
   "job run mean.py --input numbers.txt",
   "job map mean.py inputs --out results",
   "job map fit.py --csv samples.csv --join fitted.csv --budget 5",
+  "job map classify.py photos --pool lab --native --private --join labels.csv",
+  "job map --image ffmpeg.oci --pool lab clips -- ffmpeg -i - -f mp3 -",
   "job estimate mean.py inputs",
   "job list --limit 10",
   "job describe 0x1a2b3c4d",

@@ -3,6 +3,7 @@ import type { TaskRuntime } from "@conun/sdk";
 import { Argument, type Command, Option } from "commander";
 import { addDisputeCommands } from "./commands/dispute/commands.ts";
 import { addEconomyCommands } from "./commands/economy/commands.ts";
+import { acceptImageCommand, addCompareOptions, addContainerOptions } from "./commands/job/containers/options.ts";
 import {
   addJobOptions,
   addresses,
@@ -28,6 +29,7 @@ const jobs = () => import("./commands/job/map.ts");
 const wallets = () => import("./commands/wallet.ts");
 const prepaying = () => import("./commands/prepaid.ts");
 
+const POSTED_PROGRAM = `${PROGRAM}; also an http(s) URL; required unless --image is given`;
 const FOLDER =
   "input folder (one task per file, including subfolders; results mirror its layout), or a .csv, .jsonl or .json file";
 
@@ -74,9 +76,9 @@ export function createProgram(
     .action(act(async () => (await import("./commands/pay/demo/demo.ts")).demoPayCommand));
 
   const job = program.command("job").description("post, follow and cancel jobs");
-  addWaitingOptions(addSeedOption(addJobOptions(addSourceOptions(job.command("run")))))
+  const run = addFollowing(addSeedOption(addPosting(job.command("run"))))
     .description("run a program once and print its output")
-    .argument("<program>", `${PROGRAM}; also an http(s) URL`)
+    .argument("[program]", POSTED_PROGRAM)
     .option(
       "--input <file>",
       "file to use as the program's standard input (default: this command's, if it is a pipe or a file)",
@@ -84,9 +86,9 @@ export function createProgram(
     .option("--arg <text>", "argument for the program (repeatable)", collect)
     .option("--out <folder>", "folder for the files that the program writes to /out")
     .action(act(async () => (await jobs()).runCommand));
-  addWaitingOptions(addInputs(addSeedOption(addJobOptions(addSourceOptions(job.command("map"))))))
+  const map = addFollowing(addInputs(addSeedOption(addPosting(job.command("map")))))
     .description("run a program on many inputs")
-    .argument("<program>", `${PROGRAM}; also an http(s) URL`)
+    .argument("[program]", POSTED_PROGRAM)
     .argument("[folder]", FOLDER)
     .option("--out <folder>", "folder for the results")
     .option("--join <file>", "also write a CSV file with each input next to its result")
@@ -110,9 +112,9 @@ export function createProgram(
       }),
     )
     .action(act(async () => (await jobs()).mapCommand));
-  addInputs(addSeedOption(addJobOptions(addSourceOptions(job.command("estimate")))))
+  const estimate = addInputs(addSeedOption(addPosting(job.command("estimate"))))
     .description("estimate the cost of `job map`")
-    .argument("<program>", `${PROGRAM}; also an http(s) URL`)
+    .argument("[program]", POSTED_PROGRAM)
     .argument("[folder]", FOLDER)
     .action(act(async () => (await jobs()).estimateCommand));
   job
@@ -127,7 +129,7 @@ export function createProgram(
     .description("show the status of a job")
     .argument("<job>", JOB)
     .action(act(async () => (await import("./commands/job/track/describe.ts")).describeCommand));
-  addWaitingOptions(job.command("get"))
+  addFollowing(job.command("get"))
     .description("wait for a job's results, then download and check them")
     .argument("<job>", JOB)
     .option("--out <folder>", "folder for the results")
@@ -143,13 +145,15 @@ export function createProgram(
       ),
     )
     .action(act(async () => (await import("./commands/job/get.ts")).getCommand));
-  addWaitingOptions(addJobOptions(addSourceOptions(job.command("retry"))))
+  const retry = addFollowing(addPosting(job.command("retry")))
     .description("repost a job's tasks that have no result, and merge the new results with the others")
     .argument("<job>", JOB)
     .argument("[program]", "a fixed program to run instead of the job's original")
     .option("--failed", "also retry tasks that ended with a trap or a non-zero exit code")
     .option("--out <folder>", "folder for the results (default: the folder used last time)")
     .action(act(async () => (await import("./commands/job/retry.ts")).retryCommand));
+  for (const command of [run, map, estimate]) acceptImageCommand(command, "required");
+  acceptImageCommand(retry, "optional");
   job
     .command("explain")
     .description("show a task's history, with transactions and cost")
@@ -194,6 +198,7 @@ export function createProgram(
       "largest task memory that the honest workers accept, in MiB (default: 512)",
       whole(1, 4096),
     )
+    .option("--containers", "put the workers into account 0's pool `lab`, and let them run its containers with Podman")
     .option("--port <n>", "port of the chain", whole(0, 65535), 8545)
     .option("--storage-port <n>", "HTTP port of the storage service", whole(0, 65535), 8550)
     .option("--app-port <n>", "port of the web app (default: 8555, or a free port if that is taken)", whole(0, 65535))
@@ -312,6 +317,9 @@ export function createProgram(
   }
   return program;
 }
+
+const addPosting = (command: Command): Command => addContainerOptions(addJobOptions(addSourceOptions(command)));
+const addFollowing = (command: Command): Command => addCompareOptions(addWaitingOptions(command));
 
 function hintingAtArg(error: string, write: (text: string) => void): void {
   const [, option] = /unknown option '(.*)'/.exec(error) ?? [];

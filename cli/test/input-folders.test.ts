@@ -44,7 +44,7 @@ describe("what a job's inputs include and skip", () => {
           contents: ["10", "100", "1000", "10"],
           notes: [
             "warning: skipped broken links: in/d.txt, in/f.txt",
-            "warning: files outside in are published through links: in/b.txt -> store/b.txt",
+            "warning: files outside in are uploaded through links: in/b.txt -> store/b.txt",
           ].join("\n"),
         });
       });

@@ -1,6 +1,7 @@
-import { untilAborted } from "@conun/cli-kit";
-import { type Address, describeError } from "@conun/sdk";
-import { developmentAddress } from "@conun/sdk/node";
+import { untilAborted, withClient } from "@conun/cli-kit";
+import { type Address, createPool, describeError } from "@conun/sdk";
+import { developmentAddress, findPodman } from "@conun/sdk/node";
+import { cliError } from "../errors.ts";
 import type { Context } from "../globals.ts";
 import { primesPath } from "../installed.ts";
 import { COINS, GIFT } from "../local/gift.ts";
@@ -17,6 +18,8 @@ export interface DevOptions {
   readonly forgers: number;
   /** MiB. */
   readonly memory?: number;
+  /** Whether the workers form a pool and run its containers. */
+  readonly containers?: boolean;
   readonly port: number;
   readonly storagePort: number;
   /** Addresses that get CON, and coins for gas. */
@@ -32,6 +35,7 @@ export interface DevOptions {
 /** Accounts that get CON to try things with, besides account 0, which holds the rest of it. */
 const GIFTED = 4;
 const FIRST_OWNER = 4;
+const POOL = "lab";
 
 /** How to find a forger out. The budget is for all tasks at once: none waits until others are paid. */
 const practice = (): string[] => [
@@ -71,6 +75,10 @@ export const devCommand =
         { port: gatewayPort ?? 0, purpose: "gateway", option: "--gateway-port", code: "USAGE" },
         { port: graphPort, purpose: "subgraph", option: "--graph-port", code: "USAGE" },
       ]);
+      if (options.containers && findPodman() === undefined) {
+        const hint = "Install Podman: docs/operate/containers.md.";
+        throw cliError("USAGE", "--containers needs Podman, which is not on the search path.", { hint });
+      }
       context.out.note("starting a local network: a chain, its contracts, storage");
       // Loading these takes seconds, and nobody should wait for them without a word.
       const [{ startLocalMarket }, { hireCrew }, { startForgers }, { startApp }, { setUpLocalPay }] = await Promise.all(
@@ -98,14 +106,26 @@ export const devCommand =
         owner: market.account(FIRST_OWNER + index),
       }));
       const liars = Array.from({ length: forgers }, (_, index) => market.account(FIRST_OWNER + workers + index));
+      const members = [...applicants.map(({ owner }) => owner), ...liars].map(({ address }) => address as Address);
+      const manager = { rpc: chain.rpc, deployment, signer: market.account(0), signal };
+      const { pool } = options.containers
+        ? await market.setUp(() => withClient(manager, (client) => createPool(client, { name: POOL, members, signal })))
+        : { pool: undefined };
+      const containers = pool === undefined ? undefined : { pools: [pool], requesters: [...accounts, ...fund] };
       const onError = (error: unknown) =>
         context.out.note(`a dishonest worker failed during a dispute: ${describeError(error).message}`);
       const hireAll = (signal: AbortSignal) =>
         startTogether(stage, signal, [
           // Honest workers leave forgers some of each job: these are there to be found.
           (signal) =>
-            hireCrew(market, applicants, { logLevel: "warn", shares: forgers > 0, memoryMiB: memory, signal }),
-          async (signal) => (forgers === 0 ? undefined : startForgers(market, liars, { signal, onError })),
+            hireCrew(market, applicants, {
+              logLevel: "warn",
+              shares: forgers > 0,
+              memoryMiB: memory,
+              containers,
+              signal,
+            }),
+          async (signal) => (forgers === 0 ? undefined : startForgers(market, liars, { signal, onError, containers })),
         ]);
       if (workers + forgers > 0) context.out.note(`contracts deployed; starting ${count(workers + forgers, "worker")}`);
       if (serve !== undefined) context.out.note("starting the subgraph");
@@ -138,6 +158,7 @@ export const devCommand =
         ...pay,
         dollar,
         workers,
+        pool,
         owners: applicants.map(({ owner }) => owner.address),
         forgers: liars.map(({ address }) => address),
         deployment,
@@ -159,6 +180,7 @@ export const devCommand =
             ["market", jobs],
             ["workers", String(workers)],
             ...applicants.map(({ owner }) => ["", `owner ${owner.address}`] as const),
+            ["pool", pool === undefined ? undefined : `${pool}, named ${POOL}; its workers run containers`],
             ...liars.map(({ address }) => ["dishonest worker", `owner ${address}`] as const),
             ...accounts.map((address, index) => [`account ${index}`, address] as const),
             ...fund.map(

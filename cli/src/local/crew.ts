@@ -61,6 +61,8 @@ export interface CrewOptions {
   readonly shares?: boolean;
   /** Memory that a task may ask for; a worker's default if left out. */
   readonly memoryMiB?: number | undefined;
+  /** The pools and requesters whose containers they run; none if left out. */
+  readonly containers?: { readonly pools: number[]; readonly requesters: Address[] } | undefined;
   /** Where the journals are kept for the next start; if left out, a temporary folder that goes with the crew. */
   readonly path?: string | undefined;
   readonly signal: AbortSignal;
@@ -72,7 +74,7 @@ export async function hireCrew(
   applicants: readonly Applicant[],
   options: CrewOptions,
 ): Promise<Crew> {
-  const { signal, shares = false, memoryMiB } = options;
+  const { signal, shares = false, memoryMiB, containers } = options;
   const work = {
     cores: 1,
     ...(shares ? { lookahead_seconds: ONE_BATCH } : {}),
@@ -129,7 +131,13 @@ export async function hireCrew(
               // They run on the requester's machine, which has pinned the engines already.
               cacheDir: conunPaths().pinnedCode,
               lockDir: join(folder.path, "locks"),
-              config: { work, pay: { direct: true }, phones: { enabled: phones }, ...watch },
+              config: {
+                work,
+                pay: { direct: true },
+                phones: { enabled: phones },
+                ...watch,
+                ...(containers && { containers }),
+              },
               works: watches === undefined,
               log: log.child({ worker: index }),
             },

@@ -12,7 +12,7 @@ const STAKE = con("1000");
 /** Coins of its owner, for bonds and gas of games. */
 const COINS = parseEther("100");
 
-export interface ForgerOptions extends Pick<CrewOptions, "signal" | "path"> {
+export interface ForgerOptions extends Pick<CrewOptions, "signal" | "path" | "containers"> {
   /** Hears why a move in a game failed. */
   readonly onError: (error: unknown) => void;
   /** The owners' operator keys, in their order; new ones if left out. */
@@ -23,7 +23,7 @@ export interface ForgerOptions extends Pick<CrewOptions, "signal" | "path"> {
 export async function startForgers(
   market: Workplace,
   owners: readonly HDNodeWallet[],
-  { signal, onError, path, operators = [] }: ForgerOptions,
+  { signal, onError, path, containers, operators = [] }: ForgerOptions,
 ): Promise<Running> {
   await using stage = new AsyncDisposableStack();
   const { chain, deployment, storage } = market;
@@ -33,10 +33,11 @@ export async function startForgers(
     owner,
     operator: operators[at],
     modules: forger.modules,
-    proofs: STAKE,
+    // Container jobs have no resolver, so they need the other stake.
+    ...(containers === undefined && { proofs: STAKE }),
   }));
   // What an honest worker would have to say of its lost games is nobody's concern.
-  const crew = await hireCrew(market, applicants, { logLevel: "silent", path, signal });
+  const crew = await hireCrew(market, applicants, { logLevel: "silent", path, containers, signal });
   stage.defer(() => crew.stop());
   for (const { owner, forger } of forgers) {
     const client = await createClient({ rpc: chain.rpc, deployment, signer: owner, signal });

@@ -20,6 +20,9 @@ export function quoted(log: Uint8Array): string {
   return words === "" ? "" : `it wrote to standard error:\n${words.replace(/^/gm, "  ")}`;
 }
 
+/** As {@link quoted}, but keeps the end of a long log, where a program says why it failed. */
+export const quotedEnd = (log: Uint8Array): string => quoted(log.subarray(-SHOWN));
+
 /** The output as text if it is that, else as bytes; cut if it is long. */
 export function preview(output: Uint8Array): string {
   const cut = (text: string): string => (text.length > SHOWN ? `${text.slice(0, SHOWN)} ...` : text);

@@ -18,7 +18,8 @@ export interface EndedProcess {
 export interface DevNetwork {
   readonly rpc: string;
   readonly storage: string;
-  /** Their owners. */
+  /** The owners of the honest workers, and of the others. */
+  readonly owners: readonly string[];
   readonly forgers: readonly string[];
   path(...parts: string[]): string;
   /** Starts a script of `cli/` in the network's folder. */
@@ -37,7 +38,7 @@ export async function startDev(workers: number, liars = 0, more: readonly string
   const crew = ["--workers", String(workers), "--forgers", String(liars)];
   const dev = start("src/main.ts", ["dev", ...ports, ...crew, ...more, "--output", "json"]);
   const [line] = (await once(createInterface({ input: dev.stdout as NodeJS.ReadableStream }), "line")) as [string];
-  const { rpc, storage, forgers } = JSON.parse(line) as Pick<DevNetwork, "rpc" | "storage" | "forgers">;
+  const { rpc, storage, owners, forgers } = JSON.parse(line) as DevNetwork;
   const stop = async () => {
     if (dev.exitCode === null) {
       dev.kill("SIGINT");
@@ -45,7 +46,7 @@ export async function startDev(workers: number, liars = 0, more: readonly string
     }
     await rm(folder, { recursive: true, force: true });
   };
-  return { rpc, storage, forgers, path, start, stop };
+  return { rpc, storage, owners, forgers, path, start, stop };
 }
 
 /** Waits for a process and keeps what it prints. */

@@ -33,6 +33,7 @@ export { paymentTurn } from "./payment-turn.ts";
 export { type ProxyOptions, proxyAgentFor, useProxy } from "./proxy.ts";
 export { isBuilt } from "./recipes/kept.ts";
 export { type Recipe, recipes } from "./recipes/recipe.ts";
+export { findDeclaration } from "./requirements/declared.ts";
 export { type EngineOptions, engineOf } from "./scripts/engines.ts";
 export { nodePreparer } from "./scripts/preparer.ts";
 export { type BuildOptions, buildProgram } from "./scripts/program.ts";

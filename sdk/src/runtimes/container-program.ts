@@ -12,8 +12,11 @@ export const MAX_LAYERS = 127;
 const PREFIX = new TextEncoder().encode('{"kind":"conun/container"');
 
 /** The least and the most that a task can ask for. */
-export const RESOURCE_RANGES: Readonly<Record<"threads" | "diskBytes" | "gpus" | "gpuMemoryBytes", Range>> = {
+export const RESOURCE_RANGES: Readonly<
+  Record<"threads" | "processes" | "diskBytes" | "gpus" | "gpuMemoryBytes", Range>
+> = {
   threads: [1, 1024],
+  processes: [1, 65_536],
   diskBytes: [1, 2 ** 44],
   gpus: [0, 16],
   gpuMemoryBytes: [0, 2 ** 44],
@@ -43,7 +46,7 @@ const schema = z.strictObject({
   command: z.array(word),
   environment: z.record(z.string().check(z.regex(/^[A-Za-z_][A-Za-z0-9_]*$/)), word),
   threads: between(...RESOURCE_RANGES.threads),
-  processes: between(1, 65_536),
+  processes: between(...RESOURCE_RANGES.processes),
   diskBytes: between(...RESOURCE_RANGES.diskBytes),
   gpus: between(...RESOURCE_RANGES.gpus),
   gpuMemoryBytes: between(...RESOURCE_RANGES.gpuMemoryBytes),

@@ -94,7 +94,7 @@ export class SecretScan {
     const listed = this.found.map(({ path, kind }) => `${path} (${kind})`);
     const more = listed.length > LISTED ? ` and ${listed.length - LISTED} more` : "";
     const files = `${listed.slice(0, LISTED).join(", ")}${more}`;
-    return `warning: possible secrets: ${files}. A job's program, files and inputs are public: remove secrets before you post it`;
+    return `warning: possible secrets: ${files}. A job's program, files and inputs are public, and those of a private job readable by its pool: remove secrets before you post it`;
   }
 }
 

@@ -2,6 +2,7 @@ import type { Job } from "@conun/sdk";
 import type { Conun } from "@conun/sdk/node";
 import type { Context } from "../../globals.ts";
 import { readRecord } from "./record/record.ts";
+import { guaranteeText } from "./results/guarantee.ts";
 import { fileWarning, tell, tellResults, watchReader } from "./stream.ts";
 import type { RunSettings } from "./track/run.ts";
 
@@ -10,6 +11,7 @@ export async function streamJob(given: Context, conun: Conun, job: Job, options:
   using reader = watchReader();
   const context = { ...given, signal: AbortSignal.any([given.signal, reader.gone]) };
   const { imports = [] } = await readRecord(job.id);
-  await tell(context, { event: "attached", jobId: job.id, imports });
+  const guarantee = guaranteeText(await job.guarantee(context), job.spec);
+  await tell(context, { event: "attached", jobId: job.id, imports, guarantee });
   await tellResults(context, conun, job, { ...options, final: true }, fileWarning(context));
 }

@@ -1,5 +1,5 @@
 import { describeSource, roughCon, withoutCursor } from "@conun/cli-kit";
-import type { Conun } from "@conun/sdk";
+import type { Conun, Guarantee } from "@conun/sdk";
 import { address, type PastJob, type PastJobs, type Provenance } from "@conun/sdk";
 import { connect } from "../../connect.ts";
 import type { Context } from "../../globals.ts";
@@ -7,6 +7,7 @@ import { type Columns, table, timeText } from "../../output/output.ts";
 import { ownAddress } from "../wallet.ts";
 import { shortId } from "./job-id.ts";
 import { readRecord } from "./record/record.ts";
+import { guaranteeText } from "./results/guarantee.ts";
 import { type Standing, standingOf, standingOfRun } from "./track/standing.ts";
 
 /** A job with what its program is called: its file where it was posted from here, else the beginning of its id. */
@@ -14,6 +15,8 @@ export interface ListedJob extends PastJob {
   readonly program: string | undefined;
   /** Undefined where the node does not tell. */
   readonly state: Standing | undefined;
+  /** With a few words for it; undefined where the job or its manifest cannot be read. */
+  readonly guarantee?: (Guarantee & { readonly summary: string }) | undefined;
 }
 
 /** `conun job list`: the newest jobs of a requester, our own without --requester; of everybody with --all. */
@@ -51,17 +54,18 @@ function listed(conun: Conun, { jobs, time }: PastJobs & Provenance, signal: Abo
       const unknown = () => undefined;
       const name = (await readRecord(job.id).catch(unknown))?.program;
       // The list is worth having where the node no longer tells of so old a block.
-      const attach = () => conun.attach(job.id, { fromBlock: job.block, signal }).catch(unknown);
-      const posted = name === undefined || job.batches === job.tasks ? await attach() : undefined;
+      const posted = await conun.attach(job.id, { fromBlock: job.block, signal }).catch(unknown);
+      const found = await posted?.guarantee({ signal }).catch(unknown);
+      const guarantee = posted && found && { ...found, summary: guaranteeText(found, posted.spec) };
       const program = name ?? posted?.spec.programId.slice(0, 10);
       const standing = async (): Promise<Partial<ListedJob>> => {
-        const run = await posted?.longRun({ signal });
+        const run = name === undefined || job.batches === job.tasks ? await posted?.longRun({ signal }) : undefined;
         if (run === undefined) return { state: await standingOf(conun.client, job, time, signal) };
         const [state, returned] = await Promise.all([run.state({ signal }), run.returned({ signal })]);
         const { spent, left } = state;
         return { state: standingOfRun(state), spent, funded: job.funded + spent - job.spent + left + returned };
       };
-      return { ...job, program, state: undefined, ...(await standing().catch(unknown)) };
+      return { ...job, program, guarantee, state: undefined, ...(await standing().catch(unknown)) };
     }),
   );
 }
@@ -98,8 +102,9 @@ export function describeJobs(jobs: readonly ListedJob[], { requesters }: { reado
   );
   const program = (one: ListedJob): string => fitted(one.program ?? "unknown", WIDTH - taken - GAP.length);
   const [titles, ...rows] = table(jobs, { job, program, ...COLUMNS }).split("\n");
-  const lines = jobs.flatMap(({ name, requester }, index) => [
+  const lines = jobs.flatMap(({ name, requester, guarantee }, index) => [
     rows[index],
+    ...(guarantee === undefined ? [] : [`${GAP}${guarantee.summary}`]),
     ...(name === undefined ? [] : [`${GAP}${fitted(name, WIDTH - GAP.length)}`]),
     ...(requesters ? [`${GAP}by ${requester}`] : []),
   ]);

@@ -7,7 +7,11 @@ import { readInput } from "../../files.ts";
 import type { Context } from "../../globals.ts";
 import { COMMAND } from "../../name.ts";
 import { count } from "../../output/output.ts";
-import { programAt, type SourceOptions } from "../program/source.ts";
+import type { SourceOptions } from "../program/source.ts";
+import { rememberComparison } from "./containers/compare.ts";
+import type { ContainerOptions } from "./containers/options.ts";
+import { jobProgram } from "./containers/program.ts";
+import { checkedOptions } from "./containers/settings.ts";
 import type { InputSource } from "./inputs/inputs.ts";
 import { withInputs } from "./inputs/with-inputs.ts";
 import { estimateOptions, type JobOptions, type WaitingOptions } from "./options.ts";
@@ -16,13 +20,13 @@ import { describeEstimate } from "./plan/confirm.ts";
 import { NOT_POSTED, type OwnResult, ownName, writeOwn } from "./plan/done-here.ts";
 import { longPlan } from "./plan/long-plan.ts";
 import { readerOf } from "./plan/plan-lines.ts";
-import { loadTold } from "./plan/preparing.ts";
 import { type Formed, findRowForm } from "./plan/row-form.ts";
 import { programName } from "./record/program-name.ts";
 import { updateRecord } from "./record/record.ts";
 import { describeInputs } from "./record/source.ts";
 import { repostOptions } from "./reposts.ts";
 import { collect, postingFailed, settleOne } from "./results/collect.ts";
+import { disputedFailure, guaranteeText } from "./results/guarantee.ts";
 import { rememberTable } from "./results/joined.ts";
 import { outcome, requireAllOk } from "./results/results.ts";
 import { writeFiles } from "./results/task-files.ts";
@@ -32,7 +36,7 @@ import { postAgreed } from "./submit/post.ts";
 import { postMap } from "./submit/post-map.ts";
 import { forgetJob } from "./submit/unfinished.ts";
 
-export interface MapCommandOptions extends JobOptions, InputSource, WaitingOptions, SourceOptions {
+export interface MapCommandOptions extends JobOptions, InputSource, WaitingOptions, SourceOptions, ContainerOptions {
   readonly out?: string;
   /** File that takes inputs and results as one table. */
   readonly join?: string;
@@ -48,18 +52,18 @@ export async function mapCommand(
   folder: string | undefined,
   given: MapCommandOptions,
 ): Promise<void> {
-  const options = { ...given, folder };
+  const options = await checkedOptions(context, program, { ...given, folder });
   const started = performance.now();
   if (options.stream === true) return streamCommand(context, program, options);
   await withInputs(context, program, options, async (opened, bar) => {
-    const place = await programAt(context, program, options);
+    const load = await jobProgram(context, program, options);
     await using conun = await connect(context, { signer: "required" });
     let hasTrial = false;
     const onTrial = (): void => {
       hasTrial = true;
     };
     const post = async (): Promise<Formed & { readonly job: Job | undefined }> => {
-      const loaded = await loadTold(context, conun, place);
+      const loaded = await load(conun);
       const formed = await findRowForm(context, conun, loaded, opened, options);
       const { inputs } = formed;
       const out = options.wait ? options.out : undefined;
@@ -83,8 +87,10 @@ export async function mapCommand(
       await collect(context, conun, job, options.out ?? folderOf(job.id), { ...options, repost, since, hasTrial });
       return;
     }
+    await rememberComparison(job.id, options);
+    const guarantee = await job.guarantee(context).catch(() => undefined);
     const text = `posted ${job.id}\nfetch results with: ${COMMAND} job get ${job.id}`;
-    context.out.result({ ok: true, jobId: job.id, detached: true }, text);
+    context.out.result({ ok: true, jobId: job.id, detached: true, guarantee }, text);
     await forgetJob(job.id);
   });
 }
@@ -94,23 +100,20 @@ export function folderOf(jobId: string): string {
   return `conun-${jobId.slice(2, 10)}`;
 }
 
-export interface RunCommandOptions extends JobOptions, WaitingOptions, SourceOptions {
+export interface RunCommandOptions extends JobOptions, WaitingOptions, SourceOptions, ContainerOptions {
   readonly input?: string;
   readonly arg?: readonly string[];
   readonly out?: string;
 }
 
 /** `conun job run PROGRAM`: runs a program once and prints what it wrote. */
-export async function runCommand(
-  context: Context,
-  program: string,
-  { input: file, arg, out, ...options }: RunCommandOptions,
-): Promise<void> {
+export async function runCommand(context: Context, program: string, given: RunCommandOptions): Promise<void> {
+  const { input: file, arg, out, ...options } = await checkedOptions(context, program, given);
   const args = arg === undefined ? {} : { args: [withoutCredentials(program), ...arg] };
   const input = { stdin: await readInput(context.signal, file), ...args };
   const secrets = secretsWarning([[file === undefined || file === "-" ? "standard input" : file, input.stdin]]);
   if (secrets !== undefined) context.out.note(secrets);
-  const place = await programAt(context, program, options);
+  const load = await jobProgram(context, program, options);
   await using conun = await connect(context, { signer: "required" });
   const isJson = context.out.format === "json";
   const takeOwn = async (results: readonly OwnResult[]): Promise<void> => {
@@ -122,7 +125,7 @@ export async function runCommand(
     requireAllOk(results);
   };
   const post = async (): Promise<Job | undefined> => {
-    const loaded = await loadTold(context, conun, place);
+    const loaded = await load(conun);
     const agreed = await agreeOnBudget(context, conun, loaded, () => [input], options, { takeOwn });
     if (agreed === undefined) return undefined;
     const posting = { ...estimateOptions(options), ...agreed };
@@ -137,15 +140,19 @@ export async function runCommand(
   context.out.note(`job ${job.id}`);
   await updateRecord(job.id, { program: programName(program) });
   const show = (screen: Context, result: TaskResult) => showOutput(screen, result, out ?? folderOf(job.id));
-  const { result, settled } = await settleOne(context, conun, job, options, show);
+  const { result, settled, guarantee, verdicts } = await settleOne(context, conun, job, options, show);
+  const disputed = disputedFailure(job.id, { verdicts });
   const { spent, refunded } = settled ?? {};
   if (isJson) {
     const { text: _text, ...shown } = result;
-    context.out.result({ ok: outcome(result) === "ok", jobId: job.id, ...shown, spent, refunded }, "");
+    const ok = outcome(result) === "ok" && disputed === undefined;
+    context.out.result({ ok, jobId: job.id, ...shown, guarantee, spent, refunded }, "");
   } else {
     const bill = settled && `, spent ${roughCon(settled.spent)}, refunded ${roughCon(settled.refunded)}`;
-    context.out.note(`${outcome(result)}, ${result.steps} steps${bill ?? ""}`);
+    const work = guarantee.kind === "pool" ? guaranteeText(guarantee, job.spec) : `${result.steps} steps`;
+    context.out.note(`${outcome(result)}, ${work}${bill ?? ""}`);
   }
+  if (disputed !== undefined) throw disputed;
   requireAllOk([result], { jobId: job.id });
 }
 
@@ -164,13 +171,16 @@ export async function estimateCommand(
   context: Context,
   program: string,
   folder: string | undefined,
-  options: JobOptions & InputSource & SourceOptions,
+  given: JobOptions & InputSource & SourceOptions & ContainerOptions,
 ): Promise<void> {
+  const options = await checkedOptions(context, program, given);
   await withInputs(context, program, { ...options, folder }, async (opened) => {
-    const place = await programAt(context, program, options);
-    await using conun = await connect(context, { signer: "optional" });
+    const load = await jobProgram(context, program, options);
+    // The name of a pool, and the keys of a private job, are the signer's.
+    const needsSigner = options.private === true || Number.isNaN(Number(options.pool ?? 0));
+    await using conun = await connect(context, { signer: needsSigner ? "required" : "optional" });
     const { signal } = context;
-    const loaded = await loadTold(context, conun, place);
+    const loaded = await load(conun);
     const { inputs } = await findRowForm(context, conun, loaded, opened, options);
     const chosen = { ...estimateOptions(options), taskCount: inputs.count };
     const estimate = await estimateTold(context, conun, loaded, inputs.read(), chosen);

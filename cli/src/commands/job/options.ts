@@ -2,6 +2,7 @@ import { whole } from "@conun/cli-kit";
 import { type Address, address, con, type EstimateOptions, type Hex, type JobSpec } from "@conun/sdk";
 import { sameSettings } from "@conun/sdk/node";
 import { type Command, InvalidArgumentError, Option } from "commander";
+import { type CompareOptions, MAX_CONTAINER_MIB } from "./containers/options.ts";
 
 export { whole };
 
@@ -52,12 +53,16 @@ export function addJobOptions(command: Command): Command {
       whole(1, 30 * 86_400),
     )
     .option("--steps <n>", "step limit per task (default: based on measurement)", big)
-    .option("--memory <mib>", "memory limit per task, in MiB (default: 512)", whole(1, 4096))
+    .option(
+      "--memory <mib>",
+      "memory limit per task, in MiB (default: 512, at most 4096; for containers 2048)",
+      whole(1, MAX_CONTAINER_MIB),
+    )
     .option("--max-output <mib>", "output limit per task, in MiB (default: 10)", whole(1, 2 ** 20))
     .option(
       "--seconds <n>",
-      "limit each task to the steps that a slow machine runs in this time (default: tasks run to completion)",
-      whole(1, 86_400),
+      "limit each task to the steps that a slow machine runs in this time (default: tasks run to completion); for containers, the time limit",
+      whole(1, 7 * 86_400),
     )
     .option(
       "--segment-seconds <n>",
@@ -108,7 +113,7 @@ export function addSeedOption(command: Command): Command {
 
 export interface JobOptions
   extends Pick<EstimateOptions, "budget" | "resolver" | "replicas" | "retries" | "batchSize" | "bond" | "auditRate">,
-    Pick<EstimateOptions, "key" | "name" | "onNoQuorum" | "prepaid" | "project" | "keeper"> {
+    Pick<EstimateOptions, "key" | "name" | "onNoQuorum" | "prepaid" | "project" | "keeper" | "pool" | "private"> {
   /** The job whose tasks are posted again. */
   readonly like?: JobSpec;
   readonly votes?: true;
@@ -130,7 +135,7 @@ export interface JobOptions
   readonly executeTimeout?: number;
 }
 
-export interface WaitingOptions {
+export interface WaitingOptions extends CompareOptions {
   /** Seconds in all; the job goes on when they are over. */
   readonly timeout?: number;
   /** False: the job is left as it is. */
@@ -165,7 +170,7 @@ export function addCheckOptions(command: Command): Command {
   return command
     .option(
       "--check <share>",
-      "fraction of tasks that this machine recomputes as spot checks, 0 to 1 (default: 0.02)",
+      "fraction of tasks that this machine, or for containers another member, recomputes as spot checks, 0 to 1 (default: 0.02)",
       share,
     )
     .option(
@@ -188,6 +193,8 @@ export function estimateOptions(options: JobOptions): EstimateOptions {
     limits: { steps, seconds, memoryBytes: inBytes(memory), outputBytes: inBytes(maxOutput) },
     price: { taskFee, stepPrice },
     timeouts: { match, execute, verify },
+    ...(options.pool !== undefined && { pool: options.pool }),
+    ...(options.private === true && { private: true }),
     ...(options.keeper === false && { keeper: false }),
     ...(options.seed !== undefined && { seed: options.seed }),
     ...((segment.seconds ?? segment.steps) !== undefined && { checkpoints: segment }),

@@ -2,6 +2,8 @@ import { createHash } from "node:crypto";
 import { resolve } from "node:path";
 import type { Job, TaskInput } from "@conun/sdk";
 import { sameTasks } from "@conun/sdk/node";
+import { decodeExtension } from "@conun/sdk/protocol";
+import { isContainerProgram } from "@conun/sdk/runtimes";
 import { ChunkPlan } from "@conun/sdk/storage";
 import { parseInputRegion, withoutCheckpoints } from "@conun/vm";
 import { connect } from "../../connect.ts";
@@ -9,7 +11,10 @@ import { cliError } from "../../errors.ts";
 import type { Context } from "../../globals.ts";
 import { doing } from "../../output/activity.ts";
 import { count } from "../../output/output.ts";
-import { programAt, type SourceOptions } from "../program/source.ts";
+import type { SourceOptions } from "../program/source.ts";
+import { type ContainerOptions, isContainerJob } from "./containers/options.ts";
+import { jobProgram } from "./containers/program.ts";
+import { checkedOptions } from "./containers/settings.ts";
 import { attachJob } from "./job-id.ts";
 import { folderOf } from "./map.ts";
 import type { JobOptions, WaitingOptions } from "./options.ts";
@@ -23,7 +28,7 @@ import { forgetCheckpoint } from "./submit/checkpoint.ts";
 import { inputsBar } from "./submit/inputs-bar.ts";
 import { type MapOrder, postMap } from "./submit/post-map.ts";
 
-export interface RetryOptions extends JobOptions, WaitingOptions, SourceOptions {
+export interface RetryOptions extends JobOptions, WaitingOptions, SourceOptions, ContainerOptions {
   /** Whether tasks that ended with a trap or an exit code are posted too, and not only those without a result. */
   readonly failed?: boolean;
   readonly out?: string;
@@ -34,26 +39,32 @@ export async function retryCommand(
   context: Context,
   id: string,
   mended: string | undefined,
-  options: RetryOptions,
+  asked: RetryOptions,
 ): Promise<void> {
   const { signal } = context;
-  if (mended === undefined && (options.files ?? options.lang) !== undefined) {
-    throw cliError("USAGE", "--files and --lang need a program.", { hint: "Give the program after the job id." });
+  if (mended === undefined && (asked.files ?? asked.lang ?? asked.native) !== undefined) {
+    throw cliError("USAGE", `${asked.native ? "--native needs" : "--files and --lang need"} a program.`, {
+      hint: "Give the program after the job id.",
+    });
   }
-  const given = mended === undefined ? undefined : await programAt(context, mended, options);
   await using conun = await connect(context, { signer: "required" });
   const job = await attachJob(context, conun, id);
+  const options = await inheritedOptions(context, job, mended, asked);
+  const load = mended === undefined ? undefined : await jobProgram(context, mended, options);
   const record = await readRecord(job.id);
   const out = options.out ?? record.folder ?? folderOf(job.id);
   const posting = { ...options, like: job.spec };
 
   const post = async (tasks: readonly number[], folder: ResultFolder): Promise<Job | undefined> => {
-    const which =
-      given === undefined ? ", with the original program; to use a fixed one, give it after the job id" : "";
+    const which = load === undefined ? ", with the original program; to use a fixed one, give it after the job id" : "";
     context.out.note(`posting ${tasks.length} of ${count(Number(job.spec.taskCount), "task")} again${which}`);
-    const original = async (): Promise<Uint8Array> => withoutCheckpoints(await job.program({ signal }));
-    const source = given ?? (await doing(context.out, "fetching the program", false, original));
-    const program = await loadTold(context, conun, source);
+    const original = async (): Promise<Uint8Array> => {
+      const bytes = await job.program({ signal });
+      return isContainerProgram(bytes) ? bytes : withoutCheckpoints(bytes);
+    };
+    const program =
+      (await load?.(conun)) ??
+      (await loadTold(context, conun, await doing(context.out, "fetching the program", false, original)));
     const inputs = await inputsOf(job, tasks, signal);
     const order = { program, inputs, options: posting, out: undefined };
     const again = await postMap(context, conun, order, inputsBar(context));
@@ -88,6 +99,23 @@ export async function retryCommand(
   } else if (context.dryRun) return; // its plan was printed
   context.out.result(value, text);
   if (failure !== undefined) throw failure;
+}
+
+/** The options of a retry: it stays in the job's pool, and private if the job is. Throws as {@link checkedOptions}. */
+async function inheritedOptions(
+  context: Context,
+  job: Job,
+  mended: string | undefined,
+  asked: RetryOptions,
+): Promise<RetryOptions> {
+  const { kind, isPrivate } = await job.guarantee(context);
+  const isContainer = kind === "pool" && isContainerProgram(await job.program(context));
+  if (isContainer && mended !== undefined && !isContainerJob(asked)) {
+    const hint = "Add --native, or give an image with --image.";
+    throw cliError("USAGE", `The job ran in containers, and ${mended} would run as WebAssembly.`, { hint });
+  }
+  const pool = asked.pool ?? (decodeExtension(job.spec).pool || undefined);
+  return checkedOptions(context, mended, { ...asked, pool, ...(isPrivate && { private: true }) }, { isContainer });
 }
 
 /** Some tasks of a job as the inputs of a map. */

@@ -2,6 +2,7 @@
 
 import {
   getJob,
+  guaranteeOf,
   type Job,
   type JobId,
   type LoadedProgram,
@@ -17,17 +18,19 @@ import { cliError } from "../../errors.ts";
 import type { Context } from "../../globals.ts";
 import { COMMAND } from "../../name.ts";
 import { toJson } from "../../output/output.ts";
-import { loadOnce, mayStay, offerToStay } from "../../resident.ts";
-import { programAt, type SourceOptions } from "../program/source.ts";
+import { mayStay, offerToStay } from "../../resident.ts";
+import type { SourceOptions } from "../program/source.ts";
+import type { ContainerOptions } from "./containers/options.ts";
+import { jobProgram } from "./containers/program.ts";
 import type { InputSource } from "./inputs/inputs.ts";
 import { withInputs } from "./inputs/with-inputs.ts";
 import type { JobOptions, WaitingOptions } from "./options.ts";
-import { loadTold } from "./plan/preparing.ts";
 import { findRowForm } from "./plan/row-form.ts";
 import { programName } from "./record/program-name.ts";
 import { updateRecord } from "./record/record.ts";
 import { repostOptions } from "./reposts.ts";
 import { left, postingFailed, waitFor } from "./results/collect.ts";
+import { disputedFailure, guaranteeText } from "./results/guarantee.ts";
 import { outcome } from "./results/results.ts";
 import { forgeriesText } from "./results/summary.ts";
 import { cancelJob } from "./settle/cancel.ts";
@@ -39,7 +42,8 @@ import { type RunSettings, showRun } from "./track/run.ts";
 type StreamOptions = JobOptions &
   InputSource &
   WaitingOptions &
-  SourceOptions & { readonly review?: boolean; readonly postEarly?: boolean };
+  SourceOptions &
+  ContainerOptions & { readonly review?: boolean; readonly postEarly?: boolean };
 
 export async function streamCommand(given: Context, program: string, options: StreamOptions): Promise<void> {
   if ([options.lines, options.csv, options.jsonl].includes("-")) {
@@ -53,8 +57,8 @@ export async function streamCommand(given: Context, program: string, options: St
     await using conun = await connect(given, { signer: "required" });
     const yes = context.yes || ratesOf(conun.client.chainId, conun.client.money).playMoney;
     const imports: string[] = [];
-    const place = await programAt(context, program, options, (paths) => imports.push(...paths));
-    const loaded = await loadOnce(place, () => loadTold(context, conun, place));
+    const load = await jobProgram(context, program, options, (paths) => imports.push(...paths));
+    const loaded = await load(conun);
     const { inputs } = await findRowForm(context, conun, loaded, opened, options);
     const warnOfFiles = fileWarning(context);
     const review: MapOrder["review"] = async ({ tried = [], trial }) => {
@@ -83,9 +87,10 @@ export async function streamCommand(given: Context, program: string, options: St
       throw postingFailed(context, conun, error);
     });
     if (job === undefined) return;
+    const guarantee = guaranteeText(guaranteeOf(job.spec, { ...loaded.traits, isPrivate: options.private }), job.spec);
     // The reader may end this command as soon as it has the id.
     await updateRecord(job.id, { program: programName(program), imports }).finally(() =>
-      tell(context, { event: "posted", jobId: job.id }),
+      tell(context, { event: "posted", jobId: job.id, guarantee }),
     );
     await forgetCheckpoint(inputs, program);
     const posted = new Set<JobId>([job.id]);
@@ -142,6 +147,8 @@ export async function tellResults(
   if (forgeries.detected > 0) context.out.note(`warning: ${forgeriesText(forgeries)}`);
   const missing = Number(job.spec.taskCount) - told.size;
   if (missing > 0) throw await job.unsolved(missing, { signal: context.signal });
+  const disputed = disputedFailure(job.id, summary);
+  if (disputed !== undefined) throw disputed;
   await tell(context, { event: "done", checked, forgeries });
 }
 
@@ -168,9 +175,13 @@ export function fileWarning({ out }: Context): (result: Pick<TaskResult, "output
   };
 }
 
-function resultFields(index: number, result: Pick<TaskResult, "kind" | "code" | "steps" | "output">) {
+function resultFields(
+  index: number,
+  result: Pick<TaskResult, "kind" | "code" | "steps" | "output" | "log" | "reason">,
+) {
   const stdoutBase64 = Buffer.from(splitOutput(result.output).stdout).toString("base64");
-  return { index, outcome: outcome(result), steps: result.steps, stdoutBase64 };
+  const log = result.log?.length ? new TextDecoder().decode(result.log) : result.reason;
+  return { index, outcome: outcome(result), steps: result.steps, stdoutBase64, log };
 }
 
 /** That nobody reads any more is heard by {@link watchReader}. */

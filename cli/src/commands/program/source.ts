@@ -46,6 +46,12 @@ export function addSourceOptions(command: Command): Command {
     );
 }
 
+/** Names the files that are uploaded with a script. */
+export function modulesNote(place: string, paths: readonly string[]): string {
+  const more = paths.length > NAMED_MODULES ? ` and ${paths.length - NAMED_MODULES} more` : "";
+  return `${place} is packed with its imports: ${paths.slice(0, NAMED_MODULES).join(", ")}${more}`;
+}
+
 /**
  * Reads a program, or makes one of a script, with the files that it needs.
  *
@@ -74,8 +80,7 @@ export async function readProgram(
     onFetch: ({ name, version }) => out.note(`downloading ${name} (${version}), once for this machine`),
     onModules: (paths) => {
       onModules?.(paths);
-      const more = paths.length > NAMED_MODULES ? ` and ${paths.length - NAMED_MODULES} more` : "";
-      out.note(`${place} is packed with its imports: ${paths.slice(0, NAMED_MODULES).join(", ")}${more}`);
+      out.note(modulesNote(place, paths));
     },
   };
   try {

@@ -20,6 +20,8 @@ export interface Environment extends Requirements {
 const PYTHON_VERSIONS = ["3.12", "3.13", "3.14", "3.11", "3.10", "3.15", "3.9"];
 const CLAUSE = /^\s*(~=|===?|!=|<=?|>=?)\s*(\d+(?:\.\d+){0,2})(\.\*|(?:a|b|rc)\d+)?\s*$/;
 
+const COMMAND_DEFAULTS = ["files", "memory", "disk", "threads", "tolerance"];
+
 const matching = (pattern: RegExp, message: string) => z.string().check(z.regex(pattern, message));
 const headerSchema = z.object({
   dependencies: z.optional(z.array(matching(/^\s*\w.*$/, "not a requirement"))),
@@ -33,8 +35,10 @@ const headerSchema = z.object({
           {
             conda: z.optional(z.array(matching(/^\w[\w.*=<>!~,|+ -]*$/, "not a package of conda-forge"))),
             cuda: z.optional(matching(/^\d+(\.\d+)?$/, 'not a version such as "12.9"')),
+            // Defaults of the command line's options, which it checks.
+            ...Object.fromEntries(COMMAND_DEFAULTS.map((name) => [name, z.optional(z.unknown())])),
           },
-          "it may have only the keys conda and cuda",
+          `it may have only the keys conda and cuda, and ${COMMAND_DEFAULTS.join(", ")}`,
         ),
       ),
     }),

@@ -19,6 +19,8 @@ export interface ContainerOptions
   readonly platform?: ImagePlatform | undefined;
   /** CPU threads of one task. Default 1. */
   readonly threads?: number | undefined;
+  /** Processes and threads that one task may have. Default 256, and 16 more for each CPU thread. */
+  readonly processes?: number | undefined;
   /** GPUs of one task. Default 0, or 1 with `gpuMemory`. */
   readonly gpus?: number | undefined;
   /** Least bytes of memory of each GPU. */
@@ -37,6 +39,7 @@ const CONTAINER_OPTIONS = [
   "python",
   "platform",
   "threads",
+  "processes",
   "gpus",
   "gpuMemory",
   "disk",

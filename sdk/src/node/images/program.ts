@@ -72,8 +72,10 @@ function resourcesOf(
   options: ContainerBuildOptions,
 ): Pick<ContainerProgram, "threads" | "processes" | "diskBytes" | "gpus" | "gpuMemoryBytes"> {
   const { threads = 1, gpuMemory = 0, gpus = gpuMemory > 0 ? 1 : 0, disk = DEFAULT_DISK_BYTES } = options;
+  const { processes = PROCESSES.least + PROCESSES.perThread * threads } = options;
   for (const [name, value, [least, most]] of [
     ["threads", threads, RESOURCE_RANGES.threads],
+    ["processes", processes, RESOURCE_RANGES.processes],
     ["gpus", gpus, RESOURCE_RANGES.gpus],
     ["gpuMemory", gpuMemory, gpus === 0 ? [0, 0] : RESOURCE_RANGES.gpuMemoryBytes],
     ["disk", disk, RESOURCE_RANGES.diskBytes],
@@ -81,7 +83,6 @@ function resourcesOf(
     if (Number.isInteger(value) && value >= least && value <= most) continue;
     throw invalid(`${name}: ${value} is not a whole number from ${least} to ${most}.`, "Correct it.");
   }
-  const processes = PROCESSES.least + PROCESSES.perThread * threads;
   return { threads, processes, diskBytes: disk, gpus, gpuMemoryBytes: gpuMemory };
 }
 

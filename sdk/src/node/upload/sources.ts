@@ -21,7 +21,7 @@ export async function reviewSources(folder: string, names: readonly string[], { 
     // A pipe can be read only once, and the compiler reports a broken link.
     if (target === undefined || !(await stat(target)).isFile()) continue;
     if (index > 0 && !isInside(root, target)) {
-      onNotice(`warning: ${path} leads out of the program's folder, to ${target}, which is published with the program`);
+      onNotice(`warning: ${path} leads out of the program's folder, to ${target}, which is uploaded with the program`);
     }
     scan.check(path, await readFile(target).catch(() => undefined));
   }

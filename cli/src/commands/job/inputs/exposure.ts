@@ -31,7 +31,7 @@ export async function folderWarnings(
     const kind = target && new SecretScan().check(target, head);
     if (kind !== undefined) {
       throw cliError("USAGE", `${path} is a link out of the folder to a possible secret: ${target} (${kind}).`, {
-        hint: "Inputs are public. Remove the link, or replace it with a copy if you mean to publish the file.",
+        hint: "Inputs are public, or with --private readable by the pool. Remove the link, or replace it with a copy if you mean to send the file.",
       });
     }
     scan.check(path, head);
@@ -48,7 +48,7 @@ function linksWarning(folder: string, outside: Listing["outside"]): string {
   const links = listed([...outside].map(([name, target]) => `${join(folder, name)} -> ${target}`));
   const others = new Set([...outside.values()].slice(LISTED).map((target) => dirname(target)));
   const where = others.size === 0 ? "" : `, which lead into ${listed([...others])}`;
-  return `warning: files outside ${folder} are published through links: ${links}${where}`;
+  return `warning: files outside ${folder} are uploaded through links: ${links}${where}`;
 }
 
 /** The warning about a likely secret in a file of inputs, if there is one. @param name What the user calls it. */

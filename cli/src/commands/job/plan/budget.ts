@@ -14,7 +14,7 @@ import type { Conun } from "@conun/sdk/node";
 import { ratesOf } from "@conun/sdk/protocol";
 import type { Context } from "../../../globals.ts";
 import { aboutCon } from "../../../output/money.ts";
-import { conText, pairs } from "../../../output/output.ts";
+import { conText, count, pairs } from "../../../output/output.ts";
 import type { InputRows } from "../inputs/reading.ts";
 import { estimateOptions, type JobOptions } from "../options.ts";
 import { originsOf } from "../results/origins.ts";
@@ -25,6 +25,7 @@ import { doneHere, doneHereText, type OwnResult } from "./done-here.ts";
 import { longPlan } from "./long-plan.ts";
 import { showMeasuring } from "./measuring.ts";
 import { describeTrialEnd, describeTrialWait, planLines, readerOf, shortPlan, timeRows } from "./plan-lines.ts";
+import { poolPlan } from "./pool-plan.ts";
 import { showPreparing } from "./preparing.ts";
 import {
   describeEmptiness,
@@ -41,7 +42,7 @@ import {
 export interface Agreed
   extends Pick<
     EstimateOptions,
-    "postEarly" | "onTrialAwaited" | "onTrialEnded" | "onTopUpError" | "onCheckpointsRefused"
+    "postEarly" | "trial" | "onTrial" | "onTrialAwaited" | "onTrialEnded" | "onTopUpError" | "onCheckpointsRefused"
   > {
   readonly budget: bigint;
   /** What the estimate found: no task is run here twice. */
@@ -85,6 +86,9 @@ export async function agreeOnBudget(
   };
   const early = {
     postEarly: mayPostEarly && !context.dryRun && (options.budget === undefined ? "starter" : "whole"),
+    trial: options.allowFailures !== true,
+    onTrial: ({ jobId, tasks, waiting }) =>
+      context.out.note(waiting ?? `first trying ${count(tasks, "task")} in the pool, as job ${jobId}`),
     onTrialAwaited: (needed) => context.out.note(describeTrialWait(needed, options.budget !== undefined)),
     onTrialEnded: (measured, expected) => {
       requireAble(measured, isUnseen, "posted");
@@ -96,8 +100,8 @@ export async function agreeOnBudget(
     onTopUpError: (error) => warn(topUpFailure(error)),
     onCheckpointsRefused: (error) => warn(describeNoCheckpoints(error)),
   } satisfies Partial<Agreed>;
-  const short = (plan: Parameters<typeof shortPlan>[0], budget: bigint): string =>
-    shortPlan(plan, budget, ratesOf(client.chainId, client.money), readerOf(context));
+  const money = () => [ratesOf(client.chainId, client.money), readerOf(context)] as const;
+  const short = (plan: Parameters<typeof shortPlan>[0], budget: bigint): string => shortPlan(plan, budget, ...money());
   if (options.budget !== undefined && !context.dryRun && context.yes) {
     // A job with a key is posted without `onPlanned`, so a quorum job that was asked for is warned of now.
     const { resolver } = estimateOptions(options);
@@ -111,14 +115,16 @@ export async function agreeOnBudget(
         requireAble(measured, isUnseen);
         warn(describeFailures(measured));
       },
-      onPlanned: async ({ spec, measured, cost, runBudget = 0n }) => {
+      onPlanned: async (prepared) => {
+        const { spec, measured, cost, runBudget = 0n } = prepared;
         const plan = { spec, measured, expected: cost.expected };
         const budget = spec.budget + runBudget;
         const usual = context.verbose ? pairs(timeRows(plan)) : short(plan, budget);
-        context.out.note((await longPlan(context, conun, plan, budget)) ?? usual);
-        if (!isQuorumAsked && spec.resolver === NOBODY) warn(QUORUM_WARNING);
+        const trusted = poolPlan({ ...prepared, ...plan }, budget, ...money());
+        context.out.note(trusted ?? (await longPlan(context, conun, plan, budget)) ?? usual);
+        if (!isQuorumAsked && trusted === undefined && spec.resolver === NOBODY) warn(QUORUM_WARNING);
         warnOfResults(measured);
-        warn(describeRefusal(spec, client));
+        if (trusted === undefined) warn(describeRefusal(spec, client));
         warn(describeSlowness(measured));
         warn(describeShortfall(spec, cost, measured));
       },
@@ -131,7 +137,8 @@ export async function agreeOnBudget(
   // With a key the job may be posted, and paid, already.
   const require = options.prepaid ? requirePrepaid : requireBalance;
   if (options.key === undefined) await require(client, budget, signal);
-  if (estimate.spec.resolver === NOBODY) warn(QUORUM_WARNING);
+  const trusted = poolPlan(estimate, budget, ...money());
+  if (trusted === undefined && estimate.spec.resolver === NOBODY) warn(QUORUM_WARNING);
   const shortfall = describeShortfall(estimate.spec, estimate, estimate.measured);
   const long = await longPlan(context, conun, estimate, budget);
   if (context.dryRun) {
@@ -142,7 +149,7 @@ export async function agreeOnBudget(
     return undefined;
   }
   const warnings = warningsOf(estimate, client);
-  const plan = long ?? (context.verbose ? planLines(estimate, readerOf(context)) : short(estimate, budget));
+  const plan = trusted ?? long ?? (context.verbose ? planLines(estimate, readerOf(context)) : short(estimate, budget));
   context.out.note([plan, ...warnings].join("\n\n"));
   const failed = estimate.measured?.failures?.slice(0, 1).map(({ task }) => task) ?? [];
   for (const [task, origin] of rows ? await originsOf(rows, failed) : []) context.out.note(`task ${task} is ${origin}`);

@@ -23,7 +23,9 @@ import { cliError } from "../../../errors.ts";
 import type { Context } from "../../../globals.ts";
 import { aboutCon, type Reader } from "../../../output/money.ts";
 import { count, pairs, type Row } from "../../../output/output.ts";
+import { guaranteeText } from "../results/guarantee.ts";
 import { planLines } from "./plan-lines.ts";
+import { poolPlan } from "./pool-plan.ts";
 import {
   describeEmptiness,
   describeFailures,
@@ -36,13 +38,16 @@ import {
 type Prices = (PastPrices & Provenance) | { readonly unknown: string };
 
 /** What speaks against posting a job as it was planned. */
-export function warningsOf({ measured, spec }: Pick<Estimate, "measured" | "spec">, client: Client): readonly string[] {
+export function warningsOf(
+  { measured, spec, guarantee }: Pick<Estimate, "measured" | "spec" | "guarantee">,
+  client: Client,
+): readonly string[] {
   const found = [
     describeFailures(measured),
     describeEmptiness(measured),
     describeSameness(measured),
     ...(measured?.warnings ?? []),
-    describeRefusal(spec, client),
+    guarantee.kind === "pool" ? undefined : describeRefusal(spec, client),
     describeSlowness(measured),
   ];
   return found.filter((text) => text !== undefined);
@@ -58,7 +63,9 @@ export function describeEstimate(
   prices?: Prices,
   long?: string,
 ): string {
-  const measured = estimate.measured;
+  const { measured, spec, price } = estimate;
+  const trusted = poolPlan(estimate, spec.budget, price.rates, reader);
+  if (trusted !== undefined) return [trusted, ...warningsOf(estimate, client)].join("\n\n");
   const rows = pairs([
     ["tasks", `${estimate.tasks} in ${count(estimate.batches, "batch", "batches")}`],
     ["one task", measured === undefined ? "not measured" : describeMeasurement(measured)],
@@ -69,6 +76,7 @@ export function describeEstimate(
       `${aboutCon(estimate.tiedUp)} while all batches run; ${aboutCon(estimate.worstCase)} for one batch`,
     ],
     ["suggested budget", aboutCon(estimate.suggestedBudget)],
+    ["guarantee", guaranteeText(estimate.guarantee, spec)],
     ["verified by", describeJudge(estimate)],
     ["a wrong result", describeOdds(estimate)],
     ["spot checks", estimate.spec.resolver === NOBODY ? undefined : describeChecking(estimate.spec)],

@@ -25,7 +25,12 @@ export function showPreparing(out: Output, program: LoadedProgram, prefix = "") 
   const begin = (text: string, holdsThread = isLarge(program)): void => shown.begin(prefix + text, holdsThread);
   const size = isLarge(program) ? ` (${mibText(program.bytes.length)})` : "";
   return {
-    measuring: () => begin("compiling the program and running some tasks locally to estimate the price"),
+    measuring: () =>
+      begin(
+        program.traits.isDeterministic
+          ? "compiling the program and running some tasks locally to estimate the price"
+          : "planning the job",
+      ),
     storing: () => begin(`uploading the program${size} and the inputs to storage`),
     posting: () => begin("posting the job: waiting for the chain", false),
     [Symbol.dispose]: shown[Symbol.dispose],

@@ -7,6 +7,7 @@ import { conunPaths, writePrivate } from "@conun/sdk/node";
 import { z } from "zod";
 import { cliError } from "../../../errors.ts";
 import { writing } from "../../../files.ts";
+import type { CompareOptions } from "../containers/options.ts";
 import type { InputSource, OpenInputsOptions } from "../inputs/inputs.ts";
 
 const VERSION = 1;
@@ -29,6 +30,8 @@ export interface JobRecord extends RunRecord {
   readonly table?: TableRecord | undefined;
   /** Wei of the whole budget that was agreed, in decimal, if the job was posted with a starter budget. */
   readonly budget?: string | undefined;
+  /** How the spot checks of a container job compare results. The path of the script is absolute. */
+  readonly comparison?: CompareOptions | undefined;
 }
 
 /** A table of inputs and results that was requested with `--join`. */
@@ -58,6 +61,7 @@ const schema = z
       digests: strings,
     }),
     budget: z.string().regex(/^\d+$/),
+    comparison: z.object({ tolerance: z.number(), compare: z.string() }).partial(),
     dishonest: strings,
     backups: z.array(z.int()),
     retries: z.array(z.object({ jobId: z.string(), tasks: z.array(z.int()) })),

@@ -27,6 +27,7 @@ import { clockText, settledBy } from "../settle/leaving.ts";
 import { forgetJob } from "../submit/unfinished.ts";
 import { JobScreen } from "../track/follow.ts";
 import { endsEarly, type ResultSink, type RunSettings, showRun } from "../track/run.ts";
+import { disputedFailure, guaranteeText } from "./guarantee.ts";
 import { requireOwnIndex, writeIndex } from "./index-file.ts";
 import { writeTable } from "./joined.ts";
 import { NotFinalFolder } from "./not-final.ts";
@@ -86,9 +87,12 @@ export async function writeResults(
   const signs = options.settle !== false && !revealed;
   const ours = signs && sameAddress(conun.address, job.spec.requester);
   const { names, dishonest = [] } = await readRecord(job.id);
+  const guarantee = await job.guarantee(context).catch((error: unknown) => Promise.reject(left(error, job, ours)));
+  const isTrusted = guarantee.kind === "pool";
+  const trust = isTrusted ? guaranteeText(guarantee, job.spec) : undefined;
   let told: string | undefined;
   const writeLists = async ({ out: screen, signal, verbose }: Context, folder: ResultFolder): Promise<void> => {
-    if (names !== undefined) await writeIndex(out, names, folder, await source.state({ signal }));
+    if (names !== undefined) await writeIndex(out, names, folder, await source.state({ signal }), trust);
     const mayJoin = verbose && names === undefined && tasks > 1;
     const table = (await writeTable(job.id, folder)) ?? (mayJoin ? await joinHint(job.id, out) : undefined);
     if (table !== undefined && table !== told) screen.note(table);
@@ -101,7 +105,7 @@ export async function writeResults(
     if (names !== undefined) await requireOwnIndex(out);
     const folder = await ResultFolder.open(out, tasks, names);
     // Unchecked results never replace a file.
-    const files = revealed ? undefined : await NotFinalFolder.open(job, out, folder, screen);
+    const files = revealed ? undefined : await NotFinalFolder.open(job, out, folder, screen, isTrusted);
     const sink: ResultSink = {
       write: (result, from) => {
         if (from.id === job.id) source = from;
@@ -111,7 +115,7 @@ export async function writeResults(
       retry: retry && { ...retry, post: (tasks) => screen.alone(() => retry.post(tasks, folder)) },
     };
     const summary = await showRun(screen, conun, job, sink, options);
-    if (summary.windowEnd === undefined) await files?.end();
+    if (isTrusted ? !disputedFailure(job.id, summary) : summary.windowEnd === undefined) await files?.end();
     return { folder, summary, screen };
   });
   const { windowEnd } = summary;
@@ -131,9 +135,12 @@ export async function writeResults(
   const secondsUntil = (time: number | undefined): number | undefined =>
     since === undefined || time === undefined ? undefined : (time - since) / 1000;
   const speed = run && speedOf(run, secondsUntil(screen.completedAt));
+  const disputed = disputedFailure(job.id, summary);
   const value = {
-    ok: failures === 0 && missing === 0,
+    ok: failures === 0 && missing === 0 && disputed === undefined,
     jobId: job.id,
+    guarantee,
+    ...(isTrusted && { verdicts: summary.verdicts }),
     out,
     tasks,
     written,
@@ -152,12 +159,13 @@ export async function writeResults(
   const rows: Row[] = [
     ["results", `${written} of ${tasks} in ${out}${failures === 0 ? "" : `, ${failures} of them failed`}`],
     ...failed.slice(0, NAMED_TASKS).map(failureRow),
+    ["guarantee", guaranteeText(guarantee, job.spec)],
     ...(run === undefined ? [] : runRows(job.id, run, dishonest.length > 0)),
     ...(windowEnd === undefined ? [] : revealed ? windowRows(job, windowEnd) : [finalBy(windowEnd)]),
   ];
   const [first] = failed;
   const notOk = first && tasksFailed(first, failures, written, { jobId: job.id });
-  const failure = missing > 0 ? await summary.lastJob.unsolved(missing, { signal }) : notOk;
+  const failure = missing > 0 ? await summary.lastJob.unsolved(missing, { signal }) : (disputed ?? notOk);
   const headline = speed && speedText(written, speed) + disputesText(speed, secondsUntil(screen.disputedUntil));
   const text = headline === undefined || written === 0 ? pairs(rows) : `${headline}\n${pairs(rows)}`;
   return { value, text, rows, folder, failure };

@@ -9,36 +9,40 @@ import { INDEX, outcome, type ResultFolder } from "./results.ts";
 const COLUMNS = ["input", "output", "exit code", "steps", "cost"];
 /** Spreadsheets know the encoding by this mark. */
 const HEAD = `\uFEFF${COLUMNS.join(",")}\n`;
+/** Results without fraud proofs or votes say so in one more column. */
+const POOL_HEAD = HEAD.replace("\n", ",guarantee\n");
 const ROWS_AT_ONCE = 1_000;
 
 const textOf = (cell: unknown): unknown => (typeof cell === "string" ? spreadsheetText(cell) : cell);
 
-/** The start of a folder's index.csv, as long as our header; undefined if it cannot be read. */
+/** The first line of a folder's index.csv, cut at the length of ours; undefined if it cannot be read. */
 async function headOf(folder: string): Promise<string | undefined> {
   try {
     await using file = await open(join(folder, INDEX));
-    const { buffer, bytesRead } = await file.read(Buffer.alloc(Buffer.byteLength(HEAD)));
-    return buffer.toString("utf8", 0, bytesRead);
+    const { buffer, bytesRead } = await file.read(Buffer.alloc(Buffer.byteLength(POOL_HEAD)));
+    return buffer.toString("utf8", 0, bytesRead).replace(/\n.*/s, "\n");
   } catch {
     return undefined;
   }
 }
 
 /** Whether a folder has an index.csv that lists results. */
-export const hasOwnIndex = async (folder: string): Promise<boolean> => (await headOf(folder)) === HEAD;
+export const hasOwnIndex = async (folder: string): Promise<boolean> =>
+  [HEAD, POOL_HEAD].includes((await headOf(folder)) ?? "");
 
 /** Refuses to write over a table that is not one of ours. An empty file holds nothing to lose. Throws CliError OUTPUT_EXISTS. */
 export async function requireOwnIndex(folder: string): Promise<void> {
-  if ([undefined, "", HEAD].includes(await headOf(folder))) return;
+  if ([undefined, "", HEAD, POOL_HEAD].includes(await headOf(folder))) return;
   throw cliError("OUTPUT_EXISTS", `${join(folder, INDEX)} exists and is not an index of results.`);
 }
 
-/** Writes which output belongs to which input, how each task ended, and what it cost in CON, as far as that is known. */
+/** Writes which output belongs to which input, how each task ended, and what it cost in CON, as far as that is known. @param trust The guarantee of a job that rests on trust in a pool. */
 export async function writeIndex(
   folder: string,
   names: readonly string[],
   results: ResultFolder,
   state: JobState,
+  trust?: string,
 ): Promise<void> {
   const rowOf = (name: string, task: number): readonly unknown[] => {
     const result = results.written(task);
@@ -47,10 +51,14 @@ export async function writeIndex(
     const cost = taskCost(state.spec, state.batches.get(batchOf(state.spec, task)), steps);
     return [name, output, kind === "halted" ? code : outcome(result), steps, cost === undefined ? "" : formatCon(cost)];
   };
+  const cellsOf = (name: string, task: number): readonly unknown[] => {
+    const guarantee = trust === undefined ? [] : [results.written(task)?.unverified ? "unverified" : trust];
+    return [...rowOf(name, task), ...guarantee].map(textOf);
+  };
   const blocks = function* (): Generator<string> {
-    yield HEAD;
+    yield trust === undefined ? HEAD : POOL_HEAD;
     for (let from = 0; from < names.length; from += ROWS_AT_ONCE) {
-      const rows = names.slice(from, from + ROWS_AT_ONCE).map((name, i) => rowOf(name, from + i).map(textOf));
+      const rows = names.slice(from, from + ROWS_AT_ONCE).map((name, i) => cellsOf(name, from + i));
       yield `${Papa.unparse(rows, { newline: "\n" })}\n`;
     }
   };

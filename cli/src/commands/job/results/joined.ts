@@ -89,7 +89,8 @@ async function* linesOf(
       const result = results.written(task++);
       const status = result === undefined ? "no result" : outcome(result);
       const path = status === "ok" ? result?.path : undefined;
-      yield { cells: JSON.parse(line) as string[], status, ...(path !== undefined && (await outputAt(path))) };
+      const row = { cells: JSON.parse(line) as string[], status, ...(path !== undefined && (await outputAt(path))) };
+      yield result?.unverified ? { ...row, status: `unverified: ${row.status}` } : row;
     }
   };
   const spread = new ResultColumns();

@@ -9,6 +9,15 @@ import type { ResultFolder } from "./results.ts";
 type MarkedJob = Pick<Job, "id" | "state">;
 type Notes = Record<"note" | "detail", (line: string) => void>;
 
+const UNTIL_WINDOWS_END = [
+  "The results in this folder are not final: until their challenge windows end, anyone can prove one wrong.",
+  "This command waits for the windows to end, replaces any refuted results, and removes this note:",
+];
+const UNTIL_CHECKED = [
+  "The results in this folder are not final: their spot checks have not ended, or could not tell which are right.",
+  "This command checks them, replaces any wrong results, and removes this note:",
+];
+
 /** Writes results that may still change: a file beside them says so for as long, and those that change are replaced. */
 export class NotFinalFolder {
   readonly #job: MarkedJob;
@@ -18,11 +27,21 @@ export class NotFinalFolder {
   /** Whether an earlier command has left such results here. */
   readonly #wasMarked: boolean;
   readonly #told = new Set<bigint>();
+  /** Whether the job rests on trust in a pool: its results change until their spot checks end, whatever the chain says. */
+  readonly #isTrusted: boolean;
   #isMarked: boolean;
   /** Batches that have had several results, when this command began, by job. */
   readonly #changed = new Map<string, ReadonlySet<bigint>>();
 
-  private constructor(job: MarkedJob, out: string, folder: ResultFolder, notes: Notes, wasMarked: boolean) {
+  private constructor(
+    job: MarkedJob,
+    out: string,
+    folder: ResultFolder,
+    notes: Notes,
+    wasMarked: boolean,
+    isTrusted: boolean,
+  ) {
+    this.#isTrusted = isTrusted;
     this.#notes = notes;
     this.#job = job;
     this.#out = out;
@@ -31,9 +50,15 @@ export class NotFinalFolder {
     this.#isMarked = wasMarked;
   }
 
-  static async open(job: MarkedJob, out: string, folder: ResultFolder, notes: Notes): Promise<NotFinalFolder> {
+  static async open(
+    job: MarkedJob,
+    out: string,
+    folder: ResultFolder,
+    notes: Notes,
+    isTrusted = false,
+  ): Promise<NotFinalFolder> {
     const mark = await stat(markOf(out, job.id)).catch(() => undefined);
-    return new NotFinalFolder(job, out, folder, notes, mark !== undefined);
+    return new NotFinalFolder(job, out, folder, notes, mark !== undefined, isTrusted);
   }
 
   get isMarked(): boolean {
@@ -42,7 +67,7 @@ export class NotFinalFolder {
 
   /** @throws CliError OUTPUT_EXISTS if a file is in the way that is no earlier result of the task. */
   async write(result: TaskResult, source: MarkedJob = this.#job): Promise<void> {
-    if (!result.final && !this.#isMarked) await this.#mark();
+    if ((!result.final || this.#isTrusted) && !this.#isMarked) await this.#mark();
     const { index, batch } = result;
     const isLeftOver = this.#folder.written(index) === undefined && (await this.#wasAnother(result, source));
     const mayWarn = isLeftOver && !this.#told.has(batch) && result.check !== "corrected";
@@ -62,7 +87,7 @@ export class NotFinalFolder {
 
   async #wasAnother({ batch, check, repost, segments }: TaskResult, source: MarkedJob): Promise<boolean> {
     if (!this.#wasMarked) return false;
-    if (segments !== undefined) return true; // any of them may have been refuted
+    if (segments !== undefined || this.#isTrusted) return true; // any of them may have been refuted
     if (check === "corrected" || repost !== undefined) return check === "corrected";
     if (!this.#changed.has(source.id)) {
       const changed = [...(await source.state()).batches.values()].filter(({ assignments }) => {
@@ -76,8 +101,7 @@ export class NotFinalFolder {
   async #mark(): Promise<void> {
     const { id } = this.#job;
     const lines = [
-      "The results in this folder are not final: until their challenge windows end, anyone can prove one wrong.",
-      "This command waits for the windows to end, replaces any refuted results, and removes this note:",
+      ...(this.#isTrusted ? UNTIL_CHECKED : UNTIL_WINDOWS_END),
       `${COMMAND} job get ${id} --final --out ${argumentText(this.#out)}`,
     ];
     await replaceFile(markOf(this.#out, id), `${lines.join("\n")}\n`);

@@ -5,12 +5,22 @@ import { writeFailure } from "@conun/cli-kit";
 import { describeError, type TaskResult } from "@conun/sdk";
 import { splitOutput } from "@conun/vm/pack";
 import { cliError } from "../../../errors.ts";
-import { writeNew, writing } from "../../../files.ts";
+import { replaceFile, writeNew, writing } from "../../../files.ts";
 import type { Row } from "../../../output/output.ts";
 import { type Computed, type Outcome, Outcomes } from "./outcomes.ts";
 import { whyUnreadable, writeFiles } from "./task-files.ts";
 
-export interface WrittenResult extends Outcome {
+/** What a result of a container job comes with. */
+interface Remarks {
+  /** Why it was stopped. */
+  readonly reason?: string | undefined;
+  /** The file with its standard error. */
+  readonly stderr?: string | undefined;
+  /** Whether members disagree about the job's results, and nobody could tell which is right. */
+  readonly unverified?: true | undefined;
+}
+
+export interface WrittenResult extends Outcome, Remarks {
   /** The file that was its input, where that is known. */
   readonly input?: string | undefined;
   /** Else the line and text that were, for the first tasks that failed. */
@@ -30,6 +40,12 @@ const REPLACED =
 const OUT_OF_STEPS =
   "It needs more steps than the job allows: `conun job retry JOB --failed` measures it locally and reposts it with a higher limit.";
 
+const CONTAINER_FAILED =
+  "`conun job retry JOB --failed` reposts the failed tasks, with other limits if you give some, or with a fixed script and --native.";
+
+/** Folder with the standard error of failed container tasks. It is hidden, so that it never becomes an input. */
+const LOGS = ".stderr";
+
 /** Name of the table that stands beside outputs named after their inputs. */
 export const INDEX = "index.csv";
 
@@ -47,6 +63,7 @@ export class ResultFolder {
   readonly #folder: string;
   readonly #digits: number;
   readonly #names: readonly string[] | undefined;
+  readonly #remarks = new Map<number, Remarks>();
   /** How the tasks ended whose results were written, each once. */
   readonly outcomes: Outcomes;
   /** Why files of a task are in one piece with what it printed; of the first one where that is so. */
@@ -77,6 +94,14 @@ export class ResultFolder {
   async write(result: Computed): Promise<void> {
     const { path } = this.#placeOf({ ...result, bytes: result.output.length });
     if (path !== undefined) await this.#writeFile(path, result);
+    const { index, reason, log, check } = result;
+    const stderr = log?.length ? this.#logPath(index) : undefined;
+    if (stderr !== undefined) {
+      await writing(stderr, mkdir(dirname(stderr), { recursive: true }));
+      await replaceFile(stderr, log as Uint8Array);
+    }
+    const unverified = check === "unverified" || undefined;
+    if ((reason ?? stderr ?? unverified) !== undefined) this.#remarks.set(index, { reason, stderr, unverified });
     this.outcomes.set(result);
   }
 
@@ -84,6 +109,7 @@ export class ResultFolder {
   async remove(index: number): Promise<void> {
     const { path } = this.#placeOf({ index, kind: "halted", code: 0, bytes: 0 });
     if (path !== undefined) await rm(path, { recursive: true, force: true });
+    if (this.#remarks.delete(index)) await rm(this.#logPath(index), { force: true });
     this.outcomes.delete(index);
   }
 
@@ -96,12 +122,16 @@ export class ResultFolder {
   /** What was written for a task, if anything was. */
   written(index: number): WrittenResult | undefined {
     const ended = this.outcomes.get(index);
-    return ended && { ...ended, ...this.#placeOf(ended) };
+    return ended && { ...ended, ...this.#placeOf(ended), ...this.#remarks.get(index) };
   }
 
   /** The first tasks that failed, at most {@link LISTED}. */
   failures(): WrittenResult[] {
-    return [...this.outcomes.failures().take(LISTED)].map((ended) => ({ ...ended, ...this.#placeOf(ended) }));
+    return [...this.outcomes.failures().take(LISTED)].flatMap(({ index }) => this.written(index) ?? []);
+  }
+
+  #logPath(index: number): string {
+    return join(this.#folder, LOGS, `${index}.txt`);
   }
 
   #placeOf(
@@ -195,11 +225,14 @@ export function taskName({ index, input, origin }: Pick<WrittenResult, "index" |
 
 /** A task that failed, in a summary. A row's text may be long, and stands last. */
 export function failureRow({ origin, ...result }: Ended): Row {
-  return [`task ${taskName(result)}`, origin === undefined ? outcome(result) : `${outcome(result)}; ${origin}`];
+  const { reason, stderr } = result;
+  const parts = [outcome(result), stderr && `standard error in ${stderr}`, origin, reason];
+  return [`task ${taskName(result)}`, parts.filter((part) => part !== undefined).join("; ")];
 }
 
 /** How a task ended, and which. */
-type Ended = Pick<WrittenResult, "index" | "input" | "origin" | "kind" | "code" | "trap">;
+type Ended = Pick<WrittenResult, "index" | "input" | "origin" | "kind" | "code" | "trap" | "reason" | "stderr"> &
+  Pick<TaskResult, "log">;
 
 /** Ends a command whose tasks did not all end well. Throws CliError TASKS_FAILED. */
 export function requireAllOk(results: readonly Ended[], details: Record<string, unknown> = {}): void {
@@ -210,10 +243,13 @@ export function requireAllOk(results: readonly Ended[], details: Record<string, 
 
 /** The error for tasks that did not end well. @param first One of them. */
 export function tasksFailed(first: Ended, failed: number, tasks: number, details: Record<string, unknown>): Error {
-  const more = { details, ...(first.trap === "outOfSteps" && { hint: OUT_OF_STEPS }) };
+  const isContainer = (first.reason ?? first.stderr ?? first.log) !== undefined;
+  const hint = isContainer ? CONTAINER_FAILED : first.trap === "outOfSteps" ? OUT_OF_STEPS : undefined;
+  const more = { details, ...(hint !== undefined && { hint }) };
+  const how = `${outcome(first)}.${first.reason === undefined ? "" : ` ${first.reason}`}`;
   if (failed === 1) {
-    return cliError("TASKS_FAILED", `Task ${taskName(first)} ended with ${outcome(first)}.`, more);
+    return cliError("TASKS_FAILED", `Task ${taskName(first)} ended with ${how}`, more);
   }
   const which = `${failed} of ${tasks} tasks ended with a trap or a non-zero exit code`;
-  return cliError("TASKS_FAILED", `${which}; task ${taskName(first)}: ${outcome(first)}.`, more);
+  return cliError("TASKS_FAILED", `${which}; task ${taskName(first)}: ${how}`, more);
 }

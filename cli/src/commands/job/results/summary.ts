@@ -58,9 +58,16 @@ export function runRows(jobId: string, run: RunSummary, foundEarlier = false): R
   const { recomputed, corrected, unchecked, liars } = checked;
   const not = unchecked === 0 ? "" : `; ${unchecked} could not be checked`;
   const paid = bought === 0 ? "" : `, ${bought} by other workers`;
+  const isTrusted = run.guarantee.kind === "pool";
+  const outcomes = isTrusted ? [...new Set(run.verdicts.map(({ outcome }) => outcome))].join(", ") : "";
   const later = `after the workers' deadline, \`${COMMAND} job get ${shortId(jobId)}\` refunds what is not spent`;
   return [
-    ["checked", `${count(recomputed, "task")} recomputed locally${paid}${not}`],
+    [
+      "checked",
+      isTrusted
+        ? `${outcomes || "unchecked"}; ${count(recomputed, "task")} run again${not}`
+        : `${count(recomputed, "task")} recomputed locally${paid}${not}`,
+    ],
     ["corrected", corrected === 0 ? undefined : `${count(corrected, "wrong result")}, from ${liars.join(", ")}`],
     ["forgeries", found && foundEarlier ? `${found} (counting only what this command found)` : found],
     settled === undefined ? ["cost", `about ${roughCon(cost)}`] : ["spent", roughCon(settled.spent)],

@@ -1,5 +1,5 @@
 import { roughAmount, roughCon } from "@conun/cli-kit";
-import { type BatchState, failure, type JobState, NOBODY } from "@conun/sdk";
+import { type BatchState, failure, type Guarantee, type JobState, NOBODY } from "@conun/sdk";
 import type { Conun } from "@conun/sdk/node";
 import { lastWindowEnd } from "@conun/sdk/node";
 import { connect } from "../../../connect.ts";
@@ -7,6 +7,7 @@ import type { Context } from "../../../globals.ts";
 import { type Columns, pairs, table, timeText } from "../../../output/output.ts";
 import { attachJob } from "../job-id.ts";
 import { judgeOf } from "../plan/confirm.ts";
+import { guaranteeText } from "../results/guarantee.ts";
 import { segmentRows, segmentsValue } from "./segments.ts";
 
 /** `conun job describe JOB`: where a job stands. */
@@ -21,8 +22,17 @@ export async function describeCommand(context: Context, id: string): Promise<voi
   const run = await job.longRun(context);
   const segments = await run?.state(context);
   const { timeline: _, ...summary } = state;
-  const value = { ok: true, ...summary, postedTime, windowEnd: windowEnd ?? null, batches: batchesOf(state) };
-  const text = describeState(state, postedTime, windowEnd);
+  // The manifest of an old pool job may be gone.
+  const guarantee = await job.guarantee(context).catch(() => undefined);
+  const value = {
+    ok: true,
+    ...summary,
+    guarantee,
+    postedTime,
+    windowEnd: windowEnd ?? null,
+    batches: batchesOf(state),
+  };
+  const text = describeState(state, postedTime, windowEnd, guarantee);
   if (run === undefined || segments === undefined) return context.out.result(value, text);
   context.out.result(
     { ...value, run: segmentsValue(run, segments) },
@@ -41,7 +51,12 @@ function batchesOf(state: JobState): BatchState[] {
   return [...state.batches.values()].sort((a, b) => Number(a.batch - b.batch));
 }
 
-function describeState(state: JobState, postedTime: number, windowEnd: number | undefined): string {
+function describeState(
+  state: JobState,
+  postedTime: number,
+  windowEnd: number | undefined,
+  guarantee: Guarantee | undefined,
+): string {
   const { spec } = state;
   const batches = batchesOf(state);
   const untouched = Math.ceil(Number(spec.taskCount) / spec.batchSize) - batches.length;
@@ -56,7 +71,8 @@ function describeState(state: JobState, postedTime: number, windowEnd: number | 
       ],
       ["posted", `${timeText(postedTime)}, in block ${state.postedBlock}`],
       ["claimable until", timeText(spec.postingDeadline)],
-      ["verified by", judgeOf(spec)],
+      ["guarantee", guarantee === undefined ? "unknown" : guaranteeText(guarantee, spec)],
+      ["verified by", guarantee?.kind === "pool" ? guarantee.verification : judgeOf(spec)],
       [
         spec.resolver === NOBODY ? "paid after" : "challengeable until",
         windowEnd === undefined ? undefined : timeText(windowEnd),

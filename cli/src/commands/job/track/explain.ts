@@ -5,6 +5,7 @@ import type { Context } from "../../../globals.ts";
 import { count, pairs, timeline } from "../../../output/output.ts";
 import { quoted } from "../../../output/words.ts";
 import { attachJob } from "../job-id.ts";
+import { guaranteeText } from "../results/guarantee.ts";
 import { outcome } from "../results/results.ts";
 import { obstaclesOf } from "./obstacles.ts";
 import { segmentsTable, taskText, taskValue } from "./segments.ts";
@@ -28,11 +29,13 @@ export async function explainCommand(
   const obstacles = stage === "waiting" ? await obstaclesOf(conun, job, batch.batch, context.signal) : [];
   const chain = (await (await job.longRun(context))?.state(context))?.tasks[task];
   const ending = replayed && chain && isSuspended(replayed) ? "its first segment saved a checkpoint" : undefined;
+  const guarantee = await job.guarantee(context).catch(() => undefined);
   const told = entries.map(({ told: _, ...entry }) => entry);
   context.out.result(
     {
       ok: true,
       ...explanation,
+      guarantee,
       obstacles,
       timeline: told,
       ...(replayed && { replay: ending ? { ...replayed, output: undefined, continues: true } : replayed }),
@@ -44,6 +47,7 @@ export async function explainCommand(
         : [`task ${task}: ${taskText(chain)}`, "", segmentsTable(chain), "", "Its first segment:"]),
       pairs([
         ["task", `${task}, in batch ${batch.batch} of ${count(batch.count, "task")}`],
+        ["guarantee", guarantee && guaranteeText(guarantee, job.spec)],
         ["stage", stage],
         ["waiting for", waitsFor],
         ...obstacles.map((text, i) => [i === 0 ? "may deter workers" : "", text] as const),

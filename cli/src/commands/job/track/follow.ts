@@ -189,7 +189,8 @@ export class JobScreen implements Disposable {
     await sleep(UNCLAIMED_MS, undefined, { signal });
     if (!isUnclaimed()) return;
     const obstacles = await obstaclesOf(this.#conun, job, 0n, signal);
-    const usual = `workers compute before they claim, or none is available. For details: ${COMMAND} job explain ${job.id} 0`;
+    const isTrusted = (await job.guarantee({ signal })).kind === "pool";
+    const usual = `workers ${isTrusted ? "download the program" : "compute"} before they claim, or none is available. For details: ${COMMAND} job explain ${job.id} 0`;
     this.note(`No task is claimed yet: ${obstacles.length === 0 ? usual : obstacles.join("; ")}`);
   }
 }

@@ -9,10 +9,13 @@ import { usedUpAdvice } from "./short.ts";
 /** What may keep workers from a batch that nobody holds, the surest first, with what to do about it. */
 export async function obstaclesOf(
   { client, history }: Pick<Conun, "client" | "history">,
-  { id, spec }: Pick<Job, "id" | "spec">,
+  job: Pick<Job, "id" | "spec" | "guarantee">,
   batch: bigint,
   signal: AbortSignal,
 ): Promise<readonly string[]> {
+  const { id, spec } = job;
+  // The limits and prices of default workers are those of WebAssembly.
+  const isOpen = (await job.guarantee({ signal })).kind !== "pool";
   const [{ free, reserved, postedAt, seed }, needed] = await Promise.all([
     getJob(client, { jobId: id, signal }),
     getWorstCase(client, { spec, batch, signal }),
@@ -26,10 +29,10 @@ export async function obstaclesOf(
         ? `waiting for its project's funds: ${short}. \`${COMMAND} research show ${spec.project}\` lists the announced payments`
         : `the budget is used up: ${short}. ${usedUpAdvice(id)}`;
   const found = [
-    describeRefusal(spec, client),
+    isOpen ? describeRefusal(spec, client) : undefined,
     describeHurry(spec.postingDeadline - postedAt),
     isShort ? waits : undefined,
-    await lowPrice({ client, history }, spec, signal),
+    isOpen ? await lowPrice({ client, history }, spec, signal) : undefined,
   ];
   return found.filter((text) => text !== undefined);
 }

@@ -16,6 +16,7 @@ import { COMMAND } from "../../../name.ts";
 import { count } from "../../../output/output.ts";
 import { tellChallenge } from "../../dispute/challenge.ts";
 import { tellClaims } from "../../dispute/claims.ts";
+import { verdictText } from "../results/guarantee.ts";
 
 /** Wrong tasks that a warning names. */
 const NAMED = 10;
@@ -78,6 +79,12 @@ export function runNotes(context: Context, client: Client): (event: RunEvent) =>
         const isMove = progress.stage === "playing" && ["game", "over"].includes(progress.event.type);
         return isMove && !verbose ? undefined : tellChallenge({ ...context, out: { ...out, note: once } }, progress);
       }
+      case "waiting":
+        return once(`warning: ${event.reason}`);
+      case "checking":
+        return out.note(event.posted.message);
+      case "verdict":
+        return out.note(verdictText(event.verdict, event.job.spec));
       case "replaced":
         return out.note(`warning: the result of batch ${event.batch} was replaced by another worker's`);
       case "reopened":

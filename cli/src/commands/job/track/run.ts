@@ -12,7 +12,9 @@ import {
 } from "@conun/sdk";
 import type { Conun } from "@conun/sdk/node";
 import type { Context } from "../../../globals.ts";
+import { quotedEnd } from "../../../output/words.ts";
 import { leftAlone } from "../../dispute/challenge.ts";
+import { comparisonOf } from "../containers/compare.ts";
 import type { WaitingOptions } from "../options.ts";
 import { records } from "../record/record.ts";
 import { describeRepost } from "../reposts.ts";
@@ -58,7 +60,7 @@ export async function showRun(
   const policy: RunPolicy = {
     until: revealed ? "revealed" : stays ? "final" : "checked",
     settle,
-    check: { share: settings.check, wait: sink.waits },
+    check: { share: settings.check, wait: sink.waits, ...(await comparisonOf(job.id, settings, context.signal)) },
     challenge: settle && challengePolicy(context, client, maxCoins, (ask) => screen.alone(ask)),
     repost,
     retry: sink.retry,
@@ -66,10 +68,15 @@ export async function showRun(
   };
   const games = new Map<string, PlayedGame>();
   let hasUnchallenged = false;
+  let hasShownLog = false;
   const warn = runNotes(context, client);
   let mayTopUp = settle && !revealed && settings.hasTrial !== true;
   const write = async (result: TaskResult, source: Job): Promise<void> => {
     await sink.write(result, source);
+    if (!hasShownLog && result.log?.length) {
+      hasShownLog = true;
+      screen.note(`task ${result.index} failed; ${quotedEnd(result.log)}`);
+    }
     if (!mayTopUp || result.kind !== "halted" || result.code !== 0) return;
     mayTopUp = false;
     await topUpStarter(context, job);

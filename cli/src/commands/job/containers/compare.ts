@@ -1,0 +1,76 @@
+/** `--compare SCRIPT`: the user's own test of whether two runs of a task agree. */
+import { execFile } from "node:child_process";
+import { access, constants, mkdtemp, rm, writeFile } from "node:fs/promises";
+import { tmpdir } from "node:os";
+import { extname, join, resolve } from "node:path";
+import type { CheckOptions, TaskResult } from "@conun/sdk";
+import { splitOutput } from "@conun/vm/pack";
+import { cliError } from "../../../errors.ts";
+import { quoted } from "../../../output/words.ts";
+import { readRecord, updateRecord } from "../record/record.ts";
+import { writeFiles } from "../results/task-files.ts";
+import type { CompareOptions } from "./options.ts";
+
+const TIMEOUT_SECONDS = 600;
+const PYTHON = process.platform === "win32" ? "python" : "python3";
+const INTERPRETERS: Readonly<Record<string, string>> = { ".py": PYTHON, ".js": "node", ".mjs": "node", ".sh": "sh" };
+
+type Output = Pick<TaskResult, "output">;
+
+/** Keeps the comparison that was asked for, if any, for later commands about the same job. */
+export async function rememberComparison(jobId: string, { tolerance, compare }: CompareOptions): Promise<void> {
+  if ((tolerance ?? compare) === undefined) return;
+  await updateRecord(jobId, { comparison: { tolerance, compare: compare && resolve(compare) } });
+}
+
+/** How a job's spot checks compare results: as the options say, or else as an earlier command was told. */
+export async function comparisonOf(
+  jobId: string,
+  options: CompareOptions,
+  signal: AbortSignal,
+): Promise<Pick<CheckOptions, "tolerance" | "compare">> {
+  await rememberComparison(jobId, options);
+  const { tolerance, compare } = (await readRecord(jobId)).comparison ?? {};
+  return { tolerance, compare: compare === undefined ? undefined : await comparerOf(compare, signal) };
+}
+
+/**
+ * Compares two results by running a script on them, in the form in which they are written to the results folder.
+ *
+ * @throws CliError USAGE if there is no such script. The function throws COMPARE_FAILED if the script gives no answer.
+ */
+export async function comparerOf(
+  script: string,
+  signal?: AbortSignal,
+): Promise<(a: Output, b: Output, task: number) => Promise<boolean>> {
+  const path = resolve(script);
+  const interpreter = INTERPRETERS[extname(path)];
+  await access(path, interpreter === undefined ? constants.X_OK : constants.R_OK).catch((cause: unknown) => {
+    const hint = "Give --compare a .py, .js or .sh file, or an executable.";
+    throw cliError("USAGE", `The comparison script ${script} cannot be run.`, { cause, hint });
+  });
+  return async (a, b, task) => {
+    const folder = await mkdtemp(join(tmpdir(), "conun-compare-"));
+    try {
+      const paths = await Promise.all([a, b].map((one, i) => write(join(folder, String(i + 1)), one)));
+      const args = interpreter === undefined ? paths : [path, ...paths];
+      return await new Promise((answer, fail) => {
+        const options = { signal, timeout: TIMEOUT_SECONDS * 1000, encoding: "buffer" } as const;
+        execFile(interpreter ?? path, args, options, (error, _, log) => {
+          // An uncaught exception also exits with 1, and must not count against a worker.
+          if (error === null || (error.code === 1 && log.length === 0)) return answer(error === null);
+          const why = quoted(log) || error.message;
+          fail(signal?.reason ?? cliError("COMPARE_FAILED", `${script} gave no answer for task ${task}: ${why}`));
+        }).stdin?.end();
+      });
+    } finally {
+      await rm(folder, { recursive: true, force: true });
+    }
+  };
+}
+
+async function write(path: string, { output }: Output): Promise<string> {
+  const { stdout, ...left } = splitOutput(output);
+  await (left.files.size + left.folders.length > 0 ? writeFiles(path, left, stdout) : writeFile(path, output));
+  return path;
+}

@@ -1,0 +1,61 @@
+import { findPool, type LoadedProgram } from "@conun/sdk";
+import type { BuildOptions, Conun } from "@conun/sdk/node";
+import type { Context } from "../../../globals.ts";
+import { doing } from "../../../output/activity.ts";
+import { loadOnce } from "../../../resident.ts";
+import { following } from "../../program/following.ts";
+import { modulesNote, programAt, type SourceOptions } from "../../program/source.ts";
+import { inBytes, type JobOptions } from "../options.ts";
+import { loadTold } from "../plan/preparing.ts";
+import { type ContainerOptions, isContainerJob } from "./options.ts";
+
+type Options = JobOptions & SourceOptions & ContainerOptions;
+
+/**
+ * Prepares the program of a job as far as that needs no network, and returns the function that loads it. Nothing is uploaded.
+ * An image is built only once its pool is known to exist.
+ */
+export async function jobProgram(
+  context: Context,
+  place: string,
+  options: Options,
+  onModules?: BuildOptions["onModules"],
+): Promise<(conun: Conun) => Promise<LoadedProgram>> {
+  const wasm = isContainerJob(options) ? undefined : await programAt(context, place, options, onModules);
+  return async (conun) => {
+    const { pool } = options;
+    if (pool !== undefined) await findPool(conun.client, { pool, signal: context.signal });
+    if (wasm !== undefined) return loadOnce(wasm, () => loadTold(context, conun, wasm));
+    return conun.load(await buildContainer(context, conun, place, options, onModules), context.signal);
+  };
+}
+
+async function buildContainer(
+  context: Context,
+  conun: Conun,
+  place: string,
+  options: Options,
+  onModules: BuildOptions["onModules"],
+): ReturnType<Conun["buildContainer"]> {
+  const { native, image, command, base, python, files, requirements, threads, processes, gpus } = options;
+  using shown = following(context);
+  const built = await doing(context.out, native ? "building the image" : "reading the image", false, () =>
+    conun.buildContainer(native ? place : undefined, {
+      ...{ ...shown, native, image, command, base, python, files, requirements, threads, processes, gpus },
+      gpuMemory: inBytes(options.gpuMemory),
+      disk: inBytes(options.disk),
+      private: options.private,
+      onModules: (paths) => {
+        onModules?.(paths);
+        context.out.note(modulesNote(place, paths));
+      },
+    }),
+  );
+  return {
+    ...built,
+    publish: async (...args) => {
+      using _ = shown;
+      await built.publish?.(...args);
+    },
+  };
+}

@@ -1,0 +1,34 @@
+import { duration } from "@conun/cli-kit";
+import { batchCount, type Estimate } from "@conun/sdk";
+import { decodeExtension, type Rates } from "@conun/sdk/protocol";
+import { aboutCon, describeRates, type Reader, withWorth } from "../../../output/money.ts";
+import { count, mibText, pairs } from "../../../output/output.ts";
+
+const PAGE_BYTES = 65_536;
+
+type Plan = Pick<Estimate, "spec" | "measured" | "expected" | "guarantee" | "unknown"> & {
+  readonly readers?: readonly { readonly owner: string }[] | undefined;
+};
+
+/** The plan of a job that rests on trust in a pool; undefined for other jobs. @param budget Wei. */
+export function poolPlan(plan: Plan, budget: bigint, rates: Rates, reader: Reader): string | undefined {
+  const { spec, measured, expected, guarantee, unknown, readers = [] } = plan;
+  if (guarantee.kind !== "pool") return undefined;
+  const batches = count(Number(batchCount(spec)), "batch", "batches");
+  const each = measured === undefined ? "" : `, about ${duration(Math.max(1, measured.seconds))} each`;
+  const memory = mibText(Number(spec.limits.pages) * PAGE_BYTES);
+  const owners = [...new Set(readers.map(({ owner }) => owner))];
+  return pairs([
+    ["tasks", `${spec.taskCount.toLocaleString("en")} in ${batches}${each}, for pool ${decodeExtension(spec).pool}`],
+    ["limits", `${memory} of memory and ${mibText(Number(spec.limits.outputBytes))} of output per task`],
+    [
+      "cost",
+      `${measured === undefined ? "up to" : "about"} ${withWorth(expected, rates, reader)}; ${describeRates(rates, reader)}`,
+    ],
+    ["", unknown],
+    ["budget", `at most ${aboutCon(budget)}; the unspent part is refunded`],
+    ["guarantee", guarantee.verification],
+    ["data", guarantee.privacy],
+    ["encrypted to", owners.length === 0 ? undefined : `you and the workers of ${owners.join(", ")}`],
+  ]);
+}
