@@ -12,7 +12,7 @@ import { appendFolder } from "../src/node/containers/out-archive.ts";
 import { fixFor } from "../src/node/containers/self-test.ts";
 
 describe("parts of the container runtime", () => {
-  let folder;
+  let folder: string;
   const write = (path, content, mode) => {
     mkdirSync(dirname(join(folder, path)), { recursive: true });
     writeFileSync(join(folder, path), content, { mode });

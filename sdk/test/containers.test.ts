@@ -5,8 +5,8 @@ import { once } from "node:events";
 import { existsSync, mkdirSync, readdirSync, readFileSync, utimesSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
-import { checkContainers, findPodman } from "@conun/sdk/node";
-import { encodeContainerProgram } from "@conun/sdk/runtimes";
+import { type ContainerRuntime, checkContainers, findPodman } from "@conun/sdk/node";
+import { type Executable, encodeContainerProgram } from "@conun/sdk/runtimes";
 import { taskSeed } from "@conun/vm";
 import { expect } from "chai";
 import { unzipSync } from "fflate";
@@ -21,7 +21,10 @@ describe("the container runtime", function () {
     model: "Dummy",
     memoryBytes: size * 2 ** 30,
   }));
-  let bench, runtime, shell, cdiDirectories;
+  let bench: Awaited<ReturnType<typeof containerBench>>;
+  let runtime: ContainerRuntime;
+  let shell: Executable;
+  let cdiDirectories: string[];
 
   const run = async (script, options, program = shell) => readResult(await program.run(shellTask(script, options)));
   const listed = (name) =>

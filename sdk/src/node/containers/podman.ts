@@ -1,7 +1,7 @@
 import { type ChildProcess, type StdioOptions, spawn } from "node:child_process";
 import { existsSync } from "node:fs";
 import { lstat, mkdir } from "node:fs/promises";
-import { homedir, tmpdir } from "node:os";
+import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import { HostFailure } from "@conun/vm";
 import { writeAtomic } from "../atomic.ts";
@@ -73,6 +73,8 @@ export class Podman {
       : [process.env.XDG_RUNTIME_DIR, `/run/user/${process.getuid?.()}`].find(exists);
     const hasSystemd = exists("/run/systemd/system") && (isRoot() || exists(session && join(session, "bus")));
     const state = await stateFolder(isRoot() ? "/run" : (session ?? tmpdir()), directory);
+    // Rootless Podman needs this folder whatever --tmpdir says, but then does not create it.
+    await mkdir(join(session ?? state, "libpod", "tmp"), { recursive: true, mode: 0o700 });
     await writeAtomic(join(directory, "containers.conf"), CONFIGURATION, { flush: false });
     await writeAtomic(join(directory, "policy.json"), JSON.stringify(POLICY), { flush: false });
     const flags = [
@@ -91,8 +93,9 @@ export class Podman {
     ];
     const env = {
       PATH,
-      HOME: homedir(),
-      XDG_RUNTIME_DIR: session,
+      // A service account may have no home folder.
+      HOME: directory,
+      XDG_RUNTIME_DIR: session ?? state,
       DBUS_SESSION_BUS_ADDRESS: session && hasSystemd ? `unix:path=${join(session, "bus")}` : undefined,
       CONTAINERS_CONF: join(directory, "containers.conf"),
     };
