@@ -1,12 +1,16 @@
-import { readFileSync } from "node:fs";
-import { parseInputRegion } from "@conun/vm";
+import { mkdtempSync, readFileSync, rmSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
 import { expect } from "chai";
+import { Wallet } from "ethers";
+import { testImage } from "../../test/lib/podman.ts";
 import { until } from "../../test/lib/until.ts";
 import { con, createPool, runJob, setWorkerProfile } from "../src/index.ts";
+import { Conun as NodeConun } from "../src/node/conun.ts";
 import { decodeExtension } from "../src/protocol/extension.ts";
 import { CONTAINER_LIMITS, withLog } from "../src/runtimes/container-result.ts";
-import { describeProgram, isContainerProgram } from "../src/runtimes/index.ts";
 import { Bench } from "./support/bench.ts";
+import { KEYS } from "./support/keys.ts";
 import { CAPACITY, containerProgram, members, printed, scriptedPool } from "./support/scripted-pool.ts";
 
 const PRIMES = readFileSync(new URL("../../examples/primes/primes.wasm", import.meta.url));
@@ -226,28 +230,40 @@ describe("jobs in a pool", function () {
     }
   });
 
-  it("names both of two members that disagree, until this machine decides", async () => {
-    const job = await post([garbage, honest], 4);
-    const first = await run(job);
-    expect(first.verdict).to.deep.include({ outcome: "disputed", liars: [] });
-    expect(first.verdict.suspects).to.have.members(lab.owners);
-    expect(first.results.map(({ check }) => check)).to.deep.equal(Array(4).fill("unverified"));
+  it("names both of two members that disagree, until Podman on this machine decides", async () => {
+    const folder = mkdtempSync(join(tmpdir(), "conun-tiebreak-"));
+    const cache = process.env.XDG_CACHE_HOME;
+    process.env.XDG_CACHE_HOME = folder;
+    const { anvil, deployment, storage } = bench;
+    const able = await NodeConun.connect({
+      rpc: anvil.url,
+      deployment,
+      storage: storage.url,
+      signer: new Wallet(KEYS[0]),
+      pollingMs: 50,
+    });
+    try {
+      lab = await scriptedPool(bench, conun, workers, [garbage, { run: (stdin) => printed(stdin) }]);
+      const image = { image: true, command: ["cat"], pool: lab.pool, budget: con("100") };
+      const job = await able.map(await testImage(join(folder, "image"), ["cat"]), numbers(4), image);
+      const first = await run(await conun.attach(job.id));
+      expect(first.verdict).to.deep.include({ outcome: "disputed", liars: [] });
+      expect(first.verdict.suspects).to.have.members(lab.owners);
+      expect(first.results.map(({ check }) => check)).to.deep.equal(Array(4).fill("unverified"));
 
-    const load = async (bytes) => ({
-      ...describeProgram(bytes),
-      run: async ({ region }) => honest.run(new TextDecoder().decode(parseInputRegion(region).stdin)),
-      [Symbol.dispose]() {},
-    });
-    const able = await bench.conun(0, {
-      deployment: bench.deployment,
-      nativeRuntimes: [{ accepts: isContainerProgram, load }],
-    });
-    const second = await run(await able.attach(job.id), {}, able);
-    expect(second.verdict).to.deep.include({ outcome: "corrected", liars: [lab.owners[0]] });
-    expect(second.results.filter(isRight)).to.have.length(4);
-    let verdict;
-    await readAnew(job, { check: { onVerdict: (found) => (verdict = found) } });
-    expect(verdict.outcome).to.equal("corrected");
+      const second = await run(job, {}, able);
+      expect(second.verdict).to.deep.include({ outcome: "corrected", liars: [lab.owners[0]] });
+      expect(second.results.map((result) => result.text())).to.deep.equal(numbers(4));
+      expect((await job.replay(2)).output).to.deep.equal(encode("3"));
+      const verdicts = [];
+      await readAnew(job, { check: { onVerdict: (verdict) => verdicts.push(verdict.outcome) } });
+      expect(verdicts).to.deep.equal(["corrected"]);
+    } finally {
+      await able.close();
+      if (cache === undefined) delete process.env.XDG_CACHE_HOME;
+      else process.env.XDG_CACHE_HOME = cache;
+      rmSync(folder, { recursive: true });
+    }
   });
 
   it("names nobody for outputs that differ from run to run", async () => {

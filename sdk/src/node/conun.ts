@@ -11,10 +11,11 @@ import type { TaskInputs } from "../requester/plan/inputs.ts";
 import type { NamedProgram, Program, ProgramLoader } from "../requester/plan/program.ts";
 import type { PreparedJob } from "../requester/submit/prepare.ts";
 import { takeTurnsBy } from "../requester/submit/turns.ts";
-import { chosenRuntimes } from "../requester/verify/chosen-runtime.ts";
+import { chosenRuntimes, nativeRuntimes } from "../requester/verify/chosen-runtime.ts";
 import { openStorages, type StorageSource } from "../storage/storages.ts";
 import { assertKeyAllowed, developmentSigner } from "./devkeys.ts";
 import { type ContainerOptions, containerOptionsIn, withoutContainerOptions } from "./images/options.ts";
+import { LocalContainers } from "./local-containers.ts";
 import { LocalRuntime } from "./local-runtime.ts";
 import { openNetwork } from "./members.ts";
 import type { NetworkDefinition } from "./networks.ts";
@@ -42,6 +43,7 @@ export const fileLoader: ProgramLoader = async (place, signal) => (await buildPr
 /** The requester's way in, with files, named networks, and a funded account on the local chain. */
 export class Conun extends BrowserConun {
   readonly #runtime = new LocalRuntime();
+  readonly #containers = new LocalContainers();
 
   /**
    * Connects to a network.
@@ -67,6 +69,7 @@ export class Conun extends BrowserConun {
       const storages = openStorages(resolved.storage, resolved.storageToken);
       const conun = new Conun(client, storages, resolved.loader ?? fileLoader);
       chosenRuntimes.set(client, resolved.runtime ?? conun.#runtime);
+      nativeRuntimes.set(client, resolved.nativeRuntimes ?? [conun.#containers]);
       return conun;
     } catch (error) {
       await client.close();
@@ -123,7 +126,7 @@ export class Conun extends BrowserConun {
   }
 
   override async close(): Promise<void> {
-    await Promise.all([this.#runtime.stop(), super.close()]);
+    await Promise.all([this.#runtime.stop(), this.#containers.close(), super.close()]);
   }
 }
 

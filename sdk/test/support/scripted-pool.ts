@@ -51,6 +51,14 @@ export async function scriptedPool(bench: Bench, conun, workers, scripts) {
   /** The jobs that were seen, with their manifests. */
   const jobs = [];
 
+  const revealed = [];
+
+  /** The requester may have been faster. */
+  async function settleAll() {
+    if (revealed.length > 0) await bench.pass(5);
+    for (const [operator, batches] of revealed.splice(0)) await settle(operator, batches).catch(() => undefined);
+  }
+
   async function answer(member, job, batches, inputs) {
     const { operator, allotmentId } = member.worker;
     const { id: jobId, spec } = job;
@@ -71,6 +79,7 @@ export async function scriptedPool(bench: Bench, conun, workers, scripts) {
     }
     await claimAndCommit(operator, { spec, claims });
     await reveal(operator, { jobId, openings });
+    revealed.push([operator, { spec, batches }]);
   }
 
   async function serve({ jobId, log }) {
@@ -93,9 +102,7 @@ export async function scriptedPool(bench: Bench, conun, workers, scripts) {
       // A budget that cannot hold all batches at once is freed batch by batch, as workers do.
       for (const some of isTight ? own.map((batch) => [batch]) : [own].filter(({ length }) => length > 0)) {
         await answer(member, seen, some, inputs);
-        if (!isTight) continue;
-        await bench.pass(job.spec.challengeWindow + 1);
-        await settle(member.worker.operator, { spec: job.spec, batches: some }).catch(() => undefined);
+        if (isTight) await settleAll();
       }
     }
   }
@@ -106,8 +113,8 @@ export async function scriptedPool(bench: Bench, conun, workers, scripts) {
       for await (const posted of conun.jobs({ fromBlock })) {
         if (!jobs.some(({ id }) => id === posted.jobId)) await serve(posted);
       }
-      await bench.pass(1);
-      await sleep(100);
+      await settleAll();
+      await sleep(50);
     }
   })();
   return {

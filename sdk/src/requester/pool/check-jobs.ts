@@ -77,14 +77,20 @@ export class CheckJobs {
   /** Undefined unless this process may post. */
   readonly #conun: BuyerConnection | undefined;
   readonly #signal: AbortSignal | undefined;
+  readonly #maxFeePerGas: bigint | undefined;
   #program: LoadedProgram | undefined;
   /** Postings take turns, so that no two count on the same money. */
   #posting: Promise<unknown> = Promise.resolve();
 
-  constructor(pool: PoolJob, conun: BuyerConnection | undefined, signal: AbortSignal | undefined) {
+  constructor(
+    pool: PoolJob,
+    conun: BuyerConnection | undefined,
+    { signal, maxFeePerGas }: Pick<MapOptions, "signal" | "maxFeePerGas">,
+  ) {
     this.#pool = pool;
     this.#conun = conun;
     this.#signal = signal;
+    this.#maxFeePerGas = maxFeePerGas;
   }
 
   get canPost(): boolean {
@@ -148,7 +154,7 @@ export class CheckJobs {
     if (patience > 0) await job.wait({ signal, until: isOver });
     let state = await job.state({ signal });
     if (this.canPost && !state.closed) {
-      await job.leave({ signal });
+      await job.leave({ signal, maxFeePerGas: this.#maxFeePerGas });
       // A member may have claimed just before it closed.
       if (patience > 0) await job.wait({ signal, until: isOver });
       state = await job.state({ signal });
@@ -195,7 +201,11 @@ export class CheckJobs {
       budget: min(left, planned.tiedUp),
     });
     // Not interrupted: a job that is on its way must be known, so that it is closed.
-    const posted = { ...record, exclude, job: await conun.submit(prepared, { prepaid }) };
+    const posted = {
+      ...record,
+      exclude,
+      job: await conun.submit(prepared, { prepaid, maxFeePerGas: this.#maxFeePerGas }),
+    };
     this.all.push(posted);
     return posted;
   }
@@ -219,7 +229,7 @@ export class CheckJobs {
     for (const job of [this.#pool.job, ...this.#checks]) {
       const state = await job.state({ signal });
       const isAnswered = state.closed || BigInt(authorsOf(state).size) === batchCount(job.spec);
-      if (isAnswered && !isRunning(state)) await job.settle({ signal });
+      if (isAnswered && !isRunning(state)) await job.settle({ signal, maxFeePerGas: this.#maxFeePerGas });
     }
   }
 }

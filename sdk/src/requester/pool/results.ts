@@ -34,8 +34,7 @@ type Place = Pick<TaskResult, "index" | "batch" | "final">;
 interface Outcome {
   readonly verdict: Verdict;
   readonly progress: CheckProgress;
-  /** Whether results that were handed out before the checks have to come again. */
-  readonly changesAll: boolean;
+  readonly isDoubted: boolean;
   /** The tasks whose results are replaced. */
   readonly discarded: readonly number[];
   readonly replace: (place: Place) => Promise<TaskResult>;
@@ -61,7 +60,10 @@ class PoolChecks {
     this.#pool = pool;
     this.#options = options;
     this.#signal = signal;
-    this.#jobs = new CheckJobs(pool, mayPost ? connections.get(client) : undefined, signal);
+    this.#jobs = new CheckJobs(pool, mayPost ? connections.get(client) : undefined, {
+      signal,
+      maxFeePerGas: options.maxFeePerGas,
+    });
     this.#stepsPerSecond = traits.stepsPerSecond;
     this.#isDeterministic = traits.isDeterministic;
     this.#share = options.share ?? CHECKED_SHARE;
@@ -178,7 +180,7 @@ class PoolChecks {
       unchecked: isDoubted ? results : withoutCheck + refuted,
       isComplete: BigInt(results) === job.spec.taskCount,
     };
-    return { verdict, progress, changesAll: isDoubted, discarded, replace, apply };
+    return { verdict, progress, isDoubted, discarded, replace, apply };
   }
 }
 
@@ -214,21 +216,22 @@ export async function* poolResults(
   };
   if (options.check === false && !checks.hasHistory) return yield* published(final);
   const waits = final || check.wait === true || checks.hasHistory;
+  const expectsChecks = !waits && (await checks.willCheck());
   /** Tasks that may be posted again with a higher limit. They wait, so that the checks get their part of the budget first. */
   const cut = new Map<number, TaskResult>();
   if (waits) await job.wait({ signal, timeouts, onAnswer, until: isAllRevealed });
   else {
-    const mark = (await checks.willCheck()) ? "sampled" : "unchecked";
     for await (const result of published(false)) {
       if (isCutOff(result)) cut.set(result.index, result);
-      else yield { ...result, check: mark };
+      else yield { ...result, check: expectsChecks ? "sampled" : "unchecked" };
     }
   }
-  const { verdict, progress, changesAll, discarded, replace, apply } = await checks.run(
+  const { verdict, progress, isDoubted, discarded, replace, apply } = await checks.run(
     timeouts.outputs ?? OUTPUTS_SECONDS,
   );
   check.onVerdict?.(verdict);
-  if (waits || changesAll) {
+  // Results that were handed out in the expectation of checks come again if these did not confirm them.
+  if (waits || isDoubted || (expectsChecks && progress.unchecked > 0)) {
     for await (const result of published(final)) yield await apply(result);
   } else {
     for (const index of discarded) {

@@ -103,6 +103,7 @@ export class JobRun {
       {
         backup,
         post: this.#isOurs,
+        maxFeePerGas: policy.repost?.maxFeePerGas,
         buy: mayBuyChecks(this.#job.spec) ? this.#buyer?.buy.bind(this.#buyer) : undefined,
       },
     );

@@ -25,6 +25,8 @@ export interface CheckOptions {
   readonly patience?: number | undefined;
   /** Containers: with false, checks that were posted before are read, and no new one is posted. */
   readonly post?: boolean | undefined;
+  /** Containers: cap in wei for one unit of gas when checks are posted. */
+  readonly maxFeePerGas?: bigint | undefined;
   /** Called when a job that checks or redoes tasks is posted. */
   readonly onPosted?: ((posted: PostedCheck) => void) | undefined;
   /** Called when the checks of a job that rests on trust in a pool have ended. */

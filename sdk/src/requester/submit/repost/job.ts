@@ -193,7 +193,7 @@ function checkOf({ check = {} }: ResultsOptions): ResultsOptions["check"] {
       onWrong: check.onWrong,
       onRecompute: check.onRecompute,
       ...{ tolerance: check.tolerance, compare: check.compare, patience: check.patience, post: check.post },
-      ...{ onPosted: check.onPosted, onVerdict: check.onVerdict },
+      ...{ maxFeePerGas: check.maxFeePerGas, onPosted: check.onPosted, onVerdict: check.onVerdict },
     }
   );
 }

@@ -1,0 +1,148 @@
+import { expect } from "chai";
+import { DEFAULT_TOLERANCE, outputsAgree } from "../src/requester/pool/compare.ts";
+import { decodeRecord, encodeRecord, MOST_RANGES } from "../src/requester/pool/record.ts";
+import { guaranteeOf } from "../src/runtimes/guarantee.ts";
+
+const bytes = (value) => (typeof value === "string" ? Buffer.from(value) : value);
+const agree = (a, b, tolerance = DEFAULT_TOLERANCE) => {
+  const found = outputsAgree(bytes(a), bytes(b), tolerance);
+  expect(outputsAgree(bytes(b), bytes(a), tolerance), "symmetry").to.equal(found);
+  return found;
+};
+const raw = (array) => Buffer.from(array.buffer);
+
+function npy(descr, array, shape = `(${array.length},)`) {
+  const header = Buffer.from(
+    `{'descr': '${descr}', 'fortran_order': False, 'shape': ${shape}, }`.padEnd(117).concat("\n"),
+  );
+  return Buffer.concat([
+    Buffer.from("\x93NUMPY\x01\x00", "latin1"),
+    raw(Uint16Array.of(header.length)),
+    header,
+    raw(array),
+  ]);
+}
+
+function safetensors(tensors, metadata = {}) {
+  let end = 0;
+  const entries = tensors.map(([name, dtype, array]) => {
+    end += array.byteLength;
+    return [name, { dtype, shape: [array.length], data_offsets: [end - array.byteLength, end] }];
+  });
+  const header = Buffer.from(JSON.stringify({ __metadata__: metadata, ...Object.fromEntries(entries) }));
+  return Buffer.concat([
+    raw(BigUint64Array.of(BigInt(header.length))),
+    header,
+    ...tensors.map(([, , array]) => raw(array)),
+  ]);
+}
+
+/** Standard output followed by the archive of /out. */
+function withFiles(stdout, files) {
+  const [parts, list] = [[bytes(stdout)], []];
+  const size = (all) => all.reduce((sum, { length }) => sum + length, 0);
+  for (const [name, content] of Object.entries(files)) {
+    const [local, central] = [Buffer.alloc(30), Buffer.alloc(46)];
+    local.writeUInt32LE(0x04034b50);
+    central.writeUInt32LE(0x02014b50);
+    central.writeUInt32LE(content.length, 24);
+    central.writeUInt16LE(name.length, 28);
+    central.writeUInt32LE(size(parts), 42);
+    parts.push(local, bytes(name), bytes(content));
+    list.push(central, bytes(name));
+  }
+  const end = Buffer.alloc(22);
+  end.writeUInt32LE(0x06054b50);
+  end.writeUInt16LE(list.length / 2, 10);
+  end.writeUInt32LE(size(parts), 16);
+  return Buffer.concat([...parts, ...list, end, bytes("/out")]);
+}
+
+describe("comparing two runs of a task", () => {
+  for (const [what, a, b] of [
+    ["JSON", '{"label": "cat", "p": 0.91234567}', '{"label": "cat", "p": 0.91234712}'],
+    ["CSV", "id,x\n1,1.5e3\n2,-2.0\n", "id,x\n1,1500.01\n2,-2.00001\n"],
+    ["a value near zero among larger ones", "0.5 0.25 0.75 0.3 0.4 1e-9", "0.5 0.25 0.75 0.3 0.4 -3e-9"],
+    ["a rounding boundary", "p=0.123", "p=0.124"],
+    ["a whole number printed without a point", "[1, 2]", "[0.99999994, 2]"],
+    ["padding for a sign", "[ 0.000  0.500]", "[-0.000  0.500]"],
+  ]) {
+    it(`accepts ${what}, unless the tolerance is 0`, () => {
+      expect([agree(a, b), agree(a, b, 0)]).to.deep.equal([true, false]);
+    });
+  }
+
+  for (const [what, a, b] of [
+    ["another word", '{"label": "cat"}', '{"label": "dog"}'],
+    ["another count", "1000000", "1000001"],
+    ["long integers that are the same double", "9007199254740992", "9007199254740993"],
+    ["a larger error", "0.912345", "0.913345"],
+    ["a coarse decimal", "0.1", "0.2"],
+    ["small values of another size", "p=1.0e-9", "p=1.0e-7"],
+    ["an error beside large values", "0.0100 1e9 2e9 3e9 4e9 5e9", "0.0900 1e9 2e9 3e9 4e9 5e9"],
+    ["digits of a hash", "ab1000000e5f", "ab1000001e5f"],
+    ["a number that overflows", "1e999", "2e999"],
+    ["a missing row", "1.0\n2.0\n", "1.0\n"],
+    ["no output", "0.0", ""],
+    ["binary data", Buffer.from("\0 0.5000001"), Buffer.from("\0 0.5000002")],
+  ]) {
+    it(`rejects ${what}`, () => expect(agree(a, b)).to.equal(false));
+  }
+
+  it("compares .npy arrays by their type", () => {
+    const floats = (...values) => npy("<f4", Float32Array.of(...values));
+    const base = floats(100, 200, 300, 400, 500, 1e-6, Number.NaN);
+    expect(agree(base, floats(100.001, 200, 300, 400, 500, -1e-6, Number.NaN))).to.equal(true);
+    expect(agree(base, floats(101, 200, 300, 400, 500, 1e-6, Number.NaN))).to.equal(false);
+    expect(agree(base, floats(100, 200, 300, 400, 500, 1e-6, 0))).to.equal(false);
+    expect(agree(floats(1e30, 1, 2), floats(1e30, 1, 3))).to.equal(false);
+    expect(agree(npy("<c16", Float64Array.of(1, 2)), npy("<c16", Float64Array.of(1, 2.00001)))).to.equal(true);
+    expect(agree(npy("<i4", Int32Array.of(1e9)), npy("<i4", Int32Array.of(1e9 + 1)))).to.equal(false);
+    expect(agree(floats(1, 2), npy("<f4", Float32Array.of(1, 2), "(2, 1)"))).to.equal(false);
+    expect(agree(floats(1, 2), floats(1, 2).subarray(0, -4))).to.equal(false);
+  });
+
+  it("compares safetensors by name, and half floats to their precision", () => {
+    const weights = (w, half, brain) => [
+      ["w", "F32", Float32Array.of(w, 2)],
+      ["h", "F16", Uint16Array.of(half)],
+      ["b", "BF16", Uint16Array.of(brain)],
+    ];
+    const base = safetensors(weights(1, 0x3c00, 0x3f80), { a: "1", b: "2" });
+    expect(agree(base, safetensors(weights(1.00001, 0x3c01, 0x3f81).reverse(), { b: "2", a: "1" }))).to.equal(true);
+    for (const wrong of [weights(1.01, 0x3c00, 0x3f80), weights(1, 0x3c10, 0x3f80), weights(1, 0x3c00, 0x3f88)]) {
+      expect(agree(base, safetensors(wrong, { a: "1", b: "2" }))).to.equal(false);
+    }
+    expect(agree(base, safetensors(weights(1, 0x3c00, 0x3f80), { a: "7", b: "2" }))).to.equal(false);
+    expect(agree(base, Buffer.concat([base, Buffer.of(0)]))).to.equal(false);
+  });
+
+  it("compares file by file", () => {
+    const output = (loss, w, name = "w.npy") => withFiles(`loss ${loss}\n`, { [name]: npy("<f8", Float64Array.of(w)) });
+    expect(agree(output(0.5, 1), output(0.5000001, 1.00001))).to.equal(true);
+    for (const wrong of [output(0.6, 1), output(0.5, 2), output(0.5, 1, "v.npy"), "loss 0.5\n"]) {
+      expect(agree(output(0.5, 1), wrong)).to.equal(false);
+    }
+  });
+});
+
+describe("the record of a check", () => {
+  it("keeps repeated and scattered tasks, within a manifest's description", () => {
+    const tasks = [7, 7, 8, 9, ...Array.from({ length: MOST_RANGES - 2 }, (_, i) => 1e9 + 2 * i)];
+    const record = { purpose: "redo", tasks, tolerance: 0.01, liars: [`0x${"1".repeat(40)}`] };
+    expect(encodeRecord(record).length).to.be.below(10_000);
+    expect(decodeRecord("0x01", encodeRecord(record))).to.deep.equal(record);
+    expect(() => decodeRecord("0x01", "")).to.throw("does not say which tasks");
+  });
+});
+
+describe("guaranteeOf", () => {
+  it("promises fraud proofs and votes only for public, deterministic jobs", () => {
+    const kinds = [`0x${"1".repeat(40)}`, `0x${"0".repeat(40)}`].flatMap((resolver) =>
+      [{ isDeterministic: true }, { isDeterministic: false }, { isDeterministic: true, isPrivate: true }].map(
+        (program) => guaranteeOf({ resolver }, program).kind,
+      ),
+    );
+    expect(kinds).to.deep.equal(["fraud-proof", "pool", "pool", "votes", "pool", "pool"]);
+  });
+});
