@@ -91,6 +91,7 @@ export {
 } from "./pools/read.ts";
 export { isPoolName, type PoolReference } from "./pools/reference.ts";
 export * from "./pools/workers.ts";
+export type { JobReader } from "./private/posting.ts";
 export { isPrivate } from "./private/spec.ts";
 export type { ContractAbi, ContractAt, ContractName } from "./protocol/abi/contracts.ts";
 export type { AbiFields, AbiNamed, AbiNames, AbiValue } from "./protocol/abi/types.ts";

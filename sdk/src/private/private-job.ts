@@ -14,6 +14,8 @@ import { boundJob, type JobLabels, type JobSecrets, openEnvelope } from "./envel
 import { PRIVATE_PROGRAM_PREFIX, RESULT_OVERHEAD_BYTES, taskLimitsOf } from "./spec.ts";
 import { TaskCipher } from "./tasks.ts";
 
+type TasksReader = Pick<InputsReader, "tasks" | "proof">;
+
 /** The `programId` on chain of a program with this key. The program's own id would let anyone confirm a guess. */
 export async function privateProgramId(programKey: Hex): Promise<ProgramId> {
   const digest = await deriveKey(toBytes(programKey), "program-id");
@@ -68,13 +70,10 @@ export class PrivateJob {
     return this.#tasks.decryptInput(index, stored);
   }
 
-  /** A reader whose tasks are decrypted. Its root and its proofs remain those of the ciphertext. */
-  decryptInputs(reader: InputsReader): InputsReader {
+  /** A reader whose tasks are decrypted. Its proofs remain those of the ciphertext. */
+  decryptInputs(reader: TasksReader): TasksReader {
     return {
-      taskCount: reader.taskCount,
-      tasksRoot: reader.tasksRoot,
       proof: (index, options) => reader.proof(index, options),
-      clearCache: () => reader.clearCache?.(),
       tasks: async (from, to, options) => {
         const stored = await reader.tasks(from, to, options);
         return Promise.all(

@@ -20,6 +20,8 @@ import { describeError, isTimeout } from "../errors/describe.ts";
 import { ConunError } from "../errors/error.ts";
 import { failure } from "../errors/failure.ts";
 import { History } from "../history/history.ts";
+import type { PrivateJob } from "../private/private-job.ts";
+import { isPrivate } from "../private/spec.ts";
 import type { JobSpec } from "../protocol/market.ts";
 import { type Address, jobId as checkJobId, type Hex, type JobId, sameAddress } from "../protocol/primitives.ts";
 import { jobIdOf } from "../protocol/spec.ts";
@@ -271,14 +273,25 @@ export class Conun {
     if (found !== undefined) {
       const { client, posted } = found;
       const { requireSameWork } = await onDemand();
-      await requireSameWork(posted, loaded, inputs, options);
+      const opened = await this.#openIfPrivate(client, posted, signal);
+      await requireSameWork(posted, loaded, inputs, options, opened);
       const job = new Job(client, this.#storages, { ...posted, comparing: options });
       const rest = (options.budget ?? 0n) - job.spec.budget;
       // The call that posted it may have ended before it had funded the later segments.
-      if (job.spec.programId !== loaded.id && rest > 0n) await this.#startRun(job, rest, signal);
+      if (opened === undefined && job.spec.programId !== loaded.id && rest > 0n)
+        await this.#startRun(job, rest, signal);
       return job;
     }
     return this.submit(await this.#prepare(loaded, inputs, options), submitting(options));
+  }
+
+  async #openIfPrivate(
+    client: Client,
+    { spec, hint = "" }: Pick<PreparedJob, "spec"> & Partial<Pick<PreparedJob, "hint">>,
+    signal: AbortSignal | undefined,
+  ): Promise<PrivateJob | undefined> {
+    if (!isPrivate(spec)) return undefined;
+    return (await import("../private/index.ts")).openOwnJob(client, this.#requireStorages(), { spec, hint }, signal);
   }
 
   async #posted(
@@ -315,9 +328,15 @@ export class Conun {
     program: Program,
     { group, onLeftOut, ...options }: MapOptions & JoinOptions = {},
   ): Promise<Job> {
+    const sources = jobs instanceof Job ? [jobs] : jobs;
+    if (options.private === undefined && sources.some(({ spec }) => isPrivate(spec))) {
+      throw failure("ARGUMENT_INVALID", "The outputs of a private job would become the inputs of a public one.", {
+        hint: "Give `private: true` and a pool, or `private: false` to publish them.",
+      });
+    }
     const { checkedOutputs } = await pipelines();
     const joining = { group, onLeftOut, signal: options.signal };
-    const source = await checkedOutputs(this, jobs instanceof Job ? [jobs] : jobs, this.#requireStorages(), joining);
+    const source = await checkedOutputs(this, sources, this.#requireStorages(), joining);
     return this.map(program, source.read(), { ...source.stored, ...options });
   }
 
@@ -368,18 +387,18 @@ export class Conun {
     return posted;
   }
 
-  /** Whether a job is what {@link map} would post for a program and inputs, which are read and hashed for it. */
+  /** Whether a job is what {@link map} would post for a program and inputs, which are read and hashed for it. A private job needs its `hint`. */
   async isSameWork(
-    job: Pick<PreparedJob, "spec">,
+    job: Pick<PreparedJob, "spec"> & Partial<Pick<PreparedJob, "hint">>,
     program: Program,
     inputs: TaskInputs,
     options: Pick<MapOptions, "seed" | "signal"> = {},
   ): Promise<boolean> {
     const loaded = await this.load(program, options.signal);
     const { isSameProgram, seedingOf } = await onDemand();
-    return (
-      (await isSameProgram(job.spec, loaded)) && (await seedingOf(job.spec, loaded, inputs, options)) !== undefined
-    );
+    const opened = await this.#openIfPrivate(this.client, job, options.signal);
+    if (!(await isSameProgram(opened?.plainSpec ?? job.spec, loaded))) return false;
+    return (await seedingOf(job.spec, loaded, inputs, options, opened)) !== undefined;
   }
 
   /**

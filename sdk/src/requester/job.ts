@@ -7,9 +7,10 @@ import { blockAt, newestBlock } from "../client/head.ts";
 import { chainTime } from "../client/time.ts";
 import { signing, type WriteOptions, type Written } from "../client/write.ts";
 import type { PlayedGame } from "../dispute/player/player-types.ts";
-import { type DisputeSource, storageSource } from "../dispute/source.ts";
+import { cachedSource, type DisputeSource, storageSource } from "../dispute/source.ts";
 import { ConunError } from "../errors/error.ts";
 import { failure } from "../errors/failure.ts";
+import type { PrivateJob } from "../private/private-job.ts";
 import { isPrivate } from "../private/spec.ts";
 import type { AssignmentRef } from "../protocol/dispute.ts";
 import { decodeExtension } from "../protocol/extension.ts";
@@ -91,6 +92,8 @@ interface Look {
 /** Seconds, from any start. */
 const clock = (): number => performance.now() / 1000;
 
+const privateJobs = () => import("../private/index.ts");
+
 /** Missing tasks that an error lists. */
 const LISTED = 100;
 
@@ -112,6 +115,7 @@ export class Job {
   #ending: Promise<unknown> = Promise.resolve();
   #state: JobState | undefined;
   #guarantee: Guarantee | undefined;
+  #opened: PrivateJob | undefined;
   #run: Promise<LongRun | undefined> | undefined;
   /** The last look, and when it began, in milliseconds from any start. */
   #look: { readonly at: number; readonly found: Promise<Look> } | undefined;
@@ -180,11 +184,23 @@ export class Job {
     return abortable(finding, signal);
   }
 
-  /** What it is made of, and what its requester calls it. Throws StorageError where nobody serves it. */
+  /**
+   * What it is made of, and what its requester calls it. A private job shows its name, description and media type to its
+   * requester only. Throws StorageError where nobody serves it.
+   */
   async manifest(options: { signal?: AbortSignal | undefined } = {}): Promise<JobManifest> {
     const { storage, providers } = this.#requireStorages();
     const { signal } = options;
-    return fetchJobManifest(this.hint, this.spec.manifestDigest, storage, { providers, signal });
+    const manifest = await fetchJobManifest(this.hint, this.spec.manifestDigest, storage, { providers, signal });
+    if (!isPrivate(this.spec) || !this.#isRequester) return manifest;
+    const { name, description, mediaType } = (await this.#open(signal)).labels;
+    return { ...manifest, name, description, outputs: { mediaType } };
+  }
+
+  /** The keys of a private job. Throws `JOB_PRIVATE` unless the client's account is its requester. */
+  async #open(signal?: AbortSignal): Promise<PrivateJob> {
+    this.#opened ??= await (await privateJobs()).openOwnJob(this.#client, this.#requireStorages(), this, signal);
+    return this.#opened;
   }
 
   /** Why its results can be believed, and who can read its data. Throws StorageError where nobody serves a pool job's manifest. */
@@ -214,7 +230,10 @@ export class Job {
     const { storage, providers } = this.#requireStorages();
     const { inputs } = await this.manifest(options);
     const places = [...new Set([...parseManifestUri(this.hint).providers, ...providers])];
-    return openInputs(inputs.cid, this.spec.tasksRoot, storage, { providers: places });
+    const opened = isPrivate(this.spec) ? await this.#open(options.signal) : undefined;
+    const reader = await openInputs(inputs.cid, this.spec.tasksRoot, storage, { providers: places });
+    if (opened === undefined) return reader;
+    return { taskCount: reader.taskCount, tasksRoot: reader.tasksRoot, ...opened.decryptInputs(reader) };
   }
 
   /**
@@ -307,6 +326,11 @@ export class Job {
     signal: AbortSignal = new AbortController().signal,
   ): Promise<readonly TaskResult[]> {
     const storages = this.#requireStorages();
+    if (isPrivate(this.spec)) {
+      const opened = await this.#open(signal);
+      const published = await fetchResults(this.spec, candidate, hints, storages, signal);
+      return (await privateJobs()).decryptResults(opened, candidate, published);
+    }
     if (!wanted || mayHaveSegments(this.spec)) {
       const { fetchWithoutOutputs } = await import("./on-demand.ts");
       const described = await fetchWithoutOutputs(candidate, hints, storages.storage, signal);
@@ -803,7 +827,7 @@ export class Job {
 
   #source(): DisputeSource {
     const source: DisputeSource = this.#material?.deref() ?? {
-      ...storageSource(this.#client, this.#requireStorages()),
+      ...this.#storedSource(),
       run: async (...task) => {
         const { runOn, runtimeOf } = await import("./on-demand.ts");
         return runOn(runtimeOf(this.#client))(...task);
@@ -811,6 +835,17 @@ export class Job {
     };
     this.#material = new WeakRef(source);
     return source;
+  }
+
+  #storedSource(): DisputeSource {
+    const stored = storageSource(this.#client, this.#requireStorages());
+    if (!isPrivate(this.spec)) return stored;
+    return cachedSource(async (jobId) => {
+      const opened = await this.#open();
+      const { program, inputs } = await stored.job(jobId);
+      const plain = await opened.decryptProgram(program);
+      return { spec: opened.plainSpec, program: plain, inputs: opened.decryptInputs(inputs) };
+    });
   }
 
   #requireStorages(): Storages {

@@ -66,9 +66,19 @@ export const againKey = (key: string, number: number): string => `${key} again $
 export async function placeSteps(
   conun: Finder,
   steps: readonly PipelineStep[],
-  { key, signal }: { readonly key: string; readonly signal?: AbortSignal | undefined },
+  options: { readonly key: string; readonly signal?: AbortSignal | undefined },
 ): Promise<PlacedStep[]> {
+  const { key, signal } = options;
   if (steps.length === 0) throw failure("ARGUMENT_INVALID", "steps: a pipeline has at least one.");
+  if (steps.some(asksForPrivacy) || asksForPrivacy(options)) {
+    throw failure(
+      "ARGUMENT_INVALID",
+      "A pipeline cannot be private: its steps pass their outputs on in public storage.",
+      {
+        hint: "Run private jobs one after another; `mapOutputs` with `private: true` passes outputs through this machine.",
+      },
+    );
+  }
   const placed: PlacedStep[] = [];
   for (const [place, step] of steps.entries()) {
     const sources = sourcesOf(step, place);
@@ -84,6 +94,8 @@ export async function placeSteps(
   }
   return placed;
 }
+
+const asksForPrivacy = (options: object): boolean => "private" in options && Boolean(options.private);
 
 function sourcesOf({ from }: PipelineStep, place: number): readonly number[] {
   const sources = from ?? (place === 0 ? [] : [place - 1]);

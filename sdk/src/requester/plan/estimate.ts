@@ -1,7 +1,9 @@
 import type { Client } from "../../client/client.ts";
+import type { JobReader } from "../../private/posting.ts";
+import { PRIVATE_PROGRAM_PREFIX } from "../../private/spec.ts";
 import { MILLION } from "../../protocol/amounts.ts";
 import type { JobSpec } from "../../protocol/market.ts";
-import { NOBODY, ZERO_HASH } from "../../protocol/primitives.ts";
+import { type Hex, NOBODY, ZERO_HASH } from "../../protocol/primitives.ts";
 import { batchCount } from "../../protocol/spec.ts";
 import { type Guarantee, guaranteeOf } from "../../runtimes/guarantee.ts";
 import { getWordGas } from "../../transactions/word-gas.ts";
@@ -21,6 +23,8 @@ import { describeUnknown } from "./timed.ts";
 /** What a job is expected to cost and how it will be cut. */
 export interface Estimate extends CostEstimate {
   readonly guarantee: Guarantee;
+  /** The workers that could read a private job if it were posted now. */
+  readonly readers?: readonly JobReader[];
   /** What cannot be known before the job runs, for the user. `expected` is then the most that the tasks can cost. */
   readonly unknown?: string;
   readonly tasks: number;
@@ -51,6 +55,8 @@ export interface Estimate extends CostEstimate {
 const REQUESTER = { words: 3n, gas: 165_000n } as const;
 /** Inputs whose sizes are looked at, at most, where they need not be counted. */
 const LOOKED_AT = 1_000_000;
+/** The rest of a private program's id takes a signature. */
+const UNKNOWN_PRIVATE_PROGRAM = PRIVATE_PROGRAM_PREFIX.padEnd(ZERO_HASH.length, "0") as Hex;
 
 /**
  * What a job would cost. Nothing is stored, posted or signed; all inputs are looked at, and the first tasks and the
@@ -67,6 +73,10 @@ export async function estimateJob(
   const { traits } = program;
   const options = await withPool(client, traits, given);
   const { signal } = options;
+  const readers =
+    options.private === true
+      ? await (await import("../../private/index.ts")).getJobReaders(client, Number(options.pool), signal)
+      : undefined;
   const chain = await viewChain(client, options);
   const { first, all, sizes } = await peekInputs(inputs, MEASURED_TASKS, program.name, options.seed);
   const measuring = measuringFor(client, program, options, chain);
@@ -79,7 +89,7 @@ export async function estimateJob(
   const taskCount = options.taskCount ?? sizes().count;
   const measured = await measuring.largest(sizes(), earlyRule(client, options, chain, taskCount));
   const work = {
-    programId: (await plannedProgram(program, measured)).id,
+    programId: readers === undefined ? (await plannedProgram(program, measured)).id : UNKNOWN_PRIVATE_PROGRAM,
     tasksRoot: ZERO_HASH,
     taskCount: Math.max(1, taskCount),
     manifestDigest: ZERO_HASH,
@@ -96,6 +106,7 @@ export async function estimateJob(
     ...cost,
     ...(isUnknown && { unknown: describeUnknown(spec, stepsPerSecond, options.trial !== false) }),
     guarantee: guaranteeOf(spec, { ...program.traits, isPrivate: options.private }),
+    ...(readers && { readers }),
     tasks: taskCount,
     batches: batchCount(spec),
     price: estimatePrice(client, options, { spec, expected: cost.expected, quote: chain.quote, stepsPerSecond }),

@@ -1,5 +1,6 @@
 import { QUICK_START_STEPS } from "@conun/vm";
 import { failure } from "../../errors/failure.ts";
+import { RESULT_OVERHEAD_BYTES } from "../../private/spec.ts";
 import { ceilDiv, MILLION, max, min, PRICED_STEPS, UNIT } from "../../protocol/amounts.ts";
 import { encodeExtension } from "../../protocol/extension.ts";
 import type { ChainParameters, JobSpec, TaskLimits, Terms } from "../../protocol/market.ts";
@@ -80,7 +81,9 @@ export function planJob(
   const { replicas = 1, retries = 1, timeouts = {}, project = ZERO_HASH } = options;
   const { measured } = work;
   const { segments } = measured ?? {};
-  const space = { ...planSpace(options), ...(segments && { outputBytes: BigInt(segments.outputBytes) }) };
+  const { pages, outputBytes } = planSpace(options);
+  const overhead = options.private === true ? BigInt(RESULT_OVERHEAD_BYTES) : 0n;
+  const space = { pages, outputBytes: segments ? BigInt(segments.outputBytes) : outputBytes + overhead };
   const tight = { steps: planSteps(options, work, chain.parameters), ...space };
   const resolver = planResolver(options.resolver, chain.resolver, tight);
   const provable = resolver !== NOBODY;

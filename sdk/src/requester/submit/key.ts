@@ -18,6 +18,8 @@ import { requireLogs } from "../../client/events/proof.ts";
 import { newestBlock } from "../../client/head.ts";
 import { eventsOf } from "../../client/write.ts";
 import { failure } from "../../errors/failure.ts";
+import type { PrivateJob } from "../../private/private-job.ts";
+import { isPrivate } from "../../private/spec.ts";
 import type { MarketEvent } from "../../protocol/events.ts";
 import type { JobSpec } from "../../protocol/market.ts";
 import type { Address, Hex, JobId } from "../../protocol/primitives.ts";
@@ -130,19 +132,24 @@ async function nothingPending(client: Client, account: Address, signal?: AbortSi
   await othersMined(client, account, signal);
 }
 
+type WorkOptions = Pick<MapOptions, "seed" | "signal" | "private">;
+
 /**
  * Checks that a job is the one that would be posted now.
  *
- * @throws ConunError `KEY_REUSED` if its program or its inputs are others.
+ * @param opened The job's keys, if it is private.
+ * @throws ConunError `KEY_REUSED` if its privacy, its program or its inputs are others.
  */
 export async function requireSameWork(
   job: PostedJob,
   program: LoadedProgram,
   inputs: TaskInputs,
-  options: Pick<MapOptions, "seed" | "signal"> = {},
+  options: WorkOptions = {},
+  opened?: PrivateJob,
 ): Promise<void> {
-  if (!(await isSameProgram(job.spec, program))) throw reused(job, "program");
-  if ((await seedingOf(job.spec, program, inputs, options)) === undefined) throw reused(job, "inputs or seed");
+  if (isPrivate(job.spec) !== (options.private === true)) throw reused(job, "privacy settings");
+  if (!(await isSameProgram(opened?.plainSpec ?? job.spec, program))) throw reused(job, "program");
+  if ((await seedingOf(job.spec, program, inputs, options, opened)) === undefined) throw reused(job, "inputs or seed");
 }
 
 /**
@@ -153,17 +160,19 @@ export async function seedingOf(
   spec: JobSpec,
   program: Pick<LoadedProgram, "name">,
   inputs: TaskInputs,
-  { seed: jobSeed, signal }: Pick<MapOptions, "seed" | "signal">,
+  { seed: jobSeed, signal }: WorkOptions,
+  opened?: PrivateJob,
 ): Promise<"derived" | "index" | undefined> {
   const taskCount = Number(spec.taskCount);
   const form = (seeding: "derived" | "index", unnamed: readonly string[]) => {
     return { seeding, unnamed, tree: new TasksTree({ taskCount, chunkTasks: HASHED_AT_ONCE }) };
   };
-  const earlier = jobSeed === undefined ? [form("index", [program.name]), form("index", [])] : [];
+  const earlier =
+    jobSeed === undefined && opened === undefined ? [form("index", [program.name]), form("index", [])] : [];
   const forms = [form("derived", [program.name]), ...earlier];
   let tasks: Task[] = [];
   let [added, bytes] = [0, 0];
-  const flush = () => {
+  const flush = async () => {
     for (const { seeding, unnamed, tree } of forms) {
       const region = ({ stdin, args = unnamed, seed }: Task, i: number) =>
         inputRegion({
@@ -171,7 +180,9 @@ export async function seedingOf(
           args,
           seed: seed ?? (seeding === "index" ? taskSeed(added + i) : deriveSeed({ stdin, args }, added + i, jobSeed)),
         });
-      tree.add(inputRoots(tasks.map(region)));
+      const regions = tasks.map(region);
+      const encrypted = opened && (await Promise.all(regions.map((one, i) => opened.encryptInput(added + i, one))));
+      tree.add(inputRoots(encrypted?.map(inputRegion) ?? regions));
     }
     added += tasks.length;
     [tasks, bytes] = [[], 0];
@@ -182,9 +193,9 @@ export async function seedingOf(
     const task = toTask(input);
     const read = typeof task === "function" ? await task() : task;
     bytes += read.stdin.length;
-    if (tasks.push(read) === HASHED_AT_ONCE || bytes >= HASHED_BYTES) flush();
+    if (tasks.push(read) === HASHED_AT_ONCE || bytes >= HASHED_BYTES) await flush();
   }
-  if (tasks.length > 0) flush();
+  if (tasks.length > 0) await flush();
   return added === taskCount ? forms.find(({ tree }) => toHex(tree.root()) === spec.tasksRoot)?.seeding : undefined;
 }
 

@@ -14,6 +14,7 @@ import { getGameParameters } from "../../dispute/actions/resolver.ts";
 import { ROUNDS } from "../../dispute/game/rounds.ts";
 import { lastStored } from "../../dispute/source.ts";
 import { failure } from "../../errors/failure.ts";
+import type { JobReader, PrivatePosting, ProgramCode } from "../../private/posting.ts";
 import { CON, ceilDiv, formatCon, max, min } from "../../protocol/amounts.ts";
 import { termsFor } from "../../protocol/fees.ts";
 import type { JobSpec } from "../../protocol/market.ts";
@@ -50,10 +51,12 @@ import type { CheckOptions } from "../verify/options.ts";
 import { blocksPage, runtimeOf } from "../verify/runtime.ts";
 import { type PreparedTrial, prepareTrial } from "./early.ts";
 import { requireBalance, requirePrepaid } from "./pay.ts";
+import { beginEncryption, billedMeasurement, checkpointOf } from "./privacy.ts";
 import { noticeOf } from "./sponsoring.ts";
 
 /** Seconds for filling, revealing and settling. */
 const SPARE_SECONDS = 86_400;
+const BINARY = "application/octet-stream";
 
 /** A job that is planned and stored but not posted: what a dry run shows. */
 export interface PreparedJob {
@@ -61,6 +64,8 @@ export interface PreparedJob {
   /** URI of its manifest. */
   readonly hint: string;
   readonly guarantee: Guarantee;
+  /** The workers that can read a private job. Its envelope opens for this very `spec` only. */
+  readonly readers?: readonly JobReader[];
   readonly measured: Measurement | undefined;
   readonly cost: CostEstimate;
   /** Tasks that were run here and ended within the job's limits: an honest worker has the very same results. */
@@ -137,6 +142,7 @@ export async function prepareJob(
   const requester = signing(client).address;
   const options = await withUsableMeasurement(await withPool(client, program.traits, given), requireKey);
   if (options.budget !== undefined) await requireFunds(client, options.budget, options); // before anything is uploaded
+  const encryption = await beginEncryption(client, program, options);
   const chain = await viewChain(client, options);
   const planned = options.limits?.steps !== undefined && options.batchSize !== undefined && options.bond !== undefined;
   const { stepsPerSecond } = program.traits;
@@ -147,7 +153,8 @@ export async function prepareJob(
         ? undefined
         : measuringFor(client, program, options, chain, requireKey);
   try {
-    return await storeAndPlan(client, storage, { program, inputs, measuring, chain, requester, salt }, options);
+    const order = { program, inputs, measuring, encryption, chain, requester, salt };
+    return await storeAndPlan(client, storage, order, options);
   } catch (error) {
     measuring?.stop();
     throw error;
@@ -158,6 +165,7 @@ interface Order {
   readonly program: LoadedProgram;
   readonly inputs: TaskInputs;
   readonly measuring: ReturnType<typeof measuringFor> | undefined;
+  readonly encryption: PrivatePosting | undefined;
   readonly chain: ChainView;
   readonly requester: Address;
   readonly salt: Hex;
@@ -169,7 +177,7 @@ const requireFunds = (client: Client, amount: bigint, { prepaid, signal }: MapOp
 async function storeAndPlan(
   client: Client,
   storage: Storage,
-  { program: given, inputs, measuring, chain, requester, salt }: Order,
+  { program: given, inputs, measuring, encryption, chain, requester, salt }: Order,
   options: MapOptions,
 ): Promise<PreparedJob> {
   const { signal } = options;
@@ -182,39 +190,26 @@ async function storeAndPlan(
   // A task that still runs may need the resumable program, which shares no block with the plain one.
   const isUndecided = measuring !== undefined && soFar === undefined && allowsSegments(options, chain);
   const likely = isUndecided ? undefined : await plannedProgram(given, soFar);
-  const storedFirst = likely && (await storeProgram(likely, storage, options));
-  const { checkpoint, onStored: onProgress } = options;
-  const before = typeof checkpoint === "function" ? await checkpoint(given.name) : checkpoint;
+  const storedFirst = likely && (await storeProgram(likely, encryption, storage, options));
+  const before = await checkpointOf(options, given.name);
   const hashesAll = (before?.stored.size ?? 0) === 0;
-  const published = await publishInputs(all, storage, { signal, onProgress, checkpoint: before });
+  const tasks = encryption?.encryptTasks(all) ?? all;
+  const published = await publishInputs(tasks, storage, { signal, onProgress: options.onStored, checkpoint: before });
   // Inputs that come as a stream are known only now.
   const measured = await measuring?.largest(sizes(), earlyRule(client, options, chain, published.taskCount));
   if (soFar === undefined && measured !== undefined) options.onMeasured?.(measured);
   const program = await plannedProgram(given, measured);
-  const stored = (program === likely && storedFirst) || (await storeProgram(program, storage, options));
+  const stored = (program === likely && storedFirst) || (await storeProgram(program, encryption, storage, options));
   lastStored.set(client, {
     cid: stored.cid,
-    bytes: program.bytes,
+    bytes: stored.bytes,
     inputs: hashesAll ? published.index.cid : undefined,
   });
   const [{ blobs, traits }, { exclude = [], tolerance, compare }] = [given, options];
-  const manifest = await publishJobManifest(
-    jobManifest({
-      name: options.name ?? "",
-      description: options.description ?? "",
-      program: { cid: stored.cid, size: stored.size },
-      inputs: { cid: published.index.cid, size: published.index.size },
-      outputs: { mediaType: options.mediaType ?? "application/octet-stream" },
-      blobs: [...blobs],
-      exclude: [...exclude],
-    }),
-    storage,
-    { signal },
-  );
   const { tasksRoot, taskCount } = published;
   const isKept = options.keeper !== false && client.deployment.knowsKeepers === true;
   const keeper = isKept ? await storage.keeper?.({ signal }) : undefined;
-  const work = { programId: program.id, tasksRoot, taskCount, manifestDigest: manifest.digest, measured, keeper };
+  const work = { programId: stored.id, tasksRoot, taskCount, manifestDigest: ZERO_HASH, measured, keeper };
   const budget = options.budget && options.budget - (measuring instanceof PoolTrial ? measuring.spent : 0n);
   const { spec: whole, cost } = await planWork(client, { ...options, budget }, { ...work, traits }, chain, {
     requester,
@@ -224,7 +219,24 @@ async function storeAndPlan(
   else if (!isSponsored(whole)) requireEnough(whole.budget, cost, measured);
   const isLong = measured?.segments !== undefined;
   const firstBudget = measured?.trial === undefined ? whole.budget : starterBudget(whole, cost, options);
-  const spec = { ...whole, budget: isLong ? min(whole.budget, cost.tiedUp) : firstBudget };
+  const planned = { ...whole, budget: isLong ? min(whole.budget, cost.tiedUp) : firstBudget };
+  const { name = "", description = "", mediaType = BINARY } = options;
+  // The manifest comes last, because an envelope is bound to the rest of the specification.
+  const envelope = await encryption?.envelope(planned, { name, description, mediaType });
+  const manifest = await publishJobManifest(
+    jobManifest({
+      ...(envelope === undefined
+        ? { name, description, outputs: { mediaType } }
+        : { name: "", description: "", outputs: { mediaType: BINARY }, envelope }),
+      program: { cid: stored.cid, size: stored.size },
+      inputs: { cid: published.index.cid, size: published.index.size },
+      blobs: [...blobs],
+      exclude: [...exclude],
+    }),
+    storage,
+    { signal },
+  );
+  const spec = { ...planned, manifestDigest: manifest.digest };
   const rest = whole.budget - spec.budget;
   if (storage.expectOutputs !== undefined) {
     const playing = await gameSeconds(client, spec, signal);
@@ -237,6 +249,7 @@ async function storeAndPlan(
     spec,
     hint: manifest.hint,
     guarantee: guaranteeOf(spec, { ...program.traits, isPrivate: options.private }),
+    ...(encryption && { readers: encryption.readers }),
     measured,
     cost,
     tried,
@@ -246,14 +259,20 @@ async function storeAndPlan(
   };
 }
 
-const programCids = new WeakMap<LoadedProgram, string>();
+const programCids = new WeakMap<ProgramCode, string>();
 
-/** A program that was stored before is hashed again only if the storage lacks it. */
-async function storeProgram(program: LoadedProgram, storage: Storage, options: MapOptions): Promise<Stored> {
-  const known = { signal: options.signal, cid: programCids.get(program) };
-  const stored = await publishProgram(program.bytes, storage, known, options.onProgramStored);
-  programCids.set(program, stored.cid);
-  return stored;
+/** A public program that was stored before is hashed again only if the storage lacks it. */
+async function storeProgram(
+  program: LoadedProgram,
+  encryption: PrivatePosting | undefined,
+  storage: Storage,
+  options: MapOptions,
+): Promise<Stored & ProgramCode> {
+  const code = (await encryption?.encryptProgram(program)) ?? program;
+  const known = { signal: options.signal, cid: programCids.get(code) };
+  const stored = await publishProgram(code.bytes, storage, known, options.onProgramStored);
+  programCids.set(code, stored.cid);
+  return { ...stored, bytes: code.bytes, id: code.id };
 }
 
 /** The program that a job runs: the resumable one if its tasks were found to need checkpoints. */
@@ -341,10 +360,11 @@ export function mayRepost(options: EstimateOptions, spec: JobSpec): boolean {
 export async function planWork(
   client: Client,
   given: EstimateOptions,
-  work: WorkView & { readonly traits: ProgramTraits },
+  exact: WorkView & { readonly traits: ProgramTraits },
   chain: ChainView,
   identity: Parameters<typeof planJob>[3],
 ): Promise<Pick<PreparedJob, "spec" | "cost">> {
+  const work = { ...exact, measured: billedMeasurement(given, exact.measured) };
   const { isDeterministic, stepsPerSecond, resources } = work.traits;
   const options =
     isDeterministic && given.private !== true ? given : { ...given, bond: given.bond ?? leastBond(chain) };

@@ -1,0 +1,50 @@
+// Where storing a job depends on whether it is private. The cryptography is loaded only for jobs that are.
+import type { Client } from "../../client/client.ts";
+import { failure } from "../../errors/failure.ts";
+import type { PrivatePosting } from "../../private/posting.ts";
+import { roundSteps } from "../../private/spec.ts";
+import { decodeContainerProgram, isContainerProgram } from "../../runtimes/container-program.ts";
+import type { InputsCheckpoint } from "../../storage/publish/uploads.ts";
+import type { MapOptions } from "../options.ts";
+import type { Measurement } from "../plan/measure.ts";
+import type { LoadedProgram } from "../plan/program.ts";
+
+/**
+ * The keys of a new private job; undefined for a public one.
+ *
+ * @param options With the pool's number.
+ * @throws ConunError `ARGUMENT_INVALID` if the program's image was built for the other kind of job, `POOL_UNFIT`,
+ * `ENCRYPTION_KEY_UNAVAILABLE`.
+ */
+export async function beginEncryption(
+  client: Client,
+  { bytes }: LoadedProgram,
+  options: MapOptions,
+): Promise<PrivatePosting | undefined> {
+  const isPrivate = options.private === true;
+  if (isContainerProgram(bytes) && isPrivate !== (decodeContainerProgram(bytes).config.key !== undefined)) {
+    const message = isPrivate
+      ? "The container's image was built without `private`, so it would be stored unencrypted."
+      : "The container's image was built with `private`, and a public job would publish its keys.";
+    throw failure("ARGUMENT_INVALID", message, { hint: "Give `private` both for the image and for the job." });
+  }
+  if (!isPrivate) return undefined;
+  const { PrivatePosting } = await import("../../private/index.ts");
+  return PrivatePosting.begin(client, Number(options.pool), options.signal);
+}
+
+/** Where the upload of the inputs continues. A private job has a new key, so no stored chunk is of use to it. */
+export async function checkpointOf(
+  { checkpoint, private: isPrivate }: MapOptions,
+  programName: string,
+): Promise<InputsCheckpoint | undefined> {
+  if (typeof checkpoint === "function") return isPrivate === true ? undefined : checkpoint(programName);
+  if (isPrivate !== true || checkpoint === undefined) return checkpoint;
+  return { chunkTasks: checkpoint.chunkTasks, stored: new Map(), onChunk: () => undefined };
+}
+
+/** A measurement as the job is billed. Rounding also keeps the exact steps of a private job out of its step limit. */
+export function billedMeasurement(options: MapOptions, measured: Measurement | undefined): Measurement | undefined {
+  if (options.private !== true || measured === undefined) return measured;
+  return { ...measured, maxSteps: roundSteps(measured.maxSteps), meanSteps: roundSteps(measured.meanSteps) };
+}
