@@ -32,8 +32,8 @@ describe("a worker in a pool, with containers", function () {
   let dataDir: string;
   let pool: number;
   let owner: string;
-  let image;
-  let containers;
+  let image: object;
+  let containers: object;
 
   async function start(changes = {}): Promise<void> {
     worker = await createWorker({

@@ -2,7 +2,7 @@ import { type Client, describeError, fromUnits } from "@conun/sdk";
 import { unbondingSeconds } from "../chain/account.ts";
 import { exposureText } from "../cli/exposure.ts";
 import { workerError } from "../errors.ts";
-import { TRIAL } from "../simulate/recommendation.ts";
+import { TRIAL } from "../simulate/stake.ts";
 import { exposureOf, type RiskLimit } from "../strategy/exposure.ts";
 import type { CommandContext } from "./context.ts";
 import { simulate } from "./simulate.ts";

@@ -87,7 +87,7 @@ export function poolExecute(pool: Pick<Pool, "run" | "runMany">): Execute {
   const run = poolRun(pool);
   return async (task, signal) => {
     const execution = executionOf(task, signal);
-    const { kind, code, output, steps } = await withHostFailure(
+    const { kind, code, output, steps } = await withHostFailure<Outcome>(
       signal,
       () => task.executable?.run(execution) ?? run(task.programId, execution),
     );

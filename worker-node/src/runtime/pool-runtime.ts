@@ -1,13 +1,15 @@
 import { type Executable, type LoadOptions, type Runtime, WASM_TRAITS } from "@conun/sdk/runtimes";
 import type { ProgramId } from "@conun/vm";
-import type { Pool, LoadOptions as PoolLoadOptions } from "@conun/vm/pool";
+import type { Pool } from "@conun/vm/pool";
 import { poolRun } from "./execute.ts";
 
 /** What {@link PoolRuntime} needs of a pool of sandboxed processes. */
 export type ProgramPool = Pick<Pool, "has" | "load" | "run" | "runMany" | "unload">;
 
 /** Options of a load that only WebAssembly programs use. */
-export interface WorkerLoadOptions extends LoadOptions, Pick<PoolLoadOptions, "onLongPin"> {}
+export interface WorkerLoadOptions extends LoadOptions {
+  readonly onLongPin?: (words: string) => void;
+}
 
 /** Runs WebAssembly programs in the worker's sandboxed processes. */
 export class PoolRuntime implements Runtime {

@@ -1,7 +1,7 @@
 import { roughCon } from "@conun/cli-kit";
 import { CON } from "@conun/sdk";
 import { unknownCosts } from "./cost-rows.ts";
-import { TRIAL } from "./recommendation.ts";
+import { TRIAL } from "./stake.ts";
 import type { SimulatedWeek } from "./week.ts";
 
 /** What somebody can do after a simulation. */

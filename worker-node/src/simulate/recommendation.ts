@@ -2,11 +2,9 @@ import { CON, fromUnits } from "@conun/sdk";
 import { exposureSentence } from "../cli/exposure.ts";
 import { type Exposure, exposureOf, type RiskLimit } from "../strategy/exposure.ts";
 import type { Advice } from "./advice.ts";
-import type { StakeNeeded } from "./stake.ts";
+import { type StakeNeeded, TRIAL } from "./stake.ts";
 import type { SimulatedWeek } from "./week.ts";
 
-/** Whole CON to try a market with, for votes and for proofs each: bonds of some dozens of usual batches. */
-export const TRIAL = 5n;
 /** A usual bond is ten times the least penalty at least, and one result waits while the next is computed. */
 const PENALTIES = 20n;
 
