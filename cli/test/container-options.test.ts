@@ -1,9 +1,7 @@
 import { mkdir, readFile, symlink, writeFile } from "node:fs/promises";
-import { encodeExtension } from "@conun/sdk/protocol";
 import { expect } from "chai";
 import { comparerOf } from "../src/commands/job/containers/compare.ts";
 import { checkedOptions } from "../src/commands/job/containers/settings.ts";
-import { verdictText } from "../src/commands/job/results/guarantee.ts";
 import { hasOwnIndex, writeIndex } from "../src/commands/job/results/index-file.ts";
 import { failureRow, ResultFolder } from "../src/commands/job/results/results.ts";
 import { adviceOn } from "../src/commands/program/advice.ts";
@@ -114,9 +112,7 @@ describe("container jobs on the command line", () => {
     expect((await failureOf(readFile(log))).code).to.equal("ENOENT");
   });
 
-  it("shows how to remove a named member, and names --native where WebAssembly lacks a package", () => {
-    const verdict = { outcome: "corrected", liars: ["0xabc"], suspects: [], message: "Outvoted." };
-    expect(verdictText(verdict, { extension: encodeExtension({ pool: 3 }) })).to.include("conun pool remove 3 0xabc");
+  it("names --native where WebAssembly lacks a package", () => {
     for (const name of ["torch", "timm"])
       expect(adviceOn(`ModuleNotFoundError: No module named '${name}'`)).to.include("--native");
   });

@@ -42,7 +42,7 @@ describe("container jobs", function () {
     const { stderr } = await succeed("job", "get", jobId, "--out", path("upper"));
     expect([await read("upper", "a"), await read("upper", "b")]).to.eql(["ALPHA", "BRAVO"]);
     expect(await read("upper.csv")).to.equal("\uFEFFinput,result,status\na,ALPHA,ok\nb,BRAVO,ok\n");
-    const [, removal = ""] = /conun (pool remove .*)/.exec(stderr) ?? [];
+    const [, removal = ""] = /`conun (pool remove .*?)`/.exec(stderr) ?? [];
     expect(removal.toLowerCase(), stderr).to.equal(`pool remove 1 ${forgers[0]?.toLowerCase()}`);
     await succeed(...removal.split(" "), "--yes");
   });
@@ -65,7 +65,7 @@ describe("container jobs", function () {
     );
     expect(stderr).to.match(/guarantee +Trust in the pool.*\ndata +Private/);
     expect(stderr).not.to.include("quorum");
-    expect(stdout).to.match(/guarantee +trust in pool 1; private\nchecked +passed/);
+    expect(stdout, stdout + stderr).to.match(/guarantee +trust in pool 1; private\nchecked +passed/);
   });
 
   it("runs an image's command, lets a task over its limit fail alone, and retries it with a higher one", async () => {

@@ -16,7 +16,6 @@ import { COMMAND } from "../../../name.ts";
 import { count } from "../../../output/output.ts";
 import { tellChallenge } from "../../dispute/challenge.ts";
 import { tellClaims } from "../../dispute/claims.ts";
-import { verdictText } from "../results/guarantee.ts";
 
 /** Wrong tasks that a warning names. */
 const NAMED = 10;
@@ -84,7 +83,7 @@ export function runNotes(context: Context, client: Client): (event: RunEvent) =>
       case "checking":
         return out.note(event.posted.message);
       case "verdict":
-        return out.note(verdictText(event.verdict, event.job.spec));
+        return out.note(`${event.verdict.outcome === "passed" ? "" : "warning: "}${event.verdict.message}`);
       case "replaced":
         return out.note(`warning: the result of batch ${event.batch} was replaced by another worker's`);
       case "reopened":
