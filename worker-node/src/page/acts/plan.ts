@@ -3,7 +3,7 @@ import type { CommandContext } from "../../commands/context.ts";
 import { consentOf } from "../../commands/init.ts";
 import { simulate } from "../../commands/simulate.ts";
 import { unitsOf } from "../../commands/stake-checks.ts";
-import { TRIAL } from "../../simulate/recommendation.ts";
+import { TRIAL } from "../../simulate/stake.ts";
 import type { SimulatedWeek } from "../../simulate/week.ts";
 import type { Verdict } from "../owner-view.ts";
 import { noteProgress } from "../progress.ts";
