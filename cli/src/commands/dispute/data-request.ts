@@ -1,12 +1,13 @@
 import { writeFile } from "node:fs/promises";
 import { coinName } from "@conun/cli-kit";
-import { type DemandKind, formatCon, getDemandPayment, NOBODY, type RequestedData } from "@conun/sdk";
+import { type DemandKind, formatCon, getDemandPayment, type RequestedData } from "@conun/sdk";
 import { connect } from "../../connect.ts";
 import { cliError } from "../../errors.ts";
 import type { Context } from "../../globals.ts";
 import { timeText } from "../../output/output.ts";
 import { attachJob } from "../job/job-id.ts";
 import { confirmSpending } from "../job/plan/confirm.ts";
+import { requireFraudProofs } from "./provable.ts";
 
 export interface DataRequestOptions {
   readonly batch: number;
@@ -27,7 +28,7 @@ export async function dataRequestCommand(context: Context, id: string, options: 
   await using conun = await connect(context, { signer: context.dryRun ? "optional" : "required" });
   const job = await attachJob(context, conun, id);
   if (context.dryRun) {
-    if (job.spec.resolver === NOBODY) throw cliError("USAGE", "This is a quorum job, which has no data requests.");
+    await requireFraudProofs(job, "This is a quorum job, which has no data requests.", signal);
     const payment = await getDemandPayment(conun.client, { resolver: job.spec.resolver, signal });
     const text = `the answer costs ${formatCon(payment)} ${coinName(conun.client.deployment)} at most`;
     out.result({ ok: true, dryRun: true, jobId: job.id, payment }, text);

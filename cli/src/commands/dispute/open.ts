@@ -1,10 +1,11 @@
-import { batchRange, formatCon, type Job, NOBODY, type VerifiedResult } from "@conun/sdk";
+import { batchRange, formatCon, type Job, type VerifiedResult } from "@conun/sdk";
 import { connect } from "../../connect.ts";
 import { cliError } from "../../errors.ts";
 import type { Context } from "../../globals.ts";
 import { pairs } from "../../output/output.ts";
 import { attachJob } from "../job/job-id.ts";
 import { challengeNow, tellCapital } from "./challenge.ts";
+import { requireFraudProofs } from "./provable.ts";
 
 export interface OpenOptions {
   readonly batch: number;
@@ -24,9 +25,7 @@ export async function openDisputeCommand(context: Context, id: string, options: 
   const { slot, position } = options;
   const [batch, wrong] = [BigInt(options.batch), [BigInt(position)]];
   const place = `slot ${slot} of batch ${batch}`;
-  if (job.spec.resolver === NOBODY) {
-    throw cliError("USAGE", "This is a quorum job: its results cannot be challenged.");
-  }
+  await requireFraudProofs(job, "This is a quorum job: its results cannot be challenged.", signal);
   const turns = async () => (await job.state({ signal })).batches.get(batch)?.assignments ?? [];
   const found = (await turns()).filter((one) => one.slot === slot).at(-1);
   if (found?.status !== "revealed") {

@@ -1,5 +1,5 @@
 import { coinName } from "@conun/cli-kit";
-import { formatCon, NOBODY, type Unshown } from "@conun/sdk";
+import { formatCon, type Unshown } from "@conun/sdk";
 import { connect } from "../../connect.ts";
 import { cliError } from "../../errors.ts";
 import type { Context } from "../../globals.ts";
@@ -9,6 +9,7 @@ import { folderOf } from "../job/map.ts";
 import { confirmSpending } from "../job/plan/confirm.ts";
 import { readRecord } from "../job/record/record.ts";
 import { ResultFolder } from "../job/results/results.ts";
+import { requireFraudProofs } from "./provable.ts";
 
 export interface OutputsOptions {
   /** Wei of the chain's own coin. */
@@ -31,7 +32,7 @@ export async function outputsCommand(context: Context, id: string, options: Outp
   const { maxCoins } = options;
   await using conun = await connect(context, { signer: context.dryRun ? "optional" : "required" });
   const job = await attachJob(context, conun, id);
-  if (job.spec.resolver === NOBODY) throw cliError("USAGE", "This is a quorum job, which has no data requests.");
+  await requireFraudProofs(job, "This is a quorum job, which has no data requests.", signal);
   const most = `${formatCon(maxCoins)} ${coinName(conun.client.deployment)} at most`;
   if (context.dryRun) {
     out.result({ ok: true, dryRun: true, jobId: job.id, maxCoins }, `the answers cost ${most}`);

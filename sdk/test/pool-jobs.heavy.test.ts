@@ -1,0 +1,124 @@
+import { mkdtempSync, rmSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { expect } from "chai";
+import { Wallet } from "ethers";
+import { testImage } from "../../test/lib/podman.ts";
+import { con } from "../src/index.ts";
+import { Conun as NodeConun } from "../src/node/conun.ts";
+import { KEYS } from "./support/keys.ts";
+import { encode, garbage, honest, isRight, numbers, poolScene, rootOf, unseeded } from "./support/pool-scene.ts";
+import { printed, scriptedPool } from "./support/scripted-pool.ts";
+
+describe("spot checks in a pool", function () {
+  this.timeout(120_000);
+  const scene = poolScene();
+  const { post, run, readAnew, purposes } = scene;
+
+  it("ignores and names a member that takes its own check, and then the redo", async () => {
+    const taken = new Set();
+    const intrudes = ({ name }) => !taken.has(name) && taken.add(name);
+    const { results, verdict } = await run(await post([{ ...garbage, intrudes }, honest, honest], 6));
+    expect([taken.size, purposes().filter((purpose) => purpose === "redo").length]).to.deep.equal([2, 2]);
+    expect(verdict).to.deep.include({ outcome: "corrected", liars: [scene.lab.owners[0]] });
+    expect(verdict.message).to.contain("claimed a check that excluded it");
+    expect(results.filter(isRight)).to.have.length(6);
+  });
+
+  it("hands out failures, not garbage, while such a member takes every redo", async () => {
+    const intrudes = ({ name }) => name.startsWith("Redone");
+    const job = await post([{ ...garbage, intrudes }, honest, honest], 6);
+    const { results, verdict } = await run(job);
+    expect(verdict).to.deep.include({ outcome: "incomplete", liars: [scene.lab.owners[0]] });
+    for (const all of [results, await readAnew(job, { check: false })]) {
+      const refuted = all.filter((result) => !isRight(result));
+      expect(refuted).to.not.be.empty;
+      for (const { check, kind, output } of refuted)
+        expect([check, kind, output.length]).to.deep.equal(["refuted", "trapped", 0]);
+    }
+  });
+
+  it("names both of two members that disagree, until Podman on this machine decides", async () => {
+    const folder = mkdtempSync(join(tmpdir(), "conun-tiebreak-"));
+    const cache = process.env.XDG_CACHE_HOME;
+    process.env.XDG_CACHE_HOME = folder;
+    const { anvil, deployment, storage } = scene.bench;
+    const able = await NodeConun.connect({
+      rpc: anvil.url,
+      deployment,
+      storage: storage.url,
+      signer: new Wallet(KEYS[0]),
+      pollingMs: 50,
+    });
+    try {
+      scene.lab = await scriptedPool(scene.bench, scene.conun, scene.workers, [
+        garbage,
+        { run: (stdin) => printed(stdin) },
+      ]);
+      const image = { image: true, command: ["cat"], pool: scene.lab.pool, budget: con("100") };
+      const job = await able.map(await testImage(join(folder, "image"), ["cat"]), numbers(4), image);
+      const first = await run(await scene.conun.attach(job.id));
+      expect(first.verdict).to.deep.include({ outcome: "disputed", liars: [] });
+      expect(first.verdict.suspects).to.have.members(scene.lab.owners);
+      expect(first.results.map(({ check }) => check)).to.deep.equal(Array(4).fill("unverified"));
+
+      const second = await run(job, {}, able);
+      expect(second.verdict).to.deep.include({ outcome: "corrected", liars: [scene.lab.owners[0]] });
+      expect(second.results.map((result) => result.text())).to.deep.equal(numbers(4));
+      expect((await job.replay(2)).output).to.deep.equal(encode("3"));
+      const verdicts = [];
+      await readAnew(job, { check: { onVerdict: (verdict) => verdicts.push(verdict.outcome) } });
+      expect(verdicts).to.deep.equal(["corrected"]);
+    } finally {
+      await able.close();
+      if (cache === undefined) delete process.env.XDG_CACHE_HOME;
+      else process.env.XDG_CACHE_HOME = cache;
+      rmSync(folder, { recursive: true });
+    }
+  });
+
+  it("names nobody for outputs that differ from run to run", async () => {
+    let runs = 0;
+    // The first member's answer is the rare one, and two others agree against it.
+    const rare = { run: () => printed(runs++ % 7 === 0 ? "cat" : "dog") };
+    for (const scripts of [
+      [unseeded, unseeded, unseeded],
+      [unseeded, unseeded],
+      [rare, rare, rare],
+    ]) {
+      const { verdict, results } = await run(await post(scripts, 3));
+      expect(verdict).to.deep.include({ outcome: "unreproducible", liars: [], suspects: [] });
+      expect(results.map(({ check }) => check)).to.deep.equal(Array(3).fill("unverified"));
+      await scene.lab.stop();
+    }
+  });
+
+  it("remembers a job's tolerance, and takes a compare function", async () => {
+    const coarse = { run: (stdin) => printed(`${(rootOf(stdin) * 1.01).toFixed(9)}`) };
+    const job = await post([honest, coarse], 2, { tolerance: 0.05 });
+    expect((await run(job)).verdict.outcome).to.equal("passed");
+    expect((await readAnew(job)).map(({ check }) => check)).to.deep.equal(["sampled", "sampled"]);
+    const { verdict } = await run(job, { check: { compare: async (a, b) => a.text() === b.text() } });
+    expect(verdict.outcome).to.equal("disputed");
+    expect((await readAnew(job)).map(({ check }) => check)).to.deep.equal(["unverified", "unverified"]);
+  });
+
+  it("gives up a check that nobody claims, and takes its budget back", async () => {
+    const before = await scene.conun.balance();
+    const { verdict, summary } = await run(await post([honest, {}], 2), { check: { patience: 0.2 } });
+    expect(verdict.outcome).to.equal("incomplete");
+    expect(verdict.message).to.contain(scene.lab.owners[0]).and.contain("no other member answered");
+    expect(before - (await scene.conun.balance())).to.equal(summary.settled.spent);
+  });
+
+  it("passes only corrected outputs on to the next step of a pipeline", async () => {
+    const square = (stdin, { name }, root) =>
+      name === "square" || stdin.includes(".") ? printed(`${Math.round(stdin ** 2)}`) : root.run(stdin);
+    const scripts = [garbage, honest, honest].map((root) => ({ run: (stdin, job) => square(stdin, job, root) }));
+    scene.lab = await scriptedPool(scene.bench, scene.conun, scene.workers, scripts);
+    const steps = ["root", "square"].map((name) => ({ program: scene.program, name, pool: scene.lab.pool }));
+    const running = scene.conun.runPipeline(() => ["4", "9", "16"], steps, { key: "squares", budget: con("50") });
+    const [, last] = await Promise.race([running, scene.lab.failed]);
+    expect((await last.job.gather()).map((result) => result.text())).to.deep.equal(["4", "9", "16"]);
+  });
+});
