@@ -1,6 +1,6 @@
 import { expect } from "chai";
-import { DEFAULT_TOLERANCE, outputsAgree } from "../src/requester/pool/compare.ts";
-import { decodeRecord, encodeRecord, MOST_RANGES } from "../src/requester/pool/record.ts";
+import { DEFAULT_TOLERANCE, outputsAgree } from "../src/requester/pools/compare.ts";
+import { decodeRecord, encodeRecord, MOST_RANGES } from "../src/requester/pools/record.ts";
 import { guaranteeOf } from "../src/runtimes/guarantee.ts";
 
 const bytes = (value) => (typeof value === "string" ? Buffer.from(value) : value);

@@ -45,7 +45,7 @@ class Market {
       deployment: {},
       provider: { getBlock: async () => ({ number: 9, hash: "0x", parentHash: "0x", timestamp: 10_000 }) },
     },
-    load: async (program: string) => ({ id: program, name: program }),
+    load: async (program: string) => ({ id: program, name: program, traits: { isDeterministic: true } }),
     find: async (key: string) => this.jobs.get(key),
     estimate: async (_: unknown, inputs: Iterable<string>) => ({ tiedUp: 2n * BigInt((await listed(inputs)).length) }),
     map: async (program: { name: string }, inputs: Iterable<string>, options: { key: string; budget: bigint }) =>

@@ -72,7 +72,8 @@ describe("the price of a job", () => {
 
     it("stays when tasks are posted again under a key", () => {
       const { stepPrice } = pricesAt(12e9);
-      const spec = { maxStepPrice: stepPrice, limits: { pages: 1n, outputBytes: 1n }, replicas: 1 };
+      const unset = { programId: `0x${"0".repeat(64)}`, extension: `0x${"0".repeat(64)}` };
+      const spec = { ...unset, maxStepPrice: stepPrice, limits: { pages: 1n, outputBytes: 1n }, replicas: 1 };
       expect(pricesAt(3e9, sameSettings(spec, { key: "again" })).stepPrice).to.equal(stepPrice);
     });
   });

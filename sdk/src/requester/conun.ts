@@ -35,7 +35,7 @@ import type { PipelineStep } from "./pipeline/steps.ts";
 import type { Estimate } from "./plan/estimate.ts";
 import type { TaskInputs } from "./plan/inputs.ts";
 import { type LoadedProgram, loadProgram, type Program, type ProgramLoader } from "./plan/program.ts";
-import { connections } from "./pool/connection.ts";
+import { connections } from "./pools/connection.ts";
 import type { RunParts } from "./segments/long-run.ts";
 import type { LongRun, LongRunOptions, StartLongRunOptions } from "./segments/types.ts";
 import { type Solvency, solvency } from "./settle/solvency.ts";

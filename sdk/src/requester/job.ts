@@ -31,14 +31,13 @@ import { type InputsReader, openInputs } from "../storage/read/inputs.ts";
 import { fetchJobManifest } from "../storage/read/objects.ts";
 import type { Storages } from "../storage/storages.ts";
 import type { TriedTask } from "./plan/measure.ts";
-import type { PoolJob } from "./pool/job.ts";
+import type { PoolJob } from "./pools/job.ts";
 import type { LongRun } from "./segments/types.ts";
 import { type ClaimOptions, Claims } from "./settle/claims.ts";
 import { billOf, type JobReceipt, receiptOf } from "./settle/receipt.ts";
 import { closeOnce, refundAll, Settling } from "./settle/settling.ts";
 import type { TrialFollower } from "./submit/early.ts";
 import { payAndFund } from "./submit/pay.ts";
-import type { PreparedJob } from "./submit/prepare.ts";
 import { Sponsoring } from "./submit/sponsoring.ts";
 import type { ChunkOptions, RequestedData } from "./track/data-request.ts";
 import { type Explanation, explainTask } from "./track/explain.ts";
@@ -53,6 +52,7 @@ import { unsolvedError } from "./track/unsolved.ts";
 import { Silence, StallTimeouts } from "./track/waiting.ts";
 import type { Accused } from "./verify/challenge.ts";
 import type { Contestable } from "./verify/contest.ts";
+import type { CheckOptions } from "./verify/options.ts";
 import type { PledgeOptions } from "./verify/pledge.ts";
 import type { Recheck, RecheckOptions } from "./verify/recheck.ts";
 import type { Replay } from "./verify/replay.ts";
@@ -79,7 +79,8 @@ export interface Cancelled {
   readonly running: number;
 }
 
-type Posted = Omit<PostedJob, "log"> & Partial<Pick<PostedJob, "log">> & Pick<PreparedJob, "comparing">;
+type Posted = Omit<PostedJob, "log"> &
+  Partial<Pick<PostedJob, "log">> & { readonly comparing?: Pick<CheckOptions, "tolerance" | "compare"> | undefined };
 
 /** What a look at the chain tells of a job; the same object as long as that is the same. */
 interface Look {
@@ -297,8 +298,9 @@ export class Job {
       source: this.#source(),
       jobOf: (client, posted) => new Job(client, storages, posted),
       published: async (job, batch, signal) => {
-        const place = await job.#published(batch, signal);
-        return place && job.#fetch(...place, true, signal);
+        const own = job as Job;
+        const place = await own.#published(batch, signal);
+        return place && own.#fetch(...place, true, signal);
       },
       unchecked: (options) => this.#ownResults({ ...options, check: false, outputs: true }),
       load: async (program, signal) => {

@@ -5,7 +5,7 @@
 
 export { estimateJob } from "./plan/estimate.ts";
 export { isSameProgram } from "./plan/segments.ts";
-export { poolBatch, poolResults } from "./pool/results.ts";
+export { poolBatch, poolResults } from "./pools/results.ts";
 export { bringReceipts } from "./settle/receipts.ts";
 export { TrialFollower } from "./submit/early.ts";
 export { findBySalt, isPosted, requireSameWork, saltOf, seedingOf } from "./submit/key.ts";

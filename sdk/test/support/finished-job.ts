@@ -39,6 +39,7 @@ export async function finishedJob(outcomes: readonly Outcome[], batchSize: numbe
     id: "0x01",
     spec,
     wait: async () => undefined,
+    guarantee: async () => ({ kind: "fraud-proof" }),
     longRun: async () => undefined,
     state: async () => ({ spec, batches, timeline, spent: 0n }),
     async *results() {

@@ -7,6 +7,7 @@ import type { RunConnection, RunEvent, RunOptions, RunPolicy } from "../run/type
 import type { Repost } from "../submit/repost/options.ts";
 import type { Progress } from "../track/progress.ts";
 import type { AgainOptions } from "./again.ts";
+import type { Finder } from "./steps.ts";
 
 /** How far a pipeline is. */
 export interface PipelineProgress {
@@ -58,6 +59,6 @@ export interface PipelineStage {
 }
 
 /** What posts and finds jobs. */
-export interface Requester extends RunConnection {
+export interface Requester extends Finder, RunConnection {
   map(program: LoadedProgram, inputs: TaskInputs, options: JobOptions): Promise<Job>;
 }

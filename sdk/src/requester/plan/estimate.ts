@@ -8,7 +8,7 @@ import { batchCount } from "../../protocol/spec.ts";
 import { type Guarantee, guaranteeOf } from "../../runtimes/guarantee.ts";
 import { getWordGas } from "../../transactions/word-gas.ts";
 import type { EstimateOptions } from "../options.ts";
-import { withPool } from "../pool/options.ts";
+import { withPool } from "../pools/options.ts";
 import { earlyRule, measuringFor, plannedProgram, planWork, viewChain } from "../submit/prepare.ts";
 import type { CostEstimate } from "./cost.ts";
 import { peekInputs, type TaskInputs } from "./inputs.ts";

@@ -44,8 +44,8 @@ import { allowsSegments, resumableOf, SegmentMeasuring, withUsableMeasurement } 
 import { SpeedMeter, withinBudget } from "../plan/speed.ts";
 import { leastBond, timedCost, timedOptions } from "../plan/timed.ts";
 import { workersAtWork } from "../plan/workers-at-work.ts";
-import { withPool } from "../pool/options.ts";
-import { PoolTrial } from "../pool/trial.ts";
+import { withPool } from "../pools/options.ts";
+import { PoolTrial } from "../pools/trial.ts";
 import { OUTPUTS_KEPT_SECONDS } from "../track/outputs.ts";
 import type { CheckOptions } from "../verify/options.ts";
 import { blocksPage, runtimeOf } from "../verify/runtime.ts";

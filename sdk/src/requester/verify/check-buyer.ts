@@ -25,7 +25,6 @@ import type { BoughtResult, BuyChecks, WrongResult } from "./options.ts";
 export interface BuyerConnection {
   readonly client: Client;
   attach(jobId: JobId, options: { fromBlock?: number | undefined; signal?: AbortSignal | undefined }): Promise<Job>;
-  find(key: string, options: { signal?: AbortSignal | undefined }): Promise<Job | undefined>;
   load(program: Program, signal?: AbortSignal): Promise<LoadedProgram>;
   estimate(program: LoadedProgram, inputs: TaskInputs, options: EstimateOptions): Promise<Estimate>;
   prepare(program: LoadedProgram, inputs: TaskInputs, options: MapOptions): Promise<PreparedJob>;

@@ -7,8 +7,8 @@ import { current } from "../../../protocol/batch.ts";
 import { sameAddress } from "../../../protocol/primitives.ts";
 import { batchCount, batchRange } from "../../../protocol/spec.ts";
 import type { BatchState } from "../../../protocol/state.ts";
-import type { Job } from "../../job.ts";
 import type { MapOptions } from "../../options.ts";
+import type { JobView } from "../../track/job-view.ts";
 import { saltOf } from "../key.ts";
 import { fundsOf } from "../prepare.ts";
 import { checksKey, repostKey } from "./key.ts";
@@ -20,7 +20,7 @@ import { checksKey, repostKey } from "./key.ts";
  */
 export async function leftFor(
   client: Client,
-  job: Job,
+  job: JobView,
   needed: bigint,
   options: MapOptions & { readonly onWait: () => void },
 ): Promise<bigint> {
@@ -40,7 +40,7 @@ export async function leftFor(
  */
 export async function leftOf(
   client: Client,
-  job: Job,
+  job: JobView,
   options: MapOptions,
   known: "revealed" | "settled" = "settled",
   refunded = 0n,
@@ -68,7 +68,11 @@ export async function leftOf(
 }
 
 /** The jobs that were posted out of a job's budget, by any run: its repost and its bought checks. */
-export async function jobsPostedFor(client: Client, job: Job, signal: AbortSignal | undefined): Promise<PostedJob[]> {
+export async function jobsPostedFor(
+  client: Client,
+  job: JobView,
+  signal: AbortSignal | undefined,
+): Promise<PostedJob[]> {
   const { requester } = job.spec;
   const span = { fromBlock: (await job.state({ signal })).postedBlock, signal };
   const all: PostedJob[] = [];

@@ -4,9 +4,9 @@ import { decodeExtension } from "../../../protocol/extension.ts";
 import type { JobSpec } from "../../../protocol/market.ts";
 import { NOBODY } from "../../../protocol/primitives.ts";
 import { speedOfPrice } from "../../../protocol/speeds.ts";
-import type { Job } from "../../job.ts";
 import type { MapOptions } from "../../options.ts";
 import { PAGE } from "../../plan/plan.ts";
+import type { JobView } from "../../track/job-view.ts";
 
 /**
  * Some tasks of a job as they were stored, each with its arguments and its seed: `parseInputRegion` of `@conun/vm` makes an
@@ -15,7 +15,7 @@ import { PAGE } from "../../plan/plan.ts";
  * @throws StorageError where nobody serves them.
  */
 export async function* sameTasks(
-  job: Pick<Job, "inputs">,
+  job: Pick<JobView, "inputs">,
   tasks: Iterable<number>,
   signal?: AbortSignal,
 ): AsyncGenerator<{ readonly index: number; readonly region: Uint8Array }, void, undefined> {

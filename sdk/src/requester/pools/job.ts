@@ -2,17 +2,18 @@ import type { Client } from "../../client/client.ts";
 import type { PostedJob } from "../../client/events/jobs.ts";
 import type { DisputeSource } from "../../dispute/source.ts";
 import type { Executable } from "../../runtimes/runtime.ts";
-import type { Job, ResultsOptions } from "../job.ts";
+import type { JobView } from "../track/job-view.ts";
 import type { TaskResult } from "../track/outputs.ts";
+import type { ResultsOptions } from "../track/results-options.ts";
 
 /** A job that rests on trust in a pool, with what its checks need of the `Job` class. */
 export interface PoolJob {
-  readonly job: Job;
+  readonly job: JobView;
   readonly source: DisputeSource;
-  readonly jobOf: (client: Client, posted: PostedJob) => Job;
+  readonly jobOf: (client: Client, posted: PostedJob) => JobView;
   /** The results of this job's batch or of a related job's, as their member has published them. */
   readonly published: (
-    job: Job,
+    job: JobView,
     batch: bigint,
     signal: AbortSignal | undefined,
   ) => Promise<readonly TaskResult[] | undefined>;

@@ -1,25 +1,25 @@
 import { getWorstCase } from "../../client/actions/market/jobs.ts";
 import { decodeExtension } from "../../protocol/extension.ts";
 import { describeProgram, WASM_TRAITS } from "../../runtimes/describe.ts";
-import type { Job } from "../job.ts";
 import { PAGE } from "../plan/plan.ts";
+import type { JobView } from "../track/job-view.ts";
 import type { Progress } from "../track/progress.ts";
 import { describeUnfit, type Fitness, fitnessOf, type Needs } from "./workers.ts";
 
 /** Milliseconds without any worker at a job after which the user is told why. */
 const QUIET_MS = 10_000;
 
-async function needsOf(job: Job, signal: AbortSignal | undefined): Promise<Needs> {
+async function needsOf(job: JobView, signal: AbortSignal | undefined): Promise<Needs> {
   const { kind } = await job.guarantee({ signal });
   const traits = kind === "pool" ? describeProgram(await job.program({ signal })).traits : WASM_TRAITS;
   return { pool: decodeExtension(job.spec).pool, traits, memoryBytes: Number(job.spec.limits.pages) * PAGE, signal };
 }
 
-export const fitnessFor = async (job: Job, signal: AbortSignal | undefined): Promise<Fitness> =>
+export const fitnessFor = async (job: JobView, signal: AbortSignal | undefined): Promise<Fitness> =>
   fitnessOf(job.client, await needsOf(job, signal));
 
 /** Why no member claims a batch of a pool's job, as far as the chain tells. */
-export async function whyUnclaimed(job: Job, { funded, spent }: Progress, signal?: AbortSignal): Promise<string> {
+export async function whyUnclaimed(job: JobView, { funded, spent }: Progress, signal?: AbortSignal): Promise<string> {
   const { spec, client } = job;
   if (funded - spent < (await getWorstCase(client, { spec, batch: 0n, signal }))) {
     return `The budget has too little left for another batch. \`conun job fund ${job.id}\` adds to it.`;
@@ -39,7 +39,7 @@ export async function whyUnclaimed(job: Job, { funded, spent }: Progress, signal
 
 /** A listener for each poll of a pool's job. It reports the reason once whenever nobody has worked on the job for a while. */
 export function waitingReporter(
-  job: Job,
+  job: JobView,
   report: (reason: string) => void,
   signal?: AbortSignal,
 ): (progress: Progress) => void {

@@ -9,7 +9,6 @@ import { current } from "../../protocol/batch.ts";
 import { type Address, address, sameAddress } from "../../protocol/primitives.ts";
 import { batchCount } from "../../protocol/spec.ts";
 import type { JobState } from "../../protocol/state.ts";
-import type { Job } from "../job.ts";
 import type { MapOptions } from "../options.ts";
 import { LEAST_BATCHES } from "../plan/batching.ts";
 import type { LoadedProgram } from "../plan/program.ts";
@@ -19,9 +18,10 @@ import { saltOf } from "../submit/key.ts";
 import { jobsPostedFor, leftOf } from "../submit/repost/funds.ts";
 import { checksKey, repostKey, trialKey } from "../submit/repost/key.ts";
 import { sameSettings, sameTasks } from "../submit/repost/same.ts";
+import type { JobView } from "../track/job-view.ts";
 import { type Progress, stageOf } from "../track/progress.ts";
-import type { BuyerConnection } from "../verify/check-buyer.ts";
 import { authorsOf } from "./authors.ts";
+import type { Connection } from "./connection.ts";
 import type { PoolJob } from "./job.ts";
 import { type CheckRecord, decodeRecord, encodeRecord } from "./record.ts";
 import { TRIAL_ATTEMPTS } from "./trial.ts";
@@ -32,7 +32,7 @@ const TRIAL_BLOCKS = 100_000;
 const LEAST_MARGIN = 2n;
 
 export interface CheckJob extends CheckRecord {
-  readonly job: Job;
+  readonly job: JobView;
   /** Owners whose answers do not count. */
   readonly exclude: readonly Address[];
 }
@@ -49,7 +49,7 @@ const isRunning = (state: JobState): boolean =>
 
 /** The trials of a job, oldest first. */
 export async function trialsOf(
-  { client, spec }: Job,
+  { client, spec }: JobView,
   postedBlock: number,
   signal: AbortSignal | undefined,
 ): Promise<PostedJob[]> {
@@ -75,7 +75,7 @@ export class CheckJobs {
   readonly all: CheckJob[] = [];
   readonly #pool: PoolJob;
   /** Undefined unless this process may post. */
-  readonly #conun: BuyerConnection | undefined;
+  readonly #conun: Connection | undefined;
   readonly #signal: AbortSignal | undefined;
   readonly #maxFeePerGas: bigint | undefined;
   #program: LoadedProgram | undefined;
@@ -84,7 +84,7 @@ export class CheckJobs {
 
   constructor(
     pool: PoolJob,
-    conun: BuyerConnection | undefined,
+    conun: Connection | undefined,
     { signal, maxFeePerGas }: Pick<MapOptions, "signal" | "maxFeePerGas">,
   ) {
     this.#pool = pool;
@@ -210,7 +210,7 @@ export class CheckJobs {
     return posted;
   }
 
-  get #checks(): Job[] {
+  get #checks(): JobView[] {
     return this.all.filter(({ purpose }) => purpose !== "trial").map(({ job }) => job);
   }
 

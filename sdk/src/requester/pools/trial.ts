@@ -10,11 +10,10 @@ import { FEW_TASKS, namedLimit } from "../plan/timed.ts";
 import { costOf } from "../settle/cost-so-far.ts";
 import { trialKey } from "../submit/repost/key.ts";
 import type { TaskResult } from "../track/outputs.ts";
-import type { BuyerConnection } from "../verify/check-buyer.ts";
 import { isOutOfTime } from "../verify/short-run.ts";
 import { authorsOf } from "./authors.ts";
 import { hasFailed } from "./compare.ts";
-import { connections } from "./connection.ts";
+import { type Connection, connections } from "./connection.ts";
 import { encodeRecord } from "./record.ts";
 import { fitnessFor, waitingReporter } from "./waiting.ts";
 
@@ -80,7 +79,7 @@ export class PoolTrial {
   stop(): void {}
 
   async #attempt(
-    conun: BuyerConnection,
+    conun: Connection,
     tasks: readonly SizedTask[],
     { steps, exclude, attempt }: { steps: bigint; exclude: readonly Address[]; attempt: number },
   ): Promise<Attempt> {

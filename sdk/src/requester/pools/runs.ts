@@ -5,7 +5,7 @@ import type { Address } from "../../protocol/primitives.ts";
 import { batchOf, batchRange } from "../../protocol/spec.ts";
 import { StorageError, storageError } from "../../storage/errors.ts";
 import { ByteCache } from "../../storage/read/inputs.ts";
-import type { Job } from "../job.ts";
+import type { JobView } from "../track/job-view.ts";
 import { bytesOf, type TaskResult } from "../track/outputs.ts";
 import type { CheckJob } from "./check-jobs.ts";
 import type { PoolJob } from "./job.ts";
@@ -38,7 +38,7 @@ export class Runs {
   readonly #batches = new ByteCache<string, readonly TaskResult[]>(CACHE_BYTES);
   readonly #downloading = pLimit(1);
   /** By job: when outputs of it were first missed. */
-  readonly #missed = new Map<Job, number>();
+  readonly #missed = new Map<JobView, number>();
 
   /** @param timeout Seconds for which outputs that are not served yet are waited for. */
   constructor(pool: PoolJob, authors: ReadonlyMap<bigint, Address>, timeout: number, signal: AbortSignal | undefined) {
@@ -94,7 +94,7 @@ export class Runs {
     return author === undefined ? [] : [{ author, source: "job", result: () => this.#resultOf(this.#pool.job, task) }];
   }
 
-  async #resultOf(job: Job, task: number): Promise<TaskResult> {
+  async #resultOf(job: JobView, task: number): Promise<TaskResult> {
     const batch = batchOf(job.spec, task);
     const key = `${job.id} ${batch}`;
     const results = await this.#downloading(async () => {
@@ -106,7 +106,7 @@ export class Runs {
   }
 
   /** A member uploads its outputs a little after it has revealed them. */
-  async #download(job: Job, batch: bigint): Promise<readonly TaskResult[]> {
+  async #download(job: JobView, batch: bigint): Promise<readonly TaskResult[]> {
     for (; ; await sleep(RETRY_MS, this.#signal)) {
       try {
         const results = await this.#pool.published(job, batch, this.#signal);
