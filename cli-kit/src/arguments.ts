@@ -7,7 +7,7 @@ export function collect(value: string, before: readonly string[] = []): readonly
 /** Options that say which network is used, and where the rest is configured. @param fromSubgraph What the program asks one. */
 export function addNetworkOptions(command: Command, fromSubgraph: string): Command {
   return command
-    .option("--network <name>", "network to use: its name, or any validator's URL (default: local)")
+    .option("--network <name>", "network to use: its name, any validator's URL, or an invitation (default: local)")
     .option("--rpc <url>", "endpoint of the chain (repeatable)", collect)
     .option("--subgraph <url>", `GraphQL address of a subgraph: ${fromSubgraph}`)
     .option("--deployment <file>", "addresses of the contracts, for networks that are not known")

@@ -1,11 +1,12 @@
 import { join, resolve } from "node:path";
 import { listOf, overlay, problemsOf, readConfigFile, readVariables } from "@conun/cli-kit";
+import { useInvitation } from "@conun/sdk/members";
 import { conunPaths } from "@conun/sdk/node";
 import { z } from "zod";
 import { cliError } from "./errors.ts";
 
 const configSchema = z.strictObject({
-  /** `local`, the URL of any validator of a private network, or a name from networks.json next to the configuration file. */
+  /** `local`, the URL of any validator of a private network, an invitation to one, or a name from networks.json next to the configuration file. */
   network: z.string().min(1).default("local"),
   /** HTTP or WebSocket endpoints of the chain, as a list or separated by commas. Default: the network's own. */
   rpc: listOf(z.url()).default([]),
@@ -76,7 +77,12 @@ export function loadConfig(
     values = overlay(values, stronger);
   }
   const config = check(values, "the configuration", flags);
-  return { ...config, walletFile: resolve(config.wallet ?? join(conunPaths(env).config, "wallet.json")) };
+  // From here on the network's name holds no secret.
+  return {
+    ...config,
+    network: useInvitation(config.network),
+    walletFile: resolve(config.wallet ?? join(conunPaths(env).config, "wallet.json")),
+  };
 }
 
 function check(

@@ -1,3 +1,5 @@
+export { decide, newSecretPair, reportFor } from "./access/administration.ts";
+export { type AccessRecord, type Terms, USER_NAME } from "./access/records.ts";
 export { type Kind, kindOf } from "./backup/archive.ts";
 export { hasChain } from "./backup/chain-files.ts";
 export { isRestored, restoreBackup, restoreSnapshot } from "./backup/restore.ts";
@@ -13,7 +15,7 @@ export type { Seat } from "./folder/seat.ts";
 export { PORTS_OF_A_MEMBER, type Settings, type SettingsInput, USUAL_PORT, urlOf } from "./folder/settings.ts";
 export { checkChainId, checkFounders, checkName } from "./founding/checks.ts";
 export { type FoundingOptions, foundNetwork } from "./founding/found.ts";
-export { learnNetwork, newcomerOf, writeNewcomer } from "./founding/join.ts";
+export { announceNewcomer, learnNetwork, newcomerOf, writeNewcomer } from "./founding/join.ts";
 export type { Status } from "./health/status.ts";
 export { type Surveyed, surveyFromEndpoints, surveyFromFolder } from "./health/survey.ts";
 export type { Logger } from "./log.ts";

@@ -33,6 +33,7 @@ import { mattersOf } from "../../worker-node/src/alerts/matters.ts";
 import { portsOf } from "../src/folder/settings.ts";
 import type { Member, OwnDeployment } from "../src/index.ts";
 import { describeWithEngines, startNetwork, type TestNetwork } from "./lib/network.ts";
+import { peopleOf } from "./lib/people.ts";
 
 const fresh = (): HDNodeWallet => Wallet.createRandom();
 const at = ({ address }: { readonly address: string }) => address as Address;
@@ -237,5 +238,42 @@ describeWithEngines("somebody who has nothing but CON", () => {
     await expectResults(run, inputs);
     const lost = async () => HELD - spent - (await getGasFunds(reader, { address: at(patient) }));
     await until("all is back but the gas that was used", async () => (await lost()) < con("0.0001"));
+  });
+
+  // Last, because it closes the network.
+  it("needs only an invitation to work or compute on a closed network, within a quota, until it is revoked", async () => {
+    const people = await peopleOf(network, opened);
+    await people.administer("close");
+    const [student, home] = [
+      await people.invite("김 student", "--compute", "50"),
+      await people.invite("home", "--worker"),
+    ];
+    const worker = await people.join(home);
+
+    writeFileSync(join(network.path, "input"), "1000\n");
+    const job = ["job", "run", primesPath(), "--input", join(network.path, "input"), "--yes"];
+    const ran = await people.type(student, ...job);
+    expect(ran.out, ran.log + worker.log).to.contain("168");
+    const [id] = [...member.access.ledger.state.charges.keys()].map((key) => key.slice(0, 66)) as [string];
+    const peek = await people.stranger("job", "get", id, "--revealed", "--out", "peek", "--network", member.url);
+    expect(peek.log).to.contain("INVITATION_REFUSED").and.contain("an invitation is needed");
+    expect((await fetch(`${member.url}/storage/v0/objects`, { method: "POST", body: "hello\n" })).status).to.equal(401);
+
+    // The invitation is remembered for the validator's URL.
+    const greedy = await people.type(member.url, ...job, "--budget", "51");
+    expect(greedy.log).to.match(/QUOTA_EXCEEDED: This needs 51 CON, .* of 50 CON per month .* renews on \d{4}-\d\d-01/);
+    const [first, second] = JSON.parse(await people.administer("usage", "--output", "json")).users;
+    expect([first.jobs, first.uploadedBytes > 0, second.uploadedBytes, second.outputBytes > 0]).to.deep.equal([
+      1,
+      true,
+      0,
+      true,
+    ]);
+
+    await people.administer("revoke", "home");
+    expect(await worker.ended).to.equal(7);
+    expect(worker.log).to.contain("The invitation was revoked");
+    const printed = [ran, greedy, worker].flatMap(({ out, log }) => [out, log]).join() + network.log.join();
+    for (const invitation of [student, home]) expect(printed).not.to.contain(invitation.slice(-40));
   });
 });

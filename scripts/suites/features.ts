@@ -54,6 +54,7 @@ export const FEATURES: Readonly<Record<string, readonly Entry[]>> = {
   "guides/wallets": [browser("wallet"), "cli/test/signer.test.ts"],
   "operate/challenges": [`geth:${scenario("dispute-blocks")}`],
   "operate/containers": ["worker-node/test/containers.test.ts"],
+  "operate/closed-network": ["network-node/test/access.test.ts", "network-node/test/coin.test.ts"],
   "operate/data-centre": ["worker-node/test/takeover.heavy.test.ts"],
   "operate/deployment": ["test/contracts/rehearsal.heavy.test.ts"],
   "operate/desktop": [browser("worker-page")],

@@ -1,4 +1,5 @@
 /** URLs with `user:password@`. `fetch` refuses them, with an error that quotes the password. */
+import { accessHeaders, withoutInvitation } from "./access/invitations.ts";
 
 /** The value of a Basic authorization header for the credentials in a URL, if it has any. */
 export function basicAuthorization({ username, password }: URL): string | undefined {
@@ -9,20 +10,20 @@ export function basicAuthorization({ username, password }: URL): string | undefi
   return `Basic ${btoa(bytes)}`;
 }
 
-/** A URL without `user:password@`, for messages and records. Other text is returned as it is. */
+/** A URL without `user:password@` and without an invitation, for messages and records. Other text is returned as it is. */
 export function withoutCredentials(url: string): string {
   // An unescaped "/", "?" or "#" in a password makes the URL invalid. Then everything up to the last "@" is removed.
-  return url.replace(URL.canParse(url) ? /^(\w+:\/\/)[^/?#]*@/ : /^(\w+:\/\/).*@/s, "$1");
+  return withoutInvitation(url).replace(URL.canParse(url) ? /^(\w+:\/\/)[^/?#]*@/ : /^(\w+:\/\/).*@/s, "$1");
 }
 
-/** Like `fetch`, but sends a URL's credentials as a header, which `fetch` drops on a redirect to another origin. */
+/** Like `fetch`, but sends a URL's credentials or its validator's invitation as a header, which `fetch` drops on a redirect to another origin. */
 export async function fetchWithCredentials(
   url: string,
   init: Omit<RequestInit, "headers"> & { readonly headers?: Readonly<Record<string, string>> },
 ): Promise<Response> {
   if (!URL.canParse(url)) throw new TypeError("Invalid URL; special characters in a password must be percent-encoded");
   const target = new URL(url);
-  const authorization = basicAuthorization(target);
+  const authorization = basicAuthorization(target) ?? accessHeaders(url).authorization;
   if (authorization === undefined) return fetch(url, init);
   return fetch(withoutCredentials(target.href), { ...init, headers: { ...init.headers, authorization } });
 }

@@ -32,6 +32,8 @@ export interface WorkerOptions {
   readonly members?: readonly NetworkMember[] | undefined;
   /** Hears of them when they have changed. */
   readonly onMembers?: ((members: readonly NetworkMember[]) => void | Promise<void>) | undefined;
+  /** Called if the validators of a closed network no longer admit the worker. */
+  readonly onRefused?: ((error: Error) => void) | undefined;
   /** How a running worker follows an upgrade of the market; see {@link Worker.superseded}. */
   readonly upgrades?: UpgradeOptions | undefined;
   /** Journal, outputs and state of this worker. */

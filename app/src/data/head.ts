@@ -1,4 +1,5 @@
 import type { Hex } from "@conun/sdk";
+import { accessHeaders } from "@conun/sdk/members";
 import { SLACK } from "../core/clock.ts";
 import { chainTime, forgetClock, sawBlock } from "../parts/now.ts";
 import { type Network, network } from "./network.ts";
@@ -23,7 +24,7 @@ async function blockFrom(url: string, block: number | "latest"): Promise<Block> 
   const params = [block === "latest" ? block : `0x${block.toString(16)}`, false];
   const response = await fetch(url, {
     method: "POST",
-    headers: { "content-type": "application/json" },
+    headers: { "content-type": "application/json", ...accessHeaders(url) },
     body: JSON.stringify({ jsonrpc: "2.0", id: 1, method: "eth_getBlockByNumber", params }),
     signal: AbortSignal.timeout(TIMEOUT_MS),
   });

@@ -1,3 +1,4 @@
+import { accessHeaders } from "@conun/sdk/members";
 import type { Network } from "./network.ts";
 
 /** Somebody whom pages ask. */
@@ -49,6 +50,7 @@ async function check({ kind, url }: Endpoint, signal: AbortSignal): Promise<Heal
   try {
     const response = await fetch(`${url.replace(/\/$/, "")}${path}`, {
       ...request,
+      headers: { ...(request as RequestInit).headers, ...accessHeaders(url) },
       signal: AbortSignal.any([signal, AbortSignal.timeout(TIMEOUT_MS)]),
     });
     const newest = time((await response.json()) as object);

@@ -1,7 +1,8 @@
 import type { ClientDeployment } from "@conun/sdk";
-import type { NetworkMember } from "@conun/sdk/members";
+import { accessHeaders, type NetworkMember, refusalIn } from "@conun/sdk/members";
 import { signal } from "@preact/signals";
 import { paysInCon } from "../core/gas.ts";
+import { takeInvitation } from "./invitation.ts";
 import { remembered } from "./remembered.ts";
 
 /** A network as `networks.json` beside the app names it: docs/reference/networks.md is made from this. */
@@ -50,7 +51,7 @@ export interface Network {
 
 export type NetworksState =
   | { readonly state: "loading" }
-  | { readonly state: "missing"; readonly reason: string }
+  | { readonly state: "missing"; readonly reason: string; readonly isClosed?: boolean }
   | { readonly state: "ready"; readonly networks: readonly Network[]; readonly chosen: Network };
 
 /** The networks that this app knows, and the one that is looked at. */
@@ -65,7 +66,12 @@ export function network(): Network {
 
 export async function loadNetworks(): Promise<void> {
   try {
-    const response = await fetch("./networks.json", { cache: "no-cache" });
+    const response = await fetch("./networks.json", { cache: "no-cache", headers: accessHeaders(takeInvitation()) });
+    const refusal = refusalIn(response.status, (name) => response.headers.get(name));
+    if (refusal !== undefined) {
+      networks.value = { state: "missing", reason: refusal.message, isClosed: true };
+      return;
+    }
     if (!response.ok) throw new Error(`networks.json: ${response.status}`);
     const { networks: given = [] } = (await response.json()) as { networks?: readonly Network[] };
     const found = given.some(({ members }) => members) ? await (await import("./nearest.ts")).nearest(given) : given;

@@ -9,8 +9,8 @@ export function MissingNetwork(): JSX.Element {
   if (known.state !== "missing") return <Loading lines={6} />;
   return (
     <div class="notice empty">
-      <h1>{t.noNetwork}</h1>
-      <p>{t.noNetworkHint}</p>
+      <h1>{known.isClosed ? t.closedNetwork : t.noNetwork}</h1>
+      <p>{known.isClosed ? t.closedNetworkHint : t.noNetworkHint}</p>
       {known.reason === "" ? null : <p class="note">{known.reason}</p>}
       <button type="button" class="button" onClick={() => void loadNetworks()}>
         {t.retry}

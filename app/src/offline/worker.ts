@@ -49,9 +49,10 @@ async function forgetOthers(): Promise<void> {
   await Promise.all(old.map((name) => caches.delete(name)));
 }
 
-async function fromServer(url: URL): Promise<Response> {
-  const response = await fetch(url, { cache: "no-cache", signal: AbortSignal.timeout(PATIENCE_MS) });
-  if (!response.ok) throw new TypeError(`${url.pathname}: ${response.status}`);
+/** A closed network's refusal is passed on, so that the page can explain it. */
+async function fromServer(url: URL, headers = new Headers()): Promise<Response> {
+  const response = await fetch(url, { cache: "no-cache", headers, signal: AbortSignal.timeout(PATIENCE_MS) });
+  if (!response.ok && !response.headers.has("conun-access")) throw new TypeError(`${url.pathname}: ${response.status}`);
   return response;
 }
 
@@ -63,11 +64,11 @@ const page = (): Promise<Response> =>
     return kept;
   });
 
-async function networks(url: URL): Promise<Response> {
+async function networks(url: URL, headers?: Headers): Promise<Response> {
   const seen = await caches.open(SEEN);
   try {
-    const response = await fromServer(url);
-    await seen.put(url, response.clone());
+    const response = await fromServer(url, headers);
+    if (response.ok) await seen.put(url, response.clone());
     return response;
   } catch (error) {
     const kept = await seen.match(url);
@@ -105,6 +106,6 @@ worker.addEventListener("fetch", (event: FetchEvent) => {
   if (request.method !== "GET" || !url.href.startsWith(root.href)) return;
   const path = url.pathname.slice(root.pathname.length);
   if (path === "" || path === "index.html") event.respondWith(page());
-  else if (path === NETWORKS) event.respondWith(networks(url));
+  else if (path === NETWORKS) event.respondWith(networks(url, request.headers));
   else if (FILES.includes(path)) event.respondWith(file(url));
 });

@@ -1,4 +1,5 @@
 import type { Address } from "@conun/sdk";
+import { withInvitation } from "@conun/sdk/members";
 import type { Eip1193Provider } from "ethers";
 import { shortHex } from "../core/format.ts";
 import type { Network } from "../data/network.ts";
@@ -81,7 +82,7 @@ export function introduced({ provider }: BrowserWallet, network: Network): Eip11
     chainId: `0x${network.chainId.toString(16)}`,
     chainName: network.name,
     nativeCurrency: { name: symbol, symbol, decimals: 18 },
-    rpcUrls: network.rpc,
+    rpcUrls: network.rpc.map(withInvitation),
     ...(explorer === undefined ? {} : { blockExplorerUrls: [explorer] }),
   };
   return {

@@ -1,5 +1,6 @@
 // Backups and snapshots are tar files, packed by gzip, with paths as in a member's folder. The first entry is called after
 // the kind and the version of the format, and holds the network's id.
+
 import { createReadStream, createWriteStream, existsSync } from "node:fs";
 import { readFile, rename, rm, statfs } from "node:fs/promises";
 import { join } from "node:path";
@@ -8,6 +9,8 @@ import { pipeline } from "node:stream/promises";
 import { constants, createGunzip, createGzip, gunzipSync } from "node:zlib";
 import { ConunError } from "@conun/sdk";
 import { packTar, unpackTar } from "modern-tar/fs";
+import { LEDGER_FILE } from "../access/ledger.ts";
+import { UPLOADS_FILE } from "../access/uploads.ts";
 import { networkError } from "../errors.ts";
 import type { Genesis } from "../folder/genesis.ts";
 import { plainText } from "../health/status.ts";
@@ -20,7 +23,7 @@ export type Kind = "backup" | "snapshot";
 /** What a backup holds beside the chain, and a snapshot never. */
 export const OWN_FILES: readonly string[] = [
   ...["member.toml", "keys.json", "genesis.json", "compose.yaml"],
-  ...["data/members.json", SIGNED, UNCONFIRMED],
+  ...["data/members.json", `data/${LEDGER_FILE}`, `data/${UPLOADS_FILE}`, SIGNED, UNCONFIRMED],
 ];
 
 const VERSION = 1;

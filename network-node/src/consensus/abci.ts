@@ -38,7 +38,11 @@ export const SEAT_POWER = 100;
 
 const [ACCEPT, REJECT] = [1, 2];
 
-async function answer(application: Application, asked: Asked): Promise<unknown> {
+/** CometBFT asks this, followed by a node id, before it accepts or makes a connection. */
+const PEER_FILTER = "/p2p/filter/id/";
+type AdmitsPeer = (id: string) => boolean;
+
+async function answer(application: Application, asked: Asked, admitsPeer: AdmitsPeer): Promise<unknown> {
   const { appHash } = application;
   switch (asked.kind) {
     case "echo":
@@ -47,6 +51,10 @@ async function answer(application: Application, asked: Asked): Promise<unknown> 
       return { lastBlockHeight: application.height(), lastBlockAppHash: appHash };
     case "initChain":
       return { appHash };
+    case "query": {
+      const path = asked.query?.path ?? "";
+      return path.startsWith(PEER_FILTER) && !admitsPeer(path.slice(PEER_FILTER.length)) ? { code: 1 } : {};
+    }
     case "checkTx":
       return { code: application.wants(asked.checkTx.tx) ? 0 : 1 };
     case "prepareProposal":
@@ -72,12 +80,16 @@ async function answer(application: Application, asked: Asked): Promise<unknown> 
 }
 
 /** Serves an application on the loopback interface. */
-export async function serveAbci(application: Application, port: number): Promise<AbciServer> {
+export async function serveAbci(
+  application: Application,
+  port: number,
+  admitsPeer: AdmitsPeer = () => true,
+): Promise<AbciServer> {
   const failure = Promise.withResolvers<unknown>();
   const sockets = new Set<Socket>();
   const serve = async (socket: Socket): Promise<void> => {
     for await (const asked of requestsOf(socket)) {
-      const answered = await answer(application, asked).catch((error: unknown) => {
+      const answered = await answer(application, asked, admitsPeer).catch((error: unknown) => {
         failure.resolve(error);
         throw error;
       });

@@ -11,9 +11,10 @@ const { root } = protobuf.parse(`
   message Echo { string message = 1; }
   message Transactions { repeated bytes txs = 1; }
   message Checking { bytes tx = 1; }
+  message Query { string path = 2; }
   message Request {
     oneof kind {
-      Echo echo = 1; Empty flush = 2; Empty info = 3; Empty initChain = 5; Empty query = 6; Checking checkTx = 8;
+      Echo echo = 1; Empty flush = 2; Empty info = 3; Empty initChain = 5; Query query = 6; Checking checkTx = 8;
       Empty commit = 11; Empty listSnapshots = 12; Empty offerSnapshot = 13; Empty loadSnapshotChunk = 14;
       Empty prepareProposal = 16; bytes processProposal = 17; bytes finalizeBlock = 20;
     }
@@ -28,7 +29,7 @@ const { root } = protobuf.parse(`
   message Finalized { repeated Outcome txResults = 2; repeated ValidatorUpdate validatorUpdates = 3; bytes appHash = 5; }
   message Response {
     oneof kind {
-      Echo echo = 2; Empty flush = 3; Info info = 4; Begun initChain = 6; Empty query = 7; Outcome checkTx = 9;
+      Echo echo = 2; Empty flush = 3; Info info = 4; Begun initChain = 6; Outcome query = 7; Outcome checkTx = 9;
       Empty commit = 12; Empty listSnapshots = 13; Empty offerSnapshot = 14; Empty loadSnapshotChunk = 15;
       Transactions prepareProposal = 17; Verdict processProposal = 18; Finalized finalizeBlock = 21;
     }

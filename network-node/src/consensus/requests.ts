@@ -5,6 +5,7 @@ import { decoding, MalformedMessage, Request, valuesOf } from "./messages.ts";
 export interface Asked {
   readonly kind: string;
   readonly echo: unknown;
+  readonly query?: { readonly path: string };
   readonly checkTx: { readonly tx: Uint8Array };
   /** The first two transactions of a proposed or decided block. A valid block has one. */
   readonly txs: readonly Uint8Array[];
@@ -29,14 +30,14 @@ function placeOfMessage(bytes: Uint8Array): { readonly from: number; readonly to
 
 function decodeRequest(message: Uint8Array): Asked {
   return decoding("an ABCI request", () => {
-    const { kind, echo, checkTx, processProposal, finalizeBlock } = Request.decode(message) as unknown as Partial<
-      Omit<Asked, "txs"> & Record<"processProposal" | "finalizeBlock", Uint8Array>
-    >;
+    const { kind, echo, query, checkTx, processProposal, finalizeBlock } = Request.decode(
+      message,
+    ) as unknown as Partial<Omit<Asked, "txs"> & Record<"processProposal" | "finalizeBlock", Uint8Array>>;
     if (kind === undefined) throw new Error("its kind is unknown");
     const block = { processProposal, finalizeBlock }[kind];
     const [...txs] = block === undefined ? [] : valuesOf(block, 1).take(2);
     if (kind === "finalizeBlock" && txs.length === 0) throw new Error("a decided block has no transaction");
-    return { kind, echo, checkTx, txs } as Asked;
+    return { kind, echo, query, checkTx, txs } as Asked;
   });
 }
 

@@ -28,6 +28,8 @@ function configOf(settings: Settings, peers: readonly string[]) {
   return {
     moniker: settings.name,
     proxy_app: `tcp://127.0.0.1:${ports.abci}`,
+    // A closed network refuses strangers.
+    filter_peers: true,
     log_level: "error",
     log_format: "json",
     // "Unsafe" lets this machine have peers dialled.
@@ -35,7 +37,7 @@ function configOf(settings: Settings, peers: readonly string[]) {
     p2p: {
       laddr: `tcp://${settings.listen}:${ports.consensus}`,
       persistent_peers: peers.join(","),
-      // Strangers may follow the chain, and cannot take a member's place among the connections.
+      // On an open network strangers may follow the chain, and cannot take a member's place among the connections.
       unconditional_peer_ids: peers.map((peer) => peer.split("@")[0]).join(","),
       max_num_inbound_peers: FOLLOWERS,
       persistent_peers_max_dial_period: "5s",

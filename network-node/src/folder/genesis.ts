@@ -10,6 +10,8 @@ export type OwnDeployment = Deployment & Readonly<Record<"members" | "exchange",
 export interface Genesis {
   readonly version: 1;
   readonly name: string;
+  /** Whether it begins closed. Validators can change that later. */
+  readonly closed?: boolean | undefined;
   readonly deployment: OwnDeployment;
   readonly founders: readonly Seat[];
   /** Signed transactions that are the first of the chain: they make its contracts, and give out its CON. */
@@ -38,6 +40,7 @@ export const seatSchema: z.ZodType<Seat> = z.object({
 export const genesisSchema: z.ZodType<Genesis> = z.object({
   version: z.literal(1),
   name: text,
+  closed: z.boolean().optional(),
   deployment: z
     .looseObject({ members: address, exchange: address })
     .transform((value) => parseDeployment(value) as OwnDeployment),

@@ -18,6 +18,8 @@ export const keysSchema = z.object({
   executionPeer: secret,
   /** Signs receipts for outputs, and is the same at all members. Who joins gets it with its seat. */
   keeper: secret.optional(),
+  /** The secret of the invitation with which a newcomer follows a closed network until it is a validator. */
+  invitation: z.string().optional(),
 });
 
 /** A member's secrets, in keys.json. */

@@ -23,6 +23,8 @@ export interface FoundingOptions {
   readonly grants?: readonly Grant[];
   /** In place of grants: another chain's token, whose holders get all CON. */
   readonly takeover?: Takeover | undefined;
+  /** Whether users need an invitation from the first block on. */
+  readonly closed?: boolean | undefined;
   readonly parameters?: ConunParameters;
   /** Starts an anvil by these rules. */
   readonly startAnvil: (hardfork: string) => Promise<{ readonly rpc: string; stop(): Promise<void> }>;
@@ -48,6 +50,7 @@ export async function foundNetwork(options: FoundingOptions): Promise<readonly M
   const genesis: Genesis = {
     version: 1,
     name,
+    ...(options.closed && { closed: true }),
     deployment: rehearsed.deployment,
     founders,
     execution: executionGenesis(rehearsed),

@@ -1,17 +1,29 @@
 // A newcomer learns a network from a member. All that follows its engines check, from that genesis on.
+
 import { existsSync, readdirSync } from "node:fs";
 import { resolve } from "node:path";
 import { isDeepStrictEqual } from "node:util";
 import { withClient } from "@conun/cli-kit";
 import { describeError } from "@conun/sdk";
-import { memberUrl, reachableMembers } from "@conun/sdk/members";
+import {
+  accessHeaders,
+  extendInvitation,
+  isInvitationRefused,
+  memberUrl,
+  reachableMembers,
+  refusalIn,
+  secretFor,
+  useInvitation,
+} from "@conun/sdk/members";
+import { FOLLOW_METHOD } from "@conun/sdk/protocol";
 import { networkError } from "../errors.ts";
 import { type MemberFolder, writeFolder } from "../folder/folder.ts";
 import { type Genesis, genesisSchema, NETWORK_NAME } from "../folder/genesis.ts";
-import { newKeys } from "../folder/keys.ts";
+import { fingerprintOf, newKeys, publicKeyOf } from "../folder/keys.ts";
 import type { Seat } from "../folder/seat.ts";
 import { PORTS_OF_A_MEMBER, parseSettings, type SettingsInput, USUAL_PORT } from "../folder/settings.ts";
 import { MEMBER_HEADER } from "../gateway/genesis.ts";
+import { plainText } from "../health/status.ts";
 import { Roster } from "../member/roster.ts";
 import { MembersView } from "../votes/contract.ts";
 
@@ -21,6 +33,8 @@ export interface Told {
   readonly seats: readonly Seat[];
   /** The account of who says it. */
   readonly account: string;
+  /** Where it was asked. */
+  readonly url: string;
 }
 
 const MOST_BYTES = 256 * 2 ** 20;
@@ -33,7 +47,12 @@ async function fetchGenesis(url: string, signal: AbortSignal): Promise<Omit<Told
   const silence = new AbortController();
   const timer = setTimeout(() => silence.abort(new Error("it does not answer")), SILENCE_MS);
   try {
-    const response = await fetch(`${url}/genesis.json`, { signal: AbortSignal.any([signal, silence.signal]) });
+    const response = await fetch(`${url}/genesis.json`, {
+      headers: accessHeaders(url),
+      signal: AbortSignal.any([signal, silence.signal]),
+    });
+    const refusal = refusalIn(response.status, (name) => response.headers.get(name));
+    if (refusal !== undefined) throw refusal;
     if (!response.ok) throw new Error(`it answers with status ${response.status}`);
     const parts: Uint8Array[] = [];
     let size = 0;
@@ -43,7 +62,7 @@ async function fetchGenesis(url: string, signal: AbortSignal): Promise<Omit<Told
       if (size > MOST_BYTES) throw new Error(`it sends more than ${MOST_BYTES / 2 ** 20} MiB`);
       parts.push(part);
     }
-    return { genesis: parseGenesis(Buffer.concat(parts)), account: response.headers.get(MEMBER_HEADER) ?? "" };
+    return { genesis: parseGenesis(Buffer.concat(parts)), account: response.headers.get(MEMBER_HEADER) ?? "", url };
   } finally {
     clearTimeout(timer);
     silence.abort();
@@ -72,6 +91,7 @@ async function askMember(url: string, signal: AbortSignal): Promise<Told> {
     };
   } catch (error) {
     signal.throwIfAborted();
+    if (isInvitationRefused(error)) throw error;
     const why = error instanceof TypeError && error.cause !== undefined ? error.cause : error;
     throw failed(
       `${url} does not describe a network: ${describeError(why)
@@ -91,11 +111,16 @@ export async function learnNetwork(
   address: string,
   signal: AbortSignal,
 ): Promise<Told & { readonly witness?: string }> {
-  const url = memberUrl(address);
-  if (url === undefined) throw failed(`"${address}" is not a validator's URL, such as http://node.example.org:8600.`);
+  const plain = useInvitation(address);
+  const url = memberUrl(plain);
+  if (url === undefined) throw failed(`"${plain}" is not a validator's URL, such as http://node.example.org:8600.`);
   const told = await askMember(url, signal);
   if (told.seats.length === 1 && told.seats[0]?.account === told.account) return told;
   const others = reachableMembers(told.seats).filter((other) => other.account !== told.account && other.url !== url);
+  extendInvitation(
+    [url],
+    others.map((other) => other.url),
+  );
   for (const other of others) {
     const second = await askMember(other.url, signal).catch(() => signal.throwIfAborted());
     if (second === undefined || second.account !== other.account) continue;
@@ -122,13 +147,28 @@ function freePort(seats: readonly Seat[], host: string): number {
 }
 
 /** A newcomer's folder with new keys, before it is written. Throws `JOIN_FAILED`. */
-export function newcomerOf({ genesis, seats }: Told, given: SettingsInput, path: string): MemberFolder {
+export function newcomerOf({ genesis, seats, url }: Told, given: SettingsInput, path: string): MemberFolder {
   const values = { ...given, port: given.port ?? freePort(seats, given.host) };
   const settings = parseSettings(values, (problems) => failed(`${problems}.`, "Fix the problem named in the message."));
   if (existsSync(path) && readdirSync(path).length > 0) {
     throw failed(`${path} is there already, and not empty.`, "Choose another name, or another place with --folder.");
   }
-  return { path: resolve(path), settings, keys: newKeys(), genesis };
+  const invitation = secretFor(url);
+  return { path: resolve(path), settings, keys: { ...newKeys(), ...(invitation && { invitation }) }, genesis };
+}
+
+/** On a closed network, has the validators admit a newcomer's node for as long as its invitation is valid. */
+export async function announceNewcomer(
+  { keys, genesis }: MemberFolder,
+  url: string,
+  signal: AbortSignal,
+): Promise<void> {
+  if (keys.invitation === undefined) return;
+  const params = [fingerprintOf(publicKeyOf(keys.consensusPeer))];
+  const answer = await withClient({ rpc: `${url}/rpc`, deployment: genesis.deployment, signal }, async ({ rpc }) =>
+    rpc?.ask({ id: 1, jsonrpc: "2.0", method: FOLLOW_METHOD, params }),
+  );
+  if (answer?.error) throw failed(`${url} does not admit the new node: ${plainText(answer.error.message, 300)}`);
 }
 
 /** Writes it, with the members that its engines dial first: the founders may be long gone. */

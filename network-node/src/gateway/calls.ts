@@ -1,10 +1,13 @@
-import { RELAY_METHOD } from "@conun/sdk/protocol";
+import { ALLOWANCE_METHOD, FOLLOW_METHOD, RELAY_METHOD } from "@conun/sdk/protocol";
 import { LIMITS } from "./limits.ts";
 
 const costing = (points: number, methods: readonly string[]) => methods.map((method) => [method, points] as const);
 
 /** Methods that execute code or search. */
 const COSTLY = ["eth_call", "eth_estimateGas", "eth_getLogs", "eth_getBlockReceipts", "eth_feeHistory", "eth_getProof"];
+
+/** Methods that the validator answers itself, with a transaction that it pays for. */
+export const OWN_METHODS: readonly string[] = [RELAY_METHOD, ALLOWANCE_METHOD, FOLLOW_METHOD];
 
 /** What clients, wallets and explorers need, with its points. Nothing of it leaves anything in geth but a transaction. */
 const METHODS: ReadonlyMap<string, number> = new Map([
@@ -17,8 +20,8 @@ const METHODS: ReadonlyMap<string, number> = new Map([
   ...costing(1, ["eth_getBalance", "eth_getTransactionCount", "eth_getCode", "eth_getStorageAt"]),
   ...costing(1, ["eth_gasPrice", "eth_maxPriorityFeePerGas"]),
   ...costing(5, COSTLY),
-  // The relay charges for itself.
-  ...costing(1, [RELAY_METHOD]),
+  // These are charged when they run.
+  ...costing(1, OWN_METHODS),
 ]);
 
 export type Id = string | number | null;
@@ -46,6 +49,16 @@ export const CODES = {
   down: -32002,
   rejected: -32003,
 };
+
+/** A call is refused with this code and message. */
+export class Refusal extends Error {
+  readonly code: number;
+
+  constructor(code: number, message: string) {
+    super(message);
+    this.code = code;
+  }
+}
 
 export const refused = (id: Id, code: number, message: string): Refused => ({
   jsonrpc: "2.0",

@@ -21,18 +21,30 @@ function paced({ transfer }: Payer): Transform {
 /** Streams a backend's response to the client, no faster than the client reads it. */
 export function passOn(answer: IncomingMessage, response: ServerResponse, payer: Payer): void {
   const { "keep-alive": _, ...headers } = answer.headers;
-  response.writeHead(answer.statusCode ?? 502, headers);
+  // Headers that the gateway has set take precedence.
+  response.writeHead(answer.statusCode ?? 502, { ...headers, ...response.getHeaders() });
   pipeline(answer, paced(payer), response, () => undefined);
 }
 
-/** Streams a request to a part of this member, and its response back. That part learns the client's address. */
-export function forward(request: IncomingMessage, response: ServerResponse, to: URL, payer: Payer): void {
+/** Streams a request to a part of this member, and its response back. That part learns the client's address. @param body In place of the request's, which was read. */
+export function forward(
+  request: IncomingMessage,
+  response: ServerResponse,
+  to: URL,
+  payer: Payer,
+  body?: Buffer,
+): void {
   const { connection: _, host: _host, forwarded: _forwarded, "x-real-ip": _ip, ...given } = request.headers;
   const headers = { ...given, "x-forwarded-for": payer.client };
+  if (body !== undefined) {
+    delete headers["transfer-encoding"];
+    headers["content-length"] = String(body.length);
+  }
   const onward = send(to, { method: request.method, headers, agent }, (answer) => passOn(answer, response, payer));
   onward.on("error", () => (response.headersSent ? response.destroy() : response.writeHead(503).end()));
   response.once("close", () => response.writableFinished || onward.destroy());
-  request.pipe(paced(payer)).pipe(onward);
+  if (body === undefined) request.pipe(paced(payer)).pipe(onward);
+  else onward.end(body);
 }
 
 /** Posts JSON to a part of this member. Resolves when its response begins; throws if it is silent for `seconds`. */

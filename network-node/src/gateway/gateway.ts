@@ -1,12 +1,18 @@
 import { createServer, type IncomingMessage, type ServerResponse } from "node:http";
 import { join } from "node:path";
+import type { Duplex } from "node:stream";
+import { ACCESS_HEADER } from "@conun/sdk/protocol";
 import { appFiles, cloneRelease, listen, placeOf, readApp, type Serving } from "@conun/worker-node/cli";
+import type { Access, Standing } from "../access/access.ts";
+import { ComputeQuota } from "../access/compute-quota.ts";
+import { Gate, liftInvitation } from "../access/gate.ts";
+import { StorageQuota } from "../access/storage-quota.ts";
 import type { MemberFolder } from "../folder/folder.ts";
 import { accountOf } from "../folder/keys.ts";
 import { portsOf } from "../folder/settings.ts";
 import type { Status } from "../health/status.ts";
 import type { Chain } from "../member/chain.ts";
-import { ownRpcOf } from "../member/client.ts";
+import { lazyClient, ownRpcOf } from "../member/client.ts";
 import { KEEPER_PATH, sealKeeperKey } from "../member/keeper-key.ts";
 import type { Roster } from "../member/roster.ts";
 import type { Upgrades } from "../member/upgrades.ts";
@@ -38,6 +44,8 @@ export interface GatewayOptions {
   readonly chain: { readonly current: Pick<Chain, "head" | "isCaughtUp" | "rpc" | "rawReceipts"> | undefined };
   /** The local address of a GraphQL server, while one runs. */
   readonly index?: (() => string | undefined) | undefined;
+  /** Without it, everybody is admitted. */
+  readonly access?: Access | undefined;
   /** How the member is. */
   readonly status: () => Status;
   readonly appRoute?: AppRoute | undefined;
@@ -50,7 +58,7 @@ const TIMES = { keepAliveTimeout: 65_000, headersTimeout: LIMITS.seconds * 1000,
 
 /** The one port by which people reach a member: `/rpc`, `/storage`, `/index`, `/status`, `/networks.json`, `/release`, and the web app. */
 export async function startGateway(options: GatewayOptions): Promise<Serving> {
-  const { folder, roster, chain, index, appRoute } = options;
+  const { folder, roster, chain, index, appRoute, access } = options;
   const { settings } = folder;
   const ports = portsOf(settings);
   const meter = new Meter();
@@ -58,17 +66,27 @@ export async function startGateway(options: GatewayOptions): Promise<Serving> {
   const self = accountOf(folder.keys);
   const geth = new GethCalls(ownRpcOf(folder), disk, () => roster.seats.some(({ account }) => account === self));
   const indexScheduler = new Scheduler(LIMITS.indexQueries);
-  const relay = new Relay(folder, disk);
+  const signer = lazyClient(folder);
+  const relay = new Relay(folder, disk, signer.connect);
+  const gate = access && new Gate(access);
+  const quota = access && new ComputeQuota(access, signer.connect);
+  const storageQuota = access && quota && new StorageQuota(access, quota);
   const described = () => descriptionOf(folder, roster.seats, index?.() !== undefined, options.upgrades?.all);
   const sendFile = appFiles(await readApp(), described, [join(folder.path, "release"), cloneRelease()]);
 
   const route = async (request: IncomingMessage, response: ServerResponse, usage: Usage): Promise<void> => {
+    const invited = liftInvitation(request);
+    if (invited !== undefined && request.method === "GET" && invited.route.length <= 1) {
+      // Opened as a link. The web app takes the secret from the fragment, which browsers send nowhere.
+      const location = `${invited.route === "" ? "../" : "../../"}#invitation=${invited.secret}`;
+      return void response.writeHead(302, { location, "cache-control": "no-store" }).end();
+    }
     const place = placeOf(request);
     if (place === undefined) return void response.writeHead(400).end();
     const { pathname: path, search } = place;
     const isStorage = path.startsWith("/storage/");
-    // The storage service lets strangers' pages only read; those of members store too.
-    if (!isStorage || isMembersPage(request, roster)) {
+    // The storage service lets strangers' pages only read; those of members store too, and any with an invitation.
+    if (!isStorage || access?.isClosed || isMembersPage(request, roster)) {
       if (allowPages(request, response, isStorage ? "GET, HEAD, PUT, POST, DELETE" : "GET, POST")) return;
       if (isStorage) delete request.headers.origin;
     }
@@ -76,17 +94,24 @@ export async function startGateway(options: GatewayOptions): Promise<Serving> {
     usage.hold(LIMITS.requestOverhead);
     const { spend } = usage;
     spend(path === "/index" ? POINTS.index : 1);
+    const caller = gate === undefined ? {} : await gate.admit(request, response, place, usage);
+    if (caller === undefined) return;
+    const { user } = caller;
 
     if (request.method === "POST" && (path === "/rpc" || path === "/")) {
-      return answerRpc(request, response, { chain: chain.current, geth, relay, usage });
+      return answerRpc(request, response, { chain: chain.current, geth, relay, usage, quota, caller });
     }
     if (path === "/index")
       return answerIndex(request, response, { address: index?.(), scheduler: indexScheduler, usage });
     usage.hold(LIMITS.streamOverhead);
     if (path === "/rpc") refuse(response.setHeader("allow", "POST"), 405, CODES.request, "JSON-RPC is sent by POST");
-    else if (isStorage)
-      forward(request, response, new URL(`http://127.0.0.1:${ports.storage}${path.slice(8)}${search}`), usage);
-    else if (path === "/status") sendJson(response, 200, JSON.stringify(options.status()));
+    else if (isStorage) {
+      const admitted = user === undefined ? {} : await storageQuota?.admit(request, response, { path, user, usage });
+      // A caching proxy must not hand a closed network's content to others.
+      if (admitted && access?.isClosed) response.setHeader("cache-control", "private, no-cache");
+      const to = new URL(`http://127.0.0.1:${ports.storage}${path.slice(8)}${search}`);
+      if (admitted) forward(request, response, to, usage, admitted.body);
+    } else if (path === "/status") sendJson(response, 200, JSON.stringify(options.status()));
     else if (path === "/genesis.json") await sendGenesis(response, folder, spend);
     else if (path.startsWith(KEEPER_PATH)) {
       spend(POINTS.key);
@@ -99,6 +124,8 @@ export async function startGateway(options: GatewayOptions): Promise<Serving> {
   // Nothing that a stranger sends ends the process.
   const serve = async (request: IncomingMessage, response: ServerResponse): Promise<void> => {
     using usage = meter.open(clientOf(request, settings.proxies));
+    // Streams, the gate and the quotas all listen for its end.
+    response.setMaxListeners(16);
     const closed = new Promise((resolve) => response.once("close", resolve));
     try {
       await route(request, response, usage);
@@ -113,19 +140,27 @@ export async function startGateway(options: GatewayOptions): Promise<Serving> {
   );
   limitConnections(server, settings.proxies);
   const heads = new Heads(ports.rpc);
-  server.on("upgrade", (request, socket, head) => {
+  const subscribe = async (request: IncomingMessage, socket: Duplex, head: Buffer): Promise<void> => {
+    liftInvitation(request);
     socket.on("error", () => undefined); // it is closed then
     const usage = meter.open(clientOf(request, settings.proxies));
     const isServed = usage.wait() === 0 && chain.current !== undefined;
     if (isServed) usage.spend(POINTS.listen);
-    if (isServed && heads.take(request, socket, head, usage)) return;
-    socket.end("HTTP/1.1 503 Service Unavailable\r\nconnection: close\r\n\r\n", () => socket.destroy());
-  });
+    const caller: Standing | undefined = isServed
+      ? await (gate?.judge(request, socket, "/rpc", usage) ?? {})
+      : undefined;
+    const refusal = caller?.refusal;
+    if (socket.destroyed || (caller && !refusal && heads.take(request, socket, head, usage))) return;
+    const status = refusal ? `401 Unauthorized\r\n${ACCESS_HEADER}: ${refusal}` : "503 Service Unavailable";
+    socket.end(`HTTP/1.1 ${status}\r\nconnection: close\r\n\r\n`, () => socket.destroy());
+  };
+  server.on("upgrade", (request, socket, head) => void subscribe(request, socket, head).catch(() => socket.destroy()));
   const serving = await listen(server, ports.web, settings.listen);
   return {
     ...serving,
     async stop() {
-      await relay.stop();
+      gate?.stop();
+      await signer.close();
       await Promise.all([serving.stop(), heads.stop()]);
       disk.stop();
     },
@@ -134,7 +169,7 @@ export async function startGateway(options: GatewayOptions): Promise<Serving> {
 
 /** Others ask for an upgrade too, to HTTP/2, and are answered without one. */
 function isForHeads(request: IncomingMessage): boolean {
-  const path = placeOf(request)?.pathname;
+  const path = placeOf(request)?.pathname.replace(/^\/invite\/[\w-]+\/?/, "/");
   return request.headers.upgrade?.toLowerCase() === "websocket" && (path === "/rpc" || path === "/");
 }
 

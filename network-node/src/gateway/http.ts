@@ -13,12 +13,25 @@ export function sendJson(response: ServerResponse, status: number, body: string 
 
 /** Ends a request with an error that is about all of it. */
 export function refuse(response: ServerResponse, status: number, code: number, message: string): void {
+  refuseWith(response, status, refused(null, code, message));
+}
+
+/** The same in the form of the storage service's errors. */
+export function refuseStorage(
+  response: ServerResponse,
+  status: number,
+  error: { readonly code: string; readonly message: string; readonly hint?: string | undefined },
+): void {
+  refuseWith(response, status, { error });
+}
+
+function refuseWith(response: ServerResponse, status: number, body: object): void {
   let drained = 0;
   response.req.on("data", (part: Buffer) => {
     drained += part.length;
     if (drained > DRAINED_BYTES) response.req.destroy();
   });
-  sendJson(response, status, JSON.stringify(refused(null, code, message)));
+  sendJson(response, status, JSON.stringify(body));
 }
 
 /**

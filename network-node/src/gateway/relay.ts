@@ -4,8 +4,7 @@ import { EXCHANGE_GAS, type RelayedPermit } from "@conun/sdk/protocol";
 import { Interface, isCallException } from "ethers";
 import { z } from "zod";
 import type { MemberFolder } from "../folder/folder.ts";
-import { connectMember, sendersOf } from "../member/client.ts";
-import { type Call, CODES, type Refused, refused } from "./calls.ts";
+import { type Call, CODES, Refusal, type Refused, refused } from "./calls.ts";
 import type { DiskBudget } from "./disk-budget.ts";
 import { RelayBudget } from "./relay-budget.ts";
 
@@ -41,26 +40,17 @@ export type Relayed = Refused | (Pick<Call, "jsonrpc" | "id"> & { readonly resul
 
 type Signing = Client & { readonly address: Address; readonly tx: TransactionManager };
 
-class Refusal extends Error {
-  readonly code: number;
-
-  constructor(code: number, message: string) {
-    super(message);
-    this.code = code;
-  }
-}
-
 /** Exchanges CON for coins on behalf of accounts that have none to pay for that with. The member pays the gas. */
 export class Relay {
   readonly #folder: MemberFolder;
   readonly #disk: DiskBudget;
   readonly #budget = new RelayBudget();
-  readonly #stopping = new AbortController();
   /** By holder. */
   readonly #running = new Map<string, Promise<unknown>>();
-  #client: Promise<Client> | undefined;
+  readonly #connected: () => Promise<Client>;
 
-  constructor(folder: MemberFolder, disk: DiskBudget) {
+  constructor(folder: MemberFolder, disk: DiskBudget, connected: () => Promise<Client>) {
+    this.#connected = connected;
     this.#disk = disk;
     this.#folder = folder;
   }
@@ -78,20 +68,6 @@ export class Relay {
       const reverted = { code: REVERTED, message: "execution reverted", data: error.data ?? "0x" };
       return { jsonrpc: "2.0", id, error: reverted };
     }
-  }
-
-  async stop(): Promise<void> {
-    this.#stopping.abort();
-    await (await this.#client?.catch(() => undefined))?.close();
-  }
-
-  /** When somebody first asks: the contracts are there by then. */
-  #connected(): Promise<Client> {
-    this.#client ??= connectMember(this.#folder, this.#stopping.signal, sendersOf(this.#folder)).catch((error) => {
-      this.#client = undefined;
-      throw error;
-    });
-    return this.#client;
   }
 
   async #exchange(client: Client, permit: RelayedPermit, caller: string): Promise<Hex> {

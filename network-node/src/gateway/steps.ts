@@ -1,5 +1,4 @@
-import { RELAY_METHOD } from "@conun/sdk/protocol";
-import { admit, blocksOf, type Call, type Id, isCostly, pointsOf, type Refused } from "./calls.ts";
+import { admit, blocksOf, type Call, type Id, isCostly, OWN_METHODS, pointsOf, type Refused } from "./calls.ts";
 import { type Terms, termsOf } from "./transaction-terms.ts";
 
 /** A call that waits for its turn. It is kept as text, because parsed JSON can be many times larger. */
@@ -51,7 +50,7 @@ export function planOf(list: readonly unknown[], head: number): Plan {
     const blocks = call.method === "eth_getLogs" ? { blocks: blocksOf(raw, head) } : {};
     const queued = { id: call.id, json: JSON.stringify(call), ...terms, ...blocks };
     const last = plan.steps.at(-1);
-    if (call.method === RELAY_METHOD) plan.relayed.push(queued);
+    if (OWN_METHODS.includes(call.method)) plan.relayed.push(queued);
     else if (last?.kind === kind && last.calls.length < STEP_CALLS[kind]) last.calls.push(queued);
     else plan.steps.push({ kind, calls: [queued] });
   }

@@ -19,10 +19,15 @@ export async function readStorage(settings: Settings, signal: AbortSignal): Prom
   return bytes === undefined || quotaBytes === undefined ? undefined : { bytes, quotaBytes };
 }
 
+/** The node ids of its CometBFT's peers. */
+export async function readPeerIds(settings: Settings): Promise<string[]> {
+  const told = await askComet<{ peers: { node_info: { id: string } }[] }>(settings, "net_info").catch(() => undefined);
+  return told?.peers.map(({ node_info }) => node_info.id) ?? [];
+}
+
 /** Those of these members with which its CometBFT has a connection. */
 export async function readConnected(settings: Settings, seats: readonly Seat[]): Promise<Seat[]> {
-  const told = await askComet<{ peers: { node_info: { id: string } }[] }>(settings, "net_info").catch(() => undefined);
-  const ids = new Set(told?.peers.map(({ node_info }) => node_info.id));
+  const ids = new Set(await readPeerIds(settings));
   return seats.filter(({ consensusPeer }) => ids.has(consensusPeer.split("@")[0] as string));
 }
 

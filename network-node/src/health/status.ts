@@ -1,3 +1,4 @@
+import { accessHeaders } from "@conun/sdk/members";
 import { z } from "zod";
 
 /** A stranger's text, short, and without anything that a terminal would obey. */
@@ -37,6 +38,7 @@ export async function askMember(url: string, signal: AbortSignal, question?: obj
   try {
     const response = await fetch(url, {
       ...(question && { method: "POST", body: JSON.stringify(question) }),
+      headers: accessHeaders(url),
       redirect: "error",
       signal: AbortSignal.any([signal, AbortSignal.timeout(PATIENCE_MS)]),
     });

@@ -3,6 +3,7 @@ import { networkError } from "../errors.ts";
 import type { MemberFolder } from "../folder/folder.ts";
 import { seatOf } from "../folder/seat.ts";
 import { portsOf } from "../folder/settings.ts";
+import { authenticate } from "../member/client.ts";
 import { Roster } from "../member/roster.ts";
 import { askMember, askStatus, type Status } from "./status.ts";
 
@@ -22,6 +23,7 @@ export function askOwnStatus({ settings, keys }: MemberFolder, signal: AbortSign
 /** Asks all members that a folder's member knows, and that one itself. */
 export async function surveyFromFolder(folder: MemberFolder, signal: AbortSignal): Promise<Surveyed[]> {
   const { seats } = new Roster(folder);
+  authenticate(folder, seats);
   const own = seatOf(folder.settings, folder.keys);
   const all = seats.some(({ account }) => account === own.account) ? seats : [...seats, own];
   const [members, here] = await Promise.all([survey(reachableMembers(all), signal), askOwnStatus(folder, signal)]);

@@ -29,6 +29,8 @@ export interface ChainOptions {
   readonly guard?: Guard | undefined;
   /** The other members, as far as they are known. */
   readonly peers: readonly Seat[];
+  /** Whether a CometBFT node with this id may connect. */
+  readonly admitsPeer: (id: string) => boolean;
   /** Called for each block that is decided, also while it catches up. */
   readonly onBlock: (head: Head, transactions: number) => void;
   readonly logger: Logger;
@@ -96,7 +98,7 @@ export async function startChain(options: ChainOptions): Promise<Chain> {
     },
     { execution, clock, logger },
   );
-  const abci = await serveAbci(application, ports.abci);
+  const abci = await serveAbci(application, ports.abci, options.admitsPeer);
   started.defer(() => abci.stop());
 
   const comet = await startComet({ folder, peers, run: runner("cometbft") });

@@ -1,7 +1,9 @@
 import { type Client, createClient } from "@conun/sdk";
+import { actAsValidator, reachableMembers, useInvitation } from "@conun/sdk/members";
 import { Wallet } from "ethers";
 import type { MemberFolder } from "../folder/folder.ts";
 import { accountOf } from "../folder/keys.ts";
+import type { Seat } from "../folder/seat.ts";
 import { portsOf } from "../folder/settings.ts";
 import { Roster } from "./roster.ts";
 
@@ -10,6 +12,19 @@ export const isWebAddress = (url: string): boolean => /^https?:\/\/[!-~]+$/.test
 
 /** A member's geth, on its own machine. */
 export const ownRpcOf = ({ settings }: MemberFolder): string => `http://127.0.0.1:${portsOf(settings).rpc}`;
+
+/** A member's gateway, on its own machine. */
+export const ownGatewayOf = ({ settings: { listen, port } }: MemberFolder): string =>
+  `http://${listen === "0.0.0.0" ? "127.0.0.1" : listen}:${port}`;
+
+/** Has this process identify itself to the validators: as one of them, or by the invitation that it has joined with. */
+export function authenticate(folder: MemberFolder, seats: readonly Seat[]): void {
+  const [{ keys }, account, validators] = [folder, accountOf(folder.keys), reachableMembers(seats)];
+  const isValidator = seats.some((seat) => seat.account === account);
+  actAsValidator(keys.account, [{ account, url: ownGatewayOf(folder) }, ...(isValidator ? validators : [])]);
+  if (isValidator || keys.invitation === undefined) return;
+  for (const { url } of validators) useInvitation(`${url}/invite/${keys.invitation}`);
+}
 
 /**
  * Where a member's commands find the chain: at its own node, then at the others that it knew last. A node that is not a
@@ -37,10 +52,30 @@ export function connectMember(
   rpc = endpointsOf(folder),
   deployment = folder.genesis.deployment,
 ): Promise<Client> {
+  authenticate(folder, new Roster(folder).seats);
   return createClient({
     rpc,
     signer: new Wallet(folder.keys.account),
     deployment,
     signal,
   });
+}
+
+/** A client for a running member's own transactions. It connects on first use, when the contracts exist. */
+export function lazyClient(folder: MemberFolder): { connect(): Promise<Client>; close(): Promise<void> } {
+  const stopping = new AbortController();
+  let client: Promise<Client> | undefined;
+  return {
+    connect() {
+      client ??= connectMember(folder, stopping.signal, sendersOf(folder)).catch((error) => {
+        client = undefined;
+        throw error;
+      });
+      return client;
+    },
+    async close() {
+      stopping.abort();
+      await (await client?.catch(() => undefined))?.close();
+    },
+  };
 }

@@ -4,7 +4,7 @@ import { type Seat, seatOf, toStruct } from "../folder/seat.ts";
 import type { Logger } from "../log.ts";
 import { type MembersCall, MembersView, sendToMembers } from "../votes/contract.ts";
 import type { Chain } from "./chain.ts";
-import { connectMember, sendersOf } from "./client.ts";
+import { authenticate, connectMember, sendersOf } from "./client.ts";
 import { isInStep, runningKey } from "./peers.ts";
 import type { Roster } from "./roster.ts";
 
@@ -33,6 +33,7 @@ export class Duties {
     // Old blocks tell of members that are long gone.
     if (chain === undefined || !(await chain.isCaughtUp())) return false;
     await this.#roster.refresh(chain.rpc);
+    authenticate(this.#folder, this.#roster.seats);
     // They dial this one too, so its seat need not wait for that.
     await chain.connect(this.#others()).catch((error) => this.#tell(`geth takes no new peers: ${error}`));
     const view = MembersView.byRpc(chain.rpc, this.#folder.genesis.deployment.members);

@@ -1,4 +1,6 @@
 import { setTimeout as sleep } from "node:timers/promises";
+import { Access } from "../access/access.ts";
+import { keepClosed } from "../access/upkeep.ts";
 import { copyInPause } from "../backup/save.ts";
 import { signOnce } from "../backup/sign-once.ts";
 import { endExternal } from "../engines/external.ts";
@@ -13,7 +15,7 @@ import { serveMonitor } from "../health/monitor.ts";
 import { askOwnStatus } from "../health/survey.ts";
 import type { Logger } from "../log.ts";
 import { type Chain, startChain } from "./chain.ts";
-import { ownRpcOf } from "./client.ts";
+import { authenticate, ownGatewayOf, ownRpcOf } from "./client.ts";
 import { Duties } from "./duties.ts";
 import { keepIndex, type StartIndex } from "./index-part.ts";
 import { OnNews } from "./on-news.ts";
@@ -47,6 +49,7 @@ export interface Member {
   readonly storage: Supervised<StorageProcess>;
   readonly roster: Roster;
   readonly upgrades: Upgrades;
+  readonly access: Access;
   readonly health: Health;
   /** Resolves when it has caught up, and has the contracts, for which more than two thirds of the members have to run. */
   founded(signal: AbortSignal): Promise<void>;
@@ -61,6 +64,7 @@ export async function startMember(options: MemberOptions): Promise<Member> {
   await requirePorts(folder.settings);
   await using started = new AsyncDisposableStack();
   const roster = new Roster(folder);
+  authenticate(folder, roster.seats);
   await signOnce(folder, roster.seats, signal);
   const account = accountOf(folder.keys);
 
@@ -72,32 +76,46 @@ export async function startMember(options: MemberOptions): Promise<Member> {
     redial.heard();
     if (transactions > 0) for (const one of [news, votes]) one.hear();
   };
+  const upgrades = new Upgrades(folder);
+  const ending = new AbortController();
+  // Reads upgrades first: the access ledger needs to know all markets.
+  const newest = async () => {
+    const { current } = chain;
+    if (current === undefined || !(await current.isCaughtUp())) return undefined;
+    const [head, logs] = [
+      current.head().number,
+      (filter: object) => current.rpc.ask<TimelockLog[]>("eth_getLogs", filter),
+    ];
+    for (const { market } of await upgrades.refresh(logs, head, ending.signal)) {
+      logger.info("the validators have upgraded the market", { market });
+    }
+    return { head, deployment: upgrades.deployment };
+  };
+  const ask = <T>(method: string, ...params: readonly unknown[]): Promise<T> =>
+    chain.current?.rpc.ask<T>(method, ...params) ?? Promise.reject(new Error("the chain does not run"));
+  const access: Access = new Access({ folder, roster, ask, newest });
+  const admitsPeer = (id: string): boolean => access.admitsPeer(id);
   const start = (signal: AbortSignal): Promise<Chain> =>
-    startChain({ folder, engines, guard, peers: others(), onBlock, logger, signal });
-  const chain = await supervise("chain", start, { logger, signal });
+    startChain({ folder, engines, guard, peers: others(), admitsPeer, onBlock, logger, signal });
+  const chain: Supervised<Chain> = await supervise("chain", start, { logger, signal });
   started.defer(() => chain.stop());
   const duties = new Duties(folder, roster, logger);
   news.start((signal) => duties.fulfil(chain.current, signal), logger);
   started.defer(() => news.stop());
-  const upgrades = new Upgrades(folder);
-  const readUpgrades = async (signal: AbortSignal): Promise<boolean> => {
-    const { current } = chain;
-    if (current === undefined || !(await current.isCaughtUp())) return false;
-    const logs = (filter: object) => current.rpc.ask<TimelockLog[]>("eth_getLogs", filter);
-    for (const { market } of await upgrades.refresh(logs, current.head().number, signal)) {
-      logger.info("the validators have upgraded the market", { market });
-    }
-    return true;
-  };
-  votes.start(readUpgrades, logger);
+  votes.start(() => access.sync(), logger);
   started.defer(() => votes.stop());
+  const upkeep = keepClosed(access, { settings: folder.settings, chain, logger });
+  started.defer(() => upkeep.stop());
+  started.defer(() => ending.abort());
 
-  const network = () => ({ rpc: ownRpcOf(folder), deployment: upgrades.deployment });
+  // On a closed network, the segments that the relay posts pass the gateway's quotas.
+  const relayRpc = () => (access.isClosed ? `${ownGatewayOf(folder)}/rpc` : ownRpcOf(folder));
+  const network = () => ({ rpc: relayRpc(), deployment: upgrades.deployment });
   const startOwnStorage = (signal: AbortSignal) => startStorage(folder, roster, { network, guard, logger, signal });
   const storage = await supervise("storage", startOwnStorage, { logger, signal });
   started.defer(() => storage.stop());
   const founded = async (signal: AbortSignal): Promise<void> => {
-    while (!upgrades.wereRead || !(await chain.current?.isCaughtUp())) await sleep(100, undefined, { signal });
+    while (!access.wasRead || !(await chain.current?.isCaughtUp())) await sleep(100, undefined, { signal });
   };
   const index = startIndex && keepIndex(folder, { start: startIndex, upgrades, ready: founded, logger });
   started.defer(() => index?.stop());
@@ -107,7 +125,16 @@ export async function startMember(options: MemberOptions): Promise<Member> {
   const monitor = await serveMonitor(folder.settings, health, (name) => copyInPause(folder, chain, name));
   started.defer(() => monitor.stop());
   const status = () => health.status();
-  const gateway = await startGateway({ folder, roster, upgrades, chain, status, index: () => index?.url(), appRoute });
+  const gateway = await startGateway({
+    folder,
+    roster,
+    upgrades,
+    chain,
+    access,
+    status,
+    index: () => index?.url(),
+    appRoute,
+  });
   started.defer(() => gateway.stop());
 
   const all = started.move();
@@ -118,6 +145,7 @@ export async function startMember(options: MemberOptions): Promise<Member> {
     storage,
     roster,
     upgrades,
+    access,
     health,
     founded,
     stop: () => all.disposeAsync(),

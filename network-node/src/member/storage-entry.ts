@@ -29,6 +29,8 @@ export interface StorageSettings {
   readonly dataDir: string;
   readonly httpPort: number;
   readonly publicUrl: string;
+  /** The validator's gateway on this machine. */
+  readonly gatewayUrl?: string;
   readonly quotaBytes: number;
   readonly group: Pick<GroupOptions, "self" | "key" | "keeperKey">;
 }

@@ -1,7 +1,7 @@
 // A validator's storage process. It ends when its standard input does, so also when the validator is killed.
 import { writeFile } from "node:fs/promises";
 import { createInterface } from "node:readline";
-import { type RelayNetwork, StorageError } from "@conun/sdk/storage/parts";
+import { actAsValidator, type RelayNetwork, StorageError } from "@conun/sdk/storage/parts";
 import { createStorageService, type GroupMember, type StorageService } from "@conun/storage-node";
 import type { Logger } from "../log.ts";
 import type { FromStorage, StorageSettings, ToStorage } from "./storage-entry.ts";
@@ -20,8 +20,16 @@ const log =
 
 let members: readonly GroupMember[] = [];
 let network: RelayNetwork | undefined;
+let own: StorageSettings | undefined;
 
-async function start({ group, ...settings }: StorageSettings): Promise<StorageService> {
+/** Validators of a closed network serve this process only as one of them. */
+function authenticate(): void {
+  if (own?.group.key === undefined) return;
+  const gateway = own.gatewayUrl === undefined ? [] : [{ account: own.group.self, url: own.gatewayUrl }];
+  actAsValidator(own.group.key, [...members, ...gateway]);
+}
+
+async function start({ group, gatewayUrl: _, ...settings }: StorageSettings): Promise<StorageService> {
   // Where memory runs out, Linux then ends this process rather than consensus.
   if (process.platform === "linux") await writeFile("/proc/self/oom_score_adj", "1000").catch(() => undefined);
   const logger = { debug: log("debug"), info: log("debug"), warn: log("warn") };
@@ -43,10 +51,15 @@ async function serve(): Promise<void> {
   let service: StorageService | undefined;
   for await (const line of createInterface(process.stdin)) {
     const message = JSON.parse(line) as ToStorage;
-    if (message.kind === "members") members = message.members;
-    else if (message.kind === "network") network = message.network;
-    else if (message.kind === "start") service = await start(message.settings);
-    else {
+    if (message.kind === "members") {
+      members = message.members;
+      authenticate();
+    } else if (message.kind === "network") network = message.network;
+    else if (message.kind === "start") {
+      own = message.settings;
+      authenticate();
+      service = await start(own);
+    } else {
       await service?.collect().then(
         () => send({ kind: "collected" }),
         (error: unknown) => send({ kind: "collected", error: String(error) }),

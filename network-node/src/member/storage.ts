@@ -2,7 +2,7 @@ import { setTimeout as sleep } from "node:timers/promises";
 import { dataPath, type MemberFolder, writeKeys } from "../folder/folder.ts";
 import { accountOf, type Keys } from "../folder/keys.ts";
 import { portsOf, urlOf } from "../folder/settings.ts";
-import { isWebAddress } from "./client.ts";
+import { isWebAddress, ownGatewayOf } from "./client.ts";
 import { fetchKeeperKey } from "./keeper-key.ts";
 import type { Roster } from "./roster.ts";
 import { type StorageProcess, type StorageProcessOptions, startStorageProcess } from "./storage-process.ts";
@@ -37,6 +37,7 @@ export async function startStorage(
       dataDir: dataPath(folder, "storage"),
       httpPort: portsOf(settings).storage,
       publicUrl: `${urlOf(settings)}/storage`,
+      gatewayUrl: ownGatewayOf(folder),
       quotaBytes: settings.storage_gib * 2 ** 30,
       group: { self: accountOf(keys), key: keys.account, keeperKey: keys.keeper },
     },

@@ -40,8 +40,6 @@ export class Upgrades {
   /** The first block that was not read yet. */
   #next = 0;
   #savedAt: number;
-  /** Whether a refresh has reached the head of the chain. */
-  wereRead = false;
 
   constructor(folder: MemberFolder) {
     this.#founded = folder.genesis.deployment;
@@ -88,7 +86,6 @@ export class Upgrades {
   /** As {@link read}, for the validator that owns the file. */
   async refresh(getLogs: GetLogs, head: number, signal: AbortSignal): Promise<readonly Upgrade[]> {
     const found = await this.read(getLogs, head, signal);
-    this.wereRead = true;
     if (found.length > 0 || this.#next - this.#savedAt >= LIMITS.logBlocks) {
       await writePrivate(
         this.#file,

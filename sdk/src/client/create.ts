@@ -1,6 +1,7 @@
 import { deploymentOf } from "@conun/contracts";
 import { BrowserProvider, type Eip1193Provider, JsonRpcSigner, type Provider, type Signer } from "ethers";
 import { abortable } from "../abort.ts";
+import { useInvitation } from "../access/invitations.ts";
 import { withoutCredentials } from "../credentials.ts";
 import { failure } from "../errors/failure.ts";
 import { chainError } from "../errors/revert.ts";
@@ -43,7 +44,7 @@ export async function createClient(options: ClientOptions): Promise<Client> {
     const plain: Client = {
       chainId,
       deployment,
-      subgraph: options.subgraph,
+      subgraph: options.subgraph && useInvitation(options.subgraph),
       money: paysInCon ? { ...options.money, coinsPerCon: 1 } : options.money,
       provider,
       rpc,

@@ -139,6 +139,14 @@ export const sdkErrors = {
       "A validator's description of its network is not credible.",
       "Use another validator, and tell the operators.",
     ],
+    INVITATION_REFUSED: [
+      "The network is closed, and the invitation is missing, unknown, expired or revoked.",
+      "Ask the network's administrator for an invitation, and give it as the network: --network INVITATION.",
+    ],
+    QUOTA_EXCEEDED: [
+      "The invitation's compute quota or its other terms do not allow this.",
+      "`conun network usage` shows your quotas. The network's administrator can change them.",
+    ],
     SUBGRAPH_UNUSABLE: [
       "The subgraph is unreachable, lags too far behind or indexes something else, and fallback is disabled.",
       'Check its URL, or allow fallback to the chain: `source: "auto"`.',

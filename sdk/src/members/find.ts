@@ -1,4 +1,6 @@
 import type { Deployment } from "@conun/contracts";
+import { extendInvitation, useInvitation, withdrawInvitation } from "../access/invitations.ts";
+import { isInvitationRefused } from "../access/refusals.ts";
 import { failure } from "../errors/failure.ts";
 import { sameAddress } from "../protocol/primitives.ts";
 import type { MemberNotice } from "../rpc/pool.ts";
@@ -38,15 +40,15 @@ const isEqual = (a: unknown, b: unknown): boolean => JSON.stringify(a) === JSON.
  * Learns a network of one's own from any of its members. Contracts and members count once a second member says the same;
  * where none answers, those stay that were known. An upgrade counts once two members' chains show that it was executed.
  *
- * @param address Such as `https://node.example.org`; without one, the known members are asked.
- * @throws ConunError `NETWORK_UNREACHABLE`, `NETWORK_CHANGED`, `NETWORK_DISPUTED`, `ARGUMENT_INVALID`; the signal's reason.
+ * @param address Such as `https://node.example.org`, or an invitation; without one, the known members are asked.
+ * @throws ConunError `NETWORK_UNREACHABLE`, `NETWORK_CHANGED`, `NETWORK_DISPUTED`, `INVITATION_REFUSED`, `ARGUMENT_INVALID`; the signal's reason.
  *
  * @example
  * const conun = await Conun.connect({ ...(await findNetwork("https://node.example.org")), signer });
  */
 export async function findNetwork(address: string | undefined, options: FindOptions = {}): Promise<FoundNetwork> {
   const { known, onNotice, signal } = options;
-  const named = memberUrl(address);
+  const named = memberUrl(address && useInvitation(address));
   if (named === undefined && (address !== undefined || known === undefined)) {
     throw failure(
       "ARGUMENT_INVALID",
@@ -66,6 +68,8 @@ export async function findNetwork(address: string | undefined, options: FindOpti
     return lists.find((list, i) => before.length === 1 || lists.slice(i + 1).some((other) => isEqual(list, other)));
   };
   const urls = [...new Set([...(named === undefined ? [] : [named]), ...before.map(({ url }) => url)])];
+  const trusted = named === undefined ? urls : [named];
+  extendInvitation(trusted, urls);
   const reports = await survey(urls, deployment, (reports) => confirmed(reports) !== undefined, signal);
   const [agreed, strangers] = [confirmed(reports), reports.filter((report) => !fits(report))];
 
@@ -89,6 +93,9 @@ export async function findNetwork(address: string | undefined, options: FindOpti
   // Where nothing was known, the contract of the one who answers says more than its own list.
   const told = agreed ?? (known === undefined ? votes(reports)[0]?.members : undefined);
   const members = told?.length ? told : before;
+  const current = members.map(({ url }) => url);
+  extendInvitation(trusted, current);
+  withdrawInvitation(urls.filter((url) => url !== named && !current.includes(url)));
   const near = reports.filter((report) => fits(report) && members.some(({ url }) => url === report.url));
   const well = near.filter((report) => report.members !== undefined);
   const rest = members.filter(({ url }) => ![...well, ...strangers].some((report) => report.url === url));
@@ -119,6 +126,7 @@ async function introduce(url: string, signal: AbortSignal | undefined): Promise<
   const told = await describe(url, signal === undefined ? late : AbortSignal.any([signal, late])).catch(
     (cause: Error) => {
       signal?.throwIfAborted();
+      if (isInvitationRefused(cause)) throw cause;
       const why = late.aborted
         ? `no answer in ${WAIT_MS.first / 1000} s`
         : (cause.cause as Error | undefined)?.message || cause.message;

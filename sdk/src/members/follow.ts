@@ -1,3 +1,4 @@
+import { extendInvitation, withdrawInvitation } from "../access/invitations.ts";
 import type { Client } from "../client/client.ts";
 import { MemberPool } from "../rpc/members/pool.ts";
 import { membersIn, membersQuestion } from "./contract.ts";
@@ -19,6 +20,9 @@ export async function followMembers(
   const { result } = await rpc.confirmed(membersQuestion(deployment.members, head.result as string), false);
   const members = membersIn(result);
   if (!members?.length || JSON.stringify(members) === JSON.stringify(before)) return undefined;
+  const [known, current] = [before.map(({ url }) => url), members.map(({ url }) => url)];
+  extendInvitation(known, current);
+  withdrawInvitation(known.filter((url) => !current.includes(url)));
   const [was, is] = [servicesOf(before).rpc, servicesOf(members).rpc];
   rpc.change(
     is.filter((url) => !was.includes(url)),

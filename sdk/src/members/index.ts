@@ -1,3 +1,15 @@
+export { drawAllowance } from "../access/allowance.ts";
+export {
+  accessHeaders,
+  extendInvitation,
+  isInvitation,
+  secretFor,
+  useInvitation,
+  withInvitation,
+} from "../access/invitations.ts";
+export { isInvitationRefused, refusalIn } from "../access/refusals.ts";
+export { getUsage } from "../access/usage.ts";
+export { actAsValidator, isCurrentProof, signerOfProof } from "../access/validator-proof.ts";
 export type { MemberNotice } from "../rpc/pool.ts";
 export { membersIn, membersQuestion } from "./contract.ts";
 export { type FindOptions, type FoundNetwork, findNetwork, type KnownNetwork } from "./find.ts";

@@ -1,5 +1,7 @@
 import { type Deployment, decodeUpgrade, deploymentOf, parseDeployment, type Upgrade } from "@conun/contracts";
 import { Network } from "ethers";
+import { refusalIn } from "../access/refusals.ts";
+import { fetchWithCredentials } from "../credentials.ts";
 import { TEST_CHAINS } from "../protocol/rates.ts";
 import { postJson } from "../rpc/post.ts";
 import { parseAnswer } from "../rpc/transport.ts";
@@ -25,9 +27,12 @@ export const isPublicChain = (chainId: number): boolean =>
 
 /** Throws an Error that says why there is none. */
 export async function describe(url: string, signal: AbortSignal): Promise<Description> {
-  const response = await fetch(`${url}/networks.json`, { signal, cache: "no-store" });
+  const response = await fetchWithCredentials(`${url}/networks.json`, { signal, cache: "no-store" });
   const text = await textOf(response);
-  if (!response.ok) throw new Error(`it answers with HTTP status ${response.status}`);
+  if (!response.ok) {
+    const refusal = refusalIn(response.status, (name) => response.headers.get(name));
+    throw refusal ?? new Error(`it answers with HTTP status ${response.status}`);
+  }
   try {
     const [network] = JSON.parse(text).networks;
     const deployment = parseDeployment(network.deployment);

@@ -1,3 +1,4 @@
+import { fetchWithCredentials } from "../credentials.ts";
 import { sameAddress } from "../protocol/primitives.ts";
 import { type NetworkMember, plainText } from "./list.ts";
 import { textOf } from "./report.ts";
@@ -31,7 +32,11 @@ export async function memberStatus(
 ): Promise<MemberStatus | undefined> {
   try {
     const either = AbortSignal.any([signal, AbortSignal.timeout(PATIENCE_MS)]);
-    const response = await fetch(`${member.url}/status`, { signal: either, cache: "no-store", redirect: "error" });
+    const response = await fetchWithCredentials(`${member.url}/status`, {
+      signal: either,
+      cache: "no-store",
+      redirect: "error",
+    });
     const { account, isMember, block, isCatchingUp, peers, alerts } = JSON.parse(await textOf(response));
     if (!sameAddress(account, member.account) || !isCount(block) || !isCount(peers)) return undefined;
     const told = (alerts as MemberStatus["alerts"])

@@ -1,4 +1,5 @@
 import type { Deployment, Upgrade } from "@conun/contracts";
+import { isInvitationRefused } from "../access/refusals.ts";
 import type { NetworkMember } from "./list.ts";
 import { describe, listOf } from "./report.ts";
 
@@ -19,7 +20,7 @@ export const WAIT_MS = { first: 10_000, second: 2_000, rest: 150 } as const;
  * Asks addresses at once, and does not wait for those that are dead or far.
  *
  * @returns What they said, the nearest one's first.
- * @throws The signal's reason.
+ * @throws ConunError `INVITATION_REFUSED` if that is all they say; the signal's reason.
  */
 export async function survey(
   urls: readonly string[],
@@ -38,9 +39,11 @@ export async function survey(
     endIn(isSettled(reports) ? WAIT_MS.rest : members === undefined ? WAIT_MS.first : WAIT_MS.second);
   };
   endIn(WAIT_MS.first);
-  await Promise.allSettled(urls.map(ask));
+  const outcomes = await Promise.allSettled(urls.map(ask));
   over.abort();
   for (const timer of timers) clearTimeout(timer);
   signal?.throwIfAborted();
+  const refusal = outcomes.map((outcome) => Object(outcome).reason).find(isInvitationRefused);
+  if (reports.length === 0 && refusal !== undefined) throw refusal;
   return reports;
 }

@@ -26,7 +26,7 @@ import { buildProgram } from "./scripts/program.ts";
 
 /** A network by its name or definition, in place of addresses. */
 export interface NetworkConnectOptions extends Omit<RpcOptions, "rpc" | "deployment"> {
-  /** `local`, a name of `networks.json`, the address of any member of a network, or a whole definition. */
+  /** `local`, a name of `networks.json`, the address of any member of a network, an invitation, or a whole definition. */
   readonly network: string | NetworkDefinition;
   /** In place of the network's own. */
   readonly rpc?: RpcOptions["rpc"] | undefined;

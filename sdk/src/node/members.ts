@@ -1,8 +1,10 @@
 /** Networks of one's own, as this machine knows them from earlier runs. */
+
 import { createHash } from "node:crypto";
 import { readFile, rm } from "node:fs/promises";
 import { join } from "node:path";
 import { parseDeployment } from "@conun/contracts";
+import { useInvitation } from "../access/invitations.ts";
 import { ConunError } from "../errors/error.ts";
 import { failure } from "../errors/failure.ts";
 import type { FindOptions, FoundNetwork, KnownNetwork } from "../members/find.ts";
@@ -10,16 +12,20 @@ import { memberUrl, type NetworkMember, reachableMembers } from "../members/list
 import { hasMembers } from "../protocol/own-chain.ts";
 import { NOBODY, sameAddress } from "../protocol/primitives.ts";
 import { writePrivate } from "./atomic.ts";
+import { loadInvitations, saveInvitation } from "./invitations.ts";
 import { loadNetwork, type NetworkDefinition, type NetworkOptions } from "./networks.ts";
 import { conunPaths } from "./paths.ts";
 
-export interface OpenOptions extends NetworkOptions, Omit<FindOptions, "known"> {}
+export interface OpenOptions extends NetworkOptions, Omit<FindOptions, "known"> {
+  /** False keeps an invitation out of the configuration folder, where other programs of this user would find it. */
+  readonly savesInvitation?: boolean | undefined;
+}
 
 /** Whether a network is named by a member's address. */
 export const isMemberAddress = (network: string): boolean => /^https?:\/\//i.test(network);
 
 /**
- * The definition of a network by its name, or by the address of any of its members. Where it has members they are asked who
+ * The definition of a network by its name, an invitation, or the address of any of its members. Where it has members they are asked who
  * they are now, the nearest one comes first, and they are remembered for the day when that address is gone.
  *
  * @throws ConunError as {@link loadNetwork}, and `NETWORK_UNREACHABLE`, `NETWORK_CHANGED`, `NETWORK_DISPUTED`.
@@ -27,13 +33,21 @@ export const isMemberAddress = (network: string): boolean => /^https?:\/\//i.tes
  * @example
  * const { rpc, storage, deployment, members } = await openNetwork("https://node.example.org");
  */
-export async function openNetwork(network: string, options: OpenOptions = {}): Promise<NetworkDefinition> {
+export async function openNetwork(given: string, options: OpenOptions = {}): Promise<NetworkDefinition> {
+  const network = useInvitation(given);
+  await loadInvitations(options);
   if (isMemberAddress(network)) {
     const name = memberUrl(network) ?? network;
     const file = fileOf(name, options);
     const hint = `If its validators have recreated it, delete ${file}. If not, do not use this address.`;
     const found = await find(name, { ...options, known: await recall(file) }, hint);
     await rememberMembers({ name, ...found }, options);
+    if (options.savesInvitation !== false)
+      await saveInvitation(
+        name,
+        found.members.map(({ url }) => url),
+        options,
+      );
     return { name, ...found, money: { coinsPerCon: 1 } };
   }
   const saved = await loadNetwork(network, options);

@@ -1,3 +1,4 @@
+export * from "./access.ts";
 export { isHeld } from "./attempts.ts";
 export { isAudited, isDrawn, mayBeDrawn, mostAuditRate } from "./audits.ts";
 export { type BackupAttempt, backupAttempt } from "./backups.ts";

@@ -1,3 +1,4 @@
+import { isInvitationRefused } from "../access/refusals.ts";
 import { headersOnly } from "./headers.ts";
 import { httpTransport } from "./http.ts";
 import { SocketTransport } from "./socket.ts";
@@ -48,6 +49,8 @@ const WITNESS_MS = 5_000;
 /** One RPC address with what is known of its health. */
 export class Endpoint {
   readonly url: string;
+  /** Set while its last failure was that it does not admit this client. */
+  refusal: Error | undefined;
   readonly #transport: Transport;
   #head: number | undefined;
   #latency: number | undefined;
@@ -92,7 +95,8 @@ export class Endpoint {
   }
 
   /** Takes in why it gave no answer. One that only lacks a block is as good as before for all else. */
-  failed({ message, meaning, waitMs }: EndpointError, now: number): void {
+  failed({ message, meaning, waitMs, cause }: EndpointError, now: number): void {
+    this.refusal = isInvitationRefused(cause) ? cause : undefined;
     if (meaning === "behind" || meaning === "pruned") {
       this.#lastError = message;
       return;
@@ -151,6 +155,7 @@ export class Endpoint {
     const took = performance.now() - started;
     this.#latency = this.#latency === undefined ? took : this.#latency * 0.8 + took * 0.2;
     this.#streak = 0;
+    this.refusal = undefined;
     if (payload.method === "eth_blockNumber" && typeof answer.result === "string") this.#head = Number(answer.result);
     return answer;
   }

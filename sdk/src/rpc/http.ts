@@ -1,3 +1,4 @@
+import { refusalIn } from "../access/refusals.ts";
 import { meaningOfStatus } from "./answers.ts";
 import { type Posted, postJson } from "./post.ts";
 import {
@@ -16,6 +17,8 @@ export function httpTransport(url: string, timeoutMs: number): Transport {
     try {
       const posted = await postJson(url, JSON.stringify(payload), ended);
       const { status } = posted;
+      const refusal = refusalIn(status, posted.header);
+      if (refusal !== undefined) throw new EndpointError(refusal.message, "down", { cause: refusal });
       const isOk = status >= 200 && status < 300;
       const answer = parseAnswer(posted.text);
       const waitMs = waitOf(posted);

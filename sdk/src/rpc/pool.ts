@@ -174,6 +174,9 @@ export class RpcPool {
   }
 
   protected unavailable(method: string, meaning: Meaning | undefined): Error {
+    // One validator alone cannot lock a client out.
+    const refusals = this.endpoints.flatMap(({ refusal }) => refusal ?? []);
+    if (refusals.length >= Math.min(2, this.endpoints.length)) return refusals[0] as Error;
     const reasons = this.health().map(({ url, lastError }) => `${withoutSecrets(url)}: ${lastError ?? "not asked"}`);
     const hint = meaning && SILENCE_HINTS[meaning];
     return failure("CHAIN_UNAVAILABLE", `No RPC address answered ${method}: ${reasons.join("; ")}.`, {

@@ -1,5 +1,6 @@
 import type { Agent, IncomingMessage } from "node:http";
 import { abortable } from "../abort.ts";
+import { accessHeaders } from "../access/invitations.ts";
 import { fetchWithCredentials } from "../credentials.ts";
 
 /** What came back over HTTP. */
@@ -34,7 +35,7 @@ let agent: Agent | undefined;
 
 function postByNode(http: typeof import("node:http"), url: string, body: string, signal: AbortSignal): Promise<Posted> {
   agent ??= new http.Agent({ keepAlive: true });
-  const headers = { ...HEADERS, "content-length": new TextEncoder().encode(body).length };
+  const headers = { ...HEADERS, ...accessHeaders(url), "content-length": new TextEncoder().encode(body).length };
   return new Promise((resolve, reject) => {
     const read = (response: IncomingMessage): void => {
       const { statusCode: status = 0, headers } = response;

@@ -12,6 +12,7 @@ import {
   TransactionReceipt,
   type TransactionReceiptParams,
 } from "ethers";
+import { useInvitation } from "../access/invitations.ts";
 import { failure } from "../errors/failure.ts";
 import { RpcPool, type RpcPoolOptions } from "./pool.ts";
 import type { RpcAnswer } from "./transport.ts";
@@ -90,7 +91,7 @@ export type RpcSource = string | readonly string[] | Provider | Eip1193Provider;
 export async function connectRpc(source: RpcSource, options: RpcPoolOptions = {}, isOwn = false): Promise<Connection> {
   if (typeof source === "string" || isList(source)) {
     const Pool = isOwn ? (await import("./members/pool.ts")).MemberPool : RpcPool;
-    const rpc = new Pool(typeof source === "string" ? [source] : source, options);
+    const rpc = new Pool([source].flat().map(useInvitation), options);
     try {
       const chainId = chainIdOf(await rpc.ask({ id: 1, jsonrpc: "2.0", method: "eth_chainId", params: [] }));
       return { provider: new PoolProvider(rpc, Network.from(chainId)), chainId, rpc };

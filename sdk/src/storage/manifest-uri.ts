@@ -1,3 +1,4 @@
+import { withoutInvitation } from "../access/invitations.ts";
 import { parseCid } from "./cid.ts";
 import { storageError } from "./errors.ts";
 
@@ -42,7 +43,7 @@ export function buildManifestUri({ cid, providers }: ManifestUri): string {
   if (bad !== undefined) {
     throw storageError("STORAGE_BAD_INPUT", `"${bad}" is neither a multiaddr nor an http(s) address.`);
   }
-  const uri = [cid, ...new Set(providers)].join(" ");
+  const uri = [cid, ...new Set(providers.map(withoutInvitation))].join(" ");
   if (uri.length > MAX_LENGTH || providers.length > MAX_PROVIDERS) {
     const limits = `${MAX_PROVIDERS} places in ${MAX_LENGTH} bytes`;
     throw storageError("STORAGE_BAD_INPUT", `A manifest URI holds at most ${limits}.`);

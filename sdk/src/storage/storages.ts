@@ -1,3 +1,4 @@
+import { useInvitation } from "../access/invitations.ts";
 import { failure } from "../errors/failure.ts";
 import { anyMember } from "./http/group.ts";
 import { httpStorage } from "./http/http-storage.ts";
@@ -24,7 +25,7 @@ export interface Storages {
 export function openStorages(source: StorageSource | undefined, token?: string): Storages | undefined {
   if (source === undefined) return undefined;
   if (typeof source !== "string" && !isList(source)) return { storage: source, providers: [] };
-  const urls = typeof source === "string" ? [source] : source;
+  const urls = [source].flat().map(useInvitation);
   const bad = urls.find((url) => !isHttpAddress(url));
   if (bad !== undefined) throw failure("ARGUMENT_INVALID", `storage: "${bad}" is not an http(s) address.`);
   const [first, ...others] = urls;

@@ -1,6 +1,7 @@
 import type { Provider, Signer } from "ethers";
 import pLimit from "p-limit";
 import { abortable, sleep } from "../abort.ts";
+import { isInvitationRefused, quotaErrorIn } from "../access/refusals.ts";
 import { failure } from "../errors/failure.ts";
 import { silenceOf } from "../errors/revert.ts";
 import { max } from "../protocol/amounts.ts";
@@ -281,7 +282,9 @@ class Manager implements TransactionManager {
         if (outcome.type === "poor") {
           throw failure("GAS_TOO_LOW", `${this.address} cannot pay for the gas of ${record.kind}.`, { cause });
         }
-        throw failure("CHAIN_REFUSED", `The node refuses the transaction ${record.kind}.`, { cause });
+        throw (
+          quotaErrorIn(cause) ?? failure("CHAIN_REFUSED", `The node refuses the transaction ${record.kind}.`, { cause })
+        );
       }
       default:
         return this.#track(record);
@@ -314,7 +317,12 @@ class Manager implements TransactionManager {
       const woken = AbortSignal.any([stop, this.#wake.signal]);
       const isThorough = look % THOROUGH_EVERY === 0 || this.#byNonce().some(({ isWaiting }) => !isWaiting);
       // A chain that does not answer is asked again at the next look.
-      await abortable(isThorough ? this.#lookOnce() : this.#glance(), stop).catch(() => undefined);
+      await abortable(isThorough ? this.#lookOnce() : this.#glance(), stop).catch((error: unknown) => {
+        // Waiting would not help. The store keeps the transactions for a start with a valid invitation.
+        if (!isInvitationRefused(error)) return;
+        for (const tracked of this.#open.values()) tracked.fail(error);
+        this.#open.clear();
+      });
       await sleep(this.#settings.pollMs, woken).catch(() => undefined);
     }
   }

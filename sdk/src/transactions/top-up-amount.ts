@@ -5,7 +5,7 @@ import { sameAddress } from "../protocol/primitives.ts";
 import type { TxCall } from "./record.ts";
 
 /** Wei that are exchanged beyond what is missing: at the usual price, the gas of some twenty thousand jobs. */
-const USUAL = CON / 100n;
+export const USUAL: bigint = CON / 100n;
 /** Gas of a transaction: what one may use at all (EIP-7825), and what nearly all get by with. */
 const GAS = { most: 2n ** 24n, usual: 2_000_000n } as const;
 /** Of CON that nothing is known to need, one part in so many is exchanged ahead. */

@@ -1,5 +1,6 @@
 import pLimit from "p-limit";
 import { abortable } from "../abort.ts";
+import { drawAllowance } from "../access/allowance.ts";
 import { isContract } from "../client/account.ts";
 import { getBalance } from "../client/actions/token.ts";
 import type { Client } from "../client/client.ts";
@@ -13,7 +14,7 @@ import { TxChain } from "./chain.ts";
 import { exchangeCon, purseOf } from "./exchange.ts";
 import type { TransactionManager } from "./manager.ts";
 import type { Exchanged, TxCall } from "./record.ts";
-import { conTakenBy, mayLack, topUpAmount } from "./top-up-amount.ts";
+import { conTakenBy, mayLack, topUpAmount, USUAL } from "./top-up-amount.ts";
 
 // From here, so that all of it is one file in a bundle.
 export { returnCoins, takeCoins } from "./exchange.ts";
@@ -52,7 +53,13 @@ export function withTopUp(client: Client, onTopUp?: (exchanged: Exchanged) => vo
     const need = { ...purse, value, transactions: underWay.size + ahead.transactions };
     // A contract signs no permit, and its owners pay its gas.
     if (!mayLack(need) || (await isContract(client, address))) return { purse, amount: 0n };
-    const [held, taken] = [await getBalance(client, { address, signal }), ahead.con()];
+    const taken = ahead.con();
+    let held = await getBalance(client, { address, signal });
+    // A gas allowance that is used up leaves the usual error below.
+    const isShort = held < taken + value + USUAL;
+    if (isShort && (await drawAllowance(client, { purpose: "gas", amount: 0n, signal }).catch(() => false))) {
+      held = await getBalance(client, { address, signal });
+    }
     // More than there is: an approval without a limit, or something that the contract refuses in better words.
     const amount = topUpAmount(need, taken > held ? held : held - taken);
     if (amount > 0n || taken > held || purse.coins >= ahead.value + LEAST_GAS * purse.fee) return { purse, amount };

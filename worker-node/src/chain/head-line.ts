@@ -1,3 +1,4 @@
+import { accessHeaders } from "@conun/sdk/members";
 import { proxyAgentFor } from "@conun/sdk/node";
 import WebSocket from "ws";
 
@@ -32,7 +33,7 @@ export class HeadLine {
    */
   constructor(url: string, mayRest: boolean, hear: (head: Head | undefined) => void) {
     const options = { maxPayload: MAX_BYTES, perMessageDeflate: false, agent: proxyAgentFor(url) };
-    const socket = new WebSocket(url.replace(/#.*/, ""), options);
+    const socket = new WebSocket(url.replace(/#.*/, ""), { ...options, headers: accessHeaders(url) });
     this.#socket = socket;
     this.#ping = mayRest ? setTimeout(() => this.#isOpen && socket.ping(), PING_MS).unref() : undefined;
     if (mayRest) socket.on("pong", () => this.#heard());

@@ -66,7 +66,8 @@ export function networkOf(
 ): Promise<NetworkDefinition> {
   return configuredNetwork(
     { network, rpc, subgraph, deployment },
-    context && { ...noticesTo(context.out), signal: context.signal },
+    // A worker's invitation is in its configuration, and must not replace the one that `conun` uses.
+    { savesInvitation: false, ...(context && { ...noticesTo(context.out), signal: context.signal }) },
   );
 }
 

@@ -2,6 +2,7 @@ import { mkdir, writeFile } from "node:fs/promises";
 import { dirname } from "node:path";
 import type { Settings } from "@conun/cli-kit";
 import type { Address } from "@conun/sdk";
+import { withInvitation } from "@conun/sdk/members";
 import { createKeystore, isMemberAddress, type PasswordSource } from "@conun/sdk/node";
 import { withSettings } from "../config/edit.ts";
 import { defaultPaths } from "../config/paths.ts";
@@ -57,7 +58,7 @@ export function modeFor(network: string): "always" | "auto" {
 
 function template(network: string): string {
   return `# Configuration of conun-worker. All keys with their defaults: docs/reference/worker.md.
-network = ${JSON.stringify(network)}
+network = ${JSON.stringify(withInvitation(network))}
 
 [run]
 mode = "${modeFor(network)}"           # auto: only while nobody uses this machine

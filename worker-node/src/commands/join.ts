@@ -1,4 +1,5 @@
 import { hostname } from "node:os";
+import { isInvitation } from "@conun/sdk/members";
 import { createPool } from "@conun/vm/pool";
 import { DEFAULT_GROUP } from "../fleet/groups.ts";
 import { seatId } from "../fleet/identity.ts";
@@ -20,14 +21,17 @@ interface JoinOptions {
 
 const SEEN = `Warning: other users of this machine can see the code in the process list. Use this instead: ${joinLine("CODE")}`;
 
-/** Computes for a hub, until ctrl-C. */
+/** Computes for a hub, or for the network that an invitation names, until ctrl-C. */
 export async function joinCommand(
-  { loaded, out, signal }: CommandContext,
+  context: CommandContext,
   argument: string | undefined,
   { codeFile, group = DEFAULT_GROUP, name = hostname() }: JoinOptions,
 ): Promise<void> {
-  const code = readJoinCode(argument ?? (await givenCode(codeFile, signal)));
+  const { loaded, out, signal } = context;
+  const given = argument ?? (await givenCode(codeFile, signal));
+  const code = isInvitation(given) ? undefined : readJoinCode(given);
   if (argument !== undefined) out.note(SEEN);
+  if (code === undefined) return (await import("./join-network.ts")).joinNetwork(context, given.trim());
   const note = new SeatNote(loaded.stateDir, code.host);
   const seat = new Seat({
     ...{ code, group, name, id: seatId(name), version: VERSION, machine: thisMachine },

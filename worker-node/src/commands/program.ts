@@ -116,8 +116,13 @@ export function createProgram(signal: AbortSignal, exit: (code: number) => void)
   program.commandsGroup("Fleet:");
   program
     .command("join")
-    .description("run as a fleet node for a coordinator until Ctrl-C; needs no key and no gas")
-    .argument("[code]", "join code from `conun-worker fleet --code`; safer on standard input or in CONUN_JOIN_CODE")
+    .description(
+      "with a join code, run as a fleet node; with an invitation, set up and run a worker on a closed network",
+    )
+    .argument(
+      "[code]",
+      "join code from `conun-worker fleet --code`, or an invitation; safer on standard input or in CONUN_JOIN_CODE",
+    )
     .option("--code-file <file>", "file that contains the join code")
     .option("--group <name>", "group in fleet.toml that sets when this machine may compute")
     .option("--name <name>", "display name of this machine; default: its host name")

@@ -96,6 +96,7 @@ async function serve(
   const { name, rpc, deployment, members } = network;
   const { values } = loaded;
   let latest = network;
+  const refused = new AbortController();
   const worker = await createWorker({
     operator,
     rpc,
@@ -104,6 +105,7 @@ async function serve(
     storage: network.storage,
     members,
     onMembers: (members) => rememberMembers({ name, deployment: latest.deployment, members }),
+    onRefused: (error) => refused.abort(error),
     upgrades: {
       latest: async (signal) => {
         latest = await networkOf(loaded, { out: { note: (text) => log.debug(text) }, signal });
@@ -149,10 +151,11 @@ async function serve(
   if (blind !== undefined) out.note(`${blind.what} ${blind.todo}`);
   const hasStake = worker.status().account.allottedUnits !== "0";
   if (isFirst && works && !hasStake && out.format === "text") void showNewcomer(context);
-  await untilAborted(AbortSignal.any([signal, worker.lost, worker.superseded]));
-  if (worker.lost.aborted) {
+  const lost = AbortSignal.any([worker.lost, refused.signal]);
+  await untilAborted(AbortSignal.any([signal, lost, worker.superseded]));
+  if (lost.aborted) {
     await Promise.all([page?.stop(), worker.stop()]);
-    throw worker.lost.reason;
+    throw lost.reason;
   }
   if (worker.superseded.aborted) {
     await Promise.all([page?.stop(), worker.stop()]);

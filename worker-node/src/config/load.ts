@@ -9,6 +9,7 @@ import {
   SYSTEM_VARIABLE,
   variableOf,
 } from "@conun/cli-kit";
+import { useInvitation } from "@conun/sdk/members";
 import { workerError } from "../errors.ts";
 import { defaultPaths } from "./paths.ts";
 import { CONFIG_KEYS, type Config, type ConfigInput, configSchema } from "./schema.ts";
@@ -70,7 +71,8 @@ export function loadConfig(sources: ConfigSources = {}): LoadedConfig {
   const config = parseConfig(merged as ConfigInput, "the configuration (file, CONUN_* variables, flags together)");
   const stateDir = resolve(config.state_dir ?? paths.state);
   return {
-    config,
+    // From here on the network's name holds no secret.
+    config: { ...config, network: useInvitation(config.network) },
     values: merged as ConfigInput,
     file: fromFile === undefined ? undefined : path,
     stateDir,

@@ -56,7 +56,7 @@ const lower = (values: readonly string[]) => values.map((value) => value.toLower
 /** All keys of the configuration file, with their defaults. Unknown keys are errors. */
 export const configSchema = z
   .strictObject({
-    /** `local`, the URL of any validator of a network, or a name from networks.json in the configuration folder. */
+    /** `local`, the URL of any validator of a network, an invitation to one, or a name from networks.json in the configuration folder. */
     network: z.string().min(1).default("local"),
     /** RPC endpoints, HTTP or WebSocket. The next one is used when one fails or lags. Default: the network's own. */
     rpc: listOf(z.url({ protocol: /^(https?|wss?)$/ })).default([]),

@@ -213,7 +213,7 @@ export class StorageClients {
   #service(url: string): Service {
     const known = this.#services.get(url);
     if (known !== undefined) return known;
-    const service: Service = { storage: httpStorage({ url, book: this.#book }), answers: new Map() };
+    const service: Service = { storage: httpStorage({ url, book: this.#book, outputs: true }), answers: new Map() };
     this.#services.set(url, service);
     return service;
   }

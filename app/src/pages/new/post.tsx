@@ -47,12 +47,15 @@ type Lack = "con" | "coins" | "project";
 async function lackOf(conun: Conun, budget: bigint, project: string | undefined): Promise<Lack | undefined> {
   const { client, address } = conun;
   if (address === undefined) return undefined;
+  const { drawAllowance } = await import("@conun/sdk/members");
+  if (project === undefined) await drawAllowance(client, { purpose: "job", amount: budget });
   const held = project === undefined ? conun.balance() : readProject(project as Hex).then(({ funds }) => funds);
   const funds = import("@conun/sdk").then(({ getGasFunds }) => getGasFunds(client, { address }));
   const [con, coins] = await Promise.all([held, funds]);
   if (con < budget) return project === undefined ? "con" : "project";
   // Where CON pays for fees, the budget is no part of what is there for them.
-  return coins === (paysInCon(client) && project === undefined ? budget : 0n) ? "coins" : undefined;
+  if (coins !== (paysInCon(client) && project === undefined ? budget : 0n)) return undefined;
+  return (await drawAllowance(client, { purpose: "gas", amount: 0n })) ? undefined : "coins";
 }
 
 function Progress({ bytes: done, of, cancel }: { bytes: number; of: number; cancel: () => void }): JSX.Element {

@@ -1,4 +1,5 @@
 import type { Estimate, PreparedRepost } from "@conun/sdk";
+import { withInvitation } from "@conun/sdk/members";
 import type { News, PostedBefore, Problem, RepostWish, StoredJob, Wish } from "./messages.ts";
 
 /** Why a wish was not fulfilled. */
@@ -47,7 +48,9 @@ export class Workshop {
     worker.addEventListener("error", () => reject(new WishFailed({ problem: "noRoom" })), listen);
     signal.addEventListener("abort", () => reject(signal.reason), listen);
     try {
-      worker.postMessage({ wish, base: document.baseURI });
+      // The worker has its own copy of the SDK, which takes the invitation from these URLs.
+      const network = { ...wish.network, rpc: wish.network.rpc.map(withInvitation) };
+      worker.postMessage({ wish: { ...wish, network }, base: document.baseURI });
       return await promise;
     } catch (error) {
       // One that said itself what is wrong can go on.

@@ -2,6 +2,7 @@ import type { Actions } from "@conun/cli-kit";
 import type { Command } from "commander";
 import { type Context, collect } from "../../globals.ts";
 import { whole } from "../job/options.ts";
+import { addAccessCommands } from "./access/commands.ts";
 import { addTakeoverCommands } from "./takeover/commands.ts";
 import { addUpkeepCommands } from "./upkeep-commands.ts";
 import { addVoteCommands } from "./votes/commands.ts";
@@ -25,6 +26,7 @@ export function addNetworkCommands(program: Command, act: Actions<Context>): voi
       "--takeover <file>",
       "allocate all CON to the holders of another chain's token, using a file from `takeover make`",
     )
+    .option("--closed", "admit only users with an invitation")
     .option("--port <n>", "first of each validator's ten ports", whole(1024, 65000), 8600)
     .action(act(async () => (await import("./new.ts")).newCommand));
   addTakeoverCommands(group, act);
@@ -45,6 +47,7 @@ export function addNetworkCommands(program: Command, act: Actions<Context>): voi
     .option("--external-engines", "geth and CometBFT run in their own containers, as in the folder's compose.yaml")
     .option("--no-index", "do not run the index; lists are read from the chain, which is slower")
     .action(act(async () => (await import("./start.ts")).startCommand));
+  addAccessCommands(group, act);
   addUpkeepCommands(group, act);
   addVoteCommands(group, act);
 }

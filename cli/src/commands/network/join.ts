@@ -1,5 +1,5 @@
 import { ask, hasTerminal } from "@conun/cli-kit";
-import { accountOf, learnNetwork, newcomerOf, writeNewcomer } from "@conun/network-node";
+import { accountOf, announceNewcomer, learnNetwork, newcomerOf, writeNewcomer } from "@conun/network-node";
 import { cliError } from "../../errors.ts";
 import type { Context } from "../../globals.ts";
 import { COMMAND } from "../../name.ts";
@@ -45,6 +45,7 @@ export async function joinCommand(context: Context, url: string, options: JoinOp
   if (dryRun)
     return out.result({ ok: true, dryRun, network: genesis.name, folder: folder.path }, `would write ${path}`);
 
+  await announceNewcomer(folder, told.url, signal);
   await writeNewcomer(folder, seats);
   const account = accountOf(folder.keys);
   const isTaken = seats.some((seat) => seat.name === name);

@@ -26,6 +26,7 @@ export interface NewOptions extends FounderOptions {
   readonly chainId?: number;
   readonly give?: readonly string[];
   readonly takeover?: string;
+  readonly closed?: boolean;
 }
 
 /** Ids that are drawn: above those of the chains that wallets know. */
@@ -78,7 +79,17 @@ export async function newCommand(context: Context, name: string, options: NewOpt
 
   out.note(`creating ${founding}: keys, contracts, genesis`);
   const startAnvil = (hardfork: string) => startChain({ hardfork, signal });
-  const folders = await foundNetwork({ name, path: name, chainId, members, grants, takeover, startAnvil, signal });
+  const folders = await foundNetwork({
+    name,
+    path: name,
+    chainId,
+    members,
+    grants,
+    takeover,
+    closed: options.closed,
+    startAnvil,
+    signal,
+  });
   const rows = folders.map(({ path, settings, keys }) => {
     return { name: settings.name, url: urlOf(settings), account: accountOf(keys), folder: path };
   });

@@ -17,6 +17,7 @@ import { guard } from "../../local/guard.ts";
 import { startTogether } from "../../local/together.ts";
 import { COMMAND } from "../../name.ts";
 import { count, pairs } from "../../output/output.ts";
+import { argumentText, pathText } from "../../output/words.ts";
 import { requireEngines } from "./engines.ts";
 import { startIndex } from "./index-process.ts";
 import { remember } from "./known.ts";
@@ -98,8 +99,13 @@ function tell({ out }: Context, members: Some<Member>, network: string, workers:
     ]),
     "",
     "In another terminal:",
-    `  export CONUN_NETWORK=${network}`,
-    `  ${COMMAND} wallet new && ${COMMAND} wallet fund`,
+    ...(members[0].access.isClosed
+      ? [
+          `  ${COMMAND} network invite NAME --member ${argumentText(pathText(members[0].folder.path) || ".")}   # the network is closed`,
+          "  export CONUN_NETWORK=INVITATION",
+          `  ${COMMAND} wallet new`,
+        ]
+      : [`  export CONUN_NETWORK=${network}`, `  ${COMMAND} wallet new && ${COMMAND} wallet fund`]),
     `  echo 1000000 | ${COMMAND} job run ${primesPath()} --input - --yes`,
     `  ${COMMAND} network status`,
     "",

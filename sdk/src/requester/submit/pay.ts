@@ -1,4 +1,5 @@
 import { sleep } from "../../abort.ts";
+import { drawAllowance } from "../../access/allowance.ts";
 import { isContract } from "../../client/account.ts";
 import { deposit, getPrepaid } from "../../client/actions/market/accounts.ts";
 import { fund, post, postWithPermit } from "../../client/actions/market/jobs.ts";
@@ -118,12 +119,18 @@ async function approveOnce(
 }
 
 /**
- * Checks that the client's account holds an amount.
+ * Checks that the client's account holds an amount for a job. On a closed network, it first draws what is missing from
+ * the invitation's quota.
  *
  * @param amount Wei of CON.
- * @throws ConunError `BALANCE_TOO_LOW`, `SIGNER_MISSING`, `CHAIN_UNAVAILABLE`.
+ * @throws ConunError `BALANCE_TOO_LOW`, `QUOTA_EXCEEDED`, `SIGNER_MISSING`, `CHAIN_UNAVAILABLE`.
  */
 export async function requireBalance(client: Client, amount: bigint, signal?: AbortSignal): Promise<void> {
+  await drawAllowance(client, { purpose: "job", amount, signal });
+  await requireHeld(client, amount, signal);
+}
+
+async function requireHeld(client: Client, amount: bigint, signal?: AbortSignal): Promise<void> {
   const owner = signing(client).address;
   let balance = 0n;
   const isEnough = async () => {
@@ -161,7 +168,7 @@ async function allowance(
   const owner = signing(client).address;
   const [approved] = await Promise.all([
     getAllowance(client, { owner, spender, signal }),
-    requireBalance(client, amount, signal),
+    (spender === client.deployment.market ? requireBalance : requireHeld)(client, amount, signal),
   ]);
   return approved;
 }

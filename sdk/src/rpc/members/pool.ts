@@ -1,5 +1,6 @@
 import { sleep } from "../../abort.ts";
 import { failure } from "../../errors/failure.ts";
+import { ALLOWANCE_METHOD } from "../../protocol/access.ts";
 import { RELAY_METHOD } from "../../protocol/relay.ts";
 import { steadyNow } from "../../steady-time.ts";
 import type { EndpointHealth } from "../endpoint.ts";
@@ -56,8 +57,9 @@ export class MemberPool extends RpcPool {
   }
 
   override async ask(payload: RpcPayload): Promise<RpcAnswer> {
-    // Of two members that sent the same permit, one would pay for a transaction that fails.
-    if (this.endpoints.length === 1 || payload.method === RELAY_METHOD) return super.ask(payload);
+    // Of two members that sent the same permit, one would pay for a transaction that fails. Two would both send CON.
+    if (this.endpoints.length === 1 || [RELAY_METHOD, ALLOWANCE_METHOD].includes(payload.method))
+      return super.ask(payload);
     if (steadyNow() - this.#lookedAt > this.options.checkEveryMs) this.#look();
     if (payload.method === HEAD.method) return { id: payload.id, result: await this.#head() };
     const kind = kindOf(payload);

@@ -1,5 +1,7 @@
 import { concat } from "@conun/vm";
 import { sleep } from "../../abort.ts";
+import { accessHeaders } from "../../access/invitations.ts";
+import { OUTPUTS_HEADER } from "../../protocol/access.ts";
 import type { BlockSource } from "../blocks/source.ts";
 import { MAX_BLOCK_BYTES } from "../cid.ts";
 import { isStorageErrorCode, type StorageError, type StorageErrorCode, storageError } from "../errors.ts";
@@ -10,6 +12,8 @@ export interface HttpEndpoint {
   readonly url: string;
   /** Bearer token, where the service wants one. */
   readonly token?: string | undefined;
+  /** Marks uploads to a closed network as a worker's outputs. */
+  readonly outputs?: boolean | undefined;
   /** In place of the global `fetch`. */
   readonly fetch?: typeof globalThis.fetch | undefined;
 }
@@ -51,7 +55,8 @@ const MAX_JSON_BYTES = 65_536;
  */
 export async function send(endpoint: HttpEndpoint, request: HttpRequest, retried = 0): Promise<Response> {
   const { url, token, fetch = globalThis.fetch } = endpoint;
-  const headers: Record<string, string> = { ...request.headers };
+  const headers: Record<string, string> = { ...request.headers, ...accessHeaders(url) };
+  if (endpoint.outputs && headers.authorization !== undefined) headers[OUTPUTS_HEADER] = "1";
   if (token !== undefined) headers.authorization = `Bearer ${token}`;
   const response = await unbroken(request.signal, () =>
     fetch(`${url.replace(/\/+$/, "")}/${request.path}`, {

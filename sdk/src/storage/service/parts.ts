@@ -1,5 +1,6 @@
 // What `@conun/storage-node` is built of, beside its own sources. Programs use `@conun/sdk/storage`.
 
+export { actAsValidator } from "../../access/validator-proof.ts";
 export { bareAddress, clientNetwork } from "../../client-network.ts";
 export { LONGEST_QUEUE } from "../../protocol/queue.ts";
 export type { OpenedRun } from "../../requester/segments/relayed.ts";

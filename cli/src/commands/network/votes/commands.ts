@@ -17,7 +17,7 @@ export function addVoteCommands(group: Command, act: Actions<Context>): void {
   group
     .command("join")
     .description("create the folder of a new validator for a running network")
-    .argument("<url>", "URL of any validator")
+    .argument("<url>", "URL of any validator, or an invitation if the network is closed")
     .option("--name <name>", "name of the new validator (prompted if omitted)")
     .option("--country <code>", "its country, such as KR (prompted if omitted)")
     .option("--host <host>", "host name or IPv4 address at which the others reach it (prompted if omitted)")

@@ -1,0 +1,82 @@
+import { findFolders, foldersNamed, openFolder, reportFor } from "@conun/network-node";
+import { formatCon, spreadsheetText } from "@conun/sdk";
+import { getUsage } from "@conun/sdk/members";
+import { isMemberAddress } from "@conun/sdk/node";
+import type { UsageReport, UserUsage } from "@conun/sdk/protocol";
+import { networkOf } from "../../../connect.ts";
+import type { Context } from "../../../globals.ts";
+import { table } from "../../../output/output.ts";
+import { lineOf } from "../../economy/act.ts";
+import type { MemberOption } from "../member-option.ts";
+
+interface UsageOptions extends MemberOption {
+  readonly month?: string;
+  readonly csv?: boolean;
+}
+
+async function reportOf(context: Context, { member, month }: UsageOptions): Promise<UsageReport> {
+  const { config, signal } = context;
+  const isAdministrator =
+    config.network === "local" || (!isMemberAddress(config.network) && (await findFolders(".")).length > 0);
+  if (member !== undefined || isAdministrator) {
+    return reportFor(await openFolder((await foldersNamed(member))[0]), { month, signal });
+  }
+  const { rpc } = await networkOf(context);
+  return getUsage(
+    rpc.map((url) => url.replace(/\/rpc$/, "")),
+    { month, signal },
+  );
+}
+
+const conOf = (wei: string | null): string => (wei === null ? "" : formatCon(BigInt(wei)));
+const rounded = (value: number): string => String(Number(value.toPrecision(4)));
+
+function sizeText(bytes: number): string {
+  const power = Math.min(4, Math.floor(Math.log10(Math.max(bytes, 1)) / 3));
+  return `${rounded(bytes / 1000 ** power)} ${["B", "kB", "MB", "GB", "TB"][power]}`;
+}
+
+/** Spreadsheets would turn a name such as 007, 1e5 or 3-4 into a number or a date, and run one that is a formula. */
+const nameCell = (name: string): string =>
+  `"${(/^[\d.]|^(true|false)$/i.test(name) ? `'${name}` : spreadsheetText(name)).replaceAll('"', '""')}"`;
+
+const CSV: Readonly<Record<string, (user: UserUsage) => unknown>> = {
+  name: ({ name }) => nameCell(name),
+  state: ({ state }) => state,
+  expires: ({ expires }) => expires,
+  from: ({ from }) => from,
+  until: ({ until }) => until,
+  jobs: ({ jobs }) => jobs,
+  compute_con: ({ computeUsed }) => conOf(computeUsed),
+  compute_quota_con: ({ computeQuota }) => conOf(computeQuota),
+  uploaded_bytes: ({ uploadedBytes }) => uploadedBytes,
+  storage_quota_bytes: ({ storageQuota }) => storageQuota,
+  quota_per: ({ per }) => per,
+  output_bytes: ({ outputBytes }) => outputBytes,
+};
+
+/** The byte order mark tells Excel that this is UTF-8. */
+export const usageCsv = (users: readonly UserUsage[]): string =>
+  `\uFEFF${[Object.keys(CSV), ...users.map((user) => Object.values(CSV).map((cell) => cell(user)))].join("\n")}`;
+
+function usageText({ closed, users }: UsageReport, month: string | undefined): string {
+  const of = (used: string, quota: string | undefined): string => (quota && !month ? `${used} of ${quota}` : used);
+  const list = table(users, {
+    user: ({ name }) => lineOf(name),
+    state: ({ state }) => state,
+    jobs: ({ jobs }) => jobs,
+    "compute (CON)": (user) => of(rounded(Number(conOf(user.computeUsed))), conOf(user.computeQuota)),
+    uploads: (user) => of(sizeText(user.uploadedBytes), user.storageQuota === null ? "" : sizeText(user.storageQuota)),
+    outputs: ({ stake, outputBytes }) => (stake === null ? "-" : sizeText(outputBytes)),
+    ...(month === undefined && { renews: ({ until }: UserUsage) => until.slice(0, 10) }),
+    expires: ({ expires }) => expires?.slice(0, 16).replace("T", " ") ?? "never",
+  });
+  const state = closed ? "The network is closed." : "The network is open: quotas do not apply.";
+  return `${users.length === 0 ? "Nobody has been invited." : list}\n\n${state} Times are in UTC.`;
+}
+
+/** `conun network usage` */
+export async function usageCommand(context: Context, options: UsageOptions): Promise<void> {
+  const report = await reportOf(context, options);
+  context.out.result({ ok: true, ...report }, options.csv ? usageCsv(report.users) : usageText(report, options.month));
+}

@@ -1,0 +1,226 @@
+import { type Address, type Client, CON, formatCon, getBalance } from "@conun/sdk";
+import { ALLOWANCE_METHOD, QUOTA_ERROR } from "@conun/sdk/protocol";
+import { keccak256, Transaction, toQuantity } from "ethers";
+import pLimit, { type LimitFunction } from "p-limit";
+import { z } from "zod";
+import { type Call, CODES, Refusal } from "../gateway/calls.ts";
+import type { Access, Standing } from "./access.ts";
+import { totalOf, type User } from "./ledger.ts";
+import { periodOf, renewalText } from "./periods.ts";
+import { MARKET, marketsOf } from "./read-ledger.ts";
+import { type AccessRecord, PEER_ID, sendRecord } from "./records.ts";
+
+/** Wei for gas and challenge bonds: in one grant, in one period, and with a worker's stake. */
+const GAS = { grant: CON, period: 10n * CON, worker: 2n * CON } as const;
+/** Accounts and followers that a validator records for one user in an hour; it pays their gas. */
+const RECORDS = { count: 200, ms: 3_600_000 } as const;
+/** Milliseconds in which an admitted transaction reaches geth. */
+const ARRIVAL_MS = 45_000;
+const SET_CODE_TYPE = 4;
+
+const allowanceParams = z.tuple([
+  z.object({
+    account: z.string().regex(/^0x[\da-f]{40}$/i),
+    purpose: z.enum(["job", "stake", "gas"]),
+    amount: z.string().regex(/^0x[\da-f]{1,24}$/i),
+  }),
+]);
+const followParams = z.tuple([z.string().regex(PEER_ID)]);
+
+/** A payment that was admitted here, and is not in the ledger yet. */
+interface Reservation {
+  readonly from: string;
+  readonly nonce: number;
+  readonly hash: string;
+  readonly amount: bigint;
+  readonly at: number;
+}
+
+interface Pending {
+  readonly inTurn: LimitFunction;
+  reservations: Reservation[];
+  recordedAt: number[];
+}
+
+/** Clients classify a refused transaction by the first two words. */
+const denied = (why: string): Refusal => new Refusal(QUOTA_ERROR, `not authorized: ${why}`);
+
+/** Enforces users' compute quotas on the transactions that enter here, and sends them the CON that the quotas allow. */
+export class ComputeQuota {
+  readonly #access: Access;
+  readonly #client: () => Promise<Client>;
+  readonly #pending = new Map<string, Pending>();
+
+  /** @param client Signs with the validator's account. */
+  constructor(access: Access, client: () => Promise<Client>) {
+    this.#access = access;
+    this.#client = client;
+  }
+
+  /** Admits a signed transaction. Only those that pay for jobs count against a quota. @throws Refusal */
+  async admit(raw: unknown, caller: Standing): Promise<void> {
+    const access = this.#access;
+    if (!access.isClosed) return;
+    const tx = parsed(raw);
+    const to = tx.to?.toLowerCase();
+    const call = marketsOf(access.deployment).includes(to ?? "") ? marketCallOf(tx.data) : undefined;
+    if (caller.user !== undefined) await this.#requireAllowed(caller.user, tx, call?.name);
+    if (call?.amount === undefined) return;
+    const from = senderOf(tx);
+    // A validator's relay posts the segments of long runs from their users' accounts.
+    const user = caller.user ?? access.ledger.state.accounts.get(from);
+    if (user === undefined) return;
+    const [amount, { nonce }, hash] = [call.amount, tx, keccak256(raw as string)];
+    await this.#inTurn(user, async (pending) => {
+      // It may have come through another validator, and be counted already.
+      if ((await access.ask("eth_getTransactionByHash", hash)) !== null) return;
+      await this.#requireRoom(user, pending, amount, (other) => other.from !== from || other.nonce !== nonce);
+      await this.#bind(user, pending, from);
+      pending.reservations = pending.reservations.filter((other) => other.hash !== hash);
+      pending.reservations.push({ from, nonce, hash, amount, at: access.now() });
+    });
+  }
+
+  /** Has an account's jobs count against a user from now on. @throws Refusal */
+  bind(user: User, account: string): Promise<void> {
+    return this.#inTurn(user, (pending) => this.#bind(user, pending, account.toLowerCase()));
+  }
+
+  /** Answers `conun_allowance` and `conun_follow`. Without a user, as on an open network, they do nothing. @throws Refusal */
+  async answer({ method, params }: Call, user: User | undefined): Promise<{ hash?: string }> {
+    if (user === undefined) return {};
+    if (method === ALLOWANCE_METHOD) {
+      const [request] = allowanceParams.safeParse(params).data ?? [];
+      if (request === undefined) throw new Refusal(CODES.params, "an allowance has account, purpose and amount");
+      return this.#inTurn(user, (pending) => this.#grant(user, pending, request));
+    }
+    const [peer] = followParams.safeParse(params).data ?? [];
+    if (peer === undefined) throw new Refusal(CODES.params, "a node id has 40 hexadecimal digits");
+    await this.#inTurn(user, (pending) => this.#record(pending, { kind: "follower", name: user.name, peer }));
+    return {};
+  }
+
+  #inTurn<T>({ name }: User, work: (pending: Pending) => Promise<T>): Promise<T> {
+    const pending = this.#pending.get(name) ?? { inTurn: pLimit(1), reservations: [], recordedAt: [] };
+    this.#pending.set(name, pending);
+    return pending.inTurn(async () => {
+      if (!(await this.#access.sync())) throw new Error("the chain is not available");
+      return work(pending);
+    });
+  }
+
+  async #requireAllowed({ stake, compute }: User, tx: Transaction, marketCall: string | undefined): Promise<void> {
+    // Its outputs could be blocked by its storage quota.
+    if (stake === null && marketCall?.startsWith("claim")) throw denied("This invitation does not allow workers.");
+    if (compute === null) return;
+    // Other code could post jobs that are not seen here.
+    const { deployment } = this.#access;
+    const own = [deployment, deployment.vaults ?? {}, ...(deployment.previous ?? [])].flatMap(Object.values);
+    const isOwn = own.some((address) => typeof address === "string" && address.toLowerCase() === tx.to?.toLowerCase());
+    const isPlain = tx.to !== null && (isOwn || (await this.#access.ask("eth_getCode", tx.to, "latest")) === "0x");
+    if (!isPlain || tx.type === SET_CODE_TYPE) {
+      throw denied("An invitation with a compute quota can use only the network's own contracts.");
+    }
+  }
+
+  async #requireRoom(user: User, pending: Pending, amount: bigint, counts = (_: Reservation) => true): Promise<void> {
+    const { ask, ledger, now } = this.#access;
+    const period = periodOf(user.per, now());
+    // Read together, so that a payment is either in the total or still reserved.
+    const [block, spent] = [toQuantity(ledger.state.next - 1), totalOf(user, "compute", period)];
+    const open = new Map<string, bigint>();
+    for (const one of pending.reservations) {
+      const isMined = Number(await ask("eth_getTransactionCount", one.from, block)) > one.nonce;
+      const isLost = now() - one.at > ARRIVAL_MS && (await ask("eth_getTransactionByHash", one.hash)) === null;
+      // Of several with one nonce, only one can be mined.
+      const key = `${one.from} ${one.nonce}`;
+      if (isMined || isLost) pending.reservations = pending.reservations.filter((other) => other !== one);
+      else if (counts(one) && one.amount > (open.get(key) ?? 0n)) open.set(key, one.amount);
+    }
+    if (user.compute === null) return;
+    const left = [...open.values()].reduce((rest, reserved) => rest - reserved, BigInt(user.compute) - spent);
+    if (amount <= left || amount === 0n) return;
+    const [needed, rest, all] = [amount, left > 0n ? left : 0n, BigInt(user.compute)].map(formatCon);
+    throw denied(
+      `This needs ${needed} CON, but ${rest} of the compute quota of ${all} CON per ${user.per} are left. ${renewalText(period)}`,
+    );
+  }
+
+  async #grant(user: User, pending: Pending, request: z.output<typeof allowanceParams>[0]): Promise<{ hash?: string }> {
+    const { account, purpose } = request;
+    const [client, period] = [await this.#client(), periodOf(user.per, this.#access.now())];
+    const lacking = async (wanted: bigint) => wanted - (await getBalance(client, { address: account as Address }));
+    let [amount, limit] = [GAS.grant, GAS.period];
+    if (purpose === "job") {
+      await this.#requireRoom(user, pending, BigInt(request.amount));
+      if (user.compute === null) return {};
+      [amount, limit] = [await lacking(BigInt(request.amount)), BigInt(user.compute)];
+    } else if (purpose === "stake") {
+      if (user.stake === null) throw denied("This invitation does not allow workers.");
+      [amount, limit] = [await lacking(BigInt(request.amount) + GAS.worker), BigInt(user.stake) + GAS.worker];
+    }
+    if (amount <= 0n) return {};
+    const drawn = totalOf(user, purpose, purpose === "stake" ? undefined : period);
+    if (drawn + amount > limit) {
+      const renewal = purpose === "stake" ? "" : ` ${renewalText(period)}`;
+      throw denied(
+        `${formatCon(drawn)} CON of the invitation's ${purpose} allowance of ${formatCon(limit)} CON were sent already, and ${formatCon(amount)} more are needed.${renewal}`,
+      );
+    }
+    if ((await getBalance(client, { address: client.address as Address })) < amount) {
+      // With this code, clients ask the next validator.
+      throw new Refusal(CODES.down, "allowances are temporarily unavailable: this validator's account is out of CON");
+    }
+    const { hash } = await sendRecord(
+      client,
+      { kind: "grant", name: user.name, purpose },
+      { transfer: [account, amount] },
+    );
+    return { hash };
+  }
+
+  async #bind(user: User, pending: Pending, account: string): Promise<void> {
+    if (this.#access.ledger.state.accounts.get(account) === user) return;
+    await this.#record(pending, { kind: "account", name: user.name, account });
+  }
+
+  async #record(pending: Pending, record: AccessRecord): Promise<void> {
+    const now = this.#access.now();
+    pending.recordedAt = pending.recordedAt.filter((at) => now - at < RECORDS.ms);
+    if (pending.recordedAt.length >= RECORDS.count) {
+      throw denied(`An invitation can use ${RECORDS.count} new accounts an hour.`);
+    }
+    pending.recordedAt.push(now);
+    await sendRecord(await this.#client(), record);
+  }
+}
+
+function parsed(raw: unknown): Transaction {
+  try {
+    return Transaction.from(String(raw));
+  } catch {
+    throw new Refusal(CODES.params, "invalid transaction");
+  }
+}
+
+function senderOf(tx: Transaction): string {
+  try {
+    return (tx.from as string).toLowerCase();
+  } catch {
+    throw new Refusal(CODES.params, "invalid sender");
+  }
+}
+
+/** The market's function that calldata names, and the wei that it adds to a job's budget. */
+function marketCallOf(data: string): { name: string; amount?: bigint } | undefined {
+  const called = data.length < 10 ? null : MARKET.getFunction(data.slice(0, 10));
+  if (called === null) return undefined;
+  const { name } = called;
+  if (!/^(post|fund$)/.test(name)) return { name };
+  try {
+    const args = MARKET.decodeFunctionData(called, data);
+    return { name, amount: name === "fund" ? args[1] : args[0].budget };
+  } catch {
+    throw new Refusal(CODES.params, `invalid transaction: malformed arguments of ${name}`);
+  }
+}

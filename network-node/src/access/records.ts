@@ -1,0 +1,82 @@
+// Who may use a network is recorded on its chain, without a contract of its own: a validator appends a record to the
+// calldata of a call to the token, which ignores it. The call's event makes the record easy to find.
+import { createHash } from "node:crypto";
+import type { Address, Client, Hex, TxReceipt } from "@conun/sdk";
+import { concat, dataSlice, getAddress, hexlify, Interface, id, toUtf8Bytes, toUtf8String } from "ethers";
+import { z } from "zod";
+
+export const TOKEN: Interface = new Interface([
+  "function approve(address, uint256)",
+  "function transfer(address, uint256)",
+  "event Approval(address indexed, address indexed, uint256)",
+  "event Transfer(address indexed, address indexed, uint256)",
+]);
+const LABEL = "conun/access/v1";
+/** The spender of approvals of zero that only carry a record. Nobody has its key. */
+export const MARKER: string = getAddress(dataSlice(id(LABEL), 12));
+const PREFIX = hexlify(toUtf8Bytes(LABEL)).slice(2);
+/** Characters of the calldata of `approve` or `transfer`. */
+const CALL_LENGTH = 2 + 2 * (4 + 64);
+
+/** Any script and spaces, but no control characters. */
+export const USER_NAME: RegExp = /^(?!\s)[^\p{C}\p{Zl}\p{Zp}]{1,64}(?<!\s)$/u;
+export const PEER_ID: RegExp = /^[\da-f]{40}$/;
+
+const name = z.string().regex(USER_NAME);
+const wei = z.string().regex(/^\d{1,30}$/);
+
+/** What an administrator decides about a user. Null means no limit, except for `stake`. */
+export const termsSchema = z.object({
+  /** SHA-256 of the current invitation's secret; null after a revocation. */
+  hash: z.string().length(64).nullable(),
+  /** Unix seconds. */
+  expires: z
+    .int()
+    .min(0)
+    .max(2 ** 40)
+    .nullable(),
+  per: z.enum(["day", "week", "month"]),
+  compute: wei.nullable(),
+  storage: z.int().nonnegative().nullable(),
+  /** What its workers may draw in total; null if it may not run workers. */
+  stake: wei.nullable(),
+});
+export type Terms = z.output<typeof termsSchema>;
+
+const recordSchema = z.discriminatedUnion("kind", [
+  z.object({ kind: z.literal("network"), closed: z.boolean() }),
+  /** Creates a user if the terms are complete, or changes some terms. */
+  z.object({ kind: z.literal("user"), name, terms: termsSchema.partial() }),
+  /** From now on, this account's jobs count against this user. */
+  z.object({ kind: z.literal("account"), name, account: z.string().regex(/^0x[\da-f]{40}$/) }),
+  /** The user's node may follow the chain. */
+  z.object({ kind: z.literal("follower"), name, peer: z.string().regex(PEER_ID) }),
+  /** The transfer that carries this record is drawn from the user's allowance. */
+  z.object({ kind: z.literal("grant"), name, purpose: z.enum(["job", "stake", "gas"]) }),
+]);
+export type AccessRecord = z.output<typeof recordSchema>;
+
+export const hashOfSecret = (secret: string): string => createHash("sha256").update(secret).digest("hex");
+
+/** The record in a transaction's calldata; undefined if there is none, or one of a later release. */
+export function recordIn(data: string): AccessRecord | undefined {
+  if (!data.startsWith(PREFIX, CALL_LENGTH)) return undefined;
+  try {
+    return recordSchema.parse(JSON.parse(toUtf8String(`0x${data.slice(CALL_LENGTH + PREFIX.length)}`)));
+  } catch {
+    return undefined;
+  }
+}
+
+/** Sends a record from a validator's account, and waits for its block. */
+export function sendRecord(
+  { tx, deployment }: Client,
+  record: AccessRecord,
+  { transfer, signal }: { transfer?: readonly [to: string, amount: bigint]; signal?: AbortSignal } = {},
+): Promise<TxReceipt> {
+  const call = transfer
+    ? TOKEN.encodeFunctionData("transfer", transfer)
+    : TOKEN.encodeFunctionData("approve", [MARKER, 0]);
+  const data = concat([call, toUtf8Bytes(LABEL + JSON.stringify(recordSchema.parse(record)))]) as Hex;
+  return (tx as NonNullable<Client["tx"]>).send({ to: deployment.token as Address, data, kind: "access" }, { signal });
+}

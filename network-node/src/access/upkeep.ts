@@ -1,0 +1,38 @@
+import { describeError } from "@conun/sdk";
+import type { Settings } from "../folder/settings.ts";
+import { readPeerIds } from "../health/probes.ts";
+import type { Logger } from "../log.ts";
+import type { Running, Supervised } from "../member/supervise.ts";
+import type { Access } from "./access.ts";
+
+const ROUND_MS = 5_000;
+
+/** While a network is closed: exchanges upload counts, and disconnects CometBFT peers that are no longer admitted. */
+export function keepClosed(
+  access: Access,
+  { settings, chain, logger }: { settings: Settings; chain: Supervised<Running>; logger: Logger },
+): { stop(): Promise<void> } {
+  let running: Promise<void> | undefined;
+  const round = async (): Promise<void> => {
+    await access.exchangeUploads();
+    if (!(await access.sync()) || (await readPeerIds(settings)).every((id) => access.admitsPeer(id))) return;
+    // CometBFT filters peers only when they connect, and has no call that drops one.
+    logger.info("restarting the chain to disconnect a node that has no invitation");
+    await chain.pause(async () => undefined);
+  };
+  const timer = setInterval(() => {
+    if (!access.isClosed) return;
+    running ??= round()
+      .catch((error: unknown) => logger.debug(describeError(error).message))
+      .finally(() => {
+        running = undefined;
+      });
+  }, ROUND_MS).unref();
+  return {
+    async stop() {
+      clearInterval(timer);
+      await running;
+      await access.uploads.save(access.now());
+    },
+  };
+}

@@ -1,0 +1,330 @@
+// Two gateways with real storage, on one development chain in place of geth and CometBFT.
+import { once } from "node:events";
+import { mkdtempSync, rmSync } from "node:fs";
+import { connect, createServer } from "node:net";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { con, createClient, getBalance, requireBalance, transfer } from "@conun/sdk";
+import { getUsage, useInvitation } from "@conun/sdk/members";
+import { developmentSigner } from "@conun/sdk/node";
+import { httpStorage } from "@conun/sdk/storage";
+import { createStorageService } from "@conun/storage-node";
+import { expect } from "chai";
+import { Wallet } from "ethers";
+import WebSocket from "ws";
+import { usageCsv } from "../../cli/src/commands/network/access/usage.ts";
+import { close, post } from "../../sdk/src/client/actions/market/jobs.ts";
+import { approve } from "../../sdk/src/client/actions/token.ts";
+import { startAnvilAt } from "../../test/lib/anvil.ts";
+import { loadDeployed } from "../../test/lib/deployed.ts";
+import { until } from "../../test/lib/until.ts";
+import { account, specOf, word } from "../../worker-node/test/lib/samples.ts";
+import { Access } from "../src/access/access.ts";
+import { newSecretPair, reportFor } from "../src/access/administration.ts";
+import { periodOf, startOf } from "../src/access/periods.ts";
+import { MARKET } from "../src/access/read-ledger.ts";
+import { sendRecord } from "../src/access/records.ts";
+import { newKeys } from "../src/folder/keys.ts";
+import { seatOf } from "../src/folder/seat.ts";
+import { parseSettings, portsOf } from "../src/folder/settings.ts";
+import { startGateway } from "../src/gateway/gateway.ts";
+import { authenticate } from "../src/member/client.ts";
+import { membersHere } from "./lib/network.ts";
+
+const DAY_MS = 86_400_000;
+const failureOf = (work) =>
+  work.then(
+    () => expect.fail("it did not fail"),
+    (error) => error,
+  );
+
+describe("quota periods", () => {
+  it("are calendar days, weeks from Monday, and months in UTC", () => {
+    const of = (per, time) => Object.values(periodOf(per, Date.parse(time))).map((day) => startOf(day).slice(0, 10));
+    expect(of("day", "2028-02-28T23:59:59Z")).to.deep.equal(["2028-02-28", "2028-02-29"]);
+    expect(of("week", "2027-01-03T12:00:00Z")).to.deep.equal(["2026-12-28", "2027-01-04"]);
+    expect(of("month", "2026-12-31T23:59:59Z")).to.deep.equal(["2026-12-01", "2027-01-01"]);
+  });
+});
+
+describe("a closed network's gateways", function () {
+  this.timeout(60_000);
+  const opened = new AsyncDisposableStack();
+  let [anvil, deployment, administrator, folders, validators] = [];
+  let [ahead, salt] = [0, 0];
+
+  async function startValidator(folder) {
+    const state = { isCaughtUp: true };
+    const roster = { seats: folder.genesis.founders };
+    const ask = (method, ...params) => anvil.request(method, ...params);
+    const newest = async () =>
+      state.isCaughtUp ? { head: Number(await ask("eth_blockNumber")), deployment } : undefined;
+    const access = new Access({ folder, roster, ask, newest, now: () => Date.now() + ahead });
+    const current = { head: () => ({ number: 0 }), isCaughtUp: async () => true, rpc: { ask } };
+    const { stop } = await startGateway({ folder, roster, access, chain: { current }, status: () => ({}) });
+    // This process presents validators' credentials at 127.0.0.1, so users take another name.
+    return { access, state, stop, url: `http://localhost:${folder.settings.port}` };
+  }
+  async function decide(record) {
+    await sendRecord(administrator, record);
+    for (const { access } of validators) await access.sync();
+  }
+  async function invite(name, terms = {}) {
+    const { secret, hash } = newSecretPair();
+    const usual = { hash, expires: null, per: "month", compute: String(con("100")), storage: 1000, stake: null };
+    await decide({ kind: "user", name, terms: { ...usual, ...terms } });
+    return validators.map(({ url }) => `${url}/invite/${secret}`);
+  }
+  async function clientOf(rpc, signer = Wallet.createRandom()) {
+    await anvil.fund(signer.address, con("1"));
+    return opened.adopt(await createClient({ rpc, deployment, signer, pollingMs: 20, pool: { backoffMs: 1 } }), (one) =>
+      one.close(),
+    );
+  }
+  async function specFor(client, budget) {
+    const { timestamp } = await client.provider.getBlock("latest");
+    const times = { commitTimeout: 600, challengeWindow: 600, postingDeadline: timestamp + 3600 };
+    const prices = { minStepPrice: 1n, maxStepPrice: 1n };
+    return specOf({ requester: client.address, salt: word(++salt), budget: con(budget), ...times, ...prices });
+  }
+  /** Without the SDK's own check of the quota. */
+  async function postDirectly(client, budget) {
+    const spec = await specFor(client, budget);
+    await approve(client, { spender: deployment.market, amount: spec.budget });
+    await post(client, { spec, hint: "" });
+    return spec;
+  }
+  async function sendRaw(url, signer, tx) {
+    const params = [
+      await signer.signTransaction({ ...tx, gasLimit: 500_000, maxFeePerGas: 10n ** 10n, chainId: 31337 }),
+    ];
+    const body = JSON.stringify({ id: 1, method: "eth_sendRawTransaction", params });
+    return (await fetch(url, { method: "POST", body })).json();
+  }
+  const give = (client, amount) => transfer(administrator, { to: client.address, amount: con(amount) });
+  const upload = (url, bytes, headers = {}) =>
+    fetch(`${url}/storage/v0/objects`, {
+      method: "POST",
+      body: crypto.getRandomValues(new Uint8Array(bytes)),
+      headers,
+    });
+  const usageOf = async (url) => (await getUsage([useInvitation(url)])).users;
+  async function listen(url) {
+    const socket = new WebSocket(`${url}/rpc`);
+    await once(socket, "open");
+    socket.send(JSON.stringify({ jsonrpc: "2.0", id: 1, method: "eth_subscribe", params: ["newHeads"] }));
+    await once(socket, "message");
+    return socket;
+  }
+
+  before(async () => {
+    const path = opened.adopt(mkdtempSync(join(tmpdir(), "conun-access-")), (at) => rmSync(at, { recursive: true }));
+    const settings = (await membersHere(2)).map((one) => parseSettings(one, Error));
+    const [first, second] = settings.map(portsOf);
+    anvil = opened.adopt(await startAnvilAt(first.rpc), (one) => one.stop());
+    deployment = { ...(await loadDeployed(anvil.url)), members: account(0x99) };
+    const storage = createStorageService({ dataDir: null, httpPort: first.storage });
+    await storage.start();
+    opened.defer(() => storage.stop());
+    for (const part of ["rpc", "storage"]) {
+      const pipe = createServer((socket) => {
+        const onward = connect(first[part], "127.0.0.1");
+        for (const end of [socket, onward]) end.unref().on("error", () => socket.destroy());
+        socket.pipe(onward).pipe(socket);
+      });
+      opened.adopt(pipe.listen(second[part], "127.0.0.1"), () => void pipe.close());
+    }
+    const keys = [0, 1].map((index) => ({ ...newKeys(), account: developmentSigner(index).privateKey }));
+    const genesis = { name: "test", deployment, founders: settings.map((one, at) => seatOf(one, keys[at])) };
+    folders = settings.map((one, at) => ({ path: join(path, one.name), settings: one, keys: keys[at], genesis }));
+    administrator = await createClient({ rpc: anvil.url, deployment, signer: developmentSigner(0), pollingMs: 20 });
+    opened.defer(() => administrator.close());
+    validators = await Promise.all(folders.map(startValidator));
+    opened.defer(async () => void (await Promise.all(validators.map((one) => one.stop()))));
+    authenticate(folders[0], genesis.founders);
+  });
+  afterEach(() => {
+    ahead = 0;
+  });
+  after(() => opened.disposeAsync());
+
+  it("serve everybody until a validator closes the network, and then end strangers' WebSockets", async () => {
+    const { url } = validators[1];
+    expect((await upload(url, 10)).status).to.equal(201);
+    const socket = await listen(url);
+    await sendRecord(await clientOf(anvil.url), { kind: "network", closed: true });
+    await validators[1].access.sync();
+    expect((await upload(url, 10)).status, "after a stranger's record").to.equal(201);
+    const ended = once(socket, "close");
+    await decide({ kind: "network", closed: true });
+    await ended;
+  });
+
+  it("refuse every route without an invitation, and serve an invited user", async () => {
+    const [{ url }] = validators;
+    const [invited] = await invite("reader");
+    const { cid } = await (await upload(invited, 10)).json();
+    const reads = [`storage/ipfs/${cid}`, `storage/v0/group/blocks/${cid}`, "storage/v0/status", "storage/v0/runs/0x1"];
+    const others = [
+      "status",
+      "networks.json",
+      "genesis.json",
+      "keeper-key/0x04",
+      "access/usage",
+      "access/uploads",
+      "x/../status",
+    ];
+    const requests = [
+      ...[...reads, ...others].map((path) => [path, "GET"]),
+      ...["", "rpc", "index", "storage/v0/objects", "storage/v0/group/offer"].map((path) => [path, "POST"]),
+      ["storage/v0/runs/0x1", "PUT"],
+    ];
+    for (const [path, method] of requests) {
+      const { status, headers } = await fetch(`${url}/${path}`, { method });
+      expect([path, status, headers.get("conun-access")]).to.deep.equal([path, 401, "missing"]);
+    }
+    expect(String(await failureOf(listen(url)))).to.contain("401");
+    expect((await fetch(`${url}/invite/wrong/status`)).headers.get("conun-access")).to.equal("unknown");
+    const read = await fetch(`${invited}/storage/ipfs/${cid}`);
+    expect([read.status, read.headers.get("cache-control")]).to.deep.equal([200, "private, no-cache"]);
+    expect((await fetch(`${invited}/access/uploads`)).status).to.equal(404);
+
+    const asWallet = await fetch(invited, { method: "POST", body: '{"id":1,"method":"eth_chainId"}' });
+    expect((await asWallet.json()).result).to.equal("0x7a69");
+    const asLink = (await fetch(invited, { redirect: "manual" })).headers.get("location");
+    expect(new URL(asLink, invited).href).to.equal(`${url}/#invitation=${invited.slice(-40)}`);
+  });
+
+  it("end an invitation that expires, is revoked or is replaced, and say which", async () => {
+    const urls = await invite("guest", { expires: Math.floor(Date.now() / 1000) + 3600 });
+    const client = await clientOf(urls.map((url) => `${url}/rpc`));
+    const refusal = async () => (await failureOf(client.provider.getBlockNumber())).message;
+    ahead = DAY_MS;
+    expect(await refusal()).to.equal("The invitation has expired.");
+    ahead = 0;
+    const ended = once(await listen(urls[1]), "close");
+    await decide({ kind: "user", name: "guest", terms: { hash: null } });
+    await ended;
+    const [renewed] = await invite("guest");
+    expect(await refusal()).to.equal("The invitation was revoked.");
+    const storing = httpStorage({ url: `${validators[0].url}/storage` }).put(new Uint8Array(1));
+    expect(await failureOf(storing)).to.include({ code: "STORAGE_DENIED", message: "The invitation was revoked." });
+    expect((await upload(renewed, 1)).status).to.equal(201);
+  });
+
+  it("send the CON that a quota allows, count budgets less refunds on both, and renew", async () => {
+    const [first, second] = await invite("student");
+    const client = await clientOf(`${first}/rpc`);
+    await requireBalance(client, con("60"));
+    expect(await getBalance(client, { address: client.address })).to.equal(con("60"));
+    const spec = await postDirectly(client, "60");
+    const early = await failureOf(requireBalance(client, con("41")));
+    expect(early.code).to.equal("QUOTA_EXCEEDED");
+    expect(early.message).to.match(
+      /^This needs 41 CON, but 40 of the compute quota of 100 CON per month are left. It renews on/,
+    );
+
+    // Neither another account, nor CON from elsewhere, nor another validator gets past it.
+    const other = await clientOf(`${second}/rpc`);
+    await give(other, "500");
+    expect(await failureOf(postDirectly(other, "41"))).to.include({ code: "QUOTA_EXCEEDED", message: early.message });
+    await decide({ kind: "user", name: "student", terms: { compute: "0" } });
+    await close(client, { spec });
+    expect(await getBalance(client, { address: client.address })).to.equal(con("60"));
+    await decide({ kind: "user", name: "student", terms: { compute: String(con("100")) } });
+    await postDirectly(other, "100");
+    expect(await usageOf(first)).to.have.length(1);
+    expect((await usageOf(second))[0]).to.include({ name: "student", jobs: 2, computeUsed: String(con("100")) });
+    ahead = 32 * DAY_MS;
+    await postDirectly(other, "100");
+  });
+
+  it("count transactions that wait for their block", async () => {
+    const [url] = await invite("hasty");
+    const signer = Wallet.createRandom();
+    const client = await clientOf(`${url}/rpc`, signer);
+    const send = async (nonce) => {
+      const data = MARKET.encodeFunctionData("postPrepaid", [{ ...(await specFor(client, "60")), onNoQuorum: 0 }, ""]);
+      return sendRaw(url, signer, { to: deployment.market, data, nonce });
+    };
+    expect(await send(5)).to.have.property("result");
+    expect((await send(6)).error.message).to.contain("but 40 of the compute quota");
+  });
+
+  it("send no more CON than the quota to a user who gives it away, and refuse ways around the terms", async () => {
+    const [url] = await invite("generous");
+    const client = await clientOf(`${url}/rpc`);
+    await requireBalance(client, con("100"));
+    await transfer(client, { to: account(7), amount: con("100") });
+    expect((await failureOf(requireBalance(client, con("1")))).message).to.contain("100 CON were sent already");
+
+    const refusalOf = async (to, data) => (await sendRaw(url, Wallet.createRandom(), { to, data })).error.message;
+    expect(await refusalOf(null, "0x00")).to.contain("only the network's own contracts");
+    await anvil.request("anvil_setCode", account(0x1234), "0x00");
+    expect(await refusalOf(account(0x1234), "0x")).to.contain("only the network's own contracts");
+    expect(await refusalOf(deployment.market, MARKET.getFunction("claim").selector)).to.contain(
+      "does not allow workers",
+    );
+  });
+
+  it("limit uploads across validators, but never a worker's outputs", async () => {
+    const [[first, second], [worker]] = [await invite("=uploader"), await invite("007", { stake: "1", storage: 0 })];
+    expect((await upload(first, 600)).status).to.equal(201);
+    await until("the other validator has the count", async () => {
+      await validators[1].access.exchangeUploads();
+      return (await usageOf(second))[0].uploadedBytes === 600;
+    });
+    const { error } = await (await upload(second, 401, { "conun-outputs": "1" })).json();
+    expect(error.message).to.match(
+      /^This upload has 401 bytes, but 400 of the storage quota of 1000 bytes per month are left. It renews/,
+    );
+    expect((await upload(second, 400)).status).to.equal(201);
+    expect((await upload(worker, 1)).status).to.equal(403);
+    await httpStorage({ url: useInvitation(`${worker}/storage`), outputs: true }).put(new Uint8Array(5000));
+
+    const { users } = await reportFor(folders[0], {});
+    const [uploader, outputs] = usageCsv(users).split("\n").slice(-2);
+    expect(uploader).to.match(/^"'=uploader",active,,.*,0,0,100,1000,1000,month,0$/);
+    expect(outputs).to.match(/^"'007",.*,0,0,month,5000$/);
+    ahead = 32 * DAY_MS;
+    expect((await upload(second, 1000)).status).to.equal(201);
+  });
+
+  for (const loses of [false, true]) {
+    it(`apply what was decided while one was down${loses ? " and lost its data" : ""}, before it serves anybody`, async () => {
+      const [, url] = await invite("leaver");
+      const { access, stop } = validators[1];
+      const before = access.report(access.ledger.state.users.values()).users.map(({ computeUsed }) => computeUsed);
+      await stop();
+      if (loses) rmSync(folders[1].path, { recursive: true });
+      await sendRecord(administrator, { kind: "user", name: "leaver", terms: { hash: null } });
+      validators[1] = await startValidator(folders[1]);
+      validators[1].state.isCaughtUp = false;
+      expect(validators[1].access.isClosed).to.equal(!loses);
+      await until("a connection to the new gateway", () => fetch(url, { method: "HEAD" }).catch(() => undefined));
+      expect((await upload(url, 1)).status).to.equal(503);
+      validators[1].state.isCaughtUp = true;
+      expect((await upload(url, 1)).headers.get("conun-access")).to.equal("revoked");
+      const after = validators[1].access.report(validators[1].access.ledger.state.users.values());
+      expect(after.users.map(({ computeUsed }) => computeUsed)).to.deep.equal(before);
+    });
+  }
+
+  it("admit as consensus peers only validators and invited followers, and everybody once reopened", async () => {
+    const [{ access, url }] = validators;
+    const [peer, validator] = ["ab".repeat(20), folders[1].genesis.founders[1].consensusPeer.slice(0, 40)];
+    expect([access.admitsPeer(peer), access.admitsPeer(validator)]).to.deep.equal([false, true]);
+    const [invited] = await invite("newcomer");
+    await fetch(invited, { method: "POST", body: JSON.stringify({ id: 1, method: "conun_follow", params: [peer] }) });
+    await access.sync();
+    expect(access.admitsPeer(peer)).to.equal(true);
+    await decide({ kind: "user", name: "newcomer", terms: { hash: null } });
+    expect(access.admitsPeer(peer)).to.equal(false);
+    await decide({ kind: "network", closed: false });
+    expect([
+      access.admitsPeer(peer),
+      (await upload(url, 5000)).status,
+      (await upload(invited, 5000)).status,
+    ]).to.deep.equal([true, 201, 201]);
+  });
+});

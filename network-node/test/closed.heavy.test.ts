@@ -1,0 +1,79 @@
+import { join } from "node:path";
+import { expect } from "chai";
+import { until } from "../../test/lib/until.ts";
+import { readPeerIds } from "../src/health/probes.ts";
+import { openFolder } from "../src/index.ts";
+import { describeWithEngines, membersHere, startNetwork } from "./lib/network.ts";
+import { peopleOf } from "./lib/people.ts";
+
+describeWithEngines("a network that was created closed", () => {
+  const opened = new AsyncDisposableStack();
+  let [network, people, second, invitation] = [];
+  const context = () => network.log.join("\n");
+  const refusalAt = async (url, secret) =>
+    (await fetch(`${url}/invite/${secret.slice(-40)}/status`)).headers.get("conun-access");
+
+  before(async () => {
+    network = opened.adopt(await startNetwork(1, { closed: true }), (one) => one.stop());
+    people = await peopleOf(network, opened);
+  });
+  after(() => opened.disposeAsync());
+
+  it("lets a new validator follow the chain only while its invitation is valid", async () => {
+    const [{ url, folder }] = network.members;
+    const [{ port }] = await membersHere(1);
+    const path = join(network.path, "second");
+    const place = ["--name", "second", "--country", "DE", "--host", "127.0.0.1", "--port", `${port}`, "--folder", path];
+    expect((await people.stranger("network", "join", url, ...place)).log).to.contain("an invitation is needed");
+    const joined = await people.stranger("network", "join", await people.invite("second"), ...place);
+    expect(await joined.ended, joined.log).to.equal(0);
+    second = await network.start(await openFolder(path));
+    await second.founded(AbortSignal.timeout(120_000));
+    expect(second.access.isClosed).to.equal(true);
+
+    await people.administer("quota", "second", "--expires", "1h");
+    const { access, chain } = network.members[0];
+    const { expires } = access.ledger.state.users.get("second");
+    access.ledger.state.users.get("second").expires = 1;
+    await until("it is disconnected", () => /disconnect a node[\s\S]*chain runs again/.test(context()), { context });
+    const blocks = () => chain.current?.head().number ?? 0;
+    const before = blocks();
+    await people.invite("somebody");
+    await until("blocks pass", () => blocks() > before + 8);
+    expect(await readPeerIds(folder.settings)).to.deep.equal([]);
+    expect(second.chain.current.head().number).to.be.at.most(before);
+    access.ledger.state.users.get("second").expires = expires;
+  });
+
+  it("admits it as a validator, which then needs no invitation and copies content", async () => {
+    await people.administer("add", second.health.status().account, "--yes");
+    await until("it has a seat", () => network.members[0].roster.seats.length === 2, { context });
+    await until("it signs receipts", () => second.storage.current?.service.keeper !== undefined, { context });
+    await people.administer("revoke", "second");
+    invitation = await people.invite("student");
+    const { cid } = await (await fetch(`${invitation}/storage/v0/objects`, { method: "POST", body: "hello" })).json();
+    const there = `${second.url}/invite/${invitation.slice(-40)}`;
+    await until("it has a copy", async () => (await fetch(`${there}/storage/v0/group/blocks/${cid}`)).ok, { context });
+    await until(
+      "it has the count",
+      async () => (await (await fetch(`${there}/access/usage`)).json()).users[0].uploadedBytes === 5,
+    );
+    const own = await people.type(invitation, "network", "usage");
+    expect(own.out, own.log)
+      .to.match(/student +active +0 +0 of 1000 +5 B of 10 GB/)
+      .and.not.contain("somebody");
+    expect((await people.type(second.url, "network", "status")).out).to.contain("2 of 2 are running");
+  });
+
+  it("applies a revocation on all validators, also after a restart", async () => {
+    await people.administer("revoke", "student");
+    expect(await refusalAt(second.url, invitation)).to.equal("revoked");
+    await second.stop();
+    second = await network.start(second.folder);
+    expect((await fetch(`${second.url}/status`)).ok).to.equal(false);
+    await second.founded(AbortSignal.timeout(120_000));
+    expect(await refusalAt(second.url, invitation)).to.equal("revoked");
+    await people.administer("open");
+    expect((await fetch(`${second.url}/status`)).ok).to.equal(true);
+  });
+});

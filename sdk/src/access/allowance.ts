@@ -1,0 +1,38 @@
+import { JsonRpcApiProvider, toQuantity } from "ethers";
+import { abortable } from "../abort.ts";
+import type { Client } from "../client/client.ts";
+import { signing } from "../client/write.ts";
+import { chainError } from "../errors/revert.ts";
+import { ALLOWANCE_METHOD, type AllowancePurpose } from "../protocol/access.ts";
+import { sawBlock } from "../rpc/newest.ts";
+import { pollUntilFound } from "../rpc/poll.ts";
+import { secretFor } from "./invitations.ts";
+import { quotaErrorIn } from "./refusals.ts";
+
+/**
+ * On a closed network, checks that an amount fits the invitation's quota, and has a validator send the CON that the client's
+ * account lacks for it. Does nothing without an invitation.
+ *
+ * @returns Whether CON was sent.
+ * @throws ConunError `QUOTA_EXCEEDED`, `INVITATION_REFUSED`, `CHAIN_UNAVAILABLE`.
+ */
+export async function drawAllowance(
+  client: Client,
+  { purpose, amount, signal }: { purpose: AllowancePurpose; amount: bigint; signal?: AbortSignal | undefined },
+): Promise<boolean> {
+  const { provider, rpc, pollingMs } = client;
+  const isInvited = rpc?.health().some(({ url }) => secretFor(url) !== undefined);
+  if (!isInvited || !(provider instanceof JsonRpcApiProvider)) return false;
+  const request = { account: signing(client).address, purpose, amount: toQuantity(amount) };
+  try {
+    const { hash }: { hash?: string } = await abortable(provider.send(ALLOWANCE_METHOD, [request]), signal);
+    if (hash === undefined) return false;
+    // The next request may go to a validator that is a block behind.
+    const look = async () => (await provider.getTransactionReceipt(hash)) ?? undefined;
+    sawBlock(provider, (await pollUntilFound(look, pollingMs, signal))?.blockNumber ?? 0);
+    return true;
+  } catch (error) {
+    signal?.throwIfAborted();
+    throw quotaErrorIn(error) ?? chainError(error, "Drawing on the invitation's quota");
+  }
+}

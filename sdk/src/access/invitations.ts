@@ -1,0 +1,80 @@
+// Credentials for the validators of closed networks. They are kept apart from URLs, which end up in logs and on chain.
+
+/** An invitation is a validator's URL followed by `/invite/SECRET`. A route may follow. */
+const INVITATION = /^((?:http|ws)s?:\/\/[^\s?#]+?)\/invite\/([\w-]+)(\/[^\s?#]*)?$/i;
+
+interface Registry {
+  /** By validator URL. */
+  readonly secrets: Map<string, string>;
+  /** By validator URL: how the validator that runs in this process identifies itself there. */
+  readonly proofs: Map<string, () => string>;
+}
+
+// Global, because a process may load several entries of this package that do not share modules.
+const KEY = Symbol.for("conun.credentials");
+const holder = globalThis as { [KEY]?: Registry };
+holder[KEY] ??= { secrets: new Map(), proofs: new Map() };
+const { secrets, proofs } = holder[KEY];
+
+const normalized = (url: string): string =>
+  URL.canParse(url) ? new URL(url.replace(/^ws/i, "http")).href.replace(/\/+$/, "") : "";
+
+function baseIn(map: ReadonlyMap<string, unknown>, url: string): string | undefined {
+  if (map.size === 0) return undefined;
+  const target = `${normalized(url)}/`;
+  return [...map.keys()].filter((base) => target.startsWith(`${base}/`)).sort((a, b) => b.length - a.length)[0];
+}
+
+export const isInvitation = (text: string): boolean => INVITATION.test(text.trim());
+
+/** A URL without its `/invite/SECRET`. Other text is returned as it is. */
+export function withoutInvitation(url: string): string {
+  const [, base, , route = ""] = INVITATION.exec(url.trim()) ?? [];
+  return base === undefined ? url : base + route.replace(/\/+$/, "");
+}
+
+/**
+ * Sends an invitation's secret with all later requests of this process to its validator. A later invitation for the same
+ * validator replaces it.
+ *
+ * @returns The URL without the secret. Other text is returned as it is.
+ */
+export function useInvitation(url: string): string {
+  const [, base, secret] = INVITATION.exec(url.trim()) ?? [];
+  if (base !== undefined && secret !== undefined && URL.canParse(base)) secrets.set(normalized(base), secret);
+  return withoutInvitation(url);
+}
+
+/** The secret of the invitation that is in use for a URL. */
+export const secretFor = (url: string): string | undefined => secrets.get(baseIn(secrets, url) ?? "");
+
+/** A URL with the invitation that is in use for it, for programs that cannot send a header, such as wallets. */
+export function withInvitation(url: string): string {
+  const base = baseIn(secrets, url);
+  return base === undefined ? url : `${base}/invite/${secrets.get(base)}${normalized(url).slice(base.length)}`;
+}
+
+/**
+ * Extends an invitation to the validators that some trusted ones have named. Nothing happens unless all of the trusted
+ * ones have the same invitation: a stranger's list could otherwise name one real validator beside its own hosts.
+ */
+export function extendInvitation(trusted: readonly string[], named: readonly string[]): void {
+  const [secret, ...others] = new Set(trusted.map(secretFor));
+  if (secret !== undefined && others.length === 0) for (const url of named) secrets.set(normalized(url), secret);
+}
+
+/** Stops sending an invitation to hosts that are no longer validators. */
+export function withdrawInvitation(urls: readonly string[]): void {
+  for (const url of urls) secrets.delete(normalized(url));
+}
+
+/** Has a validator's process identify itself at a URL with a bearer token, in place of an invitation. */
+export function useValidatorProof(url: string, proof: () => string): void {
+  if (URL.canParse(url)) proofs.set(normalized(url), proof);
+}
+
+/** The `authorization` header for a URL; empty unless it belongs to a validator for which there is a credential. */
+export function accessHeaders(url: string): { authorization?: string } {
+  const token = proofs.get(baseIn(proofs, url) ?? "")?.() ?? secretFor(url);
+  return token === undefined ? {} : { authorization: `Bearer ${token}` };
+}

@@ -1,0 +1,23 @@
+import { ConunError } from "../errors/error.ts";
+import { failure } from "../errors/failure.ts";
+import { ACCESS_HEADER, ACCESS_REFUSALS, QUOTA_ERROR } from "../protocol/access.ts";
+import { rpcErrorIn } from "../rpc/answers.ts";
+
+/** `INVITATION_REFUSED` if a response is a validator's refusal to admit the caller. */
+export function refusalIn(status: number, header: (name: string) => string | null | undefined): ConunError | undefined {
+  const reason = status === 401 ? (header(ACCESS_HEADER) ?? "") : "";
+  if (!Object.hasOwn(ACCESS_REFUSALS, reason)) return undefined;
+  const message = ACCESS_REFUSALS[reason as keyof typeof ACCESS_REFUSALS];
+  return failure("INVITATION_REFUSED", message, { details: { reason } });
+}
+
+export const isInvitationRefused = (error: unknown): error is ConunError =>
+  error instanceof ConunError && error.code === "INVITATION_REFUSED";
+
+/** `QUOTA_EXCEEDED` if a provider's error is a validator's refusal by the terms of an invitation. */
+export function quotaErrorIn(error: unknown): ConunError | undefined {
+  const { code, message } = rpcErrorIn(error) ?? {};
+  if (code !== QUOTA_ERROR) return undefined;
+  const text = String(message).slice(0, 400);
+  return failure("QUOTA_EXCEEDED", text.replace(/^not authorized: /, "").replace(/\p{C}+/gu, " "));
+}

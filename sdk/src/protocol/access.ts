@@ -1,0 +1,51 @@
+// What clients and the validators of a closed network exchange: docs/design/network.md, "Closed networks".
+
+/** The header of a 401 response that names the reason. */
+export const ACCESS_HEADER = "conun-access";
+export const ACCESS_REFUSALS = {
+  missing: "This network is closed: an invitation is needed.",
+  unknown: "This network has issued no such invitation.",
+  expired: "The invitation has expired.",
+  revoked: "The invitation was revoked.",
+} as const;
+
+/** A worker sets this header on its uploads, which no storage quota may block. */
+export const OUTPUTS_HEADER = "conun-outputs";
+
+/** The JSON-RPC method by which a user draws CON. Parameter: `{ account, purpose, amount }`. Result: `{ hash? }`. */
+export const ALLOWANCE_METHOD = "conun_allowance";
+export type AllowancePurpose = "job" | "stake" | "gas";
+/** The JSON-RPC method by which a future validator registers its CometBFT node id, so that it may follow the chain. */
+export const FOLLOW_METHOD = "conun_follow";
+/** The JSON-RPC error code of a request that the invitation's terms do not allow. */
+export const QUOTA_ERROR = -32050;
+
+export const USAGE_PATH = "/access/usage";
+
+/** One user's quotas and usage. Amounts of CON are wei in decimal digits; times are ISO 8601; null means no limit. */
+export interface UserUsage {
+  readonly name: string;
+  readonly state: "active" | "expired" | "revoked";
+  readonly expires: string | null;
+  readonly per: "day" | "week" | "month";
+  /** The period that the usage covers. The quotas renew at the end of the current period. */
+  readonly from: string;
+  readonly until: string;
+  /** Budgets of jobs, less their refunds. */
+  readonly computeUsed: string;
+  readonly computeQuota: string | null;
+  readonly jobs: number;
+  readonly uploadedBytes: number;
+  readonly storageQuota: number | null;
+  /** Bytes that the user's workers have uploaded as outputs. */
+  readonly outputBytes: number;
+  /** The stake that its workers may draw; null if it may not run workers. */
+  readonly stake: string | null;
+}
+
+export interface UsageReport {
+  readonly closed: boolean;
+  /** The newest block that the report reflects. */
+  readonly block: number;
+  readonly users: readonly UserUsage[];
+}
