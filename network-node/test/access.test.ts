@@ -4,7 +4,7 @@ import { mkdtempSync, rmSync } from "node:fs";
 import { connect, createServer } from "node:net";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { con, createClient, getBalance, requireBalance, transfer } from "@conun/sdk";
+import { con, createClient, createPool, getBalance, requireBalance, transfer } from "@conun/sdk";
 import { getUsage, useInvitation } from "@conun/sdk/members";
 import { developmentSigner } from "@conun/sdk/node";
 import { httpStorage } from "@conun/sdk/storage";
@@ -260,6 +260,7 @@ describe("a closed network's gateways", function () {
 
     const refusalOf = async (to, data) => (await sendRaw(url, Wallet.createRandom(), { to, data })).error.message;
     expect(await refusalOf(null, "0x00")).to.contain("only the network's own contracts");
+    await createPool(client, { name: "lab" });
     await anvil.request("anvil_setCode", account(0x1234), "0x00");
     expect(await refusalOf(account(0x1234), "0x")).to.contain("only the network's own contracts");
     expect(await refusalOf(deployment.market, MARKET.getFunction("claim").selector)).to.contain(

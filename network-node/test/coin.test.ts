@@ -1,6 +1,6 @@
 import { mkdirSync, writeFileSync } from "node:fs";
 import { createServer } from "node:http";
-import { join } from "node:path";
+import { join, resolve } from "node:path";
 import { json } from "node:stream/consumers";
 import {
   type Address,
@@ -251,7 +251,7 @@ describeWithEngines("somebody who has nothing but CON", () => {
     const worker = await people.join(home);
 
     writeFileSync(join(network.path, "input"), "1000\n");
-    const job = ["job", "run", primesPath(), "--input", join(network.path, "input"), "--yes"];
+    const job = ["job", "run", resolve(primesPath()), "--input", join(network.path, "input"), "--yes"];
     const ran = await people.type(student, ...job);
     expect(ran.out, ran.log + worker.log).to.contain("168");
     const [id] = [...member.access.ledger.state.charges.keys()].map((key) => key.slice(0, 66)) as [string];

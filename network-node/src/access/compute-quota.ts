@@ -1,3 +1,4 @@
+import { payAddressesOf, X402_ADDRESSES } from "@conun/contracts";
 import { type Address, type Client, CON, formatCon, getBalance } from "@conun/sdk";
 import { ALLOWANCE_METHOD, QUOTA_ERROR } from "@conun/sdk/protocol";
 import { keccak256, Transaction, toQuantity } from "ethers";
@@ -114,13 +115,34 @@ export class ComputeQuota {
     if (stake === null && marketCall?.startsWith("claim")) throw denied("This invitation does not allow workers.");
     if (compute === null) return;
     // Other code could post jobs that are not seen here.
-    const { deployment } = this.#access;
-    const own = [deployment, deployment.vaults ?? {}, ...(deployment.previous ?? [])].flatMap(Object.values);
-    const isOwn = own.some((address) => typeof address === "string" && address.toLowerCase() === tx.to?.toLowerCase());
-    const isPlain = tx.to !== null && (isOwn || (await this.#access.ask("eth_getCode", tx.to, "latest")) === "0x");
+    const isPlain =
+      tx.to !== null &&
+      ((await this.#isOwn(tx.to)) || (await this.#access.ask("eth_getCode", tx.to, "latest")) === "0x");
     if (!isPlain || tx.type === SET_CODE_TYPE) {
       throw denied("An invitation with a compute quota can use only the network's own contracts.");
     }
+  }
+
+  /** Whether an address is one of the network's own contracts. */
+  async #isOwn(to: string): Promise<boolean> {
+    const { deployment, ask } = this.#access;
+    // It makes any call for anybody.
+    const { multicall: _, ...x402 } = X402_ADDRESSES;
+    const tables = [
+      deployment,
+      deployment.vaults ?? {},
+      ...(deployment.previous ?? []),
+      payAddressesOf(deployment),
+      x402,
+    ];
+    const is = (address: unknown): boolean => String(address).toLowerCase() === to.toLowerCase();
+    if (tables.flatMap(Object.values).some(is)) return true;
+    // Only a market knows its pools; one of version 1 has none.
+    const data = MARKET.encodeFunctionData("pools");
+    const asking = marketsOf(deployment).map((market) =>
+      ask<string>("eth_call", { to: market, data }, "latest").catch(() => ""),
+    );
+    return (await Promise.all(asking)).some((word) => is(`0x${word.slice(-40)}`));
   }
 
   async #requireRoom(user: User, pending: Pending, amount: bigint, counts = (_: Reservation) => true): Promise<void> {
