@@ -1,5 +1,9 @@
 import { join } from "node:path";
+import { Conun, con } from "@conun/sdk";
 import { expect } from "chai";
+import { Wallet } from "ethers";
+import { visit } from "../../app/test/lib/stage.ts";
+import { inputOf, JOB, PROGRAM } from "../../test/lib/long-runs.ts";
 import { until } from "../../test/lib/until.ts";
 import { readPeerIds } from "../src/health/probes.ts";
 import { openFolder } from "../src/index.ts";
@@ -18,6 +22,36 @@ describeWithEngines("a network that was created closed", () => {
     people = await peopleOf(network, opened);
   });
   after(() => opened.disposeAsync());
+
+  it("serves the web app's data only to a browser that has opened an invitation", async () => {
+    const [{ url }] = network.members;
+    const { page } = await visit(url, {});
+    await page.getByRole("heading", { name: "This network is closed" }).waitFor();
+    const isAdmitted = (response) => response.url() === `${url}/rpc` && response.ok();
+    await Promise.all([page.waitForResponse(isAdmitted), page.goto(await people.invite("visitor"))]);
+    expect(page.url()).to.equal(`${url}/#/`);
+    await Promise.all([page.waitForResponse(isAdmitted), page.reload()]);
+    await people.administer("revoke", "visitor");
+    await page.reload();
+    await page.getByText("The invitation was revoked.").waitFor();
+    await page.close();
+  });
+
+  it("counts the segments that the relay posts against the user who started the run", async () => {
+    const [{ access, folder }] = network.members;
+    const worker = await people.join(await people.invite("home", "--worker"));
+    // This process presents the validator's credentials at 127.0.0.1.
+    const url = (await people.invite("patient")).replace("127.0.0.1", "localhost");
+    const { deployment } = folder.genesis;
+    const signer = Wallet.createRandom();
+    await using owner = await Conun.connect({ rpc: `${url}/rpc`, storage: `${url}/storage`, deployment, signer });
+    const job = await owner.map(PROGRAM, [inputOf(2)], { ...JOB, timeouts: {} });
+    const run = await owner.startLongRun(job, { budget: con("1") });
+    expect(run.relayed).to.equal(true);
+    const jobs = () => access.report([access.ledger.state.users.get("patient")]).users[0].jobs;
+    await until("a segment is counted", () => jobs() > 1, { context: () => context() + worker.log });
+    await worker.end("SIGKILL");
+  });
 
   it("lets a new validator follow the chain only while its invitation is valid", async () => {
     const [{ url, folder }] = network.members;

@@ -271,6 +271,7 @@ describeWithEngines("somebody who has nothing but CON", () => {
     ]);
 
     await people.administer("revoke", "home");
+    await until("the worker says why it ends", () => worker.log.includes("error INVITATION_REFUSED"), { seconds: 60 });
     expect(await worker.ended).to.equal(7);
     expect(worker.log).to.contain("The invitation was revoked");
     const printed = [ran, greedy, worker].flatMap(({ out, log }) => [out, log]).join() + network.log.join();

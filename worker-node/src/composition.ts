@@ -112,7 +112,7 @@ export interface Ingredients
   readonly keeper: Pick<Keeper, "confirmed" | "neighbours">;
   readonly modules: WorkerModules;
   readonly metrics: Metrics;
-  readonly network: Pick<WorkerOptions, "deployment" | "members" | "onMembers" | "storage" | "upgrades">;
+  readonly network: Pick<WorkerOptions, "deployment" | "members" | "onMembers" | "onRefused" | "storage" | "upgrades">;
   /** Stops the worker when it has left a market that was replaced. */
   readonly onLeft: () => void;
 }
@@ -207,6 +207,7 @@ export function compose({
       rounds.takeUp();
     },
     onDoubt: () => stateCheck.takeUp(),
+    onRefused: network.onRefused,
   });
   const chain = { client, market, clock, account, follower, polling };
 

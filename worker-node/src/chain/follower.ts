@@ -12,6 +12,7 @@ import {
   type TxReceipt,
   watchMarketEvents,
 } from "@conun/sdk";
+import { isInvitationRefused } from "@conun/sdk/members";
 import { BlockPace, hasMembers, isBatchEvent } from "@conun/sdk/protocol";
 import type { Logger } from "pino";
 import { Component } from "../component.ts";
@@ -47,6 +48,8 @@ export interface FollowerOptions {
   readonly onRewound: (reorganised: boolean) => void;
   /** Called when the view may lack events of a transaction of ours, and reading the newest blocks again does not help. */
   readonly onDoubt: () => void;
+  /** Called when a closed network does not admit the worker. */
+  readonly onRefused?: ((error: Error) => void) | undefined;
 }
 
 const RETRY_MS = 1_000;
@@ -196,6 +199,7 @@ export class Follower extends Component<FollowerOptions> {
         await this.#follow(this.#from);
       } catch (error) {
         if (this.#stopping.signal.aborted) return;
+        if (isInvitationRefused(error)) this.parts.onRefused?.(error);
         this.#state = { ...this.#state, error: describeError(error).message };
         log.warn({ error: describeError(error) }, "the chain cannot be read; trying again");
         await sleep(RETRY_MS, undefined, { signal: this.#stopping.signal }).catch(() => undefined);

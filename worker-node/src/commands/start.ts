@@ -120,7 +120,7 @@ async function serve(
     idleMs: IDLE_MS,
   });
   try {
-    await worker.start(signal);
+    await worker.start(AbortSignal.any([signal, refused.signal]));
   } catch (error) {
     await worker.stop();
     if (signal.aborted) return undefined;
