@@ -87,8 +87,9 @@ export class Ledger {
   refund(job: string, payer: string, amount: bigint): void {
     let left = amount;
     for (const charge of this.state.charges.get(job + payer)?.toReversed() ?? []) {
-      const part = left < charge.amount ? left : charge.amount;
-      charge.amount -= part;
+      const kept = charge.amount > left ? charge.amount - left : 0n;
+      const part = charge.amount - kept;
+      charge.amount = kept;
       charge.day.compute -= part;
       left -= part;
     }

@@ -6,6 +6,7 @@ import type { Signer } from "ethers";
 import type { Logger } from "pino";
 import { resolversOf } from "../chain/resolvers.ts";
 import { workerError } from "../errors.ts";
+import { readJoinCode } from "../fleet/join-code.ts";
 import { isSavedSeat, savedCodeFile } from "../fleet/saved-code.ts";
 import { launchdLog } from "../installation/service/launchd.ts";
 import { rotateLog } from "../installation/service/log-rotation.ts";
@@ -21,6 +22,7 @@ import { SAFE_TO_SWITCH_OFF } from "../services/status/switch-off.ts";
 import { type CommandContext, networkOf } from "./context.ts";
 import { poorWatcher } from "./dispute-rows.ts";
 import { CODE_HINT, joinText } from "./fleet-shown.ts";
+import { givenCode } from "./given-code.ts";
 import { showNewcomer } from "./newcomer.ts";
 import { hasOperator, unlockOperator } from "./operator.ts";
 
@@ -42,7 +44,8 @@ const HANG_UP_SECONDS = 4;
 export async function startCommand(context: CommandContext, options: StartOptions): Promise<void> {
   using _rotation = process.platform === "darwin" ? rotateLog(launchdLog(homedir())) : undefined;
   if (isSavedSeat(context.loaded)) {
-    return (await import("./join.ts")).joinCommand(context, undefined, { codeFile: savedCodeFile() });
+    const code = readJoinCode(await givenCode(savedCodeFile(), context.signal));
+    return (await import("./join-fleet.ts")).joinFleet(context, code);
   }
   if (!hasOperator(context.loaded) && context.out.live) await showNewcomer(context);
   const role = { works: true, watches: options.watch === true, drainSeconds: options.drainSeconds };

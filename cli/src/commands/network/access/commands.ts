@@ -3,9 +3,7 @@ import { type Command, InvalidArgumentError, Option } from "commander";
 import type { Context } from "../../../globals.ts";
 import { amount } from "../../job/options.ts";
 import { memberCommand } from "../member-option.ts";
-
-/** Commander would turn a parser's null into an empty string, so "no limit" stays a word. */
-export type Limit<T> = T | "none";
+import type { Limit } from "./decisions.ts";
 
 const UNITS = { b: 1, kb: 1e3, mb: 1e6, gb: 1e9, tb: 1e12, kib: 2 ** 10, mib: 2 ** 20, gib: 2 ** 30, tib: 2 ** 40 };
 const MS = { h: 3_600_000, d: 86_400_000, w: 604_800_000 };

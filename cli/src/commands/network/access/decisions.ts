@@ -18,7 +18,9 @@ import type { Context } from "../../../globals.ts";
 import { COMMAND } from "../../../name.ts";
 import type { MemberOption } from "../member-option.ts";
 import { connectAny } from "../votes/voter.ts";
-import type { Limit } from "./commands.ts";
+
+/** Commander would turn a parser's null into an empty string, so "no limit" stays a word. */
+export type Limit<T> = T | "none";
 
 interface TermsOptions extends MemberOption {
   readonly compute?: Limit<bigint>;

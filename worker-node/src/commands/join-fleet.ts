@@ -1,0 +1,45 @@
+import { hostname } from "node:os";
+import { createPool } from "@conun/vm/pool";
+import { DEFAULT_GROUP } from "../fleet/groups.ts";
+import { seatId } from "../fleet/identity.ts";
+import type { JoinCode } from "../fleet/join-code.ts";
+import { Seat } from "../fleet/seat.ts";
+import { SeatNote } from "../fleet/seat-note.ts";
+import { thisMachine } from "../idle/machine.ts";
+import { createLog } from "../log.ts";
+import { IDLE_MS, spareMemory } from "../runtime/spare-memory.ts";
+import { VERSION } from "../version.ts";
+import type { CommandContext } from "./context.ts";
+
+export interface FleetOptions {
+  readonly group?: string;
+  readonly name?: string;
+}
+
+/** Computes for a hub, until ctrl-C. */
+export async function joinFleet(
+  { loaded, out, signal }: CommandContext,
+  code: JoinCode,
+  { group = DEFAULT_GROUP, name = hostname() }: FleetOptions = {},
+): Promise<void> {
+  const note = new SeatNote(loaded.stateDir, code.host);
+  const seat = new Seat({
+    ...{ code, group, name, id: seatId(name), version: VERSION, machine: thisMachine },
+    ...{ stateDir: loaded.stateDir, log: createLog(out.format === "json" ? loaded.config.log.level : "silent") },
+    openPool: (options) => createPool({ ...options, idleMs: IDLE_MS }),
+    onState: (text, state) => {
+      out.note(text);
+      note.tell(text, state);
+    },
+  });
+  out.result(
+    { ready: true, hub: `${code.host}:${code.port}`, name, group, pid: process.pid },
+    `${name} joins ${code.host}.`,
+  );
+  spareMemory(signal);
+  try {
+    await seat.run(signal);
+  } finally {
+    note.end();
+  }
+}
