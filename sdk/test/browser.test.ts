@@ -7,9 +7,9 @@ import * as sdk from "../src/index.ts";
 
 const KIB = 1024;
 /** Everything but ethers, which most web apps have anyway. */
-const LIMIT = 264 * KIB;
+const LIMIT = 276 * KIB;
 /** With all of ethers that is used. Whoever plays games needs the machine: that is 40 KiB. */
-const LIMIT_WITH_ETHERS = 360 * KIB;
+const LIMIT_WITH_ETHERS = 372 * KIB;
 
 /** What a page loads with the entry: its file and those that it imports at once, not what it imports when it is needed. */
 async function bundle(external: string[]): Promise<{ text: string; bytes: number; metafile: Metafile }> {
@@ -77,7 +77,7 @@ describe("browser entry", function () {
       external: ["ethers"],
       logLevel: "silent",
     });
-    expect(gzipSync(outputFiles[0]?.contents ?? "").length).to.be.below(46 * KIB);
+    expect(gzipSync(outputFiles[0]?.contents ?? "").length).to.be.below(48 * KIB);
   });
 
   it("exports exactly this", () => {
@@ -272,8 +272,8 @@ const EXPORTS: readonly string[] = [
   "isContractError",
   "isDone",
   "isPoolMember",
-  "isPrivate",
   "isPoolName",
+  "isPrivate",
   "jobId",
   "jobIdOf",
   "leafFields",

@@ -39,6 +39,9 @@ describe("worker pools in the web app", function () {
     await press("Add member");
     await agree("Add member");
     await page.locator(`table a[title="${owner}"]`).waitFor();
+    // Without the notices about transactions, which cover part of so narrow a page.
+    await page.reload();
+    await page.getByRole("button", { name: "Remove" }).waitFor();
     expect(await barriers(page)).to.deep.equal([]);
     expect(await page.evaluate(() => document.documentElement.scrollWidth - innerWidth)).to.be.at.most(0);
     await press("Remove");

@@ -8,7 +8,7 @@ import type { Question } from "../chronicle.ts";
 import { attemptId, newest } from "../ids.ts";
 import { type Described, ownName } from "../subgraph/manifest.ts";
 import { SubgraphUnusable } from "../subgraph/post.ts";
-import { type Mark, type SubgraphSource, spelled, unlessRefused } from "../subgraph/source.ts";
+import { type Mark, type SubgraphSource, spelled, unlessRefused, withPoolField } from "../subgraph/source.ts";
 import { type AttemptTimes, attemptTimes, sampleBlocks } from "./attempt-times.ts";
 
 export type { AttemptTimes };
@@ -176,7 +176,7 @@ interface Seen {
 async function ask(subgraph: SubgraphSource, id: string, seen: Seen | undefined, signal: AbortSignal): Promise<Seen> {
   const fresh = new Map<number, Batch>();
   const page = async (numbers: object) => {
-    const rows = await subgraph.withPoolField((pool) =>
+    const rows = await withPoolField(subgraph, (pool) =>
       subgraph.follow<Rows>(jobQuery(pool), { id, job: id, where: { job: id, ...numbers } }, signal, seen?.mark),
     );
     for (const { number, status, assignments } of rows.batches) {

@@ -5,6 +5,7 @@ import type { LoggedJob } from "../chain/ledger.ts";
 import type { Question } from "../chronicle.ts";
 import { batchId, newest } from "../ids.ts";
 import { type Described, ownName } from "../subgraph/manifest.ts";
+import { withPoolField } from "../subgraph/source.ts";
 
 /** A job in a list: what it is, and how far. */
 export interface JobRow {
@@ -171,7 +172,7 @@ export const jobsPage = (
   return {
     async subgraph(subgraph, signal) {
       const rest = after ? [{ or: [{ block_lt: after.block }, { block: after.block, id_lt: after.id }] }] : [];
-      const { jobs, market } = await subgraph.withPoolField((pool) =>
+      const { jobs, market } = await withPoolField(subgraph, (pool) =>
         subgraph.ask<{
           readonly jobs: readonly Row[];
           readonly market: { readonly jobCount: number } | null;
@@ -198,7 +199,7 @@ export const jobsPage = (
 export const jobNews = (filter: JobListFilter, { since, ids, first }: NewsQuestion): Question<JobNews> => ({
   async subgraph(subgraph, signal) {
     const where = { and: [...conditions(filter), { block_gte: since }] };
-    const { jobs, known } = await subgraph.withPoolField((pool) =>
+    const { jobs, known } = await withPoolField(subgraph, (pool) =>
       subgraph.ask<Record<"jobs" | "known", readonly Row[]>>(newsQuery(pool), { where, first, ids }, signal),
     );
     return { fresh: jobs.map(rowOf), known: known.map(rowOf) };

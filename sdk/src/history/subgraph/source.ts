@@ -27,7 +27,6 @@ export interface Meta {
 /** A subgraph, as the questions of a chronicle ask it. */
 export class SubgraphSource {
   readonly options: ChronicleOptions;
-  #hasPoolField = true;
   #compared: { readonly at: number; readonly done: Promise<boolean> } | undefined;
 
   constructor(options: ChronicleOptions) {
@@ -73,18 +72,6 @@ export class SubgraphSource {
     return { ...told, mark: told.last[0] };
   }
 
-  /** Runs a query with the field `pool` of a job, or with "" on a subgraph that is older than pools. */
-  async withPoolField<T>(ask: (field: string) => Promise<T>): Promise<T> {
-    if (!this.#hasPoolField) return ask("");
-    try {
-      return await ask("pool");
-    } catch (error) {
-      if (!(error instanceof SubgraphUnusable && /field [`"]pool[`"]/.test(error.message))) throw error;
-      this.#hasPoolField = false;
-      return ask("");
-    }
-  }
-
   /** The last comparison while it holds; one that failed is made again. */
   #trusted(url: string): Promise<boolean> {
     const at = performance.now();
@@ -112,6 +99,20 @@ export class SubgraphSource {
     const why = whyForeign(status, deployment.market) ?? (head && (await whyAstray(place, head, at)));
     if (why !== undefined) throw new SubgraphUnusable(why);
     return head !== undefined;
+  }
+}
+
+const withoutPools = new WeakSet<SubgraphSource>();
+
+/** Runs a query with the field `pool` of a job, or with "" on a subgraph that is older than pools. */
+export async function withPoolField<T>(subgraph: SubgraphSource, ask: (field: string) => Promise<T>): Promise<T> {
+  if (withoutPools.has(subgraph)) return ask("");
+  try {
+    return await ask("pool");
+  } catch (error) {
+    if (!(error instanceof SubgraphUnusable && /field [`"]pool[`"]/.test(error.message))) throw error;
+    withoutPools.add(subgraph);
+    return ask("");
   }
 }
 
