@@ -76,7 +76,7 @@ export async function checkedDeployment(
   chainId: number,
   given: ClientDeployment | undefined,
 ): Promise<ClientDeployment> {
-  const deployment = given ?? deploymentOf(chainId);
+  const deployment: ClientDeployment | undefined = given ?? deploymentOf(chainId);
   if (deployment === undefined) {
     throw failure("DEPLOYMENT_UNKNOWN", `CONUN's contracts on chain ${chainId} are not known.`);
   }

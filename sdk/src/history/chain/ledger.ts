@@ -87,7 +87,7 @@ export function ledgerOf(events: readonly LoggedEvent[]): Ledger {
       attempts.set(id, { ...one, id, jobId, batch, claimedAt: was?.claimedAt ?? time, revealedAt, changedAt });
     }
     if (told.name === "BatchSettled") {
-      const stepPrice = decodeExtension(rules).pool === 0 ? state.stepPrice : undefined;
+      const stepPrice = job !== undefined && decodeExtension(job.spec).pool !== 0 ? undefined : state.stepPrice;
       settled.push({ id: batchId(jobId, batch), time, stepPrice, totalSteps: state.totalSteps });
     }
   }
