@@ -36,7 +36,7 @@ interface Reader {
 }
 
 /** Keys whose defaults depend on the machine. */
-const OF_THE_MACHINE = new Set(["work.cores"]);
+const OF_THE_MACHINE = new Set(["work.cores", "containers.memory_mib"]);
 
 /**
  * The configuration of a checkout's programs.
