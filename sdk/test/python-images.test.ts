@@ -1,10 +1,10 @@
 import { createHash } from "node:crypto";
-import { mkdirSync, symlinkSync, utimesSync, writeFileSync } from "node:fs";
-import { dirname, join } from "node:path";
+import { symlinkSync, utimesSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
 import { buffer } from "node:stream/consumers";
 import { gunzipSync } from "node:zlib";
 import { expect } from "chai";
-import { packTar, unpackTar } from "modern-tar";
+import { unpackTar } from "modern-tar";
 import { inspectBase } from "../src/node/images/base.ts";
 import { pythonVersionOf, readEnvironment } from "../src/node/images/environment.ts";
 import { buildContainerProgram } from "../src/node/images/program.ts";
@@ -14,7 +14,7 @@ import { indexVariables } from "../src/node/images/uv.ts";
 import { decodeContainerProgram } from "../src/runtimes/container-program.ts";
 import { httpStorage } from "../src/storage/http/http-storage.ts";
 import { Bench, noise } from "./storage/helpers.ts";
-import { Layout, refusal } from "./support/images.ts";
+import { fixturesOf, header, metadata, refusal } from "./support/images.ts";
 
 const bench = new Bench();
 const environment = { ...process.env };
@@ -27,28 +27,7 @@ after(async () => {
   await bench.clean();
 });
 
-function folderOf(files: Record<string, string | Uint8Array>) {
-  const folder = bench.folder();
-  for (const [name, content] of Object.entries(files)) {
-    mkdirSync(dirname(join(folder, name)), { recursive: true });
-    writeFileSync(join(folder, name), content);
-  }
-  return folder;
-}
-const scriptOf = (text: string, beside = {}) => join(folderOf({ "main.py": text, ...beside }), "main.py");
-const header = (...lines: string[]) => ["# /// script", ...lines.map((line) => `# ${line}`), "# ///", ""].join("\n");
-const metadata = (name: string, version: string, folder = "usr/local/lib/python3.11/site-packages") => ({
-  [`${folder}/${name}-${version}.dist-info/METADATA`]: `Name: ${name}\nVersion: ${version}\n\nVersion: 0`,
-});
-
-/** An image whose layers have these files. */
-async function baseOf(...layers: Record<string, string>[]) {
-  const tars = layers.map((files) =>
-    packTar(Object.entries(files).map(([name, body]) => ({ header: { name, size: body.length }, body }))),
-  );
-  const layout = new Layout(bench);
-  return layout.index(layout.image(await Promise.all(tars)));
-}
+const { baseOf, folderOf, scriptOf } = fixturesOf(bench);
 const python311 = () => baseOf({ "usr/local/bin/python3.11": "", ...metadata("numpy", "2.1") });
 
 describe("Python images: what a script declares", () => {

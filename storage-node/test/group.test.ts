@@ -1,3 +1,4 @@
+import { buffer } from "node:stream/consumers";
 import {
   bundleTree,
   contentCid,
@@ -13,6 +14,7 @@ import { createStorageService } from "@conun/storage-node";
 import { type Hex, toHex } from "@conun/vm";
 import { expect } from "chai";
 import { id, Wallet } from "ethers";
+import { streamObject } from "../../sdk/src/storage/read/stream.ts";
 import { memberDigest } from "../../sdk/src/storage/service/member-proof.ts";
 import { openStorages } from "../../sdk/src/storage/storages.ts";
 import { Bench, failsWith, noise } from "../../sdk/test/storage/helpers.ts";
@@ -63,6 +65,8 @@ describe("a group of storage services", function () {
     await group.copied([cid], 3);
     const other = await without(cid);
     expect(Buffer.compare(await other.client.get(cid), bytes)).to.equal(0);
+    const streamed = await buffer(streamObject({ cid, size: bytes.length }, other.client, { offset: 7 }));
+    expect(streamed.compare(bytes.subarray(7))).to.equal(0);
     const part = await fetch(`${other.url}/ipfs/${cid}`, { headers: { range: "bytes=-4" } });
     expect(new Uint8Array(await part.arrayBuffer())).to.deep.equal(bytes.slice(-4));
     const cached = await fetch(`${other.url}/ipfs/${cid}`, { headers: { "cache-control": "only-if-cached" } });
@@ -214,11 +218,14 @@ describe("a group of storage services, each time another", function () {
       encodeInputsIndex({ kind: "conun/inputs", version: 1, taskCount: 1, chunkTasks: 1, chunks }),
     );
     const text = { name: "", description: "", outputs: { mediaType: "text/plain" } };
-    const { cid } = await publishJobManifest({ kind: "conun/job", version: 1, ...text, program, inputs }, a.client);
+    const layer = await a.client.put(noise(2 ** 20 + 1, 2));
+    const manifest = { kind: "conun/job", version: 2, ...text, program, inputs } as const;
+    const { cid } = await publishJobManifest({ ...manifest, blobs: [layer] }, a.client);
     const times = { ends: seconds() + 200 * DAY, until: seconds() + 201 * DAY };
     await a.client.expectOutputs({ ...PLACE, manifest: cid, ...times, taskCount: 1, batchSize: 1, outputBytes: 10 });
     for (const { client } of [b, c]) await until("the job is known", () => client.takesOutputs(PLACE.jobId));
-    await group.copied([cid, program.cid, inputs.cid], 2);
+    await group.copied([cid, program.cid, inputs.cid, layer.cid], 2);
+    expect(await a.client.pin(layer.cid, { until: 1 })).to.include({ until: times.until });
     const { bytes, wanted } = await outputsOf(1);
     await httpStorage({ url: b.url }).pushOutputs(bytes, { ...PLACE, batch: 0, slot: 0, turn: 0, signer: operator });
     await group.copied([wanted.cid], 2);

@@ -3,6 +3,7 @@ import { execFileSync } from "node:child_process";
 import { createHash } from "node:crypto";
 import { mkdirSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
+import { packTar } from "modern-tar";
 import type { Bench } from "../storage/helpers.ts";
 
 export const OCI = "application/vnd.oci.image";
@@ -55,4 +56,33 @@ export class Layout {
     execFileSync("tar", [`--format=${format}`, "-cf", path, "-C", this.folder, "."]);
     return path;
   }
+}
+
+export const header = (...lines: string[]) =>
+  ["# /// script", ...lines.map((line) => `# ${line}`), "# ///", ""].join("\n");
+export const metadata = (name: string, version: string, folder = "usr/local/lib/python3.11/site-packages") => ({
+  [`${folder}/${name}-${version}.dist-info/METADATA`]: `Name: ${name}\nVersion: ${version}\n\nVersion: 0`,
+});
+
+export function fixturesOf(bench: Bench) {
+  function folderOf(files: Record<string, string | Uint8Array>) {
+    const folder = bench.folder();
+    for (const [name, content] of Object.entries(files)) {
+      mkdirSync(dirname(join(folder, name)), { recursive: true });
+      writeFileSync(join(folder, name), content);
+    }
+    return folder;
+  }
+  const scriptOf = (text: string, beside = {}) => join(folderOf({ "main.py": text, ...beside }), "main.py");
+
+  /** An image whose layers have these files. */
+  async function baseOf(...layers: Record<string, string>[]) {
+    const tars = layers.map((files) =>
+      packTar(Object.entries(files).map(([name, body]) => ({ header: { name, size: body.length }, body }))),
+    );
+    const layout = new Layout(bench);
+    return layout.index(layout.image(await Promise.all(tars)));
+  }
+
+  return { baseOf, folderOf, scriptOf };
 }
