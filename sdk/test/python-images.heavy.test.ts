@@ -1,13 +1,15 @@
 // Builds with the real micromamba and uv, and runs the result with Podman. The wheels are made here.
 
 import { writeFile } from "node:fs/promises";
+import { join } from "node:path";
 import { buffer } from "node:stream/consumers";
 import { gunzipSync } from "node:zlib";
 import { taskSeed } from "@conun/vm";
 import { expect } from "chai";
 import { strToU8, zipSync } from "fflate";
 import { unpackTar } from "modern-tar";
-import { blobPath, writeLayout } from "../src/node/containers/layout.ts";
+import { writeLayout } from "../src/node/containers/layout.ts";
+import { blobPath } from "../src/node/images/image.ts";
 import { buildContainerProgram } from "../src/node/images/program.ts";
 import { buildPythonImage } from "../src/node/images/python.ts";
 import { Bench } from "./storage/helpers.ts";
@@ -122,8 +124,8 @@ if __name__ == "__main__":
   it("a saved image with Python can be the base, and a failure shows the script's own traceback", async () => {
     const { config, layers } = await buildPythonImage(scriptOf(""), {});
     const base = bench.folder();
-    await writeLayout(base, "base", { ...config, bytes: await buffer(config.open()) }, layers);
-    for (const layer of layers) await writeFile(blobPath(base, layer), layer.open());
+    await writeLayout(base, "base", config, layers);
+    for (const layer of layers) await writeFile(join(base, blobPath(layer.digest)), layer.open());
     const run = await load(projectOf("import greet\ngreet.main()\n1 / 0", "greet"), { base });
     const { ending, stdout, log } = await run();
     expect([ending, stdout]).to.deep.equal([1, "hello\n"]);

@@ -92,6 +92,12 @@ describe("Python images: on a base image", () => {
     });
   });
 
+  it("reads the metadata of a layer with many files in between", async () => {
+    const packages = Array.from({ length: 20 }, (_, i) => ({ [`lib/${i}.py`]: "pass", ...metadata(`p${i}`, "1") }));
+    const path = await baseOf(Object.assign({ "usr/local/bin/python3.11": "" }, ...packages));
+    expect((await inspectBase(await readImage(path), {})).distributions).to.have.length(20);
+  });
+
   it("adds the files and the script with only the modules that it imports", async () => {
     const text = `${header('dependencies = ["NumPy", "conun"]')}from lab import tools`;
     const script = scriptOf(text, { "lab/tools.py": "", "unrelated.py": "" });

@@ -116,7 +116,8 @@ async function interestingFiles(layers: readonly LocalBlob[], { onProgress, sign
       } else if (METADATA.test(name) && header.size <= MAX_JSON_BYTES) {
         added.set(name, await text(body as unknown as ByteStream));
       } else if (INTERESTING.test(name)) added.set(name, "");
-      if (!body.locked) await body.cancel();
+      // Cancelling a body that has arrived whole would make the decoder skip a later one, which then never ends.
+      if (!body.locked) for await (const _ of body as unknown as ByteStream);
     }
     for (const [name, content] of added) files.set(name, content);
   }

@@ -46,14 +46,7 @@ async function create(prefix: string, args: readonly string[], env: NodeJS.Proce
       hint: "Install it (https://mamba.readthedocs.io/en/latest/installation/micromamba-installation.html), or name a saved image that has Python with --base.",
     });
   }
-  const fixed = [
-    "--yes",
-    "--quiet",
-    "--no-pyc",
-    "--no-always-softlink",
-    "--override-channels",
-    "--channel=conda-forge",
-  ];
+  const fixed = ["--yes", "--no-pyc", "--no-always-softlink", "--override-channels", "--channel=conda-forge"];
   const settings = { MAMBA_REGISTER_ENVS: "false", MAMBA_ADD_PIP_AS_PYTHON_DEPENDENCY: "false" };
   await runTool(micromamba(), ["create", "--prefix", prefix, ...fixed, ...args], {
     env: { ...settings, ...env },

@@ -1,6 +1,7 @@
 // The layer of a script's PyPI packages. uv installs wheels for the target platform, and runs no code of theirs.
 import { mkdir, readFile, stat, writeFile } from "node:fs/promises";
 import { join, resolve } from "node:path";
+import { pathToFileURL } from "node:url";
 import type { Following } from "../packages/progress.ts";
 import { normalized } from "../requirements/declared.ts";
 import { writePlaceholders } from "../requirements/pip.ts";
@@ -33,7 +34,7 @@ export async function pypiLayer(
   const provided = new Map(base.distributions.toReversed().map((one) => [one.name, one]));
   if (listed.every(({ text }) => provided.has(normalized(text)))) return undefined;
   const lines = [
-    ...options,
+    ...options.map((line) => withAbsoluteLinks(line, cwd)),
     ...listed
       .map(({ name = "", text, hashes }) => [text, ...(provided.has(name) ? [] : hashes)].join(" --hash="))
       .sort(),
@@ -76,6 +77,13 @@ export async function pypiLayer(
   const key = [lines, target, [...provided.values()], env.UV_DEFAULT_INDEX, await localFiles(lines, cwd)];
   return (await cachedLayer({ key, name: "the script's packages", build }, following)).layer;
 }
+
+/** uv would look for a relative folder of wheels next to the temporary requirements file. */
+const withAbsoluteLinks = (option: string, cwd = "."): string =>
+  option.replace(
+    /^(?:-f|--find-links)[ =]+["']?(?!["']|\w\w+:)(.+?)["']?$/,
+    (_, path: string) => `-f ${pathToFileURL(resolve(cwd, path))}`,
+  );
 
 async function interpreterFor(version: string, uv: string, following: Following): Promise<string | undefined> {
   if (await hasMicromamba()) return hostPython(version, following);
