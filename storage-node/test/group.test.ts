@@ -14,6 +14,7 @@ import { createStorageService } from "@conun/storage-node";
 import { type Hex, toHex } from "@conun/vm";
 import { expect } from "chai";
 import { id, Wallet } from "ethers";
+import { jobManifest } from "../../sdk/src/storage/codec/manifest.ts";
 import { streamObject } from "../../sdk/src/storage/read/stream.ts";
 import { memberDigest } from "../../sdk/src/storage/service/member-proof.ts";
 import { openStorages } from "../../sdk/src/storage/storages.ts";
@@ -219,8 +220,8 @@ describe("a group of storage services, each time another", function () {
     );
     const text = { name: "", description: "", outputs: { mediaType: "text/plain" } };
     const layer = await a.client.put(noise(2 ** 20 + 1, 2));
-    const manifest = { kind: "conun/job", version: 2, ...text, program, inputs } as const;
-    const { cid } = await publishJobManifest({ ...manifest, blobs: [layer] }, a.client);
+    const manifest = jobManifest({ ...text, program, inputs, blobs: [layer] });
+    const { cid } = await publishJobManifest(manifest, a.client);
     const times = { ends: seconds() + 200 * DAY, until: seconds() + 201 * DAY };
     await a.client.expectOutputs({ ...PLACE, manifest: cid, ...times, taskCount: 1, batchSize: 1, outputBytes: 10 });
     for (const { client } of [b, c]) await until("the job is known", () => client.takesOutputs(PLACE.jobId));

@@ -53,7 +53,10 @@ const inputsIndexSchema = z
   );
 
 /** What a job is made of: `docs/design/formats.md`, section 7. */
-export type JobManifest = z.infer<typeof jobManifestSchema>;
+export type JobManifest = Omit<z.infer<typeof jobManifestSchema>, "version"> & {
+  /** Typed as in earlier releases, so that their callers compile. The value is 2 if one of the optional keys is present. */
+  version: 1;
+};
 /** Where a job's inputs are: `docs/design/formats.md`, section 7. */
 export type InputsIndex = z.infer<typeof inputsIndexSchema>;
 
@@ -76,7 +79,7 @@ export function jobManifest({
     ...(exclude?.length ? { exclude: exclude.map((owner) => owner.toLowerCase()) } : {}),
     ...(envelope === undefined ? {} : { envelope }),
   };
-  return { ...fields, kind: "conun/job", version: versionFor(added), ...added };
+  return { ...fields, kind: "conun/job", version: versionFor(added) as 1, ...added };
 }
 
 /** CIDs of the objects that a manifest names directly. */
@@ -99,7 +102,7 @@ export function encodeInputsIndex(index: InputsIndex): Uint8Array {
 
 /** A job manifest from its bytes, of untrusted origin. Throws StorageError `STORAGE_CORRUPT`. */
 export function decodeJobManifest(bytes: Uint8Array): JobManifest {
-  return check(jobManifestSchema, decode(bytes, MAX_MANIFEST_BYTES), "job manifest", "STORAGE_CORRUPT");
+  return check(jobManifestSchema, decode(bytes, MAX_MANIFEST_BYTES), "job manifest", "STORAGE_CORRUPT") as JobManifest;
 }
 
 /** An inputs' index from its bytes, of untrusted origin. Throws StorageError `STORAGE_CORRUPT`. */
