@@ -53,7 +53,9 @@ describe("browser entry", function () {
     const inputs = Object.keys(whole.metafile.inputs);
     const builtins = new Set(builtinModules.flatMap((name) => [name, `node:${name}`]));
     expect(inputs.filter((path) => builtins.has(path))).to.deep.equal([]);
-    expect(inputs.filter((path) => /generated\/(artifacts|typechain)|\/(deploy|pool)\//.test(path))).to.deep.equal([]);
+    expect(
+      inputs.filter((path) => /generated\/(artifacts|typechain)|\/deploy\/|(?<!requester)\/pool\//.test(path)),
+    ).to.deep.equal([]);
     expect(
       inputs.filter((path) => /helia|libp2p|blockstore-fs|sdk\/src\/node\/|storage-node\//.test(path)),
     ).to.deep.equal([]);

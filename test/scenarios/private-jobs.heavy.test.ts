@@ -1,8 +1,8 @@
 import { randomBytes } from "node:crypto";
-import { mkdirSync, writeFileSync } from "node:fs";
+import { mkdirSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { addPoolMember, con, createPool, getPoolWorkers, isPrivate, setWorkerProfile } from "@conun/sdk";
-import { Conun } from "@conun/sdk/node";
+import { Conun, filePassword, writeKeystore } from "@conun/sdk/node";
 import { accountKeyOf, PrivateJob } from "@conun/sdk/private";
 import { decodeExtension, encodeExtension } from "@conun/sdk/protocol";
 import { fetchJobManifest, httpStorage, publishJobManifest, publishProgram } from "@conun/sdk/storage";
@@ -13,6 +13,7 @@ import { openIndexed } from "../../subgraph/test/lib/indexed.ts";
 import { echo, program } from "../../vm/test/lib/programs.ts";
 import { eventsOf } from "../lib/market.ts";
 import { testImage } from "../lib/podman.ts";
+import { start } from "../lib/process.ts";
 import { chainData, findPlanted, indexData, logData, storageData } from "../lib/public-data.ts";
 import { stakeLost } from "../lib/scenario.ts";
 import { until } from "../lib/until.ts";
@@ -181,6 +182,33 @@ describe("private jobs", function () {
       () => PrivateJob.open(outsider.client, foreign.spec, manifest),
     ];
     for (const attempt of attempts) expect((await failureOf(attempt())).code).to.equal("JOB_PRIVATE");
+  });
+
+  it("open in `job get` with a keystore, and say that they are private without it", async () => {
+    const path = (name) => join(market.folder, "cli", name);
+    mkdirSync(path(""));
+    writeFileSync(path("deployment.json"), JSON.stringify(market.deployment));
+    writeFileSync(path("password"), market.password, { mode: 0o600 });
+    await writeKeystore(path("key.json"), wallet.privateKey, [filePassword(path("password"))], { scryptN: 4096 });
+    const get = async (...more) => {
+      const network = [
+        "--rpc",
+        market.node.url,
+        "--deployment",
+        path("deployment.json"),
+        "--storage",
+        market.storage.url,
+      ];
+      const args = ["job", "get", first.job.id, "--out", path("out"), "--no-settle", ...network, ...more];
+      const command = start("cli/src/main.ts", args, { name: "get", folder: path("") });
+      return { code: await command.ended, text: command.out + command.log };
+    };
+    const stranger = await get();
+    expect(stranger.code, stranger.text).not.to.equal(0);
+    expect(stranger.text).to.contain("This job is private");
+    const own = await get("--wallet", path("key.json"), "--password-file", path("password"));
+    const written = readdirSync(path("out")).find((name) => name.startsWith("0")) ?? expect.fail(own.text);
+    expect(readFileSync(path(`out/${written}`), "utf8")).to.equal(shifted(first.secret.input));
   });
 
   it("are posted once for a key, which fits no other work", async () => {

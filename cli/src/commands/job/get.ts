@@ -4,6 +4,7 @@ import { streamJob } from "./get-stream.ts";
 import { attachJob } from "./job-id.ts";
 import { folderOf } from "./map.ts";
 import type { WaitingOptions } from "./options.ts";
+import { privateReader } from "./private-reader.ts";
 import { joinLater } from "./record/source.ts";
 import { collect } from "./results/collect.ts";
 import { signerFor } from "./settle/get-signer.ts";
@@ -25,7 +26,7 @@ export async function getCommand(context: Context, id: string, options: GetOptio
   await using reader = await connect(context, { signer: isExternal ? "required" : "optional" });
   const found = await attachJob(context, reader, id);
   const signer = isExternal ? reader : signs ? await signerFor(context, reader, found) : undefined;
-  await using unlocked = signer === reader ? undefined : signer;
+  await using unlocked = signer === reader ? undefined : (signer ?? (await privateReader(context, reader, found)));
   const conun = unlocked ?? reader;
   const job = unlocked === undefined ? found : await attachJob(context, unlocked, id);
   const settings = { ...options, settle: signer !== undefined, repost: { repost: false } };

@@ -5,6 +5,7 @@ import type { Context } from "../../../globals.ts";
 import { count, pairs, timeline } from "../../../output/output.ts";
 import { quoted } from "../../../output/words.ts";
 import { attachJob } from "../job-id.ts";
+import { privateReader } from "../private-reader.ts";
 import { guaranteeText } from "../results/guarantee.ts";
 import { outcome } from "../results/results.ts";
 import { obstaclesOf } from "./obstacles.ts";
@@ -22,7 +23,9 @@ export async function explainCommand(
   { replay = false }: { readonly replay?: boolean },
 ): Promise<void> {
   await using conun = await connect(context, { signer: "optional" });
-  const job = await attachJob(context, conun, id);
+  const found = await attachJob(context, conun, id);
+  await using unlocked = replay ? await privateReader(context, conun, found) : undefined;
+  const job = unlocked === undefined ? found : await attachJob(context, unlocked, id);
   const explanation = await job.explain(task, { signal: context.signal });
   const { batch, stage, waitsFor, timeline: entries, paid } = explanation;
   const replayed = replay ? await job.replay(task, { signal: context.signal }) : undefined;
