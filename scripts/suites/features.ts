@@ -31,7 +31,9 @@ export const FEATURES: Readonly<Record<string, readonly Entry[]>> = {
   "guides/pipelines": [`geth:${scenario("defaults")}`],
   "guides/pools": ["cli/test/pool.test.ts", "sdk/test/pools.test.ts"],
   "guides/pricing": ["cli/test/no-options.test.ts"],
-  "guides/private-jobs": [scenario("private-jobs")],
+  "guides/private-jobs": [
+    [scenario("private-jobs"), "refused before|run WebAssembly|run containers|outsider|no plaintext"],
+  ],
   "guides/programs": [
     "cli/test/program.test.ts",
     ["cli/test/native.heavy.test.ts", "Python the same|overflow in C|without the flag|time limit"],
