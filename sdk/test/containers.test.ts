@@ -301,6 +301,8 @@ describe("the container runtime", function () {
             await sleeper(time);
             await bench.open("main");
             expect(processesOf("sleep", time), "a live process keeps its container").to.have.length(1);
+            // Stopped, it cannot react to the death of its children.
+            worker.kill("SIGSTOP");
             for (const pid of killsGuard ? childrenOf(worker.pid) : []) process.kill(pid, "SIGKILL");
           } finally {
             worker.kill("SIGKILL");

@@ -48,7 +48,8 @@ async function firstProblem(probe: Probe): Promise<string | undefined> {
     // What was printed before the pause may still be in the pipe.
     await sleep(100);
     const printed = container.outputBytes;
-    await sleep(200);
+    // In short steps, so that a busy machine has many chances to run the container and to read its output.
+    for (let step = 0; step < 25; step++) await sleep(20);
     hasPaused = !container.hasExited && container.outputBytes === printed;
     await container.setPaused(false);
     if (!container.hasExited) await writeFile(join(container.mounts["/tmp"], "go"), "");
