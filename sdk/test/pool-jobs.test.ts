@@ -15,7 +15,7 @@ describe("jobs in a pool", function () {
   const { post, run, readAnew, purposes } = scene;
 
   describe("planning", () => {
-    let pool;
+    let pool: number;
     before(async () => {
       ({ pool } = await createPool(scene.conun.client, {
         name: "plans",
@@ -177,7 +177,9 @@ describe("jobs in a pool", function () {
     const [stop, now] = [new AbortController(), performance.now.bind(performance)];
     let [reason, skipped] = [undefined, 0];
     performance.now = () => now() + skipped;
-    const onEvent = (event) => event.type === "waiting" && (reason = event.reason);
+    const onEvent = (event) => {
+      if (event.type === "waiting") reason = event.reason;
+    };
     const running = runJob(scene.conun, job, {
       signal: stop.signal,
       onEvent,

@@ -169,7 +169,8 @@ export class CheckJobs {
   async #post(record: CheckRecord, exclude: readonly Address[]): Promise<CheckJob | undefined> {
     const [conun, { job }, signal] = [this.#conun, this.#pool, this.#signal];
     if (conun === undefined) return undefined;
-    const program = (this.#program ??= await conun.load(await job.program({ signal }), signal));
+    this.#program ??= await conun.load(await job.program({ signal }), signal);
+    const program = this.#program;
     const state = await job.state({ signal });
     const prepaid = await wasPrepaid(job.client, state, signal);
     const taskCount = record.tasks.length;

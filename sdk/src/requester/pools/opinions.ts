@@ -129,7 +129,8 @@ export class Opinions implements Disposable {
       if (!isMissing && !(error instanceof HostFailure)) throw error;
     };
     const { spec, program } = await source.job(job.id, { signal });
-    const executable = await (this.#executable ??= load(program, signal).catch(unable));
+    this.#executable ??= load(program, signal).catch(unable);
+    const executable = await this.#executable;
     if (executable === undefined) return false;
     const { isDeterministic } = executable.traits;
     // A native task may fill this machine.
