@@ -1,5 +1,6 @@
 import type { ClientDeployment } from "@conun/sdk";
-import { accessHeaders, type NetworkMember, refusalIn } from "@conun/sdk/members";
+import { accessHeaders, type NetworkMember } from "@conun/sdk/members";
+import { accessRefusalIn } from "@conun/sdk/protocol";
 import { signal } from "@preact/signals";
 import { paysInCon } from "../core/gas.ts";
 import { takeInvitation } from "./invitation.ts";
@@ -67,7 +68,7 @@ export function network(): Network {
 export async function loadNetworks(): Promise<void> {
   try {
     const response = await fetch("./networks.json", { cache: "no-cache", headers: accessHeaders(takeInvitation()) });
-    const refusal = refusalIn(response.status, (name) => response.headers.get(name));
+    const refusal = accessRefusalIn(response.status, (name) => response.headers.get(name));
     if (refusal !== undefined) {
       networks.value = { state: "missing", reason: refusal.message, isClosed: true };
       return;

@@ -1,14 +1,12 @@
 import { ConunError } from "../errors/error.ts";
 import { failure } from "../errors/failure.ts";
-import { ACCESS_HEADER, ACCESS_REFUSALS, QUOTA_ERROR } from "../protocol/access.ts";
+import { accessRefusalIn, QUOTA_ERROR } from "../protocol/access.ts";
 import { rpcErrorIn } from "../rpc/answers.ts";
 
 /** `INVITATION_REFUSED` if a response is a validator's refusal to admit the caller. */
 export function refusalIn(status: number, header: (name: string) => string | null | undefined): ConunError | undefined {
-  const reason = status === 401 ? (header(ACCESS_HEADER) ?? "") : "";
-  if (!Object.hasOwn(ACCESS_REFUSALS, reason)) return undefined;
-  const message = ACCESS_REFUSALS[reason as keyof typeof ACCESS_REFUSALS];
-  return failure("INVITATION_REFUSED", message, { details: { reason } });
+  const refusal = accessRefusalIn(status, header);
+  return refusal && failure("INVITATION_REFUSED", refusal.message, { details: { reason: refusal.reason } });
 }
 
 export const isInvitationRefused = (error: unknown): error is ConunError =>

@@ -9,6 +9,16 @@ export const ACCESS_REFUSALS = {
   revoked: "The invitation was revoked.",
 } as const;
 
+/** Why a validator does not admit the caller, if that is what a response says. */
+export function accessRefusalIn(
+  status: number,
+  header: (name: string) => string | null | undefined,
+): { readonly reason: string; readonly message: string } | undefined {
+  const reason = status === 401 ? (header(ACCESS_HEADER) ?? "") : "";
+  if (!Object.hasOwn(ACCESS_REFUSALS, reason)) return undefined;
+  return { reason, message: ACCESS_REFUSALS[reason as keyof typeof ACCESS_REFUSALS] };
+}
+
 /** A worker sets this header on its uploads, which no storage quota may block. */
 export const OUTPUTS_HEADER = "conun-outputs";
 
