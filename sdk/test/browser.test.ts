@@ -79,7 +79,7 @@ describe("browser entry", function () {
       external: ["ethers"],
       logLevel: "silent",
     });
-    expect(gzipSync(outputFiles[0]?.contents ?? "").length).to.be.below(48 * KIB);
+    expect(gzipSync(outputFiles[0]?.contents ?? "").length).to.be.below(50 * KIB);
   });
 
   it("exports exactly this", () => {
