@@ -82,7 +82,8 @@ describe("Python images: packages", function () {
 
 describe("Python images: in a container", function () {
   this.timeout(900_000);
-  let containers, runtime;
+  let containers: Awaited<ReturnType<typeof containerBench>>;
+  let runtime: Awaited<ReturnType<typeof containers.open>>;
   before(async () => {
     containers = await containerBench();
     runtime = await containers.open("main");
