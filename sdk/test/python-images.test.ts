@@ -92,10 +92,10 @@ describe("Python images: on a base image", () => {
     });
   });
 
-  it("reads the metadata of a layer with many files in between", async () => {
-    const packages = Array.from({ length: 20 }, (_, i) => ({ [`lib/${i}.py`]: "pass", ...metadata(`p${i}`, "1") }));
-    const path = await baseOf(Object.assign({ "usr/local/bin/python3.11": "" }, ...packages));
-    expect((await inspectBase(await readImage(path), {})).distributions).to.have.length(20);
+  it("reads metadata that follows another file and spans several chunks", async () => {
+    const long = Object.entries(metadata("numpy", "2.1")).map(([name, text]) => [name, text.padEnd(2 ** 21)]);
+    const path = await baseOf({ "usr/local/bin/python3.11": "program", ...Object.fromEntries(long) });
+    expect((await inspectBase(await readImage(path), {})).distributions).to.have.length(1);
   });
 
   it("adds the files and the script with only the modules that it imports", async () => {
