@@ -27,7 +27,7 @@ const failureOf = (promise) =>
 describe("private jobs: tasks", () => {
   const limits = { steps: 10_000n, pages: 16n, outputBytes: 1_000n };
   const result = { kind: "trapped", code: 3, steps: 1_234n, output: text("diagnosis") };
-  let cipher;
+  let cipher: TaskCipher;
   before(async () => {
     cipher = await TaskCipher.of(word(1));
   });

@@ -1,6 +1,7 @@
 import { randomBytes } from "node:crypto";
 import { mkdirSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
+import type { Job, LoadedProgram, TaskInput } from "@conun/sdk";
 import { addPoolMember, con, createPool, getPoolWorkers, isPrivate, setWorkerProfile } from "@conun/sdk";
 import { Conun, filePassword, writeKeystore } from "@conun/sdk/node";
 import { accountKeyOf, PrivateJob } from "@conun/sdk/private";
@@ -8,15 +9,17 @@ import { decodeExtension, encodeExtension } from "@conun/sdk/protocol";
 import { fetchJobManifest, httpStorage, publishJobManifest, publishProgram } from "@conun/sdk/storage";
 import { parseInputRegion, toBytes, toHex } from "@conun/vm";
 import { expect } from "chai";
+import type { HDNodeWallet } from "ethers";
 import { whyNoGraphNode } from "../../subgraph/node/programs.ts";
-import { openIndexed } from "../../subgraph/test/lib/indexed.ts";
+import { type Indexed, openIndexed } from "../../subgraph/test/lib/indexed.ts";
 import { echo, program } from "../../vm/test/lib/programs.ts";
-import { eventsOf } from "../lib/market.ts";
+import { eventsOf, type Market } from "../lib/market.ts";
 import { testImage } from "../lib/podman.ts";
 import { start } from "../lib/process.ts";
 import { chainData, findPlanted, indexData, logData, storageData } from "../lib/public-data.ts";
 import { stakeLost } from "../lib/scenario.ts";
 import { until } from "../lib/until.ts";
+import type { WorkerProcess } from "../lib/worker.ts";
 
 const WAIT = { timeouts: { total: 240 } };
 const UNCHECKED = { ...WAIT, check: false };
@@ -51,16 +54,16 @@ describe("private jobs", function () {
     it.skip(reason);
     return;
   }
-  let indexed;
-  let market;
-  let wallet;
-  let requester;
-  let outsider;
-  let member;
-  let pool;
+  let indexed: Indexed;
+  let market: Market;
+  let wallet: HDNodeWallet;
+  let requester: Conun;
+  let outsider: Awaited<ReturnType<Market["requester"]>>;
+  let member: WorkerProcess;
+  let pool: number;
   /** For each job that was run with planted plaintext: what was planted. */
   const planted = { public: [], private: [] };
-  let first;
+  let first: { job: Job; loaded: LoadedProgram; inputs: TaskInput[]; options: object; secret: Record<string, string> };
 
   async function connect(signer) {
     const { deployment, node, storage } = market;
