@@ -124,18 +124,17 @@ describe("the order of claims", () => {
     };
     const claim = assignmentOf({ ...selfOf(1), status: "claimed", deadline: NOW + 900 });
     const job = jobOf(spec, [batchOf([claim], { batch: 0n, slots: 1, stepPrice: 1n })]);
-    const due = (timing, age) => {
+    const due = (isCold, age) => {
       const order = new ClaimOrder({
         ...{ clock: { now: () => NOW + age }, computer: { cores: 1 }, market: { jobs: [job], atWork: [] } },
         pace: { seconds: () => undefined, lastBegunAt: () => NOW, records: () => new Map() },
         preparer: { turnSeconds: TURN },
       } as never);
       const search = { cursor: 0n, busy: new Set(), now: NOW + age, drawn: OPEN_LOTTERY, want: 1 };
-      return order.backups({ job, timing, taskSeconds: 430 } as PreparedJob, selfOf(0), search).length;
+      return order.backups({ job, isCold, timing: "bounded", taskSeconds: 430 } as PreparedJob, selfOf(0), search)
+        .length;
     };
-    expect([due("bounded", 200), due("bounded", 220), due("measured", 220), due("measured", 610)]).to.deep.equal([
-      0, 1, 0, 1,
-    ]);
+    expect([due(true, 200), due(true, 220), due(false, 220), due(false, 610)]).to.deep.equal([0, 1, 0, 1]);
   });
 
   it("keeps a slow worker from the last batches only while faster ones are at work", () => {

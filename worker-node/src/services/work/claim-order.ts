@@ -104,8 +104,7 @@ export class ClaimOrder extends Component<
     const fresh = { ...search, want: 1, audits: new Set<bigint>() };
     if (prepared.short?.changedAt !== job.changedAt && pickBatches(job, self, fresh).picks.length > 0) return [];
     const { backupDelay } = decodeExtension(job.spec);
-    // A first timing of a segment runs on cold code, and may be several times too long.
-    const longest = prepared.timing === "bounded" ? backupDelay : Number.POSITIVE_INFINITY;
+    const longest = prepared.isCold ? backupDelay : Number.POSITIVE_INFINITY;
     const usual = pace.seconds(job) ?? Math.min(longest, this.#longest(prepared));
     const overdue = Math.max(backupDelay, overdueAfter(usual, preparer.turnSeconds));
     const times = { overdue, exhaustedAt: pace.lastBegunAt(job), now: clock.now() };

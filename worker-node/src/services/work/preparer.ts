@@ -31,6 +31,8 @@ export interface PreparedJob {
    * or the time limit of a program that is billed by time.
    */
   timing: "measured" | "revealed" | "unknown" | "bounded";
+  /** A segment was timed only by a first slice, on cold code: that may be several times too long. */
+  isCold?: boolean | undefined;
   sample: Sample;
   /** Of a core of this machine. */
   stepsPerSecond: number;
@@ -393,7 +395,7 @@ export class Preparer extends Component<
       ...{ taskSeconds: seconds, stepsPerSecond: speedOf(outcome.steps, seconds) },
     };
     return {
-      ...(this.#segmentTiming({ job, material }, [outcome], seconds) ?? timing),
+      ...(this.#segmentTiming({ job, material }, [outcome], seconds, true) ?? timing),
       inputBytes: tasks.reduce((sum, { input }) => sum + input.length, 0),
       known: new Map(isResult ? [[task.index, outcome]] : []),
     };
@@ -404,11 +406,13 @@ export class Preparer extends Component<
     { job, material }: Pick<PreparedJob, "job" | "material">,
     outcomes: readonly Outcome[],
     coreSeconds: number,
+    isCold = false,
   ): Timing | undefined {
     if (!isResumable(material.program) || !outcomes.some(isCutShort)) return undefined;
     const timing = {
       stepsPerSecond: speedOf(stepsOf(outcomes), coreSeconds),
       checkpointBytes: outcomes.reduce((most, { output }) => Math.max(most, output.length), 0),
+      isCold,
     };
     this.#segments.set(job.spec.programId, timing);
     return boundedTiming(job, timing);
@@ -436,14 +440,14 @@ export function longestSeconds({ job, material, stepsPerSecond }: PreparedJob): 
   return Number(job.spec.limits.steps) / (material.executable.traits.stepsPerSecond ?? stepsPerSecond);
 }
 
-type Timing = Pick<PreparedJob, "timing" | "sample" | "taskSeconds" | "stepsPerSecond">;
+type Timing = Pick<PreparedJob, "timing" | "isCold" | "sample" | "taskSeconds" | "stepsPerSecond">;
 
 /** A segment is expected to use its whole step limit. */
-function boundedTiming({ spec }: JobView, { stepsPerSecond, checkpointBytes }: SegmentTiming): Timing {
+function boundedTiming({ spec }: JobView, { stepsPerSecond, checkpointBytes, isCold }: SegmentTiming): Timing {
   const { steps } = spec.limits;
   const seconds = Number(steps) / stepsPerSecond;
   const sample = { seconds, steps, outputBytes: Math.min(checkpointBytes, Number(spec.limits.outputBytes)) };
-  return { timing: "bounded", sample, taskSeconds: seconds, stepsPerSecond };
+  return { timing: "bounded", isCold, sample, taskSeconds: seconds, stepsPerSecond };
 }
 
 const stepsOf = (outcomes: readonly Outcome[]): bigint => outcomes.reduce((sum, { steps }) => sum + steps, 0n);

@@ -5,6 +5,7 @@ import type { Outcome } from "../../runtime/execute.ts";
 export interface SegmentTiming {
   readonly stepsPerSecond: number;
   readonly checkpointBytes: number;
+  readonly isCold?: boolean;
 }
 
 /** Programs whose timing is kept. */
