@@ -8,7 +8,7 @@ import type { Measurement } from "./measure.ts";
 /** Seconds to notice a wrong result, challenge it, and outlast a short RPC outage. */
 const NOTICE_SECONDS = 30;
 /** Further seconds for a segment, however short: a challenger may first have to pin the engine and download the checkpoint. */
-const SEGMENT_SETUP_SECONDS = 90;
+const SEGMENT_SETUP_SECONDS = 180;
 /** Chains whose minimum window is below this many seconds are for development. */
 const DEVELOPMENT_WINDOW = 5;
 /** Chains whose minimum window is above this many seconds hold a bond for much longer than most tasks take. */
