@@ -6,9 +6,7 @@ import { count, mibText, pairs } from "../../../output/output.ts";
 
 const PAGE_BYTES = 65_536;
 
-type Plan = Pick<Estimate, "spec" | "measured" | "expected" | "guarantee" | "unknown"> & {
-  readonly readers?: readonly { readonly owner: string }[] | undefined;
-};
+type Plan = Pick<Estimate, "spec" | "measured" | "expected" | "guarantee" | "unknown" | "readers">;
 
 /** The plan of a job that rests on trust in a pool; undefined for other jobs. @param budget Wei. */
 export function poolPlan(plan: Plan, budget: bigint, rates: Rates, reader: Reader): string | undefined {
