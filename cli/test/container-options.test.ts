@@ -20,7 +20,7 @@ function parsed(line) {
   const words = line.split(" ");
   const program = createProgram(new AbortController().signal);
   const command = program.commands.find((one) => one.name() === "job").commands.find((one) => one.name() === words[0]);
-  let found;
+  let found = [];
   command.action((...args) => {
     found = [...args.slice(0, -2), command.opts().command];
   });
