@@ -21,7 +21,7 @@ export const FEATURES: Readonly<Record<string, readonly Entry[]>> = {
   "concepts/trust-model": ["test/scenarios/dispute-processes.test.ts"],
   "guides/app": [`geth:${browser("new")}`, browser("hosting")],
   "guides/compiled": ["cli/test/compiled.heavy.test.ts"],
-  "guides/containers": ["cli/test/containers.heavy.test.ts"],
+  "guides/containers": [["cli/test/containers.heavy.test.ts", "in an honest pool"]],
   "guides/disputes": [`geth:${browser("disputes")}`, "cli/test/dispute.test.ts"],
   "guides/failures": [["cli/test/again.heavy.test.ts", "retry posts"]],
   "guides/governance": [`geth:${browser("economy")}`],
