@@ -84,7 +84,8 @@ describe("the container examples", function () {
         const [found] = jsonLines(await readFile(path("labels", photo)));
         expect(found.label).to.equal(label);
         expect(found.score).to.be.closeTo(score, 1e-4);
-        expect(await readFile(path("labels.csv"), "utf8")).to.include(`${photo},${label},`);
+        const table = await readFile(path("labels.csv"), "utf8");
+        expect(table.replaceAll('"', "")).to.include(`${photo},${label},`);
       }
     });
 
