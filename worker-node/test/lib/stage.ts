@@ -22,7 +22,14 @@ import {
   transfer,
   ZERO_HASH,
 } from "@conun/sdk";
-import { buildHint, httpStorage, publishInputs, publishJobManifest, publishProgram } from "@conun/sdk/storage";
+import {
+  buildHint,
+  httpStorage,
+  jobManifest,
+  publishInputs,
+  publishJobManifest,
+  publishProgram,
+} from "@conun/sdk/storage";
 import { createStorageService, type StorageService } from "@conun/storage-node";
 import { pin, programId, type TaskInput } from "@conun/vm";
 import { HDNodeWallet, type Wallet } from "ethers";
@@ -153,15 +160,14 @@ export class Stage {
     const store = httpStorage({ url: storage.url });
     const [stored, published] = await Promise.all([publishProgram(program, store), publishInputs(inputs, store)]);
     const manifest = await publishJobManifest(
-      {
-        kind: "conun/job",
-        ...(exclude === undefined ? { version: 1 } : { version: 2, exclude: exclude.map((one) => one.toLowerCase()) }),
+      jobManifest({
+        exclude: [...(exclude ?? [])],
         name: "test",
         description: "",
         program: stored,
         inputs: published.index,
         outputs: { mediaType: "text/plain" },
-      },
+      }),
       store,
     );
     const now = (await requester.provider.getBlock("latest"))?.timestamp ?? 0;
