@@ -1,6 +1,7 @@
 // Two gateways with real storage, on one development chain in place of geth and CometBFT.
 import { once } from "node:events";
 import { mkdtempSync, rmSync } from "node:fs";
+import { createServer as createHttpServer } from "node:http";
 import { connect, createServer } from "node:net";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
@@ -24,6 +25,7 @@ import { newSecretPair, reportFor } from "../src/access/administration.ts";
 import { periodOf, startOf } from "../src/access/periods.ts";
 import { MARKET } from "../src/access/read-ledger.ts";
 import { sendRecord } from "../src/access/records.ts";
+import { keepClosed } from "../src/access/upkeep.ts";
 import { newKeys } from "../src/folder/keys.ts";
 import { seatOf } from "../src/folder/seat.ts";
 import { parseSettings, portsOf } from "../src/folder/settings.ts";
@@ -310,6 +312,55 @@ describe("a closed network's gateways", function () {
       expect(after.users.map(({ computeUsed }) => computeUsed)).to.deep.equal(before);
     });
   }
+
+  it("register one follower for an invitation, until it is replaced", async () => {
+    const [{ access }] = validators;
+    const peers = ["cd".repeat(20), "ef".repeat(20)];
+    const follow = async (url, peer) => {
+      const body = JSON.stringify({ id: 1, method: "conun_follow", params: [peer] });
+      const { error } = await (await fetch(url, { method: "POST", body })).json();
+      await access.sync();
+      return error?.message;
+    };
+    const urls = await invite("follower");
+    expect(await follow(urls[0], peers[0])).to.equal(undefined);
+    const block = await anvil.request("eth_blockNumber");
+    for (const url of urls) {
+      expect(await follow(url, peers[1]))
+        .to.be.a("string")
+        .and.contain("conun network invite follower --replace");
+      expect(await follow(url, peers[0])).to.equal(undefined);
+    }
+    expect(await anvil.request("eth_blockNumber")).to.equal(block);
+    expect(peers.map((peer) => access.admitsPeer(peer))).to.deep.equal([true, false]);
+    expect(await follow((await invite("follower"))[0], peers[1])).to.equal(undefined);
+    expect(peers.map((peer) => access.admitsPeer(peer))).to.deep.equal([false, true]);
+  });
+
+  it("restart the chain at most every five minutes to drop a peer", async () => {
+    await using stack = new AsyncDisposableStack();
+    const settings = parseSettings((await membersHere(1))[0], Error);
+    const peers = JSON.stringify({ result: { peers: [{ node_info: { id: "12".repeat(20) } }] } });
+    const comet = stack.use(createHttpServer((_, response) => response.end(peers)));
+    await once(comet.listen(portsOf(settings).consensusRpc, "127.0.0.1"), "listening");
+    let [now, rounds, restarts] = [0, 0, 0];
+    const access = {
+      isClosed: true,
+      now: () => now,
+      sync: async () => true,
+      admitsPeer: () => false,
+      exchangeUploads: async () => rounds++,
+      uploads: { save() {} },
+    };
+    const [chain, logger] = [{ pause: async () => restarts++ }, { info() {}, debug() {} }];
+    stack.defer(keepClosed(access, { settings, chain, logger, roundMs: 1 }).stop);
+    const restartsAt = async (ms) => {
+      [now, rounds] = [ms, 0];
+      await until("three rounds", () => rounds > 3);
+      return restarts;
+    };
+    expect([await restartsAt(0), await restartsAt(299_999), await restartsAt(300_000)]).to.deep.equal([1, 1, 2]);
+  });
 
   it("admit as consensus peers only validators and invited followers, and everybody once reopened", async () => {
     const [{ access, url }] = validators;

@@ -97,7 +97,7 @@ export class ComputeQuota {
     }
     const [peer] = followParams.safeParse(params).data ?? [];
     if (peer === undefined) throw new Refusal(CODES.params, "a node id has 40 hexadecimal digits");
-    await this.#inTurn(user, (pending) => this.#record(pending, { kind: "follower", name: user.name, peer }));
+    await this.#inTurn(user, (pending) => this.#follow(user, pending, peer));
     return {};
   }
 
@@ -199,6 +199,17 @@ export class ComputeQuota {
       { transfer: [account, amount] },
     );
     return { hash };
+  }
+
+  /** A follower cannot be exchanged, because every validator restarts its chain to drop the old one. */
+  async #follow({ name, follower }: User, pending: Pending, peer: string): Promise<void> {
+    if (follower === peer) return;
+    if (follower !== undefined) {
+      throw denied(
+        `Another node has joined with this invitation. Ask for a new one: conun network invite ${name} --replace`,
+      );
+    }
+    await this.#record(pending, { kind: "follower", name, peer });
   }
 
   async #bind(user: User, pending: Pending, account: string): Promise<void> {

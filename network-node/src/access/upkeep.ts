@@ -6,19 +6,29 @@ import type { Running, Supervised } from "../member/supervise.ts";
 import type { Access } from "./access.ts";
 
 const ROUND_MS = 5_000;
+/** The least time between two restarts, so that peers that come and go cannot keep the chain down. */
+const RESTART_GAP_MS = 300_000;
 
 /** While a network is closed: exchanges upload counts, and disconnects CometBFT peers that are no longer admitted. */
 export function keepClosed(
   access: Access,
-  { settings, chain, logger }: { settings: Settings; chain: Supervised<Running>; logger: Logger },
+  {
+    settings,
+    chain,
+    logger,
+    roundMs = ROUND_MS,
+  }: { settings: Settings; chain: Supervised<Running>; logger: Logger; roundMs?: number },
 ): { stop(): Promise<void> } {
   let running: Promise<void> | undefined;
+  let restartedAt = Number.NEGATIVE_INFINITY;
   const round = async (): Promise<void> => {
     await access.exchangeUploads();
     if (!(await access.sync()) || (await readPeerIds(settings)).every((id) => access.admitsPeer(id))) return;
+    if (Math.abs(access.now() - restartedAt) < RESTART_GAP_MS) return;
     // CometBFT filters peers only when they connect, and has no call that drops one.
     logger.info("restarting the chain to disconnect a node that has no invitation");
     await chain.pause(async () => undefined);
+    restartedAt = access.now();
   };
   const timer = setInterval(() => {
     if (!access.isClosed) return;
@@ -27,7 +37,7 @@ export function keepClosed(
       .finally(() => {
         running = undefined;
       });
-  }, ROUND_MS).unref();
+  }, roundMs).unref();
   return {
     async stop() {
       clearInterval(timer);
