@@ -6,6 +6,8 @@ const INVITATION = /^((?:http|ws)s?:\/\/[^\s?#]+?)\/invite\/([\w-]+)(\/[^\s?#]*)
 interface Registry {
   /** By validator URL. */
   readonly secrets: Map<string, string>;
+  /** By validator URL: the secrets that it had before. */
+  readonly replaced: Map<string, string[]>;
   /** By validator URL: how the validator that runs in this process identifies itself there. */
   readonly proofs: Map<string, () => string>;
 }
@@ -13,8 +15,8 @@ interface Registry {
 // Global, because a process may load several entries of this package that do not share modules.
 const KEY = Symbol.for("conun.credentials");
 const holder = globalThis as { [KEY]?: Registry };
-holder[KEY] ??= { secrets: new Map(), proofs: new Map() };
-const { secrets, proofs } = holder[KEY];
+holder[KEY] ??= { secrets: new Map(), replaced: new Map(), proofs: new Map() };
+const { secrets, replaced, proofs } = holder[KEY];
 
 const normalized = (url: string): string =>
   URL.canParse(url) ? new URL(url.replace(/^ws/i, "http")).href.replace(/\/+$/, "") : "";
@@ -23,6 +25,11 @@ function baseIn(map: ReadonlyMap<string, unknown>, url: string): string | undefi
   if (map.size === 0) return undefined;
   const target = `${normalized(url)}/`;
   return [...map.keys()].filter((base) => target.startsWith(`${base}/`)).sort((a, b) => b.length - a.length)[0];
+}
+
+function setSecret(base: string, secret: string, old = secrets.get(base)): void {
+  if (old !== undefined && old !== secret) replaced.set(base, [...new Set(replaced.get(base)).add(old)]);
+  secrets.set(base, secret);
 }
 
 export const isInvitation = (text: string): boolean => INVITATION.test(text.trim());
@@ -41,8 +48,13 @@ export function withoutInvitation(url: string): string {
  */
 export function useInvitation(url: string): string {
   const [, base, secret] = INVITATION.exec(url.trim()) ?? [];
-  if (base !== undefined && secret !== undefined && URL.canParse(base)) secrets.set(normalized(base), secret);
+  if (base !== undefined && secret !== undefined && URL.canParse(base)) setSecret(normalized(base), secret);
   return withoutInvitation(url);
+}
+
+/** Uses a secret from an earlier run. If this process has another one for the validator, the saved one counts as replaced. */
+export function useSavedSecret(url: string, saved: string): void {
+  if (URL.canParse(url)) setSecret(normalized(url), secrets.get(normalized(url)) ?? saved, saved);
 }
 
 /** The secret of the invitation that is in use for a URL. */
@@ -56,16 +68,22 @@ export function withInvitation(url: string): string {
 
 /**
  * Extends an invitation to the validators that some trusted ones have named. Nothing happens unless all of the trusted
- * ones have the same invitation: a stranger's list could otherwise name one real validator beside its own hosts.
+ * ones have the same invitation: a stranger's list could otherwise name one real validator beside its own hosts. A
+ * validator with another invitation keeps it, unless that is one which the trusted ones had before.
+ *
+ * @returns The secret of the trusted ones, if they share one.
  */
-export function extendInvitation(trusted: readonly string[], named: readonly string[]): void {
+export function extendInvitation(trusted: readonly string[], named: readonly string[]): string | undefined {
   const [secret, ...others] = new Set(trusted.map(secretFor));
-  if (secret !== undefined && others.length === 0) for (const url of named) secrets.set(normalized(url), secret);
+  if (secret === undefined || others.length > 0) return undefined;
+  const outdated = [undefined, ...trusted.flatMap((url) => replaced.get(baseIn(secrets, url) ?? "") ?? [])];
+  for (const base of named.map(normalized)) if (outdated.includes(secrets.get(base))) setSecret(base, secret);
+  return secret;
 }
 
 /** Stops sending an invitation to hosts that are no longer validators. */
 export function withdrawInvitation(urls: readonly string[]): void {
-  for (const url of urls) secrets.delete(normalized(url));
+  for (const url of urls) for (const map of [secrets, replaced]) map.delete(normalized(url));
 }
 
 /** Has a validator's process identify itself at a URL with a bearer token, in place of an invitation. */

@@ -1,5 +1,5 @@
 import type { Deployment } from "@conun/contracts";
-import { extendInvitation, useInvitation, withdrawInvitation } from "../access/invitations.ts";
+import { extendInvitation, secretFor, useInvitation, withdrawInvitation } from "../access/invitations.ts";
 import { isInvitationRefused } from "../access/refusals.ts";
 import { failure } from "../errors/failure.ts";
 import { sameAddress } from "../protocol/primitives.ts";
@@ -94,8 +94,8 @@ export async function findNetwork(address: string | undefined, options: FindOpti
   const told = agreed ?? (known === undefined ? votes(reports)[0]?.members : undefined);
   const members = told?.length ? told : before;
   const current = members.map(({ url }) => url);
-  extendInvitation(trusted, current);
-  withdrawInvitation(urls.filter((url) => url !== named && !current.includes(url)));
+  const secret = extendInvitation(trusted, current);
+  withdrawInvitation(urls.filter((url) => url !== named && !current.includes(url) && secretFor(url) === secret));
   const near = reports.filter((report) => fits(report) && members.some(({ url }) => url === report.url));
   const well = near.filter((report) => report.members !== undefined);
   const rest = members.filter(({ url }) => ![...well, ...strangers].some((report) => report.url === url));

@@ -21,8 +21,11 @@ export async function followMembers(
   const members = membersIn(result);
   if (!members?.length || JSON.stringify(members) === JSON.stringify(before)) return undefined;
   const [known, current] = [before.map(({ url }) => url), members.map(({ url }) => url)];
-  extendInvitation(known, current);
-  withdrawInvitation(known.filter((url) => !current.includes(url)));
+  // The endpoints that were asked need not be the known validators: a stranger's network can list real ones.
+  const asked = rpc.health().map(({ url }) => url);
+  if (extendInvitation([...known, ...asked], current) !== undefined) {
+    withdrawInvitation(known.filter((url) => !current.includes(url)));
+  }
   const [was, is] = [servicesOf(before).rpc, servicesOf(members).rpc];
   rpc.change(
     is.filter((url) => !was.includes(url)),

@@ -1,7 +1,7 @@
 // Invitations that have worked on this machine, so that a validator's plain URL or the network's name is enough later.
 import { readFile } from "node:fs/promises";
 import { join } from "node:path";
-import { secretFor, useInvitation } from "../access/invitations.ts";
+import { secretFor, useSavedSecret } from "../access/invitations.ts";
 import { writePrivate } from "./atomic.ts";
 import type { NetworkOptions } from "./networks.ts";
 import { conunPaths } from "./paths.ts";
@@ -18,17 +18,21 @@ function read(options: NetworkOptions): Promise<Record<string, string>> {
 /** Uses the saved invitations for validators that this process has none for. */
 export async function loadInvitations(options: NetworkOptions): Promise<void> {
   for (const [url, secret] of Object.entries(await read(options))) {
-    if (secretFor(url) === undefined) useInvitation(`${url}/invite/${secret}`);
+    if (/^[\w-]+$/.test(secret)) useSavedSecret(url, secret);
   }
 }
 
-/** Saves the invitation that is in use for `url`, for exactly these validators. A read-only disk is not an error. */
+/**
+ * Saves the invitation that is in use for `url`, for these validators and no others. One with another saved invitation keeps it,
+ * unless `url` had the same. A read-only disk is not an error.
+ */
 export async function saveInvitation(url: string, validators: readonly string[], options: NetworkOptions) {
   const secret = secretFor(url);
   if (secret === undefined) return;
   const before = await read(options);
   const others = Object.entries(before).filter(([, saved]) => saved !== secret);
-  const after = Object.fromEntries([...others, ...[url, ...validators].map((one) => [one, secret])]);
+  const own = [url, ...validators].filter((one) => [undefined, secret, before[url]].includes(before[one]));
+  const after = Object.fromEntries([...others, ...own.map((one) => [one, secret])]);
   const text = (saved: object): string => `${JSON.stringify(saved, Object.keys(saved).sort(), 2)}\n`;
   if (text(after) !== text(before)) await writePrivate(fileOf(options), text(after), true).catch(() => undefined);
 }
