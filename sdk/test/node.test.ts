@@ -195,6 +195,27 @@ describe("Node entry", function () {
       expect(tried).to.deep.equal(["0: 4\n"]); // nothing is computed twice
       expect(job.spec.budget >= estimate.worstCase).to.equal(true);
       expect(await code(conun.estimate("./no-such-file.wasm", ["1"]))).to.equal("PROGRAM_UNREADABLE");
+      for (const value of [1, "yes", null, 0]) {
+        const options = { private: value, budget: con("5"), key: "k" } as never;
+        const calls = {
+          estimate: () => conun.estimate(program, ["10"], options),
+          prepare: () => conun.prepare(program, ["10"], options),
+          map: () => conun.map(program, ["10"], options),
+          mapOutputs: () => conun.mapOutputs(job, program, options),
+          withReposts: () => conun.withReposts(job, options),
+          prepareRepost: () => conun.prepareRepost(job, [0], options),
+          pipeline: () => conun.runPipeline(() => ["10"], [{ program }] as never, options),
+          step: () => conun.runPipeline(() => ["10"], [{ program, private: value }] as never, { key: "k" } as never),
+          buildContainer: () => conun.buildContainer("missing.py", options),
+          container: () => conun.map("missing.py", ["10"], { private: value, native: true } as never),
+        };
+        for (const [name, call] of Object.entries(calls)) {
+          expect(await call().catch((error) => error), `${name} with ${value}`).to.include({
+            code: "ARGUMENT_INVALID",
+            message: "private: use true or false.",
+          });
+        }
+      }
       await job.cancel();
       await conun.close();
     } finally {

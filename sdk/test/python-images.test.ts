@@ -150,6 +150,7 @@ describe("Python images: on a base image", () => {
     await edited.publish(storage);
     expect(sent).to.be.within(1, 100_000);
     expect(await refusal(edited.publish(storage, { private: true }))).to.include("must be encrypted");
+    expect(await refusal(edited.publish(storage, { private: null }))).to.include("private: use true or false");
 
     const files = folderOf({ weights: "old" });
     const stale = await buildContainerProgram(scriptOf("print(1)"), { ...options, files });

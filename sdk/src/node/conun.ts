@@ -3,6 +3,7 @@ import { LOCAL_CHAIN_ID } from "../client/client.ts";
 import { createClient } from "../client/create.ts";
 import { failure } from "../errors/failure.ts";
 import { pinBy } from "../pinning.ts";
+import { checkPrivateOption } from "../private/option.ts";
 import { Conun as BrowserConun, type ConnectOptions as RpcOptions } from "../requester/conun.ts";
 import type { Job } from "../requester/job.ts";
 import type { EstimateOptions, MapOptions } from "../requester/options.ts";
@@ -83,7 +84,7 @@ export class Conun extends BrowserConun {
    */
   async buildContainer(place: string | undefined, options: WithContainer<MapOptions> = {}): Promise<NamedProgram> {
     const { buildContainerProgram } = await import("./images/program.ts");
-    const key = options.private
+    const key = checkPrivateOption(options)
       ? await (await import("../private/index.ts")).stableAccountKeyOf(this.client)
       : undefined;
     return buildContainerProgram(place, { ...options, blobKey: key && ((digest) => key.blobKey(digest)) });

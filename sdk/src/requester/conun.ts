@@ -20,6 +20,7 @@ import { describeError, isTimeout } from "../errors/describe.ts";
 import { ConunError } from "../errors/error.ts";
 import { failure } from "../errors/failure.ts";
 import { History } from "../history/history.ts";
+import { checkPrivateOption } from "../private/option.ts";
 import type { PrivateJob } from "../private/private-job.ts";
 import { isPrivate } from "../private/spec.ts";
 import type { JobSpec } from "../protocol/market.ts";
@@ -127,6 +128,7 @@ export class Conun {
 
   /** What a job would cost; nothing is stored, signed or posted. The first WebAssembly tasks are run here, and the largest. */
   async estimate(program: Program, inputs: TaskInputs, options: EstimateOptions = {}): Promise<Estimate> {
+    checkPrivateOption(options);
     const { estimateJob } = await onDemand();
     return estimateJob(this.client, await this.load(program, options.signal), inputs, options);
   }
@@ -136,6 +138,7 @@ export class Conun {
    * Long tasks get checkpoints only if `checkpoints` is given, such as `{}`; `submit` and `resume` then need `runBudget` too.
    */
   async prepare(program: Program, inputs: TaskInputs, options: MapOptions = {}): Promise<PreparedJob> {
+    checkPrivateOption(options);
     const { checkpoints = false } = options;
     return this.#prepare(await this.load(program, options.signal), inputs, { ...options, checkpoints });
   }
@@ -227,6 +230,7 @@ export class Conun {
    * `KEY_REUSED`, `STORAGE_*`, `HINT_UNREACHABLE`, `SIGNER_MISSING`, `GAS_TOO_LOW`, `CHAIN_UNAVAILABLE`, and ContractErrors of `post`.
    */
   async map(program: Program, inputs: TaskInputs, options: MapOptions = {}): Promise<Job> {
+    checkPrivateOption(options);
     if (options.repost === false || options.limits?.steps !== undefined) return this.#map(program, inputs, options);
     await reposts(); // nothing that can fail is left for after the posting
     return this.withReposts(await this.#map(program, inputs, options), options);
@@ -239,6 +243,7 @@ export class Conun {
    * @param options Those that it was posted with. With `repost: false` nothing is posted, but what was is found.
    */
   async withReposts(job: Job, options: MapOptions = {}): Promise<Job> {
+    checkPrivateOption(options);
     const { withReposts } = await reposts();
     return withReposts(Job, this, this.#requireStorages(), job, options);
   }
@@ -248,6 +253,7 @@ export class Conun {
    * whose readers agree to each payment. {@link submit} posts it, and {@link withReposts} finds it. Throws as {@link map}.
    */
   async prepareRepost(job: Job, tasks: readonly number[], options: MapOptions = {}): Promise<PreparedRepost> {
+    checkPrivateOption(options);
     return (await reposts()).prepareRepost(this, job, tasks, options);
   }
 
@@ -328,6 +334,7 @@ export class Conun {
     program: Program,
     { group, onLeftOut, ...options }: MapOptions & JoinOptions = {},
   ): Promise<Job> {
+    checkPrivateOption(options);
     const sources = jobs instanceof Job ? [jobs] : jobs;
     if (options.private === undefined && sources.some(({ spec }) => isPrivate(spec))) {
       throw failure("ARGUMENT_INVALID", "The outputs of a private job would become the inputs of a public one.", {

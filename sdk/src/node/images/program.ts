@@ -1,6 +1,7 @@
 import { basename, resolve } from "node:path";
 import { fileURLToPath } from "node:url";
 import { failure } from "../../errors/failure.ts";
+import { checkPrivateOption } from "../../private/option.ts";
 import type { NamedProgram } from "../../requester/plan/program.ts";
 import { type ContainerProgram, encodeContainerProgram, RESOURCE_RANGES } from "../../runtimes/container-program.ts";
 import { withLayers } from "./compose.ts";
@@ -43,8 +44,9 @@ export async function buildContainerProgram(
   return {
     name: basename(resolve(path)),
     bytes: encodeContainerProgram({ ...program, command: [...command], ...resources }),
-    async publish(storage, { private: isPrivate, signal } = {}) {
-      if (isPrivate && blobKey === undefined) {
+    async publish(storage, job = {}) {
+      const { signal } = job;
+      if (checkPrivateOption(job) && blobKey === undefined) {
         const hint = "Build it with `conun.buildContainer(path, { private: true })`.";
         throw invalid("The image of a private job must be encrypted, and this one is not.", hint);
       }

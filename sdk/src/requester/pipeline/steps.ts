@@ -1,5 +1,6 @@
 import { keccak, toHex } from "@conun/vm";
 import { failure } from "../../errors/failure.ts";
+import { checkPrivateOption } from "../../private/option.ts";
 import type { JobSpec } from "../../protocol/market.ts";
 import { NOBODY, sameAddress } from "../../protocol/primitives.ts";
 import { batchCount } from "../../protocol/spec.ts";
@@ -70,7 +71,7 @@ export async function placeSteps(
 ): Promise<PlacedStep[]> {
   const { key, signal } = options;
   if (steps.length === 0) throw failure("ARGUMENT_INVALID", "steps: a pipeline has at least one.");
-  if (steps.some(asksForPrivacy) || asksForPrivacy(options)) {
+  if ([options, ...steps].some(checkPrivateOption)) {
     throw failure(
       "ARGUMENT_INVALID",
       "A pipeline cannot be private: its steps pass their outputs on in public storage.",
@@ -94,8 +95,6 @@ export async function placeSteps(
   }
   return placed;
 }
-
-const asksForPrivacy = (options: object): boolean => "private" in options && Boolean(options.private);
 
 function sourcesOf({ from }: PipelineStep, place: number): readonly number[] {
   const sources = from ?? (place === 0 ? [] : [place - 1]);
