@@ -6,6 +6,7 @@ import { Wallet } from "ethers";
 import { testImage } from "../../test/lib/podman.ts";
 import { con } from "../src/index.ts";
 import { Conun as NodeConun } from "../src/node/conun.ts";
+import { CONTAINER_LIMITS } from "../src/runtimes/container-result.ts";
 import { KEYS } from "./support/keys.ts";
 import { encode, garbage, honest, isRight, numbers, poolScene, rootOf, unseeded } from "./support/pool-scene.ts";
 import { printed, scriptedPool } from "./support/scripted-pool.ts";
@@ -91,6 +92,32 @@ describe("spot checks in a pool", function () {
       expect(results.map(({ check }) => check)).to.deep.equal(Array(3).fill("unverified"));
       await scene.lab.stop();
     }
+  });
+
+  it("outvotes a member that is wrong in the job and right when it is asked again", async () => {
+    const sly = { run: (stdin, { description }) => (description === "" ? garbage : honest).run(stdin) };
+    const { results, verdict } = await run(await post([sly, honest], 4));
+    expect(verdict.liars).to.deep.equal([scene.lab.owners[0]]);
+    expect(results.filter(isRight)).to.have.length(4);
+  });
+
+  it("disputes three outputs that each member repeats", async () => {
+    const { verdict } = await run(await post([garbage, { run: () => printed("0.7") }, honest], 3));
+    expect(verdict).to.deep.include({ outcome: "disputed", liars: [] });
+    expect(verdict.suspects).to.have.members(scene.lab.owners);
+  });
+
+  it("believes a member whose tasks all exceed the time limit only if one does so on another member", async () => {
+    const idle = { run: () => ({ ...printed("", 60), kind: "trapped", code: CONTAINER_LIMITS.time.code }) };
+    const limits = { seconds: 60 };
+    const { verdict, results } = await run(await post([idle, honest, honest], 3, { limits }));
+    expect(verdict).to.deep.include({ outcome: "incomplete", liars: [] });
+    expect(verdict.message).to.contain(`${scene.lab.owners[0]} exceeded the time limit`);
+    expect(results[0].check).to.equal("unchecked");
+    await scene.lab.stop();
+
+    expect((await run(await post([idle, idle], 2, { limits }))).verdict.outcome).to.equal("passed");
+    expect(purposes()).to.deep.equal(["job", "check", "check"]);
   });
 
   it("remembers a job's tolerance, and takes a compare function", async () => {

@@ -37,11 +37,11 @@ export class Inquiry {
   doubt: Doubt | undefined;
   /** Tasks on which two authors agree. */
   readonly confirmed: Set<number> = new Set();
+  /** Members whose tasks all ran out of time, although another member finished one. */
+  readonly slow: Set<Address> = new Set();
   readonly #parts: Parts;
   /** By task: how many runs it had when they last agreed. */
   readonly #agreed = new Map<number, number>();
-  /** Members of whose results none can be compared, because all ran out of time. */
-  readonly #unfinished = new Set<Author>();
 
   constructor(parts: Parts) {
     this.#parts = parts;
@@ -91,13 +91,19 @@ export class Inquiry {
 
   /** Whether another author has confirmed one of a member's tasks. A member can see the tasks of a trial, so they do not count. */
   isChecked(member: Address, tasks: readonly number[]): boolean {
-    const isSecret = (task: number): boolean =>
-      this.#parts.runs.of(task).some(({ author, source }) => author !== member && source !== "trial");
     return (
-      this.#unfinished.has(member) ||
       this.#parts.runs.vouched.has(member) ||
-      tasks.some((task) => this.confirmed.has(task) && isSecret(task))
+      tasks.some((task) => this.confirmed.has(task) && this.#checksOf(member, task).length > 0)
     );
+  }
+
+  #checksOf(member: Address, task: number): Run[] {
+    return this.#parts.runs.of(task).filter(({ author, source }) => author !== member && source !== "trial");
+  }
+
+  /** A slow machine runs out of time without lying. A deterministic program has no time limit. */
+  #isComparable(result: TaskResult | undefined): result is TaskResult {
+    return result !== undefined && (this.#parts.stepsPerSecond === undefined || !isOutOfTime(result));
   }
 
   async #sample(): Promise<boolean> {
@@ -112,17 +118,26 @@ export class Inquiry {
     const isChecked = this.isChecked(member, own);
     const open = own.filter((task) => !this.confirmed.has(task));
     const missing = Math.round(share * own.length) - (own.length - open.length);
-    const tasks = await this.#draw(open, Math.max(missing, isChecked ? 0 : 1));
-    if (tasks.length === 0) {
-      if (!isChecked) this.#unfinished.add(member);
-      return false;
-    }
+    let tasks = await this.#draw(open, Math.max(missing, isChecked ? 0 : 1));
+    // A trial may have confirmed all that the member has finished.
+    if (tasks.length === 0 && !isChecked) tasks = await this.#draw([...own], 1);
+    if (tasks.length === 0) return !isChecked && this.#checkTimeLimit(member, own);
     const ask = (some: readonly number[], mayAnswer: (author: Author) => boolean): Promise<boolean> =>
       opinions.ask({ purpose: "check", tasks: some, mayAnswer });
     if (stepsPerSecond === undefined) return ask(tasks, (author) => author === HERE);
     // Native tasks may be too much for this machine, so it runs only a member's one indispensable check.
     if (await ask(tasks, (author) => author !== member && author !== HERE)) return true;
     return !isChecked && ask(tasks.slice(0, 1), (author) => author === HERE);
+  }
+
+  /** Has another member run one task of a member whose tasks all ran out of time. */
+  async #checkTimeLimit(member: Address, own: readonly number[]): Promise<boolean> {
+    const checks = own.flatMap((task) => this.#checksOf(member, task));
+    for (const run of checks) if (this.#isComparable(await run.result())) this.slow.add(member);
+    if (checks.length > 0) return false;
+    const tasks = [own[secret(own.length)] as number];
+    const mayAnswer = (author: Author): boolean => author !== member && author !== HERE;
+    return this.#parts.opinions.ask({ purpose: "check", tasks, mayAnswer });
   }
 
   /** Random tasks, as far as their results can be compared. */
@@ -133,8 +148,7 @@ export class Inquiry {
       const task = open[at] as number;
       open[at] = open.at(-1) as number;
       open.pop();
-      const result = await this.#parts.runs.of(task)[0]?.result();
-      if (result !== undefined && !isOutOfTime(result)) drawn.push(task);
+      if (this.#isComparable(await this.#parts.runs.of(task)[0]?.result())) drawn.push(task);
     }
     return drawn.sort((a, b) => a - b);
   }
@@ -179,7 +193,8 @@ export class Inquiry {
       const [best = [], ...others] = camps;
       const [majority, dissenters] = [authorsOf(best), authorsOf(others.flat())];
       if (others.length === 0) {
-        if (majority.size > 1) this.confirmed.add(task);
+        const agreeing = camps.length > 0 ? majority : await this.#lateAuthorsOf(task);
+        if (agreeing.size > 1) this.confirmed.add(task);
         for (const member of majority.has(HERE) ? membersOf(majority) : []) runs.vouched.add(member);
         this.#agreed.set(task, key());
         return [];
@@ -189,25 +204,40 @@ export class Inquiry {
       const all = runs.of(task);
       const heard = authorsOf(camps.flat());
       const disputed = { outcome: "disputed", task, suspects: membersOf(heard) } as const;
+      const unsteady = [...heard].filter((author) => camps.filter((camp) => authorsOf(camp).has(author)).length > 1);
+      // One member that disagrees with itself may be faulty, or may recognize checks.
+      if (unsteady.length > 1 || unsteady.includes(HERE)) return { outcome: "unreproducible", task };
       if (majority.size > 1 && others.every((camp) => authorsOf(camp).size < majority.size)) {
-        // If this machine or a member of the majority dissents, honest runs differ.
-        if (dissenters.has(HERE) || [...dissenters].some((author) => majority.has(author)))
-          return { outcome: "unreproducible", task };
+        if (dissenters.has(HERE)) return { outcome: "unreproducible", task };
+        const steady = best.filter(({ author }) => !dissenters.has(author));
+        const witnesses = authorsOf(steady);
+        // A member that disagrees with itself helps to outvote nobody else.
+        if (witnesses.size === 1 && dissenters.size > 1) return disputed;
         const seconds = Number((await best[0]?.result())?.steps) / stepsPerSecond;
         const wanted = seconds < AGREEING_RUNS.shortSeconds ? AGREEING_RUNS.short : AGREEING_RUNS.long;
-        if (best.length >= wanted) return membersOf(dissenters);
-        if (all.length < 3 * wanted && (await ask(wanted - best.length, (author) => majority.has(author)))) continue;
+        if (steady.length >= wanted) return membersOf(dissenters);
+        if (all.length < 3 * wanted && (await ask(wanted - steady.length, (author) => witnesses.has(author)))) continue;
         return disputed;
       }
       const asked = authorsOf(all);
       if (heard.size < MOST_AUTHORS && (await ask(1, (author) => !asked.has(author)))) continue;
-      if (heard.size !== 2) return { outcome: "unreproducible", task };
-      // Without a third author, each of the two shows whether it agrees with itself.
+      // Nobody contradicts the only author.
+      if (heard.size === 1) return { outcome: "unreproducible", task };
+      // Without a majority, each author shows whether it agrees with itself.
       const once = [...heard].filter((author) => all.filter((run) => run.author === author).length === 1);
       if ((await Promise.all(once.map((one) => ask(1, (author) => author === one)))).includes(true)) continue;
-      const isUnsteady = (author: Author): boolean => camps.filter((camp) => authorsOf(camp).has(author)).length > 1;
-      return [...heard].every(isUnsteady) ? { outcome: "unreproducible", task } : disputed;
+      return disputed;
     }
+  }
+
+  /** The authors for which a task exceeded the job's time limit. A trial has a lower one. */
+  async #lateAuthorsOf(task: number): Promise<Set<Author>> {
+    const late = new Set<Author>();
+    for (const run of this.#parts.runs.of(task)) {
+      const result = await run.result();
+      if (run.source !== "trial" && result !== undefined && isOutOfTime(result)) late.add(run.author);
+    }
+    return late;
   }
 
   /** The comparable runs of a task, grouped by agreement, the camp with the most authors first. */
@@ -216,8 +246,7 @@ export class Inquiry {
     let camps: { run: Run; result: TaskResult }[][] = [];
     for (const run of runs.of(task)) {
       const result = await run.result();
-      // A slow machine runs out of time without lying.
-      if (result === undefined || isOutOfTime(result)) continue;
+      if (!this.#isComparable(result)) continue;
       const joined = new Set<(typeof camps)[number]>();
       for (const camp of camps) {
         for (const other of camp) if (!joined.has(camp) && (await agree?.(other.result, result))) joined.add(camp);

@@ -154,6 +154,7 @@ class PoolChecks {
       intruders: [...opinions.intruders],
       obstacle: obstacles.find(([, holds]) => holds)?.[0] ?? opinions.obstacle ?? "unanswered",
       unchecked: unchecked.map(([member]) => member),
+      slow: unchecked.map(([member]) => member).filter((member) => inquiry.slow.has(member)),
       confirmed: inquiry.confirmed.size,
     });
     // Without the function that found a difference, its outcome is unknown.

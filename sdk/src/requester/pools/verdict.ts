@@ -20,6 +20,8 @@ export interface Findings {
   readonly comparison: Comparison;
   /** Members with results of which none was checked. */
   readonly unchecked: readonly Address[];
+  /** Those of them whose tasks all ran out of time, although another member finished one. */
+  readonly slow: readonly Address[];
   /** Counts of tasks. */
   readonly confirmed: number;
   readonly redone: number;
@@ -46,7 +48,8 @@ function describeDoubt(doubt: Doubt, comparison: Comparison): string {
 }
 
 export function verdictOf(findings: Findings): Verdict {
-  const { pool, liars, intruders, doubt, obstacle, unchecked, confirmed, redone, refuted } = findings;
+  const { pool, liars, intruders, doubt, obstacle, unchecked, slow, confirmed, redone, refuted } = findings;
+  const skipped = unchecked.filter((owner) => !slow.includes(owner));
   const why = OBSTACLES[obstacle];
   const sentences = [
     ...liars.map((owner) => {
@@ -57,7 +60,11 @@ export function verdictOf(findings: Findings): Verdict {
     refuted > 0 &&
       `${counted(refuted, "task")} could not be redone, and ${refuted === 1 ? "counts" : "count"} as failed: ${why}.`,
     doubt !== undefined && describeDoubt(doubt, findings.comparison),
-    doubt === undefined && unchecked.length > 0 && `The results of ${unchecked.join(", ")} were not checked: ${why}.`,
+    ...slow.map(
+      (owner) =>
+        `Member ${owner} exceeded the time limit in all its tasks, although another member finished one of them, so its results are unchecked.`,
+    ),
+    doubt === undefined && skipped.length > 0 && `The results of ${skipped.join(", ")} were not checked: ${why}.`,
   ].filter((sentence) => sentence !== false);
   const isExpected = obstacle === "off" || obstacle === "alone";
   const isIncomplete = refuted > 0 || (unchecked.length > 0 && !isExpected);

@@ -84,8 +84,8 @@ export interface Verdict {
    * - `corrected`: the `liars` were outvoted, and their tasks redone.
    * - `unchecked`: checks are off, or no other member can run the job.
    * - `unreproducible`: outputs differ from run to run, so checks say nothing.
-   * - `disputed`: the `suspects` disagree, and there was no third opinion.
-   * - `incomplete`: some checks or tasks to redo found no member or no budget.
+   * - `disputed`: the `suspects` disagree, and no further run could decide it.
+   * - `incomplete`: some checks or tasks to redo found no member or no budget, or a member finished no task in time.
    */
   readonly outcome: "passed" | "corrected" | "unchecked" | "unreproducible" | "disputed" | "incomplete";
   /** Owners whose results were discarded. */
