@@ -190,11 +190,17 @@ describe("the container runtime", function () {
   });
 
   describe("failures of the machine are no results", () => {
-    it("a container that is killed from outside", async () => {
+    it("a container that is killed from outside runs again", async () => {
       const time = longTime();
-      const running = run(`exec sleep ${time}`);
+      const script = `[ -e /checkpoint/ran ] && echo again && exit; echo >/checkpoint/ran; exec sleep ${time}`;
+      const running = run(script, { key: "killed" });
       process.kill(Number(await sleeper(time)), "SIGKILL");
-      await rejects(running, { code: "host-killed" });
+      expect(await running).to.include({ ending: 0, stdout: "again\n" });
+    });
+
+    it("but a second exit code 137 is the task's own", async () => {
+      const script = "echo run >>/checkpoint/runs; cat /checkpoint/runs >&2; exit 137";
+      expect(await run(script, { key: "137" })).to.include({ ending: 137, log: "run\nrun\n" });
     });
 
     it("a device that Podman does not know", async () => {

@@ -17,7 +17,6 @@ const START_TIMEOUT_MS = 300_000;
 const NO_CGROUP_MS = 5000;
 /** Attempts to pause, resume or remove. Podman refuses them while a container is starting or ending. */
 const MAX_ATTEMPTS = 5;
-const KILLED = 128 + 9;
 /** What runc, crun and Podman say when the image lacks the command or its working directory. */
 const BAD_COMMAND = /exec: "|executable file|open executable|chdir|workdir/;
 
@@ -288,7 +287,6 @@ export class Container {
       );
     }
     if (state.OOMKilled) return { kind: "exceeded", limit: "memory" };
-    if (status === KILLED) return new HostFailure("host-killed", "A task's container was killed from outside.");
     return { kind: "exited", code: status };
   }
 

@@ -26,6 +26,8 @@ import { commandOf, taskSpec } from "./task-spec.ts";
 
 const DEFAULT_IMAGE_BYTES = 20 * 2 ** 30;
 const SWEEP_MS = 3_600_000;
+/** The exit code of a container that was killed from outside. A task can also end with it, as a shell does whose child was killed. */
+const KILLED = 128 + 9;
 const INTERRUPTED = { kind: "interrupted" } as const;
 
 export interface ContainerRuntimeOptions extends PodmanOptions {
@@ -172,11 +174,15 @@ export class ContainerRuntime implements Runtime {
     const checkpoint = spec.checkpoint && !this.#checkpoints.has(spec.checkpoint) ? spec.checkpoint : undefined;
     if (checkpoint !== undefined) this.#checkpoints.add(checkpoint);
     try {
-      for (;;) {
+      for (let wasKilled = false; ; ) {
         if (checkpoint !== undefined) await touch(checkpoint);
         const gpus = await this.#admission.enter(resources, task.signal);
         const result = await this.#attempt({ ...spec, checkpoint }, gpus, task);
         if (result === undefined) continue;
+        if (result.kind === "halted" && result.code === KILLED && !wasKilled) {
+          wasKilled = true;
+          continue;
+        }
         if (checkpoint !== undefined) await removeFolder(checkpoint).catch(() => undefined);
         return result;
       }
