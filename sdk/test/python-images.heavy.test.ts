@@ -1,7 +1,7 @@
 // Builds with the real micromamba and uv, and runs the result with Podman. The wheels are made here.
 
 import { writeFile } from "node:fs/promises";
-import { join } from "node:path";
+import { dirname, join } from "node:path";
 import { buffer } from "node:stream/consumers";
 import { gunzipSync } from "node:zlib";
 import { taskSeed } from "@conun/vm";
@@ -65,6 +65,15 @@ describe("Python images: packages", function () {
     expect(names).to.include.members(["fitting.py", "x86.py", "__pycache__/greet.cpython-312.pyc", "bin/greet"]);
     expect(names.filter((name) => /numpy|arm/.test(name))).to.deep.equal([]);
     expect((await build("fitting", "speedy", "greet", "numpy==2.1")).digest).to.equal(layer.digest);
+  });
+
+  it("are installed again after a wheel was overwritten in place", async () => {
+    const [base, script] = [await baseOf({ "usr/bin/python3.12": "" }), projectOf("", "greet")];
+    await buildPythonImage(script, { base });
+    const [[path, bytes]] = Object.entries(wheel("greet", { "greet.py": "print('rebuilt')" }));
+    await writeFile(join(dirname(script), path), bytes);
+    const { layers } = await buildPythonImage(script, { base });
+    expect(gunzipSync(await buffer(layers[1].open())).includes("rebuilt")).to.equal(true);
   });
 
   it("are refused without a wheel for Linux, in conflict with the base, or with a wrong hash", async () => {

@@ -1,7 +1,7 @@
 // The layer of a script's PyPI packages. uv installs wheels for the target platform, and runs no code of theirs.
-import { mkdir, readFile, stat, writeFile } from "node:fs/promises";
-import { join, resolve } from "node:path";
-import { pathToFileURL } from "node:url";
+import { mkdir, readdir, readFile, stat, writeFile } from "node:fs/promises";
+import { basename, join, resolve } from "node:path";
+import { fileURLToPath, pathToFileURL } from "node:url";
 import type { Following } from "../packages/progress.ts";
 import { normalized } from "../requirements/declared.ts";
 import { writePlaceholders } from "../requirements/pip.ts";
@@ -44,6 +44,10 @@ export async function pypiLayer(
     `--python-platform=${machineOf(base.image.platform)}-${base.libc}`,
   ];
   const env = options.some((line) => /^(-i|--index-url|--no-index)\b/.test(line)) ? {} : indexVariables();
+  const local = await localFiles(lines, cwd);
+  // uv's own cache does not notice a changed wheel in a folder of wheels either.
+  const wheels = local.flatMap(({ path }) => /^(\w[\w.]*)-.*\.whl$/.exec(basename(path))?.[1] ?? []);
+  const refreshed = [...new Set(wheels)].map((name) => `--refresh-package=${name}`);
 
   async function build(folder: string) {
     following.onNotice?.(
@@ -57,7 +61,7 @@ export async function pypiLayer(
     await writeFile(constraints, (await writePlaceholders(folder, provided.values())).join("\n"));
     const files = ["--target", site, "--requirement", requirements, "--constraint", constraints];
     const how = ["--only-binary=:all:", "--no-progress", ...(python === undefined ? [] : ["--python", python])];
-    await runTool(uv, ["pip", "install", ...files, ...target, ...how], {
+    await runTool(uv, ["pip", "install", ...files, ...target, ...how, ...refreshed], {
       cwd,
       env: { ...env, UV_LINK_MODE: "hardlink", UV_COMPILE_BYTECODE: "0", UV_PYTHON_DOWNLOADS: "never" },
       signal: following.signal,
@@ -74,7 +78,7 @@ export async function pypiLayer(
     return { entries: await entriesOf(site, provided), facts: null };
   }
 
-  const key = [lines, target, [...provided.values()], env.UV_DEFAULT_INDEX, await localFiles(lines, cwd)];
+  const key = [lines, target, [...provided.values()], env.UV_DEFAULT_INDEX, local];
   return (await cachedLayer({ key, name: "the script's packages", build }, following)).layer;
 }
 
@@ -91,17 +95,29 @@ async function interpreterFor(version: string, uv: string, following: Following)
   return (await finding.catch(() => undefined))?.trim();
 }
 
+interface LocalFile {
+  readonly path: string;
+  readonly size: number;
+  readonly ctimeMs: number;
+}
+
 /** Identifies the wheels, folders and constraint files of this machine that requirements name, so that a change is noticed. */
-async function localFiles(lines: readonly string[], cwd = "."): Promise<unknown[]> {
+async function localFiles(lines: readonly string[], cwd = "."): Promise<LocalFile[]> {
   const words = lines.flatMap(
     (line) => (line.startsWith("-") || /[/\\]|\.whl/.test(line) ? line.match(/"[^"]+"|[^\s=@;]+/g) : null) ?? [],
   );
-  const found: unknown[] = [];
-  for (const word of words) {
-    const place =
-      word.startsWith("file:") && URL.canParse(word) ? new URL(word) : resolve(cwd, word.replaceAll('"', ""));
+  const found: LocalFile[] = [];
+  const add = async (place: string | URL): Promise<void> => {
     const stats = await stat(place).catch(() => undefined);
-    if (stats !== undefined) found.push([place, stats.size, stats.ctimeMs]);
+    if (stats === undefined) return;
+    const path = typeof place === "string" ? place : fileURLToPath(place);
+    found.push({ path, size: stats.size, ctimeMs: stats.ctimeMs });
+    // Overwriting a wheel does not change its folder.
+    const names = stats.isDirectory() ? await readdir(path).catch(() => []) : [];
+    for (const name of names.filter((one) => one.endsWith(".whl")).sort()) await add(join(path, name));
+  };
+  for (const word of words) {
+    await add(word.startsWith("file:") && URL.canParse(word) ? new URL(word) : resolve(cwd, word.replaceAll('"', "")));
   }
   return found;
 }
