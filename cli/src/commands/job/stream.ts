@@ -123,11 +123,18 @@ export async function tellResults(
   onResult: (result: TaskResult) => void,
 ): Promise<void> {
   const told = new Set<number>();
-  const write = (result: TaskResult): Promise<void> => {
-    told.add(result.index);
-    onResult(result);
-    return tell(context, { event: "result", ...resultFields(result.index, result) });
+  let isDisputed = false;
+  const onDisputed = (): void => {
+    isDisputed = true;
   };
+  const write = async (result: TaskResult): Promise<void> => {
+    told.add(result.index);
+    // The reader would use it before it sees the error.
+    if (isDisputed && result.check === "unverified") return;
+    onResult(result);
+    await tell(context, { event: "result", ...resultFields(result.index, result) });
+  };
+  const sink = { write, waits: true, onDisputed };
   const bar = {
     tell: (_: number, text: string) => void tell(context, { event: "progress", text }),
     end: () => undefined,
@@ -138,7 +145,7 @@ export async function tellResults(
     options.repost?.onRepost?.(repost);
   };
   const summary = await waitFor(context, conun, job, { ours: true, bar }, (screen) =>
-    showRun(screen, conun, job, { write, waits: true }, { ...options, repost: { ...options.repost, onRepost } }),
+    showRun(screen, conun, job, sink, { ...options, repost: { ...options.repost, onRepost } }),
   );
   const { checked, forgeries, cost: spent } = summary;
   const most = await mostCost(job, summary, hasReposted, context.signal).catch(() => undefined);

@@ -32,6 +32,8 @@ export interface ResultSink {
   complete?(): Promise<void>;
   /** Whether results are held back until their spot checks have passed, because printed ones cannot be replaced. */
   readonly waits?: boolean;
+  /** Spot checks in a pool have ended undecided. If the sink waits, the results concerned follow, marked `unverified`. */
+  onDisputed?(): void;
   readonly retry?: RunPolicy["retry"];
 }
 
@@ -92,6 +94,9 @@ export async function showRun(
         return screen.checked(event.checks);
       case "result":
         return write(event.result, event.job);
+      case "verdict":
+        if (event.verdict.outcome === "disputed") sink.onDisputed?.();
+        return warn(event);
       case "complete":
         screen.complete();
         return sink.complete?.();
