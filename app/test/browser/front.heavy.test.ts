@@ -9,9 +9,9 @@ import { changeNetwork, hasBrowser, openStage, type Stage } from "../lib/stage.t
 const PRIMES = readFileSync(new URL("../../../examples/primes/primes.wasm", import.meta.url));
 const ACCOUNT = 2;
 /** Bytes of compressed scripts that the front page may need. */
-const MOST_BYTES = 45_000;
+const MOST_BYTES = 47_000;
 /** The same where it has to read the chain, and the names of jobs, by itself. */
-const MOST_BY_CHAIN = 215_000;
+const MOST_BY_CHAIN = 219_000;
 
 describe("the front page in a real browser", function () {
   this.timeout(240_000);

@@ -47,7 +47,7 @@ type Lack = "con" | "coins" | "project";
 async function lackOf(conun: Conun, budget: bigint, project: string | undefined): Promise<Lack | undefined> {
   const { client, address } = conun;
   if (address === undefined) return undefined;
-  const { drawAllowance } = await import("@conun/sdk/members");
+  const { drawAllowance } = await import("../../data/allowance.ts");
   if (project === undefined) await drawAllowance(client, { purpose: "job", amount: budget });
   const held = project === undefined ? conun.balance() : readProject(project as Hex).then(({ funds }) => funds);
   const funds = import("@conun/sdk").then(({ getGasFunds }) => getGasFunds(client, { address }));
