@@ -1,6 +1,26 @@
-export * from "./container-program.ts";
-export * from "./container-result.ts";
-export * from "./describe.ts";
-export * from "./guarantee.ts";
-export * from "./price.ts";
+// Named exports only: behind `export *`, esbuild can omit the initialisation of a module that is also loaded on demand.
+export {
+  CONTAINER_STEPS_PER_SECOND,
+  type ContainerProgram,
+  containerProgramId,
+  containerTraits,
+  decodeContainerProgram,
+  encodeContainerProgram,
+  type ImageBlob,
+  isContainerProgram,
+  MAX_CONTAINER_PROGRAM_BYTES,
+  MAX_LAYERS,
+  RESOURCE_RANGES,
+} from "./container-program.ts";
+export {
+  CONTAINER_LIMITS,
+  type ContainerLimit,
+  exceededLimit,
+  LOG_TRAILER_BYTES,
+  splitLog,
+  withLog,
+} from "./container-result.ts";
+export { describeProgram, type ProgramDescription, WASM_TRAITS } from "./describe.ts";
+export { type Guarantee, guaranteeOf } from "./guarantee.ts";
+export { GPU_THREADS, timedStepPrice } from "./price.ts";
 export type * from "./runtime.ts";
