@@ -95,7 +95,7 @@ describe("container jobs on the command line", () => {
     const folder = await ResultFolder.open(path("out"), 2, names);
     const result = { kind: "halted", code: 0, steps: 1n, output: bytes("ok") };
     await folder.write({ ...result, index: 0, code: 3, log: bytes("no such model"), reason: "Why." });
-    await folder.write({ ...result, index: 1, check: "unverified" });
+    await folder.write({ ...result, index: 1, doubt: "unverified" });
     const log = path("out", ".stderr", "0.txt");
     expect(failureRow(folder.failures()[0])).to.eql(["task 0 (a)", `exit code 3; standard error in ${log}; Why.`]);
     expect(await readFile(log, "utf8")).to.equal("no such model");

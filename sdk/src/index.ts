@@ -214,8 +214,8 @@ export type {
   BuyChecks,
   CheckOptions,
   CheckProgress,
+  PoolVerdict,
   PostedCheck,
-  Verdict,
   WrongResult,
 } from "./requester/verify/options.ts";
 export type { Recheck, RecheckOptions, RecheckProgress } from "./requester/verify/recheck.ts";

@@ -34,8 +34,8 @@ describe("spot checks in a pool", function () {
     for (const all of [results, await readAnew(job, { check: false })]) {
       const refuted = all.filter((result) => !isRight(result));
       expect(refuted).to.not.be.empty;
-      for (const { check, kind, output } of refuted)
-        expect([check, kind, output.length]).to.deep.equal(["refuted", "trapped", 0]);
+      for (const { doubt, kind, output } of refuted)
+        expect([doubt, kind, output.length]).to.deep.equal(["refuted", "trapped", 0]);
     }
   });
 
@@ -61,7 +61,7 @@ describe("spot checks in a pool", function () {
       const first = await run(await scene.conun.attach(job.id));
       expect(first.verdict).to.deep.include({ outcome: "disputed", liars: [] });
       expect(first.verdict.suspects).to.have.members(scene.lab.owners);
-      expect(first.results.map(({ check }) => check)).to.deep.equal(Array(4).fill("unverified"));
+      expect(first.results.map(({ doubt }) => doubt)).to.deep.equal(Array(4).fill("unverified"));
 
       const second = await run(job, {}, able);
       expect(second.verdict).to.deep.include({ outcome: "corrected", liars: [scene.lab.owners[0]] });
@@ -89,7 +89,7 @@ describe("spot checks in a pool", function () {
     ]) {
       const { verdict, results } = await run(await post(scripts, 3));
       expect(verdict).to.deep.include({ outcome: "unreproducible", liars: [], suspects: [] });
-      expect(results.map(({ check }) => check)).to.deep.equal(Array(3).fill("unverified"));
+      expect(results.map(({ doubt }) => doubt)).to.deep.equal(Array(3).fill("unverified"));
       await scene.lab.stop();
     }
   });
@@ -127,7 +127,7 @@ describe("spot checks in a pool", function () {
     expect((await readAnew(job)).map(({ check }) => check)).to.deep.equal(["sampled", "sampled"]);
     const { verdict } = await run(job, { check: { compare: async (a, b) => a.text() === b.text() } });
     expect(verdict.outcome).to.equal("disputed");
-    expect((await readAnew(job)).map(({ check }) => check)).to.deep.equal(["unverified", "unverified"]);
+    expect((await readAnew(job)).map(({ doubt }) => doubt)).to.deep.equal(["unverified", "unverified"]);
   });
 
   it("gives up a check that nobody claims, and takes its budget back", async () => {

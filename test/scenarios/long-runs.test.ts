@@ -157,7 +157,8 @@ describeScenarios("long runs", con("1000"), (stage) => {
     const jobs = (await run.state()).tasks[0].segments.map(({ job }) => job);
     expect(await errorOf(job.recheck(0))).to.include({ code: "TASK_CONTINUES" });
     expect(await job.recheck(0, { segment: true })).to.include({ isEqual: true });
-    const verdicts = ({ results }) => results.map(({ jobId, verdict }) => [jobId, verdict]);
+    const verdicts = ({ results }) =>
+      results.map(({ jobId, verdict, isReleased }) => [jobId, isReleased ? "released" : verdict]);
     expect(verdicts(await job.verify())).to.deep.equal(jobs.map(({ id }) => [id, "right"]));
 
     /** Computes here, but makes something else of one segment. */

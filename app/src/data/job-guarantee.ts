@@ -7,7 +7,7 @@ export type KnownGuarantee = Pick<Guarantee, "kind" | "isPrivate">;
 interface Facts {
   readonly id: string;
   readonly pool?: number | undefined;
-  readonly isProvable: boolean;
+  readonly isProvable?: boolean;
 }
 
 /** A job's guarantee. That of a pool job without fraud proofs depends on its program, and is undefined until that is read. */

@@ -147,13 +147,17 @@ function freePort(seats: readonly Seat[], host: string): number {
 }
 
 /** A newcomer's folder with new keys, before it is written. Throws `JOIN_FAILED`. */
-export function newcomerOf({ genesis, seats, url }: Told, given: SettingsInput, path: string): MemberFolder {
+export function newcomerOf(
+  { genesis, seats, url }: Omit<Told, "url"> & Partial<Pick<Told, "url">>,
+  given: SettingsInput,
+  path: string,
+): MemberFolder {
   const values = { ...given, port: given.port ?? freePort(seats, given.host) };
   const settings = parseSettings(values, (problems) => failed(`${problems}.`, "Fix the problem named in the message."));
   if (existsSync(path) && readdirSync(path).length > 0) {
     throw failed(`${path} is there already, and not empty.`, "Choose another name, or another place with --folder.");
   }
-  const invitation = secretFor(url);
+  const invitation = url === undefined ? undefined : secretFor(url);
   return { path: resolve(path), settings, keys: { ...newKeys(), ...(invitation && { invitation }) }, genesis };
 }
 

@@ -72,7 +72,7 @@ export async function auditCommand(
         batch: ({ batch }) => batch,
         slot: ({ slot }) => slot,
         owner: ({ owner }) => owner,
-        found: (result) => (refuted(result) ? "wrong, and refuted" : SAID[result.verdict]),
+        found: (result) => (refuted(result) ? "wrong, and refuted" : textOf(result)),
         "wrong tasks": ({ tasks }) => tasks.join(", "),
         "can be challenged until": untilText,
       }),
@@ -86,7 +86,7 @@ export async function auditCommand(
   if (standing.length === 0) return;
   const details = { jobId: job.id };
   const wrong = standing.filter(isWrong);
-  const withheld = standing.filter(({ verdict }) => verdict === "withheld");
+  const withheld = standing.filter(({ verdict, isReleased }) => verdict === "withheld" && !isReleased);
   if (wrong.length + withheld.length === 0) {
     const old = `${count(standing.length, "old segment")} of job ${job.id}`;
     throw cliError("CHECKPOINTS_RELEASED", `Nothing wrong was found, but ${old} can no longer be recomputed.`, {
@@ -112,8 +112,10 @@ const SAID: Readonly<Record<VerifiedResult["verdict"], string>> = {
   wrong: "WRONG",
   ask: "WRONG, its leaves are withheld",
   withheld: "not served",
-  released: "final, not checked: its checkpoint was released",
 };
+
+const textOf = ({ verdict, isReleased }: VerifiedResult): string =>
+  isReleased ? "final, not checked: its checkpoint was released" : SAID[verdict];
 
 function plain(result: VerifiedResult): Record<string, unknown> {
   const { tasks, wrong, batch, challengeUntil, jobId: _, withheld: _leaves, truth: _truth, ...rest } = result;
@@ -128,9 +130,9 @@ function plain(result: VerifiedResult): Record<string, unknown> {
 
 function tell({ out }: Context, audited: JobId, progress: VerifyProgress): void {
   if (progress.stage !== "verified") return;
-  const { jobId, batch, slot, verdict, seconds } = progress.result;
+  const { jobId, batch, slot, seconds } = progress.result;
   out.note(
-    `${jobId === audited ? "" : `segment ${jobId}, `}batch ${batch}, slot ${slot}: ${SAID[verdict]} (${seconds.toFixed(1)} s)`,
+    `${jobId === audited ? "" : `segment ${jobId}, `}batch ${batch}, slot ${slot}: ${textOf(progress.result)} (${seconds.toFixed(1)} s)`,
   );
 }
 

@@ -130,7 +130,7 @@ export async function tellResults(
   const write = async (result: TaskResult): Promise<void> => {
     told.add(result.index);
     // The reader would use it before it sees the error.
-    if (isDisputed && result.check === "unverified") return;
+    if (isDisputed && result.doubt === "unverified") return;
     onResult(result);
     await tell(context, { event: "result", ...resultFields(result.index, result) });
   };

@@ -14,7 +14,7 @@ export interface JobRow {
   readonly name: string | undefined;
   /** The pool whose members alone may claim it; absent if anybody may. */
   readonly pool?: number;
-  readonly isProvable: boolean;
+  readonly isProvable?: boolean;
   readonly batches: number;
   /** Batches that ended with a result, and without. */
   readonly settled: number;

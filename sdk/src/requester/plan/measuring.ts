@@ -233,8 +233,8 @@ export class Measuring {
 
   /** Runs a task once, and keeps nothing of it. Gives nothing if this machine cannot run it. */
   async run({ index, task }: SizedTask, steps: bigint): Promise<Ended | undefined> {
+    if (!this.#program.traits.isDeterministic) return undefined;
     const { pinned } = this.#program;
-    if (pinned === undefined) return undefined;
     const { stdin, args = [], seed = taskSeed(index) } = typeof task === "function" ? await task() : task;
     const { pages, outputBytes } = planSpace(this.#options);
     const limits = { steps, pages: Number(pages), outputBytes: Number(outputBytes) };

@@ -26,8 +26,8 @@ export type ProgramLoader = (place: string, signal?: AbortSignal) => Promise<Uin
 /** A program as it was given, and as the machine runs it. */
 export interface LoadedProgram extends ProgramDescription, Pick<NamedProgram, "publish"> {
   readonly bytes: Uint8Array;
-  /** Undefined for a container program. */
-  readonly pinned: PinnedProgram | undefined;
+  /** Only a deterministic program has one; reading it of another throws. */
+  readonly pinned: PinnedProgram;
   readonly id: ProgramId;
   /** What it finds as its first argument where a task has none: the name of its file. */
   readonly name: string;
@@ -50,12 +50,20 @@ export async function loadProgram(
   if (isLoaded(program)) return program;
   const { bytes, name, publish } = await bytesOf(program, loader, signal);
   const { id, ...described } = describeProgram(bytes);
-  if (id !== undefined) return { ...described, bytes, pinned: undefined, id, name, ...(publish && { publish }) };
+  if (id !== undefined) return withoutPinned({ ...described, bytes, id, name, ...(publish && { publish }) });
   const pinned = await pinAnew(bytes).catch((error: unknown) => {
     if (!(error instanceof ProgramRefused)) throw error;
     throw failure("PROGRAM_REFUSED", error.message, { hint: error.hint, details: { problems: error.report.problems } });
   });
   return { ...described, bytes, pinned, id: pinned.id, name };
+}
+
+/** Released callers read `pinned` without a check, so its type cannot become optional. */
+function withoutPinned(program: Omit<LoadedProgram, "pinned">): LoadedProgram {
+  const get = (): never => {
+    throw failure("PROGRAM_REFUSED", "A container program has no WebAssembly module.");
+  };
+  return Object.defineProperty(program, "pinned", { get }) as LoadedProgram;
 }
 
 const isLoaded = (program: Program): program is LoadedProgram => typeof program === "object" && "pinned" in program;

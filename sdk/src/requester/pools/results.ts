@@ -8,7 +8,7 @@ import { describeProgram } from "../../runtimes/describe.ts";
 import type { TaskResult } from "../track/outputs.ts";
 import { isAllRevealed } from "../track/results.ts";
 import type { ResultsOptions } from "../track/results-options.ts";
-import type { CheckOptions, CheckProgress, Verdict } from "../verify/options.ts";
+import type { CheckOptions, CheckProgress, PoolVerdict } from "../verify/options.ts";
 import { CHECKED_SHARE } from "../verify/sampling.ts";
 import { isCutOff } from "../verify/short-run.ts";
 import { authorsOf } from "./authors.ts";
@@ -28,11 +28,12 @@ const RECORDED: CheckOptions = { share: 0, post: false, patience: 0 };
 const OUTPUTS_SECONDS = 120;
 /** The trap number of a result that was refuted; no runtime uses it. */
 const REFUTED = 255;
+const UNVERIFIED = { check: "unchecked", doubt: "unverified" } as const;
 
 type Place = Pick<TaskResult, "index" | "batch" | "final">;
 
 interface Outcome {
-  readonly verdict: Verdict;
+  readonly verdict: PoolVerdict;
   readonly progress: CheckProgress;
   readonly isDoubted: boolean;
   /** The tasks whose results are replaced. */
@@ -165,13 +166,14 @@ class PoolChecks {
     const replace = async ({ index, batch, final }: Place): Promise<TaskResult> => {
       const better = (await inquiry.answerTo(index))?.result;
       if (better === undefined) return refutedResult({ index, batch, final }, runs.authorOf(index));
-      return { ...better, batch, final, check: isDoubted ? "unverified" : "corrected" };
+      return { ...better, batch, final, ...(isDoubted ? UNVERIFIED : { check: "corrected" }) };
     };
     const apply = async (result: TaskResult): Promise<TaskResult> => {
       const author = runs.authorOf(result.index);
       if (author === undefined) return { ...result, check: "unchecked" };
       if (runs.ignored.has(author)) return replace(result);
-      return { ...result, check: isDoubted ? "unverified" : uncheckedMembers.has(author) ? "unchecked" : "sampled" };
+      if (isDoubted) return { ...result, ...UNVERIFIED };
+      return { ...result, check: uncheckedMembers.has(author) ? "unchecked" : "sampled" };
     };
     const results = [...runs.authored()].length;
     const withoutCheck = this.#share === 0 ? 0 : unchecked.reduce((all, [, tasks]) => all + tasks.length, 0);
@@ -194,7 +196,8 @@ function refutedResult(place: Place, author: Address | undefined): TaskResult {
       code: REFUTED,
       trap: "refuted",
       steps: 0n,
-      check: "refuted",
+      check: "unchecked",
+      doubt: "refuted",
     },
     output: new Uint8Array(0),
     reason: `The results of member ${author} were discarded, and no other member has redone this task.`,

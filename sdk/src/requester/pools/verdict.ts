@@ -1,5 +1,5 @@
 import type { Address } from "../../protocol/primitives.ts";
-import type { Verdict } from "../verify/options.ts";
+import type { PoolVerdict } from "../verify/options.ts";
 import type { Comparison } from "./record.ts";
 
 /** Why differing results could not be decided. */
@@ -47,7 +47,7 @@ function describeDoubt(doubt: Doubt, comparison: Comparison): string {
   return `${doubt.suspects.join(" and ")} disagree about task ${doubt.task}, and no further run could decide it, so the results are unverified. Add a member or install Podman here, and run \`conun job get\`; if honest runs can differ, ${cure}.`;
 }
 
-export function verdictOf(findings: Findings): Verdict {
+export function verdictOf(findings: Findings): PoolVerdict {
   const { pool, liars, intruders, doubt, obstacle, unchecked, slow, confirmed, redone, refuted } = findings;
   const skipped = unchecked.filter((owner) => !slow.includes(owner));
   const why = OBSTACLES[obstacle];

@@ -3,7 +3,7 @@ import type { Address, JobId, ResultRoot } from "../../protocol/primitives.ts";
 import type { BatchState } from "../../protocol/state.ts";
 import type { Job, ResultsOptions } from "../job.ts";
 import type { LongRunState } from "../segments/types.ts";
-import type { CheckOptions, CheckProgress, Verdict, WrongResult } from "../verify/options.ts";
+import type { CheckOptions, CheckProgress, PoolVerdict, WrongResult } from "../verify/options.ts";
 import type { RunNews, RunOptions, RunPolicy, RunRecord } from "./types.ts";
 
 export interface DeliveryOptions extends Pick<RunOptions, "store"> {
@@ -16,7 +16,7 @@ export interface DeliveryOptions extends Pick<RunOptions, "store"> {
 /** Passes the checked results of one job to the run's listener, and remembers what the checks found. */
 export class Delivery {
   readonly wrong: WrongResult[] = [];
-  readonly verdicts: Verdict[] = [];
+  readonly verdicts: PoolVerdict[] = [];
   /** The jobs that have run some of its tasks again, because they ran out of steps. */
   readonly reposts = new Set<JobId>();
   checks: CheckProgress | undefined;

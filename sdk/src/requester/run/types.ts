@@ -10,7 +10,7 @@ import type { Progress } from "../track/progress.ts";
 import type { WaitTimeouts } from "../track/waiting.ts";
 import type { ChallengeOptions } from "../verify/challenge.ts";
 import type { BuyerConnection } from "../verify/check-buyer.ts";
-import type { CheckOptions, CheckProgress, PostedCheck, Verdict, WrongResult } from "../verify/options.ts";
+import type { CheckOptions, CheckProgress, PoolVerdict, PostedCheck, WrongResult } from "../verify/options.ts";
 import type { VerifyProgress } from "../verify/verify.ts";
 
 /** What a run needs of a `Conun`. */
@@ -94,7 +94,7 @@ export type RunNews =
   /** Other members were asked to check or redo tasks. */
   | { readonly type: "checking"; readonly posted: PostedCheck }
   /** The checks of a job that rests on trust in a pool have ended. */
-  | { readonly type: "verdict"; readonly verdict: Verdict }
+  | { readonly type: "verdict"; readonly verdict: PoolVerdict }
   | { readonly type: "checks"; readonly checks: CheckProgress }
   /** A task comes again when its result changes. The run waits for the listener. */
   | { readonly type: "result"; readonly result: TaskResult }
@@ -155,7 +155,7 @@ export type Forgeries = Readonly<Record<"detected" | "refuted" | "accepted" | "o
 export interface RunSummary {
   readonly guarantee: Guarantee;
   /** One for the job and each of its reposts and retries, if it rests on trust in a pool. */
-  readonly verdicts: readonly Verdict[];
+  readonly verdicts: readonly PoolVerdict[];
   /** Tasks that have a result, and those of them that ended with a trap or a non-zero exit code. */
   readonly results: number;
   readonly failed: number;

@@ -63,7 +63,7 @@ export interface PreparedJob {
   readonly spec: JobSpec;
   /** URI of its manifest. */
   readonly hint: string;
-  readonly guarantee: Guarantee;
+  readonly guarantee?: Guarantee;
   /** The workers that can read a private job. Its envelope opens for this very `spec` only. */
   readonly readers?: readonly JobReader[];
   readonly measured: Measurement | undefined;

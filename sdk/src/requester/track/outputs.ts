@@ -42,11 +42,14 @@ export interface TaskResult {
    * is what it has computed. `sampled`: no lie of its worker was found. `unchecked`: nothing could be computed here, or was to be.
    * Missing where no check was asked for.
    *
-   * In a job that rests on trust in a pool, a `corrected` result may come from another member. `unverified`: runs of the job's
-   * tasks disagree, and nobody could tell which is right. `refuted`: its member was outvoted and nobody has redone the task, so
-   * it is handed out as trapped, without an output.
+   * In a job that rests on trust in a pool, a `corrected` result may come from another member.
    */
-  readonly check?: "recomputed" | "corrected" | "sampled" | "unchecked" | "unverified" | "refuted";
+  readonly check?: "recomputed" | "corrected" | "sampled" | "unchecked";
+  /**
+   * Why an `unchecked` result of a pool is in doubt. `unverified`: runs of the job's tasks disagree, and nobody could tell which
+   * is right. `refuted`: its member was outvoted and nobody has redone the task, so it is handed out as trapped, without an output.
+   */
+  readonly doubt?: "unverified" | "refuted";
   /** The job that ran it again, because it ran out of steps, or that ran its last segment; `batch` and `root` are that one's. */
   readonly repost?: JobId;
   /** How many segments it ran in, if more than one. `steps` counts all of them. */

@@ -21,7 +21,7 @@ export async function verifyLaterSegments(
       const verifying = job.verify(chosen).catch((error: unknown) => {
         if (!(error instanceof StorageError)) throw error;
         const isReleased = previous < released && error.code === "STORAGE_NOT_FOUND";
-        return unchecked(job, isReleased ? "released" : "withheld", chosen);
+        return unchecked(job, isReleased, chosen);
       });
       parts.push(await verifying);
     }
@@ -37,17 +37,13 @@ export async function verifyLaterSegments(
 }
 
 /** The verification of a segment that cannot be computed, because the checkpoint before it is not served. */
-async function unchecked(
-  job: SegmentJob,
-  verdict: "released" | "withheld",
-  options: VerifyOptions,
-): Promise<Verification> {
+async function unchecked(job: SegmentJob, isReleased: boolean, options: VerifyOptions): Promise<Verification> {
   const nothing = { recomputed: 0, steps: 0n, seconds: 0 };
   const results = chosenBatches(await job.state(options), options).flatMap((batch) =>
     revealed(batch).map(
       ({ slot, turn, owner, status }): VerifiedResult => ({
         ...{ jobId: job.id, batch: batch.batch, slot, turn, owner, status, ...nothing },
-        ...{ verdict, tasks: [], wrong: [], withheld: undefined, challengeUntil: undefined },
+        ...{ verdict: "withheld", isReleased, tasks: [], wrong: [], withheld: undefined, challengeUntil: undefined },
       }),
     ),
   );

@@ -30,7 +30,7 @@ export interface CheckOptions {
   /** Called when a job that checks or redoes tasks is posted. */
   readonly onPosted?: ((posted: PostedCheck) => void) | undefined;
   /** Called when the checks of a job that rests on trust in a pool have ended. */
-  readonly onVerdict?: ((verdict: Verdict) => void) | undefined;
+  readonly onVerdict?: ((verdict: PoolVerdict) => void) | undefined;
   /** Tasks that were run here before; if left out, those that were measured when this `Job` was posted. */
   readonly tried?: readonly TriedTask[] | undefined;
   /** Trial runs that had not ended when the job was posted, by task. They never reject. */
@@ -78,7 +78,7 @@ export interface PostedCheck {
 }
 
 /** What the spot checks of a job that rests on trust in a pool have found. */
-export interface Verdict {
+export interface PoolVerdict {
   /**
    * - `passed`: every member that contributed was checked, and agreed.
    * - `corrected`: the `liars` were outvoted, and their tasks redone.

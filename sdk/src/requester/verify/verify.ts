@@ -39,9 +39,9 @@ export type VerifyProgress =
   | ChallengeProgress;
 
 /** One result that was looked at: what one worker revealed for one batch. That of a later segment has another `jobId`. */
-export interface VerifiedResult extends AssignmentRef, Omit<Examination, "ask" | "truth" | "verdict"> {
-  /** `released`: a final segment that cannot be recomputed, because its run no longer keeps the checkpoint before it. */
-  readonly verdict: Examination["verdict"] | "released";
+export interface VerifiedResult extends AssignmentRef, Omit<Examination, "ask" | "truth"> {
+  /** Set if it counts as `withheld` only because it is a final segment, whose run no longer keeps the checkpoint before it. */
+  readonly isReleased?: boolean;
   readonly owner: Address;
   readonly status: AssignmentState["status"];
   /** Numbers in the job of the tasks that are wrong. */

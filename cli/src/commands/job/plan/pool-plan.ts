@@ -6,12 +6,13 @@ import { count, mibText, pairs } from "../../../output/output.ts";
 
 const PAGE_BYTES = 65_536;
 
-type Plan = Pick<Estimate, "spec" | "measured" | "expected" | "guarantee" | "unknown" | "readers">;
+type Plan = Pick<Estimate, "spec" | "measured" | "expected" | "unknown" | "readers"> &
+  Partial<Pick<Estimate, "guarantee">>;
 
 /** The plan of a job that rests on trust in a pool; undefined for other jobs. @param budget Wei. */
 export function poolPlan(plan: Plan, budget: bigint, rates: Rates, reader: Reader): string | undefined {
   const { spec, measured, expected, guarantee, unknown, readers = [] } = plan;
-  if (guarantee.kind !== "pool") return undefined;
+  if (guarantee?.kind !== "pool") return undefined;
   const batches = count(Number(batchCount(spec)), "batch", "batches");
   const each = measured === undefined ? "" : `, about ${duration(Math.max(1, measured.seconds))} each`;
   const memory = mibText(Number(spec.limits.pages) * PAGE_BYTES);

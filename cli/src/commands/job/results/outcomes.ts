@@ -9,7 +9,7 @@ export interface Outcome extends Pick<TaskResult, "index" | "kind" | "code" | "t
 }
 
 /** What is written of a result, whoever has computed it. */
-export type Computed = Pick<TaskResult, "index" | "kind" | "code" | "steps" | "output" | "log" | "reason" | "check">;
+export type Computed = Pick<TaskResult, "index" | "kind" | "code" | "steps" | "output" | "log" | "reason" | "doubt">;
 
 /** How the tasks of a job ended, in 17 bytes for each. */
 export class Outcomes {

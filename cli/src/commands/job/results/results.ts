@@ -94,13 +94,13 @@ export class ResultFolder {
   async write(result: Computed): Promise<void> {
     const { path } = this.#placeOf({ ...result, bytes: result.output.length });
     if (path !== undefined) await this.#writeFile(path, result);
-    const { index, reason, log, check } = result;
+    const { index, reason, log, doubt } = result;
     const stderr = log?.length ? this.#logPath(index) : undefined;
     if (stderr !== undefined) {
       await writing(stderr, mkdir(dirname(stderr), { recursive: true }));
       await replaceFile(stderr, log as Uint8Array);
     }
-    const unverified = check === "unverified" || undefined;
+    const unverified = doubt === "unverified" || undefined;
     if ((reason ?? stderr ?? unverified) !== undefined) this.#remarks.set(index, { reason, stderr, unverified });
     this.outcomes.set(result);
   }
