@@ -74,7 +74,7 @@ type Counted = "batchCount" | "settledBatches" | "refundedBatches" | "spent" | "
 interface Row extends Described, Record<Counted | "id" | "postingDeadline" | "postedAt" | "block", string> {
   readonly requester: { readonly id: string };
   readonly pool?: number;
-  readonly resolver: string | null;
+  readonly resolver: object | null;
   readonly closedAt: string | null;
   readonly batches: readonly { readonly status: string }[];
 }
@@ -82,7 +82,7 @@ interface Row extends Described, Record<Counted | "id" | "postingDeadline" | "po
 const LOOKED_AT = 100;
 const fields = (pool: string): string => `
   id ${pool} requester { id } manifestDigest manifest { digest name } batchCount settledBatches refundedBatches
-  resolver spent funded refunded closedAt postingDeadline postedAt block
+  resolver { id } spent funded refunded closedAt postingDeadline postedAt block
   batches(where: { held_gt: 0 }, first: ${LOOKED_AT}) { status }`;
 const jobsQuery = (pool: string): string =>
   `jobs(where: $where, first: $first, orderBy: block, orderDirection: desc) { ${fields(pool)} }`;
