@@ -11,7 +11,7 @@ import { until } from "../../test/lib/until.ts";
 import { createLog } from "../src/log.ts";
 import { createWorker } from "../src/node.ts";
 import { readStatus } from "../src/services/status/status-file.ts";
-import { endlessJob, eventsOf, loseAllNodes, openFleet, stakeOf } from "./lib/power.ts";
+import { endlessJob, eventsOf, loseAllNodes, MAX_TASK_SECONDS, openFleet, stakeOf } from "./lib/power.ts";
 import { SEED, seeded } from "./lib/seeded.ts";
 import { primesUpTo, Stage } from "./lib/stage.ts";
 
@@ -46,7 +46,13 @@ describe("switching a machine off", function () {
   });
 
   function command(args: readonly string[], more: Record<string, string> = {}): Program {
-    const env = { CONUN_CONFIG_DIR: folder, CONUN_DATA_DIR: folder, CONUN_WORK_CORES: "1", ...more };
+    const env = {
+      CONUN_CONFIG_DIR: folder,
+      CONUN_DATA_DIR: folder,
+      CONUN_WORK_CORES: "1",
+      CONUN_WORK_MAX_TASK_SECONDS: `${MAX_TASK_SECONDS}`,
+      ...more,
+    };
     const program = start("worker-node/src/main.ts", [...args, "--signer", signer.url], {
       name: args[0] ?? "",
       folder,
@@ -98,7 +104,12 @@ describe("switching a machine off", function () {
     async function hire(owner: number, modules = {}) {
       await stage.staff(owner, owner + 1);
       const dataDir = stage.folder();
-      const place = { dataDir, lockDir: dataDir, log: createLog("silent"), config: { work: { cores: 1 } } };
+      const place = {
+        dataDir,
+        lockDir: dataDir,
+        log: createLog("silent"),
+        config: { work: { cores: 1, max_task_seconds: MAX_TASK_SECONDS } },
+      };
       const chain = { operator: stage.wallet(owner + 1), rpc: stage.node.url, deployment: stage.deployment };
       const worker = await createWorker({ ...place, ...chain }, modules);
       stack.defer(() => worker.stop());

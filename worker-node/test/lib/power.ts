@@ -9,6 +9,9 @@ import { createLog } from "../../src/log.ts";
 import { createWorker } from "../../src/node.ts";
 import type { JobOptions, Stage } from "./stage.ts";
 
+/** With less, a worker on a busy machine would first time a whole endless task instead of claiming it. */
+export const MAX_TASK_SECONDS = 9_000;
+
 /** One batch of tasks that run until their step limit. */
 export function endlessJob(steps: bigint, tasks = 1): JobOptions {
   return {
@@ -44,7 +47,7 @@ export async function openFleet(stage: Stage, owner: number, stack: AsyncDisposa
     ...{ dataDir, lockDir: dataDir, log: createLog("silent") },
     config: {
       run: { mode: "never" },
-      work: { cores: 1, short_batch_seconds: 0 },
+      work: { cores: 1, short_batch_seconds: 0, max_task_seconds: MAX_TASK_SECONDS },
       fleet: { enabled: true, port: 0, file },
     },
   });
