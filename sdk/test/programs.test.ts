@@ -17,6 +17,7 @@ import { LocalRuntime } from "../src/node/local-runtime.ts";
 import { openEngine } from "../src/node/scripts/engines.ts";
 import { modulesBeside } from "../src/node/scripts/modules.ts";
 import { Measuring } from "../src/requester/plan/measuring.ts";
+import { loadProgram } from "../src/requester/plan/program.ts";
 import { replayOf } from "../src/requester/verify/replay.ts";
 
 const EMPTY_TASK = { index: 0, size: 0, task: { stdin: new Uint8Array(0) } };
@@ -96,7 +97,7 @@ describe("programs of scripts and files", function () {
     it("names the file and line where each of them has it: when it is measured, and to all who have the program", async () => {
       const bytes = await build();
       expect(await replayed(bytes)).to.match(LOG);
-      const loaded = { bytes, name: "x", pinned: pin(bytes), id: pin(bytes).id };
+      const loaded = await loadProgram(bytes, undefined);
       const told: string[] = [];
       const measuring = new Measuring(loaded, { onTried: (_, { log }) => told.push(Buffer.from(log).toString()) });
       const measured = await measuring.first([EMPTY_TASK]);
@@ -158,7 +159,8 @@ describe("programs of scripts and files", function () {
     const text =
       "let depth = 0; const down = () => { depth++; down(); }; try { down(); } catch { console.log(depth > 2000); }";
     const { bytes, name } = await buildProgram(text, { language: "javascript" });
-    const loaded = { bytes, name, pinned: pin(bytes), id: pin(bytes).id };
+    // As a caller of an earlier release could build it.
+    const loaded = await loadProgram({ bytes, name, pinned: pin(bytes), id: pin(bytes).id }, undefined);
     expect(await new Measuring(loaded, {}).first([EMPTY_TASK])).to.equal(undefined);
     const local = new LocalRuntime();
     const measured = await new Measuring(loaded, {}, local).first([EMPTY_TASK]).finally(() => local.stop());

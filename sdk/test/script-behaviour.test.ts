@@ -1,11 +1,11 @@
 import { execFileSync } from "node:child_process";
 import { gunzipSync } from "node:zlib";
 import { buildProgram } from "@conun/sdk/node";
-import { pin } from "@conun/vm";
 import { engineWarnings } from "@conun/vm/pack";
 import { expect } from "chai";
 import { strFromU8, unzipSync } from "fflate";
 import { Measuring } from "../src/requester/plan/measuring.ts";
+import { loadProgram } from "../src/requester/plan/program.ts";
 import { evaluator } from "./support/evaluator.ts";
 
 const OPEN = 'open("a", "w")';
@@ -288,10 +288,9 @@ console.log(Buffer.from(new Uint16Array([1]).buffer), b.toString("base64url", 1,
         "localeCompare",
         "Date's toLocaleDateString",
       ]);
-      const { bytes, name } = await buildProgram(source, { language: "javascript" });
-      const pinned = pin(bytes);
+      const program = await loadProgram(await buildProgram(source, { language: "javascript" }), undefined);
       const task = { index: 0, size: 0, task: { stdin: new Uint8Array(0) } };
-      const measured = await new Measuring({ bytes, name, pinned, id: pinned.id }, {}).first([task]);
+      const measured = await new Measuring(program, {}).first([task]);
       expect(measured?.warnings).to.deep.equal(warnings);
     });
 

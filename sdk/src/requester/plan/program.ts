@@ -47,7 +47,8 @@ export async function loadProgram(
   loader: ProgramLoader | undefined,
   signal?: AbortSignal,
 ): Promise<LoadedProgram> {
-  if (isLoaded(program)) return program;
+  // Released callers may have built one themselves, without traits.
+  if (isLoaded(program)) return program.traits ? program : { ...describeProgram(program.bytes), ...program };
   const { bytes, name, publish } = await bytesOf(program, loader, signal);
   const { id, ...described } = describeProgram(bytes);
   if (id !== undefined) return withoutPinned({ ...described, bytes, id, name, ...(publish && { publish }) });
