@@ -21,9 +21,12 @@ function treeOf(pid: number): number[] {
 const sumOver = (pid: number, each: (pid: number) => number): number =>
   treeOf(pid).reduce((sum, one) => sum + each(one), 0);
 
+/** Of one process, without its children. */
+export const ownResidentBytes = (pid: number): number =>
+  1024 * Number(/VmRSS:\s*(\d+)/.exec(read(`/proc/${pid}/status`))?.[1] ?? 0);
+
 /** What they share, as Node's own code, counts for each. */
-export const residentBytes = (pid: number): number =>
-  sumOver(pid, (one) => 1024 * Number(/VmRSS:\s*(\d+)/.exec(read(`/proc/${one}/status`))?.[1] ?? 0));
+export const residentBytes = (pid: number): number => sumOver(pid, ownResidentBytes);
 
 /** The sum of the first `count` of a process's times: user and system, then the same of its ended children. */
 function secondsOf(pid: number, count: number): number {

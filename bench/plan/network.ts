@@ -19,13 +19,14 @@ export async function withDev<T>(
   forgers: number,
   work: (conun: Conun, dev: Dev) => Promise<T>,
   honest = 2,
+  more: readonly string[] = [],
 ): Promise<T> {
   await using stage = new AsyncDisposableStack();
   const folder = await mkdtemp(join(tmpdir(), "conun-plan-"));
   stage.defer(() => rm(folder, { recursive: true, force: true }));
   const env = { CONUN_CONFIG_DIR: join(folder, "config"), CONUN_DATA_DIR: join(folder, "data") };
   const workers = ["--workers", String(honest), "--forgers", String(forgers)];
-  const options = ["--port", "0", "--storage-port", "0", ...workers, "--output", "json"];
+  const options = ["--port", "0", "--storage-port", "0", ...workers, ...more, "--output", "json"];
   const dev = spawn(process.execPath, ["--conditions=conun-source", at("cli", "src", "main.ts"), "dev", ...options], {
     env: { ...process.env, ...env },
     stdio: ["ignore", "pipe", "inherit"],

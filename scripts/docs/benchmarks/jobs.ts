@@ -79,6 +79,20 @@ export const JOBS: Benchmarks = {
     defaults: Object.keys(LONG_TASKS),
     grids: [{ about: "Resumable against plain code:", key: "Workload", columns: { "CPU time": "code_*" } }],
   },
+  containers: {
+    title: "Containers and private jobs",
+    about:
+      "Jobs in the pool of `conun dev --containers`, with two workers of one thread and Podman as root. A job's time runs from the start of `conun job map` until it has written all results. Spot checks are off: they repeat at least one task of each member, which would dominate jobs this small.",
+    labels: {
+      container_over_native: "Tasks of 30 s, compared with the same program on the host",
+      container_start_s: "A task that does nothing, with its image cached",
+      edit_upload_kb: "Sent to storage after an edit of a numpy script",
+      private_over_public: "A private job compared with a public one, 16 tasks of 10 MB: the slower of these two",
+      private_wasm: "The same, WebAssembly",
+      private_container: "The same, in containers",
+      image_rss_mib: "Extra memory of a CONUN process while a 2 GB image travels",
+    },
+  },
   market: {
     title: "Throughput with tuned options",
     about:
