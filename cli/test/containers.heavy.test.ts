@@ -27,6 +27,11 @@ describe("container jobs", function () {
   describe("in an honest pool", () => {
     useNetwork(0);
 
+    it("has workers that offer containers as soon as the network has started", async () => {
+      const { members } = JSON.parse((await conun("pool", "show", "lab", "--output", "json")).stdout);
+      expect(members.map(({ workers }) => workers[0]?.containers?.threads)).to.eql([1, 1]);
+    });
+
     it("runs a private Python script with a package and files from its header, and joins the results", async () => {
       const { path } = network;
       const script = [

@@ -6,6 +6,7 @@ import type { Context } from "../globals.ts";
 import { primesPath } from "../installed.ts";
 import { COINS, GIFT } from "../local/gift.ts";
 import { takeLocalName } from "../local/name.ts";
+import { waitForPoolWorkers } from "../local/pool-ready.ts";
 import { requireFreePorts } from "../local/ports.ts";
 import { releaseOffer } from "../local/release.ts";
 import type { ServeSubgraph } from "../local/subgraph.ts";
@@ -135,6 +136,10 @@ export const devCommand =
         async (signal) => void (await market.setUp(() => hireAll(signal))),
         (signal) => payments.start({ hubPort, gatewayPort, onError: onPayError, signal }),
       ]);
+      const ready =
+        pool === undefined
+          ? 0
+          : await withClient(manager, (client) => waitForPoolWorkers(client, pool, members.length, signal));
       const pay = { hub: hub.url, gateway: gateway.url };
       const subgraph = graph === undefined ? {} : { subgraph: graph.url };
       const app = await startApp(market, { port: appPort, subgraph: graph?.url, pay, release });
@@ -180,7 +185,10 @@ export const devCommand =
             ["market", jobs],
             ["workers", String(workers)],
             ...applicants.map(({ owner }) => ["", `owner ${owner.address}`] as const),
-            ["pool", pool === undefined ? undefined : `${pool}, named ${POOL}; its workers run containers`],
+            [
+              "pool",
+              pool === undefined ? undefined : `${pool}, named ${POOL}; containers run on ${count(ready, "worker")}`,
+            ],
             ...liars.map(({ address }) => ["dishonest worker", `owner ${address}`] as const),
             ...accounts.map((address, index) => [`account ${index}`, address] as const),
             ...fund.map(
