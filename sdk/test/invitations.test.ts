@@ -15,6 +15,7 @@ import {
   withInvitation,
 } from "../src/access/invitations.ts";
 import { withoutCredentials } from "../src/credentials.ts";
+import { findNetwork } from "../src/members/find.ts";
 import { followMembers } from "../src/members/follow.ts";
 import { loadInvitations, saveInvitation } from "../src/node/invitations.ts";
 import { conunPaths } from "../src/node/paths.ts";
@@ -57,30 +58,88 @@ describe("an invitation", () => {
     expect([second, other].map(isSentTo)).to.deep.equal([true, false]);
   });
 
-  it("follows a change of validators only if the hosts that report it have the invitation", async () => {
-    await using stack = new AsyncDisposableStack();
-    const seats = [[ZeroAddress, ZeroHash, ["0x61", "0x0000", Buffer.from(second), "0x", "0x"]]];
-    const list = AbiCoder.defaultAbiCoder().encode(["(address,bytes32,(bytes,bytes2,bytes,bytes,bytes))[]"], [seats]);
-    const server = stack.use(
-      createServer(async (request, response) => {
+  describe("on a network whose validators change", () => {
+    const [own, lookAlike] = ["11", "22"].map((digits) => `0x${digits.repeat(20)}`);
+    const contracts = ["deployer", "token", "seed", "timelock", "registry", "annex", "market", "members"];
+    const deployment = { chainId: 4021, block: 0, ...Object.fromEntries(contracts.map((name) => [name, own])) };
+    const membersAt = (urls) => urls.map((url) => ({ account: ZeroAddress, name: "a", country: "", url }));
+    let stack;
+    beforeEach(() => {
+      stack = new AsyncDisposableStack();
+    });
+    afterEach(() => stack.disposeAsync());
+
+    /** A validator that lists the URLs in `listed`, whichever contract is asked, and notes the credentials that it gets. */
+    async function startValidator(listed = []) {
+      const validator = { listed, seen: new Set(), isDown: false };
+      const server = createServer(async (request, response) => {
+        validator.seen.add(request.headers.authorization);
+        response.setHeader("connection", "close");
+        if (validator.isDown) return response.writeHead(503).end();
+        const networks = [{ deployment, members: membersAt(validator.listed) }];
+        if (request.url === "/networks.json") return response.end(JSON.stringify({ networks }));
+        const seats = validator.listed.map((url) => [
+          ZeroAddress,
+          ZeroHash,
+          ["0x61", "0x0000", Buffer.from(url), "0x", "0x"],
+        ]);
+        const list = AbiCoder.defaultAbiCoder().encode(
+          ["(address,bytes32,(bytes,bytes2,bytes,bytes,bytes))[]"],
+          [seats],
+        );
         const { id, method } = await json(request);
         response.end(JSON.stringify({ id, jsonrpc: "2.0", result: method === "eth_call" ? list : "0x1" }));
-      }),
-    );
-    await once(server.listen(0, "127.0.0.1"), "listening");
-    const host = `http://127.0.0.1:${server.address().port}`;
-    stack.defer(() => withdrawInvitation([host]));
-    const follow = async () => {
-      const rpc = stack.adopt(new MemberPool([`${host}/rpc`]), (pool) => pool.close());
-      const members = await followMembers({ deployment: { members: ZeroAddress }, rpc }, [{ url: first }]);
-      expect(members.map(({ url }) => url)).to.deep.equal([second]);
-      return [first, second].map(secretFor);
-    };
-    expect(await follow()).to.deep.equal(["s3cret", undefined]);
-    useInvitation(`${host}/invite/strange`);
-    expect(await follow()).to.deep.equal(["s3cret", undefined]);
-    useInvitation(`${host}/invite/s3cret`);
-    expect(await follow()).to.deep.equal([undefined, "s3cret"]);
+      });
+      await once(stack.use(server).listen(0, "127.0.0.1"), "listening");
+      validator.url = `http://127.0.0.1:${server.address().port}`;
+      stack.defer(() => withdrawInvitation([validator.url]));
+      return validator;
+    }
+    function follow({ url }, contract) {
+      const rpc = stack.adopt(new MemberPool([`${url}/rpc`]), (pool) => pool.close());
+      return followMembers({ deployment: { members: contract }, rpc }, [{ url: first }]);
+    }
+
+    it("follows only if the hosts that report the change have it", async () => {
+      const host = await startValidator([second]);
+      const secretsAfter = async () => {
+        expect(await follow(host, own)).to.deep.equal(membersAt([second]));
+        return [first, second].map(secretFor);
+      };
+      expect(await secretsAfter()).to.deep.equal(["s3cret", undefined]);
+      useInvitation(`${host.url}/invite/strange`);
+      expect(await secretsAfter()).to.deep.equal(["s3cret", undefined]);
+      useInvitation(`${host.url}/invite/s3cret`);
+      expect(await secretsAfter()).to.deep.equal([undefined, "s3cret"]);
+    });
+
+    it("does not follow the list of a look-alike contract on the same chain", async () => {
+      const host = await startValidator([other]);
+      useInvitation(`${host.url}/invite/s3cret`);
+      const outcome = await follow(host, lookAlike).catch((error) => error);
+      expect([first, other].map(secretFor)).to.deep.equal(["s3cret", undefined]);
+      expect(outcome.message).to.contain(`No validator confirms that ${lookAlike}`);
+    });
+
+    it("is not given to remembered validators that were removed, whatever they say", async () => {
+      const [named, ...removed] = [await startValidator(), await startValidator(), await startValidator()];
+      const all = [named, ...removed].map(({ url }) => url);
+      named.listed = [named.url];
+      for (const validator of removed) validator.listed = all;
+      await findNetwork(`${named.url}/invite/new`, { known: { deployment, members: membersAt(all) } });
+      expect(removed.flatMap(({ seen }) => [...seen])).not.to.contain("Bearer new");
+      expect(all.map(secretFor)).to.deep.equal(["new", undefined, undefined]);
+    });
+
+    it("reaches remembered validators that are still listed, and all of them if its own is down", async () => {
+      const [named, kept] = [await startValidator(), await startValidator()];
+      named.listed = kept.listed = [named.url, kept.url];
+      const known = { deployment, members: membersAt(named.listed) };
+      await findNetwork(`${named.url}/invite/one`, { known });
+      named.isDown = true;
+      await findNetwork(`${named.url}/invite/two`, { known });
+      expect([...kept.seen]).to.deep.equal(["Bearer one", "Bearer two"]);
+    });
   });
 
   it("is replaced by a later one for its validators, not by that of a network that lists them", () => {
@@ -122,13 +181,15 @@ describe("an invitation", () => {
     expect(buildManifestUri({ cid, providers: [url] })).to.equal(`${cid} ${first}/storage`);
   });
 
-  it("is saved privately, for the current validators", async () => {
+  it("is saved privately, for the current validators that use it", async () => {
     const folder = mkdtempSync(join(tmpdir(), "conun-invitations-"));
     const options = { paths: conunPaths({ CONUN_CONFIG_DIR: folder }) };
     try {
+      extendInvitation([first], [second, other]);
       await saveInvitation(first, [other], options);
-      await saveInvitation(first, [second], options);
-      withdrawInvitation([first]);
+      withdrawInvitation([other]);
+      await saveInvitation(first, [second, other], options);
+      withdrawInvitation([first, second]);
       await loadInvitations(options);
       expect([first, second, other].map(isSentTo)).to.deep.equal([true, true, false]);
       if (process.platform !== "win32") expect(statSync(join(folder, "invitations.json")).mode & 0o077).to.equal(0);

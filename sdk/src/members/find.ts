@@ -69,7 +69,7 @@ export async function findNetwork(address: string | undefined, options: FindOpti
   };
   const urls = [...new Set([...(named === undefined ? [] : [named]), ...before.map(({ url }) => url)])];
   const trusted = named === undefined ? urls : [named];
-  extendInvitation(trusted, urls);
+  if (named !== undefined) extendInvitation(trusted, known ? await stillListed(named, urls, signal) : urls);
   const reports = await survey(urls, deployment, (reports) => confirmed(reports) !== undefined, signal);
   const [agreed, strangers] = [confirmed(reports), reports.filter((report) => !fits(report))];
 
@@ -94,7 +94,13 @@ export async function findNetwork(address: string | undefined, options: FindOpti
   const told = agreed ?? (known === undefined ? votes(reports)[0]?.members : undefined);
   const members = told?.length ? told : before;
   const current = members.map(({ url }) => url);
-  const secret = extendInvitation(trusted, current);
+  // Only a validator that knows the invitation can vouch for another.
+  const invited = reports.filter((report) => fits(report) && secretFor(report.url) === secretFor(trusted[0] ?? ""));
+  const vouched = invited.flatMap(({ members = [] }) => members.map(({ url }) => url));
+  const secret = extendInvitation(
+    trusted,
+    current.filter((url) => vouched.includes(url)),
+  );
   withdrawInvitation(urls.filter((url) => url !== named && !current.includes(url) && secretFor(url) === secret));
   const near = reports.filter((report) => fits(report) && members.some(({ url }) => url === report.url));
   const well = near.filter((report) => report.members !== undefined);
@@ -118,6 +124,18 @@ export async function findNetwork(address: string | undefined, options: FindOpti
     ...services,
     ...(index === undefined ? {} : { subgraph: `${index.url}/index` }),
   };
+}
+
+/**
+ * The remembered validators that may get an invitation for `named`: a removed one must not learn a new secret. If `named`
+ * does not answer, they all may, because they are the only way into the network.
+ */
+async function stillListed(named: string, remembered: string[], signal: AbortSignal | undefined): Promise<string[]> {
+  const secret = secretFor(named);
+  if (secret === undefined || remembered.every((url) => secretFor(url) === secret)) return remembered;
+  const ends = AbortSignal.any([AbortSignal.timeout(WAIT_MS.second), ...(signal ? [signal] : [])]);
+  const told = await describe(named, ends).catch(() => signal?.throwIfAborted());
+  return remembered.filter((url) => told?.members.some((member) => member.url === url) ?? true);
 }
 
 /** What an address says of itself, of which nothing is known yet. */

@@ -1,8 +1,12 @@
-import { extendInvitation, withdrawInvitation } from "../access/invitations.ts";
+import { extendInvitation, secretFor, withdrawInvitation } from "../access/invitations.ts";
 import type { Client } from "../client/client.ts";
+import { failure } from "../errors/failure.ts";
+import { sameAddress } from "../protocol/primitives.ts";
 import { MemberPool } from "../rpc/members/pool.ts";
 import { membersIn, membersQuestion } from "./contract.ts";
 import { type NetworkMember, servicesOf } from "./list.ts";
+import { describe } from "./report.ts";
+import { WAIT_MS } from "./survey.ts";
 
 /**
  * Reads who the members are now, and has a client that runs for long turn to them. One member's word is not enough for that.
@@ -22,7 +26,8 @@ export async function followMembers(
   if (!members?.length || JSON.stringify(members) === JSON.stringify(before)) return undefined;
   const [known, current] = [before.map(({ url }) => url), members.map(({ url }) => url)];
   // The endpoints that were asked need not be the known validators: a stranger's network can list real ones.
-  const asked = rpc.health().map(({ url }) => url);
+  const asked = rpc.health().map(({ url }) => url.replace(/\/rpc$/, ""));
+  if (asked.every((url) => secretFor(url) !== undefined)) await requireOwnContract(asked, deployment.members);
   if (extendInvitation([...known, ...asked], current) !== undefined) {
     withdrawInvitation(known.filter((url) => !current.includes(url)));
   }
@@ -32,4 +37,21 @@ export async function followMembers(
     was.filter((url) => !is.includes(url)),
   );
   return members;
+}
+
+/**
+ * Anybody can deploy a look-alike contract on the validators' chain, so one of them has to name it as the network's own.
+ * One is enough, because each of them knows the invitation already.
+ */
+async function requireOwnContract(validators: readonly string[], contract: string): Promise<void> {
+  const signal = AbortSignal.timeout(WAIT_MS.first);
+  const confirming = validators.map(async (url) => {
+    const { deployment } = await describe(url, signal);
+    if (!sameAddress(deployment.members, contract)) throw new Error(`${url} names ${deployment.members}`);
+  });
+  await Promise.any(confirming).catch((cause: unknown) => {
+    throw failure("CHAIN_UNAVAILABLE", `No validator confirms that ${contract} is its network's list of validators.`, {
+      cause,
+    });
+  });
 }

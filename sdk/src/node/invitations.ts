@@ -22,16 +22,13 @@ export async function loadInvitations(options: NetworkOptions): Promise<void> {
   }
 }
 
-/**
- * Saves the invitation that is in use for `url`, for these validators and no others. One with another saved invitation keeps it,
- * unless `url` had the same. A read-only disk is not an error.
- */
+/** Saves the invitation that is in use for `url`, for those of these validators that use it too. A read-only disk is not an error. */
 export async function saveInvitation(url: string, validators: readonly string[], options: NetworkOptions) {
   const secret = secretFor(url);
   if (secret === undefined) return;
   const before = await read(options);
   const others = Object.entries(before).filter(([, saved]) => saved !== secret);
-  const own = [url, ...validators].filter((one) => [undefined, secret, before[url]].includes(before[one]));
+  const own = [url, ...validators].filter((one) => secretFor(one) === secret);
   const after = Object.fromEntries([...others, ...own.map((one) => [one, secret])]);
   const text = (saved: object): string => `${JSON.stringify(saved, Object.keys(saved).sort(), 2)}\n`;
   if (text(after) !== text(before)) await writePrivate(fileOf(options), text(after), true).catch(() => undefined);
