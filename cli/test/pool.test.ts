@@ -62,7 +62,9 @@ describe("conun pool", function () {
     expect(await succeed("list")).to.contain("no pools");
     expect(await succeed("create", "lab")).to.contain("created pool 1 (lab)");
     const added = await run("add", "lab", owner.address, developmentAddress(9));
-    expect(added.stdout).to.contain("pool 1 (lab) has 2 members");
+    expect(added.stdout)
+      .to.contain("pool 1 (lab) has 2 members")
+      .and.contain(`containers allow --pool 1 --requester ${developmentAddress(0)}`);
     expect(added.stderr)
       .to.contain(`${developmentAddress(9)} has no stake yet`)
       .and.not.contain(owner.address);

@@ -252,6 +252,8 @@ describeWithEngines("somebody who has nothing but CON", () => {
 
     writeFileSync(join(network.path, "input"), "1000\n");
     const job = ["job", "run", resolve(primesPath()), "--input", join(network.path, "input"), "--yes"];
+    const owner = /conun pool add POOL (0x\w{40})/.exec(worker.log)?.[1];
+    expect(worker.log).to.contain(`${owner} has staked 2000 CON`);
     const ran = await people.type(student, ...job);
     expect(ran.out, ran.log + worker.log).to.contain("168");
     const [id] = [...member.access.ledger.state.charges.keys()].map((key) => key.slice(0, 66)) as [string];

@@ -1,4 +1,5 @@
 import { type Address, address, describeError, LOCAL_CHAIN_ID, transfer } from "@conun/sdk";
+import { secretFor } from "@conun/sdk/members";
 import { keystoreAddress } from "@conun/sdk/node";
 import { connect, externalSigner, networkOf } from "../connect.ts";
 import { cliError } from "../errors.ts";
@@ -41,7 +42,12 @@ export async function welcome(context: Context, to: Address): Promise<void> {
   const { network, rpc, deployment } = context.config;
   if (context.dryRun) return;
   if (network !== "local" || rpc.length > 0 || deployment !== undefined) {
-    if ((await networkOf(context).catch(() => undefined))?.deployment.exchange === undefined) return;
+    const found = await networkOf(context).catch(() => undefined);
+    if (found?.deployment.exchange === undefined) return;
+    if (found.rpc.some((url) => secretFor(url) !== undefined)) {
+      const usage = `\`${COMMAND} network usage\``;
+      return context.out.note(`The wallet gets CON for jobs from your invitation's compute quota: see ${usage}.`);
+    }
     const how = `run \`${COMMAND} wallet fund ${to}\` on a validator's machine to fund it`;
     return context.out.note(`The wallet needs only CON, which also pays for gas: ${how}.`);
   }

@@ -2,7 +2,7 @@ import { randomBytes } from "node:crypto";
 import { existsSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { withClient } from "@conun/cli-kit";
-import { ConunError, failure, formatCon, getAllotmentOf } from "@conun/sdk";
+import { ConunError, failure, formatCon, getAllotmentOf, getOwnerOf } from "@conun/sdk";
 import { drawAllowance, getUsage } from "@conun/sdk/members";
 import { createKeystore, filePassword, keystoreAddress, writePrivate } from "@conun/sdk/node";
 import { VoidSigner } from "ethers";
@@ -31,8 +31,20 @@ export async function joinNetwork(given: CommandContext, invitation: string): Pr
   }
   const context = await configure(invited, invitation);
   if (!(await isStaked(context))) await stakeFromInvitation(context, BigInt(stake));
-  out.note("Set up. From now on, `conun-worker start` or `conun-worker service install` runs this worker.");
+  out.note(nextSteps(await ownerOf(context)));
   await startCommand(context, { drainSeconds: DRAIN_SECONDS });
+}
+
+const nextSteps = (owner: string | undefined): string =>
+  [
+    "Set up. From now on, `conun-worker start` or `conun-worker service install` runs this worker.",
+    `To work in a pool, ask its manager to run: conun pool add POOL ${owner ?? "OWNER"}`,
+    "For its container jobs, then run the `conun-worker containers allow` command that the manager is shown, and restart the worker.",
+  ].join("\n");
+
+async function ownerOf(context: CommandContext): Promise<string | undefined> {
+  const operator = await operatorAddress(context.loaded);
+  return reading(context, (client) => getOwnerOf(client, { operator, signal: context.signal }));
 }
 
 /** A password that nobody has to know: it is kept beside the key, where a service finds it. */
@@ -81,6 +93,6 @@ async function stakeFromInvitation(context: CommandContext, amount: bigint): Pro
   // The command has one result: that the worker runs.
   const quiet = { ...context, yes: true, out: { ...out, result: () => undefined } };
   await stakeSetup(quiet, formatCon(amount), { wallet, walletPasswordFile });
-  out.note(`${owner} has staked ${formatCon(amount)} CON. Pools admit this address.`);
+  out.note(`${owner} has staked ${formatCon(amount)} CON.`);
   out.note(`For \`stake\` commands, add: --wallet ${wallet} --wallet-password-file ${walletPasswordFile}`);
 }

@@ -1,6 +1,7 @@
 import { withClient } from "@conun/cli-kit";
 import { parseDeployment } from "@conun/contracts";
 import { ConunError, failure } from "@conun/sdk";
+import { isInvitation } from "@conun/sdk/members";
 import { isMemberAddress, loadNetwork, openNetwork, saveNetwork } from "@conun/sdk/node";
 import { z } from "zod";
 import type { LoadedConfig } from "../config/load.ts";
@@ -46,9 +47,13 @@ export async function suggestedNetwork({ config: { network } }: LoadedConfig): P
 /**
  * The network that somebody means by a name, by a member's address, or by the address of its web app.
  *
- * @throws ConunError `NETWORK_UNKNOWN`, `NETWORK_UNREACHABLE`, `CHAIN_UNAVAILABLE`.
+ * @throws ConunError `NETWORK_UNKNOWN`, `NETWORK_UNREACHABLE`, `CHAIN_UNAVAILABLE`, `INVITATION_REFUSED`.
  */
 export async function findNetwork(given: string, stop: AbortSignal): Promise<Found> {
+  if (isInvitation(given)) {
+    const hint = "Run `conun-worker join` and enter it there: that also draws the stake.";
+    throw failure("INVITATION_REFUSED", "This page cannot set up a worker with an invitation.", { hint });
+  }
   const signal = AbortSignal.any([stop, AbortSignal.timeout(4 * ANSWER_MS)]);
   if (!isMemberAddress(given)) {
     await withClient({ ...(await openNetwork(given, { signal })), signal }, async () => undefined);

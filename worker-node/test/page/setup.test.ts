@@ -46,6 +46,10 @@ describe("an owner without a terminal", function () {
     expect(await machine.at("begin")).to.include({ network: "", maySit: true });
     expect(await machine.refuses({ act: "begin", role: "machine", network: "local" })).to.equal("NETWORK_UNKNOWN");
     expect(await machine.refuses({ act: "begin", role: "machine", network: app.url })).to.equal("NETWORK_UNREACHABLE");
+    const invitation = `${app.url}invite/s3cret`;
+    expect(await machine.refuses({ act: "begin", role: "machine", network: invitation })).to.equal(
+      "INVITATION_REFUSED",
+    );
     expect(await machine.refuses({ act: "join", line: "conun://half", withMachine: false })).to.equal(
       "JOIN_CODE_WRONG",
     );

@@ -57,7 +57,13 @@ export function poolAdd(context: Context, reference: string, owners: readonly Ad
     await addPoolMember(client, { pool, owner: owners, signal: context.signal });
   };
   const would = `${count(owners.length, "owner")} would be added to pool ${reference}`;
-  return changePool(context, reference, would, send, describeSize);
+  return changePool(context, reference, would, send, (pool) =>
+    [
+      describeSize(pool),
+      "To run your container jobs, each owner allows them and restarts its worker:",
+      `  conun-worker containers allow --pool ${pool.id} --requester ${pool.manager}`,
+    ].join("\n"),
+  );
 }
 
 /** Refuses an operator's address, which is easily mistaken for its owner's, and warns of an owner without stake. */
