@@ -5,7 +5,7 @@ import { createServer as createHttpServer } from "node:http";
 import { connect, createServer } from "node:net";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { con, createClient, createPool, getBalance, requireBalance, transfer } from "@conun/sdk";
+import { checkBalance, con, createClient, createPool, getBalance, requireBalance, transfer } from "@conun/sdk";
 import { getUsage, useInvitation } from "@conun/sdk/members";
 import { developmentSigner } from "@conun/sdk/node";
 import { httpStorage } from "@conun/sdk/storage";
@@ -241,6 +241,17 @@ describe("a closed network's gateways", function () {
     await postDirectly(other, "100");
   });
 
+  it("check a quota without sending CON", async () => {
+    const [url] = await invite("planner");
+    const client = await clientOf(`${url}/rpc`);
+    const block = await anvil.request("eth_blockNumber");
+    await checkBalance(client, con("100"));
+    expect(await anvil.request("eth_blockNumber")).to.equal(block);
+    expect((await failureOf(checkBalance(client, con("101")))).message).to.contain("network quota NAME --compute");
+    await decide({ kind: "user", name: "planner", terms: { compute: null } });
+    expect((await failureOf(checkBalance(client, con("1")))).code).to.equal("BALANCE_TOO_LOW");
+  });
+
   it("count transactions that wait for their block", async () => {
     const [url] = await invite("hasty");
     const signer = Wallet.createRandom();
@@ -270,7 +281,7 @@ describe("a closed network's gateways", function () {
     );
   });
 
-  it("limit uploads across validators, but never a worker's outputs", async () => {
+  it("limit uploads across validators, and count a worker's outputs separately", async () => {
     const [[first, second], [worker]] = [await invite("=uploader"), await invite("007", { stake: "1", storage: 0 })];
     expect((await upload(first, 600)).status).to.equal(201);
     await until("the other validator has the count", async () => {
@@ -281,16 +292,37 @@ describe("a closed network's gateways", function () {
     expect(error.message).to.match(
       /^This upload has 401 bytes, but 400 of the storage quota of 1000 bytes per month are left. It renews/,
     );
+    expect(error.hint).to.contain("network quota NAME --storage-quota");
     expect((await upload(second, 400)).status).to.equal(201);
     expect((await upload(worker, 1)).status).to.equal(403);
     await httpStorage({ url: useInvitation(`${worker}/storage`), outputs: true }).put(new Uint8Array(5000));
 
     const { users } = await reportFor(folders[0], {});
     const [uploader, outputs] = usageCsv(users).split("\n").slice(-2);
-    expect(uploader).to.match(/^"'=uploader",active,,.*,0,0,100,1000,1000,month,0$/);
-    expect(outputs).to.match(/^"'007",.*,0,0,month,5000$/);
+    expect(uploader).to.match(/^"'=uploader",active,,.*,0,0,100,1000,1000,month,0,$/);
+    expect(outputs).to.match(/^"'007",.*,0,0,month,5000,$/);
     ahead = 32 * DAY_MS;
     expect((await upload(second, 1000)).status).to.equal(201);
+  });
+
+  it("stop a worker's claims at its output quota, and its uploads at twice that", async () => {
+    const [url] = await invite("prolific", { stake: "1", outputs: 1000 });
+    const put = (bytes) => upload(url, bytes, { "conun-outputs": "1" });
+    const claim = async () => {
+      const signer = Wallet.createRandom();
+      await anvil.fund(signer.address, con("1"));
+      return sendRaw(url, signer, { to: deployment.market, data: MARKET.getFunction("claim").selector });
+    };
+    expect((await put(999)).status).to.equal(201);
+    expect(await claim()).to.have.property("result");
+    expect((await put(1)).status).to.equal(201);
+    await until("the upload is counted", async () => (await usageOf(url))[0].outputBytes === 1000);
+    expect((await claim()).error?.message).to.match(/output quota of 1000 bytes per month is used up.*--output-quota/);
+    const { error } = await (await put(1001)).json();
+    expect(error.message).to.contain("1000 of the limit on outputs of 2000 bytes");
+    expect((await put(1000)).status).to.equal(201);
+    ahead = 32 * DAY_MS;
+    expect(await claim()).to.have.property("result");
   });
 
   for (const loses of [false, true]) {

@@ -1,8 +1,10 @@
-import { join } from "node:path";
+import { writeFileSync } from "node:fs";
+import { join, resolve } from "node:path";
 import { Conun, con } from "@conun/sdk";
 import { expect } from "chai";
 import { Wallet } from "ethers";
 import { visit } from "../../app/test/lib/stage.ts";
+import { primesPath } from "../../cli/src/installed.ts";
 import { inputOf, JOB, PROGRAM } from "../../test/lib/long-runs.ts";
 import { until } from "../../test/lib/until.ts";
 import { readPeerIds } from "../src/health/probes.ts";
@@ -37,6 +39,16 @@ describeWithEngines("a network that was created closed", () => {
     await page.close();
   });
 
+  it("draws no CON in a dry run", async () => {
+    writeFileSync(join(network.path, "input"), "1000\n");
+    const job = ["job", "run", resolve(primesPath()), "--input", join(network.path, "input")];
+    const planned = await people.type(await people.invite("planner"), ...job, "--dry-run");
+    expect(planned.out, planned.log).to.contain("nothing was sent");
+    const [{ access }] = network.members;
+    await access.sync();
+    expect(access.ledger.state.users.get("planner").days).to.deep.equal({});
+  });
+
   it("counts the segments that the relay posts against the user who started the run", async () => {
     const [{ access, folder }] = network.members;
     const worker = await people.join(await people.invite("home", "--worker"));
@@ -51,6 +63,13 @@ describeWithEngines("a network that was created closed", () => {
     const jobs = () => access.report([access.ledger.state.users.get("patient")]).users[0].jobs;
     await until("a segment is counted", () => jobs() > 1, { context: () => context() + worker.log });
     await worker.end("SIGKILL");
+  });
+
+  it("passes the checks of a worker's doctor until its invitation is revoked", async () => {
+    const report = await people.doctor();
+    for (const name of ["rpc", "contracts", "stake", "storage"]) expect(report).to.contain(`ok    ${name}:`);
+    await people.administer("revoke", "home");
+    expect(await people.doctor()).to.contain("fail  network: The invitation was revoked.");
   });
 
   it("lets a new validator follow the chain only while its invitation is valid", async () => {

@@ -184,7 +184,7 @@ export { type JobReceipt, type ReceiptBatch, receiptOf } from "./requester/settl
 export { wasPrepaid } from "./requester/settle/settling.ts";
 export { type MarketSolvency, type Solvency, solvency } from "./requester/settle/solvency.ts";
 export { taskCost } from "./requester/settle/task-cost.ts";
-export { approveAndStake, requireBalance, requirePrepaid } from "./requester/submit/pay.ts";
+export { approveAndStake, checkBalance, requireBalance, requirePrepaid } from "./requester/submit/pay.ts";
 export type { PreparedJob } from "./requester/submit/prepare.ts";
 export type { Repost } from "./requester/submit/repost/options.ts";
 export type { PreparedRepost } from "./requester/submit/repost/prepare.ts";

@@ -136,6 +136,7 @@ const EXPORTS: readonly string[] = [
   "challenge",
   "challengeAfter",
   "checkAnswer",
+  "checkBalance",
   "claim",
   "claimAndCommit",
   "claimFree",

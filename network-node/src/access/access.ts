@@ -142,7 +142,7 @@ export class Access {
   /** @param month A time in the month to report, in place of each user's current period. */
   report(users: Iterable<User>, month?: number): UsageReport {
     const rows = Array.from(users, (user) => {
-      const { name, expires, per, compute, storage, stake } = user;
+      const { name, expires, per, compute, storage, outputs = null, stake } = user;
       const period = month === undefined ? periodOf(per, this.now()) : periodOf("month", month);
       const { bytes, outputBytes } = this.uploads.totalOf(name, period);
       return {
@@ -151,7 +151,7 @@ export class Access {
         ...{ per, from: startOf(period.from), until: startOf(period.until) },
         ...{ computeUsed: String(totalOf(user, "compute", period)), computeQuota: compute },
         jobs: Number(totalOf(user, "jobs", period)),
-        ...{ uploadedBytes: bytes, storageQuota: storage, outputBytes, stake },
+        ...{ uploadedBytes: bytes, storageQuota: storage, outputBytes, outputQuota: outputs, stake },
       };
     });
     return { closed: this.isClosed, block: this.ledger.state.next - 1, users: rows };

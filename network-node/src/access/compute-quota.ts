@@ -24,9 +24,16 @@ const allowanceParams = z.tuple([
     account: z.string().regex(/^0x[\da-f]{40}$/i),
     purpose: z.enum(["job", "stake", "gas"]),
     amount: z.string().regex(/^0x[\da-f]{1,24}$/i),
+    dryRun: z.boolean().optional(),
   }),
 ]);
 const followParams = z.tuple([z.string().regex(PEER_ID)]);
+
+interface Grant {
+  /** Of the transfer, if there was one. */
+  readonly hash?: string;
+  readonly wouldSend?: true;
+}
 
 /** A payment that was admitted here, and is not in the ledger yet. */
 interface Reservation {
@@ -45,6 +52,9 @@ interface Pending {
 
 /** Clients classify a refused transaction by the first two words. */
 const denied = (why: string): Refusal => new Refusal(QUOTA_ERROR, `not authorized: ${why}`);
+
+export const raising = (option: string): string =>
+  `The network's administrator can raise it with \`conun network quota NAME ${option}\`.`;
 
 /** Enforces users' compute quotas on the transactions that enter here, and sends them the CON that the quotas allow. */
 export class ComputeQuota {
@@ -88,7 +98,7 @@ export class ComputeQuota {
   }
 
   /** Answers `conun_allowance` and `conun_follow`. Without a user, as on an open network, they do nothing. @throws Refusal */
-  async answer({ method, params }: Call, user: User | undefined): Promise<{ hash?: string }> {
+  async answer({ method, params }: Call, user: User | undefined): Promise<Grant> {
     if (user === undefined) return {};
     if (method === ALLOWANCE_METHOD) {
       const [request] = allowanceParams.safeParse(params).data ?? [];
@@ -110,10 +120,9 @@ export class ComputeQuota {
     });
   }
 
-  async #requireAllowed({ stake, compute }: User, tx: Transaction, marketCall: string | undefined): Promise<void> {
-    // Its outputs could be blocked by its storage quota.
-    if (stake === null && marketCall?.startsWith("claim")) throw denied("This invitation does not allow workers.");
-    if (compute === null) return;
+  async #requireAllowed(user: User, tx: Transaction, marketCall: string | undefined): Promise<void> {
+    if (marketCall?.startsWith("claim")) this.#requireRoomForOutputs(user);
+    if (user.compute === null) return;
     // Other code could post jobs that are not seen here.
     const isPlain =
       tx.to !== null &&
@@ -121,6 +130,16 @@ export class ComputeQuota {
     if (!isPlain || tx.type === SET_CODE_TYPE) {
       throw denied("An invitation with a compute quota can use only the network's own contracts.");
     }
+  }
+
+  /** A worker that cannot upload its outputs loses stake, so it is stopped before it claims. */
+  #requireRoomForOutputs({ name, stake, outputs, per }: User): void {
+    if (stake === null) throw denied("This invitation does not allow workers.");
+    const period = periodOf(per, this.#access.now());
+    if (outputs == null || this.#access.uploads.totalOf(name, period).outputBytes < outputs) return;
+    throw denied(
+      `The output quota of ${outputs} bytes per ${per} is used up. ${renewalText(period)} ${raising("--output-quota")}`,
+    );
   }
 
   /** Whether an address is one of the network's own contracts. */
@@ -164,11 +183,11 @@ export class ComputeQuota {
     if (amount <= left || amount === 0n) return;
     const [needed, rest, all] = [amount, left > 0n ? left : 0n, BigInt(user.compute)].map(formatCon);
     throw denied(
-      `This needs ${needed} CON, but ${rest} of the compute quota of ${all} CON per ${user.per} are left. ${renewalText(period)}`,
+      `This needs ${needed} CON, but ${rest} of the compute quota of ${all} CON per ${user.per} are left. ${renewalText(period)} ${raising("--compute")}`,
     );
   }
 
-  async #grant(user: User, pending: Pending, request: z.output<typeof allowanceParams>[0]): Promise<{ hash?: string }> {
+  async #grant(user: User, pending: Pending, request: z.output<typeof allowanceParams>[0]): Promise<Grant> {
     const { account, purpose } = request;
     const [client, period] = [await this.#client(), periodOf(user.per, this.#access.now())];
     const lacking = async (wanted: bigint) => wanted - (await getBalance(client, { address: account as Address }));
@@ -189,6 +208,7 @@ export class ComputeQuota {
         `${formatCon(drawn)} CON of the invitation's ${purpose} allowance of ${formatCon(limit)} CON were sent already, and ${formatCon(amount)} more are needed.${renewal}`,
       );
     }
+    if (request.dryRun) return { wouldSend: true };
     if ((await getBalance(client, { address: client.address as Address })) < amount) {
       // With this code, clients ask the next validator.
       throw new Refusal(CODES.down, "allowances are temporarily unavailable: this validator's account is out of CON");

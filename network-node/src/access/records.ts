@@ -38,6 +38,8 @@ export const termsSchema = z.object({
   per: z.enum(["day", "week", "month"]),
   compute: wei.nullable(),
   storage: z.int().nonnegative().nullable(),
+  /** Bytes of outputs per period after which its workers cannot claim batches. */
+  outputs: z.int().nonnegative().nullish(),
   /** What its workers may draw in total; null if it may not run workers. */
   stake: wei.nullable(),
 });

@@ -4,20 +4,30 @@ import { computeAddress } from "ethers";
 import { readBody, refuseStorage } from "../gateway/http.ts";
 import type { Usage } from "../gateway/usage.ts";
 import type { Access } from "./access.ts";
-import type { ComputeQuota } from "./compute-quota.ts";
+import { type ComputeQuota, raising } from "./compute-quota.ts";
 import type { User } from "./ledger.ts";
 import { periodOf, renewalText } from "./periods.ts";
 
 const MAX_RUN_BYTES = 16_384;
 /** These add no content: validators pin only what they or other validators already have. */
 const FREE_ROUTES = ["receipts", "peers", "pins"];
-const HINT = "`conun network usage` shows your quotas. The network's administrator can change them.";
+/** A worker cannot claim beyond its output quota, and may upload this multiple of it for the batches that it holds. */
+const OUTPUT_MARGIN = 2;
+
+/** The limit that an upload counts against. */
+function limitOf({ stake, storage, outputs }: User, { headers }: IncomingMessage) {
+  if (stake === null || headers[OUTPUTS_HEADER] === undefined) {
+    return { kind: "bytes", most: storage, title: "storage quota", option: "--storage-quota" } as const;
+  }
+  const most = outputs == null ? null : OUTPUT_MARGIN * outputs;
+  return { kind: "outputBytes", most, title: "limit on outputs", option: "--output-quota" } as const;
+}
 
 /** Counts and limits what users send to the storage service. */
 export class StorageQuota {
   readonly #access: Access;
   readonly #compute: ComputeQuota;
-  /** By user: bytes of uploads in progress. */
+  /** By kind and user: bytes of uploads in progress. */
   readonly #open = new Map<string, number>();
 
   constructor(access: Access, compute: ComputeQuota) {
@@ -34,7 +44,6 @@ export class StorageQuota {
     if (request.method !== "PUT" && request.method !== "POST") return {};
     // The storage service decodes paths before it routes them.
     const route = path.includes("%") ? undefined : /^\/storage\/v0\/(\w+)/.exec(path)?.[1];
-    const isOutputs = user.stake !== null && request.headers[OUTPUTS_HEADER] !== undefined;
     const refuse = (status: number, code: string, message: string, hint?: string): undefined =>
       void refuseStorage(response, status, { code, message, hint });
     if (route === undefined) return refuse(400, "STORAGE_BAD_INPUT", "There is no such route.");
@@ -54,20 +63,22 @@ export class StorageQuota {
     }
     const bytes = Number(request.headers["content-length"] ?? 0);
     const { uploads, now } = this.#access;
-    const [{ name, storage, per }, period] = [user, periodOf(user.per, now())];
-    if (!isOutputs && storage !== null) {
-      const left = Math.max(0, storage - uploads.totalOf(name, period).bytes - (this.#open.get(name) ?? 0));
-      const message = `This upload has ${bytes} bytes, but ${left} of the storage quota of ${storage} bytes per ${per} are left.`;
-      if (bytes > left) return refuse(403, "STORAGE_DENIED", `${message} ${renewalText(period)}`, HINT);
+    const [{ name, per }, period] = [user, periodOf(user.per, now())];
+    const { kind, most, title, option } = limitOf(user, request);
+    const key = `${kind} ${name}`;
+    if (most !== null) {
+      const left = Math.max(0, most - uploads.totalOf(name, period)[kind] - (this.#open.get(key) ?? 0));
+      const message = `This upload has ${bytes} bytes, but ${left} of the ${title} of ${most} bytes per ${per} are left.`;
+      if (bytes > left) return refuse(403, "STORAGE_DENIED", `${message} ${renewalText(period)}`, raising(option));
     }
-    const hold = (change: number) => isOutputs || this.#open.set(name, (this.#open.get(name) ?? 0) + change);
+    const hold = (change: number) => this.#open.set(key, (this.#open.get(key) ?? 0) + change);
     if (response.closed) return undefined;
     hold(bytes);
     response.once("close", () => {
       hold(-bytes);
       // A client that hangs up after its last byte has stored the content all the same.
       const isStored = response.headersSent ? response.statusCode < 300 : request.complete;
-      if (isStored) uploads.add(name, now(), isOutputs ? "outputBytes" : "bytes", bytes);
+      if (isStored) uploads.add(name, now(), kind, bytes);
     });
     return {};
   }

@@ -34,6 +34,12 @@ export async function peopleOf(network: TestNetwork, opened: AsyncDisposableStac
     /** Runs `conun` with a wallet that starts empty. */
     type: (to: string, ...args: string[]) => run("user", [...args, "--network", to, "--password-file", password]),
     stranger: (...args: string[]) => run("stranger", args),
+    /** Runs `conun-worker doctor` on the machine that has joined. */
+    async doctor() {
+      const doctor = start("worker-node/src/main.ts", ["doctor"], home("worker"));
+      await doctor.ended;
+      return doctor.out;
+    },
     /** Runs `conun-worker join` on a machine that has nothing, until the worker runs. */
     async join(invitation: string) {
       const worker = start("worker-node/src/main.ts", ["join"], { ...home("worker"), input: `${invitation}\n` });

@@ -9,24 +9,33 @@ import { pollUntilFound } from "../rpc/poll.ts";
 import { secretFor } from "./invitations.ts";
 import { quotaErrorIn } from "./refusals.ts";
 
+interface AllowanceRequest {
+  readonly purpose: AllowancePurpose;
+  readonly amount: bigint;
+  /** Only checks the quota. */
+  readonly dryRun?: boolean | undefined;
+  readonly signal?: AbortSignal | undefined;
+}
+
 /**
  * On a closed network, checks that an amount fits the invitation's quota, and has a validator send the CON that the client's
  * account lacks for it. Does nothing without an invitation.
  *
- * @returns Whether CON was sent.
+ * @returns Whether CON was sent, or would be in a dry run.
  * @throws ConunError `QUOTA_EXCEEDED`, `INVITATION_REFUSED`, `CHAIN_UNAVAILABLE`.
  */
 export async function drawAllowance(
   client: Client,
-  { purpose, amount, signal }: { purpose: AllowancePurpose; amount: bigint; signal?: AbortSignal | undefined },
+  { purpose, amount, dryRun, signal }: AllowanceRequest,
 ): Promise<boolean> {
   const { provider, rpc, pollingMs } = client;
   const isInvited = rpc?.health().some(({ url }) => secretFor(url) !== undefined);
   if (!isInvited || !(provider instanceof JsonRpcApiProvider)) return false;
-  const request = { account: signing(client).address, purpose, amount: toQuantity(amount) };
+  const request = { account: signing(client).address, purpose, amount: toQuantity(amount), dryRun };
   try {
-    const { hash }: { hash?: string } = await abortable(provider.send(ALLOWANCE_METHOD, [request]), signal);
-    if (hash === undefined) return false;
+    const asking = provider.send(ALLOWANCE_METHOD, [request]);
+    const { hash, wouldSend }: { hash?: string; wouldSend?: true } = await abortable(asking, signal);
+    if (hash === undefined) return wouldSend === true;
     // The next request may go to a validator that is a block behind.
     const look = async () => (await provider.getTransactionReceipt(hash)) ?? undefined;
     sawBlock(provider, (await pollUntilFound(look, pollingMs, signal))?.blockNumber ?? 0);

@@ -19,10 +19,10 @@ export function accessRefusalIn(
   return { reason, message: ACCESS_REFUSALS[reason as keyof typeof ACCESS_REFUSALS] };
 }
 
-/** A worker sets this header on its uploads, which no storage quota may block. */
+/** A worker sets this header on its uploads, which then count against its output quota. */
 export const OUTPUTS_HEADER = "conun-outputs";
 
-/** The JSON-RPC method by which a user draws CON. Parameter: `{ account, purpose, amount }`. Result: `{ hash? }`. */
+/** The JSON-RPC method by which a user draws CON. Parameter: `{ account, purpose, amount, dryRun? }`. Result: `{ hash?, wouldSend? }`. */
 export const ALLOWANCE_METHOD = "conun_allowance";
 export type AllowancePurpose = "job" | "stake" | "gas";
 /** The JSON-RPC method by which a future validator registers its CometBFT node id, so that it may follow the chain. */
@@ -49,6 +49,7 @@ export interface UserUsage {
   readonly storageQuota: number | null;
   /** Bytes that the user's workers have uploaded as outputs. */
   readonly outputBytes: number;
+  readonly outputQuota: number | null;
   /** The stake that its workers may draw; null if it may not run workers. */
   readonly stake: string | null;
 }

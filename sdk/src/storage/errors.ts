@@ -14,7 +14,7 @@ export const storageErrors = {
     ],
     STORAGE_FULL: [
       "The quota of the storage service, or its disk, is used up.",
-      "Free space, raise the quota of the storage service, or use another one.",
+      "Free disk space, or raise the quota: `conun storage start --quota`, or `storage_gib` in a validator's member.toml.",
     ],
     STORAGE_UNREACHABLE: [
       "A provider is unreachable, or its service failed.",

@@ -130,6 +130,12 @@ export async function requireBalance(client: Client, amount: bigint, signal?: Ab
   await requireHeld(client, amount, signal);
 }
 
+/** Fails as {@link requireBalance} would, but draws nothing from an invitation. */
+export async function checkBalance(client: Client, amount: bigint, signal?: AbortSignal): Promise<void> {
+  const wouldDraw = await drawAllowance(client, { purpose: "job", amount, dryRun: true, signal });
+  if (!wouldDraw) await requireHeld(client, amount, signal);
+}
+
 async function requireHeld(client: Client, amount: bigint, signal?: AbortSignal): Promise<void> {
   const owner = signing(client).address;
   let balance = 0n;

@@ -1,4 +1,5 @@
 import {
+  checkBalance,
   type Estimate,
   type EstimateOptions,
   type LoadedProgram,
@@ -6,7 +7,6 @@ import {
   type MeasuringProgress,
   NOBODY,
   type PreparedJob,
-  requireBalance,
   requirePrepaid,
   type TaskInputs,
 } from "@conun/sdk";
@@ -135,7 +135,7 @@ export async function agreeOnBudget(
   const estimate = await estimateTold(context, conun, program, inputs(), asked);
   const budget = options.budget ?? estimate.suggestedBudget;
   // With a key the job may be posted, and paid, already.
-  const require = options.prepaid ? requirePrepaid : requireBalance;
+  const require = options.prepaid ? requirePrepaid : checkBalance;
   if (options.key === undefined) await require(client, budget, signal);
   const trusted = poolPlan(estimate, budget, ...money());
   if (trusted === undefined && estimate.spec.resolver === NOBODY) warn(QUORUM_WARNING);

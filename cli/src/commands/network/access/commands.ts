@@ -55,6 +55,11 @@ const withTerms = (command: Command, defaults: Readonly<Record<string, string>> 
     .argument("<name>", "the user's name")
     .option("--compute <con>", `CON for jobs per period, or none for no limit${usual("compute")}`, orNone(conAmount))
     .option("--storage-quota <size>", `uploads per period, or none for no limit${usual("storage")}`, orNone(size))
+    .option(
+      "--output-quota <size>",
+      `its worker's outputs per period, or none for no limit${usual("outputs")}`,
+      orNone(size),
+    )
     .addOption(new Option("--per <period>", `when quotas renew${usual("per")}`).choices(["day", "week", "month"]))
     .option("--expires <when>", `a date, a time such as 90d, or none${usual("expires")}`, orNone(expiry))
     .option("--worker", "allow the user to run a worker")
@@ -74,7 +79,13 @@ export function addAccessCommands(group: Command, act: Actions<Context>): void {
   memberCommand(group, "open")
     .description("admit everybody again, without quotas; invitations are kept")
     .action(act(async () => (await decisions()).openCommand));
-  withTerms(memberCommand(group, "invite"), { compute: "1000", storage: "10GB", per: "month", expires: "none" })
+  withTerms(memberCommand(group, "invite"), {
+    compute: "1000",
+    storage: "10GB",
+    outputs: "10GB",
+    per: "month",
+    expires: "none",
+  })
     .description("issue an invitation to a user, and print it; keep it secret")
     .option("--replace", "revoke the user's current invitation; its quotas and usage are kept")
     .action(act(async () => (await decisions()).inviteCommand));

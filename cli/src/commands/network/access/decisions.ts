@@ -25,6 +25,7 @@ export type Limit<T> = T | "none";
 interface TermsOptions extends MemberOption {
   readonly compute?: Limit<bigint>;
   readonly storageQuota?: Limit<number>;
+  readonly outputQuota?: Limit<number>;
   readonly per?: Terms["per"];
   readonly expires?: Limit<number>;
   readonly worker?: boolean;
@@ -32,15 +33,23 @@ interface TermsOptions extends MemberOption {
   readonly replace?: boolean;
 }
 
-const USUAL = { compute: String(con("1000")), storage: 1e10, per: "month", expires: null, stake: null } as const;
+const USUAL = {
+  compute: String(con("1000")),
+  storage: 1e10,
+  outputs: 1e10,
+  per: "month",
+  expires: null,
+  stake: null,
+} as const;
 const USUAL_STAKE = String(con("2000"));
 
 /** The terms that the options name. */
 function termsOf(options: TermsOptions, user: UserUsage | undefined): Partial<Terms> {
-  const { compute, storageQuota: storage, per, expires, worker, stake } = options;
+  const { compute, storageQuota: storage, outputQuota: outputs, per, expires, worker, stake } = options;
   return {
     ...(compute !== undefined && { compute: compute === "none" ? null : String(compute) }),
     ...(storage !== undefined && { storage: storage === "none" ? null : storage }),
+    ...(outputs !== undefined && { outputs: outputs === "none" ? null : outputs }),
     ...(expires !== undefined && { expires: expires === "none" ? null : expires }),
     ...(per !== undefined && { per }),
     ...(worker && { stake: user?.stake ?? USUAL_STAKE }),
@@ -106,9 +115,11 @@ export async function inviteCommand(context: Context, typed: string, options: Te
   const invitation = `${urlOf(folder.settings)}/invite/${secret}`;
   await record(context, folder, { kind: "user", name, terms }, { name, invitation }, invitation);
   if (context.dryRun) return;
-  context.out.note(
-    "The invitation is a secret, and is shown only once. Use it as --network, as a link, or as a wallet's RPC URL.",
-  );
+  const use =
+    (terms.stake ?? user?.stake ?? null) === null
+      ? "Use it as --network, as a link, or as a wallet's RPC URL."
+      : "On the worker's machine, run `conun-worker join` and enter it.";
+  context.out.note(`The invitation is a secret, and is shown only once. ${use}`);
   if (/^http:\/\/(?!127\.|localhost)/.test(invitation)) {
     context.out.note("warning: without HTTPS, anybody on the way to the validator can read it.");
   }
@@ -129,7 +140,7 @@ export async function quotaCommand(context: Context, typed: string, options: Ter
   if (user === undefined) throw unknownUser(name);
   const terms = termsOf(options, user);
   if (Object.keys(terms).length === 0) {
-    throw cliError("USAGE", "Give --compute, --storage-quota, --per, --expires, --worker or --stake.");
+    throw cliError("USAGE", "Give --compute, --storage-quota, --output-quota, --per, --expires, --worker or --stake.");
   }
   await record(context, folder, { kind: "user", name, terms }, { name }, `The terms of "${name}" are changed.`);
 }

@@ -53,6 +53,7 @@ const CSV: Readonly<Record<string, (user: UserUsage) => unknown>> = {
   storage_quota_bytes: ({ storageQuota }) => storageQuota,
   quota_per: ({ per }) => per,
   output_bytes: ({ outputBytes }) => outputBytes,
+  output_quota_bytes: ({ outputQuota }) => outputQuota,
 };
 
 /** The byte order mark tells Excel that this is UTF-8. */
@@ -61,13 +62,15 @@ export const usageCsv = (users: readonly UserUsage[]): string =>
 
 function usageText({ closed, users }: UsageReport, month: string | undefined): string {
   const of = (used: string, quota: string | undefined): string => (quota && !month ? `${used} of ${quota}` : used);
+  const sizeOf = (used: number, quota: number | null): string =>
+    of(sizeText(used), quota === null ? "" : sizeText(quota));
   const list = table(users, {
     user: ({ name }) => lineOf(name),
     state: ({ state }) => state,
     jobs: ({ jobs }) => jobs,
     "compute (CON)": (user) => of(rounded(Number(conOf(user.computeUsed))), conOf(user.computeQuota)),
-    uploads: (user) => of(sizeText(user.uploadedBytes), user.storageQuota === null ? "" : sizeText(user.storageQuota)),
-    outputs: ({ stake, outputBytes }) => (stake === null ? "-" : sizeText(outputBytes)),
+    uploads: (user) => sizeOf(user.uploadedBytes, user.storageQuota),
+    outputs: (user) => (user.stake === null ? "-" : sizeOf(user.outputBytes, user.outputQuota)),
     ...(month === undefined && { renews: ({ until }: UserUsage) => until.slice(0, 10) }),
     expires: ({ expires }) => expires?.slice(0, 16).replace("T", " ") ?? "never",
   });
