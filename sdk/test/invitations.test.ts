@@ -63,7 +63,7 @@ describe("an invitation", () => {
     const contracts = ["deployer", "token", "seed", "timelock", "registry", "annex", "market", "members"];
     const deployment = { chainId: 4021, block: 0, ...Object.fromEntries(contracts.map((name) => [name, own])) };
     const membersAt = (urls) => urls.map((url) => ({ account: ZeroAddress, name: "a", country: "", url }));
-    let stack;
+    let stack: AsyncDisposableStack;
     beforeEach(() => {
       stack = new AsyncDisposableStack();
     });
