@@ -7,8 +7,8 @@ const TIMEOUT_MS = 15_000;
 
 /**
  * Quotas and usage from the first of these validators that answers: a user's own, or all users' for a validator.
+ * They cover each user's current quota period, or a `month` such as `2027-01`.
  *
- * @param options.month Such as `2027-01`. Default: each user's current quota period.
  * @throws ConunError `INVITATION_REFUSED`, `NETWORK_UNREACHABLE`.
  */
 export async function getUsage(

@@ -13,7 +13,7 @@ export type Descriptor = Pick<ImageBlob, "mediaType" | "digest" | "size">;
 export interface LocalBlob extends Descriptor {
   /** It holds only public packages, so a private job need not encrypt it. */
   readonly isPublic?: boolean | undefined;
-  /** The bytes are not checked: use {@link verified}. */
+  /** The bytes are not checked against the digest. */
   open(): ByteStream;
 }
 
