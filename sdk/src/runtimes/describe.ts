@@ -12,6 +12,8 @@ export interface ProgramDescription {
   readonly traits: ProgramTraits;
   /** Stored objects that the program refers to, which are kept as long as its job. */
   readonly blobs: readonly ImageBlob["stored"][];
+  /** Whether those objects are encrypted; undefined if there are none. */
+  readonly hasEncryptedBlobs?: boolean | undefined;
   /** Undefined for WebAssembly, whose id is known only once it is pinned. */
   readonly id?: ProgramId | undefined;
 }
@@ -26,5 +28,12 @@ export function describeProgram(bytes: Uint8Array): ProgramDescription {
   if (!isContainerProgram(bytes)) return { traits: WASM_TRAITS, blobs: [] };
   const program = decodeContainerProgram(bytes);
   const blobs = new Map([program.config, ...program.layers].map(({ stored }) => [stored.cid, stored]));
-  return { traits: containerTraits(program), blobs: [...blobs.values()], id: containerProgramId(bytes) };
+  // Public layers of a private image stay unencrypted, but never its configuration.
+  const hasEncryptedBlobs = program.config.key !== undefined;
+  return {
+    traits: containerTraits(program),
+    blobs: [...blobs.values()],
+    hasEncryptedBlobs,
+    id: containerProgramId(bytes),
+  };
 }

@@ -1,9 +1,10 @@
-import { inputRegion, isResumable, isSuspended, type TaskResult, taskSeed, trapName } from "@conun/vm";
+import { inputRegion, isSuspended, type TaskResult, taskSeed, trapName } from "@conun/vm";
 import { engineWarnings } from "@conun/vm/pack";
 import { ConunError } from "../../errors/error.ts";
 import { failure } from "../../errors/failure.ts";
 import { max, min } from "../../protocol/amounts.ts";
 import { PROVABLE_STEPS } from "../../protocol/slots.ts";
+import { WasmRuntime } from "../../runtimes/wasm.ts";
 import { ownWords } from "../../scripts/places.ts";
 import type { EstimateOptions } from "../options.ts";
 import { blocksPage, type TaskRuntime, THREAD_RUNTIME } from "../verify/runtime.ts";
@@ -234,19 +235,13 @@ export class Measuring {
   /** Runs a task once, and keeps nothing of it. Gives nothing if this machine cannot run it. */
   async run({ index, task }: SizedTask, steps: bigint): Promise<Ended | undefined> {
     if (!this.#program.traits.isDeterministic) return undefined;
-    const { pinned } = this.#program;
+    const executable = await new WasmRuntime(this.#runtime).load(this.#program.bytes);
     const { stdin, args = [], seed = taskSeed(index) } = typeof task === "function" ? await task() : task;
     const { pages, outputBytes } = planSpace(this.#options);
     const limits = { steps, pages: Number(pages), outputBytes: Number(outputBytes) };
-    const run = {
-      program: pinned,
-      region: inputRegion({ stdin, args, seed }),
-      limits,
-      isResumable: isResumable(this.#program.bytes),
-      signal: this.#signal,
-    };
+    const run = { region: inputRegion({ stdin, args, seed }), limits, signal: this.#signal };
     const started = performance.now();
-    const result = await unlessUnable(() => this.#runtime.run(run));
+    const result = await unlessUnable(() => executable.run(run));
     return result && { ...result, limit: steps, seconds: result.seconds ?? (performance.now() - started) / 1000 };
   }
 

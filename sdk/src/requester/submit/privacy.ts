@@ -3,7 +3,7 @@ import type { Client } from "../../client/client.ts";
 import { failure } from "../../errors/failure.ts";
 import type { PrivatePosting } from "../../private/posting.ts";
 import { roundSteps } from "../../private/spec.ts";
-import { decodeContainerProgram, isContainerProgram } from "../../runtimes/container-program.ts";
+import { describeProgram } from "../../runtimes/describe.ts";
 import type { InputsCheckpoint } from "../../storage/publish/uploads.ts";
 import type { MapOptions } from "../options.ts";
 import type { Measurement } from "../plan/measure.ts";
@@ -22,7 +22,8 @@ export async function beginEncryption(
   options: MapOptions,
 ): Promise<PrivatePosting | undefined> {
   const isPrivate = options.private === true;
-  if (isContainerProgram(bytes) && isPrivate !== (decodeContainerProgram(bytes).config.key !== undefined)) {
+  const { hasEncryptedBlobs = isPrivate } = describeProgram(bytes);
+  if (hasEncryptedBlobs !== isPrivate) {
     const message = isPrivate
       ? "The container's image was built without `private`, so it would be stored unencrypted."
       : "The container's image was built with `private`, and a public job would publish its keys.";

@@ -16,7 +16,7 @@ export interface TaskRun {
   readonly signal?: AbortSignal | undefined;
 }
 
-/** Where a requester computes: trial runs, spot checks and backups. */
+/** The threads on which a requester runs WebAssembly: trial runs, spot checks and backups. */
 export interface TaskRuntime {
   /** Tasks that run at the same time. Further ones wait. */
   readonly threads: number;
