@@ -1,15 +1,17 @@
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
+import { parseInputRegion } from "@conun/vm";
 import { expect } from "chai";
 import { Wallet } from "ethers";
 import { testImage } from "../../test/lib/podman.ts";
+import { echo, program } from "../../vm/test/lib/programs.ts";
 import { con } from "../src/index.ts";
 import { Conun as NodeConun } from "../src/node/conun.ts";
 import { CONTAINER_LIMITS } from "../src/runtimes/container-result.ts";
 import { KEYS } from "./support/keys.ts";
-import { encode, garbage, honest, isRight, numbers, poolScene, rootOf, unseeded } from "./support/pool-scene.ts";
-import { printed, scriptedPool } from "./support/scripted-pool.ts";
+import { encode, exact, garbage, honest, isRight, numbers, poolScene, rootOf, unseeded } from "./support/pool-scene.ts";
+import { containerProgram, printed, scriptedPool } from "./support/scripted-pool.ts";
 
 describe("spot checks in a pool", function () {
   this.timeout(120_000);
@@ -136,6 +138,71 @@ describe("spot checks in a pool", function () {
     expect(verdict.outcome).to.equal("incomplete");
     expect(verdict.message).to.contain(scene.lab.owners[0]).and.contain("no other member answered");
     expect(before - (await scene.conun.balance())).to.equal(summary.settled.spent);
+  });
+
+  it("settles and bills a job's trial and checks with it", async () => {
+    const before = await scene.conun.balance();
+    const job = await post([honest, honest], 40);
+    await job.gather();
+    const { spent, receipt } = await job.settle();
+    expect([spent, spent > receipt.spent]).to.deep.equal([before - (await scene.conun.balance()), true]);
+  });
+
+  it("bills the checks of tasks that were posted again with more time", async () => {
+    const late = { ...printed("", 60), kind: "trapped", code: CONTAINER_LIMITS.time.code };
+    const slow = { run: (stdin, { spec }) => (stdin === "3" && spec.limits.steps < 100e6 ? late : honest.run(stdin)) };
+    const measured = { tasks: 1, maxSteps: 1_000_000n, meanSteps: 1_000_000n, seconds: 1, cut: false };
+    const before = await scene.conun.balance();
+    const { summary } = await run(await post([slow, slow], 3, { measured, repost: false }), { repost: {} });
+    expect(purposes()).to.deep.equal(["job", "check", "check", "job", "check"]);
+    expect(summary.settled.spent).to.equal(before - (await scene.conun.balance()));
+  });
+
+  describe("of a private job", () => {
+    const wasm = { program: echo, private: true, batchSize: 1, limits: { steps: 1_000_000n } };
+    const changing = (change) => ({ run: async (_stdin, _job, replay) => ({ ...(await replay()), ...change }) });
+    const gather = async (job, check = {}) => {
+      const verdicts = [];
+      const onVerdict = (verdict) => verdicts.push(verdict);
+      const results = await Promise.race([job.gather({ check: { ...check, onVerdict } }), scene.lab.failed]);
+      return { results, texts: results.map((result) => result.text()), verdict: verdicts[0] };
+    };
+
+    it("name a member with one result that does not decrypt, or with an inflated bill, without any sample", async () => {
+      const scripts = [{ ...exact, garbles: (task) => task === 3 }, { ...exact, surcharge: 1n }, exact];
+      const { texts, verdict } = await gather(await post(scripts, 6, wasm), { share: 0 });
+      expect(verdict.outcome).to.equal("corrected");
+      expect(verdict.liars).to.have.members(scene.lab.owners.slice(0, 2));
+      expect(texts).to.deep.equal(numbers(6));
+    });
+
+    it("compare the output of a failed task", async () => {
+      const failing = program('(func (export "_start") (call $proc_exit (i32.const 3)))');
+      const job = await post([changing({ output: encode("forged") }), exact], 2, { ...wasm, program: failing });
+      const { texts, verdict } = await gather(job);
+      expect([texts, verdict.liars]).to.deep.equal([["", ""], [scene.lab.owners[0]]]);
+    });
+
+    it("have other members redo a container's task, also if the first redo does not decrypt", async () => {
+      const encrypted = await containerProgram(scene.bench, {}, `0x${"1".repeat(64)}`);
+      const scripts = [
+        { ...honest, garbles: (task) => task === 3 },
+        { ...honest, garbles: (_, { name }) => name.startsWith("Redone") },
+        honest,
+      ];
+      const job = await post(scripts, 6, { program: encrypted, private: true });
+      const { results, verdict } = await gather(job, { share: 0 });
+      expect(verdict.outcome).to.equal("corrected");
+      expect(verdict.liars).to.have.members(scene.lab.owners.slice(0, 2));
+      for (const all of [results, await readAnew(job, { check: false })]) expect(all.filter(isRight)).to.have.length(6);
+    });
+
+    it("pass what this machine has corrected on to the next job", async () => {
+      const job = await post([changing({ output: encode("forged") }), exact], 2, wasm);
+      const next = await scene.conun.mapOutputs(job, echo, { pool: scene.lab.pool, private: true });
+      const tasks = await (await next.inputs()).tasks(0, 2);
+      expect(tasks.map(({ region }) => parseInputRegion(region).stdin)).to.deep.equal(numbers(2).map(encode));
+    });
   });
 
   it("passes only corrected outputs on to the next step of a pipeline", async () => {

@@ -1,10 +1,21 @@
 import { readFileSync } from "node:fs";
 import { expect } from "chai";
 import { until } from "../../test/lib/until.ts";
+import { echo } from "../../vm/test/lib/programs.ts";
 import { con, createPool, runJob, setWorkerProfile } from "../src/index.ts";
 import { decodeExtension } from "../src/protocol/extension.ts";
 import { CONTAINER_LIMITS, withLog } from "../src/runtimes/container-result.ts";
-import { encode, garbage, honest, isRight, numbers, poolScene, refusal, rounding } from "./support/pool-scene.ts";
+import {
+  encode,
+  exact,
+  garbage,
+  honest,
+  isRight,
+  numbers,
+  poolScene,
+  refusal,
+  rounding,
+} from "./support/pool-scene.ts";
 import { CAPACITY, containerProgram, printed } from "./support/scripted-pool.ts";
 
 const PRIMES = readFileSync(new URL("../../examples/primes/primes.wasm", import.meta.url));
@@ -85,8 +96,7 @@ describe("jobs in a pool", function () {
           expect(error.message).to.contain(reason);
         }
       } finally {
-        for (const { operator } of scene.workers)
-          await setWorkerProfile(operator, { profile: { containers: CAPACITY } });
+        for (const { operator, profile } of scene.workers) await setWorkerProfile(operator, { profile });
       }
     });
 
@@ -117,6 +127,8 @@ describe("jobs in a pool", function () {
     );
     expect(before - (await scene.conun.balance())).to.equal(summary.settled.spent);
     expect(summary.settled.spent + summary.settled.refunded <= budget).to.equal(true);
+    const { spent, refunded } = await job.settle();
+    expect(summary.settled).to.include({ spent, refunded });
     for (const audit of [job.verify(), job.recheck(0)])
       expect((await refusal(audit)).code).to.equal("JOB_NOT_PROVABLE");
     expect((await refusal(job.replay(0))).code).to.equal("RUNTIME_MISSING");
@@ -170,6 +182,23 @@ describe("jobs in a pool", function () {
     expect(results[0].reason).to.contain("memory limit");
     expect([isRight(results[1]), results[1].repost, summary.failed]).to.deep.equal([true, scene.lab.jobs[1].id, 1]);
     expect(decodeExtension(scene.lab.jobs[1].spec).pool).to.equal(scene.lab.pool);
+  });
+
+  it("names members of a private job that overbill or do not encrypt, and redoes their tasks here", async () => {
+    const greedy = { run: (_stdin, _job, replay) => replay().then((own) => ({ ...own, steps: 2n * own.steps })) };
+    const garbling = { ...exact, garbles: (task) => task === 4 };
+    const job = await post([greedy, garbling, exact], 6, {
+      program: echo,
+      private: true,
+      batchSize: 1,
+      limits: { steps: 1_000_000n },
+    });
+    const { results, verdict } = await run(job, { settle: false });
+    expect(verdict.outcome).to.equal("corrected");
+    expect(verdict.liars).to.have.members(scene.lab.owners.slice(0, 2));
+    expect(verdict.message).to.contain(`${scene.lab.owners[1]} published results that do not decrypt`);
+    expect(results.map((result) => result.text())).to.deep.equal(numbers(6));
+    expect(results.filter(({ check }) => check === "sampled").map(({ index }) => index)).to.deep.equal([2, 5]);
   });
 
   it("says why nobody claims", async () => {

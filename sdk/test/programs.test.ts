@@ -19,6 +19,8 @@ import { modulesBeside } from "../src/node/scripts/modules.ts";
 import { Measuring } from "../src/requester/plan/measuring.ts";
 import { loadProgram } from "../src/requester/plan/program.ts";
 import { replayOf } from "../src/requester/verify/replay.ts";
+import { THREAD_RUNTIME } from "../src/requester/verify/runtime.ts";
+import { WasmRuntime } from "../src/runtimes/wasm.ts";
 
 const EMPTY_TASK = { index: 0, size: 0, task: { stdin: new Uint8Array(0) } };
 const LIMITS = { steps: 10n ** 10n, pages: 16_384, outputBytes: 1 << 20 };
@@ -83,7 +85,8 @@ describe("programs of scripts and files", function () {
       const spec = { programId: pin(program).id, limits: { ...LIMITS, pages: 16_384n } };
       const inputs = { tasks: async () => [input], proof: async () => [] };
       const source = cachedSource(async () => ({ spec, program, inputs }) as never);
-      return Buffer.from((await replayOf(source, "0x01" as never, 0)).log).toString();
+      const load = (bytes) => new WasmRuntime(THREAD_RUNTIME).load(bytes);
+      return Buffer.from((await replayOf(source, "0x01" as never, 0, load)).log).toString();
     };
     const build = async (): Promise<Uint8Array> => {
       await write({

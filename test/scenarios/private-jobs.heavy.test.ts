@@ -130,6 +130,7 @@ describe("private jobs", function () {
         [shifted(secret.input), 0],
         [`y${shifted(secret.failing)}`, 42],
       ]);
+      expect(results.map(({ check }) => check)).not.to.include("corrected");
       const outputs = { output: shifted(secret.input), failedOutput: shifted(secret.failing) };
       planted[kind].push({ ...asBytes({ ...secret, ...outputs }), seed, programId: toBytes(loaded.id) });
       expect(isPrivate(job.spec)).to.equal(kind === "private");

@@ -5,6 +5,7 @@ export {
   type BytesLike,
   type Commitment,
   concat,
+  equalBytes,
   type Hex,
   type JobId,
   type ProgramId,

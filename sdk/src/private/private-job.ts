@@ -58,6 +58,11 @@ export class PrivateJob {
     return { name, description, mediaType };
   }
 
+  /** Bytes of the program before encryption. */
+  get programSize(): number {
+    return this.#secrets.program.size;
+  }
+
   /** The program as its author wrote it. Compare its id with that of {@link plainSpec}. Throws `STORAGE_CORRUPT`. */
   async decryptProgram(stored: Uint8Array): Promise<Uint8Array> {
     const pieces: Uint8Array[] = [];
@@ -83,7 +88,7 @@ export class PrivateJob {
     };
   }
 
-  /** The stored form of an input region, as {@link TaskCipher.encryptInput}. */
+  /** The stored form of an input region, which {@link decryptInput} reverses. */
   encryptInput(index: number, region: Uint8Array): ReturnType<TaskCipher["encryptInput"]> {
     return this.#tasks.encryptInput(index, region);
   }

@@ -8,6 +8,9 @@ const PRIVATE_PROGRAM = new RegExp(`^${PRIVATE_PROGRAM_PREFIX}`, "i");
 /** Bytes that encryption adds to a task's output, besides padding: nonce, result header and authentication tag. */
 export const RESULT_OVERHEAD_BYTES = 52;
 
+/** The trap of a result that does not decrypt, or whose steps are not those that were billed. */
+export const UNDECRYPTABLE = "undecryptable";
+
 const STEP_BITS = 4;
 
 /** Whether a job's program, inputs and outputs are encrypted. */

@@ -13,18 +13,17 @@ import { failure } from "../errors/failure.ts";
 import type { PrivateJob } from "../private/private-job.ts";
 import { isPrivate } from "../private/spec.ts";
 import type { AssignmentRef } from "../protocol/dispute.ts";
-import { decodeExtension } from "../protocol/extension.ts";
 import { keeperOf } from "../protocol/keeper.ts";
 import type { JobSpec } from "../protocol/market.ts";
 import { hasMembers } from "../protocol/own-chain.ts";
 import { type JobId, sameAddress, ZERO_HASH } from "../protocol/primitives.ts";
-import { isProvable } from "../protocol/slots.ts";
 import { batchOf } from "../protocol/spec.ts";
 import type { JobState } from "../protocol/state.ts";
 import { nextLook, pollUntilFound, TOGETHER_MS } from "../rpc/poll.ts";
 import { MAX_CONTAINER_PROGRAM_BYTES } from "../runtimes/container-program.ts";
 import { describeProgram, WASM_TRAITS } from "../runtimes/describe.ts";
-import { type Guarantee, guaranteeOf } from "../runtimes/guarantee.ts";
+import { type Guarantee, guaranteeOf, mayRestOnPool } from "../runtimes/guarantee.ts";
+import type { Executable, ProgramTraits } from "../runtimes/runtime.ts";
 import type { JobManifest } from "../storage/codec/manifest.ts";
 import { parseManifestUri } from "../storage/manifest-uri.ts";
 import { type InputsReader, openInputs } from "../storage/read/inputs.ts";
@@ -51,6 +50,7 @@ import type { GatherOptions, ResultsOptions, WaitOptions } from "./track/results
 import { unsolvedError } from "./track/unsolved.ts";
 import { Silence, StallTimeouts } from "./track/waiting.ts";
 import type { Accused } from "./verify/challenge.ts";
+import type { TaskRuntime } from "./verify/chosen-runtime.ts";
 import type { Contestable } from "./verify/contest.ts";
 import type { CheckOptions } from "./verify/options.ts";
 import type { PledgeOptions } from "./verify/pledge.ts";
@@ -62,7 +62,10 @@ export type { GatherOptions, ResultsOptions, WaitOptions };
 
 /** What a finished job cost. */
 export interface Settled {
-  /** Wei that left the budget, fees included. With `refunded`, it counts all segments of long tasks; the receipt counts the first. */
+  /**
+   * Wei that left the budget, fees included. With `refunded`, it counts all segments of long tasks, and a container job's trial and
+   * checks; the receipt counts only the job itself.
+   */
   readonly spent: bigint;
   /** Wei that went back to all payers. */
   readonly refunded: bigint;
@@ -115,7 +118,7 @@ export class Job {
   /** The last ending that was begun: two at once would send the same transactions. */
   #ending: Promise<unknown> = Promise.resolve();
   #state: JobState | undefined;
-  #guarantee: Guarantee | undefined;
+  #traits: ProgramTraits | undefined;
   #opened: PrivateJob | undefined;
   #run: Promise<LongRun | undefined> | undefined;
   /** The last look, and when it began, in milliseconds from any start. */
@@ -207,13 +210,22 @@ export class Job {
   /** Why its results can be believed, and who can read its data. Throws StorageError where nobody serves a pool job's manifest. */
   async guarantee(options: { signal?: AbortSignal | undefined } = {}): Promise<Guarantee> {
     const { spec } = this;
-    if (isProvable(spec) || decodeExtension(spec).pool === 0) return guaranteeOf(spec, WASM_TRAITS);
-    if (isPrivate(spec)) return guaranteeOf(spec, { ...WASM_TRAITS, isPrivate: true });
-    if (this.#guarantee !== undefined) return this.#guarantee;
-    const mayBeContainer = (await this.manifest(options)).program.size <= MAX_CONTAINER_PROGRAM_BYTES;
-    const traits = mayBeContainer ? describeProgram(await this.program(options)).traits : WASM_TRAITS;
-    this.#guarantee = guaranteeOf(spec, traits);
-    return this.#guarantee;
+    // This needs no key, so anyone can ask.
+    if (mayRestOnPool(spec) && isPrivate(spec)) return guaranteeOf(spec, { ...WASM_TRAITS, isPrivate: true });
+    return guaranteeOf(spec, await this.traits(options));
+  }
+
+  /** Whether its program is deterministic, and what a task occupies. Throws as {@link guarantee}, and `JOB_PRIVATE`. */
+  async traits(options: { signal?: AbortSignal | undefined } = {}): Promise<ProgramTraits> {
+    if (!mayRestOnPool(this.spec)) return WASM_TRAITS;
+    if (this.#traits !== undefined) return this.#traits;
+    const size = isPrivate(this.spec)
+      ? (await this.#open(options.signal)).programSize
+      : (await this.manifest(options)).program.size;
+    // A script's engine is large, and need not be downloaded for this.
+    this.#traits =
+      size > MAX_CONTAINER_PROGRAM_BYTES ? WASM_TRAITS : describeProgram(await this.program(options)).traits;
+    return this.#traits;
   }
 
   /** Its program, as its author wrote it. Throws StorageError where nobody serves it. */
@@ -228,11 +240,10 @@ export class Job {
    * @example const [task] = await (await job.inputs()).tasks(0, 1);
    */
   async inputs(options: { signal?: AbortSignal | undefined } = {}): Promise<InputsReader> {
-    const { storage, providers } = this.#requireStorages();
+    const { storage, providers } = this.#inputStorages();
     const { inputs } = await this.manifest(options);
-    const places = [...new Set([...parseManifestUri(this.hint).providers, ...providers])];
     const opened = isPrivate(this.spec) ? await this.#open(options.signal) : undefined;
-    const reader = await openInputs(inputs.cid, this.spec.tasksRoot, storage, { providers: places });
+    const reader = await openInputs(inputs.cid, this.spec.tasksRoot, storage, { providers });
     if (opened === undefined) return reader;
     return { taskCount: reader.taskCount, tasksRoot: reader.tasksRoot, ...opened.decryptInputs(reader) };
   }
@@ -303,11 +314,20 @@ export class Job {
         return place && own.#fetch(...place, true, signal);
       },
       unchecked: (options) => this.#ownResults({ ...options, check: false, outputs: true }),
-      load: async (program, signal) => {
-        const providers = [...new Set([...parseManifestUri(this.hint).providers, ...storages.providers])];
-        return (await import("./on-demand.ts")).loadHere(this.#client, program, { ...storages, providers, signal });
-      },
+      load: (program, signal) => this.#load(program, signal),
     };
+  }
+
+  /** Makes its program ready to run on this machine. @param threads For WebAssembly, in place of the client's. */
+  async #load(program: Uint8Array, signal: AbortSignal | undefined, threads?: TaskRuntime): Promise<Executable> {
+    const { loadHere } = await import("./on-demand.ts");
+    return loadHere(this.#client, program, { ...this.#inputStorages(), signal }, threads);
+  }
+
+  /** The storages, with the places that the job's hint names. */
+  #inputStorages(): Storages {
+    const { storage, providers } = this.#requireStorages();
+    return { storage, providers: [...new Set([...parseManifestUri(this.hint).providers, ...providers])] };
   }
 
   get #isRequester(): boolean {
@@ -468,10 +488,13 @@ export class Job {
    * job's keeper, and who brought no receipt, are paid with it. The account's pledges are opened as by {@link claimRewards}.
    * Long tasks are waited for until they have ended, or their run is paused.
    *
+   * A container job's trial, and the checks that {@link results} has posted so far, are settled and billed with it, unless `checks`
+   * is false.
+   *
    * @throws ConunError as {@link results}, and what sending transactions throws.
    */
-  async settle(options: WaitOptions & ClaimOptions = {}): Promise<Settled> {
-    const { timeouts, onAnswer, onClaim: _, ...write } = options;
+  async settle(options: WaitOptions & ClaimOptions & { readonly checks?: boolean } = {}): Promise<Settled> {
+    const { timeouts, onAnswer, onClaim: _, checks = true, ...write } = options;
     signing(this.#client);
     const settling = new Settling(this.#client, write);
     const claims = new Claims(this.#client, options);
@@ -484,7 +507,11 @@ export class Job {
     const state = await this.#end(write);
     await claims.moveOn(state);
     const receipt = receiptOf(this.#client, state);
-    return billOf(receipt, await this.#runEnded({ timeouts, signal: write.signal }), write.signal);
+    const bill = await billOf(receipt, await this.#runEnded({ timeouts, signal: write.signal }), write.signal);
+    if (!checks || !mayRestOnPool(this.spec)) return bill;
+    const { settleChecks } = await import("./on-demand.ts");
+    const jobOf = (posted: Posted): Job => new Job(this.#client, this.#storages, posted);
+    return settleChecks(this, jobOf, bill, { ...write, timeouts });
   }
 
   /** Its run, if it has one, once that has ended or is paused. */
@@ -607,12 +634,9 @@ export class Job {
    */
   async replay(task: number, options: { signal?: AbortSignal | undefined } = {}): Promise<Replay> {
     this.#requireTask(task);
-    const { replayOf } = await import("./on-demand.ts");
-    const { load } = this.#poolJob();
-    const here = (await this.#restsOnPool(options))
-      ? (program: Uint8Array) => load(program, options.signal)
-      : undefined;
-    return replayOf(this.#source(), this.id, task, options.signal, here);
+    const { signal } = options;
+    const { replayOf, THREAD_RUNTIME } = await import("./on-demand.ts");
+    return replayOf(this.#source(), this.id, task, (program) => this.#load(program, signal, THREAD_RUNTIME), signal);
   }
 
   /**

@@ -6,6 +6,7 @@
 export { estimateJob } from "./plan/estimate.ts";
 export { isSameProgram } from "./plan/segments.ts";
 export { poolBatch, poolResults } from "./pools/results.ts";
+export { settleChecks } from "./settle/checks.ts";
 export { bringReceipts } from "./settle/receipts.ts";
 export { TrialFollower } from "./submit/early.ts";
 export { findBySalt, isPosted, requireSameWork, saltOf, seedingOf } from "./submit/key.ts";
@@ -24,5 +25,5 @@ export { verifyLaterSegments } from "./verify/later-segments.ts";
 export { pledgeAgainst } from "./verify/pledge.ts";
 export { recheckTask } from "./verify/recheck.ts";
 export { replayOf } from "./verify/replay.ts";
-export { loadHere, runOn, runtimeOf } from "./verify/runtime.ts";
+export { loadHere, runOn, runtimeOf, THREAD_RUNTIME } from "./verify/runtime.ts";
 export { verifyJob } from "./verify/verify.ts";

@@ -1,3 +1,4 @@
+import { decodeExtension } from "../protocol/extension.ts";
 import type { JobSpec } from "../protocol/market.ts";
 import { NOBODY } from "../protocol/primitives.ts";
 import type { ProgramTraits } from "./runtime.ts";
@@ -22,6 +23,9 @@ const PRIVACY = {
   private: "Private: only you and the pool's members can read the program, inputs and outputs.",
   public: "Public: anyone who reaches the network can read the program, inputs and outputs.",
 } as const;
+
+/** Whether a specification leaves room for a container job or a private one. Any other job is public WebAssembly. */
+export const mayRestOnPool = (spec: JobSpec): boolean => spec.resolver === NOBODY && decodeExtension(spec).pool !== 0;
 
 /** The guarantee of a job. For one that is posted, `job.guarantee()` looks its program up. */
 export function guaranteeOf(

@@ -17,6 +17,8 @@ export const honest = { run: (stdin) => printed(`${rootOf(stdin).toFixed(9)}`) }
 export const rounding = { run: (stdin) => printed(`${(rootOf(stdin) * (1 + 1e-6)).toFixed(9)}`) };
 export const garbage = { run: () => printed("0.5") };
 export const unseeded = { run: () => printed(`${Math.random()}`) };
+/** For WebAssembly. */
+export const exact = { run: (_stdin, _job, replay) => replay() };
 export const isRight = (result) => Math.abs(Number(result.text()) - rootOf(result.index + 1)) < 1e-4;
 
 /** A chain, a requester, three workers and a container program for a suite. Each test makes a pool of its own, `lab`. */
@@ -36,10 +38,10 @@ export function poolScene() {
   });
   after(() => scene.bench.stop());
 
-  async function post(scripts, count, options = {}) {
+  async function post(scripts, count, { program = scene.program, ...options } = {}) {
     scene.lab = await scriptedPool(scene.bench, scene.conun, scene.workers, scripts);
     return Promise.race([
-      scene.conun.map(scene.program, numbers(count), { pool: scene.lab.pool, budget: con("100"), ...options }),
+      scene.conun.map(program, numbers(count), { pool: scene.lab.pool, budget: con("100"), ...options }),
       scene.lab.failed,
     ]);
   }

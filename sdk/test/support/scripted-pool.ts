@@ -1,6 +1,7 @@
 import { assignmentId, commitment, parseInputRegion, toHex } from "@conun/vm";
 import { sleep } from "../../src/abort.ts";
 import { claimAndCommit, createPool, getWorstCase, reveal, settle, setWorkerProfile } from "../../src/index.ts";
+import { accountKeyOf, isPrivate, PrivateJob } from "../../src/private/index.ts";
 import { encodeContainerProgram } from "../../src/runtimes/index.ts";
 import { publishOutputs, publishProgram } from "../../src/storage/publish/objects.ts";
 import type { Bench } from "./bench.ts";
@@ -15,9 +16,9 @@ export const printed = (text, seconds = 1) => ({
 });
 
 /** A container program whose image no member opens. */
-export async function containerProgram(bench: Bench, resources = {}) {
+export async function containerProgram(bench: Bench, resources = {}, key?: string) {
   const { cid, size } = await publishProgram(new TextEncoder().encode("{}"), bench.storage.storage);
-  const config = { mediaType: "config", digest: `sha256:${"0".repeat(64)}`, size, stored: { cid, size } };
+  const config = { mediaType: "config", digest: `sha256:${"0".repeat(64)}`, size, stored: { cid, size }, key };
   const bytes = encodeContainerProgram({
     ...{ kind: "conun/container", version: 1, platform: "linux/amd64", config, layers: [], command: ["run"] },
     ...{ environment: {}, threads: 1, processes: 64, diskBytes: 2 ** 20, gpus: 0, gpuMemoryBytes: 0, ...resources },
@@ -25,13 +26,14 @@ export async function containerProgram(bench: Bench, resources = {}) {
   return { bytes, name: "run" };
 }
 
-/** Workers with stake and a profile that offers containers. */
+/** Workers with stake and a profile that offers containers and private jobs. */
 export async function members(bench: Bench, count: number) {
   const all = [];
   for (let i = 0; i < count; i++) {
     const worker = await bench.worker(2 + i);
-    await setWorkerProfile(worker.operator, { profile: { containers: CAPACITY } });
-    all.push(worker);
+    const profile = { containers: CAPACITY, publicKey: (await accountKeyOf(worker.operator)).publicKey };
+    await setWorkerProfile(worker.operator, { profile });
+    all.push({ owner: worker.owner, operator: worker.operator, allotmentId: worker.allotmentId, profile });
   }
   return all;
 }
@@ -41,8 +43,8 @@ let pools = 0;
 /**
  * A new pool whose members answer its jobs on chain, taking turns by batch.
  *
- * @param scripts For each member `run(stdin, job)`, `joins(job)` if it leaves some jobs alone, and `intrudes(job)` if it takes
- * all of a job that excludes it.
+ * @param scripts For each member `run(stdin, job, replay)`, `joins(job)` if it leaves some jobs alone, `intrudes(job)` if it takes
+ * all of a job that excludes it, `garbles(task, job)` if it does not encrypt a result, and `surcharge` if it adds steps to a batch's bill.
  */
 export async function scriptedPool(bench: Bench, conun, workers, scripts) {
   const all = scripts.map((script, at) => ({ ...script, worker: workers[at], owner: workers[at].owner.address }));
@@ -62,16 +64,25 @@ export async function scriptedPool(bench: Bench, conun, workers, scripts) {
   async function answer(member, job, batches, inputs) {
     const { operator, allotmentId } = member.worker;
     const { id: jobId, spec } = job;
+    const opened = isPrivate(spec) && (await PrivateJob.open(operator, spec, job));
     const [claims, openings] = [[], []];
     for (const batch of batches) {
       const firstTask = Number(batch) * spec.batchSize;
       const tasks = await inputs.tasks(firstTask, Math.min(Number(spec.taskCount), firstTask + spec.batchSize));
-      const results = tasks.map(({ region }) =>
-        member.run(new TextDecoder().decode(parseInputRegion(region).stdin), job),
-      );
+      const results = [];
+      for (const { index, region } of tasks) {
+        const result = await member.run(new TextDecoder().decode(parseInputRegion(region).stdin), job, () =>
+          job.replay(index),
+        );
+        results.push(opened && !member.garbles?.(index, job) ? await opened.encryptResult(index, result) : result);
+      }
       const { hint, resultRoot, totalSteps } = await publishOutputs({ firstTask, results }, bench.storage.storage);
       const place = { batch, slot: 0, turn: 0 };
-      const opening = { resultRoot, totalSteps, salt: toHex(crypto.getRandomValues(new Uint8Array(32))) };
+      const opening = {
+        resultRoot,
+        totalSteps: totalSteps + (member.surcharge ?? 0n),
+        salt: toHex(crypto.getRandomValues(new Uint8Array(32))),
+      };
       const id = assignmentId({ chainId: operator.chainId, market: operator.deployment.market, jobId, ...place });
       const allotment = `0x${allotmentId.toString(16).padStart(64, "0")}`;
       claims.push({ ...place, commitment: commitment({ assignmentId: id, allotmentId: allotment, ...opening }) });
@@ -85,7 +96,7 @@ export async function scriptedPool(bench: Bench, conun, workers, scripts) {
   async function serve({ jobId, log }) {
     const job = await conun.attach(jobId, { fromBlock: log.blockNumber });
     const manifest = await job.manifest();
-    const seen = { ...manifest, id: jobId, spec: job.spec };
+    const seen = { ...manifest, id: jobId, spec: job.spec, replay: (task) => job.replay(task) };
     jobs.push(seen);
     const isExcluded = ({ owner }) => manifest.exclude?.includes(owner.toLowerCase());
     const intruder = all.find((member) => isExcluded(member) && member.intrudes?.(seen));

@@ -3,7 +3,6 @@ import { resolve } from "node:path";
 import type { Job, TaskInput } from "@conun/sdk";
 import { sameTasks } from "@conun/sdk/node";
 import { decodeExtension } from "@conun/sdk/protocol";
-import { isContainerProgram } from "@conun/sdk/runtimes";
 import { ChunkPlan } from "@conun/sdk/storage";
 import { parseInputRegion, withoutCheckpoints } from "@conun/vm";
 import { connect } from "../../connect.ts";
@@ -58,10 +57,7 @@ export async function retryCommand(
   const post = async (tasks: readonly number[], folder: ResultFolder): Promise<Job | undefined> => {
     const which = load === undefined ? ", with the original program; to use a fixed one, give it after the job id" : "";
     context.out.note(`posting ${tasks.length} of ${count(Number(job.spec.taskCount), "task")} again${which}`);
-    const original = async (): Promise<Uint8Array> => {
-      const bytes = await job.program({ signal });
-      return isContainerProgram(bytes) ? bytes : withoutCheckpoints(bytes);
-    };
+    const original = async (): Promise<Uint8Array> => withoutCheckpoints(await job.program({ signal }));
     const program =
       (await load?.(conun)) ??
       (await loadTold(context, conun, await doing(context.out, "fetching the program", false, original)));
@@ -108,8 +104,8 @@ async function inheritedOptions(
   mended: string | undefined,
   asked: RetryOptions,
 ): Promise<RetryOptions> {
-  const { kind, isPrivate } = await job.guarantee(context);
-  const isContainer = kind === "pool" && isContainerProgram(await job.program(context));
+  const { isPrivate } = await job.guarantee(context);
+  const isContainer = !(await job.traits(context)).isDeterministic;
   if (isContainer && mended !== undefined && !isContainerJob(asked)) {
     const hint = "Add --native, or give an image with --image.";
     throw cliError("USAGE", `The job ran in containers, and ${mended} would run as WebAssembly.`, { hint });

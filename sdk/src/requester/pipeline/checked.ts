@@ -41,8 +41,8 @@ export async function runChecked(conun: RunConnection, job: Job, options: RunOpt
   if (guarantee.kind === "pool") {
     const open = verdicts.find(({ outcome }) => outcome === "disputed" || outcome === "incomplete");
     const refusal = open && refusalOf(job, checked.unchecked, failure("PIPELINE_STOPPED", open.message));
-    // Its `results` find the redone tasks themselves.
-    const whole = await conun.withReposts(job, { repost: false });
+    // What this machine has redone is stored nowhere else.
+    const whole = withResults(await conun.withReposts(job, { repost: false }), own);
     return { job: whole, spent: settled?.spent, unchecked: checked.unchecked, refusal };
   }
   const { batches } = await job.state({ signal });

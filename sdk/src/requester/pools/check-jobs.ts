@@ -15,11 +15,11 @@ import type { LoadedProgram } from "../plan/program.ts";
 import { FEW_TASKS } from "../plan/timed.ts";
 import { wasPrepaid } from "../settle/settling.ts";
 import { saltOf } from "../submit/key.ts";
-import { jobsPostedFor, leftOf } from "../submit/repost/funds.ts";
-import { checksKey, repostKey, trialKey } from "../submit/repost/key.ts";
+import { checksOf, jobsPostedFor, leftOf } from "../submit/repost/funds.ts";
+import { checksKey, trialKey } from "../submit/repost/key.ts";
 import { sameSettings, sameTasks } from "../submit/repost/same.ts";
 import type { JobView } from "../track/job-view.ts";
-import { type Progress, stageOf } from "../track/progress.ts";
+import { isWorkedOn, type Progress } from "../track/progress.ts";
 import { authorsOf } from "./authors.ts";
 import type { Connection } from "./connection.ts";
 import type { PoolJob } from "./job.ts";
@@ -44,16 +44,11 @@ export interface Answers {
   readonly intruders: readonly Address[];
 }
 
-const isRunning = (state: JobState): boolean =>
-  [...state.batches.values()].some((batch) => ["claimed", "committed"].includes(stageOf(batch)));
-
 /** The trials of a job, oldest first. */
-export async function trialsOf(
-  { client, spec }: JobView,
-  postedBlock: number,
-  signal: AbortSignal | undefined,
-): Promise<PostedJob[]> {
+export async function trialsOf(job: JobView, signal: AbortSignal | undefined): Promise<PostedJob[]> {
+  const { client, spec } = job;
   if (spec.taskCount <= FEW_TASKS) return [];
+  const { postedBlock } = await job.state({ signal });
   const salts = Array.from({ length: TRIAL_ATTEMPTS }, (_, attempt) =>
     saltOf(spec.requester, trialKey(spec.salt, attempt)),
   );
@@ -100,9 +95,8 @@ export class CheckJobs {
   /** Finds the jobs that were posted before. @throws StorageError if one's manifest is gone: its findings would be lost. */
   async find(): Promise<void> {
     const [{ job, jobOf }, signal] = [this.#pool, this.#signal];
-    const repost = saltOf(job.spec.requester, repostKey(job));
-    const trials = await trialsOf(job, (await job.state({ signal })).postedBlock, signal);
-    const checks = (await jobsPostedFor(job.client, job, signal)).filter(({ spec }) => spec.salt !== repost);
+    const trials = await trialsOf(job, signal);
+    const checks = await checksOf(job, signal);
     const read = async (posted: PostedJob): Promise<CheckJob> => {
       const found = jobOf(job.client, posted);
       const { description, exclude = [] } = await found.manifest({ signal });
@@ -230,7 +224,8 @@ export class CheckJobs {
     for (const job of [this.#pool.job, ...this.#checks]) {
       const state = await job.state({ signal });
       const isAnswered = state.closed || BigInt(authorsOf(state).size) === batchCount(job.spec);
-      if (isAnswered && !isRunning(state)) await job.settle({ signal, maxFeePerGas: this.#maxFeePerGas });
+      if (isAnswered && !isWorkedOn(state))
+        await job.settle({ signal, maxFeePerGas: this.#maxFeePerGas, checks: false });
     }
   }
 }

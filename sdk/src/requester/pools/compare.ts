@@ -1,4 +1,5 @@
 /** Whether two runs of a task agree. See docs/guides/verification.md, "How results are compared". */
+import { equalBytes } from "@conun/vm";
 import { splitOutput } from "@conun/vm/pack";
 import { failure } from "../../errors/failure.ts";
 import type { TaskResult } from "../track/outputs.ts";
@@ -25,9 +26,13 @@ export function requireTolerance(tolerance: number | undefined): void {
   throw failure("ARGUMENT_INVALID", `tolerance: ${tolerance} is not a number from 0 to below 1.`);
 }
 
+/** Whether two runs of a deterministic program agree: also in their steps, which are billed, and in a failed task's output. */
+export const areIdentical = (a: TaskResult, b: TaskResult): boolean =>
+  a.kind === b.kind && a.code === b.code && a.steps === b.steps && equalBytes(a.output, b.output);
+
 /** Whether standard output and all files agree. */
 export function outputsAgree(a: Uint8Array, b: Uint8Array, tolerance: number): boolean {
-  if (isEqual(a, b)) return true;
+  if (equalBytes(a, b)) return true;
   const [one, other] = [splitOutput(a), splitOutput(b)];
   if (one.files.size !== other.files.size || one.folders.join("\0") !== other.folders.join("\0")) return false;
   return (
@@ -39,10 +44,8 @@ export function outputsAgree(a: Uint8Array, b: Uint8Array, tolerance: number): b
   );
 }
 
-const isEqual = (a: Uint8Array, b: Uint8Array): boolean => a.length === b.length && a.every((byte, i) => byte === b[i]);
-
 function filesAgree(a: Uint8Array, b: Uint8Array, tolerance: number): boolean {
-  if (isEqual(a, b)) return true;
+  if (equalBytes(a, b)) return true;
   if (tolerance === 0) return false;
   const [one, other] = [readArrays(a), readArrays(b)];
   if (one !== undefined && other !== undefined) {
@@ -79,7 +82,7 @@ function isClose(a: number, b: number, tolerance: number, typical: number): bool
 
 function arraysAgree(a: FloatArray | Uint8Array, b: FloatArray | Uint8Array, tolerance: number): boolean {
   if (a instanceof Uint8Array || b instanceof Uint8Array)
-    return a instanceof Uint8Array && b instanceof Uint8Array && isEqual(a, b);
+    return a instanceof Uint8Array && b instanceof Uint8Array && equalBytes(a, b);
   const typical = Math.min(typicalOf(a), typicalOf(b));
   const allowed = Math.max(tolerance, a.epsilon);
   for (let i = 0; i < a.length; i++) if (!isClose(a.at(i), b.at(i), allowed, typical)) return false;

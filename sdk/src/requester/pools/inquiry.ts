@@ -161,7 +161,7 @@ export class Inquiry {
 
   /** Dissenters are named only if every difference can be decided. Otherwise the program is the likelier cause. */
   async #decideAll(): Promise<void> {
-    const { runs, opinions, agree } = this.#parts;
+    const { runs, agree } = this.#parts;
     if (agree === undefined || this.doubt !== undefined) return;
     const outvoted: Address[] = [];
     for (let known = -1; known !== runs.ignored.size && this.doubt === undefined; ) {
@@ -171,7 +171,7 @@ export class Inquiry {
         if ("outcome" in decision) {
           this.doubt =
             decision.outcome === "disputed" ? { ...decision, suspects: [...outvoted, ...decision.suspects] } : decision;
-          for (const member of outvoted) if (!opinions.intruders.has(member)) runs.ignored.delete(member);
+          for (const member of outvoted) if (!runs.violations.has(member)) runs.ignored.delete(member);
           break;
         }
         for (const member of decision) runs.ignored.add(member);

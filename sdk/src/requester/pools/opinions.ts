@@ -1,6 +1,7 @@
 /** Gets further runs of tasks: from other members of the pool, or from this machine. */
 import { HostFailure } from "@conun/vm";
 import { ConunError } from "../../errors/error.ts";
+import { isPrivate, UNDECRYPTABLE } from "../../private/spec.ts";
 import { type Address, type ResultRoot, ZERO_HASH } from "../../protocol/primitives.ts";
 import { batchOf } from "../../protocol/spec.ts";
 import type { Executable } from "../../runtimes/runtime.ts";
@@ -18,8 +19,8 @@ import type { Obstacle } from "./verdict.ts";
 const PATIENCE_SECONDS = 300;
 /** Tasks that must be redone wait this many times as long as a check. */
 const REDO_PATIENCE = 12;
-/** Jobs that one process loses to excluded members before it stops posting. */
-const MOST_INTRUSIONS = 8;
+/** Jobs that one process loses to members that break the rules before it stops posting. */
+const MOST_LOST_JOBS = 8;
 
 export interface Question {
   readonly purpose: PostedCheck["purpose"];
@@ -44,12 +45,10 @@ interface Parts {
 const MESSAGES: Readonly<Record<PostedCheck["purpose"], (tasks: string) => string>> = {
   check: (tasks) => `Another member checks ${tasks}.`,
   tiebreak: (tasks) => `Results differ: members run ${tasks} again.`,
-  redo: (tasks) => `Other members redo ${tasks} of a member that was outvoted.`,
+  redo: (tasks) => `Other members redo ${tasks} of a member whose results were discarded.`,
 };
 
-export class Opinions implements Disposable {
-  /** Owners that claimed a job from which they were excluded. */
-  readonly intruders: Set<Address> = new Set();
+export class Opinions {
   /** Why the last question to the members went unanswered. */
   obstacle: Obstacle | undefined;
   /** Tasks that were run on this machine. */
@@ -57,7 +56,7 @@ export class Opinions implements Disposable {
   readonly #parts: Parts;
   /** Members that let a check pass by; they are not waited for again, except for a redo. */
   readonly #absent = new Set<Address>();
-  #intrusions = 0;
+  #lostJobs = 0;
   #executable: Promise<Executable | undefined> | undefined;
 
   constructor(parts: Parts) {
@@ -65,28 +64,36 @@ export class Opinions implements Disposable {
   }
 
   /** Waits for a job, and adds its answers to the runs. @returns Its tasks that have none. */
-  async collect(check: CheckJob): Promise<{ readonly open: number[]; readonly wasIntruded: boolean }> {
+  async collect(check: CheckJob): Promise<{ readonly open: number[]; readonly hasViolation: boolean }> {
     const { jobs, runs, options } = this.#parts;
     const { patience = PATIENCE_SECONDS } = options;
     const { authors, intruders } = await jobs.answers(check, patience * (check.purpose === "redo" ? REDO_PATIENCE : 1));
-    for (const owner of intruders) {
-      this.intruders.add(owner);
-      runs.ignored.add(owner);
+    for (const owner of intruders) runs.disqualify(owner, "intrusion");
+    const answers = runs.addAnswers(check, authors);
+    const unreadable = new Set<Author>();
+    for (const { author, result } of isPrivate(check.job.spec) ? answers.values() : []) {
+      if ((await result())?.trap === UNDECRYPTABLE) unreadable.add(author);
     }
-    const answered = runs.addAnswers(check, authors);
-    return { open: check.tasks.filter((_, position) => !answered.has(position)), wasIntruded: intruders.length > 0 };
+    for (const author of unreadable) runs.disqualify(author, "undecryptable");
+    const open = check.tasks.filter((_, position) => {
+      const answer = answers.get(position);
+      return answer === undefined || unreadable.has(answer.author);
+    });
+    return { open, hasViolation: intruders.length + unreadable.size > 0 };
   }
 
-  /** @returns Whether anything new is known: a run, or an intruder. */
+  /** @returns Whether anything new is known: a run, or a violation. */
   async ask(question: Question): Promise<boolean> {
-    const known = this.intruders.size;
+    const { violations } = this.#parts.runs;
+    const known = violations.size;
     const parts = await Promise.all(inParts(question.tasks).map((tasks) => this.#askMembers({ ...question, tasks })));
     const open = parts.flat();
     const ranHere = open.length > 0 && question.mayAnswer(HERE) && (await this.#runHere(open));
-    return ranHere || open.length < question.tasks.length || this.intruders.size > known;
+    return ranHere || open.length < question.tasks.length || violations.size > known;
   }
 
-  [Symbol.dispose](): void {
+  /** Releases the program, if it was loaded on this machine. */
+  close(): void {
     this.#executable?.then((executable) => executable?.[Symbol.dispose]()).catch(() => undefined);
   }
 
@@ -95,7 +102,7 @@ export class Opinions implements Disposable {
     const { jobs, runs, able, members, comparison: tolerance, options } = this.#parts;
     const isAllowed = (owner: Address): boolean => mayAnswer(owner) && !runs.ignored.has(owner);
     let open = tasks;
-    while (jobs.canPost && open.length > 0 && this.#intrusions < MOST_INTRUSIONS) {
+    while (jobs.canPost && open.length > 0 && this.#lostJobs < MOST_LOST_JOBS) {
       const asked = able.filter((owner) => isAllowed(owner) && (purpose === "redo" || !this.#absent.has(owner)));
       if (asked.length === 0) break;
       const findings = purpose === "redo" && { liars: [...runs.ignored] as Address[], vouched: [...runs.vouched] };
@@ -110,11 +117,11 @@ export class Opinions implements Disposable {
       const collected = await this.collect(check);
       const isUnanswered = collected.open.length === open.length;
       open = collected.open;
-      if (!collected.wasIntruded) {
+      if (!collected.hasViolation) {
         for (const owner of isUnanswered ? asked : []) this.#absent.add(owner);
         break;
       }
-      if (isUnanswered) this.#intrusions++;
+      if (isUnanswered) this.#lostJobs++;
     }
     return open;
   }
@@ -132,9 +139,8 @@ export class Opinions implements Disposable {
     this.#executable ??= load(program, signal).catch(unable);
     const executable = await this.#executable;
     if (executable === undefined) return false;
-    const { isDeterministic } = executable.traits;
     // A native task may fill this machine.
-    const lanes = isDeterministic ? runtimeOf(job.client).threads : 1;
+    const lanes = executable.traits.isDeterministic ? runtimeOf(job.client).threads : 1;
     const [before, inputs] = [this.ranHere, sameTasks(job, tasks, signal)];
     const lane = async (): Promise<void> => {
       for await (const { index, region } of inputs) {
@@ -146,7 +152,7 @@ export class Opinions implements Disposable {
           root: ZERO_HASH as ResultRoot,
           final: true,
         };
-        const [result] = taskResults(place, [ended]).map((one) => (isDeterministic ? one : withFailureDetails(one)));
+        const [result] = taskResults(place, [ended]).map((one) => withFailureDetails(one, executable.traits));
         runs.add(index, { author: HERE, source: "here", result: async () => result });
         this.ranHere++;
       }

@@ -1,10 +1,11 @@
 /** The checked results of a job that rests on trust in a pool. Loaded on demand. */
 import { failure } from "../../errors/failure.ts";
 import { getPoolMembers } from "../../pools/read.ts";
+import { isPrivate, UNDECRYPTABLE } from "../../private/spec.ts";
 import { decodeExtension } from "../../protocol/extension.ts";
 import { type Address, address, type ResultRoot, sameAddress, ZERO_HASH } from "../../protocol/primitives.ts";
 import { batchOf } from "../../protocol/spec.ts";
-import { describeProgram } from "../../runtimes/describe.ts";
+import type { ProgramTraits } from "../../runtimes/runtime.ts";
 import type { TaskResult } from "../track/outputs.ts";
 import { isAllRevealed } from "../track/results.ts";
 import type { ResultsOptions } from "../track/results-options.ts";
@@ -13,7 +14,7 @@ import { CHECKED_SHARE } from "../verify/sampling.ts";
 import { isCutOff } from "../verify/short-run.ts";
 import { authorsOf } from "./authors.ts";
 import { CheckJobs } from "./check-jobs.ts";
-import { DEFAULT_TOLERANCE, hasFailed, outputsAgree, requireTolerance } from "./compare.ts";
+import { areIdentical, DEFAULT_TOLERANCE, hasFailed, outputsAgree, requireTolerance } from "./compare.ts";
 import { connections } from "./connection.ts";
 import { Inquiry } from "./inquiry.ts";
 import type { PoolJob } from "./job.ts";
@@ -45,17 +46,17 @@ interface Outcome {
 
 /** The checks of one job by one reader. */
 class PoolChecks {
+  /** Tasks whose results were found not to decrypt. */
+  readonly undecryptable = new Set<number>();
   readonly #pool: PoolJob;
   readonly #options: CheckOptions;
   readonly #signal: AbortSignal | undefined;
   readonly #jobs: CheckJobs;
-  readonly #stepsPerSecond: number | undefined;
-  readonly #isDeterministic: boolean;
+  readonly #traits: ProgramTraits;
   readonly #share: number;
 
-  private constructor(pool: PoolJob, program: Uint8Array, options: CheckOptions, signal: AbortSignal | undefined) {
+  private constructor(pool: PoolJob, traits: ProgramTraits, options: CheckOptions, signal: AbortSignal | undefined) {
     const { client, spec } = pool.job;
-    const { traits } = describeProgram(program);
     // A deterministic program is checked on this machine, at no cost.
     const mayPost = !traits.isDeterministic && options.post !== false && sameAddress(client.address, spec.requester);
     this.#pool = pool;
@@ -65,8 +66,7 @@ class PoolChecks {
       signal,
       maxFeePerGas: options.maxFeePerGas,
     });
-    this.#stepsPerSecond = traits.stepsPerSecond;
-    this.#isDeterministic = traits.isDeterministic;
+    this.#traits = traits;
     this.#share = options.share ?? CHECKED_SHARE;
   }
 
@@ -76,12 +76,11 @@ class PoolChecks {
     if (!(share >= 0 && share <= 1)) throw failure("ARGUMENT_INVALID", `check.share: ${share} is not from 0 to 1.`);
     if (!(patience >= 0)) throw failure("ARGUMENT_INVALID", `check.patience: ${patience} is not a number of seconds.`);
     requireTolerance(options.tolerance);
-    const program = await pool.job.program({ signal });
-    const { isDeterministic } = describeProgram(program).traits;
+    const traits = await pool.job.traits({ signal });
     const published: PoolJob["published"] = async (...asked) =>
-      (await pool.published(...asked))?.map(withFailureDetails);
-    const checks = new PoolChecks(isDeterministic ? pool : { ...pool, published }, program, options, signal);
-    if (!isDeterministic) await checks.#jobs.find();
+      (await pool.published(...asked))?.map((result) => withFailureDetails(result, traits));
+    const checks = new PoolChecks({ ...pool, published }, traits, options, signal);
+    if (!traits.isDeterministic) await checks.#jobs.find();
     return checks;
   }
 
@@ -91,13 +90,13 @@ class PoolChecks {
   }
 
   /** A result as its member has published it, with the details of a failure. */
-  readonly detailed = (result: TaskResult): TaskResult => (this.#isDeterministic ? result : withFailureDetails(result));
+  readonly detailed = (result: TaskResult): TaskResult => withFailureDetails(result, this.#traits);
 
   /** Whether any check is expected. */
   async willCheck(): Promise<boolean> {
     if (this.#share === 0) return false;
     return (
-      this.#isDeterministic ||
+      this.#traits.isDeterministic ||
       (this.#jobs.canPost && (await fitnessFor(this.#pool.job, this.#signal)).owners.length > 1)
     );
   }
@@ -106,37 +105,37 @@ class PoolChecks {
   async run(timeout: number): Promise<Outcome> {
     const [pool, options, signal, jobs] = [this.#pool, this.#options, this.#signal, this.#jobs];
     const { job } = pool;
+    const { isDeterministic, stepsPerSecond } = this.#traits;
     const id = decodeExtension(job.spec).pool;
     const authors = authorsOf(await job.state({ signal }));
     const able = jobs.canPost ? (await fitnessFor(job, signal)).owners : [];
     const members = jobs.canPost ? await getPoolMembers(job.client, { pool: id, signal }) : [];
     const isAlone = jobs.canPost && new Set([...able, ...authors.values()]).size < 2;
     const recorded = jobs.all.findLast(({ tolerance }) => tolerance !== undefined)?.tolerance;
-    const comparison = this.#isDeterministic
-      ? 0
-      : options.compare
-        ? "custom"
-        : (options.tolerance ?? recorded ?? DEFAULT_TOLERANCE);
+    const comparison = options.compare ? "custom" : (options.tolerance ?? recorded ?? DEFAULT_TOLERANCE);
     const compare =
       comparison === "custom"
         ? options.compare
         : (a: TaskResult, b: TaskResult) => outputsAgree(a.output, b.output, comparison);
-    const agree =
-      compare &&
-      ((a: TaskResult, b: TaskResult) =>
-        hasFailed(a) || hasFailed(b) ? a.kind === b.kind && a.code === b.code : compare(a, b, a.index));
+    const agree = isDeterministic
+      ? areIdentical
+      : compare &&
+        ((a: TaskResult, b: TaskResult) =>
+          hasFailed(a) || hasFailed(b) ? a.kind === b.kind && a.code === b.code : compare(a, b, a.index));
 
     const runs = new Runs(pool, authors, timeout, signal);
     const named = [...(options.liars ?? []), ...jobs.all.flatMap(({ liars = [] }) => liars)];
     for (const owner of named) runs.ignored.add(address(owner, "liars"));
+    for (const [task, author] of runs.authored())
+      if (this.undecryptable.has(task)) runs.disqualify(author, "undecryptable");
     for (const owner of jobs.all.flatMap(({ vouched = [] }) => vouched)) runs.vouched.add(owner);
     // Nobody runs another account's container without asking for it.
-    const mayRunHere = this.#isDeterministic ? options.post !== false : jobs.canPost;
-    using opinions = new Opinions({ pool, jobs, runs, able, members, mayRunHere, comparison, options, signal });
+    const mayRunHere = isDeterministic || jobs.canPost;
+    const opinions = new Opinions({ pool, jobs, runs, able, members, mayRunHere, comparison, options, signal });
     for (const check of [...jobs.all]) await opinions.collect(check);
     const share = isAlone ? 0 : this.#share;
-    const inquiry = new Inquiry({ runs, opinions, agree, share, stepsPerSecond: this.#stepsPerSecond });
-    await inquiry.run();
+    const inquiry = new Inquiry({ runs, opinions, agree, share, stepsPerSecond });
+    await inquiry.run().finally(() => opinions.close());
 
     const contributions = await inquiry.contributions();
     const unchecked = [...contributions].filter(([member, tasks]) => !inquiry.isChecked(member, tasks));
@@ -146,13 +145,14 @@ class PoolChecks {
     const obstacles: [Obstacle, boolean][] = [
       ["off", this.#share === 0 && refuted === 0],
       ["comparison", agree === undefined && refuted === 0],
-      ["reader", !jobs.canPost && !this.#isDeterministic],
+      ["machine", isDeterministic],
+      ["reader", !jobs.canPost],
       ["alone", isAlone],
     ];
     const verdict = verdictOf({
       ...{ pool: id, comparison, doubt: inquiry.doubt, refuted, redone: discarded.length - refuted },
       liars: [...runs.ignored] as Address[],
-      intruders: [...opinions.intruders],
+      violations: runs.violations,
       obstacle: obstacles.find(([, holds]) => holds)?.[0] ?? opinions.obstacle ?? "unanswered",
       unchecked: unchecked.map(([member]) => member),
       slow: unchecked.map(([member]) => member).filter((member) => inquiry.slow.has(member)),
@@ -179,7 +179,7 @@ class PoolChecks {
     const withoutCheck = this.#share === 0 ? 0 : unchecked.reduce((all, [, tasks]) => all + tasks.length, 0);
     const progress = {
       ...{ results, recomputed: opinions.ranHere, corrected: discarded.length - refuted, trouble: undefined },
-      bought: this.#isDeterministic ? 0 : inquiry.confirmed.size,
+      bought: isDeterministic ? 0 : inquiry.confirmed.size,
       unchecked: isDoubted ? results : withoutCheck + refuted,
       isComplete: BigInt(results) === job.spec.taskCount,
     };
@@ -200,7 +200,7 @@ function refutedResult(place: Place, author: Address | undefined): TaskResult {
       doubt: "refuted",
     },
     output: new Uint8Array(0),
-    reason: `The results of member ${author} were discarded, and no other member has redone this task.`,
+    reason: `The results of member ${author} were discarded, and nobody has redone this task.`,
     text: () => "",
   };
 }
@@ -221,12 +221,16 @@ export async function* poolResults(
   if (options.check === false && !checks.hasHistory) return yield* published(final);
   const waits = final || check.wait === true || checks.hasHistory;
   const expectsChecks = !waits && (await checks.willCheck());
-  /** Tasks that may be posted again with a higher limit. They wait, so that the checks get their part of the budget first. */
-  const cut = new Map<number, TaskResult>();
-  if (waits) await job.wait({ signal, timeouts, onAnswer, until: isAllRevealed });
+  /** Results that will be replaced, and tasks that may be posted again with a higher limit once the checks have their budget. */
+  const held = new Map<number, TaskResult>();
+  // Only reading all results of a private job shows whether they decrypt.
+  const readsAll = !waits || (isPrivate(job.spec) && options.check !== false);
+  if (!readsAll) await job.wait({ signal, timeouts, onAnswer, until: isAllRevealed });
   else {
     for await (const result of published(false)) {
-      if (isCutOff(result)) cut.set(result.index, result);
+      if (result.trap === UNDECRYPTABLE) checks.undecryptable.add(result.index);
+      if (waits) continue;
+      if (isCutOff(result) || result.trap === UNDECRYPTABLE) held.set(result.index, result);
       else yield { ...result, check: expectsChecks ? "sampled" : "unchecked" };
     }
   }
@@ -240,10 +244,10 @@ export async function* poolResults(
   } else {
     for (const index of discarded) {
       const batch = batchOf(job.spec, index);
-      cut.delete(index);
+      held.delete(index);
       yield await replace({ index, batch, final: false });
     }
-    for (const result of cut.values()) yield await apply(result);
+    for (const result of held.values()) yield await apply(result);
   }
   check.onProgress?.(progress);
 }

@@ -9,6 +9,7 @@ import type { JobView } from "../track/job-view.ts";
 import { bytesOf, type TaskResult } from "../track/outputs.ts";
 import type { CheckJob } from "./check-jobs.ts";
 import type { PoolJob } from "./job.ts";
+import type { Violation } from "./verdict.ts";
 
 const CACHE_BYTES = 128 * 2 ** 20;
 const RETRY_MS = 500;
@@ -27,6 +28,8 @@ export interface Run {
 export class Runs {
   /** Owners whose runs do not count. */
   readonly ignored: Set<Author> = new Set();
+  /** Those of them that no vote can clear. */
+  readonly violations: Map<Author, Violation> = new Map();
   /** Members that have agreed with this machine about a task. */
   readonly vouched: Set<Address> = new Set();
   readonly #pool: PoolJob;
@@ -73,9 +76,14 @@ export class Runs {
     this.#repeated.set(task, [...(this.#repeated.get(task) ?? this.#own(task)), run]);
   }
 
-  /** @returns The positions in the check that have an answer. */
-  addAnswers({ job, tasks, purpose: source }: CheckJob, authors: ReadonlyMap<bigint, Address>): Set<number> {
-    const answered = new Set<number>();
+  disqualify(author: Author, violation: Violation): void {
+    this.violations.set(author, violation);
+    this.ignored.add(author);
+  }
+
+  /** @returns The answers by their positions in the check. */
+  addAnswers({ job, tasks, purpose: source }: CheckJob, authors: ReadonlyMap<bigint, Address>): Map<number, Run> {
+    const answers = new Map<number, Run>();
     for (const [position, task] of tasks.entries()) {
       const author = authors.get(batchOf(job.spec, position));
       if (author === undefined) continue;
@@ -83,10 +91,11 @@ export class Runs {
         if (!(error instanceof StorageError)) throw error;
       };
       const result = () => this.#resultOf(job, position).then((found) => ({ ...found, index: task }), unserved);
-      this.add(task, { author, source, result });
-      answered.add(position);
+      const run = { author, source, result };
+      this.add(task, run);
+      answers.set(position, run);
     }
-    return answered;
+    return answers;
   }
 
   #own(task: number): Run[] {

@@ -8,13 +8,16 @@ export type Doubt =
   | { readonly outcome: "disputed"; readonly task: number; readonly suspects: readonly Address[] };
 
 /** Why some checks were not made. */
-export type Obstacle = "off" | "alone" | "reader" | "budget" | "unanswered" | "comparison";
+export type Obstacle = "off" | "alone" | "reader" | "budget" | "unanswered" | "comparison" | "machine";
+
+/** What gets a member named without a comparison of results. */
+export type Violation = "intrusion" | "undecryptable";
 
 export interface Findings {
   readonly pool: number;
   readonly liars: readonly Address[];
-  /** The liars that claimed a job from which they were excluded. */
-  readonly intruders: readonly Address[];
+  /** By liar, unless it was outvoted. */
+  readonly violations: ReadonlyMap<string, Violation>;
   readonly doubt: Doubt | undefined;
   readonly obstacle: Obstacle;
   readonly comparison: Comparison;
@@ -35,6 +38,13 @@ const OBSTACLES: Readonly<Record<Obstacle, string>> = {
   budget: "too little is left of the budget",
   unanswered: "no other member answered. `conun job get` tries again",
   comparison: "the job was checked with a `compare` function, which was not given now",
+  machine: "this machine could not run the tasks",
+};
+
+const DEEDS: Readonly<Record<Violation | "outvoted", string>> = {
+  outvoted: "returned wrong results",
+  intrusion: "claimed a check that excluded it",
+  undecryptable: "published results that do not decrypt, or billed other steps than they contain",
 };
 
 const counted = (count: number, noun: string): string => `${count} ${noun}${count === 1 ? "" : "s"}`;
@@ -48,15 +58,15 @@ function describeDoubt(doubt: Doubt, comparison: Comparison): string {
 }
 
 export function verdictOf(findings: Findings): PoolVerdict {
-  const { pool, liars, intruders, doubt, obstacle, unchecked, slow, confirmed, redone, refuted } = findings;
+  const { pool, liars, violations, doubt, obstacle, unchecked, slow, confirmed, redone, refuted } = findings;
   const skipped = unchecked.filter((owner) => !slow.includes(owner));
   const why = OBSTACLES[obstacle];
   const sentences = [
     ...liars.map((owner) => {
-      const deed = intruders.includes(owner) ? "claimed a check that excluded it" : "returned wrong results";
+      const deed = DEEDS[violations.get(owner) ?? "outvoted"];
       return `Member ${owner} ${deed}; \`conun pool remove ${pool} ${owner}\` removes it.`;
     }),
-    redone > 0 && `${counted(redone, "task")} had to be redone by others.`,
+    redone > 0 && `${counted(redone, "task")} had to be redone.`,
     refuted > 0 &&
       `${counted(refuted, "task")} could not be redone, and ${refuted === 1 ? "counts" : "count"} as failed: ${why}.`,
     doubt !== undefined && describeDoubt(doubt, findings.comparison),

@@ -1,6 +1,5 @@
 import { getWorstCase } from "../../client/actions/market/jobs.ts";
 import { decodeExtension } from "../../protocol/extension.ts";
-import { describeProgram, WASM_TRAITS } from "../../runtimes/describe.ts";
 import { PAGE } from "../plan/plan.ts";
 import type { JobView } from "../track/job-view.ts";
 import type { Progress } from "../track/progress.ts";
@@ -10,8 +9,7 @@ import { describeUnfit, type Fitness, fitnessOf, type Needs } from "./workers.ts
 const QUIET_MS = 10_000;
 
 async function needsOf(job: JobView, signal: AbortSignal | undefined): Promise<Needs> {
-  const { kind } = await job.guarantee({ signal });
-  const traits = kind === "pool" ? describeProgram(await job.program({ signal })).traits : WASM_TRAITS;
+  const traits = await job.traits({ signal });
   return { pool: decodeExtension(job.spec).pool, traits, memoryBytes: Number(job.spec.limits.pages) * PAGE, signal };
 }
 

@@ -8,6 +8,7 @@ import { decodeExtension } from "../../protocol/extension.ts";
 import { type JobId, sameAddress } from "../../protocol/primitives.ts";
 import type { BatchState, JobState } from "../../protocol/state.ts";
 import { windowSeconds } from "../../protocol/windows.ts";
+import { mayRestOnPool } from "../../runtimes/guarantee.ts";
 import type { Job, Settled, WaitOptions } from "../job.ts";
 import { trialsOf } from "../pools/check-jobs.ts";
 import { waitingReporter } from "../pools/waiting.ts";
@@ -91,7 +92,7 @@ export class JobRun {
       onTrouble: (error: unknown) => void emit({ type: "trouble", doing: "buying", error }),
     };
     // The checks of a job in a pool are posted as its results are read; the buyer closes them and adds them to the bill.
-    const buys = this.#isOurs && client === conun.client && (mayBuyChecks(job.spec) || this.#isInPool);
+    const buys = this.#isOurs && client === conun.client && (mayBuyChecks(job.spec) || mayRestOnPool(job.spec));
     this.#buyer = buys ? new CheckBuyer(conun, job, buying) : undefined;
   }
 
@@ -108,7 +109,7 @@ export class JobRun {
       },
     );
     const finished = this.#finish(reading);
-    if (this.#isInPool) this.#explainWaiting();
+    if (decodeExtension(this.#job.spec).pool !== 0) this.#explainWaiting();
     let ending: Ending;
     try {
       if (policy.until === "revealed") {
@@ -132,7 +133,10 @@ export class JobRun {
       const receipt = await this.#job.receipt({ signal });
       ending = { ...ending, settled: await billOf(receipt, await this.#job.longRun({ signal }), signal) };
     }
-    const bought = (await this.#buyer?.end(this.#stays, signal)) ?? [];
+    // In a pool, a repost has checks of its own.
+    const checkedApart = mayRestOnPool(this.#job.spec) ? [...this.#delivery.reposts] : [];
+    const reposts = await Promise.all(checkedApart.map((id) => this.#jobOf(id, signal)));
+    const bought = (await this.#buyer?.end(this.#stays, signal, reposts)) ?? [];
     const { checks, wrong, verdicts } = this.#delivery;
     const trials = await this.#trials(signal);
     return { ...ending, bought, trials, checks, wrong, verdicts, states: await this.#states(signal) };
@@ -153,10 +157,6 @@ export class JobRun {
     const { emit, onAnswer } = this.#options;
     for await (const progress of this.#job.progress({ ...this.#waiting, onAnswer }))
       emit({ type: "progress", progress });
-  }
-
-  get #isInPool(): boolean {
-    return decodeExtension(this.#job.spec).pool !== 0;
   }
 
   #explainWaiting(): void {
@@ -189,7 +189,8 @@ export class JobRun {
 
   async #settle(): Promise<Settled | undefined> {
     const options = { ...this.#waiting, ...this.#claiming };
-    if (this.#isOurs) return this.#job.settle(options);
+    // Checks may be posted later, so the summary adds them.
+    if (this.#isOurs) return this.#job.settle({ ...options, checks: false });
     if (this.#settles) await this.#job.claimRewards({ ...options, wait: true });
     return undefined;
   }
@@ -301,8 +302,8 @@ export class JobRun {
   }
 
   async #trials(signal: AbortSignal | undefined): Promise<JobState[]> {
-    if (!this.#isInPool) return [];
-    const trials = await trialsOf(this.#job, (await this.#job.state({ signal })).postedBlock, signal);
+    if (!mayRestOnPool(this.#job.spec)) return [];
+    const trials = await trialsOf(this.#job, signal);
     const stateOf = async ({ jobId, log }: PostedJob): Promise<JobState> => {
       const trial = await this.#conun.attach(jobId, { fromBlock: log.blockNumber, signal });
       if (this.#isOurs) await trial.cancel({ signal });

@@ -2,6 +2,7 @@ import type { Client } from "../../client/client.ts";
 import { sum } from "../../protocol/amounts.ts";
 import type { Address } from "../../protocol/primitives.ts";
 import type { JobState } from "../../protocol/state.ts";
+import { withChecks } from "../settle/checks.ts";
 import { costOf } from "../settle/cost-so-far.ts";
 import { countForgeries } from "./challenges.ts";
 import type { JobOutcome } from "./job-run.ts";
@@ -17,11 +18,7 @@ export async function summarise(
     outcomes.reduce((all, outcome) => all + (of(outcome) ?? 0), 0);
   const states = outcomes.flatMap((outcome) => outcome.states);
   const bought = outcomes.flatMap((outcome) => [...outcome.bought, ...outcome.trials]);
-  const bills = outcomes.flatMap(({ settled, bought, trials }) => {
-    const checks = sum(bought.map(({ spent }) => spent));
-    const tried = sum(trials.map(({ spent }) => spent));
-    return settled ? { ...settled, spent: settled.spent + checks + tried, refunded: settled.refunded - checks } : [];
-  });
+  const bills = outcomes.flatMap(({ settled, bought, trials }) => (settled ? withChecks(settled, bought, trials) : []));
   const timedSteps = total(({ checks }) => Number(checks?.timed?.steps ?? 0n));
   const secondsPerStep = total(({ checks }) => checks?.timed?.seconds) / timedSteps;
   return {

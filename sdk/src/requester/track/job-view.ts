@@ -4,7 +4,7 @@ import type { ConunError } from "../../errors/error.ts";
 import type { JobSpec } from "../../protocol/market.ts";
 import type { JobId } from "../../protocol/primitives.ts";
 import type { JobState } from "../../protocol/state.ts";
-import type { Guarantee } from "../../runtimes/guarantee.ts";
+import type { ProgramTraits } from "../../runtimes/runtime.ts";
 import type { JobManifest } from "../../storage/codec/manifest.ts";
 import type { InputsReader } from "../../storage/read/inputs.ts";
 import type { AbortOptions } from "../../storage/storage.ts";
@@ -19,12 +19,12 @@ export interface JobView {
   readonly client: Client;
   state(options?: AbortOptions): Promise<JobState>;
   manifest(options?: AbortOptions): Promise<JobManifest>;
-  guarantee(options?: AbortOptions): Promise<Guarantee>;
+  traits(options?: AbortOptions): Promise<ProgramTraits>;
   program(options?: AbortOptions): Promise<Uint8Array>;
   inputs(options?: AbortOptions): Promise<InputsReader>;
   results(options?: ResultsOptions): AsyncIterable<TaskResult>;
   unsolved(missing: number, options?: AbortOptions): Promise<ConunError>;
   wait(options: WaitOptions & { readonly until: (progress: Progress, state: JobState) => boolean }): Promise<Progress>;
   leave(options?: WriteOptions): Promise<void>;
-  settle(options?: WriteOptions): Promise<unknown>;
+  settle(options?: WriteOptions & { readonly checks?: boolean }): Promise<unknown>;
 }

@@ -82,3 +82,7 @@ export function progressOf(state: JobState, now: number): Progress {
 export function isDone(state: JobState, now: number): boolean {
   return progressOf(state, now).done;
 }
+
+/** Whether a worker holds a batch of the job and has not revealed its result. */
+export const isWorkedOn = ({ batches }: JobState): boolean =>
+  [...batches.values()].some((batch) => ["claimed", "committed"].includes(stageOf(batch)));

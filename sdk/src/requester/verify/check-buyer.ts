@@ -12,13 +12,12 @@ import type { EstimateOptions, MapOptions } from "../options.ts";
 import type { Estimate } from "../plan/estimate.ts";
 import type { TaskInputs } from "../plan/inputs.ts";
 import type { LoadedProgram, Program } from "../plan/program.ts";
-import { saltOf } from "../submit/key.ts";
 import type { PreparedJob } from "../submit/prepare.ts";
-import { jobsPostedFor, leftOf } from "../submit/repost/funds.ts";
-import { checksKey, repostKey } from "../submit/repost/key.ts";
+import { checksOf, jobsPostedFor, leftOf } from "../submit/repost/funds.ts";
+import { checksKey } from "../submit/repost/key.ts";
 import { sameSettings, sameTasks } from "../submit/repost/same.ts";
 import type { TaskResult } from "../track/outputs.ts";
-import { stageOf } from "../track/progress.ts";
+import { isWorkedOn } from "../track/progress.ts";
 import type { BoughtResult, BuyChecks, WrongResult } from "./options.ts";
 
 /** What buying needs of a `Conun`. */
@@ -95,22 +94,22 @@ export class CheckBuyer {
    * Closes all jobs of checks, also those of earlier runs, and takes back the rest of their budgets.
    *
    * @param waits Whether to wait for the challenge windows of their results. Otherwise workers settle them.
+   * @param reposts Jobs whose checks are closed too.
    * @returns Their states after that.
    */
-  async end(waits: boolean, signal: AbortSignal | undefined): Promise<JobState[]> {
+  async end(waits: boolean, signal: AbortSignal | undefined, reposts: readonly Job[] = []): Promise<JobState[]> {
     const { maxFeePerGas, onTrouble } = this.#options;
     await this.#posting;
-    const repost = saltOf(this.#job.spec.requester, repostKey(this.#job));
-    for (const { jobId, spec, log } of await jobsPostedFor(this.#conun.client, this.#job, signal)) {
-      if (spec.salt === repost || this.jobs.has(jobId)) continue;
+    const posted = await Promise.all([this.#job, ...reposts].map((job) => checksOf(job, signal)));
+    for (const { jobId, log } of posted.flat()) {
+      if (this.jobs.has(jobId)) continue;
       this.jobs.set(jobId, await this.#conun.attach(jobId, { fromBlock: log.blockNumber, signal }));
     }
     const close = async (job: Job): Promise<void> => {
       const { running } = await job.cancel({ signal, maxFeePerGas });
-      const batches = [...(await job.state({ signal })).batches.values()];
       // A worker that still holds a batch may be dead.
-      const isAnswered = batches.every((batch) => !["claimed", "committed"].includes(stageOf(batch)));
-      if (waits && running > 0 && isAnswered) await job.settle({ signal, maxFeePerGas });
+      const isAnswered = !isWorkedOn(await job.state({ signal }));
+      if (waits && running > 0 && isAnswered) await job.settle({ signal, maxFeePerGas, checks: false });
     };
     const jobs = [...this.jobs.values()];
     await Promise.all(jobs.map((job) => close(job).catch((error) => signal?.throwIfAborted() ?? onTrouble(error))));

@@ -4,9 +4,8 @@ import { failure } from "../../errors/failure.ts";
 import type { JobId } from "../../protocol/primitives.ts";
 import { splitLog } from "../../runtimes/container-result.ts";
 import type { Executable } from "../../runtimes/runtime.ts";
-import { WasmRuntime } from "../../runtimes/wasm.ts";
 import { ownWords } from "../../scripts/places.ts";
-import { runTask, THREAD_RUNTIME } from "./runtime.ts";
+import { runTask } from "./runtime.ts";
 
 /** What a task of a job came to when it was run here. */
 export interface Replay {
@@ -23,19 +22,22 @@ export interface Replay {
   readonly log: Uint8Array;
 }
 
-/** Runs one task of a job, by default as WebAssembly in this thread. Throws what the source throws; the signal's reason. */
+/** Runs one task of a job. Throws what the source throws; the signal's reason. */
 export async function replayOf(
   source: DisputeSource,
   jobId: JobId,
   task: number,
+  load: (program: Uint8Array) => Promise<Executable>,
   signal?: AbortSignal,
-  load: (program: Uint8Array) => Promise<Executable> = (program) => new WasmRuntime(THREAD_RUNTIME).load(program),
 ): Promise<Replay> {
   const material = await source.job(jobId, { signal });
   const [input] = await material.inputs.tasks(task, task + 1, { signal });
   if (input === undefined) throw failure("SPEC_MISMATCH", `There is no input of task ${task}.`);
-  using executable = await load(material.program);
-  const ended = await runTask(executable, material.spec, input.region, signal);
+  const executable = await load(material.program);
+  // Not `using`, which needs a symbol that some browsers lack.
+  const ended = await runTask(executable, material.spec, input.region, signal).finally(() =>
+    executable[Symbol.dispose](),
+  );
   const { kind, code, steps } = ended;
   const { output } = executable.traits.isDeterministic ? ended : splitLog(ended);
   const log = await ownWords(ended.log, material.program);

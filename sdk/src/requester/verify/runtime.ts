@@ -34,7 +34,7 @@ export const blocksPage = (runtime: TaskRuntime): boolean => runtime === THREAD_
 export const runtimeOf = (client: Client): TaskRuntime => chosenRuntimes.get(originOf(client)) ?? THREAD_RUNTIME;
 
 /** Runs a task of a job with the job's limits. @throws ConunError `PROGRAM_REFUSED` if the program is not the job's. */
-export function runTask(
+export async function runTask(
   executable: Executable,
   spec: Pick<JobSpec, "programId" | "limits">,
   region: Uint8Array,

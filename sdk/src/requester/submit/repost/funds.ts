@@ -27,7 +27,7 @@ export async function leftFor(
   const left = await leftOf(client, job, options);
   if (left >= needed || needed > job.spec.budget) return left;
   options.onWait();
-  await job.settle({ signal: options.signal, maxFeePerGas: options.maxFeePerGas });
+  await job.settle({ signal: options.signal, maxFeePerGas: options.maxFeePerGas, checks: false });
   return leftOf(client, job, options);
 }
 
@@ -83,4 +83,10 @@ export async function jobsPostedFor(
   const keys = [repostKey(job), ...all.map((_, number) => checksKey(job, number))];
   const salts = new Set(keys.map((key) => saltOf(requester, key)));
   return all.filter(({ spec }) => salts.has(spec.salt));
+}
+
+/** The jobs that check or redo tasks of a job, oldest first. */
+export async function checksOf(job: JobView, signal: AbortSignal | undefined): Promise<PostedJob[]> {
+  const repost = saltOf(job.spec.requester, repostKey(job));
+  return (await jobsPostedFor(job.client, job, signal)).filter(({ spec }) => spec.salt !== repost);
 }
