@@ -3,6 +3,7 @@ import { createRequire } from "node:module";
 import { dirname, join, relative, sep } from "node:path";
 import { type BuildOptions, build, type Plugin } from "esbuild";
 import { at, ROOT } from "../lib/workspace.ts";
+import { unsafeReexports } from "./lost-initialisation.ts";
 
 /** A program with all that it imports, as one script. */
 export interface Bundle {
@@ -47,6 +48,12 @@ export async function bundleOf(entry: string, file: string, more: BuildOptions =
     plugins: [WITH_CURVE, ...(more.plugins ?? [])],
     metafile: true,
   });
+  const unsafe = unsafeReexports(metafile, ROOT);
+  if (unsafe.length > 0) {
+    throw new Error(
+      `In the bundle of ${entry}, these re-exports may be undefined. Export them one by one:\n${unsafe.join("\n")}`,
+    );
+  }
   return { file, inputs: Object.keys(metafile.inputs) };
 }
 

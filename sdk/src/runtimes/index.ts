@@ -1,4 +1,3 @@
-// Named exports only: behind `export *`, esbuild can omit the initialisation of a module that is also loaded on demand.
 export {
   CONTAINER_STEPS_PER_SECOND,
   type ContainerProgram,
