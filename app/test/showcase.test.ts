@@ -3,7 +3,7 @@ import { programOf } from "@conun/sdk/scripts";
 import { pin } from "@conun/vm";
 import { expect } from "chai";
 import { readEngine } from "../scripts/engines.ts";
-import { isShowable, PAINTERS } from "../src/core/front/showcase.ts";
+import { isRecomputable, isShowable, PAINTERS } from "../src/core/front/showcase.ts";
 import { FLOWER } from "../src/core/new-flower.ts";
 
 describe("outputs on the front page", () => {
@@ -18,6 +18,11 @@ describe("outputs on the front page", () => {
   it("are those of the jobs, programs and requesters that the host lists, in any case", () => {
     const shown = ["0x1A", "0x2B", "0x3C", "0x4d", "0x", ""].map((entry) => isShowable(stranger, [entry]));
     expect(shown).to.deep.equal([true, true, true, false, false, false]);
+  });
+
+  it("are never those of a pool job without fraud proofs, which may be private or a container's", () => {
+    const jobs = [true, false].flatMap((isInPool) => [true, false].map((isProvable) => ({ isInPool, isProvable })));
+    expect(jobs.map(isRecomputable)).to.deep.equal([true, false, true, true]);
   });
 
   it("know the examples as the app posts them: else write the new ids into `PAINTERS`", async function () {

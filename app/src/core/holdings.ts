@@ -53,6 +53,8 @@ export interface JobMoney {
   /** Block that it was posted in. */
   readonly block: number;
   readonly name: string | undefined;
+  readonly pool?: number | undefined;
+  readonly isProvable: boolean;
   /** Neither spent nor held for work: it can come back. */
   readonly back: bigint;
   /** Held for work that is not paid yet. */

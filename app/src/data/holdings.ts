@@ -119,13 +119,14 @@ async function specOf(client: Client, { id: jobId, block: fromBlock }: PastJob, 
 }
 
 async function moneyOf(client: Client, job: PastJob, now: number, signal: AbortSignal): Promise<JobMoney> {
-  const { getJob, getRefundable } = await import("@conun/sdk");
-  const { id, block, requester: payer, name } = job;
+  const { getJob, getRefundable, NOBODY } = await import("@conun/sdk");
+  const { id, block, requester: payer, name, pool } = job;
   const isWorkedOff = job.settledBatches + job.refundedBatches === job.batches;
   const [spec, { free, reserved: held }] = await Promise.all([
     specOf(client, job, signal),
     getJob(client, { jobId: id, signal }),
   ]);
   const back = job.closed ? await getRefundable(client, { spec, payer, signal }) : free;
-  return { id, block, name, back, held, isOver: job.closed || isWorkedOff || now >= Number(spec.postingDeadline) };
+  const isOver = job.closed || isWorkedOff || now >= Number(spec.postingDeadline);
+  return { id, block, name, pool, isProvable: spec.resolver !== NOBODY, back, held, isOver };
 }

@@ -1,23 +1,35 @@
-import { isProvable } from "@conun/sdk/protocol";
-import { isOwnNetwork, isShowable, type Origin } from "../core/front/showcase.ts";
+import { withPoolField } from "@conun/sdk/history";
+import { decodeExtension, isProvable } from "@conun/sdk/protocol";
+import { useRef } from "preact/hooks";
+import type { Result } from "../core/front/market.ts";
+import { isOwnNetwork, isRecomputable, isShowable, type Origin } from "../core/front/showcase.ts";
 import { ask } from "./history.ts";
 import { network } from "./network.ts";
+import { useQuery } from "./query.ts";
 
 interface Row extends Record<"id" | "programId", string> {
   readonly requester: { readonly id: string };
   readonly resolver: { readonly id: string } | null;
+  readonly pool?: number;
 }
 
 const originsOf = (ids: readonly string[], signal: AbortSignal): Promise<readonly Origin[]> =>
   ask<readonly Origin[]>(
     {
       async subgraph(subgraph) {
-        const { jobs } = await subgraph.ask<{ readonly jobs: readonly Row[] }>(
-          "($ids: [ID!]!) { jobs(where: { id_in: $ids }, first: 1000) { id programId requester { id } resolver { id } } }",
-          { ids },
-          signal,
+        const { jobs } = await withPoolField(subgraph, (pool) =>
+          subgraph.ask<{ readonly jobs: readonly Row[] }>(
+            `($ids: [ID!]!) { jobs(where: { id_in: $ids }, first: 1000) { id programId requester { id } resolver { id } ${pool} } }`,
+            { ids },
+            signal,
+          ),
         );
-        return jobs.map((row) => ({ ...row, requester: row.requester.id, isProvable: row.resolver !== null }));
+        return jobs.map((row) => ({
+          ...row,
+          requester: row.requester.id,
+          isProvable: row.resolver !== null,
+          isInPool: Boolean(row.pool),
+        }));
       },
       async chain(chain) {
         const { jobs } = await chain.past(signal);
@@ -29,6 +41,7 @@ const originsOf = (ids: readonly string[], signal: AbortSignal): Promise<readonl
             requester: spec.requester.toLowerCase(),
             programId: spec.programId,
             isProvable: isProvable(spec),
+            isInPool: decodeExtension(spec).pool !== 0,
           };
         });
       },
@@ -36,10 +49,22 @@ const originsOf = (ids: readonly string[], signal: AbortSignal): Promise<readonl
     signal,
   );
 
-/** Those of some jobs, 1,000 at most, whose outputs the front page may show. */
-export async function showableOf(jobs: readonly string[], signal: AbortSignal): Promise<ReadonlySet<string>> {
-  const of = network();
-  if (isOwnNetwork(of)) return new Set(jobs);
-  const origins = await originsOf(jobs, signal);
-  return new Set(origins.filter((origin) => isShowable(origin, of.showcase)).map(({ id }) => id));
+/** The accepted results that a browser can recompute, and those of them whose outputs the front page may show. */
+export function useRecomputable(results: readonly Result[]): Record<"all" | "showable", readonly Result[]> | undefined {
+  const accepted = results.filter(({ state }) => state === "done");
+  const jobs = [...new Set(accepted.map(({ job }) => job))];
+  const asked = useQuery(`origins ${jobs.length} ${jobs.at(-1)}`, async (signal) =>
+    jobs.length === 0 ? [] : originsOf(jobs, signal),
+  );
+  // What was known stays while a newer job is looked up.
+  const known = useRef<readonly Origin[] | undefined>(undefined);
+  known.current = asked.known.value.data ?? known.current;
+  if (known.current === undefined) return undefined;
+  const resultsOf = (origins: readonly Origin[]): readonly Result[] => {
+    const ids = new Set(origins.map(({ id }) => id));
+    return accepted.filter(({ job }) => ids.has(job));
+  };
+  const [of, origins] = [network(), known.current.filter(isRecomputable)];
+  const showable = origins.filter((origin) => isOwnNetwork(of) || isShowable(origin, of.showcase));
+  return { all: resultsOf(origins), showable: resultsOf(showable) };
 }

@@ -13,3 +13,4 @@ export * from "./market/workers.ts";
 export type { ChronicleOptions, Told } from "./options.ts";
 export { partOf } from "./parts.ts";
 export { SubgraphUnusable } from "./subgraph/post.ts";
+export { withPoolField } from "./subgraph/source.ts";

@@ -7,7 +7,11 @@ export interface Origin {
   readonly programId: string;
   /** Whether a worker who hands in something else than the program gives can be refuted. */
   readonly isProvable: boolean;
+  readonly isInPool: boolean;
 }
+
+/** Whether a browser is sure to be able to run a job. Containers and private jobs are in a pool, without fraud proofs. */
+export const isRecomputable = ({ isProvable, isInPool }: Origin): boolean => isProvable || !isInPool;
 
 /**
  * Ids of the examples that paint, which a test holds. The one with a table repeats words of its inputs, so that anybody

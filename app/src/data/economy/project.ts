@@ -6,7 +6,8 @@ import { reader } from "../conun.ts";
 import { ask } from "../history.ts";
 
 /** A job that a project had done. */
-export interface ProjectJob extends Pick<JobRow, "id" | "name" | "batches" | "settled" | "spent"> {
+export interface ProjectJob
+  extends Pick<JobRow, "id" | "name" | "block" | "pool" | "isProvable" | "batches" | "settled" | "spent"> {
   /** Wei that it did not spend, and that can go back to whoever paid; zero while the job is open. */
   readonly rest: bigint;
   /** What the project is going to pay for it. */

@@ -3,6 +3,7 @@ import type { JSX } from "preact";
 import { percent, shortHex, wholeNumber } from "../../core/format.ts";
 import { href } from "../../frame/place.ts";
 import { Con } from "../../parts/amount.tsx";
+import { ListedGuarantee } from "../../parts/guarantee.tsx";
 import { Section } from "../../parts/page.tsx";
 import { When } from "../../parts/time.tsx";
 import { accountWords as t } from "../../text/account.ts";
@@ -16,12 +17,18 @@ export function Jobs({ jobs }: { readonly jobs: readonly JobRow[] }): JSX.Elemen
   return (
     <Section title={t.jobs} note={note}>
       <ul class="posted">
-        {jobs.slice(0, SHOWN).map(({ id, name, postedAt, batches, settled, refunded, spent }) => {
+        {jobs.slice(0, SHOWN).map((job) => {
+          const { id, name, postedAt, batches, settled, refunded, spent } = job;
           const ended = settled + refunded;
           const share = t.done(percent(ended / batches, language.value));
           return (
             <li key={id}>
-              <a href={href(`/job/${id}`)}>{name ?? t.jobUnnamed(shortHex(id))}</a>
+              <div>
+                <a href={href(`/job/${id}`)}>{name ?? t.jobUnnamed(shortHex(id))}</a>{" "}
+                <small>
+                  <ListedGuarantee job={job} />
+                </small>
+              </div>
               <progress value={ended} max={batches} aria-label={share} title={share} />
               <Con wei={spent} bare />
               <When time={postedAt} />

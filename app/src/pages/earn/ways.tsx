@@ -7,6 +7,7 @@ import { coreSeconds } from "../../core/speed.ts";
 import { market } from "../../data/front.ts";
 import { network } from "../../data/network.ts";
 import { useQuery } from "../../data/query.ts";
+import { useRecomputable } from "../../data/showcase.ts";
 import { earnWords as t } from "../../text/earn.ts";
 import { language } from "../../text/language.ts";
 import { Flower } from "../compute/flower.tsx";
@@ -33,6 +34,7 @@ function Everybody({ results }: { readonly results: readonly Result[] }): JSX.El
 /** What a browser can do by itself, on a phone too. */
 export function Browsers(): JSX.Element {
   const results = useQuery("market", market, { every: MARKET_MS }).known.value.data?.results ?? NONE;
+  const recomputable = useRecomputable(results)?.all ?? NONE;
   return (
     <div class="halves">
       <div class="ways">
@@ -49,7 +51,7 @@ export function Browsers(): JSX.Element {
         <section>
           <h2>{t.guestsTitle}</h2>
           <p>{t.guestsText}</p>
-          <CheckOne results={results} />
+          <CheckOne results={recomputable} />
           <p class="note">{t.guestsNote}</p>
         </section>
       </div>

@@ -6,6 +6,7 @@ import { CheckButton } from "../../parts/check/check-result.tsx";
 import { checkWords as t } from "../../text/check.ts";
 
 interface CheckProps {
+  /** Only results that a browser can recompute. */
   readonly results: readonly Result[];
 }
 

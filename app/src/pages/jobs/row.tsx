@@ -2,11 +2,10 @@ import type { JobRow } from "@conun/sdk/history";
 import type { JSX } from "preact";
 import { shortHex, wholeNumber } from "../../core/format.ts";
 import { fewCells } from "../../core/jobs.ts";
-import { useGuarantee } from "../../data/job-guarantee.ts";
 import { href } from "../../frame/place.ts";
 import { Account } from "../../parts/account.tsx";
 import { Con } from "../../parts/amount.tsx";
-import { GuaranteeLabel } from "../../parts/guarantee.tsx";
+import { ListedGuarantee } from "../../parts/guarantee.tsx";
 import { now } from "../../parts/now.ts";
 import { When } from "../../parts/time.tsx";
 import { jobsWords as t } from "../../text/jobs.ts";
@@ -27,10 +26,6 @@ function Few({ job }: { readonly job: JobRow }): JSX.Element {
   );
 }
 
-function Trust({ job }: { readonly job: JobRow }): JSX.Element {
-  return <GuaranteeLabel guarantee={useGuarantee(job, job.block)} pool={job.pool} />;
-}
-
 /** A row of the list; one that is still on its way keeps its place. */
 export function Row({ job, at }: { readonly job: JobRow | undefined; readonly at: number }): JSX.Element {
   if (job === undefined) {
@@ -49,7 +44,7 @@ export function Row({ job, at }: { readonly job: JobRow | undefined; readonly at
           {job.name || t.unnamed(shortHex(job.id))}
         </a>
         <small>
-          <Account address={job.requester} /> <Trust job={job} />
+          <Account address={job.requester} /> <ListedGuarantee job={job} />
         </small>
       </td>
       <td>

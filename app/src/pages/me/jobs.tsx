@@ -3,6 +3,7 @@ import { shortHex } from "../../core/format.ts";
 import type { JobMoney } from "../../core/holdings.ts";
 import { href } from "../../frame/place.ts";
 import { Con } from "../../parts/amount.tsx";
+import { ListedGuarantee } from "../../parts/guarantee.tsx";
 import { Section } from "../../parts/page.tsx";
 import { meWords as t } from "../../text/me.ts";
 
@@ -17,18 +18,21 @@ export function Jobs({ of }: { readonly of: readonly JobMoney[] }): JSX.Element 
         </p>
       ) : (
         <ul class="due">
-          {running.map(({ id, name, held, back, isOver }) => (
-            <li key={id}>
+          {running.map((job) => (
+            <li key={job.id}>
               <span class="due-name">
-                <a href={href(`/job/${id}`)}>{name ?? <code>{shortHex(id)}</code>}</a>
+                <a href={href(`/job/${job.id}`)}>{job.name ?? <code>{shortHex(job.id)}</code>}</a>{" "}
+                <small>
+                  <ListedGuarantee job={job} />
+                </small>
               </span>
               <span>
-                <Con wei={held} bare /> {t.held}
+                <Con wei={job.held} bare /> {t.held}
               </span>
               <span class="due-act">
-                {isOver ? null : (
+                {job.isOver ? null : (
                   <>
-                    <Con wei={back} bare /> {t.left}
+                    <Con wei={job.back} bare /> {t.left}
                   </>
                 )}
               </span>

@@ -14,6 +14,7 @@ import { Act } from "../act.tsx";
 import { again } from "../again.ts";
 import { Con } from "../amount.tsx";
 import { Answer } from "../answer.tsx";
+import { ListedGuarantee } from "../guarantee.tsx";
 import "./research.css";
 
 interface JobsProps {
@@ -38,7 +39,8 @@ export function Jobs({ of: { id, pot }, done }: JobsProps): JSX.Element {
                 <li key={job.id}>
                   <a href={href(`/job/${job.id}`)}>{job.name ?? t.job(shortHex(job.id))}</a>
                   <span>
-                    {t.accepted(number(job.settled), number(job.batches))} · <Con wei={job.spent} bare />{" "}
+                    <ListedGuarantee job={job} /> · {t.accepted(number(job.settled), number(job.batches))} ·{" "}
+                    <Con wei={job.spent} bare />{" "}
                     {job.rest > 0n ? <Reclaim of={job} pot={pot} done={() => again(jobs.reload, done)} /> : null}
                     {job.announced === undefined ? null : (
                       <Announced of={job.announced} done={() => again(jobs.reload, done)} />

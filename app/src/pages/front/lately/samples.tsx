@@ -1,5 +1,5 @@
 import type { JSX } from "preact";
-import { useMemo, useRef } from "preact/hooks";
+import { useMemo } from "preact/hooks";
 import type { Market, Result } from "../../../core/front/market.ts";
 import { samplesOf } from "../../../core/front/samples.ts";
 import { isOwnNetwork } from "../../../core/front/showcase.ts";
@@ -7,7 +7,7 @@ import { type Output, outputOf } from "../../../core/outputs.ts";
 import { jobHandle } from "../../../data/job-handle.ts";
 import { network } from "../../../data/network.ts";
 import { useQuery } from "../../../data/query.ts";
-import { showableOf } from "../../../data/showcase.ts";
+import { useRecomputable } from "../../../data/showcase.ts";
 import { href } from "../../../frame/place.ts";
 import { brief, Glance } from "../../../parts/glance.tsx";
 import { checkWords } from "../../../text/check.ts";
@@ -47,25 +47,18 @@ function Sample({ of, name }: { readonly of: Result; readonly name: string }): J
 
 /** Some results of the market, which stand still while they are looked at, and the offer to check one. */
 export function Samples({ market }: { readonly market: Market }): JSX.Element {
-  const jobs = [...new Set(market.results.filter(({ state }) => state === "done").map(({ job }) => job))];
-  const { data } = useQuery(`showable ${jobs.length} ${jobs.at(-1)}`, (signal) => showableOf(jobs, signal)).known.value;
-  // What was known stays while a newer job is looked up.
-  const showable = useRef(data);
-  showable.current = data ?? showable.current;
-  const newest = samplesOf(
-    market.results.filter(({ job }) => showable.current?.has(job)),
-    SHOWN,
-  );
+  const results = useRecomputable(market.results);
+  const newest = samplesOf(results?.showable ?? [], SHOWN);
   const samples = useMemo(() => newest, [newest.length]);
   return (
     <>
-      {showable.current?.size === 0 ? <p class="note">{checkWords.nothingToShow}</p> : null}
+      {results?.showable.length === 0 ? <p class="note">{checkWords.nothingToShow}</p> : null}
       <ul>
         {samples.map((one) => (
           <Sample key={one.id} of={one} name={market.names.get(one.job) || t.unnamed} />
         ))}
       </ul>
-      <CheckAny results={market.results} />
+      <CheckAny results={results?.all ?? []} />
     </>
   );
 }
