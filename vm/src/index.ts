@@ -39,7 +39,13 @@ export {
   type TaskInput,
   taskSeed,
 } from "./formats/input.ts";
-export { MACHINE_LIMITS, MACHINE_VERSION, type MachineLimits, QUICK_START_STEPS } from "./formats/limits.ts";
+export {
+  MACHINE_LIMITS,
+  MACHINE_VERSION,
+  type MachineLimits,
+  QUICK_START_STEPS,
+  WASM_PAGE_BYTES,
+} from "./formats/limits.ts";
 export { limitsHash, programId } from "./formats/program.ts";
 export { TAGS, tag } from "./formats/tags.ts";
 export { keccak } from "./hash/keccak.ts";

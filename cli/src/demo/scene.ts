@@ -1,5 +1,5 @@
 import { type Picture, placeTile, tiles } from "@conun/examples/raytrace/tiles";
-import { compileProgramAsync, inputRegion, parseInputRegion, pin, Runner, taskSeed } from "@conun/vm";
+import { compileProgramAsync, inputRegion, parseInputRegion, pin, Runner, taskSeed, WASM_PAGE_BYTES } from "@conun/vm";
 
 export const PICTURE: Picture = {
   width: 800,
@@ -42,7 +42,7 @@ export async function drawHere(program: Uint8Array, signal: AbortSignal): Promis
   const { module, id } = pin(program);
   const compiled = await compileProgramAsync(module, id);
   const runner = new Runner();
-  const limits = { steps: LIMITS.steps, pages: LIMITS.memoryBytes / 65_536, outputBytes: LIMITS.outputBytes };
+  const limits = { steps: LIMITS.steps, pages: LIMITS.memoryBytes / WASM_PAGE_BYTES, outputBytes: LIMITS.outputBytes };
   const outputs: Uint8Array[] = [];
   for (const [index, stdin] of inputs().entries()) {
     await new Promise(setImmediate); // ctrl-C is heard between two tiles

@@ -1,6 +1,9 @@
 /** Version of the machine: what a program id is bound to beside the program and the limits. */
 export const MACHINE_VERSION = 1;
 
+/** Bytes of a page of linear memory, the unit of a job's memory limit. */
+export const WASM_PAGE_BYTES = 65_536;
+
 /** Limits compiled into every pinned module; a job's own limits may only be lower. */
 export interface MachineLimits {
   /** What all live frames may take together, in slots of 8 bytes. */

@@ -1,3 +1,4 @@
+import { WASM_PAGE_BYTES } from "@conun/vm";
 import type { Lent } from "./messages.ts";
 
 /** What a phone can take. */
@@ -11,7 +12,6 @@ export interface Room {
   readonly unfit: ReadonlySet<string>;
 }
 
-const PAGE = 65_536n;
 /** Copies of a program's bytes that a browser holds while it runs: as it came, metered, compiled. */
 const COPIES = 4;
 /** Most tasks that are handed out at once, and most bytes of their inputs; one is, however large its input. */
@@ -39,6 +39,6 @@ export function pick(free: readonly Lent[], room: Room): readonly Lent[] {
 }
 
 function fits({ run: { work }, task: { limits } }: Lent, { memoryBytes, unfit }: Room): boolean {
-  const needed = Number(limits.pages * PAGE) + COPIES * work.program.length;
+  const needed = Number(limits.pages) * WASM_PAGE_BYTES + COPIES * work.program.length;
   return needed <= memoryBytes && limits.outputBytes <= MOST_OUTPUT && !unfit.has(work.job.id);
 }

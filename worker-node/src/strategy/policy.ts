@@ -10,11 +10,11 @@ import {
   windowSeconds,
 } from "@conun/sdk/protocol";
 import type { Resources } from "@conun/sdk/runtimes";
+import { WASM_PAGE_BYTES } from "@conun/vm";
 import { taskPay } from "./price.ts";
 import { type Refusal, refuse } from "./refusal.ts";
 import type { JobView } from "./view.ts";
 
-const PAGE = 65_536n;
 const BILLION = 10n ** 9n;
 
 /** What a worker takes. Amounts in wei, sizes in bytes, addresses and ids in lower case. */
@@ -174,7 +174,7 @@ function judgeLists(spec: JobSpec, policy: Policy): Refusal | undefined {
 }
 
 function judgeSizes(spec: JobSpec, policy: Policy): Refusal | undefined {
-  const memory = spec.limits.pages * PAGE;
+  const memory = spec.limits.pages * BigInt(WASM_PAGE_BYTES);
   if (memory > BigInt(policy.maxMemoryBytes)) {
     return refuse("memory-too-large", `${mib(memory)} MiB of ${mib(BigInt(policy.maxMemoryBytes))} MiB`);
   }

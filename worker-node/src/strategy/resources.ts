@@ -1,7 +1,6 @@
 import type { JobSpec } from "@conun/sdk";
 import type { ProgramTraits, Resources } from "@conun/sdk/runtimes";
-
-const PAGE_BYTES = 65_536;
+import { WASM_PAGE_BYTES } from "@conun/vm";
 
 /** An amount of the resources that tasks occupy. */
 export interface Usage {
@@ -26,7 +25,7 @@ export const NO_USAGE: Usage = { threads: 0, memoryBytes: 0, gpus: 0 };
 /** Tasks that are billed by time reserve their resources. The others take one thread whenever one is free: undefined. */
 export function needsOf({ limits }: Pick<JobSpec, "limits">, traits: ProgramTraits): Needs | undefined {
   if (traits.stepsPerSecond === undefined) return undefined;
-  return { ...traits.resources, memoryBytes: Number(limits.pages) * PAGE_BYTES };
+  return { ...traits.resources, memoryBytes: Number(limits.pages) * WASM_PAGE_BYTES };
 }
 
 export function addUsage(usage: Usage, more: Usage, times = 1): Usage {

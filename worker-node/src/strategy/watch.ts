@@ -1,6 +1,6 @@
 import { type AssignmentState, batchRange, currentAssignments, type Hex, type JobSpec, sameAddress } from "@conun/sdk";
 import { isProvable } from "@conun/sdk/protocol";
-import { keccak, type ResultLeaf } from "@conun/vm";
+import { keccak, type ResultLeaf, WASM_PAGE_BYTES } from "@conun/vm";
 import { concat, getBytes, toUtf8Bytes } from "ethers";
 import type { BatchView, JobView } from "./view.ts";
 
@@ -116,7 +116,7 @@ export function unfitToWatch(
   { seconds, left }: { readonly seconds: number; readonly left: number },
 ): string | undefined {
   const steps = results[0]?.totalSteps ?? 0n;
-  if (job.spec.limits.pages * 65_536n > BigInt(policy.maxMemoryBytes))
+  if (Number(job.spec.limits.pages) * WASM_PAGE_BYTES > policy.maxMemoryBytes)
     return "a task may use more than work.max_memory_mib";
   if (seconds > policy.maxBatchSeconds)
     return `${steps} steps take about ${seconds.toFixed(0)} s, more than watch.max_batch_seconds`;

@@ -1,10 +1,9 @@
 import { duration } from "@conun/cli-kit";
 import { batchCount, type Estimate } from "@conun/sdk";
 import { decodeExtension, type Rates } from "@conun/sdk/protocol";
+import { WASM_PAGE_BYTES } from "@conun/vm";
 import { aboutCon, describeRates, type Reader, withWorth } from "../../../output/money.ts";
 import { count, mibText, pairs } from "../../../output/output.ts";
-
-const PAGE_BYTES = 65_536;
 
 type Plan = Pick<Estimate, "spec" | "measured" | "expected" | "unknown" | "readers"> &
   Partial<Pick<Estimate, "guarantee">>;
@@ -15,7 +14,7 @@ export function poolPlan(plan: Plan, budget: bigint, rates: Rates, reader: Reade
   if (guarantee?.kind !== "pool") return undefined;
   const batches = count(Number(batchCount(spec)), "batch", "batches");
   const each = measured === undefined ? "" : `, about ${duration(Math.max(1, measured.seconds))} each`;
-  const memory = mibText(Number(spec.limits.pages) * PAGE_BYTES);
+  const memory = mibText(Number(spec.limits.pages) * WASM_PAGE_BYTES);
   const owners = [...new Set(readers.map(({ owner }) => owner))];
   return pairs([
     ["tasks", `${spec.taskCount.toLocaleString("en")} in ${batches}${each}, for pool ${decodeExtension(spec).pool}`],
