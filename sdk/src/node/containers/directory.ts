@@ -1,9 +1,10 @@
 import { readdirSync } from "node:fs";
-import { chmod, mkdir, readdir, rename, stat, utimes } from "node:fs/promises";
+import { chmod, mkdir, readdir, rename } from "node:fs/promises";
 import { join, resolve } from "node:path";
 import type { ImageBlob } from "../../runtimes/container-program.ts";
 import type { LoadOptions } from "../../runtimes/runtime.ts";
 import { fetchImageBlob } from "../images/fetch.ts";
+import { unusedIn } from "../last-use.ts";
 import { digestOf } from "../packages/download.ts";
 import { removeFolder } from "./folders.ts";
 import { isAbandoned } from "./owned-names.ts";
@@ -31,11 +32,7 @@ export async function sweep(directory: string, podman: Podman): Promise<void> {
     for (const name of abandoned) await removeFolder(join(directory, folder, name));
   }
   for (const [folder, keptMs] of Object.entries(KEPT_MS)) {
-    for (const name of await readdir(join(directory, folder))) {
-      const path = join(directory, folder, name);
-      const stats = await stat(path).catch(() => undefined);
-      if (stats !== undefined && Date.now() - stats.mtimeMs > keptMs) await removeFolder(path);
-    }
+    for (const path of await unusedIn(join(directory, folder), keptMs)) await removeFolder(path);
   }
 }
 
@@ -48,12 +45,6 @@ export function hasCheckpoint(directory: string, key: string): boolean {
   } catch {
     return false;
   }
-}
-
-/** Marks a file or folder as used now, if it exists. */
-export async function touch(path: string): Promise<void> {
-  const now = new Date();
-  await utimes(path, now, now).catch(() => undefined);
 }
 
 /** Fetches a blob, and keeps a download that breaks off for the next attempt. Renaming it gives it to one process. */

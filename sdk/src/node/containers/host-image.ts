@@ -1,8 +1,9 @@
-import { readFile } from "node:fs/promises";
-import { basename, dirname } from "node:path";
+import { stat } from "node:fs/promises";
+import { basename, dirname, resolve } from "node:path";
+import { buffer } from "node:stream/consumers";
 import { HostFailure } from "@conun/vm";
-import { createTar } from "nanotar";
 import { type LocalImage, MEDIA_TYPES, memoryBlob } from "../images/image.ts";
+import { type LayerEntries, packLayer } from "../images/layers.ts";
 import { execute, findProgram, hostPlatform } from "./host.ts";
 import { imageConfig } from "./layout.ts";
 
@@ -10,23 +11,22 @@ import { imageConfig } from "./layout.ts";
 export async function hostImage(programs: readonly string[]): Promise<LocalImage> {
   const platform = hostPlatform();
   if (platform === undefined) throw new HostFailure("host-broken", "This machine's programs do not run in containers.");
-  const sources = new Map<string, string>();
+  const entries: LayerEntries = new Map();
+  const add = async (target: string, path: string) =>
+    entries.set(target.slice(1), { path, size: (await stat(path)).size });
   const libraryFolders = new Set<string>();
   for (const name of programs) {
     const path = findProgram(name);
     if (path === undefined) throw new HostFailure("host-broken", `${name} is not on the search path.`);
-    sources.set(`/bin/${basename(name)}`, path);
+    await add(`/bin/${basename(name)}`, path);
     // ldd fails for a static program, which needs no libraries.
     const { stdout } = await execute("ldd", [path]).catch(() => ({ stdout: "" }));
     for (const [library] of stdout.matchAll(/\/\S+(?= \(0x)/g)) {
-      sources.set(library, library);
-      libraryFolders.add(dirname(library));
+      await add(resolve(library), library);
+      libraryFolders.add(dirname(resolve(library)));
     }
   }
-  const files = await Promise.all(
-    [...sources].map(async ([target, source]) => ({ name: target.slice(1), data: await readFile(source) })),
-  );
-  const layer = memoryBlob(MEDIA_TYPES.tar, createTar(files, { attrs: { mode: "755", uid: 0, gid: 0, mtime: 0 } }));
+  const layer = memoryBlob(MEDIA_TYPES.tar, await buffer(packLayer(entries)));
   const Env = ["PATH=/bin", `LD_LIBRARY_PATH=${[...libraryFolders].join(":")}`];
   return { platform, config: imageConfig([layer.digest], { Env }), layers: [layer] };
 }

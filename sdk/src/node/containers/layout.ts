@@ -1,10 +1,7 @@
 import { mkdir, writeFile } from "node:fs/promises";
 import { join } from "node:path";
-import { blobPath, type Descriptor, type LocalBlob, MEDIA_TYPES, memoryBlob } from "../images/image.ts";
+import { blobPath, type Descriptor, jsonBlob, type LocalBlob, MEDIA_TYPES } from "../images/image.ts";
 import { hostPlatform } from "./host.ts";
-
-const jsonBlob = (mediaType: string, value: unknown): LocalBlob =>
-  memoryBlob(mediaType, Buffer.from(JSON.stringify(value)));
 
 /** The configuration of an image for this machine. */
 export function imageConfig(layerIds: readonly string[], config: object): LocalBlob {

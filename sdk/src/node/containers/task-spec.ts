@@ -1,16 +1,15 @@
-import { parseInputRegion, toHex } from "@conun/vm";
+import { parseInputRegion, toHex, WASM_PAGE_BYTES } from "@conun/vm";
 import { CONTAINER_STEPS_PER_SECOND, type ContainerProgram } from "../../runtimes/container-program.ts";
 import type { Execution } from "../../runtimes/runtime.ts";
+import { DEFAULT_PATH } from "../images/image.ts";
 import type { HeldImage } from "./image-store.ts";
 import type { ContainerSpec } from "./run-arguments.ts";
 
-const PAGE_BYTES = 65_536;
 /** An output is held in memory, and its archive has 32-bit offsets. */
 const MAX_OUTPUT_BYTES = 2 ** 31 - 1;
 /** Linux refuses an argument of 128 KiB, and usually 2 MiB of them. */
 const MAX_WORD_BYTES = 130_000;
 const MAX_COMMAND_BYTES = 2 ** 20;
-const DEFAULT_PATH = "PATH=/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin";
 /** These libraries would otherwise start a thread for each of the machine's cores. */
 const THREAD_VARIABLES = ["OMP", "MKL", "OPENBLAS", "NUMEXPR", "NUMBA", "RAYON"].map((name) => `${name}_NUM_THREADS`);
 
@@ -29,7 +28,7 @@ export function taskSpec(
   // The first argument is the program's name.
   const command = [...commandOf(program, image), ...args.slice(1)];
   const environment = [
-    DEFAULT_PATH,
+    `PATH=${DEFAULT_PATH}`,
     ...(image.settings.Env ?? []),
     "HOME=/tmp",
     "USER=task",
@@ -45,7 +44,7 @@ export function taskSpec(
     );
   }
   const seconds = Number(limits.steps) / CONTAINER_STEPS_PER_SECOND;
-  const [memoryBytes, outputBytes] = [limits.pages * PAGE_BYTES, Math.min(limits.outputBytes, MAX_OUTPUT_BYTES)];
+  const [memoryBytes, outputBytes] = [limits.pages * WASM_PAGE_BYTES, Math.min(limits.outputBytes, MAX_OUTPUT_BYTES)];
   return {
     image: image.id,
     command,

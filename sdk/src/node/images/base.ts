@@ -8,7 +8,15 @@ import * as z from "zod/mini";
 import { failure } from "../../errors/failure.ts";
 import type { Following } from "../packages/progress.ts";
 import { normalized } from "../requirements/declared.ts";
-import { type ByteStream, type LocalBlob, type LocalImage, MAX_JSON_BYTES, MEDIA_TYPES, verified } from "./image.ts";
+import {
+  type ByteStream,
+  DEFAULT_PATH,
+  type LocalBlob,
+  type LocalImage,
+  MAX_JSON_BYTES,
+  MEDIA_TYPES,
+  verified,
+} from "./image.ts";
 import { transformed } from "./layers.ts";
 import { configOf } from "./read.ts";
 import { readRecord, writeRecord } from "./records.ts";
@@ -36,7 +44,6 @@ export interface PythonBase extends BaseFacts {
   readonly image: LocalImage;
 }
 
-export const DEFAULT_PATH = "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin";
 export const GLIBC = "2.28";
 export const manylinux = (glibc: string): string => `manylinux_${glibc.replace(".", "_")}`;
 

@@ -1,4 +1,4 @@
-import { type ImagePlatform, type LocalImage, MEDIA_TYPES, memoryBlob } from "./image.ts";
+import { type ImagePlatform, jsonBlob, type LocalImage, MEDIA_TYPES } from "./image.ts";
 import type { Layer } from "./layers.ts";
 import { configOf } from "./read.ts";
 
@@ -10,7 +10,7 @@ export interface ImageSettings {
   readonly WorkingDir?: string;
 }
 
-const configBlob = (config: object) => memoryBlob(MEDIA_TYPES.config, Buffer.from(JSON.stringify(config)));
+const configBlob = (config: object) => jsonBlob(MEDIA_TYPES.config, config);
 
 export function emptyImage(platform: ImagePlatform): LocalImage {
   const [os, architecture] = platform.split("/");

@@ -27,6 +27,8 @@ export interface LocalImage {
 export type StoredImage = Pick<ContainerProgram, "platform" | "config" | "layers">;
 
 export const DEFAULT_PLATFORM: ImagePlatform = "linux/amd64";
+/** The search path of an image that sets none. */
+export const DEFAULT_PATH = "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin";
 export const MAX_IMAGE_BYTES: number = 64 * 2 ** 30;
 /** The limit of an index, a manifest or a configuration. */
 export const MAX_JSON_BYTES: number = 4 * 2 ** 20;
@@ -71,6 +73,9 @@ export function memoryBlob(mediaType: string, bytes: Uint8Array): LocalBlob {
     },
   };
 }
+
+export const jsonBlob = (mediaType: string, value: unknown): LocalBlob =>
+  memoryBlob(mediaType, Buffer.from(JSON.stringify(value)));
 
 /** Computes the digest and size of the stream that passes through it. */
 export class Digester {

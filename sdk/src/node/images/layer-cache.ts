@@ -1,6 +1,8 @@
 // Layers of packages, which are built once for each machine.
-import { readdir, readFile, rm, stat, utimes, writeFile } from "node:fs/promises";
+
+import { readFile, rm, writeFile } from "node:fs/promises";
 import { dirname, join } from "node:path";
+import { touch, unusedIn } from "../last-use.ts";
 import { digestOf } from "../packages/download.ts";
 import { folderOnce, withFolder } from "../packages/folders.ts";
 import type { Following } from "../packages/progress.ts";
@@ -39,15 +41,9 @@ export async function cachedLayer<T>(
       isNew = true;
     }),
   );
-  await utimes(folder, new Date(), new Date()).catch(() => undefined);
-  if (isNew) await removeUnused(dirname(folder));
+  await touch(folder);
+  for (const old of isNew ? await unusedIn(dirname(folder), KEPT_MS) : [])
+    await rm(old, { recursive: true, force: true });
   const { facts, ...record } = JSON.parse(await readFile(join(folder, "layer.json"), "utf8"));
   return { layer: { ...record, mediaType: MEDIA_TYPES.gzip, open: () => fileStream(join(folder, "layer")) }, facts };
-}
-
-async function removeUnused(layers: string): Promise<void> {
-  for (const name of await readdir(layers)) {
-    const used = (await stat(join(layers, name)).catch(() => undefined))?.mtimeMs ?? Date.now();
-    if (used < Date.now() - KEPT_MS) await rm(join(layers, name), { recursive: true, force: true });
-  }
 }

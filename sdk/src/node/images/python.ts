@@ -8,12 +8,12 @@ import { decodeText, encodingOf } from "../../scripts/text.ts";
 import { findDeclaration } from "../requirements/declared.ts";
 import { modulesBeside } from "../scripts/modules.ts";
 import { reviewSources } from "../upload/sources.ts";
-import { DEFAULT_PATH, inspectBase, type PythonBase } from "./base.ts";
+import { inspectBase, type PythonBase } from "./base.ts";
 import { withLayers } from "./compose.ts";
 import { condaBase } from "./conda.ts";
 import { dataLayer } from "./data-layer.ts";
 import { type Environment, pythonVersionOf, readEnvironment } from "./environment.ts";
-import { DEFAULT_PLATFORM, type LocalImage, MEDIA_TYPES, measure, memoryBlob } from "./image.ts";
+import { DEFAULT_PATH, DEFAULT_PLATFORM, Digester, type LocalImage, MEDIA_TYPES, memoryBlob } from "./image.ts";
 import { gzipped, type Layer, type LayerEntries, packLayer, textEntry } from "./layers.ts";
 import type { ContainerBuildOptions } from "./options.ts";
 import { pypiLayer, SITE } from "./pypi.ts";
@@ -93,8 +93,9 @@ async function baseOf(environment: Environment, options: ContainerBuildOptions):
 }
 
 async function memoryLayer(entries: LayerEntries): Promise<Layer> {
-  const { digest } = await measure(packLayer(entries));
-  return { ...memoryBlob(MEDIA_TYPES.gzip, await buffer(gzipped(packLayer(entries)))), diffId: digest };
+  const plain = new Digester();
+  const packed = await buffer(gzipped(plain.through(packLayer(entries))));
+  return { ...memoryBlob(MEDIA_TYPES.gzip, packed), diffId: plain.digest };
 }
 
 /** The base's variables, and those that the upper layers need. */
