@@ -11,6 +11,7 @@ import { taskSeed } from "@conun/vm";
 import { expect } from "chai";
 import { unzipSync } from "fflate";
 import { until } from "../../test/lib/until.ts";
+import { Cgroup } from "../src/node/containers/cgroup.ts";
 import { encryptedBlobSize } from "../src/private/blobs.ts";
 import { containerBench, layerOf, MIB, processesOf, readResult, shellTask, text } from "./support/containers.ts";
 
@@ -183,6 +184,15 @@ describe("the container runtime", function () {
       });
     }
 
+    it("notices a killed child although the task exits with 0 while this process is blocked", async () => {
+      const running = run(`: >/tmp/blocked; ${WAIT}; (${GROW}); exit 0`);
+      const tmp = await reached("blocked");
+      const cgroup = Cgroup.of(Number(readFileSync(join(tmp, "..", "pid"), "utf8")));
+      proceed(tmp);
+      while (!Number.isNaN(cgroup.oomKills())) Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 50);
+      expect((await running).ending).to.equal("memoryLimit");
+    });
+
     it("allows an output of exactly the limit, and an input above the disk limit", async () => {
       const options = { stdin: Buffer.alloc(9 * MIB, "x"), limits: { outputBytes: 5 } };
       expect(await run("sleep 0.7; head -c 5", options)).to.include({ ending: 0, stdout: "xxxxx" });
@@ -212,6 +222,20 @@ describe("the container runtime", function () {
         .to.include({ ok: false })
         .and.have.property("fix")
         .that.includes("/etc/cdi");
+    });
+
+    it("a removal that fails is repeated, and until then the GPU is not given away", async () => {
+      const [podman, refused] = ["podman", "refused"].map((name) => join(bench.folder, name));
+      const script = `case "$*" in *" rm "*) [ -e ${refused} ] || { : >${refused}; exit 125; } ;; esac`;
+      writeFileSync(podman, `#!/bin/sh\n${script}\nexec ${findPodman()} "$@"\n`, { mode: 0o755 });
+      const other = await bench.open("main", { podman, gpus: [GPUS[0]], cdiDirectories });
+      using program = await bench.load(other, { gpus: 1 });
+      const first = run(`: >/tmp/first; ${WAIT}`, {}, program);
+      const tmp = await reached("first");
+      proceed(tmp);
+      await first;
+      expect((await run("echo next", {}, program)).stdout).to.equal("next\n");
+      expect([existsSync(refused), existsSync(tmp)]).to.deep.equal([true, false]);
     });
 
     it("another platform, or too few GPUs", async () => {

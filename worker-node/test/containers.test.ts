@@ -144,8 +144,9 @@ describe("a worker in a pool, with containers", function () {
     await refused(jobId, "not-in-pool");
   });
 
-  it("`doctor --gpu` runs a container on each card", async () => {
-    const flags = Object.fromEntries(Object.entries(containers).map(([key, value]) => [`containers.${key}`, value]));
+  it("`doctor --gpu` runs a container on each card, also on one that is listed besides `all`", async () => {
+    const settings = { ...containers, gpus: ["all", ...containers.gpus] };
+    const flags = Object.fromEntries(Object.entries(settings).map(([key, value]) => [`containers.${key}`, value]));
     const loaded = loadConfig({ env: { CONUN_CONFIG_DIR: dataDir }, flags: { ...flags, state_dir: dataDir } });
     const checks = await containersCheck(loaded, true).run();
     expect(checks.map(({ name, level }) => `${name} ${level}`)).to.deep.equal([

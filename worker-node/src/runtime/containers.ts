@@ -28,15 +28,15 @@ export type ContainerStatus =
   | ({ readonly state: "unavailable" } & Omit<Failure, "ok">);
 
 /** The GPUs that the owner offers. @throws ConunError `ARGUMENT_INVALID` */
-export async function offeredGpus({ containers: { gpus } }: Config): Promise<readonly Gpu[]> {
-  if (gpus.length === 0) return [];
-  if (gpus.includes("all")) return findGpus();
-  return findGpus(
-    gpus.map((gpu) => {
+async function offeredGpus({ containers: { gpus } }: Config): Promise<readonly Gpu[]> {
+  const named = gpus
+    .filter((gpu) => gpu !== "all")
+    .map((gpu) => {
       if (typeof gpu === "string") return { device: gpu };
       return { device: gpu.device, model: gpu.model, memoryBytes: gpu.memory_mib * MIB };
-    }),
-  );
+    });
+  if (!gpus.includes("all")) return findGpus(named);
+  return findGpus([...(await findGpus()), ...named.filter(({ device }) => !device.startsWith("nvidia.com/"))]);
 }
 
 /** Opens Podman with the owner's settings and runs the self-test. The runtime is returned only if that passes. */

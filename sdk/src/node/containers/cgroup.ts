@@ -50,10 +50,15 @@ export class Cgroup {
     return memory && cpu && pids ? new Cgroup(isUnified, memory, cpu, pids) : undefined;
   }
 
+  /** How many processes the kernel has killed for lack of memory. NaN once the group is gone. */
+  oomKills(): number {
+    return counter(this.#memory, this.#isUnified ? "memory.events" : "memory.oom_control", "oom_kill");
+  }
+
   /** Which limit the kernel has enforced, or `host` if it killed a process because the whole machine lacked memory. */
   exceeded(): "memory" | "process" | "host" | undefined {
     const memory = this.#memory;
-    if (counter(memory, this.#isUnified ? "memory.events" : "memory.oom_control", "oom_kill") > 0) {
+    if (this.oomKills() > 0) {
       const isBelowLimit = this.#isUnified
         ? counter(memory, "memory.events", "oom") === 0
         : counter(memory, "memory.max_usage_in_bytes") < 0.9 * counter(memory, "memory.limit_in_bytes");

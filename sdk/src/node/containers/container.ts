@@ -51,6 +51,8 @@ export class Container {
   /** The first reason to end the container early. */
   #stop: Ending | Error | undefined;
   #hasExited = false;
+  /** Whether the cgroup could still be read after the task's end, and showed no killed process. */
+  #hadNoKills = false;
   #wantsPause = false;
   #isPaused = false;
   #failedAttempts = 0;
@@ -190,7 +192,10 @@ export class Container {
       this.stop(new HostFailure("host-memory", "The machine ran out of memory and killed a task."));
     else if (exceeded !== undefined) this.#exceed(exceeded);
     if (this.outputBytes > this.limits.outputBytes) this.#exceed("output");
-    if (!existsSync(`/proc/${this.#pid}`)) this.#stopClock();
+    if (!this.#isAlive()) {
+      this.#stopClock();
+      this.#hadNoKills ||= this.#cgroup?.oomKills() === 0;
+    }
     if (this.#runningSince === undefined) return;
     const ranMs = this.#ranMs + performance.now() - this.#runningSince;
     if (ranMs > this.limits.seconds * 1000) this.#exceed("time");
@@ -268,9 +273,9 @@ export class Container {
     for (const resolve of this.#onSettled.splice(0)) resolve();
   }
 
-  /** Podman's exit code is either the task's or its own, so a failure is looked up. */
+  /** Podman's exit code is either the task's or its own, and a task can exit with 0 although a child was killed. */
   async #explain(status: number | null, streams: Streams): Promise<Ending | HostFailure> {
-    if (status === 0) return { kind: "exited", code: 0 };
+    if (status === 0 && this.#hadNoKills) return { kind: "exited", code: 0 };
     const state: { Status?: string; ExitCode?: number; OOMKilled?: boolean; StartedAt?: string; Error?: string } =
       await this.#podman
         .call(["container", "inspect", "--format={{json .State}}", this.#name])

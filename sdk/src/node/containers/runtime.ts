@@ -1,6 +1,7 @@
 import { writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { HostFailure } from "@conun/vm";
+import { sleep } from "../../abort.ts";
 import { failure } from "../../errors/failure.ts";
 import {
   containerProgramId,
@@ -9,9 +10,10 @@ import {
   isContainerProgram,
 } from "../../runtimes/container-program.ts";
 import type { Executable, Executed, Execution, LoadOptions, Resources, Runtime } from "../../runtimes/runtime.ts";
+import { touch } from "../last-use.ts";
 import { Admission } from "./admission.ts";
 import { Container, type Finished } from "./container.ts";
-import { checkpointName, createDirectory, fetchResuming, hasCheckpoint, sweep, touch } from "./directory.ts";
+import { checkpointName, createDirectory, fetchResuming, hasCheckpoint, sweep } from "./directory.ts";
 import { removeFolder } from "./folders.ts";
 import { chooseGpus, type Gpu } from "./gpus.ts";
 import { hostPlatform } from "./host.ts";
@@ -26,6 +28,7 @@ import { commandOf, taskSpec } from "./task-spec.ts";
 
 const DEFAULT_IMAGE_BYTES = 20 * 2 ** 30;
 const SWEEP_MS = 3_600_000;
+const REMOVAL_RETRY_MS = { first: 500, last: 300_000 };
 /** The exit code of a container that was killed from outside. A task can also end with it, as a shell does whose child was killed. */
 const KILLED = 128 + 9;
 const INTERRUPTED = { kind: "interrupted" } as const;
@@ -215,10 +218,18 @@ export class ContainerRuntime implements Runtime {
       signal?.removeEventListener("abort", interrupt);
       this.#running.delete(container);
       this.#endedCpuSeconds += container.cpuSeconds;
-      const removed = this.#track(container.remove().finally(() => this.#admission.release(gpus)));
+      const removed = container.remove();
+      void this.#track(removed.catch(() => this.#removeLater(container)).finally(() => this.#admission.release(gpus)));
       // A result need not wait. Without one the container may still be writing to its checkpoint.
       if (result === undefined) await removed.catch(() => undefined);
     }
+  }
+
+  /** Repeats a removal that failed. If it keeps failing, the next process that opens the directory removes the container. */
+  async #removeLater(container: Container, delay = REMOVAL_RETRY_MS.first): Promise<void> {
+    if (delay > REMOVAL_RETRY_MS.last) return;
+    await sleep(delay, this.#closing.signal);
+    await container.remove().catch(() => this.#removeLater(container, 2 * delay));
   }
 
   #container(spec: ContainerSpec): Container {
