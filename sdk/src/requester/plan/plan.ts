@@ -1,4 +1,4 @@
-import { QUICK_START_STEPS } from "@conun/vm";
+import { QUICK_START_STEPS, WASM_PAGE_BYTES } from "@conun/vm";
 import { failure } from "../../errors/failure.ts";
 import { RESULT_OVERHEAD_BYTES } from "../../private/spec.ts";
 import { ceilDiv, MILLION, max, min, PRICED_STEPS, UNIT } from "../../protocol/amounts.ts";
@@ -16,8 +16,6 @@ import { mostPaid, planAuditRate, planProvableBond, planResolver, planWindow, st
 import type { Measurement } from "./measure.ts";
 import { type Prices, planBatchPrices, planPrices, type Quote, quoteFor, stepsWorthGas } from "./prices.ts";
 
-/** Bytes of a page of linear memory. */
-export const PAGE = 65_536;
 /** What a task may use beyond what others were measured to need, and the least of that where windows are short. */
 const STEP_MARGIN = 10n;
 const LEAST_STEP_MARGIN = 2n;
@@ -202,7 +200,7 @@ function asked(share: number | undefined, provable: boolean): number | undefined
 /** Memory and output that one task may use. */
 export function planSpace({ limits = {} }: EstimateOptions): Omit<TaskLimits, "steps"> {
   const { memoryBytes, outputBytes } = { ...DEFAULT_LIMITS, ...defined(limits) };
-  return { pages: BigInt(Math.ceil(memoryBytes / PAGE)), outputBytes: BigInt(outputBytes) };
+  return { pages: BigInt(Math.ceil(memoryBytes / WASM_PAGE_BYTES)), outputBytes: BigInt(outputBytes) };
 }
 
 const stepsIn = (seconds: number): bigint => min(BigInt(Math.ceil(seconds)) * MODEST_STEPS, PROVABLE_STEPS);

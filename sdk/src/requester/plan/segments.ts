@@ -6,6 +6,7 @@ import {
   readCheckpoint,
   resumable,
   SegmentExit,
+  WASM_PAGE_BYTES,
 } from "@conun/vm";
 import { ConunError } from "../../errors/error.ts";
 import { failure } from "../../errors/failure.ts";
@@ -25,7 +26,7 @@ import { reservedByAll } from "./early.ts";
 import type { InputSizes, SizedTask } from "./inputs.ts";
 import type { Measurement, Segments } from "./measure.ts";
 import { type Ended, Measuring, type Unfinished } from "./measuring.ts";
-import { type ChainView, PAGE, planSpace } from "./plan.ts";
+import { type ChainView, planSpace } from "./plan.ts";
 import { type LoadedProgram, loadProgram } from "./program.ts";
 import { SpeedMeter } from "./speed.ts";
 
@@ -239,7 +240,7 @@ export class SegmentMeasuring {
     const wished = this.#segmentsOf(
       bounds.speed ?? this.#speedOf(slice),
       length,
-      pages * PAGE + inputBytes + printedBytes,
+      pages * WASM_PAGE_BYTES + inputBytes + printedBytes,
     );
     const segments = this.#affordable(bounds, wished, sizes.count);
     if (!options.postEarly || this.#isKeyed) return { ...bounds, segments };
@@ -285,7 +286,7 @@ export class SegmentMeasuring {
 
   /** Steps with which a task makes progress even if it uses all the memory that it may. */
   get #leastSteps(): bigint {
-    return leastSegmentSteps(Number(planSpace(this.#options).pages) * PAGE);
+    return leastSegmentSteps(Number(planSpace(this.#options).pages) * WASM_PAGE_BYTES);
   }
 
   #speedOf({ steps, seconds }: Pick<Ended, "steps" | "seconds">): number {
@@ -323,7 +324,7 @@ export class SegmentMeasuring {
 function mayHideLargeState(slice: Ended): boolean {
   if (!isSuspended(slice)) return false;
   const { pages, inputBytes, printedBytes } = readCheckpoint(slice.output);
-  const bytes = pages * PAGE + inputBytes + printedBytes;
+  const bytes = pages * WASM_PAGE_BYTES + inputBytes + printedBytes;
   return (
     bytes > MAX_CHECKPOINT_BYTES || slice.limit - slice.steps > leastSegmentSteps(bytes + MAX_CHECKPOINT_BYTES / 2)
   );

@@ -1,10 +1,11 @@
+import { WASM_PAGE_BYTES } from "@conun/vm";
 import type { Client } from "../../client/client.ts";
 import { failure } from "../../errors/failure.ts";
 import { findPool } from "../../pools/read.ts";
 import { address, ZERO_HASH } from "../../protocol/primitives.ts";
 import type { ProgramTraits } from "../../runtimes/runtime.ts";
 import type { EstimateOptions } from "../options.ts";
-import { PAGE, planSpace } from "../plan/plan.ts";
+import { planSpace } from "../plan/plan.ts";
 import { requireTolerance } from "./compare.ts";
 import { requireAbleWorker } from "./workers.ts";
 
@@ -53,7 +54,7 @@ export async function withPool<Options extends EstimateOptions>(
   const needs = {
     pool,
     traits,
-    memoryBytes: Number(planSpace(options).pages) * PAGE,
+    memoryBytes: Number(planSpace(options).pages) * WASM_PAGE_BYTES,
     exclude: options.exclude,
     signal,
   };

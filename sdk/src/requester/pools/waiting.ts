@@ -1,6 +1,6 @@
+import { WASM_PAGE_BYTES } from "@conun/vm";
 import { getWorstCase } from "../../client/actions/market/jobs.ts";
 import { decodeExtension } from "../../protocol/extension.ts";
-import { PAGE } from "../plan/plan.ts";
 import type { JobView } from "../track/job-view.ts";
 import type { Progress } from "../track/progress.ts";
 import { describeUnfit, type Fitness, fitnessOf, type Needs } from "./workers.ts";
@@ -10,7 +10,12 @@ const QUIET_MS = 10_000;
 
 async function needsOf(job: JobView, signal: AbortSignal | undefined): Promise<Needs> {
   const traits = await job.traits({ signal });
-  return { pool: decodeExtension(job.spec).pool, traits, memoryBytes: Number(job.spec.limits.pages) * PAGE, signal };
+  return {
+    pool: decodeExtension(job.spec).pool,
+    traits,
+    memoryBytes: Number(job.spec.limits.pages) * WASM_PAGE_BYTES,
+    signal,
+  };
 }
 
 export const fitnessFor = async (job: JobView, signal: AbortSignal | undefined): Promise<Fitness> =>

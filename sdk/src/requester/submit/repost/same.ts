@@ -1,11 +1,11 @@
 /** What stays the same where tasks of a job are posted again, whoever does it and why. */
+import { WASM_PAGE_BYTES } from "@conun/vm";
 import { isPrivate, taskLimitsOf } from "../../../private/spec.ts";
 import { decodeExtension } from "../../../protocol/extension.ts";
 import type { JobSpec } from "../../../protocol/market.ts";
 import { NOBODY } from "../../../protocol/primitives.ts";
 import { speedOfPrice } from "../../../protocol/speeds.ts";
 import type { MapOptions } from "../../options.ts";
-import { PAGE } from "../../plan/plan.ts";
 import type { JobView } from "../../track/job-view.ts";
 
 /**
@@ -29,7 +29,7 @@ export async function* sameTasks(
 export function sameSettings(spec: JobSpec, options: MapOptions = {}): MapOptions {
   const { limits = {}, price = {}, resolver, replicas = spec.replicas } = options;
   const own = taskLimitsOf(spec);
-  const { memoryBytes = Number(own.pages) * PAGE, outputBytes = Number(own.outputBytes) } = limits;
+  const { memoryBytes = Number(own.pages) * WASM_PAGE_BYTES, outputBytes = Number(own.outputBytes) } = limits;
   const pool = options.pool ?? (decodeExtension(spec).pool || undefined);
   const keepsVotes = spec.resolver === NOBODY && resolver === undefined;
   const { stepsPerSecond = speedOfPrice(spec.maxStepPrice) } = price;
