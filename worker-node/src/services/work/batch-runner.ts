@@ -32,7 +32,7 @@ export class BatchRunner extends Component<
 
   /** Starts the tasks of a batch whose claim is on its way. {@link run} takes over; if the claim fails, they are stopped. */
   startEarly(draft: Draft, prepared: PreparedJob): void {
-    if (draft.stage !== "claiming" || this.#early.has(draft) || !isDeterministic(prepared)) return;
+    if (draft.stage !== "claiming" || this.#early.has(draft)) return;
     const result = this.#result(draft, prepared);
     result.catch(() => undefined);
     this.#early.set(draft, result);
