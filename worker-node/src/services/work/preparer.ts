@@ -299,7 +299,9 @@ export class Preparer extends Component<
         if (this.#jobs.get(job.id) !== "pending") return;
         this.#jobs.delete(job.id);
         this.#setbacks.add(job.id, refusal);
-        log.warn({ job: job.id, reason: refusal.reason, error: describeError(error) }, "job cannot be worked on");
+        // Every spot check excludes the member whose results it checks.
+        const level = refusal.reason === "excluded" ? "debug" : "warn";
+        log[level]({ job: job.id, reason: refusal.reason, error: describeError(error) }, "job cannot be worked on");
       }
       wake();
     });
