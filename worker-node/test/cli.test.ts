@@ -110,6 +110,13 @@ describe("conun-worker, the command", function () {
     expect(watching.checks.filter(({ level }) => level === "fail").map(({ name }) => name)).to.deep.equal(["gas"]);
   });
 
+  it("tries the password in doctor, and names the file of a wrong one", async () => {
+    const file = join(folder, "wallet-password");
+    writeFileSync(file, "another horse\n", { mode: 0o600 });
+    const { out } = await run(["doctor"], { CONUN_PASSWORD_FILE: file, CONUN_NETWORK: "nowhere" });
+    expect(out).to.match(/^fail {2}password: .*does not open.*\n +-> It was read from .*wallet-password/m);
+  });
+
   it("notices in doctor that the network is another one than its addresses are for", async () => {
     const old = join(folder, "old-deployment.json");
     writeFileSync(old, JSON.stringify({ ...stage.deployment, market: OWNER }));

@@ -1,6 +1,6 @@
 import { existsSync } from "node:fs";
 import { storedPasswords, terminalPassword } from "@conun/cli-kit";
-import { type Address, type Client, failure, getOwnerOf } from "@conun/sdk";
+import { type Address, type Client, ConunError, failure, getOwnerOf } from "@conun/sdk";
 import {
   assertKeyAllowed,
   connectExternalSigner,
@@ -62,12 +62,19 @@ export async function requireOwner(client: Client, operator: Address, signal: Ab
 export async function unlockOperator(loaded: LoadedConfig, chainId: number, signal?: AbortSignal): Promise<Signer> {
   const { signer } = loaded.config.key;
   if (!hasOperator(loaded)) throw keyMissing(loaded);
-  const operator =
-    signer === undefined
-      ? await unlockKeystore(loaded.keyFile, operatorPassword(loaded))
-      : await externalOperator(loaded, signer, signal);
+  const operator = await (signer === undefined ? unlockOperatorKey(loaded) : externalOperator(loaded, signer, signal));
   assertKeyAllowed(await operator.getAddress(), chainId);
   return operator;
+}
+
+/** Opens the operator's keystore. A wrong password is reported with its file, which may be that of the user's wallet. */
+export async function unlockOperatorKey(loaded: LoadedConfig): Promise<Signer> {
+  const file = loaded.config.key.password_file;
+  return unlockKeystore(loaded.keyFile, operatorPassword(loaded)).catch((error: unknown) => {
+    if (file === undefined || !(error instanceof ConunError) || error.code !== "PASSWORD_WRONG") throw error;
+    const hint = `It was read from ${file}. CONUN_PASSWORD_FILE and --password-file override key.password_file.`;
+    throw failure(error.code, error.message, { hint });
+  });
 }
 
 function externalOperator({ config }: LoadedConfig, url: string, signal?: AbortSignal) {

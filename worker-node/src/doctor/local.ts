@@ -1,7 +1,7 @@
 import { existsSync } from "node:fs";
 import { requirePrivate, withoutCredentials } from "@conun/sdk/node";
 import { insteadOfNewKey } from "../commands/key-advice.ts";
-import { hasOperator, operatorAddress } from "../commands/operator.ts";
+import { hasOperator, operatorAddress, unlockOperatorKey } from "../commands/operator.ts";
 import type { LoadedConfig } from "../config/load.ts";
 import { leftOpen } from "../services/status/left-open.ts";
 import { readStatus } from "../services/status/status-file.ts";
@@ -41,8 +41,8 @@ async function key(loaded: LoadedConfig): Promise<CheckResult[]> {
   return [ok("key", `${operator} in ${keyFile}, readable by its owner alone`)];
 }
 
-async function password({ config }: LoadedConfig): Promise<CheckResult[]> {
-  const { password_file: file, signer } = config.key;
+async function password(loaded: LoadedConfig): Promise<CheckResult[]> {
+  const { password_file: file, signer } = loaded.config.key;
   if (signer !== undefined) return [ok("password", "none: the signer asks for what it needs")];
   if (file === undefined) {
     const given =
@@ -51,6 +51,7 @@ async function password({ config }: LoadedConfig): Promise<CheckResult[]> {
   }
   if (!existsSync(file)) return [fail("password", `there is no file ${file}`, "Correct key.password_file.")];
   await requirePrivate(file);
+  if (hasOperator(loaded)) await unlockOperatorKey(loaded);
   return [ok("password", `in ${file}, readable by its owner alone`)];
 }
 
