@@ -2,6 +2,7 @@
 import { randomBytes } from "node:crypto";
 import { mkdir, writeFile } from "node:fs/promises";
 import { join } from "node:path";
+import { setTimeout as sleep } from "node:timers/promises";
 import { testImage } from "../../test/lib/podman.ts";
 import { ownResidentBytes } from "../lib/processes.ts";
 import type { Row } from "../lib/report.ts";
@@ -9,6 +10,7 @@ import { type Lab, map, withLab } from "./lab.ts";
 
 const [PIECES, PIECE_BYTES] = [200, 10_000_000];
 const LOOK_MS = 25;
+const SETTLE_MS = 30_000;
 
 /** The peak MiB of the network's process and of the command, in a job that counts the bytes of a file in its image. */
 async function peaks(lab: Lab, name: string, pieces: number): Promise<number[]> {
@@ -33,10 +35,18 @@ async function peaks(lab: Lab, name: string, pieces: number): Promise<number[]> 
   return most.map((bytes) => bytes / 2 ** 20);
 }
 
+/** A new process holds garbage from its start, which would hide any growth. */
+async function settledMiB(pid: number): Promise<number> {
+  await sleep(SETTLE_MS);
+  return ownResidentBytes(pid) / 2 ** 20;
+}
+
 export const imageRows = (): Promise<Row[]> =>
   withLab(async (lab) => {
-    const [small, large] = [await peaks(lab, "small", 1), await peaks(lab, "large", PIECES)];
-    const [network = 0, requester = 0] = large.map((mib, index) => Math.round(mib - (small[index] ?? 0)));
+    const [, command = 0] = await peaks(lab, "small", 1);
+    const before = [await settledMiB(lab.pid), command];
+    const large = await peaks(lab, "large", PIECES);
+    const [network = 0, requester = 0] = large.map((mib, index) => Math.round(mib - (before[index] ?? 0)));
     const note = `requester ${requester} MiB; storage and both workers together ${network} MiB`;
     return [{ name: "image_rss_mib", value: Math.max(network, requester), unit: "MiB", goal: 300, note }];
   });

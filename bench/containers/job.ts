@@ -31,7 +31,9 @@ export async function jobRows({ signal }: BenchContext): Promise<Row[]> {
   const host = await onHost(inputs, signal);
   const job = await withLab(async (lab) => {
     const image = await testImage(join(lab.folder, "image"), ["awk"]);
-    return map(lab, { program: ["--image", image], command: ["awk", SCRIPT] }, inputs);
+    const awk = { program: ["--image", image], command: ["awk", SCRIPT] };
+    await map(lab, awk, Array(WORKERS).fill("1")); // the workers import the image
+    return map(lab, awk, inputs);
   });
   if (job.outputs.join() !== host.outputs.join()) throw new Error("the results differ from the host's");
   const note = `${TASKS} tasks: ${job.seconds.toFixed(1)} s against ${host.seconds.toFixed(1)} s`;
