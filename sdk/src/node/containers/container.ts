@@ -5,13 +5,17 @@ import { basename, join } from "node:path";
 import { HostFailure } from "@conun/vm";
 import type { ContainerLimit } from "../../runtimes/container-result.ts";
 import { Cgroup } from "./cgroup.ts";
-import { createMountFolder, deletedBytes, isDiskFull, removeFolder, restoreAccess, usedBytes } from "./folders.ts";
+import { createMountFolder, deletedBytes, freeBytes, removeFolder, restoreAccess, usedBytes } from "./folders.ts";
 import type { Podman } from "./podman.ts";
 import { type ContainerLimits, type ContainerSpec, effectiveLimits, runArguments } from "./run-arguments.ts";
 import { Streams } from "./streams.ts";
 
 const POLL_MS = { starting: 10, running: 50, paused: 1000 };
 const DISK_POLL_MS = 500;
+/** Measuring a task's files starts a process, so it waits until the disk has lost so much free space, or for so long. */
+const REMEASURE = { bytes: 2 ** 20, ms: 5000 };
+/** Below this much free space, a task's failure may be the machine's. */
+const MIN_FREE_BYTES = 128 * 2 ** 20;
 const START_TIMEOUT_MS = 300_000;
 /** How long a process may be seen outside a cgroup of its own. One that is exiting also looks like that. */
 const NO_CGROUP_MS = 5000;
@@ -61,6 +65,7 @@ export class Container {
   #ranMs = 0;
   #runningSince: number | undefined;
   #nextDiskCheck = 0;
+  #measured: { readonly at: number; readonly free: number } | undefined;
 
   /** @param folder A new folder for the container's files. Its name is also the container's. */
   constructor(podman: Podman, folder: string, spec: ContainerSpec) {
@@ -213,8 +218,13 @@ export class Container {
     const began = performance.now();
     this.#nextDiskCheck = Number.POSITIVE_INFINITY;
     try {
-      if (await this.#isOverDiskLimit()) this.#exceed("disk");
-      else if (await isDiskFull(this.#folder)) this.stop(this.#diskFull());
+      const [free, last] = [await freeBytes(this.#folder), this.#measured];
+      const isFull = free < MIN_FREE_BYTES;
+      if (last === undefined || isFull || free < last.free - REMEASURE.bytes || began > last.at + REMEASURE.ms) {
+        this.#measured = { at: began, free };
+        if (await this.#isOverDiskLimit()) this.#exceed("disk");
+        else if (isFull) this.stop(this.#diskFull());
+      }
     } catch (cause) {
       this.stop(
         new HostFailure("host-broken", `A task's files cannot be measured: ${(cause as Error).message}`, { cause }),
@@ -300,7 +310,7 @@ export class Container {
     if (this.outputBytes > this.limits.outputBytes) return { kind: "exceeded", limit: "output" };
     await Promise.all(Object.values(this.mounts).map(restoreAccess));
     if (await this.#isOverDiskLimit()) return { kind: "exceeded", limit: "disk" };
-    if (await isDiskFull(this.#folder)) throw this.#diskFull();
+    if ((await freeBytes(this.#folder)) < MIN_FREE_BYTES) throw this.#diskFull();
     return ending;
   }
 }

@@ -2,9 +2,6 @@
 import { chmod, mkdir, readdir, stat, statfs } from "node:fs/promises";
 import { execute, isRoot } from "./host.ts";
 
-/** Below this much free space, a task's failure may be the machine's. */
-const MIN_FREE_BYTES = 128 * 2 ** 20;
-
 /** Creates a folder in which the container's user can write. Its parent keeps other users of the machine out. */
 export async function createMountFolder(path: string): Promise<void> {
   await mkdir(path, { recursive: true });
@@ -45,7 +42,7 @@ export async function deletedBytes(pids: readonly string[], input: { dev: number
   return [...sizes.values()].reduce((sum, size) => sum + size, 0);
 }
 
-export async function isDiskFull(path: string): Promise<boolean> {
+export async function freeBytes(path: string): Promise<number> {
   const { bavail, bsize } = await statfs(path);
-  return bavail * bsize < MIN_FREE_BYTES;
+  return bavail * bsize;
 }
