@@ -90,6 +90,13 @@ describe("container jobs on the command line", () => {
     expect(message).to.match(/task 7.*broken/s);
   });
 
+  it("runs an executable comparison script with the interpreter that it names", async () => {
+    await writeFile(path("same.py"), '#!/bin/sh\nexec cmp -s "$1" "$2"', { mode: 0o755 });
+    const [a, b] = ["1", "2"].map((text) => ({ output: bytes(text) }));
+    const compare = await comparerOf(path("same.py"));
+    expect([await compare(a, a, 0), await compare(a, b, 0)]).to.eql([true, false]);
+  });
+
   it("saves a failed task's standard error until the task is redone, and marks unverified results", async () => {
     const names = ["a", "b"];
     const folder = await ResultFolder.open(path("out"), 2, names);

@@ -1,6 +1,6 @@
 /** `--compare SCRIPT`: the user's own test of whether two runs of a task agree. */
 import { execFile } from "node:child_process";
-import { access, constants, mkdtemp, rm, writeFile } from "node:fs/promises";
+import { access, constants, mkdtemp, readFile, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { extname, join, resolve } from "node:path";
 import type { CheckOptions, TaskResult } from "@conun/sdk";
@@ -44,7 +44,7 @@ export async function comparerOf(
   signal?: AbortSignal,
 ): Promise<(a: Output, b: Output, task: number) => Promise<boolean>> {
   const path = resolve(script);
-  const interpreter = INTERPRETERS[extname(path)];
+  const interpreter = (await namesInterpreter(path)) ? undefined : INTERPRETERS[extname(path)];
   await access(path, interpreter === undefined ? constants.X_OK : constants.R_OK).catch((cause: unknown) => {
     const hint = "Give --compare a .py, .js or .sh file, or an executable.";
     throw cliError("USAGE", `The comparison script ${script} cannot be run.`, { cause, hint });
@@ -67,6 +67,13 @@ export async function comparerOf(
       await rm(folder, { recursive: true, force: true });
     }
   };
+}
+
+/** Whether a file is executable and begins with `#!`. */
+async function namesInterpreter(path: string): Promise<boolean> {
+  if (process.platform === "win32" || !(extname(path) in INTERPRETERS)) return false;
+  const text = access(path, constants.X_OK).then(() => readFile(path, "latin1"));
+  return (await text.catch(() => "")).startsWith("#!");
 }
 
 async function write(path: string, { output }: Output): Promise<string> {
