@@ -65,7 +65,7 @@ def error_of(failure: dict[str, Any]) -> ConunError:
     error: ConunError
     match failure:
         case {"code": "CONFIRMATION_MISSING"}:
-            error = ConunError("This network's CON is real money. Say what the map may cost at most: budget=0.5.")
+            error = ConunError("This network does not use test tokens. Give the most CON to spend, such as budget=5.")
         case {"code": "PROGRAM_FAILED", "details": {"missing": missing, "log": log}}:
             advice = MISSING.get(missing, failure["hint"])
             error = CannotTravel(f"The function cannot run on workers; nothing was paid.\n{log}\n{advice}")

@@ -30,7 +30,8 @@ export function describeFailures(measured: Measurement | undefined): string | un
   const how = first.kind === "trapped" ? `a ${outcome(first)}` : outcome(first);
   const words = quoted(first.log);
   const advice = first.trap === "outOfSteps" ? ENDLESS : adviceOn(words);
-  return [`${name} ended with ${how} locally${more}`, advice ?? "", words].filter((part) => part !== "").join("; ");
+  const parts = [`${name} ended with ${how} locally${more}`, advice ?? "", words].filter((part) => part !== "");
+  return parts.reduce((text, part) => `${text.replace(/\.$/, "")}; ${part}`);
 }
 
 /** Why long tasks get no checkpoints, and what follows from that. */
