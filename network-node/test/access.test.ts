@@ -16,6 +16,7 @@ import WebSocket from "ws";
 import { usageCsv } from "../../cli/src/commands/network/access/usage.ts";
 import { close, post } from "../../sdk/src/client/actions/market/jobs.ts";
 import { approve } from "../../sdk/src/client/actions/token.ts";
+import { fundsOf } from "../../sdk/src/requester/submit/prepare.ts";
 import { startAnvilAt } from "../../test/lib/anvil.ts";
 import { loadDeployed } from "../../test/lib/deployed.ts";
 import { until } from "../../test/lib/until.ts";
@@ -250,6 +251,17 @@ describe("a closed network's gateways", function () {
     expect((await failureOf(checkBalance(client, con("101")))).message).to.contain("network quota NAME --compute");
     await decide({ kind: "user", name: "planner", terms: { compute: null } });
     expect((await failureOf(checkBalance(client, con("1")))).code).to.equal("BALANCE_TOO_LOW");
+  });
+
+  it("let a job's plan count on what is left of the quota, not on the wallet", async () => {
+    const [url] = await invite("trainer");
+    const client = await clientOf(`${url}/rpc`);
+    expect(await fundsOf(client, {})).to.equal(con("100"));
+    await requireBalance(client, con("70"));
+    await postDirectly(client, "60");
+    expect(await fundsOf(client, {})).to.equal(con("40"));
+    await decide({ kind: "user", name: "trainer", terms: { compute: null } });
+    expect(await fundsOf(client, {})).to.equal(await getBalance(client, { address: client.address }));
   });
 
   it("count transactions that wait for their block", async () => {

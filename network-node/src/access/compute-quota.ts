@@ -1,6 +1,6 @@
 import { payAddressesOf, X402_ADDRESSES } from "@conun/contracts";
 import { type Address, type Client, CON, formatCon, getBalance } from "@conun/sdk";
-import { ALLOWANCE_METHOD, QUOTA_ERROR } from "@conun/sdk/protocol";
+import { ALLOWANCE_METHOD, type AllowanceGrant, QUOTA_ERROR } from "@conun/sdk/protocol";
 import { keccak256, Transaction, toQuantity } from "ethers";
 import pLimit, { type LimitFunction } from "p-limit";
 import { z } from "zod";
@@ -28,12 +28,6 @@ const allowanceParams = z.tuple([
   }),
 ]);
 const followParams = z.tuple([z.string().regex(PEER_ID)]);
-
-interface Grant {
-  /** Of the transfer, if there was one. */
-  readonly hash?: string;
-  readonly wouldSend?: true;
-}
 
 /** A payment that was admitted here, and is not in the ledger yet. */
 interface Reservation {
@@ -98,7 +92,7 @@ export class ComputeQuota {
   }
 
   /** Answers `conun_allowance` and `conun_follow`. Without a user, as on an open network, they do nothing. @throws Refusal */
-  async answer({ method, params }: Call, user: User | undefined): Promise<Grant> {
+  async answer({ method, params }: Call, user: User | undefined): Promise<AllowanceGrant> {
     if (user === undefined) return {};
     if (method === ALLOWANCE_METHOD) {
       const [request] = allowanceParams.safeParse(params).data ?? [];
@@ -164,7 +158,13 @@ export class ComputeQuota {
     return (await Promise.all(asking)).some((word) => is(`0x${word.slice(-40)}`));
   }
 
-  async #requireRoom(user: User, pending: Pending, amount: bigint, counts = (_: Reservation) => true): Promise<void> {
+  /** @returns What is left of the compute quota before that amount; undefined if there is none. */
+  async #requireRoom(
+    user: User,
+    pending: Pending,
+    amount: bigint,
+    counts = (_: Reservation) => true,
+  ): Promise<bigint | undefined> {
     const { ask, ledger, now } = this.#access;
     const period = periodOf(user.per, now());
     // Read together, so that a payment is either in the total or still reserved.
@@ -178,30 +178,33 @@ export class ComputeQuota {
       if (isMined || isLost) pending.reservations = pending.reservations.filter((other) => other !== one);
       else if (counts(one) && one.amount > (open.get(key) ?? 0n)) open.set(key, one.amount);
     }
-    if (user.compute === null) return;
-    const left = [...open.values()].reduce((rest, reserved) => rest - reserved, BigInt(user.compute) - spent);
-    if (amount <= left || amount === 0n) return;
-    const [needed, rest, all] = [amount, left > 0n ? left : 0n, BigInt(user.compute)].map(formatCon);
+    if (user.compute === null) return undefined;
+    const used = [...open.values()].reduce((sum, reserved) => sum + reserved, spent);
+    const left = used < BigInt(user.compute) ? BigInt(user.compute) - used : 0n;
+    if (amount <= left) return left;
+    const [needed, rest, all] = [amount, left, BigInt(user.compute)].map(formatCon);
     throw denied(
       `This needs ${needed} CON, but ${rest} of the compute quota of ${all} CON per ${user.per} are left. ${renewalText(period)} ${raising("--compute")}`,
     );
   }
 
-  async #grant(user: User, pending: Pending, request: z.output<typeof allowanceParams>[0]): Promise<Grant> {
+  async #grant(user: User, pending: Pending, request: z.output<typeof allowanceParams>[0]): Promise<AllowanceGrant> {
     const { account, purpose } = request;
     const [client, period] = [await this.#client(), periodOf(user.per, this.#access.now())];
-    const lacking = async (wanted: bigint) => wanted - (await getBalance(client, { address: account as Address }));
+    const balance = await getBalance(client, { address: account as Address });
+    const drawn = totalOf(user, purpose, purpose === "stake" ? undefined : period);
     let [amount, limit] = [GAS.grant, GAS.period];
     if (purpose === "job") {
-      await this.#requireRoom(user, pending, BigInt(request.amount));
-      if (user.compute === null) return {};
-      [amount, limit] = [await lacking(BigInt(request.amount)), BigInt(user.compute)];
+      const left = await this.#requireRoom(user, pending, BigInt(request.amount));
+      if (left === undefined || user.compute === null) return {};
+      [amount, limit] = [BigInt(request.amount) - balance, BigInt(user.compute)];
+      const fundable = drawn < limit ? balance + limit - drawn : balance;
+      if (amount <= 0n) return { available: toQuantity(left < fundable ? left : fundable) };
     } else if (purpose === "stake") {
       if (user.stake === null) throw denied("This invitation does not allow workers.");
-      [amount, limit] = [await lacking(BigInt(request.amount) + GAS.worker), BigInt(user.stake) + GAS.worker];
+      [amount, limit] = [BigInt(request.amount) + GAS.worker - balance, BigInt(user.stake) + GAS.worker];
     }
     if (amount <= 0n) return {};
-    const drawn = totalOf(user, purpose, purpose === "stake" ? undefined : period);
     if (drawn + amount > limit) {
       const renewal = purpose === "stake" ? "" : ` ${renewalText(period)}`;
       throw denied(

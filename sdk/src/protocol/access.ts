@@ -32,6 +32,15 @@ export const QUOTA_ERROR = -32050;
 
 export const USAGE_PATH = "/access/usage";
 
+/** The answer to `conun_allowance`. */
+export interface AllowanceGrant {
+  /** Of the transfer, if there was one. */
+  readonly hash?: string;
+  readonly wouldSend?: true;
+  /** For a job that needs no transfer: the largest budget that the compute quota would allow. */
+  readonly available?: string;
+}
+
 /** One user's quotas and usage. Amounts of CON are wei in decimal digits; times are ISO 8601; null means no limit. */
 export interface UserUsage {
   readonly name: string;

@@ -1,4 +1,5 @@
 import { abortable } from "../../abort.ts";
+import { availableQuota } from "../../access/allowance.ts";
 import { getPrepaid } from "../../client/actions/market/accounts.ts";
 import {
   getChainParameters,
@@ -424,12 +425,13 @@ function tooSmall(budget: bigint, cost: CostEstimate, what: string, needed: bigi
   );
 }
 
-/** Wei of CON that the client's account has to pay a job with; undefined without an account. */
+/** Wei of CON that the client's account has to pay a job with, or can draw from its invitation; undefined without an account. */
 export async function fundsOf(
   client: Client,
   { prepaid, signal }: Pick<MapOptions, "prepaid" | "signal">,
 ): Promise<bigint | undefined> {
   const { address } = client;
   if (address === undefined) return undefined;
-  return prepaid ? getPrepaid(client, { requester: address, signal }) : getBalance(client, { address, signal });
+  if (prepaid) return getPrepaid(client, { requester: address, signal });
+  return (await availableQuota(client, signal)) ?? getBalance(client, { address, signal });
 }
