@@ -98,7 +98,7 @@ describe("a worker in a pool, with containers", function () {
     });
   const profile = () => getWorkerProfile(stage.requester, { operator: worker.operator });
 
-  it("waits until its owner is added, publishes its profile, and claims before it runs", async () => {
+  it("waits until its owner is added, publishes its profile, and claims before it commits", async () => {
     const jobId = await post(["ls /dev/dummygpu", "head -c 9999 /dev/zero"], { gpus: 1, threads: 2 });
     await refused(jobId, "not-in-pool");
     expect(await profile()).to.equal(undefined);

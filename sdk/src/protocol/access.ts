@@ -22,7 +22,7 @@ export function accessRefusalIn(
 /** A worker sets this header on its uploads, which then count against its output quota. */
 export const OUTPUTS_HEADER = "conun-outputs";
 
-/** The JSON-RPC method by which a user draws CON. Parameter: `{ account, purpose, amount, dryRun? }`. Result: `{ hash?, wouldSend? }`. */
+/** The JSON-RPC method by which a user draws CON. Parameter: `{ account, purpose, amount, dryRun? }`. */
 export const ALLOWANCE_METHOD = "conun_allowance";
 export type AllowancePurpose = "job" | "stake" | "gas";
 /** The JSON-RPC method by which a future validator registers its CometBFT node id, so that it may follow the chain. */

@@ -286,10 +286,11 @@ export class Container {
   /** Podman's exit code is either the task's or its own, and a task can exit with 0 although a child was killed. */
   async #explain(status: number | null, streams: Streams): Promise<Ending | HostFailure> {
     if (status === 0 && this.#hadNoKills) return { kind: "exited", code: 0 };
+    const inspect = () =>
+      this.#podman.call(["container", "inspect", "--format={{json .State}}", this.#name]).then(JSON.parse);
     const state: { Status?: string; ExitCode?: number; OOMKilled?: boolean; StartedAt?: string; Error?: string } =
-      await this.#podman
-        .call(["container", "inspect", "--format={{json .State}}", this.#name])
-        .then(JSON.parse)
+      await inspect()
+        .catch(inspect)
         .catch(() => ({}));
     const said = state.Error || streams.log.toString().trim().slice(-1000);
     const hasRun = state.StartedAt?.startsWith("0001") === false;

@@ -370,7 +370,7 @@ export class Preparer extends Component<
   ): Promise<Timing & Pick<PreparedJob, "inputBytes" | "known">> {
     const { spec } = job;
     const { stepsPerSecond } = material.executable.traits;
-    // Nothing of a program that is billed by time runs before it is claimed.
+    // A program that is billed by time is not sampled: its tasks start only with a claim.
     if (stepsPerSecond !== undefined) {
       return { ...boundedTiming(job, { stepsPerSecond, checkpointBytes: 0 }), inputBytes: 0, known: new Map() };
     }
