@@ -19,6 +19,14 @@ import type { JobPace } from "./job-pace.ts";
 import { checkpointAllowance, isCutShort, isOutOfSteps, type SegmentTiming, SegmentTimings } from "./segments.ts";
 import { Setbacks } from "./setbacks.ts";
 
+/** Reasons that follow from a job's terms and the owner's settings. They are no faults, and `why` explains them. */
+const DECLINED: ReadonlySet<Refusal["reason"]> = new Set([
+  "excluded",
+  "not-a-reader",
+  "containers-off",
+  "resources-lacking",
+] as const);
+
 /** A job whose program and inputs were fetched and checked, and of which a task was run or begun. */
 export interface PreparedJob {
   readonly job: JobView;
@@ -299,9 +307,9 @@ export class Preparer extends Component<
         if (this.#jobs.get(job.id) !== "pending") return;
         this.#jobs.delete(job.id);
         this.#setbacks.add(job.id, refusal);
-        // Every spot check excludes the member whose results it checks.
-        const level = refusal.reason === "excluded" ? "debug" : "warn";
-        log[level]({ job: job.id, reason: refusal.reason, error: describeError(error) }, "job cannot be worked on");
+        const { reason, detail } = refusal;
+        if (DECLINED.has(reason)) log.debug({ job: job.id, reason, detail }, "job is declined");
+        else log.warn({ job: job.id, reason, error: describeError(error) }, "job cannot be worked on");
       }
       wake();
     });
