@@ -50,7 +50,9 @@ describe("container jobs", function () {
       );
       expect(stderr).to.match(/guarantee +Trust in the pool.*\ndata +Private/);
       expect(stderr).not.to.include("quorum");
-      expect(stdout, stdout + stderr).to.match(/guarantee +trust in pool 1; private\nchecked +passed/);
+      expect(stdout, stdout + stderr).to.match(
+        /guarantee +trust in pool 1; private\nchecked +passed; [12] tasks? run again/,
+      );
     });
 
     it("runs an image's command, lets a task over its limit fail alone, and retries it with a higher one", async () => {
@@ -82,6 +84,7 @@ describe("container jobs", function () {
 
       const again = await conun("job", "retry", jobId, "--failed", "--memory", "256", "--check", "0", "--yes");
       expect(again.code, again.stderr).to.equal(0);
+      expect(again.stderr).not.to.include("running it locally");
       expect(await read("filled", "index.csv")).to.match(/\nlarge,large,0,.*,trust in pool 1; public\nsmall,small,0,/);
     });
   });

@@ -92,6 +92,7 @@ export class Measuring {
    * @throws The signal's reason.
    */
   async first(tasks: readonly SizedTask[]): Promise<Measurement | undefined> {
+    if (!this.#program.traits.isDeterministic) return undefined;
     let total = 0n;
     for (const [place, task] of tasks.entries()) {
       const sample = await this.#try(task);

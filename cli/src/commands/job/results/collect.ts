@@ -217,7 +217,7 @@ export function left(error: unknown, job: Job, ours: boolean): ConunError {
   return new ConunError({
     code,
     message,
-    hint: isWrite ? kept : code === "UNEXPECTED" ? back : `${hint} ${back}`,
+    hint: isWrite ? kept : code === "UNEXPECTED" ? back : code === "JOB_PRIVATE" ? hint : `${hint} ${back}`,
     exitCode,
     cause: error instanceof ConunError ? error.cause : error,
     details,
