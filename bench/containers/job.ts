@@ -3,15 +3,27 @@ import { execFile } from "node:child_process";
 import { join } from "node:path";
 import { promisify } from "node:util";
 import { testImage } from "../../test/lib/podman.ts";
-import { round } from "../lib/figures.ts";
+import { median, round } from "../lib/figures.ts";
 import type { BenchContext, Row } from "../lib/report.ts";
-import { map, withLab } from "./lab.ts";
+import { type Mapped, map, withLab } from "./lab.ts";
 
-const [TASKS, TASK_SECONDS, WORKERS] = [8, 30, 2];
-const SAMPLE_ROUNDS = 20_000_000;
-const SCRIPT = "{ x = 1; for (i = 0; i < $1; i++) x = (x * 48271 + i) % 2147483647; print x }";
+const [TASKS, TASK_SECONDS, WORKERS] = [16, 30, 2];
 
-async function onHost(inputs: readonly string[], signal: AbortSignal): Promise<{ seconds: number; outputs: string[] }> {
+/**
+ * Computes for as many CPU seconds as its input says, and prints its rounds. A fixed amount of work would measure the
+ * machine instead: a virtual core's speed drifts by more within minutes than the overhead that is sought.
+ */
+const SCRIPT = `
+function ticks(line, field) {
+  getline line < "/proc/self/stat"; close("/proc/self/stat"); split(line, field, " ")
+  return field[14] + field[15]
+}
+{
+  for (rounds = 0; ticks() < 100 * $1; rounds++) for (i = 0; i < 200000; i++) x = (x * 48271 + i) % 2147483647
+  print rounds
+}`;
+
+async function onHost(inputs: readonly string[], signal: AbortSignal): Promise<Mapped> {
   const [queue, outputs, began] = [inputs.entries(), [] as string[], performance.now()];
   const work = async (): Promise<void> => {
     for (const [index, input] of queue) {
@@ -25,17 +37,18 @@ async function onHost(inputs: readonly string[], signal: AbortSignal): Promise<{
 }
 
 export async function jobRows({ signal }: BenchContext): Promise<Row[]> {
-  const sample = await onHost(Array(WORKERS).fill(`${SAMPLE_ROUNDS}`), signal);
-  const rounds = Math.round((SAMPLE_ROUNDS * TASK_SECONDS) / sample.seconds);
-  const inputs = Array.from({ length: TASKS }, (_, index) => `${rounds + index}`);
-  const host = await onHost(inputs, signal);
+  const inputs: string[] = Array(TASKS).fill(`${TASK_SECONDS}`);
   const job = await withLab(async (lab) => {
     const image = await testImage(join(lab.folder, "image"), ["awk"]);
     const awk = { program: ["--image", image], command: ["awk", SCRIPT] };
     await map(lab, awk, Array(WORKERS).fill("1")); // the workers import the image
     return map(lab, awk, inputs);
   });
-  if (job.outputs.join() !== host.outputs.join()) throw new Error("the results differ from the host's");
+  const host = await onHost(inputs, signal);
+  const [inside = 0, outside = 0] = [job, host].map(({ outputs }) => median(outputs.map(Number)));
   const note = `${TASKS} tasks: ${job.seconds.toFixed(1)} s against ${host.seconds.toFixed(1)} s`;
-  return [{ name: "container_over_native", value: round(job.seconds / host.seconds), unit: "times", goal: 1.1, note }];
+  return [
+    { name: "container_over_native", value: round(job.seconds / host.seconds), unit: "times", goal: 1.1, note },
+    { name: "container_cpu_over_native", value: round(outside / inside), unit: "times", goal: null },
+  ];
 }

@@ -82,9 +82,11 @@ export const JOBS: Benchmarks = {
   containers: {
     title: "Containers and private jobs",
     about:
-      "Jobs in the pool of `conun dev --containers`, with two workers of one thread and Podman as root. A job's time runs from the start of `conun job map` until it has written all results. Spot checks are off: they repeat at least one task of each member, which would dominate jobs this small.",
+      "Jobs in the pool of `conun dev --containers`, with two workers of one thread and Podman as root. Chain, storage, workers and requester share the cores with the tasks. A job's time runs from the start of `conun job map` until it has written all results. Spot checks are off: they repeat at least one task of each member, which would dominate jobs this small.",
     labels: {
-      container_over_native: "Tasks of 30 s, compared with the same program on the host",
+      container_over_native: "16 tasks of 30 CPU seconds, image cached, compared with the same program on the host",
+      container_cpu_over_native:
+        "CPU time for the same work in those two runs, which includes the drift of the machine's speed",
       container_start_s: "A task that does nothing, with its image cached",
       edit_upload_kb: "Sent to storage after an edit of a numpy script",
       private_over_public: "A private job compared with a public one, 16 tasks of 10 MB: the slower of these two",
