@@ -82,7 +82,7 @@ export const JOBS: Benchmarks = {
   containers: {
     title: "Containers and private jobs",
     about:
-      "Jobs in the pool of `conun dev --containers`, with two workers of one thread and Podman as root. Chain, storage, workers and requester share the cores with the tasks. A job's time runs from the start of `conun job map` until it has written all results. Spot checks are off: they repeat at least one task of each member, which would dominate jobs this small.",
+      "Jobs in the pool of `conun dev --containers`, with two workers of one thread and Podman as root. Chain, storage, workers and requester share the cores with the tasks. A job's time runs from the start of `conun job map` until it has written all results. Spot checks are off: they repeat at least one task of each member, which would dominate jobs this small. About 6 s of a job are its start and end. The private rows are medians of three pairs of runs, which differ by up to a fifth.",
     labels: {
       container_over_native: "16 tasks of 30 CPU seconds, image cached, compared with the same program on the host",
       container_cpu_over_native:
