@@ -199,6 +199,7 @@ export class ComputeQuota {
       if (left === undefined || user.compute === null) return {};
       [amount, limit] = [BigInt(request.amount) - balance, BigInt(user.compute)];
       const fundable = drawn < limit ? balance + limit - drawn : balance;
+      // biome-ignore lint/complexity/useMathMinMax: Math.min takes no bigint
       if (amount <= 0n) return { available: toQuantity(left < fundable ? left : fundable) };
     } else if (purpose === "stake") {
       if (user.stake === null) throw denied("This invitation does not allow workers.");
