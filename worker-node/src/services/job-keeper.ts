@@ -28,7 +28,8 @@ export class JobKeeper
   round(): void {
     const { clock, commitments, config, drafts, draws, jobData, journal, market, preparer, refusals } = this.parts;
     const watches = config.watch.enabled || config.defend.for.length > 0;
-    const now = clock.now();
+    // Forgetting is final, and this machine's clock is known to be wrong only after a second block.
+    const now = clock.mined();
     market.keep((job) => {
       this.#release(job);
       if (isLive(job, now) || drafts.batches(job.id).size > 0) return true;

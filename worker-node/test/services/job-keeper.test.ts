@@ -1,11 +1,12 @@
 import { expect } from "chai";
+import { ChainClock } from "../../src/chain/clock.ts";
 import { JobKeeper } from "../../src/services/job-keeper.ts";
 import { assignmentOf, batchOf, jobOf } from "../lib/samples.ts";
 
 const NOW = 1_000;
 
 /** Whether a worker that has no part in a closed job goes on following it. */
-function keeps(assignment) {
+function keeps(assignment, clock = { mined: () => NOW }) {
   const job = { ...jobOf({}, [batchOf([assignmentOf(assignment)])]), closed: true, mine: new Map() };
   const forgetful = { forget: () => undefined };
   let isKept: boolean | undefined;
@@ -13,7 +14,7 @@ function keeps(assignment) {
     isKept = test(job);
   };
   new JobKeeper({
-    ...{ clock: { now: () => NOW }, config: { watch: {}, defend: { for: [] } }, market: { keep } },
+    ...{ clock, config: { watch: {}, defend: { for: [] } }, market: { keep } },
     ...{ drafts: { ...forgetful, batches: () => new Set() }, journal: { all: () => [] } },
     ...{ draws: forgetful, jobData: forgetful, preparer: forgetful, refusals: forgetful },
     ...{ commitments: { owes: () => false }, takeovers: { concerns: () => false } },
@@ -24,6 +25,12 @@ function keeps(assignment) {
 describe("a closed job", () => {
   it("is followed while another worker's claim can still lead to a vote or an audit", () => {
     expect(keeps({ status: "claimed", deadline: NOW })).to.equal(true);
+  });
+
+  it("is followed after the first block that a worker sees, although its own clock is a day ahead", () => {
+    const clock = new ChainClock(() => (NOW + 86_400) * 1000);
+    clock.see(NOW);
+    expect(keeps({ status: "claimed", deadline: NOW + 60 }, clock)).to.equal(true);
   });
 
   it("is forgotten once that claim has ended", () => {
@@ -37,7 +44,7 @@ describe("an open job whose batches have all begun", () => {
     const job = jobOf({ taskCount: 1n }, [batchOf([], { status })]);
     const calls = [];
     const keeper = new JobKeeper({
-      ...{ clock: { now: () => NOW }, config: { watch: {}, defend: { for: [] } } },
+      ...{ clock: { mined: () => NOW }, config: { watch: {}, defend: { for: [] } } },
       market: { keep: (test) => expect(test(job)).to.equal(true), isDeep: () => true },
       ...{ drafts: { batches: () => new Set(drafts) }, takeovers: { concerns: () => false } },
       journal: { all: () => entries.map(() => ({ job: job.id })) },
