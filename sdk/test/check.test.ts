@@ -164,6 +164,37 @@ describe("results are checked as they come", function () {
     expect([spent > 0n, spent + refunded, troubles]).to.deep.equal([true, checks.spec.budget, []]);
   });
 
+  it("a worker that overbills a right result is reported and refuted", async () => {
+    const requester = await bench.conun(0, { deployment: bench.deployment });
+    const job = await requester.map(PROGRAM, INPUTS.slice(0, 2), { batchSize: 2, timeouts: { verify: 600 } });
+    const hire = (key: number) => bench.worker(key, bench.deployment.disputeGame);
+    const [greedy, auditor] = [await hire(5), await hire(6)];
+    greedy.extraSteps = 1n;
+    await greedy.commit({ jobId: job.id, spec: job.spec, hint: job.hint }, 0n, 0);
+    await bench.pass(1);
+    // A batch that is drawn for an audit needs its auditor, who reveals the same root with the right steps.
+    await greedy.reveal(job.id, 0n, 0).catch(async () => {
+      await auditor.commit({ jobId: job.id, spec: job.spec, hint: job.hint }, 0n, 1);
+      await greedy.reveal(job.id, 0n, 0);
+      await auditor.reveal(job.id, 0n, 1);
+    });
+    const wrong: WrongResult[] = [];
+    const check = { share: 0, onWrong: (found) => wrong.push(...found) };
+    await Array.fromAsync(job.results({ final: false, untilRevealed: true, check }));
+    expect(wrong.map(({ owner, isMisbilled }) => [owner, isMisbilled])).to.deep.equal([[greedy.owner.address, true]]);
+
+    const held = async () => (await job.state()).batches.get(0n).assignments[0].status;
+    const begun = Promise.withResolvers<void>();
+    const onEvent = ({ type }) => type === "game" && begun.resolve();
+    const challenging = job.challenge(wrong, { atOnce: true, play: { onEvent } });
+    await Promise.race([begun.promise, challenging]);
+    await until("it is refuted", async () => {
+      await bench.pass(600);
+      return (await held()) === "refuted";
+    });
+    await challenging;
+  });
+
   it("a long task that was measured here comes before any worker has it, and not again", async () => {
     const job = await conun.map(mixer, [mixerInput(1, 1), mixerInput(LONG_TURNS, 1)], { timeouts: { verify: 600 } });
     const results = job.results({ final: false });

@@ -57,6 +57,38 @@ describe("spot checks of long tasks", () => {
     expect(job.texts[0]).to.equal("right 0");
   });
 
+  it("reports a batch whose billed steps are not the sum of its results, also without a sample", async () => {
+    await start({ tasks: 6, batchSize: 2 }, { share: 0 });
+    for (const [batch, extraSteps] of [1n, 0n, -1n].entries()) {
+      job.claim(batch, batch);
+      job.reveal(batch, undefined, extraSteps);
+    }
+    await pass(65);
+    expect(job.wrong.map(({ owner }) => owner).sort()).to.deep.equal([ownerOf(0), ownerOf(2)]);
+    expect(job.wrong[0]).to.deep.include({ wrong: [0n], tasks: [], isContestable: true, isMisbilled: true });
+    expect(job.texts).to.deep.equal(right(6));
+    expect(job.progress).to.include({ corrected: 0, recomputed: 4, isComplete: true });
+  });
+
+  it("reports only the worker that misbills a root which another has billed rightly before", async () => {
+    await start({ tasks: 2 }, { share: 0 });
+    job.claim(0, 0);
+    job.reveal(0);
+    await pass(2);
+    job.overbillAudit(0, 1);
+    await pass(25);
+    expect(job.wrong.map(({ owner, slot }) => [owner, slot])).to.deep.equal([[ownerOf(1), 1]]);
+  });
+
+  it("names the forged task of a batch that is also misbilled", async () => {
+    await start({ tasks: 2, batchSize: 2 }, { share: 0 });
+    job.claim(0, 0);
+    job.reveal(0, (result, task) => (task === 1 ? forged(result) : result), 1n);
+    await pass(65);
+    expect(job.wrong.map(({ tasks, isMisbilled }) => [tasks, isMisbilled])).to.deep.equal([[[1], undefined]]);
+    expect(job.texts).to.deep.equal(right(2));
+  });
+
   it("locates the forged task of a batch whose outputs are no longer served", async () => {
     await start({ tasks: 6, batchSize: 3 }, { share: 0 });
     for (const batch of [0, 1]) job.claim(batch, 0);

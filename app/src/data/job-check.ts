@@ -54,7 +54,8 @@ export async function checkJob(
       learn({
         lies: withLies(
           findings.lies,
-          event.results.filter(({ jobId }) => jobId === id),
+          // The page shows wrong tasks, and a misbilled batch has none.
+          event.results.filter(({ jobId, isMisbilled }) => jobId === id && !isMisbilled),
         ),
       });
     if (event.type !== "checks") return;

@@ -1,4 +1,5 @@
 import { concat, keccak, type ResultLeaf, resultTree, toBytes, toHex } from "@conun/vm";
+import { isMisbilled } from "../protocol/billing.ts";
 import type { AssignmentRef } from "../protocol/dispute.ts";
 import type { Hex } from "../protocol/primitives.ts";
 import { batchRange } from "../protocol/spec.ts";
@@ -69,9 +70,7 @@ export async function examine(options: ExamineOptions): Promise<Examination> {
   if (published !== undefined) {
     const own = new Map([...truth].map(([position, leaf]) => [position, leafFields(leaf)]));
     const wrong = wrongPositions(published.map(leafFields), own).map(BigInt);
-    // Whoever reveals other steps than its tree has cannot open any position.
-    const sum = published.reduce((steps, leaf) => steps + leaf.steps, 0n);
-    if (wrong.length === 0 && sum !== totalSteps) wrong.push(0n);
+    if (wrong.length === 0 && isMisbilled(totalSteps, published)) wrong.push(0n);
     return finding(wrong.length > 0 ? "wrong" : whole ? "right" : "sampled", started, { ...done, wrong });
   }
   const found = locate(resultTree(inOrder(truth)), root, totalSteps, shown);

@@ -1,7 +1,7 @@
 // How a requester reads its private job.
 import type { Client } from "../client/client.ts";
 import { failure } from "../errors/failure.ts";
-import { sum } from "../protocol/amounts.ts";
+import { isMisbilled } from "../protocol/billing.ts";
 import type { JobSpec } from "../protocol/market.ts";
 import { sameAddress } from "../protocol/primitives.ts";
 import { type Candidate, type TaskResult, taskResults } from "../requester/track/outputs.ts";
@@ -45,9 +45,9 @@ export async function decryptResults(
   published: readonly TaskResult[],
 ): Promise<TaskResult[]> {
   const billed = candidate.batch.assignments.findLast(({ resultRoot }) => resultRoot === candidate.root)?.totalSteps;
-  const isMisbilled = billed !== undefined && billed !== sum(published.map(({ steps }) => steps));
+  const isRejected = isMisbilled(billed, published);
   const decrypted = await Promise.all(
-    published.map((result) => (isMisbilled ? undefined : job.decryptResult(result.index, result))),
+    published.map((result) => (isRejected ? undefined : job.decryptResult(result.index, result))),
   );
   const failed = { kind: "trapped", code: UNDECRYPTABLE_CODE, steps: 0n, output: new Uint8Array(0) } as const;
   const reason =

@@ -3,6 +3,7 @@ export { isHeld } from "./attempts.ts";
 export { isAudited, isDrawn, mayBeDrawn, mostAuditRate } from "./audits.ts";
 export { type BackupAttempt, backupAttempt } from "./backups.ts";
 export { type BatchEvent, isBarred, isBatchEvent, lastAttempt, reduceBatch, untouched } from "./batch.ts";
+export { isMisbilled } from "./billing.ts";
 export { ROUND_PARTS } from "./dispute.ts";
 export { decodeExtension, type Extension, encodeExtension } from "./extension.ts";
 export { termsFor } from "./fees.ts";

@@ -44,6 +44,8 @@ const BUNDLE = 50;
 
 /** A worker of tests: claims, runs, commits and reveals when it is told to, honestly or not. */
 export class TestWorker {
+  /** Steps that it bills for each batch on top of those of the results. */
+  extraSteps = 0n;
   readonly owner: Client;
   readonly operator: Client;
   readonly allotmentId: AllotmentId;
@@ -100,7 +102,8 @@ export class TestWorker {
     const results = await run(batch);
     if (lie) for (const result of results) result.output = new TextEncoder().encode("a lie");
     const firstTask = Number(batch) * spec.batchSize;
-    const { hint, resultRoot, totalSteps } = await publishOutputs({ firstTask, results }, this.#storage.storage);
+    const { hint, resultRoot, ...published } = await publishOutputs({ firstTask, results }, this.#storage.storage);
+    const totalSteps = published.totalSteps + this.extraSteps;
     const { chainId, deployment } = this.operator;
     const salt = toHex(crypto.getRandomValues(new Uint8Array(32)));
     const assignment = assignmentId({ chainId, market: deployment.market, jobId, batch, slot, turn });

@@ -71,17 +71,28 @@ export class SimulatedJob {
     this.#add({ name: "BatchClaimed", batch, owner: ownerOf(worker), deadline: 2 ** 32, stepPrice: 1n });
   }
 
-  /** @param forge Changes a task's result. */
-  reveal(batch, forge = (result, _task) => result) {
+  /**
+   * @param forge Changes a task's result.
+   * @param extraSteps Billed on top of those of the results.
+   */
+  reveal(batch, forge = (result, _task) => result, extraSteps = 0n) {
     const { firstTask, count } = untouched(this.spec, BigInt(batch));
     const tasks = Array.from({ length: count }, (_, at) => Number(firstTask) + at);
     const results = tasks.map((task) => forge(this.truth(task), task));
     const resultRoot = toHex(resultTree(results.map((one, at) => leafOf(tasks[at], one))).root);
     this.#published.set(resultRoot, results);
     this.#add({ name: "ResultCommitted", batch });
-    const totalSteps = results.reduce((sum, { steps }) => sum + steps, 0n);
+    const totalSteps = results.reduce((sum, { steps }) => sum + steps, extraSteps);
     this.#add({ name: "ResultRevealed", batch, resultRoot, totalSteps, hint: "" });
     this.revealedAt.set(batch, this.time);
+  }
+
+  /** A second worker reveals the same root as the first, and bills more steps for it. */
+  overbillAudit(batch, worker) {
+    const [{ resultRoot, totalSteps }] = this.#batches.get(BigInt(batch)).assignments;
+    this.#add({ name: "BatchClaimed", batch, slot: 1, owner: ownerOf(worker), deadline: 2 ** 32, stepPrice: 1n });
+    this.#add({ name: "ResultCommitted", batch, slot: 1 });
+    this.#add({ name: "ResultRevealed", batch, slot: 1, resultRoot, totalSteps: totalSteps + 1n, hint: "" });
   }
 
   /** Stops serving all outputs that were revealed so far. */

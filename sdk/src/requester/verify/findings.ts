@@ -1,4 +1,5 @@
 import type { ResultLeaf } from "@conun/vm";
+import { isMisbilled } from "../../protocol/billing.ts";
 import type { JobSpec } from "../../protocol/market.ts";
 import { type JobId, NOBODY, type ResultRoot } from "../../protocol/primitives.ts";
 import type { BatchState } from "../../protocol/state.ts";
@@ -9,9 +10,11 @@ interface Finding {
   /** Positions of wrong tasks. */
   readonly positions: readonly number[];
   readonly truth: ReadonlyMap<number, ResultLeaf>;
+  /** Set if the root is right: only holders that bill other steps than `truth` has are wrong. */
+  readonly isRight?: boolean;
 }
 
-/** The roots of a job that were found to be wrong, and which of their holders were reported. */
+/** The roots of a job that were found wrong or computed in full, and which of their holders were reported. */
 export class Findings {
   readonly #jobId: JobId;
   readonly #spec: JobSpec;
@@ -32,17 +35,19 @@ export class Findings {
 
   /** The wrong results of a batch that were not given before. A later worker may reveal a root that is known to be wrong. */
   takeNew({ batch, firstTask, assignments }: BatchState): WrongResult[] {
-    return assignments.flatMap(({ slot, turn, owner, status, resultRoot: root }) => {
+    return assignments.flatMap(({ slot, turn, owner, status, resultRoot: root, totalSteps }) => {
       const finding = this.#findings.get(`${batch} ${root}`);
       const key = `${batch} ${slot} ${turn}`;
       if (root === undefined || finding === undefined || this.#reported.has(key)) return [];
+      const { positions, truth, isRight = false } = finding;
+      if (isRight && !isMisbilled(totalSteps, [...truth.values()])) return [];
       this.#reported.add(key);
-      const { positions, truth } = finding;
+      const wrong = isRight ? [0n] : positions.map(BigInt);
       return {
-        ...{ jobId: this.#jobId, batch, slot, turn, owner, root, truth },
-        wrong: positions.map(BigInt),
+        ...{ jobId: this.#jobId, batch, slot, turn, owner, root, truth, wrong },
         tasks: positions.map((position) => Number(firstTask) + position),
-        isContestable: status === "revealed" && this.#spec.resolver !== NOBODY && positions.length > 0,
+        isContestable: status === "revealed" && this.#spec.resolver !== NOBODY && wrong.length > 0,
+        ...(isRight && { isMisbilled: true }),
       };
     });
   }

@@ -122,6 +122,8 @@ export interface WrongResult extends Accused {
   readonly tasks: readonly number[];
   /** Whether it still waited for its window, in a job that is judged by proofs. */
   readonly isContestable: boolean;
+  /** Set if all its results are right, but the billed steps are not their sum. `tasks` is empty then. */
+  readonly isMisbilled?: true;
 }
 
 /** How far checking is. All counts are of tasks. */

@@ -49,8 +49,9 @@ export class SegmentChecker {
 
   /** Takes note of wrong results, also of first segments. */
   condemn(results: readonly WrongResult[]): void {
-    for (const { jobId, batch, root, owner } of results) {
-      this.#verdicts.set(keyOf(jobId, batch, root), "wrong");
+    for (const { jobId, batch, root, owner, isMisbilled } of results) {
+      // The root of a misbilled result is right, and the next worker reveals it again.
+      if (!isMisbilled) this.#verdicts.set(keyOf(jobId, batch, root), "wrong");
       this.#dishonest.add(owner.toLowerCase());
     }
   }

@@ -5,6 +5,7 @@ import { leafOf } from "../../dispute/recompute.ts";
 import type { DisputeSource, RunResult } from "../../dispute/source.ts";
 import { failure } from "../../errors/failure.ts";
 import { current, untouched } from "../../protocol/batch.ts";
+import { isMisbilled } from "../../protocol/billing.ts";
 import type { JobSpec } from "../../protocol/market.ts";
 import { type Address, type JobId, NOBODY, type ResultRoot } from "../../protocol/primitives.ts";
 import type { AssignmentState, BatchState, JobState } from "../../protocol/state.ts";
@@ -175,7 +176,9 @@ export class SpotChecker {
     const arrival = this.#register({ batch, root, final }, published);
     const [worker = NOBODY] = arrival.owners;
     const differs = published.some((one) => this.#local.has(one.index) && !this.#isEqual(one));
-    if (differs || before?.review === "running") this.#review(arrival);
+    // It is reported only after the review, so that a wrong bill does not hide a wrong task.
+    const hasWrongBill = this.#billsOf(arrival).some((billed) => isMisbilled(billed, published));
+    if (differs || hasWrongBill || before?.review === "running") this.#review(arrival);
     // A task that ran out of steps may be posted again at once, which a forged result must not cause.
     const waits = this.#waits || published.some(isOutOfSteps);
     if (arrival.review === undefined) this.#sample(arrival, worker, published, waits);
@@ -220,7 +223,7 @@ export class SpotChecker {
     return arrival;
   }
 
-  /** Reviews an arrival if one of its holders is dishonest, or an audit has found another result. */
+  /** Reviews an arrival if one of its holders is dishonest, an audit has found another result, or its holders' bills differ. */
   #watch(arrival: Arrival): void {
     const batch = this.#stateOf(arrival.batch);
     if (batch.status === "settled") arrival.leaves = undefined;
@@ -233,7 +236,14 @@ export class SpotChecker {
     const isDisputed =
       this.#job.spec.resolver !== NOBODY &&
       current(batch).some(({ status, resultRoot }) => status === "revealed" && resultRoot !== arrival.root);
-    if (isDisputed || [...arrival.owners].some((owner) => this.#dishonest.has(owner))) this.#review(arrival);
+    const isSuspect = isDisputed || new Set(this.#billsOf(arrival)).size > 1;
+    if (isSuspect || [...arrival.owners].some((owner) => this.#dishonest.has(owner))) this.#review(arrival);
+  }
+
+  /** The steps that each holder of an arrival's root has billed. */
+  #billsOf({ batch, root }: Arrival): (bigint | undefined)[] {
+    const holders = this.#stateOf(batch).assignments.filter(({ resultRoot }) => resultRoot === root);
+    return holders.map(({ totalSteps }) => totalSteps);
   }
 
   /** Computes the fixed sample on idle threads. Batches that are started meanwhile have their own requests. */
@@ -340,13 +350,11 @@ export class SpotChecker {
     const results = reviewedResults({ batch, root: truth.root, final }, published, truth.corrections, isRight);
     const corrected = results.filter(({ check }) => check === "corrected");
     for (const { index } of corrected) this.#corrected.add(index);
-    if (!isRight) {
-      // Without the published leaves, the wrong task is known only in a batch of one.
-      const isLocated = reviewed.leaves.length > 0 || batch.count === 1;
-      const positions = !isLocated ? [] : [...truth.corrections.keys()].sort((a, b) => a - b);
-      this.#findings.add(batch.batch, root, { positions, truth: new Map(truth.leaves.entries()) });
-      this.#report(this.#stateOf(batch.batch));
-    }
+    // Without the published leaves, the wrong task is known only in a batch of one.
+    const isLocated = !isRight && (reviewed.leaves.length > 0 || batch.count === 1);
+    const positions = !isLocated ? [] : [...truth.corrections.keys()].sort((a, b) => a - b);
+    this.#findings.add(batch.batch, root, { positions, truth: new Map(truth.leaves.entries()), isRight });
+    this.#report(this.#stateOf(batch.batch));
     const confirmed = tasksOf(batch).filter((_, at) => isRight || !truth.corrections.has(at));
     if (arrival.isHandedOut && confirmed.length > 0) this.#options.onConfirmed?.(confirmed);
     this.#emit(arrival, arrival.isHandedOut ? corrected : results);

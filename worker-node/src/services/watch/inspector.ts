@@ -1,5 +1,5 @@
 import { batchRange, firstWrong, type Hex, leafFields } from "@conun/sdk";
-import { lastAttempt } from "@conun/sdk/protocol";
+import { isMisbilled, lastAttempt } from "@conun/sdk/protocol";
 import { fetchOutputs } from "@conun/sdk/storage";
 import { type ResultLeaf, type ResultTree, resultTree, toHex } from "@conun/vm";
 import { Component } from "../../component.ts";
@@ -145,9 +145,7 @@ function wrongOf({ results }: Suspect, published: readonly ResultLeaf[], { leave
     wrong.push(BigInt(at));
     left.delete(at);
   }
-  // Whoever reveals other steps than its tree has cannot open any position.
-  const sum = published.reduce((steps, leaf) => steps + leaf.steps, 0n);
-  if (wrong.length === 0 && sum !== results[0]?.totalSteps) wrong.push(0n);
+  if (wrong.length === 0 && isMisbilled(results[0]?.totalSteps, published)) wrong.push(0n);
   return wrong;
 }
 

@@ -130,5 +130,8 @@ function fraudText(
     ? "All their open segments are recomputed locally, and a task goes on from its last right checkpoint once the wrong one is refuted."
     : "All their tasks are recomputed locally, so your results are correct.";
   const where = jobId === event.job.id ? "" : ` in job ${jobId}`;
-  return `warning: ${who} returned wrong results${which}${where}. ${remedy}`;
+  const fault = results.every(({ isMisbilled }) => isMisbilled)
+    ? "billed a number of steps that does not match their results"
+    : `returned wrong results${which}`;
+  return `warning: ${who} ${fault}${where}. ${remedy}`;
 }
