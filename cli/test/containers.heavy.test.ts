@@ -87,6 +87,21 @@ describe("container jobs", function () {
       expect(again.stderr).not.to.include("running it locally");
       expect(await read("filled", "index.csv")).to.match(/\nlarge,large,0,.*,trust in pool 1; public\nsmall,small,0,/);
     });
+
+    it("retries a task with a higher disk limit, without the image being given again", async () => {
+      const { path } = network;
+      const inputs = await folderOf("disk", { only: "" });
+      const command = ["sh", "-c", "dd if=/dev/zero of=/tmp/fill bs=1M count=8 && echo written"];
+      const options = ["--pool", "lab", "--private", "--disk", "2", "--out", path("written"), "--output", "json"];
+      const usual = ["--seconds", "60", "--check", "0", "--yes"];
+      const first = await conun("job", "map", "--image", image, ...options, ...usual, inputs, "--", ...command);
+      const { jobId, failed } = JSON.parse(first.stdout || expect.fail(first.stderr));
+      expect(failed.map(({ trap }) => trap)).to.eql(["diskLimit"]);
+
+      const again = await conun("job", "retry", jobId, "--failed", "--disk", "32", ...usual);
+      expect(again.code, again.stderr).to.equal(0);
+      expect(await read("written", "only")).to.equal("written\n");
+    });
   });
 
   describe("with a dishonest member", () => {

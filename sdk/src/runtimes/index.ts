@@ -11,6 +11,7 @@ export {
   MAX_LAYERS,
   RESOURCE_RANGES,
 } from "./container-program.ts";
+export { withResources } from "./container-resources.ts";
 export {
   CONTAINER_LIMITS,
   type ContainerLimit,

@@ -12,7 +12,7 @@ import { doing } from "../../output/activity.ts";
 import { count } from "../../output/output.ts";
 import type { SourceOptions } from "../program/source.ts";
 import { type ContainerOptions, isContainerJob } from "./containers/options.ts";
-import { jobProgram } from "./containers/program.ts";
+import { jobProgram, withAskedResources } from "./containers/program.ts";
 import { checkedOptions } from "./containers/settings.ts";
 import { attachJob } from "./job-id.ts";
 import { folderOf } from "./map.ts";
@@ -57,7 +57,8 @@ export async function retryCommand(
   const post = async (tasks: readonly number[], folder: ResultFolder): Promise<Job | undefined> => {
     const which = load === undefined ? ", with the original program; to use a fixed one, give it after the job id" : "";
     context.out.note(`posting ${tasks.length} of ${count(Number(job.spec.taskCount), "task")} again${which}`);
-    const original = async (): Promise<Uint8Array> => withoutCheckpoints(await job.program({ signal }));
+    const original = async (): Promise<Uint8Array> =>
+      withAskedResources(withoutCheckpoints(await job.program({ signal })), options);
     const program =
       (await load?.(conun)) ??
       (await loadTold(context, conun, await doing(context.out, "fetching the program", false, original)));

@@ -3,17 +3,14 @@ import { fileURLToPath } from "node:url";
 import { failure } from "../../errors/failure.ts";
 import { checkPrivateOption } from "../../private/option.ts";
 import type { NamedProgram } from "../../requester/plan/program.ts";
-import { type ContainerProgram, encodeContainerProgram, RESOURCE_RANGES } from "../../runtimes/container-program.ts";
+import { encodeContainerProgram } from "../../runtimes/container-program.ts";
+import { resourcesOf } from "../../runtimes/container-resources.ts";
 import { withLayers } from "./compose.ts";
 import { dataLayer } from "./data-layer.ts";
 import type { LocalImage } from "./image.ts";
 import type { ContainerBuildOptions } from "./options.ts";
 import { describeImage, publishImage } from "./publish.ts";
 import { configOf, readImage } from "./read.ts";
-
-const DEFAULT_DISK_BYTES = 2 ** 30;
-/** Threads count as processes, and libraries start several pools of them. */
-const PROCESSES = { least: 256, perThread: 16 } as const;
 
 const invalid = (message: string, hint: string): Error => failure("ARGUMENT_INVALID", message, { hint });
 
@@ -68,24 +65,6 @@ function pathOf(place: string | undefined, { base, command = [], image, native }
   const path = typeof image === "string" ? image : place;
   if (!path) throw invalid("There is neither a script nor an image.", "Name one of them.");
   return path.startsWith("file:") ? fileURLToPath(path) : path;
-}
-
-function resourcesOf(
-  options: ContainerBuildOptions,
-): Pick<ContainerProgram, "threads" | "processes" | "diskBytes" | "gpus" | "gpuMemoryBytes"> {
-  const { threads = 1, gpuMemory = 0, gpus = gpuMemory > 0 ? 1 : 0, disk = DEFAULT_DISK_BYTES } = options;
-  const { processes = PROCESSES.least + PROCESSES.perThread * threads } = options;
-  for (const [name, value, [least, most]] of [
-    ["threads", threads, RESOURCE_RANGES.threads],
-    ["processes", processes, RESOURCE_RANGES.processes],
-    ["gpus", gpus, RESOURCE_RANGES.gpus],
-    ["gpuMemory", gpuMemory, gpus === 0 ? [0, 0] : RESOURCE_RANGES.gpuMemoryBytes],
-    ["disk", disk, RESOURCE_RANGES.diskBytes],
-  ] as const) {
-    if (Number.isInteger(value) && value >= least && value <= most) continue;
-    throw invalid(`${name}: ${value} is not a whole number from ${least} to ${most}.`, "Correct it.");
-  }
-  return { threads, processes, diskBytes: disk, gpus, gpuMemoryBytes: gpuMemory };
 }
 
 async function savedImage(path: string, options: ContainerBuildOptions): Promise<LocalImage> {

@@ -1,5 +1,6 @@
 import { findPool, type LoadedProgram } from "@conun/sdk";
 import type { BuildOptions, Conun } from "@conun/sdk/node";
+import { isContainerProgram, withResources } from "@conun/sdk/runtimes";
 import type { Context } from "../../../globals.ts";
 import { doing } from "../../../output/activity.ts";
 import { loadOnce } from "../../../resident.ts";
@@ -30,6 +31,20 @@ export async function jobProgram(
   };
 }
 
+/** The program of an earlier job, with the resources that the options name if it is a container. */
+export const withAskedResources = (program: Uint8Array, options: ContainerOptions): Uint8Array =>
+  isContainerProgram(program) ? withResources(program, resourcesOf(options)) : program;
+
+function resourcesOf({
+  threads,
+  processes,
+  gpus,
+  gpuMemory,
+  disk,
+}: ContainerOptions): Parameters<typeof withResources>[1] {
+  return { threads, processes, gpus, gpuMemory: inBytes(gpuMemory), disk: inBytes(disk) };
+}
+
 async function buildContainer(
   context: Context,
   conun: Conun,
@@ -37,13 +52,11 @@ async function buildContainer(
   options: Options,
   onModules: BuildOptions["onModules"],
 ): ReturnType<Conun["buildContainer"]> {
-  const { native, image, command, base, python, files, requirements, threads, processes, gpus } = options;
+  const { native, image, command, base, python, files, requirements } = options;
   using shown = following(context);
   const built = await doing(context.out, native ? "building the image" : "reading the image", false, () =>
     conun.buildContainer(native ? place : undefined, {
-      ...{ ...shown, native, image, command, base, python, files, requirements, threads, processes, gpus },
-      gpuMemory: inBytes(options.gpuMemory),
-      disk: inBytes(options.disk),
+      ...{ ...shown, native, image, command, base, python, files, requirements, ...resourcesOf(options) },
       private: options.private,
       onModules: (paths) => {
         onModules?.(paths);

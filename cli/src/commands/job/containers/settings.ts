@@ -80,7 +80,6 @@ function refuseMisfits(options: Options, keepsContainer: boolean): void {
     refuse(["native", "image", "private"], "needs a pool of workers that you trust", hint);
   }
   if (options.native !== true) refuse(NATIVE_ONLY, "applies only with --native", "Add --native, or omit it.");
-  if (keepsContainer) refuse(RESOURCES, "is part of the program", "Give the script or the image again.");
   if (!isContainer) {
     refuse([...RESOURCES, ...COMPARISON], "applies only to containers", useContainers);
     if ((options.memory ?? 0) > MAX_WASM_MIB)
