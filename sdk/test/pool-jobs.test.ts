@@ -217,6 +217,7 @@ describe("jobs in a pool", function () {
     await until("the reason", () => reason, { seconds: 3_600 });
     stop.abort();
     await running;
+    expect(reason).to.match(/^Members download and load the image \(\d+ MiB\) before their first task/);
     expect(reason).to.contain(`containers allow --pool ${scene.lab.pool} --requester ${scene.conun.address}`);
   });
 });

@@ -6,13 +6,13 @@ import { encodeExtension } from "@conun/sdk/protocol";
 import { containerProgramId, encodeContainerProgram } from "@conun/sdk/runtimes";
 import { fetchOutputs, httpStorage } from "@conun/sdk/storage";
 import { expect } from "chai";
+import { pino } from "pino";
 import { publishImage } from "../../sdk/src/node/images/publish.ts";
 import { readImage } from "../../sdk/src/node/images/read.ts";
 import { testImage } from "../../test/lib/podman.ts";
 import { loadConfig } from "../src/config/load.ts";
 import { containersCheck } from "../src/doctor/containers.ts";
 import { endPause, setPause } from "../src/idle/pause.ts";
-import { createLog } from "../src/log.ts";
 import { createWorker } from "../src/node.ts";
 import type { Worker } from "../src/worker.ts";
 import { primesUpTo, Stage } from "./lib/stage.ts";
@@ -34,11 +34,12 @@ describe("a worker in a pool, with containers", function () {
   let owner: string;
   let image: object;
   let containers: object;
+  const logged = [];
 
   async function start(changes = {}): Promise<void> {
     worker = await createWorker({
       ...{ operator: stage.wallet(OPERATOR), rpc: stage.node.url, deployment: stage.deployment },
-      ...{ dataDir, lockDir: dataDir, log: createLog("silent") },
+      ...{ dataDir, lockDir: dataDir, log: pino({}, { write: (line) => logged.push(JSON.parse(line)) }) },
       config: { work: { cores: 2, claim: "after" }, containers: { ...containers, ...changes } },
     });
     await worker.start();
@@ -110,6 +111,15 @@ describe("a worker in a pool, with containers", function () {
     const { publicKey, containers: offer } = await until("its profile", profile);
     expect(publicKey).to.be.a("string");
     expect(offer).to.deep.include({ threads: 2, memory: 2048 * MIB, gpus: [{ model: "Dummy", memory: 1024 * MIB }] });
+  });
+
+  it("logs the start and the end of loading an image, and nothing for one that it has", async () => {
+    await results(await post(["true"]));
+    const size = `${Math.ceil(image.layers.reduce((sum, layer) => sum + layer.size, 0) / MIB)} MiB`;
+    expect(logged.filter(({ msg }) => /container image/.test(msg)).map((one) => [one.msg, one.size])).to.deep.equal([
+      ["downloading and loading the container image", size],
+      ["container image is loaded", size],
+    ]);
   });
 
   it("leaves alone what excludes it, or asks for more than it has", async () => {

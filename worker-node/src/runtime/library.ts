@@ -210,7 +210,11 @@ export class JobLibrary {
     const refusal = await runtime.refusalOf?.(job.spec, program);
     if (refusal !== undefined) throw new MaterialError(refusal, undefined);
     const onLongPin = (words: string) => log?.info({ job: job.id }, words);
-    const options: WorkerLoadOptions = { storage: storages.reader(providers), providers, signal, onLongPin };
+    const onImage: WorkerLoadOptions["onImage"] = (stage, bytes) => {
+      const message = stage === "loading" ? "downloading and loading the container image" : "container image is loaded";
+      log?.info({ job: job.id, size: `${Math.ceil(bytes / 2 ** 20)} MiB` }, message);
+    };
+    const options: WorkerLoadOptions = { storage: storages.reader(providers), providers, signal, onLongPin, onImage };
     using _hold = this.hold(job.spec.programId);
     return await runtime.load(program, options);
   }

@@ -6,6 +6,7 @@ import * as z from "zod/mini";
 import { abortable } from "../../abort.ts";
 import { mapAtOnce } from "../../concurrent.ts";
 import { failure } from "../../errors/failure.ts";
+import type { LoadOptions } from "../../runtimes/runtime.ts";
 import { writeAtomic } from "../atomic.ts";
 import { blobPath, type Descriptor, MAX_JSON_BYTES, totalSize } from "../images/image.ts";
 import { touch } from "../last-use.ts";
@@ -27,7 +28,7 @@ const configSchema = z.object({
 
 type Blob = Descriptor & { readonly key?: string | undefined };
 
-export interface ImageSource<B extends Blob> {
+export interface ImageSource<B extends Blob> extends Pick<LoadOptions, "onImage"> {
   readonly config: B;
   readonly layers: readonly B[];
   /** Writes a blob to a file, and checks its digest. */
@@ -114,7 +115,9 @@ export class ImageStore {
   }
 
   async #import<B extends Blob>(key: string, source: ImageSource<B>): Promise<ImageRecord> {
-    if (totalSize(source.layers) > this.#maxBytes) throw this.#tooLarge();
+    const bytes = totalSize(source.layers);
+    if (bytes > this.#maxBytes) throw this.#tooLarge();
+    source.onImage?.("loading", bytes);
     const layout = this.#path("work", ownedName());
     try {
       await mkdir(layout);
@@ -133,9 +136,12 @@ export class ImageStore {
       const record = { id: own.digest.slice("sha256:".length), settings, layers: source.layers.map(blobName) };
       await writeAtomic(this.#path("images", key), JSON.stringify(record));
       await this.#podman.import(layout, name);
-      if (await this.#evict(key)) return record;
-      await this.#remove(key);
-      throw this.#tooLarge();
+      if (!(await this.#evict(key))) {
+        await this.#remove(key);
+        throw this.#tooLarge();
+      }
+      source.onImage?.("loaded", bytes);
+      return record;
     } finally {
       await rm(layout, { recursive: true, force: true });
     }

@@ -111,7 +111,11 @@ export class ContainerRuntime implements Runtime {
     const fetching = { ...options, signal };
     const image = await this.#track(
       this.#images.acquire(
-        { ...program, fetch: (blob, file) => fetchResuming(this.#directory, blob, file, fetching) },
+        {
+          ...program,
+          onImage: options.onImage,
+          fetch: (blob, file) => fetchResuming(this.#directory, blob, file, fetching),
+        },
         signal,
       ),
     ).catch((error) => Promise.reject(signal.aborted ? signal.reason : asHostFailure(error)));

@@ -1,9 +1,10 @@
 import { WASM_PAGE_BYTES } from "@conun/vm";
 import { getWorstCase } from "../../client/actions/market/jobs.ts";
 import { decodeExtension } from "../../protocol/extension.ts";
+import { describeProgram } from "../../runtimes/describe.ts";
 import type { JobView } from "../track/job-view.ts";
 import type { Progress } from "../track/progress.ts";
-import { describeUnfit, type Fitness, fitnessOf, type Needs } from "./workers.ts";
+import { describeUnfit, type Fitness, fitnessOf, type Needs, size } from "./workers.ts";
 
 /** Milliseconds without any worker at a job after which the user is told why. */
 const QUIET_MS = 10_000;
@@ -21,6 +22,12 @@ async function needsOf(job: JobView, signal: AbortSignal | undefined): Promise<N
 export const fitnessFor = async (job: JobView, signal: AbortSignal | undefined): Promise<Fitness> =>
   fitnessOf(job.client, await needsOf(job, signal));
 
+async function imageNote(job: JobView, signal: AbortSignal | undefined): Promise<string> {
+  const { blobs } = describeProgram(await job.program({ signal }));
+  const bytes = blobs.reduce((total, blob) => total + blob.size, 0);
+  return `Members download and load the image (${size(bytes)}) before their first task; a large one takes minutes.`;
+}
+
 /** Why no member claims a batch of a pool's job, as far as the chain tells. */
 export async function whyUnclaimed(job: JobView, { funded, spent }: Progress, signal?: AbortSignal): Promise<string> {
   const { spec, client } = job;
@@ -35,9 +42,13 @@ export async function whyUnclaimed(job: JobView, { funded, spent }: Progress, si
   const allow = `conun-worker containers allow --pool ${needs.pool} --requester ${spec.requester}`;
   const causes =
     needs.traits.platform === undefined
-      ? "Workers may be offline or busy, or decline the job's price or limits."
-      : `Workers may be offline, busy or still loading the image, or their owners have not run \`${allow}\`.`;
-  return [able, causes, ...(fitness.reasons === "" ? [] : [`Of the others, ${fitness.reasons}.`])].join(" ");
+      ? [able, "Workers may be offline or busy, or decline the job's price or limits."]
+      : [
+          await imageNote(job, signal),
+          able,
+          `Workers may also be offline or busy, or their owners have not run \`${allow}\`.`,
+        ];
+  return [...causes, ...(fitness.reasons === "" ? [] : [`Of the others, ${fitness.reasons}.`])].join(" ");
 }
 
 /** A listener for each poll of a pool's job. It reports the reason once whenever nobody has worked on the job for a while. */

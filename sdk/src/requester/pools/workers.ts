@@ -22,7 +22,7 @@ export interface Fitness {
   readonly reasons: string;
 }
 
-const size = (bytes: number): string =>
+export const size = (bytes: number): string =>
   bytes < 2 ** 30 ? `${Math.ceil(bytes / 2 ** 20)} MiB` : `${Number((bytes / 2 ** 30).toFixed(1))} GiB`;
 
 function obstaclesOf(offer: ContainerCapacity | undefined, { traits, memoryBytes }: Needs): string[] {
