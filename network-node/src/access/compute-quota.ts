@@ -1,6 +1,6 @@
 import { payAddressesOf, X402_ADDRESSES } from "@conun/contracts";
 import { type Address, type Client, CON, formatCon, getBalance } from "@conun/sdk";
-import { ALLOWANCE_METHOD, type AllowanceGrant, QUOTA_ERROR } from "@conun/sdk/protocol";
+import { ALLOWANCE_METHOD, type AllowanceGrant, min, QUOTA_ERROR } from "@conun/sdk/protocol";
 import { keccak256, Transaction, toQuantity } from "ethers";
 import pLimit, { type LimitFunction } from "p-limit";
 import { z } from "zod";
@@ -199,8 +199,7 @@ export class ComputeQuota {
       if (left === undefined || user.compute === null) return {};
       [amount, limit] = [BigInt(request.amount) - balance, BigInt(user.compute)];
       const fundable = drawn < limit ? balance + limit - drawn : balance;
-      // biome-ignore lint/complexity/useMathMinMax: Math.min takes no bigint
-      if (amount <= 0n) return { available: toQuantity(left < fundable ? left : fundable) };
+      if (amount <= 0n) return { available: toQuantity(min(left, fundable)) };
     } else if (purpose === "stake") {
       if (user.stake === null) throw denied("This invitation does not allow workers.");
       [amount, limit] = [BigInt(request.amount) + GAS.worker - balance, BigInt(user.stake) + GAS.worker];

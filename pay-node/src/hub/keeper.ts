@@ -1,8 +1,8 @@
 import { type Address, type Client, CON, chainError, sameAddress } from "@conun/sdk";
 import { type PayContract, tokenContract } from "@conun/sdk/pay";
 import { abortable, channelsContract, linesContract } from "@conun/sdk/pay/parts";
+import { max, min, sum } from "@conun/sdk/protocol";
 import { MaxUint256 } from "ethers";
-import { max, min, sum } from "../amounts.ts";
 import { gasLimitOf, isRevert, TooMuchGas } from "../gas-limit.ts";
 import { Batches } from "./batches.ts";
 import type { Journal } from "./journal.ts";

@@ -11,7 +11,7 @@ import {
   stampOf,
   voucherMessage,
 } from "@conun/sdk/pay/parts";
-import { max } from "../amounts.ts";
+import { max } from "@conun/sdk/protocol";
 import { isSameTag, isSignedWith } from "./key.ts";
 import { type Handlers, limitsOf, purseOf, secretWith, tillOf } from "./parts.ts";
 import { fundsOf, isPurseOpen, isTillOpen, roomOf, totalOf } from "./rows.ts";

@@ -1,5 +1,5 @@
 /** What a hub has to do on the chain. It follows from journal and chain alone, so a kill or a reorganisation loses nothing. */
-import { max, min, sum } from "../amounts.ts";
+import { max, min, sum } from "@conun/sdk/protocol";
 import { hasEnded, isTillOpen, type PurseRow, restOf, spareOf, type TillRow, totalOf } from "./rows.ts";
 import type { TokenLimits } from "./settings.ts";
 
@@ -60,7 +60,7 @@ export function coversFor(tills: readonly TillRow[], limits: TokenLimits | undef
     let target = 0n;
     if (limits !== undefined && isTillOpen(till)) {
       const bound = max(spare, limits.cover);
-      target = min(min(max(limits.cover, takingsOf(till), need), limits.mostCover), bound + free);
+      target = min(min(max(max(limits.cover, takingsOf(till)), need), limits.mostCover), bound + free);
       if (2n * spare >= target && (spare >= need || need > target)) continue;
       free -= max(0n, target - bound);
     }

@@ -2,7 +2,7 @@
 import type { Hex } from "@conun/sdk";
 import type { Channel, Line } from "@conun/sdk/pay";
 import type { ChannelView, LineTotal, LineView } from "@conun/sdk/pay/parts";
-import { max } from "../amounts.ts";
+import { max } from "@conun/sdk/protocol";
 
 interface Row<View> {
   readonly id: Hex;

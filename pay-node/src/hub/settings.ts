@@ -1,8 +1,8 @@
 import { type Address, address, type Client, failure } from "@conun/sdk";
 import { getPayToken } from "@conun/sdk/pay";
 import { checkConfirmations, MOST_AMOUNT } from "@conun/sdk/pay/parts";
+import { max } from "@conun/sdk/protocol";
 import type { Hono } from "hono";
-import { max } from "../amounts.ts";
 import type { ListenOptions } from "../http/listen.ts";
 
 /** A token that a hub takes, and what it risks in it. Amounts are in its smallest units. */

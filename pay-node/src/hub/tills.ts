@@ -16,7 +16,7 @@ import {
   readLines,
   WAIT_SECONDS,
 } from "@conun/sdk/pay/parts";
-import { max, min, sum } from "../amounts.ts";
+import { max, min, sum } from "@conun/sdk/protocol";
 import { hasSigned, isDevice, requireOwner } from "./access.ts";
 import { type Handlers, type HubParts, limitsOf, requireOpen, tillOf } from "./parts.ts";
 import { boundBy, claimableOf, coversFor } from "./plan.ts";

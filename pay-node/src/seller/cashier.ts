@@ -1,8 +1,8 @@
 import { randomUUID } from "node:crypto";
 import { ConunError, failure } from "@conun/sdk";
 import { formatAmount } from "@conun/sdk/pay";
+import { min } from "@conun/sdk/protocol";
 import type { PaymentPayload } from "@x402/core/types";
-import { min } from "../amounts.ts";
 import { comeBack } from "../problem.ts";
 import { Channels } from "./channels.ts";
 import { isOfDatabase } from "./database.ts";

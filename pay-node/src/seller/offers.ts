@@ -1,8 +1,8 @@
 import { createHmac, randomBytes } from "node:crypto";
 import { type Address, CON, failure, NOBODY, sameAddress } from "@conun/sdk";
+import { max } from "@conun/sdk/protocol";
 import type { x402ResourceServer } from "@x402/core/server";
 import type { Network, PaymentRequirements } from "@x402/core/types";
-import { max } from "../amounts.ts";
 import type { GasCosts } from "./gas.ts";
 import type { Payment } from "./payment.ts";
 import { inToken } from "./tokens.ts";
@@ -104,7 +104,7 @@ export class Offers {
     if (scheme === "exact") return { paymentFlow: "upfront" };
     if (scheme === "batch-settlement") {
       // With room for a rise of gas.
-      const wished = max(2n * this.leastDeposit(token), inToken(CON, token), DEPOSIT_TIMES_PRICE * amount);
+      const wished = max(max(2n * this.leastDeposit(token), inToken(CON, token)), DEPOSIT_TIMES_PRICE * amount);
       return { minDeposit: String(wished) };
     }
     const { seconds = ESCROW_SECONDS, refundSeconds = 0 } = escrow ?? {};

@@ -1,4 +1,5 @@
 export * from "./access.ts";
+export { max, min, sum } from "./amounts.ts";
 export { isHeld } from "./attempts.ts";
 export { isAudited, isDrawn, mayBeDrawn, mostAuditRate } from "./audits.ts";
 export { type BackupAttempt, backupAttempt } from "./backups.ts";

@@ -1,4 +1,5 @@
 import { CON } from "@conun/sdk";
+import { max, min } from "@conun/sdk/protocol";
 
 /** `stake.max_at_risk`: wei, `half` of what is allocated, or undefined for no limit. */
 export type RiskLimit = bigint | "half" | undefined;
@@ -46,6 +47,3 @@ export function exposureOf(stake: {
 export function mapExposure<A, B>({ now, atOnce, inAll, ...rest }: Exposure<A>, to: (amount: A) => B): Exposure<B> {
   return { ...rest, now: to(now), atOnce: to(atOnce), inAll: to(inAll) };
 }
-
-const max = (a: bigint, b: bigint): bigint => (a > b ? a : b);
-const min = (a: bigint, b: bigint): bigint => (a < b ? a : b);

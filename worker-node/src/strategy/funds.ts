@@ -1,5 +1,6 @@
 import type { MoveGas } from "@conun/sdk";
 import { gameCost } from "@conun/sdk/dispute";
+import { min } from "@conun/sdk/protocol";
 
 /** Transactions that there are coins for beside an opening. */
 const SPARE = 3n;
@@ -56,10 +57,6 @@ export function challengesLeft({ balance, everyday, defence, perChallenge, bound
   const free = balance - everyday - defence;
   const room = capital === undefined ? free : min(free, capital - bound);
   return room <= 0n ? 0 : Number(min(room / perChallenge, MANY));
-}
-
-function min(a: bigint, b: bigint): bigint {
-  return a < b ? a : b;
 }
 
 /** Coins that a CON is worth: wei of coins for wei of CON. */
