@@ -235,7 +235,6 @@ export class Measuring {
 
   /** Runs a task once, and keeps nothing of it. Gives nothing if this machine cannot run it. */
   async run({ index, task }: SizedTask, steps: bigint): Promise<Ended | undefined> {
-    if (!this.#program.traits.isDeterministic) return undefined;
     const executable = await new WasmRuntime(this.#runtime).load(this.#program.bytes);
     const { stdin, args = [], seed = taskSeed(index) } = typeof task === "function" ? await task() : task;
     const { pages, outputBytes } = planSpace(this.#options);
