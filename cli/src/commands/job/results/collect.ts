@@ -212,12 +212,12 @@ export function left(error: unknown, job: Job, ours: boolean): ConunError {
   const get = `\`${COMMAND} job get ${job.id} --out FOLDER\`${settles}`;
   const back = `Job ${job.id} is still running: resume with ${get}.`;
   const kept = `Job ${job.id} is not affected: fix the cause, then fetch its results with ${get}.`;
-  const isWrite = code === "DISK_FULL" || code === "WRITE_FAILED";
+  const hints: Record<string, string> = { DISK_FULL: kept, WRITE_FAILED: kept, UNEXPECTED: back, JOB_PRIVATE: hint };
   const details = { ...(error instanceof ConunError ? error.details : {}), jobId: job.id };
   return new ConunError({
     code,
     message,
-    hint: isWrite ? kept : code === "UNEXPECTED" ? back : code === "JOB_PRIVATE" ? hint : `${hint} ${back}`,
+    hint: hints[code] ?? `${hint} ${back}`,
     exitCode,
     cause: error instanceof ConunError ? error.cause : error,
     details,
