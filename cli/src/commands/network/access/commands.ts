@@ -4,6 +4,7 @@ import type { Context } from "../../../globals.ts";
 import { amount } from "../../job/options.ts";
 import { memberCommand } from "../member-option.ts";
 import type { Limit } from "./decisions.ts";
+import { DEFAULT_TERMS } from "./defaults.ts";
 
 const UNITS = { b: 1, kb: 1e3, mb: 1e6, gb: 1e9, tb: 1e12, kib: 2 ** 10, mib: 2 ** 20, gib: 2 ** 30, tib: 2 ** 40 };
 const MS = { h: 3_600_000, d: 86_400_000, w: 604_800_000 };
@@ -65,7 +66,7 @@ const withTerms = (command: Command, defaults: Readonly<Record<string, string>> 
     .option("--worker", "allow the user to run a worker")
     .option(
       "--stake <con>",
-      "CON that its worker gets as stake; implies --worker (default with --worker: 2000)",
+      `CON that its worker gets as stake; implies --worker (default with --worker: ${DEFAULT_TERMS.stakeCon})`,
       stake,
     );
 };
@@ -80,11 +81,11 @@ export function addAccessCommands(group: Command, act: Actions<Context>): void {
     .description("admit everybody again, without quotas; invitations are kept")
     .action(act(async () => (await decisions()).openCommand));
   withTerms(memberCommand(group, "invite"), {
-    compute: "1000",
-    storage: "10GB",
-    outputs: "10GB",
-    per: "month",
-    expires: "none",
+    compute: `${DEFAULT_TERMS.computeCon}`,
+    storage: `${DEFAULT_TERMS.storageGb}GB`,
+    outputs: `${DEFAULT_TERMS.outputsGb}GB`,
+    per: DEFAULT_TERMS.per,
+    expires: DEFAULT_TERMS.expires ?? "none",
   })
     .description("issue an invitation to a user, and print it; keep it secret")
     .option("--replace", "revoke the user's current invitation; its quotas and usage are kept")

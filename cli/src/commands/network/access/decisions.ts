@@ -18,6 +18,7 @@ import type { Context } from "../../../globals.ts";
 import { COMMAND } from "../../../name.ts";
 import type { MemberOption } from "../member-option.ts";
 import { connectAny } from "../votes/voter.ts";
+import { DEFAULT_TERMS } from "./defaults.ts";
 
 /** Commander would turn a parser's null into an empty string, so "no limit" stays a word. */
 export type Limit<T> = T | "none";
@@ -34,14 +35,14 @@ interface TermsOptions extends MemberOption {
 }
 
 const USUAL = {
-  compute: String(con("1000")),
-  storage: 1e10,
-  outputs: 1e10,
-  per: "month",
-  expires: null,
+  compute: String(con(DEFAULT_TERMS.computeCon)),
+  storage: DEFAULT_TERMS.storageGb * 1e9,
+  outputs: DEFAULT_TERMS.outputsGb * 1e9,
+  per: DEFAULT_TERMS.per,
+  expires: DEFAULT_TERMS.expires,
   stake: null,
 } as const;
-const USUAL_STAKE = String(con("2000"));
+const USUAL_STAKE = String(con(DEFAULT_TERMS.stakeCon));
 
 /** The terms that the options name. */
 function termsOf(options: TermsOptions, user: UserUsage | undefined): Partial<Terms> {
