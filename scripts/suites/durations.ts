@@ -1,10 +1,14 @@
 import { readFileSync, writeFileSync } from "node:fs";
 import { at } from "../lib/workspace.ts";
+import type { TestJob } from "./jobs.ts";
+import type { Tier } from "./tiers.ts";
 
 /** Seconds per test job. It is committed, so that a fresh clone schedules well; it decides only the order. */
 const FILE = at("test", "durations.json");
 /** The order of shorter jobs does not matter. */
 const MIN_SECONDS = 10;
+/** Assumed for a job without a record. A long one that starts last leaves cores idle; a short one that starts early does not. */
+const UNRECORDED_SECONDS: Readonly<Record<Tier, number>> = { unit: 0, integration: 0, e2e: 200, soak: 200 };
 
 export type Durations = Readonly<Record<string, number>>;
 
@@ -17,5 +21,7 @@ export function recordDurations(measured: Durations): void {
   writeFileSync(FILE, `${JSON.stringify(Object.fromEntries(entries.sort()), undefined, 2)}\n`);
 }
 
-export const longestFirst = <T extends { readonly name: string }>(jobs: readonly T[], durations: Durations): T[] =>
-  jobs.toSorted((a, b) => (durations[b.name] ?? 0) - (durations[a.name] ?? 0));
+export function longestFirst<T extends Pick<TestJob, "name" | "tier">>(jobs: readonly T[], durations: Durations): T[] {
+  const secondsOf = ({ name, tier }: T): number => durations[name] ?? UNRECORDED_SECONDS[tier];
+  return jobs.toSorted((a, b) => secondsOf(b) - secondsOf(a));
+}
