@@ -1,4 +1,5 @@
 import { expect } from "chai";
+import { volume } from "../lib/volume.ts";
 import { codeOf } from "./chain/code.ts";
 import { KNOWN, knownAs } from "./known.ts";
 import { AGAINST_POOLS, AGAINST_VERSION_2, HAND_BACKS, MENDED, WRITTEN } from "./mended.ts";
@@ -15,8 +16,8 @@ const IN_POOLS = [
   { world: "proofs", pool: "member" },
   { world: "votes", pool: "outside" },
 ] as const;
-/** A number, not a time: every machine tries the same ones. About a minute. */
-const SEQUENCES = 500;
+/** A number, not a time: every machine tries the same ones, about ten a second. */
+const SEQUENCES = volume(100, 500);
 
 describe("a coalition that looks for profit", function () {
   this.timeout(120_000);

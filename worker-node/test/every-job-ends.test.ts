@@ -16,6 +16,7 @@ import fc from "fast-check";
 import { pino } from "pino";
 import { worstCaseOf } from "../../sdk/src/requester/plan/cost.ts";
 import { until } from "../../test/lib/until.ts";
+import { volume } from "../../test/lib/volume.ts";
 import { createWorker } from "../src/node.ts";
 import type { Worker, WorkerModules } from "../src/worker.ts";
 import { primesUpTo, Stage } from "./lib/stage.ts";
@@ -33,7 +34,7 @@ const CHEAP = {
   ...{ taskFee: 0n, minStepPrice: 1_000_000n, maxStepPrice: 1_000_000n, challengeWindow: 4, commitTimeout: 60 },
   limits: { steps: 200_000n, pages: 64n, outputBytes: 1024n },
 };
-const RUNS = process.env.CONUN_SEED === undefined ? 2 : 25;
+const RUNS = volume(2, 25);
 
 /** How a worker computes; a task takes so many seconds longer than the program does. */
 function modulesOf(nature: Nature, seconds: number): WorkerModules {
