@@ -4,7 +4,6 @@
 import { parseArgs } from "node:util";
 import { withRoles } from "@conun/contracts/deploy";
 import { BrowserProvider, type JsonRpcApiProvider, JsonRpcProvider } from "ethers";
-import hre from "hardhat";
 import { checkDeployment } from "./contracts/check.ts";
 import { describeDifference } from "./contracts/differences.ts";
 import { parametersFile, readDeployment, readParameters } from "./contracts/files.ts";
@@ -15,6 +14,8 @@ const say = (line: string): boolean => process.stdout.write(`${line}\n`);
 async function connect(network: string | undefined, rpc: string | undefined): Promise<JsonRpcApiProvider> {
   if (rpc !== undefined) return new JsonRpcProvider(rpc, undefined, { staticNetwork: true });
   if (network === undefined) throw new Error("name the chain: --network NAME (of hardhat.config.ts) or --rpc URL");
+  // Hardhat takes seconds to load.
+  const { default: hre } = await import("hardhat");
   const { provider } = await hre.network.create(network);
   return new BrowserProvider(provider);
 }
