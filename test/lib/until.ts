@@ -1,5 +1,8 @@
 import { setTimeout as sleep } from "node:timers/promises";
 
+/** Milliseconds between two attempts: 1% of the time waited so far, within these bounds. An attempt may cost much CPU time. */
+const PAUSE_MS = { least: 50, most: 1000 } as const;
+
 /** Asks until there is an answer; fails after some seconds with what `context` says. */
 export async function until<T>(
   what: string,
@@ -7,11 +10,12 @@ export async function until<T>(
   options: { readonly seconds?: number; readonly context?: () => string } = {},
 ): Promise<T> {
   const { seconds = 150, context = () => "" } = options;
-  const end = Date.now() + seconds * 1000;
+  const began = Date.now();
   for (;;) {
     const answer = await ask();
     if (answer !== undefined && answer !== false) return answer;
-    if (Date.now() > end) throw new Error(`not within ${seconds} s: ${what}\n${context()}`);
-    await sleep(50);
+    const waitedMs = Date.now() - began;
+    if (waitedMs > seconds * 1000) throw new Error(`not within ${seconds} s: ${what}\n${context()}`);
+    await sleep(Math.min(Math.max(waitedMs / 100, PAUSE_MS.least), PAUSE_MS.most));
   }
 }
