@@ -6,6 +6,8 @@ type Entry = string | readonly [name: string, grep: string];
 
 const browser = (name: string): string => `app/test/browser/${name}.heavy.test.ts`;
 const scenario = (name: string): string => `test/scenarios/${name}.heavy.test.ts`;
+/** Without the demo, which has stages of its own, and without the compilations that check every declaration file. */
+const INSTALLED_PACKAGES: Entry = [scenario("packages"), "^(?!.*(conun demo|tsc's defaults))"];
 
 /**
  * For each page of the manual (under docs/) that describes a feature, the tests that use the feature from end to end.
@@ -14,7 +16,7 @@ const scenario = (name: string): string => `test/scenarios/${name}.heavy.test.ts
 export const FEATURES: Readonly<Record<string, readonly Entry[]>> = {
   "start/first-job": [`geth:${scenario("defaults")}`],
   "start/first-worker": ["test/scenarios/commands.test.ts"],
-  "start/install": [scenario("packages"), "scripts/test/release.heavy.test.ts"],
+  "start/install": [INSTALLED_PACKAGES, "scripts/test/release.heavy.test.ts"],
   "concepts/determinism": ["vm/test/browsers.test.ts"],
   "concepts/fraud-proofs": [`geth:${scenario("dispute-blocks")}`],
   "concepts/lifecycle": [`geth:${scenario("defaults")}`],
@@ -37,17 +39,17 @@ export const FEATURES: Readonly<Record<string, readonly Entry[]>> = {
   "guides/programs": [
     "cli/test/program.test.ts",
     ["cli/test/native.heavy.test.ts", "Python the same|overflow in C|without the flag|time limit"],
-    // Each JavaScript program is packed alone, so one of each topic runs.
+    // Each JavaScript program is packed alone, so one of each topic runs. `python-numpy` covers numpy and pandas.
     [
       "test/differential/differential.heavy.test.ts",
-      "CONUN (python|numpy|pandas|c),|exit handlers|order of ticks|BigInt|overflow that|Math.random|date arithmetic|typed arrays written",
+      "CONUN (python|c),|exit handlers|order of ticks|BigInt|overflow that|Math.random|date arithmetic|typed arrays written",
     ],
   ],
   "guides/programs-by-name": ["cli/test/named-program.heavy.test.ts"],
   "guides/python": [[scenario("python"), "strictly typed|unit tests|example"]],
   "guides/python-packages": [[scenario("python-numpy"), "manual's example|has the versions"]],
   "guides/scripting": ["cli/test/local.test.ts"],
-  "guides/solidity": [scenario("packages")],
+  "guides/solidity": [INSTALLED_PACKAGES],
   "guides/subgraph": ["subgraph/test/network.test.ts"],
   "guides/token": [`geth:${browser("economy")}`, "cli/test/economy.test.ts"],
   "guides/typescript": ["test/docs.test.ts", "sdk/test/browsers.test.ts"],
