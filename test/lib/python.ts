@@ -1,7 +1,10 @@
 import { execFile, spawnSync } from "node:child_process";
+import { existsSync } from "node:fs";
 import { cp, mkdir, readdir, writeFile } from "node:fs/promises";
+import { join } from "node:path";
 import { promisify } from "node:util";
 import { type DevNetwork, startDev } from "../../cli/test/lib/network.ts";
+import { withLock } from "../../scripts/lib/lock.ts";
 import { at } from "../../scripts/lib/workspace.ts";
 import { scriptOf } from "./command.ts";
 import { blocksOf } from "./documents.ts";
@@ -24,6 +27,8 @@ export interface Python {
 /** The wheel, installed, and a local network, for the suite around the call; that is skipped without Python 3.11. */
 export function installedPython(): Python {
   let network: DevNetwork;
+  /** A path in the folder that the files of one test run share. */
+  const shared = (name: string): string => join(process.env.CONUN_TEST_SHARED ?? network.path(), name);
   const run = (program: string, ...args: string[]): Promise<Said> => {
     const { path } = network;
     const others = Object.entries(process.env).filter(([name]) => !/^(PYTHON|CONUN_(?!CACHE|NPM|PYPI))/.test(name));
@@ -36,8 +41,18 @@ export function installedPython(): Python {
       throw new Error(`${error.message}${error.stdout}`);
     });
   };
-  const python = (...args: string[]) => run(network.path("venv/bin/python"), ...args);
+  const python = (...args: string[]) => run(shared("venv/bin/python"), ...args);
   const module = (...args: string[]) => python("-m", ...args);
+
+  async function installOnce(): Promise<void> {
+    if (existsSync(shared("venv/complete"))) return;
+    const { path } = network;
+    await run("python3", "-m", "venv", "--clear", shared("venv"));
+    await module("pip", "wheel", "--no-deps", "--wheel-dir", path("wheels"), ".");
+    const wheels = (await readdir(path("wheels"))).map((name) => path("wheels", name));
+    await module("pip", "install", "--no-compile", "--requirement", "tests/requirements.txt", ...wheels);
+    await writeFile(shared("venv/complete"), "");
+  }
 
   before(async function () {
     if (spawnSync("python3", ["-c", "import ensurepip, sys; sys.exit(sys.version_info < (3, 11))"]).status !== 0)
@@ -48,10 +63,7 @@ export function installedPython(): Python {
     await mkdir(path("examples"));
     const command = `#!/bin/sh\nexec "${process.execPath}" --conditions=conun-source "${scriptOf("cli/src/main.ts")}" "$@"\n`;
     await writeFile(path("conun"), command, { mode: 0o755 });
-    await run("python3", "-m", "venv", path("venv"));
-    await module("pip", "wheel", "--no-deps", "--wheel-dir", path("wheels"), ".");
-    const wheels = (await readdir(path("wheels"))).map((name) => path("wheels", name));
-    await module("pip", "install", "--no-compile", "--requirement", "tests/requirements.txt", ...wheels);
+    await withLock(shared("venv.lock.db"), installOnce);
   });
   after(() => network?.stop());
 
