@@ -156,7 +156,7 @@ function settleDuty(facts: DutyFacts): Duty {
 
 /**
  * Whose turn it is goes by slots, round after round. Whoever is late for the first half of its turn leaves it to the next one,
- * whose call may be on its way.
+ * whose call may be on its way. A block from the very middle of the turn is seen only in its second half.
  */
 function waitOrSettle({ mine, batch, now, stagger }: DutyFacts, from: number, why: string): Duty {
   const all = currentAssignments(batch).filter(({ status }) => status === mine.status);
@@ -164,7 +164,7 @@ function waitOrSettle({ mine, batch, now, stagger }: DutyFacts, from: number, wh
   if (now < first) return { kind: "wait", why, at: first };
   const round = all.length * stagger;
   const late = (now - first) % round;
-  if (all.length === 1 || 2 * late <= stagger) return { kind: "settle" };
+  if (all.length === 1 || 2 * late < stagger) return { kind: "settle" };
   return { kind: "wait", why: "it is another worker's turn to settle", at: now - late + round };
 }
 

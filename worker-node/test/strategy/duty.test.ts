@@ -189,8 +189,8 @@ describe("duties after a commitment", () => {
       Array.from({ length: 50 }, (_, i) => 65 + i).filter(
         (now) => duty(JUDGED, [own, other], { ...facts, now }).kind === "settle",
       );
-    const seconds = (from: number) => Array.from({ length: 6 }, (_, i) => from + i);
-    expect(turnsOf(first, second)).to.deep.equal([...seconds(70), ...seconds(90), ...seconds(110).slice(0, 5)]);
+    const seconds = (from: number) => Array.from({ length: 5 }, (_, i) => from + i);
+    expect(turnsOf(first, second)).to.deep.equal([...seconds(70), ...seconds(90), ...seconds(110)]);
     expect(turnsOf(second, first)).to.deep.equal([...seconds(80), ...seconds(100)]);
     expect(duty(JUDGED, [first, second], { ...facts, now: 76 })).to.include({ kind: "wait", at: 90 });
     expect(duty(JUDGED, [first], { ...facts, now: 76 }), "nobody else may").to.deep.equal({ kind: "settle" });
