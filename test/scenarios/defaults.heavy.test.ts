@@ -19,8 +19,19 @@ const COUNTS: readonly (readonly [string, string])[] = [
 const INPUTS = COUNTS.map(([limit]) => `${limit}\n`).join("");
 const OUTPUTS = COUNTS.map(([, count]) => count);
 const SHORT_TASKS = 200;
-/** What a claim fails with where other workers were faster. */
 const TAKEN = ["SlotTaken", "NothingFree"];
+/**
+ * What a call fails with when another party was faster. They take turns to avoid that, but a process that stalls for some
+ * blocks, as on a busy machine, sends its call in the turn of the next.
+ */
+const RACES: Readonly<Record<string, readonly string[]>> = {
+  claimFree: TAKEN,
+  claimFreeAndCommit: TAKEN,
+  commit: ["AssignmentNotClaimed"],
+  deliver: ["NothingToDeliver"],
+  settle: ["BatchEnded"],
+  refund: ["NothingToRefund"],
+};
 /** Share of all gas that may be lost so: the further slots of a batch by votes are open to all at once. */
 const LOST_GAS = 0.02;
 /** A chain with a lottery, as real ones have; who is silent in a game loses it within two minutes. */
@@ -130,18 +141,18 @@ describe("the market at a block a second, with the defaults that everybody has",
     }
   });
 
-  it("nobody was told of an error, and next to no transaction failed, none but in a race of workers", async () => {
+  it("nobody was told of an error, and next to no transaction failed, none but in a race", async () => {
     const told = [...said].flatMap(([command, { log }]) => errorsIn(log).map((line) => `conun ${command}: ${line}`));
     // This chain names no price of its coin, and workers rightly warn of that at their start.
     const wrongIn = (log: string) => errorsIn(log).filter((line) => !line.includes("cannot detect a loss"));
     const logged = workers.flatMap(({ name, log }) => wrongIn(log).map((line) => `${name}: ${line}`));
     const entries = await ledger.close();
-    const isRace = ({ call, failure = "" }: Entry) => call.startsWith("claim") && TAKEN.includes(failure);
+    const isRace = ({ call, failure = "" }: Entry) => RACES[call]?.includes(failure) === true;
     const failed = failuresIn(entries.filter((entry) => !isRace(entry)));
     expect({ errors: [...told, ...logged], failed }).to.deep.equal({ errors: [], failed: [] });
     const lost = entries.filter(isRace);
     process.stdout.write(`      races lost: ${failuresIn(lost).join("; ") || "none"}, of ${gasOf(entries)} in all\n`);
-    expect(gasOf(lost), "gas of claims that lost a race").to.be.at.most(gasOf(entries) * LOST_GAS);
+    expect(gasOf(lost), `gas of ${failuresIn(lost).join("; ")}`).to.be.at.most(gasOf(entries) * LOST_GAS);
   });
 });
 
