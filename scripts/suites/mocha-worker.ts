@@ -16,7 +16,15 @@ interface Settings {
 }
 
 const settings = JSON.parse(readFileSync(at(".mocharc.json"), "utf8")) as Settings;
-const messageOf = (error: unknown): string => (error instanceof Error ? error.message : String(error));
+
+/** With the difference of a failed comparison, because Chai's own message leaves out nested values. */
+function messageOf(error: unknown): string {
+  if (!(error instanceof Error)) return String(error);
+  // Mocha's reporter has turned both values into text by now.
+  const { actual, expected } = error as { actual?: unknown; expected?: unknown };
+  if (typeof actual !== "string" || typeof expected !== "string") return error.message;
+  return `${error.message}\n${Mocha.reporters.Base.generateDiff(actual, expected)}`;
+}
 
 /** Time-outs catch hangs, and are written for a file that runs alone. Here up to four files share a core. */
 const TIMEOUT_FACTOR = 4;

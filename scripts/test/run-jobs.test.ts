@@ -43,6 +43,13 @@ describe("running test files", function () {
     expect(outcome).to.deep.equal({ passed: 1, skipped: 1, failed: [{ title: "c", message: "no" }] });
   });
 
+  it("reports the nested values that made a comparison fail", async () => {
+    const chai = `import { expect } from ${JSON.stringify(import.meta.resolve("chai"))};`;
+    const compare = 'expect({ errors: [], failed: ["a transaction that reverted"] }).eql({ errors: [], failed: [] })';
+    const { failed } = await outcomeOf(`${chai} it("a", () => void ${compare});`);
+    expect(failed[0]?.message).to.include("a transaction that reverted");
+  });
+
   it("reuses a process until a test fails in it, and retries nothing", async () => {
     const tell = 'it("a", () => console.log("pid", process.pid));';
     const results = await resultsOf([tell, tell + FAILS, tell]);
