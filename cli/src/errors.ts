@@ -98,7 +98,7 @@ export const cliErrors = {
   RESULTS_UNVERIFIED: {
     exit: exitCode.verification,
     what: "Two members of a pool gave different results, and there was no third opinion.",
-    hint: "Do not rely on these results. Add a member to the pool or install Podman here, and run `conun job get JOB` again. If only rounding differs, raise --tolerance.",
+    hint: "Do not rely on these results. Add a member to the pool or install Podman here, and run `conun job get JOB --out FOLDER` to replace them. If only rounding differs, raise --tolerance.",
   },
   COMPARE_FAILED: {
     exit: exitCode.usage,

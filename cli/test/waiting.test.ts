@@ -4,6 +4,7 @@ import { SegmentExit } from "@conun/vm";
 import { expect } from "chai";
 import { until } from "../../test/lib/until.ts";
 import { requireAble } from "../src/commands/job/plan/warnings.ts";
+import { disputedFailure } from "../src/commands/job/results/guarantee.ts";
 import { NotFinalFolder } from "../src/commands/job/results/not-final.ts";
 import { ResultFolder } from "../src/commands/job/results/results.ts";
 import { disputesText, forgeriesText, runRows, speedOf, speedText } from "../src/commands/job/results/summary.ts";
@@ -66,6 +67,12 @@ describe("what is said while one waits", () => {
 
   it("the remaining time follows from the rate so far", () => {
     expect([etaText(0, 10, 5), etaText(32, 96, 25), etaText(10, 0, 5)]).to.deep.equal(["", ", about 75 s left", ""]);
+  });
+
+  it("disputed results come with the command that replaces them in their folder", () => {
+    const verdicts = [{ outcome: "disputed", liars: [], suspects: [], message: "Two members disagree." }];
+    const error = disputedFailure(`0x${"ab".repeat(32)}`, { verdicts }, "squares");
+    expect(error.hint).to.include(" job get 0xabababab --out squares`");
   });
 
   it("the summary compares with one local thread only where tasks were timed", () => {

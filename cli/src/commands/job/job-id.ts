@@ -4,6 +4,7 @@ import { cliError } from "../../errors.ts";
 import type { Context } from "../../globals.ts";
 import { COMMAND } from "../../name.ts";
 import { doing } from "../../output/activity.ts";
+import { argumentText } from "../../output/words.ts";
 import { ownAddress } from "../wallet.ts";
 
 /** Jobs that an error names. */
@@ -66,3 +67,7 @@ function ambiguous(beginning: string, jobIds: readonly JobId[]): Error {
   const message = `${jobIds.length} jobs begin with ${beginning}; the newest are ${named.join(", ")}.`;
   return cliError("JOB_AMBIGUOUS", message, { details: { jobIds: named } });
 }
+
+/** The command that fetches a job's results, quoted for a message. */
+export const getCommandText = (jobId: string, out: string | undefined): string =>
+  `\`${COMMAND} job get ${shortId(jobId)}${out === undefined ? "" : ` --out ${argumentText(out)}`}\``;

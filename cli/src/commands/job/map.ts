@@ -141,7 +141,7 @@ export async function runCommand(context: Context, program: string, given: RunCo
   await updateRecord(job.id, { program: programName(program) });
   const show = (screen: Context, result: TaskResult) => showOutput(screen, result, out ?? folderOf(job.id));
   const { result, settled, guarantee, verdicts } = await settleOne(context, conun, job, options, show);
-  const disputed = disputedFailure(job.id, { verdicts });
+  const disputed = disputedFailure(job.id, { verdicts }, out);
   const { spent, refunded } = settled ?? {};
   if (isJson) {
     const { text: _text, ...shown } = result;

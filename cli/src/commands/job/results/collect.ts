@@ -18,8 +18,7 @@ import type { Context } from "../../../globals.ts";
 import { COMMAND } from "../../../name.ts";
 import { pairs, type Row } from "../../../output/output.ts";
 import type { ProgressBar } from "../../../output/progress.ts";
-import { argumentText } from "../../../output/words.ts";
-import { shortId } from "../job-id.ts";
+import { getCommandText, shortId } from "../job-id.ts";
 import type { WaitingOptions } from "../options.ts";
 import { readRecord, updateRecord } from "../record/record.ts";
 import { joinHint, recallOrigins } from "../record/source.ts";
@@ -135,7 +134,7 @@ export async function writeResults(
   const secondsUntil = (time: number | undefined): number | undefined =>
     since === undefined || time === undefined ? undefined : (time - since) / 1000;
   const speed = run && speedOf(run, secondsUntil(screen.completedAt));
-  const disputed = disputedFailure(job.id, summary);
+  const disputed = disputedFailure(job.id, summary, out);
   const value = {
     ok: failures === 0 && missing === 0 && disputed === undefined,
     jobId: job.id,
@@ -284,7 +283,7 @@ export async function waitFor<T>(
  * @param finalAt Unix seconds at which they are, if the requester was told that it can go.
  */
 function detached({ id: jobId }: Job, out: string | undefined, finalAt: number | undefined): ConunError {
-  const get = `\`${COMMAND} job get ${shortId(jobId)}${out === undefined ? "" : ` --out ${argumentText(out)}`}\``;
+  const get = getCommandText(jobId, out);
   const parts = { code: "DETACHED", exitCode: exitCode.detached, details: { jobId } };
   if (finalAt === undefined) {
     const hint = `Fetch its results with ${get}, or cancel it with \`${COMMAND} job cancel ${shortId(jobId)}\`.`;

@@ -2,6 +2,7 @@
 import type { Guarantee, JobSpec, RunSummary } from "@conun/sdk";
 import { decodeExtension } from "@conun/sdk/protocol";
 import { cliError } from "../../../errors.ts";
+import { getCommandText } from "../job-id.ts";
 
 type Spec = Pick<JobSpec, "extension">;
 
@@ -13,9 +14,18 @@ export function guaranteeText({ kind, isPrivate }: Pick<Guarantee, "kind" | "isP
   return `${words[kind]}; ${isPrivate ? "private" : "public"}`;
 }
 
-/** The error of a run whose spot checks disagree without a third opinion; undefined for other runs. */
-export function disputedFailure(jobId: string, { verdicts }: Pick<RunSummary, "verdicts">): Error | undefined {
+/**
+ * The error of a run whose spot checks disagree without a third opinion; undefined for other runs.
+ *
+ * @param out The folder that holds the unverified results. The hint names it, so that they are replaced.
+ */
+export function disputedFailure(
+  jobId: string,
+  { verdicts }: Pick<RunSummary, "verdicts">,
+  out?: string,
+): Error | undefined {
   const disputed = verdicts.find(({ outcome }) => outcome === "disputed");
   const details = { jobId, suspects: disputed?.suspects };
-  return disputed && cliError("RESULTS_UNVERIFIED", disputed.message, { details });
+  const hint = `Do not rely on these results. Once a third opinion is available, run ${getCommandText(jobId, out)}.`;
+  return disputed && cliError("RESULTS_UNVERIFIED", disputed.message, { hint, details });
 }
