@@ -2,6 +2,7 @@ import { expect } from "chai";
 import fc from "fast-check";
 import { useFakeClock } from "../../test/lib/fake-clock.ts";
 import { sleep } from "../src/abort.ts";
+import { NOBODY } from "../src/protocol/primitives.ts";
 import { windowSeconds } from "../src/protocol/windows.ts";
 import { storageError } from "../src/storage/errors.ts";
 import { ownerOf, SimulatedJob } from "./support/simulated-job.ts";
@@ -78,6 +79,16 @@ describe("spot checks of long tasks", () => {
     job.overbillAudit(0, 1);
     await pass(25);
     expect(job.wrong.map(({ owner, slot }) => [owner, slot])).to.deep.equal([[ownerOf(1), 1]]);
+  });
+
+  it("hands out a misbilled batch that cannot be challenged, also on a machine that cannot compute it", async () => {
+    job = new SimulatedJob({ tasks: 1 });
+    job.spec.resolver = NOBODY;
+    await job.read({ share: 0, run: () => Promise.reject(new Error("out of memory")) });
+    job.claim(0, 0);
+    job.reveal(0, undefined, 1n);
+    await pass(3);
+    expect(job.texts).to.deep.equal(right(1));
   });
 
   it("names the forged task of a batch that is also misbilled", async () => {

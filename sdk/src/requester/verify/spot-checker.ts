@@ -240,8 +240,9 @@ export class SpotChecker {
     if (isSuspect || [...arrival.owners].some((owner) => this.#dishonest.has(owner))) this.#review(arrival);
   }
 
-  /** The steps that each holder of an arrival's root has billed. */
-  #billsOf({ batch, root }: Arrival): (bigint | undefined)[] {
+  /** The steps that each holder of an arrival's root has billed; none if this machine could not challenge them. */
+  #billsOf({ batch, root, deadline }: Arrival): (bigint | undefined)[] {
+    if (!Number.isFinite(deadline) || this.#local.trouble !== undefined) return [];
     const holders = this.#stateOf(batch).assignments.filter(({ resultRoot }) => resultRoot === root);
     return holders.map(({ totalSteps }) => totalSteps);
   }

@@ -61,7 +61,9 @@ export function runNotes(context: Context, client: Client): (event: RunEvent) =>
       case "wrong":
       case "challenging":
       case "unchallenged": {
-        const keys = event.results.map(({ jobId, owner }) => `${event.type} ${jobId} ${owner}`);
+        const keys = event.results.map(
+          ({ jobId, owner, isMisbilled }) => `${event.type} ${jobId} ${owner} ${isMisbilled}`,
+        );
         return once(fraudText(client, event), keys);
       }
       case "challenged": {
