@@ -17,7 +17,7 @@ const LONG_TASKS = {
   hand_over_numpy_s: "Hand-over between two segments, numpy",
   plan_s: "From the command to the posted job, for a task of hours: the slower of these two",
   plan_c_s: "The same, C",
-  plan_numpy_s: "The same, numpy with its engine cached",
+  plan_numpy_s: "The same, numpy with its engine cached on the requester's machine only",
   survive_c_min: "A C simulation whose worker is killed twice",
   survive_numpy_min: "A numpy simulation whose worker is killed twice",
 };
@@ -74,7 +74,7 @@ export const JOBS: Benchmarks = {
   long: {
     title: "Long tasks",
     about:
-      "Tasks that are posted on `conun dev` with a budget, by a command that then exits. The overhead is the geometric mean of the slowdowns below, plus the longer hand-over as a share of a segment of two minutes; it leaves out audits. A hand-over is the median time between two segments' results, less their computation. The simulations are chaotic, and the benchmark fails unless they print the same bytes as an uninterrupted native run. Their times include the work that was lost, and the wait for the dead worker's claim.",
+      "Tasks that are posted on `conun dev` with a budget, by a command that then exits. The overhead is the geometric mean of the slowdowns below, plus the longer hand-over as a share of a segment of two minutes; it leaves out audits. A hand-over is the median time between two segments' results, less their computation. The simulations are chaotic, and the benchmark fails unless they print the same bytes as an uninterrupted native run. Their times include the work that was lost, and the wait for the dead worker's claim. The numpy task misses its goal for posting because its program has 157 MiB: the command reads and hashes it as plain and as resumable code, and uploads it to a network that does not have it yet.",
     labels: LONG_TASKS,
     defaults: Object.keys(LONG_TASKS),
     grids: [{ about: "Resumable against plain code:", key: "Workload", columns: { "CPU time": "code_*" } }],
