@@ -51,7 +51,7 @@ describe("container jobs", function () {
       expect(stderr).to.match(/guarantee +Trust in the pool.*\ndata +Private/);
       expect(stderr).not.to.include("quorum");
       expect(stdout, stdout + stderr).to.match(
-        /guarantee +trust in pool 1; private\nchecked +passed; [12] results? confirmed by a second run/,
+        /guarantee +trust in pool 1; private\nchecked +passed; [12] results? checked/,
       );
     });
 

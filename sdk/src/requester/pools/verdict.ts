@@ -54,7 +54,7 @@ function describeDoubt(doubt: Doubt, comparison: Comparison): string {
   if (doubt.outcome === "unreproducible") {
     return `Task ${doubt.task} gives different outputs from run to run, so the results are unverified. To have them checked, seed the program from CONUN_SEED, print no times or host names, or ${cure}.`;
   }
-  return `${doubt.suspects.join(" and ")} disagree about task ${doubt.task}, and no further run could decide it, so the results are unverified. Add a member or install Podman here, and run \`conun job get\`; if honest runs can differ, ${cure}.`;
+  return `${doubt.suspects.join(" and ")} disagree about task ${doubt.task}, and no further run could decide it, so the results are unverified. Add a member or install Podman here, and fetch the results again; if honest runs can differ, ${cure}.`;
 }
 
 export function verdictOf(findings: Findings): PoolVerdict {

@@ -65,7 +65,7 @@ export function runRows(jobId: string, run: RunSummary, foundEarlier = false): R
     [
       "checked",
       isTrusted
-        ? `${outcomes || "unchecked"}; ${count(recomputed + bought, "result")} confirmed by a second run${not}`
+        ? `${outcomes || "unchecked"}; ${count(Math.max(recomputed, bought), "result")} checked${not}`
         : `${count(recomputed, "task")} recomputed locally${paid}${not}`,
     ],
     ["corrected", corrected === 0 ? undefined : `${count(corrected, "wrong result")}, from ${liars.join(", ")}`],
