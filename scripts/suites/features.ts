@@ -29,7 +29,9 @@ export const FEATURES: Readonly<Record<string, readonly Entry[]>> = {
   "guides/governance": [`geth:${browser("economy")}`],
   "guides/inputs": ["cli/test/local.test.ts"],
   "guides/jobs": [`geth:${scenario("defaults")}`],
-  "guides/long-tasks": [[scenario("long-tasks"), "100 segments|pauses|forged|from its checkpoints|in the plan"]],
+  "guides/long-tasks": [
+    [scenario("long-tasks"), "100 segments|pauses|forged|(program|cpp|py) goes on from its checkpoints|in the plan"],
+  ],
   "guides/pipelines": [`geth:${scenario("defaults")}`],
   "guides/pools": ["cli/test/pool.test.ts", "sdk/test/pools.test.ts"],
   "guides/pricing": ["cli/test/no-options.test.ts"],
@@ -68,7 +70,7 @@ export const FEATURES: Readonly<Record<string, readonly Entry[]>> = {
   "operate/monitoring": ["worker-node/test/monitor/worker.test.ts"],
   "operate/network-maintenance": [
     "cli/test/members.heavy.test.ts",
-    "test/hosts/faults.heavy.test.ts",
+    ["test/hosts/faults.heavy.test.ts", "is killed|undone no block"],
     "network-node/test/upkeep.test.ts",
     "test/released/validator.heavy.test.ts",
   ],
