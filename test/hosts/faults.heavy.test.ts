@@ -138,7 +138,9 @@ describeWithEngines("four members on four hosts, 100 ms apart, with a worker and
   });
   after(async function () {
     await stage.disposeAsync();
-    const hasFailed = this.test?.parent?.tests.some(({ state }) => state !== "passed");
+    // A test has no state if it was not selected, or if the set-up failed.
+    const states = this.test?.parent?.tests.map(({ state }) => state) ?? [];
+    const hasFailed = states.includes("failed") || !states.includes("passed");
     if (path !== undefined && hasFailed) process.stdout.write(`The members' logs are kept in ${path}\n`);
     else if (path !== undefined) rmSync(path, { recursive: true, force: true, maxRetries: 5 });
   });
