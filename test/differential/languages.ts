@@ -1,12 +1,8 @@
 // How each language's programs are run natively, and how they are packed. Packing is slow, so the programs of a language
 // share one packed program, which has the usual snapshot, start and exit.
 import { execFile } from "node:child_process";
-import { readFile } from "node:fs/promises";
-import { join } from "node:path";
 import { promisify } from "node:util";
-import { at } from "../../scripts/lib/workspace.ts";
-import { digestOf } from "../../sdk/src/node/packages/download.ts";
-import { folderOnce } from "../../sdk/src/node/packages/folders.ts";
+import { pythonWithRequirements } from "../lib/python-requirements.ts";
 import { CASES, type Case } from "./cases.ts";
 
 const run = promisify(execFile);
@@ -20,17 +16,6 @@ interface Language {
   shared?: { name: string; files(): [string, string][]; select(one: Case): string };
 }
 
-let venv: Promise<string> | undefined;
-async function installPython() {
-  const wanted = (await readFile(at("python/tests/requirements.txt"), "utf8")).match(/^(numpy|pandas)==.*/gm);
-  const { stdout: version } = await run("python3", ["-VV"]);
-  const folder = await folderOnce(join("tests", digestOf(`${version}${wanted}`).slice(0, 16)), async (empty) => {
-    await run("python3", ["-m", "venv", empty]);
-    await run(join(empty, "bin/python"), ["-m", "pip", "install", "--no-compile", ...wanted]);
-  });
-  return join(folder, "bin/python");
-}
-
 function python(name: string, languages: string[]): Language {
   const files = (): [string, string][] => {
     const sources = CASES.filter(({ language }) => languages.includes(language)).map(({ source }) => source);
@@ -39,10 +24,7 @@ function python(name: string, languages: string[]): Language {
   };
   return {
     file: ({ source }) => ["main.py", source],
-    async native(path) {
-      venv ??= installPython();
-      return [await venv, "-E", "-X", "utf8", path];
-    },
+    native: async (path) => [await pythonWithRequirements(), "-E", "-X", "utf8", path],
     shared: { name, files, select: ({ source }) => source },
   };
 }

@@ -8,6 +8,7 @@ import { withLock } from "../../scripts/lib/lock.ts";
 import { at } from "../../scripts/lib/workspace.ts";
 import { scriptOf } from "./command.ts";
 import { blocksOf } from "./documents.ts";
+import { pythonWithRequirements } from "./python-requirements.ts";
 
 interface Said {
   readonly stdout: string;
@@ -35,7 +36,7 @@ export function installedPython(): Python {
     const env = {
       ...Object.fromEntries(others),
       ...{ CONUN_CONFIG_DIR: path("config"), CONUN_DATA_DIR: path("data"), CONUN_COMMAND: path("conun") },
-      ...{ NODE_COMPILE_CACHE: path("compiled"), IPYTHONDIR: path("ipython"), JUPYTER_DATA_DIR: path("jupyter") },
+      ...{ IPYTHONDIR: path("ipython"), JUPYTER_DATA_DIR: path("jupyter") },
     };
     return promisify(execFile)(program, args, { env, cwd: path("python") }).catch((error: Error & Said) => {
       throw new Error(`${error.message}${error.stdout}`);
@@ -47,10 +48,14 @@ export function installedPython(): Python {
   async function installOnce(): Promise<void> {
     if (existsSync(shared("venv/complete"))) return;
     const { path } = network;
-    await run("python3", "-m", "venv", "--clear", shared("venv"));
+    await run("python3", "-m", "venv", "--clear", "--without-pip", shared("venv"));
+    // pip and the requirements come from the machine's environment; only the wheel is installed in this one.
+    const printSite = ["-c", "import site; print(site.getsitepackages()[0], end='')"];
+    const requirements = await run(await pythonWithRequirements(), ...printSite);
+    await writeFile(join((await python(...printSite)).stdout, "requirements.pth"), requirements.stdout);
     await module("pip", "wheel", "--no-deps", "--wheel-dir", path("wheels"), ".");
     const wheels = (await readdir(path("wheels"))).map((name) => path("wheels", name));
-    await module("pip", "install", "--no-compile", "--requirement", "tests/requirements.txt", ...wheels);
+    await module("pip", "install", "--no-compile", ...wheels);
     await writeFile(shared("venv/complete"), "");
   }
 
