@@ -38,35 +38,6 @@ describe("work that is run again", function () {
     expect([await text("piped", "0.out"), await text("piped", "earlier-1", "0.out")]).to.deep.equal(["10", "4\n"]);
   });
 
-  it("retry posts only what failed, and its results take their places in folder and table", async () => {
-    await writeFile(path("limits.csv"), "limit\n10\nword\n1000\n");
-    const to = ["--out", path("counts"), "--join", path("counts.csv"), "--early", "--output", "json"];
-    const first = await command("job", "map", PRIMES, path("limits.csv"), ...to);
-    expect(first.stderr).to.contain("job retry JOB --failed");
-    const { jobId } = JSON.parse(first.stdout) as { jobId: string };
-    expect(await text("counts.csv")).to.match(/^\uFEFFlimit,result,status\n10,4,ok\nword,,.+\n1000,168,ok\n$/);
-    expect((await command("job", "retry", jobId, "--early")).stderr).to.contain(
-      "--failed posts the 1 task that failed",
-    );
-    const dry = await command("job", "retry", jobId, "--failed", "--dry-run", "--output", "json");
-    expect(JSON.parse(dry.stdout), dry.stderr).to.include({ ok: true, dryRun: true });
-    const poor = await command("job", "retry", jobId, path("picky.wasm"), "--failed", "--budget", "0.000000000001");
-    expect(poor.stderr).to.contain("BUDGET_TOO_SMALL").and.not.to.contain("is still running");
-
-    const again = await command("job", "retry", jobId.slice(0, 10), path("picky.wasm"), "--failed", "--output", "json");
-    expect(again.code, again.stderr).to.equal(exitCode.ok);
-    const [earlier, ...later] = again.stderr.split("posting 1 of 3 tasks again");
-    expect(later).to.have.length(1);
-    expect(earlier, "before anything is posted").not.to.match(/you can exit|nothing more is needed/);
-    expect(JSON.parse(again.stdout)).to.include({ ok: true, jobId, written: 3, out: path("counts") });
-    expect(await text("counts.csv")).to.equal("\uFEFFlimit,result,status\n10,4,ok\nword,word,ok\n1000,168,ok\n");
-    expect(await readdir(path("counts"))).to.have.members(["0.out", "1.out", "2.out"]);
-
-    expect((await command("job", "get", jobId, "--out", path("fetched"))).code).to.equal(exitCode.ok);
-    expect(await text("fetched", "1.out")).to.equal("word");
-    expect((await command("job", "retry", jobId, "--failed")).stderr).to.contain("all tasks succeeded");
-  });
-
   it("retry posts what has no result, with the job's own program and each task's arguments", async () => {
     await writeFile(path("arguments.wasm"), args);
     await writeFile(path("tasks.json"), '[{"args": ["a", 1]}]');

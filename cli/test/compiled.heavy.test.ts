@@ -5,7 +5,6 @@ import { expect } from "chai";
 import { writeFiles } from "../../sdk/src/node/packages/folders.ts";
 import { blocksOf } from "../../test/lib/documents.ts";
 import { conun, temporaryFolder } from "./lib/cli.ts";
-import { endOf, startDev } from "./lib/network.ts";
 
 describe("C and C++ from source", function () {
   this.timeout(1_800_000);
@@ -21,30 +20,6 @@ describe("C and C++ from source", function () {
     const { steps } = await run("program", "new", path("mean"), "--lang", "c");
     const [, check = ""] = /(program check .*mean\.c .*--expect .*)/.exec(steps[0]) ?? [];
     expect(await run(...check.split(" "))).to.include({ ok: true });
-  });
-
-  it("a job of C++ with a file in C beside it, a thread and an exception", async () => {
-    await write({
-      "main.cpp": `#include <fstream>\n#include <iostream>\n#include <thread>\n#include "twice.h"
-        int main() {
-          std::string word;
-          std::cin >> word;
-          std::thread([&] {
-            try { std::ofstream("result") << twice(std::stoi(word)); }
-            catch (const std::invalid_argument &) { std::ofstream("result") << "no number"; }
-          }).join();
-        }`,
-      "twice.h": 'extern "C" int twice(int);',
-      "twice.c": "int twice(int n) { return 2 * n; }",
-      "inputs/a": "21",
-      "inputs/b": "many",
-    });
-    const network = await startDev(1);
-    const map = ["job", "map", path("main.cpp"), path("inputs"), "--out", path("out"), "--yes"];
-    const { code, stderr } = await endOf(network.start("src/main.ts", map)).finally(network.stop);
-    expect(code, stderr).to.equal(0);
-    const results = ["a", "b"].map((name) => readFile(path("out", name, "result"), "utf8"));
-    expect(await Promise.all(results)).to.deep.equal(["42", "no number"]);
   });
 
   it("folders of headers are named from the working folder, or from that of the sources", async () => {

@@ -17,6 +17,6 @@ describe("the features that CI tests from end to end", () => {
     const real = allJobsOf(testFiles())
       .filter(({ name, tier }) => tier === "integration" || tier === "e2e" || SMOKE.includes(name))
       .map(({ name }) => name);
-    expect([...FEATURE_JOBS.keys()].filter((name) => !real.includes(name))).to.deep.equal([]);
+    expect([...FEATURE_JOBS].filter((name) => !real.includes(name))).to.deep.equal([]);
   });
 });

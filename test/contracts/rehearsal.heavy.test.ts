@@ -1,5 +1,4 @@
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
-import { tmpdir } from "node:os";
+import { readFileSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import {
   type Address,
@@ -30,13 +29,10 @@ import json5 from "json5";
 import { type NextStep, nextOverturnStep, nextStep, resolverStanding } from "../../scripts/contracts/resolver.ts";
 import { type RunResult, run } from "../../scripts/lib/run.ts";
 import { at, bin } from "../../scripts/lib/workspace.ts";
-import { type Anvil, startAnvil } from "../lib/anvil.ts";
+import type { Anvil } from "../lib/anvil.ts";
 import { Explorer } from "./lib/explorer.ts";
 import { DEVELOPMENT_KEY } from "./lib/key.ts";
-
-const SEPOLIA = 11155111;
-const ID = `rehearsal-${process.pid}`;
-const JOURNAL = at("ignition", "deployments", ID);
+import { ID, type Rehearsal, rehearse, SEPOLIA } from "./lib/rehearsal.ts";
 
 /** Paths of all values in an object, sorted; a list of plain values is one. */
 const keysOf = (value: unknown, path = ""): string[] =>
@@ -51,17 +47,10 @@ describe("deployment to a public network, rehearsed under its chain id", functio
   let anvil: Anvil;
   let folder: string;
   let deployment: Deployment;
+  let script: Rehearsal["script"];
+  let check: Rehearsal["check"];
+  const stack = new AsyncDisposableStack();
 
-  const script = (name: string, ...args: string[]): Promise<RunResult> =>
-    run(process.execPath, ["--conditions=conun-source", at("scripts", name), ...args], {
-      env: {
-        CONUN_RPC_URL: anvil.url,
-        CONUN_DEPLOYER_KEY: DEVELOPMENT_KEY,
-        HARDHAT_IGNITION_CONFIRM_DEPLOYMENT: "false",
-      },
-    });
-  const check = (...args: string[]): Promise<RunResult> =>
-    script("contracts-check.ts", "--rpc", anvil.url, "--deployment", join(folder, "deployment.json"), ...args);
   const rpc = async (method: string, ...params: unknown[]): Promise<string> => {
     const body = JSON.stringify({ jsonrpc: "2.0", id: 1, method, params });
     const answer = await fetch(anvil.url, { method: "POST", headers: { "content-type": "application/json" }, body });
@@ -110,46 +99,9 @@ describe("deployment to a public network, rehearsed under its chain id", functio
   };
 
   before(async () => {
-    folder = mkdtempSync(join(tmpdir(), "conun-rehearsal-"));
-    anvil = await startAnvil("--chain-id", String(SEPOLIA));
-    const result = await script(
-      "contracts-deploy.ts",
-      "--network",
-      "public",
-      "--id",
-      ID,
-      "--out",
-      join(folder, "deployment.json"),
-    );
-    expect(result.code, result.stdout + result.stderr).to.equal(0);
-    deployment = parseDeployment(JSON.parse(readFileSync(join(folder, "deployment.json"), "utf8")));
+    ({ anvil, folder, deployment, script, check } = stack.use(await rehearse()));
   });
-
-  after(async () => {
-    await anvil?.stop();
-    rmSync(folder, { recursive: true, force: true });
-    rmSync(JOURNAL, { recursive: true, force: true });
-  });
-
-  it("writes down chain, first block and deployer", () => {
-    expect(deployment.chainId).to.equal(SEPOLIA);
-    expect(deployment.block).to.equal(1);
-    expect(deployment.deployer.toLowerCase()).to.equal(new Wallet(DEVELOPMENT_KEY).address.toLowerCase());
-  });
-
-  it("passes contracts:check by URL and by network name", async () => {
-    const byUrl = await check();
-    expect(byUrl.stdout + byUrl.stderr).to.match(/: \d\d+ checks, 0 differences\n$/);
-    expect(byUrl.code).to.equal(0);
-    const byName = await script(
-      "contracts-check.ts",
-      "--network",
-      "public",
-      "--deployment",
-      join(folder, "deployment.json"),
-    );
-    expect(byName.code, byName.stdout + byName.stderr).to.equal(0);
-  });
+  after(() => stack.disposeAsync());
 
   it("has the resolver added by the timelock, one step at a time", async () => {
     const resolver = deployment.disputeGame as Address;

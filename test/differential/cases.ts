@@ -31,3 +31,6 @@ export const CASES = readdirSync(at(FOLDER))
   });
 
 export type Case = (typeof CASES)[number];
+
+/** Each JavaScript program is packed alone, which is slow, so these topics have a test file of their own. */
+export const OUTPUT_TOPICS: readonly string[] = ["buffering", "serialization"];

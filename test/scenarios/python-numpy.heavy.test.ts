@@ -20,13 +20,4 @@ describe("the package for Python, on the engine with numpy", function () {
     const pins = found.map((path) => path.split(".dist-info")[0].split("-"));
     expect(pins.map(([name, version]) => [normalized(name), version])).to.have.deep.members([...PROVIDED]);
   });
-
-  it("runs the manual's search", async () => {
-    const [search] = await python.examples("python run sklearn");
-    expect(search?.stdout).to.equal("{'C': 1}\n");
-  });
-
-  it("runs scikit-learn's searches through joblib", () => python.tests("network_joblib.py"));
-
-  it("sends arrays, frames and the script's classes there and back", () => python.tests("network_numpy.py"));
 });

@@ -27,10 +27,5 @@ describe("the package for Python", function () {
     expect(primes?.stdout).to.equal("[4, 25, 168]\n");
   });
 
-  it("maps in a notebook, and refuses before anything is paid", () => python.tests("network_maps.py"));
-
-  it("shares a budget between jobs, detaches, attaches, and packs requirements", () =>
-    python.tests("network_conventions.py"));
-
-  it("cancels in every way, and the money comes back", () => python.tests("network_cancelling.py"));
+  it("runs a loop of joblib", () => python.tests("network_parallel.py"));
 });

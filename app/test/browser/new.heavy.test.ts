@@ -1,14 +1,8 @@
 import { Conun } from "@conun/sdk";
 import { expect } from "chai";
-import type { Page } from "playwright-core";
 import { barriers } from "../lib/axe.ts";
+import { post, postFirstJob, ready } from "../lib/first-job.ts";
 import { hasBrowser, openStage, type Stage } from "../lib/stage.ts";
-
-/** What somebody who has never seen it may need for a first job, in seconds; most of it is their own reading. */
-const MOST_SECONDS = 120;
-
-const post = (page: Page) => page.locator(".new-post > .button");
-const ready = (page: Page) => page.locator(".new-post > .button:enabled").waitFor({ timeout: 60_000 });
 
 describe("posting work, in a real browser", function () {
   this.timeout(240_000);
@@ -19,27 +13,9 @@ describe("posting work, in a real browser", function () {
     stage = await openStage();
   });
 
-  for (const [language, final] of [
-    ["en", "final"],
-    ["ko", "확정됨"],
-  ] as const) {
-    it(`a fresh profile has a paid job with its result after three clicks, in ${language}`, async () => {
-      const began = Date.now();
-      const { page, errors } = await stage.page("#/new", { language, width: language === "ko" ? 360 : 1280 });
-      await ready(page);
-      expect(await page.locator(".tried img").count(), "results before anything is paid").to.be.at.least(1);
-      expect(await barriers(page)).to.deep.equal([]);
-      await post(page).click();
-      await page.locator(".wallets button").first().click();
-      await page.locator("dialog .terms").waitFor();
-      await page.locator("dialog .button").first().click();
-      await page.waitForURL(/#\/job\/0x/);
-      await page.locator(".pictures img").first().waitFor({ timeout: 90_000 });
-      await page.locator(".legend", { hasText: final }).waitFor({ timeout: 90_000 });
-      expect((Date.now() - began) / 1000).to.be.below(MOST_SECONDS);
-      expect(errors).to.deep.equal([]);
-      await page.context().close();
-    });
+  for (const language of ["en", "ko"] as const) {
+    it(`a fresh profile has a paid job with its result after three clicks, in ${language}`, () =>
+      postFirstJob(stage, language));
   }
 
   it("says what it leaves out of a table, and takes that when asked to", async () => {

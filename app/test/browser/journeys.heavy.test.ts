@@ -5,6 +5,7 @@ import { expect } from "chai";
 import { type AppFile, readApp } from "../../../worker-node/src/web/app-files.ts";
 import type { Network } from "../../src/data/network.ts";
 import { barriers } from "../lib/axe.ts";
+import { postFirstJob } from "../lib/first-job.ts";
 import { hasBrowser, openStage, visit } from "../lib/stage.ts";
 
 /** Where a gateway has it. */
@@ -28,14 +29,16 @@ async function serveFolder(files: ReadonlyMap<string, AppFile>, networks: () => 
   return { url: `http://127.0.0.1:${(server.address() as AddressInfo).port}${FOLDER}`, [Symbol.dispose]: stop };
 }
 
-describe("the web app as a folder of files", function () {
+describe("the web app on one local network", function () {
   this.timeout(180_000);
 
   before(function () {
     if (!hasBrowser) this.skip();
   });
 
-  it("works below any path, and shows what networks.json says, edited at any time", async () => {
+  it("takes a first job from a fresh profile to its final result", async () => postFirstJob(await openStage(), "en"));
+
+  it("works as a folder of files below any path, and shows what networks.json says, edited at any time", async () => {
     const stage = await openStage();
     const { networks } = (await (await fetch(`${stage.url}networks.json`)).json()) as { readonly networks: Network[] };
     const [whole] = networks as [Network];

@@ -1,0 +1,25 @@
+import { mkdir, readFile, writeFile } from "node:fs/promises";
+import { testImage } from "../../../test/lib/podman.ts";
+import { type DevNetwork, endOf, startDev } from "./network.ts";
+
+/** A local network whose workers run real containers, for the suite around the call. Needs Podman and micromamba. */
+export function onContainerNetwork(forgers: number) {
+  let network: DevNetwork;
+  let image: string;
+  const conun = (...args: string[]) => endOf(network.start("src/main.ts", args));
+  const read = (...parts: string[]) => readFile(network.path(...parts), "utf8");
+  const folderOf = async (name: string, files: Record<string, string>) => {
+    await mkdir(network.path(name), { recursive: true });
+    for (const [file, text] of Object.entries(files)) await writeFile(network.path(name, file), text);
+    return network.path(name);
+  };
+
+  before(async () => {
+    network = await startDev(2, forgers, ["--containers"]);
+    image = await testImage(network.path("image"));
+  });
+  after(() => network?.stop());
+
+  const path = (...parts: string[]) => network.path(...parts);
+  return { conun, read, folderOf, path, image: () => image, network: () => network };
+}

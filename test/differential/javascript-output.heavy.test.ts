@@ -1,0 +1,4 @@
+import { OUTPUT_TOPICS } from "./cases.ts";
+import { describeCases } from "./compare.ts";
+
+describeCases(({ language, topic }) => language === "javascript" && OUTPUT_TOPICS.includes(topic));

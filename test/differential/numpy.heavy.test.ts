@@ -1,0 +1,3 @@
+import { describeCases } from "./compare.ts";
+
+describeCases(({ language }) => language === "numpy" || language === "pandas");
