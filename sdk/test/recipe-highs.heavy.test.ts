@@ -1,0 +1,3 @@
+import { describeRecipe } from "./support/recipes.ts";
+
+describeRecipe("highs");
