@@ -1,13 +1,6 @@
 // Fetches Python with numpy and 42 MB of source packages from PyPI. What is expected is what CPython 3.11 gives on x86-64.
-import { cp, mkdtemp, rm } from "node:fs/promises";
-import { tmpdir } from "node:os";
-import { basename, join } from "node:path";
+import { basename } from "node:path";
 import { inflateSync } from "node:zlib";
-import { DEFAULT_LIMITS } from "@conun/sdk";
-import { buildProgram, conunPaths } from "@conun/sdk/node";
-import { inputRegion } from "@conun/vm";
-import { splitOutput } from "@conun/vm/pack";
-import { createPool, type Pool } from "@conun/vm/pool";
 import { expect } from "chai";
 import { unzipSync } from "fflate";
 import { parseTarGzip } from "nanotar";
@@ -15,6 +8,7 @@ import { digestOf } from "../src/node/packages/download.ts";
 import { writeFiles } from "../src/node/packages/folders.ts";
 import { fetchFromPypi } from "../src/node/packages/pypi.ts";
 import type { PypiFile } from "../src/scripts/engines.ts";
+import { useScripts } from "./support/science.ts";
 
 const LMFIT = {
   package: "lmfit",
@@ -110,24 +104,6 @@ const OWN = {
   "excel.py": "{'Busan': 2.0, 'Seoul': 4.5}",
 };
 
-const HABITS = `[12, 6] [8] 1 []
-[[4], 'ZeroDivisionError'] False 2
-[5]
-2 [1, 2]
-[3, 2] [3] 2 ZeroDivisionError
-[3, 2] [3] 3 ZeroDivisionError
-['prices.csv'] ['more/old.csv', 'prices.csv', 'results/new.csv'] True
-3 True
-2020-06-01 13:00:00+09:00
-1791095845 [309238136575 589709028043] [7 8 8]
-`;
-
-const LIMITS = {
-  steps: 10n ** 11n,
-  pages: DEFAULT_LIMITS.memoryBytes / 2 ** 16,
-  outputBytes: DEFAULT_LIMITS.outputBytes,
-};
-
 /** A picture's pixels and a workbook's first sheet, whatever compressed them. */
 function content(name: string, bytes: Buffer): Uint8Array {
   if (name.endsWith(".xlsx")) return unzipSync(bytes)["xl/worksheets/sheet1.xml"] as Uint8Array;
@@ -140,82 +116,36 @@ function content(name: string, bytes: Buffer): Uint8Array {
   return inflateSync(Buffer.concat(chunks));
 }
 
-describe("scripts with numpy", function () {
+/** Writes those files of a source package into the folder for which `placeOf` has a name. */
+async function take(folder: string, source: PypiFile, placeOf: (path: string) => string | false) {
+  for (const { name, type, data = "" } of await parseTarGzip(await fetchFromPypi(source, {}))) {
+    const place = type === "file" && placeOf(name.slice(name.indexOf("/") + 1));
+    if (place) await writeFiles(folder, [[place, data]]);
+  }
+}
+
+async function fetchExamples(folder: string): Promise<void> {
+  for (const source of PUBLISHED) {
+    const ends = Object.keys(source.examples);
+    await take(folder, source, (path) => ends.some((end) => path.endsWith(end)) && basename(path));
+  }
+  for (const source of BESIDE) await take(folder, source, (path) => path.startsWith(`${source.package}/`) && path);
+}
+
+describe("scripts with numpy give the digits, pixels and cells that they give at home:", function () {
   this.timeout(900_000);
-  let pool: Pool;
-  let folder: string;
-  let run: Awaited<ReturnType<typeof programWith>>;
-  before(async () => {
-    pool = createPool({ size: 1, lowPriority: false, cache: conunPaths().pinnedCode });
-    folder = await mkdtemp(join(tmpdir(), "conun-published-"));
-    await cp(new URL("fixtures/science", import.meta.url), folder, { recursive: true });
-    await writeFiles(join(folder, "files"), Object.entries({ "prices.csv": "1", "more/old.csv": "2" }));
-  });
-  after(() => Promise.all([pool.stop(), rm(folder, { recursive: true })]));
+  const examples = PUBLISHED.flatMap((source) => Object.entries(source.examples));
+  const read = useScripts([...examples.map(([name]) => name), ...Object.keys(OWN)], fetchExamples);
 
-  /** Writes those files of a source package into the folder for which `placeOf` has a name. */
-  async function take(source: PypiFile, placeOf: (path: string) => string | false) {
-    for (const { name, type, data = "" } of await parseTarGzip(await fetchFromPypi(source, {}))) {
-      const place = type === "file" && placeOf(name.slice(name.indexOf("/") + 1));
-      if (place) await writeFiles(folder, [[place, data]]);
-    }
+  for (const [name, digests] of examples) {
+    it(`${name}, as it is published`, async () => {
+      expect(await read(name, (bytes, path) => digestOf(content(path, bytes)).slice(0, 12))).to.deep.equal(digests);
+    });
   }
 
-  /** One program for many scripts, of which each task runs one: making a program takes longer than they do. */
-  async function programWith(names: readonly string[]) {
-    const text = `import pkgutil, runpy, sys\nif False: import ${names.map((name) => basename(name, ".py"))}
-runpy.run_path(sys.argv.pop(), run_name="__main__")`;
-    await writeFiles(folder, [["any.py", text]]);
-    const { bytes } = await buildProgram(join(folder, "any.py"), { files: join(folder, "files") });
-    const { programId } = await pool.load(bytes);
-    return async (name: string) => {
-      const region = inputRegion({ stdin: new Uint8Array(0), args: ["program", `/${basename(name)}`] });
-      const { kind, code, output, log } = await pool.run(programId, region, LIMITS);
-      expect([kind, code], Buffer.from(log).toString()).to.deep.equal(["halted", 0]);
-      const { stdout, files } = splitOutput(output);
-      const all = stdout.length > 0 ? [...files, ["stdout", stdout] as const] : [...files];
-      return all.map(([path, file]) => [path, Buffer.from(file)] as const);
-    };
+  for (const [name, printed] of Object.entries(OWN)) {
+    it(name, async () => {
+      expect(await read(name, String)).to.include({ stdout: `${printed}\n` });
+    });
   }
-  const read = async <T>(name: string, as: (bytes: Buffer, path: string) => T) =>
-    Object.fromEntries((await run(name)).map(([path, bytes]) => [path, as(bytes, path)]));
-
-  describe("give the digits, pixels and cells that they give at home:", () => {
-    const examples = PUBLISHED.flatMap((source) => Object.entries(source.examples));
-    before(async () => {
-      for (const source of PUBLISHED) {
-        const ends = Object.keys(source.examples);
-        await take(source, (path) => ends.some((end) => path.endsWith(end)) && basename(path));
-      }
-      for (const source of BESIDE) await take(source, (path) => path.startsWith(`${source.package}/`) && path);
-      run = await programWith([...examples.map(([name]) => name), ...Object.keys(OWN)]);
-    });
-
-    for (const [name, digests] of examples) {
-      it(`${name}, as it is published`, async () => {
-        expect(await read(name, (bytes, path) => digestOf(content(path, bytes)).slice(0, 12))).to.deep.equal(digests);
-      });
-    }
-
-    for (const [name, printed] of Object.entries(OWN)) {
-      it(name, async () => {
-        expect(await read(name, String)).to.include({ stdout: `${printed}\n` });
-      });
-    }
-  });
-
-  describe("keep their habits:", () => {
-    before(async () => {
-      run = await programWith(["habits.py", "windows.py"]);
-    });
-
-    it("pools, folders, clocks and large integers", async () => {
-      expect(await read("habits.py", String)).to.deep.equal({ stdout: HABITS, "results/new.csv": "1" });
-    });
-
-    it("what a window would show last comes back, also where a function imports pyplot", async () => {
-      const widths = await read("windows.py", (png) => png.readUInt32BE(16));
-      expect(widths).to.deep.equal({ "figure-1.png": 100, "figure-2.png": 200, "figure-3.png": 300, "image-1.png": 4 });
-    });
-  });
 });
