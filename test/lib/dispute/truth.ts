@@ -27,6 +27,14 @@ export interface Task {
   readonly result: TaskResult;
 }
 
+let lastLowered: { readonly id: Hex; readonly image: Image } | undefined;
+
+/** Consecutive jobs often have the same program, and lowering and hashing the numpy engine takes a minute. */
+function imageOf(pinned: PinnedProgram): Image {
+  if (lastLowered?.id !== pinned.id) lastLowered = { id: pinned.id, image: lower(pinned.module) };
+  return lastLowered.image;
+}
+
 /** What is true of a job: computed from what its storage serves, as anybody can. */
 export class Truth {
   readonly spec: JobSpec;
@@ -36,9 +44,9 @@ export class Truth {
   readonly #runner = new Runner();
   readonly #tasks = new Map<number, Promise<Task>>();
 
-  private constructor({ spec, inputs }: JobMaterial, { module }: PinnedProgram, compiled: CompiledProgram) {
+  private constructor({ spec, inputs }: JobMaterial, pinned: PinnedProgram, compiled: CompiledProgram) {
     this.spec = spec;
-    this.#image = lower(module);
+    this.#image = imageOf(pinned);
     this.#compiled = compiled;
     this.#inputs = inputs;
   }
