@@ -64,6 +64,7 @@ const signature = (name: string, inputs: readonly Input[]): string =>
   `${name}(${inputs.map((input) => `${input.indexed ? "indexed " : ""}${typeOf(input)}`).join(",")})`;
 
 interface Source {
+  readonly source: { readonly address: string };
   readonly mapping: {
     file: string;
     readonly eventHandlers?: { event: string; handler: string }[];
@@ -75,12 +76,14 @@ interface Source {
  * Writes the subgraph's manifest into another folder, with events that hold no structs, and ABIs to go with it.
  *
  * @param root Folder of the subgraph.
+ * @param addresses The data sources to keep: graph-node compiles the mapping of each one again for every case.
  * @returns Path of the manifest.
  */
-export async function writeFlatManifest(root: string, folder: string): Promise<string> {
+export async function writeFlatManifest(root: string, folder: string, addresses: ReadonlySet<string>): Promise<string> {
   const moved = (file: string): string => relative(folder, join(root, file));
   const text = await readFile(join(root, "subgraph.yaml"), "utf8");
   const manifest = parse(text) as { schema: { file: string }; dataSources: Source[]; templates: Source[] };
+  manifest.dataSources = manifest.dataSources.filter(({ source }) => addresses.has(source.address));
   manifest.schema.file = moved(manifest.schema.file);
   for (const { mapping } of [...manifest.dataSources, ...manifest.templates]) {
     const [source] = mapping.abis;

@@ -1,5 +1,5 @@
 import { spawn } from "node:child_process";
-import { mkdir, rm, writeFile } from "node:fs/promises";
+import { mkdir, mkdtemp, rm, writeFile } from "node:fs/promises";
 import { join, resolve } from "node:path";
 import { findGraphNode } from "../../node/programs.ts";
 import type { Case } from "./cases.ts";
@@ -19,10 +19,11 @@ async function run(command: string, args: readonly string[]): Promise<string> {
 }
 
 /** Builds the subgraph with events that `gnd test` can write; see `writeFlatManifest`. Returns its manifest. */
-async function buildFlat(): Promise<string> {
-  const manifest = await writeFlatManifest(SUBGRAPH, FOLDER);
+async function buildFlat(folder: string, cases: readonly Case[]): Promise<string> {
+  const events = cases.flatMap(({ blocks }) => blocks).flatMap((block) => block.events);
+  const manifest = await writeFlatManifest(SUBGRAPH, folder, new Set(events.map(({ address }) => address)));
   const graph = join(SUBGRAPH, "node_modules", ".bin", "graph");
-  const printed = await run(graph, ["build", manifest, "--output-dir", join(FOLDER, "build")]);
+  const printed = await run(graph, ["build", manifest, "--output-dir", join(folder, "build")]);
   if (!printed.includes("Build completed")) throw new Error(`The subgraph does not build:\n${printed}`);
   return manifest;
 }
@@ -35,13 +36,13 @@ async function buildFlat(): Promise<string> {
  * left as it is, and the cases behind it fail too.
  */
 export async function runCases(cases: readonly Case[], database: string): Promise<Map<string, string | undefined>> {
-  await rm(FOLDER, { recursive: true, force: true });
   await mkdir(FOLDER, { recursive: true });
+  const folder = await mkdtemp(join(FOLDER, "run-"));
   try {
-    const manifest = await buildFlat();
+    const manifest = await buildFlat(folder, cases);
     const files = await Promise.all(
       cases.map(async (one, index) => {
-        const file = join(FOLDER, `${String(index).padStart(2, "0")}.json`);
+        const file = join(folder, `${String(index).padStart(2, "0")}.json`);
         // A job's manifest is asked for whatever the case is about.
         await writeFile(file, JSON.stringify({ files: [{ cid: MANIFEST, content: "none" }], ...one }));
         return file;
@@ -51,6 +52,6 @@ export async function runCases(cases: readonly Case[], database: string): Promis
     const printed = await run(findGraphNode(), ["test", ...options, ...files]);
     return new Map(cases.map(({ name }) => [name, printed.includes(`✔ ${name}\n`) ? undefined : printed]));
   } finally {
-    await rm(FOLDER, { recursive: true, force: true });
+    await rm(folder, { recursive: true, force: true });
   }
 }
