@@ -11,18 +11,21 @@ const runner = new Runner();
 /** The pinned module of a random program gives what the same program gives without instrumentation. */
 export function comparePinned(seed: number): void {
   const bytes = wat(grammarProgram(seed, { traps: false, brief: true }));
-  const { module } = pin(bytes);
+  const { module, id } = pin(bytes);
   expect(engine.validate(module), `program ${seed}`).to.equal(true);
-  const pinned = runner.run(compileProgram(module), region, limits);
-  const plain = runner.run(compileProgram(linkUnmetered(bytes).module), region, limits);
+  const compiled = compileProgram(module, id);
+  // A copy for each run, because the runner stops speculating on a program after two failures.
+  const run = (steps: bigint) => runner.run({ ...compiled }, region, { ...limits, steps });
+  const pinned = run(limits.steps);
+  const plain = runner.run(compileProgram(linkUnmetered(bytes).module, id), region, limits);
   expect([pinned.kind, pinned.code, pinned.output], `program ${seed}`).to.deep.equal([
     plain.kind,
     plain.code,
     plain.output,
   ]);
   const { steps } = pinned;
-  const enough = runner.run(compileProgram(module), region, { ...limits, steps });
+  const enough = run(steps);
   expect([enough.kind, enough.steps], `program ${seed}`).to.deep.equal(["halted", steps]);
-  const short = runner.run(compileProgram(module), region, { ...limits, steps: steps - 1n });
+  const short = run(steps - 1n);
   expect([short.kind, short.code, short.steps], `program ${seed}`).to.deep.equal(["trapped", 2, steps - 1n]);
 }

@@ -1,0 +1,3 @@
+import { describeManyRandom } from "../lib/many-random.ts";
+
+describeManyRandom(4);
