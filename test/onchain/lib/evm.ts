@@ -1,7 +1,10 @@
+import { join } from "node:path";
+import { DiskCache } from "@conun/vm/pool";
 import { id } from "ethers";
+import { ROOT } from "../../../scripts/lib/workspace.ts";
 import { startAnvil } from "../../lib/anvil.ts";
 import { ANVIL_HARDFORK } from "../../lib/hardfork.ts";
-import { codeOf, compile, readSource } from "./compile.ts";
+import { codeOf, compile, QUICK, readSource } from "./compile.ts";
 
 const HARNESS = "test/onchain/contracts/Batch.sol";
 const HARNESS_AT = "0x000000000000000000000000000000000000ba7c";
@@ -41,9 +44,17 @@ export interface Evm {
   stop(): Promise<void>;
 }
 
+/** Cached, because loading the compiler takes seconds. The source names the compiler's exact version. */
+async function harnessCode(): Promise<string> {
+  const sources = { [HARNESS]: readSource(HARNESS) };
+  const key = id(JSON.stringify([sources, QUICK])).slice(2);
+  const cache = new DiskCache(join(ROOT, "cache", "onchain"), "hex", 2 ** 20);
+  return Buffer.from(await cache.keep(key, () => Buffer.from(codeOf(compile(sources), "Batch")))).toString();
+}
+
 /** Starts an EVM. */
 export async function startEvm(): Promise<Evm> {
-  const harness = codeOf(compile({ [HARNESS]: readSource(HARNESS) }), "Batch");
+  const harness = await harnessCode();
   const limits = ["--gas-limit", `${2n * RUN_GAS}`, "--no-request-size-limit", "--memory-limit", `${2 ** 32}`];
   const anvil = await startAnvil("--hardfork", ANVIL_HARDFORK, "--no-mining", ...limits);
   const place = async (address: string, code: string): Promise<void> => {

@@ -75,17 +75,27 @@ export class Summary {
   problems(): string[] {
     const problems = this.failures.map(({ group, name }) => `${group}, ${name}: not the same`);
     if (this.steps < STEPS) return problems;
-    if (this.total("whole") < PROGRAMS) problems.push(`fewer than ${PROGRAMS} programs whole`);
+    return [...problems, ...this.coverageGaps(), ...this.oversized(this.steps), ...this.missingTraps()];
+  }
+
+  coverageGaps(): string[] {
+    const gaps = this.total("whole") < PROGRAMS ? [`fewer than ${PROGRAMS} programs whole`] : [];
     for (const { op, name } of INSTRUCTIONS) {
       const count = this.opcodes.get(op) ?? 0;
-      if (count < EACH_OPCODE) problems.push(`${name}: ${count} of ${EACH_OPCODE} times`);
+      if (count < EACH_OPCODE) gaps.push(`${name}: ${count} of ${EACH_OPCODE} times`);
     }
-    if (this.largest.steps > LARGEST_SHARE * this.steps)
-      problems.push(`${this.largest.name} has too many of the steps`);
-    for (const code of Object.values(TrapReason)) {
-      if (!this.endings.has(`trapped ${code}`)) problems.push(`no program ended with ${trapName(code)}`);
-    }
-    return problems;
+    return gaps;
+  }
+
+  /** Names a program that has too large a share of a run of so many steps. */
+  oversized(steps: number = STEPS): string[] {
+    return this.largest.steps > LARGEST_SHARE * steps ? [`${this.largest.name} has too many of the steps`] : [];
+  }
+
+  missingTraps(): string[] {
+    return Object.values(TrapReason)
+      .filter((code) => !this.endings.has(`trapped ${code}`))
+      .map((code) => `no program ended with ${trapName(code)}`);
   }
 
   json() {

@@ -1,0 +1,3 @@
+import { describePrograms } from "./lib/whole.ts";
+
+describePrograms("programs in C", "c");

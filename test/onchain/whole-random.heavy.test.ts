@@ -1,0 +1,3 @@
+import { describePrograms } from "./lib/whole.ts";
+
+describePrograms("random programs", "random");
