@@ -1,16 +1,15 @@
+import { usesAny } from "./fixtures.ts";
 import { suiteOf } from "./suites.ts";
 import type { Mode } from "./test-process.ts";
 import { type Tier, tierOf } from "./tiers.ts";
 
 /** What is scheduled: one Mocha file, or all selected Solidity files, which compile together. */
 export interface TestJob {
-  /** The file's path, with the prefix `geth:` if it runs against geth; or `solidity`. */
+  /** The file's path, or `solidity`; with the prefix `geth:` against geth, and `full:` at its full volume. */
   readonly name: string;
   readonly files: readonly [string, ...string[]];
   readonly mode: Mode;
   readonly tier: Tier;
-  /** Runs only the tests whose title matches. */
-  readonly grep?: string | undefined;
 }
 
 /** Files that also run against geth, where transactions share blocks. They must not set the chain's time. */
@@ -44,3 +43,11 @@ export function allJobsOf(files: readonly string[]): TestJob[] {
   const onGeth = files.filter((file) => ON_GETH.includes(file));
   return [...jobsOf(files), ...jobsOf(onGeth, "geth")];
 }
+
+/** Whether the job tries more generated cases when `CONUN_SEED` is set. */
+export const hasFullVolume = ({ mode, files }: TestJob): boolean =>
+  mode === "solidity" || usesAny(files[0], ["test/lib/volume.ts"]);
+
+/** The job as it runs when `CONUN_SEED` is set. More cases take longer, so they are recorded under another name. */
+export const atFullVolume = (job: TestJob): TestJob =>
+  hasFullVolume(job) ? { ...job, name: `full:${job.name}` } : job;

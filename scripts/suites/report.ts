@@ -6,9 +6,10 @@ export const totalOf = (results: readonly JobResult[]): Outcome =>
   results.reduce((sum, { outcome }) => add(sum, outcome), NOTHING);
 
 /** One line per job, followed by its output if a test failed or was skipped. */
-export function jobReport({ job, outcome, seconds, output }: JobResult, verbose: boolean): string {
+export function jobReport({ job, outcome, seconds, cpu, output }: JobResult, verbose: boolean): string {
   const status = outcome.failed.length > 0 ? "FAILED" : outcome.skipped > 0 ? "skip" : "ok";
-  const line = `${status.padEnd(6)} ${seconds.toFixed(1).padStart(6)} s  ${job.name} (${summaryLine(outcome)})`;
+  const used = cpu === undefined ? "" : ` ${cpu.toFixed(1).padStart(6)} CPU`;
+  const line = `${status.padEnd(6)} ${seconds.toFixed(1).padStart(6)} s${used}  ${job.name} (${summaryLine(outcome)})`;
   return output === "" || (status === "ok" && !verbose) ? line : `${line}\n${output}`;
 }
 

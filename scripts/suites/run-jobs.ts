@@ -1,3 +1,4 @@
+import { CpuMeter } from "./cpu-meter.ts";
 import { usesAny } from "./fixtures.ts";
 import type { TestJob } from "./jobs.ts";
 import { add, type Outcome } from "./outcome.ts";
@@ -8,12 +9,16 @@ export interface JobResult {
   readonly job: TestJob;
   readonly outcome: Outcome;
   readonly seconds: number;
+  /** CPU seconds of the test process and its descendants, where the system reports them. */
+  readonly cpu?: number | undefined;
   readonly output: string;
 }
 
 export interface RunOptions extends ProcessOptions, Omit<TestRequest, "files"> {
   readonly concurrency: Concurrency;
-  onResult(result: JobResult): void;
+  /** No job starts after this time, in milliseconds since 1970. */
+  readonly startUntil?: number | undefined;
+  onResult(result: JobResult): unknown;
 }
 
 /** A process, and the jobs that it has run. */
@@ -40,21 +45,26 @@ async function close({ tests, jobs }: Slot): Promise<Outcome> {
 
 /** Runs each job once, in the given order. A process in which a test failed is not used again. */
 export async function runJobs(jobs: readonly TestJob[], options: RunOptions): Promise<void> {
-  const { grep, bail, concurrency, onResult } = options;
+  const { grep, bail, concurrency, startUntil = Number.POSITIVE_INFINITY, onResult } = options;
+  using meter = new CpuMeter();
   const idle: Record<"hardhat" | "plain", Slot[]> = { hardhat: [], plain: [] };
   await runQueue(jobs, concurrency, async (job) => {
     const began = Date.now();
+    if (began > startUntil) return false;
     const pool = poolOf(job);
     const reused = pool && idle[pool].pop();
     const slot = reused ?? { tests: new TestProcess(job.mode, options), jobs: [] };
     slot.jobs.push(job);
-    let outcome = await slot.tests.run({ files: job.files, grep: grep ?? job.grep, bail });
+    const running = slot.tests.run({ files: job.files, grep, bail });
+    meter.watch(slot.tests.pid);
+    let outcome = await running;
+    const cpu = meter.take(slot.tests.pid);
     const output = slot.tests.takeOutput();
     // A file may load Hardhat through a script, which its imports do not show.
     const next = slot.tests.hasHardhatMatchers ? "hardhat" : "plain";
     if (pool !== undefined && outcome.failed.length === 0) idle[next].push(slot);
     else outcome = add(outcome, await close(slot));
-    onResult({ job, outcome, output, seconds: (Date.now() - began) / 1000 });
+    await onResult({ job, outcome, output, cpu, seconds: (Date.now() - began) / 1000 });
     return !bail || outcome.failed.length === 0;
   });
   await Promise.all(
@@ -62,7 +72,7 @@ export async function runJobs(jobs: readonly TestJob[], options: RunOptions): Pr
       .flat()
       .map(async (slot) => {
         const [outcome, job] = [await close(slot), slot.jobs.at(-1)];
-        if (job !== undefined && outcome.failed.length > 0) onResult({ job, outcome, output: "", seconds: 0 });
+        if (job !== undefined && outcome.failed.length > 0) await onResult({ job, outcome, output: "", seconds: 0 });
       }),
   );
 }

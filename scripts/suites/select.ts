@@ -1,6 +1,6 @@
 // Turns the command line of `pnpm test` into jobs.
 import { changedFiles, readUsers, SCANNERS, testsOf, type Users } from "./changed.ts";
-import { featureJobs } from "./features.ts";
+import { isInCi } from "./ci.ts";
 import { allJobsOf, jobsOf, ON_GETH, type TestJob } from "./jobs.ts";
 import { suiteOf, suitesAndFiles, testFiles } from "./suites.ts";
 import { TIERS, type Tier } from "./tiers.ts";
@@ -10,7 +10,7 @@ export interface Selector {
   readonly names: readonly string[];
   readonly tier?: readonly string[] | undefined;
   readonly changed?: boolean | undefined;
-  readonly features?: boolean | undefined;
+  readonly ci?: boolean | undefined;
   readonly geth?: boolean | undefined;
   readonly apart?: boolean | undefined;
 }
@@ -52,17 +52,17 @@ export function selectAffected(changed: readonly string[], users: Users, tiers?:
 }
 
 /** @throws Error for a name that does not exist, or a selection without tests. */
-export async function select({ names, tier, changed, features, geth, apart }: Selector): Promise<Selection> {
+export async function select({ names, tier, changed, ci, geth, apart }: Selector): Promise<Selection> {
   const tiers = tier?.map(parseTier);
   if (changed) {
     if (names.length > 1) throw new Error("--changed takes one git revision, and no suites or files");
-    if (features || geth || apart) throw new Error("--changed cannot be combined with --features, --geth or --apart");
+    if (ci || geth || apart) throw new Error("--changed cannot be combined with --ci, --geth or --apart");
     const files = await changedFiles(names[0] ?? "HEAD");
     return selectAffected(files, await readUsers(files), tiers);
   }
   const { suites, files } = suitesAndFiles(geth && names.length === 0 ? ON_GETH : names);
   const isAll = suites.length + files.length === 0;
-  const wanted = tiers ?? (features ? ["e2e"] : isAll ? ["unit"] : LOCAL_TIERS);
+  const wanted = tiers ?? (ci ? TIERS : isAll ? ["unit"] : LOCAL_TIERS);
   const candidates = isAll || suites.length > 0 ? testFiles() : [];
   const inSuites = allJobsOf(candidates.filter((file) => isAll || suites.includes(suiteOf(file)))).filter((job) =>
     wanted.includes(job.tier),
@@ -71,7 +71,7 @@ export async function select({ names, tier, changed, features, geth, apart }: Se
   const usual = inSuites.flatMap((job) => (job.mode === "geth" ? [] : job.files));
   const onGeth = inSuites.filter((job) => job.mode === "geth" && mode === undefined);
   const named = [...jobsOf([...new Set([...files, ...usual])], mode), ...onGeth];
-  const jobs = features ? featureJobs(named) : named;
+  const jobs = ci || (isAll && tiers === undefined) ? named.filter(isInCi) : named;
   if (jobs.length === 0)
     throw new Error(`${names.join(", ")} has no ${wanted.join(" or ")} tests: try \`pnpm test:all\``);
   return { jobs, notes: [] };

@@ -63,6 +63,11 @@ export class TestProcess {
     this.#options = options;
   }
 
+  /** Undefined before the first request. */
+  get pid(): number | undefined {
+    return this.#child?.pid;
+  }
+
   async run(given: TestRequest): Promise<Outcome> {
     const request = { ...given, files: given.files.map((file) => resolve(ROOT, file)) };
     this.#child ??= this.#spawn(request);

@@ -32,12 +32,13 @@ describe("the queue of test files", () => {
 
   it("starts with the longest files", () => {
     const jobs = ["new", "short", "long"].map((name) => ({ name, tier: "unit" as const }));
-    expect(longestFirst(jobs, { short: 10, long: 90 }).map(({ name }) => name)).to.deep.equal(["long", "short", "new"]);
+    const order = longestFirst(jobs, { short: { seconds: 10 }, long: { seconds: 90 } });
+    expect(order.map(({ name }) => name)).to.deep.equal(["long", "short", "new"]);
   });
 
   it("starts an end-to-end file without a recorded duration early", () => {
     const jobs = ["short", "new", "long"].map((name) => ({ name, tier: "e2e" as const }));
-    const order = longestFirst(jobs, { short: 90, long: 600 });
+    const order = longestFirst(jobs, { short: { seconds: 90 }, long: { seconds: 600 } });
     expect(order.map(({ name }) => name)).to.deep.equal(["long", "new", "short"]);
   });
 });

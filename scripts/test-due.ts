@@ -1,0 +1,53 @@
+// Runs the tests that CI leaves out, least recently passed first: `pnpm test:due [COMMIT] [--minutes N]`. They run at full
+// volume with a fresh seed. Each pass is saved in test/durations.json at once, so a stopped run resumes where it was.
+// `--list` prints the files that have not passed since COMMIT.
+import { parseArgs } from "node:util";
+import { main } from "./lib/main.ts";
+import { dueJobs, jobsOutsideCi } from "./suites/due.ts";
+import { readDurations } from "./suites/durations.ts";
+import { readHistory } from "./suites/history.ts";
+import { allJobsOf } from "./suites/jobs.ts";
+import { concurrencyOf, runAndReport, say, useFreshSeed } from "./suites/run-and-report.ts";
+import { testFiles } from "./suites/suites.ts";
+
+const USAGE = `Usage: pnpm test:due [COMMIT] [options]
+
+Runs the files outside CI that have not passed since COMMIT (default: HEAD), least recently passed first.
+
+  --minutes N  start no file after N minutes
+  --list       print these files, each with its last passing commit, and run nothing
+  --jobs N     run exactly N files at once
+  --verbose    also print the output of files that pass`;
+
+const FLAG = { type: "boolean", default: false } as const;
+const OPTIONS = {
+  minutes: { type: "string" },
+  jobs: { type: "string" },
+  list: FLAG,
+  verbose: FLAG,
+  help: FLAG,
+} as const;
+
+function deadlineOf(minutes: string | undefined): number | undefined {
+  if (minutes === undefined) return undefined;
+  if (!(Number(minutes) > 0)) throw new Error(`--minutes takes a positive number, not "${minutes}"`);
+  return Date.now() + Number(minutes) * 60_000;
+}
+
+await main(async () => {
+  const { values, positionals } = parseArgs({ allowPositionals: true, options: OPTIONS });
+  if (values.help) return say(USAGE);
+  const [since = "HEAD", ...others] = positionals;
+  if (others.length > 0) throw new Error("test:due takes one commit. To run given files, use `pnpm test FILE ...`");
+  const startUntil = deadlineOf(values.minutes);
+  const concurrency = concurrencyOf(values.jobs);
+  const durations = readDurations();
+  const outsideCi = jobsOutsideCi(allJobsOf(testFiles()));
+  const jobs = dueJobs(outsideCi, durations, await readHistory(since));
+  if (values.list) for (const { name } of jobs) say(`${(durations[name]?.passed ?? "never").padEnd(9)} ${name}`);
+  process.stderr.write(`${jobs.length} of ${outsideCi.length} files outside CI have not passed since ${since}.\n`);
+  if (values.list || jobs.length === 0) return 0;
+
+  useFreshSeed();
+  return runAndReport(jobs, { concurrency, startUntil, verbose: values.verbose, record: true });
+}, 2);
