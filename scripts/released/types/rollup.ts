@@ -186,14 +186,14 @@ class Collector {
       .replace(/^(?: {4})+/gm, (indent) => " ".repeat(indent.length / 2))}\n`;
   }
 
-  /** `import("./other.ts").Name`, as the compiler writes for types that it found by itself. */
+  /** `import("./other.ts").Name`, as the compiler writes for types that it found by itself, or a whole `typeof import(…)`. */
   #inlineImport(node: ts.ImportTypeNode): { from: number; to: number; text: string } | undefined {
     const module = ts.isLiteralTypeNode(node.argument) && node.argument.literal;
     if (!module || !ts.isStringLiteral(module) || !module.text.startsWith(".")) return undefined;
-    if (node.qualifier === undefined) throw new Error(`a whole module is a type: ${node.getText()}`);
-    const symbol = this.#checker.getSymbolAtLocation(node.qualifier);
-    const name = symbol && this.#nameOf(symbol, node.qualifier.getText());
-    return name === undefined ? undefined : { from: node.getStart(), to: node.qualifier.end, text: name };
+    const symbol = this.#checker.getSymbolAtLocation(node.qualifier ?? module);
+    const name = symbol && this.#nameOf(symbol, node.qualifier?.getText() ?? "importedModule");
+    if (name === undefined) return undefined;
+    return { from: node.getStart(), to: (node.qualifier ?? node).end, text: node.isTypeOf ? `typeof ${name}` : name };
   }
 }
 
