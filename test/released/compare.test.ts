@@ -63,6 +63,8 @@ describe("the comparison with a release", () => {
       declare class Job { constructor(id: string); cancel(reason?: string): Promise<void>; rename(name: string): void; }
       declare class Wire { send(): void; }
       declare class Phone { constructor(wire: Wire); ring(): void; }
+      declare function dial(wire: Wire, number: string): void;
+      declare function redial(wire: Wire, number: string): void;
       interface PostOptions { readonly budget: number; readonly store?: Store; }
       interface Posted { readonly id: string; readonly at: number; }
       interface Store { put(key: string): void; }
@@ -74,19 +76,22 @@ describe("the comparison with a release", () => {
       export declare class Job { #own: number; constructor(id: string); cancel(reason: string): Promise<void>; rename(name?: string): void; }
       declare class Wire { #own: number; send(): void; }
       export declare class Phone { constructor(wire: Wire); ring(): void; }
+      export declare function dial(wire: Wire, number: string): void;
+      export declare function redial(wire: Wire, number: number): void;
       export interface PostOptions { readonly budget: number; readonly key: string; readonly store?: Store; }
       export interface Posted { readonly id: string; readonly block: number; }
       export interface Store { put(key: string | number): void; }
       export type State = "open" | "done" | "void";
     `;
     const [here, there] = [at("test/released/today.ts"), at("test/released/was.ts")];
-    const names = ["gone", "post", "wait", "Job", "Phone", "PostOptions", "Posted", "Store", "State"];
+    const names = ["gone", "post", "wait", "Job", "Phone", "dial", "redial", "PostOptions", "Posted", "Store", "State"];
     const source = ts.createSourceFile(here, today, ts.ScriptTarget.Latest, true);
     const check = checkSource(was, { "./today.ts": names });
     const found = await changedTypes(new Map([[there, check]]), [[here, methodsAsProperties(source)]]);
     expect(found.get(there)?.map((problem) => problem.split(":").slice(0, 2).join(":"))).to.deep.equal([
       "./today.ts: gone (exists)",
       "./today.ts: Job (given)",
+      "./today.ts: redial (value)",
       "./today.ts: PostOptions (handed over)",
       "./today.ts: Posted (given)",
       "./today.ts: Store (handed over)",

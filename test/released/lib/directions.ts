@@ -1,5 +1,6 @@
 import ts from "typescript";
 import { nameOf } from "../../../scripts/released/types/names.ts";
+import type { Edit } from "./strict.ts";
 
 /** The declarations of a released package. */
 export class Released {
@@ -70,6 +71,18 @@ export class Released {
       ({ type, questionToken }) =>
         type !== undefined && questionToken === undefined && this.#holdsOurs(type, new Set<string>()),
     );
+
+  /**
+   * Edits that exempt parameters whose type is a class that is not exported. Only the library makes such objects, and a record
+   * lacks their private fields, so the released class could never be assigned to today's.
+   */
+  readonly hiddenParameters = ({ parameters }: ts.SignatureDeclaration): Edit[] =>
+    parameters.flatMap(({ type }) => {
+      if (type === undefined || !ts.isTypeReferenceNode(type)) return [];
+      const name = type.typeName.getText();
+      const isHidden = !this.#offered.has(name) && this.declarations(name).some(ts.isClassDeclaration);
+      return isHidden ? [{ from: type.getStart(), to: type.end, text: "never" }] : [];
+    });
 
   /** A member whose key is a symbol that nobody else has: it tells a type from others that look alike. */
   readonly isMark = (node: ts.Node): boolean => {

@@ -21,13 +21,10 @@ export function genericsOf({ typeParameters }: Pick<ts.ClassDeclaration, "typePa
 }
 
 /** A released declaration under a name of its own. */
-export function releasedType(
-  source: ts.SourceFile,
-  statement: ts.Statement,
-  { isMark, isInternal }: Pick<Released, "isMark" | "isInternal">,
-): string {
-  if (ts.isClassDeclaration(statement)) return releasedClass(source, statement, isInternal);
-  const text = textOf(source, statement, isMark);
+export function releasedType(source: ts.SourceFile, statement: ts.Statement, released: Released): string {
+  if (ts.isClassDeclaration(statement)) return releasedClass(source, statement, released);
+  const hidden = ts.isFunctionDeclaration(statement) ? released.hiddenParameters(statement) : [];
+  const text = textOf(source, statement, released.isMark, hidden);
   const name = nameOf(statement);
   return text.replace(
     new RegExp(`\\b(interface|type|const|function|let|var) ${name?.replaceAll("$", "\\$&")}(?![\\w$])`),
@@ -36,7 +33,7 @@ export function releasedType(
 }
 
 /** A class as what its objects are and what can be called on itself: what its users see, without what is private. */
-function releasedClass(source: ts.SourceFile, node: ts.ClassDeclaration, isInternal: Released["isInternal"]): string {
+function releasedClass(source: ts.SourceFile, node: ts.ClassDeclaration, released: Released): string {
   const name = node.name?.text ?? "";
   const generics = genericsOf(node);
   const instance: string[] = [];
@@ -44,8 +41,8 @@ function releasedClass(source: ts.SourceFile, node: ts.ClassDeclaration, isInter
   for (const member of node.members) {
     const flags = ts.getCombinedModifierFlags(member);
     if (flags & (ts.ModifierFlags.Protected | ts.ModifierFlags.Private)) continue;
-    if (ts.isConstructorDeclaration(member) && isInternal(member)) continue;
-    const text = memberText(source, member, name, generics);
+    if (ts.isConstructorDeclaration(member) && released.isInternal(member)) continue;
+    const text = memberText(source, member, name, generics, released);
     if (text !== undefined)
       (ts.isConstructorDeclaration(member) || flags & ts.ModifierFlags.Static ? own : instance).push(text);
   }
@@ -61,9 +58,10 @@ function memberText(
   member: ts.ClassElement,
   className: string,
   { parameters, names }: Generics,
+  released: Released,
 ): string | undefined {
   if (ts.isConstructorDeclaration(member)) {
-    return `new ${parameters}${edited(source.text, member.getStart() + "constructor".length, member.end, []).replace(/;$/, "")}: ${className}${names};`;
+    return `new ${parameters}${edited(source.text, member.getStart() + "constructor".length, member.end, released.hiddenParameters(member)).replace(/;$/, "")}: ${className}${names};`;
   }
   if (member.name === undefined) return undefined;
   const from = member.name.getStart();

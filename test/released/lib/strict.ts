@@ -1,7 +1,7 @@
 import ts from "typescript";
 
 /** A change of a text. */
-interface Edit {
+export interface Edit {
   readonly from: number;
   readonly to: number;
   readonly text: string;
@@ -20,8 +20,9 @@ export function textOf(
   source: ts.SourceFile,
   node: ts.Node,
   isLeftOut: (part: ts.Node) => boolean = () => false,
+  more: readonly Edit[] = [],
 ): string {
-  const edits: Edit[] = [];
+  const edits: Edit[] = [...more];
   const visit = (part: ts.Node): void => {
     if (isLeftOut(part)) {
       edits.push({ from: part.getStart(source), to: part.end, text: "" });
