@@ -104,10 +104,10 @@ export class Follower {
  *
  * @returns What each reader believes in the end.
  */
-export async function readWithLag(chain: FastChain, runs: number, events: number): Promise<number[][]> {
+export async function readWithLag(chain: FastChain, runs: number, events: number, seed = 0): Promise<number[][]> {
   const readers = await Promise.all(
     Array.from({ length: runs }, (_, run) =>
-      chain.reader({ lag: LAG, seed: 7_919 * (run + 1), noBlooms: run % 2 === 0 }),
+      chain.reader({ lag: LAG, seed: seed + 7_919 * (run + 1), noBlooms: run % 2 === 0 }),
     ),
   );
   const second = async (eventsIn: (block: number) => number) => {

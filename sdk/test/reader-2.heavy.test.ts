@@ -1,0 +1,3 @@
+import { describeLongReading } from "./support/long-reading.ts";
+
+describeLongReading(2);
