@@ -1,5 +1,4 @@
 // The tests that CI runs from end to end for every change. `pnpm test:due` runs the other end-to-end tests.
-import type { TestJob } from "./jobs.ts";
 
 const browser = (name: string): string => `app/test/browser/${name}.heavy.test.ts`;
 const scenario = (name: string): string => `test/scenarios/${name}.heavy.test.ts`;
@@ -68,5 +67,3 @@ export const FEATURES: Readonly<Record<string, readonly string[]>> = {
 };
 
 export const FEATURE_JOBS: ReadonlySet<string> = new Set(Object.values(FEATURES).flat());
-
-export const featureJobs = (jobs: readonly TestJob[]): TestJob[] => jobs.filter(({ name }) => FEATURE_JOBS.has(name));
