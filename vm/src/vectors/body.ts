@@ -4,7 +4,7 @@ import type { Checker } from "../wasm/checker.ts";
 import type { Code } from "../wasm/code.ts";
 import { Op } from "../wasm/opcodes.ts";
 import { packPlaces, type RewrittenBody } from "../wasm/places.ts";
-import { F32, F64, type FuncType, I32, I64, type Module, V128, VECTOR_BLOCK, type ValType } from "../wasm/types.ts";
+import { F32, F64, type FuncType, I32, I64, type Module, V128, type ValType, VECTOR_BLOCK } from "../wasm/types.ts";
 import { isVector, type VectorOp, vectorOp } from "../wasm/vectors.ts";
 import { Writer } from "../wasm/writer.ts";
 import { formOf, helperName } from "./forms.ts";
@@ -81,7 +81,8 @@ class BodyLowering {
       if (shape.live[index] !== 0) {
         if (this.around.withPlaces) places.push(this.out.length, code.at[index] as number);
         const op = code.op[index] as number;
-        if (hasVectors || (op >= Op.localGet && op <= Op.localTee)) this.instruction(index, op, code.a[index] as number);
+        if (hasVectors || (op >= Op.localGet && op <= Op.localTee))
+          this.instruction(index, op, code.a[index] as number);
         else this.copy(index);
       }
       if (hasVectors) checker.step(index);
@@ -148,7 +149,11 @@ class BodyLowering {
         if (checker.locals[a] !== V128) out.indexed(op, low);
         else if (op === Op.localGet) out.get(low).get(low + 1);
         else if (op === Op.localSet) out.set(low + 1).set(low);
-        else out.set(low + 1).tee(low).get(low + 1);
+        else
+          out
+            .set(low + 1)
+            .tee(low)
+            .get(low + 1);
         return;
       }
       case Op.globalGet:
@@ -276,7 +281,8 @@ class BodyLowering {
   private inline({ name, immediate }: VectorOp, index: number): void {
     const { out, code } = this;
     const a = code.a[index] as number;
-    if (immediate === "memory" || immediate === "memory-lane") this.memory(name, a >>> 0, (code.b[index] as number) >> 8);
+    if (immediate === "memory" || immediate === "memory-lane")
+      this.memory(name, a >>> 0, (code.b[index] as number) >> 8);
     else if (name.endsWith(".splat")) this.splat(name);
     else if (name.includes("extract_lane")) this.extract(name, a);
     else if (name.includes("replace_lane")) this.replace(name, a);
@@ -438,7 +444,9 @@ class BodyLowering {
     } else if (name === "v128.store") {
       this.take(2);
       out.tee(this.small).get(this.word(1));
-      this.access(STORES[64] as number, offset).get(this.small).get(this.word(0));
+      this.access(STORES[64] as number, offset)
+        .get(this.small)
+        .get(this.word(0));
       this.access(STORES[64] as number, high);
     } else if (name.endsWith("_splat")) {
       this.access(LOADS[bits] as number, offset);

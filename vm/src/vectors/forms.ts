@@ -40,5 +40,4 @@ const PATTERNS: readonly (readonly [RegExp, Form])[] = [
 export const formOf = (name: string): Form => PATTERNS.find(([pattern]) => pattern.test(name))?.[1] ?? "halves";
 
 /** Name of an instruction's function; both halves of a vector are extended by the same one. */
-export const helperName = (name: string): string =>
-  name.replace(/_(low|high)_/, "_").replace(/[^a-z0-9]/g, "_");
+export const helperName = (name: string): string => name.replace(/_(low|high)_/, "_").replace(/[^a-z0-9]/g, "_");

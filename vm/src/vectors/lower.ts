@@ -9,23 +9,16 @@ import { WasmError } from "../wasm/error.ts";
 import { Op } from "../wasm/opcodes.ts";
 import type { Rewritten } from "../wasm/places.ts";
 import {
+  bodyPieces,
   CODE_SECTION,
   FUNCTION_SECTION,
   GLOBAL_SECTION,
-  type NewSection, replaceSections,
+  type NewSection,
+  replaceSections,
   TYPE_SECTION,
-  bodyPieces,
   writeList,
 } from "../wasm/sections.ts";
-import {
-  type Body,
-  type ConstExpr,
-  type FuncType,
-  type Global,
-  I64,
-  type Module,
-  V128,
-} from "../wasm/types.ts";
+import { type Body, type ConstExpr, type FuncType, type Global, I64, type Module, V128 } from "../wasm/types.ts";
 import { isVector } from "../wasm/vectors.ts";
 import { Writer } from "../wasm/writer.ts";
 import { lowerBody } from "./body.ts";
@@ -99,7 +92,8 @@ function halvedGlobals({ globals }: Module): Global[] {
 }
 
 function halfOf(init: ConstExpr, at: number): ConstExpr {
-  if (init.kind !== "vector") throw new WasmError("unsupported", "a vector that is copied from another global", 0, "simd");
+  if (init.kind !== "vector")
+    throw new WasmError("unsupported", "a vector that is copied from another global", 0, "simd");
   const view = new DataView(init.bytes.buffer, init.bytes.byteOffset + at, 8);
   return { kind: "const", type: I64, low: view.getInt32(0, true), high: view.getInt32(4, true) };
 }
