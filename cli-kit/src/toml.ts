@@ -1,5 +1,5 @@
 import { readFileSync } from "node:fs";
-import { decodeText } from "@conun/sdk/node";
+import { decodeText } from "@conun/sdk/internal";
 import { parse, TomlError } from "smol-toml";
 import type { z } from "zod";
 

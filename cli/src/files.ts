@@ -2,7 +2,9 @@ import { fstatSync } from "node:fs";
 import { access, constants, readFile, stat } from "node:fs/promises";
 import { dirname, sep } from "node:path";
 import { writeFailure } from "@conun/cli-kit";
-import { decodeText, type FileContent, writeAtomic } from "@conun/sdk/node";
+import { decodeText } from "@conun/sdk/internal";
+import { writeAtomic } from "@conun/sdk/internal/node";
+import type { FileContent } from "@conun/sdk/node";
 import { cliError } from "./errors.ts";
 
 /** Reads a file that somebody named. Throws CliError USAGE. @param what Says what it should be: `program`. */

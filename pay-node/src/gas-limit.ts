@@ -1,5 +1,5 @@
 import { type Client, ContractError, ConunError, chainError, type TxCall } from "@conun/sdk";
-import { min } from "@conun/sdk/protocol";
+import { min } from "@conun/sdk/internal";
 
 /** The most gas with which a stranger's contract is ever run, also in a simulation. */
 export const MAX_GAS = 1_500_000n;

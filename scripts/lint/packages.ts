@@ -1,5 +1,6 @@
 import { globSync, readFileSync } from "node:fs";
 import { dirname, join, relative, resolve } from "node:path";
+import { isInternal } from "../lib/internal.ts";
 import { at, PROJECTS, ROOT } from "../lib/workspace.ts";
 
 /** Which of our packages each may use: the dependencies run one way. Sideways is as wrong as back. */
@@ -53,6 +54,20 @@ export function importProblems(): string[] {
     ),
   );
 }
+
+/** What users copy from: the manual, the READMEs and the example programs. */
+const EXAMPLES = ["README.md", "*/README.md", "docs/**/*.md", "examples/**/*.{ts,js,mjs,md}"];
+
+/** The imports of internal entry points in an example, which would break in a user's project at the next release. */
+export const internalImports = (file: string, text: string): string[] =>
+  importsOf(text)
+    .filter(isInternal)
+    .map((target) => `${file} imports ${target}, which is not offered to users: use a public entry point`);
+
+export const exampleProblems = (): string[] =>
+  globSync(EXAMPLES, { cwd: ROOT, exclude: (path) => path.includes("node_modules") }).flatMap((file) =>
+    internalImports(file, readFileSync(at(file), "utf8")),
+  );
 
 interface Manifest {
   readonly name: string;

@@ -1,7 +1,7 @@
 import { globSync } from "node:fs";
 import { run } from "../lib/run.ts";
 import { at, bin, ROOT } from "../lib/workspace.ts";
-import { allManifestProblems, importProblems, versionProblems } from "./packages.ts";
+import { allManifestProblems, exampleProblems, importProblems, versionProblems } from "./packages.ts";
 
 /** One check: its name, and what it finds wrong ("" when all is well). With `fix`, it repairs what it can first. */
 export interface Step {
@@ -46,7 +46,8 @@ const contracts: Step = {
 
 const packages: Step = {
   name: "packages",
-  check: async () => [...importProblems(), ...allManifestProblems(), ...versionProblems()].join("\n"),
+  check: async () =>
+    [...importProblems(), ...exampleProblems(), ...allManifestProblems(), ...versionProblems()].join("\n"),
 };
 
 export const STEPS: readonly Step[] = [biome, prettier, contracts, packages];

@@ -1,6 +1,6 @@
 import { expect } from "chai";
 import { at } from "../lib/workspace.ts";
-import { importsOf, manifestProblems, wrongImport } from "../lint/packages.ts";
+import { importsOf, internalImports, manifestProblems, wrongImport } from "../lint/packages.ts";
 
 describe("lint: packages", () => {
   it("finds every form of import", () => {
@@ -36,6 +36,15 @@ describe("lint: packages", () => {
     expect(wrongImport("vm", at("vm/src/index.ts"), "@conun/contracts")).to.be.a("string");
     expect(wrongImport("sdk", file, "../../../vm/src/hash.ts")).to.include("by name");
     expect(wrongImport("sdk", file, "../../../sdk-extra/x.ts")).to.include("by name");
+  });
+
+  it("stops examples that import an internal entry point", () => {
+    const problems = (target) => internalImports("docs/x.md", `import { sleep } from "${target}";`);
+    expect(problems("@conun/sdk/internal")).to.have.length(1);
+    expect(problems("@conun/sdk/internal/node")).to.have.length(1);
+    expect(problems("@conun/vm/internal")).to.have.length(1);
+    expect(problems("@conun/sdk/node")).to.deep.equal([]);
+    expect(problems("other/internal")).to.deep.equal([]);
   });
 
   it("stops version ranges, names of pnpm commands and a packageManager field", () => {

@@ -1,4 +1,5 @@
-import { bareAddress, type Holder, parseCid } from "@conun/sdk/storage/parts";
+import { bareAddress } from "@conun/sdk/internal";
+import { type Holder, parseCid } from "@conun/sdk/storage/parts";
 import * as z from "zod/mini";
 import { type Call, parseBody, readBody } from "./http-call.ts";
 import { addressOf } from "./http-limits.ts";

@@ -34,9 +34,9 @@ const STATUS_OF_CODE: Readonly<Record<StorageErrorCode, ContentfulStatusCode>> =
   STORAGE_FULL: 507,
 };
 const LOCAL_ORIGIN = /^https?:\/\/(localhost|127\.0\.0\.1|\[::1\])(:\d+)?$/;
-const ROUTES_HINT = "See docs/operate/storage.md for the requests of a storage service.";
+const ROUTES_HINT = "See docs/reference/storage.md for the requests of a storage service.";
 
-/** What a storage service answers: `docs/operate/storage.md`. */
+/** What a storage service answers: `docs/reference/storage.md`. */
 export function createApp(): Hono<Env> {
   const [blocks, files, group] = [admit(REQUESTS.blocks), admit(REQUESTS.files), admit(REQUESTS.group)];
   const holders = new Holders();

@@ -1,8 +1,8 @@
-// What one client, and all of them together, may hold of the HTTP server: `docs/operate/storage.md`, "Limits".
+// What one client, and all of them together, may hold of the HTTP server: `docs/reference/storage.md`, "Limits".
 import { once } from "node:events";
 import type { IncomingMessage, Server } from "node:http";
 import type { Socket } from "node:net";
-import { clientNetwork } from "@conun/sdk/storage/parts";
+import { clientNetwork } from "@conun/sdk/internal";
 import type { HttpBindings } from "@hono/node-server";
 import type { MiddlewareHandler } from "hono";
 import { Gate, type GateLimits } from "./gate.ts";

@@ -7,7 +7,7 @@ import { createApp } from "./http-app.ts";
 import { type HttpServerOptions, REQUEST_TIMEOUT } from "./http-call.ts";
 import { clientOf, limitConnections, watchRequest } from "./http-limits.ts";
 
-/** Starts the HTTP side of a storage service; see `docs/operate/storage.md` for the requests. */
+/** Starts the HTTP side of a storage service; see `docs/reference/storage.md` for the requests. */
 export async function startHttpServer(options: HttpServerOptions): Promise<Server> {
   const app = createApp();
   const serve = (request: Request, bindings: HttpBindings) =>

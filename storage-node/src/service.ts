@@ -27,7 +27,7 @@ const UNSPECIFIED: ReadonlyMap<string, string> = new Map([
   ["::", "::1"],
 ]);
 
-/** A storage service; `start` resolves when it listens. `docs/operate/storage.md` describes its requests. */
+/** A storage service; `start` resolves when it listens. `docs/reference/storage.md` describes its requests. */
 export function createStorageService(options: StorageServiceOptions): StorageService {
   return new Service(options.group === undefined ? options : asMember(options));
 }

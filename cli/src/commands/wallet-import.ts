@@ -1,7 +1,7 @@
 import { ConunError, failure } from "@conun/sdk";
+import { decodeText } from "@conun/sdk/internal";
 import {
   assertKeyAllowed,
-  decodeText,
   isDevelopmentKey,
   type PasswordSource,
   unlockKeystoreText,

@@ -1,6 +1,7 @@
 import { payAddressesOf, X402_ADDRESSES } from "@conun/contracts";
 import { type Address, type Client, CON, formatCon, getBalance } from "@conun/sdk";
-import { ALLOWANCE_METHOD, type AllowanceGrant, min, QUOTA_ERROR } from "@conun/sdk/protocol";
+import { min } from "@conun/sdk/internal";
+import { ALLOWANCE_METHOD, type AllowanceGrant, QUOTA_ERROR } from "@conun/sdk/protocol";
 import { keccak256, Transaction, toQuantity } from "ethers";
 import pLimit, { type LimitFunction } from "p-limit";
 import { z } from "zod";

@@ -1,6 +1,6 @@
 import { readFileSync } from "node:fs";
 import { deserialize, serialize } from "node:v8";
-import { writePrivate } from "@conun/sdk/node";
+import { writePrivate } from "@conun/sdk/internal/node";
 import type { AllowancePurpose } from "@conun/sdk/protocol";
 import { dataPath, type MemberFolder } from "../folder/folder.ts";
 import { dayOf, type Period, within } from "./periods.ts";

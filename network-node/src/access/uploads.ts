@@ -1,5 +1,5 @@
 import { readFileSync } from "node:fs";
-import { writePrivate } from "@conun/sdk/node";
+import { writePrivate } from "@conun/sdk/internal/node";
 import { z } from "zod";
 import { dataPath, type MemberFolder } from "../folder/folder.ts";
 import { dayOf, type Period } from "./periods.ts";

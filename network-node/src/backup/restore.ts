@@ -1,7 +1,7 @@
 import { existsSync } from "node:fs";
 import { mkdir, mkdtemp, readdir, rename, rm } from "node:fs/promises";
 import { dirname, join, resolve } from "node:path";
-import { writePrivate } from "@conun/sdk/node";
+import { writePrivate } from "@conun/sdk/internal/node";
 import { networkError } from "../errors.ts";
 import { dataPath, type MemberFolder, openFolder } from "../folder/folder.ts";
 import { requirePorts } from "../member/ports.ts";

@@ -3,8 +3,8 @@
 import { existsSync } from "node:fs";
 import { readFile, rm } from "node:fs/promises";
 import { join } from "node:path";
+import { writePrivate } from "@conun/sdk/internal/node";
 import { quorumOf, reachableMembers } from "@conun/sdk/members";
-import { writePrivate } from "@conun/sdk/node";
 import { networkError } from "../errors.ts";
 import type { MemberFolder } from "../folder/folder.ts";
 import { type Seat, seatOf } from "../folder/seat.ts";

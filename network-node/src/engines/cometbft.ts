@@ -1,6 +1,6 @@
 import { existsSync } from "node:fs";
 import { mkdir, writeFile } from "node:fs/promises";
-import { writePrivate } from "@conun/sdk/node";
+import { writePrivate } from "@conun/sdk/internal/node";
 import { stringify } from "smol-toml";
 import { IDLE_SECONDS } from "../consensus/clock.ts";
 import { dataPath, type MemberFolder } from "../folder/folder.ts";

@@ -2,7 +2,7 @@
 import { existsSync } from "node:fs";
 import { readFile, rm } from "node:fs/promises";
 import { setTimeout as sleep } from "node:timers/promises";
-import { writePrivate } from "@conun/sdk/node";
+import { writePrivate } from "@conun/sdk/internal/node";
 import { networkError } from "../errors.ts";
 import { dataPath, type MemberFolder } from "../folder/folder.ts";
 import type { Logger } from "../log.ts";

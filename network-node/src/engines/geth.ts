@@ -1,7 +1,7 @@
 import { randomBytes } from "node:crypto";
 import { existsSync } from "node:fs";
 import { mkdir, rename, rm, writeFile } from "node:fs/promises";
-import { writePrivate } from "@conun/sdk/node";
+import { writePrivate } from "@conun/sdk/internal/node";
 import { stringify } from "smol-toml";
 import { dataPath, type MemberFolder } from "../folder/folder.ts";
 import type { Seat } from "../folder/seat.ts";

@@ -1,7 +1,7 @@
 import { existsSync } from "node:fs";
 import { mkdir, readdir, readFile, writeFile } from "node:fs/promises";
 import { join, resolve } from "node:path";
-import { requirePrivate, writePrivate } from "@conun/sdk/node";
+import { requirePrivate, writePrivate } from "@conun/sdk/internal/node";
 import type { z } from "zod";
 import { networkError } from "../errors.ts";
 import { composeText } from "./compose.ts";

@@ -1,6 +1,6 @@
 import type { IncomingMessage } from "node:http";
 import type { Socket } from "node:net";
-import { clientNetwork } from "@conun/sdk/node";
+import { clientNetwork } from "@conun/sdk/internal";
 
 /** Whether a connection comes from this machine, or from a reverse proxy that member.toml lists. */
 export const isProxy = ({ remoteAddress: peer = "", localAddress }: Socket, proxies: readonly string[] = []): boolean =>

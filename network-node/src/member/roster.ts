@@ -1,5 +1,5 @@
 import { readFileSync } from "node:fs";
-import { writePrivate } from "@conun/sdk/node";
+import { writePrivate } from "@conun/sdk/internal/node";
 import type { Rpc } from "../consensus/rpc.ts";
 import { dataPath, type MemberFolder } from "../folder/folder.ts";
 import { seatSchema } from "../folder/genesis.ts";

@@ -9,8 +9,8 @@ import {
   withUpgrades,
 } from "@conun/contracts";
 import { type Client, chainError } from "@conun/sdk";
+import { writePrivate } from "@conun/sdk/internal/node";
 import { upgradesIn } from "@conun/sdk/members";
-import { writePrivate } from "@conun/sdk/node";
 import { Interface, toQuantity } from "ethers";
 import { dataPath, type MemberFolder } from "../folder/folder.ts";
 import type { OwnDeployment } from "../folder/genesis.ts";

@@ -1,6 +1,6 @@
 import { BlockList, isIP } from "node:net";
 import { failure } from "@conun/sdk";
-import { bareAddress, clientNetwork } from "@conun/sdk/node";
+import { bareAddress, clientNetwork } from "@conun/sdk/internal";
 
 const LOOPBACK = ["127.0.0.0/8", "::1"];
 

@@ -1,6 +1,6 @@
 import { chainError, type Hex } from "@conun/sdk";
+import { max, sum } from "@conun/sdk/internal";
 import { type HubStatus, payError } from "@conun/sdk/pay";
-import { max, sum } from "@conun/sdk/protocol";
 import { requireWallet } from "./access.ts";
 import { type Handlers, type HubParts, isWindingDown, tillOf } from "./parts.ts";
 import { claimableOf, takingsOf } from "./plan.ts";

@@ -1,3 +1,4 @@
+import { max } from "@conun/sdk/internal";
 import { payError } from "@conun/sdk/pay";
 import {
   decodeOrder,
@@ -11,7 +12,6 @@ import {
   stampOf,
   voucherMessage,
 } from "@conun/sdk/pay/parts";
-import { max } from "@conun/sdk/protocol";
 import { isSameTag, isSignedWith } from "./key.ts";
 import { type Handlers, limitsOf, purseOf, secretWith, tillOf } from "./parts.ts";
 import { fundsOf, isPurseOpen, isTillOpen, roomOf, totalOf } from "./rows.ts";

@@ -1,5 +1,5 @@
 /** What a hub has to do on the chain. It follows from journal and chain alone, so a kill or a reorganisation loses nothing. */
-import { max, min, sum } from "@conun/sdk/protocol";
+import { max, min, sum } from "@conun/sdk/internal";
 import { hasEnded, isTillOpen, type PurseRow, restOf, spareOf, type TillRow, totalOf } from "./rows.ts";
 import type { TokenLimits } from "./settings.ts";
 

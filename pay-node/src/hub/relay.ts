@@ -1,6 +1,6 @@
 import type { Address } from "@conun/sdk";
+import { abortable } from "@conun/sdk/internal";
 import { type PayContract, payError } from "@conun/sdk/pay";
-import { abortable } from "@conun/sdk/pay/parts";
 import { gasLimitOf, isRevert, TooMuchGas } from "../gas-limit.ts";
 import type { Allowance } from "../seller/allowance.ts";
 import type { KeeperParts } from "./keeper.ts";

@@ -1,4 +1,5 @@
 import { once } from "node:events";
+import { max, min, sum } from "@conun/sdk/internal";
 import type { Line } from "@conun/sdk/pay";
 import { payError } from "@conun/sdk/pay";
 import {
@@ -16,7 +17,6 @@ import {
   readLines,
   WAIT_SECONDS,
 } from "@conun/sdk/pay/parts";
-import { max, min, sum } from "@conun/sdk/protocol";
 import { hasSigned, isDevice, requireOwner } from "./access.ts";
 import { type Handlers, type HubParts, limitsOf, requireOpen, tillOf } from "./parts.ts";
 import { boundBy, claimableOf, coversFor } from "./plan.ts";

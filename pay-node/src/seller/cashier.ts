@@ -1,7 +1,7 @@
 import { randomUUID } from "node:crypto";
 import { ConunError, failure } from "@conun/sdk";
+import { min } from "@conun/sdk/internal";
 import { formatAmount } from "@conun/sdk/pay";
-import { min } from "@conun/sdk/protocol";
 import type { PaymentPayload } from "@x402/core/types";
 import { comeBack } from "../problem.ts";
 import { Channels } from "./channels.ts";

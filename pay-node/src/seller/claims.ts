@@ -1,7 +1,7 @@
 import { batchSettlementAbi, X402_ADDRESSES } from "@conun/contracts";
 import { EventReader, type Hex, type LogPlace } from "@conun/sdk";
+import { min } from "@conun/sdk/internal";
 import { PayContract } from "@conun/sdk/pay";
-import { min } from "@conun/sdk/protocol";
 import type { Channel } from "@x402/evm/batch-settlement/server";
 import type { Desk } from "./desk.ts";
 import { inToken } from "./tokens.ts";

@@ -1,6 +1,6 @@
 import { createHmac, randomBytes } from "node:crypto";
 import { type Address, CON, failure, NOBODY, sameAddress } from "@conun/sdk";
-import { max } from "@conun/sdk/protocol";
+import { max } from "@conun/sdk/internal";
 import type { x402ResourceServer } from "@x402/core/server";
 import type { Network, PaymentRequirements } from "@x402/core/types";
 import type { GasCosts } from "./gas.ts";

@@ -3,7 +3,7 @@ import { randomBytes } from "node:crypto";
 import { readFile, rm } from "node:fs/promises";
 import { toJson } from "@conun/cli-kit";
 import { ConunError, describeError } from "@conun/sdk";
-import { writePrivate } from "@conun/sdk/node";
+import { writePrivate } from "@conun/sdk/internal/node";
 import { Hono } from "hono";
 import { bearerAuth } from "hono/bearer-auth";
 import { payNodeError } from "../errors.ts";

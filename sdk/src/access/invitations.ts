@@ -32,6 +32,7 @@ function setSecret(base: string, secret: string, old = secrets.get(base)): void 
   secrets.set(base, secret);
 }
 
+/** Whether a text is an invitation to a closed network. */
 export const isInvitation = (text: string): boolean => INVITATION.test(text.trim());
 
 /** A URL without its `/invite/SECRET`. Other text is returned as it is. */

@@ -9,6 +9,7 @@ export function refusalIn(status: number, header: (name: string) => string | nul
   return refusal && failure("INVITATION_REFUSED", refusal.message, { details: { reason: refusal.reason } });
 }
 
+/** Whether an error is a validator's refusal of an invitation. */
 export const isInvitationRefused = (error: unknown): error is ConunError =>
   error instanceof ConunError && error.code === "INVITATION_REFUSED";
 

@@ -66,7 +66,11 @@ export interface Margin {
   readonly mayStop: number;
 }
 
-/** @param statuses One for each member; undefined for who does not answer. */
+/**
+ * How many validators work, and how many consensus needs.
+ *
+ * @param statuses One for each member; undefined for who does not answer.
+ */
 export function marginOf(statuses: readonly (MemberStatus | undefined)[]): Margin {
   const seated = statuses.filter((status) => status?.isMember !== false);
   const needed = quorumOf(seated.length);

@@ -21,6 +21,7 @@ export const payErrors = {
 /** A code of {@link payErrors}. */
 export type PayErrorCode = keyof typeof payErrors;
 
+/** Creates the error of a payment error code. */
 export function payError(code: PayErrorCode, message: string, options: FailureOptions = {}): ConunError {
   const { hint, exit } = payErrors[code];
   return new ConunError({ code, message, hint, exitCode: exit, ...options });

@@ -44,6 +44,7 @@ const PERMIT = {
 const VERSIONS = ["1", "2"];
 const PERMIT_SECONDS = 3600;
 
+/** The ERC-20 token at an address. */
 export const tokenContract = (client: Client, address: Address): PayContract => new PayContract(client, address, ABI);
 
 /** A function that a token lacks is no failure; a node that does not answer is one. */

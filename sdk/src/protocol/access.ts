@@ -2,6 +2,7 @@
 
 /** The header of a 401 response that names the reason. */
 export const ACCESS_HEADER = "conun-access";
+/** The reasons for which a closed network refuses a request, with their messages. */
 export const ACCESS_REFUSALS = {
   missing: "This network is closed: an invitation is needed.",
   unknown: "This network has issued no such invitation.",
@@ -30,6 +31,7 @@ export const FOLLOW_METHOD = "conun_follow";
 /** The JSON-RPC error code of a request that the invitation's terms do not allow. */
 export const QUOTA_ERROR = -32050;
 
+/** The path at which a validator reports usage. */
 export const USAGE_PATH = "/access/usage";
 
 /** The answer to `conun_allowance`. */

@@ -6,7 +6,9 @@ import type { ProgramTraits } from "./runtime.ts";
 
 /** A step of a container is a microsecond of the time that it runs. */
 export const CONTAINER_STEPS_PER_SECOND = 1_000_000;
+/** The largest size of an encoded container program, without its image. */
 export const MAX_CONTAINER_PROGRAM_BYTES = 262_144;
+/** The largest number of layers in an image. */
 export const MAX_LAYERS = 127;
 
 const PREFIX = new TextEncoder().encode('{"kind":"conun/container"');
@@ -56,9 +58,14 @@ const schema = z.strictObject({
 export type ContainerProgram = z.infer<typeof schema>;
 export type ImageBlob = z.infer<typeof blob>;
 
+/** Whether a program's bytes begin as those of a container program. */
 export const isContainerProgram = (bytes: Uint8Array): boolean => PREFIX.every((byte, i) => bytes[i] === byte);
 
-/** @throws ConunError `PROGRAM_REFUSED` */
+/**
+ * Validates and encodes a container program.
+ *
+ * @throws ConunError `PROGRAM_REFUSED`
+ */
 export function encodeContainerProgram(program: ContainerProgram): Uint8Array {
   const bytes = new TextEncoder().encode(JSON.stringify(checked(program)));
   checkSize(bytes);
@@ -77,10 +84,12 @@ export function decodeContainerProgram(bytes: Uint8Array): ContainerProgram {
   return checked(value);
 }
 
+/** The program id of an encoded container program. */
 export function containerProgramId(bytes: Uint8Array): ProgramId {
   return toHex(keccak(Uint8Array.from([...tag("container"), ...keccak(bytes)]))) as ProgramId;
 }
 
+/** The traits of a container program, such as the resources that its tasks need. */
 export function containerTraits({ threads, gpus, gpuMemoryBytes, platform }: ContainerProgram): ProgramTraits {
   const resources = { threads, gpus, gpuMemoryBytes };
   return { isDeterministic: false, stepsPerSecond: CONTAINER_STEPS_PER_SECOND, resources, platform };

@@ -18,6 +18,7 @@ export interface ProgramDescription {
   readonly id?: ProgramId | undefined;
 }
 
+/** The traits of every WebAssembly program: deterministic, one thread, no GPU. */
 export const WASM_TRAITS: ProgramTraits = {
   isDeterministic: true,
   resources: { threads: 1, gpus: 0, gpuMemoryBytes: 0 },

@@ -72,6 +72,7 @@ export interface ScienceEngine {
   readonly licence: string;
 }
 
+/** The Python engine with numpy, pandas, scipy and scikit-learn. */
 export const SCIENCE: ScienceEngine = {
   name: "Python 3.15 with numpy, pandas, scipy and scikit-learn",
   wheel: {

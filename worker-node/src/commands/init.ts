@@ -1,6 +1,7 @@
 import { askHidden, hasTerminal, pairs, timeText } from "@conun/cli-kit";
 import { address, signOperator } from "@conun/sdk";
-import { type PasswordSource, withoutCredentials } from "@conun/sdk/node";
+import { withoutCredentials } from "@conun/sdk/internal";
+import type { PasswordSource } from "@conun/sdk/node";
 import { changeConfig } from "../config/edit.ts";
 import { workerError } from "../errors.ts";
 import { type CommandContext, networkOf } from "./context.ts";

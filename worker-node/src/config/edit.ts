@@ -1,7 +1,7 @@
 import { readFile } from "node:fs/promises";
 import { isDeepStrictEqual } from "node:util";
 import { overlay, type Settings } from "@conun/cli-kit";
-import { decodeText } from "@conun/sdk/node";
+import { decodeText } from "@conun/sdk/internal";
 import { parse, stringify } from "smol-toml";
 import { writeWhole } from "../store/whole-file.ts";
 import { parseConfig } from "./load.ts";

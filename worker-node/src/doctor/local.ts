@@ -1,5 +1,6 @@
 import { existsSync } from "node:fs";
-import { requirePrivate, withoutCredentials } from "@conun/sdk/node";
+import { withoutCredentials } from "@conun/sdk/internal";
+import { requirePrivate } from "@conun/sdk/internal/node";
 import { insteadOfNewKey } from "../commands/key-advice.ts";
 import { hasOperator, operatorAddress, unlockOperatorKey } from "../commands/operator.ts";
 import type { LoadedConfig } from "../config/load.ts";

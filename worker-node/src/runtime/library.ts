@@ -1,5 +1,5 @@
 import { type Address, batchRange, type Client, describeError, isPrivate, type JobSpec, sameAddress } from "@conun/sdk";
-import { LONGEST_TIMER_MS } from "@conun/sdk/node";
+import { LONGEST_TIMER_MS } from "@conun/sdk/internal";
 import { PrivateJob } from "@conun/sdk/private";
 import { isProvable } from "@conun/sdk/protocol";
 import type { Executable, Runtime } from "@conun/sdk/runtimes";

@@ -1,6 +1,6 @@
 import { randomInt } from "node:crypto";
 import { join } from "node:path";
-import { writePrivate } from "@conun/sdk/node";
+import { writePrivate } from "@conun/sdk/internal/node";
 import { differences, outputRoot, type Outcome as Result, toHex } from "@conun/vm";
 import type { Logger } from "pino";
 import { WorkerError, workerError } from "../errors.ts";

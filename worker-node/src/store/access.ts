@@ -1,7 +1,7 @@
 import { accessSync, constants, existsSync, mkdirSync, type Stats, statSync } from "node:fs";
 import { join } from "node:path";
 import { describeError } from "@conun/sdk";
-import { thisUser } from "@conun/sdk/node";
+import { thisUser } from "@conun/sdk/internal/node";
 import { workerError } from "../errors.ts";
 import { typed } from "../installation/commands.ts";
 

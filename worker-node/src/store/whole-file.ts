@@ -1,5 +1,5 @@
 import { readFile } from "node:fs/promises";
-import { writePrivate } from "@conun/sdk/node";
+import { writePrivate } from "@conun/sdk/internal/node";
 
 /** Writes a file that only we can read; it is on disk, whole, when this resolves. */
 export const writeWhole = (path: string, bytes: Uint8Array): Promise<void> => writePrivate(path, bytes, true);

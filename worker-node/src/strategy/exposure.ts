@@ -1,5 +1,5 @@
 import { CON } from "@conun/sdk";
-import { max, min } from "@conun/sdk/protocol";
+import { max, min } from "@conun/sdk/internal";
 
 /** `stake.max_at_risk`: wei, `half` of what is allocated, or undefined for no limit. */
 export type RiskLimit = bigint | "half" | undefined;

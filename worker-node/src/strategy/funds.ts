@@ -1,6 +1,6 @@
 import type { MoveGas } from "@conun/sdk";
 import { gameCost } from "@conun/sdk/dispute";
-import { min } from "@conun/sdk/protocol";
+import { min } from "@conun/sdk/internal";
 
 /** Transactions that there are coins for beside an opening. */
 const SPARE = 3n;

@@ -1,6 +1,7 @@
 import { roughCon, withoutCursor } from "@conun/cli-kit";
 import { describeError, type Job, type TaskResult } from "@conun/sdk";
-import { secretsWarning, withoutCredentials } from "@conun/sdk/node";
+import { withoutCredentials } from "@conun/sdk/internal";
+import { secretsWarning } from "@conun/sdk/node";
 import { splitOutput } from "@conun/vm/pack";
 import { connect } from "../../connect.ts";
 import { readInput } from "../../files.ts";

@@ -1,7 +1,8 @@
 // What this machine remembers of networks whose members it runs.
 import { join } from "node:path";
 import type { Member } from "@conun/network-node";
-import { conunPaths, forgetAddress, loadNetwork, saveNetwork, writePrivate } from "@conun/sdk/node";
+import { writePrivate } from "@conun/sdk/internal/node";
+import { conunPaths, forgetAddress, loadNetwork, saveNetwork } from "@conun/sdk/node";
 
 /** The file that lists the folders of a network's members on this machine. */
 export const foldersFile = (network: string): string => join(conunPaths().data, "networks", `${network}.json`);

@@ -1,7 +1,8 @@
 import { createHash } from "node:crypto";
 import { mkdir, readdir, readFile, rename } from "node:fs/promises";
 import { join, resolve } from "node:path";
-import { conunPaths, writePrivate } from "@conun/sdk/node";
+import { writePrivate } from "@conun/sdk/internal/node";
+import { conunPaths } from "@conun/sdk/node";
 import { requireOwnIndex } from "../job/results/index-file.ts";
 import { checkFolder, INDEX } from "../job/results/results.ts";
 

@@ -1,4 +1,4 @@
-import { withoutCredentials } from "@conun/sdk/node";
+import { withoutCredentials } from "@conun/sdk/internal";
 
 /** What a pipeline's file says of a step's place among others. */
 interface NamedStep {

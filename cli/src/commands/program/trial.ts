@@ -1,4 +1,4 @@
-import { LONGEST_TIMER_MS } from "@conun/sdk/node";
+import { LONGEST_TIMER_MS } from "@conun/sdk/internal";
 import { PROVABLE_STEPS } from "@conun/sdk/protocol";
 import type { ProgramId } from "@conun/vm";
 import type { ExecutedTask, Pool } from "@conun/vm/pool";

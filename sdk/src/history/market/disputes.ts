@@ -178,7 +178,11 @@ interface RequestRow extends SubjectRow {
   readonly game: { readonly id: string } | null;
 }
 
-/** @param first How many of each at most. */
+/**
+ * The query for the latest disputes.
+ *
+ * @param first How many of each at most.
+ */
 export const disputes = (first: number): Question<Disputes> => ({
   async subgraph(subgraph, signal) {
     const last = "first: $first, orderBy: time, orderDirection: desc";

@@ -34,6 +34,8 @@ const MAX_NESTING = 20;
 export const normalized = (name: string): string => name.toLowerCase().replace(/[-_.]+/g, "-");
 
 /**
+ * Finds the Python requirements that a program declares.
+ *
  * @param place A script, a folder or a requirements file.
  * @param script The text of the script at that place, if it has been read.
  */

@@ -1,4 +1,4 @@
-/** Planning a job whose steps count time. See docs/guides/verification.md, "The trial and the time limit". */
+/** Planning a job whose steps count time. See docs/reference/verification.md, "The trial and the time limit". */
 import { failure } from "../../errors/failure.ts";
 import { max, min, UNIT } from "../../protocol/amounts.ts";
 import type { JobSpec } from "../../protocol/market.ts";

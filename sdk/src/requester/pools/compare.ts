@@ -1,4 +1,4 @@
-/** Whether two runs of a task agree. See docs/guides/verification.md, "How results are compared". */
+/** Whether two runs of a task agree. See docs/reference/verification.md, "How results are compared". */
 import { equalBytes } from "@conun/vm";
 import { splitOutput } from "@conun/vm/pack";
 import { failure } from "../../errors/failure.ts";

@@ -1,4 +1,4 @@
-/** Decides which members of a pool to believe. See docs/guides/verification.md, "Spot checks in a pool". */
+/** Decides which members of a pool to believe. See docs/reference/verification.md, "Spot checks in a pool". */
 import type { Address } from "../../protocol/primitives.ts";
 import type { TaskResult } from "../track/outputs.ts";
 import { isOutOfTime } from "../verify/short-run.ts";

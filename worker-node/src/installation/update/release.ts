@@ -4,7 +4,7 @@ import { readFile } from "node:fs/promises";
 import { basename, dirname, join, resolve } from "node:path";
 import { Readable } from "node:stream";
 import { pipeline } from "node:stream/promises";
-import { basicAuthorization, withoutCredentials } from "@conun/sdk/node";
+import { basicAuthorization, withoutCredentials } from "@conun/sdk/internal";
 import { workerError } from "../../errors.ts";
 
 const SUMS = "SHA256SUMS";

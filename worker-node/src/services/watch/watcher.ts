@@ -8,7 +8,7 @@ import {
   type JobId,
   type MarketEvent,
 } from "@conun/sdk";
-import { LONGEST_TIMER_MS } from "@conun/sdk/node";
+import { LONGEST_TIMER_MS } from "@conun/sdk/internal";
 import { Component } from "../../component.ts";
 import { isOwnFailure } from "../../errors.ts";
 import { MaterialError } from "../../runtime/library.ts";

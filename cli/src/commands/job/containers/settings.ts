@@ -2,7 +2,8 @@
 import { realpath } from "node:fs/promises";
 import { dirname, resolve } from "node:path";
 import { parseToml } from "@conun/cli-kit";
-import { findDeclaration, isInside } from "@conun/sdk/node";
+import { isInside } from "@conun/sdk/internal/node";
+import { findDeclaration } from "@conun/sdk/node";
 import { z } from "zod";
 import { cliError } from "../../../errors.ts";
 import type { Context } from "../../../globals.ts";

@@ -1,4 +1,4 @@
-import { encodingOf } from "@conun/sdk/node";
+import { encodingOf } from "@conun/sdk/internal";
 import { cliError } from "../../../errors.ts";
 
 /** Makes text of a file's bytes, piece by piece; without a piece it gives what is left. */

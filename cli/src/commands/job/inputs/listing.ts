@@ -2,7 +2,7 @@
 import type { Dirent } from "node:fs";
 import { readdir, realpath, stat } from "node:fs/promises";
 import { join, resolve } from "node:path";
-import { isInside, isTemporary, misencodedName } from "@conun/sdk/node";
+import { isInside, isTemporary, misencodedName } from "@conun/sdk/internal/node";
 import { isJunk } from "junk";
 import { cliError } from "../../../errors.ts";
 import { hasOwnIndex } from "../results/index-file.ts";

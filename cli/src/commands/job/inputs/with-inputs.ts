@@ -1,4 +1,5 @@
-import { isInside, withoutCredentials } from "@conun/sdk/node";
+import { withoutCredentials } from "@conun/sdk/internal";
+import { isInside } from "@conun/sdk/internal/node";
 import type { Context } from "../../../globals.ts";
 import { formlessNotes } from "../plan/row-form.ts";
 import { inputsBar } from "../submit/inputs-bar.ts";

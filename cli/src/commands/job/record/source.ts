@@ -2,7 +2,7 @@
 
 import { stat } from "node:fs/promises";
 import { resolve } from "node:path";
-import { withoutCredentials } from "@conun/sdk/node";
+import { withoutCredentials } from "@conun/sdk/internal";
 import { cliError } from "../../../errors.ts";
 import { COMMAND } from "../../../name.ts";
 import { argumentText } from "../../../output/words.ts";

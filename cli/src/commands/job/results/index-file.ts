@@ -1,6 +1,7 @@
 import { open } from "node:fs/promises";
 import { join } from "node:path";
-import { batchOf, formatCon, type JobState, spreadsheetText, taskCost } from "@conun/sdk";
+import { batchOf, formatCon, type JobState, taskCost } from "@conun/sdk";
+import { spreadsheetText } from "@conun/sdk/internal";
 import Papa from "papaparse";
 import { cliError } from "../../../errors.ts";
 import { replaceFile } from "../../../files.ts";

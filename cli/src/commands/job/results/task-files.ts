@@ -1,6 +1,6 @@
 import { mkdir, readdir, rename, rm, stat } from "node:fs/promises";
 import { dirname, join, relative } from "node:path";
-import { temporaryBeside, writeAtomic } from "@conun/sdk/node";
+import { temporaryBeside, writeAtomic } from "@conun/sdk/internal/node";
 import { FormatError } from "@conun/vm";
 import { type TaskFiles, taskFiles } from "@conun/vm/pack";
 import { cliError } from "../../../errors.ts";

@@ -2,7 +2,8 @@ import { createHash } from "node:crypto";
 import { readdir, readFile, rm } from "node:fs/promises";
 import { join } from "node:path";
 import { ConunError, jobIdOf, type PreparedJob } from "@conun/sdk";
-import { type Conun, conunPaths, writePrivate } from "@conun/sdk/node";
+import { writePrivate } from "@conun/sdk/internal/node";
+import { type Conun, conunPaths } from "@conun/sdk/node";
 
 /** A job that a command is about to post, or has posted and not seen to its end. */
 export interface UnfinishedJob extends Pick<PreparedJob, "spec" | "hint" | "runBudget"> {

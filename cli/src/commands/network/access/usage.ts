@@ -1,5 +1,6 @@
 import { findFolders, foldersNamed, openFolder, reportFor } from "@conun/network-node";
-import { formatCon, spreadsheetText } from "@conun/sdk";
+import { formatCon } from "@conun/sdk";
+import { spreadsheetText } from "@conun/sdk/internal";
 import { getUsage } from "@conun/sdk/members";
 import { isMemberAddress } from "@conun/sdk/node";
 import type { UsageReport, UserUsage } from "@conun/sdk/protocol";

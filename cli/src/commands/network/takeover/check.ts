@@ -8,7 +8,7 @@ import {
   verifyTakeover,
 } from "@conun/network-node";
 import type { Address } from "@conun/sdk";
-import { decodeText } from "@conun/sdk/node";
+import { decodeText } from "@conun/sdk/internal";
 import { cliError } from "../../../errors.ts";
 import { readNamed } from "../../../files.ts";
 import type { Context } from "../../../globals.ts";

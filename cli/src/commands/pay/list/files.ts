@@ -1,8 +1,9 @@
 /** What is written beside a table: for each list its file, and the table again with each receiver's code. */
 import { readdir, readFile, rm } from "node:fs/promises";
 import { dirname, join, parse } from "node:path";
-import { ConunError, type Hex, spreadsheetText } from "@conun/sdk";
-import { writePrivate } from "@conun/sdk/node";
+import { ConunError, type Hex } from "@conun/sdk";
+import { spreadsheetText } from "@conun/sdk/internal";
+import { writePrivate } from "@conun/sdk/internal/node";
 import type { ListPlan, PayList, PayLists, PayTable } from "@conun/sdk/pay";
 import Papa from "papaparse";
 import { cliError } from "../../../errors.ts";
