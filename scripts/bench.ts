@@ -1,6 +1,7 @@
 // Runs a benchmark: `pnpm bench NAME [--json] [--save] [arguments of the benchmark]`. With --json, standard output is
 // only the object { "rows": [ { "name", "value", "unit", "goal" } ] }; some rows also have a "note". --save writes the
-// result to bench/results/, and keeps the saved figures of parts that did not run.
+// result to bench/results/ with its date, commit and hardware, and keeps the saved figures of parts
+// that did not run.
 import { readdirSync } from "node:fs";
 import { format } from "node:util";
 import { type Bench, formatTable, type Report, writeResult } from "../bench/lib/report.ts";

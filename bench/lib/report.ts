@@ -1,3 +1,4 @@
+import { execFileSync } from "node:child_process";
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { cpus, totalmem } from "node:os";
 import { join, resolve } from "node:path";
@@ -30,6 +31,8 @@ export type Bench = (context: BenchContext) => Promise<Report>;
 /** The conditions under which figures were taken. */
 export interface Conditions {
   readonly date: string;
+  /** The commit that was measured, with `-dirty` if the work tree had other changes than results. */
+  readonly commit: string;
   readonly node: string;
   readonly platform: string;
   readonly cpu: string;
@@ -37,10 +40,18 @@ export interface Conditions {
   readonly memoryGiB: number;
 }
 
+function currentCommit(): string {
+  const git = (...args: string[]): string =>
+    execFileSync("git", args, { cwd: import.meta.dirname, encoding: "utf8" }).trim();
+  const changes = git("status", "--porcelain", "--", ":/", ":/!bench/results");
+  return `${git("rev-parse", "--short=8", "HEAD")}${changes === "" ? "" : "-dirty"}`;
+}
+
 export function conditions(): Conditions {
   const processors = cpus();
   return {
     date: new Date().toISOString().slice(0, 10),
+    commit: currentCommit(),
     node: process.version,
     platform: `${process.platform}-${process.arch}`,
     cpu: processors[0]?.model.trim() ?? "unknown",
@@ -78,10 +89,13 @@ export function formatTable({ rows }: Report): string {
     .join("\n");
 }
 
-/** What a results file holds. A row that is older than the file's conditions has its own date. */
-interface Saved {
+/** A saved row. It has its own date and commit if it is from an earlier run than the file's conditions. */
+export type SavedRow = Row & Partial<Pick<Conditions, "date" | "commit">>;
+
+/** What a results file holds. */
+export interface Saved {
   readonly conditions: Conditions;
-  readonly rows: readonly (Row & { readonly date?: string })[];
+  readonly rows: readonly SavedRow[];
 }
 
 /**
@@ -110,7 +124,7 @@ function read(path: string): Saved | undefined {
 function merge(before: Saved | undefined, rows: readonly Row[]): Saved["rows"] {
   if (before === undefined) return rows;
   const fresh = new Map(rows.map((row) => [row.name, row]));
-  const { date } = before.conditions;
-  const all = before.rows.map((row) => fresh.get(row.name) ?? { date, ...row });
+  const { date, commit } = before.conditions;
+  const all = before.rows.map((row) => fresh.get(row.name) ?? { date, commit, ...row });
   return [...all, ...rows.filter(({ name }) => before.rows.every((row) => row.name !== name))];
 }

@@ -36,15 +36,18 @@ describe("bench", () => {
     expect(bench(name, "--json")).to.include({ status: 1, stdout: "" });
   });
 
-  it("keeps the figures of parts that did not run, with their date", () => {
+  it("keeps the figures of parts that did not run, with their date and commit", () => {
     const folder = mkdtempSync(join(tmpdir(), "conun-bench-"));
     try {
       const row = (figure: string, value: number) => ({ name: figure, value, unit: "ms", goal: null });
       const file = join(folder, "x.json");
-      writeFileSync(file, JSON.stringify({ conditions: { date: "2020-02-02" }, rows: [row("a", 1), row("b", 2)] }));
+      const earlier = { date: "2020-02-02", commit: "0123abcd" };
+      writeFileSync(file, JSON.stringify({ conditions: earlier, rows: [row("a", 1), row("b", 2)] }));
       writeResult("x", { rows: [row("b", 3), row("c", 4)] }, { partial: true, folder });
-      const { rows } = JSON.parse(readFileSync(file, "utf8"));
-      expect(rows).to.deep.equal([{ date: "2020-02-02", ...row("a", 1) }, row("b", 3), row("c", 4)]);
+      const { conditions, rows } = JSON.parse(readFileSync(file, "utf8"));
+      const commit = conditions.commit.replace(/-dirty$/, "");
+      expect(spawnSync("git", ["cat-file", "-t", commit], { cwd: at(), encoding: "utf8" }).stdout).to.equal("commit\n");
+      expect(rows).to.deep.equal([{ ...earlier, ...row("a", 1) }, row("b", 3), row("c", 4)]);
       writeResult("x", { rows: [row("c", 5)] }, { folder });
       expect(JSON.parse(readFileSync(file, "utf8")).rows).to.deep.equal([row("c", 5)]);
     } finally {

@@ -3,12 +3,10 @@ export interface Benchmark {
   readonly title: string;
   /** What it measures. */
   readonly about: string;
-  /** What each figure is, by the name of its row, in the order of the page. Other rows follow under their own names. */
+  /** What each figure is, by the name of its row, in the order of the page. */
   readonly labels: Readonly<Record<string, string>>;
   /** Rows that were measured with default options. */
   readonly defaults?: readonly string[];
-  /** Rows whose goal is a minimum. Every other goal is a maximum. */
-  readonly atLeast?: readonly string[];
   /** Rows that describe an earlier version, which the page leaves out. */
   readonly outdated?: RegExp;
   readonly grids?: readonly Grid[];
@@ -24,6 +22,8 @@ export interface Grid {
   readonly columns: Readonly<Record<string, string>>;
   /** Which keys belong here. Default: every key that has a row in each column. */
   readonly keys?: RegExp;
+  /** Describes a key that has no label. Default: the key itself, as the name of a program. */
+  readonly describe?: (key: string) => string;
 }
 
 /** Benchmarks by their names in bench/. */

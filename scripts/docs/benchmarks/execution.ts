@@ -4,11 +4,21 @@ const PYTHON = {
   python_over_native: "Plain Python against native CPython",
   arrays_over_native: "numpy against native CPython",
   usd_per_native_hour: "Price of an hour of native work",
-  map_over_dask: "`conun.map` against Dask: 64 tasks of 0.3 s, engine cached",
+  map_over_dask: "`conun.map` against Dask: 64 tasks that compute for 0.3 s, engine cached",
   map_s: "The same map on CONUN",
   map_dask_s: "The same map on Dask",
   second_map_first_result_s: "First result of a second map: new function, same numpy imports",
   first_map_first_result_s: "First result of the first map, on workers that lack the numpy engine",
+  n_body: "N-body simulation",
+  ising: "Ising model",
+  alignment: "Sequence alignment",
+  shortest_paths: "Shortest paths",
+  text: "Text processing",
+  objects: "Objects",
+  integers: "Integer arithmetic",
+  option_price: "Option pricing",
+  heat: "Heat equation",
+  spectra: "Spectra",
 };
 
 /** How fast programs run. */
@@ -27,10 +37,11 @@ export const EXECUTION: Benchmarks = {
     ],
     grids: [
       {
-        about: "Each workload:",
+        about: "Plain Python:",
         key: "Workload",
         columns: { "CPU time": "*_time", "Price of a native hour": "*_usd" },
       },
+      { about: "numpy:", key: "Workload", columns: { "Price of a native hour": "*_usd" } },
     ],
   },
   programs: {
@@ -108,7 +119,6 @@ export const EXECUTION: Benchmarks = {
     about:
       "The speed of the web app's worker in Chromium, relative to Node. Higher is faster. No real phone was measured.",
     labels: { browser: "Chromium", slowed: "Simulated phone" },
-    atLeast: ["browser"],
     grids: [
       {
         about: "Each program:",
@@ -143,7 +153,6 @@ export const EXECUTION: Benchmarks = {
       verifier_lines: "Verifier's source code",
       verifier_lines_all: "Verifier's source files",
     },
-    atLeast: ["interpreter_msteps_s", "reference_msteps_s", "root_mib_s"],
     grids: [
       {
         about: "Each kernel:",

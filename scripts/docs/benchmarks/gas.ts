@@ -6,35 +6,47 @@ const ALL_FORKS = { "`cancun`": "*", ...FORKS };
 /** Totals have plain names. The name of a single transaction has a dot. */
 const TOTAL = /^[^.]+$/;
 
+const TOTALS: Readonly<Record<string, string>> = {
+  single: "One task, quorum job",
+  single_delivered: "One task, quorum job with a storage attester",
+  single_prepaid: "One task, prepaid quorum job",
+  single_long: "One task, quorum job, claimed before it is run",
+  single_lottery: "One task, quorum job with a claim lottery",
+  single_optimistic: "One task, optimistic job",
+  batch_marginal_alone: "One more batch, sent alone",
+  batch_marginal_pair: "One more batch, two per transaction",
+  batch_marginal: "One more batch, ten per transaction",
+  batch100x3: "100 tasks in a batch, three replicas",
+  batch1000: "1,000 tasks in a batch, quorum job",
+  batch1000_optimistic: "1,000 tasks in a batch, optimistic job",
+  withdraw100: "Withdrawing the earnings of 100 batches",
+  purchase: "Token sale: first purchase with the native token",
+  purchase_stablecoin: "Token sale: first purchase with a stablecoin",
+  purchase_claim: "Token sale: claiming the CON",
+  reward: "Claiming a monthly reward, as the first owner to do so",
+  reward_later: "The same for later owners",
+};
+
+/** `key` is `JOB.FUNCTION`, `JOB.batch`, or `JOB.batch.FUNCTION` with the number of the replica if there are several. */
+function describeTransaction(key: string): string {
+  const [job = "", ...rest] = key.split(".");
+  const last = rest.at(-1) ?? "";
+  const transaction = last === "batch" ? "whole job" : last.replace(/^\D+/, "`$&`").replace(/\d$/, ", replica $&");
+  return `${TOTALS[job]}: ${transaction}`;
+}
+
+const describeMove = (key: string): string => key.replace(/^move(\d+)\.(.*)/, "$1. `$2`");
+
 /** What transactions cost. */
 export const GAS: Benchmarks = {
   gas: {
     title: "Gas of jobs",
     about:
-      "The gas of all of a job's transactions, from posting to payment, under two hard forks. Results are 32 bytes and storage slots have been used before. Approvals and staking are not counted.",
-    labels: {
-      single: "Quorum job with one task and one worker",
-      single_delivered: "The same with a storage attester, which SDK jobs have by default",
-      single_prepaid: "The same as `single`, paid from a prepaid balance",
-      single_long: "The same as `single`, claimed before it is run",
-      single_lottery: "The same as `single`, on a chain with a claim lottery",
-      single_optimistic: "Optimistic job with one task",
-      batch_marginal_alone: "One more batch, sent alone",
-      batch_marginal_pair: "One more batch, two per transaction",
-      batch_marginal: "One more batch, ten per transaction",
-      batch100x3: "100 tasks in a batch, three replicas",
-      batch1000: "1,000 tasks in a batch, quorum job",
-      batch1000_optimistic: "1,000 tasks in a batch, optimistic job",
-      withdraw100: "Withdrawing the earnings of 100 batches",
-      purchase: "Token sale: first purchase with the native token",
-      purchase_stablecoin: "Token sale: first purchase with a stablecoin",
-      purchase_claim: "Token sale: claiming the CON",
-      reward: "Claiming a monthly reward, as the first owner to do so",
-      reward_later: "The same for later owners",
-    },
+      "The gas of all of a job's transactions, from posting to payment, under two hard forks. Results are 32 bytes and storage slots have been used before. Approvals and staking are not counted. Unless noted, a job has one worker and no storage attester; SDK jobs have one by default.",
+    labels: TOTALS,
     grids: [
       { about: "Totals:", key: "Figure", columns: FORKS, keys: TOTAL },
-      { about: "Each transaction:", key: "Transaction", columns: FORKS },
+      { about: "Each transaction:", key: "Transaction", columns: FORKS, describe: describeTransaction },
     ],
   },
   dispute: {
@@ -50,7 +62,7 @@ export const GAS: Benchmarks = {
       watch_overhead: "Verifying a correct result, relative to computing it",
       dispute_gas: "A whole dispute, both sides",
       dispute_again: "The same, if the challenger has won a reward before",
-      dispute_plain: "The same as `dispute_gas`, without packed calldata",
+      dispute_plain: "A whole dispute without packed calldata",
       dispute_txs: "Transactions in a dispute",
       open_gas: "Challenge and first answer",
       round_gas: "One bisection round",
@@ -68,7 +80,12 @@ export const GAS: Benchmarks = {
     },
     grids: [
       { about: "Gas, by hard fork:", key: "Figure", columns: ALL_FORKS, keys: TOTAL },
-      { about: "Each move of a dispute that the worker loses:", key: "Move", columns: ALL_FORKS },
+      {
+        about: "Each move of a dispute that the worker loses:",
+        key: "Move",
+        columns: ALL_FORKS,
+        describe: describeMove,
+      },
     ],
   },
 };

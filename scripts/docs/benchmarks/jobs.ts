@@ -62,20 +62,30 @@ export const JOBS: Benchmarks = {
       "`conun job map` with real workers, contracts and storage, and a private network's parameters. Tasks wait for 20 s instead of computing, also on the requester's eight threads. Speed-up is one thread's time over the time until all files are written and checked. The virtual clock stops during CPU work and I/O, so its figures leave out both. Each figure is one run; random audits move a speed-up by a few points.",
     labels: AT_SCALE,
     defaults: Object.keys(AT_SCALE).filter((name) => !name.startsWith("dask")),
-    atLeast: Object.keys(SPEEDUPS),
   },
   plan: {
     title: "Jobs with default options",
     about:
-      "Jobs that the SDK posts on `conun dev` from a program and its inputs alone, without any option. The requester, the chain, storage and two workers share the two cores. The 5,000 tasks miss their goal: hashing their 115 MB of inputs on both sides costs about 15 % of the loop's CPU time, deliberate repeats (self-tests, audits and spot checks) 10 %, and RPC, storage and journals most of the rest.",
+      "Jobs that the SDK posts on `conun dev` from a program and its inputs alone, without any option. The requester, the chain, storage and two workers share the two cores. For the 5,000 tasks, hashing their 115 MB of inputs on both sides costs about 15 % of the loop's CPU time, deliberate repeats (self-tests, audits and spot checks) 10 %, and RPC, storage and journals most of the rest.",
     labels: DEFAULT_JOBS,
     defaults: Object.keys(DEFAULT_JOBS),
   },
   long: {
     title: "Long tasks",
     about:
-      "Tasks that are posted on `conun dev` with a budget, by a command that then exits. The overhead is the geometric mean of the slowdowns below, plus the longer hand-over as a share of a segment of two minutes; it leaves out audits. A hand-over is the median time between two segments' results, less their computation. The simulations are chaotic, and the benchmark fails unless they print the same bytes as an uninterrupted native run. Their times include the work that was lost, and the wait for the dead worker's claim. The numpy task misses its goal for posting because its program has 157 MiB: the command reads and hashes it as plain and as resumable code, and uploads it to a network that does not have it yet.",
-    labels: LONG_TASKS,
+      "Tasks that are posted on `conun dev` with a budget, by a command that then exits. The overhead is the geometric mean of the slowdowns below, plus the longer hand-over as a share of a segment of two minutes; it leaves out audits. A hand-over is the median time between two segments' results, less their computation. The simulations are chaotic, and the benchmark fails unless they print the same bytes as an uninterrupted native run. Their times include the work that was lost, and the wait for the dead worker's claim. The numpy task's program has 157 MiB: before posting, the command reads and hashes it as plain and as resumable code, and uploads it to a network that does not have it yet.",
+    labels: {
+      ...LONG_TASKS,
+      c_stencil: "C: stencil",
+      c_alignment: "C: sequence alignment",
+      c_compression: "C: compression",
+      cpp_calls: "C++: calls",
+      cpp_containers: "C++: containers",
+      javascript: "JavaScript",
+      python_floats: "Python: floats",
+      python_objects: "Python: objects",
+      numpy: "numpy",
+    },
     defaults: Object.keys(LONG_TASKS),
     grids: [{ about: "Resumable against plain code:", key: "Workload", columns: { "CPU time": "code_*" } }],
   },
@@ -108,7 +118,6 @@ export const JOBS: Benchmarks = {
       post1m_mib: "Memory of the publisher",
       post1m_service_mib: "Memory of the storage service",
     },
-    atLeast: ["efficiency"],
   },
   chain: {
     title: "Latency on a chain with block times",
@@ -128,7 +137,6 @@ export const JOBS: Benchmarks = {
       lost_gas_16: "Wasted gas, 16 workers",
     },
     defaults: ["forty_shown_s", "forty_s"],
-    atLeast: ["games_won"],
   },
   checks: {
     title: "Spot checks",

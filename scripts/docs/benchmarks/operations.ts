@@ -69,7 +69,6 @@ export const OPERATIONS: Benchmarks = {
       fleet_10000_efficiency: "Utilisation of 10,000 machines",
       fleet_10000_cpu: "CPU time with 10,000 machines",
     },
-    atLeast: ["fleet_efficiency", "fleet_10000_efficiency"],
   },
   network: {
     title: "Private networks",
@@ -83,7 +82,6 @@ export const OPERATIONS: Benchmarks = {
       idle_cpu_percent: "CPU of an idle validator",
       idle_cpu_percent_with_index: "The same with a subgraph index",
     },
-    atLeast: ["transfers_s", "catch_up_blocks_s"],
   },
   validator: {
     title: "A validator under hostile load",
@@ -117,7 +115,6 @@ export const OPERATIONS: Benchmarks = {
     title: "Subgraph",
     about: "Indexing and query speed on a real graph-node.",
     labels: { events_per_s: "Indexing", lag_s: "Lag under load", query_ms_p95: "Query time, 95th percentile" },
-    atLeast: ["events_per_s"],
   },
   app: {
     title: "Web app",

@@ -20,14 +20,17 @@ const INTRODUCTION = `The latest saved result of every benchmark. Start with [jo
 what you get without tuning. Rows from such jobs are marked **default options**.
 
 Each benchmark ran on one machine, which also hosted any chain, storage and workers that it needed. The figures therefore
-include no internet latency, and show overhead rather than the speed-up from many machines. A goal is the project's own
-target, not a guarantee.
+include no internet latency, and show overhead rather than the speed-up from many machines.
+
+Each section names the commit that was measured, or the one that saved the result. A figure can differ at later commits. In
+particular, figures from before \`a9bed5a9\` (2026-12-29) are for market version 1, and those from before \`5a38c511\` (2026-12-30)
+are for an earlier engine for plain Python.
 
 To measure on your machine, run the command of a section. Add \`--save\` to update its file in \`bench/results\`, then run
-\`npx -y pnpm@12 build:docs\` to update this page. The name in parentheses after a figure is its name in the command's output.
+\`npx -y pnpm@12 build:docs\` to update this page.
 `;
 
-/** All figures in bench/results, with the command and the hardware of each. */
+/** All figures in bench/results, with the command, commit and hardware of each. */
 export const benchmarksPage: Page = {
   file: "docs/reference/benchmarks.md",
   make: () => {
@@ -43,13 +46,13 @@ export const benchmarksPage: Page = {
 
 function section(name: string, benchmark: Benchmark): string {
   const results = resultsOf(name);
-  const { date, cpu, cores, memoryGiB, platform, node } = results.conditions;
-  const dates = [...new Set(results.rows.map((row) => row.date ?? date))].sort().join(" and ");
+  const { date, commit, cpu, cores, memoryGiB, platform, node } = results.conditions;
+  const runs = new Set(results.rows.map((row) => `\`${row.commit ?? commit}\` (${row.date ?? date})`));
   const hardware = `${cpu}, ${cores} cores, ${memoryGiB} GiB, ${platform}, Node ${node}`;
   return [
     `### ${benchmark.title}\n`,
     `${benchmark.about}\n`,
-    `Command: \`npx -y pnpm@12 bench ${name}\`. Measured ${dates} on ${hardware}.\n`,
+    `Command: \`npx -y pnpm@12 bench ${name}\`. Commit: ${[...runs].join(", ")}. Hardware: ${hardware}.\n`,
     ...tablesOf(benchmark, results),
   ].join("\n");
 }

@@ -16,7 +16,6 @@ export const PAYMENTS: Benchmarks = {
       "gas, a hundred in a channel": "Gas, with 100 payments per channel",
       "gas, deposit": "Deposit",
     },
-    atLeast: ["payments"],
   },
   "pay-lists": {
     title: "Payout lists",
@@ -46,6 +45,5 @@ export const PAYMENTS: Benchmarks = {
       agent_100: "100 computations in one request: time",
       agent_100_gas: "The same: gas",
     },
-    atLeast: ["served"],
   },
 };

@@ -1,10 +1,10 @@
+import type { Saved, SavedRow } from "../../../bench/lib/report.ts";
 import { table } from "../page.ts";
 import type { Benchmark, Grid } from "./benchmark.ts";
-import type { Figure, Results } from "./results.ts";
 import { inStandardTerms } from "./wording.ts";
 
 /** All current figures of a benchmark: a table of single figures, then its grids. */
-export function tablesOf(benchmark: Benchmark, { conditions, rows }: Results): string[] {
+export function tablesOf(benchmark: Benchmark, { conditions, rows }: Saved): string[] {
   const left = new Map(rows.filter(({ name }) => !benchmark.outdated?.test(name)).map((row) => [row.name, row]));
   const grids = (benchmark.grids ?? []).map((grid) => takeGrid(benchmark, grid, left));
   const singles = inLabelOrder(benchmark, [...left.keys()]).flatMap((name) => left.get(name) ?? []);
@@ -12,15 +12,15 @@ export function tablesOf(benchmark: Benchmark, { conditions, rows }: Results): s
     const notes = [
       ...(benchmark.defaults?.includes(row.name) ? ["**default options**"] : []),
       ...(row.note === undefined ? [] : [inStandardTerms(row.note)]),
-      ...(row.date === undefined || row.date === conditions.date ? [] : [`measured ${row.date}`]),
+      ...(row.commit === undefined || row.commit === conditions.commit ? [] : [`commit \`${row.commit}\``]),
     ];
-    return [labelOf(benchmark, row.name), quantity(row), goalOf(benchmark, row), notes.join("; ")];
+    return [labelOf(benchmark, row.name), quantity(row), notes.join("; ")];
   });
-  return [...(lines.length === 0 ? [] : [withoutEmptyColumns(["Figure", "Result", "Goal", "Notes"], lines)]), ...grids];
+  return [...(lines.length === 0 ? [] : [withoutEmptyColumns(["Figure", "Result", "Notes"], lines)]), ...grids];
 }
 
 /** Renders a grid, and removes its figures from `left`. */
-function takeGrid(benchmark: Benchmark, grid: Grid, left: Map<string, Figure>): string {
+function takeGrid(benchmark: Benchmark, grid: Grid, left: Map<string, SavedRow>): string {
   const patterns = Object.values(grid.columns);
   const [prefix = "", suffix = ""] = patterns[0]?.split("*") ?? [];
   const namesOf = (key: string): string[] => patterns.map((pattern) => pattern.replace("*", key));
@@ -31,8 +31,8 @@ function takeGrid(benchmark: Benchmark, grid: Grid, left: Map<string, Figure>): 
   const lines = inLabelOrder(benchmark, keys).map((key) => {
     const cells = namesOf(key)
       .flatMap((name) => left.get(name) ?? [])
-      .map((row) => (row.goal === null ? quantity(row) : `${quantity(row)}<br>goal ${goalOf(benchmark, row)}`));
-    return [labelOf(benchmark, key), ...cells];
+      .map(quantity);
+    return [benchmark.labels[key] ?? grid.describe?.(key) ?? key, ...cells];
   });
   for (const name of keys.flatMap(namesOf)) left.delete(name);
   return `${grid.about}\n\n${table([grid.key, ...Object.keys(grid.columns)], lines)}`;
@@ -42,8 +42,11 @@ function inLabelOrder({ labels }: Benchmark, names: readonly string[]): string[]
   return [...Object.keys(labels).filter((name) => names.includes(name)), ...names.filter((name) => !(name in labels))];
 }
 
-const labelOf = ({ labels }: Benchmark, name: string): string =>
-  name in labels ? `${labels[name]} (\`${name}\`)` : `\`${name}\``;
+function labelOf({ title, labels }: Benchmark, name: string): string {
+  const label = labels[name];
+  if (label === undefined) throw new Error(`${title}: add a label for the row ${name} in scripts/docs/benchmarks`);
+  return label;
+}
 
 /** A whole number, or three significant digits. Ratios just above 1 get four, since their excess is what matters. */
 function digits(value: number): string {
@@ -52,18 +55,11 @@ function digits(value: number): string {
 }
 
 /** Whether a figure is a share of something, which reads best as a percentage. */
-const isShare = ({ unit }: Figure): boolean => unit.startsWith("of ");
+const isShare = ({ unit }: SavedRow): boolean => unit.startsWith("of ");
 
-const numberOf = (row: Figure, value: number): string => (isShare(row) ? `${digits(100 * value)} %` : digits(value));
+const numberOf = (row: SavedRow): string => (isShare(row) ? `${digits(100 * row.value)} %` : digits(row.value));
 
-const quantity = (row: Figure): string => `${numberOf(row, row.value)} ${inStandardTerms(row.unit)}`;
-
-function goalOf({ atLeast = [] }: Benchmark, row: Figure): string {
-  if (row.goal === null) return "";
-  const isMinimum = atLeast.includes(row.name);
-  const isMet = isMinimum ? row.value >= row.goal : row.value <= row.goal;
-  return `${isMinimum ? "≥" : "≤"} ${numberOf(row, row.goal)}${isMet ? "" : " (missed)"}`;
-}
+const quantity = (row: SavedRow): string => `${numberOf(row)} ${inStandardTerms(row.unit)}`;
 
 function withoutEmptyColumns(columns: readonly string[], lines: readonly (readonly string[])[]): string {
   const used = (cells: readonly string[]): string[] => cells.filter((_, i) => lines.some((line) => line[i] !== ""));

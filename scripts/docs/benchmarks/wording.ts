@@ -1,7 +1,7 @@
 /** Phrases in the units and notes of saved results, with the manual's terms for them. Applied in this order. */
 const TERMS: readonly (readonly [phrase: string | RegExp, term: string])[] = [
   [/^x |^times (?=a |its )/g, "× "],
-  [/^times$/g, "×"],
+  [/^(x|times)$/g, "×"],
   [/^a second$/g, "per second"],
   ["a loop on all cores", "a local loop on all cores"],
   ["its time at home", "its local run time"],
@@ -24,6 +24,9 @@ const TERMS: readonly (readonly [phrase: string | RegExp, term: string])[] = [
   ["a batch run", "to compute a batch"],
   ["a batch looked at", "to verify one"],
   ["one result stands until its window ends", "one revealed result"],
+  ["monte_carlo, backtest, groups", "Monte Carlo, backtest and grouping"],
+  ["most for memory_init: all in two leaves", "highest for `memory.init` across two leaves"],
+  ["median of 5 turns", "median of 5 runs"],
   ["by the clock", "of wall-clock time"],
 ];
 
