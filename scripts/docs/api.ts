@@ -1,63 +1,110 @@
-import { dirname, relative } from "node:path";
-import ts from "typescript";
-import { ROOT } from "../lib/workspace.ts";
-import { optionsOf } from "../released/types/declarations.ts";
+import { relative } from "node:path";
+import { isDocumented } from "../lib/internal.ts";
+import { at, ROOT } from "../lib/workspace.ts";
 import { entriesOf } from "../released/types/entries.ts";
-import { heading, type Page } from "./page.ts";
+import { allExports, type Export, isHelper } from "./exports.ts";
+import { heading, type Page, table } from "./page.ts";
 
-const INTRODUCTION = `The functions, classes and constants that \`@conun/sdk\` exports, by entry point and source folder. To get started, read the
-[TypeScript guide](../guides/typescript.md). Signatures and types are under "API reference" on the documentation site, which
-\`npx -y pnpm@12 build:site\` builds in \`site/\`.
+const SDK = "@conun/sdk";
+
+/** What each further entry point is for, in the order of the page. */
+const ENTRIES: Readonly<Record<string, string>> = {
+  node: "Programs by path, networks by name or validator address, keystores and containers. Needs Node",
+  members: "Connection to a private network through any validator, also in browsers",
+  storage: "Storage services, and the formats of what a job stores",
+  testing: "A market for the tests of your own contracts",
+  dispute: `Dispute players, watchers and evidence. \`${SDK}\` exports these names too`,
+  history: "The market queries that the web app uses",
+  economy: "Token sale, vesting, fees, research grants, treasury and voting",
+  pay: "Payment channels, POS terminals, payouts and tickets",
+  protocol: "The market's rules as pure functions",
+  scripts: "Programs built from scripts and files, also in browsers",
+  runtimes: "The `Runtime` interface, and the format of container programs",
+  private: "The keys and ciphers of private jobs",
+  tables: "Table rows as inputs",
+};
+
+/** The sections of the main entry point, by the paths of their sources. A name is in the first that matches. */
+const SECTIONS: Readonly<Record<string, RegExp>> = {
+  Jobs: /^(requester|private|runtimes|history)\//,
+  "Worker pools": /^pools\//,
+  "Amounts, ids and batches": /^protocol\//,
+  Errors: /^errors\//,
+  Events: /^client\/events\//,
+  "Contract calls": /^client\/actions\//,
+  "Clients and transactions": /^(client|rpc|transactions)\//,
+};
+
+const INTRODUCTION = `What the functions, classes and constants of \`${SDK}\` are for. To get started, read the
+[TypeScript guide](../guides/typescript.md): most programs need only \`Conun\`, \`Job\` and \`con\`. Signatures, types and deprecated
+names are under "API reference" on the documentation site, which \`npx -y pnpm@12 build:site\` builds in \`site/\`.
 
 Amounts, steps, batch numbers and task counts are \`bigint\`. Amounts are in wei (10^-18 CON) unless stated otherwise.
+
+Entry points that end in \`/internal\` or \`/internal/node\` are for CONUN's own packages, and can change in any release.
 `;
 
-/** The names that the SDK exports. */
-export const apiPage: Page = {
+const mainPage: Page = {
   file: "docs/reference/sdk.md",
   make: () => {
-    const modules = entriesOf(ROOT, ["sdk"]).flatMap(({ modules }) => [...modules]);
-    const program = ownSources(modules.map(([, path]) => path));
-    const listed = new Set<string>();
-    const sections = modules.map(([name, path]) => {
-      const folders = Map.groupBy(valuesOf(program, path), ({ folder }) => folder);
-      const lines = [...folders].map(([folder, values]) => {
-        const names = values.map((value) => value.name).sort();
-        const list = `\`${names.join("`, `")}\``;
-        const text = listed.has(list) ? "as above" : list;
-        listed.add(list);
-        return `- **${folder}**: ${text}\n`;
-      });
-      return `## ${name}\n\n${lines.sort().join("")}`;
-    });
-    return [heading("SDK exports"), INTRODUCTION, ...sections].join("\n");
+    requireDescribedEntries();
+    const entries = Object.entries(ENTRIES).map(([path, about]) => [`[\`${SDK}/${path}\`](sdk/${path}.md)`, about]);
+    const values = valuesOf(SDK).filter((value) => !pathOf(value).startsWith("dispute/"));
+    const bySection = Map.groupBy(values, sectionOf);
+    return [
+      heading("SDK reference"),
+      INTRODUCTION,
+      "## Entry points\n",
+      table(
+        ["Entry point", "Provides"],
+        [[`\`${SDK}\``, "The core API, for browsers and Node: see below"], ...entries],
+      ),
+      ...Object.keys(SECTIONS).flatMap((title) => [`## ${title}\n`, namesTable(bySection.get(title) ?? [])]),
+    ].join("\n");
   },
 };
 
-/** A program without other projects' declarations: names need none, and reading them takes longest. */
-function ownSources(entries: readonly string[]): ts.Program {
-  const options = { ...optionsOf(ROOT), noLib: true, types: [] };
-  const host = ts.createCompilerHost(options);
-  host.resolveModuleNameLiterals = (literals, file, _redirected, _options, source) =>
-    literals.map((literal) => {
-      const isOwn = /^(\.|@conun\/)/.test(literal.text) && !literal.text.includes("/generated/");
-      if (!isOwn) return { resolvedModule: undefined };
-      const mode = ts.getModeForUsageLocation(source, literal, options);
-      return ts.resolveModuleName(literal.text, file, options, host, undefined, undefined, mode);
-    });
-  return ts.createProgram(entries, options, host);
+const entryPage = ([path, about]: readonly [string, string]): Page => ({
+  file: `docs/reference/sdk/${path}.md`,
+  make: () =>
+    [
+      heading(`\`${SDK}/${path}\``),
+      `${about}. The [SDK reference](../sdk.md) lists the other entry points.\n`,
+      namesTable(valuesOf(`${SDK}/${path}`)),
+    ].join("\n"),
+});
+
+/** The SDK's values with the first sentences of their comments: one page for each entry point. */
+export const apiPages: readonly Page[] = [mainPage, ...Object.entries(ENTRIES).map(entryPage)];
+
+function requireDescribedEntries(): void {
+  const described = [SDK, ...Object.keys(ENTRIES).map((path) => `${SDK}/${path}`)];
+  const entries = entriesOf(ROOT, ["sdk"]).flatMap(({ modules }) => [...modules.keys()]);
+  const lost = entries.find((entry) => isDocumented(entry) && !described.includes(entry));
+  if (lost !== undefined) throw new Error(`describe the entry point ${lost} in scripts/docs/api.ts`);
 }
 
-/** What a module exports beside types, each with the folder that declares it, two levels deep. */
-function valuesOf(program: ts.Program, path: string): { name: string; folder: string }[] {
-  const checker = program.getTypeChecker();
-  const source = program.getSourceFile(path);
-  const module = source && checker.getSymbolAtLocation(source);
-  if (module === undefined) throw new Error(`${path} exports nothing`);
-  return checker.getExportsOfModule(module).flatMap((symbol) => {
-    const { valueDeclaration } = symbol.flags & ts.SymbolFlags.Alias ? checker.getAliasedSymbol(symbol) : symbol;
-    if (valueDeclaration === undefined || symbol.declarations?.some(ts.isTypeOnlyExportDeclaration)) return [];
-    const folder = dirname(relative(ROOT, valueDeclaration.getSourceFile().fileName)).replace(/^sdk\/src\//, "");
-    return [{ name: symbol.name, folder: folder.split("/").slice(0, 2).join("/") }];
-  });
+const valuesOf = (entry: string): Export[] =>
+  (allExports().get(entry) ?? [])
+    .filter((one) => one.isValue && !one.isDeprecated && !isHelper(one))
+    .sort((a, b) => a.name.localeCompare(b.name, "en"));
+
+const pathOf = ({ source = "" }: Export): string => relative(at("sdk/src"), source);
+
+function sectionOf(value: Export): string {
+  const found = Object.entries(SECTIONS).find(([, paths]) => paths.test(pathOf(value)));
+  if (found === undefined) throw new Error(`add ${pathOf(value)} to a section in scripts/docs/api.ts`);
+  return found[0];
+}
+
+const namesTable = (values: readonly Export[]): string =>
+  table(
+    ["Name", "Purpose"],
+    values.map((value) => [`\`${value.name}\``, summaryOf(value)]),
+  );
+
+function summaryOf(value: Export): string {
+  if (value.comment === "") throw new Error(`sdk/src/${pathOf(value)}: ${value.name} needs a documentation comment`);
+  const [sentence = ""] = value.comment.split(/(?<=\.)\s+(?=[A-Z`])|\n\n/);
+  return sentence.replaceAll(/\{@link ([\w.]+)\s*\}/g, "`$1`");
 }

@@ -4,18 +4,20 @@ import { prose, table } from "./page.ts";
 type Command = ReturnType<typeof createProgram>;
 type Option = Command["options"][number];
 
-/** All commands of a program with their arguments and options, as `--help` has them. */
-export function commandsSection(program: Command): string {
-  const commands = leavesOf(program, [program.name()]);
+/** Some top-level commands of a program, with their subcommands, arguments and options, as `--help` has them. */
+export function commandsSection(program: Command, chosen: readonly Command[] = program.commands): string {
+  const commands = chosen.flatMap((command) => leavesOf(command, [program.name(), command.name()]));
   const index = commands.map(({ call, command }) => [`[\`${call}\`](#${anchorOf(call)})`, command.description()]);
   return [
     "## Commands\n",
     table(["Command", "Description"], index),
-    "Every command also accepts these options:\n",
-    optionsTable(program.options),
     ...commands.map(({ call, command }) => commandSection(call, command)),
   ].join("\n");
 }
+
+/** The options that all commands of a program share. */
+export const globalOptionsSection = (program: Command): string =>
+  ["## Global options\n", "Every command accepts these options:\n", optionsTable(program.options)].join("\n");
 
 interface Leaf {
   /** What one types: `conun job map`. */
@@ -25,7 +27,7 @@ interface Leaf {
 
 /** Commands that do something, not those that only hold others. */
 function leavesOf(command: Command, names: readonly string[]): Leaf[] {
-  const acts = command.commands.length === 0 || (command.parent !== null && command.options.length > 0);
+  const acts = command.commands.length === 0 || command.options.length > 0;
   const below = command.commands.flatMap((child) => leavesOf(child as Command, [...names, child.name()]));
   return acts ? [{ call: names.join(" "), command }, ...below] : below;
 }

@@ -1,5 +1,6 @@
-import { apiPage } from "./api.ts";
+import { apiPages } from "./api.ts";
 import { benchmarksPage } from "./benchmarks/page.ts";
+import { commandGroupPages } from "./command-groups.ts";
 import { errorsPage } from "./errors.ts";
 import { eventsPage } from "./events.ts";
 import { instructionsPage } from "./instructions.ts";
@@ -8,15 +9,18 @@ import { networksPage } from "./networks.ts";
 import type { Page } from "./page.ts";
 import { parametersPage } from "./parameters.ts";
 import { conunPage, workerPage } from "./programs.ts";
+import { publicApiPage } from "./public-api.ts";
 import { scriptsPage } from "./scripts.ts";
 
 /** The reference: pages that nobody writes by hand. */
 export const PAGES: readonly Page[] = [
   conunPage,
+  ...commandGroupPages,
   workerPage,
   errorsPage,
   eventsPage,
-  apiPage,
+  ...apiPages,
+  publicApiPage,
   instructionsPage,
   loweringPage,
   networksPage,

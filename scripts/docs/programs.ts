@@ -3,13 +3,14 @@ import { createProgram as createWorker } from "../../worker-node/src/commands/pr
 import { REFUSALS } from "../../worker-node/src/strategy/refusal.ts";
 import { ROOT } from "../lib/workspace.ts";
 import { settingsOf } from "../released/settings.ts";
-import { commandsSection } from "./commands.ts";
+import { commandGroupsSection } from "./command-groups.ts";
+import { commandsSection, globalOptionsSection } from "./commands.ts";
 import { heading, type Page, table } from "./page.ts";
 import { settingsIn } from "./settings.ts";
 
 const never = new AbortController().signal;
 
-const CONUN = `Every command and option of \`conun\`. For examples, see the guides to [jobs](../guides/jobs.md) and
+const CONUN = `The commands of \`conun\` by group, and the options and configuration that they share. For examples, see the guides to [jobs](../guides/jobs.md) and
 [disputes](../guides/disputes.md).
 `;
 
@@ -51,7 +52,8 @@ export const conunPage: Page = {
     return [
       heading("`conun` command reference"),
       CONUN,
-      commandsSection(createConun(never)),
+      commandGroupsSection(),
+      globalOptionsSection(createConun(never)),
       CONUN_SETTINGS,
       table(["Key", "Variable", "Flag", "Description", "Default"], rows),
     ].join("\n");
@@ -68,10 +70,12 @@ export const workerPage: Page = {
       setting.meaning,
       setting.default,
     ]);
+    const program = createWorker(never, () => undefined);
     return [
       heading("`conun-worker` command reference"),
       WORKER,
-      commandsSection(createWorker(never, () => undefined)),
+      commandsSection(program),
+      globalOptionsSection(program),
       WORKER_SETTINGS,
       table(["Key", "Variable", "Description", "Default"], rows),
       REASONS,

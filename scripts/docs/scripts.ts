@@ -23,12 +23,12 @@ export const scriptsPage: Page = {
   },
 };
 
-/** The source that a script runs in the end: what stands before it only prepares that. */
+/** The source that a script runs in the end: what stands before it only prepares that, and test files are arguments. */
 const sourceOf = (command: string): string | undefined =>
   command
     .split(" && ")
     .at(-1)
-    ?.match(/[\w./-]+\.ts\b/g)
+    ?.match(/[\w./-]+(?<!\.test)\.ts\b/g)
     ?.at(-1);
 
 /** The comment at the very top of a source, on one line; "" if there is none. */
