@@ -1,19 +1,25 @@
-"""A loop of joblib on the local network."""
+"""The executor and the joblib backend on the local network."""
 
-import sys
+import struct
 import unittest
 
 from joblib import Parallel, delayed, parallel_config
 
-import conun  # noqa: F401
+import conun
+
+# Pointers have four bytes on workers, which shows that a call did not run here.
+SQUARES = [(x * x, 4) for x in range(3)]
 
 
-class Loop(unittest.TestCase):
-    def test_the_calls_run_on_workers_and_keep_their_order(self):
-        def square(x):
-            return x * x, sys.maxsize
+class Calls(unittest.TestCase):
+    def test_an_executor_returns_results_and_exceptions(self):
+        with conun.Executor(budget=1, trial=False) as executor:
+            squares = executor.map(lambda x: (x * x, struct.calcsize("P")), range(3))
+            failing = executor.submit(int, "x")
+        self.assertEqual(list(squares), SQUARES)
+        self.assertIsInstance(failing.exception(), ValueError)
 
+    def test_a_loop_of_joblib_keeps_its_order(self):
+        square = delayed(lambda x: (x * x, struct.calcsize("P")))
         with parallel_config(backend="conun", budget=1, trial=False):
-            results = Parallel(n_jobs=-1)(delayed(square)(x) for x in range(4))
-        # Workers run a 32-bit Python.
-        self.assertEqual(results, [(x * x, 2**31 - 1) for x in range(4)])
+            self.assertEqual(Parallel(n_jobs=-1)(square(x) for x in range(3)), SQUARES)

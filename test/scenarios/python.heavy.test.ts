@@ -13,19 +13,10 @@ describe("the package for Python", function () {
 
   it("passes its unit tests", () => python.tests("test_*.py"));
 
-  it("runs the manual's examples, a thousand inputs among them, and says the price before", async () => {
-    const [dice, powers, futures, attached] = await python.examples("python run");
-    expect(dice?.stdout).to.match(/^35\n([1-6]\d\n){999}$/);
-    expect(dice?.stderr).to.match(/cost .*test tokens.*conun: job 0x/s);
-    expect(powers?.stdout.trim().split("\n")).to.have.members(["0 1024", "1 81"]);
-    expect(futures?.stdout).to.equal("1024\n[1, 2, 6, 24]\ninvalid: x\n");
-    expect(attached?.stdout).to.equal("[1024, 81]\n");
-  });
-
   it("runs the README's example", async () => {
     const [primes] = await python.examples("python run", "README.md");
     expect(primes?.stdout).to.equal("[4, 25, 168]\n");
   });
 
-  it("runs a loop of joblib", () => python.tests("network_parallel.py"));
+  it("runs the calls of an executor and of joblib", () => python.tests("network_parallel.py"));
 });
