@@ -4,7 +4,6 @@ import {
   type CompiledProgram,
   type Image,
   initialOpening,
-  lower,
   outputRoot,
   type PinnedProgram,
   type ResultLeaf,
@@ -12,6 +11,7 @@ import {
   TaskTrace,
   toHex,
 } from "@conun/vm";
+import { sharedImage } from "../../../sdk/src/dispute/machine.ts";
 import { compileOnce } from "../../../sdk/src/dispute/programs.ts";
 import { pinOnce } from "../../../sdk/src/pinning.ts";
 import type { Stage } from "../scenario.ts";
@@ -27,14 +27,6 @@ export interface Task {
   readonly result: TaskResult;
 }
 
-let lastLowered: { readonly id: Hex; readonly image: Image } | undefined;
-
-/** Consecutive jobs often have the same program, and lowering and hashing the numpy engine takes a minute. */
-function imageOf(pinned: PinnedProgram): Image {
-  if (lastLowered?.id !== pinned.id) lastLowered = { id: pinned.id, image: lower(pinned.module) };
-  return lastLowered.image;
-}
-
 /** What is true of a job: computed from what its storage serves, as anybody can. */
 export class Truth {
   readonly spec: JobSpec;
@@ -46,7 +38,7 @@ export class Truth {
 
   private constructor({ spec, inputs }: JobMaterial, pinned: PinnedProgram, compiled: CompiledProgram) {
     this.spec = spec;
-    this.#image = imageOf(pinned);
+    this.#image = sharedImage(pinned);
     this.#compiled = compiled;
     this.#inputs = inputs;
   }

@@ -214,8 +214,8 @@ export class Traces {
   async #image(program: Uint8Array, { programId }: Pick<JobSpec, "programId">): Promise<Image> {
     const known = this.#images.get(programId);
     if (known !== undefined) return known;
-    const { lower } = await import("../machine.ts");
-    const image = lower((await pinnedOf(program, { programId })).module);
+    const { sharedImage } = await import("../machine.ts");
+    const image = sharedImage(await pinnedOf(program, { programId }));
     this.#images.set(programId, image);
     const [oldest] = this.#images.keys();
     if (this.#images.size > IMAGES && oldest !== undefined) this.#images.delete(oldest);
