@@ -2,6 +2,7 @@ import { type Path, ROUTES } from "@conun/sdk/pay/parts";
 import { expect } from "chai";
 import { ROOT } from "../../scripts/lib/workspace.ts";
 import { type HttpOffer, httpOf } from "../../scripts/released/http/http.ts";
+import { scriptOf } from "../lib/command.ts";
 import { changed } from "./lib/compare.ts";
 import { releasesWith } from "./lib/releases.ts";
 
@@ -9,7 +10,7 @@ describe("released HTTP interfaces", function () {
   this.timeout(600_000);
   let today: HttpOffer;
   before(async () => {
-    today = await httpOf(ROOT);
+    today = await httpOf(ROOT, scriptOf);
   });
 
   for (const { name, offer } of releasesWith("http")) {

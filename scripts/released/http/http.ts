@@ -1,3 +1,4 @@
+import type { ScriptOf } from "../release.ts";
 import { type HubTraffic, hubTraffic } from "./hub.ts";
 import { startLocalNetwork } from "./network.ts";
 import { gatewayResponses, shopResponses } from "./sellers.ts";
@@ -10,8 +11,8 @@ export interface HttpOffer {
 }
 
 /** Responses of a checkout's servers on a local network. Storage is in `../routes.ts`, validators in `validator.ts`. */
-export async function httpOf(root: string): Promise<HttpOffer> {
-  await using network = await startLocalNetwork(root);
+export async function httpOf(root: string, scriptOf?: ScriptOf): Promise<HttpOffer> {
+  await using network = await startLocalNetwork(root, scriptOf);
   const app = new Transcript(network.app, /\.downloads$/);
   for (const path of ["/", "/networks.json", "/nowhere"]) await app.ask(path);
   const hub = await hubTraffic(network);

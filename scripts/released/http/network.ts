@@ -4,7 +4,7 @@ import { join } from "node:path";
 import type { Deployment } from "@conun/contracts";
 import type { Client } from "@conun/sdk";
 import type { developmentSigner } from "@conun/sdk/node";
-import { FREE_PORTS, Release } from "../release.ts";
+import { FREE_PORTS, Release, type ScriptOf } from "../release.ts";
 
 type Addresses = Readonly<Record<"rpc" | "app" | "hub" | "gateway", string>> & { readonly deployment: Deployment };
 
@@ -19,8 +19,8 @@ export interface LocalNetwork extends Addresses, AsyncDisposable {
   connect(role: keyof typeof ACCOUNTS): Promise<Client>;
 }
 
-export async function startLocalNetwork(root: string): Promise<LocalNetwork> {
-  const release = new Release(root);
+export async function startLocalNetwork(root: string, scriptOf?: ScriptOf): Promise<LocalNetwork> {
+  const release = new Release(root, scriptOf);
   const { createClient } = await release.module<typeof import("@conun/sdk")>("sdk/src/index.ts");
   const node = await release.module<typeof import("@conun/sdk/node")>("sdk/src/node/index.ts");
   await using started = new AsyncDisposableStack();
