@@ -1,9 +1,8 @@
-import { readdirSync, readFileSync, writeFileSync } from "node:fs";
+import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import {
   type Client,
   con,
-  createClient,
   getAccount,
   getBatch,
   getJobSpec,
@@ -13,13 +12,15 @@ import {
   type JobState,
   type MarketEvent,
 } from "@conun/sdk";
-import { Conun, filePassword, loadNetwork, unlockKeystore } from "@conun/sdk/node";
+import { type Conun, filePassword, unlockKeystore } from "@conun/sdk/node";
 import { expect } from "chai";
 import { tellChallenge } from "../../cli/src/commands/dispute/challenge.ts";
 import type { Anvil } from "../lib/anvil.ts";
 import { until } from "../lib/until.ts";
 import { fixturesWith } from "./lib/fixtures.ts";
-import { type Facts, Recorded } from "./lib/recorded.ts";
+import { type MarketFacts, Recorded } from "./lib/recorded.ts";
+
+type Facts = MarketFacts<"finished" | "revealed" | "challenged" | "committed" | "claimed">;
 
 /** Numbers of primes below the inputs of the recorded jobs. */
 const PRIMES: Readonly<Record<keyof Facts["jobs"], readonly number[]>> = {
@@ -53,7 +54,7 @@ function noMoveMessage(): string {
   return message;
 }
 
-for (const fixture of fixturesWith<Facts>("facts.json")) {
+for (const fixture of fixturesWith<Facts>("work")) {
   describe(`what ${fixture.commit} left on a machine, with the contracts of its time`, function () {
     this.timeout(1_200_000);
     this.slow(60_000);
@@ -76,23 +77,10 @@ for (const fixture of fixturesWith<Facts>("facts.json")) {
       );
 
     before(async () => {
-      for (const home of ["worker", "requester", "storage"] as const) recorded.open(home);
-      chain = await recorded.resume();
-      const { port } = new URL(facts.storage);
-      const ports = ["--http-port", port, "--libp2p-port", String(facts.libp2pPort)];
-      const storage = recorded.start("conun", ["storage", "start", ...ports], "storage");
-      const path = join(recorded.folder, "requester", "config", "networks.json");
-      const { rpc, deployment } = await loadNetwork("released", { path });
-      client = await createClient({ rpc, deployment });
-      const config = join(recorded.folder, "requester", "config");
-      const signer = await unlockKeystore(join(config, "wallet.json"), [filePassword(join(config, "password"))]);
-      conun = await Conun.connect({ rpc, deployment, signer, storage: facts.storage });
-      await storage.line();
+      ({ chain, conun } = await recorded.resume());
+      client = conun.client;
     });
-    after(async () => {
-      await Promise.all([client?.close(), conun?.close()]);
-      await recorded.close();
-    });
+    after(() => recorded.close());
     afterEach(function () {
       if (this.currentTest?.state === "failed") process.stderr.write(`${recorded.logs}\n`);
     });
@@ -121,16 +109,6 @@ for (const fixture of fixturesWith<Facts>("facts.json")) {
       expect(hint).to.include(peerId);
       const content = await fetch(`${facts.storage}/ipfs/${hint.split(" ")[0]}`);
       expect(await content.json()).to.include({ kind: "conun/job", name: "finished" });
-    });
-
-    it("evidence of a lie holds, and does not when it is changed", async () => {
-      const file = join(recorded.open("evidence"), "evidence.json");
-      const verify = ["dispute", "verify-evidence", "evidence.json"];
-      const right = await recorded.run("conun", verify, "evidence");
-      expect(right.code, right.log).to.equal(0);
-      const [output, other] = ["169\n", "168\n"].map((text) => Buffer.from(text).toString("base64"));
-      writeFileSync(file, readFileSync(file, "utf8").replace(String(output), String(other)));
-      expect((await recorded.run("conun", verify, "evidence")).code).to.equal(6);
     });
 
     it("the worker defends, computes and reveals what it owes", async () => {

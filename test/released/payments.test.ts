@@ -10,7 +10,7 @@ import { unpack } from "./data/archive.ts";
 import { ACCOUNTS, type PaymentFacts } from "./data/payments.ts";
 import { fixturesWith, resumeChain } from "./lib/fixtures.ts";
 
-for (const { commit, path, facts } of fixturesWith<PaymentFacts>("payments.json")) {
+for (const { commit, path, facts } of fixturesWith<PaymentFacts>("payments")) {
   describe(`the payment hub, POS terminal and payment channel that ${commit} wrote`, function () {
     this.timeout(240_000);
     const { deployment, time } = facts;

@@ -29,10 +29,6 @@ describe("what a release offered", function () {
     expect(problems, `docs/contributing/compatibility.md says what to do:\n${problems.join("\n")}\n`).to.deep.equal([]);
   };
 
-  it("is known", () => {
-    expect(RELEASES.map(({ name }) => name)).to.include.members(["25cce15", "c25de997", "c4cdf50f"]);
-  });
-
   it("is still there: commands, arguments and flags", async () => {
     const today = await OFFERS.commands(ROOT);
     keeps((release) => changedCommands(release.offer("commands"), today));

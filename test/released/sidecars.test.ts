@@ -6,6 +6,7 @@ import { readRecord } from "../../cli/src/commands/job/record/record.ts";
 import { writeTable } from "../../cli/src/commands/job/results/joined.ts";
 import { unpack } from "./data/archive.ts";
 import { SIDECARS } from "./data/sidecars.ts";
+import { fixtureOf } from "./lib/fixtures.ts";
 
 describe("the files that c4cdf50f keeps per job", () => {
   const { jobId, retry, owner, names } = SIDECARS;
@@ -13,7 +14,7 @@ describe("the files that c4cdf50f keeps per job", () => {
   let home: string;
   before(() => {
     home = mkdtempSync(join(tmpdir(), "conun-sidecars-"));
-    unpack(join(import.meta.dirname, "data/c4cdf50f/sidecars.br"), home);
+    unpack(join(fixtureOf("c4cdf50f", "sidecars").path, "sidecars.br"), home);
     process.env.CONUN_DATA_DIR = join(home, "data");
   });
   after(() => {

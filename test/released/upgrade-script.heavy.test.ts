@@ -11,9 +11,9 @@ import { DEVELOPMENT_KEY } from "../contracts/lib/key.ts";
 import { mixed, mixer, mixerInput, readMixed } from "../lib/programs.ts";
 import { until } from "../lib/until.ts";
 import { PASSWORD_FILE, WorkerProcess } from "../lib/worker.ts";
-import { fixturesWith, resumeChain } from "./lib/fixtures.ts";
+import { fixtureOf, resumeChain } from "./lib/fixtures.ts";
 
-const { path, facts } = fixturesWith("payments.json").find(({ commit }) => commit === "c4cdf50f");
+const { path, facts } = fixtureOf("c4cdf50f", "payments");
 
 describe("contracts:upgrade, on the contracts that c4cdf50f deployed", function () {
   this.timeout(120_000);

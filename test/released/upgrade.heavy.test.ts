@@ -14,9 +14,9 @@ import { mixed, mixer, mixerInput, readMixed } from "../lib/programs.ts";
 import { until } from "../lib/until.ts";
 import { unpack } from "./data/archive.ts";
 import { runValidator } from "./data/validator.ts";
-import { fixturesWith } from "./lib/fixtures.ts";
+import { fixtureOf } from "./lib/fixtures.ts";
 
-const { path } = fixturesWith("validator.json").find(({ commit }) => commit === "c4cdf50f");
+const { path } = fixtureOf("c4cdf50f", "validator");
 
 describeWithEngines("conun network upgrade, on the network that c4cdf50f created", function () {
   this.bail(true);

@@ -32,10 +32,10 @@ import { stakeDefender, stakeRevoke } from "../../worker-node/src/commands/stake
 import { loadConfig } from "../../worker-node/src/config/load.ts";
 import { mixed, mixer, mixerInput, readMixed } from "../lib/programs.ts";
 import { until } from "../lib/until.ts";
-import { fixturesWith, resumeChain } from "./lib/fixtures.ts";
+import { fixtureOf, resumeChain } from "./lib/fixtures.ts";
 
 const STAKE = con("100");
-const { path, facts } = fixturesWith("payments.json").find(({ commit }) => commit === "c4cdf50f");
+const { path, facts } = fixtureOf("c4cdf50f", "payments");
 
 describe("an upgrade of the market that c4cdf50f deployed", function () {
   this.timeout(240_000);

@@ -1,29 +1,20 @@
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
-import { tmpdir } from "node:os";
 import { join } from "node:path";
-import * as node from "@conun/network-node";
 import { expect } from "chai";
-import { describeWithEngines, membersHere } from "../../network-node/test/lib/network.ts";
+import { describeWithEngines } from "../../network-node/test/lib/network.ts";
 import { validatorResponses } from "../../scripts/released/http/validator.ts";
 import { until } from "../lib/until.ts";
-import { unpack } from "./data/archive.ts";
-import { RECIPIENT, runValidator, type ValidatorFacts } from "./data/validator.ts";
+import { RECIPIENT, type ValidatorFacts } from "./data/validator.ts";
 import { changed } from "./lib/compare.ts";
 import { fixturesWith } from "./lib/fixtures.ts";
+import { resumeValidator } from "./lib/validator.ts";
 
-for (const { commit, path, facts } of fixturesWith<ValidatorFacts>("validator.json")) {
+for (const { commit, path, facts } of fixturesWith<ValidatorFacts>("validator")) {
   describeWithEngines(`the validator folder that ${commit} wrote`, () => {
     const stack = new AsyncDisposableStack();
-    let running: Awaited<ReturnType<typeof runValidator>>;
+    let running: Awaited<ReturnType<typeof resumeValidator>>;
 
     before(async () => {
-      const folder = mkdtempSync(join(tmpdir(), "conun-released-"));
-      stack.defer(() => rmSync(folder, { recursive: true, force: true }));
-      unpack(join(path, "validator.br"), folder);
-      const [free] = await membersHere(1);
-      const settings = join(folder, "member.toml");
-      writeFileSync(settings, readFileSync(settings, "utf8").replace(/^port = \d+/m, `port = ${free?.port}`));
-      running = await runValidator(node, folder, stack);
+      running = await resumeValidator(join(path, "validator.br"), stack);
     });
     after(() => stack.disposeAsync());
 

@@ -16,6 +16,7 @@ const HEADERS = [
   "access-control-allow-origin",
   "allow",
   "content-location",
+  "conun-access",
   "location",
   "payment-required",
   "payment-response",

@@ -45,3 +45,17 @@ export async function validatorResponses({ url, folder }: Member): Promise<Recor
   for (const path of ["/metrics", "/status", "/nowhere"]) await monitor.ask(path);
   return { front: front.responses, monitor: monitor.responses };
 }
+
+/** Responses of a closed network's validator to a stranger, and to the user with this secret. */
+export async function accessResponses(url: string, secret: string): Promise<Responses> {
+  const front = new Transcript(url, VOLATILE);
+  const call = post({ jsonrpc: "2.0", id: 1, method: "eth_chainId", params: [] });
+  for (const path of ["/status", "/storage/healthz", "/access/usage"]) await front.ask(path);
+  await front.ask("/rpc", call);
+  for (const path of ["/status", "/storage/healthz", "/access/usage", "/access/usage?month=soon", "/access/uploads"]) {
+    await front.ask(`/invite/${secret}${path}`, {}, `/invite/SECRET${path}`);
+  }
+  await front.ask(`/invite/${secret}`, call, "/invite/SECRET");
+  await front.ask("/status", { headers: { authorization: `Bearer ${secret}` } }, "/status with the secret");
+  return front.responses;
+}

@@ -1,5 +1,14 @@
 import { isUtf8 } from "node:buffer";
-import { chmodSync, mkdirSync, readdirSync, readFileSync, statSync, writeFileSync } from "node:fs";
+import {
+  chmodSync,
+  lstatSync,
+  mkdirSync,
+  readdirSync,
+  readFileSync,
+  readlinkSync,
+  symlinkSync,
+  writeFileSync,
+} from "node:fs";
 import { dirname, join } from "node:path";
 import { brotliCompressSync, brotliDecompressSync, constants, gunzipSync, gzipSync } from "node:zlib";
 
@@ -9,8 +18,10 @@ interface Entry {
   readonly mode: number;
   /** Base 64 of a binary file. */
   readonly bytes?: string;
-  /** Content of a text file. A folder has neither this nor `bytes`. */
+  /** Content of a text file. */
   readonly text?: string;
+  /** Target of a symbolic link. A folder has none of these three. */
+  readonly link?: string;
 }
 
 /** Replaces the archived folder's absolute path in text files, so that it can be unpacked anywhere. */
@@ -24,9 +35,10 @@ export function pack(folder: string, file: string): void {
     .map((one) => join(one.parentPath, one.name))
     .sort()
     .map((path): Entry => {
-      const status = statSync(path);
+      const status = lstatSync(path);
       const entry = { path: path.slice(folder.length + 1).replaceAll("\\", "/"), mode: status.mode & 0o777 };
       if (status.isDirectory()) return entry;
+      if (status.isSymbolicLink()) return { ...entry, link: readlinkSync(path) };
       const content = readFileSync(path);
       if (isUtf8(content) && !content.includes(0))
         return { ...entry, text: content.toString().replaceAll(folder, FOLDER) };
@@ -38,8 +50,12 @@ export function pack(folder: string, file: string): void {
 
 /** Puts the folder that a file holds where there is none. */
 export function unpack(file: string, folder: string): void {
-  for (const { path, mode, bytes, text } of JSON.parse(decompress(readFileSync(file))) as Entry[]) {
+  for (const { path, mode, bytes, text, link } of JSON.parse(decompress(readFileSync(file))) as Entry[]) {
     const place = join(folder, path);
+    if (link !== undefined) {
+      symlinkSync(link, place);
+      continue;
+    }
     const content = bytes === undefined ? text?.replaceAll(FOLDER, () => folder) : Buffer.from(bytes, "base64");
     mkdirSync(content === undefined ? place : dirname(place), { recursive: true });
     if (content !== undefined) writeFileSync(place, content);

@@ -1,5 +1,5 @@
 // The separate files that c4cdf50f keeps per job, written by its own functions without a chain.
-import { existsSync, mkdirSync, writeFileSync } from "node:fs";
+import { mkdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import type { Release } from "../../../scripts/released/release.ts";
 import { pack } from "./archive.ts";
@@ -13,9 +13,7 @@ export const SIDECARS = {
 
 type Functions = Record<string, (...args: unknown[]) => Promise<unknown>>;
 
-/** Records nothing for a release that has one record per job, or only the names of the inputs. */
 export async function recordSidecars(release: Release, folder: string, out: string): Promise<void> {
-  if (!existsSync(release.path("cli/src/commands/job/job-file.ts"))) return;
   const home = join(folder, "sidecars");
   const { jobId, retry, owner, names } = SIDECARS;
   const call = async (file: string, name: string, ...args: unknown[]): Promise<unknown> => {

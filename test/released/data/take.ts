@@ -3,28 +3,39 @@ import { mkdirSync, mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join, resolve } from "node:path";
 import { Release } from "../../../scripts/released/release.ts";
+import { type DataKind, RECORDINGS } from "../recordings.ts";
+import { recordClosed } from "./closed.ts";
+import { recordImages } from "./images.ts";
 import { recordPayments } from "./payments.ts";
+import { recordPool } from "./pool.ts";
 import { recordSidecars } from "./sidecars.ts";
 import { recordValidator } from "./validator.ts";
 import { recordEvidence, recordWork } from "./work.ts";
 
-const PARTS = {
+const RECORDERS: Readonly<Record<DataKind, (release: Release, folder: string, out: string) => Promise<void>>> = {
   work: recordWork,
   evidence: recordEvidence,
   sidecars: recordSidecars,
   payments: recordPayments,
   validator: recordValidator,
-} as const;
+  pool: recordPool,
+  images: recordImages,
+  closed: recordClosed,
+};
 const [checkout, ...chosen] = process.argv.slice(2);
-const parts = Object.entries(PARTS).filter(([name]) => chosen.length === 0 || chosen.includes(name));
-if (checkout === undefined || parts.length === 0)
-  throw new Error(`usage: take.ts CHECKOUT [${Object.keys(PARTS).join(" | ")}]`);
+if (checkout === undefined) throw new Error(`usage: take.ts CHECKOUT [${Object.keys(RECORDERS).join(" | ")}]`);
 const release = new Release(resolve(checkout));
+const kinds = RECORDINGS[release.commit]?.data.filter((kind) => chosen.length === 0 || chosen.includes(kind)) ?? [];
+if (kinds.length === 0 || kinds.length < chosen.length)
+  throw new Error(`test/released/recordings.ts lists no such data for ${release.commit}`);
 const folder = mkdtempSync(join(tmpdir(), "conun-release-"));
 try {
   const out = join(import.meta.dirname, release.commit);
   mkdirSync(out, { recursive: true });
-  for (const [, record] of parts) await record(release, folder, out);
+  for (const kind of kinds) {
+    mkdirSync(join(folder, kind));
+    await RECORDERS[kind](release, join(folder, kind), out);
+  }
   process.stderr.write(`written to ${out}\n`);
 } finally {
   release.stop();

@@ -16,6 +16,7 @@ export interface ValidatorFacts {
 }
 
 export const RECIPIENT = "0x00000000000000000000000000000000000000A1";
+export const RECORDED_PORT = 24500;
 /** Logs, and files that every start writes again. They name paths of the recording machine. */
 const TRANSIENT = ["data/logs/*", "data/**/LOG"];
 
@@ -37,21 +38,36 @@ export async function runValidator(
   return { member, provider, wallet: new Wallet(folder.keys.account, provider) };
 }
 
+/** Creates a private network of one validator with the given version of the package. @returns The validator's folder. */
+export async function createValidator(
+  node: typeof import("@conun/network-node"),
+  folder: string,
+  options: { readonly closed?: boolean } = {},
+): Promise<string> {
+  const [{ path }] = (await node.foundNetwork({
+    name: "released",
+    path: folder,
+    chainId: 4021,
+    members: [{ name: "first", country: "KR", host: "127.0.0.1", listen: "127.0.0.1", port: RECORDED_PORT }],
+    startAnvil: (hardfork) => startAnvil("--hardfork", hardfork).then(({ url, stop }) => ({ rpc: url, stop })),
+    signal: new AbortController().signal,
+    ...options,
+  })) as [MemberFolder];
+  return path;
+}
+
+/** Writes the folder of a stopped validator to `NAME.br`, and its description to `NAME.json`. */
+export function saveValidator(path: string, name: string, facts: object): void {
+  for (const file of globSync(TRANSIENT, { cwd: path })) rmSync(join(path, file));
+  pack(path, `${name}.br`);
+  writeFileSync(`${name}.json`, `${JSON.stringify(facts, undefined, 2)}\n`);
+}
+
 /** Records the folder of a private network's only validator, and its HTTP responses. Needs geth and CometBFT. */
 export async function recordValidator(release: Release, folder: string, out: string): Promise<void> {
   const node = await release.module<typeof import("@conun/network-node")>("network-node/src/index.ts");
-  const [{ path }] = (await node.foundNetwork({
-    name: "released",
-    path: join(folder, "validators"),
-    chainId: 4021,
-    members: [{ name: "first", country: "KR", host: "127.0.0.1", listen: "127.0.0.1", port: 24500 }],
-    startAnvil: (hardfork) => startAnvil("--hardfork", hardfork).then(({ url, stop }) => ({ rpc: url, stop })),
-    signal: new AbortController().signal,
-  })) as [MemberFolder];
-  const facts = await useValidator(node, path);
-  for (const file of globSync(TRANSIENT, { cwd: path })) rmSync(join(path, file));
-  pack(path, join(out, "validator.br"));
-  writeFileSync(join(out, "validator.json"), `${JSON.stringify(facts, undefined, 2)}\n`);
+  const path = await createValidator(node, join(folder, "validators"));
+  saveValidator(path, join(out, "validator"), await useValidator(node, path));
 }
 
 async function useValidator(node: typeof import("@conun/network-node"), path: string): Promise<ValidatorFacts> {

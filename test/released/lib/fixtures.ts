@@ -1,8 +1,9 @@
-import { globSync, readFileSync } from "node:fs";
+import { existsSync, readFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { at } from "../../../scripts/lib/workspace.ts";
 import { type Anvil, startAnvil } from "../../lib/anvil.ts";
 import { unpackChain } from "../data/archive.ts";
+import { DATA_FILES, type DataKind, RECORDINGS } from "../recordings.ts";
 
 const DATA = at("test/released/data");
 
@@ -13,16 +14,21 @@ export interface Fixture<Facts> {
   readonly facts: Facts;
 }
 
-/** The releases whose data has a description with this file name. Throws if there is none. */
-export function fixturesWith<Facts>(name: string): Fixture<Facts>[] {
-  const files = globSync(`*/${name}`, { cwd: DATA }).sort();
-  if (files.length === 0) throw new Error(`No folder in ${DATA} has ${name}`);
-  return files.map((file) => ({
-    commit: dirname(file),
-    path: join(DATA, dirname(file)),
-    facts: JSON.parse(readFileSync(join(DATA, file), "utf8")),
-  }));
+/** A recording of a release. Throws if one of its files is missing. */
+export function fixtureOf<Facts>(commit: string, kind: DataKind): Fixture<Facts> {
+  const files = DATA_FILES[kind].map((file) => join(DATA, commit, file));
+  const missing = files.filter((file) => !existsSync(file));
+  if (missing.length > 0) throw new Error(`The ${kind} recording of ${commit} lacks ${missing.join(", ")}`);
+  const [first = ""] = files;
+  const facts = first.endsWith(".json") ? JSON.parse(readFileSync(first, "utf8")) : undefined;
+  return { commit, path: dirname(first), facts };
 }
+
+/** The recordings of one kind, of all releases that must have it. */
+export const fixturesWith = <Facts>(kind: DataKind): Fixture<Facts>[] =>
+  Object.entries(RECORDINGS)
+    .filter(([, { data }]) => data.includes(kind))
+    .map(([commit]) => fixtureOf(commit, kind));
 
 /** Starts a recorded chain on a free port. @param time When it was saved, in unix seconds: its clock continues from there. */
 export async function resumeChain(file: string, time: number): Promise<Anvil> {

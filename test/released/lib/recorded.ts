@@ -1,14 +1,15 @@
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { globSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import type { Address, Hex } from "@conun/sdk";
+import { Conun, filePassword, loadNetwork, unlockKeystore } from "@conun/sdk/node";
 import type { Anvil } from "../../lib/anvil.ts";
 import { type Program, start } from "../../lib/process.ts";
 import { unpack } from "../data/archive.ts";
 import { type Fixture, resumeChain } from "./fixtures.ts";
 
 /** What the recorder says of its data. */
-export interface Facts {
+export interface MarketFacts<Job extends string = string> {
   readonly commit: string;
   readonly rpc: string;
   readonly storage: string;
@@ -20,43 +21,49 @@ export interface Facts {
   readonly owner: Address;
   readonly operator: Address;
   /** Jobs by how they were left. */
-  readonly jobs: Readonly<Record<"finished" | "revealed" | "challenged" | "committed" | "claimed", Hex>>;
+  readonly jobs: Readonly<Record<Job, Hex>>;
 }
 
 /** Whose folders there are. */
-type Home = "worker" | "requester" | "storage" | "evidence";
+type Home = "worker" | "requester" | "storage";
 
 const SOURCES = { conun: "cli/src/main.ts", "conun-worker": "worker-node/src/main.ts" } as const;
 
 /** What a release left on a machine, with its chain: today's commands run in its folders as they are. */
-export class Recorded {
+export class Recorded<Facts extends MarketFacts> {
   readonly facts: Facts;
   readonly folder = mkdtempSync(join(tmpdir(), "conun-released-"));
   readonly #data: string;
   readonly #running: Program[] = [];
-  #chain: Anvil | undefined;
+  readonly #stack = new AsyncDisposableStack();
 
   constructor({ path, facts }: Fixture<Facts>) {
     this.#data = path;
     this.facts = facts;
   }
 
-  /** Puts a folder where it can be worked on. @returns Its path. */
-  open(home: Home): string {
-    const place = join(this.folder, home);
-    unpack(join(this.#data, `${home}.br`), place);
-    return place;
-  }
-
-  /** Starts the chain as it was saved, and points the opened worker and requester folders to it. */
-  async resume(): Promise<Anvil> {
-    const chain = await resumeChain(join(this.#data, "chain.br"), this.facts.time);
-    this.#chain = chain;
-    for (const home of ["worker", "requester"]) {
-      const file = join(this.folder, home, "config", "networks.json");
-      writeFileSync(file, readFileSync(file, "utf8").replace(this.facts.rpc, chain.url));
+  /**
+   * Starts the chain as it was saved and today's storage service on its folder, and connects the requester.
+   *
+   * @param storageFlags Further flags of the storage service.
+   */
+  async resume(storageFlags: readonly string[] = []): Promise<{ chain: Anvil; conun: Conun }> {
+    const { rpc, storage, libp2pPort, time } = this.facts;
+    const chain = this.#stack.adopt(await resumeChain(join(this.#data, "chain.br"), time), (one) => one.stop());
+    for (const home of ["worker", "requester", "storage"] as const) {
+      unpack(join(this.#data, `${home}.br`), join(this.folder, home));
+      for (const file of globSync(join(this.folder, home, "config", "networks.json"))) {
+        writeFileSync(file, readFileSync(file, "utf8").replace(rpc, chain.url));
+      }
     }
-    return chain;
+    const ports = ["--http-port", new URL(storage).port, "--libp2p-port", String(libp2pPort)];
+    const service = this.start("conun", ["storage", "start", ...ports, ...storageFlags], "storage");
+    const config = join(this.folder, "requester", "config");
+    const { deployment } = await loadNetwork("released", { path: join(config, "networks.json") });
+    const signer = await unlockKeystore(join(config, "wallet.json"), [filePassword(join(config, "password"))]);
+    const conun = this.#stack.use(await Conun.connect({ rpc: chain.url, deployment, signer, storage }));
+    await service.line();
+    return { chain, conun };
   }
 
   /** Starts one of today's commands in a folder. */
@@ -84,7 +91,7 @@ export class Recorded {
 
   async close(): Promise<void> {
     await Promise.all(this.#running.map((program) => program.end("SIGKILL")));
-    await this.#chain?.stop();
+    await this.#stack.disposeAsync();
     rmSync(this.folder, { recursive: true, force: true });
   }
 }

@@ -1,8 +1,8 @@
-import { readdirSync } from "node:fs";
-import { basename, join } from "node:path";
+import { join } from "node:path";
 import { at } from "../../../scripts/lib/workspace.ts";
 import type { OFFERS, Offer } from "../../../scripts/released/offer.ts";
 import { RECORD_ENDING, readRecord } from "../../../scripts/released/record.ts";
+import { RECORDINGS } from "../recordings.ts";
 
 const FOLDER = at("test", "released");
 
@@ -20,28 +20,22 @@ export interface Release {
   readonly types: (folder: string) => string;
 }
 
-/** All releases: one for each record. */
-export const RELEASES: readonly Release[] = readdirSync(FOLDER)
-  .filter((file) => file.endsWith(RECORD_ENDING))
-  .map((file) => {
-    const record = readRecord(join(FOLDER, file));
-    const read = (part: string): string => {
-      const text = record.get(part);
-      if (text === undefined) throw new Error(`test/released/${file} holds no ${part}`);
-      return text;
-    };
-    return {
-      name: basename(file, RECORD_ENDING),
-      has: (kind) => record.has(`${kind}.json`),
-      offer: (kind) => JSON.parse(read(`${kind}.json`)),
-      exports: JSON.parse(read("exports.json")),
-      types: (folder) => read(`types/${folder}.d.ts`),
-    };
-  });
+/** All releases. Throws if one has no record. */
+export const RELEASES: readonly Release[] = Object.entries(RECORDINGS).map(([name, { interfaces }]) => {
+  const record = readRecord(join(FOLDER, name + RECORD_ENDING));
+  const read = (part: string): string => {
+    const text = record.get(part);
+    if (text === undefined) throw new Error(`test/released/${name}${RECORD_ENDING} holds no ${part}`);
+    return text;
+  };
+  return {
+    name,
+    has: (kind) => interfaces.includes(kind),
+    offer: (kind) => JSON.parse(read(`${kind}.json`)),
+    exports: JSON.parse(read("exports.json")),
+    types: (folder) => read(`types/${folder}.d.ts`),
+  };
+});
 
-/** The releases that recorded a kind of interface. Throws if there is none. */
-export function releasesWith(kind: keyof typeof OFFERS): Release[] {
-  const found = RELEASES.filter(({ has }) => has(kind));
-  if (found.length === 0) throw new Error(`No record in test/released holds ${kind}.json`);
-  return found;
-}
+/** The releases that must have recorded a kind of interface. */
+export const releasesWith = (kind: keyof typeof OFFERS): Release[] => RELEASES.filter(({ has }) => has(kind));
