@@ -39,7 +39,7 @@ describe("lint: packages", () => {
   });
 
   it("stops examples that import an internal entry point", () => {
-    const problems = (target) => internalImports("docs/x.md", `import { sleep } from "${target}";`);
+    const problems = (target) => internalImports("README.md", `import { sleep } from "${target}";`);
     expect(problems("@conun/sdk/internal")).to.have.length(1);
     expect(problems("@conun/sdk/internal/node")).to.have.length(1);
     expect(problems("@conun/vm/internal")).to.have.length(1);
