@@ -32,6 +32,8 @@ const PRIMES: Readonly<Record<keyof Facts["jobs"], readonly number[]>> = {
 };
 /** CON that the owner staked, in the registry's units. */
 const STAKED = 1_000_000_000n;
+/** More than the challenger's time to move, with the contracts of every release. */
+const DISPUTE_SECONDS = 86_400;
 
 /** Everybody was paid, and nothing was taken from anybody. */
 function expectNoLoss({ jobId, timeline }: JobState): void {
@@ -127,7 +129,7 @@ for (const fixture of fixturesWith<Facts>("work")) {
       await until("the challenger sees that it is wrong", () => game.log.includes(noMoveMessage()), {
         context: () => game.log,
       });
-      await chain.request("evm_increaseTime", 7200);
+      await chain.request("evm_increaseTime", DISPUTE_SECONDS);
       expect(await game.ended, game.log).to.equal(6);
       expect(game.log).to.match(/CHALLENGE_LOST/);
     });
