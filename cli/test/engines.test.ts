@@ -36,7 +36,12 @@ describe("geth and CometBFT", function () {
   /** Adds a module to a Go module proxy that is a folder. */
   const publish = (command: string, version: string, printed: string) => {
     const [module, folder] = command.split("/cmd/");
-    const files = { "go.mod": `module ${module}\n`, [`cmd/${folder}/main.go`]: program(printed) };
+    const files = {
+      "go.mod": `module ${module}\n`,
+      [`cmd/${folder}/main.go`]: program(printed),
+      // Like geth, it has C code, which Go leaves out without cgo.
+      [`cmd/${folder}/fast.go`]: 'package main\nimport "C"\n',
+    };
     const entries = Object.entries(files).map(([name, text]) => [`${module}@v${version}/${name}`, Buffer.from(text)]);
     const base = join(shared, "proxy", module, "@v");
     write(join(base, `v${version}.zip`), zipSync(Object.fromEntries(entries)));
@@ -145,6 +150,11 @@ describe("geth and CometBFT", function () {
     expect(readdirSync(dirname(engines.geth))).to.deep.equal(["geth"]);
     expect(await findEngines(env())).to.deep.equal(engines);
     expect(JSON.parse((await install()).stdout).installed).to.deep.equal([]);
+  });
+
+  it("are installed by a Go that enables cgo but lacks its C compiler, as conda-forge's does", async () => {
+    const { stdout, stderr } = await install({ CGO_ENABLED: "1", CC: "x86_64-conda-linux-gnu-cc" });
+    expect(JSON.parse(stdout).installed, stderr).to.deep.equal(["geth", "cometbft"]);
   });
 
   it("are not installed without Go, with an old Go or without their sources, and the message says why", async () => {

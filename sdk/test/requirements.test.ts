@@ -1,3 +1,4 @@
+import { execFileSync } from "node:child_process";
 import { createHash } from "node:crypto";
 import { existsSync } from "node:fs";
 import { mkdir, mkdtemp, rm, writeFile } from "node:fs/promises";
@@ -157,6 +158,15 @@ describe("the requirements of a Python script", function () {
   it("leave alone a project's file if the engine has all that the script imports", async () => {
     expect(await packed("import numpy, os", "numpy==1.0\nspeedy")).to.deep.include({ files: [], science: ["numpy"] });
     expect([...asked, ...notices]).to.deep.equal([]);
+  });
+
+  it("are resolved in an environment without pip, also by the system's Python", async () => {
+    // Debian's Python keeps pip's wheel outside its standard library.
+    const base = existsSync("/usr/share/python-wheels") ? "/usr/bin/python3" : "python3";
+    execFileSync(base, ["-m", "venv", "--without-pip", join(folder, "venv")]);
+    process.env.CONUN_PYTHON = join(folder, "venv", "bin", "python");
+    await packed(`${header("words")}import words`);
+    expect(asked).to.include("words-2.0-py3-none-any.whl");
   });
 
   it("say what is wrong with a header, or with this machine", async () => {

@@ -29,6 +29,19 @@ export async function requireGo(names: readonly EngineName[], env: NodeJS.Proces
 }
 
 /**
+ * Whether the C compiler that Go would call can be started. With one, geth checks signatures faster. Go's own check is not
+ * enough: conda-forge's Go enables cgo, and names a compiler that it does not install.
+ */
+async function hasCCompiler(env: NodeJS.ProcessEnv): Promise<boolean> {
+  const { stdout } = await run("go", ["env", "CC"], { env });
+  const [compiler = ""] = stdout.trim().split(" ");
+  return run(compiler, ["--version"], { env }).then(
+    () => true,
+    () => false,
+  );
+}
+
+/**
  * Builds the pinned version of an engine into the user's cache, completely or not at all. Go verifies the sources against
  * its checksum database, and follows its own proxy settings.
  *
@@ -45,7 +58,8 @@ export async function installEngine(
   try {
     await mkdir(dirname(target), { recursive: true, mode: 0o700 });
     GOBIN = await mkdtemp(join(dirname(target), "building-"));
-    await run("go", ["install", `${module}@v${version}`], { cwd: GOBIN, env: { ...env, GOBIN }, signal });
+    const cgo = (await hasCCompiler(env)) ? {} : { CGO_ENABLED: "0" };
+    await run("go", ["install", `${module}@v${version}`], { cwd: GOBIN, env: { ...env, ...cgo, GOBIN }, signal });
     const built = join(GOBIN, basename(target));
     const problem = await problemOf(name, built);
     if (problem !== undefined) throw new Error(problem);

@@ -14,12 +14,13 @@ const PYTHON_VERSION = ENGINES.python.version;
 const TIMEOUT_MS = 300_000;
 const SHOWN_LINES = 20;
 
-/** An environment made by uv has no pip, but its Python usually carries the wheel. */
+/** An environment made by uv has no pip, but its Python usually carries the wheel. Debian keeps it in WHEEL_PKG_DIR. */
 const FIND_PIP = `
-import glob, importlib.util, json, os, sys, tomllib
+import glob, importlib.util, json, os, sys, sysconfig, tomllib
 if not importlib.util.find_spec("pip"):
     import ensurepip
-    sys.path[:0] = glob.glob(os.path.join(ensurepip.__path__[0], "_bundled", "pip-*.whl"))
+    for folder in filter(None, [os.path.join(ensurepip.__path__[0], "_bundled"), sysconfig.get_config_var("WHEEL_PKG_DIR")]):
+        sys.path[:0] = glob.glob(os.path.join(folder, "pip-*.whl"))
 import pip
 `;
 
