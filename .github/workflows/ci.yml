@@ -15,25 +15,36 @@ concurrency:
   cancel-in-progress: true
 jobs:
   run:
-    runs-on: ubuntu-latest
+    # On the runner itself: in a job container /tmp is overlayfs, where Podman refuses to keep its images.
+    runs-on: ubuntu-24.04
     # Each stage has its own, shorter deadline.
     timeout-minutes: 360
-    # .ci/tools installs Debian's packages, and tests create namespaces.
-    container:
-      image: node:24-bookworm
-      options: --init --privileged --shm-size 2g
     env:
-      CONUN_TOOLS: /opt/conun-ci
-      GOBIN: /opt/conun-ci/bin
       STAGES: ${{ inputs.stages }}
     steps:
       - uses: actions/checkout@v4
         with:
           fetch-depth: 0
-      - run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
+      - uses: actions/setup-node@v4
+        with:
+          node-version: 24
       - uses: mamba-org/setup-micromamba@v2
+      - name: Allow the user namespaces that tests create
+        run: sudo sysctl kernel.apparmor_restrict_unprivileged_userns=0
+      - name: Remove Podman 4, so that .ci/tools installs Podman 5
+        run: sudo apt-get remove -y podman
+      - name: Give rootless containers a user session with CPU limits
+        run: |
+          sudo mkdir -p /etc/systemd/system/user@.service.d
+          printf '[Service]\nDelegate=cpu memory pids\n' | sudo tee /etc/systemd/system/user@.service.d/delegate.conf
+          sudo systemctl daemon-reload
+          sudo loginctl enable-linger "$USER"
+          sudo systemctl restart "user@$UID"
+          echo "XDG_RUNTIME_DIR=/run/user/$UID" >> "$GITHUB_ENV"
       - uses: actions/cache@v4
         with:
-          path: /opt/conun-ci
+          path: |
+            ~/.cache/conun-ci
+            ~/go/bin
           key: tools-${{ hashFiles('.ci/tools') }}
       - run: echo "$STAGES" | xargs .ci/run
