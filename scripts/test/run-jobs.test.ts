@@ -73,6 +73,22 @@ describe("running test files", function () {
     expect(await resultsOf([FAILS, FAILS], { bail: true })).to.have.length(1);
   });
 
+  it("starts no file after the deadline, and lets the running one finish", async () => {
+    const startUntil = Date.now() + 2000;
+    const waits = `it("a", async () => { while (Date.now() <= ${startUntil}) await new Promise((go) => setTimeout(go, 50)); });`;
+    expect(await resultsOf([waits, FAILS], { startUntil }).then(totalOf)).to.deep.include({ passed: 1, failed: [] });
+  });
+
+  it("counts each file's CPU time, with that of the processes that it starts", async function () {
+    if (process.platform !== "linux") this.skip();
+    const spin = "while (process.cpuUsage().user + process.cpuUsage().system < 1.2e6);";
+    const starts = `import { execFileSync } from "node:child_process";
+      it("a", () => void execFileSync(process.execPath, ["-e", "${spin}"]));`;
+    const [first, second] = await resultsOf([starts, 'it("b", () => {});']);
+    expect(first?.cpu).to.be.at.least(1.2);
+    expect(second?.cpu).to.be.below(first?.cpu);
+  });
+
   for (const [what, source, message] of [
     ["breaks off", 'it("a", () => process.exit(0));', "broke off"],
     ["cannot be loaded", 'import "./missing.mjs";', "missing.mjs"],
