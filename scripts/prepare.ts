@@ -1,4 +1,4 @@
-// Builds what other scripts read, when it is out of date: `node scripts/prepare.ts contracts|subgraph|app|executor ...`.
+// Builds what other scripts read, when it is out of date: `node scripts/prepare.ts contracts|subgraph|app|packages|executor ...`.
 // Prints to stderr only, so that a script's standard output stays its own.
 import { createHash } from "node:crypto";
 import { existsSync, globSync, readFileSync, statSync, writeFileSync } from "node:fs";
@@ -9,7 +9,7 @@ import { PACKED } from "./contracts/pack-format.ts";
 import { withLock } from "./lib/lock.ts";
 import { main } from "./lib/main.ts";
 import { mustRun } from "./lib/run.ts";
-import { at, bin, EXECUTOR, ROOT } from "./lib/workspace.ts";
+import { at, bin, EXECUTOR, PACKAGES, ROOT } from "./lib/workspace.ts";
 
 interface Product {
   readonly name: string;
@@ -69,6 +69,19 @@ const APP: Product = {
   ],
   result: "app/app.tar.gz",
   build: () => building("app", () => mustRun(process.execPath, ["scripts/build.ts"], { cwd: at("app") })),
+};
+
+const NPM_PACKAGES: Product = {
+  name: "packages",
+  sources: [
+    ...APP.sources,
+    `{${PACKAGES.join(",")}}/{src/**/*,package.json,tsup.config.ts}`,
+    "examples/*/*.wasm",
+    "scripts/{build.ts,lib/*,bundle/*}",
+    "pnpm-lock.yaml",
+  ],
+  result: "cli/dist/main.js",
+  build: () => building("packages", () => mustRun(process.execPath, ["scripts/build.ts"])),
 };
 
 /** Milliseconds between two signs that something is still being built. */
@@ -139,6 +152,12 @@ export async function prepareApp(): Promise<void> {
   await prepare(APP);
 }
 
+/** Builds the npm packages, and before them the contracts, where they are out of date. */
+export async function preparePackages(): Promise<void> {
+  await prepareContracts();
+  await prepare(NPM_PACKAGES);
+}
+
 /** Bundles the pool's executor where it is out of date: whatever runs from the sources then starts that one. */
 export async function prepareExecutor(): Promise<void> {
   if (executorOfCheckout(at("vm", "src"), EXECUTOR) === EXECUTOR) return;
@@ -152,6 +171,7 @@ export const products: Readonly<Record<string, () => Promise<void>>> = {
   contracts: prepareContracts,
   subgraph: prepareSubgraph,
   app: prepareApp,
+  packages: preparePackages,
   executor: prepareExecutor,
 };
 

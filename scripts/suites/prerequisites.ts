@@ -1,5 +1,12 @@
 import { rmSync } from "node:fs";
-import { prepareApp, prepareArtifacts, prepareContracts, prepareExecutor, prepareSubgraph } from "../prepare.ts";
+import {
+  prepareApp,
+  prepareArtifacts,
+  prepareContracts,
+  prepareExecutor,
+  preparePackages,
+  prepareSubgraph,
+} from "../prepare.ts";
 import { usesAny } from "./fixtures.ts";
 import type { TestJob } from "./jobs.ts";
 import { isCurrent, PROGRAM_BUNDLES } from "./programs.ts";
@@ -24,6 +31,7 @@ export async function prepareFor(jobs: readonly TestJob[]): Promise<void> {
       prepareSubgraph(),
     (endToEnd.length > 0 || some(/^worker-node\/test\/(web\/serve-app|page\/setup)|^test\/released\/http/)) &&
       prepareApp(),
+    uses("test/lib/installed-packages.ts") && preparePackages(),
     uses("test/lib/command.ts") && prepareBundles(),
   ]);
 }
