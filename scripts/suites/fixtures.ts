@@ -6,7 +6,7 @@ const VALUE_IMPORT = /^import (?!type )[^;"]*"([^"]+)"/gm;
 const known = new Map<string, readonly string[]>();
 
 /** The modules that a test file or helper imports at run time: paths from the root, and package names. */
-export function valueImportsOf(file: string): readonly string[] {
+function valueImportsOf(file: string): readonly string[] {
   if (!/(^|\/)test\/.*\.ts$/.test(file) || !existsSync(at(file))) return [];
   return [...readFileSync(at(file), "utf8").matchAll(VALUE_IMPORT)].map(([, target = ""]) =>
     target.startsWith(".") ? posix.join(posix.dirname(file), target) : target,

@@ -71,7 +71,7 @@ export async function select({ names, tier, changed, ci, geth, apart }: Selector
   const usual = inSuites.flatMap((job) => (job.mode === "geth" ? [] : job.files));
   const onGeth = inSuites.filter((job) => job.mode === "geth" && mode === undefined);
   const named = [...jobsOf([...new Set([...files, ...usual])], mode), ...onGeth];
-  const jobs = ci || (isAll && tiers === undefined) ? named.filter(isInCi) : named;
+  const jobs = ci ? named.filter(isInCi) : named;
   if (jobs.length === 0)
     throw new Error(`${names.join(", ")} has no ${wanted.join(" or ")} tests: try \`pnpm test:all\``);
   return { jobs, notes: [] };

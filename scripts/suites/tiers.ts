@@ -1,5 +1,5 @@
-// A test file's tier follows from what it needs, never from how long it takes.
-import { usesAny, valueImportsOf } from "./fixtures.ts";
+// A test file's tier follows from what it needs. Only `SLOW` goes by time.
+import { usesAny } from "./fixtures.ts";
 
 export const TIERS = ["unit", "integration", "e2e", "soak"] as const;
 export type Tier = (typeof TIERS)[number];
@@ -41,6 +41,30 @@ export const EXTERNAL_TOOLS: readonly string[] = [
   "worker-node/test/web/serve-app.test.ts",
 ];
 
+/** Files that need only Node, but do not fit into the budget of `pnpm test`. They run with the integration tests. */
+const SLOW: readonly string[] = [
+  "cli/test/wallet.test.ts",
+  "sdk/test/state.test.ts",
+  "test/adversary/adversary.test.ts",
+  "test/adversary/pay.test.ts",
+  "test/conformance/conformance.test.ts",
+  "test/contracts/deploy.test.ts",
+  "test/contracts/resolver-command.test.ts",
+  "test/economics/economics.test.ts",
+  "test/onchain/fuzz.test.ts",
+  "test/onchain/steps.test.ts",
+  "vm/test/built-files.test.ts",
+  "vm/test/fuzz/fuzz.test.ts",
+  "vm/test/instrument/determinism.test.ts",
+  "vm/test/instrument/random.test.ts",
+  "vm/test/machine/fast/agree.test.ts",
+  "vm/test/machine/fast/vectors.test.ts",
+  "vm/test/machine/lower.test.ts",
+  "vm/test/machine/machine.test.ts",
+  "vm/test/machine/programs.test.ts",
+  "vm/test/pool/pool.test.ts",
+];
+
 /** Modules that start a browser, or geth and CometBFT. */
 export const END_TO_END: readonly string[] = ["test/lib/browsers.ts", "network-node/test/lib/network.ts"];
 
@@ -76,11 +100,10 @@ export const SOAK: readonly string[] = [
   "worker-node/test/gaps.heavy.test.ts",
 ];
 
-const isPropertyTest = (file: string): boolean => valueImportsOf(file).includes("fast-check");
-
 export function tierOf(file: string): Tier {
   if (SOAK.includes(file)) return "soak";
   if (file.endsWith(".heavy.test.ts") || usesAny(file, END_TO_END)) return "e2e";
-  if (SMOKE.includes(file) || CONTRACT_TESTS.test(file) || isPropertyTest(file)) return "unit";
+  if (SLOW.includes(file)) return "integration";
+  if (SMOKE.includes(file) || CONTRACT_TESTS.test(file)) return "unit";
   return EXTERNAL_TOOLS.includes(file) || usesAny(file, SERVICES) ? "integration" : "unit";
 }

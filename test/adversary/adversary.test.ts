@@ -10,13 +10,13 @@ import { newProgress, step } from "./search/search.ts";
 import { marketWorlds } from "./world/market.ts";
 import { ECONOMIES, MARKETS } from "./world/setting.ts";
 
-const SEED = 2;
+const SEED = Number(process.env.CONUN_SEED) || 2;
 const VERSION_2 = { world: "proofs", version: 2 } as const;
 const IN_POOLS = [
   { world: "proofs", pool: "member" },
   { world: "votes", pool: "outside" },
 ] as const;
-/** A number, not a time: every machine tries the same ones, about ten a second. */
+/** A number, not a time: with one seed every machine tries the same ones, about ten a second. */
 const SEQUENCES = volume(100, 500);
 
 describe("a coalition that looks for profit", function () {

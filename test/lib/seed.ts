@@ -2,7 +2,7 @@ import fc from "fast-check";
 
 /**
  * Property tests start from one seed, so that a run can be repeated and a change is judged by what it changed. The
- * heavy runs look further: `CONUN_SEED=random` (which `test:all` sets), or a number to repeat one of them.
+ * runs of `test:due` and `test:all` look further: they set `CONUN_SEED` to a random number, and print it.
  */
 const wanted = process.env.CONUN_SEED ?? "20260101";
 
