@@ -19,7 +19,7 @@ interface OwnNetwork {
 }
 
 /** Founds a network of four validators, where a worker redoes a refuted task. `tests` continue from there. */
-export function describeOwnNetwork(title: string, tests: (own: OwnNetwork) => void): void {
+export function describeOwnNetwork(title: string, tests?: (own: OwnNetwork) => void): void {
   describeWithEngines(title, function () {
     this.bail(true);
     const running: Program[] = [];
@@ -83,6 +83,6 @@ export function describeOwnNetwork(title: string, tests: (own: OwnNetwork) => vo
       expect(readFileSync(join(own.folder, "right", "0.out"), "utf8")).to.equal("168\n");
     });
 
-    tests(own);
+    tests?.(own);
   });
 }
