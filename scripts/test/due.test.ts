@@ -101,8 +101,8 @@ describe("test:due", function () {
 
 describe("the record of a test file", () => {
   const whole = job("solidity", ["a.t.sol", "b.t.sol"]);
-  const before = { solidity: { seconds: 9, cpu: 8, passed: "earlier" } };
-  const after = (result, speed = 1, durations = before) =>
+  const earlier = { solidity: { seconds: 9, cpu: 8, passed: "earlier" } };
+  const recorded = (result, speed = 1, durations = earlier) =>
     withResult(
       durations,
       { job: whole, outcome: PASSED, seconds: 100, cpu: 40, ...result },
@@ -110,20 +110,20 @@ describe("the record of a test file", () => {
     );
 
   it("scales the computing to the reference machine, but not the waiting", () => {
-    expect(after({}, 1.5)).to.deep.equal({ solidity: { seconds: 120, cpu: 60, passed: "now" } });
+    expect(recorded({}, 1.5)).to.deep.equal({ solidity: { seconds: 120, cpu: 60, passed: "now" } });
   });
 
   it("keeps its CPU time on a system that reports none", () => {
-    expect(after({ cpu: undefined })).to.deep.equal({ solidity: { seconds: 100, cpu: 8, passed: "now" } });
+    expect(recorded({ cpu: undefined })).to.deep.equal({ solidity: { seconds: 100, cpu: 8, passed: "now" } });
   });
 
   it("does not change unless every test ran and passed", () => {
-    expect(after({ outcome: { ...PASSED, skipped: 1 } })).to.equal(before);
-    expect(after({ outcome: { ...PASSED, passed: 0 } })).to.equal(before);
-    expect(after({ job: job("solidity", ["a.t.sol"]) })).to.equal(before);
+    expect(recorded({ outcome: { ...PASSED, skipped: 1 } })).to.equal(earlier);
+    expect(recorded({ outcome: { ...PASSED, passed: 0 } })).to.equal(earlier);
+    expect(recorded({ job: job("solidity", ["a.t.sol"]) })).to.equal(earlier);
   });
 
   it("is dropped once the file is gone", () => {
-    expect(after({}, 1, { ...before, "gone.test.ts": { seconds: 1 } })).to.have.all.keys("solidity");
+    expect(recorded({}, 1, { ...earlier, "gone.test.ts": { seconds: 1 } })).to.have.all.keys("solidity");
   });
 });
