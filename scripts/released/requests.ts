@@ -43,7 +43,7 @@ const EXPECTED = {
   until: 4_000_000_000,
 };
 
-/** In the order in which they are sent; each stands for a line of the table in docs/operate/storage.md, or for a refusal. */
+/** In the order in which they are sent; each stands for a line of the table in docs/reference/storage.md, or for a refusal. */
 export const REQUESTS: readonly ServiceRequest[] = [
   { name: "GET /healthz" },
   { name: "GET /v0/status" },

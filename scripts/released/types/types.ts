@@ -1,5 +1,6 @@
 import { existsSync } from "node:fs";
 import { join } from "node:path";
+import { isInternal } from "../../lib/internal.ts";
 import { declare, optionsOf } from "./declarations.ts";
 import { entriesOf } from "./entries.ts";
 import { rollUp } from "./rollup.ts";
@@ -17,7 +18,10 @@ export interface TypesOffer {
 /** @param folders The packages' folders; an older checkout may lack some. */
 export function typesOf(root: string, folders: readonly string[]): TypesOffer {
   const present = folders.filter((folder) => existsSync(join(root, folder)));
-  const packages = entriesOf(root, present);
+  const packages = entriesOf(root, present).map((entries) => ({
+    ...entries,
+    modules: new Map([...entries.modules].filter(([name]) => !isInternal(name))),
+  }));
   const modules = packages.flatMap((one) => [...one.modules.values()]);
   const rolled = [...rollUp(optionsOf(root), declare(root, modules), packages)];
   return {
