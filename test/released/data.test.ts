@@ -162,6 +162,9 @@ for (const fixture of fixturesWith<Facts>("work")) {
       expect((await getAccount(client, { owner: facts.owner })).stake).to.equal(STAKED);
     });
 
+    // Later contracts reopen a batch with too few votes instead.
+    if (fixture.commit !== "25cce15") return;
+
     it("takes another job, by votes, to which too few come: who committed is heard, paid a share, and loses nothing", async () => {
       const program = join(recorded.folder, "requester", "primes.wasm");
       const votes = { resolver: "votes", replicas: 2, retries: 1, batchSize: 1, budget: con("10") } as const;
