@@ -47,7 +47,7 @@ export const FEATURES: Readonly<Record<string, readonly string[]>> = {
   "guides/wallets": [browser("journeys"), "cli/test/signer.test.ts"],
   "operate/challenges": [`geth:${scenario("dispute-blocks")}`],
   "operate/containers": ["worker-node/test/containers.test.ts"],
-  "operate/closed-network": ["network-node/test/coin.test.ts"],
+  "operate/closed-network": ["network-node/test/coin.test.ts", "test/released/closed.heavy.test.ts"],
   "operate/data-centre": ["worker-node/test/takeover.heavy.test.ts"],
   "operate/deployment": ["test/contracts/public-deployment.heavy.test.ts"],
   "operate/desktop": [browser("worker-page")],
