@@ -18,6 +18,7 @@ export const ON_GETH: readonly string[] = [
   "pay-node/test/guarantee/customers.test.ts",
   "pay-node/test/x402/schemes.test.ts",
   "test/scenarios/commands.test.ts",
+  "test/scenarios/defaults-contention.heavy.test.ts",
   "test/scenarios/defaults.heavy.test.ts",
   "test/scenarios/dispute-blocks.heavy.test.ts",
   "test/scenarios/market.test.ts",

@@ -18,7 +18,7 @@ const PASSED = { passed: 2, skipped: 0, failed: [] };
 
 describe("test:due", function () {
   this.timeout(60_000);
-  let cwd;
+  let cwd: string;
   const commits = {};
   before(async () => {
     cwd = mkdtempSync(join(tmpdir(), "conun-due-"));
