@@ -27,12 +27,21 @@ interface Slot {
   readonly jobs: TestJob[];
 }
 
+type Pool = "hardhat" | "vm" | "plain";
+
+/**
+ * Tests that create thousands of WebAssembly memories. That keeps the garbage collector running, so they take up to five
+ * times as long in a process whose heap holds the other packages.
+ */
+const VM_TESTS = /^(vm\/test\/|test\/conformance\/|examples\/test\/|sdk\/test\/(script|snapshots))/;
+
 /**
  * Jobs of one pool share processes. End-to-end and soak files have none: they hold much memory, and may change their
  * environment. Hardhat replaces Chai's numeric assertions for the whole process, so its users stay among themselves.
  */
-function poolOf({ mode, tier, files }: TestJob): "hardhat" | "plain" | undefined {
+function poolOf({ mode, tier, files }: TestJob): Pool | undefined {
   if (mode !== "mocha" || tier === "e2e" || tier === "soak") return undefined;
+  if (VM_TESTS.test(files[0])) return "vm";
   return usesAny(files[0], ["hardhat", "hardhat/hre"]) ? "hardhat" : "plain";
 }
 
@@ -47,7 +56,7 @@ async function close({ tests, jobs }: Slot): Promise<Outcome> {
 export async function runJobs(jobs: readonly TestJob[], options: RunOptions): Promise<void> {
   const { grep, bail, concurrency, startUntil = Number.POSITIVE_INFINITY, onResult } = options;
   using meter = new CpuMeter();
-  const idle: Record<"hardhat" | "plain", Slot[]> = { hardhat: [], plain: [] };
+  const idle: Record<Pool, Slot[]> = { hardhat: [], vm: [], plain: [] };
   await runQueue(jobs, concurrency, async (job) => {
     const began = Date.now();
     if (began > startUntil) return false;
@@ -61,8 +70,8 @@ export async function runJobs(jobs: readonly TestJob[], options: RunOptions): Pr
     const cpu = meter.take(slot.tests.pid);
     const output = slot.tests.takeOutput();
     // A file may load Hardhat through a script, which its imports do not show.
-    const next = slot.tests.hasHardhatMatchers ? "hardhat" : "plain";
-    if (pool !== undefined && outcome.failed.length === 0) idle[next].push(slot);
+    const next = pool && (slot.tests.hasHardhatMatchers ? "hardhat" : pool);
+    if (next !== undefined && outcome.failed.length === 0) idle[next].push(slot);
     else outcome = add(outcome, await close(slot));
     await onResult({ job, outcome, output, cpu, seconds: (Date.now() - began) / 1000 });
     return !bail || outcome.failed.length === 0;
