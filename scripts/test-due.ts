@@ -8,7 +8,7 @@ import { readDurations } from "./suites/durations.ts";
 import { readHistory } from "./suites/history.ts";
 import { allJobsOf } from "./suites/jobs.ts";
 import { concurrencyOf, runAndReport, say, useFreshSeed } from "./suites/run-and-report.ts";
-import { testFiles } from "./suites/suites.ts";
+import { isTestFile, testFiles } from "./suites/suites.ts";
 
 const USAGE = `Usage: pnpm test:due [COMMIT] [options]
 
@@ -38,13 +38,15 @@ await main(async () => {
   const { values, positionals } = parseArgs({ allowPositionals: true, options: OPTIONS });
   if (values.help) return say(USAGE);
   const [since = "HEAD", ...others] = positionals;
-  if (others.length > 0) throw new Error("test:due takes one commit. To run given files, use `pnpm test FILE ...`");
+  if (positionals.some(isTestFile))
+    throw new Error("test:due chooses its files. To name them, use `pnpm test FILE ...`");
+  if (others.length > 0) throw new Error("test:due takes one commit");
   const startUntil = deadlineOf(values.minutes);
   const concurrency = concurrencyOf(values.jobs);
   const durations = readDurations();
   const outsideCi = jobsOutsideCi(allJobsOf(testFiles()));
   const jobs = dueJobs(outsideCi, durations, await readHistory(since));
-  if (values.list) for (const { name } of jobs) say(`${(durations[name]?.passed ?? "never").padEnd(9)} ${name}`);
+  if (values.list) for (const { name } of jobs) say(`${(durations[name]?.passed ?? "unknown").padEnd(9)} ${name}`);
   process.stderr.write(`${jobs.length} of ${outsideCi.length} files outside CI have not passed since ${since}.\n`);
   if (values.list || jobs.length === 0) return 0;
 

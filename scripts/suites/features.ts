@@ -45,7 +45,7 @@ export const FEATURES: Readonly<Record<string, readonly string[]>> = {
   "guides/typescript-chain": ["test/docs.test.ts"],
   "guides/verification": ["cli/test/checks.heavy.test.ts"],
   "guides/wallets": [browser("journeys"), "cli/test/signer.test.ts"],
-  "operate/challenges": [`geth:${scenario("dispute-blocks")}`],
+  "operate/challenges": ["test/scenarios/dispute-processes.test.ts"],
   "operate/containers": ["worker-node/test/containers.test.ts"],
   "operate/closed-network": ["network-node/test/coin.test.ts", "test/released/closed.heavy.test.ts"],
   "operate/data-centre": ["worker-node/test/takeover.heavy.test.ts"],

@@ -31,7 +31,7 @@ export function concurrencyOf(jobs: string | undefined, cores = availableParalle
 /** Gives the run a random seed, unless it has one. With a seed, tests also run at their full volume. */
 export function useFreshSeed(): void {
   process.env.CONUN_SEED ??= String(randomInt(1, 2 ** 31));
-  say(`To repeat a failure: CONUN_SEED=${process.env.CONUN_SEED} pnpm test FILE`);
+  say(`To repeat a failure: CONUN_SEED=${process.env.CONUN_SEED} pnpm test FILE (for geth:FILE, add --geth)`);
 }
 
 /** Builds what the jobs need, runs them in their order, and prints the results. Returns the exit code. */

@@ -72,6 +72,7 @@ export async function select({ names, tier, changed, ci, geth, apart }: Selector
   const onGeth = inSuites.filter((job) => job.mode === "geth" && mode === undefined);
   const named = [...jobsOf([...new Set([...files, ...usual])], mode), ...onGeth];
   const jobs = ci ? named.filter(isInCi) : named;
+  if (jobs.length === 0 && named.length > 0) throw new Error("CI runs none of these files: leave out --ci");
   if (jobs.length === 0)
     throw new Error(`${names.join(", ")} has no ${wanted.join(" or ")} tests: try \`pnpm test:all\``);
   return { jobs, notes: [] };

@@ -1,4 +1,5 @@
-// A test file's tier follows from what it needs. Only `SLOW` goes by time.
+// A test file's tier follows from what it needs. Only `SLOW` and `DEFERRED` go by time.
+import { DEFERRED } from "./deferred.ts";
 import { usesAny } from "./fixtures.ts";
 
 export const TIERS = ["unit", "integration", "e2e", "soak"] as const;
@@ -41,28 +42,13 @@ export const EXTERNAL_TOOLS: readonly string[] = [
   "worker-node/test/web/serve-app.test.ts",
 ];
 
-/** Files that need only Node, but do not fit into the budget of `pnpm test`. They run with the integration tests. */
+/** Files that need only Node, but do not fit into the budget of `pnpm test`. CI runs them with the integration tests. */
 const SLOW: readonly string[] = [
   "cli/test/wallet.test.ts",
-  "sdk/test/state.test.ts",
-  "test/adversary/adversary.test.ts",
-  "test/adversary/pay.test.ts",
   "test/conformance/conformance.test.ts",
-  "test/contracts/deploy.test.ts",
-  "test/contracts/resolver-command.test.ts",
-  "test/economics/economics.test.ts",
   "test/onchain/fuzz.test.ts",
-  "test/onchain/steps.test.ts",
   "vm/test/built-files.test.ts",
-  "vm/test/fuzz/fuzz.test.ts",
-  "vm/test/instrument/determinism.test.ts",
-  "vm/test/instrument/random.test.ts",
-  "vm/test/machine/fast/agree.test.ts",
-  "vm/test/machine/fast/vectors.test.ts",
-  "vm/test/machine/lower.test.ts",
   "vm/test/machine/machine.test.ts",
-  "vm/test/machine/programs.test.ts",
-  "vm/test/pool/pool.test.ts",
 ];
 
 /** Modules that start a browser, or geth and CometBFT. */
@@ -103,7 +89,7 @@ export const SOAK: readonly string[] = [
 export function tierOf(file: string): Tier {
   if (SOAK.includes(file)) return "soak";
   if (file.endsWith(".heavy.test.ts") || usesAny(file, END_TO_END)) return "e2e";
-  if (SLOW.includes(file)) return "integration";
+  if (SLOW.includes(file) || DEFERRED.includes(file)) return "integration";
   if (SMOKE.includes(file) || CONTRACT_TESTS.test(file)) return "unit";
   return EXTERNAL_TOOLS.includes(file) || usesAny(file, SERVICES) ? "integration" : "unit";
 }
