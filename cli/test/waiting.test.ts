@@ -99,11 +99,17 @@ describe("what is said while one waits", () => {
       "",
     ]);
     const forgeries = { detected: 1, refuted: 1, accepted: 0, open: 0 };
-    const run = { checked: { recomputed: 3, corrected: 0, unchecked: 0 }, forgeries, cost: 0n };
+    const run = { checked: { recomputed: 3, corrected: 0, unchecked: 0 }, results: 9, bought: 0, forgeries, cost: 0n };
     const proved = { ...run, guarantee: { kind: "fraud-proof" } };
     const row = (foundEarlier) => Object.fromEntries(runRows("0x12", proved, foundEarlier)).forgeries;
     expect(row(false)).to.equal("1 wrong batch; 1 refuted");
     expect(row(true)).to.equal("1 wrong batch; 1 refuted (counting only what this command found)");
+    const evidence = (more) =>
+      Object.fromEntries(runRows("0x12", { ...proved, checked: { ...run.checked, ...more } })).checked;
+    expect(evidence({})).to.equal("3 of 9 tasks recomputed locally");
+    expect(evidence({ segments: { total: 21, confirmed: 2 } })).to.equal(
+      "2 of 21 segments confirmed by a second owner, 3 recomputed locally",
+    );
   });
 
   it("a full bar names the disputes that it waits for, and does not look at the budget", () => {

@@ -107,7 +107,14 @@ class Service implements StorageService {
       const group = await member?.join({ node: this.#node, uploads, now }, this.#options);
       const signing = { book: this.#node.receipts, uploads: token === undefined ? undefined : uploads, ...keeping };
       const relay = this.#createRelay();
-      const offered = { service: "conun-storage", version: 1, writes, keeper: this.keeper, relay: relay !== undefined };
+      const offered = {
+        service: "conun-storage",
+        version: 1,
+        writes,
+        keeper: this.keeper,
+        relay: relay !== undefined,
+        ...(relay && { relayConfirms: true }),
+      };
       this.#server = await startHttpServer({
         node: this.#node,
         host: this.#host,

@@ -33,7 +33,7 @@ export const TURNS = Number((900_000n * JOB.limits.steps) / runHere(PROGRAM, mix
 
 let value = 0;
 /** An input that takes about so many segments. No two tasks share checkpoints. */
-export const inputOf = (segments: number): Uint8Array => mixerInput(segments * TURNS, ++value);
+export const inputOf = (segments: number): Uint8Array => mixerInput(Math.ceil(segments * TURNS), ++value);
 
 export async function followed(run: LongRun, options: Parameters<LongRun["follow"]>[0] = {}): Promise<LongRunState> {
   let last: LongRunState | undefined;

@@ -62,7 +62,7 @@ describeScenarios("long runs in trouble", con("1"), (stage) => {
     await job.wait({ until: ({ revealed }) => revealed === 1 });
     worker.signal("SIGSTOP");
     const [liar] = await market.staff(forProofs("mallory", { lies: true }));
-    const run = await conun.startLongRun(job, { budget: BUDGET, maxUnconfirmed: 3 });
+    const run = await conun.startLongRun(job, { budget: BUDGET, maxUnconfirmed: 3, sample: true });
     const misled = await when(run, "a segment after the lie", ({ segments }) => segments === 3);
     const [, forged, descendant] = misled.tasks[0].segments;
     expect(misled.tasks[0].final).to.equal(false);

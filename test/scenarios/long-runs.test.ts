@@ -3,7 +3,15 @@ import { createRequire } from "node:module";
 import { join } from "node:path";
 import { Conun, con, Job, transfer } from "@conun/sdk";
 import { httpStorage, publishInputs, publishJobManifest } from "@conun/sdk/storage";
-import { checkpointParts, MAX_CHECKPOINT_BYTES, parseInputRegion, resumeInput, toBytes, toHex } from "@conun/vm";
+import {
+  checkpointParts,
+  inputRoot,
+  MAX_CHECKPOINT_BYTES,
+  parseInputRegion,
+  resumeInput,
+  toBytes,
+  toHex,
+} from "@conun/vm";
 import { expect } from "chai";
 import { TypedDataEncoder, Wallet } from "ethers";
 import { at } from "../../scripts/lib/workspace.ts";
@@ -226,10 +234,10 @@ describeScenarios("long runs", con("1000"), (stage) => {
     const wrong = output.map((byte, index) => (index === 20 ? byte ^ 1 : byte));
     const storage = httpStorage({ url: market.storage.url });
     /** A job that resumes one checkpoint, with links that name another. */
-    const jobOf = async (resumed: Uint8Array, named: Uint8Array, leaves = [leaf]) => {
+    const jobOf = async (resumed: Uint8Array, named: Uint8Array, leaves = [leaf], link?: object) => {
       const { index, tasksRoot } = await publishInputs([parseInputRegion(resumeInput(resumed))], storage);
       const links = await storage.put(
-        encodeLinks([{ jobId: job.id, leaves, position: 0, parts: toHex(checkpointParts(named)) }]),
+        encodeLinks([link ?? { jobId: job.id, leaves, position: 0, parts: toHex(checkpointParts(named)) }]),
       );
       const inputs = { cid: index.cid, size: index.size };
       const manifest = { ...(await job.manifest()), description: describeLinks(job.id, links.cid), inputs };
@@ -246,6 +254,10 @@ describeScenarios("long runs", con("1000"), (stage) => {
       [await jobOf(wrong, output), "its inputs are not the checkpoints"],
       [await jobOf(wrong, wrong), "another checkpoint"],
       [await jobOf(output, output, [{ ...leaf, steps: 1n }]), "no earlier job"],
+      [
+        await jobOf(wrong, wrong, [], { task: 0, inputRoot: toHex(inputRoot(resumeInput(wrong))), path: [] }),
+        "has another input than task 0",
+      ],
       [changed({ taskCount: 2n }), "its inputs are not the checkpoints"],
       [changed({ limits: { ...job.spec.limits, steps: 1n } }), "its limits.steps differs"],
       ...["programId", "resolver", "bond", "challengeWindow", "auditRate", "extension", "replicas"].map((field) => [

@@ -16,10 +16,11 @@ describeScenarios("a long task with a dishonest worker", con("1"), (stage) => {
     const turns = 55_000_000;
     const task = [file("mixer.wasm", mixer), dirname(file("forged/task.in", mixerInput(turns, 2)))];
     const options = ["--budget", "1", ...SHORTEST, "--window", "3600", "--audit-rate", "0", "--yes", "--no-wait"];
-    const posting = await ended(conun(["job", "map", ...task, ...options], url));
+    const posting = await ended(conun(["job", "map", ...task, ...options, "--sample-segments"], url));
     expect(posting.log).to.include("the tasks pause when this command ends");
     expect(posting.log).to.match(/^gas +up to [\d.]+ .*in addition to the budget/m);
     const run = await runOf(await jobIn(posting), url);
+    expect(run.confirms).to.equal(false);
     await when(run, "the first checkpoint", ({ tasks }) => tasks[0].status === "suspended");
     await firstWorker().kill();
     const [liar] = await market.staff({ ...forProofs("mallory"), lies: true });

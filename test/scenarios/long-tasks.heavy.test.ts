@@ -1,5 +1,6 @@
 import { con } from "@conun/sdk";
 import { expect } from "chai";
+import { forProofs } from "../lib/dispute/stage.ts";
 import { blocksOf } from "../lib/documents.ts";
 import { longTaskUser, mixedWhole, QUICK, SHORTEST } from "../lib/long-tasks.ts";
 import { mixer, mixerInput, readMixed } from "../lib/programs.ts";
@@ -18,19 +19,23 @@ describeScenarios("long tasks", con("1"), (stage) => {
     const jobId = await jobIn(command);
     await ended(command, 4);
     expect(command.out).to.equal("");
+    expect(command.log).to.include("a second owner confirms each one");
     expect(command.log).to.include("The run is paused").and.include(`conun job fund ${jobId} AMOUNT`);
 
     expect(await json(["job", "fund", jobId, "1", "--yes"])).to.include({ relayed: true });
-    const { spent, refunded } = await json(["job", "get", jobId, "--out", path("funded")]);
+    const { spent, refunded, checked } = await json(["job", "get", jobId, "--out", path("funded")]);
+    expect([checked.segments.total > 1, checked.segments.confirmed], "with one owner").to.deep.equal([true, 0]);
     expect(readMixed(onlyOutput("funded"))).to.equal(mixedWhole(turns, 1));
     expect([BigInt(spent) + BigInt(refunded), await balance()]).to.deep.equal([con("1.005"), before - BigInt(spent)]);
   });
 
   it("the guide's program goes on from its checkpoints, and prints what it prints without them", async () => {
+    await stage().market.staff(forProofs("bob"));
     const task = [file("walk.c", WALK), "--input", file("walk.txt", "100000000")];
     const run = (...how: string[]) => json(["job", "run", ...task, "--budget", "5", ...how, ...QUICK, "--check", "0"]);
     const [cut, whole] = [await run(...SHORTEST), await run("--no-checkpoints")];
     expect(Buffer.from(whole.output.slice(2), "hex").toString()).to.match(/^walking 100000000 steps\n-?\d+\n$/);
     expect([cut.output, cut.segments > 1, whole.segments]).to.deep.equal([whole.output, true, undefined]);
+    expect(cut.checked.segments).to.deep.equal({ total: cut.segments, confirmed: cut.segments });
   });
 });

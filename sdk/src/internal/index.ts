@@ -5,4 +5,5 @@ export { bareAddress, clientNetwork } from "../client-network.ts";
 export { basicAuthorization, withoutCredentials } from "../credentials.ts";
 export { max, min, sum } from "../protocol/amounts.ts";
 export { spreadsheetText } from "../requester/cell.ts";
+export { isConfirmable } from "../requester/segments/confirmable.ts";
 export { decodeText, encodingOf } from "../scripts/text.ts";

@@ -160,10 +160,10 @@ export class Conun {
    * @throws ConunError `HINT_UNREACHABLE` before anything is sent, and as {@link map}; `DETACHED` if the signal aborts after the posting was sent.
    */
   async submit(
-    job: Pick<PreparedJob, "spec" | "hint" | "tried" | "trial" | "runBudget" | "comparing">,
+    job: Pick<PreparedJob, "spec" | "hint" | "tried" | "trial" | "runBudget" | "checkpoints" | "comparing">,
     options: SubmitOptions = {},
   ): Promise<Job> {
-    const { tried, trial, runBudget, comparing } = job;
+    const { tried, trial, comparing } = job;
     try {
       const follower = trial && new (await onDemand()).TrialFollower(trial);
       await Promise.race([trial?.ended, undefined]); // throws if the trial has refused the job already
@@ -174,7 +174,7 @@ export class Conun {
         tried,
         follower,
       );
-      await this.#startRun(posted, runBudget, options.signal);
+      await this.#startRun(posted, job, options.signal);
       void follower?.follow(posted, options.maxFeePerGas);
       return posted;
     } catch (error) {
@@ -184,9 +184,14 @@ export class Conun {
   }
 
   /** Funds the later segments of a job that is posted, if it has any. */
-  async #startRun(job: Job, budget: bigint | undefined, signal: AbortSignal | undefined): Promise<void> {
+  async #startRun(
+    job: Job,
+    { runBudget: budget, checkpoints }: Pick<PreparedJob, "runBudget" | "checkpoints">,
+    signal: AbortSignal | undefined,
+  ): Promise<void> {
     if (budget === undefined) return;
-    await this.startLongRun(job, { budget, signal }).catch((error: unknown) => {
+    const { sample } = checkpoints || {};
+    await this.startLongRun(job, { budget, sample, signal }).catch((error: unknown) => {
       throw afterPosting(error, job.id, signal);
     });
   }
@@ -285,7 +290,7 @@ export class Conun {
       const rest = (options.budget ?? 0n) - job.spec.budget;
       // The call that posted it may have ended before it had funded the later segments.
       if (opened === undefined && job.spec.programId !== loaded.id && rest > 0n)
-        await this.#startRun(job, rest, signal);
+        await this.#startRun(job, { runBudget: rest, checkpoints: options.checkpoints }, signal);
       return job;
     }
     return this.submit(await this.#prepare(loaded, inputs, options), submitting(options));
@@ -382,7 +387,7 @@ export class Conun {
    * still has on its way is waited for first.
    */
   async resume(
-    job: Pick<PreparedJob, "spec" | "hint" | "runBudget">,
+    job: Pick<PreparedJob, "spec" | "hint" | "runBudget" | "checkpoints">,
     options: { signal?: AbortSignal | undefined } = {},
   ): Promise<Job | undefined> {
     const { chainId, deployment } = this.client;
@@ -390,7 +395,7 @@ export class Conun {
     const { isPosted } = await onDemand();
     if (!(await isPosted(this.client, job.spec, jobId, options.signal))) return undefined;
     const posted = new Job(this.client, this.#storages, { jobId, ...job });
-    await this.#startRun(posted, job.runBudget, options.signal);
+    await this.#startRun(posted, job, options.signal);
     return posted;
   }
 

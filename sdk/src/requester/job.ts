@@ -398,10 +398,12 @@ export class Job {
     if (await this.#restsOnPool(options))
       return (await import("./on-demand.ts")).poolBatch(this.#poolJob(), batch, signal);
     const published = await this.#published(batch, signal);
+    const run = await this.longRun(options);
+    // The first job's result may have been outvoted, even if it is final.
+    if (run?.confirms) return (await import("./on-demand.ts")).confirmedResults(run, Number(batch), signal);
     const results = published && (await this.#fetch(...published, true, signal));
     const ending = async (first: TaskResult): Promise<TaskResult> => {
       if (!isSuspended(first)) return first;
-      const run = await this.longRun(options);
       if (run === undefined) return this.#refuseCheckpoint(first.index, signal).then(() => first);
       return (await import("./on-demand.ts")).lastResult(run, first.index, signal);
     };

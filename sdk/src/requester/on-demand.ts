@@ -15,7 +15,7 @@ export { requireReachable } from "./submit/reach.ts";
 export { requestData } from "./track/data-request.ts";
 export { deliveredOutputs } from "./track/delivered-outputs.ts";
 export { fetchWithoutOutputs } from "./track/fetch-leaves.ts";
-export { lastResult, readLongResults, runEnded } from "./track/long-results.ts";
+export { confirmedResults, lastResult, readLongResults, runEnded } from "./track/long-results.ts";
 export { readResults } from "./track/results.ts";
 export { onlyFirstSegment, stoppedRun, taskContinues } from "./track/segment-errors.ts";
 export { challengeResults } from "./verify/challenge.ts";

@@ -58,12 +58,17 @@ export interface TimeoutOptions {
   readonly verify?: number | undefined;
 }
 
-/** The length of a segment, in one of two units. By default about two minutes. */
+/** How segments are checked, and their length in one of two units: by default about two minutes. */
 export interface CheckpointOptions {
   /** At the measured speed. */
   readonly seconds?: number | undefined;
   /** Raised to what saving and loading a checkpoint need. */
   readonly steps?: bigint | undefined;
+  /**
+   * Leaves segments to audits and spot checks, instead of having a second owner confirm each one. This halves the price, but one
+   * dishonest worker can then spoil a task while the requester is away. Jobs in a pool always do so.
+   */
+  readonly sample?: boolean | undefined;
 }
 
 /** How a job is to be run. */

@@ -102,6 +102,8 @@ export interface RelayedRun {
 export interface RelayOptions extends AbortOptions {
   /** Whether a run key may be sent to a URL. */
   readonly mayReceive: (url: string) => boolean;
+  /** Counts only a relay that can have segments confirmed. */
+  readonly confirms?: boolean | undefined;
 }
 
 /**

@@ -63,13 +63,13 @@ export class Hand {
   readonly client: Client;
   readonly address: Address;
   readonly #market: Market;
-  readonly #allotment: AllotmentId;
+  readonly allotment: AllotmentId;
 
   private constructor(market: Market, client: Client, address: Address, allotment: AllotmentId) {
     this.#market = market;
     this.client = client;
     this.address = address;
-    this.#allotment = allotment;
+    this.allotment = allotment;
   }
 
   /**
@@ -111,7 +111,7 @@ export class Hand {
     const own = assignmentId({ chainId, market: deployment.market, jobId: job.id, batch: Number(batch), slot, turn });
     const sealed = commitment({
       assignmentId: own,
-      allotmentId: toBeHex(this.#allotment, 32) as Hex,
+      allotmentId: toBeHex(this.allotment, 32) as Hex,
       resultRoot: tree.root,
       totalSteps: tree.totalSteps,
       salt: toBytes(salt),

@@ -30,6 +30,7 @@ import { collect, postingFailed, settleOne } from "./results/collect.ts";
 import { disputedFailure, guaranteeText } from "./results/guarantee.ts";
 import { rememberTable } from "./results/joined.ts";
 import { outcome, requireAllOk } from "./results/results.ts";
+import { evidenceText } from "./results/summary.ts";
 import { writeFiles } from "./results/task-files.ts";
 import { streamCommand } from "./stream.ts";
 import { forgetCheckpoint } from "./submit/checkpoint.ts";
@@ -141,17 +142,19 @@ export async function runCommand(context: Context, program: string, given: RunCo
   context.out.note(`job ${job.id}`);
   await updateRecord(job.id, { program: programName(program) });
   const show = (screen: Context, result: TaskResult) => showOutput(screen, result, out ?? folderOf(job.id));
-  const { result, settled, guarantee, verdicts } = await settleOne(context, conun, job, options, show);
+  const summary = await settleOne(context, conun, job, options, show);
+  const { result, settled, guarantee, verdicts, checked } = summary;
   const disputed = disputedFailure(job.id, { verdicts }, out);
   const { spent, refunded } = settled ?? {};
   if (isJson) {
     const { text: _text, ...shown } = result;
     const ok = outcome(result) === "ok" && disputed === undefined;
-    context.out.result({ ok, jobId: job.id, ...shown, guarantee, spent, refunded }, "");
+    context.out.result({ ok, jobId: job.id, ...shown, guarantee, checked, spent, refunded }, "");
   } else {
     const bill = settled && `, spent ${roughCon(settled.spent)}, refunded ${roughCon(settled.refunded)}`;
     const work = guarantee.kind === "pool" ? guaranteeText(guarantee, job.spec) : `${result.steps} steps`;
     context.out.note(`${outcome(result)}, ${work}${bill ?? ""}`);
+    if (checked.segments !== undefined) context.out.note(evidenceText(summary));
   }
   if (disputed !== undefined) throw disputed;
   requireAllOk([result], { jobId: job.id });
@@ -191,7 +194,7 @@ export async function estimateCommand(
     });
     const paid = "unknown" in prices ? prices : withoutCursor(prices);
     const value = { ok: true, ...withoutOutputs(estimate), prices: paid };
-    const long = await longPlan(context, conun, estimate, estimate.spec.budget);
+    const long = await longPlan(context, conun, estimate, estimate.spec.budget, options);
     context.out.result(value, describeEstimate(estimate, conun.client, readerOf(context), prices, long));
   });
 }

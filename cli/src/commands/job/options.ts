@@ -72,11 +72,15 @@ export function addJobOptions(command: Command): Command {
     .addOption(
       new Option("--segment-steps <n>", "like --segment-seconds, in steps").argParser(big).conflicts("segmentSeconds"),
     )
+    .option(
+      "--sample-segments",
+      "only sample the segments of long tasks, instead of having a second owner confirm each one; half the price, but unsafe among strangers",
+    )
     .addOption(
       new Option(
         "--no-checkpoints",
         "run each task in one piece, of at most 2^40 steps, even if it is long and there is a --budget",
-      ).conflicts(["segmentSeconds", "segmentSteps"]),
+      ).conflicts(["segmentSeconds", "segmentSteps", "sampleSegments"]),
     )
     .option(
       "--match-timeout <seconds>",
@@ -124,6 +128,7 @@ export interface JobOptions
   readonly steps?: bigint;
   readonly checkpoints?: boolean;
   readonly segmentSteps?: bigint;
+  readonly sampleSegments?: boolean;
   /** MiB, as `maxOutput`. */
   readonly memory?: number;
   readonly maxOutput?: number;
@@ -185,7 +190,7 @@ export function estimateOptions(options: JobOptions): EstimateOptions {
   const { budget, replicas, retries, batchSize, bond, auditRate, key, name, onNoQuorum, prepaid, project } = options;
   const { taskFee, stepPrice, steps, seconds, memory, maxOutput } = options;
   const { matchTimeout: match, executeTimeout: execute, window: verify } = options;
-  const segment = { seconds: options.segmentSeconds, steps: options.segmentSteps };
+  const segment = { seconds: options.segmentSeconds, steps: options.segmentSteps, sample: options.sampleSegments };
   // What an interrupted command had begun is found by these options in this order.
   const chosen: EstimateOptions = {
     ...{ budget, resolver: options.votes ? "votes" : options.resolver, replicas, retries, batchSize, bond, auditRate },
@@ -197,7 +202,7 @@ export function estimateOptions(options: JobOptions): EstimateOptions {
     ...(options.private === true && { private: true }),
     ...(options.keeper === false && { keeper: false }),
     ...(options.seed !== undefined && { seed: options.seed }),
-    ...((segment.seconds ?? segment.steps) !== undefined && { checkpoints: segment }),
+    ...((segment.seconds ?? segment.steps ?? segment.sample) !== undefined && { checkpoints: segment }),
     ...(options.checkpoints === false && { checkpoints: false as const }),
   };
   // A retry may have another program, so its speed is measured anew.

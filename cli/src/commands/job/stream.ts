@@ -32,7 +32,7 @@ import { repostOptions } from "./reposts.ts";
 import { left, postingFailed, waitFor } from "./results/collect.ts";
 import { disputedFailure, guaranteeText } from "./results/guarantee.ts";
 import { outcome } from "./results/results.ts";
-import { forgeriesText } from "./results/summary.ts";
+import { evidenceText, forgeriesText } from "./results/summary.ts";
 import { cancelJob } from "./settle/cancel.ts";
 import { forgetCheckpoint } from "./submit/checkpoint.ts";
 import { type MapOrder, postMap } from "./submit/post-map.ts";
@@ -152,11 +152,13 @@ export async function tellResults(
   await tell(context, { event: "cost", spent, most });
   await forgetJob(job.id);
   if (forgeries.detected > 0) context.out.note(`warning: ${forgeriesText(forgeries)}`);
+  if (checked.segments !== undefined && checked.segments.confirmed < checked.segments.total)
+    context.out.note(`warning: only ${evidenceText(summary)}`);
   const missing = Number(job.spec.taskCount) - told.size;
   if (missing > 0) throw await job.unsolved(missing, { signal: context.signal });
   const disputed = disputedFailure(job.id, summary);
   if (disputed !== undefined) throw disputed;
-  await tell(context, { event: "done", checked, forgeries });
+  await tell(context, { event: "done", checked, forgeries, evidence: evidenceText(summary) });
 }
 
 /** Wei that a run may cost in the end; undefined if that is not known yet. */

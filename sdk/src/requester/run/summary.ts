@@ -21,6 +21,10 @@ export async function summarise(
   const bills = outcomes.flatMap(({ settled, bought, trials }) => (settled ? withChecks(settled, bought, trials) : []));
   const timedSteps = total(({ checks }) => Number(checks?.timed?.steps ?? 0n));
   const secondsPerStep = total(({ checks }) => checks?.timed?.seconds) / timedSteps;
+  const segments = {
+    total: total(({ checks }) => checks?.segments?.total),
+    confirmed: total(({ checks }) => checks?.segments?.confirmed),
+  };
   return {
     verdicts: outcomes.flatMap(({ verdicts }) => verdicts),
     workers: new Set(states.flatMap(revealers)).size,
@@ -29,6 +33,7 @@ export async function summarise(
       recomputed: total(({ checks }) => checks?.recomputed),
       corrected: total(({ checks }) => checks?.corrected),
       unchecked: total(({ checks }) => checks?.unchecked),
+      ...(segments.total > 0 && { segments }),
       liars: [...dishonest],
     },
     bought: total(({ checks }) => checks?.bought),

@@ -166,7 +166,7 @@ export interface RunSummary {
   /** Time that one local thread would need for all results; undefined if no task was timed here. */
   readonly localSeconds: number | undefined;
   /** Counts of tasks, and the owners of dishonest workers. */
-  readonly checked: Pick<CheckProgress, "recomputed" | "corrected" | "unchecked"> & {
+  readonly checked: Pick<CheckProgress, "recomputed" | "corrected" | "unchecked" | "segments"> & {
     readonly liars: readonly Address[];
   };
   /** Tasks that a paid worker of another owner has checked. */

@@ -14,7 +14,7 @@ import type { Pause } from "./types.ts";
 /** Gas that is set aside to post a job, to settle and close one, and to return the money. */
 const GAS = { post: 400_000n, close: 400_000n, refund: 200_000n } as const;
 /** The default gas pays for this many jobs at most. */
-const MAX_FUNDED_JOBS = 2_000n;
+const MAX_FUNDED_JOBS = 4_000n;
 /** A small budget does not limit the gas to fewer jobs than this. */
 const MIN_FUNDED_JOBS = 4n;
 

@@ -13,6 +13,8 @@ import type { Address, Hex, JobId } from "../../protocol/primitives.ts";
 import type { JobState } from "../../protocol/state.ts";
 import { isDone, isOver, progressOf } from "../track/progress.ts";
 import { type RunRecord, readRecord } from "./record.ts";
+import { StakeReader, type StakesAt } from "./stakes.ts";
+import { StallDetector } from "./stalls.ts";
 import type { SegmentJob } from "./types.ts";
 
 /** Seconds for which a run that cannot continue keeps its checkpoints. */
@@ -24,6 +26,8 @@ export interface RunJob {
   readonly state: JobState;
   /** Whether it is settled, closed and refunded: nothing of it will change. */
   readonly isRefunded: boolean;
+  /** Batches whose workers are overdue. */
+  readonly stalled: ReadonlySet<bigint>;
 }
 
 /** What the chain says about a run. Balances and the list of jobs are those of one block; job states may be newer. */
@@ -32,6 +36,8 @@ export interface RunView {
   /** Unix seconds. */
   readonly now: number;
   readonly record: RunRecord;
+  /** Undefined unless the run confirms its segments. */
+  readonly stakesAt: StakesAt | undefined;
   readonly first: RunJob;
   /** The jobs of the run's account, oldest first. */
   readonly later: readonly RunJob[];
@@ -55,15 +61,24 @@ export class RunJobs {
   readonly account: Address;
   readonly #jobOf: (posted: PostedJob) => SegmentJob;
   readonly #refunded = new Map<JobId, RunJob>();
+  readonly #stalls: StallDetector;
+  readonly #stakes: StakeReader | undefined;
   #reader: EventReader<MarketEvent> | undefined;
   #later: { readonly job: SegmentJob; readonly block: number }[] = [];
   #last: { readonly hash: Hex; readonly view: RunView } | undefined;
 
-  constructor(client: Client, first: SegmentJob, account: Address, jobOf: (posted: PostedJob) => SegmentJob) {
+  constructor(
+    client: Client,
+    first: SegmentJob,
+    { account, confirms }: { readonly account: Address; readonly confirms: boolean },
+    jobOf: (posted: PostedJob) => SegmentJob,
+  ) {
     this.client = client;
     this.first = first;
     this.account = account;
     this.#jobOf = jobOf;
+    this.#stalls = new StallDetector(client);
+    this.#stakes = confirms ? new StakeReader(client, first.spec) : undefined;
   }
 
   /** The same object until there is a new block. Throws `CHAIN_UNAVAILABLE`. */
@@ -107,8 +122,10 @@ export class RunJobs {
       held: sum(open.map(({ state }) => heldBy(state, block))),
       keptUntil: newest > block ? undefined : (await requireBlock(client, newest, signal)).timestamp + KEPT_SECONDS,
     };
-    const [summary, before] = [summaryOf(found), this.#last?.view.revision];
-    const view = { ...found, revision: before?.summary === summary ? before : { summary } };
+    const summary = summaryOf(found);
+    const same = this.#last?.view.revision.summary === summary ? this.#last.view : undefined;
+    const stakesAt = same?.stakesAt ?? (await this.#stakes?.read(head, signal));
+    const view = { ...found, stakesAt, revision: same?.revision ?? { summary } };
     this.#last = { hash: head.hash, view };
     return view;
   }
@@ -119,7 +136,7 @@ export class RunJobs {
     const state = await job.state({ signal });
     if (state.block < block) throw lacksBlock(block);
     const isRefunded = state.closed && isDone(state, now) && lastBlockOf(state) <= block && isPaidOut(state);
-    const read = { job, state, isRefunded };
+    const read = { job, state, isRefunded, stalled: await this.#stalls.stalled(state, now, signal) };
     if (isRefunded) this.#refunded.set(job.id, read);
     return read;
   }
@@ -147,10 +164,11 @@ function summaryOf({
   held,
   gas,
   keptUntil,
-}: Omit<RunView, "revision">): string {
-  const jobs = [first, ...open].map(({ state }) => [
+}: Omit<RunView, "revision" | "stakesAt">): string {
+  const jobs = [first, ...open].map(({ state, stalled }) => [
     ...[state.jobId, state.timeline.length, state.timeline.at(-1)?.log.blockHash],
     ...[progressOf(state, now).waiting, isOver(state, now)],
+    ...stalled,
   ]);
   const isExpired = now > (keptUntil ?? Infinity);
   return [Object.values(record), later.length, balance, held, gas, keptUntil, isExpired, jobs].join();

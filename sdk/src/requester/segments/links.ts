@@ -1,4 +1,4 @@
-// The proof that each task of a job continues a checkpoint of an earlier job (docs/design/formats.md, section 15).
+// The proof that each task of a job has an input of the first job, or a checkpoint of an earlier one (docs/design/formats.md, section 15).
 import {
   concat,
   FormatError,
@@ -10,16 +10,19 @@ import {
   tasksRoot,
   toBytes,
   toHex,
+  verifyTask,
 } from "@conun/vm";
 import * as z from "zod/mini";
 import type { ConunError } from "../../errors/error.ts";
 import { failure } from "../../errors/failure.ts";
+import { MILLION } from "../../protocol/amounts.ts";
 import type { JobSpec } from "../../protocol/market.ts";
 import type { JobId, ResultRoot } from "../../protocol/primitives.ts";
 import type { JobState } from "../../protocol/state.ts";
 import { checkJsonSize, listOf } from "../../storage/codec/json.ts";
 import { parseManifestUri } from "../../storage/manifest-uri.ts";
 import type { Storages } from "../../storage/storages.ts";
+import type { Owner } from "./tally.ts";
 import type { SegmentJob } from "./types.ts";
 
 const MAX_LINKS_BYTES = 16 * 2 ** 20;
@@ -29,18 +32,34 @@ const OWN_FIELDS: readonly string[] = [
   ...["budget", "postingDeadline", "terms", "manifestDigest"],
 ];
 
+/** The only audit rate that a later job may have instead of the first one's. */
+export const ALWAYS_AUDITED: number = Number(MILLION);
+
 const whole = z.int().check(z.nonnegative());
 const words = z.templateLiteral(["0x", z.string().check(z.regex(/^[0-9a-f]*$/))]);
 const leafSchema = z.tuple([z.enum(["halted", "trapped"]), whole, words, whole, whole]);
+const checks = z.optional(listOf(z.strictObject({ jobId: words, task: whole })));
 const linksSchema = z.strictObject({
   kind: z.literal("conun/links"),
-  version: z.literal(1),
+  version: z.literal([1, 2]),
+  confirmer: z.optional(words),
   batches: listOf(z.strictObject({ jobId: words, firstTask: whole, leaves: listOf(leafSchema) })),
-  links: listOf(z.strictObject({ batch: whole, position: whole, parts: words })),
+  links: listOf(
+    z.union([
+      z.strictObject({ batch: whole, position: whole, parts: words, checks }),
+      z.strictObject({ task: whole, inputRoot: words, path: listOf(words), checks }),
+    ]),
+  ),
 });
 
+/** A task of an earlier job with the same input. */
+export interface EarlierResult {
+  readonly jobId: JobId;
+  readonly task: number;
+}
+
 /** A checkpoint that a task continues. */
-export interface Link {
+interface CheckpointLink {
   /** The job that produced it, and the leaves of its batch. */
   readonly jobId: JobId;
   readonly leaves: readonly ResultLeaf[];
@@ -49,21 +68,43 @@ export interface Link {
   readonly parts: Hex;
 }
 
+/** An input of the first job, with its Merkle proof. */
+interface StartLink {
+  readonly task: number;
+  readonly inputRoot: Hex;
+  readonly path: readonly Hex[];
+}
+
+export type Link = (CheckpointLink | StartLink) & { readonly checks?: readonly EarlierResult[] };
+
+export interface LinkedResult {
+  readonly jobId: JobId;
+  readonly root: ResultRoot;
+  readonly leaves: readonly ResultLeaf[];
+}
+
 export interface VerifiedLinks {
-  /** For each task, the output root of the checkpoint that it continues. */
-  readonly checkpoints: readonly Hex[];
-  /** The leaves of the batches with these checkpoints. */
-  readonly results: ReadonlyMap<ResultRoot, readonly ResultLeaf[]>;
+  /** For each task, the output root of the checkpoint that it continues, or the index of the first job's task that it starts. */
+  readonly checkpoints: readonly (Hex | number)[];
+  /** The batches with these checkpoints. */
+  readonly results: readonly LinkedResult[];
+  /** The owner that was drawn, if the job confirms segments. */
+  readonly confirmer: Owner | undefined;
+  /** Owners whose results in the job do not count. */
+  readonly excluded: ReadonlySet<Owner>;
   /** CIDs of the job's manifest and of its links. */
   readonly stored: readonly string[];
 }
 
-export function encodeLinks(links: readonly Link[]): Uint8Array {
-  const isSame = (a: Link, b: Link): boolean => a.jobId === b.jobId && a.leaves === b.leaves;
-  const distinct = links.filter((link, at) => links.findIndex((other) => isSame(link, other)) === at);
+/** Uses the lowest version that can hold them. */
+export function encodeLinks(links: readonly Link[], confirmer?: Owner): Uint8Array {
+  const isSame = (a: CheckpointLink, b: CheckpointLink): boolean => a.jobId === b.jobId && a.leaves === b.leaves;
+  const resumed = links.filter((link) => "parts" in link);
+  const distinct = resumed.filter((link, at) => resumed.findIndex((other) => isSame(link, other)) === at);
   const document: z.infer<typeof linksSchema> = {
     kind: "conun/links",
-    version: 1,
+    version: confirmer === undefined && resumed.length === links.length ? 1 : 2,
+    confirmer: confirmer as Hex | undefined,
     batches: distinct.map(({ jobId, leaves }) => ({
       jobId,
       firstTask: leaves[0]?.taskIndex ?? 0,
@@ -75,11 +116,12 @@ export function encodeLinks(links: readonly Link[]): Uint8Array {
         Number(leaf.steps),
       ]),
     })),
-    links: links.map((link) => ({
-      batch: distinct.findIndex((other) => isSame(link, other)),
-      position: link.position,
-      parts: link.parts,
-    })),
+    links: links.map((link) => {
+      const checks = link.checks?.length ? [...link.checks] : undefined;
+      if ("task" in link) return { task: link.task, inputRoot: link.inputRoot, path: [...link.path], checks };
+      const batch = distinct.findIndex((other) => isSame(link, other));
+      return { batch, position: link.position, parts: link.parts, checks };
+    }),
   };
   return new TextEncoder().encode(JSON.stringify(document));
 }
@@ -87,8 +129,31 @@ export function encodeLinks(links: readonly Link[]): Uint8Array {
 /** The description in the manifest of a later job, which names its links. */
 export const describeLinks = (run: JobId, cid: string): string => `Continues the long run ${run}. Links: ${cid}`;
 
+const linksCidOf = (description: string): string | undefined =>
+  /^Continues the long run \S+ Links: (\S+)$/.exec(description)?.[1];
+
+async function fetchLinks(cid: string, { storage, providers }: Storages, signal?: AbortSignal): Promise<string> {
+  const bytes = await storage.get(cid, { providers, maxBytes: MAX_LINKS_BYTES, signal });
+  checkJsonSize(bytes);
+  return new TextDecoder().decode(bytes);
+}
+
+/** The results that a task is meant to confirm, as its job's poster claims. @param description Of the job's manifest. */
+export async function checkedResults(
+  description: string,
+  task: number,
+  storages: Storages,
+  signal: AbortSignal,
+): Promise<readonly EarlierResult[]> {
+  const cid = linksCidOf(description);
+  if (cid === undefined) return [];
+  const { links } = linksSchema.parse(JSON.parse(await fetchLinks(cid, storages, signal)));
+  return (links[task]?.checks ?? []) as EarlierResult[];
+}
+
 /**
- * Checks that a job has the terms of the first one, and that each of its tasks resumes a checkpoint that was revealed in an earlier job.
+ * Checks that a job has the terms of the first one, and that each of its tasks has an input of that job, or resumes a checkpoint
+ * that was revealed in an earlier job.
  *
  * @param earlier The states of the run's earlier jobs.
  * @throws ConunError `SEGMENT_FORGED`; StorageError if its manifest or its links cannot be read.
@@ -107,17 +172,16 @@ export async function verifyLinks(
     });
   const changed = changedField(job.spec, first.spec);
   if (changed !== undefined) throw forged(`its ${changed} differs from that of the first job`);
-  const { description } = await job.manifest({ signal });
-  const cid = description.slice(description.lastIndexOf(" ") + 1);
-  if (description !== describeLinks(first.id, cid)) throw forged("its manifest names no links");
+  const { description, exclude } = await job.manifest({ signal });
+  const cid = linksCidOf(description);
+  if (cid === undefined || description !== describeLinks(first.id, cid)) throw forged("its manifest names no links");
   const manifest = parseManifestUri(job.hint);
   const providers = [...new Set([...manifest.providers, ...known])];
-  const bytes = await storage.get(cid, { providers, maxBytes: MAX_LINKS_BYTES, signal });
-  checkJsonSize(bytes);
+  const text = await fetchLinks(cid, { storage, providers }, signal);
   try {
-    const parsed = linksSchema.safeParse(JSON.parse(new TextDecoder().decode(bytes)));
+    const parsed = linksSchema.safeParse(JSON.parse(text));
     if (!parsed.success) throw forged("its links are malformed", parsed.error);
-    const { batches, links } = parsed.data;
+    const { batches, links, confirmer } = parsed.data;
     const results = batches.map(({ jobId, firstTask, leaves: rows }) => {
       const leaves = rows.map(([kind, code, root, outputLength, steps], at): ResultLeaf => {
         return { taskIndex: firstTask + at, kind, code, outputRoot: toBytes(root), outputLength, steps: BigInt(steps) };
@@ -125,12 +189,17 @@ export async function verifyLinks(
       const root = toHex(resultTree(leaves).root) as ResultRoot;
       const { timeline = [] } = earlier(jobId as JobId) ?? {};
       if (timeline.some((event) => event.name === "ResultRevealed" && event.resultRoot === root)) {
-        return [root, leaves] as const;
+        return { jobId: jobId as JobId, root, leaves };
       }
       throw forged(`no earlier job of the run has revealed the result ${root}`);
     });
-    const roots = links.map(({ batch, position, parts }, task) => {
-      const leaf = results[batch]?.[1][position];
+    const roots = links.map((link, task) => {
+      if ("task" in link) {
+        if (isInputOf(first.spec, link)) return { checkpoint: link.task, inputRoot: toBytes(link.inputRoot) };
+        throw forged(`its task ${task} has another input than task ${link.task} of the first job`);
+      }
+      const { batch, position, parts } = link;
+      const leaf = results[batch]?.leaves[position];
       if (leaf === undefined || !isSuspended(leaf)) throw forged(`its task ${task} follows no suspended segment`);
       const { outputRoot, inputRoot } = linkRoots(leaf.outputLength, toBytes(parts));
       if (toHex(outputRoot) === toHex(leaf.outputRoot)) return { checkpoint: toHex(outputRoot), inputRoot };
@@ -141,11 +210,21 @@ export async function verifyLinks(
       throw forged("its inputs are not the checkpoints that its links name");
     }
     const checkpoints = roots.map(({ checkpoint }) => checkpoint);
-    return { checkpoints, results: new Map(results), stored: [manifest.cid, cid] };
+    return { checkpoints, results, confirmer, excluded: new Set(exclude), stored: [manifest.cid, cid] };
   } catch (error) {
     const isMalformed = [SyntaxError, RangeError, FormatError].some((kind) => error instanceof kind);
     throw isMalformed ? forged("its links are malformed", error) : error;
   }
+}
+
+function isInputOf(spec: JobSpec, { task, inputRoot, path }: StartLink): boolean {
+  return verifyTask({
+    tasksRoot: toBytes(spec.tasksRoot),
+    taskCount: Number(spec.taskCount),
+    index: task,
+    inputRoot: toBytes(inputRoot),
+    path: path.map((sibling) => toBytes(sibling)),
+  });
 }
 
 function changedField(spec: JobSpec, first: JobSpec): string | undefined {
@@ -153,7 +232,8 @@ function changedField(spec: JobSpec, first: JobSpec): string | undefined {
     ...fields,
     ...Object.fromEntries(Object.entries(limits).map(([name, value]) => [`limits.${name}`, value])),
   });
-  const [own, wanted] = [flat(spec), flat(first)];
+  const own = flat(spec);
+  const wanted = flat(spec.auditRate === ALWAYS_AUDITED ? { ...first, auditRate: ALWAYS_AUDITED } : first);
   const differs = (name: string): boolean => String(own[name]).toLowerCase() !== String(wanted[name]).toLowerCase();
   return Object.keys(own).find((name) => !OWN_FIELDS.includes(name) && differs(name));
 }

@@ -18,13 +18,16 @@ import { othersMined } from "../submit/pending.ts";
 import { fetchResults } from "../track/fetch-results.ts";
 import { Places, type TaskResult } from "../track/outputs.ts";
 import { isDone } from "../track/progress.ts";
-import { type Chain, Chains } from "./chains.ts";
+import type { Chain } from "./chain.ts";
+import { Chains } from "./chains.ts";
+import { isConfirmable } from "./confirmable.ts";
+import { evidenceOf } from "./evidence.ts";
 import { fillGas, gasFor, gasToEnd, getPrices, sendGas } from "./funds.ts";
 import { RunJobs, type RunView } from "./jobs.ts";
 import { accountOfKey, clientOfKey, deriveRunKey, mayReceiveKey, requireStableKey } from "./key.ts";
 import { LONG_RUN_LIMITS } from "./limits.ts";
 import { Loop, type LoopOptions } from "./loop.ts";
-import { readRecord, writeRecord } from "./record.ts";
+import { readConfirms, readRecord, writeConfirms, writeRecord } from "./record.ts";
 import { stateOf } from "./state.ts";
 import type {
   CancelledLongRun,
@@ -67,8 +70,23 @@ interface Driver {
 type Signal = Pick<DriveOptions, "signal">;
 
 /** Whether the storage service would take a long run of this client. */
-export async function hasRelay(client: Client, { storage }: Storages, { signal }: Signal = {}): Promise<boolean> {
-  return (await storage.hasRelay?.({ mayReceive: (url) => mayReceiveKey(client, url), signal })) === true;
+export async function hasRelay(
+  client: Client,
+  { storage }: Storages,
+  { signal }: Signal = {},
+  confirms = false,
+): Promise<boolean> {
+  return (await storage.hasRelay?.({ mayReceive: (url) => mayReceiveKey(client, url), confirms, signal })) === true;
+}
+
+/** Whether the relay is of a release that cannot confirm segments. Its runs go on without the requester, as they did there. */
+async function hasOldRelay(client: Client, storages: Storages, options: Signal): Promise<boolean> {
+  try {
+    return !(await hasRelay(client, storages, options, true)) && (await hasRelay(client, storages, options));
+  } catch (error) {
+    if (error instanceof StorageError) return false;
+    throw error;
+  }
 }
 
 /** See `Conun.longRun`. */
@@ -78,7 +96,9 @@ export async function openLongRun(
   options: LongRunOptions = {},
 ): Promise<LongRun | undefined> {
   const record = await readRecord(job, { signal: options.signal });
-  return record && new Run(job, record.account, parts, () => deriveRunKey(job, options.key));
+  if (record === undefined) return undefined;
+  const confirms = await readConfirms(job, { signal: options.signal });
+  return new Run(job, record.account, confirms, parts, () => deriveRunKey(job, options.key));
 }
 
 /** See `Conun.startLongRun`. */
@@ -100,12 +120,18 @@ export async function startLongRun(job: SegmentJob, parts: RunParts, options: St
   else if (options.key === undefined) await requireStableKey(client);
   const missing = record?.cancelled ? 0n : budget - (await transferred(job, spec.requester, account, { signal }));
   if (missing > 0n) await requireBalance(client, missing, signal);
-  if (record === undefined) await writeRecord(job, { account, maxUnconfirmed, cancelled: false }, signal);
+  let confirms = await readConfirms(job, { signal });
+  if (record === undefined) {
+    confirms ||=
+      options.sample !== true && isConfirmable(spec) && !(await hasOldRelay(client, parts.storages, { signal }));
+    if (confirms) await writeConfirms(job, signal);
+    await writeRecord(job, { account, maxUnconfirmed, cancelled: false }, signal);
+  }
   if (missing > 0n) {
     await fillGas(client, account, gas ?? (await gasFor(client, spec, missing, signal)), signal);
     await transfer(client, { to: account, amount: missing, signal });
   }
-  const run = new Run(job, account, parts, async () => key);
+  const run = new Run(job, account, confirms, parts, async () => key);
   await run.handOver({ signal });
   return run;
 }
@@ -114,6 +140,7 @@ class Run implements LongRun {
   readonly id: JobId;
   readonly job: SegmentJob;
   readonly account: Address;
+  readonly confirms: boolean;
   readonly #parts: RunParts;
   readonly #deriveKey: () => Promise<Hex>;
   readonly #jobs: RunJobs;
@@ -124,10 +151,11 @@ class Run implements LongRun {
   #driver: Driver | undefined;
   #relayed = false;
 
-  constructor(job: SegmentJob, account: Address, parts: RunParts, deriveKey: () => Promise<Hex>) {
+  constructor(job: SegmentJob, account: Address, confirms: boolean, parts: RunParts, deriveKey: () => Promise<Hex>) {
     this.id = job.id;
     this.job = job;
     this.account = account;
+    this.confirms = confirms;
     this.#parts = parts;
     this.#deriveKey = deriveKey;
     this.#jobs = this.#jobsOf(job.client);
@@ -141,7 +169,7 @@ class Run implements LongRun {
   async handOver({ signal, onTrouble }: DriveOptions = {}): Promise<boolean> {
     const { client } = this.job;
     const [key, { postedBlock: fromBlock }] = [await this.#getKey(), await this.job.state({ signal })];
-    const options = { mayReceive: (url: string) => mayReceiveKey(client, url), signal };
+    const options = { mayReceive: (url: string) => mayReceiveKey(client, url), confirms: this.confirms, signal };
     try {
       this.#relayed =
         (await this.#parts.storages.storage.relayRun?.({ jobId: this.id, fromBlock, key }, options)) === true;
@@ -220,7 +248,17 @@ class Run implements LongRun {
     const hints = new Places(state.timeline).of(candidate.batch.batch, candidate.root);
     const results = await fetchResults(state.spec, candidate, hints, this.#parts.storages, signal);
     const result = results.find(({ index }) => index === leaf.taskIndex);
-    return result && { ...result, index: task, steps, final, ...(state.jobId !== this.id && { repost: state.jobId }) };
+    const { confirmed } = evidenceOf([chain.task]);
+    return (
+      result && {
+        ...result,
+        index: task,
+        steps,
+        final,
+        confirmed,
+        ...(state.jobId !== this.id && { repost: state.jobId }),
+      }
+    );
   }
 
   returned({ signal }: Signal = {}): Promise<bigint> {
@@ -264,7 +302,7 @@ class Run implements LongRun {
   }
 
   #jobsOf(client: Client): RunJobs {
-    return new RunJobs(client, this.job, this.account, (posted) => this.#parts.jobOf(client, posted));
+    return new RunJobs(client, this.job, this, (posted) => this.#parts.jobOf(client, posted));
   }
 
   async #getKey(): Promise<Hex> {
@@ -283,11 +321,12 @@ class Run implements LongRun {
     signal: AbortSignal | undefined,
   ): Promise<{ view: RunView; chains: readonly Chain[]; state: LongRunState }> {
     const view = await this.#view(signal);
-    const chains = await this.#chains.read(view, signal);
+    const reading = await this.#chains.read(view, signal);
+    const { chains } = reading;
     const known = this.#states.get(chains);
     // Whether a run without open jobs is paused depends on the block's prices.
     const isCurrent = known !== undefined && (known.view === view || view.keptUntil === undefined);
-    const state = isCurrent ? known.state : await stateOf(this.job.client, view, chains, signal);
+    const state = isCurrent ? known.state : await stateOf(this.job.client, view, reading, signal);
     this.#states.set(chains, { view, state });
     return { view, chains, state };
   }
@@ -344,7 +383,8 @@ class Run implements LongRun {
 function summaryOf({ status, paused, shortage, tasks, spent, left, jobs }: LongRunState): string {
   const ofTasks = tasks.map(({ status, problem, segments }) => {
     const final = segments.filter(({ result }) => result?.final).length;
-    return [status, problem, segments.length, final, segments.at(-1)?.result?.root];
+    const evidence = segments.map((one) => [one.evidence?.[0], one.rivals?.length]);
+    return [status, problem, evidence, final, segments.at(-1)?.result?.root];
   });
   return [status, (paused ?? shortage)?.reason, spent, left, jobs.length, ofTasks].join();
 }

@@ -4,13 +4,16 @@ import { ConunError } from "../../errors/error.ts";
 import type { JobId } from "../../protocol/primitives.ts";
 import { nextLook } from "../../rpc/poll.ts";
 import type { Storages } from "../../storage/storages.ts";
+import { secret } from "../secret.ts";
 import { closeOnce, Settling } from "../settle/settling.ts";
 import { OUTPUTS_KEPT_SECONDS } from "../track/outputs.ts";
 import { isDone } from "../track/progress.ts";
-import type { Chain, Chains } from "./chains.ts";
+import type { Chain } from "./chain.ts";
+import type { Chains, RunReading } from "./chains.ts";
 import { returnGas } from "./funds.ts";
 import { KEPT_SECONDS, type RunJob, type RunJobs, type RunView } from "./jobs.ts";
 import { Poster } from "./post.ts";
+import { type Posting, postingsOf } from "./postings.ts";
 import { keepRun, takeObsolete } from "./retention.ts";
 import { stateOf } from "./state.ts";
 import type { DriveOptions, SegmentJob } from "./types.ts";
@@ -104,18 +107,19 @@ export class Loop {
     if (view === last?.view || (last?.isWaiting && view.revision === last.view.revision && !renews)) return false;
 
     const isExpired = view.now > (view.keptUntil ?? Infinity);
-    const chains = await this.#chains.read(view, signal).catch((error: unknown) => {
+    const reading = await this.#chains.read(view, signal).catch((error: unknown) => {
       if (!isExpired) throw error;
     });
-    if (chains === undefined) return this.#refund(view);
-    const { status } = await stateOf(this.#jobs.client, view, chains, signal);
+    if (reading === undefined) return this.#refund(view);
+    const { chains } = reading;
+    const { status } = await stateOf(this.#jobs.client, view, reading, signal);
     if (status === "finished") {
       await this.#keep(chains, OUTPUTS_KEPT_SECONDS, this.#renewedAt !== Infinity);
       this.#renewedAt = Infinity;
       return this.#refund(view);
     }
-    const heads = chains.flatMap(({ head, isReady }) => (isReady && head ? [head] : []));
-    const postedAt = heads.length === 0 ? undefined : await this.#poster.post(view, heads, signal, this.#trouble);
+    const postings = postingsOf(reading, view.stakesAt?.(Infinity) ?? new Map(), secret);
+    const postedAt = await this.#postOne(view, postings);
     if (postedAt !== undefined) this.#sentAt = postedAt;
     else if (isExpired) return this.#refund(view);
 
@@ -124,11 +128,20 @@ export class Loop {
     await this.#keep(chains, KEPT_SECONDS, isLeaving || renews);
     this.#lastStep = undefined;
     if (chains.every(({ task }) => task.problem === undefined)) {
-      const unused = voidJobs(view, chains);
+      const unused = voidJobs(reading);
       for (const job of unused) this.#close(job);
-      this.#lastStep = { view, isPaused, isWaiting: heads.length + unused.length === 0 };
+      this.#lastStep = { view, isPaused, isWaiting: postings.length + unused.length === 0 };
     }
     return isLeaving;
+  }
+
+  /** One view allows one posting. A lost checkpoint must not hold up the others. @returns Its block. */
+  async #postOne(view: RunView, postings: readonly Posting[]): Promise<number | undefined> {
+    for (const posting of postings) {
+      const postedAt = await this.#poster.post(view, posting, this.#signal, this.#trouble);
+      if (postedAt !== undefined || !this.#hasFailed) return postedAt;
+    }
+    return undefined;
   }
 
   /** Starts work unless it is still running. After a failure a later step starts it again. */
@@ -177,7 +190,12 @@ export class Loop {
     const { first } = this.#jobs;
     const { release, onTrouble } = this.#options;
     const report = (error: unknown): void => void (this.#signal.aborted || onTrouble?.(error));
-    for (const cid of takeObsolete(first, chains, this.#poster.stored)) await release?.(cid).catch(report);
+    const { cids, copies } = takeObsolete(chains, this.#poster.stored);
+    for (const cid of cids) await release?.(cid).catch(report);
+    for (const { place, candidate } of release === undefined ? [] : copies) {
+      const found = () => this.#chains.results.bundle(place.state, candidate);
+      this.#beside(`release ${candidate.root}`, async () => release?.((await found()).cid));
+    }
     if (!renews) return;
     this.#renewedAt = performance.now();
     await keepRun(first, this.#storages, this.#chains, chains, { seconds, signal: this.#signal }).catch(report);
@@ -204,8 +222,12 @@ export class Loop {
   }
 }
 
-/** The unclosed jobs that only continue refuted results: no further worker should be paid for them. */
-function voidJobs({ open }: RunView, chains: readonly Chain[]): SegmentJob[] {
-  const used = new Set<JobId>(chains.flatMap(({ task }) => task.segments.map(({ job }) => job.id)));
-  return open.filter(({ job, state }) => !state.closed && !used.has(job.id)).map(({ job }) => job);
+/**
+ * The unclosed later jobs that no task needs: no further worker should be paid for them. Confirmations are left to their short
+ * deadline, because an unanswered one counts as its owner's absence.
+ */
+function voidJobs({ chains, jobs }: RunReading): SegmentJob[] {
+  const used = new Set<JobId>(chains.flatMap((chain) => chain.jobs));
+  const open = jobs.slice(1).filter(({ state, confirmer }) => !state.closed && confirmer === undefined);
+  return open.map(({ job }) => job).filter(({ id }) => !used.has(id));
 }

@@ -7,29 +7,33 @@ import { signing, writeContract } from "../../client/write.ts";
 import { mapAtOnce } from "../../concurrent.ts";
 import { isContractError } from "../../errors/contracts.ts";
 import type { JobSpec } from "../../protocol/market.ts";
-import { encodeInputsIndex, type JobManifest } from "../../storage/codec/manifest.ts";
+import { encodeInputsChunk } from "../../storage/codec/inputs-chunk.ts";
+import { encodeInputsIndex, type JobManifest, jobManifest } from "../../storage/codec/manifest.ts";
 import { storageError } from "../../storage/errors.ts";
+import { parseManifestUri } from "../../storage/manifest-uri.ts";
 import { resumeOutput } from "../../storage/outputs/resume.ts";
 import { publishJobManifest } from "../../storage/publish/objects.ts";
-import type { ResumeChunk } from "../../storage/storage.ts";
+import { type InputsReader, openInputs } from "../../storage/read/inputs.ts";
+import type { PutOptions, Stored } from "../../storage/storage.ts";
 import type { Storages } from "../../storage/storages.ts";
 import { saltOf } from "../submit/key.ts";
 import { expectedOf, gameSeconds } from "../submit/prepare.ts";
-import type { Head } from "./chains.ts";
 import { costOf, getPrices, shortageOf } from "./funds.ts";
 import { KEPT_SECONDS, type RunView } from "./jobs.ts";
-import { describeLinks, encodeLinks, type Link } from "./links.ts";
+import { ALWAYS_AUDITED, describeLinks, encodeLinks, type Link } from "./links.ts";
+import type { Posting } from "./postings.ts";
 import type { RunResults } from "./results.ts";
+import { patienceOf } from "./stalls.ts";
 import type { SegmentJob } from "./types.ts";
+import type { Head } from "./votes.ts";
 
 /** Tasks of one later job at most. */
 const MAX_GROUP = 256;
 const LEAST_MATCH_SECONDS = 60;
 const CHUNKS_AT_ONCE = 2;
 
-interface Input extends Link, ResumeChunk {
-  readonly root: Hex;
-}
+/** The chunk of one task, with its input root. */
+type Input = Link & Pick<Stored, "cid" | "size"> & { readonly root: Hex };
 
 /** What later jobs take from the first one. */
 interface Template {
@@ -38,7 +42,7 @@ interface Template {
   readonly gameSeconds: number;
 }
 
-/** Posts suspended tasks as the next job of their run, with the run key. */
+/** Posts segments as the next job of their run, with the run key. */
 export class Poster {
   /** CIDs of the chunks that it has made, by their checkpoint's output root, and of their bundles, by result root. */
   readonly stored: Map<Hex, string> = new Map();
@@ -63,7 +67,7 @@ export class Poster {
    */
   async post(
     view: RunView,
-    heads: readonly Head[],
+    { requests, confirmer, exclude, isAudited }: Posting,
     signal: AbortSignal,
     onTrouble: (error: unknown) => void,
   ): Promise<number | undefined> {
@@ -72,20 +76,33 @@ export class Poster {
     const { address: requester, tx } = signing(client);
     const prices = await getPrices(client, signal);
     if (shortageOf(view, prices) !== undefined) return undefined;
-    let count = Math.min(MAX_GROUP, heads.length);
+    let count = Math.min(MAX_GROUP, requests.length);
     while (costOf(first, count, prices).tiedUp > view.balance) count--;
 
     this.#template ??= await this.#readTemplate(signal);
     const { manifest, matchSeconds, gameSeconds } = this.#template;
-    const draft = { ...first, requester, terms: prices.terms.number, postingDeadline: view.now + matchSeconds };
+    const draft = {
+      ...first,
+      requester,
+      terms: prices.terms.number,
+      auditRate: isAudited ? ALWAYS_AUDITED : first.auditRate,
+      // A drawn owner may be offline.
+      postingDeadline: view.now + (confirmer === undefined ? matchSeconds : patienceOf(first)),
+    };
     const { ends } = expectedOf(client, draft, "", gameSeconds);
     const keeping = { until: Math.max(ends, Math.ceil(Date.now() / 1000) + KEPT_SECONDS), signal };
     const inputs: Input[] = [];
-    for (let from = 0; inputs.length < count && from < heads.length; ) {
-      const some = heads.slice(from, from + count - inputs.length);
+    let reader: Promise<InputsReader> | undefined;
+    const inputOf = async (from: Head | number): Promise<Input> => {
+      if (typeof from !== "number") return this.#inputOf(from, { ...keeping, providers });
+      reader ??= this.#openFirstInputs(manifest, signal);
+      return this.#firstInputOf(await reader, from, keeping);
+    };
+    for (let from = 0; inputs.length < count && from < requests.length; ) {
+      const some = requests.slice(from, from + count - inputs.length);
       from += some.length;
-      const made = await mapAtOnce(CHUNKS_AT_ONCE, some, (head) =>
-        this.#inputOf(head, { ...keeping, providers }).catch(onTrouble),
+      const made = await mapAtOnce(CHUNKS_AT_ONCE, some, ({ from, checks }) =>
+        inputOf(from).then((input) => ({ ...input, checks }), onTrouble),
       );
       inputs.push(...made.filter((input) => input !== undefined));
     }
@@ -99,9 +116,16 @@ export class Poster {
       chunkTasks: 1,
       chunks,
     });
-    const [stored, links] = await Promise.all([storage.put(index, keeping), storage.put(encodeLinks(inputs), keeping)]);
+    const [stored, links] = await Promise.all([
+      storage.put(index, keeping),
+      storage.put(encodeLinks(inputs, confirmer), keeping),
+    ]);
     const described = { description: describeLinks(run, links.cid), inputs: { cid: stored.cid, size: stored.size } };
-    const { cid, hint, digest } = await publishJobManifest({ ...manifest, ...described }, storage, keeping);
+    const { cid, hint, digest } = await publishJobManifest(
+      jobManifest({ ...manifest, ...described, exclude: [...(manifest.exclude ?? []), ...exclude] }),
+      storage,
+      keeping,
+    );
     const spec: JobSpec = {
       ...draft,
       salt: saltOf(requester, `segments:${run}:${view.later.length}`),
@@ -141,6 +165,20 @@ export class Poster {
     ]);
     const matchSeconds = Math.max(LEAST_MATCH_SECONDS, spec.postingDeadline - postedAt);
     return { manifest, matchSeconds, gameSeconds: seconds };
+  }
+
+  #openFirstInputs({ inputs }: JobManifest, signal: AbortSignal): Promise<InputsReader> {
+    const { hint, spec } = this.#first;
+    const providers = [...parseManifestUri(hint).providers, ...this.#storages.providers];
+    return openInputs(inputs.cid, spec.tasksRoot, this.#storages.storage, { providers, signal });
+  }
+
+  async #firstInputOf(reader: InputsReader, task: number, options: PutOptions): Promise<Input> {
+    const regions = (await reader.tasks(task, task + 1)).map(({ region }) => region);
+    const { inputRoot, path } = await reader.proof(task);
+    const { cid, size } = await this.#storages.storage.put(encodeInputsChunk(regions), options);
+    const root = toHex(inputRoot);
+    return { cid, size, root, task, inputRoot: root, path: path.map((sibling) => toHex(sibling)) };
   }
 
   async #inputOf({ state, candidate, leaf }: Head, options: Parameters<typeof resumeOutput>[2]): Promise<Input> {

@@ -14,8 +14,11 @@ export interface RunRecord {
 
 type FirstJob = Pick<SegmentJob, "id" | "spec" | "client">;
 
-function spenderOf(id: JobId): Address {
-  return address(toHex(keccak(concat([new TextEncoder().encode("conun/v1/long-run"), toBytes(id)])).subarray(12)));
+/** A second allowance says that segments are confirmed: b15f5527 reads any further bit of the record as a cancellation. */
+const CONFIRMS = "conun/v1/long-run/confirms";
+
+function spenderOf(id: JobId, label = "conun/v1/long-run"): Address {
+  return address(toHex(keccak(concat([new TextEncoder().encode(label), toBytes(id)])).subarray(12)));
 }
 
 /** The record of the run that starts with a job; undefined if there is none. */
@@ -27,6 +30,15 @@ export async function readRecord({ client, id, spec }: FirstJob, options: ReadOp
     maxUnconfirmed: Number(BigInt.asUintN(16, word >> 160n)),
     cancelled: word >> 176n !== 0n,
   };
+}
+
+/** Whether a second owner confirms the run's segments. This is decided before its record is written. */
+export async function readConfirms({ client, id, spec }: FirstJob, options: ReadOptions): Promise<boolean> {
+  return (await getAllowance(client, { ...options, owner: spec.requester, spender: spenderOf(id, CONFIRMS) })) !== 0n;
+}
+
+export async function writeConfirms({ client, id }: FirstJob, signal?: AbortSignal): Promise<void> {
+  await approve(client, { spender: spenderOf(id, CONFIRMS), amount: 1n, signal });
 }
 
 /** Writes the record with the signer of the job's client, which must be its requester. */

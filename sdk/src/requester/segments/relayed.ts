@@ -13,7 +13,7 @@ import { Chains } from "./chains.ts";
 import { RunJobs } from "./jobs.ts";
 import { requireContinuable } from "./long-run.ts";
 import { Loop, type LoopOptions } from "./loop.ts";
-import { readRecord } from "./record.ts";
+import { readConfirms, readRecord } from "./record.ts";
 
 export interface OpenedRun {
   readonly requester: Address;
@@ -55,7 +55,8 @@ export async function openRelayed(
     const account = signer.address as Address;
     if (!sameAddress(record?.account, account)) throw denied(`This is not the key of a long run of job ${jobId}.`);
     requireContinuable(first);
-    const jobs = new RunJobs(client, first, account, (later) => new Job(client, storages, later));
+    const confirms = await readConfirms(first, { signal });
+    const jobs = new RunJobs(client, first, { account, confirms }, (later) => new Job(client, storages, later));
     return {
       requester: first.spec.requester,
       programId: first.spec.programId,

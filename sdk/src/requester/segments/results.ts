@@ -1,5 +1,5 @@
 import type { ResultLeaf } from "@conun/vm";
-import type { ResultRoot } from "../../protocol/primitives.ts";
+import type { JobId, ResultRoot } from "../../protocol/primitives.ts";
 import type { JobState } from "../../protocol/state.ts";
 import { StorageError } from "../../storage/errors.ts";
 import { findKept } from "../../storage/http/keeper.ts";
@@ -10,6 +10,7 @@ import type { Storages } from "../../storage/storages.ts";
 import { keeperUrls } from "../track/delivered-outputs.ts";
 import { fetchLeaves } from "../track/fetch-leaves.ts";
 import { type Candidate, Places } from "../track/outputs.ts";
+import type { LinkedResult } from "./links.ts";
 
 /** The outputs bundle of a batch, checked against its result root. */
 export interface Bundle {
@@ -21,41 +22,43 @@ export interface Bundle {
 const FETCH_MS = 120_000;
 const RETRY_MS = { first: 250, longest: 600_000 } as const;
 
-/** The result leaves of a run's batches, by result root. */
+/** Two jobs can have the same result, of which only one is served. */
+const keyOf = (jobId: JobId, root: ResultRoot): string => `${jobId} ${root}`;
+
+/** The result leaves of a run's batches. */
 export class RunResults {
   readonly #storages: Storages;
-  readonly #leaves = new Map<ResultRoot, readonly ResultLeaf[]>();
-  readonly #bundles = new Map<ResultRoot, Promise<Bundle>>();
-  readonly #failed = new Map<ResultRoot, { readonly at: number; readonly pauseMs: number }>();
+  readonly #leaves = new Map<string, readonly ResultLeaf[]>();
+  readonly #bundles = new Map<string, Promise<Bundle>>();
+  readonly #failed = new Map<string, { readonly at: number; readonly pauseMs: number }>();
 
   constructor(storages: Storages) {
     this.#storages = storages;
   }
 
   /** Takes leaves that hash to the root, so that their bundle is not needed any more. */
-  add(root: ResultRoot, leaves: readonly ResultLeaf[]): void {
-    this.#leaves.set(root, leaves);
+  add({ jobId, root, leaves }: LinkedResult): void {
+    this.#leaves.set(keyOf(jobId, root), leaves);
   }
 
-  /** Throws StorageError. */
-  async leaves(state: JobState, candidate: Candidate): Promise<readonly ResultLeaf[]> {
-    const { root, batch } = candidate;
-    const known = this.#leaves.get(root);
-    const fits = known?.length === batch.count && known[0]?.taskIndex === Number(batch.firstTask);
-    return fits ? known : (await this.bundle(state, candidate)).leaves;
+  /** The leaves that were added for a result. */
+  linked({ jobId }: JobState, { root, batch }: Candidate): readonly ResultLeaf[] | undefined {
+    const known = this.#leaves.get(keyOf(jobId, root));
+    return known?.length === batch.count && known[0]?.taskIndex === Number(batch.firstTask) ? known : undefined;
   }
 
   /** Throws StorageError. A failure is repeated without asking for a time that doubles. */
   async bundle(state: JobState, candidate: Candidate): Promise<Bundle> {
     const { root } = candidate;
-    const failed = this.#failed.get(root);
-    let bundle = this.#bundles.get(root);
+    const key = keyOf(state.jobId, root);
+    const failed = this.#failed.get(key);
+    let bundle = this.#bundles.get(key);
     if (bundle === undefined || (failed !== undefined && performance.now() > failed.at + failed.pauseMs)) {
-      this.#failed.delete(root);
+      this.#failed.delete(key);
       bundle = within(`The outputs of ${root}`, FETCH_MS, undefined, (signal) => this.#fetch(state, candidate, signal));
-      this.#bundles.set(root, bundle);
+      this.#bundles.set(key, bundle);
       const pauseMs = failed === undefined ? RETRY_MS.first : Math.min(RETRY_MS.longest, 2 * failed.pauseMs);
-      bundle.catch(() => this.#failed.set(root, { at: performance.now(), pauseMs }));
+      bundle.catch(() => this.#failed.set(key, { at: performance.now(), pauseMs }));
     }
     return bundle;
   }

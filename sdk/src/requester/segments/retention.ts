@@ -2,15 +2,17 @@ import { type Hex, toHex } from "@conun/vm";
 import { mapAtOnce } from "../../concurrent.ts";
 import { parseManifestUri } from "../../storage/manifest-uri.ts";
 import type { Storages } from "../../storage/storages.ts";
-import type { Chain, Chains } from "./chains.ts";
+import type { Chain } from "./chain.ts";
+import type { Chains } from "./chains.ts";
 import type { Poster } from "./post.ts";
 import type { Segment, SegmentJob } from "./types.ts";
+import type { PlacedVote } from "./votes.ts";
 
 /** A checkpoint is released when so many later segments are final. The margin is for requesters that check segments late. */
 const FINAL_AFTER = 3;
 const PINS_AT_ONCE = 4;
 
-/** How many of a task's segments, from the first, have checkpoints that are no longer kept. May be negative. */
+/** How many of a task's segments, from the first, may have checkpoints that are no longer kept. May be negative. */
 export function releasedCount(segments: readonly Segment[]): number {
   const unconfirmed = segments.findIndex(({ result }) => result?.final !== true);
   return (unconfirmed < 0 ? segments.length : unconfirmed) - FINAL_AFTER;
@@ -45,19 +47,33 @@ export async function keepRun(
 /**
  * Takes the checkpoints that no task can return to out of what a poster has stored.
  *
- * @returns CIDs of their chunks, and of the bundles of later jobs that hold nothing else.
+ * @returns CIDs of their chunks, and of the bundles of later jobs that hold nothing else; and the confirmations that have
+ * bundles of their own.
  */
-export function takeObsolete(first: SegmentJob, chains: readonly Chain[], stored: Poster["stored"]): string[] {
-  const keysOf = ({ result }: Segment): Hex[] => (result ? [toHex(result.leaf.outputRoot), result.root] : []);
-  const [old, needed] = [new Set<Hex>(), new Set<Hex>()];
-  for (const { segments } of chains.map(({ task }) => task)) {
-    const end = releasedCount(segments);
-    for (const [at, segment] of segments.entries()) {
-      for (const key of keysOf(segment)) (at < end ? old : needed).add(key);
-      if (segment.job.id === first.id && segment.result) needed.add(segment.result.root);
+export function takeObsolete(
+  chains: readonly Chain[],
+  stored: Poster["stored"],
+): { cids: string[]; copies: PlacedVote[] } {
+  const old = new Set<Hex>();
+  const needed = new Set<Hex>();
+  const copies: PlacedVote[] = [];
+  for (const chain of chains) {
+    const { segments } = chain.task;
+    const end = Math.min(releasedCount(segments), chain.firstOpen - 1);
+    for (const [at, { result }] of segments.entries()) {
+      if (result === undefined) continue;
+      const checkpoint = toHex(result.leaf.outputRoot);
+      const votes = chain.copies[at] ?? [];
+      (at < end ? old : needed).add(checkpoint);
+      for (const { place, candidate } of votes) (at < end && !place.isInFirstJob ? old : needed).add(candidate.root);
+      if (at < end && stored.has(checkpoint))
+        copies.push(...votes.filter(({ candidate }) => !stored.has(candidate.root)));
     }
   }
   const obsolete = [...stored].filter(([key]) => old.has(key) && !needed.has(key));
   for (const [key] of obsolete) stored.delete(key);
-  return obsolete.map(([, cid]) => cid);
+  return {
+    cids: obsolete.map(([, cid]) => cid),
+    copies: copies.filter(({ candidate }) => !needed.has(candidate.root)),
+  };
 }

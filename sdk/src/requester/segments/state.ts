@@ -1,6 +1,8 @@
 import type { Client } from "../../client/client.ts";
 import { sum } from "../../protocol/amounts.ts";
-import type { Chain } from "./chains.ts";
+import { address } from "../../protocol/primitives.ts";
+import type { RunReading } from "./chains.ts";
+import { evidenceOf } from "./evidence.ts";
 import { getPrices, shortageOf } from "./funds.ts";
 import type { RunView } from "./jobs.ts";
 import type { LongRunState, LongTask } from "./types.ts";
@@ -12,25 +14,28 @@ const isOver = ({ final, status, segments }: LongTask): boolean =>
 export async function stateOf(
   client: Client,
   view: RunView,
-  chains: readonly Chain[],
+  { chains, conduct }: RunReading,
   signal: AbortSignal | undefined,
 ): Promise<LongRunState> {
   const tasks = chains.map(({ task }) => task);
   const { keptUntil, record } = view;
   const isFinished = tasks.every(isOver);
-  const isDue = !record.cancelled && chains.some(({ isReady }) => isReady);
+  const isDue = !record.cancelled && chains.some(({ requests }) => requests.length > 0);
   const shortage = isDue ? shortageOf(view, await getPrices(client, signal)) : undefined;
   // An open job may still return enough for the next segment.
   const paused = shortage && keptUntil !== undefined ? { ...shortage, keptUntil } : undefined;
   const isComplete = tasks.every(({ final }) => final);
   const stopped = paused === undefined ? "running" : "paused";
   const jobs = [view.first, ...view.later];
+  const { total, confirmed } = evidenceOf(tasks);
   return {
     status: record.cancelled && !isComplete ? "cancelled" : isFinished ? "finished" : stopped,
     paused,
     shortage: paused === undefined ? shortage : undefined,
     tasks,
-    segments: tasks.reduce((all, { segments }) => all + segments.filter(({ result }) => result).length, 0),
+    segments: total,
+    confirmed,
+    distrusted: [...conduct.distrusted].map((owner) => address(owner)),
     steps: sum(tasks.map(({ steps }) => steps)),
     spent: sum(jobs.map(({ state }) => state.spent)),
     left: view.balance + view.held,

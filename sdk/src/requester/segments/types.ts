@@ -37,10 +37,12 @@ export interface LongRunOptions {
 export interface StartLongRunOptions extends LongRunOptions {
   /** Wei of CON for the segments after the first. What is not spent comes back. */
   readonly budget: bigint;
-  /** Wei of the native token for their transactions. By default, enough for the segments that the budget pays, up to 2,000. */
+  /** Wei of the native token for their transactions. By default, enough for the segments that the budget pays, up to 4,000 with their confirmations. */
   readonly gas?: bigint | undefined;
-  /** Segments of one task that may be unconfirmed at a time, 1 to 65,535. Those after a refuted one are still paid. Default: 32. */
+  /** Segments of one task that may await finality at a time, 1 to 65,535. Those after a refuted one are still paid. Default: 32. */
   readonly maxUnconfirmed?: number | undefined;
+  /** As in `CheckpointOptions`. Only the call that starts the run decides this. */
+  readonly sample?: boolean | undefined;
 }
 
 /** The write options apply to the transfer of CON. */
@@ -67,12 +69,19 @@ export interface Segment {
   readonly index: number;
   /** Undefined until a worker has revealed one. */
   readonly result?: { readonly root: ResultRoot; readonly leaf: ResultLeaf; readonly final: boolean } | undefined;
+  /**
+   * What stands behind the result. `confirmed`: a randomly drawn second owner has revealed the same. `disputed`: another owner
+   * has revealed a different one and no third has decided, or it comes only from owners that the run distrusts.
+   */
+  readonly evidence?: "confirmed" | "unconfirmed" | "disputed";
+  /** Different results for the same input that have not been refuted. */
+  readonly rivals?: readonly Segment[];
 }
 
 /** A task of the first job, with the verified chain of segments that continue it. */
 export interface LongTask {
   readonly index: number;
-  /** `suspended`: its next segment is not posted yet. `unsolved`: it will get no result. */
+  /** `suspended`: its next segment is not posted yet. `unsolved`: it will get no result. It is `running` until its confirmations are over. */
   readonly status: "running" | "suspended" | "ended" | "unsolved";
   /** Whether it has ended, and all its segments are final. */
   readonly final: boolean;
@@ -101,6 +110,10 @@ export interface LongRunState {
   /** Revealed segments and their steps, without those that follow a refuted one. */
   readonly segments: number;
   readonly steps: bigint;
+  /** Those of the segments that a second owner has confirmed. */
+  readonly confirmed?: number;
+  /** Owners that were refuted or outvoted in this run, or claimed a job that excluded them. */
+  readonly distrusted?: readonly Address[];
   /** Wei of CON that were paid, by the first job too. */
   readonly spent: bigint;
   /** Wei of CON in the run's account and in its jobs, without the first job. */
@@ -127,6 +140,8 @@ export interface LongRun {
   readonly job: SegmentJob;
   /** The account of the run key, which holds the budget and posts the later segments. */
   readonly account: Address;
+  /** Whether a second owner is asked to confirm each segment. */
+  readonly confirms?: boolean;
   /** What the last `handOver` returned. */
   readonly relayed: boolean;
   /**

@@ -75,6 +75,8 @@ export interface PreparedJob {
   readonly trial?: PreparedTrial | undefined;
   /** Wei of the budget that are held for later segments, if the tasks have checkpoints. Pass it on to `submit`. */
   readonly runBudget?: bigint | undefined;
+  /** How those segments are checked. Pass it on to `submit`. */
+  readonly checkpoints?: MapOptions["checkpoints"];
   /** How results are compared, if the options say so. Pass it on to `submit`. */
   readonly comparing?: Pick<CheckOptions, "tolerance" | "compare"> | undefined;
 }
@@ -256,7 +258,7 @@ async function storeAndPlan(
     tried,
     ...((tolerance ?? compare) !== undefined && { comparing: { tolerance, compare } }),
     ...(trial && { trial }),
-    ...(isLong && { runBudget: rest }),
+    ...(isLong && { runBudget: rest, checkpoints: options.checkpoints }),
   };
 }
 

@@ -2,6 +2,7 @@
 import { isSuspended, SegmentExit } from "@conun/vm";
 import { LONGEST_TIMER_MS } from "../../abort.ts";
 import { failure } from "../../errors/failure.ts";
+import { evidenceOf } from "../segments/evidence.ts";
 import type { LongRun, LongRunState, LongTask } from "../segments/types.ts";
 import type { CheckOptions, CheckProgress } from "../verify/options.ts";
 import { runtimeOf } from "../verify/runtime.ts";
@@ -12,13 +13,15 @@ import { endedWith, stoppedRun, taskContinues } from "./segment-errors.ts";
 
 const isResult = (one: Pick<TaskResult, "kind" | "code">): boolean =>
   !isSuspended(one) && !(one.kind === "halted" && one.code === SegmentExit.stateTooLarge);
-/** Whether a task has ended with a result of its own in a later segment. */
-const hasLastResult = (task: LongTask): boolean =>
+/** Whether a task has ended with a result of its own that the first job alone does not give. */
+const hasLastResult = (run: LongRun, task: LongTask): boolean =>
   task.status === "ended" &&
-  task.segments.length > 1 &&
+  (task.segments.length > 1 || run.confirms === true) &&
   !endedWith(task, "suspended") &&
   !endedWith(task, "stateTooLarge");
 const rootsOf = ({ segments }: LongTask): string => segments.map(({ result }) => result?.root).join();
+const withSegments = (result: TaskResult, { segments: { length } }: LongTask): TaskResult =>
+  length > 1 ? { ...result, segments: length } : result;
 
 /** Aborts like the signal, and with `TIMED_OUT` after the total timeout. */
 function withTimeout(jobId: string, { signal, timeouts: { total } = {} }: ResultsOptions) {
@@ -32,13 +35,23 @@ function withTimeout(jobId: string, { signal, timeouts: { total } = {} }: Result
   return { signal: AbortSignal.any([over.signal, ...(signal === undefined ? [] : [signal])]), end };
 }
 
-/** The unchecked result of a task that has saved a checkpoint. Throws `TASK_CONTINUES`, or why its run has stopped. */
+/** The unchecked result of a task that its run continues or confirms. Throws `TASK_CONTINUES`, or why its run has stopped. */
 export async function lastResult(run: LongRun, index: number, signal: AbortSignal | undefined): Promise<TaskResult> {
   const state = await run.state({ signal });
   const task = state.tasks[index];
-  const result = task && hasLastResult(task) ? await run.result(index, { signal }) : undefined;
-  if (task !== undefined && result !== undefined) return { ...result, segments: task.segments.length };
+  const result = task && hasLastResult(run, task) ? await run.result(index, { signal }) : undefined;
+  if (task !== undefined && result !== undefined) return withSegments(result, task);
   throw (state.status === "running" ? undefined : stoppedRun(run.id, state)) ?? taskContinues(run.id, index, true);
+}
+
+/** As {@link lastResult}, for a batch of a run that confirms its segments; undefined while its task has revealed nothing. */
+export async function confirmedResults(
+  run: LongRun,
+  index: number,
+  signal?: AbortSignal,
+): Promise<TaskResult[] | undefined> {
+  const { tasks } = await run.state({ signal });
+  return tasks[index]?.segments[0]?.result && [await lastResult(run, index, signal)];
 }
 
 /** Waits until a run has finished and its money is back, or it is paused or cancelled. */
@@ -52,8 +65,8 @@ export async function runEnded(run: LongRun, options: ResultsOptions): Promise<v
 }
 
 /**
- * Follows a run to its end. Tasks that end in their first segment are read and checked like those of any job; the others
- * get the result of their last segment.
+ * Follows a run to its end. A task gets the result of its last segment, once its confirmations are over. One that ends in its
+ * first segment comes as in any job, if it was computed here or the run confirms nothing.
  *
  * @param readFirst Reads the first job's results, checkpoints included.
  * @throws ConunError `RUN_OUT_OF_BUDGET` after all results that there are; `SEGMENT_FORGED` if a result depends on a segment that
@@ -70,7 +83,7 @@ export async function* readLongResults(
   const onChange = (): void => changed.resolve();
   signal.addEventListener("abort", onChange);
   const { threads } = runtimeOf(run.job.client);
-  const checker = new SegmentChecker({ ...(check || { share: 0 }), threads, signal, onChange });
+  const checker = new SegmentChecker({ ...(check || { share: 0 }), firstJob: run.id, threads, signal, onChange });
   /** Tasks that ended in their first segment. */
   const short = new Set<number>();
   /** The roots of the segments from which a task's result was handed out. */
@@ -107,9 +120,9 @@ export async function* readLongResults(
   const following = follow().then(onChange, end);
 
   const isDue = (task: LongTask): boolean =>
-    hasLastResult(task) &&
+    hasLastResult(run, task) &&
     (task.final || !final) &&
-    started.has(task.index) &&
+    (started.has(task.index) || task.segments[0]?.job.id !== run.id) &&
     !short.has(task.index) &&
     long.get(task.index) !== rootsOf(task) &&
     (checker.find(task, "pending") ?? checker.find(task, "wrong")) === undefined;
@@ -118,15 +131,17 @@ export async function* readLongResults(
   const tellProgress = (tasks: readonly LongTask[]): void => {
     if (!check || firstChecks === undefined) return;
     const results = tasks.filter(isSound).length;
+    const segments = evidenceOf(tasks);
     const progress = {
       ...firstChecks,
       results,
+      segments,
       recomputed: firstChecks.recomputed + checker.recomputed,
       unchecked: firstChecks.unchecked + unchecked,
       trouble: firstChecks.trouble ?? checker.trouble,
       isComplete: firstChecks.isComplete && results === tasks.length && !isChecking(tasks),
     };
-    const key = Object.values(progress).join();
+    const key = [...Object.values(progress), segments.total, segments.confirmed].join();
     if (key !== told) check.onProgress?.(progress);
     told = key;
   };
@@ -142,7 +157,8 @@ export async function* readLongResults(
         started.add(result.index);
         // A result that was handed out may have been corrected to a checkpoint.
         if (!isResult(result) && short.delete(result.index)) long.set(result.index, "");
-        if (isResult(result)) {
+        const isOwn = result.check === "recomputed" || result.check === "corrected";
+        if (isResult(result) && (isOwn || run.confirms !== true)) {
           short.add(result.index);
           yield result;
         }
@@ -163,8 +179,7 @@ export async function* readLongResults(
         if (checker.find(task, "failed") !== undefined) unchecked++;
         long.set(task.index, rootsOf(task));
         yield {
-          ...result,
-          segments: task.segments.length,
+          ...withSegments(result, task),
           ...(check && { check: isUnchecked ? "unchecked" : "sampled" }),
         };
       }
@@ -175,6 +190,8 @@ export async function* readLongResults(
     }
     for (const task of state?.tasks.filter(({ index }) => !short.has(index)) ?? []) {
       const wrong = checker.find(task, "wrong");
+      // Its confirmation will replace the wrong segment once the run has money again.
+      if (run.confirms && state?.paused && task.status !== "ended" && !long.has(task.index)) continue;
       if (wrong === undefined && (!long.has(task.index) || isSound(task))) continue;
       const why =
         wrong === undefined

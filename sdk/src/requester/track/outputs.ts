@@ -54,6 +54,8 @@ export interface TaskResult {
   readonly repost?: JobId;
   /** How many segments it ran in, if more than one. `steps` counts all of them. */
   readonly segments?: number;
+  /** How many of its segments a second owner has confirmed. */
+  readonly confirmed?: number;
   /** The output as UTF-8 text. */
   text(): string;
 }

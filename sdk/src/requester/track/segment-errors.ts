@@ -19,7 +19,7 @@ export function taskContinues(jobId: JobId, task: number, isContinued: boolean):
   const hint = isContinued
     ? `Follow it with \`conun job get ${jobId}\`.`
     : `If this job is a later segment of a run, ask for the run's first job. Otherwise give it a budget to go on: \`conun job fund ${jobId} AMOUNT\`.`;
-  const message = `Task ${task} has no result yet: it has saved a checkpoint, and continues in another job.`;
+  const message = `Task ${task} has no result yet: it continues, or is being confirmed, in another job.`;
   return failure("TASK_CONTINUES", message, { hint, details: { jobId, task } });
 }
 

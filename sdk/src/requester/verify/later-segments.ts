@@ -16,11 +16,12 @@ export async function verifyLaterSegments(
   for (const { index, segments } of tasks) {
     if (options.batches?.includes(batchOf(run.job.spec, index)) === false) continue;
     const released = releasedCount(segments);
-    for (const [previous, { job, index }] of segments.slice(1).entries()) {
+    for (const [number, { job, index }] of segments.entries()) {
+      if (job.id === run.id) continue;
       const chosen = { ...options, batches: [batchOf(job.spec, index)], segment: true };
       const verifying = job.verify(chosen).catch((error: unknown) => {
         if (!(error instanceof StorageError)) throw error;
-        const isReleased = previous < released && error.code === "STORAGE_NOT_FOUND";
+        const isReleased = number > 0 && number <= released && error.code === "STORAGE_NOT_FOUND";
         return unchecked(job, isReleased, chosen);
       });
       parts.push(await verifying);

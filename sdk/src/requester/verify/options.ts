@@ -142,6 +142,8 @@ export interface CheckProgress {
   readonly unchecked: number;
   /** Why not; undefined once it can be again. */
   readonly trouble: unknown;
+  /** Of long tasks: their segments so far, and those that a second owner has confirmed. */
+  readonly segments?: { readonly total: number; readonly confirmed: number };
   /** Sums over the tasks that were run and timed here. */
   readonly timed?: { readonly steps: bigint; readonly seconds: number };
   /** Whether every task has a result, and nothing is left to compute again. */

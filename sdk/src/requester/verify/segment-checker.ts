@@ -1,7 +1,8 @@
 import pLimit, { type LimitFunction } from "p-limit";
-import type { ResultRoot } from "../../protocol/primitives.ts";
+import type { JobId, ResultRoot } from "../../protocol/primitives.ts";
 import { batchOf } from "../../protocol/spec.ts";
 import type { JobState } from "../../protocol/state.ts";
+import { secret } from "../secret.ts";
 import type { LongRunState, LongTask, Segment } from "../segments/types.ts";
 import { endedWith } from "../track/segment-errors.ts";
 import { Findings } from "./findings.ts";
@@ -9,6 +10,8 @@ import type { CheckOptions, WrongResult } from "./options.ts";
 import { CHECKED_SHARE } from "./sampling.ts";
 
 interface Parts extends Pick<CheckOptions, "share" | "liars" | "run" | "onWrong"> {
+  /** Its results have spot checks of their own. */
+  readonly firstJob: JobId;
   readonly threads: number;
   readonly signal: AbortSignal;
   /** Called when a check has ended. */
@@ -21,12 +24,12 @@ type Verdict = "pending" | "passed" | "right" | "wrong" | "failed";
 const keyOf = (jobId: string, batch: bigint, root: ResultRoot): string => `${jobId} ${batch} ${root}`.toLowerCase();
 const keyOfSegment = (one: Segment): string | undefined =>
   one.result && keyOf(one.job.id, batchOf(one.job.spec, one.index), one.result.root);
-const secret = (): number => (crypto.getRandomValues(new Uint32Array(1))[0] as number) / 2 ** 32;
 
 /**
- * Spot checks for the later segments of a run: a share of them, each worker's first one, all of a worker that was refuted, and
- * the last one of a task that failed. Nothing is corrected here, since a wrong checkpoint spoils all that follows it: the run
- * goes back to it once it is refuted.
+ * Spot checks for the later segments of a run: a share of them, each worker's first one, the disputed ones,
+ * the unconfirmed ones of a dishonest worker, and the last one of a task that failed.
+ * Nothing is corrected here, since a wrong checkpoint spoils all that follows it: the run
+ * goes back to it once it is refuted or outvoted.
  */
 export class SegmentChecker {
   /** Segments that were computed here. */
@@ -63,22 +66,44 @@ export class SegmentChecker {
       for (const [number, segment] of task.segments.entries()) {
         const key = keyOfSegment(segment);
         const fromEnd = task.status === "ended" ? task.segments.length - 1 - number : Infinity;
-        if (number === 0 || key === undefined) continue;
-        const isSuspect = this.#passed.get(key)?.some((owner) => this.#dishonest.has(owner)) === true;
+        const isDisputed = segment.evidence === "disputed" && share > 0;
+        if (isDisputed) this.#checkDisputed(segment);
+        if (segment.job.id === this.#parts.firstJob || key === undefined) continue;
+        const isConfirmed = segment.evidence === "confirmed";
+        const isSuspect = this.#isSuspect(this.#passed.get(key) ?? [], segment);
         if (this.#verdicts.has(key) && !isSuspect) continue;
         const { kind, code } = segment.result?.leaf ?? {};
         const isOdd =
           fromEnd === 0 ? kind !== "halted" || code !== 0 : fromEnd === 1 && endedWith(task, "badCheckpoint");
         const mayBeDrawn = share >= 1 || (share > 0 && (isOdd || fromEnd === 0 || segment.result?.final !== true));
-        if (!mayBeDrawn && this.#dishonest.size === 0) continue;
-        this.#passed.delete(key);
-        this.#verdicts.set(key, "pending");
-        void this.#check(segment, key, mayBeDrawn, isOdd).then((verdict) => {
-          this.#verdicts.set(key, verdict);
-          this.#parts.onChange();
-        });
+        if (!mayBeDrawn && (isConfirmed || this.#dishonest.size === 0)) continue;
+        this.#start(segment, key, mayBeDrawn, isOdd);
       }
     }
+  }
+
+  /** Recomputes a disputed segment. If it is right, its rivals are recomputed too, so that they can be challenged. */
+  #checkDisputed(segment: Segment): void {
+    const isRight = this.#verdicts.get(keyOfSegment(segment) ?? "") === "right";
+    const open = segment.rivals?.filter(({ result }) => result?.final === false) ?? [];
+    for (const one of isRight ? open : [segment]) {
+      const key = keyOfSegment(one);
+      if (key !== undefined && (this.#verdicts.get(key) ?? "passed") === "passed") this.#start(one, key, true, true);
+    }
+  }
+
+  #isSuspect(owners: readonly string[], { evidence }: Segment): boolean {
+    return evidence !== "confirmed" && owners.some((owner) => this.#dishonest.has(owner));
+  }
+
+  #start(segment: Segment, key: string, mayBeDrawn: boolean, isOdd: boolean): void {
+    this.#passed.delete(key);
+    this.#verdicts.set(key, "pending");
+    void this.#check(segment, key, mayBeDrawn, isOdd).then((verdict) => {
+      // The first job's own checks may have found it wrong meanwhile.
+      if (this.#verdicts.get(key) !== "wrong") this.#verdicts.set(key, verdict);
+      this.#parts.onChange();
+    });
   }
 
   /** The first segment of a task about which there is this verdict. */
@@ -98,7 +123,7 @@ export class SegmentChecker {
       const isDisputed = attempts.some((one) => one.status === "revealed" && one.resultRoot !== segment.result?.root);
       const isFirst = owners.some((owner) => !this.#checkedOwners.has(owner));
       const isDrawn = mayBeDrawn && (isOdd || isFirst || isDisputed || secret() < share);
-      if (!isDrawn && !owners.some((owner) => this.#dishonest.has(owner))) {
+      if (!isDrawn && !this.#isSuspect(owners, segment)) {
         this.#passed.set(key, owners);
         return "passed";
       }
@@ -114,16 +139,18 @@ export class SegmentChecker {
     const { job, index } = segment;
     const { run, onWrong, signal } = this.#parts;
     const found = await job.recheck(index, { run, signal, segment: true });
-    // Otherwise the result has been refuted meanwhile.
-    if (found === undefined || found.root !== segment.result?.root) return "wrong";
+    // Without a result, it has been refuted meanwhile.
+    if (found === undefined) return "wrong";
     this.recomputed++;
-    if (found.isEqual) return "right";
+    const verdict = found.found === segment.result?.root ? "right" : "wrong";
+    // An audited batch can have another result beside the segment's.
+    if (found.isEqual) return verdict;
     const findings = new Findings(job.id, job.spec);
     findings.add(found.batch, found.root, { positions: [index % job.spec.batchSize], truth: new Map() });
     const batch = (await job.state({ signal }).catch(() => before)).batches.get(found.batch);
     const wrong = batch === undefined ? [] : findings.takeNew(batch);
     this.condemn(wrong);
     onWrong?.(wrong);
-    return "wrong";
+    return verdict;
   }
 }

@@ -11,6 +11,7 @@ import { type Address, type JobId, NOBODY, type ResultRoot } from "../../protoco
 import type { AssignmentState, BatchState, JobState } from "../../protocol/state.ts";
 import { windowSeconds } from "../../protocol/windows.ts";
 import type { TriedTask } from "../plan/measure.ts";
+import { secret } from "../secret.ts";
 import { publishedLeaves } from "../track/fetch-leaves.ts";
 import { bytesOf, type Candidate, candidateOf, type TaskResult, taskResults } from "../track/outputs.ts";
 import type { Progress } from "../track/progress.ts";
@@ -73,7 +74,6 @@ const FETCHED_AT_ONCE = 8;
 /** For how long the report of a short wrong batch waits for its other tasks. */
 const REPORT_WITHIN_MS = 500;
 
-const secret = (): number => (crypto.getRandomValues(new Uint32Array(1))[0] as number) / 2 ** 32;
 const leafOfResult = (result: TaskResult): ResultLeaf => publishedLeaves.get(result) ?? leafOf(result.index, result);
 const isRefuted = ({ status, resultRoot }: AssignmentState): boolean =>
   status === "refuted" && resultRoot !== undefined;

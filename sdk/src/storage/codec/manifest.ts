@@ -14,7 +14,7 @@ const cid = z.string().check(z.refine(isCid, "not the CID of a file"));
 const root = z.templateLiteral(["0x", z.string().check(z.regex(/^[0-9a-f]{64}$/))]);
 const stored = z.strictObject({ cid, size });
 
-const MAX_LISTED = 1024;
+export const MAX_LISTED = 1024;
 
 const jobManifestSchema = z
   .strictObject({

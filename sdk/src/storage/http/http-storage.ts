@@ -78,6 +78,7 @@ const statusSchema = z.object({
   addresses: z.array(z.string()),
   writes: z.optional(z.string()),
   relay: z.optional(z.boolean()),
+  relayConfirms: z.optional(z.boolean()),
   manifestVersion: z.optional(z.int()),
   quotaBytes: z.optional(z.number()),
   keeper: z.optional(z.string().check(z.regex(/^0x[0-9a-fA-F]{40}$/))),
@@ -256,9 +257,10 @@ class HttpStorage implements ServiceClient {
     return this.#json({ method: "POST", path: "v0/checkpoints", body, headers }, resumedSchema, signal, BUNDLE_TIMEOUT);
   }
 
-  async hasRelay({ mayReceive, signal }: RelayOptions): Promise<boolean> {
+  async hasRelay({ mayReceive, confirms, signal }: RelayOptions): Promise<boolean> {
     if (!mayReceive(this.#endpoint.url)) return false;
-    return (await this.#json({ path: "v0/status" }, statusSchema, signal)).relay === true;
+    const { relay, relayConfirms } = await this.#json({ path: "v0/status" }, statusSchema, signal);
+    return (confirms ? relayConfirms : relay) === true;
   }
 
   async relayRun({ jobId, ...run }: RelayedRun, options: RelayOptions): Promise<boolean> {

@@ -21,7 +21,15 @@ const NATIVE_ONLY: readonly Name[] = ["base", "python"];
 const RESOURCES: readonly Name[] = ["threads", "processes", "gpus", "gpuMemory", "disk"];
 const COMPARISON: readonly Name[] = ["tolerance", "compare"];
 /** What only jobs with fraud proofs or votes have. */
-const PROOFS: readonly Name[] = ["resolver", "votes", "retries", "auditRate", "segmentSeconds", "segmentSteps"];
+const PROOFS: readonly Name[] = [
+  "resolver",
+  "votes",
+  "retries",
+  "auditRate",
+  "segmentSeconds",
+  "segmentSteps",
+  "sampleSegments",
+];
 
 const mebibytes = z.int().min(1).max(MAX_CONTAINER_MIB);
 const header = z.looseObject({

@@ -121,7 +121,7 @@ export async function agreeOnBudget(
         const budget = spec.budget + runBudget;
         const usual = context.verbose ? pairs(timeRows(plan)) : short(plan, budget);
         const trusted = poolPlan({ ...prepared, ...plan }, budget, ...money());
-        context.out.note(trusted ?? (await longPlan(context, conun, plan, budget)) ?? usual);
+        context.out.note(trusted ?? (await longPlan(context, conun, plan, budget, options)) ?? usual);
         if (!isQuorumAsked && trusted === undefined && spec.resolver === NOBODY) warn(QUORUM_WARNING);
         warnOfResults(measured);
         if (trusted === undefined) warn(describeRefusal(spec, client));
@@ -140,7 +140,7 @@ export async function agreeOnBudget(
   const trusted = poolPlan(estimate, budget, ...money());
   if (trusted === undefined && estimate.spec.resolver === NOBODY) warn(QUORUM_WARNING);
   const shortfall = describeShortfall(estimate.spec, estimate, estimate.measured);
-  const long = await longPlan(context, conun, estimate, budget);
+  const long = await longPlan(context, conun, estimate, budget, options);
   if (context.dryRun) {
     warn(shortfall);
     const text = describeEstimate(estimate, client, readerOf(context), undefined, long);

@@ -1,11 +1,13 @@
 import { coinName, duration, roughAmount } from "@conun/cli-kit";
 import { type Estimate, expectedWindow } from "@conun/sdk";
+import { isConfirmable } from "@conun/sdk/internal";
 import type { Conun } from "@conun/sdk/node";
 import { ratesOf } from "@conun/sdk/protocol";
 import type { Context } from "../../../globals.ts";
 import { COMMAND } from "../../../name.ts";
 import { aboutCon, describeRates, withWorth } from "../../../output/money.ts";
 import { mibText, pairs } from "../../../output/output.ts";
+import type { JobOptions } from "../options.ts";
 import { readerOf } from "./plan-lines.ts";
 
 const HOUR = 3_600;
@@ -16,6 +18,7 @@ export async function longPlan(
   conun: Conun,
   { spec, measured, expected }: Pick<Estimate, "spec" | "measured" | "expected">,
   budget: bigint,
+  { sampleSegments }: Pick<JobOptions, "sampleSegments">,
 ): Promise<string | undefined> {
   if (measured?.segments === undefined) return undefined;
   const { steps, seconds, checkpointBytes } = measured.segments;
@@ -24,7 +27,8 @@ export async function longPlan(
   const tasks = spec.taskCount;
   // `expected` is for the steps that were measured, with fees and audits.
   const perSegment = spec.taskFee + ((expected / tasks - spec.taskFee) * steps) / measured.meanSteps;
-  const perHour = BigInt(Math.ceil((Number(perSegment) * HOUR) / seconds));
+  const confirms = sampleSegments !== true && isConfirmable(spec);
+  const perHour = BigInt(Math.ceil(((confirms ? 2 : 1) * Number(perSegment) * HOUR) / seconds));
   // What the first and the last segments reserve and do not spend is refunded, and buys no time.
   const usable = budget - 2n * tasks * perSegment;
   const bought =
@@ -33,7 +37,7 @@ export async function longPlan(
       : `, which buys about ${duration((HOUR * Number(usable)) / Number(perHour))}${tasks > 1n ? " of all tasks together" : ""}`;
   const window = expectedWindow({ spec, measured: { ...measured, meanSteps: steps } });
   const relay = (await conun.hasRelay(context).catch(() => false))
-    ? "the storage service continues the tasks while this machine is off; it is entrusted with the budget and the gas, but cannot forge results"
+    ? "the storage service continues the tasks while this machine is off; it holds the budget and the gas, and could forge results together with workers"
     : `none: the tasks pause when this command ends, and \`${COMMAND} job get JOB\` resumes them`;
   const gas = await conun.longRunGas(spec, budget, context);
   return pairs([
@@ -47,6 +51,12 @@ export async function longPlan(
     [
       "gas",
       `up to ${roughAmount(gas, "up")} ${coinName(client.deployment)} in addition to the budget; the unspent part is refunded`,
+    ],
+    [
+      "segments",
+      confirms
+        ? "a second owner confirms each one, which is half of the cost above; --sample-segments turns this off"
+        : "not confirmed by a second owner; while this machine is off, only audits check them",
     ],
     ["relay", relay],
     ["results", `spot-checked and open to fraud proofs; final up to ${duration(window)} after they arrive`],

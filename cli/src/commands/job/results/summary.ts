@@ -51,23 +51,30 @@ export function forgeriesText({ detected, refuted, accepted, open }: RunSummary[
   return detected === 0 ? undefined : [count(detected, "wrong batch", "wrong batches"), ...fates].join("; ");
 }
 
+/** "19 of 128 tasks recomputed locally", or "720 of 720 segments confirmed by a second owner, 9 recomputed locally" */
+export function evidenceText({ checked, bought, results, guarantee, verdicts }: RunSummary): string {
+  const { recomputed, unchecked, segments } = checked;
+  const not = unchecked === 0 ? "" : `; ${unchecked} could not be checked`;
+  if (guarantee.kind === "pool") {
+    const outcomes = [...new Set(verdicts.map(({ outcome }) => outcome))].join(", ");
+    return `${outcomes || "unchecked"}; ${count(Math.max(recomputed, bought), "result")} checked${not}`;
+  }
+  if (segments !== undefined) {
+    const confirmed = `${segments.confirmed} of ${count(segments.total, "segment")} confirmed by a second owner`;
+    return `${confirmed}, ${recomputed} recomputed locally${not}`;
+  }
+  const paid = bought === 0 ? "" : `, ${bought} by other workers`;
+  return `${recomputed} of ${count(Math.max(results, recomputed), "task")} recomputed locally${paid}${not}`;
+}
+
 /** What was checked and what it cost. @param foundEarlier Whether an earlier command found wrong results in this job. */
 export function runRows(jobId: string, run: RunSummary, foundEarlier = false): Row[] {
-  const { checked, bought, forgeries, settled, cost, unfinished } = run;
+  const { checked, forgeries, settled, cost, unfinished } = run;
   const found = forgeriesText(forgeries);
-  const { recomputed, corrected, unchecked, liars } = checked;
-  const not = unchecked === 0 ? "" : `; ${unchecked} could not be checked`;
-  const paid = bought === 0 ? "" : `, ${bought} by other workers`;
-  const isTrusted = run.guarantee.kind === "pool";
-  const outcomes = isTrusted ? [...new Set(run.verdicts.map(({ outcome }) => outcome))].join(", ") : "";
+  const { corrected, liars } = checked;
   const later = `after the workers' deadline, \`${COMMAND} job get ${shortId(jobId)}\` refunds what is not spent`;
   return [
-    [
-      "checked",
-      isTrusted
-        ? `${outcomes || "unchecked"}; ${count(Math.max(recomputed, bought), "result")} checked${not}`
-        : `${count(recomputed, "task")} recomputed locally${paid}${not}`,
-    ],
+    ["checked", evidenceText(run)],
     ["corrected", corrected === 0 ? undefined : `${count(corrected, "wrong result")}, from ${liars.join(", ")}`],
     ["forgeries", found && foundEarlier ? `${found} (counting only what this command found)` : found],
     settled === undefined ? ["cost", `about ${roughCon(cost)}`] : ["spent", roughCon(settled.spent)],

@@ -6,7 +6,7 @@ import { writePrivate } from "@conun/sdk/internal/node";
 import { type Conun, conunPaths } from "@conun/sdk/node";
 
 /** A job that a command is about to post, or has posted and not seen to its end. */
-export interface UnfinishedJob extends Pick<PreparedJob, "spec" | "hint" | "runBudget"> {
+export interface UnfinishedJob extends Pick<PreparedJob, "spec" | "hint" | "runBudget" | "checkpoints"> {
   readonly jobId: string;
   /** That of all its inputs. */
   readonly stamp: string;
@@ -43,9 +43,16 @@ export class UnfinishedMap {
    *
    * @returns The job to post: where the same command runs twice at once, both have that of the first one.
    */
-  async keep({ spec, hint, runBudget }: PreparedJob, stamp: string): Promise<UnfinishedJob> {
+  async keep({ spec, hint, runBudget, checkpoints }: PreparedJob, stamp: string): Promise<UnfinishedJob> {
     const { chainId, deployment } = this.#client;
-    const job = { jobId: jobIdOf({ chainId, market: deployment.market, spec }), spec, hint, runBudget, stamp };
+    const job = {
+      jobId: jobIdOf({ chainId, market: deployment.market, spec }),
+      spec,
+      hint,
+      runBudget,
+      checkpoints,
+      stamp,
+    };
     try {
       await writePrivate(this.#path, toText(job), false);
       return job;

@@ -129,7 +129,7 @@ function fraudText(
   const named = `${tasks.slice(0, NAMED).join(", ")}${tasks.length > NAMED ? ", ..." : ""}`;
   const which = tasks.length === 0 ? "" : ` for ${count(tasks.length, "task")} (${named})`;
   const remedy = mayHaveSegments(event.job.spec)
-    ? "All their open segments are recomputed locally, and a task goes on from its last right checkpoint once the wrong one is refuted."
+    ? "Their unconfirmed segments are recomputed locally, and a task goes on from its last right checkpoint once the wrong one is refuted or outvoted."
     : "All their tasks are recomputed locally, so your results are correct.";
   const where = jobId === event.job.id ? "" : ` in job ${jobId}`;
   const fault = results.every(({ isMisbilled }) => isMisbilled)

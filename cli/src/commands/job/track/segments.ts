@@ -23,13 +23,22 @@ const lackText = ({ reason, needed }: NonNullable<LongRunState["shortage"]>): st
   reason === "gas" ? "no gas is left" : `${roughCon(needed, "up")} more is needed`;
 
 /** Progress and cost so far, in one line. */
-export function segmentsText({ tasks, segments, steps, spent, left, reserved, shortage }: LongRunState): string {
+export function segmentsText({
+  tasks,
+  segments,
+  confirmed = 0,
+  steps,
+  spent,
+  left,
+  reserved,
+  shortage,
+}: LongRunState): string {
   const held = reserved === 0n ? "" : ` (${roughCon(reserved)} of it reserved)`;
   const money = `spent ${roughCon(spent)}, ${roughCon(left)} left${held}`;
   const waits =
     shortage &&
     `; waiting until earlier segments are final: ${lackText(shortage)}; \`${COMMAND} job fund\` adds it now`;
-  const work = `${count(segments, "segment")}, ${stepsText(steps)}`;
+  const work = `${count(segments, "segment")} (${confirmed} confirmed), ${stepsText(steps)}`;
   return `${tasks.filter(hasResult).length}/${tasks.length} results in, ${work}, ${money}${waits ?? ""}`;
 }
 
@@ -47,11 +56,12 @@ export function taskText(task: LongTask): string {
 }
 
 export function segmentRows({ id, account }: LongRun, state: LongRunState): Row[] {
-  const { status, paused, tasks } = state;
+  const { status, paused, tasks, distrusted } = state;
   const fund = `\`${COMMAND} job fund ${shortId(id)} AMOUNT\` resumes it`;
   return [
     ["run", paused === undefined ? status : `paused: ${lackText(paused)}; ${fund} until ${timeText(paused.keptUntil)}`],
     ["progress", segmentsText(state)],
+    ["distrusted", distrusted?.join(", ") || undefined],
     ["paid from", account],
     ...tasks.slice(0, LISTED).map((task): Row => [`task ${task.index}`, taskText(task)]),
     ["more tasks", tasks.length > LISTED ? `${tasks.length - LISTED}; see ${COMMAND} job explain` : undefined],
@@ -71,11 +81,12 @@ export const segmentsTable = (task: LongTask): string =>
     task: ({ index }) => index,
     stage: ({ stage, final }) => (final ? `${stage}, final` : stage),
     steps: ({ steps }) => steps ?? "",
+    evidence: ({ evidence }) => evidence ?? "",
   });
 
 export function taskValue({ segments, ...task }: LongTask) {
   const shown = (one: LongSegment, segment: number) => {
-    const { job, index, result } = one;
+    const { job, index, result, evidence } = one;
     return {
       segment,
       jobId: job.id,
@@ -83,6 +94,7 @@ export function taskValue({ segments, ...task }: LongTask) {
       stage: stageOf(one),
       final: result?.final ?? false,
       steps: result?.leaf.steps,
+      evidence,
     };
   };
   return { ...task, segments: segments.map(shown) };

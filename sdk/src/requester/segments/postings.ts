@@ -1,0 +1,57 @@
+// Draws the owners that confirm segments, and groups the segments that are due into jobs. Pure.
+import { sum } from "../../protocol/amounts.ts";
+import { MAX_LISTED } from "../../storage/codec/manifest.ts";
+import type { SegmentRequest } from "./chain.ts";
+import type { RunReading } from "./chains.ts";
+import type { Owner } from "./tally.ts";
+
+/** Segments that can share a job. */
+export interface Posting {
+  readonly requests: readonly SegmentRequest[];
+  /** The owner that was drawn, if they are confirmations. */
+  readonly confirmer: Owner | undefined;
+  /** Owners that are asked not to claim them. */
+  readonly exclude: readonly Owner[];
+  readonly isAudited: boolean;
+}
+
+/** Draws by stake, so that splitting it among many addresses gains nothing. @param ticket From 0 to 1, without 1. */
+export function drawOwner(stakes: ReadonlyMap<Owner, bigint>, ticket: number): Owner | undefined {
+  let rest = ticket * Number(sum(stakes.values()));
+  return [...stakes].find(([, units]) => {
+    rest -= Number(units);
+    return rest < 0;
+  })?.[0];
+}
+
+/**
+ * The jobs to post, the one that has waited longest first.
+ *
+ * @param stakes Of all owners that can take them now.
+ * @param random Workers must not be able to predict it.
+ */
+export function postingsOf(
+  { chains, conduct: { distrusted, needsAudits } }: RunReading,
+  stakes: ReadonlyMap<Owner, bigint>,
+  random: () => number,
+): Posting[] {
+  // Tasks with equal inputs share their segments.
+  const due = new Map(chains.flatMap(({ requests }) => requests).map((request) => [request.input, request]));
+  const groups = new Map<Owner | undefined, SegmentRequest[]>();
+  for (const request of [...due.values()].sort((a, b) => a.since - b.since)) {
+    const confirmer = request.candidates && drawOwner(request.candidates, random());
+    const group = groups.get(confirmer) ?? [];
+    group.push(request);
+    groups.set(confirmer, group);
+  }
+  const trusted = [...stakes]
+    .filter(([owner]) => !distrusted.has(owner))
+    .sort(([, a], [, b]) => Number(b - a))
+    .map(([owner]) => owner);
+  // An honest worker is refuted too if it misses a challenge, and it may be the only one.
+  const barred = trusted.length > 0 ? [...distrusted] : [];
+  return [...groups].map(([confirmer, requests]) => {
+    const others = confirmer === undefined ? [] : trusted.filter((owner) => owner !== confirmer);
+    return { requests, confirmer, exclude: [...barred, ...others].slice(0, MAX_LISTED), isAudited: needsAudits };
+  });
+}

@@ -1,0 +1,64 @@
+import type { Client } from "../../client/client.ts";
+import { topicsOf } from "../../client/events/decode.ts";
+import { EventReader } from "../../client/events/reader.ts";
+import { contractEvents } from "../../client/events/source.ts";
+import { type BlockHead, lacksBlock } from "../../client/head.ts";
+import { UNIT } from "../../protocol/amounts.ts";
+import type { ContractEvent } from "../../protocol/events.ts";
+import type { JobSpec } from "../../protocol/market.ts";
+import { type AllotmentId, sameAddress } from "../../protocol/primitives.ts";
+import type { Owner } from "./tally.ts";
+
+type RegistryEvent = ContractEvent<"registry">;
+
+/** By owner, the units of stake in allocations that cover a job's bond, as of a block. */
+export type StakesAt = (block: number) => ReadonlyMap<Owner, bigint>;
+
+const EVENTS = ["OperatorAuthorised", "AllotmentChanged", "OperatorRevoked", "Penalised", "Slashed"] as const;
+
+function stakesOf(events: readonly RegistryEvent[], { resolver, bond }: JobSpec): Map<Owner, bigint> {
+  const allocations = new Map<AllotmentId, { readonly owner: Owner; units: bigint }>();
+  for (const event of events) {
+    if (event.name === "OperatorAuthorised" && sameAddress(event.market, resolver)) {
+      allocations.set(event.allotmentId, { owner: event.owner.toLowerCase(), units: event.units });
+    }
+    const known = "allotmentId" in event ? allocations.get(event.allotmentId) : undefined;
+    if (known === undefined) continue;
+    if (event.name === "AllotmentChanged") known.units = event.units;
+    if (event.name === "Penalised" || event.name === "Slashed") known.units -= event.units;
+    if (event.name === "OperatorRevoked") allocations.delete(event.allotmentId);
+  }
+  const stakes = new Map<Owner, bigint>();
+  for (const { owner, units } of allocations.values()) {
+    if (units > 0n && units * UNIT >= bond) stakes.set(owner, (stakes.get(owner) ?? 0n) + units);
+  }
+  return stakes;
+}
+
+/** Follows who can take a job. It reads events rather than state, so that a later reader finds the same for a past block. */
+export class StakeReader {
+  readonly #reader: EventReader<RegistryEvent>;
+  readonly #spec: JobSpec;
+  #events: readonly RegistryEvent[] = [];
+
+  constructor(client: Client, spec: JobSpec) {
+    this.#reader = new EventReader(client, contractEvents(client, "registry", [topicsOf("registry", EVENTS)]));
+    this.#spec = spec;
+  }
+
+  /** One reading at a time. Throws `CHAIN_UNAVAILABLE`. */
+  async read(head: BlockHead, signal: AbortSignal | undefined): Promise<StakesAt> {
+    for await (const { events, rewoundTo = Infinity } of this.#reader.read(signal, { head })) {
+      this.#events = [...this.#events.filter(({ log }) => log.blockNumber <= rewoundTo), ...events];
+    }
+    if (this.#reader.cursor?.hash !== head.hash) throw lacksBlock(head.number);
+    const events = this.#events;
+    const byCount = new Map<number, ReadonlyMap<Owner, bigint>>();
+    return (block) => {
+      const count = events.findLastIndex(({ log }) => log.blockNumber <= block) + 1;
+      const stakes = byCount.get(count) ?? stakesOf(events.slice(0, count), this.#spec);
+      byCount.set(count, stakes);
+      return stakes;
+    };
+  }
+}
