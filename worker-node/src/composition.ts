@@ -69,6 +69,7 @@ import { Reporter } from "./services/status/reporter.ts";
 import { StopCost } from "./services/status/stop-cost.ts";
 import { Unopened } from "./services/status/unopened.ts";
 import { UpgradeWatch } from "./services/upgrade-watch.ts";
+import { Confirmations } from "./services/watch/confirmations.ts";
 import { Inspector } from "./services/watch/inspector.ts";
 import { LookChoice } from "./services/watch/look-choice.ts";
 import { Recomputer } from "./services/watch/recomputer.ts";
@@ -276,14 +277,18 @@ export function compose({
   const inspector = new Inspector({ ...shared, recomputer });
   const rewards = new Rewards(shared);
   const pledges = new Pledges({ ...shared, rewards });
-  const takeovers: Takeovers = new Takeovers({ ...shared, onDiffers: (job, batch) => watcher.enqueue(job, batch) });
-  const watcher = new Watcher({ ...shared, inspector, pledges, choice: new LookChoice({ ...shared, takeovers }) });
+  const onDiffers: Watcher["enqueue"] = (job, batch) => watcher.enqueue(job, batch);
+  const takeovers = new Takeovers({ ...shared, onDiffers });
+  const confirmations = new Confirmations({ ...shared, preparer, onDiffers });
+  const contradicting: Takeovers["contradicting"] = (job, batch) =>
+    takeovers.contradicting(job, batch) ?? confirmations.contradicting(job, batch);
+  const watcher = new Watcher({ ...shared, inspector, pledges, choice: new LookChoice({ ...shared, contradicting }) });
   const budget = new DisputeBudget(client, config, resolvers[0]);
   const defence = new Defence(shared);
   const source = disputeSource(shared);
   const playing = modules.disputes === false ? { ...shared, resolvers: [] } : shared;
   const disputes: Disputes = new Disputes({
-    ...{ ...playing, budget, defence, source, takeovers },
+    ...{ ...playing, budget, defence, source, contradicting },
     books: new GameBooks({ ...shared, rewards }),
     asker: new Asker({ ...shared, recomputer }),
     answerer: new Answerer({ ...shared, defence, source, answers: new Answers({ ...shared, source }) }),
@@ -314,6 +319,7 @@ export function compose({
         refutations,
         pace,
         takeovers,
+        confirmations,
         jobKeeper,
         windDown,
         producer,

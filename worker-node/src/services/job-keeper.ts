@@ -1,4 +1,4 @@
-import { type BatchState, batchCount } from "@conun/sdk";
+import { type BatchState, batchCount, mayHaveSegments } from "@conun/sdk";
 import { begins, canBeJoined, isProvable } from "@conun/sdk/protocol";
 import { Component } from "../component.ts";
 import type { BatchView, JobView } from "../strategy/view.ts";
@@ -33,7 +33,9 @@ export class JobKeeper
     market.keep((job) => {
       this.#release(job);
       if (isLive(job, now) || drafts.batches(job.id).size > 0) return true;
-      if ((watches && mayBeWrong(job)) || commitments.owes(job) || this.parts.takeovers.concerns(job.id)) return true;
+      // This worker may be drawn to confirm a segment.
+      const mayCheck = watches || mayHaveSegments(job.spec);
+      if ((mayCheck && mayBeWrong(job)) || commitments.owes(job) || this.parts.takeovers.concerns(job.id)) return true;
       for (const known of [drafts, preparer, draws, refusals]) known.forget(job.id);
       if (journal.all().every((entry) => entry.job !== job.id)) void jobData.forget(job.id);
       return false;

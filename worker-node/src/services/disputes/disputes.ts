@@ -57,7 +57,7 @@ interface DisputesParts
   readonly answerer: Answerer;
   readonly asker: Asker;
   readonly source: DisputeSource;
-  readonly takeovers: Pick<Takeovers, "contradicting">;
+  readonly contradicting: Takeovers["contradicting"];
 }
 
 /**
@@ -129,7 +129,7 @@ export class Disputes extends Component<DisputesParts> implements Service {
     const room = (state?.challenges ?? 1) - Math.max(0, this.#accused.size - begun);
     for (const { look, job, worth } of fresh.slice(0, Math.max(0, room))) {
       this.#accused.add(look.assignment);
-      const isRival = job.mine.has(look.batch) || this.parts.takeovers.contradicting(job.id, look.batch) !== undefined;
+      const isRival = job.mine.has(look.batch) || this.parts.contradicting(job.id, look.batch) !== undefined;
       const finding = { ...refOf(look), wrong: look.wrong, worth, isRival };
       this.#players.get(job.spec.resolver.toLowerCase())?.accuse(finding);
       log.info({ job: look.job, batch: `${look.batch}`, slot: look.slot, wrong: look.wrong.map(String) }, "accused");

@@ -19,7 +19,7 @@ const SECRET = "watch-secret";
 
 interface LookChoiceParts
   extends Pick<Shared, "account" | "config" | "market" | "notes" | "resolvers" | "results" | "verdicts"> {
-  readonly takeovers: Pick<Takeovers, "contradicting">;
+  readonly contradicting: Takeovers["contradicting"];
 }
 
 /** Draws which results of others are looked at, so that nobody else can foresee it. */
@@ -54,7 +54,7 @@ export class LookChoice extends Component<LookChoiceParts> {
 
   /** Results of a batch that are to be looked at, the most urgent first. */
   choose(jobId: Hex, index: bigint): readonly Suspect[] {
-    const { account, market, results, takeovers, verdicts } = this.parts;
+    const { account, contradicting, market, results, verdicts } = this.parts;
     const job = market.job(jobId);
     const batch = job?.batches.get(index);
     if (job === undefined || batch === undefined) return [];
@@ -64,7 +64,7 @@ export class LookChoice extends Component<LookChoiceParts> {
         return verdicts.find(id) === undefined;
       }),
     );
-    const ownLeaves = takeovers.contradicting(jobId, index);
+    const ownLeaves = contradicting(jobId, index);
     const contradicted = (suspect: Suspect): Suspect =>
       ownLeaves && suspect.results.some(({ slot }) => slot === 0)
         ? { ...suspect, disputed: true, urgent: true, ownLeaves }

@@ -1,0 +1,180 @@
+// The relay alone has segments confirmed: the requester only reads, and recomputes nothing.
+import { type Conun, con, type Job, type LongRun, revoke } from "@conun/sdk";
+import { leavesOf } from "@conun/sdk/storage";
+import { MAX_CHECKPOINT_BYTES } from "@conun/vm";
+import { expect } from "chai";
+import { localRun } from "../../sdk/src/dispute/recompute.ts";
+import { Hand, say } from "../lib/dispute/hand.ts";
+import { forProofs } from "../lib/dispute/stage.ts";
+import {
+  BUDGET,
+  expectRefunded,
+  expectResults,
+  FEE,
+  followed,
+  inputOf,
+  JOB,
+  PROGRAM,
+  when,
+  withRelay,
+} from "../lib/long-runs.ts";
+import { eventsOf } from "../lib/market.ts";
+import { describeScenarios } from "../lib/scenario.ts";
+import { until } from "../lib/until.ts";
+import type { WorkerProcess } from "../lib/worker.ts";
+
+const LONG = { ...JOB, keeper: false, limits: { ...JOB.limits, outputBytes: MAX_CHECKPOINT_BYTES } };
+
+const flipBit = (result) => ({ ...result, output: result.output.map((byte, at) => (at === 200 ? byte ^ 1 : byte)) });
+const endAtOnce = (result) => ({ ...result, code: 0, output: new Uint8Array(8) });
+
+/** The true result of a job's only task, changed. */
+async function forged(job: Job, change) {
+  const [input] = await (await job.inputs()).tasks(0, 1);
+  const result = change(await localRun()({ spec: job.spec, program: PROGRAM }, input, {}));
+  return say([{ result, leaf: leavesOf({ firstTask: 0, results: [result] })[0] }]);
+}
+
+describeScenarios(
+  "long runs whose segments are confirmed",
+  con("1"),
+  (stage) => {
+    let conun: Conun;
+    let workers: WorkerProcess[];
+
+    before(async () => {
+      const relayed = await withRelay(stage().market);
+      conun = relayed.conun;
+      workers = [relayed.worker, ...(await stage().market.staff(forProofs("bob")))];
+    });
+
+    const signal = (name): void => {
+      for (const worker of workers) worker.signal(name);
+    };
+    afterEach(() => signal("SIGCONT"));
+
+    async function pass(seconds: number): Promise<void> {
+      await stage().market.request("evm_increaseTime", seconds);
+      await stage().market.request("evm_mine");
+    }
+
+    /** A new owner acts while the honest workers stand still. It then withdraws, so that it is never drawn. */
+    async function stranger(act: (hand: Hand) => Promise<unknown>): Promise<string> {
+      const { market } = stage();
+      const hand = await Hand.hire(market, con("20"));
+      await act(hand);
+      await revoke(hand.client, { allotmentId: hand.allotment });
+      signal("SIGCONT");
+      return hand.address;
+    }
+
+    async function posted(segments: number, options = {}) {
+      signal("SIGSTOP");
+      const inputs = [inputOf(segments)];
+      const job = await conun.map(PROGRAM, inputs, { ...LONG, ...options });
+      return { inputs, job, run: await conun.startLongRun(job, { budget: BUDGET }) };
+    }
+
+    const laterJob = async (run: LongRun, at: number): Promise<Job> =>
+      (await when(run, `job ${at}`, ({ jobs }) => jobs.length > at)).jobs[at];
+
+    async function expectConfirmed(run: LongRun, inputs) {
+      const state = await when(run, "the end", ({ status }) => status === "finished");
+      await expectResults(run, inputs);
+      const histories = await Promise.all(
+        state.jobs.map(async (job) =>
+          (await job.state()).timeline.map(({ name, log }) => `${log.blockNumber} ${name}`),
+        ),
+      );
+      expect(state.confirmed, histories.join("\n")).to.equal(state.segments);
+      return state;
+    }
+
+    it("pays for each segment twice, and says so in the results", async () => {
+      const before = await conun.balance();
+      const inputs = [inputOf(2), inputOf(0.1)];
+      const job = await conun.map(PROGRAM, inputs, LONG);
+      const run = await conun.startLongRun(job, { budget: BUDGET });
+      const { segments, jobs, distrusted } = await expectConfirmed(run, inputs);
+      expect(distrusted).to.deep.equal([]);
+      expect(jobs.reduce((all, { spec }) => all + Number(spec.taskCount), 0)).to.equal(2 * segments);
+      const results = await job.gather({ check: false });
+      expect(results.map(({ confirmed }) => confirmed)).to.deep.equal([segments - 1, 1]);
+      await expectRefunded(conun, run, before);
+    });
+
+    it("confirms a segment that the only other owner has audited", async () => {
+      const { inputs, run } = await posted(0.1, { auditRate: 1 });
+      signal("SIGCONT");
+      await expectConfirmed(run, inputs);
+    });
+
+    it("replaces a forged ending that is final already", async () => {
+      const { inputs, job, run } = await posted(1.5);
+      const forger = await stranger(async (hand) => {
+        await hand.answer(job, await forged(job, endAtOnce));
+        await when(run, "the forgery is final", ({ tasks }) => tasks[0].segments[0].result?.final === true);
+        expect(await job.resultsOf(0n).catch((error) => error)).to.include({ code: "TASK_CONTINUES" });
+      });
+      expect((await expectConfirmed(run, inputs)).distrusted).to.deep.equal([forger]);
+      const { output } = await run.result(0);
+      const later = await conun.attach(job.id);
+      const delivered = await Array.fromAsync(later.results({ check: false }));
+      expect([...delivered, ...(await later.resultsOf(0n))].map((one) => one.output)).to.deep.equal([output, output]);
+    });
+
+    it("does not count a forger that confirms itself, and audits the next job", async () => {
+      const { inputs, job, run } = await posted(0.1);
+      await stranger(async (hand) => {
+        const said = await forged(job, endAtOnce);
+        await hand.answer(job, said);
+        await hand.answer(await laterJob(run, 1), said);
+        expect((await laterJob(run, 2)).spec.auditRate).to.equal(1_000_000);
+        expect(await run.state()).to.include({ status: "running", confirmed: 0 });
+      });
+      await expectConfirmed(run, inputs);
+    });
+
+    it("posts a segment again whose worker falls silent after committing", async () => {
+      const { inputs, job, run } = await posted(0.1, { limits: { ...LONG.limits, steps: 2n ** 35n } });
+      await stranger(async (hand) => {
+        await hand.commit(await hand.claim(job), await forged(job, endAtOnce));
+        await pass(121);
+      });
+      await expectConfirmed(run, inputs);
+      expect((await job.state()).batches.get(0n).assignments.map(({ status }) => status)).to.deep.equal(["committed"]);
+    });
+
+    it("ends unconfirmed if the only other owner is offline, and stays finished when a new one arrives", async () => {
+      const { inputs, run } = await posted(0.1);
+      workers[0].signal("SIGCONT");
+      await laterJob(run, 1);
+      await pass(121);
+      expect(await followed(run)).to.include({ status: "finished", segments: 1, confirmed: 0 });
+      await expectResults(run, inputs);
+      await stranger(async () => {
+        const { status, spent } = await (await (await conun.attach(run.id)).longRun()).state();
+        expect([status, spent < 2n * FEE]).to.deep.equal(["finished", true]);
+      });
+    });
+
+    it("has a corrupted checkpoint challenged by the worker that confirms it, and drops what was built on it", async () => {
+      const { inputs, job, run } = await posted(2, { timeouts: { verify: 3_600 } });
+      let descendant: Job;
+      const forger = await stranger(async (hand) => {
+        await hand.answer(job, await forged(job, flipBit));
+        descendant = await laterJob(run, 1);
+      });
+      const attempt = async () => (await job.state()).batches.get(0n).assignments[0];
+      const isChallenged = ({ contests, status }) => contests > 0 || status === "refuted";
+      await until("the challenge", async () => isChallenged(await attempt()), { context: () => stage().market.logs });
+      const { tasks } = await when(run, "the last segment", ({ tasks }) => tasks[0].status === "ended");
+      expect(tasks[0].segments.map(({ job }) => job.id)).to.not.include(descendant.id);
+      await pass(4_000);
+      await expectConfirmed(run, inputs);
+      await until("the refutation", async () => (await eventsOf(job, "AssignmentRefuted")).length > 0);
+      expect(await attempt()).to.include({ owner: forger, status: "refuted", earned: undefined });
+    });
+  },
+  { chain: { fillTimeout: 5 } },
+);
