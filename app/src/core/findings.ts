@@ -24,7 +24,7 @@ export interface Findings {
   readonly reposted: ReadonlyMap<number, Replacement>;
   /** Tasks that gave here what their computer had said. */
   readonly confirmed: ReadonlySet<number>;
-  readonly progress: Pick<CheckProgress, "results" | "recomputed" | "unchecked">;
+  readonly progress: Pick<CheckProgress, "results" | "recomputed" | "unchecked" | "segments">;
   /** Whether the job is over, and all that it brought was looked at. */
   readonly isOver: boolean;
 }

@@ -59,9 +59,9 @@ export async function checkJob(
         ),
       });
     if (event.type !== "checks") return;
-    const { results, recomputed, unchecked } = event.checks;
+    const { results, recomputed, unchecked, segments } = event.checks;
     trouble = event.checks.trouble;
-    learn({ progress: { results, recomputed, unchecked } });
+    learn({ progress: { results, recomputed, unchecked, ...(segments && { segments }) } });
   };
   const onConfirmed = (tasks: readonly number[]): void => {
     for (const task of tasks) confirmed.add(task);

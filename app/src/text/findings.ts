@@ -7,6 +7,8 @@ export const findingWords = texts({
     waiting: "While this page is open, it spot-checks each worker's results by recomputing some of them.",
     computed: (some: string, all: string) => `This browser has recomputed ${some} of the ${all} tasks.`,
     sound: "It has found no wrong result.",
+    segments: (some: string, all: string, here: string) =>
+      `A second owner has confirmed ${some} of ${all} segments, and this browser has recomputed ${here}.`,
     unchecked: (n: string) => `Results that arrived while it could not check: ${n}.`,
     start: "Check the results here",
     stop: "Stop checking",
@@ -39,6 +41,8 @@ export const findingWords = texts({
     waiting: "이 페이지가 열려 있는 동안 컴퓨터마다 결과 일부를 다시 계산합니다.",
     computed: (some: string, all: string) => `일감 ${all}개 중 ${some}개를 이 브라우저가 직접 계산했습니다.`,
     sound: "틀린 결과는 발견되지 않았습니다.",
+    segments: (some: string, all: string, here: string) =>
+      `구간 ${all}개 중 ${some}개를 다른 소유자가 확인했고, ${here}개를 이 브라우저가 직접 계산했습니다.`,
     unchecked: (n: string) => `계산할 수 없는 동안 들어온 결과는 ${n}개입니다.`,
     start: "여기서 결과 검사하기",
     stop: "검사 그만하기",

@@ -58,11 +58,13 @@ function Found({ job, checks: { findings }, fates: { open, paid, gone } }: Check
 /** What this browser has computed again of a job, and what came of that. */
 export function ChecksPart(props: ChecksProps): JSX.Element {
   const { findings, isRunning, trouble, start, stop } = props.checks;
-  const { results, recomputed, unchecked } = findings.progress;
+  const { results, recomputed, unchecked, segments } = findings.progress;
   const hasFound = findings.corrected.size > 0;
   const sentence = (): string => {
     if (results === 0) return isRunning ? t.waiting : t.offer;
-    const done = t.computed(number(recomputed), number(props.job.tasks));
+    const done = segments
+      ? t.segments(number(segments.confirmed), number(segments.total), number(recomputed))
+      : t.computed(number(recomputed), number(props.job.tasks));
     return unchecked > 0 ? `${done} ${t.unchecked(number(unchecked))}` : hasFound ? done : `${done} ${t.sound}`;
   };
   return (
