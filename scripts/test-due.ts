@@ -7,7 +7,8 @@ import { dueJobs, jobsOutsideCi } from "./suites/due.ts";
 import { readDurations } from "./suites/durations.ts";
 import { readHistory } from "./suites/history.ts";
 import { allJobsOf } from "./suites/jobs.ts";
-import { concurrencyOf, runAndReport, say, useFreshSeed } from "./suites/run-and-report.ts";
+import { concurrencyOf } from "./suites/queue.ts";
+import { runAndReport, say, useFreshSeed } from "./suites/run-and-report.ts";
 import { isTestFile, testFiles } from "./suites/suites.ts";
 
 const USAGE = `Usage: pnpm test:due [COMMIT] [options]
@@ -51,5 +52,5 @@ await main(async () => {
   if (values.list || jobs.length === 0) return 0;
 
   useFreshSeed();
-  return runAndReport(jobs, { concurrency, startUntil, verbose: values.verbose, record: true });
+  return runAndReport(jobs, { concurrency, startUntil, verbose: values.verbose, record: true, isolated: true });
 }, 2);

@@ -5,7 +5,8 @@ import { parseArgs } from "node:util";
 import { main } from "./lib/main.ts";
 import { longestFirst, readDurations } from "./suites/durations.ts";
 import { atFullVolume } from "./suites/jobs.ts";
-import { concurrencyOf, runAndReport, say, useFreshSeed } from "./suites/run-and-report.ts";
+import { concurrencyOf } from "./suites/queue.ts";
+import { runAndReport, say, useFreshSeed } from "./suites/run-and-report.ts";
 import { select } from "./suites/select.ts";
 import { TIERS } from "./suites/tiers.ts";
 

@@ -1,7 +1,7 @@
 // Estimates how long a selection of jobs takes on the reference machine: two 2 GHz Xeon cores, tools installed.
 import type { Durations } from "./durations.ts";
 import type { TestJob } from "./jobs.ts";
-import { concurrencyOf } from "./run-and-report.ts";
+import { concurrencyOf } from "./queue.ts";
 
 const CORES = 2;
 /** The share of the cores' time that the jobs get. The rest is the runner's, or idle at the start and the end. */
@@ -16,7 +16,7 @@ export interface Budget {
 /** The overhead is building what the tests read. */
 export const TEST_BUDGET: Budget = { minutes: 7, overhead: 0.2 };
 /** The overhead is the static checks and the demos, on a machine where the contracts have passed their check. */
-export const CI_BUDGET: Budget = { minutes: 45, overhead: 8.4 };
+export const CI_BUDGET: Budget = { minutes: 55, overhead: 8.4 };
 
 /** A job costs its CPU time. One that mostly waits costs the place that it holds in the queue. */
 export function estimateMinutes(jobs: readonly TestJob[], durations: Durations, { overhead }: Budget): number {

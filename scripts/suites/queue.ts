@@ -1,4 +1,4 @@
-import { cpus } from "node:os";
+import { availableParallelism, cpus } from "node:os";
 
 /** How many items run at once. */
 export interface Concurrency {
@@ -9,6 +9,16 @@ export interface Concurrency {
   /** Milliseconds between two calls of `hasIdleCpu`; each may start one more item. */
   readonly intervalMs: number;
   hasIdleCpu(): boolean;
+}
+
+/** A bound for machines with many cores: a test process with its servers takes about a gigabyte. */
+const MAX_JOBS = 12;
+
+/** @param jobs The value of `--jobs`. */
+export function concurrencyOf(jobs: string | undefined, cores = availableParallelism()): Concurrency {
+  if (jobs !== undefined && !/^[1-9]\d*$/.test(jobs)) throw new Error(`--jobs takes a positive integer, not "${jobs}"`);
+  const limit = (count: number): number => Number(jobs ?? Math.min(count, MAX_JOBS));
+  return { min: limit(cores + 1), max: limit(4 * cores), intervalMs: 2000, hasIdleCpu: idleCpuProbe(0.3) };
 }
 
 /** Runs items in their order, several at once. Starts no further item once `run` has returned false. */

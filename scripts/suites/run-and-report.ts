@@ -1,32 +1,21 @@
 import { randomInt } from "node:crypto";
 import { mkdtempSync, rmSync } from "node:fs";
-import { availableParallelism, tmpdir } from "node:os";
+import { tmpdir } from "node:os";
 import { join } from "node:path";
 import type { TestJob } from "./jobs.ts";
 import { prepareFor } from "./prerequisites.ts";
-import { type Concurrency, idleCpuProbe } from "./queue.ts";
 import { createRecorder } from "./recorder.ts";
 import { finalReport, jobReport, totalOf } from "./report.ts";
 import { type JobResult, type RunOptions, runJobs } from "./run-jobs.ts";
 import { forbidSkips } from "./skips.ts";
 
-export interface ReportedRun extends Pick<RunOptions, "grep" | "bail" | "concurrency" | "startUntil"> {
+export interface ReportedRun extends Pick<RunOptions, "grep" | "bail" | "concurrency" | "startUntil" | "isolated"> {
   readonly verbose: boolean;
   /** Saves each pass in test/durations.json. */
   readonly record: boolean;
 }
 
-/** A bound for machines with many cores: a test process with its servers takes about a gigabyte. */
-const MAX_JOBS = 12;
-
 export const say = (line: string): boolean => process.stdout.write(`${line}\n`);
-
-/** @param jobs The value of `--jobs`. */
-export function concurrencyOf(jobs: string | undefined, cores = availableParallelism()): Concurrency {
-  if (jobs !== undefined && !/^[1-9]\d*$/.test(jobs)) throw new Error(`--jobs takes a positive integer, not "${jobs}"`);
-  const limit = (count: number): number => Number(jobs ?? Math.min(count, MAX_JOBS));
-  return { min: limit(cores + 1), max: limit(4 * cores), intervalMs: 2000, hasIdleCpu: idleCpuProbe(0.3) };
-}
 
 /** Gives the run a random seed, unless it has one. With a seed, tests also run at their full volume. */
 export function useFreshSeed(): void {

@@ -18,6 +18,8 @@ export interface RunOptions extends ProcessOptions, Omit<TestRequest, "files"> {
   readonly concurrency: Concurrency;
   /** No job starts after this time, in milliseconds since 1970. */
   readonly startUntil?: number | undefined;
+  /** Gives each job its own process, so that its result includes any leak. */
+  readonly isolated?: boolean | undefined;
   onResult(result: JobResult): unknown;
 }
 
@@ -60,7 +62,7 @@ export async function runJobs(jobs: readonly TestJob[], options: RunOptions): Pr
   await runQueue(jobs, concurrency, async (job) => {
     const began = Date.now();
     if (began > startUntil) return false;
-    const pool = poolOf(job);
+    const pool = options.isolated ? undefined : poolOf(job);
     const reused = pool && idle[pool].pop();
     const slot = reused ?? { tests: new TestProcess(job.mode, options), jobs: [] };
     slot.jobs.push(job);

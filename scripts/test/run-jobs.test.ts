@@ -105,6 +105,14 @@ describe("running test files", function () {
     });
   }
 
+  it("reports no pass of an isolated file that leaks", async () => {
+    const results = await resultsOf(['it("a", () => void setInterval(() => {}, 1000));'], {
+      graceMs: 100,
+      isolated: true,
+    });
+    expect(results.map(({ outcome }) => outcome.failed.length)).to.deep.equal([1]);
+  });
+
   it("fails a file that leaves a timer running, and names it", async () => {
     const { failed } = await outcomeOf('it("a", () => void setInterval(() => {}, 1000));', { graceMs: 100 });
     expect(failed[0]?.message).to.include("left running").and.include("file-0");
