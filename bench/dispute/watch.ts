@@ -58,6 +58,7 @@ export async function watchRows({ log }: { log(line: string): void }): Promise<R
     const recomputer = new Recomputer({
       library: new JobLibrary({ storages, pool: watching, jobData: new JobDataCache(other), timeoutMs: 60_000 }),
       computer: new Computer(poolExecute(watching), 1),
+      pool: watching,
       ...{ replay: poolReplay(watching), maxTaskSeconds: 300, log: createLog("silent") },
     });
     const results = { leaves: async () => undefined };
@@ -86,7 +87,7 @@ export async function watchRows({ log }: { log(line: string): void }): Promise<R
       const { resultRoot, totalSteps } = resultOf(firstTask, outcomes);
       const seen = performance.now();
       const suspect = suspectOf(job, batch, resultRoot, totalSteps);
-      const { verdict } = await watcher.inspect(suspect, { sample: 1, seed: ZERO_HASH, signal });
+      const { verdict } = await watcher.inspect(suspect, { sample: 1, seed: ZERO_HASH, stepMs: () => 60_000, signal });
       looking += performance.now() - seen;
       await run();
       if (verdict !== "right") throw new Error(`batch ${batch} is said to be ${verdict}`);

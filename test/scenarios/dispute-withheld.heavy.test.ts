@@ -30,7 +30,7 @@ describeDisputes(
       const job = await withheld(stage());
       await broken.start();
       const context = () => market.logs;
-      await until("the watcher finds its mistake", () => broken.log.includes("engine and interpreter differ"), {
+      await until("the watcher finds its mistake", () => broken.log.includes("two runs of a task differ"), {
         context,
       });
       const names = (await disputeEvents(client)).map(({ name }) => name);

@@ -290,7 +290,7 @@ export function compose({
   const disputes: Disputes = new Disputes({
     ...{ ...playing, budget, defence, source, contradicting },
     books: new GameBooks({ ...shared, rewards }),
-    asker: new Asker({ ...shared, recomputer }),
+    asker: new Asker({ ...shared, inspector, recomputer, takeovers }),
     answerer: new Answerer({ ...shared, defence, source, answers: new Answers({ ...shared, source }) }),
   });
 

@@ -2,6 +2,7 @@ import type { MoveGas, ResultRoot } from "@conun/sdk";
 import { MOVE_GAS } from "@conun/sdk";
 import { expect } from "chai";
 import fc from "fast-check";
+import { optionalStepMs, secondsToVerify } from "../../src/strategy/challenge-time.ts";
 import { challengeCost, challengesLeft, defenceCost, type Funds, valueIn } from "../../src/strategy/funds.ts";
 import {
   batchPay,
@@ -130,5 +131,20 @@ describe("the coins of a player", () => {
     const prices = { gasPrice: 2n, defenderBond: 400n };
     expect(defenceCost(prices, gas, 3)).to.equal(3n * (500n + 2n * (10n + 600n + 110_000n)));
     expect(defenceCost(prices, gas, 0)).to.equal(0n);
+  });
+});
+
+describe("the time before a challenge", () => {
+  it("gives an optional step a third of what is left before the margin, and nothing after it", () => {
+    const window = { end: 1_012, seconds: 12 };
+    expect(secondsToVerify(window, 1_000)).to.equal(9);
+    expect([1_000, 1_006, 1_010].map((now) => optionalStepMs(window, now))).to.deep.equal([3_000, 1_000, 0]);
+    expect(optionalStepMs({ end: 2 ** 32, seconds: 12 }, 0), "the longest timer").to.equal(2 ** 31 - 1);
+  });
+
+  it("limits optional steps, but not the verification, before the window has begun", () => {
+    const window = { end: 0, seconds: 12 };
+    expect(secondsToVerify(window, 1_000)).to.equal(Number.POSITIVE_INFINITY);
+    expect(optionalStepMs(window, 1_000)).to.equal(3_000);
   });
 });

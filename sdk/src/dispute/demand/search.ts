@@ -33,8 +33,11 @@ export interface WithheldResult extends AssignmentRef, RevealedRoot {
 export interface SearchOptions extends Pick<WriteOptions, "signal" | "maxFeePerGas"> {
   /** True leaves of the whole batch, by position; asked for once they are needed. */
   readonly truth: () => Promise<ReadonlyMap<number, ResultLeaf>>;
-  /** Has the last word before a bond is put in: what it throws ends the step. */
-  readonly confirm?: ((position: bigint) => Promise<void>) | undefined;
+  /**
+   * Has the last word before a bond is put in: what it throws ends the step. `until` is the deadline in Unix seconds, if the
+   * challenge follows an answered data request.
+   */
+  readonly confirm?: ((position: bigint, until?: number) => Promise<void>) | undefined;
   /** A block before the result's first data request; the deployment's if left out. */
   readonly fromBlock?: number | undefined;
 }
@@ -111,7 +114,7 @@ export async function searchWithheld(
     else await demandAfter(client, { ...chunk, shown: place });
     return { kind: "asked", position };
   }
-  await confirm?.(position);
+  await confirm?.(position, placed?.until);
   if (place !== undefined) await challengeAfter(client, { ...call, shown: place, position });
   return { kind: "wrong", position };
 }

@@ -1,12 +1,15 @@
-import { describeError, type Hex, type JobSpec, searchWithheld, takeBackDemands } from "@conun/sdk";
+import { describeError, getWindowEnd, type Hex, type JobSpec, searchWithheld, takeBackDemands } from "@conun/sdk";
 import { lastAttempt } from "@conun/sdk/protocol";
 import { Component } from "../../component.ts";
 import { WorkerError } from "../../errors.ts";
 import { steadyNow } from "../../steady-time.ts";
 import { type Look, refOf } from "../../store/verdicts.ts";
+import { optionalStepMs } from "../../strategy/challenge-time.ts";
 import { suspectsOf } from "../../strategy/watch.ts";
 import type { Shared } from "../service.ts";
+import type { Inspector } from "../watch/inspector.ts";
 import type { Recomputer } from "../watch/recomputer.ts";
+import type { Takeovers } from "../watch/takeovers.ts";
 
 const PAUSE_MS = 2_000;
 
@@ -16,7 +19,9 @@ const PAUSE_MS = 2_000;
  */
 export class Asker extends Component<
   Pick<Shared, "account" | "client" | "clock" | "follower" | "log" | "market" | "signal" | "verdicts" | "wake"> & {
+    readonly inspector: Pick<Inspector, "truthOf">;
     readonly recomputer: Recomputer;
+    readonly takeovers: Pick<Takeovers, "contradicting">;
   }
 > {
   readonly #working = new Set<Hex>();
@@ -70,7 +75,7 @@ export class Asker extends Component<
   }
 
   async #step(look: Look): Promise<void> {
-    const { client, follower, log, market, recomputer, signal, verdicts } = this.parts;
+    const { client, clock, follower, inspector, log, market, recomputer, signal, takeovers, verdicts } = this.parts;
     const { block } = follower.state;
     const job = market.job(look.job);
     const batch = job?.batches.get(look.batch);
@@ -82,11 +87,18 @@ export class Asker extends Component<
     );
     const [result] = suspect?.results ?? [];
     if (suspect === undefined || result?.resultRoot === undefined) return;
-    const truth = () => recomputer.whole(suspect, signal);
+    const ownLeaves = takeovers.contradicting(job.id, look.batch);
+    const truth = async () => (await inspector.truthOf(ownLeaves ? { ...suspect, ownLeaves } : suspect, signal)).leaves;
+    const confirm = async (position: bigint, until?: number): Promise<void> => {
+      const leaf = (await truth()).get(Number(position));
+      const end = until ?? (await getWindowEnd(client, { spec, batch: look.batch, signal }));
+      const withinMs = optionalStepMs({ end, seconds: spec.challengeWindow }, clock.now());
+      await recomputer.confirm(suspect, leaf, withinMs, signal);
+    };
     const withheld = { ...refOf(look), spec, root: result.resultRoot, totalSteps: result.totalSteps ?? 0n };
     const step = await searchWithheld(client, withheld, {
-      truth: async () => (await truth()).leaves,
-      confirm: async (position) => recomputer.confirm(suspect, await truth(), [position], signal),
+      truth,
+      confirm,
       fromBlock: this.#postedIn(look),
       signal,
     });

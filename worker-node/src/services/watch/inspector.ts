@@ -6,8 +6,21 @@ import { Component } from "../../component.ts";
 import type { OwnResults } from "../../store/own-results.ts";
 import type { Verdict } from "../../store/verdicts.ts";
 import { drawOfBatch, type Suspect } from "../../strategy/watch.ts";
+import { within } from "../../within.ts";
 import type { Shared } from "../service.ts";
 import type { Recomputed, Recomputer } from "./recomputer.ts";
+
+/** Outputs get this long to arrive even at the end of a window: requesting them on chain is no faster. */
+const LEAST_FETCH_MS = 2_000;
+
+interface Inspection {
+  /** Share of tasks that are run; all count where the worker's own result of the batch is there already. */
+  readonly sample: number;
+  readonly seed: Hex;
+  /** Milliseconds that a step which a challenge can do without may take, if it starts now. */
+  readonly stepMs: () => number;
+  readonly signal: AbortSignal;
+}
 
 export interface Finding {
   readonly verdict: Verdict;
@@ -31,26 +44,28 @@ export class Inspector extends Component<InspectorParts> {
    * Compares equal results of a batch with what its tasks give here. Where a whole batch was run and gives the root,
    * nothing has to be fetched; otherwise the leaves are.
    *
-   * @param sample Share of tasks that are run; all are where the worker's own result of the batch is there already.
    * @throws MaterialError, WorkerError `HOST_FAILURE`, `REPLAY_DIFFERS`, or the signal's reason.
    */
-  async inspect(
-    suspect: Suspect,
-    { sample, seed, signal }: { readonly sample: number; readonly seed: Hex; readonly signal: AbortSignal },
-  ): Promise<Finding> {
+  async inspect(suspect: Suspect, inspection: Inspection): Promise<Finding> {
+    const { sample, signal } = inspection;
     const { job, batch } = suspect;
     const { count } = batchRange(job.spec, batch.batch);
     const own = await this.#ownLeaves(suspect);
     const tasks = own === undefined ? Math.max(1, Math.ceil(count * sample)) : count;
-    if (own === undefined && tasks < count) return this.#sampled(suspect, tasks, seed, signal);
+    if (own === undefined && tasks < count) return this.#sampled(suspect, tasks, inspection);
     const truth = own ?? (await this.parts.recomputer.whole(suspect, signal));
     if (this.#agrees(suspect, truth)) return finding("right", truth);
-    const published = await this.#published(suspect, signal);
+    const published = await this.#published(suspect, inspection);
     const found =
       published === undefined
         ? finding("withheld", truth, [], "its outputs are not where it says")
-        : await this.#confirmed(suspect, truth, wrongOf(suspect, published, truth), signal);
+        : await this.#confirmed(suspect, truth, wrongOf(suspect, published, truth), inspection);
     return { ...found, root: toHex(treeOf(truth).root) };
+  }
+
+  /** The right leaves of a batch: the worker's own, or else computed now. */
+  async truthOf(suspect: Suspect, signal: AbortSignal): Promise<Recomputed> {
+    return (await this.#ownLeaves(suspect)) ?? this.parts.recomputer.whole(suspect, signal);
   }
 
   /** The right root of a batch, of which all tasks are run for that. */
@@ -59,28 +74,29 @@ export class Inspector extends Component<InspectorParts> {
   }
 
   /** Looks at some tasks; for that the leaves have to be there. */
-  async #sampled(suspect: Suspect, tasks: number, seed: Hex, signal: AbortSignal): Promise<Finding> {
+  async #sampled(suspect: Suspect, tasks: number, inspection: Inspection): Promise<Finding> {
+    const { seed, signal } = inspection;
     const { job, batch } = suspect;
     const { count } = batchRange(job.spec, batch.batch);
-    const published = await this.#published(suspect, signal);
+    const published = await this.#published(suspect, inspection);
     // Who does not show what it says is looked at in full.
-    if (published === undefined) return this.inspect(suspect, { sample: 1, seed, signal });
+    if (published === undefined) return this.inspect(suspect, { ...inspection, sample: 1 });
     const start = Math.floor(drawOfBatch(seed, seed, batch.batch) * count);
     const positions = Array.from({ length: tasks }, (_, i) => (start + Math.floor((i * count) / tasks)) % count);
     const truth = await this.parts.recomputer.some(suspect, positions, signal);
     const wrong = wrongOf(suspect, published, truth);
     if (wrong.length === 0) return finding("sampled-right", truth, [], `${tasks} of ${count} tasks`);
-    return this.#confirmed(suspect, truth, wrong, signal);
+    return this.#confirmed(suspect, truth, wrong, inspection);
   }
 
   async #confirmed(
     suspect: Suspect,
     truth: Recomputed,
     wrong: readonly bigint[],
-    signal: AbortSignal,
+    { stepMs, signal }: Inspection,
   ): Promise<Finding> {
     const began = performance.now();
-    await this.parts.recomputer.confirm(suspect, truth, wrong, signal);
+    await this.parts.recomputer.confirm(suspect, truth.leaves.get(Number(wrong[0])), stepMs(), signal);
     const replayed = (performance.now() - began) / 1000;
     return finding("wrong", { ...truth, coreSeconds: truth.coreSeconds + replayed }, wrong);
   }
@@ -105,8 +121,11 @@ export class Inspector extends Component<InspectorParts> {
     return leaves && { leaves: new Map(leaves.entries()), coreSeconds: 0, steps: 0n };
   }
 
-  /** The leaves as they were published with any of the equal results; undefined if none is to be had. */
-  async #published({ job, batch, results }: Suspect, signal: AbortSignal): Promise<readonly ResultLeaf[] | undefined> {
+  /** The leaves as they were published with any of the equal results; undefined if none arrives in time. */
+  async #published(
+    { job, batch, results }: Suspect,
+    { stepMs, signal }: Inspection,
+  ): Promise<readonly ResultLeaf[] | undefined> {
     const { storages, timeoutMs: timeout } = this.parts;
     const { firstTask, count } = batchRange(job.spec, batch.batch);
     const hints = results.flatMap(({ hint }) => hint || []);
@@ -119,7 +138,10 @@ export class Inspector extends Component<InspectorParts> {
     };
     const storage = storages.reader([...new Set([...providers, ...hints.flatMap((hint) => hint.split(" ").slice(1))])]);
     try {
-      return (await fetchOutputs(hints, expected, storage, { providers, timeout, signal })).leaves;
+      const { leaves } = await within(Math.max(LEAST_FETCH_MS, stepMs()), signal, (limited) =>
+        fetchOutputs(hints, expected, storage, { providers, timeout, signal: limited }),
+      );
+      return leaves;
     } catch {
       signal.throwIfAborted();
       return undefined;

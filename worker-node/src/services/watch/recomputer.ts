@@ -1,18 +1,17 @@
-import { batchRange, type Hex } from "@conun/sdk";
+import { batchRange, describeError, type Hex } from "@conun/sdk";
 import { leavesOf } from "@conun/sdk/storage";
 import { differences, type ResultLeaf } from "@conun/vm";
 import { Component } from "../../component.ts";
 import { workerError } from "../../errors.ts";
-import { type Outcome, type Task, taskOf } from "../../runtime/execute.ts";
+import { type Outcome, poolExecute, type Task, taskOf } from "../../runtime/execute.ts";
 import { type Material, release } from "../../runtime/library.ts";
 import { MAX_REPLAYED_STEPS } from "../../runtime/replay.ts";
 import type { Suspect } from "../../strategy/watch.ts";
+import { within } from "../../within.ts";
 import type { Shared } from "../service.ts";
 
 /** Jobs whose material is held in memory. */
 const KEPT = 4;
-/** Tasks that are replayed on the interpreter before a result is called wrong: one is enough to lose for a liar. */
-const REPLAYED = 1;
 
 export interface Recomputed {
   readonly leaves: ReadonlyMap<number, ResultLeaf>;
@@ -20,38 +19,50 @@ export interface Recomputed {
   readonly steps: bigint;
 }
 
+const leafOf = (task: number, outcome: Outcome): ResultLeaf =>
+  leavesOf({ firstTask: task, results: [outcome] })[0] as ResultLeaf;
+
 /** Runs batches of others again. */
-export class Recomputer extends Component<Pick<Shared, "computer" | "library" | "log" | "maxTaskSeconds" | "replay">> {
+export class Recomputer extends Component<
+  Pick<Shared, "computer" | "library" | "log" | "maxTaskSeconds" | "pool" | "replay">
+> {
   readonly #materials = new Map<Hex, Promise<Material>>();
   /** Whole batches that were run last: one may have several results. */
   readonly #truths = new Map<string, Recomputed>();
 
   /**
-   * Replays a task that is said to be wrong on the machine that would judge it, before a bond is at stake.
+   * Checks this machine's own leaf before a bond is put behind it. A check that fails or takes too long is dropped: without a
+   * challenge the wrong result stands, and a worker whose own result differs from it is fined.
    *
-   * @throws WorkerError `REPLAY_DIFFERS` if it is this machine that is wrong; `HOST_FAILURE`.
+   * @throws WorkerError `REPLAY_DIFFERS` if it is this machine that is wrong.
    */
-  async confirm(
-    suspect: Suspect,
-    { leaves }: Pick<Recomputed, "leaves">,
-    wrong: readonly bigint[],
-    signal: AbortSignal,
-  ): Promise<void> {
-    const { job, batch } = suspect;
-    const { firstTask } = batchRange(job.spec, batch.batch);
-    const { library, log, replay } = this.parts;
+  async confirm(suspect: Suspect, leaf: ResultLeaf | undefined, withinMs: number, signal: AbortSignal): Promise<void> {
+    if (leaf === undefined || leaf.steps > MAX_REPLAYED_STEPS) return;
+    const { job } = suspect;
+    const { library, log } = this.parts;
     using _hold = library.hold(job.spec.programId);
-    for (const position of wrong.slice(0, REPLAYED)) {
-      const leaf = leaves.get(Number(position));
-      if (leaf === undefined || leaf.steps > MAX_REPLAYED_STEPS) continue;
+    const facts = { job: job.id, task: `${leaf.taskIndex}` };
+    const found = await within(withinMs, signal, async (limited) => {
+      // The material is shared with other checks, so its download outlasts this one.
       const material = await this.#material(suspect, signal);
-      const task = await this.#task(suspect, material, Number(firstTask + position), signal);
-      const found = differences(await replay(task, signal), leaf);
-      if (found.length === 0) continue;
-      const facts = { job: job.id, task: `${task.index}`, differences: found };
-      log.error(facts, "engine and interpreter differ: nothing is challenged");
-      throw workerError("REPLAY_DIFFERS", `Task ${task.index} of job ${job.id}: ${found.join("; ")}.`);
-    }
+      return this.#differences(await this.#task(suspect, material, leaf.taskIndex, limited), leaf, limited);
+    }).catch((error: unknown) => {
+      signal.throwIfAborted();
+      log.info({ ...facts, error: describeError(error) }, "challenging without a replay on the interpreter");
+      return [];
+    });
+    if (found.length === 0) return;
+    log.error({ ...facts, differences: found }, "two runs of a task differ: nothing is challenged");
+    throw workerError("REPLAY_DIFFERS", `Task ${leaf.taskIndex} of job ${job.id}: ${found.join("; ")}.`);
+  }
+
+  /** A second native run finds faulty hardware. The interpreter also finds a faulty engine, but takes many times as long. */
+  async #differences(task: Task, leaf: ResultLeaf, signal: AbortSignal): Promise<readonly string[]> {
+    const { pool, replay } = this.parts;
+    const atOnce = { ...task, urgent: true, spare: true };
+    const second = leafOf(leaf.taskIndex, await poolExecute(pool)(atOnce, signal));
+    if (differences(second, leaf).length > 0) return ["a second run on the engine gave another result"];
+    return differences(await replay(atOnce, signal), leaf);
   }
 
   /** The true leaves of a whole batch; those of the last ones are held. */
@@ -78,9 +89,9 @@ export class Recomputer extends Component<Pick<Shared, "computer" | "library" | 
       tasks.push(await this.#task(suspect, material, Number(firstTask) + position, signal));
     }
     const { outcomes, coreSeconds } = await this.parts.computer.run({ tasks, signal, idle: true });
-    const leafAt = (position: number, outcome: Outcome) =>
-      leavesOf({ firstTask: Number(firstTask) + position, results: [outcome] })[0] as ResultLeaf;
-    const leaves = new Map(positions.map((position, i) => [position, leafAt(position, outcomes[i] as Outcome)]));
+    const leaves = new Map(
+      positions.map((position, i) => [position, leafOf(Number(firstTask) + position, outcomes[i] as Outcome)]),
+    );
     return { leaves, coreSeconds, steps: outcomes.reduce((sum, { steps }) => sum + steps, 0n) };
   }
 

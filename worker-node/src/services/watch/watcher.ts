@@ -8,12 +8,12 @@ import {
   type JobId,
   type MarketEvent,
 } from "@conun/sdk";
-import { LONGEST_TIMER_MS } from "@conun/sdk/internal";
 import { Component } from "../../component.ts";
 import { isOwnFailure } from "../../errors.ts";
 import { MaterialError } from "../../runtime/library.ts";
 import { steadyNow } from "../../steady-time.ts";
 import type { LookCount, Verdict } from "../../store/verdicts.ts";
+import { optionalStepMs, secondsToVerify } from "../../strategy/challenge-time.ts";
 import { batchKey } from "../../strategy/view.ts";
 import { compareSuspects, type Suspect, unfitToWatch } from "../../strategy/watch.ts";
 import type { Pledges } from "../disputes/pledges.ts";
@@ -23,13 +23,13 @@ import { isOurs, type LookChoice } from "./look-choice.ts";
 
 /** Batches that are looked at at a time: while one waits for its data another one runs. */
 const AT_ONCE = 2;
+/** The limit for results that contradict the worker's own. They need no computing, and must not wait for those that do. */
+const RIVALS_AT_ONCE = 8;
 /** A look that failed is tried again so often, and so long after. */
 const ATTEMPTS = 3;
 const RETRY_MS = 5_000;
 /** Steps of a core for a second, before anything was measured. */
 const FIRST_SPEED = 100_000_000;
-/** Seconds that are kept for a challenge before a window ends: a part of it, and a few at least. */
-const margin = (window: number): number => Math.max(3, Math.min(600, window / 8));
 
 /** What the watcher does, for `status`. */
 export interface WatchStatus {
@@ -87,7 +87,6 @@ export class Watcher
   }
 
   round(): void {
-    if (this.#active.size >= AT_ONCE) return;
     const ready: Suspect[] = [];
     for (const [key, entry] of this.#queue) {
       if (this.#active.has(key)) continue;
@@ -98,8 +97,7 @@ export class Watcher
     }
     ready.sort(compareSuspects);
     for (const suspect of ready) {
-      if (this.#active.size >= AT_ONCE) return;
-      this.#begin(suspect);
+      if (this.#active.size < (isOurs(suspect) ? RIVALS_AT_ONCE : AT_ONCE)) this.#begin(suspect);
     }
   }
 
@@ -161,8 +159,10 @@ export class Watcher
     const { choice, client, clock, config, inspector, signal } = this.parts;
     const { job, batch, results, urgent } = suspect;
     const end = await getWindowEnd(client, { spec: job.spec, batch: batch.batch, signal });
-    const until = end === 0 ? Number.POSITIVE_INFINITY : end - margin(job.spec.challengeWindow);
-    const left = until - clock.now();
+    const window = { end, seconds: job.spec.challengeWindow };
+    const stepMs = (): number => optionalStepMs(window, clock.now());
+    // With the worker's own pay at stake, a challenge is tried up to the last moment.
+    const left = isOurs(suspect) && end > 0 ? end - clock.now() : secondsToVerify(window, clock.now());
     const steps = Number(results[0]?.totalSteps ?? 0n);
     const { count } = batchRange(job.spec, batch.batch);
     const concurrency = Math.min(count, this.parts.concurrency);
@@ -172,7 +172,7 @@ export class Watcher
     const unfit = unfitToWatch(suspect, choice.policy, { seconds, left });
     if (unfit !== undefined) return this.#conclude(suspect, { verdict: "skipped", detail: unfit });
     try {
-      const finding = await inspector.inspect(suspect, { sample, seed: choice.secret, signal });
+      const finding = await inspector.inspect(suspect, { sample, seed: choice.secret, stepMs, signal });
       if (finding.coreSeconds > 0) {
         const measured = Number(finding.steps) / finding.coreSeconds;
         this.#speed = 0.5 * this.#speed + 0.5 * Math.max(1, measured);
@@ -180,10 +180,9 @@ export class Watcher
       if (finding.verdict === "wrong" || finding.verdict === "withheld") {
         // Before the challenge tells everybody where to look; but a challenge in time matters more than its reward.
         const pledged = this.#pledge(suspect, finding.root);
-        const seconds = Math.min(job.spec.challengeWindow, until - clock.now()) / 2;
         await Promise.race([
           pledged,
-          sleep(Math.min(LONGEST_TIMER_MS, Math.max(0, seconds * 1000)), undefined, { ref: false }),
+          sleep(Math.min(stepMs(), (window.seconds * 1000) / 2), undefined, { ref: false }),
         ]);
       }
       this.#conclude(suspect, finding);

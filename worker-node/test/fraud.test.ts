@@ -1,0 +1,134 @@
+import { once } from "node:events";
+import { con, getJobState, type JobId } from "@conun/sdk";
+import { encodeExtension } from "@conun/sdk/protocol";
+import { HostFailure } from "@conun/vm";
+import { createPool } from "@conun/vm/pool";
+import { expect } from "chai";
+import { pino } from "pino";
+import { until } from "../../test/lib/until.ts";
+import type { ConfigInput } from "../src/config/schema.ts";
+import { createWorker } from "../src/node.ts";
+import type { Worker, WorkerModules } from "../src/worker.ts";
+import { eventsOf, stakeOf } from "./lib/power.ts";
+import { primesUpTo, Stage } from "./lib/stage.ts";
+
+const HONEST = 1;
+const FORGER = 3;
+const ANSWER_SECONDS = 300;
+const VERSION_2 = { version: 2, extension: encodeExtension({ replaySpeed: 3n * 10n ** 9n }) };
+const TWO_REPLICAS = { replicas: 2, maxReplicas: 2 };
+
+/** Answers at once, and runs nothing. */
+const forging = (steps = 1_000n): WorkerModules => ({
+  disputes: false,
+  execute: () => async () => ({ kind: "halted", code: 0, output: Buffer.from("7\n"), steps }),
+});
+const withReplay = (replay): WorkerModules => ({ pool: (options) => Object.assign(createPool(options), { replay }) });
+const never = (signal: AbortSignal) => once(signal, "abort").then(() => signal.throwIfAborted());
+
+describe("an honest worker beside a forger", function () {
+  this.timeout(120_000);
+  let stage: Stage;
+  const workers: Worker[] = [];
+  const lines: string[] = [];
+
+  beforeEach(async () => {
+    stage = await Stage.open({ answerFloor: ANSWER_SECONDS, gameFloor: 600 }, { fillTimeout: 30 });
+    for (const owner of [HONEST, FORGER]) await stage.staff(owner, owner + 1, 0n, con("1000"));
+  });
+  afterEach(async () => {
+    await Promise.all(workers.splice(0).map((worker) => worker.stop()));
+    await stage?.close();
+    lines.length = 0;
+  });
+
+  async function hire(owner: number, modules: WorkerModules, config: ConfigInput = {}, works = true): Promise<Worker> {
+    const dataDir = stage.folder();
+    const options = {
+      operator: stage.wallet(owner + 1),
+      rpc: stage.node.url,
+      deployment: stage.deployment,
+      dataDir,
+      lockDir: dataDir,
+      works,
+      log: pino({ level: "info" }, { write: (line: string) => void lines.push(`${owner} ${line}`) }),
+      config: { ...config, work: { cores: 1, ...config.work }, defend: { rivals: owner === HONEST } },
+    };
+    const worker = await createWorker(options, modules);
+    workers.push(worker);
+    await worker.start();
+    return worker;
+  }
+  const context = () => `${lines.slice(-30).join("")}${JSON.stringify(workers.map((one) => one.status().refusals))}`;
+  const when = (what: string, condition) => until(what, condition, { seconds: 90, context });
+  const event = (jobId: JobId, name: string) => when(name, async () => (await eventsOf(stage, jobId)).includes(name));
+  const verdictOf = (worker: Worker) => when("a verdict", () => worker.status().watch.looks[0]?.verdict);
+  async function honestStatus(jobId: JobId) {
+    const { batches } = await getJobState(stage.requester, { jobId });
+    return batches.get(0n)?.assignments.find(({ owner }) => owner === stage.wallet(HONEST).address)?.status;
+  }
+
+  describe("with a result of its own", () => {
+    const post = (challengeWindow: number) =>
+      stage.post({ inputs: primesUpTo(1000), ...stage.provable({ ...VERSION_2, ...TWO_REPLICAS, challengeWindow }) });
+
+    it("challenges in time although the interpreter never ends, and is paid instead of fined", async () => {
+      const before = await stakeOf(stage, HONEST);
+      await hire(
+        HONEST,
+        withReplay((_id, _region, _limits, { signal }) => never(signal)),
+      );
+      await hire(FORGER, forging());
+      const { jobId } = await post(30);
+      await event(jobId, "ResultContested");
+      await stage.pass(ANSWER_SECONDS + 60);
+      await event(jobId, "AssignmentRefuted");
+      await stage.pass(3_600);
+      await when("it is paid", async () => (await honestStatus(jobId)) === "paid");
+      expect(await stakeOf(stage, HONEST)).to.equal(before);
+    });
+
+    it("challenges although the interpreter fails", async () => {
+      await hire(
+        HONEST,
+        withReplay(() => Promise.reject(new HostFailure("host-timeout", "It ran too long."))),
+      );
+      await hire(FORGER, forging());
+      await event((await post(600)).jobId, "ResultContested");
+    });
+
+    it("challenges nothing if a second native run contradicts its first", async () => {
+      const endless = withReplay((_id, _region, _limits, { signal }) => never(signal));
+      const faulty = await hire(HONEST, { ...endless, execute: forging(2_000n).execute });
+      await hire(FORGER, forging());
+      const { jobId } = await post(600);
+      expect(await verdictOf(faulty)).to.equal("skipped");
+      expect(lines.join()).to.contain("a second run on the engine gave another result");
+      expect(await eventsOf(stage, jobId)).to.not.include("ResultContested");
+    });
+
+    it("requests outputs on chain that storage never sends, without computing the batch again", async () => {
+      let runs = 0;
+      const execute = (run) => (task, signal) => {
+        runs++;
+        return run(task, signal);
+      };
+      const honest = await hire(HONEST, { execute }, { storage: { timeout_seconds: 600 } });
+      const { jobId } = await post(30);
+      await event(jobId, "ResultCommitted");
+      const before = runs;
+      const { fetch } = globalThis;
+      using stack = new DisposableStack();
+      stack.defer(() => void Object.assign(globalThis, { fetch }));
+      globalThis.fetch = async (url, init) => {
+        const isDownload = String(url).startsWith(`${stage.storage.url}/ipfs/`) && honest.status().watch.looking > 0;
+        if (isDownload) await never(init.signal);
+        return fetch(url, init);
+      };
+      await hire(FORGER, forging());
+      await event(jobId, "ResultContested");
+      expect(await verdictOf(honest)).to.equal("withheld");
+      expect(runs).to.equal(before);
+    });
+  });
+});
