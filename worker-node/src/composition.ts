@@ -85,6 +85,7 @@ import { Doubts } from "./services/work/doubts.ts";
 import { Drafts } from "./services/work/drafts.ts";
 import { JobChoice } from "./services/work/job-choice.ts";
 import { JobPace } from "./services/work/job-pace.ts";
+import { LateClaims } from "./services/work/late-claims.ts";
 import { LotteryOpener } from "./services/work/lottery-opener.ts";
 import { Outlooks } from "./services/work/outlook.ts";
 import { Preparer } from "./services/work/preparer.ts";
@@ -263,7 +264,18 @@ export function compose({
     ...{ ...shared, order, preparer, profit, blocks, lotteries, replays, reservations, helped },
   });
   const windDown = new WindDown({ ...shared, containers, preparer });
-  const producer = new Producer({ ...shared, jobs, batches, runner, committer, claims, stateCheck, windDown });
+  const lateClaims = new LateClaims({ ...shared, claims, committer, preparer, profit });
+  const producer = new Producer({
+    ...shared,
+    jobs,
+    batches,
+    lateClaims,
+    runner,
+    committer,
+    claims,
+    stateCheck,
+    windDown,
+  });
   if (!works) producer.drain();
 
   const commitments = new OpenCommitments({ ...shared, stateCheck, spares: new SpareJournals(shared) });

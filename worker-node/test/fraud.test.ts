@@ -5,6 +5,7 @@ import { HostFailure } from "@conun/vm";
 import { createPool } from "@conun/vm/pool";
 import { expect } from "chai";
 import { pino } from "pino";
+import { mixer, mixerInput } from "../../test/lib/programs.ts";
 import { until } from "../../test/lib/until.ts";
 import type { ConfigInput } from "../src/config/schema.ts";
 import { createWorker } from "../src/node.ts";
@@ -15,6 +16,9 @@ import { primesUpTo, Stage } from "./lib/stage.ts";
 const HONEST = 1;
 const FORGER = 3;
 const ANSWER_SECONDS = 300;
+const FILL_SECONDS = 60;
+/** More steps than the slice by which a worker times a job. */
+const LONG_TURNS = 160_000_000;
 const VERSION_2 = { version: 2, extension: encodeExtension({ replaySpeed: 3n * 10n ** 9n }) };
 const TWO_REPLICAS = { replicas: 2, maxReplicas: 2 };
 
@@ -33,7 +37,7 @@ describe("an honest worker beside a forger", function () {
   const lines: string[] = [];
 
   beforeEach(async () => {
-    stage = await Stage.open({ answerFloor: ANSWER_SECONDS, gameFloor: 600 }, { fillTimeout: 30 });
+    stage = await Stage.open({ answerFloor: ANSWER_SECONDS, gameFloor: 600 }, { fillTimeout: FILL_SECONDS });
     for (const owner of [HONEST, FORGER]) await stage.staff(owner, owner + 1, 0n, con("1000"));
   });
   afterEach(async () => {
@@ -60,7 +64,7 @@ describe("an honest worker beside a forger", function () {
     return worker;
   }
   const context = () => `${lines.slice(-30).join("")}${JSON.stringify(workers.map((one) => one.status().refusals))}`;
-  const when = (what: string, condition) => until(what, condition, { seconds: 90, context });
+  const when = (what: string, condition) => until(what, condition, { seconds: 60, context });
   const event = (jobId: JobId, name: string) => when(name, async () => (await eventsOf(stage, jobId)).includes(name));
   const verdictOf = (worker: Worker) => when("a verdict", () => worker.status().watch.looks[0]?.verdict);
   async function honestStatus(jobId: JobId) {
@@ -129,6 +133,58 @@ describe("an honest worker beside a forger", function () {
       await event(jobId, "ResultContested");
       expect(await verdictOf(honest)).to.equal("withheld");
       expect(runs).to.equal(before);
+    });
+  });
+
+  describe("on a home PC", () => {
+    const AUDITED = { auditRate: 1_000_000, maxReplicas: 2 };
+    const limits = { steps: 10n ** 10n, pages: 2n, outputBytes: 64n };
+    const post = (terms) =>
+      stage.post({
+        program: mixer,
+        inputs: [{ stdin: mixerInput(LONG_TURNS, 1) }],
+        ...stage.provable({ ...VERSION_2, limits, commitTimeout: 3_600, challengeWindow: 60, ...terms }),
+      });
+
+    /** Its whole tasks end only once they are released. */
+    async function hireHomePc() {
+      const { promise, resolve: release } = Promise.withResolvers<void>();
+      const home = { runs: 0, release };
+      const execute = (run) => async (task, signal) => {
+        if (task.spare) return run(task, signal);
+        home.runs++;
+        await Promise.race([promise, never(signal)]);
+        return run(task, signal);
+      };
+      await hire(HONEST, { execute }, { work: { claim: "after" } });
+      return home;
+    }
+    const claimed = (jobId: JobId) => when("it claims", async () => (await honestStatus(jobId)) === "claimed");
+
+    it("claims a replica before it computes", async () => {
+      await hireHomePc();
+      await claimed((await post(TWO_REPLICAS)).jobId);
+    });
+
+    it("claims an audit before it computes", async () => {
+      await hire(FORGER, forging());
+      const { jobId } = await post(AUDITED);
+      await event(jobId, "ResultCommitted");
+      await hireHomePc();
+      await claimed(jobId);
+    });
+
+    it("claims the audit of a batch that it is computing, keeps its run, and challenges the forger", async () => {
+      const home = await hireHomePc();
+      const { jobId } = await post(AUDITED);
+      await when("it computes", () => home.runs > 0);
+      expect(await eventsOf(stage, jobId)).to.not.include("BatchClaimed");
+      await hire(FORGER, forging());
+      await claimed(jobId);
+      await stage.pass(3 * FILL_SECONDS);
+      home.release();
+      await event(jobId, "ResultContested");
+      expect(home.runs).to.equal(1);
     });
   });
 });

@@ -132,9 +132,9 @@ export const configSchema = z
         short_batch_seconds: z.coerce.number().nonnegative().default(20),
         /**
          * When to claim a batch. `before` it is computed: no other worker takes it meanwhile, but a power cut can cost
-         * the expiry penalty. `after`: unfinished work never costs stake, but it is unpaid if another worker claims the
+         * the expiry penalty. `after`: unfinished work costs no stake, but it is unpaid if another worker claims the
          * batch first. `auto` means `after` with `run.mode = "auto"` and no fleet, and `before` otherwise. Container jobs
-         * are always claimed before.
+         * are always claimed before, and so are long audits and replicas, except by a fleet.
          */
         claim: z.enum(["auto", "before", "after"]).default("auto"),
         /**

@@ -14,6 +14,9 @@ const CONFIDENCE = 0.7;
 
 const usable = (commitTimeout: number): number => (commitTimeout - margin(commitTimeout)) * CONFIDENCE;
 
+/** Whether work of so many seconds ends safely before a claim expires. */
+export const fitsClaim = (seconds: number, commitTimeout: number): boolean => seconds <= usable(commitTimeout);
+
 /** Seconds that a batch takes on all cores. */
 export function batchSeconds(tasks: number, taskSeconds: number, cores: number): number {
   return Math.ceil(tasks / cores) * taskSeconds;
@@ -99,7 +102,7 @@ export function judgeTime(options: {
   const { mode, ahead, seconds, commitTimeout, posting, now } = options;
   const needed = ahead + seconds;
   if (mode === "claim-first") {
-    return needed <= usable(commitTimeout)
+    return fitsClaim(needed, commitTimeout)
       ? undefined
       : refuse("too-slow", `${needed.toFixed(0)} s needed, the job gives ${commitTimeout} s from claim to commit`);
   }

@@ -58,6 +58,7 @@ function claiming(
     },
     runner: { run: async () => undefined, resume: async () => undefined, failed: () => undefined },
     committer: { claim },
+    lateClaims: { send: async () => undefined },
     windDown: { isFinishing: false, keeps: () => false },
     claims: { add: () => undefined },
     stateCheck: { confirms: () => true, takeUp: () => undefined },

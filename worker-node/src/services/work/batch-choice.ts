@@ -1,5 +1,5 @@
 import { batchRange, getBatch, getJob, type JobId, toUnits, UNIT } from "@conun/sdk";
-import { auditEnd, canBeJoined, decodeExtension, fillEnd } from "@conun/sdk/protocol";
+import { auditEnd, canBeJoined, decodeExtension, fillEnd, firstSlots } from "@conun/sdk/protocol";
 import type { Allocation } from "../../chain/account.ts";
 import { Component } from "../../component.ts";
 import { steadyNow } from "../../steady-time.ts";
@@ -9,13 +9,21 @@ import { pickBatches, pickReserved, type Search, type Pick as Slot } from "../..
 import { AT_ONCE } from "../../strategy/reckoning.ts";
 import { type Refusal, type RefusalReason, refuse } from "../../strategy/refusal.ts";
 import type { Needs } from "../../strategy/resources.ts";
-import { batchSeconds, judgeTime, lookaheadFor, type Mode, margin, type Pace } from "../../strategy/timing.ts";
+import {
+  batchSeconds,
+  fitsClaim,
+  judgeTime,
+  lookaheadFor,
+  type Mode,
+  margin,
+  type Pace,
+} from "../../strategy/timing.ts";
 import { isReserved, type JobView } from "../../strategy/view.ts";
 import type { BlockMaker } from "../block-maker.ts";
 import type { ReplayLoad } from "../disputes/replay-load.ts";
 import type { Shared } from "../service.ts";
 import type { ClaimOrder } from "./claim-order.ts";
-import { batchesDespiteLoss, claimsBeforeComputing, expectedSeconds } from "./claim-risk.ts";
+import { batchesDespiteLoss, claimsBeforeComputing, claimsSharedBatches, expectedSeconds } from "./claim-risk.ts";
 import type { Draft } from "./draft.ts";
 import type { LotteryOpener } from "./lottery-opener.ts";
 import { isDeterministic, longestSeconds, type PreparedJob, type Preparer } from "./preparer.ts";
@@ -59,7 +67,7 @@ export class BatchChoice extends Component<
 > {
   /** @param onlyAudits Leaves the job's other batches for later: audits go before those of all jobs. */
   async choose(prepared: PreparedJob, held: Allocation, onlyAudits = false): Promise<readonly Choice[]> {
-    const { account, blocks, drafts, draws, lotteries, order, profit, refusals } = this.parts;
+    const { account, blocks, config, drafts, draws, lotteries, order, profit, refusals } = this.parts;
     const { job } = prepared;
     const { self } = held;
     const { audits: drawn = NONE } = draws.prospects(job, self);
@@ -109,6 +117,7 @@ export class BatchChoice extends Component<
       return [];
     }
     if (mode === "claim-first") return [{ mode, isLong, slots }];
+    if (isLong && claimsSharedBatches(config)) return this.#sharedFirst(job, slots, seconds);
     const hurried = await this.#hurried(job, slots, seconds);
     const rest = slots.filter((slot) => !hurried.includes(slot));
     if (!mayClaim) {
@@ -297,6 +306,20 @@ export class BatchChoice extends Component<
       left -= needs(batch);
       return true;
     });
+  }
+
+  /** Of long batches, claims the audits and replicas as far as they end in time, and runs the others first. */
+  #sharedFirst(job: JobView, slots: readonly Slot[], seconds: number): readonly Choice[] {
+    const { computer, reservations } = this.parts;
+    const { spec } = job;
+    const isShared = ({ batch, slot }: Slot): boolean =>
+      slot > 0 || (job.batches.get(batch)?.slots ?? firstSlots(spec)) > 1;
+    const ahead = this.#ahead(computer.cores - reservations.threads).all;
+    const inTime = slots.filter(isShared).filter((_, i) => fitsClaim(ahead + (i + 1) * seconds, spec.commitTimeout));
+    return [
+      { mode: "claim-first", isLong: true, slots: inTime },
+      { mode: "run-first", isLong: true, slots: slots.filter((slot) => !isShared(slot)) },
+    ];
   }
 
   /** Slots of batches that somebody has committed to, which may be closed before their result is there. */

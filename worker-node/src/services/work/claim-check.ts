@@ -92,6 +92,7 @@ export class ClaimCheck
   #checkOthers(draft: Draft, known: Map<JobView, Chances>): void {
     const { account, draws } = this.parts;
     const { job, batch, held, stage } = draft;
+    if (draft.awaitsClaim) return;
     const self = account.for(job.spec)?.self;
     if (held !== undefined || stage !== "running" || self === undefined || this.#isWorthFinishing(draft)) return;
     const chances = known.get(job) ?? { ...draws.prospects(job, self), takesOver: true };

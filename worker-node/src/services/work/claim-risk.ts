@@ -10,6 +10,12 @@ export function claimsBeforeComputing({ fleet, run, work }: Config): boolean {
   return work.claim === "auto" ? fleet.enabled || run.mode !== "auto" : work.claim === "before";
 }
 
+/**
+ * Whether long audits and replicas are claimed first whatever `work.claim` says: a forger commits at once, and their slots close
+ * soon after. A fleet claims only what its own limits allow.
+ */
+export const claimsSharedBatches = ({ fleet }: Config): boolean => !fleet.enabled;
+
 /** Seconds of a core for a task; by the step limit while none has been timed. */
 export function expectedSeconds({ job, timing, taskSeconds, stepsPerSecond }: PreparedJob): number {
   return timing === "unknown" ? Number(job.spec.limits.steps) / stepsPerSecond : taskSeconds;

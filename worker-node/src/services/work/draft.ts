@@ -86,6 +86,8 @@ export class Draft {
   startedAt: number | undefined;
   /** When its latest task began, in steady time. */
   lastStartedAt = 0;
+  /** Whether a claim is on its way that was sent after its tasks had started. Its commitment waits for that. */
+  awaitsClaim = false;
   /** Commitments that others were faster than. */
   misses = 0;
   /** Block of the batch's last event when a slot was chosen last. */
@@ -145,7 +147,7 @@ export class Draft {
   /** Whether its commitment or its release is to be sent. @param now Steady time. */
   isDue(now: number): boolean {
     const hasNews = this.#waitsAt !== undefined && this.#waitsAt !== this.job.changedAt;
-    return this.can("send") && (this.#notBefore <= now || hasNews);
+    return this.can("send") && !this.awaitsClaim && (this.#notBefore <= now || hasNews);
   }
 
   can(change: DraftChange): boolean {
@@ -154,7 +156,9 @@ export class Draft {
 
   /** Its claim stands on chain, or has another deadline there. */
   hold(slot: HeldSlot): void {
-    if (this.#change("hold")) this.#held = slot;
+    if (!this.#change("hold")) return;
+    this.#held = slot;
+    this.awaitsClaim = false;
   }
 
   /** Its claim is not on chain any more, or its time is over. */

@@ -12,6 +12,7 @@ import type { BatchRunner } from "./batch-runner.ts";
 import type { Committer } from "./committer.ts";
 import type { Draft } from "./draft.ts";
 import type { JobChoice } from "./job-choice.ts";
+import type { LateClaims } from "./late-claims.ts";
 import type { PreparedJob } from "./preparer.ts";
 import type { WindDown } from "./wind-down.ts";
 
@@ -24,6 +25,7 @@ interface ProducerParts
   > {
   readonly jobs: JobChoice;
   readonly batches: BatchChoice;
+  readonly lateClaims: LateClaims;
   readonly runner: BatchRunner;
   readonly committer: Committer;
   readonly claims: Pick<NotedClaims, "add">;
@@ -98,6 +100,7 @@ export class Producer extends Component<ProducerParts> implements Service {
       if (held !== undefined) this.#adopt(job, held.self);
     }
     if (this.#draining || this.#waiting || gate.hold !== undefined || this.parts.windDown.isFinishing) return;
+    await this.parts.lateClaims.send();
     const staked = (await jobs.ranked()).flatMap((prepared) => {
       const held = account.for(prepared.job.spec);
       return held === undefined ? [] : [{ prepared, held }];
@@ -166,7 +169,8 @@ export class Producer extends Component<ProducerParts> implements Service {
       const view = job.batches.get(batch);
       const mine = view && lastAttempt(view, slot);
       const known = drafts.find(job.id, batch);
-      if (mine?.status !== "claimed" || (known !== undefined && known.stage !== "claiming")) continue;
+      if (mine?.status !== "claimed" || (known !== undefined && known.stage !== "claiming" && !known.awaitsClaim))
+        continue;
       const { turn, deadline } = mine;
       const stored = results.commitment({ jobId: job.id, batch, slot, turn });
       if (clock.now() > deadline || (this.#waiting && stored !== undefined)) continue;
@@ -177,6 +181,7 @@ export class Producer extends Component<ProducerParts> implements Service {
       const tasks = batchRange(job.spec, batch).count;
       const draft = known ?? drafts.add({ job, batch, tasks, mode: "claim-first", isLong: true });
       draft.hold(held);
+      if (draft.stage !== "claiming") continue;
       draft.run();
       if (known === undefined)
         log.info({ job: job.id, batch: `${batch}`, slot, stored: stored !== undefined }, "resumed a claim");
