@@ -74,6 +74,8 @@ import { Inspector } from "./services/watch/inspector.ts";
 import { LookChoice } from "./services/watch/look-choice.ts";
 import { Recomputer } from "./services/watch/recomputer.ts";
 import { Takeovers } from "./services/watch/takeovers.ts";
+import { VerifyTime } from "./services/watch/verify-time.ts";
+import { WatchedRequesters } from "./services/watch/watched-requesters.ts";
 import { Watcher } from "./services/watch/watcher.ts";
 import { BatchChoice } from "./services/work/batch-choice.ts";
 import { BatchRunner } from "./services/work/batch-runner.ts";
@@ -294,15 +296,26 @@ export function compose({
   const confirmations = new Confirmations({ ...shared, preparer, onDiffers });
   const contradicting: Takeovers["contradicting"] = (job, batch) =>
     takeovers.contradicting(job, batch) ?? confirmations.contradicting(job, batch);
-  const watcher = new Watcher({ ...shared, inspector, pledges, choice: new LookChoice({ ...shared, contradicting }) });
+  const watched: WatchedRequesters = new WatchedRequesters({
+    ...shared,
+    onFound: (job) => watcher.enqueueRevealed(job),
+  });
+  const choice = new LookChoice({ ...shared, contradicting, watched });
+  const watcher = new Watcher({
+    ...shared,
+    inspector,
+    pledges,
+    choice,
+    time: new VerifyTime({ ...shared, recomputer }),
+  });
   const budget = new DisputeBudget(client, config, resolvers[0]);
   const defence = new Defence(shared);
   const source = disputeSource(shared);
   const playing = modules.disputes === false ? { ...shared, resolvers: [] } : shared;
   const disputes: Disputes = new Disputes({
-    ...{ ...playing, budget, defence, source, contradicting },
+    ...{ ...playing, budget, defence, source, contradicting, watched },
     books: new GameBooks({ ...shared, rewards }),
-    asker: new Asker({ ...shared, inspector, recomputer, takeovers }),
+    asker: new Asker({ ...shared, inspector, recomputer, contradicting }),
     answerer: new Answerer({ ...shared, defence, source, answers: new Answers({ ...shared, source }) }),
   });
 
@@ -338,7 +351,7 @@ export function compose({
         new ClaimCheck({ ...shared, pace, preparer, retries, stateCheck }),
       ],
       ...[new StandDown({ ...shared, preparer, soundness }), doubtCheck, committer],
-      ...[new LapsedClaims(shared), duties, unopened, watcher, disputes],
+      ...[new LapsedClaims(shared), duties, unopened, watched, watcher, disputes],
       ...[rewards, bookmark, stopCost, reporter, treasurer, rewardClaims],
       pledges,
       new Refunds(shared),

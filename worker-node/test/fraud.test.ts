@@ -1,16 +1,19 @@
 import { once } from "node:events";
-import { con, getJobState, type JobId } from "@conun/sdk";
+import { con, createClient, getJobState, type JobId } from "@conun/sdk";
 import { encodeExtension } from "@conun/sdk/protocol";
 import { HostFailure } from "@conun/vm";
 import { createPool } from "@conun/vm/pool";
 import { expect } from "chai";
 import { pino } from "pino";
+import { describeLinks } from "../../sdk/src/requester/segments/links.ts";
+import { writeRecord } from "../../sdk/src/requester/segments/record.ts";
 import { mixer, mixerInput } from "../../test/lib/programs.ts";
 import { until } from "../../test/lib/until.ts";
 import type { ConfigInput } from "../src/config/schema.ts";
 import { createWorker } from "../src/node.ts";
 import type { Worker, WorkerModules } from "../src/worker.ts";
 import { eventsOf, stakeOf } from "./lib/power.ts";
+import { word } from "./lib/samples.ts";
 import { primesUpTo, Stage } from "./lib/stage.ts";
 
 const HONEST = 1;
@@ -185,6 +188,51 @@ describe("an honest worker beside a forger", function () {
       home.release();
       await event(jobId, "ResultContested");
       expect(home.runs).to.equal(1);
+    });
+  });
+
+  describe("as a watcher", () => {
+    const hireWatcher = (watch) => hire(HONEST, {}, { watch: { enabled: true, ...watch } }, false);
+    const post = (turns: number, steps: bigint) =>
+      stage.post({
+        program: mixer,
+        inputs: [{ stdin: mixerInput(turns, 1) }],
+        ...stage.provable({ ...VERSION_2, limits: { steps, pages: 2n, outputBytes: 64n }, challengeWindow: 600 }),
+      });
+
+    it("verifies a long result that fits its window at the measured speed", async () => {
+      // The window is too short for these steps at 10^8 a second.
+      const steps = 6n * 10n ** 10n;
+      await hire(FORGER, forging(steps));
+      await hireWatcher({ share: 1 });
+      await event((await post(LONG_TURNS, steps)).jobId, "ResultContested");
+    });
+
+    it("is not put off by inflated steps, and skips only what a slice shows to be too long", async () => {
+      const steps = 10n ** 12n;
+      await hire(FORGER, forging(steps));
+      const watcher = await hireWatcher({ share: 1, max_batch_seconds: 10 });
+      await post(-1, steps);
+      expect(await verdictOf(watcher)).to.equal("skipped");
+      expect(watcher.status().watch.stepsPerSecond).to.be.above(0);
+      await event((await post(1, steps)).jobId, "ResultContested");
+    });
+
+    it("follows the run account of a watched requester, but no account that only claims to be one", async () => {
+      const client = await createClient({ rpc: stage.node.url, deployment: stage.deployment, signer: stage.wallet(5) });
+      await using stack = new AsyncDisposableStack();
+      stack.defer(() => client.close());
+      async function postSegment(id: JobId, account) {
+        await writeRecord({ client, id }, { account, maxUnconfirmed: 32, cancelled: false });
+        const description = describeLinks(id, "links");
+        return stage.post({ inputs: primesUpTo(1000), description, ...stage.provable({ challengeWindow: 600 }) });
+      }
+      await hire(FORGER, forging());
+      const watcher = await hireWatcher({ share: 0, requesters: [client.address] });
+      await postSegment(word(1), stage.wallet(6).address);
+      await when("it passes the result over", () => watcher.status().watch.passed > 0);
+      expect(lines.join()).to.not.contain("watching the account of a long run");
+      await event((await postSegment(word(2), stage.requester.address)).jobId, "ResultContested");
     });
   });
 });

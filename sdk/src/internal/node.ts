@@ -1,5 +1,13 @@
 // Like index.ts, for code that needs Node.
+import type { checkedResults } from "../requester/segments/links.ts";
+import type { readRecord } from "../requester/segments/record.ts";
+
 export { isTemporary, requirePrivate, temporaryBeside, writeAtomic, writePrivate } from "../node/atomic.ts";
 export { isInside, misencodedName } from "../node/upload/paths.ts";
 export { thisUser } from "../node/user.ts";
-export { checkedResults } from "../requester/segments/links.ts";
+
+/** Loaded on demand: commands that only handle files import this entry too. */
+export const readRunRecord: typeof readRecord = async (job, options) =>
+  (await import("../requester/segments/record.ts")).readRecord(job, options);
+export const readCheckedResults: typeof checkedResults = async (...asked) =>
+  (await import("../requester/segments/links.ts")).checkedResults(...asked);

@@ -259,7 +259,7 @@ export const configSchema = z
         share: z.coerce.number().min(0).max(1).default(0.25),
         /** Fraction of a result's tasks to run again. Below 1, a single wrong task may be missed. */
         sample: z.coerce.number().gt(0).max(1).default(1),
-        /** Results for these requesters are verified first, always and in full. */
+        /** Results for these requesters, and all segments of their long runs, are verified first, always and in full. */
         requesters: listOf(address).default([]).transform(lower),
         /**
          * Verification tasks to run in parallel. The worker's own tasks have priority. Default: half of `work.cores`,

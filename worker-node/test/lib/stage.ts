@@ -43,6 +43,7 @@ export type JobOptions = Partial<JobSpec> & {
   readonly inputs: readonly TaskInput[];
   readonly program?: Uint8Array;
   readonly exclude?: readonly string[];
+  readonly description?: string;
 };
 
 /** The program that counts primes up to the number on its standard input. */
@@ -155,7 +156,13 @@ export class Stage {
   }
 
   /** Stores and posts a job. */
-  async post({ inputs, program = PRIMES, exclude, ...changes }: JobOptions): Promise<{ jobId: JobId; spec: JobSpec }> {
+  async post({
+    inputs,
+    program = PRIMES,
+    exclude,
+    description = "",
+    ...changes
+  }: JobOptions): Promise<{ jobId: JobId; spec: JobSpec }> {
     const { requester, storage } = this;
     const store = httpStorage({ url: storage.url });
     const [stored, published] = await Promise.all([publishProgram(program, store), publishInputs(inputs, store)]);
@@ -163,7 +170,7 @@ export class Stage {
       jobManifest({
         exclude: [...(exclude ?? [])],
         name: "test",
-        description: "",
+        description,
         program: stored,
         inputs: published.index,
         outputs: { mediaType: "text/plain" },

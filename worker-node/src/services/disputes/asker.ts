@@ -21,7 +21,7 @@ export class Asker extends Component<
   Pick<Shared, "account" | "client" | "clock" | "follower" | "log" | "market" | "signal" | "verdicts" | "wake"> & {
     readonly inspector: Pick<Inspector, "truthOf">;
     readonly recomputer: Recomputer;
-    readonly takeovers: Pick<Takeovers, "contradicting">;
+    readonly contradicting: Takeovers["contradicting"];
   }
 > {
   readonly #working = new Set<Hex>();
@@ -75,7 +75,7 @@ export class Asker extends Component<
   }
 
   async #step(look: Look): Promise<void> {
-    const { client, clock, follower, inspector, log, market, recomputer, signal, takeovers, verdicts } = this.parts;
+    const { client, clock, follower, inspector, log, market, recomputer, signal, contradicting, verdicts } = this.parts;
     const { block } = follower.state;
     const job = market.job(look.job);
     const batch = job?.batches.get(look.batch);
@@ -87,7 +87,7 @@ export class Asker extends Component<
     );
     const [result] = suspect?.results ?? [];
     if (suspect === undefined || result?.resultRoot === undefined) return;
-    const ownLeaves = takeovers.contradicting(job.id, look.batch);
+    const ownLeaves = contradicting(job.id, look.batch);
     const truth = async () => (await inspector.truthOf(ownLeaves ? { ...suspect, ownLeaves } : suspect, signal)).leaves;
     const confirm = async (position: bigint, until?: number): Promise<void> => {
       const leaf = (await truth()).get(Number(position));

@@ -23,6 +23,7 @@ import type { JobView } from "../../strategy/view.ts";
 import { batchPay } from "../../strategy/watch.ts";
 import type { Service, Shared } from "../service.ts";
 import type { Takeovers } from "../watch/takeovers.ts";
+import type { WatchedRequesters } from "../watch/watched-requesters.ts";
 import type { Answerer } from "./answerer.ts";
 import type { Asker } from "./asker.ts";
 import type { Defence } from "./defence.ts";
@@ -58,6 +59,7 @@ interface DisputesParts
   readonly asker: Asker;
   readonly source: DisputeSource;
   readonly contradicting: Takeovers["contradicting"];
+  readonly watched: Pick<WatchedRequesters, "includes">;
 }
 
 /**
@@ -232,14 +234,14 @@ export class Disputes extends Component<DisputesParts> implements Service {
 
   /** A result that was found wrong, as long as it stands. */
   #standing(look: Look): { readonly job: JobView; readonly worth: bigint } | undefined {
-    const { config, market } = this.parts;
+    const { market, watched } = this.parts;
     const job = market.job(look.job);
     const batch = job?.batches.get(look.batch);
     const held = batch && lastAttempt(batch, look.slot);
     if (job === undefined || batch === undefined || held?.status !== "revealed" || held.turn !== look.turn)
       return undefined;
     // Whoever asked for the results is out what it pays for a wrong one, and whoever has another result is not paid.
-    const own = config.watch.requesters.includes(job.spec.requester.toLowerCase()) || job.mine.has(batch.batch);
+    const own = watched.includes(job.spec.requester) || job.mine.has(batch.batch);
     const con = job.spec.bond / 2n + (own ? batchPay(job.spec, batch, held.totalSteps ?? 0n) : 0n);
     return { job, worth: this.#worthOf(con) };
   }

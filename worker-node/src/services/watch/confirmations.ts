@@ -1,6 +1,6 @@
 import { isDeepStrictEqual } from "node:util";
 import { describeError, type Hex, type MarketEvent, mayHaveSegments } from "@conun/sdk";
-import { checkedResults } from "@conun/sdk/internal/node";
+import { readCheckedResults } from "@conun/sdk/internal/node";
 import { lastAttempt } from "@conun/sdk/protocol";
 import { type ResultLeaf, resultTree, toHex } from "@conun/vm";
 import { Component } from "../../component.ts";
@@ -59,7 +59,7 @@ export class Confirmations extends Component<ConfirmationsParts> implements Serv
     const [own] = (await results.leaves(reveal)) ?? [];
     if (own === undefined) return;
     const storage = storages.reader(providers);
-    const checked = await checkedResults(manifest.description, own.taskIndex, { storage, providers }, signal);
+    const checked = await readCheckedResults(manifest.description, own.taskIndex, { storage, providers }, signal);
     for (const { jobId, task } of checked.slice(0, MAX_COMPARED)) {
       const other = market.job(jobId);
       const batch = other?.batches.get(BigInt(task));

@@ -14,12 +14,14 @@ import {
 } from "../../strategy/watch.ts";
 import type { Shared } from "../service.ts";
 import type { Takeovers } from "./takeovers.ts";
+import type { WatchedRequesters } from "./watched-requesters.ts";
 
 const SECRET = "watch-secret";
 
 interface LookChoiceParts
   extends Pick<Shared, "account" | "config" | "market" | "notes" | "resolvers" | "results" | "verdicts"> {
   readonly contradicting: Takeovers["contradicting"];
+  readonly watched: Pick<WatchedRequesters, "all">;
 }
 
 /** Draws which results of others are looked at, so that nobody else can foresee it. */
@@ -33,11 +35,13 @@ export class LookChoice extends Component<LookChoiceParts> {
 
   constructor(parts: LookChoiceParts) {
     super(parts);
-    const { notes, config, resolvers } = parts;
+    const { notes, config, resolvers, watched } = parts;
     const { watch, work } = config;
     this.policy = {
       share: watch.enabled ? watch.share : 0,
-      requesters: watch.enabled ? watch.requesters : [],
+      get requesters() {
+        return watch.enabled ? watched.all : [];
+      },
       resolvers: resolvers.map((one) => one.toLowerCase()),
       maxBatchSeconds: watch.max_batch_seconds,
       maxMemoryBytes: work.maxMemoryBytes,

@@ -1,6 +1,7 @@
 import { batchRange, describeError, type Hex } from "@conun/sdk";
+import { min } from "@conun/sdk/internal";
 import { leavesOf } from "@conun/sdk/storage";
-import { differences, type ResultLeaf } from "@conun/vm";
+import { differences, isResumable, type ResultLeaf } from "@conun/vm";
 import { Component } from "../../component.ts";
 import { workerError } from "../../errors.ts";
 import { type Outcome, poolExecute, type Task, taskOf } from "../../runtime/execute.ts";
@@ -9,6 +10,8 @@ import { MAX_REPLAYED_STEPS } from "../../runtime/replay.ts";
 import type { Suspect } from "../../strategy/watch.ts";
 import { within } from "../../within.ts";
 import type { Shared } from "../service.ts";
+import { SLICE_STEPS } from "../work/preparer.ts";
+import { checkpointAllowance, isCutShort } from "../work/segments.ts";
 
 /** Jobs whose material is held in memory. */
 const KEPT = 4;
@@ -17,6 +20,11 @@ export interface Recomputed {
   readonly leaves: ReadonlyMap<number, ResultLeaf>;
   readonly coreSeconds: number;
   readonly steps: bigint;
+}
+
+interface Slice extends Pick<Recomputed, "coreSeconds" | "steps"> {
+  /** Whether the task ended by itself. */
+  readonly hasEnded: boolean;
 }
 
 const leafOf = (task: number, outcome: Outcome): ResultLeaf =>
@@ -93,6 +101,23 @@ export class Recomputer extends Component<
       positions.map((position, i) => [position, leafOf(Number(firstTask) + position, outcomes[i] as Outcome)]),
     );
     return { leaves, coreSeconds, steps: outcomes.reduce((sum, { steps }) => sum + steps, 0n) };
+  }
+
+  /** Times the beginning of a batch's first task. @param length In the slices by which jobs are timed. */
+  async slice(suspect: Suspect, length: bigint, signal: AbortSignal): Promise<Slice> {
+    const { job, batch } = suspect;
+    using _hold = this.parts.library.hold(job.spec.programId);
+    const material = await this.#material(suspect, signal);
+    const task = await this.#task(suspect, material, Number(batchRange(job.spec, batch.batch).firstTask), signal);
+    const usual = SLICE_STEPS + (isResumable(material.program) ? checkpointAllowance(task.input.length) : 0n);
+    const limits = { ...task.limits, steps: min(task.limits.steps, length * usual) };
+    const { outcomes, coreSeconds } = await this.parts.computer.run({
+      tasks: [{ ...task, limits }],
+      signal,
+      idle: true,
+    });
+    const [outcome] = outcomes as [Outcome];
+    return { coreSeconds, steps: outcome.steps, hasEnded: !isCutShort(outcome) };
   }
 
   async #task({ job }: Suspect, material: Material, index: number, signal: AbortSignal): Promise<Task> {

@@ -1,25 +1,18 @@
 import { setTimeout as sleep } from "node:timers/promises";
-import {
-  batchRange,
-  currentAssignments,
-  describeError,
-  getWindowEnd,
-  type Hex,
-  type JobId,
-  type MarketEvent,
-} from "@conun/sdk";
+import { currentAssignments, describeError, getWindowEnd, type Hex, type JobId, type MarketEvent } from "@conun/sdk";
 import { Component } from "../../component.ts";
 import { isOwnFailure } from "../../errors.ts";
 import { MaterialError } from "../../runtime/library.ts";
 import { steadyNow } from "../../steady-time.ts";
 import type { LookCount, Verdict } from "../../store/verdicts.ts";
 import { optionalStepMs, secondsToVerify } from "../../strategy/challenge-time.ts";
-import { batchKey } from "../../strategy/view.ts";
+import { batchKey, type JobView } from "../../strategy/view.ts";
 import { compareSuspects, type Suspect, unfitToWatch } from "../../strategy/watch.ts";
 import type { Pledges } from "../disputes/pledges.ts";
 import type { Service, Shared } from "../service.ts";
 import type { Finding, Inspector } from "./inspector.ts";
 import { isOurs, type LookChoice } from "./look-choice.ts";
+import type { VerifyTime } from "./verify-time.ts";
 
 /** Batches that are looked at at a time: while one waits for its data another one runs. */
 const AT_ONCE = 2;
@@ -28,8 +21,6 @@ const RIVALS_AT_ONCE = 8;
 /** A look that failed is tried again so often, and so long after. */
 const ATTEMPTS = 3;
 const RETRY_MS = 5_000;
-/** Steps of a core for a second, before anything was measured. */
-const FIRST_SPEED = 100_000_000;
 
 /** What the watcher does, for `status`. */
 export interface WatchStatus {
@@ -42,7 +33,7 @@ export interface WatchStatus {
   /** Batches that were passed over by the draw, since the start. */
   readonly passed: number;
   readonly looks: readonly LookCount[];
-  /** Seconds of a core for the last looks, over what their steps take at the speed measured. */
+  /** Of a core, as measured last; 0 before the first measurement. */
   readonly stepsPerSecond: number;
 }
 
@@ -63,26 +54,29 @@ interface Entry {
  */
 export class Watcher
   extends Component<
-    Pick<
-      Shared,
-      "client" | "clock" | "concurrency" | "config" | "log" | "market" | "results" | "signal" | "verdicts" | "wake"
-    > & { readonly inspector: Inspector; readonly choice: LookChoice; readonly pledges: Pledges }
+    Pick<Shared, "client" | "clock" | "config" | "log" | "market" | "results" | "signal" | "verdicts" | "wake"> & {
+      readonly inspector: Inspector;
+      readonly choice: LookChoice;
+      readonly pledges: Pledges;
+      readonly time: VerifyTime;
+    }
   >
   implements Service
 {
   readonly #queue = new Map<string, Entry>();
   readonly #active = new Set<string>();
-  #speed = FIRST_SPEED;
 
   see(events: readonly MarketEvent[]): void {
     for (const event of events) if (event.name === "ResultRevealed") this.enqueue(event.jobId, event.batch);
   }
 
   takeUp(): void {
-    for (const job of this.parts.market.jobs) {
-      for (const batch of job.batches.values()) {
-        if (currentAssignments(batch).some(({ status }) => status === "revealed")) this.enqueue(job.id, batch.batch);
-      }
+    for (const job of this.parts.market.jobs) this.enqueueRevealed(job);
+  }
+
+  enqueueRevealed(job: JobView): void {
+    for (const batch of job.batches.values()) {
+      if (currentAssignments(batch).some(({ status }) => status === "revealed")) this.enqueue(job.id, batch.batch);
     }
   }
 
@@ -110,7 +104,7 @@ export class Watcher
       looking: this.#active.size,
       passed: choice.passed,
       looks: verdicts.counts(),
-      stepsPerSecond: Math.round(this.#speed),
+      stepsPerSecond: Math.round(this.parts.time.speed),
     };
   }
 
@@ -156,27 +150,22 @@ export class Watcher
   }
 
   async #look(suspect: Suspect): Promise<void> {
-    const { choice, client, clock, config, inspector, signal } = this.parts;
-    const { job, batch, results, urgent } = suspect;
+    const { choice, client, clock, config, inspector, signal, time } = this.parts;
+    const { job, batch, urgent } = suspect;
     const end = await getWindowEnd(client, { spec: job.spec, batch: batch.batch, signal });
     const window = { end, seconds: job.spec.challengeWindow };
     const stepMs = (): number => optionalStepMs(window, clock.now());
     // With the worker's own pay at stake, a challenge is tried up to the last moment.
-    const left = isOurs(suspect) && end > 0 ? end - clock.now() : secondsToVerify(window, clock.now());
-    const steps = Number(results[0]?.totalSteps ?? 0n);
-    const { count } = batchRange(job.spec, batch.batch);
-    const concurrency = Math.min(count, this.parts.concurrency);
+    const left = (): number => (isOurs(suspect) && end > 0 ? end - clock.now() : secondsToVerify(window, clock.now()));
+    const whyUnfit = (seconds: number) => unfitToWatch(suspect, choice.policy, { seconds, left: left() });
     const sample = urgent ? 1 : config.watch.sample;
-    // What was computed for a result of our own is not computed again.
-    const seconds = isOurs(suspect) ? 0 : (steps * sample) / this.#speed / concurrency;
-    const unfit = unfitToWatch(suspect, choice.policy, { seconds, left });
-    if (unfit !== undefined) return this.#conclude(suspect, { verdict: "skipped", detail: unfit });
     try {
+      // What was computed for a result of our own is not computed again.
+      const seconds = isOurs(suspect) ? 0 : await time.seconds(suspect, sample, (some) => whyUnfit(some) === undefined);
+      const unfit = whyUnfit(seconds);
+      if (unfit !== undefined) return this.#conclude(suspect, { verdict: "skipped", detail: unfit });
       const finding = await inspector.inspect(suspect, { sample, seed: choice.secret, stepMs, signal });
-      if (finding.coreSeconds > 0) {
-        const measured = Number(finding.steps) / finding.coreSeconds;
-        this.#speed = 0.5 * this.#speed + 0.5 * Math.max(1, measured);
-      }
+      time.record(suspect, finding);
       if (finding.verdict === "wrong" || finding.verdict === "withheld") {
         // Before the challenge tells everybody where to look; but a challenge in time matters more than its reward.
         const pledged = this.#pledge(suspect, finding.root);

@@ -80,7 +80,7 @@ const RETIMING_FACTOR = 4;
 /** Jobs that are fetched and checked at once. */
 const AT_ONCE = 2;
 /** Steps of a task that are run to judge its job: a third of a second on an ordinary core. */
-const SLICE_STEPS = 1_000_000_000n;
+export const SLICE_STEPS = 1_000_000_000n;
 /** A segment that seems too slow is timed again with a slice that is this many times as long. */
 const LONGER_SLICE = 4n;
 /** A slice that took more seconds than this is run again: the first run includes compiling the program. */
