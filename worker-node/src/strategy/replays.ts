@@ -32,6 +32,8 @@ export interface Shortfall {
 
 /** Going through a task's steps takes 4 to 7.5 times as long as running it. */
 const SLOWDOWN = 7.5;
+/** Steps a second of a replay at most. It has no SIMD, so a program that is mostly SIMD replays about 40 times as slowly as it runs. */
+const FASTEST_REPLAY = 1e9;
 /** Where more games run than snapshots can be kept for, each move of a defender begins with the task's first step. */
 const REPLAYS_A_GAME = ROUND_PARTS.length + 1;
 /** Games about one result that add to a clock, where those about others do not. */
@@ -51,7 +53,8 @@ const SLOWEST = Number(SLOWEST_STEPS);
  * short, or ran beside much else: so it is never more than on the slowest machine that clocks are made for.
  */
 export function replaysOf({ results, tasks, taskSteps, taskSeconds = Number.POSITIVE_INFINITY }: Exposure): number {
-  return results * tasks * Math.min(REPLAYS_A_GAME * SLOWDOWN * taskSeconds, taskSteps / SLOWEST);
+  const replay = Math.max(SLOWDOWN * taskSeconds, taskSteps / FASTEST_REPLAY);
+  return results * tasks * Math.min(REPLAYS_A_GAME * replay, taskSteps / SLOWEST);
 }
 
 /** Seconds that the last of all games about these tasks has beyond the floor. */

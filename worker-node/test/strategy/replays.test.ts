@@ -24,6 +24,10 @@ describe("what a worker can defend", () => {
     for (const taskSeconds of [undefined, 100]) expect(replaysOf(open(1, { taskSeconds }))).to.equal(1_500);
   });
 
+  it("is bounded by steps for a SIMD program, whose run says little about its replay", () => {
+    expect(replaysOf(open(1, { taskSteps: 5.6e10, taskSeconds: 1 }))).to.equal(8 * 56);
+  });
+
   it("where clocks grow with the games about one result, is what all cores replay in the time for one", () => {
     expect([most(1), most(16)]).to.deep.equal([41, 664]);
     expect(shortfallOf([open(42)], 1)).to.deep.equal({ needed: 42 * 600, given: 6.5 * HOUR + 1_500 });

@@ -32,12 +32,15 @@ import {
   describeFailures,
   describeHurry,
   describeNoCheckpoints,
+  describeOverpricing,
   describeRefusal,
   describeSameness,
   describeSlowness,
   QUORUM_WARNING,
   requireAble,
 } from "./warnings.ts";
+
+const NAME_A_PRICE = "with --key, pass the step price of `conun job estimate` without a key as --step-price";
 
 export interface Agreed
   extends Pick<
@@ -84,6 +87,10 @@ export async function agreeOnBudget(
     for (const text of [describeEmptiness(measured), describeSameness(measured), ...(measured?.warnings ?? [])])
       warn(text);
   };
+  const warnOfPrice = (measured: Measurement | undefined): void => {
+    const { key, stepPrice, project } = options;
+    if (key !== undefined && (stepPrice ?? project) === undefined) warn(describeOverpricing(measured, NAME_A_PRICE));
+  };
   const early = {
     postEarly: mayPostEarly && !context.dryRun && (options.budget === undefined ? "starter" : "whole"),
     trial: options.allowFailures !== true,
@@ -114,6 +121,7 @@ export async function agreeOnBudget(
       onMeasured: (measured) => {
         requireAble(measured, isUnseen);
         warn(describeFailures(measured));
+        warnOfPrice(measured);
       },
       onPlanned: async (prepared) => {
         const { spec, measured, cost, runBudget = 0n } = prepared;
@@ -139,6 +147,7 @@ export async function agreeOnBudget(
   if (options.key === undefined) await require(client, budget, signal);
   const trusted = poolPlan(estimate, budget, ...money());
   if (trusted === undefined && estimate.spec.resolver === NOBODY) warn(QUORUM_WARNING);
+  warnOfPrice(estimate.measured);
   const shortfall = describeShortfall(estimate.spec, estimate, estimate.measured);
   const long = await longPlan(context, conun, estimate, budget, options);
   if (context.dryRun) {

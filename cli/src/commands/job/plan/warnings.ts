@@ -1,5 +1,6 @@
 import { duration, roughCon } from "@conun/cli-kit";
 import type { Client, ConunError, JobSpec, Measurement } from "@conun/sdk";
+import { ORDINARY_STEPS } from "@conun/sdk/protocol";
 import { missingIn } from "@conun/sdk/scripts";
 import type { RefusalReason } from "@conun/worker-node";
 import { defaultTaskSeconds, refusedByDefault } from "@conun/worker-node/cli";
@@ -129,6 +130,19 @@ export function describeSlowness(measured: Measurement | undefined): string | un
   if (!(longest > most)) return undefined;
   const given = `workers with default settings give up after ${duration(most)}`;
   return `a task took ${duration(longest)} locally, and ${given}: only faster workers will take this job; split its work into more inputs`;
+}
+
+/** A smaller excess over the assumed speed may come from a fast machine. */
+const OVERPRICED = 4;
+
+/** For a job that is priced at the assumed speed: that its program is far faster. Undefined if it is not, or nobody knows. */
+export function describeOverpricing(measured: Measurement | undefined, remedy: string): string | undefined {
+  // Short tasks say little about speed, and a fault is billed at the step limit.
+  if (measured === undefined || measured.meanSteps < ORDINARY_STEPS || measured.failures?.length) return undefined;
+  const factor = Number(measured.meanSteps) / measured.seconds / Number(ORDINARY_STEPS);
+  if (!Number.isFinite(factor) || factor < OVERPRICED) return undefined;
+  const times = `about ${Math.round(factor)} times`;
+  return `the program ran ${times} as fast as the price assumes, so an hour of it costs ${times} the network's price; ${remedy}`;
 }
 
 /** Seconds in which no worker can see a job, compute a task and claim it: a lottery comes before the first claims. */
