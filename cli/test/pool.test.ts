@@ -9,8 +9,11 @@ import {
   setWorkerProfile,
   signOperator,
 } from "@conun/sdk";
+import { sendHeartbeat } from "@conun/sdk/internal/heartbeats";
 import { developmentAddress } from "@conun/sdk/node";
+import { createStorageService } from "@conun/storage-node";
 import { expect } from "chai";
+import { Wallet } from "ethers";
 import { Hand } from "../../test/lib/dispute/hand.ts";
 import { Market } from "../../test/lib/market.ts";
 import { conun, temporaryFolder } from "./lib/cli.ts";
@@ -21,11 +24,12 @@ describe("conun pool", function () {
   let market: Market;
   let owner: Hand;
   let operator: Address;
+  let signer: Wallet;
 
   before(async () => {
     market = await Market.open();
     owner = await Hand.hire(market, con("10"));
-    const signer = await market.account();
+    signer = await market.account();
     operator = signer.address as Address;
     const deadline = 4_000_000_000;
     const signature = await signOperator(owner.client, { signer, owner: owner.address, deadline });
@@ -75,6 +79,26 @@ describe("conun pool", function () {
     expect((await json("show", "1")).members[0].workers[0].containers.gpus).to.have.length(1);
     expect(await succeed("list", "--member", owner.address)).to.match(/^1 +lab +2 +0x/m);
     expect((await json("remove", "lab", owner.address)).pool).to.include({ id: 1, memberCount: 1 });
+  });
+
+  it("shows which workers are offline", async () => {
+    let now = Date.now();
+    const storage = createStorageService({ dataDir: null, now: () => now });
+    await storage.start();
+    market.defer(() => storage.stop());
+    const show = ["show", "lab", "--storage", storage.url];
+    await succeed("add", "lab", owner.address);
+    expect(await succeed(...show)).to.match(/status +unknown/);
+    await sendHeartbeat(storage.url, signer);
+    expect(await succeed(...show)).to.match(/status +online/);
+    for (let beat = 0; beat < 6; beat++) {
+      now += 10_000;
+      await sendHeartbeat(storage.url, Wallet.createRandom());
+    }
+    expect(await succeed(...show)).to.match(/status +offline \(last heartbeat 60 s ago\)/);
+    const [worker] = (await json(...show)).members.flatMap(({ workers }) => workers);
+    expect(worker).to.include({ status: "offline", secondsSinceHeartbeat: 60 });
+    await succeed("remove", "lab", owner.address);
   });
 
   it("refuses an operator's address, a bad name, and another manager's pool", async () => {

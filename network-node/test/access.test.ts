@@ -6,6 +6,7 @@ import { connect, createServer } from "node:net";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { checkBalance, con, createClient, createPool, getBalance, requireBalance, transfer } from "@conun/sdk";
+import { fetchLiveness, sendHeartbeat } from "@conun/sdk/internal/heartbeats";
 import { getUsage, useInvitation } from "@conun/sdk/members";
 import { developmentSigner } from "@conun/sdk/node";
 import { httpStorage } from "@conun/sdk/storage";
@@ -315,6 +316,14 @@ describe("a closed network's gateways", function () {
     expect(outputs).to.match(/^"'007",.*,0,0,month,5000,$/);
     ahead = 32 * DAY_MS;
     expect((await upload(second, 1000)).status).to.equal(201);
+  });
+
+  it("pass heartbeats on outside the storage quota", async () => {
+    const [invited] = await invite("desktop", { stake: "1", storage: 0 });
+    const url = useInvitation(`${invited}/storage`);
+    const operator = Wallet.createRandom();
+    await sendHeartbeat(url, operator);
+    expect((await fetchLiveness([url], [operator.address])).get(operator.address).status).to.equal("online");
   });
 
   it("stop a worker's claims at its output quota, and its uploads at twice that", async () => {

@@ -41,7 +41,7 @@ names are under "API reference" on the documentation site, which \`npx -y pnpm@1
 
 Amounts, steps, batch numbers and task counts are \`bigint\`. Amounts are in wei (10^-18 CON) unless stated otherwise.
 
-Entry points that end in \`/internal\` or \`/internal/node\` are for CONUN's own packages, and can change in any release.
+Entry points whose path contains \`/internal\` are for CONUN's own packages, and can change in any release.
 `;
 
 const mainPage: Page = {

@@ -4,6 +4,7 @@ import { type Context, Hono, type MiddlewareHandler } from "hono";
 import type { ContentfulStatusCode } from "hono/utils/http-status";
 import { BusyError } from "./gate.ts";
 import { answerMember, sendOwnBlock } from "./group/routes.ts";
+import { describeHeartbeats, takeHeartbeat } from "./heartbeat-routes.ts";
 import { announceHolder, Holders } from "./holders.ts";
 import { type Env, wantsOnlyCached } from "./http-call.ts";
 import { admit, isLoopback, REQUESTS } from "./http-limits.ts";
@@ -59,6 +60,8 @@ export function createApp(): Hono<Env> {
     .put("/v0/jobs/:rest{.*}", writer, member, admit(REQUESTS.jobs), expectJob)
     .put("/v0/receipts/:rest{.*}", member, admit(REQUESTS.receipts), signOutputs)
     .post("/v0/peers/:rest{.*}", admit(REQUESTS.peers), (c) => announceHolder(c, holders))
+    .get("/v0/heartbeats", noHead, describeHeartbeats)
+    .post("/v0/heartbeats", takeHeartbeat)
     .get("/v0/results/:rest{.*}", noHead, blocks, findOutputs)
     .get("/v0/group/blocks/:rest{.*}", noHead, group, sendOwnBlock)
     .get("/v0/group/results/:rest{.*}", noHead, findOwnOutputs)

@@ -11,6 +11,7 @@ import type { HttpBindings } from "@hono/node-server";
 import type { Context } from "hono";
 import * as z from "zod/mini";
 import type { Group } from "./group/group.ts";
+import type { HeartbeatBook } from "./heartbeat-book.ts";
 import type { HeliaStorage } from "./helia-storage.ts";
 import type { Keeper } from "./keeper.ts";
 import type { OutputUploads } from "./output-uploads.ts";
@@ -29,6 +30,7 @@ export interface HttpServerOptions {
   readonly logger: StorageLogger;
   /** Takes workers' outputs. */
   readonly uploads: OutputUploads;
+  readonly heartbeats: HeartbeatBook;
   /** Signs receipts; undefined where nobody does. */
   readonly keeper: Keeper | undefined;
   /** Undefined where the service drives no long runs. */

@@ -12,6 +12,7 @@ import {
 import type { Hex } from "@conun/vm";
 import type { Group } from "./group/group.ts";
 import { asMember, Member } from "./group/member.ts";
+import { HeartbeatBook } from "./heartbeat-book.ts";
 import { HeliaStorage } from "./helia-storage.ts";
 import { portOf, startHttpServer, stopHttpServer } from "./http-server.ts";
 import { Keeper } from "./keeper.ts";
@@ -43,6 +44,7 @@ class Service implements StorageService {
   #key: KeeperKey | undefined;
   #late: LateJobs | undefined;
   #relay: Relay | undefined;
+  #heartbeats: HeartbeatBook | undefined;
 
   constructor(options: StorageServiceOptions) {
     this.#options = options;
@@ -115,6 +117,8 @@ class Service implements StorageService {
         relay: relay !== undefined,
         ...(relay && { relayConfirms: true }),
       };
+      this.#heartbeats = new HeartbeatBook({ dataDir, logger: this.#logger, now });
+      await this.#heartbeats.load();
       this.#server = await startHttpServer({
         node: this.#node,
         host: this.#host,
@@ -123,6 +127,7 @@ class Service implements StorageService {
         maxObjectBytes,
         compress: this.#options.compress,
         uploads,
+        heartbeats: this.#heartbeats,
         keeper: this.#key && new Keeper(this.#node, { key: this.#key, group, ...signing }),
         relay,
         group,
@@ -161,6 +166,7 @@ class Service implements StorageService {
     await this.#late?.stop();
     await Promise.all([this.#group?.stop(), stopHttpServer(server)]);
     this.#group = undefined;
+    await this.#heartbeats?.save();
     await this.#node.stop();
     this.#logger.info("storage service stopped");
   }

@@ -52,6 +52,7 @@ import { Refunds } from "./services/duties/refunds.ts";
 import { RewardClaims } from "./services/duties/reward-claims.ts";
 import { SettleTiming } from "./services/duties/settle-timing.ts";
 import { Treasurer } from "./services/duties/treasurer.ts";
+import { Heartbeats } from "./services/heartbeats.ts";
 import { JobKeeper } from "./services/job-keeper.ts";
 import { Loop } from "./services/loop.ts";
 import { MemberWatch } from "./services/member-watch.ts";
@@ -340,6 +341,7 @@ export function compose({
       new ClockWatch({ log }),
       new MemberWatch({ client, log, polling, storages, members: network.members, onMembers: network.onMembers }),
       ...[accountKeeper, pools, new ProfilePublisher({ ...shared, containers, pools }), new Silence(playing)],
+      new Heartbeats({ ...shared, pools }),
       ...[
         refutations,
         pace,

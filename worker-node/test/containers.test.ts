@@ -2,6 +2,7 @@ import { globSync } from "node:fs";
 import { writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { addPoolMember, createPool, getJobState, getWorkerProfile, type JobId, removePoolMember } from "@conun/sdk";
+import { fetchLiveness } from "@conun/sdk/internal/heartbeats";
 import { encodeExtension } from "@conun/sdk/protocol";
 import { containerProgramId, encodeContainerProgram } from "@conun/sdk/runtimes";
 import { fetchOutputs, httpStorage } from "@conun/sdk/storage";
@@ -97,13 +98,17 @@ describe("a worker in a pool, with containers", function () {
       const { examples = [] } = worker.status().refusals.find((one) => one.reason === reason) ?? {};
       return examples.find(({ job }) => job === jobId)?.detail;
     });
+  const liveness = async () =>
+    (await fetchLiveness([stage.storage.url], [worker.operator])).get(worker.operator).status;
   const profile = () => getWorkerProfile(stage.requester, { operator: worker.operator });
 
   it("waits until its owner is added, publishes its profile, and claims before it commits", async () => {
     const jobId = await post(["ls /dev/dummygpu", "head -c 9999 /dev/zero"], { gpus: 1, threads: 2 });
     await refused(jobId, "not-in-pool");
     expect(await profile()).to.equal(undefined);
+    expect(await liveness()).to.equal("unknown");
     await addPoolMember(stage.requester, { pool, owner });
+    await until("its heartbeat", async () => (await liveness()) === "online");
     const [fine, tooLong] = await results(jobId, 2);
     expect([fine, tooLong.kind]).to.deep.equal([{ kind: "halted", text: "/dev/dummygpu\n" }, "trapped"]);
     const [claim, commit] = [await seen(jobId, "BatchClaimed"), await seen(jobId, "ResultCommitted")];

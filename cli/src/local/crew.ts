@@ -125,6 +125,7 @@ export async function hireCrew(
             {
               operator,
               rpc: market.chain.rpc,
+              storage: [market.storage.url],
               deployment: latest?.() ?? market.deployment,
               upgrades: latest && { latest: async () => latest(), moveStake: moveOwnStake },
               dataDir: join(folder.path, String(index)),

@@ -62,6 +62,11 @@ export class StorageClients {
     this.#spares = spares;
   }
 
+  /** The network's storage services. */
+  get spares(): readonly string[] {
+    return this.#spares;
+  }
+
   /** Takes in that the network's storage services are others now. */
   useSpares(spares: readonly string[]): void {
     this.#spares = spares;

@@ -1,3 +1,4 @@
+import { duration } from "@conun/cli-kit";
 import {
   type Address,
   findPool,
@@ -7,7 +8,8 @@ import {
   listPools,
   type PoolWorker,
 } from "@conun/sdk";
-import { connect } from "../../connect.ts";
+import { fetchLiveness, type Liveness } from "@conun/sdk/internal/heartbeats";
+import { connect, networkOf } from "../../connect.ts";
 import type { Context } from "../../globals.ts";
 import { COMMAND } from "../../name.ts";
 import { count, mibText, pairs, table } from "../../output/output.ts";
@@ -38,9 +40,17 @@ export async function poolShow(context: Context, reference: string): Promise<voi
   const pool = await findPool(client, { pool: reference, manager, signal });
   const asked = { pool: pool.id, signal };
   const [owners, workers] = await Promise.all([getPoolMembers(client, asked), getPoolWorkers(client, asked)]);
+  const { storage = [] } = await networkOf(context);
+  const liveness = await fetchLiveness(
+    storage,
+    workers.map(({ operator }) => operator),
+    signal,
+  );
   const members = owners.map((owner) => ({
     owner,
-    workers: workers.filter((one) => one.owner === owner).map(({ operator, profile }) => ({ operator, ...profile })),
+    workers: workers
+      .filter((one) => one.owner === owner)
+      .map(({ operator, profile }) => ({ operator, ...profile, ...liveness.get(operator) })),
   }));
   const heading = pairs([
     ["pool", `${pool.id} (${pool.name})`],
@@ -49,15 +59,28 @@ export async function poolShow(context: Context, reference: string): Promise<voi
     ["members", String(owners.length)],
   ]);
   const sections = owners.map((owner) => {
-    const lines = workers.filter((one) => one.owner === owner).flatMap(describeWorker);
+    const lines = workers
+      .filter((one) => one.owner === owner)
+      .flatMap((one) => describeWorker(one, liveness.get(one.operator)));
     return [`owner ${owner}`, ...(lines.length > 0 ? lines : ["  no worker has published a profile"])].join("\n");
   });
   context.out.result({ ok: true, pool, members }, [heading, ...sections].join("\n\n"));
 }
 
-function describeWorker({ operator, profile: { publicKey, containers } }: PoolWorker): string[] {
+function livenessText(liveness: Liveness = { status: "unknown" }): string {
+  if (liveness.status === "unknown") return "unknown (no storage service reports a heartbeat)";
+  if (liveness.status === "online") return "online";
+  const status = liveness.status === "offline" ? "offline" : "offline or cut off from storage";
+  return `${status} (last heartbeat ${duration(liveness.secondsSinceHeartbeat)} ago)`;
+}
+
+function describeWorker(
+  { operator, profile: { publicKey, containers } }: PoolWorker,
+  liveness: Liveness | undefined,
+): string[] {
   const gpus = containers?.gpus.map(({ model, memory }) => `${model} (${mibText(memory)})`).join(", ");
   const details = pairs([
+    ["status", livenessText(liveness)],
     ["private jobs", publicKey === undefined ? "no" : "yes"],
     [
       "containers",

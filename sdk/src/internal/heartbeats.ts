@@ -1,0 +1,9 @@
+// Like index.ts. It is separate because it loads ethers, which commands that only read their configuration do not need.
+export { fetchLiveness, sendHeartbeat } from "../storage/http/heartbeats.ts";
+export {
+  HEARTBEAT_SECONDS,
+  type HeartbeatReport,
+  type Liveness,
+  MAX_ASKED_OPERATORS,
+  signerOfHeartbeat,
+} from "../storage/service/heartbeat.ts";

@@ -1,0 +1,122 @@
+import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { fetchLiveness, sendHeartbeat } from "@conun/sdk/internal/heartbeats";
+import { expect } from "chai";
+import { Wallet } from "ethers";
+import { HEARTBEAT_LIMITS, HeartbeatBook } from "../src/heartbeat-book.ts";
+import { createStorageService } from "../src/index.ts";
+import { silent } from "../src/settings.ts";
+
+describe("heartbeats", () => {
+  const worker = Wallet.createRandom();
+  const other = Wallet.createRandom();
+  let now = Date.now();
+  let opened: AsyncDisposableStack;
+
+  beforeEach(() => {
+    opened = new AsyncDisposableStack();
+  });
+  afterEach(() => opened.disposeAsync());
+
+  async function start(dataDir = null) {
+    const service = createStorageService({ dataDir, token: "secret", now: () => now });
+    await service.start();
+    return opened.adopt(service, () => service.stop());
+  }
+  const statusAt = async (...urls) => (await fetchLiveness(urls, [worker.address])).get(worker.address).status;
+  /** Lets time pass in which only the other worker is heard. */
+  async function pass(seconds, url) {
+    for (let passed = 0; passed < seconds; passed += 10) {
+      now += 10_000;
+      await sendHeartbeat(url, other);
+    }
+  }
+
+  it("make a worker offline after a minute in which only others were heard", async () => {
+    const { url } = await start();
+    await pass(100, url);
+    expect(await statusAt(url)).to.equal("unknown");
+    await sendHeartbeat(url, worker);
+    await pass(50, url);
+    expect(await statusAt(url)).to.equal("online");
+    await pass(10, url);
+    expect(await statusAt(url)).to.equal("offline");
+    await sendHeartbeat(url, worker);
+    expect(await statusAt(url)).to.equal("online");
+  });
+
+  it("do not count an outage against a worker that returns after another", async () => {
+    const { url } = await start();
+    await sendHeartbeat(url, worker);
+    now += 3_600_000;
+    await pass(30, url);
+    expect(await statusAt(url)).to.equal("silent");
+  });
+
+  it("give workers a new minute after a restart, and then miss the dead ones", async () => {
+    const folder = opened.adopt(mkdtempSync(join(tmpdir(), "conun-beats-")), (at) => rmSync(at, { recursive: true }));
+    writeFileSync(join(folder, "heartbeats.json"), "damaged");
+    const first = await start(folder);
+    await sendHeartbeat(first.url, worker);
+    await pass(50, first.url);
+    await first.stop();
+    const { url } = await start(folder);
+    await pass(60, url);
+    expect(await statusAt(url)).to.equal("silent");
+    await pass(10, url);
+    expect(await statusAt(url)).to.equal("offline");
+  });
+
+  it("count at any of several services, of which some lack the route", async () => {
+    const far = await start();
+    const near = await start();
+    const older = `${near.url}/older`;
+    await sendHeartbeat(far.url, worker);
+    await pass(70, far.url);
+    expect([await statusAt(older), await statusAt(older, far.url)]).to.deep.equal(["unknown", "offline"]);
+    await sendHeartbeat(near.url, worker);
+    expect(await statusAt(far.url, near.url)).to.equal("online");
+    await pass(70, far.url);
+    expect(await statusAt(far.url, near.url)).to.equal("silent");
+  });
+
+  it("are refused if they are another's, too large, malformed or old", async () => {
+    const { url } = await start();
+    const route = `${url}/v0/heartbeats`;
+    const { nonce } = await (await fetch(route)).json();
+    const valid = {
+      operator: worker.address,
+      nonce,
+      signature: await worker.signMessage(`CONUN heartbeat 1 ${nonce}`),
+    };
+    const post = async (changes) =>
+      (await fetch(route, { method: "POST", body: JSON.stringify({ ...valid, ...changes }) })).status;
+    expect(await post({ operator: other.address })).to.equal(401);
+    expect(await post({ signature: "0x" })).to.equal(401);
+    expect(await post({ operator: "me" })).to.equal(400);
+    expect(await post({ padding: "x".repeat(512) })).to.equal(413);
+    now += 30_000;
+    expect(await post({})).to.equal(204);
+    now += 30_000;
+    expect(await post({})).to.equal(401);
+    const many = Array.from({ length: 65 }, (_, at) => `0x${`${at}`.padStart(40, "0")}`);
+    expect((await fetch(`${route}?operators=${many}`)).status).to.equal(400);
+    expect((await fetchLiveness([url], [...many, worker.address])).get(worker.address).status).to.equal("online");
+  });
+
+  it("are limited in rate and number, which makes nobody offline", () => {
+    const book = new HeartbeatBook({ dataDir: null, logger: silent, now: () => now });
+    book.record("first");
+    now += 10_000;
+    for (let at = 1; at < HEARTBEAT_LIMITS.operators; at++) book.record(`${at}`);
+    expect(book.reportOf("first")).to.deep.equal({ age: 10, missed: 10 });
+    const admitted = Array.from({ length: HEARTBEAT_LIMITS.perPeriod + 1 }, () => book.admit());
+    expect(admitted.indexOf(false)).to.equal(HEARTBEAT_LIMITS.perPeriod);
+    expect(book.reportOf("first")).to.deep.equal({ age: 10, missed: 0 });
+    book.record("last");
+    expect(book.reportOf("first")).to.equal(undefined);
+    now += 30_000;
+    expect(book.admit()).to.equal(true);
+  });
+});
