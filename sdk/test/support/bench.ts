@@ -159,9 +159,14 @@ export class Bench {
     this.storage = storage;
   }
 
-  static async start(...args: string[]): Promise<Bench> {
+  static start(...args: string[]): Promise<Bench> {
+    return Bench.startWith({}, ...args);
+  }
+
+  /** @param options Of the storage service. */
+  static async startWith(options: { readonly now?: () => number }, ...args: string[]): Promise<Bench> {
     const anvil = await startAnvil(...args);
-    const storage = createStorageService({ dataDir: null });
+    const storage = createStorageService({ dataDir: null, ...options });
     const [deployment] = await Promise.all([loadDeployed(anvil.url), storage.start()]);
     return new Bench(anvil, deployment, storage);
   }

@@ -22,11 +22,11 @@ export const exact = { run: (_stdin, _job, replay) => replay() };
 export const isRight = (result) => Math.abs(Number(result.text()) - rootOf(result.index + 1)) < 1e-4;
 
 /** A chain, a requester, three workers and a container program for a suite. Each test makes a pool of its own, `lab`. */
-export function poolScene() {
+export function poolScene(storage = {}) {
   const scene = { post, run, readAnew, purposes };
 
   before(async () => {
-    scene.bench = await Bench.start();
+    scene.bench = await Bench.startWith(storage);
     scene.conun = await scene.bench.conun(0, { deployment: scene.bench.deployment, pollingMs: 50 });
     scene.workers = await members(scene.bench, 3);
     scene.program = await containerProgram(scene.bench);

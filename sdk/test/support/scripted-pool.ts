@@ -1,6 +1,6 @@
 import { assignmentId, commitment, parseInputRegion, toHex } from "@conun/vm";
 import { sleep } from "../../src/abort.ts";
-import { claimAndCommit, createPool, getWorstCase, reveal, settle, setWorkerProfile } from "../../src/index.ts";
+import { claim, claimAndCommit, createPool, getWorstCase, reveal, settle, setWorkerProfile } from "../../src/index.ts";
 import { accountKeyOf, isPrivate, PrivateJob } from "../../src/private/index.ts";
 import { encodeContainerProgram } from "../../src/runtimes/index.ts";
 import { publishOutputs, publishProgram } from "../../src/storage/publish/objects.ts";
@@ -45,6 +45,7 @@ let pools = 0;
  *
  * @param scripts For each member `run(stdin, job, replay)`, `joins(job)` if it leaves some jobs alone, `intrudes(job)` if it takes
  * all of a job that excludes it, `garbles(task, job)` if it does not encrypt a result, and `surcharge` if it adds steps to a batch's bill.
+ * `stalls(job)` is "claimed" or "committed" where it gets no further; `onStalled()` is then called.
  */
 export async function scriptedPool(bench: Bench, conun, workers, scripts) {
   const all = scripts.map((script, at) => ({ ...script, worker: workers[at], owner: workers[at].owner.address }));
@@ -64,6 +65,11 @@ export async function scriptedPool(bench: Bench, conun, workers, scripts) {
   async function answer(member, job, batches, inputs) {
     const { operator, allotmentId } = member.worker;
     const { id: jobId, spec } = job;
+    const stall = member.stalls?.(job);
+    if (stall === "claimed") {
+      await claim(operator, { spec, claims: batches.map((batch) => ({ batch, slot: 0 })) });
+      return member.onStalled();
+    }
     const opened = isPrivate(spec) && (await PrivateJob.open(operator, spec, job));
     const [claims, openings] = [[], []];
     for (const batch of batches) {
@@ -89,6 +95,7 @@ export async function scriptedPool(bench: Bench, conun, workers, scripts) {
       openings.push({ batch, slot: 0, ...opening, hint });
     }
     await claimAndCommit(operator, { spec, claims });
+    if (stall === "committed") return member.onStalled();
     await reveal(operator, { jobId, openings });
     revealed.push([operator, { spec, batches }]);
   }

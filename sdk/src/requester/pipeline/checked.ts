@@ -1,5 +1,6 @@
 import { ConunError } from "../../errors/error.ts";
 import { failure } from "../../errors/failure.ts";
+import { mayRestOnPool } from "../../runtimes/guarantee.ts";
 import type { Job, ResultsOptions } from "../job.ts";
 import { runJob } from "../run/run-job.ts";
 import type { RunConnection, RunEvent, RunOptions } from "../run/types.ts";
@@ -35,8 +36,9 @@ export async function runChecked(conun: RunConnection, job: Job, options: RunOpt
     if (check === "corrected" || repost !== undefined) own.set(index, event.result);
     return delivered.set(index, { batch, root });
   };
-  // A resumed pipeline could not tell which tasks were computed here as backups.
-  const policy = { ...options.policy, outputs: false, check: { ...options.policy?.check, backup: false } };
+  // A resumed pipeline could not tell which tasks were computed here as backups. Those of a pool are on chain.
+  const backup = mayRestOnPool(job.spec) && options.policy?.check?.backup !== false;
+  const policy = { ...options.policy, outputs: false, check: { ...options.policy?.check, backup } };
   const { settled, checked, guarantee, verdicts } = await runJob(conun, job, { ...options, policy, onEvent });
   if (guarantee.kind === "pool") {
     const open = verdicts.find(({ outcome }) => outcome === "disputed" || outcome === "incomplete");

@@ -3,6 +3,7 @@ import { parseInputRegion } from "@conun/vm";
 import { getWorstCase } from "../../client/actions/market/jobs.ts";
 import { type PostedJob, postedJob } from "../../client/events/jobs.ts";
 import { eventsNamed } from "../../client/events/logs.ts";
+import type { PoolWorker } from "../../pools/workers.ts";
 import { max, min, sum } from "../../protocol/amounts.ts";
 import { isHeld } from "../../protocol/attempts.ts";
 import { current } from "../../protocol/batch.ts";
@@ -11,18 +12,22 @@ import { batchCount } from "../../protocol/spec.ts";
 import type { JobState } from "../../protocol/state.ts";
 import type { MapOptions } from "../options.ts";
 import { LEAST_BATCHES } from "../plan/batching.ts";
+import type { CostEstimate } from "../plan/cost.ts";
 import type { LoadedProgram } from "../plan/program.ts";
 import { FEW_TASKS } from "../plan/timed.ts";
 import { wasPrepaid } from "../settle/settling.ts";
 import { saltOf } from "../submit/key.ts";
+import { fundsOf } from "../submit/prepare.ts";
 import { checksOf, jobsPostedFor, leftOf } from "../submit/repost/funds.ts";
 import { checksKey, trialKey } from "../submit/repost/key.ts";
 import { sameSettings, sameTasks } from "../submit/repost/same.ts";
 import type { JobView } from "../track/job-view.ts";
 import { isWorkedOn, type Progress } from "../track/progress.ts";
 import { authorsOf } from "./authors.ts";
+import { backupSettings, budgetCoversBackup } from "./backup-terms.ts";
 import type { Connection } from "./connection.ts";
 import type { PoolJob } from "./job.ts";
+import { strandedBatches, watchOffline } from "./liveness.ts";
 import { type CheckRecord, decodeRecord, encodeRecord } from "./record.ts";
 import { TRIAL_ATTEMPTS } from "./trial.ts";
 
@@ -42,7 +47,12 @@ export interface Answers {
   readonly authors: ReadonlyMap<bigint, Address>;
   /** Excluded owners that claimed a batch anyway. */
   readonly intruders: readonly Address[];
+  /** Whether a batch was given up because its worker is offline. */
+  readonly isStranded: boolean;
 }
+
+/** Plans a job with these settings beside those of the job that it belongs to. */
+type Planner = (settings: MapOptions) => Promise<CostEstimate & { readonly options: MapOptions }>;
 
 /** The trials of a job, oldest first. */
 export async function trialsOf(job: JobView, signal: AbortSignal | undefined): Promise<PostedJob[]> {
@@ -92,27 +102,32 @@ export class CheckJobs {
     return this.#conun !== undefined;
   }
 
-  /** Finds the jobs that were posted before. @throws StorageError if one's manifest is gone: its findings would be lost. */
-  async find(): Promise<void> {
-    const [{ job, jobOf }, signal] = [this.#pool, this.#signal];
-    const trials = await trialsOf(job, signal);
-    const checks = await checksOf(job, signal);
-    const read = async (posted: PostedJob): Promise<CheckJob> => {
-      const found = jobOf(job.client, posted);
-      const { description, exclude = [] } = await found.manifest({ signal });
-      return {
-        ...decodeRecord(found.id, description),
-        job: found,
-        exclude: exclude.map((owner) => address(owner, "exclude")),
-      };
-    };
-    // A trial is older than its job, and expires first.
-    for (const posted of trials)
-      await read(posted).then(
-        (trial) => this.all.push(trial),
-        () => signal?.throwIfAborted(),
-      );
-    for (const posted of checks) this.all.push(await read(posted));
+  get backups(): CheckJob[] {
+    return this.all.filter(({ purpose }) => purpose === "backup");
+  }
+
+  async findTrials(): Promise<void> {
+    for (const posted of await trialsOf(this.#pool.job, this.#signal)) {
+      // A trial is older than its job, and expires first.
+      await this.#add(posted).catch(() => this.#signal?.throwIfAborted());
+    }
+  }
+
+  /** Finds the other jobs that were posted so far. @throws StorageError if one's manifest is gone: its findings would be lost. */
+  async findChecks(): Promise<void> {
+    for (const posted of await checksOf(this.#pool.job, this.#signal)) {
+      if (!this.all.some(({ job }) => job.id === posted.jobId)) await this.#add(posted);
+    }
+  }
+
+  async #add(posted: PostedJob): Promise<void> {
+    const job = this.#pool.jobOf(this.#pool.job.client, posted);
+    const { description, exclude = [] } = await job.manifest({ signal: this.#signal });
+    this.all.push({
+      ...decodeRecord(job.id, description),
+      job,
+      exclude: exclude.map((owner) => address(owner, "exclude")),
+    });
   }
 
   /** Posts tasks again out of the job's budget. @returns Undefined if too little is left of it. */
@@ -123,27 +138,37 @@ export class CheckJobs {
   }
 
   /**
-   * Waits until each batch is answered or held by an excluded owner, and closes the job.
+   * Waits until each batch is answered or held by an excluded owner or an offline worker, and closes the job.
    *
    * @param patience Seconds without any member at work after which the rest is given up. With 0, nothing is waited for.
+   * @param able Workers that could claim. Once all of them are offline or excluded, the rest is given up at once.
    */
-  async answers({ job, exclude }: CheckJob, patience: number): Promise<Answers> {
+  async answers({ job, exclude }: CheckJob, patience: number, able: readonly PoolWorker[] = []): Promise<Answers> {
     const signal = this.#signal;
     const isExcluded = (owner: Address): boolean => exclude.includes(owner);
     const worstCase = patience === 0 ? 0n : await getWorstCase(job.client, { spec: job.spec, batch: 0n, signal });
+    const asked = able.filter(({ owner }) => !isExcluded(owner)).map(({ operator }) => operator);
+    const offlineIn = watchOffline(job, signal, asked);
+    let isStranded = false;
     let workedAt = performance.now();
     const isOver = (
       { waiting, closed, revealed, claimed, committed, funded, spent }: Progress,
       state: JobState,
     ): boolean => {
+      const offline = offlineIn(state);
+      isStranded = strandedBatches(state, offline).length > 0;
       const open = [...state.batches.values()].filter(({ status }) => status === "open");
       const holders = open.flatMap(current).filter(isHeld);
-      if (claimed + committed > 0 && holders.some(({ owner }) => !isExcluded(owner))) {
+      if (
+        claimed + committed > 0 &&
+        holders.some(({ owner, operator }) => !isExcluded(owner) && !offline.has(operator))
+      ) {
         workedAt = performance.now();
         return false;
       }
       const isSpent = revealed === 0 && funded - spent < worstCase;
-      return waiting === 0 || closed || isSpent || performance.now() - workedAt >= 1000 * patience;
+      const isDeserted = asked.length > 0 && asked.every((operator) => offline.has(operator));
+      return waiting === 0 || closed || isSpent || isDeserted || performance.now() - workedAt >= 1000 * patience;
     };
     if (patience > 0) await job.wait({ signal, until: isOver });
     let state = await job.state({ signal });
@@ -157,6 +182,7 @@ export class CheckJobs {
     return {
       authors: new Map([...authorsOf(state)].filter(([, owner]) => !isExcluded(owner))),
       intruders: [...new Set(claimants.filter(isExcluded))],
+      isStranded,
     };
   }
 
@@ -167,34 +193,25 @@ export class CheckJobs {
     const program = this.#program;
     const state = await job.state({ signal });
     const prepaid = await wasPrepaid(job.client, state, signal);
-    const taskCount = record.tasks.length;
-    const plan = async (batchSize: number, steps: bigint) => {
-      const options: MapOptions = sameSettings(job.spec, {
-        ...{ prepaid, signal, exclude, batchSize, limits: { steps }, price: { stepPrice: job.spec.maxStepPrice } },
-        name: `${record.purpose === "redo" ? "Redone tasks" : "Spot checks"} of ${job.id}`,
+    const plan: Planner = async (settings) => {
+      const options = sameSettings(job.spec, {
+        ...settings,
+        prepaid,
+        signal,
+        exclude,
         description: encodeRecord(record),
       });
-      return { options, ...(await conun.estimate(program, [""], { ...options, taskCount })) };
+      return { options, ...(await conun.estimate(program, [""], { ...options, taskCount: record.tasks.length })) };
     };
-    const { steps } = job.spec.limits;
-    let planned = await plan(Math.min(job.spec.batchSize, Math.ceil(taskCount / LEAST_BATCHES)), steps);
-    let left = await this.#left(prepaid);
-    if (left < planned.tiedUp) {
-      await this.#settleAnswered();
-      left = await this.#left(prepaid);
-    }
-    if (left < planned.tiedUp) planned = await plan(1, steps);
-    if (left < planned.worstCase) planned = await plan(1, max(1n, min(steps, LEAST_MARGIN * longestOf(state))));
-    if (left < planned.worstCase) return undefined;
+    const options = await (record.purpose === "backup"
+      ? this.#planBackup(record, plan)
+      : this.#planCheck(record, plan, prepaid));
+    if (options === undefined) return undefined;
     const inputs = async function* () {
       for await (const { region } of sameTasks(job, record.tasks, signal)) yield parseInputRegion(region);
     };
     const key = checksKey(job, (await jobsPostedFor(job.client, job, signal)).length);
-    const prepared = await conun.prepare(program, inputs(), {
-      ...planned.options,
-      key,
-      budget: min(left, planned.tiedUp),
-    });
+    const prepared = await conun.prepare(program, inputs(), { ...options, key });
     // Not interrupted: a job that is on its way must be known, so that it is closed.
     const posted = {
       ...record,
@@ -203,6 +220,43 @@ export class CheckJobs {
     };
     this.all.push(posted);
     return posted;
+  }
+
+  /** @returns The options with their budget; undefined if the money is short. */
+  async #planBackup({ tasks }: CheckRecord, plan: Planner): Promise<MapOptions | undefined> {
+    const { job } = this.#pool;
+    const signal = this.#signal;
+    const { options, tiedUp, worstCase } = await plan(backupSettings(job, await job.traits({ signal }), tasks.length));
+    const budget = min(tiedUp, (await fundsOf(job.client, options)) ?? 0n);
+    const isCovered = budget >= worstCase && (await budgetCoversBackup(job, this.#checks, tiedUp, signal));
+    return isCovered ? { ...options, budget } : undefined;
+  }
+
+  /** As {@link #planBackup}. With little money left, batches get smaller, and then the time limit lower. */
+  async #planCheck(
+    { purpose, tasks }: CheckRecord,
+    planner: Planner,
+    prepaid: boolean,
+  ): Promise<MapOptions | undefined> {
+    const { id, spec } = this.#pool.job;
+    const name = `${purpose === "redo" ? "Redone tasks" : "Spot checks"} of ${id}`;
+    const plan = (batchSize: number, steps: bigint): ReturnType<Planner> =>
+      planner({ name, batchSize, limits: { steps }, price: { stepPrice: spec.maxStepPrice } });
+    const { steps } = spec.limits;
+    let planned = await plan(Math.min(spec.batchSize, Math.ceil(tasks.length / LEAST_BATCHES)), steps);
+    let left = await this.#left(prepaid);
+    if (left < planned.tiedUp) {
+      await this.#settleAnswered();
+      left = await this.#left(prepaid);
+    }
+    if (left < planned.tiedUp) planned = await plan(1, steps);
+    if (left < planned.worstCase) {
+      const states = await Promise.all(
+        [this.#pool, ...this.backups].map(({ job }) => job.state({ signal: this.#signal })),
+      );
+      planned = await plan(1, max(1n, min(steps, LEAST_MARGIN * states.map(longestOf).reduce(max))));
+    }
+    return left < planned.worstCase ? undefined : { ...planned.options, budget: min(left, planned.tiedUp) };
   }
 
   get #checks(): JobView[] {

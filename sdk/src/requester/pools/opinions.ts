@@ -1,6 +1,7 @@
 /** Gets further runs of tasks: from other members of the pool, or from this machine. */
 import { HostFailure } from "@conun/vm";
 import { ConunError } from "../../errors/error.ts";
+import type { PoolWorker } from "../../pools/workers.ts";
 import { isPrivate, UNDECRYPTABLE } from "../../private/spec.ts";
 import { type Address, type ResultRoot, ZERO_HASH } from "../../protocol/primitives.ts";
 import { batchOf } from "../../protocol/spec.ts";
@@ -11,15 +12,16 @@ import type { CheckOptions, PostedCheck } from "../verify/options.ts";
 import { runTask, runtimeOf } from "../verify/runtime.ts";
 import type { CheckJob, CheckJobs } from "./check-jobs.ts";
 import type { PoolJob } from "./job.ts";
+import { offlineAmong } from "./liveness.ts";
 import { withFailureDetails } from "./logs.ts";
-import { type Comparison, MOST_RANGES, rangesOf } from "./record.ts";
+import { type Comparison, inParts } from "./record.ts";
 import { type Author, HERE, type Runs } from "./runs.ts";
 import type { Obstacle } from "./verdict.ts";
 
 const PATIENCE_SECONDS = 300;
 /** Tasks that must be redone wait this many times as long as a check. */
 const REDO_PATIENCE = 12;
-/** Jobs that one process loses to members that break the rules before it stops posting. */
+/** Jobs that one process loses to members that break the rules or go offline before it stops posting. */
 const MOST_LOST_JOBS = 8;
 
 export interface Question {
@@ -32,8 +34,8 @@ interface Parts {
   readonly pool: PoolJob;
   readonly jobs: CheckJobs;
   readonly runs: Runs;
-  /** Members that are asked. */
-  readonly able: readonly Address[];
+  /** The workers that can run the job. */
+  readonly able: readonly PoolWorker[];
   /** All that could claim. */
   readonly members: readonly Address[];
   readonly mayRunHere: boolean;
@@ -63,11 +65,15 @@ export class Opinions {
     this.#parts = parts;
   }
 
-  /** Waits for a job, and adds its answers to the runs. @returns Its tasks that have none. */
-  async collect(check: CheckJob): Promise<{ readonly open: number[]; readonly hasViolation: boolean }> {
-    const { jobs, runs, options } = this.#parts;
+  /** Waits for a job, and adds its answers to the runs. @returns Its tasks that have none, and whether a member that claimed some has failed. */
+  async collect(check: CheckJob): Promise<{ readonly open: number[]; readonly isLost: boolean }> {
+    const { jobs, runs, able, options } = this.#parts;
     const { patience = PATIENCE_SECONDS } = options;
-    const { authors, intruders } = await jobs.answers(check, patience * (check.purpose === "redo" ? REDO_PATIENCE : 1));
+    // A redo is worth waiting for a member to return.
+    const { authors, intruders, isStranded } =
+      check.purpose === "redo"
+        ? await jobs.answers(check, patience * REDO_PATIENCE)
+        : await jobs.answers(check, patience, able);
     for (const owner of intruders) runs.disqualify(owner, "intrusion");
     const answers = runs.addAnswers(check, authors);
     const unreadable = new Set<Author>();
@@ -79,7 +85,7 @@ export class Opinions {
       const answer = answers.get(position);
       return answer === undefined || unreadable.has(answer.author);
     });
-    return { open, hasViolation: intruders.length + unreadable.size > 0 };
+    return { open, isLost: isStranded || intruders.length + unreadable.size > 0 };
   }
 
   /** @returns Whether anything new is known: a run, or a violation. */
@@ -99,12 +105,17 @@ export class Opinions {
 
   /** @returns The tasks that no member has answered. */
   async #askMembers({ purpose, tasks, mayAnswer }: Question): Promise<readonly number[]> {
-    const { jobs, runs, able, members, comparison: tolerance, options } = this.#parts;
+    const { pool, jobs, runs, able, members, comparison: tolerance, options, signal } = this.#parts;
     const isAllowed = (owner: Address): boolean => mayAnswer(owner) && !runs.ignored.has(owner);
     let open = tasks;
     while (jobs.canPost && open.length > 0 && this.#lostJobs < MOST_LOST_JOBS) {
-      const asked = able.filter((owner) => isAllowed(owner) && (purpose === "redo" || !this.#absent.has(owner)));
+      const asked = able.filter(({ owner }) => isAllowed(owner) && (purpose === "redo" || !this.#absent.has(owner)));
       if (asked.length === 0) break;
+      const operators = asked.map(({ operator }) => operator);
+      if (purpose !== "redo" && (await offlineAmong(pool.job, operators, signal)).size === operators.length) {
+        this.obstacle = "offline";
+        break;
+      }
       const findings = purpose === "redo" && { liars: [...runs.ignored] as Address[], vouched: [...runs.vouched] };
       const check = await jobs.post(
         { purpose, tasks: open, tolerance, ...findings },
@@ -117,8 +128,8 @@ export class Opinions {
       const collected = await this.collect(check);
       const isUnanswered = collected.open.length === open.length;
       open = collected.open;
-      if (!collected.hasViolation) {
-        for (const owner of isUnanswered ? asked : []) this.#absent.add(owner);
+      if (!collected.isLost) {
+        for (const { owner } of isUnanswered ? asked : []) this.#absent.add(owner);
         break;
       }
       if (isUnanswered) this.#lostJobs++;
@@ -160,16 +171,4 @@ export class Opinions {
     await Promise.all(Array.from({ length: lanes }, lane));
     return this.ranHere > before;
   }
-}
-
-/** Lists whose task numbers each fit into a job's description. */
-function inParts(tasks: readonly number[]): (readonly number[])[] {
-  const ranges = rangesOf(tasks);
-  const parts: (readonly number[])[] = [];
-  for (let from = 0; ranges.length > 0; ) {
-    const count = ranges.splice(0, MOST_RANGES).reduce((all, [, length]) => all + length, 0);
-    parts.push(tasks.slice(from, from + count));
-    from += count;
-  }
-  return parts;
 }

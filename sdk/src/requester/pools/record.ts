@@ -10,7 +10,7 @@ export const MOST_RANGES = 300;
 export type Comparison = number | "custom";
 
 export interface CheckRecord {
-  readonly purpose: PostedCheck["purpose"] | "trial";
+  readonly purpose: PostedCheck["purpose"] | "trial" | "backup";
   /** For each of its tasks, the number in the job that it belongs to. */
   readonly tasks: readonly number[];
   readonly tolerance?: Comparison | undefined;
@@ -21,7 +21,7 @@ export interface CheckRecord {
 }
 
 /** Consecutive numbers as `[first, count]`. */
-export function rangesOf(tasks: readonly number[]): [first: number, count: number][] {
+function rangesOf(tasks: readonly number[]): [first: number, count: number][] {
   const ranges: [number, number][] = [];
   for (const task of tasks) {
     const last = ranges.at(-1);
@@ -29,6 +29,18 @@ export function rangesOf(tasks: readonly number[]): [first: number, count: numbe
     else ranges.push([task, 1]);
   }
   return ranges;
+}
+
+/** Lists whose task numbers each fit into a job's description. */
+export function inParts(tasks: readonly number[]): (readonly number[])[] {
+  const ranges = rangesOf(tasks);
+  const parts: (readonly number[])[] = [];
+  for (let from = 0; ranges.length > 0; ) {
+    const count = ranges.splice(0, MOST_RANGES).reduce((all, [, length]) => all + length, 0);
+    parts.push(tasks.slice(from, from + count));
+    from += count;
+  }
+  return parts;
 }
 
 export const encodeRecord = (record: CheckRecord): string =>

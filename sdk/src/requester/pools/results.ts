@@ -7,26 +7,26 @@ import { type Address, address, type ResultRoot, sameAddress, ZERO_HASH } from "
 import { batchOf } from "../../protocol/spec.ts";
 import type { ProgramTraits } from "../../runtimes/runtime.ts";
 import type { TaskResult } from "../track/outputs.ts";
-import { isAllRevealed } from "../track/results.ts";
 import type { ResultsOptions } from "../track/results-options.ts";
 import type { CheckOptions, CheckProgress, PoolVerdict } from "../verify/options.ts";
 import { CHECKED_SHARE } from "../verify/sampling.ts";
 import { isCutOff } from "../verify/short-run.ts";
-import { authorsOf } from "./authors.ts";
+import type { Coverage } from "./backup-plan.ts";
+import { Backups } from "./backups.ts";
 import { CheckJobs } from "./check-jobs.ts";
 import { areIdentical, DEFAULT_TOLERANCE, hasFailed, outputsAgree, requireTolerance } from "./compare.ts";
 import { connections } from "./connection.ts";
+import { backedUpBatch, coveredResults } from "./covered-results.ts";
 import { Inquiry } from "./inquiry.ts";
 import type { PoolJob } from "./job.ts";
 import { withFailureDetails } from "./logs.ts";
 import { Opinions } from "./opinions.ts";
-import { Runs } from "./runs.ts";
+import { OUTPUTS_SECONDS, Runs } from "./runs.ts";
 import { type Obstacle, verdictOf } from "./verdict.ts";
-import { fitnessFor } from "./waiting.ts";
+import { ableWorkersFor, fitnessFor } from "./waiting.ts";
 
 /** Reads what earlier checks have found, and waits for nothing. */
 const RECORDED: CheckOptions = { share: 0, post: false, patience: 0 };
-const OUTPUTS_SECONDS = 120;
 /** The trap number of a result that was refuted; no runtime uses it. */
 const REFUTED = 255;
 const UNVERIFIED = { check: "unchecked", doubt: "unverified" } as const;
@@ -48,6 +48,7 @@ interface Outcome {
 class PoolChecks {
   /** Tasks whose results were found not to decrypt. */
   readonly undecryptable = new Set<number>();
+  readonly backups: Backups;
   readonly #pool: PoolJob;
   readonly #options: CheckOptions;
   readonly #signal: AbortSignal | undefined;
@@ -57,8 +58,7 @@ class PoolChecks {
 
   private constructor(pool: PoolJob, traits: ProgramTraits, options: CheckOptions, signal: AbortSignal | undefined) {
     const { client, spec } = pool.job;
-    // A deterministic program is checked on this machine, at no cost.
-    const mayPost = !traits.isDeterministic && options.post !== false && sameAddress(client.address, spec.requester);
+    const mayPost = options.post !== false && sameAddress(client.address, spec.requester);
     this.#pool = pool;
     this.#options = options;
     this.#signal = signal;
@@ -66,6 +66,7 @@ class PoolChecks {
       signal,
       maxFeePerGas: options.maxFeePerGas,
     });
+    this.backups = new Backups(pool.job, this.#jobs, options);
     this.#traits = traits;
     this.#share = options.share ?? CHECKED_SHARE;
   }
@@ -80,11 +81,12 @@ class PoolChecks {
     const published: PoolJob["published"] = async (...asked) =>
       (await pool.published(...asked))?.map((result) => withFailureDetails(result, traits));
     const checks = new PoolChecks({ ...pool, published }, traits, options, signal);
-    if (!traits.isDeterministic) await checks.#jobs.find();
+    if (!traits.isDeterministic) await checks.#jobs.findTrials();
+    await checks.#jobs.findChecks();
     return checks;
   }
 
-  /** Whether earlier checks may have refuted results. */
+  /** Whether earlier checks may have refuted results, or backups added some. */
   get hasHistory(): boolean {
     return (this.#options.liars?.length ?? 0) > 0 || this.#jobs.all.some(({ purpose }) => purpose !== "trial");
   }
@@ -101,16 +103,18 @@ class PoolChecks {
     );
   }
 
-  /** Checks the results that are revealed by now. @param timeout Seconds for which outputs are waited for. */
-  async run(timeout: number): Promise<Outcome> {
+  /** Checks the revealed results. @param timeout Seconds for which outputs are waited for. */
+  async run(coverage: Coverage, timeout: number): Promise<Outcome> {
     const [pool, options, signal, jobs] = [this.#pool, this.#options, this.#signal, this.#jobs];
     const { job } = pool;
     const { isDeterministic, stepsPerSecond } = this.#traits;
     const id = decodeExtension(job.spec).pool;
-    const authors = authorsOf(await job.state({ signal }));
-    const able = jobs.canPost ? (await fitnessFor(job, signal)).owners : [];
-    const members = jobs.canPost ? await getPoolMembers(job.client, { pool: id, signal }) : [];
-    const isAlone = jobs.canPost && new Set([...able, ...authors.values()]).size < 2;
+    // A deterministic program is checked on this machine, at no cost.
+    const asksMembers = jobs.canPost && !isDeterministic;
+    const able = asksMembers ? await ableWorkersFor(job, signal) : [];
+    const members = asksMembers ? await getPoolMembers(job.client, { pool: id, signal }) : [];
+    const authors = [...coverage.authors.values(), ...[...coverage.backups.values()].map(({ author }) => author)];
+    const isAlone = asksMembers && new Set([...able.map(({ owner }) => owner), ...authors]).size < 2;
     const recorded = jobs.all.findLast(({ tolerance }) => tolerance !== undefined)?.tolerance;
     const comparison = options.compare ? "custom" : (options.tolerance ?? recorded ?? DEFAULT_TOLERANCE);
     const compare =
@@ -123,7 +127,7 @@ class PoolChecks {
         ((a: TaskResult, b: TaskResult) =>
           hasFailed(a) || hasFailed(b) ? a.kind === b.kind && a.code === b.code : compare(a, b, a.index));
 
-    const runs = new Runs(pool, authors, timeout, signal);
+    const runs = new Runs(pool, coverage, timeout, signal);
     const named = [...(options.liars ?? []), ...jobs.all.flatMap(({ liars = [] }) => liars)];
     for (const owner of named) runs.ignored.add(address(owner, "liars"));
     for (const [task, author] of runs.authored())
@@ -132,7 +136,7 @@ class PoolChecks {
     // Nobody runs another account's container without asking for it.
     const mayRunHere = isDeterministic || jobs.canPost;
     const opinions = new Opinions({ pool, jobs, runs, able, members, mayRunHere, comparison, options, signal });
-    for (const check of [...jobs.all]) await opinions.collect(check);
+    for (const check of jobs.all.filter(({ purpose }) => purpose !== "backup")) await opinions.collect(check);
     const share = isAlone ? 0 : this.#share;
     const inquiry = new Inquiry({ runs, opinions, agree, share, stepsPerSecond });
     await inquiry.run().finally(() => opinions.close());
@@ -214,27 +218,42 @@ export async function* poolResults(
   const { final = true, signal, timeouts = {}, onAnswer } = options;
   const check = options.check === false ? RECORDED : (options.check ?? {});
   const checks = await PoolChecks.open(pool, check, signal);
-  const published = async function* (isFinal: boolean): AsyncGenerator<TaskResult, void, undefined> {
-    for await (const result of pool.unchecked({ ...options, final: isFinal, untilRevealed: !isFinal }))
-      yield checks.detailed(result);
-  };
-  if (options.check === false && !checks.hasHistory) return yield* published(final);
+  const reading = (isFinal: boolean): ResultsOptions => ({ ...options, final: isFinal, untilRevealed: !isFinal });
+  if (options.check === false && !checks.hasHistory) {
+    for await (const result of pool.unchecked(reading(final))) yield checks.detailed(result);
+    return;
+  }
   const waits = final || check.wait === true || checks.hasHistory;
   const expectsChecks = !waits && (await checks.willCheck());
   /** Results that will be replaced, and tasks that may be posted again with a higher limit once the checks have their budget. */
   const held = new Map<number, TaskResult>();
   // Only reading all results of a private job shows whether they decrypt.
   const readsAll = !waits || (isPrivate(job.spec) && options.check !== false);
-  if (!readsAll) await job.wait({ signal, timeouts, onAnswer, until: isAllRevealed });
-  else {
-    for await (const result of published(false)) {
+  const left = new AbortController();
+  const covering = checks.backups.wait({
+    signal: AbortSignal.any([left.signal, ...(signal === undefined ? [] : [signal])]),
+    // The reader applies the other timeouts, after it has handed out what was revealed in time.
+    ...(readsAll ? { timeouts: { chain: timeouts.chain } } : { timeouts, onAnswer }),
+  });
+  const published = async function* (isFinal: boolean): AsyncGenerator<TaskResult, void, undefined> {
+    for await (const result of coveredResults(pool, covering, reading(isFinal))) yield checks.detailed(result);
+  };
+  let coverage: Coverage;
+  try {
+    for await (const result of readsAll ? published(false) : []) {
       if (result.trap === UNDECRYPTABLE) checks.undecryptable.add(result.index);
       if (waits) continue;
       if (isCutOff(result) || result.trap === UNDECRYPTABLE) held.set(result.index, result);
       else yield { ...result, check: expectsChecks ? "sampled" : "unchecked" };
     }
+    coverage = await covering;
+  } finally {
+    left.abort();
   }
+  const backedUp = [...coverage.backups.keys()].map((task) => Number(batchOf(job.spec, task)));
+  for (const batch of new Set(backedUp)) check.onBackup?.(batch);
   const { verdict, progress, isDoubted, discarded, replace, apply } = await checks.run(
+    coverage,
     timeouts.outputs ?? OUTPUTS_SECONDS,
   );
   check.onVerdict?.(verdict);
@@ -259,8 +278,16 @@ export async function poolBatch(
   signal: AbortSignal | undefined,
 ): Promise<TaskResult[] | undefined> {
   const published = await pool.published(pool.job, batch, signal);
-  if (published === undefined) return undefined;
+  if (published === undefined && !(await mayHaveBackup(pool, batch, signal))) return undefined;
   const checks = await PoolChecks.open(pool, RECORDED, signal);
-  const results = published.map(checks.detailed);
-  return checks.hasHistory ? Promise.all(results.map((await checks.run(0)).apply)) : results;
+  if (!checks.hasHistory) return published?.map(checks.detailed);
+  const coverage = await checks.backups.coverage(signal);
+  const results = published ?? (await backedUpBatch(pool, coverage, batch, signal));
+  return results && Promise.all(results.map(checks.detailed).map((await checks.run(coverage, 0)).apply));
+}
+
+/** Only a batch that was claimed can have one, and only a private job's requester can find it. */
+async function mayHaveBackup({ job }: PoolJob, batch: bigint, signal: AbortSignal | undefined): Promise<boolean> {
+  if (isPrivate(job.spec) && !sameAddress(job.client.address, job.spec.requester)) return false;
+  return (await job.state({ signal })).batches.has(batch);
 }

@@ -7,12 +7,15 @@ import { StorageError, storageError } from "../../storage/errors.ts";
 import { ByteCache } from "../../storage/read/inputs.ts";
 import type { JobView } from "../track/job-view.ts";
 import { bytesOf, type TaskResult } from "../track/outputs.ts";
+import { type BackupAnswer, type Coverage, tasksOf } from "./backup-plan.ts";
 import type { CheckJob } from "./check-jobs.ts";
 import type { PoolJob } from "./job.ts";
 import type { Violation } from "./verdict.ts";
 
 const CACHE_BYTES = 128 * 2 ** 20;
 const RETRY_MS = 500;
+/** Seconds for which outputs are waited for by default. */
+export const OUTPUTS_SECONDS = 120;
 
 export const HERE = "this machine";
 export type Author = Address | typeof HERE;
@@ -33,7 +36,7 @@ export class Runs {
   /** Members that have agreed with this machine about a task. */
   readonly vouched: Set<Address> = new Set();
   readonly #pool: PoolJob;
-  readonly #authors: ReadonlyMap<bigint, Address>;
+  readonly #coverage: Coverage;
   readonly #timeoutMs: number;
   readonly #signal: AbortSignal | undefined;
   /** Only tasks that were run more than once, in the order in which they were. */
@@ -44,9 +47,9 @@ export class Runs {
   readonly #missed = new Map<JobView, number>();
 
   /** @param timeout Seconds for which outputs that are not served yet are waited for. */
-  constructor(pool: PoolJob, authors: ReadonlyMap<bigint, Address>, timeout: number, signal: AbortSignal | undefined) {
+  constructor(pool: PoolJob, coverage: Coverage, timeout: number, signal: AbortSignal | undefined) {
     this.#pool = pool;
-    this.#authors = authors;
+    this.#coverage = coverage;
     this.#timeoutMs = 1000 * timeout;
     this.#signal = signal;
   }
@@ -55,16 +58,22 @@ export class Runs {
     return [...this.#repeated.keys()];
   }
 
-  /** The tasks that the job itself has a result for, each with its author. */
+  /** The tasks that the job or a backup has a result for, each with its author. */
   *authored(): Generator<[task: number, author: Address]> {
-    for (const [batch, author] of [...this.#authors].sort(([a], [b]) => Number(a - b))) {
-      const { firstTask, count } = batchRange(this.#pool.job.spec, batch);
-      for (let at = 0; at < count; at++) yield [Number(firstTask) + at, author];
+    for (const [batch, author] of [...this.#coverage.authors].sort(([a], [b]) => Number(a - b))) {
+      for (const task of tasksOf(batchRange(this.#pool.job.spec, batch))) yield [task, author];
     }
+    for (const [task, { author }] of this.#coverage.backups) yield [task, author];
   }
 
   authorOf(task: number): Address | undefined {
-    return this.#authors.get(batchOf(this.#pool.job.spec, task));
+    const { authors, backups } = this.#coverage;
+    return authors.get(batchOf(this.#pool.job.spec, task)) ?? backups.get(task)?.author;
+  }
+
+  /** A backup's result, as that of the job's task. @throws StorageError if it is not served. */
+  async backupResult(task: number, { job, position }: BackupAnswer): Promise<TaskResult> {
+    return { ...(await this.#resultOf(job, position)), index: task, batch: batchOf(this.#pool.job.spec, task) };
   }
 
   /** The runs of a task that count, the job's own first. */
@@ -100,7 +109,10 @@ export class Runs {
 
   #own(task: number): Run[] {
     const author = this.authorOf(task);
-    return author === undefined ? [] : [{ author, source: "job", result: () => this.#resultOf(this.#pool.job, task) }];
+    const backup = this.#coverage.backups.get(task);
+    const result = (): Promise<TaskResult> =>
+      backup ? this.backupResult(task, backup) : this.#resultOf(this.#pool.job, task);
+    return author === undefined ? [] : [{ author, source: "job", result }];
   }
 
   async #resultOf(job: JobView, task: number): Promise<TaskResult> {

@@ -1,3 +1,4 @@
+import { getWorstCase } from "../../client/actions/market/jobs.ts";
 import type { Client } from "../../client/client.ts";
 import { failure } from "../../errors/failure.ts";
 import { max, min, sum } from "../../protocol/amounts.ts";
@@ -14,6 +15,7 @@ import { isOutOfTime } from "../verify/short-run.ts";
 import { authorsOf } from "./authors.ts";
 import { hasFailed } from "./compare.ts";
 import { type Connection, connections } from "./connection.ts";
+import { strandedBatches, watchOffline } from "./liveness.ts";
 import { encodeRecord } from "./record.ts";
 import { fitnessFor, waitingReporter } from "./waiting.ts";
 
@@ -27,6 +29,7 @@ export const TRIAL_ATTEMPTS = 2;
 const LOG_SHOWN = 2_000;
 
 interface Attempt {
+  /** Empty if offline workers hold all tasks. */
   readonly results: readonly TaskResult[];
   /** Members that can run the job and took no part. */
   readonly others: readonly Address[];
@@ -69,6 +72,7 @@ export class PoolTrial {
     let exclude = this.#options.exclude ?? [];
     for (let attempt = 0; ; attempt++) {
       const { results, authors, others } = await this.#attempt(conun, tasks, { steps, exclude, attempt });
+      if (results.length === 0) continue;
       const own = results.map((result) => ({ ...result, index: (tasks[result.index] as SizedTask).index }));
       if (!own.every(isFailure)) return this.#measurementOf(own, isFailure);
       if (attempt + 1 === TRIAL_ATTEMPTS || others.length === 0) throw trialFailed(own);
@@ -108,25 +112,35 @@ export class PoolTrial {
     const news = { jobId: job.id, tasks: tasks.length };
     onTrial?.(news);
     const report = waitingReporter(job, (waiting) => onTrial?.({ ...news, waiting }), signal);
+    const offlineIn = watchOffline(job, signal);
+    let stranded = 0;
     try {
       await job.wait({
         signal,
-        until: (progress) => {
-          report(progress);
-          return progress.waiting + progress.claimed + progress.committed === 0;
+        until: (progress, state) => {
+          report(progress, state);
+          const mayGiveUp = attempt + 1 < TRIAL_ATTEMPTS || progress.revealed + progress.settled > 0;
+          stranded = mayGiveUp ? strandedBatches(state, offlineIn(state)).length : 0;
+          return progress.waiting + progress.claimed + progress.committed === stranded;
         },
       });
     } finally {
       // Workers settle a closed job and refund the rest of its budget.
       await job.leave({ maxFeePerGas }).catch(() => undefined);
     }
-    const results: TaskResult[] = [];
-    for await (const result of job.results({ final: false, untilRevealed: true, check: false, signal }))
-      results.push(result);
-    if (results.length === 0) throw await job.unsolved(tasks.length, { signal });
     const state = await job.state({ signal });
-    this.spent += await costOf(this.#client, state, signal);
     const authors = [...authorsOf(state).values()];
+    if (authors.length + stranded === 0) throw await job.unsolved(tasks.length, { signal });
+    const results: TaskResult[] = [];
+    const revealed = job.results({ final: false, untilRevealed: true, check: false, signal });
+    for await (const result of authors.length === 0 ? [] : revealed) {
+      // The reader would wait for offline workers.
+      if (results.push(result) === authors.length) break;
+    }
+    this.spent += await costOf(this.#client, state, signal);
+    // They may still return, and be paid.
+    if (stranded > 0)
+      this.spent += BigInt(stranded) * (await getWorstCase(this.#client, { spec: job.spec, batch: 0n, signal }));
     const { owners } = await fitnessFor(job, signal);
     return { results, authors, others: owners.filter((owner) => !authors.includes(owner) && !exclude.includes(owner)) };
   }

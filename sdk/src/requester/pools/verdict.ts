@@ -8,7 +8,7 @@ export type Doubt =
   | { readonly outcome: "disputed"; readonly task: number; readonly suspects: readonly Address[] };
 
 /** Why some checks were not made. */
-export type Obstacle = "off" | "alone" | "reader" | "budget" | "unanswered" | "comparison" | "machine";
+export type Obstacle = "off" | "alone" | "reader" | "budget" | "unanswered" | "offline" | "comparison" | "machine";
 
 /** What gets a member named without a comparison of results. */
 export type Violation = "intrusion" | "undecryptable";
@@ -37,6 +37,7 @@ const OBSTACLES: Readonly<Record<Obstacle, string>> = {
   reader: "only the job's requester can pay for that",
   budget: "too little is left of the budget",
   unanswered: "no other member answered. `conun job get` tries again",
+  offline: "the other members are offline. `conun job get` tries again",
   comparison: "the job was checked with a `compare` function, which was not given now",
   machine: "this machine could not run the tasks",
 };

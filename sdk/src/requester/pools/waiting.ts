@@ -1,10 +1,14 @@
 import { WASM_PAGE_BYTES } from "@conun/vm";
 import { getWorstCase } from "../../client/actions/market/jobs.ts";
+import type { PoolWorker } from "../../pools/workers.ts";
 import { decodeExtension } from "../../protocol/extension.ts";
+import type { Address } from "../../protocol/primitives.ts";
+import type { JobState } from "../../protocol/state.ts";
 import { describeProgram } from "../../runtimes/describe.ts";
 import type { JobView } from "../track/job-view.ts";
 import type { Progress } from "../track/progress.ts";
-import { describeUnfit, type Fitness, fitnessOf, type Needs, size } from "./workers.ts";
+import { holdersOf, strandedBatches, watchOffline } from "./liveness.ts";
+import { ableWorkersOf, describeUnfit, type Fitness, fitnessOf, type Needs, size } from "./workers.ts";
 
 /** Milliseconds without any worker at a job after which the user is told why. */
 const QUIET_MS = 10_000;
@@ -21,6 +25,9 @@ async function needsOf(job: JobView, signal: AbortSignal | undefined): Promise<N
 
 export const fitnessFor = async (job: JobView, signal: AbortSignal | undefined): Promise<Fitness> =>
   fitnessOf(job.client, await needsOf(job, signal));
+
+export const ableWorkersFor = async (job: JobView, signal: AbortSignal | undefined): Promise<PoolWorker[]> =>
+  ableWorkersOf(job.client, await needsOf(job, signal));
 
 async function imageNote(job: JobView, signal: AbortSignal | undefined): Promise<string> {
   const { blobs } = describeProgram(await job.program({ signal }));
@@ -51,14 +58,25 @@ export async function whyUnclaimed(job: JobView, { funded, spent }: Progress, si
   return [...causes, ...(fitness.reasons === "" ? [] : [`Of the others, ${fitness.reasons}.`])].join(" ");
 }
 
-/** A listener for each poll of a pool's job. It reports the reason once whenever nobody has worked on the job for a while. */
+const describeOffline = (operator: Address): string =>
+  `Worker ${operator} is offline. The tasks that it holds wait until another worker backs them up, it returns, or its claims expire.`;
+
+/**
+ * A listener for each poll of a pool's job. It reports the reason once whenever nobody has worked on the job for a while, or a
+ * worker that holds tasks goes offline.
+ */
 export function waitingReporter(
   job: JobView,
   report: (reason: string) => void,
   signal?: AbortSignal,
-): (progress: Progress) => void {
+): (progress: Progress, state: JobState) => void {
   let since: number | undefined;
-  return (progress) => {
+  let reported: ReadonlySet<Address> = new Set();
+  const offlineIn = watchOffline(job, signal);
+  return (progress, state) => {
+    const gone = new Set(strandedBatches(state, offlineIn(state)).flatMap(holdersOf));
+    for (const operator of gone) if (!reported.has(operator)) report(describeOffline(operator));
+    reported = gone;
     const { waiting, claimed, committed, closed, done } = progress;
     const isIdle = waiting > 0 && claimed + committed === 0 && !closed && !done;
     since = isIdle ? (since ?? performance.now()) : undefined;

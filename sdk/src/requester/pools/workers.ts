@@ -3,7 +3,7 @@ import type { Client } from "../../client/client.ts";
 import { failure } from "../../errors/failure.ts";
 import type { ContainerCapacity } from "../../pools/profile.ts";
 import { getPoolMembers } from "../../pools/read.ts";
-import { getPoolWorkers } from "../../pools/workers.ts";
+import { getPoolWorkers, type PoolWorker } from "../../pools/workers.ts";
 import type { Address } from "../../protocol/primitives.ts";
 import type { ProgramTraits } from "../../runtimes/runtime.ts";
 
@@ -60,6 +60,14 @@ export async function fitnessOf(client: Client, needs: Needs): Promise<Fitness> 
   if (silent > 0) reasons.push(`${counted(silent, "member")} no worker that has published a profile`);
   const able = judged.filter(({ obstacles }) => obstacles.length === 0);
   return { owners: [...new Set(able.map(({ owner }) => owner))], reasons: reasons.join(", ") };
+}
+
+/** The workers whose profiles fit a container job or a private one. */
+export async function ableWorkersOf(client: Client, needs: Omit<Needs, "exclude">): Promise<PoolWorker[]> {
+  const { pool, traits, signal } = needs;
+  const workers = await getPoolWorkers(client, { pool, signal });
+  if (traits.platform === undefined) return workers;
+  return workers.filter(({ profile }) => obstaclesOf(profile.containers, needs).length === 0);
 }
 
 export const describeUnfit = (pool: number, { reasons }: Fitness): string =>

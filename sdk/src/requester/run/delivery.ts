@@ -1,6 +1,7 @@
 import { ConunError } from "../../errors/error.ts";
 import type { Address, JobId, ResultRoot } from "../../protocol/primitives.ts";
 import type { BatchState } from "../../protocol/state.ts";
+import { mayRestOnPool } from "../../runtimes/guarantee.ts";
 import type { Job, ResultsOptions } from "../job.ts";
 import type { LongRunState } from "../segments/types.ts";
 import type { CheckOptions, CheckProgress, PoolVerdict, WrongResult } from "../verify/options.ts";
@@ -29,6 +30,8 @@ export class Delivery {
   readonly #roots = new Map<string, ResultRoot>();
   /** 1 for each task whose delivered result was computed on this machine. */
   readonly #isLocal: Uint8Array;
+  /** The batches of a pool's job whose results came from backup jobs. */
+  readonly #backedUp = new Set<bigint>();
   readonly #complete = Promise.withResolvers<void>();
   #isDelivering = false;
   #writing: Promise<unknown> = Promise.resolve();
@@ -99,15 +102,19 @@ export class Delivery {
     this.#remember((record) => ({ dishonest: [...new Set([...(record.dishonest ?? []), ...dishonest])] }));
   }
 
-  isComputedHere({ firstTask, count }: BatchState): boolean {
+  /** Whether this machine or a backup job has computed a batch, so that its worker is not needed. */
+  isComputedElsewhere({ batch, firstTask, count }: BatchState): boolean {
+    if (this.#backedUp.has(batch)) return true;
     return !this.#isLocal.subarray(Number(firstTask), Number(firstTask) + count).includes(0);
   }
 
   /** Whether a batch's delivered results can no longer change. */
   isCertain(batch: BatchState): boolean {
     const { status, resultRoot } = batch;
+    // A pool's results are never refuted on chain.
+    if (this.#backedUp.size > 0) return status !== "revealed";
     if (status === "settled" && this.#roots.get(`${this.#job.id} ${batch.batch}`) === resultRoot) return true;
-    return status !== "revealed" && this.isComputedHere(batch);
+    return status !== "revealed" && this.isComputedElsewhere(batch);
   }
 
   /** Results and changes of the store are written one after another. Without an argument, it waits for all of them. */
@@ -124,7 +131,10 @@ export class Delivery {
       ...policy.check,
       liars: [...dishonest, ...(policy.check?.liars ?? [])],
       backedUp: record.backups,
-      onBackup: (batch) => this.#remember(({ backups = [] }) => ({ backups: [...new Set([...backups, batch])] })),
+      onBackup: (batch) => {
+        if (mayRestOnPool(this.#job.spec)) this.#backedUp.add(BigInt(batch));
+        else this.#remember(({ backups = [] }) => ({ backups: [...new Set([...backups, batch])] }));
+      },
       onConfirmed: (tasks) => {
         for (const task of tasks) this.#isLocal[task] = 1;
         policy.check?.onConfirmed?.(tasks);

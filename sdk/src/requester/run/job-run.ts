@@ -166,8 +166,8 @@ export class JobRun {
       (reason) => signal.aborted || this.#options.emit({ type: "waiting", reason }),
       signal,
     );
-    const until = (progress: Progress): boolean => {
-      report(progress);
+    const until = (progress: Progress, state: JobState): boolean => {
+      report(progress, state);
       return false;
     };
     // `#follow` reports what fails.
@@ -248,7 +248,7 @@ export class JobRun {
   /** The batches whose workers are waited for. A refuted batch's new result decides who earns the reward. */
   #awaited(state: JobState): BatchState[] {
     return heldBatches(state).filter(
-      (batch) => !this.#delivery.isComputedHere(batch) || (this.#stays && hasRefuted(batch)),
+      (batch) => !this.#delivery.isComputedElsewhere(batch) || (this.#stays && hasRefuted(batch)),
     );
   }
 

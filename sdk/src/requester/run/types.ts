@@ -89,9 +89,9 @@ export type RunNews =
   | { readonly type: "progress"; readonly progress: Progress }
   /** The tasks run in segments. `progress` is then about the first segments only. */
   | { readonly type: "segments"; readonly state: LongRunState; readonly isRelayed: boolean }
-  /** No member of the job's pool has claimed a batch for a while. */
+  /** No member of the job's pool has claimed a batch for a while, or a worker that holds one is offline. */
   | { readonly type: "waiting"; readonly reason: string }
-  /** Other members were asked to check or redo tasks. */
+  /** Other members were asked to check, redo or back up tasks. */
   | { readonly type: "checking"; readonly posted: PostedCheck }
   /** The checks of a job that rests on trust in a pool have ended. */
   | { readonly type: "verdict"; readonly verdict: PoolVerdict }
@@ -176,7 +176,7 @@ export interface RunSummary {
   readonly cost: bigint;
   /** Undefined unless the run settled the job. */
   readonly settled: Settled | undefined;
-  /** Tasks that were computed locally while workers still hold them. Their part of the budget stays reserved. */
+  /** Tasks that were computed locally or by a backup job while workers still hold them. Their part of the budget stays reserved. */
   readonly unfinished: number;
   /** Unix seconds at which the last challenge window ends; undefined if the results are final. */
   readonly windowEnd: number | undefined;

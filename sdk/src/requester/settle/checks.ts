@@ -1,7 +1,7 @@
 /** The trials and checks of a job, as part of its bill. */
 import type { PostedJob } from "../../client/events/jobs.ts";
 import type { WriteOptions } from "../../client/write.ts";
-import { sum } from "../../protocol/amounts.ts";
+import { max, sum } from "../../protocol/amounts.ts";
 import type { JobState } from "../../protocol/state.ts";
 import { trialsOf } from "../pools/check-jobs.ts";
 import { checksOf } from "../submit/repost/funds.ts";
@@ -15,7 +15,8 @@ type Bill = Readonly<Record<"spent" | "refunded", bigint>>;
 export function withChecks<Own extends Bill>(bill: Own, checks: readonly JobState[], trials: readonly JobState[]): Own {
   const checked = sum(checks.map(({ spent }) => spent));
   const tried = sum(trials.map(({ spent }) => spent));
-  return { ...bill, spent: bill.spent + checked + tried, refunded: bill.refunded - checked };
+  // The refund that pays for a backup may still be reserved for an offline worker.
+  return { ...bill, spent: bill.spent + checked + tried, refunded: max(0n, bill.refunded - checked) };
 }
 
 /** Settles a job's trials and checks, and adds them to its bill. One that is still open or worked on counts as it stands. */

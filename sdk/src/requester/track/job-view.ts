@@ -16,6 +16,7 @@ import type { ResultsOptions, WaitOptions } from "./results-options.ts";
 export interface JobView {
   readonly id: JobId;
   readonly spec: JobSpec;
+  readonly hint: string;
   readonly client: Client;
   state(options?: AbortOptions): Promise<JobState>;
   manifest(options?: AbortOptions): Promise<JobManifest>;

@@ -43,9 +43,12 @@ export interface CheckOptions {
   /**
    * With `final: false`, computes the last batches of an optimistic job here when they are overdue, and hands them out as
    * `recomputed`. False if left out.
+   *
+   * In a container job or a private one, it has other workers run the tasks of an offline worker, within the job's budget. There it
+   * is true if left out, unless `post` is false.
    */
   readonly backup?: boolean | undefined;
-  /** Called with a batch that is handed out from a local backup. */
+  /** Called with a batch that is handed out from a backup. */
   readonly onBackup?: ((batch: number) => void) | undefined;
   /** Such batches of an earlier look at the job. They are computed again if the job ends without a result for them. */
   readonly backedUp?: readonly number[] | undefined;
@@ -70,7 +73,7 @@ export interface CheckOptions {
 /** A job that has other members of a pool run tasks again. */
 export interface PostedCheck {
   readonly jobId: JobId;
-  /** `check`: a sample. `tiebreak`: a task whose results differ. `redo`: the tasks of a member that was named. */
+  /** `check`: a sample. `tiebreak`: a task whose results differ. `redo`: the tasks of a member that was named, or of an offline worker. */
   readonly purpose: "check" | "tiebreak" | "redo";
   readonly tasks: number;
   /** One sentence for the user. */

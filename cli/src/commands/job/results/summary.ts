@@ -81,7 +81,9 @@ export function runRows(jobId: string, run: RunSummary, foundEarlier = false): R
     ["refunded", settled && roughCon(settled.refunded)],
     [
       "reserved",
-      unfinished === 0 ? undefined : `for ${count(unfinished, "task")} that this machine finished first; ${later}`,
+      unfinished === 0
+        ? undefined
+        : `for ${count(unfinished, "task")} that ${isTrusted ? "a backup" : "this machine"} finished first; ${later}`,
     ],
   ];
 }

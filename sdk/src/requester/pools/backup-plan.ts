@@ -1,0 +1,98 @@
+/** Decides which tasks of a pool's job get a backup. Pure. */
+import type { Address } from "../../protocol/primitives.ts";
+import { batchCount, batchOf } from "../../protocol/spec.ts";
+import type { BatchState, JobState } from "../../protocol/state.ts";
+import { authorsOf } from "./authors.ts";
+import type { CheckJob } from "./check-jobs.ts";
+import { holdersOf, strandedBatches } from "./liveness.ts";
+
+/** Backups of one task that members may claim: the task itself may be what takes their machines down. */
+const MOST_CLAIMED_BACKUPS = 3;
+/** Backup jobs for one task, also those that were closed unclaimed because its worker had returned. */
+const MOST_POSTED_BACKUPS = 8;
+
+export interface Backup extends CheckJob {
+  readonly state: JobState;
+}
+
+/** Where a backup has the result of a task. */
+export interface BackupAnswer {
+  readonly job: CheckJob["job"];
+  readonly position: number;
+  readonly author: Address;
+}
+
+/** Who has computed which part of a job. */
+export interface Coverage {
+  /** By batch, for the job's own results. */
+  readonly authors: ReadonlyMap<bigint, Address>;
+  /** By task, where the job has no result of its own. */
+  readonly backups: ReadonlyMap<number, BackupAnswer>;
+}
+
+interface BackupPlan {
+  readonly post: readonly number[];
+  /** Open backups that no further member should claim. */
+  readonly close: readonly Backup[];
+  /** Whether no further result has to be waited for. */
+  readonly isComplete: boolean;
+}
+
+export const tasksOf = ({ firstTask, count }: Pick<BatchState, "firstTask" | "count">): number[] =>
+  Array.from({ length: count }, (_, at) => Number(firstTask) + at);
+
+export function coverageOf(state: JobState, posted: readonly Backup[]): Coverage {
+  const authors = authorsOf(state);
+  const backups = new Map<number, BackupAnswer>();
+  for (const backup of posted) {
+    const answered = authorsOf(backup.state);
+    for (const [position, task] of backup.tasks.entries()) {
+      const author = answered.get(batchOf(backup.state.spec, position));
+      if (author === undefined || backup.exclude.includes(author)) continue;
+      if (authors.has(batchOf(state.spec, task)) || backups.has(task)) continue;
+      backups.set(task, { job: backup.job, position, author });
+    }
+  }
+  return { authors, backups };
+}
+
+/** For each task of a backup: whether a member has claimed it, and whether its result can still come. */
+function attemptsOf(
+  { state, tasks }: Backup,
+  offline: ReadonlySet<Address>,
+): { task: number; isClaimed: boolean; isPending: boolean }[] {
+  return tasks.map((task, position) => {
+    const batch = state.batches.get(batchOf(state.spec, position));
+    const holders = batch === undefined ? [] : holdersOf(batch);
+    const isOffered = !state.closed && holders.length === 0 && (batch?.status ?? "open") === "open";
+    const isRunning = holders.some((operator) => !offline.has(operator));
+    return { task, isClaimed: batch !== undefined, isPending: isOffered || isRunning };
+  });
+}
+
+export function planBackups(state: JobState, posted: readonly Backup[], offline: ReadonlySet<Address>): BackupPlan {
+  const { backups } = coverageOf(state, posted);
+  const lacksResult = (task: number): boolean => !backups.has(task);
+  const open = [...state.batches.values()].filter(({ status }) => status === "open");
+  const held = open.filter((batch) => holdersOf(batch).length > 0);
+  const reopened = open.filter((batch) => holdersOf(batch).length === 0);
+  const hasUntouched = BigInt(state.batches.size) < batchCount(state.spec);
+  // While the job has free batches, members are busy with those. A closed job was cancelled, or has its results.
+  const stranded = state.closed || hasUntouched ? [] : strandedBatches(state, offline);
+  const wanted = new Set(stranded.flatMap(tasksOf).filter(lacksResult));
+  const attempts = Map.groupBy(
+    posted.flatMap((backup) => attemptsOf(backup, offline)),
+    ({ task }) => task,
+  );
+  const needsBackup = (task: number): boolean => {
+    const earlier = attempts.get(task) ?? [];
+    if (earlier.some(({ isPending }) => isPending) || earlier.length >= MOST_POSTED_BACKUPS) return false;
+    return earlier.filter(({ isClaimed }) => isClaimed).length < MOST_CLAIMED_BACKUPS;
+  };
+  const isOffering = !state.closed && (hasUntouched || reopened.flatMap(tasksOf).some(lacksResult));
+  return {
+    post: [...wanted].filter(needsBackup).sort((a, b) => a - b),
+    close: posted.filter((backup) => !backup.state.closed && !backup.tasks.some((task) => wanted.has(task))),
+    isComplete: !isOffering && !held.flatMap(tasksOf).some(lacksResult),
+  };
+}

@@ -1,0 +1,122 @@
+/**
+ * Has other workers of a pool run the tasks that an offline worker holds. The market lets nobody take over a claim in a job
+ * without fraud proofs, so a backup is a job of its own.
+ */
+import { sleep } from "../../abort.ts";
+import { ConunError } from "../../errors/error.ts";
+import { address } from "../../protocol/primitives.ts";
+import type { JobState } from "../../protocol/state.ts";
+import type { JobView } from "../track/job-view.ts";
+import { isAllRevealed } from "../track/results.ts";
+import type { WaitOptions } from "../track/results-options.ts";
+import type { CheckOptions } from "../verify/options.ts";
+import { type Backup, type Coverage, coverageOf, planBackups } from "./backup-plan.ts";
+import type { CheckJobs } from "./check-jobs.ts";
+import { holdersIn, LIVENESS_POLL_MS, offlineAmong, strandedBatches, watchOffline } from "./liveness.ts";
+import { inParts } from "./record.ts";
+import { ableWorkersFor } from "./waiting.ts";
+
+/** Milliseconds after which a backup that could not be posted is tried again. */
+const RETRY_MS = 15_000;
+
+/** The job's own workers may still deliver, so an outage or a lack of funds must not end the wait for them. */
+function tolerate(error: unknown): undefined {
+  if (!(error instanceof ConunError)) throw error;
+}
+
+export class Backups {
+  readonly #job: JobView;
+  readonly #jobs: CheckJobs;
+  readonly #options: CheckOptions;
+  readonly #mayPost: boolean;
+  #retryAt = 0;
+
+  constructor(job: JobView, jobs: CheckJobs, options: CheckOptions) {
+    this.#job = job;
+    this.#jobs = jobs;
+    this.#options = options;
+    this.#mayPost = jobs.canPost && options.backup !== false;
+  }
+
+  /** The results that are revealed by now. */
+  async coverage(signal: AbortSignal | undefined): Promise<Coverage> {
+    return coverageOf(await this.#job.state({ signal }), await this.#posted(signal));
+  }
+
+  /** Waits until each task has a revealed result, in the job or in a backup, or can get none. Throws as `Job.wait`. */
+  async wait(options: WaitOptions): Promise<Coverage> {
+    const over = new AbortController();
+    const signal = AbortSignal.any([over.signal, ...(options.signal === undefined ? [] : [options.signal])]);
+    const offlineIn = watchOffline(this.#job, signal);
+    const needed = Promise.withResolvers<void>();
+    const revealed = this.#job.wait({
+      ...options,
+      signal,
+      until: (progress, state) => {
+        if (isAllRevealed(progress)) return true;
+        if (this.#jobs.backups.length > 0 || strandedBatches(state, offlineIn(state)).length > 0) needed.resolve();
+        return false;
+      },
+    });
+    const backedUp = needed.promise.then(() => this.#maintain(signal));
+    try {
+      await Promise.race([revealed, backedUp]);
+    } finally {
+      over.abort();
+      needed.resolve();
+      await Promise.allSettled([revealed, backedUp]);
+    }
+    await this.#close(await this.#posted(options.signal), options.signal).catch(tolerate);
+    return this.coverage(options.signal);
+  }
+
+  async #maintain(signal: AbortSignal): Promise<void> {
+    signal.throwIfAborted();
+    while (!(await this.#step(signal).catch(tolerate))) await sleep(LIVENESS_POLL_MS, signal);
+  }
+
+  /** @returns Whether the job is complete. */
+  async #step(signal: AbortSignal): Promise<boolean> {
+    const state = await this.#job.state({ signal });
+    const posted = await this.#posted(signal);
+    const states: JobState[] = [state, ...posted.map((backup) => backup.state)];
+    const plan = planBackups(state, posted, await offlineAmong(this.#job, states.flatMap(holdersIn), signal));
+    if (plan.isComplete) return true;
+    await this.#close(plan.close, signal);
+    if (plan.post.length === 0 || performance.now() < this.#retryAt) return false;
+    this.#retryAt = performance.now() + RETRY_MS;
+    // Another process may follow the same job.
+    await this.#jobs.findChecks();
+    const isKnown = this.#jobs.backups.length === posted.length;
+    if (isKnown && this.#mayPost && (await this.#post(plan.post, signal))) this.#retryAt = 0;
+    return false;
+  }
+
+  /** @returns False if no worker could claim a backup, or the money is short. */
+  async #post(stranded: readonly number[], signal: AbortSignal): Promise<boolean> {
+    const { liars = [], onPosted } = this.#options;
+    const manifest = await this.#job.manifest({ signal });
+    const exclude = [...new Set([...(manifest.exclude ?? []), ...liars].map((owner) => address(owner, "exclude")))];
+    const able = await ableWorkersFor(this.#job, signal);
+    const operators = able.filter(({ owner }) => !exclude.includes(owner)).map(({ operator }) => operator);
+    if ((await offlineAmong(this.#job, operators, signal)).size === operators.length) return false;
+    for (const tasks of inParts(stranded)) {
+      const backup = await this.#jobs.post({ purpose: "backup", tasks }, exclude);
+      if (backup === undefined) return false;
+      const message = `Other workers back up ${tasks.length} task${tasks.length === 1 ? "" : "s"} of an offline worker.`;
+      onPosted?.({ jobId: backup.job.id, purpose: "redo", tasks: tasks.length, message });
+    }
+    return true;
+  }
+
+  async #close(backups: readonly Backup[], signal: AbortSignal | undefined): Promise<void> {
+    const { maxFeePerGas } = this.#options;
+    for (const { job, state } of backups) if (this.#mayPost && !state.closed) await job.leave({ signal, maxFeePerGas });
+  }
+
+  #posted(signal: AbortSignal | undefined): Promise<Backup[]> {
+    return Promise.all(
+      this.#jobs.backups.map(async (backup) => ({ ...backup, state: await backup.job.state({ signal }) })),
+    );
+  }
+}
