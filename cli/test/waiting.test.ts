@@ -69,6 +69,22 @@ describe("what is said while one waits", () => {
     expect([etaText(0, 10, 5), etaText(32, 96, 25), etaText(10, 0, 5)]).to.deep.equal(["", ", about 75 s left", ""]);
   });
 
+  it("the remaining time is withdrawn once it has passed, or the job is held up", async () => {
+    const lines = [];
+    const bar = { tell: (_, text) => void lines.push(text), end() {} };
+    using screen = new JobScreen({ out: { live: true, note() {} } }, { client: { pollingMs: 100 } }, bar);
+    const job = { id: "0x12", state: () => new Promise(() => undefined) };
+    const show = (revealed) => screen.progress(job, { tasks: 4, settled: 0, refunded: 0, revealed });
+    show(0);
+    show(2);
+    screen.withdrawEta();
+    show(2);
+    expect(lines.at(-1)).to.equal("2/4 results in");
+    show(3);
+    expect(lines.at(-1)).to.match(/^3\/4 results in, about .* left$/);
+    await until("it is overdue", () => lines.at(-1) === "3/4 results in");
+  });
+
   it("disputed results come with the command that replaces them in their folder", () => {
     const verdicts = [{ outcome: "disputed", liars: [], suspects: [], message: "Two members disagree." }];
     const error = disputedFailure(`0x${"ab".repeat(32)}`, { verdicts }, "squares");

@@ -1,6 +1,7 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import { duration, roughCon } from "@conun/cli-kit";
 import type { CheckProgress, Job, LongRunState, Progress, WrongResult } from "@conun/sdk";
+import { LONGEST_TIMER_MS } from "@conun/sdk/internal";
 import type { Conun } from "@conun/sdk/node";
 import type { Context } from "../../../globals.ts";
 import { COMMAND } from "../../../name.ts";
@@ -39,6 +40,8 @@ export class JobScreen implements Disposable {
   #shown: { readonly job: Job; readonly since: number; readonly before: number; progress: Progress } | undefined;
   #checked: Pick<CheckProgress, "results" | "recomputed"> = { results: 0, recomputed: 0 };
   #tenth = -1;
+  /** The remaining time as of the latest result, until its timer withdraws it. */
+  #eta: { readonly left: number; readonly timer: NodeJS.Timeout | undefined; text: string } | undefined;
   #segments: { readonly job: Job; readonly state?: LongRunState } | undefined;
   /** Notes that wait while somebody has the screen to itself. */
   #held: string[] | undefined;
@@ -77,6 +80,12 @@ export class JobScreen implements Disposable {
     if (progress.done) this.#silence.pause();
     // A batch that was computed locally still waits on the chain, but holds nothing up.
     else if (this.#checked.results < progress.tasks) void this.#hint(job, progress);
+    this.#draw();
+  }
+
+  /** The job is held up, so the rate so far says nothing until the next result. */
+  withdrawEta(): void {
+    if (this.#eta !== undefined) this.#eta.text = "";
     this.#draw();
   }
 
@@ -129,6 +138,7 @@ export class JobScreen implements Disposable {
 
   [Symbol.dispose](): void {
     this.#over.abort();
+    clearTimeout(this.#eta?.timer);
     this.#silence[Symbol.dispose]();
     this.#shown = undefined;
     this.#bar.end();
@@ -154,10 +164,20 @@ export class JobScreen implements Disposable {
       ? `${progressText({ ...progress, revealed })}${checked}`
       : `${settled + revealed}/${tasks} results in`;
     const seconds = (performance.now() - since) / 1000;
-    const eta = etaText(settled + revealed - before, tasks - settled - revealed - refunded, seconds);
+    const eta = this.#etaText(settled + revealed - before, tasks - settled - revealed - refunded, seconds);
     const { size } = this.#disputed;
     const disputes = share < 1 || size === 0 ? "" : `, waiting for ${count(size, "dispute")} to end`;
     this.#bar.tell(share, text + eta + disputes, this.#isMinor(share));
+  }
+
+  #etaText(arrived: number, left: number, seconds: number): string {
+    if (arrived > 0 && this.#eta?.left === left) return this.#eta.text;
+    clearTimeout(this.#eta?.timer);
+    const text = etaText(arrived, left, seconds);
+    const overdueMs = Math.min(LONGEST_TIMER_MS, 1000 * secondsLeft(arrived, left, seconds));
+    const timer = text === "" ? undefined : setTimeout(() => this.withdrawEta(), overdueMs).unref();
+    this.#eta = { left, text, timer };
+    return text;
   }
 
   /** Whether a sparse log has had a line for this tenth of the job. */
@@ -195,9 +215,11 @@ export class JobScreen implements Disposable {
   }
 }
 
+const secondsLeft = (arrived: number, left: number, seconds: number): number => Math.max(1, (seconds * left) / arrived);
+
 /** The remaining time at the average rate so far; empty before the first result and after the last. */
 export function etaText(arrived: number, left: number, seconds: number): string {
-  return arrived <= 0 || left <= 0 ? "" : `, about ${duration(Math.max(1, (seconds * left) / arrived))} left`;
+  return arrived <= 0 || left <= 0 ? "" : `, about ${duration(secondsLeft(arrived, left, seconds))} left`;
 }
 
 /** Why nothing is claimed at first. @param bytes Of the program, if that is known. */

@@ -90,6 +90,9 @@ export async function showRun(
         return screen.progress(event.job, event.progress);
       case "segments":
         return screen.segments(event.job, event.state, event.isRelayed);
+      case "waiting":
+        screen.withdrawEta();
+        return warn(event);
       case "checks":
         return screen.checked(event.checks);
       case "result":
