@@ -89,6 +89,13 @@ export const JOBS: Benchmarks = {
     defaults: Object.keys(LONG_TASKS),
     grids: [{ about: "Resumable against plain code:", key: "Workload", columns: { "CPU time": "code_*" } }],
   },
+  guarantees: {
+    title: "Jobs with failing workers",
+    about:
+      "Chain, storage, two workers of one thread and `conun job map` are separate processes. The job has two container tasks that wait 20 s. It runs once undisturbed, and once with a worker killed halfway through its task. Both runs are timed from the second claim to the end of the command, with spot checks.",
+    labels: { dead_container_delay_s: "Delay by a killed container worker, including the 10 s of lost work" },
+    defaults: ["dead_container_delay_s"],
+  },
   containers: {
     title: "Containers and private jobs",
     about:

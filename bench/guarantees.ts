@@ -1,0 +1,8 @@
+// What failing workers cost a job with default options: `pnpm bench guarantees [dead]`.
+import { deadContainerRows } from "./guarantees/dead-container.ts";
+import { runParts } from "./lib/parts.ts";
+import type { Bench } from "./lib/report.ts";
+
+const PARTS = { dead: deadContainerRows };
+
+export const run: Bench = (context) => runParts(context.args, Object.entries(PARTS), context);
