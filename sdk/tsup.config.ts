@@ -5,7 +5,7 @@ export default library({
   "dispute/index": "src/dispute/index.ts",
   "economy/index": "src/economy/index.ts",
   "history/index": "src/history/index.ts",
-  "internal/heartbeats": "src/internal/heartbeats.ts",
+  "internal/pools": "src/internal/pools.ts",
   "internal/index": "src/internal/index.ts",
   "internal/node": "src/internal/node.ts",
   "members/index": "src/members/index.ts",

@@ -1,4 +1,6 @@
 import { expect } from "chai";
+import { at } from "../../scripts/lib/workspace.ts";
+import { until } from "../../test/lib/until.ts";
 import { onContainerNetwork } from "./lib/containers.ts";
 
 describe("container jobs in an honest pool", function () {
@@ -8,6 +10,7 @@ describe("container jobs in an honest pool", function () {
   it("has workers that offer containers as soon as the network has started", async () => {
     const { members } = JSON.parse((await conun("pool", "show", "lab", "--output", "json")).stdout);
     expect(members.map(({ workers }) => workers[0]?.containers?.threads)).to.eql([1, 1]);
+    expect(members.map(({ workers }) => workers[0].status)).to.eql(["online", "online"]);
   });
 
   it("runs an image's command, lets a task over its limit fail alone, and retries it with a higher one", async () => {
@@ -40,5 +43,21 @@ describe("container jobs in an honest pool", function () {
     expect(again.code, again.stderr).to.equal(0);
     expect(again.stderr).not.to.include("running it locally");
     expect(await read("filled", "index.csv")).to.match(/\nlarge,large,0,.*,trust in pool 1; public\nsmall,small,0,/);
+  });
+
+  it("ends an endless task with `job cancel --now`, and refunds the whole budget", async () => {
+    const json = async (...args) => {
+      const { stdout, stderr } = await conun("--output", "json", "--yes", "job", ...args);
+      return JSON.parse(stdout || expect.fail(stderr));
+    };
+    const inputs = await folderOf("endless", { one: "1" });
+    const options = ["--pool", "lab", "--budget", "5", "--no-wait"];
+    const { jobId } = await json("map", "--image", image(), ...options, inputs, "--", "sleep", "9999");
+    await until("it is claimed", async () => BigInt((await json("cancel", jobId, "--dry-run")).reserved) > 0n);
+    expect(await json("cancel", jobId, "--now")).to.include({ running: 0, refunded: `${5n * 10n ** 18n}` });
+
+    const proved = await json("map", at("examples", "primes", "primes.wasm"), inputs, "--no-wait");
+    const refused = await conun("job", "cancel", proved.jobId, "--now", "--yes");
+    expect(refused.stderr).to.include("--now applies only to container jobs and private jobs");
   });
 });

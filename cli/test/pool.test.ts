@@ -9,7 +9,7 @@ import {
   setWorkerProfile,
   signOperator,
 } from "@conun/sdk";
-import { sendHeartbeat } from "@conun/sdk/internal/heartbeats";
+import { sendHeartbeat } from "@conun/sdk/internal/pools";
 import { developmentAddress } from "@conun/sdk/node";
 import { createStorageService } from "@conun/storage-node";
 import { expect } from "chai";

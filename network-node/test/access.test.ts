@@ -6,7 +6,7 @@ import { connect, createServer } from "node:net";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { checkBalance, con, createClient, createPool, getBalance, requireBalance, transfer } from "@conun/sdk";
-import { fetchLiveness, sendHeartbeat } from "@conun/sdk/internal/heartbeats";
+import { fetchLiveness, sendHeartbeat } from "@conun/sdk/internal/pools";
 import { getUsage, useInvitation } from "@conun/sdk/members";
 import { developmentSigner } from "@conun/sdk/node";
 import { httpStorage } from "@conun/sdk/storage";

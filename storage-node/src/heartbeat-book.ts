@@ -1,8 +1,8 @@
 import { randomBytes } from "node:crypto";
 import { readFile } from "node:fs/promises";
 import { join } from "node:path";
-import { HEARTBEAT_SECONDS, type HeartbeatReport } from "@conun/sdk/internal/heartbeats";
 import { writeAtomic } from "@conun/sdk/internal/node";
+import { HEARTBEAT_SECONDS, type HeartbeatReport } from "@conun/sdk/internal/pools";
 import type { StorageLogger } from "@conun/sdk/storage/parts";
 import * as z from "zod/mini";
 

@@ -1,4 +1,4 @@
-import { MAX_ASKED_OPERATORS, signerOfHeartbeat } from "@conun/sdk/internal/heartbeats";
+import { MAX_ASKED_OPERATORS, signerOfHeartbeat } from "@conun/sdk/internal/pools";
 import { storageError } from "@conun/sdk/storage/parts";
 import * as z from "zod/mini";
 import { BusyError } from "./gate.ts";

@@ -22,6 +22,7 @@ import { describeOutputs, joinOutputs } from "./join-routes.ts";
 import { storeAs } from "./quota-shares.ts";
 import { findOutputs, findOwnOutputs, signOutputs } from "./receipt-routes.ts";
 import { describeRun, resumeOutput, takeRun } from "./run-routes.ts";
+import { StopRequests } from "./stop-requests.ts";
 
 const STATUS_OF_CODE: Readonly<Record<StorageErrorCode, ContentfulStatusCode>> = {
   STORAGE_BAD_INPUT: 400,
@@ -41,6 +42,7 @@ const ROUTES_HINT = "See docs/reference/storage.md for the requests of a storage
 export function createApp(): Hono<Env> {
   const [blocks, files, group] = [admit(REQUESTS.blocks), admit(REQUESTS.files), admit(REQUESTS.group)];
   const holders = new Holders();
+  const stops = new StopRequests();
   const app = new Hono<Env>()
     .get("/ipfs/:rest{.*}", (c, next) => (wantsBlock(c) ? blocks : files)(c, next), sendContent)
     .get("/healthz", noHead, (c) => c.json({ ok: true }))
@@ -62,6 +64,8 @@ export function createApp(): Hono<Env> {
     .post("/v0/peers/:rest{.*}", admit(REQUESTS.peers), (c) => announceHolder(c, holders))
     .get("/v0/heartbeats", noHead, describeHeartbeats)
     .post("/v0/heartbeats", takeHeartbeat)
+    .get("/v0/stops/:rest{.*}", noHead, (c) => stops.describe(c))
+    .put("/v0/stops/:rest{.*}", (c) => stops.take(c))
     .get("/v0/results/:rest{.*}", noHead, blocks, findOutputs)
     .get("/v0/group/blocks/:rest{.*}", noHead, group, sendOwnBlock)
     .get("/v0/group/results/:rest{.*}", noHead, findOwnOutputs)

@@ -1,7 +1,7 @@
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { fetchLiveness, sendHeartbeat } from "@conun/sdk/internal/heartbeats";
+import { fetchLiveness, sendHeartbeat } from "@conun/sdk/internal/pools";
 import { expect } from "chai";
 import { Wallet } from "ethers";
 import { HEARTBEAT_LIMITS, HeartbeatBook } from "../src/heartbeat-book.ts";

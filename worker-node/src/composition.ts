@@ -98,6 +98,7 @@ import { RefusalBook } from "./services/work/refusal-book.ts";
 import { Reservations } from "./services/work/reservations.ts";
 import { Retries } from "./services/work/retries.ts";
 import { StandDown } from "./services/work/stand-down.ts";
+import { StopWatch } from "./services/work/stop-watch.ts";
 import { WindDown } from "./services/work/wind-down.ts";
 import { EngineBlocks } from "./store/engine-blocks.ts";
 import type { Keeper } from "./store/keeper.ts";
@@ -342,6 +343,7 @@ export function compose({
       new MemberWatch({ client, log, polling, storages, members: network.members, onMembers: network.onMembers }),
       ...[accountKeeper, pools, new ProfilePublisher({ ...shared, containers, pools }), new Silence(playing)],
       new Heartbeats({ ...shared, pools }),
+      new StopWatch(shared),
       ...[
         refutations,
         pace,

@@ -1,8 +1,16 @@
 import { globSync } from "node:fs";
 import { writeFile } from "node:fs/promises";
 import { join } from "node:path";
-import { addPoolMember, createPool, getJobState, getWorkerProfile, type JobId, removePoolMember } from "@conun/sdk";
-import { fetchLiveness } from "@conun/sdk/internal/heartbeats";
+import {
+  addPoolMember,
+  close,
+  createPool,
+  getJobState,
+  getWorkerProfile,
+  type JobId,
+  removePoolMember,
+} from "@conun/sdk";
+import { fetchLiveness } from "@conun/sdk/internal/pools";
 import { encodeExtension } from "@conun/sdk/protocol";
 import { containerProgramId, encodeContainerProgram } from "@conun/sdk/runtimes";
 import { fetchOutputs, httpStorage } from "@conun/sdk/storage";
@@ -10,6 +18,7 @@ import { expect } from "chai";
 import { pino } from "pino";
 import { publishImage } from "../../sdk/src/node/images/publish.ts";
 import { readImage } from "../../sdk/src/node/images/read.ts";
+import { sendStopRequest } from "../../sdk/src/storage/http/stops.ts";
 import { testImage } from "../../test/lib/podman.ts";
 import { loadConfig } from "../src/config/load.ts";
 import { containersCheck } from "../src/doctor/containers.ts";
@@ -146,6 +155,25 @@ describe("a worker in a pool, with containers", function () {
     await start();
     expect(await results(jobId)).to.deep.equal([{ kind: "halted", text: "saved\n" }]);
     expect((await timeline(jobId)).filter(({ name }) => name === "BatchClaimed")).to.have.length(1);
+  });
+
+  it("finishes a closed job's task, unless its requester stops it and that costs no stake", async () => {
+    const { requester } = stage;
+    async function cancelled(script, signer, changes = {}) {
+      const jobId = await post([script], {}, changes);
+      await seen(jobId, "BatchClaimed");
+      const { spec, hint } = await seen(jobId, "JobPosted");
+      await close(requester, { spec });
+      expect(await sendStopRequest({ id: jobId, spec, hint }, signer)).to.equal(signer === requester.signer);
+      return jobId;
+    }
+    const stopped = await cancelled("sleep 500", requester.signer);
+    expect((await seen(stopped, "AssignmentReleased")).penaltyUnits).to.equal(0n);
+    const byStranger = await cancelled("sleep 6", stage.wallet(OWNER));
+    // A hand-back shortly before the posting deadline is not free.
+    const { timestamp } = await requester.provider.getBlock("latest");
+    const costly = await cancelled("sleep 6", requester.signer, { postingDeadline: timestamp + 59 });
+    for (const jobId of [byStranger, costly]) expect((await results(jobId))[0].kind).to.equal("halted");
   });
 
   it("declines containers that cannot run, withdraws its offer, and notices its removal", async () => {

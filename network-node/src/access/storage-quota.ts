@@ -10,7 +10,7 @@ import { periodOf, renewalText } from "./periods.ts";
 
 const MAX_RUN_BYTES = 16_384;
 /** These add no content: validators pin only what they or other validators already have. */
-const FREE_ROUTES = ["receipts", "peers", "pins", "heartbeats"];
+const FREE_ROUTES = ["receipts", "peers", "pins", "heartbeats", "stops"];
 /** A worker cannot claim beyond its output quota, and may upload this multiple of it for the batches that it holds. */
 const OUTPUT_MARGIN = 2;
 

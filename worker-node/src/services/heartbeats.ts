@@ -1,5 +1,5 @@
 import { describeError } from "@conun/sdk";
-import { HEARTBEAT_SECONDS, sendHeartbeat } from "@conun/sdk/internal/heartbeats";
+import { HEARTBEAT_SECONDS, sendHeartbeat } from "@conun/sdk/internal/pools";
 import { Component } from "../component.ts";
 import { heartbeatTargets } from "../strategy/heartbeat-targets.ts";
 import type { PoolWatch } from "./pool-watch.ts";

@@ -2,6 +2,8 @@ import { fromUnits, type JobSpec, type Terms, toUnits } from "@conun/sdk";
 
 /** Claims of a slot that the market takes back for free; as in `Leaving.sol`. */
 const FREE_TURNS = 3;
+/** Seconds from the decision to stop until the hand-backs are mined. */
+export const STOP_SECONDS = 60;
 /** `expiryRate` is in millionths a day. */
 const RATE_DIVISOR = 1_000_000n * 86_400n;
 

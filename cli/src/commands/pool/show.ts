@@ -8,7 +8,7 @@ import {
   listPools,
   type PoolWorker,
 } from "@conun/sdk";
-import { fetchLiveness, type Liveness } from "@conun/sdk/internal/heartbeats";
+import { fetchLiveness, type Liveness } from "@conun/sdk/internal/pools";
 import { connect, networkOf } from "../../connect.ts";
 import type { Context } from "../../globals.ts";
 import { COMMAND } from "../../name.ts";

@@ -1,15 +1,13 @@
 import { describeError, fromUnits, getHandBackAllowance, type MarketEvent, type Terms } from "@conun/sdk";
 import { Component } from "../../component.ts";
 import { steadyNow } from "../../steady-time.ts";
-import { handBackCost, type OpenClaim } from "../../strategy/hand-back.ts";
+import { handBackCost, type OpenClaim, STOP_SECONDS } from "../../strategy/hand-back.ts";
 import type { Service, Shared } from "../service.ts";
 import type { Preparer } from "../work/preparer.ts";
 import type { WindDown } from "../work/wind-down.ts";
 
 /** How long the allowance is not read again; the owner's other operators spend it too. */
 const FRESH_MS = 60_000;
-/** Seconds from reading the status until the hand-backs of a stop are mined. */
-const STOP_SECONDS = 60;
 
 /** Knows what an orderly stop would cost. It reads the chain only while the worker holds claims. */
 export class StopCost

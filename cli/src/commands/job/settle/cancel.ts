@@ -1,18 +1,25 @@
-import { getJob, type Job } from "@conun/sdk";
+import { getJob, type Job, type JobState } from "@conun/sdk";
+import { stopJob } from "@conun/sdk/internal/pools";
 import { connect } from "../../../connect.ts";
+import { cliError } from "../../../errors.ts";
 import type { Context } from "../../../globals.ts";
 import { COMMAND } from "../../../name.ts";
-import { conText } from "../../../output/output.ts";
+import { conText, count } from "../../../output/output.ts";
 import { tellClaims } from "../../dispute/claims.ts";
 import { attachJob } from "../job-id.ts";
 import { confirmSpending } from "../plan/confirm.ts";
 import { forgetJob } from "../submit/unfinished.ts";
 
-/** `conun job cancel JOB`: closes a job; what no worker has begun is refunded. */
-export async function cancelCommand(context: Context, id: string): Promise<void> {
+/** `conun job cancel JOB`: closes a job; what no worker has begun is refunded. With `--now`, running tasks end too. */
+export async function cancelCommand(context: Context, id: string, { now }: { readonly now?: boolean }): Promise<void> {
   await using conun = await connect(context, { signer: "required" });
   const job = await attachJob(context, conun, id);
   const before = await job.state({ signal: context.signal });
+  if (now && (await job.guarantee({ signal: context.signal })).kind !== "pool") {
+    throw cliError("USAGE", "--now applies only to container jobs and private jobs.", {
+      hint: "Cancel without --now: workers then finish the batches that they have claimed.",
+    });
+  }
   if (context.dryRun) {
     const { free, reserved } = await getJob(conun.client, { jobId: job.id, signal: context.signal });
     const text = [
@@ -24,14 +31,19 @@ export async function cancelCommand(context: Context, id: string): Promise<void>
     context.out.result({ ok: true, dryRun: true, jobId: job.id, closed: before.closed, refunded, reserved }, text);
     return;
   }
-  if (!before.closed) await confirmSpending(context, `Close job ${job.id}? Running batches are still paid.`);
-  const { value, text } = await cancelJob(context, job);
+  if (now) {
+    await confirmSpending(context, `Stop job ${job.id}? The work of its running tasks is lost.`);
+    const running = await stopJob(conun, job, context.signal);
+    const causes = "a worker or the storage is offline or of an older release, or stopping would cost the worker stake";
+    if (running > 0) context.out.note(`warning: ${count(running, "task")} did not stop: ${causes}`);
+  } else if (!before.closed) await confirmSpending(context, `Close job ${job.id}? Running batches are still paid.`);
+  const { value, text } = await cancelJob(context, job, now ? before : undefined);
   context.out.result(value, text);
 }
 
-/** Closes a job. @returns What became of it, for programs and for people. */
-export async function cancelJob(context: Context, job: Job) {
-  const before = await job.state({ signal: context.signal });
+/** Closes a job. @param since The state from which refunds count. @returns What became of it, for programs and for people. */
+export async function cancelJob(context: Context, job: Job, since?: JobState) {
+  const before = since ?? (await job.state({ signal: context.signal }));
   const after = await job.cancel({ signal: context.signal, ...tellClaims(context) });
   await forgetJob(job.id);
   const { running } = after;

@@ -1,0 +1,44 @@
+import { signerOfStop } from "@conun/sdk/internal/pools";
+import { storageError } from "@conun/sdk/storage/parts";
+import * as z from "zod/mini";
+import { BusyError } from "./gate.ts";
+import { type Call, parseBody, readBody } from "./http-call.ts";
+import { jobOf } from "./job-routes.ts";
+
+const MAX_REQUESTS = 4_096;
+const MAX_BODY_BYTES = 512;
+
+const stopRequest = z.object({ signature: z.string() });
+
+/** `/v0/stops/JOB/REQUESTER`: passes requesters' signed stop requests on to workers, which verify them again. */
+export class StopRequests {
+  /** By `JOB/REQUESTER` in lower case, oldest first. */
+  readonly #signatures = new Map<string, string>();
+
+  async take(c: Call): Promise<Response> {
+    const key = c.req.param("rest").toLowerCase();
+    const jobId = jobOf(key.split("/")[0] ?? "");
+    const { signature } = parseBody(await readBody(c, MAX_BODY_BYTES), stopRequest, "stop request");
+    // Signatures of both kinds share one rate limit.
+    if (!c.env.heartbeats.admit()) throw new BusyError(503);
+    const signer = signerOfStop(jobId, signature);
+    if (signer === undefined || key !== `${jobId}/${signer}`) {
+      throw storageError(
+        "STORAGE_DENIED",
+        "The stop request is not signed by the account in its path.",
+        undefined,
+        "Sign it with the requester's key.",
+      );
+    }
+    this.#signatures.set(key, signature);
+    if (this.#signatures.size > MAX_REQUESTS) this.#signatures.delete(this.#signatures.keys().next().value as string);
+    return c.json({ signature });
+  }
+
+  describe(c: Call): Response {
+    c.header("cache-control", "no-store");
+    const signature = this.#signatures.get(c.req.param("rest").toLowerCase());
+    if (signature === undefined) throw storageError("STORAGE_NOT_FOUND", "There is no such stop request.");
+    return c.json({ signature });
+  }
+}
