@@ -96,7 +96,7 @@ def run_map(script):
             return
     job = f"0x{os.urandom(32).hex()}"
     size = sum(map(len, inputs)) + sum(one.stat().st_size for one in Path(option("--files")).iterdir())
-    log("posted", job=job, tasks=len(inputs), budget=option("--budget"), bytes=size, pid=os.getpid())
+    log("posted", job=job, tasks=len(inputs), budget=option("--budget"), bytes=size, pid=os.getpid(), flags=sys.argv)
     tell("posted", jobId=job)
     if "--slow" in sys.argv:
         tell("progress", text="0/3 results in, 7 checkpoints, spent 0.1 CON")

@@ -6,7 +6,7 @@ import sys
 
 import numpy
 from called import Payload, ran
-from joblib import Parallel, delayed, parallel_config
+from joblib import Parallel, delayed, parallel_backend, parallel_config
 from searches import X, Y, assert_same_search, searched
 from sklearn.linear_model import Ridge
 from sklearn.model_selection import cross_val_score, cross_validate
@@ -14,6 +14,9 @@ from stand_in import WithStandIn
 
 import conun
 from conun.remote.calls import fit_and_score
+
+RESTRICTED = {"pool": "lab", "private": True, "budget": 5, "progress": False, "trial": False}
+CALLS = [delayed(abs)(-1)]
 
 
 def on_conun(*options, trial=False):
@@ -44,6 +47,42 @@ class Joblib(WithStandIn):
         first, second = self.logged("posted")
         self.assertEqual((first["tasks"], second["tasks"]), (40, 2))
         self.assertLess(first["bytes"], 1.1 * data.nbytes)
+
+    def assert_restricted(self, budgets):
+        posted = self.logged("posted")
+        self.assertEqual([float(one["budget"]) for one in posted], budgets)
+        for one in posted:
+            self.assertLessEqual({"--pool=lab", "--private"}, set(one["flags"]))
+
+    def test_the_options_of_a_parallel_apply_to_all_its_loops_and_to_no_other(self):
+        loop = Parallel(n_jobs=-1, backend="conun", **RESTRICTED)
+        self.assertEqual(loop(CALLS) + loop(CALLS), [1, 1])
+        with parallel_config("conun"):
+            with Parallel(**RESTRICTED) as managed:
+                managed(CALLS)
+            self.assert_restricted([5, 4.4, 5])
+            Parallel(progress=False, trial=False)(CALLS)
+        self.assertNotIn("--private", self.logged("posted")[-1]["flags"])
+
+    def test_naming_the_backend_again_keeps_the_options_and_the_budget_of_the_block(self):
+        with parallel_config("conun", **RESTRICTED):
+            Parallel(backend="conun")(CALLS)
+            with parallel_backend("conun"):
+                Parallel(private=True)(CALLS)
+            with parallel_config("conun", **RESTRICTED | {"budget": 1}):
+                Parallel()(CALLS)
+        self.assert_restricted([5, 4.4, 1])
+
+    def test_options_that_cannot_apply_are_refused(self):
+        self.assertRaisesRegex(conun.ConunError, "used up", Parallel(backend="conun", budget=0), CALLS)
+        self.assertRaisesRegex(TypeError, "needs a pool", Parallel(backend="conun", private=True), CALLS)
+        self.assertRaisesRegex(TypeError, "no option privat=", Parallel(backend="conun", privat=True), CALLS)
+        with parallel_config("conun", pool="lab", budget=0):
+            for backend in None, "conun":
+                self.assertRaisesRegex(TypeError, "private= to the", Parallel(backend=backend, private=True), CALLS)
+            self.assertRaisesRegex(TypeError, "pool= here too", parallel_config, "conun", budget=1)
+            self.assertRaisesRegex(TypeError, "budget= here too", parallel_config, "conun", pool="lab")
+        self.assertEqual(self.logged("posted"), [])
 
     def test_what_cannot_work_is_refused_before_payment(self):
         with on_conun():

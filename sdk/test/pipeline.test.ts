@@ -111,3 +111,13 @@ describe("the money that jobs share", () => {
     expect(taken.slice(3)).to.deep.equal(["third 0"]);
   });
 });
+
+describe("a pipeline option in a place where it would not apply", () => {
+  it("is refused", async () => {
+    const refusal = (step, options) =>
+      placeSteps(requester({}), [{ program: "a", ...step }], { key: "k", ...options }).catch(({ message }) => message);
+    expect(await refusal({}, { pool: "lab" })).to.contain("give it to each step");
+    expect(await refusal({ budget: 0n }, {})).to.contain("give it to the pipeline");
+    expect(await refusal({ private: true }, {})).to.contain("cannot be private");
+  });
+});

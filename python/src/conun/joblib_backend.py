@@ -9,7 +9,13 @@ from concurrent.futures import Future
 from typing import Any
 
 import joblib
-from joblib.parallel import FallbackToBackend, ParallelBackendBase, SequentialBackend, ThreadingBackend
+from joblib.parallel import (
+    FallbackToBackend,
+    ParallelBackendBase,
+    SequentialBackend,
+    ThreadingBackend,
+    get_active_backend,
+)
 
 from .call import Call
 from .dispatcher import MAX_CALLS_PER_JOB, Dispatcher
@@ -24,10 +30,14 @@ UNSET_JOBS = 2**16
 SCORING_MODULES = "sklearn.model_selection._search", "sklearn.model_selection._validation"
 # Filters for the warnings of other packages would make tasks import those.
 WARNING_PACKAGES = "builtins", "numpy", "scipy", "sklearn"
+# What `Parallel` passes to every backend, beside the caller's further keywords.
+JOBLIB_OPTIONS = "context", "max_nbytes", "mmap_mode", "require", "temp_folder", "verbose"
+# Without one of these, a job could reach other machines or cost more.
+RESTRICTIONS = "private", "pool", "budget", "network", "options"
 
 
 class Backend(ParallelBackendBase):  # type: ignore[misc]
-    """options: those of `conun.Executor`. The budget covers all loops within one `parallel_config`."""
+    """options: those of `conun.Executor`. The budget covers all loops of one `parallel_config` or `Parallel`."""
 
     default_n_jobs = UNSET_JOBS
     supports_retrieve_callback = True
@@ -36,7 +46,16 @@ class Backend(ParallelBackendBase):  # type: ignore[misc]
         if not hasattr(ParallelBackendBase, "submit"):
             raise ConunError(f"The backend needs joblib 1.5 or newer, and this is {joblib.__version__}.")
         super().__init__(nesting_level=nesting_level)
-        self._dispatcher = Dispatcher(JobOptions.of(**options), Caller(), stops_at_failure=True)
+        # joblib makes a new backend wherever one is named, also within a `parallel_config` that has options.
+        outer, _ = get_active_backend(prefer=None, require=None)
+        outer_options = outer._options if isinstance(outer, Backend) else {}
+        self._options: dict[str, Any] = options or outer_options
+        require_restrictions(outer_options, self._options)
+        self._dispatcher: Dispatcher = (
+            outer._dispatcher
+            if outer_options and not options
+            else Dispatcher(JobOptions.of(**options), Caller(), stops_at_failure=True)
+        )
         # The calls of a loop that is still being read.
         self._collected: list[Call] | None = None
 
@@ -46,11 +65,19 @@ class Backend(ParallelBackendBase):  # type: ignore[misc]
             raise ValueError("n_jobs == 0 in Parallel has no meaning")
         return 1 if n_jobs is None else n_jobs if n_jobs > 0 else max(2, int(joblib.cpu_count()) + 1 + n_jobs)
 
-    def configure(self, n_jobs: int = 1, parallel: Any = None, prefer: str | None = None, **_: Any) -> int:
+    def configure(self, n_jobs: int = 1, parallel: Any = None, prefer: str | None = None, **keywords: Any) -> int:
         module = calling_module()
         if prefer == "threads" or (module.startswith("sklearn.") and module not in SCORING_MODULES):
             local = SequentialBackend if n_jobs == UNSET_JOBS else ThreadingBackend
             raise FallbackToBackend(local(nesting_level=self.nesting_level))
+        options = {name: one for name, one in keywords.items() if name not in JOBLIB_OPTIONS}
+        if self._options | options != self._options:
+            if self._options:
+                raise TypeError(
+                    f"Give {'=, '.join(options)}= to the enclosing parallel_config, with its other options."
+                )
+            # Other loops may share this backend.
+            raise FallbackToBackend(Backend(self.nesting_level, **options))
         # With joblib's default, every few calls would be a job of their own.
         parallel.pre_dispatch = MAX_CALLS_PER_JOB
         self.parallel = parallel
@@ -83,6 +110,14 @@ class Backend(ParallelBackendBase):  # type: ignore[misc]
     def abort_everything(self, ensure_ready: bool = True) -> None:
         self._collected = None
         self._dispatcher.cancel()
+
+
+def require_restrictions(outer: dict[str, Any], inner: dict[str, Any]) -> None:
+    """The options of an inner `parallel_config` replace those of the outer one, which must not lift a restriction."""
+    for name in RESTRICTIONS:
+        is_set = outer.get(name) is not None if name == "budget" else outer.get(name)
+        if is_set and name not in inner:
+            raise TypeError(f"These options replace those of the enclosing parallel_config: give {name}= here too.")
 
 
 def calling_module() -> str:

@@ -80,6 +80,12 @@ export async function placeSteps(
       },
     );
   }
+  if (Reflect.get(options, "pool") !== undefined) {
+    throw failure("ARGUMENT_INVALID", "pool: give it to each step, not to the pipeline.");
+  }
+  if (steps.some((step) => Reflect.get(step, "budget") !== undefined)) {
+    throw failure("ARGUMENT_INVALID", "budget: give it to the pipeline, not to a step.");
+  }
   const placed: PlacedStep[] = [];
   for (const [place, step] of steps.entries()) {
     const sources = sourcesOf(step, place);
