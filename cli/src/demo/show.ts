@@ -66,7 +66,9 @@ export async function show(
   ].map((telling) => telling.catch(unless(either)));
   const redraw = setInterval(() => view.update(story, seconds()), 200);
   try {
-    const both = [job.gather({ signal: either }), job.settle({ signal: either })] as const;
+    // The challenge is left to the watcher.
+    const check = { onWrong: (): void => undefined };
+    const both = [job.gather({ check, signal: either }), job.settle({ signal: either })] as const;
     const [results, settlement] = await Promise.race([
       Promise.all(both),
       Promise.all(told).then(() => new Promise<never>(() => undefined)),

@@ -1,5 +1,6 @@
 import { isResumable, isSuspended } from "@conun/vm";
 import { abortable } from "../abort.ts";
+import { getJobSpec } from "../client/actions/market/getJobSpec.ts";
 import type { Client } from "../client/client.ts";
 import { SHALLOW } from "../client/events/depth.ts";
 import type { PostedJob } from "../client/events/jobs.ts";
@@ -31,6 +32,8 @@ import { fetchJobManifest } from "../storage/read/objects.ts";
 import type { Storages } from "../storage/storages.ts";
 import type { TriedTask } from "./plan/measure.ts";
 import type { PoolJob } from "./pools/job.ts";
+import type { Forgeries } from "./run/challenge-types.ts";
+import type { FraudGuard } from "./run/fraud-guard.ts";
 import type { LongRun } from "./segments/types.ts";
 import { type ClaimOptions, Claims } from "./settle/claims.ts";
 import { billOf, type JobReceipt, receiptOf } from "./settle/receipt.ts";
@@ -72,6 +75,8 @@ export interface Settled {
   readonly receipt: JobReceipt;
   /** Of the job that ran tasks of it again: `spent` and `refunded` count it, the receipt does not. */
   readonly repost?: Settled;
+  /** What became of the wrong batches that `results` or `gather` of this object found, if any. A repost has its own. */
+  readonly forgeries?: Forgeries;
 }
 
 /** What cancelling gave. */
@@ -119,6 +124,7 @@ export class Job {
   #ending: Promise<unknown> = Promise.resolve();
   #state: JobState | undefined;
   #traits: ProgramTraits | undefined;
+  #guard: FraudGuard | undefined;
   #opened: PrivateJob | undefined;
   #run: Promise<LongRun | undefined> | undefined;
   /** The last look, and when it began, in milliseconds from any start. */
@@ -256,6 +262,9 @@ export class Job {
    * Some of each worker's tasks are computed again here, and all of one who has lied. In the place of a wrong result comes the
    * right one, with `check: "corrected"`; if the wrong one was handed out before, its task comes a second time.
    *
+   * The job's requester challenges wrong results as `runJob` does by default, unless `check.onWrong` is given. Leaving the loop
+   * waits for running disputes; the signal and the timeouts abandon them.
+   *
    * In a container job, other members of the pool do the checking once all batches are revealed, and redo the tasks of a member that
    * they outvote. The requester pays for that out of the budget; `check.onVerdict` hears what was found.
    *
@@ -273,13 +282,32 @@ export class Job {
       const { poolResults } = await import("./on-demand.ts");
       return yield* poolResults(this.#poolJob(), { ...options, check: check && { ...check, tolerance, compare } });
     }
+    if (!this.#isRequester) return yield* this.#recomputableResults(options, false);
+    const { FraudGuard } = await import("./on-demand.ts");
+    this.#guard ??= new FraudGuard({
+      job: this,
+      attach: async (jobId) => {
+        const posted = await getJobSpec(this.#client, { jobId, fromBlock: this.#state?.postedBlock });
+        return new Job(this.#client, this.#storages, posted);
+      },
+      close: async (write) => {
+        if ((await this.longRun(write)) === undefined) await this.leave(write);
+      },
+    });
+    yield* this.#guard.results((reading, checksEarly) => this.#recomputableResults(reading, checksEarly), options);
+  }
+
+  async *#recomputableResults(
+    options: ResultsOptions,
+    checksEarly: boolean,
+  ): AsyncGenerator<TaskResult, void, undefined> {
     const run = await this.longRun(options);
     if (run !== undefined) {
       const { readLongResults } = await import("./on-demand.ts");
       const { drive = this.#isRequester } = options;
-      return yield* readLongResults(run, (first) => this.#ownResults(first), { ...options, drive });
+      return yield* readLongResults(run, (first) => this.#ownResults(first, checksEarly), { ...options, drive });
     }
-    for await (const result of this.#ownResults(options)) {
+    for await (const result of this.#ownResults(options, checksEarly)) {
       if (isSuspended(result)) await this.#refuseCheckpoint(result.index, options.signal);
       yield result;
     }
@@ -363,7 +391,7 @@ export class Job {
   }
 
   /** The results of this job alone, in which a checkpoint is a result like others. */
-  async *#ownResults(options: ResultsOptions): AsyncGenerator<TaskResult, void, undefined> {
+  async *#ownResults(options: ResultsOptions, checksEarly = false): AsyncGenerator<TaskResult, void, undefined> {
     const { final = true, check = {}, untilRevealed = false, signal, timeouts = {} } = options;
     this.#requireStorages();
     const { readResults, runtimeOf } = await import("./on-demand.ts");
@@ -378,7 +406,7 @@ export class Job {
       tried: check.tried ?? this.#tried,
       running: check.running ?? this.#trial?.running,
     };
-    yield* readResults(job, { final, untilRevealed, check: checking, timeout: timeouts.outputs, signal });
+    yield* readResults(job, { final, checksEarly, untilRevealed, check: checking, timeout: timeouts.outputs, signal });
   }
 
   /**
@@ -491,7 +519,7 @@ export class Job {
    * Long tasks are waited for until they have ended, or their run is paused.
    *
    * A container job's trial, and the checks that {@link results} has posted so far, are settled and billed with it, unless `checks`
-   * is false.
+   * is false, which also leaves out `forgeries`.
    *
    * @throws ConunError as {@link results}, and what sending transactions throws.
    */
@@ -510,10 +538,13 @@ export class Job {
     await claims.moveOn(state);
     const receipt = receiptOf(this.#client, state);
     const bill = await billOf(receipt, await this.#runEnded({ timeouts, signal: write.signal }), write.signal);
-    if (!checks || !mayRestOnPool(this.spec)) return bill;
+    if (!checks) return bill;
+    const forgeries = await this.#guard?.settle(options);
+    const reported = forgeries === undefined ? bill : { ...bill, forgeries };
+    if (!mayRestOnPool(this.spec)) return reported;
     const { settleChecks } = await import("./on-demand.ts");
     const jobOf = (posted: Posted): Job => new Job(this.#client, this.#storages, posted);
-    return settleChecks(this, jobOf, bill, { ...write, timeouts });
+    return settleChecks(this, jobOf, reported, { ...write, timeouts });
   }
 
   /** Its run, if it has one, once that has ended or is paused. */
@@ -824,6 +855,7 @@ export class Job {
       const { state, progress } = look;
       if (progress.done && !goesOn) return;
       if (!progress.done) await this.#sponsoring?.moveOn(look.now, signal);
+      if (!progress.done) await this.#guard?.moveOn(state, signal);
       const late = stalls.check(progress, state, clock());
       if (late !== undefined) throw late;
     }

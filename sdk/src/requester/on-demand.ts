@@ -6,6 +6,7 @@
 export { estimateJob } from "./plan/estimate.ts";
 export { isSameProgram } from "./plan/segments.ts";
 export { poolBatch, poolResults } from "./pools/results.ts";
+export { FraudGuard } from "./run/fraud-guard.ts";
 export { settleChecks } from "./settle/checks.ts";
 export { bringReceipts } from "./settle/receipts.ts";
 export { TrialFollower } from "./submit/early.ts";

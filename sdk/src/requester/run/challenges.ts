@@ -1,4 +1,4 @@
-import { abortable, sleep } from "../../abort.ts";
+import { abortable, LONGEST_TIMER_MS, sleep } from "../../abort.ts";
 import { getWindowEnd } from "../../client/actions/market/batches.ts";
 import { type Client, LOCAL_CHAIN_ID } from "../../client/client.ts";
 import { chainTime } from "../../client/time.ts";
@@ -8,14 +8,14 @@ import { keyOf } from "../../dispute/game/words.ts";
 import { ConunError } from "../../errors/error.ts";
 import { failure } from "../../errors/failure.ts";
 import { silenceOf } from "../../errors/revert.ts";
+import type { JobSpec } from "../../protocol/market.ts";
 import type { JobId } from "../../protocol/primitives.ts";
 import type { AssignmentState, JobState } from "../../protocol/state.ts";
 import { CON } from "../../protocol/units.ts";
-import { hasHolds } from "../../protocol/windows.ts";
-import type { Job } from "../job.ts";
+import { hasHolds, windowSeconds } from "../../protocol/windows.ts";
 import type { WrongResult } from "../verify/options.ts";
 import type { VerifyProgress } from "../verify/verify.ts";
-import type { ChallengeCost, ChallengePolicy, Forgeries, RunNews } from "./types.ts";
+import type { ChallengeCost, ChallengedJob, ChallengeNews, ChallengePolicy, Forgeries } from "./challenge-types.ts";
 
 /** Failures that another attempt cannot cure. */
 const PERMANENT = new Set(["ARGUMENT_INVALID", "SIGNER_MISSING", "RESOLVER_MISSING", "STORAGE_MISSING"]);
@@ -38,9 +38,9 @@ export function countForgeries(wrong: readonly WrongResult[], states: readonly J
 
 interface Parts {
   readonly client: Client;
-  readonly jobOf: (jobId: JobId) => Promise<Job>;
+  readonly jobOf: (jobId: JobId) => Promise<ChallengedJob>;
   readonly policy: ChallengePolicy | false;
-  readonly emit: (news: RunNews) => unknown;
+  readonly emit: (news: ChallengeNews | { type: "trouble"; doing: "challenging"; error: unknown }) => unknown;
   readonly signal: AbortSignal;
 }
 
@@ -103,6 +103,13 @@ export class Challenges {
     while (!this.isIdle) await Promise.all(this.#running);
   }
 
+  /** A full disk or a long outage must not get a detected forgery paid: waits for up to a window, except after a timeout. */
+  async endAfter(error: unknown, spec: JobSpec): Promise<void> {
+    if (error instanceof ConunError && error.code === "TIMED_OUT") return;
+    const window = Math.min(LONGEST_TIMER_MS, windowSeconds(spec) * 1000);
+    await Promise.race([this.end(), sleep(window, this.#parts.signal)]);
+  }
+
   async #challengeAll(jobId: JobId, found: readonly WrongResult[]): Promise<void> {
     const { client, jobOf, policy, emit } = this.#parts;
     if (policy === false || client.address === undefined) {
@@ -125,7 +132,7 @@ export class Challenges {
   }
 
   /** Findings that come together share one look at bonds and gas. */
-  #costOf({ spec: { resolver } }: Job): Promise<ChallengeCost> {
+  #costOf({ spec: { resolver } }: ChallengedJob): Promise<ChallengeCost> {
     this.#pricing ??= this.#persist(() => workingCapital(this.#parts.client, { resolver })).finally(() => {
       this.#pricing = undefined;
     });
@@ -152,7 +159,7 @@ export class Challenges {
   }
 
   /** @param hasWaited Whether the limit has delayed them. */
-  #fund(job: Job, results: readonly WrongResult[], cost: ChallengeCost, hasWaited: boolean): Promise<void> {
+  #fund(job: ChallengedJob, results: readonly WrongResult[], cost: ChallengeCost, hasWaited: boolean): Promise<void> {
     const { emit, signal } = this.#parts;
     emit({ type: "challenging", results, cost });
     const funded = this.#challenge(job, results)
@@ -173,7 +180,10 @@ export class Challenges {
   }
 
   /** @returns How many of the results were refuted, and those whose windows ended before a dispute began. */
-  async #challenge(job: Job, results: readonly WrongResult[]): Promise<{ refuted: number; missed: WrongResult[] }> {
+  async #challenge(
+    job: ChallengedJob,
+    results: readonly WrongResult[],
+  ): Promise<{ refuted: number; missed: WrongResult[] }> {
     const { emit, signal } = this.#parts;
     const byKey = new Map(results.map((one) => [keyOf(one), one]));
     const [disputed, poor] = [new Set<string>(), new Set<string>()];
@@ -214,7 +224,7 @@ export class Challenges {
    *
    * @returns What the first one calls to let the others go.
    */
-  async #afterFirst({ spec }: Job, [result]: readonly WrongResult[]): Promise<() => void> {
+  async #afterFirst({ spec }: ChallengedJob, [result]: readonly WrongResult[]): Promise<() => void> {
     const { promise, resolve } = Promise.withResolvers<void>();
     if (result === undefined || !hasHolds(spec)) return resolve;
     const first = this.#firsts.get(holderOf(result));
@@ -223,7 +233,7 @@ export class Challenges {
     return resolve;
   }
 
-  #postedBlockOf(job: Job): Promise<number> {
+  #postedBlockOf(job: ChallengedJob): Promise<number> {
     const read = async (): Promise<number> => (await job.state({ signal: this.#parts.signal })).postedBlock;
     const block = this.#postedBlocks.get(job.id) ?? this.#persist(read, isCurable);
     this.#postedBlocks.set(job.id, block);
@@ -238,7 +248,7 @@ export class Challenges {
   }
 
   /** A hold reopens the window of a result that is not paid yet. */
-  #retryOnHold(job: Job, result: WrongResult): void {
+  #retryOnHold(job: ChallengedJob, result: WrongResult): void {
     if (this.#retried.has(result)) return;
     this.#retried.add(result);
     const retry = async (): Promise<void> => {
@@ -249,7 +259,7 @@ export class Challenges {
   }
 
   /** The results that can still be challenged by the chain's clock, or that have a dispute running. */
-  async #stillOpen(job: Job, results: readonly WrongResult[]): Promise<readonly WrongResult[]> {
+  async #stillOpen(job: ChallengedJob, results: readonly WrongResult[]): Promise<readonly WrongResult[]> {
     const { client, signal } = this.#parts;
     const [state, now] = await Promise.all([job.state({ signal }), chainTime(client, signal)]);
     const standing = results.filter((one) => statusOf(state, one) === "revealed");

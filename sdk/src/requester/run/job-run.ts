@@ -1,7 +1,6 @@
-import { LONGEST_TIMER_MS, sleep } from "../../abort.ts";
+import { sleep } from "../../abort.ts";
 import type { PostedJob } from "../../client/events/jobs.ts";
 import { mapAtOnce } from "../../concurrent.ts";
-import { ConunError } from "../../errors/error.ts";
 import { isHeld } from "../../protocol/attempts.ts";
 import { current } from "../../protocol/batch.ts";
 import { decodeExtension } from "../../protocol/extension.ts";
@@ -118,11 +117,7 @@ export class JobRun {
       } else ending = await Promise.race([finished, this.#endSooner().then((sooner) => sooner ?? finished)]);
       await this.#delivery.inTurn();
     } catch (error) {
-      // A full disk or a long outage must not get a detected forgery paid.
-      if (!(error instanceof ConunError && error.code === "TIMED_OUT")) {
-        const window = Math.min(LONGEST_TIMER_MS, windowSeconds(this.#job.spec) * 1000);
-        await Promise.race([this.#challenges.end(), sleep(window, this.#signal)]);
-      }
+      await this.#challenges.endAfter(error, this.#job.spec);
       throw error;
     } finally {
       this.#over.abort();

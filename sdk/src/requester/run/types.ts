@@ -8,26 +8,15 @@ import type { Repost } from "../submit/repost/options.ts";
 import type { TaskResult } from "../track/outputs.ts";
 import type { Progress } from "../track/progress.ts";
 import type { WaitTimeouts } from "../track/waiting.ts";
-import type { ChallengeOptions } from "../verify/challenge.ts";
 import type { BuyerConnection } from "../verify/check-buyer.ts";
 import type { CheckOptions, CheckProgress, PoolVerdict, PostedCheck, WrongResult } from "../verify/options.ts";
-import type { VerifyProgress } from "../verify/verify.ts";
+import type { ChallengeNews, ChallengePolicy, Forgeries } from "./challenge-types.ts";
+
+export type { ChallengeCost, ChallengePolicy, Forgeries } from "./challenge-types.ts";
 
 /** What a run needs of a `Conun`. */
 export interface RunConnection extends BuyerConnection {
   withReposts(job: Job, options: MapOptions): Promise<Job>;
-}
-
-/** What one challenge needs at most, in wei of the native token. The bonds of a successful challenge are refunded. */
-export type ChallengeCost = Readonly<Record<"bonds" | "gas" | "total", bigint>>;
-
-export interface ChallengePolicy extends Pick<ChallengeOptions, "play"> {
-  /** Wei of the native token for challenges. Default: no limit on the local chain, 1 CON for gas and lost bonds on a private network, else 0. */
-  readonly maxCoins?: bigint | undefined;
-  /** Asked once per job about challenges that `maxCoins` does not cover. The signal aborts when it is too late. */
-  readonly approve?:
-    | ((request: { results: readonly WrongResult[]; cost: ChallengeCost; signal: AbortSignal }) => Promise<boolean>)
-    | undefined;
 }
 
 /** What a run may do, and when it ends. */
@@ -103,16 +92,7 @@ export type RunNews =
   /** Another worker's result has replaced the one that was delivered. */
   | { readonly type: "replaced"; readonly batch: bigint }
   | { readonly type: "wrong"; readonly results: readonly WrongResult[] }
-  | { readonly type: "challenging"; readonly results: readonly WrongResult[]; readonly cost: ChallengeCost }
-  | { readonly type: "dispute"; readonly progress: VerifyProgress }
-  | { readonly type: "challenged"; readonly results: readonly WrongResult[]; readonly refuted: number }
-  | {
-      readonly type: "unchallenged";
-      readonly results: readonly WrongResult[];
-      readonly reason: "unsigned" | "limit" | "failed";
-      readonly cost?: ChallengeCost;
-      readonly error?: unknown;
-    }
+  | ChallengeNews
   /** The job stays open for a while, so that other workers can take the refuted batches. */
   | { readonly type: "reopened" }
   | { readonly type: "repost"; readonly repost: Repost }
@@ -148,9 +128,6 @@ export interface RunOptions {
   /** Called whenever the chain has answered a poll. */
   readonly onAnswer?: (() => void) | undefined;
 }
-
-/** Wrong batches that this machine detected. `accepted` ones were paid; `open` ones can still be challenged. */
-export type Forgeries = Readonly<Record<"detected" | "refuted" | "accepted" | "open", number>>;
 
 export interface RunSummary {
   readonly guarantee: Guarantee;

@@ -14,6 +14,8 @@ const DEFAULT_TIMEOUT = 120;
 export interface DownloadsOptions {
   /** Whether only results of settled batches are wanted. */
   readonly final: boolean;
+  /** With `final`: results are downloaded as soon as they are revealed while this holds. That may fail until they are settled. */
+  readonly mayPrefetch?: (() => boolean) | undefined;
   /** Seconds for which outputs that are not served are waited for. */
   readonly timeout: number | undefined;
   readonly fetch: (candidate: Candidate, hints: readonly string[]) => Promise<readonly TaskResult[]>;
@@ -105,13 +107,14 @@ export class Downloads {
   }
 
   /** Outputs may come later than their result: those of a quorum job are served only once a quorum has revealed the same. */
-  #miss({ batch: { batch }, root }: Candidate, error: unknown, now: number): void {
+  #miss({ batch: { batch }, root, final }: Candidate, error: unknown, now: number): void {
+    this.#missed.add(batch);
+    if (this.#options.final && !final) return;
     if (!(error instanceof StorageError)) throw error;
     const { timeout = DEFAULT_TIMEOUT } = this.#options;
     const before = this.#late.get(batch);
     const since = before?.root === root ? before.since : now;
     this.#late.set(batch, { root, since });
-    this.#missed.add(batch);
     if (now - since < timeout * 1000) return;
     const which = `The result of batch ${batch} is there, its outputs are not after ${timeout} s.`;
     const hint = `${error.hint} Its workers may still bring them, or announce another place: try again later.`;
@@ -124,6 +127,10 @@ export class Downloads {
       this.#wanted.delete(batch);
       const candidate = this.#candidateOf(batch);
       if (candidate === undefined) continue;
+      if (!candidate.final && this.#options.mayPrefetch?.() === false) {
+        this.#missed.add(batch);
+        continue;
+      }
       const download: Download = { candidate, startedAt: now };
       this.#running.set(batch, download);
       const fetching = this.#options.fetch(candidate, this.#places.of(batch, candidate.root));
@@ -141,7 +148,8 @@ export class Downloads {
   /** A batch's result, unless it was taken already. */
   #candidateOf(number: bigint): Candidate | undefined {
     const batch = this.#state?.batches.get(number);
-    const candidate = this.#state && batch && candidateOf(this.#state, batch, this.#options.final);
+    const { final, mayPrefetch } = this.#options;
+    const candidate = this.#state && batch && candidateOf(this.#state, batch, final && mayPrefetch === undefined);
     return candidate?.root === this.#taken.get(number) ? undefined : candidate;
   }
 

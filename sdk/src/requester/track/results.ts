@@ -2,6 +2,7 @@ import type { JobState } from "../../protocol/state.ts";
 import type { CheckOptions } from "../verify/options.ts";
 import { type CheckedJob, SpotChecker } from "../verify/spot-checker.ts";
 import { Downloads, type DownloadsOptions } from "./downloads.ts";
+import { HeldResults } from "./held-results.ts";
 import { bytesOf, type TaskResult } from "./outputs.ts";
 import type { Progress } from "./progress.ts";
 
@@ -22,6 +23,8 @@ export interface FollowedJob extends Pick<CheckedJob, "id" | "spec" | "source" |
 
 export interface ReadOptions extends Pick<DownloadsOptions, "final" | "timeout"> {
   readonly check: CheckOptions | false;
+  /** Whether final results are checked as soon as they are revealed, in time for a challenge. */
+  readonly checksEarly: boolean;
   readonly untilRevealed: boolean;
   readonly signal: AbortSignal | undefined;
 }
@@ -45,20 +48,27 @@ export async function* readResults(
   signal.addEventListener("abort", onChange);
   const ready: (readonly TaskResult[])[] = [];
   let readyBytes = 0;
-  const emit = (results: readonly TaskResult[]): void => {
+  const deliver = (results: readonly TaskResult[]): void => {
     if (results.length > 0) ready.push(results);
     readyBytes += bytesOf(results);
     onChange();
   };
+  const held = options.checksEarly && final && check !== false && !untilRevealed ? new HeldResults() : undefined;
+  const emit = (results: readonly TaskResult[]): void => {
+    if (held === undefined) deliver(results);
+    else held.add(results);
+    onChange();
+  };
   // A signal for each download: Node warns of many listeners on one.
   const fetch: DownloadsOptions["fetch"] = (...asked) => job.fetch(...asked, AbortSignal.any([signal]));
-  const downloads = new Downloads({ final, timeout, onChange, fetch });
+  const downloads = new Downloads({ final, timeout, onChange, fetch, mayPrefetch: held && (() => !held.isFull) });
   const hooks = { emit, onChange, onError: (error: unknown) => over.abort(error), signal };
   const checked: CheckedJob = { ...job, ...hooks, final, fetch: (batch, root) => downloads.again(batch, root) };
   const checker = check === false ? undefined : new SpotChecker(checked, check);
   const looks = job.looks(signal);
   let next: PromiseSettledResult<IteratorResult<Look>> | "asked" | undefined;
-  let [isDone, isFinished] = [false, final || untilRevealed];
+  let isDone = false;
+  let isFinished = (final && held === undefined) || untilRevealed;
   try {
     for (;;) {
       signal.throwIfAborted();
@@ -66,6 +76,7 @@ export async function* readResults(
       if (typeof next === "object" && next.status === "fulfilled") {
         const { state, progress } = next.value.value as Look;
         const batches = downloads.see(state);
+        held?.see(batches);
         checker?.see(state, batches, progress);
         [isDone, next] = [progress.done || (untilRevealed && isAllRevealed(progress)), undefined];
       }
@@ -77,6 +88,7 @@ export async function* readResults(
       const isOver = isDone && downloads.isIdle;
       if (isOver && !isFinished) checker?.finish();
       isFinished ||= isOver;
+      for (const results of held?.take((batch) => checker?.isCertain(batch) === true, isOver) ?? []) deliver(results);
       const isQuiet = ready.length === 0 && checker?.isIdle !== false;
       // Results that were revealed before a timeout or an outage are still handed out.
       if (typeof next === "object" && isQuiet && !isOver && !downloads.isBusy)
@@ -91,7 +103,7 @@ export async function* readResults(
       const results = ready.shift();
       readyBytes -= bytesOf(results ?? []);
       yield* results ?? [];
-      checker?.tellProgress(ready.length === 0 && downloads.isIdle);
+      checker?.tellProgress(ready.length === 0 && downloads.isIdle && held?.isEmpty !== false);
       if (isOver && isQuiet) return;
       if (results === undefined) await changed.promise;
     }

@@ -5,7 +5,7 @@ import type { TaskResult } from "../track/outputs.ts";
 import type { Accused } from "./challenge.ts";
 
 /**
- * How results are checked. Without `buy`, checking WebAssembly signs nothing and spends nothing. Container results are checked by
+ * How results are checked. Apart from `buy` and challenges, checking WebAssembly spends nothing. Container results are checked by
  * other members, which the job's requester pays out of its budget.
  */
 export interface CheckOptions {
@@ -60,7 +60,7 @@ export interface CheckOptions {
   readonly run?: DisputeSource["run"] | undefined;
   /**
    * Called for each wrong batch as soon as one wrong task is found in it. `job.challenge` takes the results as they are; only
-   * with `final: false` they come in time for that.
+   * with `final: false` they come in time for that. With this callback, `results` and `gather` do not challenge.
    */
   readonly onWrong?: ((results: readonly WrongResult[]) => void) | undefined;
   /** Called with tasks that were handed out before, and have since been computed here with the same result. */

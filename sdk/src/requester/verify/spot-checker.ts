@@ -141,6 +141,14 @@ export class SpotChecker {
     return this.#busy === 0;
   }
 
+  /** Whether the results that were emitted for a batch are those that the chain has accepted, or were all computed here. */
+  isCertain(batch: bigint): boolean {
+    const arrival = this.#arrivals.get(batch);
+    if (arrival === undefined || !arrival.isHandedOut || arrival.review === "running") return false;
+    const { status, resultRoot } = this.#stateOf(batch);
+    return status === "settled" ? resultRoot === arrival.root : arrival.review === "done";
+  }
+
   /** @param isDelivered Whether the reader has taken all results so far, and no download is outstanding. */
   tellProgress(isDelivered: boolean): void {
     const { size: recomputed, timed, trouble } = this.#local;
