@@ -3,7 +3,7 @@ import { type ReadOptions, readContract } from "../client/read.ts";
 import { failure } from "../errors/failure.ts";
 import { type Address, address, NOBODY, sameAddress } from "../protocol/primitives.ts";
 import { getPoolsContract } from "./contract.ts";
-import { type PoolReference, parsePoolReference } from "./reference.ts";
+import { type PoolReference, parsePoolReference, splitManager } from "./reference.ts";
 
 /** A named group of stake owners. Only their workers can claim a job that names the pool. */
 export interface Pool {
@@ -44,9 +44,15 @@ async function readPools(client: Client, first: number, count: number, options: 
   return pools.map((pool) => ({ ...pool, nextManager: pool.nextManager === NOBODY ? undefined : pool.nextManager }));
 }
 
-/** The number of a pool. A name is looked up among one manager's pools only; a number is not looked up. */
+/** The number of a pool. A name is looked up among one manager's pools only; a plain number is not looked up. */
 export async function poolId(client: Client, parameters: PoolParameters): Promise<number> {
   const { pool, manager = client.address, ...options } = parameters;
+  const expected = splitManager(pool);
+  if (expected.manager !== undefined) {
+    const found = await findPool(client, { ...options, pool: expected.pool });
+    if (sameAddress(found.manager, expected.manager)) return found.id;
+    throw failure("POOL_UNKNOWN", `Pool ${found.id} is managed by ${found.manager}, not by ${expected.manager}.`);
+  }
   const name = parsePoolReference(pool);
   if (typeof name === "number") return name;
   const contract = await getPoolsContract(client, options);

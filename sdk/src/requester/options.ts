@@ -75,7 +75,7 @@ export interface CheckpointOptions {
 export interface JobOptions extends Pick<CheckOptions, "tolerance" | "compare"> {
   /** Wei of CON that the job may cost at most, fees included. All of it is escrowed; what is not spent comes back. */
   readonly budget: bigint;
-  /** Only members of this pool may claim: its number, or the name of one that the signer manages. */
+  /** Only members of this pool may claim: its number, `NUMBER@MANAGER`, or the name of one that the signer manages. */
   readonly pool?: number | string | undefined;
   /** Encrypts program, inputs and outputs to the pool. */
   readonly private?: boolean | undefined;

@@ -1,12 +1,12 @@
 import { WASM_PAGE_BYTES } from "@conun/vm";
 import type { Client } from "../../client/client.ts";
 import { failure } from "../../errors/failure.ts";
-import { findPool } from "../../pools/read.ts";
 import { address, ZERO_HASH } from "../../protocol/primitives.ts";
 import type { ProgramTraits } from "../../runtimes/runtime.ts";
 import type { EstimateOptions } from "../options.ts";
 import { planSpace } from "../plan/plan.ts";
 import { requireTolerance } from "./compare.ts";
+import { intendedPool } from "./identity.ts";
 import { requireAbleWorker } from "./workers.ts";
 
 /** The default memory of a native program, whose libraries count too. */
@@ -42,7 +42,7 @@ export async function withPool<Options extends EstimateOptions>(
       "Leave these options out. `--check` sets the share of results that are checked.",
     );
   }
-  const { id: pool } = await findPool(client, { pool: given.pool, signal });
+  const { id: pool } = await intendedPool(client, given.pool, signal);
   const memoryBytes = given.limits?.memoryBytes ?? (traits.platform === undefined ? undefined : NATIVE_MEMORY_BYTES);
   const options = {
     ...given,

@@ -151,7 +151,7 @@ export async function prepareJob(
   const { stepsPerSecond } = program.traits;
   const measuring =
     stepsPerSecond !== undefined && options.trial === true && options.measured === undefined
-      ? new PoolTrial(client, program, stepsPerSecond, options, salt)
+      ? new PoolTrial(client, program, stepsPerSecond, { ...options, pool: given.pool }, salt)
       : planned
         ? undefined
         : measuringFor(client, program, options, chain, requireKey);

@@ -31,7 +31,10 @@ export const isContainerJob = ({ native, image }: ContainerOptions): boolean => 
 /** Adds the options of commands that post a program. */
 export function addContainerOptions(command: Command): Command {
   return command
-    .option("--pool <pool>", "only members of this pool may run the tasks: its number, or the name of one of your own")
+    .option(
+      "--pool <pool>",
+      "only members of this pool may run the tasks: its number, NUMBER@MANAGER, or the name of one of your own",
+    )
     .option("--private", "encrypt program, files, inputs and results to the pool's members")
     .option(
       "--native",
