@@ -79,6 +79,13 @@ describe("work that is given no option", function () {
     expect((await command("job", "map", program, "--seed", "-1")).stderr).to.contain("a whole number from 0");
   });
 
+  it("--seed index gives each task its index as its seed", async () => {
+    const program = await file("dice.wasm", dice);
+    const work = ["--jsonl", await file("indexed.jsonl", '{"stdin":"a","seed":1}\n{"stdin":"b"}\n')];
+    await command("job", "map", program, ...work, "--seed", "index", "--out", path("indexed"), "--yes", "--early");
+    expect(await readFile(path("indexed", "1.out"))).to.deep.equal(await readFile(path("indexed", "0.out")));
+  });
+
   it("replicates that are seeded from the clock are warned of", async () => {
     const program = await file("clock.js", "let seed = Date.now();\nconsole.log((seed * 48271) % 2147483647);");
     const { stdout, stderr } = await command(

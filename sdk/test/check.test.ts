@@ -1,4 +1,5 @@
 import { readFileSync } from "node:fs";
+import { parseInputRegion, toHex } from "@conun/vm";
 import { expect } from "chai";
 import { mixer, mixerInput } from "../../test/lib/programs.ts";
 import { until } from "../../test/lib/until.ts";
@@ -193,6 +194,18 @@ describe("results are checked as they come", function () {
       return (await held()) === "refuted";
     });
     await challenging;
+  });
+
+  it("a job over checked outputs is seeded as asked, and is found again by its key", async () => {
+    const job = await conun.map(PROGRAM, ["10", "20"], { batchSize: 2, timeouts: { verify: 600 } });
+    await answer(job, 0, workers[0]);
+    await bench.pass(601);
+    await job.settle();
+    const post = () => conun.mapOutputs(job, PROGRAM, { seeding: "index", key: "by index" });
+    const next = await post();
+    const tasks = await (await next.inputs()).tasks(0, 2);
+    expect(tasks.map(({ region }) => Number(toHex(parseInputRegion(region).seed)))).to.deep.equal([0, 1]);
+    expect((await post()).id).to.equal(next.id);
   });
 
   it("a long task that was measured here comes before any worker has it, and not again", async () => {

@@ -1,6 +1,6 @@
 import { inputRegion, inputRoots, taskSeed, tasksRoot, toHex } from "@conun/vm";
 import { expect } from "chai";
-import { peekInputs } from "../src/requester/plan/inputs.ts";
+import { jobSeedOf, peekInputs } from "../src/requester/plan/inputs.ts";
 import { seedingOf } from "../src/requester/submit/key.ts";
 
 async function tasksOf(inputs, seed = undefined, program = "sim.py") {
@@ -33,12 +33,18 @@ describe("the seeds of a job's tasks", () => {
     expect(await seedsOf(blobs, 0)).to.deep.equal(await seedsOf(numbers(0, 5)));
   });
 
+  it("are the tasks' indices on request", async () => {
+    for (const wrong of [{ seeding: "other" }, { seeding: "index", seed: 0 }])
+      expect(() => jobSeedOf(wrong)).to.throw("seeding");
+    expect(await seedsOf(numbers(5, 3), "index")).to.deep.equal([0, 1, 2].map((index) => toHex(taskSeed(index))));
+  });
+
   it("leave a task's own seed as it is", async () => {
     expect(await seedsOf([{ stdin: "a", seed: taskSeed(9) }], 7)).to.deep.equal([taskSeed(9)]);
   });
 
   it("refuse a job seed that is no whole number from 0", async () => {
-    for (const seed of [-1, 1.5, Number.NaN, 2n ** 256n]) {
+    for (const seed of [-1, 1.5, Number.NaN, 2n ** 256n, "other"]) {
       expect(await seedsOf(["a"], seed).catch(({ code }) => code)).to.equal("ARGUMENT_INVALID");
     }
   });

@@ -37,6 +37,8 @@ class Dispatcher:
     def __init__(self, options: JobOptions, caller: Caller, stops_at_failure: bool = False) -> None:
         if any(one.partition("=")[0] in ("--budget", "--network") for one in options.flags):
             raise TypeError("Give budget= and network= as arguments of their own.")
+        if options.seed == "index":
+            raise ValueError('seed="index" is only for conun.map: every job would draw the same numbers.')
         bar_class()
         self._options, self._caller, self._stops_at_failure = options, caller, stops_at_failure
         self._budget = None if options.budget is None else Budget(options.budget, options.network_flags)

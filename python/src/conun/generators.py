@@ -4,18 +4,23 @@ import hashlib
 import random
 import re
 import sys
-from typing import Any
+from typing import Any, Literal
 
 from .edits import SCRIPT_SOURCE
 from .modules import Source
-from .remote.task import SEED_BYTES
+from .remote.task import NO_SEED, SEED_BYTES
 
 # numpy takes 128 bits from the system for a generator without a seed.
 UNSEEDED_BITS = 96
 
+# With "index", the sandbox is seeded with the task's index, and the package reseeds no generator.
+Seed = int | Literal["index"]
 
-def task_seed(seed: int, index: int, arguments: bytes) -> bytes:
+
+def task_seed(seed: Seed, index: int, arguments: bytes) -> bytes:
     """The package derives it, so that the local trial can draw the same numbers as its task."""
+    if seed == "index":
+        return NO_SEED
     return hashlib.sha256(seed.to_bytes(32) + index.to_bytes(8) + arguments).digest()[:SEED_BYTES]
 
 

@@ -9,6 +9,7 @@ from typing import Any, Literal, TypeVar, Unpack, overload
 from .budget import con_text
 from .command import ask
 from .errors import Caller, TaskFailed
+from .generators import Seed
 from .options import JobOptions, check_function
 from .parcel import Parcel
 from .placement import Placement
@@ -27,7 +28,7 @@ class Options(Placement, total=False):
     ordered: bool
     progress: bool
     options: Sequence[str]
-    seed: int | None
+    seed: Seed | None
     trial: bool | float
 
 
@@ -82,7 +83,7 @@ def map(
     return_exceptions: bool = False,
     progress: bool = True,
     options: Sequence[str] = (),
-    seed: int | None = None,
+    seed: Seed | None = None,
     trial: bool | float = True,
     **placement: Unpack[Placement],
 ) -> Results[Any]:
@@ -95,7 +96,7 @@ def map(
     return_exceptions: a `TaskFailed` is given in the place of a result, and not raised.
     progress: False shows nothing but warnings.
     options: further ones of `conun job map`, such as ["--memory", "2048"].
-    seed: makes random numbers reproducible; else each map draws new ones.
+    seed: makes random numbers reproducible; else each map draws new ones. "index" seeds as the first release did.
     trial: the function runs on the first two inputs in a fork of this process, side effects included, and a
         `ResultMayDiffer` warns if the sandbox gives other results: before paying, unless tasks take seconds and the
         warning is not an error. False for none, or a time limit in seconds.

@@ -12,6 +12,7 @@ from typing import Unpack
 
 from .budget import wei_of
 from .errors import Caller, CannotTravel
+from .generators import Seed
 from .parcel import Parcel
 from .placement import Placement, placement_flags
 from .trial import DEFAULT_SECONDS
@@ -27,6 +28,16 @@ def check_function(function: object, usage: str) -> None:
         raise CannotTravel("Tasks have no event loop: define the function without `async`. The loop may keep it.")
 
 
+def chosen_seed(seed: Seed | None) -> Seed:
+    if seed is None:
+        return secrets.randbits(SEED_BITS)
+    if seed == "index":
+        return seed
+    if not 0 <= operator.index(seed) < 2**SEED_BITS:
+        raise ValueError(f'seed must be an integer from 0 to 2**{SEED_BITS} - 1, or "index".')
+    return operator.index(seed)
+
+
 @dataclasses.dataclass(frozen=True)
 class JobOptions:
     # In wei.
@@ -36,7 +47,7 @@ class JobOptions:
     progress: bool
     # The requester's further options of the command.
     flags: list[str]
-    seed: int
+    seed: Seed
     is_seeded: bool
     trial_seconds: float
     is_native: bool
@@ -48,7 +59,7 @@ class JobOptions:
         files: str | os.PathLike[str] | None = None,
         progress: bool = True,
         options: Sequence[str] = (),
-        seed: int | None = None,
+        seed: Seed | None = None,
         trial: bool | float = True,
         **placement: Unpack[Placement],
     ) -> "JobOptions":
@@ -60,9 +71,8 @@ class JobOptions:
         if "--native" in flags:
             raise TypeError("Give native=True as an argument of its own.")
         is_native = bool(placement.get("native"))
-        chosen = secrets.randbits(SEED_BITS) if seed is None else operator.index(seed)
-        if not 0 <= chosen < 2**SEED_BITS:
-            raise ValueError(f"seed must be an integer from 0 to 2**{SEED_BITS} - 1.")
+        if is_native and seed == "index":
+            raise ValueError('seed="index" would leave numpy unseeded in a container: give a number.')
         if not 0 <= trial <= MAX_TRIAL_SECONDS:
             raise ValueError(f"trial must be True, False, or a time limit of at most {MAX_TRIAL_SECONDS} seconds.")
         return JobOptions(
@@ -71,10 +81,10 @@ class JobOptions:
             files=None if files is None else Path(files).resolve(strict=True),
             progress=progress,
             flags=[*placement_flags(placement), *flags],
-            seed=chosen,
+            seed=chosen_seed(seed),
             is_seeded=seed is not None,
-            # This machine may lack the packages and the hardware of a native job.
-            trial_seconds=0 if is_native else DEFAULT_SECONDS if trial is True else float(trial),
+            # This machine may lack the packages and the hardware of a native job, and has no stream for "index".
+            trial_seconds=0 if is_native or seed == "index" else DEFAULT_SECONDS if trial is True else float(trial),
             is_native=is_native,
         )
 

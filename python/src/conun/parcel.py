@@ -20,7 +20,7 @@ from .environment import describe_environment
 from .errors import CannotTravel
 from .excerpt import excerpt
 from .files import copy_files
-from .generators import describe_seeded, is_generator, task_seed
+from .generators import Seed, describe_seeded, is_generator, task_seed
 from .modules import Source, imported_sources, is_library, own_modules
 from .remote.task import FUNCTION, SEED_BYTES
 from .sending import InputSender, Needs, Sender
@@ -54,7 +54,7 @@ class Parcel:
         function: Any,
         calls: Iterable[Call],
         files: Path | None = None,
-        seed: int = 0,
+        seed: Seed = 0,
         common: Mapping[int, Any] | None = None,
         numbers: Sequence[int] | None = None,
         is_native: bool = False,

@@ -349,7 +349,9 @@ export class Conun {
     const { checkedOutputs } = await pipelines();
     const joining = { group, onLeftOut, signal: options.signal };
     const source = await checkedOutputs(this, sources, this.#requireStorages(), joining);
-    return this.map(program, source.read(), { ...source.stored, ...options });
+    // Inputs that the storage joins have the default seed.
+    const stored = options.seed || options.seeding ? undefined : source.stored;
+    return this.map(program, source.read(), { ...stored, ...options });
   }
 
   /**
@@ -404,7 +406,7 @@ export class Conun {
     job: Pick<PreparedJob, "spec"> & Partial<Pick<PreparedJob, "hint">>,
     program: Program,
     inputs: TaskInputs,
-    options: Pick<MapOptions, "seed" | "signal"> = {},
+    options: Pick<MapOptions, "seed" | "seeding" | "signal"> = {},
   ): Promise<boolean> {
     const loaded = await this.load(program, options.signal);
     const { isSameProgram, seedingOf } = await onDemand();

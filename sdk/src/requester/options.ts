@@ -101,6 +101,8 @@ export interface JobOptions extends Pick<CheckOptions, "tolerance" | "compare"> 
    * The same seed and inputs give the same results, and another seed gives a new sample.
    */
   readonly seed?: bigint | number | undefined;
+  /** In place of `seed`: each task's seed is its index, as in the first releases. All such jobs share their random streams. */
+  readonly seeding?: "index" | undefined;
   /** Workers that have to agree on a batch; 1. */
   readonly replicas?: number | undefined;
   /**

@@ -110,7 +110,7 @@ export function addJobOptions(command: Command): Command {
 export function addSeedOption(command: Command): Command {
   return command.option(
     "--seed <n>",
-    "seed for the tasks' random numbers: the same seed repeats a run, and another one draws a new sample (default: 0)",
+    "seed for the tasks' random numbers: the same seed repeats a run, and another one draws a new sample; `index` seeds each task with its index (default: 0)",
     seed,
   );
 }
@@ -122,7 +122,7 @@ export interface JobOptions
   readonly like?: JobSpec;
   readonly votes?: true;
   readonly allowFailures?: true;
-  readonly seed?: bigint;
+  readonly seed?: bigint | "index";
   readonly taskFee?: bigint;
   readonly stepPrice?: bigint;
   readonly steps?: bigint;
@@ -201,7 +201,7 @@ export function estimateOptions(options: JobOptions): EstimateOptions {
     ...(options.pool !== undefined && { pool: options.pool }),
     ...(options.private === true && { private: true }),
     ...(options.keeper === false && { keeper: false }),
-    ...(options.seed !== undefined && { seed: options.seed }),
+    ...(options.seed !== undefined && (options.seed === "index" ? { seeding: options.seed } : { seed: options.seed })),
     ...((segment.seconds ?? segment.steps ?? segment.sample) !== undefined && { checkpoints: segment }),
     ...(options.checkpoints === false && { checkpoints: false as const }),
   };
@@ -251,9 +251,10 @@ export function big(text: string): bigint {
   return BigInt(text);
 }
 
-function seed(text: string): bigint {
+function seed(text: string): bigint | "index" {
+  if (text === "index") return text;
   if (/^\d{1,78}$/.test(text) && BigInt(text) < 2n ** 256n) return BigInt(text);
-  throw new InvalidArgumentError("It must be a whole number from 0 to 2^256 - 1.");
+  throw new InvalidArgumentError("It must be a whole number from 0 to 2^256 - 1, or `index`.");
 }
 
 function share(text: string): number {

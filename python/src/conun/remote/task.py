@@ -19,10 +19,13 @@ LAST_FRAMES = 10
 MAX_EXCEPTION_CHARACTERS = 100_000
 # An input is a seed of this length, the function if its file is empty, and the pickled arguments.
 SEED_BYTES = 16
+NO_SEED = bytes(SEED_BYTES)
 
 
 def seed_generators(seed: bytes, generators: list[Any]) -> None:
     """Gives each generator a stream of its own."""
+    if seed == NO_SEED:
+        return
     random.seed(seed)
     sympy = getattr(sys.modules.get("sympy.core.random"), "rng", None)
     others: list[Any] = [sys.modules.get("numpy.random"), sympy, *generators]

@@ -11,7 +11,7 @@ import type { EstimateOptions } from "../options.ts";
 import { withPool } from "../pools/options.ts";
 import { earlyRule, measuringFor, plannedProgram, planWork, viewChain } from "../submit/prepare.ts";
 import type { CostEstimate } from "./cost.ts";
-import { peekInputs, type TaskInputs } from "./inputs.ts";
+import { jobSeedOf, peekInputs, type TaskInputs } from "./inputs.ts";
 import { auditRateOf } from "./judge.ts";
 import type { Measurement } from "./measure.ts";
 import { MEASURED_TASKS } from "./measuring.ts";
@@ -78,7 +78,7 @@ export async function estimateJob(
       ? await (await import("../../private/index.ts")).getJobReaders(client, Number(options.pool), signal)
       : undefined;
   const chain = await viewChain(client, options);
-  const { first, all, sizes } = await peekInputs(inputs, MEASURED_TASKS, program.name, options.seed);
+  const { first, all, sizes } = await peekInputs(inputs, MEASURED_TASKS, program.name, jobSeedOf(options));
   const measuring = measuringFor(client, program, options, chain);
   await measuring.first(first);
   const most = options.taskCount === undefined ? Number.POSITIVE_INFINITY : Math.min(options.taskCount, LOOKED_AT);

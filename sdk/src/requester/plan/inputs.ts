@@ -41,8 +41,23 @@ export function toTask(input: TaskInput, program?: string): PublishedTask {
   return async () => ({ stdin: new Uint8Array(await stdin.arrayBuffer()), ...rest });
 }
 
+/** What the seeds of a job's tasks follow from. Throws `ARGUMENT_INVALID`. */
+export function jobSeedOf(options: {
+  readonly seed?: bigint | number | undefined;
+  readonly seeding?: "index" | undefined;
+}): bigint | number | "index" | undefined {
+  const { seed, seeding } = options;
+  if (seeding === undefined) return seed;
+  if (seeding === "index" && seed === undefined) return seeding;
+  throw failure("ARGUMENT_INVALID", 'seeding: the only value is "index", and it cannot be combined with `seed`.');
+}
+
 /** A task with the seed that it has at an index of a job. */
-export function seeded(task: PublishedTask, index: number, jobSeed: bigint | number | undefined): PublishedTask {
+export function seeded(
+  task: PublishedTask,
+  index: number,
+  jobSeed: bigint | number | "index" | undefined,
+): PublishedTask {
   const withSeed = (read: Task): Task => ({ ...read, seed: read.seed ?? deriveSeed(read, index, jobSeed) });
   return typeof task === "function" ? async () => withSeed(await task()) : withSeed(task);
 }
@@ -84,10 +99,10 @@ export async function peekInputs(
   inputs: TaskInputs,
   count: number,
   program: string,
-  seed: bigint | number = 0,
+  seed: bigint | number | "index" = 0,
 ): Promise<PeekedInputs> {
   const isWhole = typeof seed === "bigint" ? seed < 2n ** 256n : Number.isSafeInteger(seed);
-  if (!isWhole || seed < 0)
+  if (seed !== "index" && (!isWhole || seed < 0))
     throw failure("ARGUMENT_INVALID", `seed: ${seed} is not a whole number from 0 to 2^256 - 1.`);
   let [seen, bytes] = [0, 0];
   let largest: SizedTask | undefined;

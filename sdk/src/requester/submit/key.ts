@@ -28,7 +28,7 @@ import { deriveSeed } from "../../storage/publish/seeds.ts";
 import { TxChain } from "../../transactions/chain.ts";
 import type { TxLogs } from "../../transactions/record.ts";
 import type { MapOptions } from "../options.ts";
-import { type TaskInputs, toTask } from "../plan/inputs.ts";
+import { jobSeedOf, type TaskInputs, toTask } from "../plan/inputs.ts";
 import type { LoadedProgram } from "../plan/program.ts";
 import { isSameProgram } from "../plan/segments.ts";
 import { othersMined } from "./pending.ts";
@@ -132,7 +132,7 @@ async function nothingPending(client: Client, account: Address, signal?: AbortSi
   await othersMined(client, account, signal);
 }
 
-type WorkOptions = Pick<MapOptions, "seed" | "signal" | "private">;
+type WorkOptions = Pick<MapOptions, "seed" | "seeding" | "signal" | "private">;
 
 /**
  * Checks that a job is the one that would be posted now.
@@ -160,15 +160,17 @@ export async function seedingOf(
   spec: JobSpec,
   program: Pick<LoadedProgram, "name">,
   inputs: TaskInputs,
-  { seed: jobSeed, signal }: WorkOptions,
+  options: WorkOptions,
   opened?: PrivateJob,
 ): Promise<"derived" | "index" | undefined> {
+  const { signal } = options;
+  const jobSeed = jobSeedOf(options);
   const taskCount = Number(spec.taskCount);
   const form = (seeding: "derived" | "index", unnamed: readonly string[]) => {
     return { seeding, unnamed, tree: new TasksTree({ taskCount, chunkTasks: HASHED_AT_ONCE }) };
   };
   const earlier =
-    jobSeed === undefined && opened === undefined ? [form("index", [program.name]), form("index", [])] : [];
+    (jobSeed ?? "index") === "index" && opened === undefined ? [form("index", [program.name]), form("index", [])] : [];
   const forms = [form("derived", [program.name]), ...earlier];
   let tasks: Task[] = [];
   let [added, bytes] = [0, 0];

@@ -34,7 +34,7 @@ import type { EstimateOptions, MapOptions } from "../options.ts";
 import { LEAST_BATCHES } from "../plan/batching.ts";
 import { type CostEstimate, estimateCost, little } from "../plan/cost.ts";
 import { affordsEarly, allowsEarly, starterBudget } from "../plan/early.ts";
-import { peekInputs, type TaskInputs } from "../plan/inputs.ts";
+import { jobSeedOf, peekInputs, type TaskInputs } from "../plan/inputs.ts";
 import type { Measurement, TriedTask } from "../plan/measure.ts";
 import { MEASURED_TASKS, Measuring } from "../plan/measuring.ts";
 import { type ChainView, isSponsored, planJob, stepCeiling, type WorkView } from "../plan/plan.ts";
@@ -184,7 +184,7 @@ async function storeAndPlan(
   options: MapOptions,
 ): Promise<PreparedJob> {
   const { signal } = options;
-  const { first, all, sizes } = await peekInputs(inputs, MEASURED_TASKS, given.name, options.seed);
+  const { first, all, sizes } = await peekInputs(inputs, MEASURED_TASKS, given.name, jobSeedOf(options));
   if (first.length === 0) throw failure("ARGUMENT_INVALID", "inputs: there is no task.");
   await given.publish?.(storage, options);
   const soFar = await measuring?.first(first);

@@ -1,4 +1,4 @@
-import { concat, type TaskInput, taskSeed } from "@conun/vm";
+import { concat, type TaskInput, taskSeed, toHex } from "@conun/vm";
 import { sha256 } from "ethers";
 import type { Hex } from "../../protocol/primitives.ts";
 
@@ -8,9 +8,14 @@ const utf8 = new TextEncoder();
  * The seed of a task that names none. It depends on the task's index and input, so that neither two tasks of a job nor two
  * jobs over other inputs share a random stream. The program's name, the first argument, does not count.
  *
- * @param jobSeed Below 2^256. Another one gives every task a new stream.
+ * @param jobSeed Below 2^256. Another one gives every task a new stream. With `index`, the seed is the index alone.
  */
-export function deriveSeed({ stdin, args = [] }: TaskInput, index: number, jobSeed: bigint | number = 0): Hex {
+export function deriveSeed(
+  { stdin, args = [] }: TaskInput,
+  index: number,
+  jobSeed: bigint | number | "index" = 0,
+): Hex {
+  if (jobSeed === "index") return toHex(taskSeed(index));
   const own = utf8.encode(JSON.stringify(args.slice(1)));
   return sha256(concat([taskSeed(jobSeed), taskSeed(index), own, stdin])) as Hex;
 }

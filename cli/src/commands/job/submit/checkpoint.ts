@@ -26,7 +26,11 @@ interface Line extends InputsChunk {
  * @param program Its file: inputs are stored with the program's name.
  * @param seed That of the job: inputs are stored with their seeds, too.
  */
-export async function openCheckpoint(inputs: Inputs, program: string, seed?: bigint): Promise<InputsCheckpoint> {
+export async function openCheckpoint(
+  inputs: Inputs,
+  program: string,
+  seed?: bigint | "index",
+): Promise<InputsCheckpoint> {
   const path = pathOf(inputs, program);
   await mkdir(dirname(path), { recursive: true, mode: 0o700 });
   await removeForgotten(dirname(path));

@@ -117,7 +117,7 @@ async function takeUp(
   const { signal, out } = context;
   const same =
     before.stamp === stampOf(inputs) ||
-    (await conun.isSameWork(before, program, inputs.read(), { seed: options.seed, signal }));
+    (await conun.isSameWork(before, program, inputs.read(), { ...estimateOptions(options), signal }));
   const job = await conun.resume(before, { signal });
   if (same && job !== undefined) {
     out.note("this command was interrupted earlier: resuming the job that it posted");
