@@ -46,6 +46,11 @@ class Results(Generic[Result]):
         return self._run.guarantee
 
     @property
+    def evidence(self) -> str | None:
+        """How much was checked, once the last result is there, such as "19 of 128 tasks recomputed locally"."""
+        return self._run.evidence
+
+    @property
     def replaced(self) -> dict[int, Any]:
         """By the input's index, the right result where the loop has given one that was found wrong since."""
         return self._run.replaced

@@ -86,6 +86,7 @@ class Run:
         self.cost: Cost | None = None
         self.status = ""
         self.guarantee: str | None = None
+        self.evidence: str | None = None
         # The standard error of tasks that failed in a container.
         self._logs: dict[int, str] = {}
         self.replaced: dict[int, Any] = {}
@@ -233,6 +234,7 @@ class Run:
     def _hear(self, command: Command) -> None:
         for event in command.events():
             self.guarantee = event.get("guarantee", self.guarantee)
+            self.evidence = event.get("evidence", self.evidence)
             match event:
                 case {"event": "result", "index": index, "outcome": outcome, "stdoutBase64": output}:
                     if "log" in event:

@@ -38,7 +38,7 @@ export function segmentsText({
   const waits =
     shortage &&
     `; waiting until earlier segments are final: ${lackText(shortage)}; \`${COMMAND} job fund\` adds it now`;
-  const work = `${count(segments, "segment")} (${confirmed} confirmed), ${stepsText(steps)}`;
+  const work = `${count(segments, "segment")}, ${confirmed} confirmed, ${stepsText(steps)}`;
   return `${tasks.filter(hasResult).length}/${tasks.length} results in, ${work}, ${money}${waits ?? ""}`;
 }
 
