@@ -61,7 +61,7 @@ describe("what is said while one waits", () => {
       screen.expectSegments(job);
       screen.progress(job, { tasks: 1, settled: 1, refunded: 0, revealed: 0, done: true });
       screen.segments(job, WAITING, false);
-      expect(lines).to.deep.equal(["0/1 results in, 1 segment, 0 steps, spent 0 CON, 1 CON left"]);
+      expect(lines).to.deep.equal(["0/1 results in, 1 segment, 0 confirmed, 0 steps, spent 0 CON, 1 CON left"]);
     });
   });
 
