@@ -1,6 +1,6 @@
 import { expect } from "chai";
 import fc from "fast-check";
-import { drawOwner } from "../src/requester/segments/postings.ts";
+import { drawOwner, postingsOf } from "../src/requester/segments/postings.ts";
 import { MAX_AHEAD, schedule } from "../src/requester/segments/schedule.ts";
 import { tally } from "../src/requester/segments/tally.ts";
 
@@ -50,6 +50,29 @@ describe("the votes on a segment", () => {
   it("owners are drawn by their stake", () => {
     const stakes = new Map(Object.entries({ a: 1n, b: 0n, c: 3n }));
     expect([0, 0.24, 0.25, 0.999].map((ticket) => drawOwner(stakes, ticket)).join("")).to.equal("aacc");
+  });
+});
+
+describe("the jobs of a long run", () => {
+  const seed = new Uint8Array(32);
+  const conduct = { distrusted: new Set(["m"]), hasRevealedSince: (owner) => owner === "a" };
+  const postings = (requests, stakes) => postingsOf({ chains: [{ requests }], conduct }, stakes, seed);
+
+  it("give a large owner no more than its share, although one job is posted at a time", () => {
+    const candidates = new Map([["large", 30n], ...Array.from({ length: 70 }, (_, at) => [`small ${at}`, 1n])]);
+    let due = Array.from({ length: 400 }, (_, input) => ({ input, attempts: 1, since: input, candidates }));
+    let won = 0;
+    while (due.length > 0) {
+      const [{ confirmer, requests }] = postings(due, candidates);
+      if (confirmer === "large") won += requests.length;
+      due = due.filter((request) => !requests.includes(request));
+    }
+    expect(won / 400).to.be.within(0.23, 0.37);
+  });
+
+  it("exclude a refuted owner only once another one has worked", () => {
+    const excluded = (other) => postings([{ input: 0 }], new Map(Object.entries({ m: 1n, [other]: 1n })))[0].exclude;
+    expect([excluded("a"), excluded("dormant")]).to.deep.equal([["m"], []]);
   });
 });
 

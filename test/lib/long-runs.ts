@@ -1,8 +1,11 @@
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { type Conun, con, getJob, type JobOptions, type LongRun, type LongRunState } from "@conun/sdk";
-import { compileProgram, inputRegion, pin, Runner, resumable, toHex } from "@conun/vm";
+import { type Conun, con, getJob, type Job, type JobOptions, type LongRun, type LongRunState } from "@conun/sdk";
+import { leavesOf } from "@conun/sdk/storage";
+import { compileProgram, inputRegion, MAX_CHECKPOINT_BYTES, pin, Runner, resumable, toHex } from "@conun/vm";
 import { expect } from "chai";
+import { localRun } from "../../sdk/src/dispute/recompute.ts";
+import { say } from "./dispute/hand.ts";
 import { forProofs } from "./dispute/stage.ts";
 import type { Market } from "./market.ts";
 import { mixer, mixerInput } from "./programs.ts";
@@ -34,6 +37,18 @@ export const TURNS = Number((900_000n * JOB.limits.steps) / runHere(PROGRAM, mix
 let value = 0;
 /** An input that takes about so many segments. No two tasks share checkpoints. */
 export const inputOf = (segments: number): Uint8Array => mixerInput(Math.ceil(segments * TURNS), ++value);
+
+/** In the shape that the plan gives to long tasks. Workers that are driven by hand bring no receipts. */
+export const LONG = { ...JOB, keeper: false, limits: { ...JOB.limits, outputBytes: MAX_CHECKPOINT_BYTES } };
+
+export const endAtOnce = (result) => ({ ...result, code: 0, output: new Uint8Array(8) });
+
+/** The true result of a job's only task, changed. */
+export async function forged(job: Job, change) {
+  const [input] = await (await job.inputs()).tasks(0, 1);
+  const result = change(await localRun()({ spec: job.spec, program: PROGRAM }, input, {}));
+  return say([{ result, leaf: leavesOf({ firstTask: 0, results: [result] })[0] }]);
+}
 
 export async function followed(run: LongRun, options: Parameters<LongRun["follow"]>[0] = {}): Promise<LongRunState> {
   let last: LongRunState | undefined;

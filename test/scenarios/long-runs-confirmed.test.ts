@@ -1,19 +1,18 @@
 // The relay alone has segments confirmed: the requester only reads, and recomputes nothing.
 import { type Conun, con, type Job, type LongRun, revoke } from "@conun/sdk";
-import { leavesOf } from "@conun/sdk/storage";
-import { MAX_CHECKPOINT_BYTES } from "@conun/vm";
 import { expect } from "chai";
-import { localRun } from "../../sdk/src/dispute/recompute.ts";
-import { Hand, say } from "../lib/dispute/hand.ts";
+import { Hand } from "../lib/dispute/hand.ts";
 import { forProofs } from "../lib/dispute/stage.ts";
 import {
   BUDGET,
+  endAtOnce,
   expectRefunded,
   expectResults,
   FEE,
   followed,
+  forged,
   inputOf,
-  JOB,
+  LONG,
   PROGRAM,
   when,
   withRelay,
@@ -23,17 +22,7 @@ import { describeScenarios } from "../lib/scenario.ts";
 import { until } from "../lib/until.ts";
 import type { WorkerProcess } from "../lib/worker.ts";
 
-const LONG = { ...JOB, keeper: false, limits: { ...JOB.limits, outputBytes: MAX_CHECKPOINT_BYTES } };
-
 const flipBit = (result) => ({ ...result, output: result.output.map((byte, at) => (at === 200 ? byte ^ 1 : byte)) });
-const endAtOnce = (result) => ({ ...result, code: 0, output: new Uint8Array(8) });
-
-/** The true result of a job's only task, changed. */
-async function forged(job: Job, change) {
-  const [input] = await (await job.inputs()).tasks(0, 1);
-  const result = change(await localRun()({ spec: job.spec, program: PROGRAM }, input, {}));
-  return say([{ result, leaf: leavesOf({ firstTask: 0, results: [result] })[0] }]);
-}
 
 describeScenarios(
   "long runs whose segments are confirmed",
@@ -142,7 +131,16 @@ describeScenarios(
         await pass(121);
       });
       await expectConfirmed(run, inputs);
+      expect((await job.gather())[0]).to.include({ code: 0, final: true });
       expect((await job.state()).batches.get(0n).assignments.map(({ status }) => status)).to.deep.equal(["committed"]);
+    });
+
+    it("delivers a task whose first worker withholds its outputs", async () => {
+      const { inputs, job, run } = await posted(0.1);
+      await stranger(async (hand) => hand.answer(job, await forged(job, endAtOnce), { publish: false }));
+      const [{ output }] = await job.gather({ check: false, timeouts: { outputs: 0 } });
+      await expectConfirmed(run, inputs);
+      expect(output).to.deep.equal((await run.result(0)).output);
     });
 
     it("ends unconfirmed if the only other owner is offline, and stays finished when a new one arrives", async () => {
@@ -176,5 +174,5 @@ describeScenarios(
       expect(await attempt()).to.include({ owner: forger, status: "refuted", earned: undefined });
     });
   },
-  { chain: { fillTimeout: 5 } },
+  { chain: { fillTimeout: 5, revealFloor: 60 } },
 );

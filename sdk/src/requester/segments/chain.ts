@@ -21,6 +21,8 @@ export interface Ballot {
 export interface SegmentRequest extends Pick<Ballot, "input"> {
   /** The segment before it, or the index of the task that it starts. */
   readonly from: Head | number;
+  /** How often it has been posted. */
+  readonly attempts: number;
   /** The block since which it has been due, roughly. */
   readonly since: number;
   /** For a confirmation: the stakes of the owners to draw from. */
@@ -98,11 +100,12 @@ export function chainOf(index: number, ballots: readonly Ballot[], view: RunView
     mayRestart: stakes !== undefined && firstBatch?.assignments.some(({ commitment }) => commitment) === true,
   });
   const requests = posts.map(({ segment, candidates }): SegmentRequest => {
-    const { input, tally } = steps[segment] as Step;
+    const { input, tally, places } = steps[segment] as Step;
     const previous = steps[segment - 1]?.source;
     const votes = [...tally.leading, ...tally.dissenting];
     return {
       input,
+      attempts: places.length,
       from: headOf(previous) ?? index,
       since: Math.max(previous?.revealedBlock ?? 0, ...votes.map(({ revealedBlock }) => revealedBlock)),
       candidates: candidates && new Map(candidates.map((owner) => [owner, stakes?.get(owner) ?? 0n])),
@@ -141,6 +144,7 @@ const isStalled = (place: Place): boolean => place.stalled.has(batchAt(place)?.b
 
 /** Why a result that may be the right one cannot be read. */
 function problemOf({ tally: { leading, dissenting, isDecided } }: Ballot, { distrusted }: Conduct): string | undefined {
-  if (isDecided) return undefined;
+  // A single result that has settled without its outputs leaves the segment disputed, and is not waited for.
+  if (isDecided || (leading.length > 0 && dissenting.length === 1 && dissenting[0]?.final)) return undefined;
   return dissenting.find(({ problem, owner }) => problem && (leading.length === 0 || !distrusted.has(owner)))?.problem;
 }

@@ -43,19 +43,24 @@ export function conductOf(jobs: readonly LinkedJob[], now: number): Conduct {
   let lastIntrusion = -Infinity;
   for (const [order, { state, stalled, confirmer, excluded }] of jobs.entries()) {
     let isAttended = false;
+    let isOverdue = now >= state.spec.postingDeadline || stalled.size > 0;
+    // The run may have ended, and returned its money, because it gave up on this job. A late answer must not reopen it.
+    const closedBlock = state.timeline.find(({ name }) => name === "JobClosed")?.log.blockNumber ?? Infinity;
     for (const { batch, assignments } of state.batches.values()) {
       for (const assignment of assignments) {
-        const { status, resultRoot } = assignment;
+        const { status } = assignment;
         const owner = assignment.owner.toLowerCase();
         const isIntruder = excluded.has(owner) || (confirmer !== undefined && owner !== confirmer);
-        const isWorking = (status === "claimed" || status === "committed") && !stalled.has(batch);
+        const isWorking = (status === "claimed" || status === "committed") && !stalled.has(batch) && !state.closed;
+        const revealedBlock = revealBlockOf(state, batch, assignment);
+        const isInTime = revealedBlock > 0 && revealedBlock <= closedBlock;
         if (status === "refuted" || excluded.has(owner)) distrusted.add(owner);
         if (isIntruder) lastIntrusion = order;
-        isAttended ||= isIntruder || isWorking || resultRoot !== undefined;
-        lastReveal.set(owner, Math.max(lastReveal.get(owner) ?? 0, revealBlockOf(state, batch, assignment)));
+        isAttended ||= isIntruder || isWorking || isInTime;
+        isOverdue ||= revealedBlock > closedBlock;
+        if (isInTime) lastReveal.set(owner, Math.max(lastReveal.get(owner) ?? 0, revealedBlock));
       }
     }
-    const isOverdue = now >= state.spec.postingDeadline || stalled.size > 0;
     if (confirmer !== undefined && isOverdue && !isAttended) lastMissed.set(confirmer, state);
   }
   const hasRevealedSince = (owner: Owner, block: number): boolean => (lastReveal.get(owner) ?? 0) > block;

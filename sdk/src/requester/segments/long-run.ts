@@ -248,6 +248,7 @@ class Run implements LongRun {
     const hints = new Places(state.timeline).of(candidate.batch.batch, candidate.root);
     const results = await fetchResults(state.spec, candidate, hints, this.#parts.storages, signal);
     const result = results.find(({ index }) => index === leaf.taskIndex);
+    const isDisputed = chain.task.segments.some(({ evidence }) => evidence === "disputed");
     const { confirmed } = evidenceOf([chain.task]);
     return (
       result && {
@@ -256,6 +257,7 @@ class Run implements LongRun {
         steps,
         final,
         confirmed,
+        ...(isDisputed && { doubt: "unverified" as const }),
         ...(state.jobId !== this.id && { repost: state.jobId }),
       }
     );

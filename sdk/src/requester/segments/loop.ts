@@ -4,7 +4,6 @@ import { ConunError } from "../../errors/error.ts";
 import type { JobId } from "../../protocol/primitives.ts";
 import { nextLook } from "../../rpc/poll.ts";
 import type { Storages } from "../../storage/storages.ts";
-import { secret } from "../secret.ts";
 import { closeOnce, Settling } from "../settle/settling.ts";
 import { OUTPUTS_KEPT_SECONDS } from "../track/outputs.ts";
 import { isDone } from "../track/progress.ts";
@@ -43,6 +42,7 @@ export class Loop {
   readonly #storages: Storages;
   readonly #options: LoopOptions;
   readonly #poster: Poster;
+  readonly #seed = crypto.getRandomValues(new Uint8Array(32));
   readonly #over = new AbortController();
   readonly #signal: AbortSignal;
   readonly #settling = new Map<JobId, Settling>();
@@ -118,7 +118,7 @@ export class Loop {
       this.#renewedAt = Infinity;
       return this.#refund(view);
     }
-    const postings = postingsOf(reading, view.stakesAt?.(Infinity) ?? new Map(), secret);
+    const postings = postingsOf(reading, view.stakesAt?.(Infinity) ?? new Map(), this.#seed);
     const postedAt = await this.#postOne(view, postings);
     if (postedAt !== undefined) this.#sentAt = postedAt;
     else if (isExpired) return this.#refund(view);

@@ -1,4 +1,5 @@
 // Draws the owners that confirm segments, and groups the segments that are due into jobs. Pure.
+import { concat, keccak } from "@conun/vm";
 import { sum } from "../../protocol/amounts.ts";
 import { MAX_LISTED } from "../../storage/codec/manifest.ts";
 import type { SegmentRequest } from "./chain.ts";
@@ -24,22 +25,28 @@ export function drawOwner(stakes: ReadonlyMap<Owner, bigint>, ticket: number): O
   })?.[0];
 }
 
+/** A segment keeps its ticket until it is posted. Drawing again would favour the owners whose jobs are posted most often. */
+function ticketOf({ input, attempts }: SegmentRequest, seed: Uint8Array): number {
+  const hash = keccak(concat([seed, new TextEncoder().encode(`${input} ${attempts}`)]));
+  return new DataView(hash.buffer, hash.byteOffset).getUint32(0) / 2 ** 32;
+}
+
 /**
  * The jobs to post, the one that has waited longest first.
  *
  * @param stakes Of all owners that can take them now.
- * @param random Workers must not be able to predict it.
+ * @param seed Workers must not know it.
  */
 export function postingsOf(
-  { chains, conduct: { distrusted, needsAudits } }: RunReading,
+  { chains, conduct: { distrusted, needsAudits, hasRevealedSince } }: RunReading,
   stakes: ReadonlyMap<Owner, bigint>,
-  random: () => number,
+  seed: Uint8Array,
 ): Posting[] {
   // Tasks with equal inputs share their segments.
   const due = new Map(chains.flatMap(({ requests }) => requests).map((request) => [request.input, request]));
   const groups = new Map<Owner | undefined, SegmentRequest[]>();
   for (const request of [...due.values()].sort((a, b) => a.since - b.since)) {
-    const confirmer = request.candidates && drawOwner(request.candidates, random());
+    const confirmer = request.candidates && drawOwner(request.candidates, ticketOf(request, seed));
     const group = groups.get(confirmer) ?? [];
     group.push(request);
     groups.set(confirmer, group);
@@ -48,10 +55,11 @@ export function postingsOf(
     .filter(([owner]) => !distrusted.has(owner))
     .sort(([, a], [, b]) => Number(b - a))
     .map(([owner]) => owner);
-  // An honest worker is refuted too if it misses a challenge, and it may be the only one.
-  const barred = trusted.length > 0 ? [...distrusted] : [];
+  // An honest worker is refuted too if it misses a challenge, and it may be the only one online.
+  const barred = trusted.some((owner) => hasRevealedSince(owner, 0)) ? [...distrusted] : [];
   return [...groups].map(([confirmer, requests]) => {
-    const others = confirmer === undefined ? [] : trusted.filter((owner) => owner !== confirmer);
-    return { requests, confirmer, exclude: [...barred, ...others].slice(0, MAX_LISTED), isAudited: needsAudits };
+    const exclude =
+      confirmer === undefined ? barred : [...distrusted, ...trusted.filter((owner) => owner !== confirmer)];
+    return { requests, confirmer, exclude: exclude.slice(0, MAX_LISTED), isAudited: needsAudits };
   });
 }

@@ -2,6 +2,7 @@
 import { isSuspended, SegmentExit } from "@conun/vm";
 import { LONGEST_TIMER_MS } from "../../abort.ts";
 import { failure } from "../../errors/failure.ts";
+import { StorageError } from "../../storage/errors.ts";
 import { evidenceOf } from "../segments/evidence.ts";
 import type { LongRun, LongRunState, LongTask } from "../segments/types.ts";
 import type { CheckOptions, CheckProgress } from "../verify/options.ts";
@@ -106,8 +107,18 @@ export async function* readLongResults(
   };
   const first = readFirst({ ...options, signal, check: check && { ...check, ...watching } })[Symbol.asyncIterator]();
   let next: IteratorResult<TaskResult> | "asked" | undefined;
-  /** Tasks whose first segment has come out of the first job's checks. */
-  const started = new Set<number>();
+  /** Tasks whose first segment has come out of the first job's checks, with their outcome. */
+  const started = new Map<number, TaskResult["check"]>();
+  let hasFirstFailed = false;
+  /** Confirmations replace a first segment whose outputs are withheld. */
+  const onFirstError = (error: unknown): void => {
+    if (!(run.confirms && error instanceof StorageError)) throw error;
+    hasFirstFailed = true;
+    next = { done: true, value: undefined };
+    onChange();
+  };
+  const isReplaced = ({ segments }: LongTask): boolean =>
+    segments[0]?.result !== undefined && segments[0].job.id !== run.id;
   let isFollowed = true;
   const follow = async (): Promise<void> => {
     for await (state of run.follow({ signal, drive, until: untilRevealed ? "revealed" : "final" })) {
@@ -122,7 +133,7 @@ export async function* readLongResults(
   const isDue = (task: LongTask): boolean =>
     hasLastResult(run, task) &&
     (task.final || !final) &&
-    (started.has(task.index) || task.segments[0]?.job.id !== run.id) &&
+    (started.has(task.index) || isReplaced(task) || hasFirstFailed) &&
     !short.has(task.index) &&
     long.get(task.index) !== rootsOf(task) &&
     (checker.find(task, "pending") ?? checker.find(task, "wrong")) === undefined;
@@ -139,7 +150,10 @@ export async function* readLongResults(
       recomputed: firstChecks.recomputed + checker.recomputed,
       unchecked: firstChecks.unchecked + unchecked,
       trouble: firstChecks.trouble ?? checker.trouble,
-      isComplete: firstChecks.isComplete && results === tasks.length && !isChecking(tasks),
+      isComplete:
+        (firstChecks.isComplete || hasFirstFailed || tasks.some(isReplaced)) &&
+        results === tasks.length &&
+        !isChecking(tasks),
     };
     const key = [...Object.values(progress), segments.total, segments.confirmed].join();
     if (key !== told) check.onProgress?.(progress);
@@ -154,7 +168,7 @@ export async function* readLongResults(
       if (typeof next === "object" && !next.done) {
         const result = next.value;
         next = undefined;
-        started.add(result.index);
+        started.set(result.index, result.check);
         // A result that was handed out may have been corrected to a checkpoint.
         if (!isResult(result) && short.delete(result.index)) long.set(result.index, "");
         const isOwn = result.check === "recomputed" || result.check === "corrected";
@@ -165,26 +179,36 @@ export async function* readLongResults(
       }
       if (next === undefined) {
         next = "asked";
-        first.next().then((one) => {
-          next = one;
-          onChange();
-        }, end);
+        first
+          .next()
+          .then((one) => {
+            next = one;
+            onChange();
+          }, onFirstError)
+          .catch(end);
       }
       const [tasks, isLast] = [state?.tasks ?? [], !isFollowed];
       if (state !== undefined) checker.see(state);
       for (const task of tasks.filter(isDue)) {
         const result = await run.result(task.index, { signal });
         if (result === undefined || result.root !== task.segments.at(-1)?.result?.root) continue; // a newer state follows
-        const isUnchecked = check === false || check.share === 0 || checker.find(task, "failed") !== undefined;
-        if (checker.find(task, "failed") !== undefined) unchecked++;
+        const { doubt: _, ...cleared } = result;
+        const isCleared = checker.hasCleared(task);
+        const hasFailed = !isCleared || checker.find(task, "failed") !== undefined;
+        const isFirstUnchecked = !isReplaced(task) && (started.get(task.index) ?? "unchecked") === "unchecked";
+        const isUnchecked = check === false || check.share === 0 || hasFailed || isFirstUnchecked;
+        if (hasFailed) unchecked++;
         long.set(task.index, rootsOf(task));
         yield {
-          ...withSegments(result, task),
+          ...withSegments(isCleared ? cleared : result, task),
           ...(check && { check: isUnchecked ? "unchecked" : "sampled" }),
         };
       }
       if (state !== undefined) tellProgress(tasks);
-      if (isLast && typeof next === "object" && next.done === true && !isChecking(tasks) && !tasks.some(isDue)) break;
+      // The first job can wait for hours for a worker whose segment has been replaced.
+      const isRead =
+        (typeof next === "object" && next.done === true) || (tasks.some(isReplaced) && tasks.every(isSound));
+      if (isLast && isRead && !isChecking(tasks) && !tasks.some(isDue)) break;
       if (isLast && tasks.some(isDue)) state = await run.state({ signal });
       else await changed.promise;
     }

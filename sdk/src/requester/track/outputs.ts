@@ -46,7 +46,7 @@ export interface TaskResult {
    */
   readonly check?: "recomputed" | "corrected" | "sampled" | "unchecked";
   /**
-   * Why an `unchecked` result of a pool is in doubt. `unverified`: runs of the job's tasks disagree, and nobody could tell which
+   * Why an `unchecked` result of a pool or a long task is in doubt. `unverified`: runs of the job's tasks disagree, and nobody could tell which
    * is right. `refuted`: its member was outvoted and nobody has redone the task, so it is handed out as trapped, without an output.
    */
   readonly doubt?: "unverified" | "refuted";

@@ -84,9 +84,8 @@ export class SegmentChecker {
 
   /** Recomputes a disputed segment. If it is right, its rivals are recomputed too, so that they can be challenged. */
   #checkDisputed(segment: Segment): void {
-    const isRight = this.#verdicts.get(keyOfSegment(segment) ?? "") === "right";
     const open = segment.rivals?.filter(({ result }) => result?.final === false) ?? [];
-    for (const one of isRight ? open : [segment]) {
+    for (const one of this.#isRight(segment) ? open : [segment]) {
       const key = keyOfSegment(one);
       if (key !== undefined && (this.#verdicts.get(key) ?? "passed") === "passed") this.#start(one, key, true, true);
     }
@@ -104,6 +103,15 @@ export class SegmentChecker {
       if (this.#verdicts.get(key) !== "wrong") this.#verdicts.set(key, verdict);
       this.#parts.onChange();
     });
+  }
+
+  /** Whether all disputed segments of a task have been found right here. */
+  hasCleared({ segments }: LongTask): boolean {
+    return segments.every((segment) => segment.evidence !== "disputed" || this.#isRight(segment));
+  }
+
+  #isRight(segment: Segment): boolean {
+    return this.#verdicts.get(keyOfSegment(segment) ?? "") === "right";
   }
 
   /** The first segment of a task about which there is this verdict. */
