@@ -47,7 +47,7 @@ export async function explainCommand(
     [
       ...(chain === undefined
         ? []
-        : [`task ${task}: ${taskText(chain)}`, "", segmentsTable(chain), "", "Its first segment:"]),
+        : [`task ${task}: ${taskText(chain)}`, "", segmentsTable(chain), "", "Its first segment in the first job:"]),
       pairs([
         ["task", `${task}, in batch ${batch.batch} of ${count(batch.count, "task")}`],
         ["guarantee", guarantee && guaranteeText(guarantee, job.spec)],

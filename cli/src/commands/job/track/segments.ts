@@ -61,7 +61,10 @@ export function segmentRows({ id, account }: LongRun, state: LongRunState): Row[
   return [
     ["run", paused === undefined ? status : `paused: ${lackText(paused)}; ${fund} until ${timeText(paused.keptUntil)}`],
     ["progress", segmentsText(state)],
-    ["distrusted", distrusted?.join(", ") || undefined],
+    [
+      "distrusted",
+      distrusted?.length ? `${distrusted.join(", ")} (refuted, outvoted, or ignored an exclusion)` : undefined,
+    ],
     ["paid from", account],
     ...tasks.slice(0, LISTED).map((task): Row => [`task ${task.index}`, taskText(task)]),
     ["more tasks", tasks.length > LISTED ? `${tasks.length - LISTED}; see ${COMMAND} job explain` : undefined],
