@@ -252,6 +252,8 @@ describe("what is said while one waits", () => {
       "arrived and passed spot checks (3 recomputed).",
     );
     expect(line({ checks: { ...checked, recomputed: 0 } })).to.include("arrived, unchecked.");
+    const segments = { total: 99, confirmed: 0 };
+    expect(line({ checks: { ...checked, segments } })).to.include("arrived; 0 of 99 segments are confirmed.");
     expect(line({ checks: { ...checked, unchecked: 4 } })).to.include("arrived; 4 could not be checked.");
   });
 });

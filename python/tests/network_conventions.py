@@ -90,7 +90,8 @@ class Conventions(Project):
         attached = conun.attach(job)
         self.assertEqual(list(attached), [total(LONG)])
         self.assertRegex(attached.status, r"\d+ segments, .* spent .* left")
-        self.assertRegex(attached.evidence, r"^(\d+) of \1 segments confirmed")
+        # The network has one worker.
+        self.assertRegex(attached.evidence, r"^0 of \d+ segments confirmed")
 
     def test_a_later_job_gets_what_is_left_of_the_budget(self):
         with conun.Executor(budget=Decimal(1)) as pool:
