@@ -27,6 +27,12 @@ describe("the time budget", () => {
     });
   }
 
+  it("gives a file five CPU minutes, unless it is one build", () => {
+    const oneBuild = /\/(classify|embed|sweep|recipe-highs|recipe-llama|git-install-npm|git-install-pip)\.heavy/;
+    const long = Object.keys(durations).filter((name) => durations[name].cpu > 300 && !oneBuild.test(name));
+    expect(long, "split these files").to.deep.equal([]);
+  });
+
   it("counts a file's CPU time, or its place in the queue if it mostly waits", () => {
     const recorded = { computes: { seconds: 300, cpu: 216 }, waits: { seconds: 480, cpu: 1 } };
     const estimate = (...names) =>
