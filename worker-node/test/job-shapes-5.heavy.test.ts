@@ -1,0 +1,3 @@
+import { describeJobShapes } from "./lib/job-shapes.ts";
+
+describeJobShapes(5);
