@@ -1,4 +1,5 @@
 import { con, getJobState } from "@conun/sdk";
+import { fetchLiveness } from "@conun/sdk/internal/pools";
 import { expect } from "chai";
 import { pino } from "pino";
 import { openWire, type Wire } from "../../test/lib/proxy.ts";
@@ -24,6 +25,7 @@ describe("a worker with nothing to do on a development chain", function () {
     worker = await createWorker({
       ...{ operator: stage.wallet(OPERATOR), rpc: wire.url, deployment: stage.deployment, dataDir, lockDir: dataDir },
       log: pino({}, { write: (line) => void said.push(JSON.parse(line).msg) }),
+      storage: [stage.storage.url],
       config: { work: { cores: 1 } },
     });
     await worker.start();
@@ -42,15 +44,19 @@ describe("a worker with nothing to do on a development chain", function () {
       return now.block >= since.block + 2 || undefined;
     });
   }
+  const liveness = async () =>
+    (await fetchLiveness([stage.storage.url], [worker.operator])).get(worker.operator).status;
   const seen = (jobId: Parameters<typeof getJobState>[1]["jobId"], name: string) =>
     until(name, async () => (await getJobState(stage.requester, { jobId })).timeline.find((one) => one.name === name));
 
   it("reads no empty blocks, and misses neither a job that came while it was cut off nor a leap of time", async () => {
     await rests();
+    expect(await liveness()).to.equal("unknown");
     wire.cut();
     const { jobId } = await stage.post({ inputs: primesUpTo(100), ...stage.provable({ challengeWindow: 900 }) });
     wire.mend();
     await seen(jobId, "ResultRevealed");
+    await until("its heartbeat", async () => (await liveness()) === "online" || undefined);
     await rests();
     await stage.pass(901);
     await seen(jobId, "AssignmentPaid");

@@ -1,20 +1,26 @@
-import { decodeExtension } from "@conun/sdk/protocol";
+import { judgeMembership, judgeTerms, type Policy } from "./policy.ts";
 import type { JobView } from "./view.ts";
 
-const MAX_TARGETS = 16;
+export const MAX_TARGETS = 16;
+
+interface Sender {
+  readonly owner: string | undefined;
+  readonly isInPool: boolean;
+  readonly policy: Policy;
+  /** The network's storage services. */
+  readonly network: readonly string[];
+}
 
 /**
- * The storage services that get a worker's heartbeats: the network's, and those that its pools' jobs name. Anybody can add an
- * owner to a pool, so jobs in which the worker holds nothing come last.
+ * The storage services that get a worker's heartbeats: the network's, and those of the jobs that it holds or may take. Anybody
+ * can post a job, so those in which it holds nothing come last. Without any such job, only a pool has use for its status.
  */
-export function heartbeatTargets(
-  network: readonly string[],
-  jobs: readonly JobView[],
-  owner: string | undefined,
-): string[] {
-  const inPools = jobs.filter(({ spec }) => decodeExtension(spec).pool !== 0);
-  const held = inPools.filter(({ mine }) => mine.size > 0);
-  const offered = inPools.filter(({ members }) => owner !== undefined && members?.has(owner.toLowerCase()));
+export function heartbeatTargets(jobs: readonly JobView[], { owner, isInPool, policy, network }: Sender): string[] {
+  const mayTake = (job: JobView): boolean =>
+    owner !== undefined && (judgeMembership(job, owner) ?? judgeTerms(job.spec, policy)) === undefined;
+  const held = jobs.filter(({ mine }) => mine.size > 0);
+  const offered = jobs.filter(mayTake);
+  if (!isInPool && held.length === 0 && offered.length === 0) return [];
   const servicesOf = ({ hint }: JobView): string[] => hint.split(" ").filter((place) => /^https?:\/\//.test(place));
   return [...new Set([...held.flatMap(servicesOf), ...network, ...offered.flatMap(servicesOf)])].slice(0, MAX_TARGETS);
 }

@@ -113,7 +113,8 @@ export function judgeSpec(spec: JobSpec, policy: Policy): Refusal | undefined {
   return judgeTerms(spec, policy) ?? judgeSizes(spec, policy);
 }
 
-function judgeTerms(spec: JobSpec, policy: Policy): Refusal | undefined {
+/** The part of {@link judgeSpec} that does not depend on the kind of program. */
+export function judgeTerms(spec: JobSpec, policy: Policy): Refusal | undefined {
   if (spec.version !== 1 && spec.version !== 2) return refuse("spec-unknown", `version ${spec.version}`);
   const judged = isProvable(spec) ? judgeProvable(spec, policy) : judgeVotes(spec, policy);
   return judged ?? judgeLists(spec, policy);

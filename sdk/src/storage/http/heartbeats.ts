@@ -40,7 +40,8 @@ export function sendHeartbeat(url: string, operator: Signer, signal?: AbortSigna
     const signature = await operator.signMessage(heartbeatMessage(nonce));
     const body = JSON.stringify({ operator: await operator.getAddress(), nonce, signature });
     const headers = { "content-type": "application/json" };
-    await send({ url }, { method: "POST", path: PATH, headers, body, signal: limited });
+    // A service that has too many heartbeats is not asked again: the next one comes soon.
+    await send({ url }, { method: "POST", path: PATH, headers, body, signal: limited }, Number.POSITIVE_INFINITY);
   });
 }
 
