@@ -4,7 +4,7 @@ import { tmpdir } from "node:os";
 import { setTimeout as sleep } from "node:timers/promises";
 import { outputRoot, parseInputRegion, type TaskLimits, type TaskResult, TrapReason } from "@conun/vm";
 import { ORDINARY_STEPS } from "../../sdk/src/protocol/speeds.ts";
-import type { TaskRuntime } from "../../sdk/src/requester/verify/runtime.ts";
+import type { TaskRuntime } from "../../sdk/src/requester/local/runtime.ts";
 import {
   decodeRun,
   encodeResult,

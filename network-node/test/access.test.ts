@@ -17,7 +17,7 @@ import WebSocket from "ws";
 import { usageCsv } from "../../cli/src/commands/network/access/usage.ts";
 import { close, post } from "../../sdk/src/client/actions/market/jobs.ts";
 import { approve } from "../../sdk/src/client/actions/token.ts";
-import { fundsOf } from "../../sdk/src/requester/submit/prepare.ts";
+import { fundsOf } from "../../sdk/src/requester/plan/chain-view.ts";
 import { startAnvilAt } from "../../test/lib/anvil.ts";
 import { loadDeployed } from "../../test/lib/deployed.ts";
 import { until } from "../../test/lib/until.ts";

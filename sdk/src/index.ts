@@ -113,6 +113,7 @@ export * from "./protocol/primitives.ts";
 export { batchCount, batchOf, batchRange, decodeJobSpec, encodeJobSpec, jobIdOf } from "./protocol/spec.ts";
 export type { AssignmentState, BatchState, JobState } from "./protocol/state.ts";
 export { spreadsheetText } from "./requester/cell.ts";
+export type { PreparedRepost } from "./requester/children/repost/prepare.ts";
 export { type ConnectOptions, Conun, type JobsFilter, type SubmitOptions } from "./requester/conun.ts";
 export {
   type Cancelled,
@@ -122,12 +123,23 @@ export {
   type Settled,
   type WaitOptions,
 } from "./requester/job.ts";
+export type { TaskRun, TaskRuntime } from "./requester/local/chosen-runtime.ts";
+export type {
+  FailedTask,
+  Measurement,
+  MeasuringProgress,
+  Segments,
+  Trial,
+  TriedTask,
+} from "./requester/local/measure.ts";
+export type { Replay } from "./requester/local/replay.ts";
 export type {
   EstimateOptions,
   JobOptions,
   LimitOptions,
   MapOptions,
   PriceOptions,
+  Repost,
   TimeoutOptions,
 } from "./requester/options.ts";
 export { DEFAULT_LIMITS } from "./requester/options.ts";
@@ -139,14 +151,6 @@ export { type CostEstimate, estimateCost, worstCaseOf } from "./requester/plan/c
 export type { Estimate } from "./requester/plan/estimate.ts";
 export type { LazyBytes, Stdin, TaskInput, TaskInputs } from "./requester/plan/inputs.ts";
 export { expectedWindow } from "./requester/plan/judge.ts";
-export type {
-  FailedTask,
-  Measurement,
-  MeasuringProgress,
-  Segments,
-  Trial,
-  TriedTask,
-} from "./requester/plan/measure.ts";
 export { type Odds, type OddsOfJobSettings, type OddsSettings, oddsOf, oddsOfJob } from "./requester/plan/odds.ts";
 export type { PriceEstimate } from "./requester/plan/price-estimate.ts";
 export { DEFAULT_PRICES } from "./requester/plan/prices.ts";
@@ -165,6 +169,26 @@ export type {
   RunStore,
   RunSummary,
 } from "./requester/run/types.ts";
+export type { ClaimedReward, ClaimOptions } from "./requester/settle/claims.ts";
+export { type JobReceipt, type ReceiptBatch, receiptOf } from "./requester/settle/receipt.ts";
+export { wasPrepaid } from "./requester/settle/settling.ts";
+export { type MarketSolvency, type Solvency, solvency } from "./requester/settle/solvency.ts";
+export { taskCost } from "./requester/settle/task-cost.ts";
+export { approveAndStake, checkBalance, requireBalance, requirePrepaid } from "./requester/submit/pay.ts";
+export type { PreparedJob } from "./requester/submit/prepare.ts";
+export type { ChunkOptions, Demanded, RequestedData } from "./requester/track/data-request.ts";
+export {
+  type Explanation,
+  sentence as describeEvent,
+  type TimelineEntry,
+  whyUnsolved,
+} from "./requester/track/explain.ts";
+export { type GetJobStateParameters, getJobState } from "./requester/track/job-state.ts";
+export { unlessDone } from "./requester/track/late.ts";
+export { mayHaveSegments, type TaskResult } from "./requester/track/outputs.ts";
+export { isDone, type Progress, progressOf, type Stage, stageOf } from "./requester/track/progress.ts";
+export type { RequestedOutputs, RequestOutputsOptions, Unshown } from "./requester/track/request-outputs.ts";
+export type { WaitTimeouts } from "./requester/track/waiting.ts";
 export type {
   CancelledLongRun,
   DriveOptions,
@@ -177,29 +201,7 @@ export type {
   Segment as LongSegment,
   SegmentJob,
   StartLongRunOptions,
-} from "./requester/segments/types.ts";
-export type { ClaimedReward, ClaimOptions } from "./requester/settle/claims.ts";
-export { unlessDone } from "./requester/settle/late.ts";
-export { type JobReceipt, type ReceiptBatch, receiptOf } from "./requester/settle/receipt.ts";
-export { wasPrepaid } from "./requester/settle/settling.ts";
-export { type MarketSolvency, type Solvency, solvency } from "./requester/settle/solvency.ts";
-export { taskCost } from "./requester/settle/task-cost.ts";
-export { approveAndStake, checkBalance, requireBalance, requirePrepaid } from "./requester/submit/pay.ts";
-export type { PreparedJob } from "./requester/submit/prepare.ts";
-export type { Repost } from "./requester/submit/repost/options.ts";
-export type { PreparedRepost } from "./requester/submit/repost/prepare.ts";
-export type { ChunkOptions, Demanded, RequestedData } from "./requester/track/data-request.ts";
-export {
-  type Explanation,
-  sentence as describeEvent,
-  type TimelineEntry,
-  whyUnsolved,
-} from "./requester/track/explain.ts";
-export { type GetJobStateParameters, getJobState } from "./requester/track/job-state.ts";
-export { mayHaveSegments, type TaskResult } from "./requester/track/outputs.ts";
-export { isDone, type Progress, progressOf, type Stage, stageOf } from "./requester/track/progress.ts";
-export type { RequestedOutputs, RequestOutputsOptions, Unshown } from "./requester/track/request-outputs.ts";
-export type { WaitTimeouts } from "./requester/track/waiting.ts";
+} from "./requester/types/long-run.ts";
 export type {
   Accused,
   ChallengeOptions,
@@ -207,7 +209,6 @@ export type {
   Withheld,
 } from "./requester/verify/challenge.ts";
 export type { ChallengerOptions } from "./requester/verify/challenger.ts";
-export type { TaskRun, TaskRuntime } from "./requester/verify/chosen-runtime.ts";
 export type { Contestable } from "./requester/verify/contest.ts";
 export type {
   BoughtResult,
@@ -219,7 +220,6 @@ export type {
   WrongResult,
 } from "./requester/verify/options.ts";
 export type { Recheck, RecheckOptions, RecheckProgress } from "./requester/verify/recheck.ts";
-export type { Replay } from "./requester/verify/replay.ts";
 export type { Verification, VerifiedResult, VerifyOptions, VerifyProgress } from "./requester/verify/verify.ts";
 export type { Meaning } from "./rpc/answers.ts";
 export type { EndpointHealth } from "./rpc/endpoint.ts";

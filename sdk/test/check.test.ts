@@ -5,8 +5,8 @@ import { mixer, mixerInput } from "../../test/lib/programs.ts";
 import { until } from "../../test/lib/until.ts";
 import { localRun } from "../src/dispute/recompute.ts";
 import type { CheckOptions, CheckProgress, Conun, Job, TaskResult, WrongResult } from "../src/index.ts";
-import { leftOf } from "../src/requester/submit/repost/funds.ts";
-import { CheckBuyer } from "../src/requester/verify/check-buyer.ts";
+import { CheckBuyer } from "../src/requester/children/check-buyer.ts";
+import { leftOf } from "../src/requester/children/funds.ts";
 import { Bench, type TestWorker } from "./support/bench.ts";
 
 const PROGRAM = readFileSync(new URL("../../examples/primes/primes.wasm", import.meta.url));

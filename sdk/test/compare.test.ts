@@ -1,6 +1,6 @@
 import { expect } from "chai";
-import { DEFAULT_TOLERANCE, outputsAgree } from "../src/requester/pools/compare.ts";
 import { decodeRecord, encodeRecord, MOST_RANGES } from "../src/requester/pools/record.ts";
+import { DEFAULT_TOLERANCE, outputsAgree } from "../src/requester/verify/compare.ts";
 import { guaranteeOf } from "../src/runtimes/guarantee.ts";
 
 const bytes = (value) => (typeof value === "string" ? Buffer.from(value) : value);

@@ -8,8 +8,8 @@ import { ConunError, con, getJob } from "../src/index.ts";
 import { isQuickToPin, pinCached } from "../src/node/pin-cached.ts";
 import { pinBy } from "../src/pinning.ts";
 import { decodeExtension, ORDINARY_STEPS, PROVABLE_STEPS } from "../src/protocol/index.ts";
+import { THREAD_RUNTIME } from "../src/requester/local/runtime.ts";
 import { gasFor } from "../src/requester/segments/funds.ts";
-import { THREAD_RUNTIME } from "../src/requester/verify/runtime.ts";
 import { Bench } from "./support/bench.ts";
 
 const NOTHING = new Uint8Array();

@@ -4,7 +4,7 @@ import { openWire, type Wire } from "../../test/lib/proxy.ts";
 import { until } from "../../test/lib/until.ts";
 import { sleep } from "../src/abort.ts";
 import { con, getBalance, getWindowEnd, runJob, transfer } from "../src/index.ts";
-import { THREAD_RUNTIME } from "../src/requester/verify/runtime.ts";
+import { THREAD_RUNTIME } from "../src/requester/local/runtime.ts";
 import { Bench } from "./support/bench.ts";
 
 const PROGRAM = readFileSync(new URL("../../examples/primes/primes.wasm", import.meta.url));

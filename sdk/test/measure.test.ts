@@ -1,12 +1,12 @@
 import { expect } from "chai";
 import { mixer, mixerInput } from "../../test/lib/programs.ts";
 import { LocalRuntime } from "../src/node/local-runtime.ts";
+import type { MeasuringProgress } from "../src/requester/local/measure.ts";
+import type { TaskRuntime } from "../src/requester/local/runtime.ts";
 import type { EstimateOptions } from "../src/requester/options.ts";
 import { peekInputs, type TaskInput } from "../src/requester/plan/inputs.ts";
-import type { MeasuringProgress } from "../src/requester/plan/measure.ts";
 import { MEASURED_TASKS, Measuring } from "../src/requester/plan/measuring.ts";
 import { loadProgram } from "../src/requester/plan/program.ts";
-import type { TaskRuntime } from "../src/requester/verify/runtime.ts";
 
 /** An input of so many turns, and of so many bytes. */
 function input(turns: number, bytes = 16): Uint8Array {

@@ -16,12 +16,12 @@ import {
 } from "../src/index.ts";
 import { decodeExtension, windowSeconds } from "../src/protocol/index.ts";
 import { NOBODY, ZERO_HASH } from "../src/protocol/primitives.ts";
+import type { Measurement } from "../src/requester/local/measure.ts";
 import type { EstimateOptions } from "../src/requester/options.ts";
 import { estimateCost, worstCaseOf } from "../src/requester/plan/cost.ts";
 import { auditRateOf } from "../src/requester/plan/judge.ts";
-import type { Measurement } from "../src/requester/plan/measure.ts";
 import { planJob } from "../src/requester/plan/plan.ts";
-import { saltOf } from "../src/requester/submit/key.ts";
+import { saltOf } from "../src/requester/track/salt.ts";
 import { firstFees, raisedFees } from "../src/transactions/fees.ts";
 
 const TERMS = {

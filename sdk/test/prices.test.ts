@@ -13,9 +13,9 @@ import { PRICED_STEPS } from "../src/protocol/amounts.ts";
 import { referencePriceOf } from "../src/protocol/network-prices.ts";
 import { ratesOf, worthOf } from "../src/protocol/rates.ts";
 import { ORDINARY_STEPS, ordinaryPrice, priceAtSpeed, pricePerHour, speedOfPrice } from "../src/protocol/speeds.ts";
+import { sameSettings } from "../src/requester/children/same.ts";
 import { medianPrice } from "../src/requester/plan/median.ts";
 import { planBatchPrices, planPrices, quoteFor } from "../src/requester/plan/prices.ts";
-import { sameSettings } from "../src/requester/submit/repost/same.ts";
 import { Loopback } from "./history/loopback.ts";
 import { Bench } from "./support/bench.ts";
 

@@ -16,10 +16,10 @@ import { createTarGzip } from "nanotar";
 import { LocalRuntime } from "../src/node/local-runtime.ts";
 import { openEngine } from "../src/node/scripts/engines.ts";
 import { modulesBeside } from "../src/node/scripts/modules.ts";
+import { replayOf } from "../src/requester/local/replay.ts";
+import { THREAD_RUNTIME } from "../src/requester/local/runtime.ts";
 import { Measuring } from "../src/requester/plan/measuring.ts";
 import { loadProgram } from "../src/requester/plan/program.ts";
-import { replayOf } from "../src/requester/verify/replay.ts";
-import { THREAD_RUNTIME } from "../src/requester/verify/runtime.ts";
 import { WasmRuntime } from "../src/runtimes/wasm.ts";
 
 const EMPTY_TASK = { index: 0, size: 0, task: { stdin: new Uint8Array(0) } };

@@ -1,6 +1,6 @@
 import { expect } from "chai";
 import type { BatchState } from "../src/protocol/state.ts";
-import { Refusals } from "../src/requester/plan/refusals.ts";
+import { Refusals } from "../src/requester/settle/refusals.ts";
 
 const batch = (changes: Partial<BatchState> = {}): BatchState =>
   ({ batch: 0n, status: "revealed", round: 0, slots: 1, committed: 1, assignments: [], ...changes }) as BatchState;

@@ -57,8 +57,8 @@ import {
   transfer,
   withdrawBonds,
 } from "../src/index.ts";
+import { viewChain } from "../src/requester/plan/chain-view.ts";
 import { planJob } from "../src/requester/plan/plan.ts";
-import { viewChain } from "../src/requester/submit/prepare.ts";
 import { Bench } from "./support/bench.ts";
 
 const STAKE = con("1000");

@@ -4,7 +4,7 @@ import { openWire, type Wire } from "../../test/lib/proxy.ts";
 import { until } from "../../test/lib/until.ts";
 import { gasPriceOf } from "../src/dispute/actions/bonds.ts";
 import { type Conun, claim, con, runJob, workingCapital } from "../src/index.ts";
-import { Challenges } from "../src/requester/run/challenges.ts";
+import { Challenges } from "../src/requester/loop/challenges.ts";
 import { Bench, type TestWorker } from "./support/bench.ts";
 
 const PROGRAM = readFileSync(new URL("../../examples/primes/primes.wasm", import.meta.url));

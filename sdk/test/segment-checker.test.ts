@@ -1,5 +1,5 @@
 import { expect } from "chai";
-import { SegmentChecker } from "../src/requester/verify/segment-checker.ts";
+import { SegmentChecker } from "../src/requester/results/segment-checker.ts";
 
 describe("SegmentChecker", () => {
   it("rejects a forged segment, but not the right one that a worker has misbilled", () => {

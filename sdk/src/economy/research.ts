@@ -11,7 +11,7 @@ import { type WriteOptions, type Written, writeContract } from "../client/write.
 import { failure } from "../errors/failure.ts";
 import type { JobSpec } from "../protocol/market.ts";
 import { type Address, type Hex, type JobId, NOBODY, ZERO_HASH } from "../protocol/primitives.ts";
-import { noticeOf } from "../requester/submit/sponsoring.ts";
+import { noticeOf } from "../requester/track/sponsoring.ts";
 import { allow } from "./assets.ts";
 
 /** A research project. What it pays for pays no fees. */

@@ -4,8 +4,8 @@ import type { Pool } from "@conun/vm/pool";
 import pLimit, { type LimitFunction } from "p-limit";
 import { abortable, LONGEST_TIMER_MS } from "../abort.ts";
 import { min } from "../protocol/amounts.ts";
-import { type TaskRun, type TaskRuntime, THREAD_RUNTIME } from "../requester/verify/runtime.ts";
-import { isOutOfSteps, SHORT_STEPS, unlessUnable } from "../requester/verify/short-run.ts";
+import { type TaskRun, type TaskRuntime, THREAD_RUNTIME } from "../requester/local/runtime.ts";
+import { isOutOfSteps, SHORT_STEPS, unlessUnable } from "../requester/local/short-run.ts";
 
 type Result = Awaited<ReturnType<TaskRuntime["run"]>>;
 

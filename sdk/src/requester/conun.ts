@@ -28,7 +28,10 @@ import { type Address, jobId as checkJobId, type Hex, type JobId, sameAddress } 
 import { jobIdOf } from "../protocol/spec.ts";
 import type { Runtime } from "../runtimes/runtime.ts";
 import { openStorages, type StorageSource, type Storages } from "../storage/storages.ts";
+import { connections } from "./children/connection.ts";
+import type { PreparedRepost } from "./children/repost/prepare.ts";
 import { Job } from "./job.ts";
+import { chosenRuntimes, nativeRuntimes, type TaskRuntime } from "./local/chosen-runtime.ts";
 import type { EstimateOptions, MapOptions } from "./options.ts";
 import type { PipelineOptions, PipelineStage } from "./pipeline/options.ts";
 import type { JoinOptions } from "./pipeline/outputs.ts";
@@ -36,18 +39,15 @@ import type { PipelineStep } from "./pipeline/steps.ts";
 import type { Estimate } from "./plan/estimate.ts";
 import type { TaskInputs } from "./plan/inputs.ts";
 import { type LoadedProgram, loadProgram, type Program, type ProgramLoader } from "./plan/program.ts";
-import { connections } from "./pools/connection.ts";
 import type { RunParts } from "./segments/long-run.ts";
-import type { LongRun, LongRunOptions, StartLongRunOptions } from "./segments/types.ts";
 import { type Solvency, solvency } from "./settle/solvency.ts";
 import { attemptRefs, payAndDeposit, payAndPost } from "./submit/pay.ts";
 import type { PreparedJob } from "./submit/prepare.ts";
-import type { PreparedRepost } from "./submit/repost/prepare.ts";
+import type { LongRun, LongRunOptions, StartLongRunOptions } from "./types/long-run.ts";
 import type { ChallengerOptions } from "./verify/challenger.ts";
-import { chosenRuntimes, nativeRuntimes, type TaskRuntime } from "./verify/chosen-runtime.ts";
 
 const onDemand = () => import("./on-demand.ts");
-const reposts = () => import("./submit/repost/job.ts");
+const reposts = () => import("./children/repost/job.ts");
 const longRuns = () => import("./segments/long-run.ts");
 const pipelines = () => import("./pipeline/pipeline.ts");
 

@@ -4,8 +4,7 @@ import type { NoQuorum } from "../protocol/market.ts";
 import type { Address, Hex, JobId } from "../protocol/primitives.ts";
 import type { InputsProgress } from "../storage/publish/inputs.ts";
 import type { InputsCheckpoint } from "../storage/publish/uploads.ts";
-import type { Measurement, MeasuringProgress } from "./plan/measure.ts";
-import type { Repost } from "./submit/repost/options.ts";
+import type { Measurement, MeasuringProgress } from "./local/measure.ts";
 import type { CheckOptions } from "./verify/options.ts";
 
 /** Limits where the requester names none; `seconds` only for tasks that could not be measured. */
@@ -202,3 +201,29 @@ export type EstimateOptions = MapOptions & {
   /** How many inputs there are, where that is known: no more than a million are looked at then. */
   readonly taskCount?: number | undefined;
 };
+
+/** What becomes of tasks that ran out of steps. */
+export type Repost = {
+  /** Their numbers in the job. */
+  readonly tasks: readonly number[];
+} /** They are run here now, to know what they take. */ & (
+  | { readonly kind: "measuring" }
+  /** The budget is held for the other results until these are final. */
+  | { readonly kind: "waiting" }
+  | {
+      readonly kind: "posted";
+      readonly jobId: JobId;
+      /** Their new limit. */
+      readonly steps: bigint;
+      /** Seconds from their results until these are final, if they use their whole limit. */
+      readonly challengeWindow: number;
+    }
+  /** They did not end here either, or could not be run here. */
+  | { readonly kind: "endless" }
+  | {
+      readonly kind: "tooDear";
+      /** Wei of CON that they need, and that the budget has left. */
+      readonly needed: bigint;
+      readonly left: bigint;
+    }
+);

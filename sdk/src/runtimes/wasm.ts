@@ -1,6 +1,6 @@
 import { isResumable } from "@conun/vm";
 import { pinOnce } from "../pinning.ts";
-import type { TaskRuntime } from "../requester/verify/chosen-runtime.ts";
+import type { TaskRuntime } from "../requester/local/chosen-runtime.ts";
 import { isContainerProgram } from "./container-program.ts";
 import { WASM_TRAITS } from "./describe.ts";
 import type { Executable, Runtime } from "./runtime.ts";

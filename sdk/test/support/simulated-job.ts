@@ -5,9 +5,9 @@ import { pinnedOf } from "../../src/dispute/programs.ts";
 import { leafOf } from "../../src/dispute/recompute.ts";
 import { reduceBatch, untouched } from "../../src/protocol/batch.ts";
 import { encodeExtension } from "../../src/protocol/index.ts";
+import { readResults } from "../../src/requester/results/read.ts";
 import { taskResults } from "../../src/requester/track/outputs.ts";
 import { progressOf } from "../../src/requester/track/progress.ts";
-import { readResults } from "../../src/requester/track/results.ts";
 
 export const SPEED = 3_000_000_000n;
 const PROGRAM_ID = pin(mixer).id;

@@ -1,10 +1,9 @@
 import type { Job } from "../job.ts";
-import type { JobOptions } from "../options.ts";
+import type { JobOptions, Repost } from "../options.ts";
 import type { Estimate } from "../plan/estimate.ts";
 import type { TaskInputs } from "../plan/inputs.ts";
 import type { LoadedProgram } from "../plan/program.ts";
 import type { RunConnection, RunEvent, RunOptions, RunPolicy } from "../run/types.ts";
-import type { Repost } from "../submit/repost/options.ts";
 import type { Progress } from "../track/progress.ts";
 import type { AgainOptions } from "./again.ts";
 import type { Finder } from "./steps.ts";

@@ -4,11 +4,11 @@ import { checkPrivateOption } from "../../private/option.ts";
 import type { JobSpec } from "../../protocol/market.ts";
 import { NOBODY, sameAddress } from "../../protocol/primitives.ts";
 import { batchCount } from "../../protocol/spec.ts";
+import { repostKey } from "../children/keys.ts";
 import type { Job } from "../job.ts";
 import type { JobOptions } from "../options.ts";
 import { planSpace } from "../plan/plan.ts";
 import type { LoadedProgram, Program } from "../plan/program.ts";
-import { repostKey } from "../submit/repost/key.ts";
 import { hasRefuted } from "../track/progress.ts";
 
 /**

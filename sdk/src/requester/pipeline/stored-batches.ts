@@ -3,9 +3,9 @@ import { mapAtOnce } from "../../concurrent.ts";
 import { StorageError } from "../../storage/errors.ts";
 import type { Storage } from "../../storage/storage.ts";
 import type { Job } from "../job.ts";
+import { isOutOfSteps } from "../local/short-run.ts";
 import { fetchLeaves } from "../track/fetch-leaves.ts";
 import { type Candidate, settledOutputs } from "../track/outputs.ts";
-import { isOutOfSteps } from "../verify/short-run.ts";
 
 /** Bundles that are asked about at once. */
 export const ASKED_AT_ONCE = 4;

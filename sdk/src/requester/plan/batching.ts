@@ -2,8 +2,8 @@
 import { ceilDiv, max, min } from "../../protocol/amounts.ts";
 import type { ChainParameters, TaskLimits } from "../../protocol/market.ts";
 import { MODEST_STEPS, ORDINARY_STEPS, SLOWEST_STEPS } from "../../protocol/speeds.ts";
+import type { Measurement } from "../local/measure.ts";
 import { provableBatchSize } from "./judge.ts";
-import type { Measurement } from "./measure.ts";
 
 /** Batches of a job at least, so that several workers share it. */
 export const LEAST_BATCHES = 8;

@@ -2,8 +2,8 @@
 import { MILLION, max, min } from "../../protocol/amounts.ts";
 import type { ChainParameters } from "../../protocol/market.ts";
 import { MODEST_STEPS, ORDINARY_STEPS, SLOWEST_STEPS } from "../../protocol/speeds.ts";
+import type { Measurement } from "../local/measure.ts";
 import { usualWindow } from "./judge.ts";
-import type { Measurement } from "./measure.ts";
 
 /** Seconds to notice a wrong result, challenge it, and outlast a short RPC outage. */
 const NOTICE_SECONDS = 30;

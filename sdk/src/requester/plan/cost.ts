@@ -2,8 +2,8 @@ import { ceilDiv, MILLION, max, min, PRICED_STEPS } from "../../protocol/amounts
 import type { JobSpec, TaskLimits, Terms } from "../../protocol/market.ts";
 import { NOBODY } from "../../protocol/primitives.ts";
 import { firstSlots } from "../../protocol/slots.ts";
+import type { Measurement } from "../local/measure.ts";
 import { auditRateOf } from "./judge.ts";
-import type { Measurement } from "./measure.ts";
 
 /**
  * Batches that a budget should hold at once: what one reserves, the others cannot. Results that can be challenged hold it

@@ -2,10 +2,10 @@
 import { max, min } from "../../protocol/amounts.ts";
 import type { JobSpec } from "../../protocol/market.ts";
 import { NOBODY, ZERO_HASH } from "../../protocol/primitives.ts";
+import type { Measurement } from "../local/measure.ts";
 import type { EstimateOptions } from "../options.ts";
 import { isFastChain } from "./clocks.ts";
 import { type CostEstimate, estimateCost, FUNDS_PARTS } from "./cost.ts";
-import type { Measurement } from "./measure.ts";
 import { AMPLE_PRICE, type ChainView, planJob } from "./plan.ts";
 
 /** A starter budget holds so many batches at once, or one in so many of them if that is more. */

@@ -7,18 +7,19 @@ import { type Hex, NOBODY, ZERO_HASH } from "../../protocol/primitives.ts";
 import { batchCount } from "../../protocol/spec.ts";
 import { type Guarantee, guaranteeOf } from "../../runtimes/guarantee.ts";
 import { getWordGas } from "../../transactions/word-gas.ts";
+import type { Measurement } from "../local/measure.ts";
 import type { EstimateOptions } from "../options.ts";
-import { withPool } from "../pools/options.ts";
-import { earlyRule, measuringFor, plannedProgram, planWork, viewChain } from "../submit/prepare.ts";
+import { viewChain } from "./chain-view.ts";
 import type { CostEstimate } from "./cost.ts";
 import { jobSeedOf, peekInputs, type TaskInputs } from "./inputs.ts";
 import { auditRateOf } from "./judge.ts";
-import type { Measurement } from "./measure.ts";
 import { MEASURED_TASKS } from "./measuring.ts";
 import { type Odds, oddsOfJob } from "./odds.ts";
+import { withPool } from "./pool-options.ts";
 import { estimatePrice, type PriceEstimate } from "./price-estimate.ts";
 import type { LoadedProgram } from "./program.ts";
 import { describeUnknown } from "./timed.ts";
+import { earlyRule, measuringFor, plannedProgram, planWork } from "./work.ts";
 
 /** What a job is expected to cost and how it will be cut. */
 export interface Estimate extends CostEstimate {

@@ -8,7 +8,7 @@ import { PROVABLE_STEPS } from "../../protocol/slots.ts";
 import { batchRange } from "../../protocol/spec.ts";
 import { SLOWEST_STEPS } from "../../protocol/speeds.ts";
 import { windowSeconds } from "../../protocol/windows.ts";
-import type { Measurement } from "./measure.ts";
+import type { Measurement } from "../local/measure.ts";
 
 /** Bonds in most that a batch can pay: the burned half is fifty times that, so that few batches need an audit. */
 const BOND_MULTIPLE = 100n;

@@ -6,11 +6,11 @@ import { max, min } from "../../protocol/amounts.ts";
 import { PROVABLE_STEPS } from "../../protocol/slots.ts";
 import { WasmRuntime } from "../../runtimes/wasm.ts";
 import { ownWords } from "../../scripts/places.ts";
+import type { Measurement, Trial, TriedTask } from "../local/measure.ts";
+import { blocksPage, type TaskRuntime, THREAD_RUNTIME } from "../local/runtime.ts";
+import { isOutOfSteps, SHORT_STEPS, unlessUnable } from "../local/short-run.ts";
 import type { EstimateOptions } from "../options.ts";
-import { blocksPage, type TaskRuntime, THREAD_RUNTIME } from "../verify/runtime.ts";
-import { isOutOfSteps, SHORT_STEPS, unlessUnable } from "../verify/short-run.ts";
 import type { InputSizes, SizedTask } from "./inputs.ts";
-import type { Measurement, Trial, TriedTask } from "./measure.ts";
 import { planSpace, stepCeiling } from "./plan.ts";
 import type { LoadedProgram } from "./program.ts";
 

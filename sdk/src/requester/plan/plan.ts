@@ -8,12 +8,12 @@ import { REFERENCE_PRICE } from "../../protocol/network-prices.ts";
 import { type Address, type Hex, NOBODY, ZERO_HASH } from "../../protocol/primitives.ts";
 import { PROVABLE_STEPS } from "../../protocol/slots.ts";
 import { MODEST_STEPS, ordinaryPrice, speedOfPrice, threadSeconds } from "../../protocol/speeds.ts";
+import type { Measurement } from "../local/measure.ts";
 import { DEFAULT_LIMITS, type EstimateOptions } from "../options.ts";
 import { bestBatchSize, evenBatchSize, LEAST_WORKERS } from "./batching.ts";
 import { isFastChain, measuredSpeed, planBackupDelay, planNotice, planReplaySpeed } from "./clocks.ts";
 import { BATCHES_AT_ONCE, type CostView, FUNDS_PARTS, LITTLE, reservedBy, stepsHeldBy } from "./cost.ts";
 import { mostPaid, planAuditRate, planProvableBond, planResolver, planWindow, stepsInWindow } from "./judge.ts";
-import type { Measurement } from "./measure.ts";
 import { type Prices, planBatchPrices, planPrices, type Quote, quoteFor, stepsWorthGas } from "./prices.ts";
 
 /** What a task may use beyond what others were measured to need, and the least of that where windows are short. */

@@ -14,8 +14,8 @@ import {
   haulGas,
   shareOf,
 } from "../../protocol/worker-costs.ts";
+import type { Measurement } from "../local/measure.ts";
 import type { EstimateOptions } from "../options.ts";
-import type { Measurement } from "./measure.ts";
 
 /** Starting a task and keeping its result take a worker about 2 ms: the fee for a task pays for that time as for steps. */
 const TASK_STEPS = ORDINARY_STEPS / 500n;

@@ -16,18 +16,18 @@ import type { JobSpec } from "../../protocol/market.ts";
 import { NOBODY, ZERO_HASH } from "../../protocol/primitives.ts";
 import { PROVABLE_STEPS } from "../../protocol/slots.ts";
 import { ORDINARY_STEPS } from "../../protocol/speeds.ts";
+import type { Measurement, Segments } from "../local/measure.ts";
+import type { TaskRuntime } from "../local/runtime.ts";
+import { isOutOfSteps, SHORT_STEPS } from "../local/short-run.ts";
 import type { EstimateOptions } from "../options.ts";
-import { LONG_RUN_LIMITS } from "../segments/limits.ts";
 import { mayHaveSegments } from "../track/outputs.ts";
-import { stateTooLarge } from "../track/segment-errors.ts";
-import type { TaskRuntime } from "../verify/runtime.ts";
-import { isOutOfSteps, SHORT_STEPS } from "../verify/short-run.ts";
 import { reservedByAll } from "./early.ts";
 import type { InputSizes, SizedTask } from "./inputs.ts";
-import type { Measurement, Segments } from "./measure.ts";
 import { type Ended, Measuring, type Unfinished } from "./measuring.ts";
 import { type ChainView, planSpace } from "./plan.ts";
 import { type LoadedProgram, loadProgram } from "./program.ts";
+import { stateTooLarge } from "./segment-errors.ts";
+import { LONG_RUN_LIMITS } from "./segment-limits.ts";
 import { SpeedMeter } from "./speed.ts";
 
 /** Seconds of a segment: by default, and at least where a small budget shortens it. */

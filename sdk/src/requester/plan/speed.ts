@@ -1,9 +1,10 @@
 /** The speed of a program, from which its default step price follows. See docs/design/decisions/market.md. */
-import type { TaskRun, TaskRuntime } from "../verify/runtime.ts";
-import { isOutOfSteps, SHORT_STEPS, unlessUnable } from "../verify/short-run.ts";
+
+import type { Measurement } from "../local/measure.ts";
+import type { TaskRun, TaskRuntime } from "../local/runtime.ts";
+import { isOutOfSteps, SHORT_STEPS, unlessUnable } from "../local/short-run.ts";
 import { machineFactor } from "./calibration.ts";
 import { TIMED_STEPS } from "./clocks.ts";
-import type { Measurement } from "./measure.ts";
 import type { Measuring } from "./measuring.ts";
 
 /** CPU seconds of a run beside which compiling its program, two seconds for Python, matters little. */

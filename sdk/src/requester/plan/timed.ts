@@ -7,10 +7,10 @@ import { PROVABLE_STEPS } from "../../protocol/slots.ts";
 import { batchCount } from "../../protocol/spec.ts";
 import { timedStepPrice } from "../../runtimes/price.ts";
 import type { Resources } from "../../runtimes/runtime.ts";
+import type { Measurement } from "../local/measure.ts";
 import type { EstimateOptions } from "../options.ts";
 import { LEAST_BATCHES, LEAST_WORKERS } from "./batching.ts";
 import { BATCHES_AT_ONCE, type CostEstimate, type CostView, FUNDS_PARTS, stepsHeldBy, worstCaseOf } from "./cost.ts";
-import type { Measurement } from "./measure.ts";
 import type { ChainView, WorkView } from "./plan.ts";
 import { planPrices } from "./prices.ts";
 

@@ -2,9 +2,9 @@
 import type { Address } from "../../protocol/primitives.ts";
 import { batchCount, batchOf } from "../../protocol/spec.ts";
 import type { BatchState, JobState } from "../../protocol/state.ts";
+import { holdersOf, strandedBatches } from "../track/liveness.ts";
 import { authorsOf } from "./authors.ts";
 import type { CheckJob } from "./check-jobs.ts";
-import { holdersOf, strandedBatches } from "./liveness.ts";
 
 /** Backups of one task that members may claim: the task itself may be what takes their machines down. */
 const MOST_CLAIMED_BACKUPS = 3;

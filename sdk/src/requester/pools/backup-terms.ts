@@ -6,8 +6,8 @@ import { ORDINARY_STEPS } from "../../protocol/speeds.ts";
 import type { ProgramTraits } from "../../runtimes/runtime.ts";
 import type { MapOptions } from "../options.ts";
 import { costOf } from "../settle/cost-so-far.ts";
-import type { JobView } from "../track/job-view.ts";
 import { progressOf } from "../track/progress.ts";
+import type { JobView } from "../types/job-view.ts";
 
 /** A batch with one replica reserves the price of two slots, and pays one. A budget therefore has room for its backup. */
 const RESERVED_SLOTS = 2n;

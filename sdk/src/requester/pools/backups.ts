@@ -6,13 +6,13 @@ import { sleep } from "../../abort.ts";
 import { ConunError } from "../../errors/error.ts";
 import { address } from "../../protocol/primitives.ts";
 import type { JobState } from "../../protocol/state.ts";
-import type { JobView } from "../track/job-view.ts";
-import { isAllRevealed } from "../track/results.ts";
-import type { WaitOptions } from "../track/results-options.ts";
+import { holdersIn, LIVENESS_POLL_MS, offlineAmong, strandedBatches, watchOffline } from "../track/liveness.ts";
+import { isAllRevealed } from "../track/progress.ts";
+import type { JobView } from "../types/job-view.ts";
+import type { WaitOptions } from "../types/results-options.ts";
 import type { CheckOptions } from "../verify/options.ts";
 import { type Backup, type Coverage, coverageOf, planBackups } from "./backup-plan.ts";
 import type { CheckJobs } from "./check-jobs.ts";
-import { holdersIn, LIVENESS_POLL_MS, offlineAmong, strandedBatches, watchOffline } from "./liveness.ts";
 import { inParts } from "./record.ts";
 import { ableWorkersFor } from "./waiting.ts";
 

@@ -1,8 +1,7 @@
 /** The jobs in which other members of a pool run tasks of a job again. They are found by their keys, by any process. */
 import { parseInputRegion } from "@conun/vm";
 import { getWorstCase } from "../../client/actions/market/jobs.ts";
-import { type PostedJob, postedJob } from "../../client/events/jobs.ts";
-import { eventsNamed } from "../../client/events/logs.ts";
+import type { PostedJob } from "../../client/events/jobs.ts";
 import type { PoolWorker } from "../../pools/workers.ts";
 import { max, min, sum } from "../../protocol/amounts.ts";
 import { isHeld } from "../../protocol/attempts.ts";
@@ -10,29 +9,25 @@ import { current } from "../../protocol/batch.ts";
 import { type Address, address, sameAddress } from "../../protocol/primitives.ts";
 import { batchCount } from "../../protocol/spec.ts";
 import type { JobState } from "../../protocol/state.ts";
+import type { Connection } from "../children/connection.ts";
+import { checksOf, jobsPostedFor, trialsOf } from "../children/find.ts";
+import { leftOf } from "../children/funds.ts";
+import { checksKey } from "../children/keys.ts";
+import { sameSettings, sameTasks } from "../children/same.ts";
 import type { MapOptions } from "../options.ts";
 import { LEAST_BATCHES } from "../plan/batching.ts";
+import { fundsOf } from "../plan/chain-view.ts";
 import type { CostEstimate } from "../plan/cost.ts";
 import type { LoadedProgram } from "../plan/program.ts";
-import { FEW_TASKS } from "../plan/timed.ts";
 import { wasPrepaid } from "../settle/settling.ts";
-import { saltOf } from "../submit/key.ts";
-import { fundsOf } from "../submit/prepare.ts";
-import { checksOf, jobsPostedFor, leftOf } from "../submit/repost/funds.ts";
-import { checksKey, trialKey } from "../submit/repost/key.ts";
-import { sameSettings, sameTasks } from "../submit/repost/same.ts";
-import type { JobView } from "../track/job-view.ts";
+import { strandedBatches, watchOffline } from "../track/liveness.ts";
 import { isWorkedOn, type Progress } from "../track/progress.ts";
+import type { JobView } from "../types/job-view.ts";
 import { authorsOf } from "./authors.ts";
 import { backupSettings, budgetCoversBackup } from "./backup-terms.ts";
-import type { Connection } from "./connection.ts";
 import type { PoolJob } from "./job.ts";
-import { strandedBatches, watchOffline } from "./liveness.ts";
 import { type CheckRecord, decodeRecord, encodeRecord } from "./record.ts";
-import { TRIAL_ATTEMPTS } from "./trial.ts";
 
-/** Blocks before a job in which its trial is looked for. */
-const TRIAL_BLOCKS = 100_000;
 /** Where the budget is short, a check's time limit goes down to this multiple of the longest time that a member reported. */
 const LEAST_MARGIN = 2n;
 
@@ -53,27 +48,6 @@ export interface Answers {
 
 /** Plans a job with these settings beside those of the job that it belongs to. */
 type Planner = (settings: MapOptions) => Promise<CostEstimate & { readonly options: MapOptions }>;
-
-/** The trials of a job, oldest first. */
-export async function trialsOf(job: JobView, signal: AbortSignal | undefined): Promise<PostedJob[]> {
-  const { client, spec } = job;
-  if (spec.taskCount <= FEW_TASKS) return [];
-  const { postedBlock } = await job.state({ signal });
-  const salts = Array.from({ length: TRIAL_ATTEMPTS }, (_, attempt) =>
-    saltOf(spec.requester, trialKey(spec.salt, attempt)),
-  );
-  const span = {
-    fromBlock: Math.max(client.deployment.block, postedBlock - TRIAL_BLOCKS),
-    toBlock: postedBlock,
-    signal,
-  };
-  const trials: PostedJob[] = [];
-  for await (const event of eventsNamed(client, "market", ["JobPosted"], [undefined, [spec.requester]], span)) {
-    const posted = postedJob(client, event);
-    if (posted !== undefined && salts.includes(posted.spec.salt)) trials.push(posted);
-  }
-  return trials;
-}
 
 export class CheckJobs {
   /** Oldest first. */

@@ -1,7 +1,7 @@
 /** Reads a pool's job together with its backups, unchecked. */
 import { batchOf, batchRange } from "../../protocol/spec.ts";
 import type { TaskResult } from "../track/outputs.ts";
-import type { ResultsOptions } from "../track/results-options.ts";
+import type { ResultsOptions } from "../types/results-options.ts";
 import type { Coverage } from "./backup-plan.ts";
 import type { PoolJob } from "./job.ts";
 import { OUTPUTS_SECONDS, Runs } from "./runs.ts";

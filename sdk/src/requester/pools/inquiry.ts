@@ -1,7 +1,7 @@
 /** Decides which members of a pool to believe. See docs/reference/verification.md, "Spot checks in a pool". */
 import type { Address } from "../../protocol/primitives.ts";
+import { isOutOfTime } from "../local/short-run.ts";
 import type { TaskResult } from "../track/outputs.ts";
-import { isOutOfTime } from "../verify/short-run.ts";
 import type { Opinions } from "./opinions.ts";
 import { type Author, HERE, type Run, type Runs } from "./runs.ts";
 import type { Doubt } from "./verdict.ts";

@@ -2,9 +2,9 @@ import type { Client } from "../../client/client.ts";
 import type { PostedJob } from "../../client/events/jobs.ts";
 import type { DisputeSource } from "../../dispute/source.ts";
 import type { Executable } from "../../runtimes/runtime.ts";
-import type { JobView } from "../track/job-view.ts";
 import type { TaskResult } from "../track/outputs.ts";
-import type { ResultsOptions } from "../track/results-options.ts";
+import type { JobView } from "../types/job-view.ts";
+import type { ResultsOptions } from "../types/results-options.ts";
 
 /** A job that rests on trust in a pool, with what its checks need of the `Job` class. */
 export interface PoolJob {

@@ -1,7 +1,7 @@
 import { exceededLimit, splitLog } from "../../runtimes/container-result.ts";
 import type { ProgramTraits } from "../../runtimes/runtime.ts";
 import type { TaskResult } from "../track/outputs.ts";
-import { hasFailed } from "./compare.ts";
+import { hasFailed } from "../verify/compare.ts";
 
 /**
  * A result with its standard error apart from its output, and with the limit that it exceeded. A deterministic program publishes

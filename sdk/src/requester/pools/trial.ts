@@ -3,19 +3,19 @@ import type { Client } from "../../client/client.ts";
 import { failure } from "../../errors/failure.ts";
 import { max, min, sum } from "../../protocol/amounts.ts";
 import type { Address, Hex } from "../../protocol/primitives.ts";
+import { type Connection, connections } from "../children/connection.ts";
+import { TRIAL_ATTEMPTS, trialKey } from "../children/keys.ts";
+import type { Measurement } from "../local/measure.ts";
+import { isOutOfTime } from "../local/short-run.ts";
 import type { MapOptions } from "../options.ts";
 import type { InputSizes, SizedTask } from "../plan/inputs.ts";
-import type { Measurement } from "../plan/measure.ts";
 import type { LoadedProgram } from "../plan/program.ts";
 import { FEW_TASKS, namedLimit } from "../plan/timed.ts";
 import { costOf } from "../settle/cost-so-far.ts";
-import { trialKey } from "../submit/repost/key.ts";
+import { strandedBatches, watchOffline } from "../track/liveness.ts";
 import type { TaskResult } from "../track/outputs.ts";
-import { isOutOfTime } from "../verify/short-run.ts";
+import { hasFailed } from "../verify/compare.ts";
 import { authorsOf } from "./authors.ts";
-import { hasFailed } from "./compare.ts";
-import { type Connection, connections } from "./connection.ts";
-import { strandedBatches, watchOffline } from "./liveness.ts";
 import { encodeRecord } from "./record.ts";
 import { fitnessFor, waitingReporter } from "./waiting.ts";
 
@@ -23,8 +23,6 @@ import { fitnessFor, waitingReporter } from "./waiting.ts";
 const TRIAL_SECONDS = 60;
 /** First tasks that are tried, beside the one with the largest input. */
 const FIRST_TASKS = 2;
-/** A trial that fails is repeated by another member, so that one member cannot block a job. */
-export const TRIAL_ATTEMPTS = 2;
 /** Characters of a failed task's log that an error shows. */
 const LOG_SHOWN = 2_000;
 

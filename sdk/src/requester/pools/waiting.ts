@@ -5,10 +5,10 @@ import { decodeExtension } from "../../protocol/extension.ts";
 import type { Address } from "../../protocol/primitives.ts";
 import type { JobState } from "../../protocol/state.ts";
 import { describeProgram } from "../../runtimes/describe.ts";
-import type { JobView } from "../track/job-view.ts";
+import { ableWorkersOf, describeUnfit, type Fitness, fitnessOf, type Needs, size } from "../plan/pool-workers.ts";
+import { holdersOf, strandedBatches, watchOffline } from "../track/liveness.ts";
 import type { Progress } from "../track/progress.ts";
-import { holdersOf, strandedBatches, watchOffline } from "./liveness.ts";
-import { ableWorkersOf, describeUnfit, type Fitness, fitnessOf, type Needs, size } from "./workers.ts";
+import type { JobView } from "../types/job-view.ts";
 
 /** Milliseconds without any worker at a job after which the user is told why. */
 const QUIET_MS = 10_000;

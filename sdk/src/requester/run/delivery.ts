@@ -3,7 +3,7 @@ import type { Address, JobId, ResultRoot } from "../../protocol/primitives.ts";
 import type { BatchState } from "../../protocol/state.ts";
 import { mayRestOnPool } from "../../runtimes/guarantee.ts";
 import type { Job, ResultsOptions } from "../job.ts";
-import type { LongRunState } from "../segments/types.ts";
+import type { LongRunState } from "../types/long-run.ts";
 import type { CheckOptions, CheckProgress, PoolVerdict, WrongResult } from "../verify/options.ts";
 import type { RunNews, RunOptions, RunPolicy, RunRecord } from "./types.ts";
 

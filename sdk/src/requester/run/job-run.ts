@@ -8,20 +8,20 @@ import { type JobId, sameAddress } from "../../protocol/primitives.ts";
 import type { BatchState, JobState } from "../../protocol/state.ts";
 import { windowSeconds } from "../../protocol/windows.ts";
 import { mayRestOnPool } from "../../runtimes/guarantee.ts";
+import { CheckBuyer, mayBuyChecks } from "../children/check-buyer.ts";
+import { trialsOf } from "../children/find.ts";
 import type { Job, Settled, WaitOptions } from "../job.ts";
-import { trialsOf } from "../pools/check-jobs.ts";
+import { Challenges } from "../loop/challenges.ts";
+import { lastWindowEnd } from "../loop/window.ts";
 import { waitingReporter } from "../pools/waiting.ts";
-import type { SegmentJob } from "../segments/types.ts";
 import type { ClaimOptions } from "../settle/claims.ts";
 import { billOf } from "../settle/receipt.ts";
 import { wasPrepaid } from "../settle/settling.ts";
 import { hasRefuted, type Progress } from "../track/progress.ts";
-import { CheckBuyer, mayBuyChecks } from "../verify/check-buyer.ts";
+import type { SegmentJob } from "../types/long-run.ts";
 import type { CheckProgress } from "../verify/options.ts";
-import { Challenges } from "./challenges.ts";
 import { Delivery, type DeliveryOptions } from "./delivery.ts";
 import type { RunConnection, RunOptions } from "./types.ts";
-import { lastWindowEnd } from "./window.ts";
 
 export interface JobRunOptions extends DeliveryOptions, Pick<RunOptions, "signal" | "onAnswer"> {
   readonly failed: () => number;

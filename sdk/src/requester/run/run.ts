@@ -1,7 +1,6 @@
 import type { Address, JobId } from "../../protocol/primitives.ts";
 import type { Job } from "../job.ts";
-import type { MapOptions } from "../options.ts";
-import type { Repost } from "../submit/repost/options.ts";
+import type { MapOptions, Repost } from "../options.ts";
 import { type JobOutcome, JobRun } from "./job-run.ts";
 import { summarise } from "./summary.ts";
 import type { RunConnection, RunNews, RunOptions, RunSummary } from "./types.ts";

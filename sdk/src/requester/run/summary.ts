@@ -2,9 +2,9 @@ import type { Client } from "../../client/client.ts";
 import { sum } from "../../protocol/amounts.ts";
 import type { Address } from "../../protocol/primitives.ts";
 import type { JobState } from "../../protocol/state.ts";
-import { withChecks } from "../settle/checks.ts";
+import { withChecks } from "../children/bill.ts";
+import { countForgeries } from "../loop/challenges.ts";
 import { costOf } from "../settle/cost-so-far.ts";
-import { countForgeries } from "./challenges.ts";
 import type { JobOutcome } from "./job-run.ts";
 import type { RunSummary } from "./types.ts";
 

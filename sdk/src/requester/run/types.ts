@@ -1,18 +1,17 @@
 import type { Address, JobId } from "../../protocol/primitives.ts";
 import type { Guarantee } from "../../runtimes/guarantee.ts";
+import type { BuyerConnection } from "../children/check-buyer.ts";
 import type { Job, Settled } from "../job.ts";
-import type { MapOptions } from "../options.ts";
-import type { LongRunState } from "../segments/types.ts";
+import type { ChallengeNews, ChallengePolicy, Forgeries } from "../loop/challenge-types.ts";
+import type { MapOptions, Repost } from "../options.ts";
 import type { ClaimedReward } from "../settle/claims.ts";
-import type { Repost } from "../submit/repost/options.ts";
 import type { TaskResult } from "../track/outputs.ts";
 import type { Progress } from "../track/progress.ts";
 import type { WaitTimeouts } from "../track/waiting.ts";
-import type { BuyerConnection } from "../verify/check-buyer.ts";
+import type { LongRunState } from "../types/long-run.ts";
 import type { CheckOptions, CheckProgress, PoolVerdict, PostedCheck, WrongResult } from "../verify/options.ts";
-import type { ChallengeNews, ChallengePolicy, Forgeries } from "./challenge-types.ts";
 
-export type { ChallengeCost, ChallengePolicy, Forgeries } from "./challenge-types.ts";
+export type { ChallengeCost, ChallengePolicy, Forgeries } from "../loop/challenge-types.ts";
 
 /** What a run needs of a `Conun`. */
 export interface RunConnection extends BuyerConnection {

@@ -1,12 +1,12 @@
 // One long task, as its votes decide it. Pure.
 import { sum } from "../../protocol/amounts.ts";
 import type { JobId } from "../../protocol/primitives.ts";
+import type { LongTask, Segment } from "../types/long-run.ts";
 import type { Conduct } from "./conduct.ts";
 import type { RunView } from "./jobs.ts";
 import type { EarlierResult } from "./links.ts";
 import { isFinal, isLive, schedule } from "./schedule.ts";
 import type { Owner, Tally } from "./tally.ts";
-import type { LongTask, Segment } from "./types.ts";
 import { attemptAt, batchAt, type Head, type Place, type PlacedVote } from "./votes.ts";
 
 /** One segment with all its postings. */

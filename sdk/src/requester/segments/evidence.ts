@@ -1,4 +1,4 @@
-import type { LongTask } from "./types.ts";
+import type { LongTask } from "../types/long-run.ts";
 
 /** How many segments of some tasks have a result, and how many of those a second owner has confirmed. */
 export function evidenceOf(tasks: readonly LongTask[]): { readonly total: number; readonly confirmed: number } {

@@ -8,8 +8,8 @@ import type { Address } from "../../protocol/primitives.ts";
 import { GAS_JITTER, TxChain } from "../../transactions/chain.ts";
 import { wishedFee } from "../../transactions/fees.ts";
 import { type CostEstimate, estimateCost } from "../plan/cost.ts";
+import type { Pause } from "../types/long-run.ts";
 import type { RunView } from "./jobs.ts";
-import type { Pause } from "./types.ts";
 
 /** Gas that is set aside to post a job, to settle and close one, and to return the money. */
 const GAS = { post: 400_000n, close: 400_000n, refund: 200_000n } as const;

@@ -12,10 +12,10 @@ import type { MarketEvent } from "../../protocol/events.ts";
 import type { Address, Hex, JobId } from "../../protocol/primitives.ts";
 import type { JobState } from "../../protocol/state.ts";
 import { isDone, isOver, progressOf } from "../track/progress.ts";
+import type { SegmentJob } from "../types/long-run.ts";
 import { type RunRecord, readRecord } from "./record.ts";
 import { StakeReader, type StakesAt } from "./stakes.ts";
 import { StallDetector } from "./stalls.ts";
-import type { SegmentJob } from "./types.ts";
 
 /** Seconds for which a run that cannot continue keeps its checkpoints. */
 export const KEPT_SECONDS: number = 7 * 86_400;

@@ -7,7 +7,7 @@ import { signing } from "../../client/write.ts";
 import { failure } from "../../errors/failure.ts";
 import { hasMembers } from "../../protocol/own-chain.ts";
 import { type Address, type Hex, type JobId, ZERO_HASH } from "../../protocol/primitives.ts";
-import type { SegmentJob } from "./types.ts";
+import type { SegmentJob } from "../types/long-run.ts";
 
 const TYPES = {
   RunKey: [

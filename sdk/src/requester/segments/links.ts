@@ -22,8 +22,8 @@ import type { JobState } from "../../protocol/state.ts";
 import { checkJsonSize, listOf } from "../../storage/codec/json.ts";
 import { parseManifestUri } from "../../storage/manifest-uri.ts";
 import type { Storages } from "../../storage/storages.ts";
+import type { SegmentJob } from "../types/long-run.ts";
 import type { Owner } from "./tally.ts";
-import type { SegmentJob } from "./types.ts";
 
 const MAX_LINKS_BYTES = 16 * 2 ** 20;
 /** The fields in which a later job differs from the first. All others must be equal. */

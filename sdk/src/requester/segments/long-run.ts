@@ -12,23 +12,13 @@ import { type Address, type Hex, type JobId, NOBODY, sameAddress, ZERO_HASH } fr
 import { nextLook } from "../../rpc/poll.ts";
 import { StorageError } from "../../storage/errors.ts";
 import type { Storages } from "../../storage/storages.ts";
+import { LONG_RUN_LIMITS } from "../plan/segment-limits.ts";
 import { closeOnce, refundAll, Settling } from "../settle/settling.ts";
 import { requireBalance } from "../submit/pay.ts";
 import { othersMined } from "../submit/pending.ts";
 import { fetchResults } from "../track/fetch-results.ts";
 import { Places, type TaskResult } from "../track/outputs.ts";
 import { isDone } from "../track/progress.ts";
-import type { Chain } from "./chain.ts";
-import { Chains } from "./chains.ts";
-import { isConfirmable } from "./confirmable.ts";
-import { evidenceOf } from "./evidence.ts";
-import { fillGas, gasFor, gasToEnd, getPrices, sendGas } from "./funds.ts";
-import { RunJobs, type RunView } from "./jobs.ts";
-import { accountOfKey, clientOfKey, deriveRunKey, mayReceiveKey, requireStableKey } from "./key.ts";
-import { LONG_RUN_LIMITS } from "./limits.ts";
-import { Loop, type LoopOptions } from "./loop.ts";
-import { readConfirms, readRecord, writeConfirms, writeRecord } from "./record.ts";
-import { stateOf } from "./state.ts";
 import type {
   CancelledLongRun,
   DriveOptions,
@@ -39,7 +29,17 @@ import type {
   SegmentJob,
   StartLongRunOptions,
   TopUpOptions,
-} from "./types.ts";
+} from "../types/long-run.ts";
+import type { Chain } from "./chain.ts";
+import { Chains } from "./chains.ts";
+import { isConfirmable } from "./confirmable.ts";
+import { evidenceOf } from "./evidence.ts";
+import { fillGas, gasFor, gasToEnd, getPrices, sendGas } from "./funds.ts";
+import { RunJobs, type RunView } from "./jobs.ts";
+import { accountOfKey, clientOfKey, deriveRunKey, mayReceiveKey, requireStableKey } from "./key.ts";
+import { Loop, type LoopOptions } from "./loop.ts";
+import { readConfirms, readRecord, writeConfirms, writeRecord } from "./record.ts";
+import { stateOf } from "./state.ts";
 
 export { gasFor, requireStableKey };
 

@@ -7,6 +7,7 @@ import type { Storages } from "../../storage/storages.ts";
 import { closeOnce, Settling } from "../settle/settling.ts";
 import { OUTPUTS_KEPT_SECONDS } from "../track/outputs.ts";
 import { isDone } from "../track/progress.ts";
+import type { DriveOptions, SegmentJob } from "../types/long-run.ts";
 import type { Chain } from "./chain.ts";
 import type { Chains, RunReading } from "./chains.ts";
 import { returnGas } from "./funds.ts";
@@ -15,7 +16,6 @@ import { Poster } from "./post.ts";
 import { type Posting, postingsOf } from "./postings.ts";
 import { keepRun, takeObsolete } from "./retention.ts";
 import { stateOf } from "./state.ts";
-import type { DriveOptions, SegmentJob } from "./types.ts";
 
 export interface LoopOptions extends DriveOptions {
   /** For a relay: it waits for a top-up while the run is paused, and for a cancellation after a forged link. */

@@ -16,15 +16,15 @@ import { publishJobManifest } from "../../storage/publish/objects.ts";
 import { type InputsReader, openInputs } from "../../storage/read/inputs.ts";
 import type { PutOptions, Stored } from "../../storage/storage.ts";
 import type { Storages } from "../../storage/storages.ts";
-import { saltOf } from "../submit/key.ts";
 import { expectedOf, gameSeconds } from "../submit/prepare.ts";
+import { saltOf } from "../track/salt.ts";
+import type { SegmentJob } from "../types/long-run.ts";
 import { costOf, getPrices, shortageOf } from "./funds.ts";
 import { KEPT_SECONDS, type RunView } from "./jobs.ts";
 import { ALWAYS_AUDITED, describeLinks, encodeLinks, type Link } from "./links.ts";
 import type { Posting } from "./postings.ts";
 import type { RunResults } from "./results.ts";
 import { patienceOf } from "./stalls.ts";
-import type { SegmentJob } from "./types.ts";
 import type { Head } from "./votes.ts";
 
 /** Tasks of one later job at most. */

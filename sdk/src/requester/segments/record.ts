@@ -4,7 +4,7 @@ import { concat, keccak, toBytes, toHex } from "@conun/vm";
 import { approve, getAllowance } from "../../client/actions/token.ts";
 import type { ReadOptions } from "../../client/read.ts";
 import { type Address, address, type JobId } from "../../protocol/primitives.ts";
-import type { SegmentJob } from "./types.ts";
+import type { SegmentJob } from "../types/long-run.ts";
 
 export interface RunRecord {
   readonly account: Address;

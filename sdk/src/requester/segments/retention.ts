@@ -2,10 +2,10 @@ import { type Hex, toHex } from "@conun/vm";
 import { mapAtOnce } from "../../concurrent.ts";
 import { parseManifestUri } from "../../storage/manifest-uri.ts";
 import type { Storages } from "../../storage/storages.ts";
+import type { Segment, SegmentJob } from "../types/long-run.ts";
 import type { Chain } from "./chain.ts";
 import type { Chains } from "./chains.ts";
 import type { Poster } from "./post.ts";
-import type { Segment, SegmentJob } from "./types.ts";
 import type { PlacedVote } from "./votes.ts";
 
 /** A checkpoint is released when so many later segments are final. The margin is for requesters that check segments late. */

@@ -1,11 +1,11 @@
 import type { Client } from "../../client/client.ts";
 import { sum } from "../../protocol/amounts.ts";
 import { address } from "../../protocol/primitives.ts";
+import type { LongRunState, LongTask } from "../types/long-run.ts";
 import type { RunReading } from "./chains.ts";
 import { evidenceOf } from "./evidence.ts";
 import { getPrices, shortageOf } from "./funds.ts";
 import type { RunView } from "./jobs.ts";
-import type { LongRunState, LongTask } from "./types.ts";
 
 /** Whether a task can no longer change. A refutation of an unconfirmed segment can revive an unsolved one. */
 const isOver = ({ final, status, segments }: LongTask): boolean =>

@@ -3,7 +3,7 @@ import { sum } from "../../protocol/amounts.ts";
 import type { JobSpec } from "../../protocol/market.ts";
 import type { Address, Hex, JobId } from "../../protocol/primitives.ts";
 import type { JobState } from "../../protocol/state.ts";
-import type { LongRun } from "../segments/types.ts";
+import type { LongRun } from "../types/long-run.ts";
 
 /** One batch on the bill. */
 export interface ReceiptBatch {

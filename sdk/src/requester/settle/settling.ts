@@ -16,12 +16,12 @@ import { hasMembers } from "../../protocol/own-chain.ts";
 import { BlockPace } from "../../protocol/pace.ts";
 import { type Address, type Hex, sameAddress } from "../../protocol/primitives.ts";
 import type { BatchState, JobState } from "../../protocol/state.ts";
-import { Refusals } from "../plan/refusals.ts";
+import { unlessDone } from "../track/late.ts";
 import { Overdue } from "../track/overdue.ts";
 import { isLeft, isOver } from "../track/progress.ts";
 import { Standstill } from "../track/standstill.ts";
-import { unlessDone } from "./late.ts";
 import { Patience } from "./patience.ts";
+import { Refusals } from "./refusals.ts";
 
 /** Batches in one transaction. */
 const SETTLED_AT_ONCE = 20;

@@ -5,8 +5,8 @@ import { describeError } from "../../errors/describe.ts";
 import { ConunError } from "../../errors/error.ts";
 import type { JobId } from "../../protocol/primitives.ts";
 import type { JobState } from "../../protocol/state.ts";
+import type { Measurement, Trial } from "../local/measure.ts";
 import type { MapOptions } from "../options.ts";
-import type { Measurement, Trial } from "../plan/measure.ts";
 
 /** The trial of a prepared job. */
 export interface PreparedTrial extends Trial {

@@ -1,13 +1,4 @@
-import {
-  inputRegion,
-  inputRoots,
-  keccak,
-  type TaskInput as Task,
-  TasksTree,
-  taskSeed,
-  toBytes,
-  toHex,
-} from "@conun/vm";
+import { inputRegion, inputRoots, type TaskInput as Task, TasksTree, taskSeed, toHex } from "@conun/vm";
 import { abortable } from "../../abort.ts";
 import { getJob } from "../../client/actions/market/jobs.ts";
 import type { Client } from "../../client/client.ts";
@@ -36,13 +27,6 @@ import { othersMined } from "./pending.ts";
 /** Inputs, a power of two, and bytes of them that are hashed in one go. */
 const HASHED_AT_ONCE = 4_096;
 const HASHED_BYTES = 16 * 2 ** 20;
-
-/** The salt of a job: from its idempotency key and its requester, or random without a key. */
-export function saltOf(requester: Address, key: string | undefined): Hex {
-  if (key === undefined) return toHex(crypto.getRandomValues(new Uint8Array(32)));
-  const text = new TextEncoder().encode(`conun/v1/key\0${key}`);
-  return toHex(keccak(Uint8Array.from([...toBytes(requester), ...keccak(text)])));
-}
 
 /**
  * The job that an account has posted with a salt.

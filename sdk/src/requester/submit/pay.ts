@@ -13,7 +13,7 @@ import { formatCon } from "../../protocol/amounts.ts";
 import type { JobSpec } from "../../protocol/market.ts";
 import { type Address, type JobId, NOBODY, sameAddress } from "../../protocol/primitives.ts";
 import { MAX_POLLS, pollUntilFound } from "../../rpc/poll.ts";
-import { isUnexplained } from "../settle/late.ts";
+import { isUnexplained } from "../track/late.ts";
 import { othersMined } from "./pending.ts";
 import { inTurn } from "./turns.ts";
 

@@ -1,14 +1,3 @@
-import { abortable } from "../../abort.ts";
-import { availableQuota } from "../../access/allowance.ts";
-import { getPrepaid } from "../../client/actions/market/accounts.ts";
-import {
-  getChainParameters,
-  getMarketVersion,
-  getResolverClosed,
-  getResolverStatus,
-  getTerms,
-} from "../../client/actions/market/rules.ts";
-import { getBalance } from "../../client/actions/token.ts";
 import type { Client } from "../../client/client.ts";
 import { signing } from "../../client/write.ts";
 import { getGameParameters } from "../../dispute/actions/resolver.ts";
@@ -16,44 +5,36 @@ import { ROUNDS } from "../../dispute/game/rounds.ts";
 import { lastStored } from "../../dispute/source.ts";
 import { failure } from "../../errors/failure.ts";
 import type { JobReader, PrivatePosting, ProgramCode } from "../../private/posting.ts";
-import { CON, ceilDiv, formatCon, max, min } from "../../protocol/amounts.ts";
-import { termsFor } from "../../protocol/fees.ts";
+import { CON, ceilDiv, formatCon, min } from "../../protocol/amounts.ts";
 import type { JobSpec } from "../../protocol/market.ts";
-import { type Address, address, type Hex, NOBODY, ZERO_HASH } from "../../protocol/primitives.ts";
+import { type Address, type Hex, NOBODY, ZERO_HASH } from "../../protocol/primitives.ts";
 import { replaySeconds } from "../../protocol/revealing.ts";
 import { jobIdOf } from "../../protocol/spec.ts";
 import { heldWindowSeconds } from "../../protocol/windows.ts";
 import { type Guarantee, guaranteeOf } from "../../runtimes/guarantee.ts";
-import type { ProgramTraits } from "../../runtimes/runtime.ts";
 import { jobManifest } from "../../storage/codec/manifest.ts";
 import type { ExpectedJob } from "../../storage/outputs/push.ts";
 import { publishInputs } from "../../storage/publish/inputs.ts";
 import { publishJobManifest, publishProgram } from "../../storage/publish/objects.ts";
 import type { Storage, Stored } from "../../storage/storage.ts";
-import type { EstimateOptions, MapOptions } from "../options.ts";
-import { LEAST_BATCHES } from "../plan/batching.ts";
-import { type CostEstimate, estimateCost, little } from "../plan/cost.ts";
-import { affordsEarly, allowsEarly, starterBudget } from "../plan/early.ts";
+import type { Measurement, TriedTask } from "../local/measure.ts";
+import type { MapOptions } from "../options.ts";
+import { viewChain } from "../plan/chain-view.ts";
+import { type CostEstimate, estimateCost } from "../plan/cost.ts";
+import { starterBudget } from "../plan/early.ts";
 import { jobSeedOf, peekInputs, type TaskInputs } from "../plan/inputs.ts";
-import type { Measurement, TriedTask } from "../plan/measure.ts";
-import { MEASURED_TASKS, Measuring } from "../plan/measuring.ts";
-import { type ChainView, isSponsored, planJob, stepCeiling, type WorkView } from "../plan/plan.ts";
-import { followsMeasurement, type Quote } from "../plan/prices.ts";
+import { MEASURED_TASKS } from "../plan/measuring.ts";
+import { type ChainView, isSponsored } from "../plan/plan.ts";
+import { withPool } from "../plan/pool-options.ts";
 import type { LoadedProgram } from "../plan/program.ts";
-import { getQuote } from "../plan/quote.ts";
-import { allowsSegments, resumableOf, SegmentMeasuring, withUsableMeasurement } from "../plan/segments.ts";
-import { SpeedMeter, withinBudget } from "../plan/speed.ts";
-import { leastBond, timedCost, timedOptions } from "../plan/timed.ts";
-import { workersAtWork } from "../plan/workers-at-work.ts";
-import { withPool } from "../pools/options.ts";
+import { allowsSegments, withUsableMeasurement } from "../plan/segments.ts";
+import { earlyRule, measuringFor, plannedProgram, planWork } from "../plan/work.ts";
 import { PoolTrial } from "../pools/trial.ts";
 import { OUTPUTS_KEPT_SECONDS } from "../track/outputs.ts";
 import type { CheckOptions } from "../verify/options.ts";
-import { blocksPage, runtimeOf } from "../verify/runtime.ts";
 import { type PreparedTrial, prepareTrial } from "./early.ts";
 import { requireBalance, requirePrepaid } from "./pay.ts";
-import { beginEncryption, billedMeasurement, checkpointOf } from "./privacy.ts";
-import { noticeOf } from "./sponsoring.ts";
+import { beginEncryption, checkpointOf } from "./privacy.ts";
 
 /** Seconds for filling, revealing and settling. */
 const SPARE_SECONDS = 86_400;
@@ -79,52 +60,6 @@ export interface PreparedJob {
   readonly checkpoints?: MapOptions["checkpoints"];
   /** How results are compared, if the options say so. Pass it on to `submit`. */
   readonly comparing?: Pick<CheckOptions, "tolerance" | "compare"> | undefined;
-}
-
-/** What of the chain a plan depends on. Throws `RESOLVER_MISSING` if jobs cannot name the resolver that was chosen. */
-export async function viewChain(
-  client: Client,
-  options: EstimateOptions,
-): Promise<ChainView & { readonly quote: Quote }> {
-  const { resolver: wanted, project = ZERO_HASH, signal } = options;
-  const sponsored = isSponsored({ project, budget: options.budget });
-  const [terms, parameters, block, resolver, notice, version] = await Promise.all([
-    getTerms(client, { signal }),
-    getChainParameters(client, { signal }),
-    abortable(client.provider.getBlock("latest"), signal),
-    resolverFor(client, wanted, signal),
-    sponsored ? noticeOf(client, signal) : 0,
-    getMarketVersion(client, { signal }),
-  ]);
-  const { asksInTurn } = client.deployment;
-  const now = block?.timestamp ?? Math.floor(Date.now() / 1000);
-  const quote = await getQuote(client, options, now);
-  const its = sponsored ? termsFor({ project }, terms) : terms;
-  return { terms: its, parameters, now, resolver, asksInTurn, notice, quote, version };
-}
-
-/** The resolver that a choice leads to; without one the network's own game, if it has one. */
-async function resolverFor(
-  client: Client,
-  wanted: EstimateOptions["resolver"],
-  signal: AbortSignal | undefined,
-): Promise<Address | undefined> {
-  if (wanted === "votes") return undefined;
-  const own = wanted === undefined || wanted === "proofs";
-  const resolver = own ? client.deployment.disputeGame : address(wanted, "resolver");
-  if (resolver === undefined) {
-    if (wanted === undefined) return undefined;
-    throw failure("RESOLVER_MISSING", "The network has no dispute resolver.");
-  }
-  const asked = { resolver, signal };
-  const [status, closed] = await Promise.all([getResolverStatus(client, asked), getResolverClosed(client, asked)]);
-  if (status === "added" && !closed) return resolver;
-  if (wanted === undefined) return undefined;
-  const why = closed ? "is disabled: it takes no new jobs" : "is not one of the market's";
-  throw failure("RESOLVER_MISSING", `The resolver ${resolver} ${why}.`, {
-    hint: "Name one that the market has added, or use a quorum job.",
-    details: { resolver, status },
-  });
 }
 
 /**
@@ -278,25 +213,6 @@ async function storeProgram(
   return { ...stored, bytes: code.bytes, id: code.id };
 }
 
-/** The program that a job runs: the resumable one if its tasks were found to need checkpoints. */
-export async function plannedProgram(
-  program: LoadedProgram,
-  measured: Measurement | undefined,
-): Promise<LoadedProgram> {
-  return measured?.segments === undefined ? program : resumableOf(program);
-}
-
-/** What decides whether a job is posted while its trial runs; undefined if it never is. */
-export function earlyRule(
-  client: Client,
-  options: EstimateOptions,
-  chain: ChainView,
-  taskCount: number,
-): ((soFar: Measurement) => Promise<boolean>) | undefined {
-  if (!allowsEarly(options, chain)) return undefined;
-  return async (soFar) => affordsEarly(options, taskCount, soFar, chain, (await fundsOf(client, options)) ?? 0n);
-}
-
 /**
  * Seconds that a game about a result may go on after its window, if its worker has nothing else to defend. Where it has, the
  * storage service sees on the chain that the job is late, and keeps it on.
@@ -332,76 +248,6 @@ export function expectedOf(
   };
 }
 
-/** What runs tasks of a job here, unless that was done before. */
-export function measuringFor(
-  client: Client,
-  program: LoadedProgram,
-  options: EstimateOptions,
-  chain: ChainView,
-  requireKey?: () => Promise<void>,
-): Pick<Measuring, "first" | "largest" | "stop"> {
-  const { measured } = options;
-  if (measured !== undefined) {
-    return { first: async () => measured, largest: async () => measured, stop: () => measured.trial?.stop() };
-  }
-  const runtime = runtimeOf(client);
-  const meter =
-    followsMeasurement(options) && !blocksPage(runtime) ? new SpeedMeter(runtime, options.signal) : undefined;
-  const measuring = allowsSegments(options, chain)
-    ? new SegmentMeasuring(program, options, meter ?? runtime, chain, requireKey)
-    : new Measuring(program, options, meter ?? runtime);
-  return meter?.around(measuring) ?? measuring;
-}
-
-/** Whether tasks of a job that run out of steps may be posted again. A contract that is called back expects one job. */
-export function mayRepost(options: EstimateOptions, spec: JobSpec): boolean {
-  const isWanted = options.repost !== false && options.limits?.steps === undefined;
-  return isWanted && !isSponsored(spec) && spec.callback === NOBODY && spec.limits.steps < stepCeiling(options);
-}
-
-/** A job and its cost, for the workers that there are and the money that the account has; estimated and posted alike. */
-export async function planWork(
-  client: Client,
-  given: EstimateOptions,
-  exact: WorkView & { readonly traits: ProgramTraits },
-  chain: ChainView,
-  identity: Parameters<typeof planJob>[3],
-): Promise<Pick<PreparedJob, "spec" | "cost">> {
-  const work = { ...exact, measured: billedMeasurement(given, exact.measured) };
-  const { isDeterministic, stepsPerSecond, resources } = work.traits;
-  const options =
-    isDeterministic && given.private !== true ? given : { ...given, bond: given.bond ?? leastBond(chain) };
-  const hasChoice = options.batchSize === undefined && work.taskCount > LEAST_BATCHES;
-  const [workers, funds] = await Promise.all([
-    hasChoice ? workersAtWork(client, options.signal) : undefined,
-    fundsOf(client, options),
-  ]);
-  if (stepsPerSecond !== undefined) {
-    const view = { ...chain, workers, funds };
-    const plan = planJob(timedOptions(options, { stepsPerSecond, resources }, work, view), work, view, identity);
-    const cost = timedCost(plan, estimateCost(plan, work.measured, chain.terms), work.measured, funds);
-    return { spec: { ...plan, budget: options.budget ?? cost.suggestedBudget }, cost };
-  }
-  const planOf = (measured: Measurement | undefined) =>
-    planJob(options, { ...work, measured }, { ...chain, workers, funds }, identity);
-  const suffices = (measured: Measurement): boolean => {
-    const { tiedUp, expected, worstCase } = estimateCost(planOf(measured), measured, chain.terms);
-    return (options.budget ?? tiedUp) >= min(tiedUp, expected + worstCase);
-  };
-  const plan = planOf(work.measured && withinBudget(work.measured, suffices));
-  const own = estimateCost(plan, work.measured, chain.terms, funds);
-  const isSure = work.measured !== undefined && work.measured.tasks >= work.taskCount;
-  const longest = { ...plan, taskCount: 1n, limits: { ...plan.limits, steps: stepCeiling(options) } };
-  // Room for posting one task again, however long it turns out to be.
-  const spare =
-    !isSure && mayRepost(options, { ...plan, budget: options.budget ?? own.suggestedBudget })
-      ? estimateCost(longest, undefined, chain.terms).worstCase
-      : 0n;
-  const room = max(0n, little(own.expected, funds) - own.suggestedBudget);
-  const cost = { ...own, suggestedBudget: own.suggestedBudget + min(spare, room) };
-  return { spec: { ...plan, budget: options.budget ?? cost.suggestedBudget }, cost };
-}
-
 /** Throws `BUDGET_TOO_SMALL` for a budget that would end before the job does. */
 function requireEnough(budget: bigint, cost: CostEstimate, measured: Measurement | undefined): void {
   if (budget < cost.worstCase) throw tooSmall(budget, cost, "one batch may cost in the worst case", cost.worstCase);
@@ -425,15 +271,4 @@ function tooSmall(budget: bigint, cost: CostEstimate, what: string, needed: bigi
       details: { budget, needed, suggestedBudget: cost.suggestedBudget },
     },
   );
-}
-
-/** Wei of CON that the client's account has to pay a job with, or can draw from its invitation; undefined without an account. */
-export async function fundsOf(
-  client: Client,
-  { prepaid, signal }: Pick<MapOptions, "prepaid" | "signal">,
-): Promise<bigint | undefined> {
-  const { address } = client;
-  if (address === undefined) return undefined;
-  if (prepaid) return getPrepaid(client, { requester: address, signal });
-  return (await availableQuota(client, signal)) ?? getBalance(client, { address, signal });
 }

@@ -2,11 +2,9 @@
 import type { Client } from "../../client/client.ts";
 import { failure } from "../../errors/failure.ts";
 import type { PrivatePosting } from "../../private/posting.ts";
-import { roundSteps } from "../../private/spec.ts";
 import { describeProgram } from "../../runtimes/describe.ts";
 import type { InputsCheckpoint } from "../../storage/publish/uploads.ts";
 import type { MapOptions } from "../options.ts";
-import type { Measurement } from "../plan/measure.ts";
 import type { LoadedProgram } from "../plan/program.ts";
 
 /**
@@ -42,10 +40,4 @@ export async function checkpointOf(
   if (typeof checkpoint === "function") return isPrivate === true ? undefined : checkpoint(programName);
   if (isPrivate !== true || checkpoint === undefined) return checkpoint;
   return { chunkTasks: checkpoint.chunkTasks, stored: new Map(), onChunk: () => undefined };
-}
-
-/** A measurement as the job is billed. Rounding also keeps the exact steps of a private job out of its step limit. */
-export function billedMeasurement(options: MapOptions, measured: Measurement | undefined): Measurement | undefined {
-  if (options.private !== true || measured === undefined) return measured;
-  return { ...measured, maxSteps: roundSteps(measured.maxSteps), meanSteps: roundSteps(measured.meanSteps) };
 }

@@ -14,7 +14,7 @@ import { failure } from "../../errors/failure.ts";
 import type { DemandKind } from "../../protocol/dispute.ts";
 import type { JobSpec } from "../../protocol/market.ts";
 import { type Hex, type JobId, NOBODY } from "../../protocol/primitives.ts";
-import { unlessDone } from "../settle/late.ts";
+import { unlessDone } from "./late.ts";
 
 /** Which bytes to have shown, and by whom. */
 export interface ChunkOptions extends Pick<WriteOptions, "signal" | "maxFeePerGas"> {

@@ -1,6 +1,7 @@
 import type { JobSpec } from "../../protocol/market.ts";
 import { fetchOutputs } from "../../storage/read/objects.ts";
 import type { Storages } from "../../storage/storages.ts";
+import { deliveredOutputs } from "./delivered-outputs.ts";
 import { type Candidate, type TaskResult, taskResults } from "./outputs.ts";
 
 /**
@@ -22,7 +23,6 @@ export async function fetchResults(
   const expected = { resultRoot: root, firstTask, count: batch.count, outputLimit: Number(spec.limits.outputBytes) };
   const { results } = await fetchOutputs(hints, expected, storage, { providers, signal }).catch(async (error) => {
     if (candidate.kept === undefined) throw error;
-    const { deliveredOutputs } = await import("../on-demand.ts");
     return (await deliveredOutputs(candidate, storages, signal)) ?? Promise.reject(error);
   });
   return taskResults(candidate, results);

@@ -9,7 +9,7 @@ import type { DisputeEvent } from "../../protocol/events.ts";
 import type { BlockPace } from "../../protocol/pace.ts";
 import { NOBODY } from "../../protocol/primitives.ts";
 import type { JobState } from "../../protocol/state.ts";
-import { unlessDone } from "../settle/late.ts";
+import { unlessDone } from "./late.ts";
 
 /** Seconds of the chain's time between two looks while nothing that is known can run out. */
 const LOOK_SECONDS = 30;

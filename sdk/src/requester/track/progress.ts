@@ -86,3 +86,6 @@ export function isDone(state: JobState, now: number): boolean {
 /** Whether a worker holds a batch of the job and has not revealed its result. */
 export const isWorkedOn = ({ batches }: JobState): boolean =>
   [...batches.values()].some((batch) => ["claimed", "committed"].includes(stageOf(batch)));
+
+export const isAllRevealed = ({ closed, waiting, claimed, committed }: Progress): boolean =>
+  (closed || waiting === 0) && claimed + committed === 0;

@@ -33,8 +33,8 @@ import { NOBODY } from "../../protocol/primitives.ts";
 import type { JobState } from "../../protocol/state.ts";
 import { StorageError } from "../../storage/errors.ts";
 import type { Storages } from "../../storage/storages.ts";
-import { isUnexplained } from "../settle/late.ts";
 import { fetchResults } from "./fetch-results.ts";
+import { isUnexplained } from "./late.ts";
 import { type Candidate, candidatesOf, Places, type TaskResult, taskResults } from "./outputs.ts";
 
 /** How much having outputs shown may cost. */

@@ -6,9 +6,9 @@ import { failure } from "../../errors/failure.ts";
 import type { JobSpec } from "../../protocol/market.ts";
 import type { JobId } from "../../protocol/primitives.ts";
 import { ByteCache } from "../../storage/read/inputs.ts";
-import type { TriedTask } from "../plan/measure.ts";
+import type { TriedTask } from "../local/measure.ts";
+import { isOutOfSteps } from "../local/short-run.ts";
 import type { CheckOptions, CheckProgress } from "./options.ts";
-import { isOutOfSteps } from "./short-run.ts";
 import { type Demand, TaskQueue, type Ticket } from "./task-queue.ts";
 
 /** Bytes of outputs that are kept in case a worker's result has to be replaced. Others are computed again then. */

@@ -3,9 +3,9 @@ import { leafOf } from "../../dispute/recompute.ts";
 import type { JobSpec } from "../../protocol/market.ts";
 import type { ResultRoot } from "../../protocol/primitives.ts";
 import { batchOf, batchRange } from "../../protocol/spec.ts";
-import type { TriedTask } from "../plan/measure.ts";
+import type { TriedTask } from "../local/measure.ts";
+import { SHORT_STEPS } from "../local/short-run.ts";
 import { type TaskResult, taskResults } from "../track/outputs.ts";
-import { SHORT_STEPS } from "./short-run.ts";
 
 /**
  * Results that nobody should wait for a second time: of batches whose tasks have all run here to their end, and for long. Traps

@@ -1,6 +1,6 @@
 import type { DisputeSource, RunResult } from "../../dispute/source.ts";
 import type { Address, JobId, ResultRoot } from "../../protocol/primitives.ts";
-import type { TriedTask } from "../plan/measure.ts";
+import type { TriedTask } from "../local/measure.ts";
 import type { TaskResult } from "../track/outputs.ts";
 import type { Accused } from "./challenge.ts";
 

@@ -10,8 +10,9 @@ import type { JobSpec } from "../../protocol/market.ts";
 import { type Address, type JobId, NOBODY, type ResultRoot } from "../../protocol/primitives.ts";
 import type { AssignmentState, BatchState, JobState } from "../../protocol/state.ts";
 import { windowSeconds } from "../../protocol/windows.ts";
-import type { TriedTask } from "../plan/measure.ts";
-import { secret } from "../secret.ts";
+import type { TriedTask } from "../local/measure.ts";
+import { runOn, type TaskRuntime } from "../local/runtime.ts";
+import { isOutOfSteps, SHORT_STEPS } from "../local/short-run.ts";
 import { publishedLeaves } from "../track/fetch-leaves.ts";
 import { bytesOf, type Candidate, candidateOf, type TaskResult, taskResults } from "../track/outputs.ts";
 import type { Progress } from "../track/progress.ts";
@@ -23,9 +24,8 @@ import type { CheckOptions } from "./options.ts";
 import { OverdueBatches } from "./overdue-batches.ts";
 import { packLeaves, unpackLeaves } from "./packed-leaves.ts";
 import { PendingChecks } from "./pending-checks.ts";
-import { runOn, type TaskRuntime } from "./runtime.ts";
 import { CHECKED_SHARE, Sampling } from "./sampling.ts";
-import { isOutOfSteps, SHORT_STEPS } from "./short-run.ts";
+import { secret } from "./secret.ts";
 import type { Ticket } from "./task-queue.ts";
 
 /** What a checker needs of its job, and of whoever reads the results. */

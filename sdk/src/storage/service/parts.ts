@@ -3,7 +3,7 @@
 export { actAsValidator } from "../../access/validator-proof.ts";
 export { bareAddress, clientNetwork } from "../../client-network.ts";
 export { LONGEST_QUEUE } from "../../protocol/queue.ts";
-export type { OpenedRun } from "../../requester/segments/relayed.ts";
+export type { OpenedRun } from "../../requester/relayed.ts";
 export { decodeFileNode, MAX_DEPTH } from "../blocks/file-node.ts";
 export { type GetBlock, type OpenFile, openFile, type ReadOptions, readFile, readRange } from "../blocks/read-file.ts";
 export { type BlockSource, fetchBlock, ProviderBook } from "../blocks/source.ts";
@@ -60,5 +60,5 @@ export type {
 } from "./types.ts";
 
 /** The relay's side of long runs. It takes most of the SDK, so it is loaded with the first run. */
-export const loadRelayed = (): Promise<typeof import("../../requester/segments/relayed.ts")> =>
-  import("../../requester/segments/relayed.ts");
+export const loadRelayed = (): Promise<typeof import("../../requester/relayed.ts")> =>
+  import("../../requester/relayed.ts");

@@ -1,4 +1,4 @@
-import type { Replay } from "../verify/replay.ts";
+import type { Replay } from "./replay.ts";
 
 /** What some tasks needed when they were run here: the first ones, and that with the largest input. */
 export interface Measurement {

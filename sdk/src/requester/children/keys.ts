@@ -1,5 +1,5 @@
-import type { Hex } from "../../../protocol/primitives.ts";
-import type { JobView } from "../../track/job-view.ts";
+import type { Hex } from "../../protocol/primitives.ts";
+import type { JobView } from "../types/job-view.ts";
 
 /** The key of the job that runs tasks of another one again: there is one at most, whoever comes back to it. */
 export const repostKey = ({ id }: Pick<JobView, "id">): string => `repost:${id}`;
@@ -9,3 +9,6 @@ export const trialKey = (salt: Hex, attempt: number): string => `trial:${salt}:$
 
 /** The key of a job that checks tasks of another one. They are numbered from 0. */
 export const checksKey = ({ id }: Pick<JobView, "id">, number: number): string => `checks:${id}:${number}`;
+
+/** A trial that fails is repeated by another member, so that one member cannot block a job. */
+export const TRIAL_ATTEMPTS = 2;

@@ -1,7 +1,7 @@
 import { signing } from "../../client/write.ts";
 import { sendStopRequest } from "../../storage/http/stops.ts";
 import type { Job } from "../job.ts";
-import type { RunConnection } from "../run/types.ts";
+import type { RunConnection } from "./types.ts";
 
 /** Milliseconds for which workers' hand-backs are waited for. */
 const HAND_BACK_MS = 20_000;
@@ -14,7 +14,7 @@ const HAND_BACK_MS = 20_000;
  */
 export async function stopJob(conun: Pick<RunConnection, "attach">, job: Job, signal?: AbortSignal): Promise<number> {
   // Workers and storage services load this file's entry point too, and never plan a job.
-  const { jobsPostedFor } = await import("../submit/repost/funds.ts");
+  const { jobsPostedFor } = await import("../children/find.ts");
   await job.leave({ signal });
   const others = (await jobsPostedFor(job.client, job, signal)).map(async ({ jobId, log }) =>
     stopJob(conun, await conun.attach(jobId, { fromBlock: log.blockNumber, signal }), signal),

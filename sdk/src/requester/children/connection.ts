@@ -5,7 +5,7 @@ import type { EstimateOptions, MapOptions } from "../options.ts";
 import type { CostEstimate } from "../plan/cost.ts";
 import type { TaskInputs } from "../plan/inputs.ts";
 import type { LoadedProgram, Program } from "../plan/program.ts";
-import type { JobView } from "../track/job-view.ts";
+import type { JobView } from "../types/job-view.ts";
 
 interface Prepared {
   readonly spec: JobSpec;

@@ -1,4 +1,4 @@
-import type { JobView } from "../track/job-view.ts";
+import type { JobView } from "../types/job-view.ts";
 import type { Accused, ChallengeOptions } from "../verify/challenge.ts";
 import type { WrongResult } from "../verify/options.ts";
 import type { VerifyOptions, VerifyProgress } from "../verify/verify.ts";

@@ -1,19 +1,19 @@
 // A long run as a relay drives it: with the run key, and without the requester.
 import { Wallet } from "ethers";
-import { getJobSpec } from "../../client/actions/market/getJobSpec.ts";
-import { getJob } from "../../client/actions/market/jobs.ts";
-import { createClient } from "../../client/create.ts";
-import { earlierClients } from "../../client/earlier.ts";
-import { type Address, type Hex, type JobId, sameAddress } from "../../protocol/primitives.ts";
-import { storageError } from "../../storage/errors.ts";
-import type { RelayNetwork } from "../../storage/service/types.ts";
-import type { RelayedRun, Storage } from "../../storage/storage.ts";
-import { Job } from "../job.ts";
-import { Chains } from "./chains.ts";
-import { RunJobs } from "./jobs.ts";
-import { requireContinuable } from "./long-run.ts";
-import { Loop, type LoopOptions } from "./loop.ts";
-import { readConfirms, readRecord } from "./record.ts";
+import { getJobSpec } from "../client/actions/market/getJobSpec.ts";
+import { getJob } from "../client/actions/market/jobs.ts";
+import { createClient } from "../client/create.ts";
+import { earlierClients } from "../client/earlier.ts";
+import { type Address, type Hex, type JobId, sameAddress } from "../protocol/primitives.ts";
+import { storageError } from "../storage/errors.ts";
+import type { RelayNetwork } from "../storage/service/types.ts";
+import type { RelayedRun, Storage } from "../storage/storage.ts";
+import { Job } from "./job.ts";
+import { Chains } from "./segments/chains.ts";
+import { RunJobs } from "./segments/jobs.ts";
+import { requireContinuable } from "./segments/long-run.ts";
+import { Loop, type LoopOptions } from "./segments/loop.ts";
+import { readConfirms, readRecord } from "./segments/record.ts";
 
 export interface OpenedRun {
   readonly requester: Address;

@@ -1,17 +1,14 @@
-import { getWorstCase } from "../../../client/actions/market/jobs.ts";
-import type { Client } from "../../../client/client.ts";
-import { type PostedJob, postedJob } from "../../../client/events/jobs.ts";
-import { eventsNamed } from "../../../client/events/logs.ts";
-import { ceilDiv, max, min, PRICED_STEPS, sum } from "../../../protocol/amounts.ts";
-import { current } from "../../../protocol/batch.ts";
-import { sameAddress } from "../../../protocol/primitives.ts";
-import { batchCount, batchRange } from "../../../protocol/spec.ts";
-import type { BatchState } from "../../../protocol/state.ts";
-import type { MapOptions } from "../../options.ts";
-import type { JobView } from "../../track/job-view.ts";
-import { saltOf } from "../key.ts";
-import { fundsOf } from "../prepare.ts";
-import { checksKey, repostKey } from "./key.ts";
+import { getWorstCase } from "../../client/actions/market/jobs.ts";
+import type { Client } from "../../client/client.ts";
+import { ceilDiv, max, min, PRICED_STEPS, sum } from "../../protocol/amounts.ts";
+import { current } from "../../protocol/batch.ts";
+import { sameAddress } from "../../protocol/primitives.ts";
+import { batchCount, batchRange } from "../../protocol/spec.ts";
+import type { BatchState } from "../../protocol/state.ts";
+import type { MapOptions } from "../options.ts";
+import { fundsOf } from "../plan/chain-view.ts";
+import type { JobView } from "../types/job-view.ts";
+import { jobsPostedFor } from "./find.ts";
 
 /**
  * Wei that a job's budget has left for a second job. Where what is needed is held for its batches, these are waited for.
@@ -65,28 +62,4 @@ export async function leftOf(
   const held = (batchCount(spec) - BigInt(batches.size)) * worstCase + sum([...batches.values()].map(mostOf));
   const budget = sum([...payers].flatMap(([payer, paid]) => (sameAddress(payer, spec.requester) ? [paid] : [])));
   return min(funds, max(0n, budget + refunded - spent - held - sum(others.map((other) => other.spec.budget))));
-}
-
-/** The jobs that were posted out of a job's budget, by any run: its repost and its bought checks. */
-export async function jobsPostedFor(
-  client: Client,
-  job: JobView,
-  signal: AbortSignal | undefined,
-): Promise<PostedJob[]> {
-  const { requester } = job.spec;
-  const span = { fromBlock: (await job.state({ signal })).postedBlock, signal };
-  const all: PostedJob[] = [];
-  for await (const event of eventsNamed(client, "market", ["JobPosted"], [undefined, [requester]], span)) {
-    const posted = postedJob(client, event);
-    if (posted !== undefined) all.push(posted);
-  }
-  const keys = [repostKey(job), ...all.map((_, number) => checksKey(job, number))];
-  const salts = new Set(keys.map((key) => saltOf(requester, key)));
-  return all.filter(({ spec }) => salts.has(spec.salt));
-}
-
-/** The jobs that check or redo tasks of a job, oldest first. */
-export async function checksOf(job: JobView, signal: AbortSignal | undefined): Promise<PostedJob[]> {
-  const repost = saltOf(job.spec.requester, repostKey(job));
-  return (await jobsPostedFor(job.client, job, signal)).filter(({ spec }) => spec.salt !== repost);
 }

@@ -1,10 +1,11 @@
 import type { JobState } from "../../protocol/state.ts";
+import { Downloads, type DownloadsOptions } from "../track/downloads.ts";
+import { bytesOf, type TaskResult } from "../track/outputs.ts";
+import type { Progress } from "../track/progress.ts";
+import { isAllRevealed } from "../track/progress.ts";
 import type { CheckOptions } from "../verify/options.ts";
 import { type CheckedJob, SpotChecker } from "../verify/spot-checker.ts";
-import { Downloads, type DownloadsOptions } from "./downloads.ts";
 import { HeldResults } from "./held-results.ts";
-import { bytesOf, type TaskResult } from "./outputs.ts";
-import type { Progress } from "./progress.ts";
 
 /** Bytes of results that may wait for the reader or for their checks before downloads pause. */
 const WAITING_BYTES = 128 * 2 ** 20;
@@ -28,9 +29,6 @@ export interface ReadOptions extends Pick<DownloadsOptions, "final" | "timeout">
   readonly untilRevealed: boolean;
   readonly signal: AbortSignal | undefined;
 }
-
-export const isAllRevealed = ({ closed, waiting, claimed, committed }: Progress): boolean =>
-  (closed || waiting === 0) && claimed + committed === 0;
 
 /**
  * The results of a job, until no further one can come. Looks at the chain, downloads and checks run at the same time. The

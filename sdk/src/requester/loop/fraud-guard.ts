@@ -9,7 +9,7 @@ import type { JobState } from "../../protocol/state.ts";
 import { type ClaimOptions, Claims } from "../settle/claims.ts";
 import type { TaskResult } from "../track/outputs.ts";
 import { hasRefuted } from "../track/progress.ts";
-import type { ResultsOptions } from "../track/results-options.ts";
+import type { ResultsOptions } from "../types/results-options.ts";
 import type { CheckOptions, CheckProgress, WrongResult } from "../verify/options.ts";
 import type { ChallengedJob, ChallengeNews, Forgeries } from "./challenge-types.ts";
 import { Challenges, countForgeries } from "./challenges.ts";

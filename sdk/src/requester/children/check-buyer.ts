@@ -13,12 +13,13 @@ import type { Estimate } from "../plan/estimate.ts";
 import type { TaskInputs } from "../plan/inputs.ts";
 import type { LoadedProgram, Program } from "../plan/program.ts";
 import type { PreparedJob } from "../submit/prepare.ts";
-import { checksOf, jobsPostedFor, leftOf } from "../submit/repost/funds.ts";
-import { checksKey } from "../submit/repost/key.ts";
-import { sameSettings, sameTasks } from "../submit/repost/same.ts";
 import type { TaskResult } from "../track/outputs.ts";
 import { isWorkedOn } from "../track/progress.ts";
-import type { BoughtResult, BuyChecks, WrongResult } from "./options.ts";
+import type { BoughtResult, BuyChecks, WrongResult } from "../verify/options.ts";
+import { checksOf, jobsPostedFor } from "./find.ts";
+import { leftOf } from "./funds.ts";
+import { checksKey } from "./keys.ts";
+import { sameSettings, sameTasks } from "./same.ts";
 
 /** What buying needs of a `Conun`. */
 export interface BuyerConnection {

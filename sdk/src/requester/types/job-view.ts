@@ -8,8 +8,8 @@ import type { ProgramTraits } from "../../runtimes/runtime.ts";
 import type { JobManifest } from "../../storage/codec/manifest.ts";
 import type { InputsReader } from "../../storage/read/inputs.ts";
 import type { AbortOptions } from "../../storage/storage.ts";
-import type { TaskResult } from "./outputs.ts";
-import type { Progress } from "./progress.ts";
+import type { TaskResult } from "../track/outputs.ts";
+import type { Progress } from "../track/progress.ts";
 import type { ResultsOptions, WaitOptions } from "./results-options.ts";
 
 /** The part of `Job` that is used by the modules which `Job` itself loads. */

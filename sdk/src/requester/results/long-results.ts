@@ -3,14 +3,14 @@ import { isSuspended, SegmentExit } from "@conun/vm";
 import { LONGEST_TIMER_MS } from "../../abort.ts";
 import { failure } from "../../errors/failure.ts";
 import { StorageError } from "../../storage/errors.ts";
+import { runtimeOf } from "../local/runtime.ts";
+import { endedWith, stoppedRun, taskContinues } from "../plan/segment-errors.ts";
 import { evidenceOf } from "../segments/evidence.ts";
-import type { LongRun, LongRunState, LongTask } from "../segments/types.ts";
+import type { TaskResult } from "../track/outputs.ts";
+import type { LongRun, LongRunState, LongTask } from "../types/long-run.ts";
+import type { ResultsOptions } from "../types/results-options.ts";
 import type { CheckOptions, CheckProgress } from "../verify/options.ts";
-import { runtimeOf } from "../verify/runtime.ts";
-import { SegmentChecker } from "../verify/segment-checker.ts";
-import type { TaskResult } from "./outputs.ts";
-import type { ResultsOptions } from "./results-options.ts";
-import { endedWith, stoppedRun, taskContinues } from "./segment-errors.ts";
+import { SegmentChecker } from "./segment-checker.ts";
 
 const isResult = (one: Pick<TaskResult, "kind" | "code">): boolean =>
   !isSuspended(one) && !(one.kind === "halted" && one.code === SegmentExit.stateTooLarge);

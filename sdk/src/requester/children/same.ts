@@ -1,12 +1,12 @@
 /** What stays the same where tasks of a job are posted again, whoever does it and why. */
 import { WASM_PAGE_BYTES } from "@conun/vm";
-import { isPrivate, taskLimitsOf } from "../../../private/spec.ts";
-import { decodeExtension } from "../../../protocol/extension.ts";
-import type { JobSpec } from "../../../protocol/market.ts";
-import { NOBODY } from "../../../protocol/primitives.ts";
-import { speedOfPrice } from "../../../protocol/speeds.ts";
-import type { MapOptions } from "../../options.ts";
-import type { JobView } from "../../track/job-view.ts";
+import { isPrivate, taskLimitsOf } from "../../private/spec.ts";
+import { decodeExtension } from "../../protocol/extension.ts";
+import type { JobSpec } from "../../protocol/market.ts";
+import { NOBODY } from "../../protocol/primitives.ts";
+import { speedOfPrice } from "../../protocol/speeds.ts";
+import type { MapOptions } from "../options.ts";
+import type { JobView } from "../types/job-view.ts";
 
 /**
  * Some tasks of a job as they were stored, each with its arguments and its seed: `parseInputRegion` of `@conun/vm` makes an

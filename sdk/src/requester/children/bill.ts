@@ -3,11 +3,10 @@ import type { PostedJob } from "../../client/events/jobs.ts";
 import type { WriteOptions } from "../../client/write.ts";
 import { max, sum } from "../../protocol/amounts.ts";
 import type { JobState } from "../../protocol/state.ts";
-import { trialsOf } from "../pools/check-jobs.ts";
-import { checksOf } from "../submit/repost/funds.ts";
-import type { JobView } from "../track/job-view.ts";
 import { isWorkedOn } from "../track/progress.ts";
-import type { WaitOptions } from "../track/results-options.ts";
+import type { JobView } from "../types/job-view.ts";
+import type { WaitOptions } from "../types/results-options.ts";
+import { checksOf, trialsOf } from "./find.ts";
 
 type Bill = Readonly<Record<"spent" | "refunded", bigint>>;
 

@@ -4,10 +4,10 @@ import { failure } from "../../errors/failure.ts";
 import { address, ZERO_HASH } from "../../protocol/primitives.ts";
 import type { ProgramTraits } from "../../runtimes/runtime.ts";
 import type { EstimateOptions } from "../options.ts";
-import { planSpace } from "../plan/plan.ts";
-import { requireTolerance } from "./compare.ts";
-import { intendedPool } from "./identity.ts";
-import { requireAbleWorker } from "./workers.ts";
+import { requireTolerance } from "../verify/compare.ts";
+import { planSpace } from "./plan.ts";
+import { intendedPool } from "./pool-identity.ts";
+import { requireAbleWorker } from "./pool-workers.ts";
 
 /** The default memory of a native program, whose libraries count too. */
 const NATIVE_MEMORY_BYTES = 2 * 2 ** 30;

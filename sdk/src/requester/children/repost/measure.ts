@@ -5,7 +5,7 @@ import type { MapOptions } from "../../options.ts";
 import type { Requester } from "../../pipeline/options.ts";
 import type { Estimate } from "../../plan/estimate.ts";
 import type { LoadedProgram } from "../../plan/program.ts";
-import { sameTasks } from "./same.ts";
+import { sameTasks } from "../same.ts";
 
 /** Tasks of a job that ran out of steps. */
 export interface CutTasks {

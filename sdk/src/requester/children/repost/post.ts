@@ -5,9 +5,9 @@ import type { Job } from "../../job.ts";
 import type { MapOptions } from "../../options.ts";
 import type { Requester } from "../../pipeline/options.ts";
 import { TIME_LIMIT, tasksAtLimit } from "../../plan/timed.ts";
-import { repostKey } from "./key.ts";
+import { repostKey } from "../keys.ts";
+import { sameSettings, sameTasks } from "../same.ts";
 import { type CutTasks, thatEnd } from "./measure.ts";
-import { sameSettings, sameTasks } from "./same.ts";
 
 /** What is to be posted again. */
 export interface RepostOrder extends CutTasks {

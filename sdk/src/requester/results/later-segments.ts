@@ -2,8 +2,14 @@ import { sum } from "../../protocol/amounts.ts";
 import { batchOf } from "../../protocol/spec.ts";
 import { StorageError } from "../../storage/errors.ts";
 import { releasedCount } from "../segments/retention.ts";
-import type { LongRun, SegmentJob } from "../segments/types.ts";
-import { chosenBatches, revealed, type Verification, type VerifiedResult, type VerifyOptions } from "./verify.ts";
+import type { LongRun, SegmentJob } from "../types/long-run.ts";
+import {
+  chosenBatches,
+  revealed,
+  type Verification,
+  type VerifiedResult,
+  type VerifyOptions,
+} from "../verify/verify.ts";
 
 /** Adds the later segments of a run's tasks to the verification of its first job. `options.batches` are those of that job. */
 export async function verifyLaterSegments(

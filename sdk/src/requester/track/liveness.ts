@@ -5,14 +5,13 @@ import type { Address } from "../../protocol/primitives.ts";
 import type { BatchState, JobState } from "../../protocol/state.ts";
 import { fetchLiveness } from "../../storage/http/heartbeats.ts";
 import { parseManifestUri } from "../../storage/manifest-uri.ts";
-import type { JobView } from "../track/job-view.ts";
 
 /** Milliseconds between two questions to the storage services. */
 export const LIVENESS_POLL_MS = 3_000;
 
 /** A worker of which nothing is known is not offline. */
 export async function offlineAmong(
-  { hint }: Pick<JobView, "hint">,
+  { hint }: { readonly hint: string },
   operators: readonly Address[],
   signal: AbortSignal | undefined,
 ): Promise<Set<Address>> {
@@ -42,7 +41,7 @@ export function strandedBatches({ batches }: JobState, offline: ReadonlySet<Addr
  * so that a slow storage service holds nothing up.
  */
 export function watchOffline(
-  job: Pick<JobView, "hint">,
+  job: { readonly hint: string },
   signal: AbortSignal | undefined,
   others: readonly Address[] = [],
 ): (state: JobState) => ReadonlySet<Address> {

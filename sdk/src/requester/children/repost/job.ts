@@ -3,17 +3,18 @@ import { keccak, toHex } from "@conun/vm";
 import type { JobId } from "../../../protocol/primitives.ts";
 import type { Storages } from "../../../storage/storages.ts";
 import type { Job, ResultsOptions, Settled } from "../../job.ts";
+import { isCutOff } from "../../local/short-run.ts";
 import { saltOf } from "../../on-demand.ts";
 import type { EstimateOptions, MapOptions } from "../../options.ts";
 import type { Requester } from "../../pipeline/options.ts";
+import { mayRepost } from "../../plan/work.ts";
 import type { TaskResult } from "../../track/outputs.ts";
 import type { CheckProgress } from "../../verify/options.ts";
-import { isCutOff } from "../../verify/short-run.ts";
-import { mayRepost } from "../prepare.ts";
-import { jobsPostedFor, leftFor } from "./funds.ts";
-import { repostKey } from "./key.ts";
+import { jobsPostedFor } from "../find.ts";
+import { leftFor } from "../funds.ts";
+import { repostKey } from "../keys.ts";
+import { sameTasks } from "../same.ts";
 import { postAgain } from "./post.ts";
-import { sameTasks } from "./same.ts";
 
 export { prepareRepost } from "./prepare.ts";
 

@@ -4,7 +4,7 @@ import type { ConunError } from "../../errors/error.ts";
 import { failure } from "../../errors/failure.ts";
 import { formatCon } from "../../protocol/amounts.ts";
 import type { JobId } from "../../protocol/primitives.ts";
-import type { LongRunState, LongTask } from "../segments/types.ts";
+import type { LongRunState, LongTask } from "../types/long-run.ts";
 
 type Details = Readonly<Record<string, unknown>>;
 

@@ -6,10 +6,10 @@ import type { Requester } from "../../pipeline/options.ts";
 import type { TaskInputs } from "../../plan/inputs.ts";
 import { stepCeiling } from "../../plan/plan.ts";
 import type { LoadedProgram } from "../../plan/program.ts";
-import type { PreparedJob } from "../prepare.ts";
-import { repostKey } from "./key.ts";
+import type { PreparedJob } from "../../submit/prepare.ts";
+import { repostKey } from "../keys.ts";
+import { sameSettings } from "../same.ts";
 import { thatEnd } from "./measure.ts";
-import { sameSettings } from "./same.ts";
 
 /** The job that would run tasks again, for somebody who has to agree to it first. */
 export type PreparedRepost =

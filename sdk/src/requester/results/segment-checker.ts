@@ -2,12 +2,12 @@ import pLimit, { type LimitFunction } from "p-limit";
 import type { JobId, ResultRoot } from "../../protocol/primitives.ts";
 import { batchOf } from "../../protocol/spec.ts";
 import type { JobState } from "../../protocol/state.ts";
-import { secret } from "../secret.ts";
-import type { LongRunState, LongTask, Segment } from "../segments/types.ts";
-import { endedWith } from "../track/segment-errors.ts";
-import { Findings } from "./findings.ts";
-import type { CheckOptions, WrongResult } from "./options.ts";
-import { CHECKED_SHARE } from "./sampling.ts";
+import { endedWith } from "../plan/segment-errors.ts";
+import type { LongRunState, LongTask, Segment } from "../types/long-run.ts";
+import { Findings } from "../verify/findings.ts";
+import type { CheckOptions, WrongResult } from "../verify/options.ts";
+import { CHECKED_SHARE } from "../verify/sampling.ts";
+import { secret } from "../verify/secret.ts";
 
 interface Parts extends Pick<CheckOptions, "share" | "liars" | "run" | "onWrong"> {
   /** Its results have spot checks of their own. */

@@ -1,6 +1,6 @@
-import type { LongRun, LongRunState } from "../segments/types.ts";
+import type { WaitTimeouts } from "../track/waiting.ts";
 import type { CheckOptions } from "../verify/options.ts";
-import type { WaitTimeouts } from "./waiting.ts";
+import type { LongRun, LongRunState } from "./long-run.ts";
 
 /** How to wait for a job. */
 export interface WaitOptions {

@@ -1,5 +1,5 @@
 import type { BatchState } from "../../protocol/state.ts";
-import { bytesOf, type TaskResult } from "./outputs.ts";
+import { bytesOf, type TaskResult } from "../track/outputs.ts";
 
 /** Bytes of results that may wait for their challenge windows. */
 const HELD_BYTES = 256 * 2 ** 20;
