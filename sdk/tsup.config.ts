@@ -8,6 +8,7 @@ export default library({
   "internal/pools": "src/internal/pools.ts",
   "internal/index": "src/internal/index.ts",
   "internal/node": "src/internal/node.ts",
+  "internal/request": "src/internal/request.ts",
   "members/index": "src/members/index.ts",
   "node/index": "src/node/index.ts",
   "pay/index": "src/pay/index.ts",

@@ -3,16 +3,9 @@ import type { TaskRuntime } from "@conun/sdk";
 import { Argument, type Command, Option } from "commander";
 import { addDisputeCommands } from "./commands/dispute/commands.ts";
 import { addEconomyCommands } from "./commands/economy/commands.ts";
-import { acceptImageCommand, addCompareOptions, addContainerOptions } from "./commands/job/containers/options.ts";
-import {
-  addJobOptions,
-  addresses,
-  addSeedOption,
-  addWaitingOptions,
-  amount,
-  JOB,
-  whole,
-} from "./commands/job/options.ts";
+import { acceptImageCommand } from "./commands/job/containers/options.ts";
+import { addCompareOptions, addJobOptions, addSeedOption } from "./commands/job/flags.ts";
+import { addresses, addWaitingOptions, amount, JOB, whole } from "./commands/job/options.ts";
 import { addNetworkCommands } from "./commands/network/commands.ts";
 import { addPayCommands } from "./commands/pay/commands.ts";
 import { addPipelineCommands } from "./commands/pipeline/commands.ts";
@@ -319,7 +312,7 @@ export function createProgram(
   return program;
 }
 
-const addPosting = (command: Command): Command => addContainerOptions(addJobOptions(addSourceOptions(command)));
+const addPosting = (command: Command): Command => addJobOptions(addSourceOptions(command));
 const addFollowing = (command: Command): Command => addCompareOptions(addWaitingOptions(command));
 
 function hintingAtArg(error: string, write: (text: string) => void): void {

@@ -1,6 +1,7 @@
 import { createHash } from "node:crypto";
 import { resolve } from "node:path";
 import type { Job, TaskInput } from "@conun/sdk";
+import { featuresOf } from "@conun/sdk/internal/request";
 import { sameTasks } from "@conun/sdk/node";
 import { decodeExtension } from "@conun/sdk/protocol";
 import { ChunkPlan } from "@conun/sdk/storage";
@@ -11,7 +12,7 @@ import type { Context } from "../../globals.ts";
 import { doing } from "../../output/activity.ts";
 import { count } from "../../output/output.ts";
 import type { SourceOptions } from "../program/source.ts";
-import { type ContainerOptions, isContainerJob } from "./containers/options.ts";
+import type { ContainerOptions } from "./containers/options.ts";
 import { jobProgram, withAskedResources } from "./containers/program.ts";
 import { checkedOptions } from "./containers/settings.ts";
 import { attachJob } from "./job-id.ts";
@@ -107,12 +108,13 @@ async function inheritedOptions(
 ): Promise<RetryOptions> {
   const { isPrivate } = await job.guarantee(context);
   const isContainer = !(await job.traits(context)).isDeterministic;
-  if (isContainer && mended !== undefined && !isContainerJob(asked)) {
+  if (isContainer && mended !== undefined && !featuresOf(asked).container) {
     const hint = "Add --native, or give an image with --image.";
     throw cliError("USAGE", `The job ran in containers, and ${mended} would run as WebAssembly.`, { hint });
   }
   const pool = asked.pool ?? (decodeExtension(job.spec).pool || undefined);
-  return checkedOptions(context, mended, { ...asked, pool, ...(isPrivate && { private: true }) }, { isContainer });
+  const kept = mended === undefined ? { container: isContainer } : {};
+  return checkedOptions(context, mended, { ...asked, pool, ...(isPrivate && { private: true }) }, kept);
 }
 
 /** Some tasks of a job as the inputs of a map. */

@@ -1,4 +1,5 @@
 import { findPool, type LoadedProgram } from "@conun/sdk";
+import { featuresOf, inBytes } from "@conun/sdk/internal/request";
 import type { BuildOptions, Conun } from "@conun/sdk/node";
 import { isContainerProgram, withResources } from "@conun/sdk/runtimes";
 import type { Context } from "../../../globals.ts";
@@ -6,9 +7,9 @@ import { doing } from "../../../output/activity.ts";
 import { loadOnce } from "../../../resident.ts";
 import { following } from "../../program/following.ts";
 import { modulesNote, programAt, type SourceOptions } from "../../program/source.ts";
-import { inBytes, type JobOptions } from "../options.ts";
+import type { JobOptions } from "../options.ts";
 import { loadTold } from "../plan/preparing.ts";
-import { type ContainerOptions, isContainerJob } from "./options.ts";
+import type { ContainerOptions } from "./options.ts";
 
 type Options = JobOptions & SourceOptions & ContainerOptions;
 
@@ -22,7 +23,7 @@ export async function jobProgram(
   options: Options,
   onModules?: BuildOptions["onModules"],
 ): Promise<(conun: Conun) => Promise<LoadedProgram>> {
-  const wasm = isContainerJob(options) ? undefined : await programAt(context, place, options, onModules);
+  const wasm = featuresOf(options).container ? undefined : await programAt(context, place, options, onModules);
   return async (conun) => {
     const { pool } = options;
     if (pool !== undefined) await findPool(conun.client, { pool, signal: context.signal });

@@ -1,37 +1,24 @@
 /** Completes and checks the options of a job before anything is built or paid. */
+
 import { realpath } from "node:fs/promises";
 import { dirname, resolve } from "node:path";
 import { parseToml } from "@conun/cli-kit";
 import { isInside } from "@conun/sdk/internal/node";
+import { type Features, FIELDS, type FieldName, flagOf, parseField, refusalOf } from "@conun/sdk/internal/request";
 import { findDeclaration } from "@conun/sdk/node";
 import { z } from "zod";
 import { cliError } from "../../../errors.ts";
 import type { Context } from "../../../globals.ts";
-import { COMMAND } from "../../../name.ts";
 import type { SourceOptions } from "../../program/source.ts";
 import type { JobOptions } from "../options.ts";
 import { comparerOf } from "./compare.ts";
-import { type CompareOptions, type ContainerOptions, isContainerJob, MAX_CONTAINER_MIB } from "./options.ts";
+import type { CompareOptions, ContainerOptions } from "./options.ts";
 
 type Options = JobOptions & SourceOptions & ContainerOptions & CompareOptions;
 type Name = keyof Options;
 
-const MAX_WASM_MIB = 4096;
-const NATIVE_ONLY: readonly Name[] = ["base", "python"];
-const RESOURCES: readonly Name[] = ["threads", "processes", "gpus", "gpuMemory", "disk"];
-const COMPARISON: readonly Name[] = ["tolerance", "compare"];
-/** What only jobs with fraud proofs or votes have. */
-const PROOFS: readonly Name[] = [
-  "resolver",
-  "votes",
-  "retries",
-  "auditRate",
-  "segmentSeconds",
-  "segmentSteps",
-  "sampleSegments",
-];
-
-const mebibytes = z.int().min(1).max(MAX_CONTAINER_MIB);
+const field = (name: FieldName): z.ZodType =>
+  z.number().refine((value) => parseField(name, value) !== undefined, `must be ${FIELDS[name].expected}`);
 const header = z.looseObject({
   tool: z
     .looseObject({
@@ -41,10 +28,10 @@ const header = z.looseObject({
           conda: z.unknown(),
           cuda: z.unknown(),
           files: z.string(),
-          memory: mebibytes,
-          disk: mebibytes,
-          threads: z.int().min(1).max(1024),
-          tolerance: z.number().min(0).lt(1),
+          memory: field("memory"),
+          disk: field("disk"),
+          threads: field("threads"),
+          tolerance: field("tolerance"),
         })
         .partial()
         .optional(),
@@ -55,16 +42,17 @@ const header = z.looseObject({
 /**
  * The options, with those that a native script's header gives in `[tool.conun]`.
  *
- * @param original For a retry, what the job itself has.
+ * @param known For a retry, the features of the program that it keeps.
  * @throws CliError USAGE for options that do not go together.
  */
 export async function checkedOptions<T extends Options>(
   { out }: Pick<Context, "out">,
   program: string | undefined,
   options: T,
-  original?: { readonly isContainer: boolean },
+  known?: Partial<Features>,
 ): Promise<T> {
-  refuseMisfits(options, program === undefined && original?.isContainer === true);
+  const refusal = refusalOf(options, { spell: flagOf, known });
+  if (refusal !== undefined) throw cliError("USAGE", refusal.message, { hint: refusal.hint });
   if (options.compare !== undefined) await comparerOf(options.compare);
   if (options.native !== true || program === undefined) return options;
   const defaults = Object.entries(await headerOptions(program)).filter(
@@ -73,35 +61,6 @@ export async function checkedOptions<T extends Options>(
   if (defaults.length > 0)
     out.note(`from the script's header: ${defaults.map(([name, value]) => `--${name} ${value}`).join(" ")}`);
   return { ...options, ...Object.fromEntries(defaults) };
-}
-
-/** @param keepsContainer Whether the program is that of an earlier container job. */
-function refuseMisfits(options: Options, keepsContainer: boolean): void {
-  const refuse = (names: readonly Name[], why: string, hint: string): void => {
-    const name = names.find((one) => options[one] !== undefined);
-    if (name === undefined) return;
-    throw cliError("USAGE", `--${name.replace(/[A-Z]/g, (letter) => `-${letter.toLowerCase()}`)} ${why}.`, { hint });
-  };
-  const isContainer = isContainerJob(options) || keepsContainer;
-  const useContainers = "Add --native for a Python script, or give an image with --image.";
-  if (options.pool === undefined) {
-    const hint = `Add --pool NAME. \`${COMMAND} pool create NAME\` creates one.`;
-    refuse(["native", "image", "private"], "needs a pool of workers that you trust", hint);
-  }
-  if (options.native !== true) refuse(NATIVE_ONLY, "applies only with --native", "Add --native, or omit it.");
-  if (!isContainer) {
-    refuse([...RESOURCES, ...COMPARISON], "applies only to containers", useContainers);
-    if ((options.memory ?? 0) > MAX_WASM_MIB)
-      refuse(["memory"], `is at most ${MAX_WASM_MIB} for WebAssembly`, useContainers);
-  } else {
-    refuse(["steps"], "does not apply to containers, which are billed by time", "Limit tasks with --seconds.");
-    if (options.gpus === 0) refuse(["gpuMemory"], "needs a GPU", "Omit --gpus 0.");
-  }
-  if (isContainer || options.private === true) {
-    const why = `does not apply to ${isContainer ? "container" : "private"} jobs, which have no fraud proofs or votes`;
-    const hint = "Omit it. --check sets the share of tasks that are spot-checked.";
-    refuse((options.replicas ?? 1) > 1 ? ["replicas"] : PROOFS, why, hint);
-  }
 }
 
 async function headerOptions(script: string): Promise<object> {

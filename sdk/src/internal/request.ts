@@ -1,0 +1,15 @@
+// Like pools.ts: the job request that all front ends share.
+
+export { type Features, featuresOf, refusalOf } from "../requester/request/check.ts";
+export { inBytes, toOptions } from "../requester/request/convert.ts";
+export {
+  FIELD_NAMES,
+  FIELDS,
+  type FieldName,
+  flagOf,
+  type JobRequest,
+  keyOf,
+  parseField,
+} from "../requester/request/fields.ts";
+export { CONFLICTS } from "../requester/request/rules.ts";
+export { ADDRESS, AMOUNT, SHARE, STEPS, type ValueType } from "../requester/request/values.ts";

@@ -1,0 +1,103 @@
+/** The types of a request's values, and how each is read from text. */
+import { con } from "../../protocol/amounts.ts";
+import { type Address, address, type Hex } from "../../protocol/primitives.ts";
+
+export interface ValueType<T> {
+  /** A `switch` is off by default, and an `optOut` is on. An `id` is a name or a number. */
+  readonly kind: "switch" | "optOut" | "integer" | "number" | "amount" | "text" | "path" | "id";
+  /** Completes "It must be". */
+  readonly expected: string;
+  readonly choices?: readonly string[];
+  /** Undefined if the text is no such value. */
+  readonly parse: (text: string) => T | undefined;
+}
+
+function unlessInvalid<T>(parse: () => T): T | undefined {
+  try {
+    return parse();
+  } catch {
+    return undefined;
+  }
+}
+
+export const SWITCH: ValueType<boolean> = {
+  kind: "switch",
+  expected: "true or false",
+  parse: (text) => (text === "true" || text === "false" ? text === "true" : undefined),
+};
+export const OPT_OUT: ValueType<boolean> = { ...SWITCH, kind: "optOut" };
+
+export const TEXT: ValueType<string> = { kind: "text", expected: "a string", parse: (text) => text };
+export const PATH: ValueType<string> = { ...TEXT, kind: "path", expected: "a path" };
+export const POOL: ValueType<string | number> = { ...TEXT, kind: "id", expected: "the name or number of a pool" };
+
+/** In wei. */
+export const AMOUNT: ValueType<bigint> = {
+  kind: "amount",
+  expected: "an amount of CON such as 12.5",
+  parse: (text) => unlessInvalid(() => con(text)),
+};
+
+export const STEPS: ValueType<bigint> = {
+  kind: "integer",
+  expected: "a whole number",
+  parse: (text) => (/^\d+$/.test(text) ? BigInt(text) : undefined),
+};
+
+export const SEED: ValueType<bigint | "index"> = {
+  kind: "id",
+  expected: "a whole number from 0 to 2^256 - 1, or `index`",
+  parse: (text) => {
+    if (text === "index") return text;
+    return /^\d{1,78}$/.test(text) && BigInt(text) < 2n ** 256n ? BigInt(text) : undefined;
+  },
+};
+
+export const ADDRESS: ValueType<Address> = {
+  kind: "text",
+  expected: "an address: 0x and 40 hexadecimal digits",
+  parse: (text) => unlessInvalid(() => address(text)),
+};
+
+export const RESOLVER: ValueType<"votes" | "proofs" | Address> = {
+  kind: "text",
+  expected: `votes, proofs, or ${ADDRESS.expected}`,
+  parse: (text) => (text === "votes" || text === "proofs" ? text : ADDRESS.parse(text)),
+};
+
+export const PROJECT: ValueType<Hex> = {
+  kind: "text",
+  expected: "the id of a research project: 0x and 64 hexadecimal digits",
+  parse: (text) => (/^0x[0-9a-fA-F]{64}$/.test(text) ? (text as Hex) : undefined),
+};
+
+export const PYTHON_VERSION: ValueType<string> = {
+  kind: "text",
+  expected: "a Python version such as 3.12",
+  parse: (text) => (/^3\.\d{1,2}$/.test(text) ? text : undefined),
+};
+
+export const SHARE: ValueType<number> = {
+  kind: "number",
+  expected: "a number from 0 to 1",
+  parse: (text) => (text.trim() !== "" && Number(text) >= 0 && Number(text) <= 1 ? Number(text) : undefined),
+};
+
+export const TOLERANCE: ValueType<number> = {
+  kind: "number",
+  expected: "a number from 0 to below 1, such as 1e-4",
+  parse: (text) => (Number(text) < 1 ? SHARE.parse(text) : undefined),
+};
+
+export const integer = (least: number, most: number): ValueType<number> => ({
+  kind: "integer",
+  expected: `a whole number from ${least} to ${most}`,
+  parse: (text) => (/^\d+$/.test(text) && Number(text) >= least && Number(text) <= most ? Number(text) : undefined),
+});
+
+export const oneOf = <const T extends string>(...choices: T[]): ValueType<T> => ({
+  kind: "text",
+  expected: choices.join(" or "),
+  choices,
+  parse: (text) => choices.find((choice) => choice === text),
+});
