@@ -164,7 +164,7 @@ export function createProgram(
     .command("cancel")
     .description("close a job and refund the batches that have not started")
     .argument("<job>", JOB)
-    .option("--now", "also end the running tasks of a container job or a private job; they are not paid")
+    .option("--now", "also end the running tasks; they are not paid")
     .action(act(async () => (await import("./commands/job/settle/cancel.ts")).cancelCommand));
 
   addPipelineCommands(program, act);

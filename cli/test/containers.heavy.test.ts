@@ -57,7 +57,6 @@ describe("container jobs in an honest pool", function () {
     expect(await json("cancel", jobId, "--now")).to.include({ running: 0, refunded: `${5n * 10n ** 18n}` });
 
     const proved = await json("map", at("examples", "primes", "primes.wasm"), inputs, "--no-wait");
-    const refused = await conun("job", "cancel", proved.jobId, "--now", "--yes");
-    expect(refused.stderr).to.include("--now applies only to container jobs and private jobs");
+    expect(await json("cancel", proved.jobId, "--now")).to.include({ unstopped: 0 });
   });
 });

@@ -11,6 +11,7 @@ import time
 import unittest
 
 import conun
+from conun.command import ask
 
 CON = 10**18
 # No worker takes a job that asks for such a stake.
@@ -54,6 +55,23 @@ class Cancelling(unittest.TestCase):
         maps = [conun.map(abs, [1], **UNTAKEN) for _ in range(2)]
         asyncio.run(both())
         self.assertEqual([refunded(one.job) for one in maps], [CON, CON])
+
+    def test_cancel_now_refunds_a_running_task(self):
+        def spin(_):
+            while True:
+                pass
+
+        def stop_once_claimed():
+            while not (results.job and int(ask("cancel", results.job, "--dry-run")["reserved"])):
+                time.sleep(1)
+            results.cancel(now=True)
+
+        results = conun.map(spin, [1], budget=5, trial=False, options=["--steps", str(2 * 10**11)])
+        stopping = threading.Thread(target=stop_once_claimed, daemon=True)
+        stopping.start()
+        self.assertEqual(list(results), [])
+        stopping.join()
+        self.assertEqual(refunded(results.job), 5 * CON)
 
     def ended_by(self, number):
         script = [sys.executable, "-c", f"import conun; list(conun.map(abs, [1], **{UNTAKEN}))"]

@@ -6,6 +6,8 @@ import { type Call, parseBody, readBody } from "./http-call.ts";
 import { jobOf } from "./job-routes.ts";
 
 const MAX_REQUESTS = 4_096;
+/** Signatures that are verified in one period. */
+const RATE = { requests: 1_024, periodMs: 30_000 } as const;
 const MAX_BODY_BYTES = 512;
 
 const stopRequest = z.object({ signature: z.string() });
@@ -14,13 +16,13 @@ const stopRequest = z.object({ signature: z.string() });
 export class StopRequests {
   /** By `JOB/REQUESTER` in lower case, oldest first. */
   readonly #signatures = new Map<string, string>();
+  #period = { endsAt: 0, admitted: 0 };
 
   async take(c: Call): Promise<Response> {
     const key = c.req.param("rest").toLowerCase();
     const jobId = jobOf(key.split("/")[0] ?? "");
     const { signature } = parseBody(await readBody(c, MAX_BODY_BYTES), stopRequest, "stop request");
-    // Signatures of both kinds share one rate limit.
-    if (!c.env.heartbeats.admit()) throw new BusyError(503);
+    if (!this.#admit()) throw new BusyError(503);
     const signer = signerOfStop(jobId, signature);
     if (signer === undefined || key !== `${jobId}/${signer}`) {
       throw storageError(
@@ -33,6 +35,12 @@ export class StopRequests {
     this.#signatures.set(key, signature);
     if (this.#signatures.size > MAX_REQUESTS) this.#signatures.delete(this.#signatures.keys().next().value as string);
     return c.json({ signature });
+  }
+
+  #admit(): boolean {
+    const now = performance.now();
+    if (now >= this.#period.endsAt) this.#period = { endsAt: now + RATE.periodMs, admitted: 0 };
+    return ++this.#period.admitted <= RATE.requests;
   }
 
   describe(c: Call): Response {

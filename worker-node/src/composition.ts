@@ -343,7 +343,7 @@ export function compose({
       new MemberWatch({ client, log, polling, storages, members: network.members, onMembers: network.onMembers }),
       ...[accountKeeper, pools, new ProfilePublisher({ ...shared, containers, pools }), new Silence(playing)],
       new Heartbeats({ ...shared, pools }),
-      new StopWatch(shared),
+      new StopWatch({ ...shared, preparer }),
       ...[
         refutations,
         pace,

@@ -123,6 +123,9 @@ export const jobWords = texts({
     stopBack: "Refunded now",
     stopNote:
       "No new work starts. Running work is finished and paid, and whatever it does not use is refunded afterwards.",
+    stopNow: "Stop running work too",
+    stopNowNote:
+      "No new work starts, and workers abandon the running work, which is refunded too. You still pay for finished work, and for work that a worker cannot give up without a loss.",
     stopRunning: "Still running",
     stopPieces: (n: string) => `${n} results`,
     settle: "Refund unspent budget",
@@ -255,6 +258,9 @@ export const jobWords = texts({
     stopBack: "지금 돌아오는 돈",
     stopNote:
       "새로 시작하는 일이 없습니다. 이미 하고 있는 일은 마무리되고 값이 치러지며, 거기서 남는 돈은 나중에 돌아옵니다.",
+    stopNow: "하던 일까지 바로 중단",
+    stopNowNote:
+      "새로 시작하는 일이 없고, 워커가 하던 일도 그만두며 그 돈도 돌아옵니다. 이미 끝난 일과 워커가 손해 없이 그만둘 수 없는 일에는 값을 치릅니다.",
     stopRunning: "마무리되는 일",
     stopPieces: (n: string) => `결과 ${n}개`,
     settle: "남은 돈 돌려받기",

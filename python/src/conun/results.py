@@ -1,6 +1,7 @@
 """What `map` gives."""
 
 import asyncio
+import warnings
 import weakref
 from collections.abc import AsyncGenerator, Callable, Generator
 from decimal import Decimal
@@ -59,11 +60,19 @@ class Results(Generic[Result]):
         """The same results, each behind the index of its input."""
         return Results(self._run, lambda index, value: (index, self._shape(index, value)), self._network, self._seed)
 
-    def cancel(self) -> None:
-        """Ends the loop, from any thread; what nobody has begun is refunded."""
+    def cancel(self, *, now: bool = False) -> None:
+        """Ends the loop, from any thread; what nobody has begun is refunded.
+
+        now: workers also abandon the running tasks, which are refunded too. It returns when they have.
+        """
+        if now and self.job:
+            # Otherwise two commands would cancel the job at once.
+            self._run.detach()
         self._run.stop()
         if self.job and not self._run.owns_job:
-            ask("cancel", self.job, "--yes", *self._network)
+            answer = ask("cancel", self.job, "--yes", *(["--now"] if now else []), *self._network)
+            if unstopped := answer.get("unstopped"):
+                warnings.warn(f"Workers have not stopped {unstopped} of the tasks of job {self.job}.", stacklevel=2)
 
     def detach(self) -> str:
         """Leaves the job running without this process, and returns its id for `conun.attach`.

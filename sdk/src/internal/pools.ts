@@ -1,6 +1,5 @@
 // Like index.ts. It is separate because it loads ethers, which commands that only read their configuration do not need.
 
-export { stopJob } from "../requester/run/stop.ts";
 export { fetchLiveness, sendHeartbeat } from "../storage/http/heartbeats.ts";
 export { hasStopRequest, signerOfStop } from "../storage/http/stops.ts";
 export {

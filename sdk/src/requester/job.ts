@@ -85,6 +85,8 @@ export interface Cancelled {
   readonly refunded: bigint;
   /** Tasks that somebody still works on; what they reserved and do not spend comes back by `settle`. */
   readonly running: number;
+  /** With `now`: tasks that workers have not handed back, also of checks, backups and reposts. */
+  readonly unstopped?: number;
 }
 
 type Posted = Omit<PostedJob, "log"> &
@@ -614,15 +616,23 @@ export class Job {
 
   /**
    * Closes the job at once: nothing more is claimed, and what is not reserved goes back. Batches that are claimed run on.
+   * With `now`, workers abandon those too, and they are refunded; it waits up to 20 seconds for that.
    * The run of its long tasks is cancelled with it.
    * The account's pledges are opened as by {@link claimRewards}.
    *
    * @throws ConunError ContractError `PostingStillOpen` unless the client's account is the requester.
    */
-  async cancel(options: ClaimOptions = {}): Promise<Cancelled> {
+  async cancel({
+    now: stops,
+    ...options
+  }: ClaimOptions & { readonly now?: boolean | undefined } = {}): Promise<Cancelled> {
     const { signal } = options;
     const run = await this.#ownRun(options);
-    const { returned = 0n } = (await run?.cancel({ signal, wait: false })) ?? {};
+    let { returned = 0n, unstopped } = (await run?.cancel({ signal, wait: false, now: stops })) ?? {};
+    if (stops && run === undefined) {
+      const { stopWithChildren } = await import("./on-demand.ts");
+      unstopped = await stopWithChildren(this, (posted) => new Job(this.#client, this.#storages, posted), options);
+    }
     const state = await this.#end(options);
     await new Claims(this.#client, options).moveOn(state);
     const now = await chainTime(this.#client);
@@ -633,6 +643,7 @@ export class Job {
     return {
       refunded: receiptOf(this.#client, state).refunded + returned,
       running: running.reduce((all, some) => all + some),
+      ...(unstopped !== undefined && { unstopped }),
     };
   }
 

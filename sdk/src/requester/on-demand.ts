@@ -3,6 +3,7 @@
  * without it, and many small files would take more room than one.
  */
 
+export { stopWithChildren } from "./children/stop.ts";
 export { settleChecks } from "./children/bill.ts";
 export { replayOf } from "./local/replay.ts";
 export { loadHere, runOn, runtimeOf, THREAD_RUNTIME } from "./local/runtime.ts";

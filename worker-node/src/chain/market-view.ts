@@ -17,7 +17,7 @@ import {
   reduceBatch,
   untouched,
 } from "@conun/sdk/protocol";
-import type { AtWork, BatchView, JobView } from "../strategy/view.ts";
+import type { AtWork, BatchView, JobAnnotations, JobView } from "../strategy/view.ts";
 
 /**
  * For how long an operator that claimed something, or has just joined, counts as being at work: eight times as long as a block
@@ -154,9 +154,9 @@ export class MarketView {
     }
   }
 
-  setMembers(id: Hex, members: ReadonlySet<string>): void {
+  annotate(id: Hex, annotations: JobAnnotations): void {
     const job = this.#jobs.get(id);
-    if (job !== undefined) job.members = members;
+    if (job !== undefined) Object.assign(job, annotations);
   }
 
   /** Batches that the operator has claimed, as long as they have not ended or withhold its pay. */
@@ -259,6 +259,7 @@ export class MarketView {
     if (job === undefined) return;
     job.changedAt = event.log.blockNumber;
     if (event.name === "JobClosed") job.closed = true;
+    else if (event.name === "JobFunded") job.isCofunded ||= !sameAddress(event.payer, job.spec.requester);
     else if (isBatchEvent(event) && event.batch < batchCount(job.spec)) this.#batch(job, event);
   }
 

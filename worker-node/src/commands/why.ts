@@ -139,7 +139,7 @@ async function summaryOf(
     const { pool } = decodeExtension(job.spec);
     if (pool !== 0) {
       const members = await remembered(pools, pool, () => getPoolMembers(client, { pool, signal }));
-      view.setMembers(job.id, new Set(members.map((member) => member.toLowerCase())));
+      view.annotate(job.id, { members: new Set(members.map((member) => member.toLowerCase())) });
     }
     const refusal = judgeMembership(job, owner) ?? own;
     const self = account.for(job.spec)?.self;

@@ -78,7 +78,7 @@ export class PoolWatch
       this.#members.set(pool, members);
       if (members.has(owner.toLowerCase())) this.#member = owner;
       if (jobs.every((job) => job.members === members)) continue;
-      for (const job of jobs) market.setMembers(job.id, members);
+      for (const job of jobs) market.annotate(job.id, { members });
       wake();
     }
     if (this.#member === owner || this.#searched === owner) return;

@@ -16,6 +16,10 @@ export interface OpenClaim {
   readonly reserved: bigint;
 }
 
+/** Whether a claim is handed back for free if its owner's allowance covers it. `refilledBy` is as in {@link handBackCost}. */
+export const mayUseAllowance = ({ spec, turn }: Pick<OpenClaim, "spec" | "turn">, refilledBy: number): boolean =>
+  turn < FREE_TURNS && refilledBy <= spec.postingDeadline;
+
 /**
  * The most wei of stake that handing these claims back costs. Their order is not known, so an allowance that does not cover all
  * of them counts for none.
@@ -24,7 +28,7 @@ export interface OpenClaim {
  * @param refilledBy Unix seconds: the time of the hand-back plus the chain's `fillTimeout`.
  */
 export function handBackCost(claims: readonly OpenClaim[], allowance: bigint, refilledBy: number): bigint {
-  const eligible = claims.filter(({ spec, turn }) => turn < FREE_TURNS && refilledBy <= spec.postingDeadline);
+  const eligible = claims.filter((claim) => mayUseAllowance(claim, refilledBy));
   const isCovered = eligible.reduce((sum, { spec }) => sum + spec.bond, 0n) <= allowance;
   const charged = isCovered ? claims.filter((claim) => !eligible.includes(claim)) : claims;
   return charged.reduce((sum, claim) => sum + highestPenalty(claim), 0n);

@@ -1,4 +1,4 @@
-import { judgeMembership, judgeTerms, type Policy } from "./policy.ts";
+import { mayTake, type Policy } from "./policy.ts";
 import type { JobView } from "./view.ts";
 
 export const MAX_TARGETS = 16;
@@ -16,10 +16,8 @@ interface Sender {
  * can post a job, so those in which it holds nothing come last. Without any such job, only a pool has use for its status.
  */
 export function heartbeatTargets(jobs: readonly JobView[], { owner, isInPool, policy, network }: Sender): string[] {
-  const mayTake = (job: JobView): boolean =>
-    owner !== undefined && (judgeMembership(job, owner) ?? judgeTerms(job.spec, policy)) === undefined;
   const held = jobs.filter(({ mine }) => mine.size > 0);
-  const offered = jobs.filter(mayTake);
+  const offered = jobs.filter((job) => owner !== undefined && mayTake(job, owner, policy));
   if (!isInPool && held.length === 0 && offered.length === 0) return [];
   const servicesOf = ({ hint }: JobView): string[] => hint.split(" ").filter((place) => /^https?:\/\//.test(place));
   return [...new Set([...held.flatMap(servicesOf), ...network, ...offered.flatMap(servicesOf)])].slice(0, MAX_TARGETS);

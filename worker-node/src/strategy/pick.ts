@@ -11,6 +11,7 @@ import {
   OPEN_LOTTERY,
 } from "@conun/sdk/protocol";
 import type { RefusalReason } from "./refusal.ts";
+import { isAbandoned } from "./stop.ts";
 import { type BatchView, isReserved, type JobView, type Self } from "./view.ts";
 
 /** A slot that can be claimed. */
@@ -161,7 +162,7 @@ function unfit(job: JobView, view: BatchView | undefined, self: Self, now: numbe
     if (currentAssignments(view).some((one) => isHeld(one) && sameAddress(one.owner, self.owner)))
       return "owner-in-batch";
     if (isBarred(view, self.owner)) return "barred";
-    if (view.committed > 0) return undefined;
+    if (view.committed > 0 && !isAbandoned(job, view)) return undefined;
   }
   if (begins(job.spec, { closed: job.closed, now })) return undefined;
   return job.closed ? "job-closed" : "posting-over";

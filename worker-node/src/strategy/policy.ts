@@ -113,8 +113,11 @@ export function judgeSpec(spec: JobSpec, policy: Policy): Refusal | undefined {
   return judgeTerms(spec, policy) ?? judgeSizes(spec, policy);
 }
 
-/** The part of {@link judgeSpec} that does not depend on the kind of program. */
-export function judgeTerms(spec: JobSpec, policy: Policy): Refusal | undefined {
+/** Whether a job is open to an owner, and on terms that it accepts, whatever its program and its price are. */
+export const mayTake = (job: JobView, owner: string, policy: Policy): boolean =>
+  (judgeMembership(job, owner) ?? judgeTerms(job.spec, policy)) === undefined;
+
+function judgeTerms(spec: JobSpec, policy: Policy): Refusal | undefined {
   if (spec.version !== 1 && spec.version !== 2) return refuse("spec-unknown", `version ${spec.version}`);
   const judged = isProvable(spec) ? judgeProvable(spec, policy) : judgeVotes(spec, policy);
   return judged ?? judgeLists(spec, policy);

@@ -11,8 +11,16 @@ export interface BatchView extends BatchState {
   readonly seed: { readonly block: number; readonly hash: Hex; readonly isNew?: true } | undefined;
 }
 
+/** What services have found out about a job beside the market's events. */
+export interface JobAnnotations {
+  /** The owners in the job's pool, in lower case. Undefined without a pool, and until they are read. */
+  readonly members?: ReadonlySet<string> | undefined;
+  /** Whether its requester has asked workers to abandon its running tasks. */
+  readonly isStopped?: boolean;
+}
+
 /** A job, as the chain's events tell it. */
-export interface JobView {
+export interface JobView extends JobAnnotations {
   readonly id: Hex;
   readonly spec: JobSpec;
   readonly hint: string;
@@ -24,8 +32,8 @@ export interface JobView {
   readonly batches: ReadonlyMap<bigint, BatchView>;
   /** Set in a busy market, where the worker follows only these batches. Nothing is known of the others. */
   readonly sample?: ReadonlySet<bigint> | undefined;
-  /** The owners in the job's pool, in lower case. Undefined without a pool, and until they are read. */
-  readonly members?: ReadonlySet<string> | undefined;
+  /** Whether anybody but its requester has added to its budget. */
+  readonly isCofunded?: boolean;
   /** Batches that have not ended in which the worker's operator holds a slot: the slot by batch. */
   readonly mine: ReadonlyMap<bigint, number>;
 }

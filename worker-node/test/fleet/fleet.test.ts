@@ -44,7 +44,11 @@ describe("fleet", function () {
       ...{ operator: stage.wallet(2), rpc: stage.node.url, deployment: stage.deployment, log },
       ...{ dataDir, lockDir: stage.folder() },
       // The hub's own machine computes nothing.
-      config: { run: { mode: "never" }, work: { cores: 1 }, fleet: { enabled: true, port: 0, file: groups } },
+      config: {
+        run: { mode: "never" },
+        work: { cores: 1, max_task_seconds: 30_000 },
+        fleet: { enabled: true, port: 0, file: groups },
+      },
     });
     await hub.start();
   });
@@ -121,6 +125,16 @@ describe("fleet", function () {
     const { jobId } = await stage.post({ inputs: primesUpTo(10) });
     await settled(jobId, 1);
     await until("it is booked", () => booked().find(({ name, earned }) => name === "pc-4" && earned > 0n), 30);
+  });
+
+  it("a stopped job ends on the machines, at no cost", async () => {
+    const limits = { ...LONG.limits, steps: 10n ** 11n };
+    const { jobId } = await stage.post({ ...LONG, limits, batchSize: 1, commitTimeout: 30_000 });
+    const job = await stage.attach(jobId);
+    const isComputing = () => hub.status().fleet?.seats.some(({ running }) => running > 0);
+    await job.wait({ until: ({ claimed }) => claimed > 0 && isComputing() });
+    expect(await job.cancel({ now: true })).to.include({ unstopped: 0, refunded: job.spec.budget });
+    await until("the machines are free", () => !isComputing() || undefined);
   });
 
   it("who has another code, or names no group, is told and kept out", async () => {

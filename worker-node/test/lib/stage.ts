@@ -9,8 +9,10 @@ import {
   type Client,
   con,
   createClient,
+  getJobSpec,
   getTerms,
   type Hex,
+  Job,
   type JobId,
   type JobSpec,
   NOBODY,
@@ -82,11 +84,14 @@ export class Stage {
     chain: Partial<ChainParameters> = {},
     {
       hardfork,
+      now,
       ...more
-    }: Pick<NodeOptions, "hardfork"> & Partial<Pick<ConunParameters, "seedTick" | "quarantine">> = {},
+    }: Pick<NodeOptions, "hardfork"> & { readonly now?: () => number } & Partial<
+        Pick<ConunParameters, "seedTick" | "quarantine">
+      > = {},
   ): Promise<Stage> {
     const node = await startChosenNode({ hardfork, mining: { everySeconds: 1 } });
-    const storage = createStorageService({ dataDir: null });
+    const storage = createStorageService({ dataDir: null, ...(now && { now }) });
     try {
       const { gameParameters, chainParameters, ...local } = parametersOf.local;
       const parameters = {
@@ -211,6 +216,12 @@ export class Stage {
     const hint = buildHint({ cid: manifest.cid, providers: [storage.url] });
     const { jobId } = await post(requester, { spec, hint });
     return { jobId, spec };
+  }
+
+  /** A posted job, for its requester. */
+  async attach(jobId: JobId): Promise<Job> {
+    const storages = { storage: httpStorage({ url: this.storage.url }), providers: [] };
+    return new Job(this.requester, storages, await getJobSpec(this.requester, { jobId }));
   }
 
   /** Results of this are judged: a job that needs one worker. */

@@ -42,12 +42,20 @@ export function OwnerActions({ job, states, reload }: OwnerProps): JSX.Element |
       (await conun.attach(id as `0x${string}`, attach)).cancel(),
     );
   };
+  const stopNow = async (): Promise<void> => {
+    const [{ approve }, free] = await Promise.all([import("../../wallet/approve.tsx"), freeNow(id)]);
+    const lines = [[t.stopBack, <Con key="back" wei={free} />]] as const;
+    await approve({ title: t.stopNow, lines, note: t.stopNowNote, act: t.stopNow }, async (conun) =>
+      (await conun.attach(id as `0x${string}`, attach)).cancel({ now: true }),
+    );
+  };
   return (
     <>
       {isDone || isClosed || !isProvable ? null : (
         <Act kind="button quiet small" label={t.addBudget} run={() => addBudget(job)} done={reload} />
       )}
       {isDone || isClosed ? null : <Act kind="button quiet small" label={t.stopJob} run={stop} done={reload} />}
+      {counts.working > 0 ? <Act kind="button quiet small" label={t.stopNow} run={stopNow} done={reload} /> : null}
       {isDone && freeOf(budget) > 0n ? <Act kind="button small" label={t.settle} run={settle} done={reload} /> : null}
     </>
   );

@@ -13,6 +13,7 @@ import { nextLook } from "../../rpc/poll.ts";
 import { StorageError } from "../../storage/errors.ts";
 import type { Storages } from "../../storage/storages.ts";
 import { LONG_RUN_LIMITS } from "../plan/segment-limits.ts";
+import { stopJobs } from "../children/stop.ts";
 import { closeOnce, refundAll, Settling } from "../settle/settling.ts";
 import { requireBalance } from "../submit/pay.ts";
 import { othersMined } from "../submit/pending.ts";
@@ -285,8 +286,8 @@ class Run implements LongRun {
     return sent;
   }
 
-  async cancel(options: DriveOptions & { readonly wait?: boolean | undefined } = {}): Promise<CancelledLongRun> {
-    const { wait = true, signal, onTrouble } = options;
+  async cancel(options: Parameters<LongRun["cancel"]>[0] = {}): Promise<CancelledLongRun> {
+    const { wait = true, now = false, signal, onTrouble } = options;
     const { client, spec } = this.job;
     requireRequester(this.job);
     const before = await this.#view(signal);
@@ -298,9 +299,26 @@ class Run implements LongRun {
     if (view.balance + view.held > 0n) {
       await fillGas(client, this.account, gasToEnd(view) * (await getPrices(client, signal)).fee, signal);
     }
+    const stopped = now ? { unstopped: await this.#stop({ signal, onTrouble }) } : {};
     await Promise.all([this.#loop({ signal, onTrouble, leaves: !wait }), wait ? this.#settleFirst(signal) : undefined]);
     const returned = await transferred(this.job, this.account, spec.requester, { fromBlock: before.block + 1, signal });
-    return { returned, reserved: (await this.#view(signal)).held };
+    return { returned, reserved: (await this.#view(signal)).held, ...stopped };
+  }
+
+  /** Has the workers of a cancelled run abandon its segments. @returns The number of those that they still hold. */
+  async #stop({ signal, onTrouble }: DriveOptions): Promise<number> {
+    const client = await clientOfKey(this.job.client, await this.#getKey());
+    const list = async () => {
+      const { open } = await this.#view(signal);
+      const later = open.map(({ job }) => ({ job, requester: client }));
+      return [{ job: this.job, requester: this.job.client }, ...later];
+    };
+    const close = (): Promise<void> => this.#loop({ signal, onTrouble, leaves: true });
+    const unstopped = await stopJobs({ list, close, signal }).finally(() => client.close());
+    const closed = (await this.#view(signal)).open.filter(({ state }) => state.closed);
+    await Promise.all(closed.map(({ state }) => refundAll(this.job.client, state, { signal })));
+    await this.#closeFirst(signal);
+    return unstopped;
   }
 
   #jobsOf(client: Client): RunJobs {

@@ -131,6 +131,8 @@ export interface CancelledLongRun {
   readonly returned: bigint;
   /** Wei of CON that running segments still hold. The relay returns what they leave, and so does another `cancel`. */
   readonly reserved: bigint;
+  /** With `now`: segments that workers have not handed back. */
+  readonly unstopped?: number;
 }
 
 /** A job of a resumable program, and the jobs that continue its suspended tasks. */
@@ -165,7 +167,9 @@ export interface LongRun {
   /**
    * Closes all jobs, and returns CON and gas to the requester. It needs neither the relay nor the storage service.
    *
-   * @param options `wait`: whether to wait until running segments are settled. Default: true.
+   * @param options `wait`: whether to wait until running segments are settled. Default: true. `now`: as for `Job.cancel`.
    */
-  cancel(options?: DriveOptions & { readonly wait?: boolean | undefined }): Promise<CancelledLongRun>;
+  cancel(
+    options?: DriveOptions & { readonly wait?: boolean | undefined; readonly now?: boolean | undefined },
+  ): Promise<CancelledLongRun>;
 }

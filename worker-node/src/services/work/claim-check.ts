@@ -100,7 +100,7 @@ export class ClaimCheck
     const free = freeSlot(job, job.batches.get(batch), batch, self, chances);
     if (typeof free !== "string") return;
     if (draft.started > 0 && !draft.isLong) this.parts.retries.remember(job, "lost");
-    draft.drop("others took the batch");
+    draft.drop(free === "job-closed" ? "the job was closed" : "others took the batch");
   }
 
   /** Whether a run goes on even if it was lost. A displaced one shows whether the takeover is forged, unless it lags far. */
@@ -111,7 +111,7 @@ export class ClaimCheck
     if (startedAt === undefined || prepared === undefined) return false;
     const seconds = batchSeconds(tasks, prepared.taskSeconds, computer.cores);
     const left = seconds - (steadyNow() - startedAt) / 1000;
-    if (this.#isDisplaced(draft)) return left <= (pace.seconds(job) ?? left);
+    if (this.#isDisplaced(draft)) return !job.isStopped && left <= (pace.seconds(job) ?? left);
     // One that takes longer than expected may take any time.
     return !draft.isLong && Math.abs(left) < NEARLY_DONE;
   }

@@ -114,6 +114,7 @@ export class Preparer extends Component<
   readonly #queue = new PQueue({ concurrency: AT_ONCE });
   /** Whole tasks that are run to time them. */
   readonly #timings = new PQueue({ concurrency: 1 });
+  readonly #timingAborts = new WeakMap<JobView, AbortController>();
   #sampling = 0;
 
   /** Cores that run a whole task of a job before anything of it is claimed. */
@@ -205,16 +206,19 @@ export class Preparer extends Component<
     if (steadyNow() < retiming.at || !isDeterministic(prepared)) return;
     retiming.at = Number.POSITIVE_INFINITY;
     const isFirst = prepared.timing === "unknown";
+    const ended = new AbortController();
+    this.#timingAborts.set(job, ended);
     const time = async () => {
       const { log, wake } = this.parts;
       const began = steadyNow();
       try {
         const isSegment = isResumable(prepared.material.program);
-        if (this.known(job) === prepared) await (isSegment ? this.#timeSegment(prepared) : this.#timeWhole(prepared));
+        if (this.known(job) === prepared)
+          await (isSegment ? this.#timeSegment(prepared) : this.#timeWhole(prepared, ended.signal));
         log.debug({ job: job.id, taskSeconds: prepared.taskSeconds }, "job was timed again");
       } catch (error) {
         log.debug({ job: job.id, error: describeError(error) }, "job could not be timed again");
-        if (isFirst) this.suspend(job.id, refusalOf(error));
+        if (isFirst && !ended.signal.aborted) this.suspend(job.id, refusalOf(error));
       }
       retiming.pauseMs = Math.max(retiming.pauseMs * RETIMING_FACTOR, steadyNow() - began);
       retiming.at = steadyNow() + retiming.pauseMs;
@@ -222,6 +226,12 @@ export class Preparer extends Component<
     };
     // A repeated timing waits for an idle core, and must not hold up the first one of another job.
     void (isFirst ? this.#timings.add(time) : time());
+  }
+
+  /** Ends the whole task that {@link retime} runs of a job. */
+  endTiming(job: JobView): void {
+    this.#timingAborts.get(job)?.abort(new Error("the job was closed"));
+    this.#timingAborts.delete(job);
   }
 
   async #timeSegment(prepared: PreparedJob): Promise<void> {
@@ -234,8 +244,9 @@ export class Preparer extends Component<
     this.timed(prepared, [outcome], seconds);
   }
 
-  async #timeWhole(prepared: PreparedJob): Promise<void> {
-    const { computer, signal } = this.parts;
+  async #timeWhole(prepared: PreparedJob, ended: AbortSignal): Promise<void> {
+    const { computer } = this.parts;
+    const signal = AbortSignal.any([this.parts.signal, ended]);
     const { job, material, cursor, timing } = prepared;
     const tasks = (await this.tasks({ job, material }, cursor, signal)).slice(0, 1);
     const cores = timing === "unknown" ? 1 : 0;

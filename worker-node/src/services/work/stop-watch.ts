@@ -1,48 +1,98 @@
-import { describeError, fromUnits, getHandBackAllowance } from "@conun/sdk";
+import { type Address, describeError, fromUnits, getHandBackAllowance, sameAddress } from "@conun/sdk";
 import { hasStopRequest } from "@conun/sdk/internal/pools";
+import { canBeJoined } from "@conun/sdk/protocol";
 import { Component } from "../../component.ts";
 import { steadyNow } from "../../steady-time.ts";
-import { handBackCost, STOP_SECONDS } from "../../strategy/hand-back.ts";
-import { restsOnPool } from "../../strategy/policy.ts";
+import { openClaims } from "../../strategy/claims.ts";
+import { mayUseAllowance, STOP_SECONDS } from "../../strategy/hand-back.ts";
+import { mayTake } from "../../strategy/policy.ts";
+import { type Forfeited, forfeit, isAbandoned, mayForfeit } from "../../strategy/stop.ts";
 import type { JobView } from "../../strategy/view.ts";
 import type { Service, Shared } from "../service.ts";
+import type { Draft } from "./draft.ts";
+import type { Preparer } from "./preparer.ts";
 
 const POLL_MS = 2_000;
 
-/** Ends the tasks of a closed container job or private job at its requester's request, unless that would cost stake. */
-export class StopWatch
-  extends Component<Pick<Shared, "account" | "client" | "clock" | "drafts" | "log" | "signal" | "wake">>
-  implements Service
-{
-  /** When each job's storage is asked next, in steady time. */
-  readonly #dueAt = new WeakMap<JobView, number>();
+interface StopWatchParts
+  extends Pick<
+    Shared,
+    "account" | "client" | "clock" | "computer" | "config" | "drafts" | "log" | "market" | "policy" | "signal" | "wake"
+  > {
+  readonly preparer: Pick<Preparer, "endTiming">;
+}
+
+/** Ends the claimed tasks of a closed job at its requester's request. `ClaimCheck` ends the unclaimed ones. */
+export class StopWatch extends Component<StopWatchParts> implements Service {
+  /** Of each job's last check: the block of its last event then, and the steady time before which there is no other. */
+  readonly #checks = new WeakMap<JobView, { readonly changedAt: number; readonly notBefore: number }>();
+  #forfeited: Forfeited = { seconds: 0, at: 0 };
 
   round(): void {
-    const { drafts, log } = this.parts;
-    for (const { job, stage } of drafts.all) {
-      if (!job.closed || stage !== "running" || !restsOnPool(job.spec)) continue;
-      if (steadyNow() < (this.#dueAt.get(job) ?? Number.NEGATIVE_INFINITY)) continue;
-      this.#dueAt.set(job, Number.POSITIVE_INFINITY);
-      void this.#stopIfRequested(job)
-        .catch((error: unknown) => log.debug({ error: describeError(error) }, "a stop request could not be checked"))
-        .finally(() => this.#dueAt.set(job, steadyNow() + POLL_MS));
+    const { account, market, policy, preparer } = this.parts;
+    const { owner } = account.state;
+    if (owner === undefined) return;
+    for (const job of market.jobs) {
+      const last = this.#checks.get(job);
+      if (!job.closed || steadyNow() < (last?.notBefore ?? 0)) continue;
+      const hasOpenSlots = job.batches.values().some((batch) => canBeJoined(batch) && !isAbandoned(job, batch));
+      if (!hasOpenSlots) preparer.endTiming(job);
+      // An idle worker must know too, or it would take the audit that another one has just handed back.
+      const mayJoin = hasOpenSlots && last?.changedAt !== job.changedAt && mayTake(job, owner, policy);
+      if (mayJoin || this.#running(job).length > 0) void this.#check(job, owner);
     }
   }
 
-  async #stopIfRequested(job: JobView): Promise<void> {
-    const { account, client, clock, drafts, signal, wake } = this.parts;
-    const { owner } = account.state;
-    if (owner === undefined || !(await hasStopRequest(job, signal))) return;
+  #running(job: JobView): Draft[] {
+    return this.parts.drafts.all.filter((draft) => draft.job === job && draft.stage === "running");
+  }
+
+  async #check(job: JobView, owner: Address): Promise<void> {
+    const { log, market, signal, wake } = this.parts;
+    const { changedAt } = job;
+    this.#checks.set(job, { changedAt, notBefore: Number.POSITIVE_INFINITY });
+    try {
+      if (job.isStopped || (await hasStopRequest(job, signal))) {
+        if (!job.isStopped) log.info({ job: job.id }, "a job was stopped; claims are kept only to avoid a loss");
+        market.annotate(job.id, { isStopped: true });
+        await this.#handBack(job, owner);
+        wake();
+      }
+    } catch (error) {
+      log.debug({ job: job.id, error: describeError(error) }, "a stop request could not be checked");
+    }
+    this.#checks.set(job, { changedAt, notBefore: steadyNow() + POLL_MS });
+  }
+
+  async #handBack(job: JobView, owner: Address): Promise<void> {
+    const { account, client, clock, computer, config, signal } = this.parts;
     const { spec } = job;
-    const terms = await account.terms(spec);
-    const { fillTimeout } = await account.parameters();
+    const trusted = [...config.accept.requesters, ...config.containers.requesters];
+    const isTrusted = trusted.includes(spec.requester.toLowerCase());
+    if (!isTrusted && !mayForfeit(this.#forfeited, steadyNow() / 1000)) return;
+    const refilledBy = clock.now() + STOP_SECONDS + (await account.parameters()).fillTimeout;
+    const mayGo = ({ batch, held }: Draft): boolean =>
+      held !== undefined &&
+      isAbandoned(job, job.batches.get(batch)) &&
+      mayUseAllowance({ spec, turn: held.turn }, refilledBy);
+    if (!this.#running(job).some(mayGo)) return;
+    // Counted before the allowance is read, so that no hand-back in between is missed.
+    const bonds = this.#bondsInClosedJobs(owner);
     const allowance = fromUnits(await getHandBackAllowance(client, { owner, signal }));
-    const running = drafts.all.filter((draft) => draft.job === job && draft.stage === "running");
-    const claims = running.flatMap(({ held }) =>
-      held ? [{ spec, terms, turn: held.turn, reserved: spec.budget }] : [],
-    );
-    if (handBackCost(claims, allowance, clock.now() + STOP_SECONDS + fillTimeout) > 0n) return;
-    for (const draft of running) draft.drop("the requester has stopped the job");
-    wake();
+    const going = this.#running(job).filter(mayGo);
+    if (allowance < bonds || allowance < spec.bond * BigInt(going.length)) return;
+    const now = steadyNow();
+    for (const draft of going) {
+      const seconds = ((now - (draft.startedAt ?? now)) / 1000) * Math.min(1, draft.tasks / computer.cores);
+      if (!isTrusted) this.#forfeited = forfeit(this.#forfeited, seconds, now / 1000);
+      draft.drop("the requester has stopped the job");
+    }
+  }
+
+  /** Wei of bonds that all of an owner's workers may be handing back at this moment, out of one allowance. */
+  #bondsInClosedJobs(owner: Address): bigint {
+    const closed = [...this.parts.market.jobs].filter((job) => job.closed);
+    const claimsIn = (job: JobView): number => openClaims(job).filter((one) => sameAddress(one.owner, owner)).length;
+    return closed.reduce((sum, job) => sum + job.spec.bond * BigInt(claimsIn(job)), 0n);
   }
 }

@@ -1,7 +1,5 @@
-import { getJob, type Job, type JobState } from "@conun/sdk";
-import { stopJob } from "@conun/sdk/internal/pools";
+import { getJob, type Job } from "@conun/sdk";
 import { connect } from "../../../connect.ts";
-import { cliError } from "../../../errors.ts";
 import type { Context } from "../../../globals.ts";
 import { COMMAND } from "../../../name.ts";
 import { conText, count } from "../../../output/output.ts";
@@ -10,16 +8,14 @@ import { attachJob } from "../job-id.ts";
 import { confirmSpending } from "../plan/confirm.ts";
 import { forgetJob } from "../submit/unfinished.ts";
 
+const NOT_STOPPED =
+  "a worker or the storage is offline or of an older release, or stopping would put a worker's stake or pay at risk";
+
 /** `conun job cancel JOB`: closes a job; what no worker has begun is refunded. With `--now`, running tasks end too. */
 export async function cancelCommand(context: Context, id: string, { now }: { readonly now?: boolean }): Promise<void> {
   await using conun = await connect(context, { signer: "required" });
   const job = await attachJob(context, conun, id);
   const before = await job.state({ signal: context.signal });
-  if (now && (await job.guarantee({ signal: context.signal })).kind !== "pool") {
-    throw cliError("USAGE", "--now applies only to container jobs and private jobs.", {
-      hint: "Cancel without --now: workers then finish the batches that they have claimed.",
-    });
-  }
   if (context.dryRun) {
     const { free, reserved } = await getJob(conun.client, { jobId: job.id, signal: context.signal });
     const text = [
@@ -31,20 +27,17 @@ export async function cancelCommand(context: Context, id: string, { now }: { rea
     context.out.result({ ok: true, dryRun: true, jobId: job.id, closed: before.closed, refunded, reserved }, text);
     return;
   }
-  if (now) {
-    await confirmSpending(context, `Stop job ${job.id}? The work of its running tasks is lost.`);
-    const running = await stopJob(conun, job, context.signal);
-    const causes = "a worker or the storage is offline or of an older release, or stopping would cost the worker stake";
-    if (running > 0) context.out.note(`warning: ${count(running, "task")} did not stop: ${causes}`);
-  } else if (!before.closed) await confirmSpending(context, `Close job ${job.id}? Running batches are still paid.`);
-  const { value, text } = await cancelJob(context, job, now ? before : undefined);
+  if (now) await confirmSpending(context, `Stop job ${job.id}? The work of its running tasks is lost.`);
+  else if (!before.closed) await confirmSpending(context, `Close job ${job.id}? Running batches are still paid.`);
+  const { value, text } = await cancelJob(context, job, now);
   context.out.result(value, text);
 }
 
-/** Closes a job. @param since The state from which refunds count. @returns What became of it, for programs and for people. */
-export async function cancelJob(context: Context, job: Job, since?: JobState) {
-  const before = since ?? (await job.state({ signal: context.signal }));
-  const after = await job.cancel({ signal: context.signal, ...tellClaims(context) });
+/** Closes a job. @param now Also ends its running tasks. @returns What became of it, for programs and for people. */
+export async function cancelJob(context: Context, job: Job, now = false) {
+  const before = await job.state({ signal: context.signal });
+  const after = await job.cancel({ now, signal: context.signal, ...tellClaims(context) });
+  if (after.unstopped) context.out.note(`warning: ${count(after.unstopped, "task")} did not stop: ${NOT_STOPPED}`);
   await forgetJob(job.id);
   const { running } = after;
   const refunded = after.refunded - [...before.refunded.values()].reduce((sum, amount) => sum + amount, 0n);
@@ -53,7 +46,7 @@ export async function cancelJob(context: Context, job: Job, since?: JobState) {
       ? ""
       : `; ${running === 1 ? "1 task is" : `${running} tasks are`} still running; settle the job with: ${COMMAND} job get ${job.id}`;
   return {
-    value: { ok: true, jobId: job.id, alreadyClosed: before.closed, refunded, running },
+    value: { ok: true, jobId: job.id, alreadyClosed: before.closed, refunded, running, unstopped: after.unstopped },
     text: `${before.closed ? "was already closed" : "closed"}; ${conText(refunded)} refunded${before.closed ? " now" : ""}${rest}`,
   };
 }

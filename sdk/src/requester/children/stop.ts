@@ -1,0 +1,92 @@
+/** Has workers abandon the running tasks of jobs. Closing a job alone lets them finish. */
+import type { Client } from "../../client/client.ts";
+import type { PostedJob } from "../../client/events/jobs.ts";
+import { chainTime } from "../../client/time.ts";
+import { signing, type WriteOptions } from "../../client/write.ts";
+import { current } from "../../protocol/batch.ts";
+import type { JobState } from "../../protocol/state.ts";
+import { nextLook } from "../../rpc/poll.ts";
+import { sendStopRequest } from "../../storage/http/stops.ts";
+import type { JobView } from "../types/job-view.ts";
+import { jobsPostedFor } from "./find.ts";
+
+/** Milliseconds for which workers' hand-backs are waited for. */
+const HAND_BACK_MS = 20_000;
+
+interface OwnJob {
+  readonly job: Pick<JobView, "id" | "spec" | "hint" | "client" | "state">;
+  /** Signs as the job's requester. */
+  readonly requester: Client;
+}
+
+interface Stopping {
+  /** Lists the jobs. It is called again once they are closed: another process may have posted one meanwhile. */
+  readonly list: () => Promise<readonly OwnJob[]>;
+  readonly close: () => Promise<unknown>;
+  readonly signal?: AbortSignal | undefined;
+}
+
+/** Closes jobs, asks their workers to stop, and waits for that. @returns The number of tasks that workers still hold. */
+export async function stopJobs({ list, close, signal }: Stopping): Promise<number> {
+  /** By job: whether a storage service has taken the request. */
+  const requested = new Map<string, boolean>();
+  const request = async (): Promise<readonly OwnJob[]> => {
+    const jobs = await list();
+    const send = async ({ job, requester }: OwnJob): Promise<unknown> =>
+      requested.set(job.id, await sendStopRequest(job, signing(requester).signer, signal));
+    await Promise.all(jobs.filter(({ job }) => !requested.get(job.id)).map(send));
+    return jobs;
+  };
+  // Workers look for the request as soon as they see a job closed.
+  await request();
+  await close();
+  const jobs = await request();
+  const end = performance.now() + HAND_BACK_MS;
+  const handedBack = async ({ job }: OwnJob): Promise<number> => {
+    for (; ; await nextLook(job.client.pollingMs, signal)) {
+      const tasks = claimedTasks(await job.state({ signal }), await chainTime(job.client, signal));
+      if (tasks === 0 || !requested.get(job.id) || performance.now() >= end) return tasks;
+    }
+  };
+  return (await Promise.all(jobs.map(handedBack))).reduce((all, tasks) => all + tasks, 0);
+}
+
+interface CancellableJob extends JobView {
+  cancel(options: WriteOptions): Promise<unknown>;
+}
+
+/** Stops a job with its checks, backups and reposts, and has those refunded. @returns As {@link stopJobs}. */
+export async function stopWithChildren(
+  job: JobView,
+  jobOf: (posted: PostedJob) => CancellableJob,
+  options: WriteOptions,
+): Promise<number> {
+  const { signal } = options;
+  const children = new Map<string, CancellableJob>();
+  const findBelow = async (parent: JobView): Promise<void> => {
+    for (const posted of await jobsPostedFor(job.client, parent, signal)) {
+      const child = children.get(posted.jobId) ?? jobOf(posted);
+      children.set(child.id, child);
+      await findBelow(child);
+    }
+  };
+  const list = async (): Promise<OwnJob[]> => {
+    await findBelow(job);
+    return [job, ...children.values()].map((one) => ({ job: one, requester: job.client }));
+  };
+  const close = async (): Promise<void> => {
+    await job.leave(options);
+    await findBelow(job);
+    await Promise.all([...children.values()].map((child) => child.leave(options)));
+  };
+  const unstopped = await stopJobs({ list, close, signal });
+  await Promise.all([...children.values()].map((child) => child.cancel(options)));
+  return unstopped;
+}
+
+/** The tasks that a worker is computing, also as an auditor or a voter. @param now Unix seconds. */
+function claimedTasks({ batches }: JobState, now: number): number {
+  return [...batches.values()]
+    .filter((batch) => current(batch).some(({ status, deadline }) => status === "claimed" && deadline >= now))
+    .reduce((all, { count }) => all + count, 0);
+}
