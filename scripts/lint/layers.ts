@@ -1,6 +1,7 @@
 import { globSync, readFileSync } from "node:fs";
 import { posix, sep } from "node:path";
 import { at } from "../lib/workspace.ts";
+import { importsOf } from "./packages.ts";
 
 const REQUESTER = "sdk/src/requester";
 
@@ -30,15 +31,14 @@ const LAYERS: readonly string[] = [
   "conun.ts",
 ];
 
-const RELATIVE_IMPORT = /\b(?:from |import[ (])"(\.[^"]+)"/g;
-
 const rankOf = (path: string): number => LAYERS.indexOf(path.split("/")[0] ?? "");
 
 /** The imports of one file that go against the order. @param file Its path within the requester. */
 export function upwardImports(file: string, source: string): string[] {
   if (rankOf(file) < 0) return [`${REQUESTER}/${file}: has no layer in scripts/lint/layers.ts`];
-  return [...source.matchAll(RELATIVE_IMPORT)]
-    .map(([, specifier = ""]) => posix.join(posix.dirname(file), specifier))
+  return importsOf(source)
+    .filter((specifier) => specifier.startsWith("."))
+    .map((specifier) => posix.join(posix.dirname(file), specifier))
     .filter((target) => rankOf(target) > rankOf(file))
     .map((target) => `${REQUESTER}/${file}: imports ${target} from a higher layer`);
 }

@@ -1,6 +1,7 @@
 import { globSync } from "node:fs";
 import { run } from "../lib/run.ts";
 import { at, bin, ROOT } from "../lib/workspace.ts";
+import { layerProblems } from "./layers.ts";
 import { allManifestProblems, exampleProblems, importProblems, versionProblems } from "./packages.ts";
 
 /** One check: its name, and what it finds wrong ("" when all is well). With `fix`, it repairs what it can first. */
@@ -50,4 +51,6 @@ const packages: Step = {
     [...importProblems(), ...exampleProblems(), ...allManifestProblems(), ...versionProblems()].join("\n"),
 };
 
-export const STEPS: readonly Step[] = [biome, prettier, contracts, packages];
+const layers: Step = { name: "layers", check: async () => layerProblems().join("\n") };
+
+export const STEPS: readonly Step[] = [biome, prettier, contracts, packages, layers];

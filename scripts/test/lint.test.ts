@@ -1,5 +1,6 @@
 import { expect } from "chai";
 import { at } from "../lib/workspace.ts";
+import { upwardImports } from "../lint/layers.ts";
 import { importsOf, internalImports, manifestProblems, wrongImport } from "../lint/packages.ts";
 
 describe("lint: packages", () => {
@@ -54,5 +55,18 @@ describe("lint: packages", () => {
     expect(manifestProblems("package.json", { ...good, dependencies: { c: "npm:a@^2.0.0" } })).to.have.length(1);
     expect(manifestProblems("package.json", { ...good, scripts: { deploy: "" } })).to.have.length(1);
     expect(manifestProblems("package.json", { ...good, packageManager: "pnpm@12.0.0" })).to.have.length(1);
+  });
+});
+
+describe("lint: the requester's layers", () => {
+  it("allows imports downwards, within a layer, and from outside the requester", () => {
+    const source = ["../track/progress.ts", "./states.ts", "../../abort.ts"].map((path) => `import "${path}";`);
+    expect(upwardImports("loop/loop.ts", source.join("\n"))).to.deep.equal([]);
+  });
+
+  it("stops imports upwards, also of types and on demand, and folders without a layer", () => {
+    expect(upwardImports("track/a.ts", 'import type { Job } from "../job.ts";')).to.have.length(1);
+    expect(upwardImports("children/repost/a.ts", 'await import("../../submit/pay.ts");')).to.have.length(1);
+    expect(upwardImports("new/a.ts", "")[0]).to.include("has no layer");
   });
 });

@@ -30,3 +30,7 @@ export function abortable<T>(work: Promise<T>, signal?: AbortSignal): Promise<T>
     work.then(resolve, reject).finally(() => signal.removeEventListener("abort", onAbort));
   });
 }
+
+/** A signal that aborts with a controller, or with a caller's signal if there is one. */
+export const eitherSignal = (own: AbortController, given: AbortSignal | undefined): AbortSignal =>
+  AbortSignal.any(given === undefined ? [own.signal] : [own.signal, given]);

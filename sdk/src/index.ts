@@ -113,16 +113,8 @@ export * from "./protocol/primitives.ts";
 export { batchCount, batchOf, batchRange, decodeJobSpec, encodeJobSpec, jobIdOf } from "./protocol/spec.ts";
 export type { AssignmentState, BatchState, JobState } from "./protocol/state.ts";
 export { spreadsheetText } from "./requester/cell.ts";
-export type { PreparedRepost } from "./requester/children/repost/prepare.ts";
 export { type ConnectOptions, Conun, type JobsFilter, type SubmitOptions } from "./requester/conun.ts";
-export {
-  type Cancelled,
-  type GatherOptions,
-  Job,
-  type ResultsOptions,
-  type Settled,
-  type WaitOptions,
-} from "./requester/job.ts";
+export { type GatherOptions, Job, type ResultsOptions, type WaitOptions } from "./requester/job.ts";
 export type { TaskRun, TaskRuntime } from "./requester/local/chosen-runtime.ts";
 export type {
   FailedTask,
@@ -176,6 +168,7 @@ export { type MarketSolvency, type Solvency, solvency } from "./requester/settle
 export { taskCost } from "./requester/settle/task-cost.ts";
 export { approveAndStake, checkBalance, requireBalance, requirePrepaid } from "./requester/submit/pay.ts";
 export type { PreparedJob } from "./requester/submit/prepare.ts";
+export type { PreparedRepost } from "./requester/submit/prepare-repost.ts";
 export type { ChunkOptions, Demanded, RequestedData } from "./requester/track/data-request.ts";
 export {
   type Explanation,
@@ -189,6 +182,7 @@ export { mayHaveSegments, type TaskResult } from "./requester/track/outputs.ts";
 export { isDone, type Progress, progressOf, type Stage, stageOf } from "./requester/track/progress.ts";
 export type { RequestedOutputs, RequestOutputsOptions, Unshown } from "./requester/track/request-outputs.ts";
 export type { WaitTimeouts } from "./requester/track/waiting.ts";
+export type { Cancelled, Settled } from "./requester/types/bill.ts";
 export type {
   CancelledLongRun,
   DriveOptions,

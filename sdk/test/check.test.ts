@@ -5,7 +5,9 @@ import { mixer, mixerInput } from "../../test/lib/programs.ts";
 import { until } from "../../test/lib/until.ts";
 import { localRun } from "../src/dispute/recompute.ts";
 import type { CheckOptions, CheckProgress, Conun, Job, TaskResult, WrongResult } from "../src/index.ts";
+import { settleChildren } from "../src/requester/children/bill.ts";
 import { CheckBuyer } from "../src/requester/children/check-buyer.ts";
+import { checkingJobsOf } from "../src/requester/children/find.ts";
 import { leftOf } from "../src/requester/children/funds.ts";
 import { Bench, type TestWorker } from "./support/bench.ts";
 
@@ -159,7 +161,8 @@ describe("results are checked as they come", function () {
     await until("the wrong answer is reported", () => wrong.length + troubles.length > 0);
     expect(wrong[0]).to.deep.include({ jobId: checks.id, batch: 1n, wrong: [0n], owner: grace.owner.address });
     await bench.pass(600);
-    const resumed = await new CheckBuyer(requester, job, hooks).end(true, undefined);
+    const found = await checkingJobsOf(job, { open: ({ jobId }) => requester.attach(jobId), buysChecks: true });
+    const { checks: resumed } = await settleChildren(found, { closes: true, waits: true });
     expect(resumed.map(({ jobId }) => jobId)).to.deep.equal([checks.id]);
     const { spent, refunded } = await checks.receipt();
     expect([spent > 0n, spent + refunded, troubles]).to.deep.equal([true, checks.spec.budget, []]);

@@ -2,7 +2,7 @@ export { LONGEST_TIMER_MS } from "../abort.ts";
 export { bareAddress, clientNetwork } from "../client-network.ts";
 export { basicAuthorization, withoutCredentials } from "../credentials.ts";
 export { sameSettings, sameTasks } from "../requester/children/same.ts";
-export { lastWindowEnd } from "../requester/loop/window.ts";
+export { lastWindowEnd } from "../requester/run/window.ts";
 export { ENGINES, type Engine } from "../scripts/engines.ts";
 export { languageOf } from "../scripts/program.ts";
 export { SCANNED_BYTES, SecretScan, secretsWarning } from "../scripts/secrets.ts";

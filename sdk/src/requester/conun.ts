@@ -29,7 +29,6 @@ import { jobIdOf } from "../protocol/spec.ts";
 import type { Runtime } from "../runtimes/runtime.ts";
 import { openStorages, type StorageSource, type Storages } from "../storage/storages.ts";
 import { connections } from "./children/connection.ts";
-import type { PreparedRepost } from "./children/repost/prepare.ts";
 import { Job } from "./job.ts";
 import { chosenRuntimes, nativeRuntimes, type TaskRuntime } from "./local/chosen-runtime.ts";
 import type { EstimateOptions, MapOptions } from "./options.ts";
@@ -39,15 +38,16 @@ import type { PipelineStep } from "./pipeline/steps.ts";
 import type { Estimate } from "./plan/estimate.ts";
 import type { TaskInputs } from "./plan/inputs.ts";
 import { type LoadedProgram, loadProgram, type Program, type ProgramLoader } from "./plan/program.ts";
+import { RepostingJob } from "./reposting-job.ts";
 import type { RunParts } from "./segments/long-run.ts";
 import { type Solvency, solvency } from "./settle/solvency.ts";
 import { attemptRefs, payAndDeposit, payAndPost } from "./submit/pay.ts";
 import type { PreparedJob } from "./submit/prepare.ts";
+import type { PreparedRepost } from "./submit/prepare-repost.ts";
 import type { LongRun, LongRunOptions, StartLongRunOptions } from "./types/long-run.ts";
 import type { ChallengerOptions } from "./verify/challenger.ts";
 
 const onDemand = () => import("./on-demand.ts");
-const reposts = () => import("./children/repost/job.ts");
 const longRuns = () => import("./segments/long-run.ts");
 const pipelines = () => import("./pipeline/pipeline.ts");
 
@@ -237,7 +237,6 @@ export class Conun {
   async map(program: Program, inputs: TaskInputs, options: MapOptions = {}): Promise<Job> {
     checkPrivateOption(options);
     if (options.repost === false || options.limits?.steps !== undefined) return this.#map(program, inputs, options);
-    await reposts(); // nothing that can fail is left for after the posting
     return this.withReposts(await this.#map(program, inputs, options), options);
   }
 
@@ -249,8 +248,8 @@ export class Conun {
    */
   async withReposts(job: Job, options: MapOptions = {}): Promise<Job> {
     checkPrivateOption(options);
-    const { withReposts } = await reposts();
-    return withReposts(Job, this, this.#requireStorages(), job, options);
+    const { Reposts } = await onDemand();
+    return new RepostingJob(this.client, this.#requireStorages(), job, (same) => new Reposts(this, same, options));
   }
 
   /**
@@ -259,7 +258,7 @@ export class Conun {
    */
   async prepareRepost(job: Job, tasks: readonly number[], options: MapOptions = {}): Promise<PreparedRepost> {
     checkPrivateOption(options);
-    return (await reposts()).prepareRepost(this, job, tasks, options);
+    return (await onDemand()).prepareRepost(this, job, tasks, options);
   }
 
   async #map(program: Program, inputs: TaskInputs, given: MapOptions): Promise<Job> {

@@ -3,25 +3,21 @@
  * without it, and many small files would take more room than one.
  */
 
+export { Reposts } from "./children/repost/reposts.ts";
 export { stopWithChildren } from "./children/stop.ts";
-export { settleChecks } from "./children/bill.ts";
 export { replayOf } from "./local/replay.ts";
 export { loadHere, runOn, runtimeOf, THREAD_RUNTIME } from "./local/runtime.ts";
-export { FraudGuard } from "./loop/fraud-guard.ts";
+export { JobEngine } from "./loop/engine.ts";
 export { estimateJob } from "./plan/estimate.ts";
-export { onlyFirstSegment, stoppedRun, taskContinues } from "./plan/segment-errors.ts";
+export { onlyFirstSegment, stoppedRun } from "./plan/segment-errors.ts";
 export { isSameProgram } from "./plan/segments.ts";
-export { poolBatch, poolResults } from "./pools/results.ts";
 export { verifyLaterSegments } from "./results/later-segments.ts";
-export { confirmedResults, lastResult, readLongResults, runEnded } from "./results/long-results.ts";
-export { readResults } from "./results/read.ts";
-export { bringReceipts } from "./settle/receipts.ts";
 export { TrialFollower } from "./submit/early.ts";
 export { findBySalt, isPosted, requireSameWork, seedingOf } from "./submit/key.ts";
 export { prepareJob } from "./submit/prepare.ts";
+export { prepareRepost } from "./submit/prepare-repost.ts";
 export { requireReachable } from "./submit/reach.ts";
 export { requestData } from "./track/data-request.ts";
-export { fetchWithoutOutputs } from "./track/fetch-leaves.ts";
 export { saltOf } from "./track/salt.ts";
 export { challengeResults } from "./verify/challenge.ts";
 export { challengerOf } from "./verify/challenger.ts";

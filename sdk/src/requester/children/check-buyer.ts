@@ -1,35 +1,19 @@
-import { type ParsedInput, parseInputRegion } from "@conun/vm";
-import type { Client } from "../../client/client.ts";
 import { max, sum } from "../../protocol/amounts.ts";
 import { decodeExtension } from "../../protocol/extension.ts";
 import type { JobSpec } from "../../protocol/market.ts";
 import { type JobId, NOBODY } from "../../protocol/primitives.ts";
 import { batchOf } from "../../protocol/spec.ts";
 import { MODEST_STEPS } from "../../protocol/speeds.ts";
-import type { JobState } from "../../protocol/state.ts";
-import type { Job } from "../job.ts";
-import type { EstimateOptions, MapOptions } from "../options.ts";
-import type { Estimate } from "../plan/estimate.ts";
-import type { TaskInputs } from "../plan/inputs.ts";
-import type { LoadedProgram, Program } from "../plan/program.ts";
-import type { PreparedJob } from "../submit/prepare.ts";
+import type { MapOptions } from "../options.ts";
+import type { LoadedProgram } from "../plan/program.ts";
 import type { TaskResult } from "../track/outputs.ts";
-import { isWorkedOn } from "../track/progress.ts";
+import type { JobView } from "../types/job-view.ts";
 import type { BoughtResult, BuyChecks, WrongResult } from "../verify/options.ts";
-import { checksOf, jobsPostedFor } from "./find.ts";
+import type { ChildPoster } from "./connection.ts";
 import { leftOf } from "./funds.ts";
-import { checksKey } from "./keys.ts";
-import { sameSettings, sameTasks } from "./same.ts";
-
-/** What buying needs of a `Conun`. */
-export interface BuyerConnection {
-  readonly client: Client;
-  attach(jobId: JobId, options: { fromBlock?: number | undefined; signal?: AbortSignal | undefined }): Promise<Job>;
-  load(program: Program, signal?: AbortSignal): Promise<LoadedProgram>;
-  estimate(program: LoadedProgram, inputs: TaskInputs, options: EstimateOptions): Promise<Estimate>;
-  prepare(program: LoadedProgram, inputs: TaskInputs, options: MapOptions): Promise<PreparedJob>;
-  submit(job: PreparedJob, options: Pick<MapOptions, "prepaid" | "maxFeePerGas">): Promise<Job>;
-}
+import type { ChildPlan } from "./post.ts";
+import { ChildJobs } from "./post.ts";
+import { sameSettings } from "./same.ts";
 
 export interface BuyerOptions extends Pick<MapOptions, "prepaid" | "maxFeePerGas"> {
   /** Called with a wrong result in a job of checks. */
@@ -51,27 +35,27 @@ export const mayBuyChecks = ({ resolver, taskCount, budget }: JobSpec): boolean 
 /** Posts drawn tasks of a job as small jobs of their own, out of the part of its budget that it can no longer spend. */
 export class CheckBuyer {
   /** The jobs that were posted. */
-  readonly jobs: Map<JobId, Job> = new Map();
-  readonly #conun: BuyerConnection;
-  readonly #job: Job;
+  readonly jobs: Map<JobId, JobView> = new Map();
+  readonly #conun: ChildPoster;
+  readonly #job: JobView;
   readonly #options: BuyerOptions;
-  #program: LoadedProgram | undefined;
-  /** Purchases take turns, so that no two count on the same money. */
-  #posting: Promise<unknown> = Promise.resolve();
+  readonly #children: ChildJobs;
 
-  constructor(conun: BuyerConnection, job: Job, options: BuyerOptions) {
+  constructor(conun: ChildPoster, job: JobView, options: BuyerOptions) {
     this.#conun = conun;
     this.#job = job;
     this.#options = options;
+    this.#children = new ChildJobs(conun, job);
   }
 
   /** As `CheckOptions.buy`. */
   async *buy(...[tasks, signal]: Parameters<BuyChecks>): AsyncGenerator<BoughtResult, void, undefined> {
     const trouble = (error: unknown): undefined => void (signal.aborted || this.#options.onTrouble(error));
-    const posting = this.#posting.then(() => this.#post(tasks, signal)).catch(trouble);
-    this.#posting = posting;
-    const job = await posting;
+    const indices = tasks.map(({ task }) => task);
+    const plan: ChildPlan = (program) => this.#plan(program, tasks, signal);
+    const job = await this.#children.post(indices, plan, signal).catch(trouble);
     if (job === undefined) return;
+    this.jobs.set(job.id, job);
     const open = new Set(tasks.keys());
     let state = await job.state({ signal });
     for await (const result of job.results({ final: false, check: false, signal })) {
@@ -91,40 +75,19 @@ export class CheckBuyer {
     await job.leave({ signal, maxFeePerGas: this.#options.maxFeePerGas }).catch(trouble);
   }
 
-  /**
-   * Closes all jobs of checks, also those of earlier runs, and takes back the rest of their budgets.
-   *
-   * @param waits Whether to wait for the challenge windows of their results. Otherwise workers settle them.
-   * @param reposts Jobs whose checks are closed too.
-   * @returns Their states after that.
-   */
-  async end(waits: boolean, signal: AbortSignal | undefined, reposts: readonly Job[] = []): Promise<JobState[]> {
-    const { maxFeePerGas, onTrouble } = this.#options;
-    await this.#posting;
-    const posted = await Promise.all([this.#job, ...reposts].map((job) => checksOf(job, signal)));
-    for (const { jobId, log } of posted.flat()) {
-      if (this.jobs.has(jobId)) continue;
-      this.jobs.set(jobId, await this.#conun.attach(jobId, { fromBlock: log.blockNumber, signal }));
-    }
-    const close = async (job: Job): Promise<void> => {
-      const { running } = await job.cancel({ signal, maxFeePerGas });
-      // A worker that still holds a batch may be dead.
-      const isAnswered = !isWorkedOn(await job.state({ signal }));
-      if (waits && running > 0 && isAnswered) await job.settle({ signal, maxFeePerGas, checks: false });
-    };
-    const jobs = [...this.jobs.values()];
-    await Promise.all(jobs.map((job) => close(job).catch((error) => signal?.throwIfAborted() ?? onTrouble(error))));
-    return Promise.all(jobs.map((job) => job.state({ signal })));
+  /** Waits for a purchase that is on its way. */
+  idle(): Promise<void> {
+    return this.#children.idle();
   }
 
   /** @returns Undefined if the budget has too little left. */
-  async #post(tasks: Parameters<BuyChecks>[0], signal: AbortSignal): Promise<Job | undefined> {
-    const [conun, job] = [this.#conun, this.#job];
+  async #plan(
+    program: LoadedProgram,
+    tasks: Parameters<BuyChecks>[0],
+    signal: AbortSignal,
+  ): Promise<MapOptions | undefined> {
+    const job = this.#job;
     const { prepaid, maxFeePerGas } = this.#options;
-    const inputs: ParsedInput[] = [];
-    const indices = tasks.map(({ task }) => task);
-    for await (const { region } of sameTasks(job, indices, signal)) inputs.push(parseInputRegion(region));
-    this.#program ??= await conun.load(await job.program({ signal }), signal);
     const maxSteps = tasks.reduce((most, { steps }) => max(most, steps), 1n);
     const meanSteps = sum(tasks.map(({ steps }) => steps)) / BigInt(tasks.length);
     const seconds = Number(meanSteps) / Number(decodeExtension(job.spec).replaySpeed || MODEST_STEPS);
@@ -136,20 +99,11 @@ export class CheckBuyer {
       price: { stepPrice: job.spec.maxStepPrice },
       timeouts: { match: OPEN_SECONDS },
     });
-    const [{ tiedUp }, earlier] = await Promise.all([
-      conun.estimate(this.#program, inputs, options),
-      jobsPostedFor(conun.client, job, signal),
-    ]);
-    if ((await leftOf(conun.client, job, options, "revealed")) < tiedUp) return undefined;
-    const key = checksKey(job, earlier.length);
-    const prepared = await conun.prepare(this.#program, inputs, { ...options, key, budget: tiedUp });
-    // Not interrupted: a job that is on its way must be known, so that it is closed.
-    const posted = await conun.submit(prepared, { prepaid, maxFeePerGas });
-    this.jobs.set(posted.id, posted);
-    return posted;
+    const { tiedUp } = await this.#conun.estimate(program, [""], { ...options, taskCount: tasks.length });
+    return (await leftOf(job.client, job, options, "revealed")) < tiedUp ? undefined : { ...options, budget: tiedUp };
   }
 
-  async #report(job: Job, { index: task, root }: TaskResult): Promise<void> {
+  async #report(job: JobView, { index: task, root }: TaskResult): Promise<void> {
     const found = await job.contestable({ task, batch: batchOf(job.spec, task), root, isEqual: false });
     if (found.length > 0) this.#options.onWrong(found.map((one) => ({ ...one, root, tasks: [], isContestable: true })));
   }

@@ -8,7 +8,7 @@ import type { BatchState } from "../../protocol/state.ts";
 import type { MapOptions } from "../options.ts";
 import { fundsOf } from "../plan/chain-view.ts";
 import type { JobView } from "../types/job-view.ts";
-import { jobsPostedFor } from "./find.ts";
+import { childrenOf } from "./find.ts";
 
 /**
  * Wei that a job's budget has left for a second job. Where what is needed is held for its batches, these are waited for.
@@ -47,7 +47,7 @@ export async function leftOf(
   const [{ batches, spent, payers }, worstCase, others, funds = 0n] = await Promise.all([
     job.state({ signal }),
     getWorstCase(client, { spec, batch: 0n, signal }),
-    jobsPostedFor(client, job, signal),
+    childrenOf(job, signal),
     fundsOf(client, options),
   ]);
   const mostOf = (batch: BatchState): bigint => {

@@ -1,5 +1,7 @@
 /** What stays the same where tasks of a job are posted again, whoever does it and why. */
-import { WASM_PAGE_BYTES } from "@conun/vm";
+
+import type { ParsedInput } from "@conun/vm";
+import { parseInputRegion, WASM_PAGE_BYTES } from "@conun/vm";
 import { isPrivate, taskLimitsOf } from "../../private/spec.ts";
 import { decodeExtension } from "../../protocol/extension.ts";
 import type { JobSpec } from "../../protocol/market.ts";
@@ -23,6 +25,13 @@ export async function* sameTasks(
   for (const index of tasks) {
     for (const { region } of await stored.tasks(index, index + 1, { signal })) yield { index, region };
   }
+}
+
+/** The same tasks, as inputs of another job. */
+export async function* sameInputs(
+  ...asked: Parameters<typeof sameTasks>
+): AsyncGenerator<ParsedInput, void, undefined> {
+  for await (const { region } of sameTasks(...asked)) yield parseInputRegion(region);
 }
 
 /** Options with the room, pool, privacy and judges of a job, where they name none. Steps are measured anew, and prices are today's, for the same speed. */

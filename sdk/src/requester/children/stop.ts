@@ -8,7 +8,7 @@ import type { JobState } from "../../protocol/state.ts";
 import { nextLook } from "../../rpc/poll.ts";
 import { sendStopRequest } from "../../storage/http/stops.ts";
 import type { JobView } from "../types/job-view.ts";
-import { jobsPostedFor } from "./find.ts";
+import { childrenOf } from "./find.ts";
 
 /** Milliseconds for which workers' hand-backs are waited for. */
 const HAND_BACK_MS = 20_000;
@@ -51,20 +51,16 @@ export async function stopJobs({ list, close, signal }: Stopping): Promise<numbe
   return (await Promise.all(jobs.map(handedBack))).reduce((all, tasks) => all + tasks, 0);
 }
 
-interface CancellableJob extends JobView {
-  cancel(options: WriteOptions): Promise<unknown>;
-}
-
 /** Stops a job with its checks, backups and reposts, and has those refunded. @returns As {@link stopJobs}. */
 export async function stopWithChildren(
   job: JobView,
-  jobOf: (posted: PostedJob) => CancellableJob,
+  jobOf: (posted: PostedJob) => JobView,
   options: WriteOptions,
 ): Promise<number> {
   const { signal } = options;
-  const children = new Map<string, CancellableJob>();
+  const children = new Map<string, JobView>();
   const findBelow = async (parent: JobView): Promise<void> => {
-    for (const posted of await jobsPostedFor(job.client, parent, signal)) {
+    for (const posted of await childrenOf(parent, signal)) {
       const child = children.get(posted.jobId) ?? jobOf(posted);
       children.set(child.id, child);
       await findBelow(child);

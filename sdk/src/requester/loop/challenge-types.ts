@@ -1,15 +1,6 @@
-import type { JobView } from "../types/job-view.ts";
-import type { Accused, ChallengeOptions } from "../verify/challenge.ts";
+import type { ChallengeOptions } from "../verify/challenge.ts";
 import type { WrongResult } from "../verify/options.ts";
-import type { VerifyOptions, VerifyProgress } from "../verify/verify.ts";
-
-/** The part of `Job` that challenges need. */
-export interface ChallengedJob extends JobView {
-  challenge(
-    results: readonly Accused[],
-    options: Pick<VerifyOptions, "atOnce" | "play" | "onProgress" | "signal">,
-  ): Promise<unknown>;
-}
+import type { VerifyProgress } from "../verify/verify.ts";
 
 /** What one challenge needs at most, in wei of the native token. The bonds of a successful challenge are refunded. */
 export type ChallengeCost = Readonly<Record<"bonds" | "gas" | "total", bigint>>;
@@ -34,6 +25,3 @@ export type ChallengeNews =
       readonly cost?: ChallengeCost;
       readonly error?: unknown;
     };
-
-/** Wrong batches that this machine detected. `accepted` ones were paid; `open` ones can still be challenged. */
-export type Forgeries = Readonly<Record<"detected" | "refuted" | "accepted" | "open", number>>;

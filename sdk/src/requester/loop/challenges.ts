@@ -13,9 +13,11 @@ import type { JobId } from "../../protocol/primitives.ts";
 import type { AssignmentState, JobState } from "../../protocol/state.ts";
 import { CON } from "../../protocol/units.ts";
 import { hasHolds, windowSeconds } from "../../protocol/windows.ts";
+import type { Forgeries } from "../types/bill.ts";
+import type { JobView } from "../types/job-view.ts";
 import type { WrongResult } from "../verify/options.ts";
 import type { VerifyProgress } from "../verify/verify.ts";
-import type { ChallengeCost, ChallengedJob, ChallengeNews, ChallengePolicy, Forgeries } from "./challenge-types.ts";
+import type { ChallengeCost, ChallengeNews, ChallengePolicy } from "./challenge-types.ts";
 
 /** Failures that another attempt cannot cure. */
 const PERMANENT = new Set(["ARGUMENT_INVALID", "SIGNER_MISSING", "RESOLVER_MISSING", "STORAGE_MISSING"]);
@@ -38,7 +40,7 @@ export function countForgeries(wrong: readonly WrongResult[], states: readonly J
 
 interface Parts {
   readonly client: Client;
-  readonly jobOf: (jobId: JobId) => Promise<ChallengedJob>;
+  readonly jobOf: (jobId: JobId) => Promise<JobView>;
   readonly policy: ChallengePolicy | false;
   readonly emit: (news: ChallengeNews | { type: "trouble"; doing: "challenging"; error: unknown }) => unknown;
   readonly signal: AbortSignal;
@@ -132,7 +134,7 @@ export class Challenges {
   }
 
   /** Findings that come together share one look at bonds and gas. */
-  #costOf({ spec: { resolver } }: ChallengedJob): Promise<ChallengeCost> {
+  #costOf({ spec: { resolver } }: JobView): Promise<ChallengeCost> {
     this.#pricing ??= this.#persist(() => workingCapital(this.#parts.client, { resolver })).finally(() => {
       this.#pricing = undefined;
     });
@@ -159,7 +161,7 @@ export class Challenges {
   }
 
   /** @param hasWaited Whether the limit has delayed them. */
-  #fund(job: ChallengedJob, results: readonly WrongResult[], cost: ChallengeCost, hasWaited: boolean): Promise<void> {
+  #fund(job: JobView, results: readonly WrongResult[], cost: ChallengeCost, hasWaited: boolean): Promise<void> {
     const { emit, signal } = this.#parts;
     emit({ type: "challenging", results, cost });
     const funded = this.#challenge(job, results)
@@ -180,10 +182,7 @@ export class Challenges {
   }
 
   /** @returns How many of the results were refuted, and those whose windows ended before a dispute began. */
-  async #challenge(
-    job: ChallengedJob,
-    results: readonly WrongResult[],
-  ): Promise<{ refuted: number; missed: WrongResult[] }> {
+  async #challenge(job: JobView, results: readonly WrongResult[]): Promise<{ refuted: number; missed: WrongResult[] }> {
     const { emit, signal } = this.#parts;
     const byKey = new Map(results.map((one) => [keyOf(one), one]));
     const [disputed, poor] = [new Set<string>(), new Set<string>()];
@@ -224,7 +223,7 @@ export class Challenges {
    *
    * @returns What the first one calls to let the others go.
    */
-  async #afterFirst({ spec }: ChallengedJob, [result]: readonly WrongResult[]): Promise<() => void> {
+  async #afterFirst({ spec }: JobView, [result]: readonly WrongResult[]): Promise<() => void> {
     const { promise, resolve } = Promise.withResolvers<void>();
     if (result === undefined || !hasHolds(spec)) return resolve;
     const first = this.#firsts.get(holderOf(result));
@@ -233,7 +232,7 @@ export class Challenges {
     return resolve;
   }
 
-  #postedBlockOf(job: ChallengedJob): Promise<number> {
+  #postedBlockOf(job: JobView): Promise<number> {
     const read = async (): Promise<number> => (await job.state({ signal: this.#parts.signal })).postedBlock;
     const block = this.#postedBlocks.get(job.id) ?? this.#persist(read, isCurable);
     this.#postedBlocks.set(job.id, block);
@@ -248,7 +247,7 @@ export class Challenges {
   }
 
   /** A hold reopens the window of a result that is not paid yet. */
-  #retryOnHold(job: ChallengedJob, result: WrongResult): void {
+  #retryOnHold(job: JobView, result: WrongResult): void {
     if (this.#retried.has(result)) return;
     this.#retried.add(result);
     const retry = async (): Promise<void> => {
@@ -259,7 +258,7 @@ export class Challenges {
   }
 
   /** The results that can still be challenged by the chain's clock, or that have a dispute running. */
-  async #stillOpen(job: ChallengedJob, results: readonly WrongResult[]): Promise<readonly WrongResult[]> {
+  async #stillOpen(job: JobView, results: readonly WrongResult[]): Promise<readonly WrongResult[]> {
     const { client, signal } = this.#parts;
     const [state, now] = await Promise.all([job.state({ signal }), chainTime(client, signal)]);
     const standing = results.filter((one) => statusOf(state, one) === "revealed");

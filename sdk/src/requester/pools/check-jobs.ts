@@ -1,5 +1,4 @@
 /** The jobs in which other members of a pool run tasks of a job again. They are found by their keys, by any process. */
-import { parseInputRegion } from "@conun/vm";
 import { getWorstCase } from "../../client/actions/market/jobs.ts";
 import type { PostedJob } from "../../client/events/jobs.ts";
 import type { PoolWorker } from "../../pools/workers.ts";
@@ -10,10 +9,11 @@ import { type Address, address, sameAddress } from "../../protocol/primitives.ts
 import { batchCount } from "../../protocol/spec.ts";
 import type { JobState } from "../../protocol/state.ts";
 import type { Connection } from "../children/connection.ts";
-import { checksOf, jobsPostedFor, trialsOf } from "../children/find.ts";
+import { checksOf, trialsOf } from "../children/find.ts";
 import { leftOf } from "../children/funds.ts";
-import { checksKey } from "../children/keys.ts";
-import { sameSettings, sameTasks } from "../children/same.ts";
+import type { ChildPlan } from "../children/post.ts";
+import { ChildJobs } from "../children/post.ts";
+import { sameSettings } from "../children/same.ts";
 import type { MapOptions } from "../options.ts";
 import { LEAST_BATCHES } from "../plan/batching.ts";
 import { fundsOf } from "../plan/chain-view.ts";
@@ -57,9 +57,7 @@ export class CheckJobs {
   readonly #conun: Connection | undefined;
   readonly #signal: AbortSignal | undefined;
   readonly #maxFeePerGas: bigint | undefined;
-  #program: LoadedProgram | undefined;
-  /** Postings take turns, so that no two count on the same money. */
-  #posting: Promise<unknown> = Promise.resolve();
+  readonly #children: ChildJobs | undefined;
 
   constructor(
     pool: PoolJob,
@@ -68,6 +66,7 @@ export class CheckJobs {
   ) {
     this.#pool = pool;
     this.#conun = conun;
+    this.#children = conun && new ChildJobs(conun, pool.job);
     this.#signal = signal;
     this.#maxFeePerGas = maxFeePerGas;
   }
@@ -95,7 +94,7 @@ export class CheckJobs {
   }
 
   async #add(posted: PostedJob): Promise<void> {
-    const job = this.#pool.jobOf(this.#pool.job.client, posted);
+    const job = this.#pool.open(posted);
     const { description, exclude = [] } = await job.manifest({ signal: this.#signal });
     this.all.push({
       ...decodeRecord(job.id, description),
@@ -105,9 +104,12 @@ export class CheckJobs {
   }
 
   /** Posts tasks again out of the job's budget. @returns Undefined if too little is left of it. */
-  post(record: CheckRecord, exclude: readonly Address[]): Promise<CheckJob | undefined> {
-    const posted = this.#posting.then(() => this.#post(record, exclude));
-    this.#posting = posted.catch(() => undefined);
+  async post(record: CheckRecord, exclude: readonly Address[]): Promise<CheckJob | undefined> {
+    const plan: ChildPlan = (program) => this.#plan(program, record, exclude);
+    const job = await this.#children?.post(record.tasks, plan, this.#signal);
+    if (job === undefined) return undefined;
+    const posted = { ...record, exclude, job };
+    this.all.push(posted);
     return posted;
   }
 
@@ -160,40 +162,27 @@ export class CheckJobs {
     };
   }
 
-  async #post(record: CheckRecord, exclude: readonly Address[]): Promise<CheckJob | undefined> {
+  async #plan(
+    program: LoadedProgram,
+    record: CheckRecord,
+    exclude: readonly Address[],
+  ): Promise<MapOptions | undefined> {
     const [conun, { job }, signal] = [this.#conun, this.#pool, this.#signal];
     if (conun === undefined) return undefined;
-    this.#program ??= await conun.load(await job.program({ signal }), signal);
-    const program = this.#program;
     const state = await job.state({ signal });
     const prepaid = await wasPrepaid(job.client, state, signal);
     const plan: Planner = async (settings) => {
       const options = sameSettings(job.spec, {
         ...settings,
         prepaid,
+        maxFeePerGas: this.#maxFeePerGas,
         signal,
         exclude,
         description: encodeRecord(record),
       });
       return { options, ...(await conun.estimate(program, [""], { ...options, taskCount: record.tasks.length })) };
     };
-    const options = await (record.purpose === "backup"
-      ? this.#planBackup(record, plan)
-      : this.#planCheck(record, plan, prepaid));
-    if (options === undefined) return undefined;
-    const inputs = async function* () {
-      for await (const { region } of sameTasks(job, record.tasks, signal)) yield parseInputRegion(region);
-    };
-    const key = checksKey(job, (await jobsPostedFor(job.client, job, signal)).length);
-    const prepared = await conun.prepare(program, inputs(), { ...options, key });
-    // Not interrupted: a job that is on its way must be known, so that it is closed.
-    const posted = {
-      ...record,
-      exclude,
-      job: await conun.submit(prepared, { prepaid, maxFeePerGas: this.#maxFeePerGas }),
-    };
-    this.all.push(posted);
-    return posted;
+    return record.purpose === "backup" ? this.#planBackup(record, plan) : this.#planCheck(record, plan, prepaid);
   }
 
   /** @returns The options with their budget; undefined if the money is short. */

@@ -1,4 +1,3 @@
-import type { Client } from "../../client/client.ts";
 import type { PostedJob } from "../../client/events/jobs.ts";
 import type { DisputeSource } from "../../dispute/source.ts";
 import type { Executable } from "../../runtimes/runtime.ts";
@@ -10,7 +9,7 @@ import type { ResultsOptions } from "../types/results-options.ts";
 export interface PoolJob {
   readonly job: JobView;
   readonly source: DisputeSource;
-  readonly jobOf: (client: Client, posted: PostedJob) => JobView;
+  readonly open: (posted: PostedJob) => JobView;
   /** The results of this job's batch or of a related job's, as their member has published them. */
   readonly published: (
     job: JobView,

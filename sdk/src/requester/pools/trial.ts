@@ -5,6 +5,7 @@ import { max, min, sum } from "../../protocol/amounts.ts";
 import type { Address, Hex } from "../../protocol/primitives.ts";
 import { type Connection, connections } from "../children/connection.ts";
 import { TRIAL_ATTEMPTS, trialKey } from "../children/keys.ts";
+import { findOrPost, postChild } from "../children/post.ts";
 import type { Measurement } from "../local/measure.ts";
 import { isOutOfTime } from "../local/short-run.ts";
 import type { MapOptions } from "../options.ts";
@@ -99,14 +100,10 @@ export class PoolTrial {
     const post = async () => {
       const { tiedUp } = await conun.estimate(this.#program, inputs, options);
       const own = min(tiedUp, budget === undefined ? tiedUp : budget - this.spent);
-      return conun.submit(await conun.prepare(this.#program, inputs, { ...options, budget: own }), {
-        prepaid,
-        maxFeePerGas,
-      });
+      return postChild(conun, this.#program, inputs, { ...options, key, budget: own });
     };
     // A job with a key may have been interrupted during its trial.
-    const before = this.#options.key === undefined ? undefined : await conun.find(key, { signal });
-    const job = before ?? (await post());
+    const job = await (this.#options.key === undefined ? post() : findOrPost(conun, key, post, signal));
     const news = { jobId: job.id, tasks: tasks.length };
     onTrial?.(news);
     const report = waitingReporter(job, (waiting) => onTrial?.({ ...news, waiting }), signal);

@@ -1,19 +1,13 @@
-import type { JobState } from "../../protocol/state.ts";
 import { Downloads, type DownloadsOptions } from "../track/downloads.ts";
 import { bytesOf, type TaskResult } from "../track/outputs.ts";
-import type { Progress } from "../track/progress.ts";
 import { isAllRevealed } from "../track/progress.ts";
+import type { Look } from "../track/tracker.ts";
 import type { CheckOptions } from "../verify/options.ts";
 import { type CheckedJob, SpotChecker } from "../verify/spot-checker.ts";
 import { HeldResults } from "./held-results.ts";
 
 /** Bytes of results that may wait for the reader or for their checks before downloads pause. */
 const WAITING_BYTES = 128 * 2 ** 20;
-
-interface Look {
-  readonly state: JobState;
-  readonly progress: Progress;
-}
 
 /** A job whose results are read. */
 export interface FollowedJob extends Pick<CheckedJob, "id" | "spec" | "source" | "runtime"> {

@@ -1,8 +1,8 @@
 import { ConunError } from "../../errors/error.ts";
 import type { Address, JobId, ResultRoot } from "../../protocol/primitives.ts";
 import type { BatchState } from "../../protocol/state.ts";
-import { mayRestOnPool } from "../../runtimes/guarantee.ts";
 import type { Job, ResultsOptions } from "../job.ts";
+import type { Collected } from "../loop/states.ts";
 import type { LongRunState } from "../types/long-run.ts";
 import type { CheckOptions, CheckProgress, PoolVerdict, WrongResult } from "../verify/options.ts";
 import type { RunNews, RunOptions, RunPolicy, RunRecord } from "./types.ts";
@@ -14,38 +14,48 @@ export interface DeliveryOptions extends Pick<RunOptions, "store"> {
   readonly dishonest: Set<Address>;
 }
 
+interface Hooks {
+  readonly onWrong: (results: readonly WrongResult[]) => void;
+  readonly onComplete: () => void;
+}
+
 /** Passes the checked results of one job to the run's listener, and remembers what the checks found. */
-export class Delivery {
+export class Delivery implements Collected {
   readonly wrong: WrongResult[] = [];
   readonly verdicts: PoolVerdict[] = [];
   /** The jobs that have run some of its tasks again, because they ran out of steps. */
   readonly reposts = new Set<JobId>();
+  isComplete = false;
+  isRead = false;
   checks: CheckProgress | undefined;
   /** The run of the job's tasks, if they have checkpoints. */
   segments: { readonly state: LongRunState; readonly isRelayed: boolean } | undefined;
   readonly #job: Job;
   readonly #options: DeliveryOptions;
-  readonly #challenge: (results: readonly WrongResult[]) => void;
+  readonly #hooks: Hooks;
   /** The root that was delivered, by job and batch. */
   readonly #roots = new Map<string, ResultRoot>();
   /** 1 for each task whose delivered result was computed on this machine. */
   readonly #isLocal: Uint8Array;
-  /** The batches of a pool's job whose results came from backup jobs. */
+  /** The batches whose results came from a backup. */
   readonly #backedUp = new Set<bigint>();
-  readonly #complete = Promise.withResolvers<void>();
   #isDelivering = false;
   #writing: Promise<unknown> = Promise.resolve();
 
-  constructor(job: Job, options: DeliveryOptions, challenge: (results: readonly WrongResult[]) => void) {
+  constructor(job: Job, options: DeliveryOptions, hooks: Hooks) {
     this.#job = job;
     this.#options = options;
-    this.#challenge = challenge;
+    this.#hooks = hooks;
     this.#isLocal = new Uint8Array(Number(job.spec.taskCount));
   }
 
   /** Whether every task has a checked result, and the listener has taken it. */
   get isIdle(): boolean {
     return this.checks?.isComplete === true && !this.#isDelivering;
+  }
+
+  get hasReposts(): boolean {
+    return this.reposts.size > 0;
   }
 
   /** Delivers results until no further one can come. @param defaults For what the policy's `check` leaves out. */
@@ -78,19 +88,14 @@ export class Delivery {
       await this.inTurn(() => emit({ type: "result", result }));
       this.#isDelivering = false;
     }
-  }
-
-  /** Waits until every task has a checked result, and tells the listener. */
-  async complete(): Promise<void> {
-    await this.#complete.promise;
-    await this.inTurn(() => this.#options.emit({ type: "complete" }));
+    this.isRead = true;
   }
 
   readonly onWrong = (results: readonly WrongResult[]): void => {
     const { emit } = this.#options;
     for (const one of results) this.wrong.push(one);
     emit({ type: "wrong", results });
-    this.#challenge(results);
+    this.#hooks.onWrong(results);
     this.#distrust(results.map(({ owner }) => owner));
   };
 
@@ -102,19 +107,13 @@ export class Delivery {
     this.#remember((record) => ({ dishonest: [...new Set([...(record.dishonest ?? []), ...dishonest])] }));
   }
 
-  /** Whether this machine or a backup job has computed a batch, so that its worker is not needed. */
   isComputedElsewhere({ batch, firstTask, count }: BatchState): boolean {
     if (this.#backedUp.has(batch)) return true;
     return !this.#isLocal.subarray(Number(firstTask), Number(firstTask) + count).includes(0);
   }
 
-  /** Whether a batch's delivered results can no longer change. */
-  isCertain(batch: BatchState): boolean {
-    const { status, resultRoot } = batch;
-    // A pool's results are never refuted on chain.
-    if (this.#backedUp.size > 0) return status !== "revealed";
-    if (status === "settled" && this.#roots.get(`${this.#job.id} ${batch.batch}`) === resultRoot) return true;
-    return status !== "revealed" && this.isComputedElsewhere(batch);
+  isAccepted({ batch, status, resultRoot }: BatchState): boolean {
+    return status === "settled" && this.#roots.get(`${this.#job.id} ${batch}`) === resultRoot;
   }
 
   /** Results and changes of the store are written one after another. Without an argument, it waits for all of them. */
@@ -132,8 +131,8 @@ export class Delivery {
       liars: [...dishonest, ...(policy.check?.liars ?? [])],
       backedUp: record.backups,
       onBackup: (batch) => {
-        if (mayRestOnPool(this.#job.spec)) this.#backedUp.add(BigInt(batch));
-        else this.#remember(({ backups = [] }) => ({ backups: [...new Set([...backups, batch])] }));
+        this.#backedUp.add(BigInt(batch));
+        this.#remember(({ backups = [] }) => ({ backups: [...new Set([...backups, batch])] }));
       },
       onConfirmed: (tasks) => {
         for (const task of tasks) this.#isLocal[task] = 1;
@@ -145,7 +144,8 @@ export class Delivery {
         }
         this.checks = checks;
         emit({ type: "checks", checks });
-        if (checks.isComplete) this.#complete.resolve();
+        this.isComplete ||= checks.isComplete;
+        if (checks.isComplete) this.#hooks.onComplete();
       },
       onWrong: this.onWrong,
       onPosted: (posted) => emit({ type: "checking", posted }),

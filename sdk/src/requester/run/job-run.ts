@@ -1,27 +1,29 @@
-import { sleep } from "../../abort.ts";
-import type { PostedJob } from "../../client/events/jobs.ts";
+import { eitherSignal } from "../../abort.ts";
 import { mapAtOnce } from "../../concurrent.ts";
-import { isHeld } from "../../protocol/attempts.ts";
 import { current } from "../../protocol/batch.ts";
 import { decodeExtension } from "../../protocol/extension.ts";
 import { type JobId, sameAddress } from "../../protocol/primitives.ts";
 import type { BatchState, JobState } from "../../protocol/state.ts";
 import { windowSeconds } from "../../protocol/windows.ts";
-import { mayRestOnPool } from "../../runtimes/guarantee.ts";
+import { settleChildren, settleNow, withRepost } from "../children/bill.ts";
 import { CheckBuyer, mayBuyChecks } from "../children/check-buyer.ts";
-import { trialsOf } from "../children/find.ts";
-import type { Job, Settled, WaitOptions } from "../job.ts";
+import type { CheckingJobs } from "../children/find.ts";
+import { checkingJobsOf } from "../children/find.ts";
+import type { Job, WaitOptions } from "../job.ts";
 import { Challenges } from "../loop/challenges.ts";
-import { lastWindowEnd } from "../loop/window.ts";
+import { RunLoop } from "../loop/loop.ts";
+import type { RunGoal } from "../loop/states.ts";
+import { closesJob, heldBatches } from "../loop/states.ts";
 import { waitingReporter } from "../pools/waiting.ts";
 import type { ClaimOptions } from "../settle/claims.ts";
-import { billOf } from "../settle/receipt.ts";
 import { wasPrepaid } from "../settle/settling.ts";
-import { hasRefuted, type Progress } from "../track/progress.ts";
+import type { Progress } from "../track/progress.ts";
+import type { Settled } from "../types/bill.ts";
+import type { JobView } from "../types/job-view.ts";
 import type { SegmentJob } from "../types/long-run.ts";
-import type { CheckProgress } from "../verify/options.ts";
 import { Delivery, type DeliveryOptions } from "./delivery.ts";
-import type { RunConnection, RunOptions } from "./types.ts";
+import type { RunConnection, RunNews, RunOptions } from "./types.ts";
+import { lastWindowEnd } from "./window.ts";
 
 export interface JobRunOptions extends DeliveryOptions, Pick<RunOptions, "signal" | "onAnswer"> {
   readonly failed: () => number;
@@ -37,24 +39,12 @@ interface Ending {
 export interface JobOutcome extends Ending, Pick<Delivery, "checks" | "wrong" | "verdicts"> {
   /** Of the job, its reposts and its later segments. */
   readonly states: readonly JobState[];
-  /** Of the jobs that checked its results. */
-  readonly bought: readonly JobState[];
-  /** Of its trials, which were paid before its budget went into escrow. */
-  readonly trials: readonly JobState[];
+  readonly children: CheckingJobs<JobState>;
 }
 
-/** How long a run that ends early waits for an auditor's reveal, which starts a batch's challenge window. */
-const REVEAL_SECONDS = 10;
-const QUIET_MS = 50;
 const STATES_AT_ONCE = 8;
 
-const heldBatches = ({ batches }: JobState): BatchState[] =>
-  [...batches.values()].filter((batch) => batch.status === "open" && current(batch).some(isHeld));
-
-/**
- * The state machine of one job. While results are read and batches are settled, it passes through these stages: all results
- * checked, all challenges over, job closed, results final. It ends at once if the chain finishes the job first.
- */
+/** Drives the run loop of one job by a `RunPolicy`, and turns what happens into events. */
 export class JobRun {
   readonly #conun: RunConnection;
   readonly #job: Job;
@@ -62,59 +52,62 @@ export class JobRun {
   readonly #over = new AbortController();
   readonly #signal: AbortSignal;
   readonly #waiting: WaitOptions;
+  readonly #settles: boolean;
+  readonly #goal: RunGoal;
+  readonly #delivery: Delivery;
   readonly #challenges: Challenges;
   readonly #buyer: CheckBuyer | undefined;
-  readonly #settles: boolean;
-  readonly #isOurs: boolean;
-  readonly #stays: boolean;
-  readonly #delivery: Delivery;
+  readonly #loop: RunLoop;
   readonly #attached = new Map<JobId, Job>();
+  #release: Pick<Extract<RunNews, { type: "released" }>, "windowEnd" | "refund"> | undefined;
 
   constructor(conun: RunConnection, job: Job, options: JobRunOptions) {
     const { client } = job;
     const { policy, emit } = options;
-    const signal = AbortSignal.any([this.#over.signal, ...(options.signal === undefined ? [] : [options.signal])]);
+    const signal = eitherSignal(this.#over, options.signal);
     this.#conun = conun;
     this.#job = job;
     this.#options = options;
     this.#signal = signal;
     this.#waiting = { timeouts: policy.timeouts, signal };
     this.#settles = policy.until !== "revealed" && (policy.settle ?? client.address !== undefined);
-    this.#isOurs = this.#settles && sameAddress(client.address, job.spec.requester);
-    this.#stays = (policy.until ?? "final") === "final";
-    this.#delivery = new Delivery(job, options, (results) => this.#challenges.add(results));
-    const jobOf = (jobId: JobId): Promise<Job> => this.#jobOf(jobId, signal);
-    this.#challenges = new Challenges({ client, jobOf, policy: policy.challenge ?? {}, emit, signal });
-    const buying = {
-      ...policy.repost,
-      onWrong: this.#delivery.onWrong,
-      onTrouble: (error: unknown) => void emit({ type: "trouble", doing: "buying", error }),
+    this.#goal = {
+      stays: (policy.until ?? "final") === "final",
+      mayLeave: policy.leave !== false,
+      isOurs: this.#settles && sameAddress(client.address, job.spec.requester),
     };
-    // The checks of a job in a pool are posted as its results are read; the buyer closes them and adds them to the bill.
-    const buys = this.#isOurs && client === conun.client && (mayBuyChecks(job.spec) || mayRestOnPool(job.spec));
+    this.#delivery = new Delivery(job, options, {
+      onWrong: (results) => this.#challenges.add(results),
+      onComplete: () => this.#loop.wake(),
+    });
+    const jobOf = async (jobId: JobId): Promise<JobView> => this.#buyer?.jobs.get(jobId) ?? this.#jobOf(jobId, signal);
+    this.#challenges = new Challenges({ client, jobOf, policy: policy.challenge ?? {}, emit, signal });
+    const buying = { ...policy.repost, onWrong: this.#delivery.onWrong, onTrouble: this.#troubleWith("buying") };
+    const buys = this.#goal.isOurs && client === conun.client && mayBuyChecks(job.spec);
     this.#buyer = buys ? new CheckBuyer(conun, job, buying) : undefined;
+    this.#loop = new RunLoop({
+      job,
+      goal: this.#goal,
+      collected: () => this.#delivery,
+      isDisputing: () => !this.#challenges.isIdle,
+      write: { signal },
+      onTrouble: this.#troubleWith("closing"),
+      reports: {
+        reportComplete: () => this.#delivery.inTurn(() => emit({ type: "complete" })),
+        reportReopened: () => void emit({ type: "reopened" }),
+        findWindowEnd: (awaited) => this.#planRelease(awaited),
+        reportRelease: () => this.#reportRelease(),
+      },
+    });
   }
 
   async run(): Promise<JobOutcome> {
-    const { policy, signal } = this.#options;
-    const backup = this.#isOurs && policy.leave !== false;
-    const reading = this.#delivery.read(
-      { ...this.#waiting, drive: this.#isOurs },
-      {
-        backup,
-        post: this.#isOurs,
-        maxFeePerGas: policy.repost?.maxFeePerGas,
-        buy: mayBuyChecks(this.#job.spec) ? this.#buyer?.buy.bind(this.#buyer) : undefined,
-      },
-    );
-    const finished = this.#finish(reading);
-    if (decodeExtension(this.#job.spec).pool !== 0) this.#explainWaiting();
+    const { signal } = this.#options;
     let ending: Ending;
     try {
-      if (policy.until === "revealed") {
-        await Promise.race([finished, reading]);
-        ending = { windowEnd: await this.#windowEnd() };
-      } else ending = await Promise.race([finished, this.#endSooner().then((sooner) => sooner ?? finished)]);
+      const work = this.#work();
+      const end = await this.#loop.run(work);
+      ending = end.name === "finished" ? await work : end;
       await this.#delivery.inTurn();
     } catch (error) {
       await this.#challenges.endAfter(error, this.#job.spec);
@@ -123,29 +116,38 @@ export class JobRun {
       this.#over.abort();
       await Promise.allSettled([this.#challenges.end(), this.#delivery.inTurn()]);
     }
-    if (this.#stays && this.#isOurs && ending.unfinished !== undefined) {
-      await this.#job.cancel({ ...this.#claiming, signal });
-      const receipt = await this.#job.receipt({ signal });
-      ending = { ...ending, settled: await billOf(receipt, await this.#job.longRun({ signal }), signal) };
-    }
-    // In a pool, a repost has checks of its own.
-    const checkedApart = mayRestOnPool(this.#job.spec) ? [...this.#delivery.reposts] : [];
-    const reposts = await Promise.all(checkedApart.map((id) => this.#jobOf(id, signal)));
-    const bought = (await this.#buyer?.end(this.#stays, signal, reposts)) ?? [];
+    const reposts = await Promise.all([...this.#delivery.reposts].map((id) => this.#jobOf(id, signal)));
+    const isCutShort = this.#goal.stays && this.#goal.isOurs && ending.unfinished !== undefined;
+    const settled = isCutShort ? await this.#settleNow(reposts) : ending.settled;
+    const children = await this.#settleChildren(reposts);
     const { checks, wrong, verdicts } = this.#delivery;
-    const trials = await this.#trials(signal);
-    return { ...ending, bought, trials, checks, wrong, verdicts, states: await this.#states(signal) };
+    return { ...ending, settled, children, checks, wrong, verdicts, states: await this.#states(signal) };
   }
 
-  /** Follows the job until the chain has finished it. */
-  async #finish(reading: Promise<void>): Promise<Ending> {
-    const [settled] = await Promise.all([this.#settle(), reading, this.#follow()]);
+  /** Reads and settles the job until the chain has finished it. */
+  async #work(): Promise<Ending> {
+    const { policy } = this.#options;
+    const { isOurs } = this.#goal;
+    const reading = this.#delivery.read(
+      { ...this.#waiting, drive: isOurs },
+      {
+        backup: closesJob(this.#goal),
+        post: isOurs,
+        maxFeePerGas: policy.repost?.maxFeePerGas,
+        buy: this.#buyer?.buy.bind(this.#buyer),
+      },
+    );
+    const all = Promise.all([this.#settle(), reading, this.#follow()]);
+    if (decodeExtension(this.#job.spec).pool !== 0) this.#explainWaiting();
+    if (policy.until === "revealed") {
+      await Promise.race([all, reading]);
+      return { windowEnd: await this.#windowEnd() };
+    }
+    const [settled] = await all;
     await this.#challenges.end();
-    const disputed = this.#laterJobs.filter(({ id }) => this.#delivery.wrong.some(({ jobId }) => jobId === id));
-    for (const { id } of this.#settles ? disputed : [])
-      await (await this.#jobOf(id, this.#signal)).claimRewards({ ...this.#waiting, ...this.#claiming });
+    await this.#claimSegmentRewards({ ...this.#waiting, ...this.#claiming });
     // The job may have been settled before its tasks were reposted.
-    return { settled: this.#hasReposts && settled?.repost === undefined ? await this.#settle() : settled };
+    return { settled: this.#delivery.hasReposts && settled?.repost === undefined ? await this.#settle() : settled };
   }
 
   async #follow(): Promise<void> {
@@ -169,8 +171,8 @@ export class JobRun {
     this.#job.wait({ signal, until }).catch(() => undefined);
   }
 
-  get #hasReposts(): boolean {
-    return this.#delivery.reposts.size > 0;
+  #troubleWith(doing: "buying" | "closing"): (error: unknown) => void {
+    return (error) => void this.#options.emit({ type: "trouble", doing, error });
   }
 
   /** The jobs of the later segments of long tasks. */
@@ -185,98 +187,70 @@ export class JobRun {
   async #settle(): Promise<Settled | undefined> {
     const options = { ...this.#waiting, ...this.#claiming };
     // Checks may be posted later, so the summary adds them.
-    if (this.#isOurs) return this.#job.settle({ ...options, checks: false });
+    if (this.#goal.isOurs) return this.#job.settle({ ...options, checks: false });
     if (this.#settles) await this.#job.claimRewards({ ...options, wait: true });
     return undefined;
   }
 
-  /** The stages after the last result. @returns Undefined if the run has to wait until the chain finishes the job. */
-  async #endSooner(): Promise<Ending | undefined> {
-    const { emit, policy } = this.#options;
-    await this.#delivery.complete();
-    if (this.#stays && policy.leave === false) return undefined;
-    // Without a relay, only this process sends the rest of a run's budget back.
-    const needsUs = this.#isOurs && this.#delivery.segments?.isRelayed === false;
-    if (needsUs || (this.#stays && this.#laterJobs.length > 0)) return undefined;
-    await this.#quiet();
-    const windowEnd = await this.#release().catch((error: unknown) => {
-      if (!this.#stays || this.#signal.aborted) throw error;
-      emit({ type: "trouble", doing: "closing", error });
-      return undefined;
+  async #settleNow(reposts: readonly Job[]): Promise<Settled> {
+    const options = { ...this.#claiming, signal: this.#options.signal };
+    await this.#claimSegmentRewards(options);
+    const bills = await Promise.all([this.#job, ...reposts].map((job) => settleNow(job, options)));
+    return bills.reduceRight((repost, own) => withRepost(own, repost));
+  }
+
+  async #claimSegmentRewards(options: ClaimOptions): Promise<void> {
+    const disputed = new Set(this.#delivery.wrong.map(({ jobId }) => jobId));
+    for (const { id } of this.#settles ? this.#laterJobs : []) {
+      if (disputed.has(id)) await (await this.#jobOf(id, options.signal)).claimRewards(options);
+    }
+  }
+
+  async #settleChildren(reposts: readonly Job[]): Promise<CheckingJobs<JobState>> {
+    const { policy, signal } = this.#options;
+    const { isOurs, stays } = this.#goal;
+    await this.#buyer?.idle();
+    const children = await checkingJobsOf(this.#job, {
+      open: ({ jobId, log }) =>
+        this.#buyer?.jobs.get(jobId) ?? this.#conun.attach(jobId, { fromBlock: log.blockNumber, signal }),
+      buysChecks: this.#buyer !== undefined,
+      reposts,
+      signal,
     });
-    await this.#quiet();
-    if (!this.#stays && windowEnd !== undefined) return { windowEnd };
-    let unfinished = 0;
-    const hasUnfinished = ({ revealed, done }: Progress, state: JobState): boolean => {
-      if (revealed === 0 && !done && this.#isQuiet) unfinished = this.#unfinished(state);
-      return unfinished > 0;
-    };
-    // Failures are left to the loops of `#finish`, which wait out an outage.
-    while (!this.#hasReposts && !(await this.#until(hasUnfinished).catch(() => false))) {
-      await sleep(this.#job.client.pollingMs, this.#signal);
-    }
-    return unfinished === 0 || this.#hasReposts ? undefined : { unfinished };
+    return settleChildren(children, {
+      closes: isOurs,
+      waits: isOurs && stays,
+      onTrouble: this.#troubleWith("buying"),
+      maxFeePerGas: policy.repost?.maxFeePerGas,
+      signal,
+    });
   }
 
-  get #isQuiet(): boolean {
-    return this.#delivery.isIdle && this.#challenges.isIdle;
-  }
-
-  /** Waits until no check and no challenge is outstanding. */
-  async #quiet(): Promise<void> {
-    while (!this.#isQuiet) await sleep(QUIET_MS, this.#signal);
-  }
-
-  /** Polls the chain until a condition holds, the job is done, or the time is over. */
-  #until(holds: (progress: Progress, state: JobState) => boolean, seconds = Infinity): Promise<Progress> {
-    const end = performance.now() + seconds * 1000;
-    return this.#job.wait({ signal: this.#signal, until: (...look) => holds(...look) || performance.now() >= end });
-  }
-
-  /** The number of tasks that workers still hold, if every delivered result is certain without them; otherwise 0. */
-  #unfinished(state: JobState): number {
-    const isCertain = [...state.batches.values()].every((batch) => this.#delivery.isCertain(batch));
-    if (!isCertain || this.#awaited(state).length > 0) return 0;
-    return heldBatches(state).reduce((tasks, { count }) => tasks + count, 0);
-  }
-
-  /** The batches whose workers are waited for. A refuted batch's new result decides who earns the reward. */
-  #awaited(state: JobState): BatchState[] {
-    return heldBatches(state).filter(
-      (batch) => !this.#delivery.isComputedElsewhere(batch) || (this.#stays && hasRefuted(batch)),
-    );
-  }
-
-  /** Closes our own job, so that it ends without this machine. @returns When its last challenge window ends, if one runs. */
-  async #release(): Promise<number | undefined> {
-    const { emit, policy, failed } = this.#options;
-    const [job, signal] = [this.#job, this.#signal];
-    const { client, spec } = job;
-    const first = await this.#until(() => true);
-    if (first.done && !this.#hasReposts && this.#laterJobs.length === 0) return undefined;
-    const mayReopen = this.#stays && first.waiting > 0 && !first.closed && !first.done;
-    if (mayReopen && [...(await job.state({ signal })).batches.values()].some(hasRefuted)) {
-      emit({ type: "reopened" });
-      // There may be no honest worker.
-      await this.#until(({ waiting }) => waiting === 0, spec.challengeWindow);
-      await this.#quiet();
-    }
-    const closes = this.#isOurs && policy.leave !== false;
-    if (closes) await job.leave({ signal, closeOnly: true });
-    await this.#until((_, state) => this.#awaited(state).length === 0, this.#stays ? Infinity : REVEAL_SECONDS);
-    const state = await job.state({ signal });
+  /** Finds out when the results become final, and who then refunds the rest of the budget. */
+  async #planRelease(awaited: (state: JobState) => BatchState[]): Promise<number | undefined> {
+    const { client, spec } = this.#job;
+    const signal = this.#signal;
+    const state = await this.#job.state({ signal });
     // A window that has not begun is estimated from the deadline of the missing result.
-    const late = this.#awaited(state).flatMap(current);
+    const late = awaited(state).flatMap(current);
     const estimates = late.map((one) => one.deadline + windowSeconds(spec, one.totalSteps ?? 0n));
     const windowEnd = Math.max((await this.#windowEnd()) ?? 0, ...estimates);
     if (windowEnd === 0) return undefined;
     const isOwnMoney = [...state.payers.keys()].every((payer) => sameAddress(payer, spec.requester));
     const isAutomatic =
-      closes && isOwnMoney && heldBatches(state).length === 0 && !(await wasPrepaid(client, state, signal));
-    const refund = isAutomatic ? "workers" : this.#isOurs ? "requester" : undefined;
-    await this.#quiet();
-    emit({ type: "released", windowEnd, refund, checks: this.#delivery.checks as CheckProgress, failed: failed() });
+      closesJob(this.#goal) &&
+      isOwnMoney &&
+      heldBatches(state).length === 0 &&
+      !(await wasPrepaid(client, state, signal));
+    const refund = isAutomatic ? "workers" : this.#goal.isOurs ? "requester" : undefined;
+    this.#release = { windowEnd, refund };
     return windowEnd;
+  }
+
+  #reportRelease(): void {
+    const { emit, failed } = this.#options;
+    const { checks } = this.#delivery;
+    if (this.#release && checks) emit({ type: "released", ...this.#release, checks, failed: failed() });
   }
 
   /** When the last running challenge window of the job and its reposts ends. */
@@ -287,24 +261,14 @@ export class JobRun {
   }
 
   async #jobOf(jobId: JobId, signal: AbortSignal | undefined): Promise<Job> {
-    const known = jobId === this.#job.id ? this.#job : (this.#buyer?.jobs.get(jobId) ?? this.#attached.get(jobId));
+    const known = jobId === this.#job.id ? this.#job : this.#attached.get(jobId);
     if (known !== undefined) return known;
     const { postedBlock: fromBlock } = await this.#job.state({ signal });
-    const repost = await this.#conun.attach(jobId, { fromBlock, signal });
-    this.#attached.set(jobId, repost);
-    this.#delivery.reposts.add(jobId);
-    return repost;
-  }
-
-  async #trials(signal: AbortSignal | undefined): Promise<JobState[]> {
-    if (!mayRestOnPool(this.#job.spec)) return [];
-    const trials = await trialsOf(this.#job, signal);
-    const stateOf = async ({ jobId, log }: PostedJob): Promise<JobState> => {
-      const trial = await this.#conun.attach(jobId, { fromBlock: log.blockNumber, signal });
-      if (this.#isOurs) await trial.cancel({ signal });
-      return trial.state({ signal });
-    };
-    return Promise.all(trials.map(stateOf));
+    const child = await this.#conun.attach(jobId, { fromBlock, signal });
+    this.#attached.set(jobId, child);
+    // A wrong result of a repost is found before any of its results is delivered.
+    if (this.#delivery.segments === undefined) this.#delivery.reposts.add(jobId);
+    return child;
   }
 
   #states(signal: AbortSignal | undefined): Promise<JobState[]> {

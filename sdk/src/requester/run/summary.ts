@@ -17,8 +17,8 @@ export async function summarise(
   const total = (of: (outcome: JobOutcome) => number | undefined): number =>
     outcomes.reduce((all, outcome) => all + (of(outcome) ?? 0), 0);
   const states = outcomes.flatMap((outcome) => outcome.states);
-  const bought = outcomes.flatMap((outcome) => [...outcome.bought, ...outcome.trials]);
-  const bills = outcomes.flatMap(({ settled, bought, trials }) => (settled ? withChecks(settled, bought, trials) : []));
+  const bought = outcomes.flatMap(({ children }) => [...children.checks, ...children.trials]);
+  const bills = outcomes.flatMap(({ settled, children }) => (settled ? withChecks(settled, children) : []));
   const timedSteps = total(({ checks }) => Number(checks?.timed?.steps ?? 0n));
   const secondsPerStep = total(({ checks }) => checks?.timed?.seconds) / timedSteps;
   const segments = {

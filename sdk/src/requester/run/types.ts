@@ -1,20 +1,32 @@
+import type { Client } from "../../client/client.ts";
 import type { Address, JobId } from "../../protocol/primitives.ts";
 import type { Guarantee } from "../../runtimes/guarantee.ts";
-import type { BuyerConnection } from "../children/check-buyer.ts";
-import type { Job, Settled } from "../job.ts";
-import type { ChallengeNews, ChallengePolicy, Forgeries } from "../loop/challenge-types.ts";
-import type { MapOptions, Repost } from "../options.ts";
+import type { Job } from "../job.ts";
+import type { ChallengeNews, ChallengePolicy } from "../loop/challenge-types.ts";
+import type { EstimateOptions, MapOptions, Repost } from "../options.ts";
+import type { Estimate } from "../plan/estimate.ts";
+import type { TaskInputs } from "../plan/inputs.ts";
+import type { LoadedProgram, Program } from "../plan/program.ts";
 import type { ClaimedReward } from "../settle/claims.ts";
+import type { PreparedJob } from "../submit/prepare.ts";
 import type { TaskResult } from "../track/outputs.ts";
 import type { Progress } from "../track/progress.ts";
 import type { WaitTimeouts } from "../track/waiting.ts";
+import type { Forgeries, Settled } from "../types/bill.ts";
 import type { LongRunState } from "../types/long-run.ts";
 import type { CheckOptions, CheckProgress, PoolVerdict, PostedCheck, WrongResult } from "../verify/options.ts";
 
-export type { ChallengeCost, ChallengePolicy, Forgeries } from "../loop/challenge-types.ts";
+export type { ChallengeCost, ChallengePolicy } from "../loop/challenge-types.ts";
+export type { Forgeries } from "../types/bill.ts";
 
 /** What a run needs of a `Conun`. */
-export interface RunConnection extends BuyerConnection {
+export interface RunConnection {
+  readonly client: Client;
+  attach(jobId: JobId, options: { fromBlock?: number | undefined; signal?: AbortSignal | undefined }): Promise<Job>;
+  load(program: Program, signal?: AbortSignal): Promise<LoadedProgram>;
+  estimate(program: LoadedProgram, inputs: TaskInputs, options: EstimateOptions): Promise<Estimate>;
+  prepare(program: LoadedProgram, inputs: TaskInputs, options: MapOptions): Promise<PreparedJob>;
+  submit(job: PreparedJob, options: Pick<MapOptions, "prepaid" | "maxFeePerGas">): Promise<Job>;
   withReposts(job: Job, options: MapOptions): Promise<Job>;
 }
 

@@ -3,7 +3,6 @@ import { sum } from "../../protocol/amounts.ts";
 import type { JobSpec } from "../../protocol/market.ts";
 import type { Address, Hex, JobId } from "../../protocol/primitives.ts";
 import type { JobState } from "../../protocol/state.ts";
-import type { LongRun } from "../types/long-run.ts";
 
 /** One batch on the bill. */
 export interface ReceiptBatch {
@@ -34,18 +33,6 @@ export interface JobReceipt {
   readonly refunded: bigint;
   /** Transaction that posted it. */
   readonly posted: Hex;
-}
-
-/** What a job cost and gave back, with the later segments of its tasks if it has any. */
-export async function billOf(
-  receipt: JobReceipt,
-  run: LongRun | undefined,
-  signal?: AbortSignal,
-): Promise<{ readonly spent: bigint; readonly refunded: bigint; readonly receipt: JobReceipt }> {
-  const [{ spent }, returned] = run
-    ? await Promise.all([run.state({ signal }), run.returned({ signal })])
-    : [receipt, 0n];
-  return { spent, refunded: receipt.refunded + returned, receipt };
 }
 
 /** The receipt of a job as it stands: pure. */

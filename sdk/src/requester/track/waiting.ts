@@ -116,3 +116,12 @@ export function rejections(state: JobState): string {
     ? "; none was ever given back"
     : `; attempts that ended without a result: ${words.join(", ")}`;
 }
+
+/** How to wait for a job. */
+export interface WaitOptions {
+  readonly timeouts?: WaitTimeouts | undefined;
+  /** Stops waiting; the job goes on. */
+  readonly signal?: AbortSignal | undefined;
+  /** Called at each look that the chain has answered: whoever hears nothing knows that it is silent. */
+  readonly onAnswer?: (() => void) | undefined;
+}

@@ -1,15 +1,6 @@
-import type { WaitTimeouts } from "../track/waiting.ts";
+import type { WaitOptions } from "../track/waiting.ts";
 import type { CheckOptions } from "../verify/options.ts";
 import type { LongRun, LongRunState } from "./long-run.ts";
-
-/** How to wait for a job. */
-export interface WaitOptions {
-  readonly timeouts?: WaitTimeouts | undefined;
-  /** Stops waiting; the job goes on. */
-  readonly signal?: AbortSignal | undefined;
-  /** Called at each look that the chain has answered: whoever hears nothing knows that it is silent. */
-  readonly onAnswer?: (() => void) | undefined;
-}
 
 /** How to wait for results. */
 export interface GatherOptions extends WaitOptions {

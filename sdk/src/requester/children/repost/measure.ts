@@ -1,22 +1,21 @@
-import { type ParsedInput, parseInputRegion } from "@conun/vm";
+import type { ParsedInput } from "@conun/vm";
 import { ConunError } from "../../../errors/error.ts";
-import type { Job } from "../../job.ts";
 import type { MapOptions } from "../../options.ts";
-import type { Requester } from "../../pipeline/options.ts";
 import type { Estimate } from "../../plan/estimate.ts";
 import type { LoadedProgram } from "../../plan/program.ts";
-import { sameTasks } from "../same.ts";
+import type { JobView } from "../../types/job-view.ts";
+import type { Connection } from "../connection.ts";
+import { sameInputs } from "../same.ts";
 
 /** Tasks of a job that ran out of steps. */
 export interface CutTasks {
   /** Their numbers in the job, in order. */
   readonly tasks: readonly number[];
-  /** The job's own, if it is at hand. */
-  readonly program?: LoadedProgram;
+  readonly program: LoadedProgram;
 }
 
 /** What a second job is made of. */
-interface Ending extends Required<CutTasks> {
+interface Ending extends CutTasks {
   readonly inputs: readonly ParsedInput[];
   readonly estimate: Estimate;
 }
@@ -26,16 +25,16 @@ const MOST_ENDLESS = 3;
 
 /** The tasks without those that were found not to end, and what they will cost; undefined if none is known to end. */
 export async function thatEnd(
-  conun: Requester,
-  job: Job,
+  conun: Connection,
+  job: JobView,
   cut: CutTasks,
   options: MapOptions,
 ): Promise<Ending | undefined> {
   const { signal } = options;
-  const program = cut.program ?? (await conun.load(await job.program({ signal }), signal));
+  const { program } = cut;
   const tasks = [...cut.tasks];
   const inputs: ParsedInput[] = [];
-  for await (const { region } of sameTasks(job, tasks, signal)) inputs.push(parseInputRegion(region));
+  for await (const input of sameInputs(job, tasks, signal)) inputs.push(input);
   while (tasks.length > 0 && cut.tasks.length - tasks.length < MOST_ENDLESS) {
     let endless: unknown;
     try {

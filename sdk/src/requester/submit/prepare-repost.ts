@@ -1,15 +1,16 @@
-import type { JobId } from "../../../protocol/primitives.ts";
-import { isProvable } from "../../../protocol/slots.ts";
-import type { Job } from "../../job.ts";
-import type { MapOptions } from "../../options.ts";
-import type { Requester } from "../../pipeline/options.ts";
-import type { TaskInputs } from "../../plan/inputs.ts";
-import { stepCeiling } from "../../plan/plan.ts";
-import type { LoadedProgram } from "../../plan/program.ts";
-import type { PreparedJob } from "../../submit/prepare.ts";
-import { repostKey } from "../keys.ts";
-import { sameSettings } from "../same.ts";
-import { thatEnd } from "./measure.ts";
+import type { JobId } from "../../protocol/primitives.ts";
+import { isProvable } from "../../protocol/slots.ts";
+import type { Connection } from "../children/connection.ts";
+import { repostKey } from "../children/keys.ts";
+import { programOf } from "../children/post.ts";
+import { thatEnd } from "../children/repost/measure.ts";
+import { sameSettings } from "../children/same.ts";
+import type { MapOptions } from "../options.ts";
+import type { TaskInputs } from "../plan/inputs.ts";
+import { stepCeiling } from "../plan/plan.ts";
+import type { LoadedProgram } from "../plan/program.ts";
+import type { JobView } from "../types/job-view.ts";
+import type { PreparedJob } from "./prepare.ts";
 
 /** The job that would run tasks again, for somebody who has to agree to it first. */
 export type PreparedRepost =
@@ -19,14 +20,14 @@ export type PreparedRepost =
   | { readonly kind: "posted"; readonly jobId: JobId }
   | { readonly kind: "endless" };
 
-interface Preparer extends Requester {
+interface Preparer extends Connection {
   prepare(program: LoadedProgram, inputs: TaskInputs, options: MapOptions): Promise<PreparedJob>;
 }
 
 /** Stores and plans the job that runs tasks of another one again; that one's judge and room hold for it, too. */
 export async function prepareRepost(
   conun: Preparer,
-  job: Job,
+  job: JobView,
   indices: readonly number[],
   given: MapOptions,
 ): Promise<PreparedRepost> {
@@ -38,9 +39,10 @@ export async function prepareRepost(
   const judge = isProvable(spec) ? { resolver: spec.resolver, replicas: spec.replicas } : {};
   const options = sameSettings(spec, { ...judge, repost: false, ...given });
   if (spec.limits.steps >= stepCeiling(options)) return { kind: "endless" };
-  const ending = await thatEnd(conun, job, { tasks: indices.toSorted((a, b) => a - b) }, options);
+  const program = await programOf(conun, job, signal);
+  const ending = await thatEnd(conun, job, { program, tasks: indices.toSorted((a, b) => a - b) }, options);
   if (ending === undefined) return { kind: "endless" };
-  const { program, tasks, inputs, estimate } = ending;
+  const { tasks, inputs, estimate } = ending;
   const prepared = await conun.prepare(program, inputs, { ...options, measured: estimate.measured, key });
   return { kind: "prepared", tasks, job: prepared };
 }

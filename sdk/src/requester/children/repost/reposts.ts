@@ -1,26 +1,25 @@
-// Loaded on demand, with all of `on-demand.ts` and without `Job` itself: else bundlers cut the SDK's entry into more files.
 import { keccak, toHex } from "@conun/vm";
-import type { JobId } from "../../../protocol/primitives.ts";
-import type { Storages } from "../../../storage/storages.ts";
-import type { Job, ResultsOptions, Settled } from "../../job.ts";
+import { windowSeconds } from "../../../protocol/windows.ts";
 import { isCutOff } from "../../local/short-run.ts";
-import { saltOf } from "../../on-demand.ts";
 import type { EstimateOptions, MapOptions } from "../../options.ts";
-import type { Requester } from "../../pipeline/options.ts";
 import { mayRepost } from "../../plan/work.ts";
 import type { TaskResult } from "../../track/outputs.ts";
+import type { Settled } from "../../types/bill.ts";
+import type { JobView, SettleOptions } from "../../types/job-view.ts";
+import type { ResultsOptions } from "../../types/results-options.ts";
 import type { CheckProgress } from "../../verify/options.ts";
-import { jobsPostedFor } from "../find.ts";
+import { withRepost } from "../bill.ts";
+import type { Connection } from "../connection.ts";
+import { repostOf } from "../find.ts";
 import { leftFor } from "../funds.ts";
 import { repostKey } from "../keys.ts";
-import { sameTasks } from "../same.ts";
-import { postAgain } from "./post.ts";
-
-export { prepareRepost } from "./prepare.ts";
+import { findOrPost, postChild, programOf } from "../post.ts";
+import { sameInputs, sameTasks } from "../same.ts";
+import { planRepost } from "./plan.ts";
 
 /** The job that runs tasks again. */
 interface Again {
-  readonly job: Job;
+  readonly job: JobView;
   /** By each of its tasks, those of the first job that have the same input. */
   readonly tasks: readonly (readonly number[])[];
 }
@@ -32,39 +31,14 @@ function keptOf(options: EstimateOptions): MapOptions {
   return kept;
 }
 
-/** What posts jobs and comes back to them. */
-interface Reposter extends Requester {
-  attach(jobId: JobId, options: { fromBlock: number; signal: AbortSignal | undefined }): Promise<Job>;
-}
-
-/** The same job, whose tasks that ran out of steps get their results from a second one. */
-export function withReposts(Base: typeof Job, conun: Reposter, storages: Storages, job: Job, options: MapOptions): Job {
-  class RepostingJob extends Base {
-    readonly #reposts = new Reposts(conun, this, options);
-
-    constructor() {
-      super(conun.client, storages, ...Base.originOf(job));
-    }
-
-    override results(reading: ResultsOptions = {}): AsyncGenerator<TaskResult, void, undefined> {
-      return this.#reposts.results(super.results(reading), reading);
-    }
-
-    override async settle(settling: Parameters<Job["settle"]>[0] = {}): Promise<Settled> {
-      return this.#reposts.settle(await super.settle(settling), settling);
-    }
-  }
-  return new RepostingJob();
-}
-
 /** Runs tasks of one job again in a second one. */
-class Reposts {
-  readonly #conun: Reposter;
-  readonly #job: Job;
+export class Reposts {
+  readonly #conun: Connection;
+  readonly #job: JobView;
   readonly #options: MapOptions;
-  #again: Job | undefined;
+  #again: JobView | undefined;
 
-  constructor(conun: Reposter, job: Job, options: MapOptions) {
+  constructor(conun: Connection, job: JobView, options: MapOptions) {
     this.#conun = conun;
     this.#job = job;
     this.#options = keptOf(options);
@@ -111,10 +85,9 @@ class Reposts {
   }
 
   /** Settles the second job too, if {@link results} has come to it: what that cost is spent, and not refunded. */
-  async settle(own: Settled, options: Parameters<Job["settle"]>[0]): Promise<Settled> {
+  async settle(own: Settled, options: SettleOptions): Promise<Settled> {
     const repost = await this.#again?.settle(options);
-    if (repost === undefined) return own;
-    return { ...own, spent: own.spent + repost.spent, refunded: own.refunded - repost.spent, repost };
+    return repost === undefined ? own : withRepost(own, repost);
   }
 
   /** Results of the second job until each task has one that is checked. */
@@ -148,8 +121,9 @@ class Reposts {
   /** The job that runs these tasks again: one that was posted before, else a new one if that may be. */
   async #repost(indices: readonly number[], { signal }: ResultsOptions): Promise<Again | undefined> {
     const tasks = indices.toSorted((a, b) => a - b);
-    const job = (await this.#postedBefore(signal)) ?? (await this.#post(tasks, signal));
-    if (job === undefined) return undefined;
+    const posted = (await this.#postedBefore(signal)) ?? (await this.#post(tasks, signal));
+    if (posted === undefined) return undefined;
+    const job = await this.#conun.withReposts(posted, this.#options);
     const byInput = new Map<string, number[]>();
     for await (const { index, region } of sameTasks(this.#job, tasks, signal)) {
       byInput.set(hashOf(region), [...(byInput.get(hashOf(region)) ?? []), index]);
@@ -160,24 +134,36 @@ class Reposts {
   }
 
   /** Posts tasks again out of what is left of the job's budget, if that may be. */
-  async #post(tasks: readonly number[], signal: AbortSignal | undefined): Promise<Job | undefined> {
+  async #post(tasks: readonly number[], signal: AbortSignal | undefined): Promise<JobView | undefined> {
     const options = { ...this.#options, signal };
     if (!mayRepost(options, this.#job.spec) || (await this.#job.longRun({ signal })) !== undefined) return undefined;
     const onWait = () => options.onRepost?.({ kind: "waiting", tasks });
     const funds = async (needed: bigint, wished: bigint): Promise<bigint> => {
       const extra = (await options.extraFunds?.(wished)) ?? 0n;
       if (extra >= needed) return extra;
-      return extra + (await leftFor(this.#conun.client, this.#job, needed - extra, { ...options, onWait }));
+      return extra + (await leftFor(this.#job.client, this.#job, needed - extra, { ...options, onWait }));
     };
-    return postAgain(this.#conun, this.#job, { tasks, funds }, options);
+    const program = await programOf(this.#conun, this.#job, signal);
+    const plan = await planRepost(this.#conun, this.#job, { program, tasks, funds }, options);
+    if (plan === undefined) return undefined;
+    const key = repostKey(this.#job);
+    const inputs = sameInputs(this.#job, plan.tasks, signal);
+    const post = (): Promise<JobView> => postChild(this.#conun, program, inputs, { ...plan.options, key });
+    const job = await findOrPost(this.#conun, key, post, signal);
+    const { id: jobId, spec } = job;
+    options.onRepost?.({
+      kind: "posted",
+      tasks: plan.tasks,
+      jobId,
+      steps: spec.limits.steps,
+      challengeWindow: windowSeconds(spec),
+    });
+    return job;
   }
 
-  async #postedBefore(signal: AbortSignal | undefined): Promise<Job | undefined> {
-    const salt = saltOf(this.#job.spec.requester, repostKey(this.#job));
-    const posted = (await jobsPostedFor(this.#conun.client, this.#job, signal)).find(({ spec }) => spec.salt === salt);
-    if (posted === undefined) return undefined;
-    const job = await this.#conun.attach(posted.jobId, { fromBlock: posted.log.blockNumber, signal });
-    return this.#conun.withReposts(job, this.#options);
+  async #postedBefore(signal: AbortSignal | undefined): Promise<JobView | undefined> {
+    const posted = await repostOf(this.#job, signal);
+    return posted && this.#conun.attach(posted.jobId, { fromBlock: posted.log.blockNumber, signal });
   }
 }
 

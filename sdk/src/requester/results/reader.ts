@@ -1,0 +1,87 @@
+import { isSuspended } from "@conun/vm";
+import { isPrivate } from "../../private/spec.ts";
+import { runtimeOf } from "../local/runtime.ts";
+import { fetchWithoutOutputs } from "../track/fetch-leaves.ts";
+import { fetchResults } from "../track/fetch-results.ts";
+import type { JobData } from "../track/job-data.ts";
+import type { Candidate, TaskResult } from "../track/outputs.ts";
+import { mayHaveSegments } from "../track/outputs.ts";
+import type { JobTracker } from "../track/tracker.ts";
+import type { JobView } from "../types/job-view.ts";
+import type { ResultsOptions } from "../types/results-options.ts";
+import type { CheckOptions } from "../verify/options.ts";
+import type { FollowedJob } from "./read.ts";
+import { readResults } from "./read.ts";
+
+export interface ReaderParts {
+  readonly job: JobView;
+  readonly tracker: JobTracker;
+  readonly data: JobData;
+  /** The tasks that ran on this machine before the job was posted, and those that still do. */
+  readonly tried: CheckOptions["tried"];
+  readonly trial: Pick<CheckOptions, "running"> | undefined;
+}
+
+/** Downloads and decrypts what the workers of one job have published. Every verifier reads through it. */
+export class ResultReader {
+  readonly #parts: ReaderParts;
+
+  constructor(parts: ReaderParts) {
+    this.#parts = parts;
+  }
+
+  /**
+   * The results as they come, with local spot checks unless `check` is false. A checkpoint is a result like others here.
+   *
+   * @param checksEarly Whether final results are checked as soon as they are revealed, in time for a challenge.
+   */
+  read(options: ResultsOptions, checksEarly = false): AsyncIterable<TaskResult> {
+    const { job, tracker, data, tried, trial } = this.#parts;
+    const { final = true, check = {}, untilRevealed = false, signal, timeouts = {} } = options;
+    const followed: FollowedJob = {
+      id: job.id,
+      spec: job.spec,
+      source: data.source(),
+      runtime: runtimeOf(job.client),
+      looks: (either) => tracker.follow({ ...options, signal: either }, true),
+      fetch: (candidate, hints, either) => this.#fetch(candidate, hints, options.outputs !== false, either),
+    };
+    const checking = check && { ...check, tried: check.tried ?? tried, running: check.running ?? trial?.running };
+    return readResults(followed, {
+      final,
+      checksEarly,
+      untilRevealed,
+      check: checking,
+      timeout: timeouts.outputs,
+      signal,
+    });
+  }
+
+  /** The accepted or leading results of one batch; undefined if it has none. */
+  async batch(batch: bigint, signal: AbortSignal | undefined): Promise<readonly TaskResult[] | undefined> {
+    const place = await this.#parts.tracker.published(batch, signal);
+    return place && this.#fetch(...place, true, signal ?? new AbortController().signal);
+  }
+
+  /** Checkpoints are not downloaded where the storage allows it, nor other outputs unless they are wanted. */
+  async #fetch(
+    candidate: Candidate,
+    hints: readonly string[],
+    wanted: boolean,
+    signal: AbortSignal,
+  ): Promise<readonly TaskResult[]> {
+    const { job, data } = this.#parts;
+    const storages = data.storages();
+    if (isPrivate(job.spec)) {
+      const keys = await data.keys(signal);
+      const published = await fetchResults(job.spec, candidate, hints, storages, signal);
+      return (await import("../../private/index.ts")).decryptResults(keys, candidate, published);
+    }
+    if (!wanted || mayHaveSegments(job.spec)) {
+      const described = await fetchWithoutOutputs(candidate, hints, storages.storage, signal);
+      if (described !== undefined && !wanted) return described;
+      if (described?.every(isSuspended) && (await job.longRun({ signal })) !== undefined) return described;
+    }
+    return fetchResults(job.spec, candidate, hints, storages, signal);
+  }
+}
