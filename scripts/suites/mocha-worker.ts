@@ -39,6 +39,8 @@ async function runFiles({ files, grep, bail }: TestRequest): Promise<Outcome> {
   for (const setup of settings.require) await import(pathToFileURL(at(setup)).href);
   const { timeout, slow, "forbid-only": forbidOnly } = settings;
   const mocha = new Mocha({ timeout, slow, forbidOnly, bail, grep });
+  // For suites that start their tests together, before Mocha reaches them.
+  process.env.CONUN_TEST_GREP = mocha.options.grep instanceof RegExp ? mocha.options.grep.source : "";
   if (process.env.CONUN_TEST_NODE === "geth")
     mocha.rootHooks((await import("../../test/lib/needs-geth.ts")).mochaHooks);
   for (const file of files) mocha.addFile(file);

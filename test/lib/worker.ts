@@ -7,6 +7,8 @@ import { conunPaths, filePassword, writeKeystore } from "@conun/sdk/node";
 import type { WorkerStatus } from "@conun/worker-node";
 import type { HDNodeWallet } from "ethers";
 import { pinnedCodeIn } from "../../worker-node/src/config/paths.ts";
+import { readStatus } from "../../worker-node/src/services/status/status-file.ts";
+import type { Fault } from "./faulty-worker.ts";
 import { type Program, start } from "./process.ts";
 
 /** What a worker of a scenario is set to. */
@@ -20,6 +22,8 @@ export interface WorkerSettings {
   readonly config?: Readonly<Record<string, readonly string[]>> | undefined;
   /** Forges its results. */
   readonly lies?: boolean | undefined;
+  /** Another fault than that. */
+  readonly fault?: Fault | undefined;
   /** Only looks at results of others: `conun-worker watch`. */
   readonly watches?: boolean | undefined;
 }
@@ -44,19 +48,19 @@ export class WorkerProcess {
   readonly name: string;
   readonly #folder: string;
   readonly #config: string;
-  readonly #lies: boolean;
+  readonly #fault: Fault | undefined;
   readonly #command: "start" | "watch";
   #program: Program | undefined;
   #starts = 0;
   #logs = "";
 
-  private constructor(folder: string, { name, owner, operator, lies = false, watches = false }: WorkerSettings) {
+  private constructor(folder: string, { name, owner, operator, lies, fault, watches = false }: WorkerSettings) {
     this.name = name;
     this.owner = owner.address as Address;
     this.operator = operator.address as Address;
     this.#folder = folder;
     this.#config = join(folder, `${name}.toml`);
-    this.#lies = lies;
+    this.#fault = lies ? "lies" : fault;
     this.#command = watches ? "watch" : "start";
   }
 
@@ -95,6 +99,11 @@ export class WorkerProcess {
     return this.#program !== undefined;
   }
 
+  /** The threads that are running tasks, by its status file. */
+  get busyThreads(): number | undefined {
+    return readStatus(join(this.#folder, this.name, "state"))?.cores.running;
+  }
+
   /** Gives it the code that this machine has pinned, as if it had worked with those engines before. */
   takePinnedCode(): Promise<void> {
     const own = pinnedCodeIn(join(this.#folder, this.name, "state"));
@@ -102,9 +111,9 @@ export class WorkerProcess {
   }
 
   async start(): Promise<void> {
-    const source = this.#lies ? "test/lib/liar.ts" : MAIN;
-    const args = this.#lies
-      ? [this.#config, this.#command]
+    const source = this.#fault ? "test/lib/faulty-worker.ts" : MAIN;
+    const args = this.#fault
+      ? [this.#config, this.#command, this.#fault]
       : [this.#command, "--config", this.#config, "--output", "json"];
     const name = `${this.name}-${++this.#starts}`;
     this.#program = start(source, args, { name, folder: this.#folder });

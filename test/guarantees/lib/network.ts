@@ -1,0 +1,120 @@
+import { writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { parametersOf } from "@conun/contracts/deploy";
+import { addPoolMember, type Conun, con, createPool, fromUnits, getAccount } from "@conun/sdk";
+import { expect } from "chai";
+import { waitForPoolWorkers } from "../../../cli/src/local/pool-ready.ts";
+import type { Fault } from "../../lib/faulty-worker.ts";
+import { Market, STAKE } from "../../lib/market.ts";
+import { openWire, type Wire } from "../../lib/proxy.ts";
+import { StorageProcess } from "../../lib/storage.ts";
+import type { WorkerProcess } from "../../lib/worker.ts";
+
+/** The number of the first pool on a new chain. All workers are its members. */
+export const POOL = 1;
+/** Seconds that a worker has to commit, and to reveal. A job that waits for a deadline fails its test on any machine. */
+export const DEADLINE_SECONDS = 3600;
+/** A forger that does not answer loses after about this time, instead of five minutes. */
+const GAMES = { answerFloor: 10 };
+/** Enough threads to hold the tasks of all cells, each claimed before it is computed. */
+const FAULTY_WORK = ["cores = 32", "short_batch_seconds = 0"];
+
+/** What a scenario needs of its network. */
+export interface Setting {
+  /** Of the worker that is the first to take each job. There is no such worker if left out. */
+  readonly fault?: Fault;
+  readonly honestWorkers: number;
+  /** The chain's shortest challenge window, in seconds. */
+  readonly minWindow?: number;
+  /** Whether all processes reach the chain through a wire that can be cut. */
+  readonly hasRpcWire?: boolean;
+}
+
+/** A chain with the rules of a private network, a storage service with a relay, and a pool of workers. */
+export class Network {
+  market: Market;
+  storage: StorageProcess;
+  rpcWire: Wire | undefined;
+  /** Manages the pool, and reads the chain also during an outage. */
+  observer: Conun;
+  faulty: WorkerProcess | undefined;
+  honest: WorkerProcess[] = [];
+  readonly #shared = new Map<string, Promise<unknown>>();
+
+  get rpc(): string {
+    return this.rpcWire?.url ?? this.market.node.url;
+  }
+
+  get workers(): WorkerProcess[] {
+    return this.faulty === undefined ? this.honest : [this.faulty, ...this.honest];
+  }
+
+  async open({ minWindow, hasRpcWire }: Setting): Promise<void> {
+    const chain = {
+      ...parametersOf.own.chainParameters,
+      ...(minWindow && { minWindow }),
+      minCommitTimeout: DEADLINE_SECONDS,
+      revealFloor: DEADLINE_SECONDS,
+    };
+    const market = await Market.open(chain, { ...parametersOf.own.gameParameters, ...GAMES });
+    this.market = market;
+    if (hasRpcWire) this.rpcWire = await openWire(market.node.url);
+    const deployment = join(market.folder, "deployment.json");
+    writeFileSync(deployment, JSON.stringify(market.deployment));
+    this.storage = new StorageProcess(market.folder, "relay", [
+      "--relay",
+      "--rpc",
+      this.rpc,
+      "--deployment",
+      deployment,
+    ]);
+    await Promise.all([market.storage.stop(), this.storage.start()]);
+    this.observer = await market.requester(con(1), this.storage.url);
+    await createPool(this.observer.client, { name: "lab" });
+  }
+
+  /** Starts the workers. @param requesters Those whose containers they run. */
+  async staff({ fault, honestWorkers }: Setting, requesters: readonly string[]): Promise<void> {
+    const { client } = this.observer;
+    const containers =
+      requesters.length === 0 ? [] : [`pools = [${POOL}]`, `requesters = ${JSON.stringify(requesters)}`];
+    const hire = async (name: string, work: readonly string[], fault?: Fault) => {
+      const worker = await this.market.hire({
+        name,
+        fault,
+        rpc: this.rpc,
+        proofs: STAKE,
+        config: { work, containers },
+      });
+      await addPoolMember(client, { pool: POOL, owner: worker.owner });
+      return worker;
+    };
+    if (fault !== undefined) this.faulty = await hire("faulty", FAULTY_WORK, fault);
+    for (let count = 1; count <= honestWorkers; count++) this.honest.push(await hire(`honest-${count}`, ["cores = 2"]));
+    await Promise.all(this.workers.map((worker) => worker.start()));
+    const ready = await waitForPoolWorkers(client, POOL, this.workers.length, new AbortController().signal);
+    if (requesters.length > 0) expect(ready, "workers that run containers").to.equal(this.workers.length);
+  }
+
+  /** Makes something once for all cells. */
+  shared<T>(name: string, make: () => Promise<T>): Promise<T> {
+    if (!this.#shared.has(name)) this.#shared.set(name, make());
+    return this.#shared.get(name) as Promise<T>;
+  }
+
+  async skipTime(seconds: number): Promise<void> {
+    await this.market.request("evm_increaseTime", seconds);
+    await this.market.request("evm_mine");
+  }
+
+  /** In wei. Each worker has one stake for jobs with fraud proofs, and one for the others. */
+  async stakeLost({ owner }: WorkerProcess): Promise<bigint> {
+    return 2n * STAKE - fromUnits((await getAccount(this.observer.client, { owner })).stake);
+  }
+
+  async close(): Promise<void> {
+    await this.storage?.stop("SIGKILL");
+    await this.market?.stop();
+    await this.rpcWire?.stop();
+  }
+}

@@ -1,0 +1,83 @@
+// A worker with a fault: `faulty-worker.ts CONFIG_FILE start|watch FAULT`. It ends on SIGTERM.
+
+import { once } from "node:events";
+import { iJobMarketAbi } from "@conun/contracts";
+import { filePassword, loadDeployment, unlockKeystore } from "@conun/sdk/node";
+import { createWorker, loadConfig, type WorkerModules } from "@conun/worker-node";
+import { Interface, type Provider, type TransactionRequest, Wallet } from "ethers";
+import { firstHalf } from "../../cli/src/local/forger.ts";
+import { isRepeatable } from "../../worker-node/src/runtime/execute.ts";
+
+const recovery = new AbortController();
+const market = new Interface(iJobMarketAbi);
+
+class UnrevealingWallet extends Wallet {
+  override connect(provider: Provider | null): UnrevealingWallet {
+    return new UnrevealingWallet(this.signingKey, provider);
+  }
+
+  override async signTransaction(transaction: TransactionRequest): Promise<string> {
+    const call = market.parseTransaction({ data: String(transaction.data) });
+    if (call?.name.startsWith("reveal")) throw new Error("this worker never reveals");
+    return super.signTransaction(transaction);
+  }
+}
+
+const FAULTS = {
+  /** Inverts every output, and answers challenges as an honest worker does. */
+  lies: {
+    execute: (honest) => async (task, signal) => {
+      const outcome = await honest(task, signal);
+      return { ...outcome, output: outcome.output.map((byte) => 255 - byte) };
+    },
+  },
+  /** Changes one bit of every output, or gives a container half of its input. It answers no challenge. */
+  forges: {
+    disputes: false,
+    execute: (honest) => async (task, signal) => {
+      if (!isRepeatable(task)) return honest({ ...task, input: firstHalf(task.input) }, signal);
+      const outcome = await honest(task, signal);
+      const middle = outcome.output.length >> 1;
+      return { ...outcome, output: outcome.output.map((byte, at) => (at === middle ? byte ^ 1 : byte)) };
+    },
+  },
+  /** Its tasks hold their threads until they are aborted, or until SIGUSR2. The sample that precedes a claim ends. */
+  stalls: {
+    execute: (honest) => async (task, signal) => {
+      const over = AbortSignal.any([signal, recovery.signal]);
+      if (!task.spare && !over.aborted) await once(over, "abort");
+      signal.throwIfAborted();
+      return honest(task, signal);
+    },
+  },
+  /** Commits to right results, and has an {@link UnrevealingWallet}. */
+  "never-reveals": {},
+} satisfies Record<string, WorkerModules>;
+
+export type Fault = keyof typeof FAULTS;
+
+const watches = process.argv[3] === "watch";
+const fault = process.argv[4] as Fault;
+const { config, values, stateDir, lockDir, keyFile } = loadConfig({ file: process.argv[2] });
+
+// No top-level await: the bundle is CommonJS.
+async function main(): Promise<void> {
+  const key = await unlockKeystore(keyFile, [filePassword(config.key.password_file ?? "")]);
+  const worker = await createWorker(
+    {
+      operator: fault === "never-reveals" ? new UnrevealingWallet(key.privateKey) : key,
+      rpc: config.rpc,
+      deployment: await loadDeployment(config.deployment ?? ""),
+      dataDir: stateDir,
+      lockDir,
+      config: watches ? { ...values, watch: { ...values.watch, enabled: true } } : values,
+      works: !watches,
+    },
+    FAULTS[fault],
+  );
+  process.once("SIGTERM", () => void worker.drain(20));
+  process.once("SIGUSR2", () => recovery.abort());
+  await worker.start();
+  process.stdout.write(`${JSON.stringify({ ready: true, operator: worker.operator })}\n`);
+}
+void main();
