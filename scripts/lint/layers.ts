@@ -20,6 +20,7 @@ const LAYERS: readonly string[] = [
   "pools",
   "submit",
   "segments",
+  "posting",
   "results",
   "loop",
   "on-demand.ts",

@@ -1,9 +1,8 @@
 import { inputRegion, inputRoots, taskSeed, tasksRoot, toHex } from "@conun/vm";
 import { expect } from "chai";
 import { picky } from "../../test/lib/programs.ts";
-import type { PostedJob } from "../src/client/events/jobs.ts";
 import { loadProgram } from "../src/requester/plan/program.ts";
-import { requireSameWork } from "../src/requester/submit/key.ts";
+import { seedingOf } from "../src/requester/submit/key.ts";
 
 const INPUTS = ["1", "2", "3"];
 
@@ -15,21 +14,17 @@ describe("the same work under the same key", () => {
     );
     const root = toHex(tasksRoot(inputRoots(regions)));
     const spec = { programId: program.id, taskCount: BigInt(inputs.length), tasksRoot: root };
-    const job = { jobId: `0x${"11".repeat(32)}`, spec } as unknown as PostedJob;
-    return requireSameWork(job, program, INPUTS).then(
-      () => "same",
-      (error: { code: string }) => error.code,
-    );
+    return seedingOf(spec as never, program, INPUTS, {});
   };
 
   it("is that of a job whose program found its name, and of one from before programs did", async () => {
-    expect(await postedWith(["picky.wasm"])).to.equal("same");
-    expect(await postedWith([])).to.equal("same");
+    expect(await postedWith(["picky.wasm"])).to.equal("index");
+    expect(await postedWith([])).to.equal("index");
   });
 
   it("is not that of other arguments or inputs", async () => {
-    expect(await postedWith(["picky.wasm", "x"])).to.equal("KEY_REUSED");
-    expect(await postedWith([], ["1", "2", "4"])).to.equal("KEY_REUSED");
-    expect(await postedWith([], ["1", "2"])).to.equal("KEY_REUSED");
+    expect(await postedWith(["picky.wasm", "x"])).to.equal(undefined);
+    expect(await postedWith([], ["1", "2", "4"])).to.equal(undefined);
+    expect(await postedWith([], ["1", "2"])).to.equal(undefined);
   });
 });

@@ -3,12 +3,12 @@ import {
   ConunError,
   describeError,
   type Job,
-  jobIdOf,
   progressOf,
   type RunEvent,
   runJob,
   type TaskResult,
 } from "@conun/sdk";
+import { Posting, type PostingHooks } from "@conun/sdk/internal/request";
 import { payNodeError } from "../errors.ts";
 import { within } from "../repeat.ts";
 import { JobResults } from "./job-results.ts";
@@ -61,30 +61,15 @@ export class Jobs {
    * @throws ConunError if no job was posted.
    */
   async compute(orders: readonly [Order, ...Order[]], stopping: AbortSignal): Promise<Computed> {
-    const { conun, records, waitSeconds, onError } = this.#parts;
+    const { conun, waitSeconds, onError } = this.#parts;
     const [{ source, steps, outputBytes }] = orders;
     const signal = AbortSignal.any([stopping, AbortSignal.timeout((waitSeconds + CLAIM_SECONDS) * 1000)]);
     const program = await source.load();
     const tasks = orders.flatMap((order) => order.tasks);
     const limits = { steps: BigInt(steps), outputBytes };
     const batchSize = Math.ceil(tasks.length / batchesOf(tasks.length, steps));
-    const prepared = await conun.prepare(program, tasks, {
-      limits,
-      batchSize,
-      measured: unmeasured(limits.steps),
-      signal,
-    });
-    const { spec } = prepared;
-    const { chainId, deployment, provider } = conun.client;
-    const id = jobIdOf({ chainId, market: deployment.market, spec });
-    const block = await provider.getBlockNumber();
-    records.addJob({ id, block, budget: spec.budget, ends: spec.postingDeadline * 1000 });
-    this.#running.set(id, undefined);
-    const job = await conun.submit(prepared, { signal }).catch((error: unknown) => {
-      if (error instanceof ConunError && error.details.jobId === undefined) records.endJob(id);
-      this.#running.delete(id);
-      throw error;
-    });
+    const options = { limits, batchSize, measured: unmeasured(limits.steps), signal };
+    const job = await this.#post(new Posting(conun, { program, inputs: () => tasks, options }));
     const collected = new JobResults(tasks.length);
     const late = setTimeout(() => job.leave().catch(onError), waitSeconds * 1000);
     await within(
@@ -95,10 +80,28 @@ export class Jobs {
     const { results } = collected;
     const count = results.filter((one) => one !== undefined).length;
     if (count < tasks.length) {
-      onError(payNodeError("GATEWAY_JOB_FAILED", `Job ${id} has ${count} results of ${tasks.length}.`));
+      onError(payNodeError("GATEWAY_JOB_FAILED", `Job ${job.id} has ${count} results of ${tasks.length}.`));
       await within(CLOSE_MS, job.leave().catch(onError));
     }
     return { job, results };
+  }
+
+  /** Records a job before it is sent, so that a restart finds and settles it. */
+  async #post(posting: Posting<Job>): Promise<Job> {
+    const { conun, records } = this.#parts;
+    let recorded: OpenJob["id"] | undefined;
+    const onSending: PostingHooks["onSending"] = async (id, { spec }) => {
+      const block = await conun.client.provider.getBlockNumber();
+      records.addJob({ id, block, budget: spec.budget, ends: spec.postingDeadline * 1000 });
+      this.#running.set(id, undefined);
+      recorded = id;
+    };
+    return posting.post({}, { onSending }).catch((error: unknown) => {
+      if (recorded === undefined) throw error;
+      if (error instanceof ConunError && error.details.jobId === undefined) records.endJob(recorded);
+      this.#running.delete(recorded);
+      throw error;
+    });
   }
 
   /** Runs a job until its results are checked and the wrong ones are refuted. Never rejects. */

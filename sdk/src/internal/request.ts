@@ -1,5 +1,12 @@
-// Like pools.ts: the job request that all front ends share.
+// Like pools.ts: the job request and the posting path that all front ends share.
 
+export {
+  Posting,
+  type PostingHooks,
+  type PostingStore,
+  type Resumed,
+  type StoredPosting,
+} from "../requester/posting/posting.ts";
 export { type Features, featuresOf, refusalOf } from "../requester/request/check.ts";
 export { inBytes, toOptions } from "../requester/request/convert.ts";
 export {

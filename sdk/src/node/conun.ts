@@ -56,7 +56,7 @@ export class Conun extends BrowserConun {
    *
    * @example
    * const conun = await Conun.connect({ network: "local" });
-   * const job = await conun.map("./primes.wasm", inputs, { budget: con("5"), replicas: 1, retries: 2 });
+   * const job = await conun.map("./primes.wasm", inputs, { budget: con("5") });
    */
   static override async connect(options: NodeConnectOptions): Promise<Conun> {
     await useProxy();

@@ -1,7 +1,7 @@
 import type { Eip1193Provider, Signer } from "ethers";
 import { getPrepaid, withdrawPrepaid } from "../client/actions/market/accounts.ts";
 import { getJobSpec } from "../client/actions/market/getJobSpec.ts";
-import { getJob, postPrepaid } from "../client/actions/market/jobs.ts";
+import { getJob } from "../client/actions/market/jobs.ts";
 import { getBalance } from "../client/actions/token.ts";
 import type { Client, ClientOptions } from "../client/client.ts";
 import { createClient } from "../client/create.ts";
@@ -15,16 +15,13 @@ import type { GameQuery } from "../dispute/evidence/game-record.ts";
 import { type DisputesFilter, type ListedDispute, listDisputes } from "../dispute/list.ts";
 import type { DisputePlayer } from "../dispute/player/player.ts";
 import { storageSource } from "../dispute/source.ts";
-import { isContractError } from "../errors/contracts.ts";
-import { describeError, isTimeout } from "../errors/describe.ts";
-import { ConunError } from "../errors/error.ts";
 import { failure } from "../errors/failure.ts";
 import { History } from "../history/history.ts";
 import { checkPrivateOption } from "../private/option.ts";
 import type { PrivateJob } from "../private/private-job.ts";
 import { isPrivate } from "../private/spec.ts";
 import type { JobSpec } from "../protocol/market.ts";
-import { type Address, jobId as checkJobId, type Hex, type JobId, sameAddress } from "../protocol/primitives.ts";
+import { type Address, jobId as checkJobId, type Hex, sameAddress } from "../protocol/primitives.ts";
 import { jobIdOf } from "../protocol/spec.ts";
 import type { Runtime } from "../runtimes/runtime.ts";
 import { openStorages, type StorageSource, type Storages } from "../storage/storages.ts";
@@ -38,10 +35,11 @@ import type { PipelineStep } from "./pipeline/steps.ts";
 import type { Estimate } from "./plan/estimate.ts";
 import type { TaskInputs } from "./plan/inputs.ts";
 import { type LoadedProgram, loadProgram, type Program, type ProgramLoader } from "./plan/program.ts";
+import type { Submission, SubmitOptions } from "./posting/poster.ts";
 import { RepostingJob } from "./reposting-job.ts";
 import type { RunParts } from "./segments/long-run.ts";
 import { type Solvency, solvency } from "./settle/solvency.ts";
-import { attemptRefs, payAndDeposit, payAndPost } from "./submit/pay.ts";
+import { payAndDeposit } from "./submit/pay.ts";
 import type { PreparedJob } from "./submit/prepare.ts";
 import type { PreparedRepost } from "./submit/prepare-repost.ts";
 import type { LongRun, LongRunOptions, StartLongRunOptions } from "./types/long-run.ts";
@@ -67,11 +65,7 @@ export interface ConnectOptions extends Omit<ClientOptions, "signer"> {
   readonly nativeRuntimes?: readonly Runtime[] | undefined;
 }
 
-/** How to post a job. */
-export interface SubmitOptions extends WriteOptions {
-  /** Whether its budget comes out of the account's prepaid balance, and what is left goes back there. */
-  readonly prepaid?: boolean | undefined;
-}
+export type { SubmitOptions };
 
 /** Which jobs to list. */
 export interface JobsFilter extends EventSpan {
@@ -140,15 +134,13 @@ export class Conun {
   async prepare(program: Program, inputs: TaskInputs, options: MapOptions = {}): Promise<PreparedJob> {
     checkPrivateOption(options);
     const { checkpoints = false } = options;
-    return this.#prepare(await this.load(program, options.signal), inputs, { ...options, checkpoints });
-  }
-
-  async #prepare(program: LoadedProgram, inputs: TaskInputs, options: MapOptions): Promise<PreparedJob> {
+    const loaded = await this.load(program, options.signal);
     const requester = signing(this.client).address;
     const { storage } = this.#requireStorages();
     const { prepareJob, saltOf } = await onDemand();
     const requireKey = async (): Promise<void> => (await longRuns()).requireStableKey(this.client);
-    return prepareJob(this.client, storage, program, inputs, options, saltOf(requester, options.key), requireKey);
+    const salt = saltOf(requester, options.key);
+    return prepareJob(this.client, storage, loaded, inputs, { ...options, checkpoints }, salt, requireKey);
   }
 
   /**
@@ -159,68 +151,12 @@ export class Conun {
    *
    * @throws ConunError `HINT_UNREACHABLE` before anything is sent, and as {@link map}; `DETACHED` if the signal aborts after the posting was sent.
    */
-  async submit(
-    job: Pick<PreparedJob, "spec" | "hint" | "tried" | "trial" | "runBudget" | "checkpoints" | "comparing">,
-    options: SubmitOptions = {},
-  ): Promise<Job> {
-    const { tried, trial, comparing } = job;
-    try {
-      const follower = trial && new (await onDemand()).TrialFollower(trial);
-      await Promise.race([trial?.ended, undefined]); // throws if the trial has refused the job already
-      const posted = new Job(
-        this.client,
-        this.#storages,
-        { ...(await this.#post(job, options)), comparing },
-        tried,
-        follower,
-      );
-      await this.#startRun(posted, job, options.signal);
-      void follower?.follow(posted, options.maxFeePerGas);
-      return posted;
-    } catch (error) {
-      trial?.stop();
-      throw error;
-    }
-  }
-
-  /** Funds the later segments of a job that is posted, if it has any. */
-  async #startRun(
-    job: Job,
-    { runBudget: budget, checkpoints }: Pick<PreparedJob, "runBudget" | "checkpoints">,
-    signal: AbortSignal | undefined,
-  ): Promise<void> {
-    if (budget === undefined) return;
-    const { sample } = checkpoints || {};
-    await this.startLongRun(job, { budget, sample, signal }).catch((error: unknown) => {
-      throw afterPosting(error, job.id, signal);
+  async submit(job: Submission, options: SubmitOptions = {}): Promise<Job> {
+    const { spec, hint, tried, comparing } = job;
+    const { submitJob } = await onDemand();
+    return submitJob(this, job, options, (jobId, follower) => {
+      return new Job(this.client, this.#storages, { jobId, spec, hint, comparing }, tried, follower);
     });
-  }
-
-  async #post({ spec, hint }: Pick<PreparedJob, "spec" | "hint">, options: SubmitOptions) {
-    const { chainId, deployment } = this.client;
-    const jobId = jobIdOf({ chainId, market: deployment.market, spec });
-    const ref = options.ref ?? `post:${jobId}`;
-    if (!(await this.#wasSent(ref))) {
-      const { requireReachable } = await onDemand();
-      await requireReachable(this.client, { hint, manifestDigest: spec.manifestDigest }, options.signal);
-    }
-    const { prepaid = false, ...write } = { ...options, ref };
-    const posting = prepaid
-      ? postPrepaid(this.client, { spec, hint, ...write })
-      : payAndPost(this.client, { spec, hint }, write);
-    await posting.catch(async (error: unknown) => {
-      if (isContractError(error, "JobAlreadyPosted")) return; // the very same job: that is what was wanted
-      throw (await this.#wasSent(ref)) ? afterPosting(error, jobId, options.signal) : error;
-    });
-    return { jobId, spec, hint };
-  }
-
-  /** Whether a payment is on its way or mined, as far as is known. */
-  async #wasSent(ref: string): Promise<boolean> {
-    const records = await Promise.all(
-      attemptRefs(ref).map((each) => this.client.tx?.record(each).catch(() => undefined)),
-    );
-    return records.some((record) => record !== undefined && !["dropped", "reverted"].includes(record.status));
   }
 
   /**
@@ -228,8 +164,8 @@ export class Conun {
    * it is what {@link estimate} suggests, of which what is not spent comes back. Tasks that run out of steps are posted again
    * within it while the results are read. With a `budget`, long tasks run with checkpoints for as long as it lasts.
    *
-   * With a `key` the same account never posts twice: a job posted with it before is returned. A failure after the posting
-   * was sent has `details.jobId`, as in {@link submit}.
+   * With a `key` the same account never posts twice: a job posted with it before is returned, unless its work, privacy or pool
+   * is another, or it can cost more than the `budget`. A failure after the posting was sent has `details.jobId`, as in {@link submit}.
    *
    * @throws ConunError `PROGRAM_REFUSED`, `TASK_TOO_LONG`, `BUDGET_TOO_SMALL`, `BALANCE_TOO_LOW` or with `prepaid` `PREPAID_TOO_LOW`,
    * `KEY_REUSED`, `STORAGE_*`, `HINT_UNREACHABLE`, `SIGNER_MISSING`, `GAS_TOO_LOW`, `CHAIN_UNAVAILABLE`, and ContractErrors of `post`.
@@ -261,38 +197,19 @@ export class Conun {
     return (await onDemand()).prepareRepost(this, job, tasks, options);
   }
 
-  async #map(program: Program, inputs: TaskInputs, given: MapOptions): Promise<Job> {
-    const options = { ...given, trial: given.trial ?? true };
-    const { key } = options;
-    if (key === undefined) {
-      const { postEarly = options.budget === undefined ? false : "whole", checkpoints = {} } = options;
-      const prepared = await this.prepare(program, inputs, { ...options, postEarly, checkpoints });
-      return this.submit(prepared, submitting(options));
-    }
-    const running = this.#posting.get(key);
-    if (running !== undefined) return running;
-    const posting = this.#mapOnce(program, inputs, options, key).finally(() => this.#posting.delete(key));
-    this.#posting.set(key, posting);
-    return posting;
-  }
-
-  async #mapOnce(program: Program, inputs: TaskInputs, options: MapOptions, key: string): Promise<Job> {
-    const { signal } = options;
-    const loaded = await this.load(program, signal);
-    const found = await this.#posted(key, signal);
-    if (found !== undefined) {
-      const { client, posted } = found;
-      const { requireSameWork } = await onDemand();
-      const opened = await this.#openIfPrivate(client, posted, signal);
-      await requireSameWork(posted, loaded, inputs, options, opened);
-      const job = new Job(client, this.#storages, { ...posted, comparing: options });
-      const rest = (options.budget ?? 0n) - job.spec.budget;
-      // The call that posted it may have ended before it had funded the later segments.
-      if (opened === undefined && job.spec.programId !== loaded.id && rest > 0n)
-        await this.#startRun(job, { runBudget: rest, checkpoints: options.checkpoints }, signal);
-      return job;
-    }
-    return this.submit(await this.#prepare(loaded, inputs, options), submitting(options));
+  #map(program: Program, inputs: TaskInputs, options: MapOptions): Promise<Job> {
+    const { key, signal } = options;
+    const post = async (): Promise<Job> => {
+      const { Posting } = await onDemand();
+      return new Posting(this, { program: await this.load(program, signal), inputs: () => inputs, options }).post();
+    };
+    if (key === undefined) return post();
+    // Calls with one key take turns, so that each later one finds the job and compares it with its own request.
+    const turn = (this.#posting.get(key)?.then(post, post) ?? post()).finally(() => {
+      if (this.#posting.get(key) === turn) this.#posting.delete(key);
+    });
+    this.#posting.set(key, turn);
+    return turn;
   }
 
   async #openIfPrivate(
@@ -304,23 +221,18 @@ export class Conun {
     return (await import("../private/index.ts")).openOwnJob(client, this.#requireStorages(), { spec, hint }, signal);
   }
 
-  async #posted(
+  /** The job that the account has posted with a key; undefined if there is none. */
+  async find(
     key: string,
-    signal: AbortSignal | undefined,
-  ): Promise<{ client: Client; posted: PostedJob } | undefined> {
+    options: Pick<MapOptions, "signal" | "tolerance" | "compare"> = {},
+  ): Promise<Job | undefined> {
     const requester = signing(this.client).address;
     const { findBySalt, saltOf } = await onDemand();
     for (const client of [...(await earlierClients(this.client)), this.client]) {
-      const posted = await findBySalt(client, requester, saltOf(requester, key), signal);
-      if (posted !== undefined) return { client, posted };
+      const posted = await findBySalt(client, requester, saltOf(requester, key), options.signal);
+      if (posted !== undefined) return new Job(client, this.#storages, { ...posted, comparing: options });
     }
     return undefined;
-  }
-
-  /** The job that the account has posted with a key; undefined if there is none. */
-  async find(key: string, options: { signal?: AbortSignal | undefined } = {}): Promise<Job | undefined> {
-    const found = await this.#posted(key, options.signal);
-    return found && new Job(found.client, this.#storages, found.posted);
   }
 
   /**
@@ -393,10 +305,10 @@ export class Conun {
   ): Promise<Job | undefined> {
     const { chainId, deployment } = this.client;
     const jobId = jobIdOf({ chainId, market: deployment.market, spec: job.spec });
-    const { isPosted } = await onDemand();
+    const { isPosted, startRun } = await onDemand();
     if (!(await isPosted(this.client, job.spec, jobId, options.signal))) return undefined;
     const posted = new Job(this.client, this.#storages, { jobId, ...job });
-    await this.#startRun(posted, job, options.signal);
+    await startRun(this, posted, job, options.signal);
     return posted;
   }
 
@@ -409,7 +321,7 @@ export class Conun {
   ): Promise<boolean> {
     const loaded = await this.load(program, options.signal);
     const { isSameProgram, seedingOf } = await onDemand();
-    const opened = await this.#openIfPrivate(this.client, job, options.signal);
+    const opened = await this.#openIfPrivate(job instanceof Job ? job.client : this.client, job, options.signal);
     if (!(await isSameProgram(opened?.plainSpec ?? job.spec, loaded))) return false;
     return (await seedingOf(job.spec, loaded, inputs, options, opened)) !== undefined;
   }
@@ -564,25 +476,4 @@ export class Conun {
       throw failure("STORAGE_MISSING", "A job's data has to be stored, and no storage is named.");
     return this.#storages;
   }
-}
-
-const submitting = ({ signal, maxFeePerGas, prepaid }: MapOptions): SubmitOptions => ({
-  signal,
-  maxFeePerGas,
-  prepaid,
-});
-
-/** A failure after a posting was sent: what it was, the job's id, and how to come back to it. */
-function afterPosting(error: unknown, jobId: JobId, signal: AbortSignal | undefined): ConunError {
-  const stopped = signal?.aborted === true && !isTimeout(error);
-  const said = describeError(error);
-  const { code, message, hint, exitCode } = stopped ? failure("DETACHED", said.message) : said;
-  return new ConunError({
-    code,
-    message: `The posting of job ${jobId} was sent, but not waited for to its end: ${message}`,
-    hint: `${hint} The job may stand on the chain: \`conun.attach("${jobId}")\` comes back to it.`,
-    exitCode,
-    cause: error,
-    details: { ...(error instanceof ConunError ? error.details : {}), jobId },
-  });
 }

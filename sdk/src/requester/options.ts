@@ -68,6 +68,11 @@ export interface CheckpointOptions {
    * dishonest worker can then spoil a task while the requester is away. Jobs in a pool always do so.
    */
   readonly sample?: boolean | undefined;
+  /**
+   * False keeps the money for later segments with the requester: the storage service's relay never gets the run key. The tasks then
+   * advance only while the requester follows the job. The choice is recorded on the chain, and cannot be undone.
+   */
+  readonly relay?: boolean | undefined;
 }
 
 /** How a job is to be run. */
@@ -124,6 +129,8 @@ export interface JobOptions extends Pick<CheckOptions, "tolerance" | "compare"> 
   readonly checkpoints?: CheckpointOptions | false | undefined;
   /** Called with the reason if long tasks cannot have checkpoints. They are then measured to their end. */
   readonly onCheckpointsRefused?: ((reason: ConunError) => void) | undefined;
+  /** Called before payment if an option has no effect, or the price is far too high. Default: `console.warn`, once for each text. */
+  readonly onWarning?: ((text: string) => void) | undefined;
   /** Called when tasks are posted again, or cannot be. */
   readonly onRepost?: ((repost: Repost) => void) | undefined;
   /** Gives wei of CON for a repost, up to what is wished, in addition to the budget. A pipeline lends its own this way. */

@@ -1,4 +1,5 @@
 /** The page worker in which programs are made and tried, and jobs stored: it may take long, and the page goes on. */
+import { Posting } from "@conun/sdk/internal/request";
 import "../../older.ts";
 import { Conun, ConunError, type Hex, jobIdOf, type LoadedProgram, type PreparedRepost } from "@conun/sdk";
 import { isEngine, MOST_PACKED_BYTES, missingIn, programOf } from "@conun/sdk/scripts";
@@ -139,27 +140,26 @@ async function store(
   { draft, estimate, mediaType, key, again }: Extract<Wish, { wish: "store" }>,
   inputBytes: number,
 ): Promise<StoredJob | PostedBefore> {
-  const before = again ? await conun.find(key) : undefined;
-  if (before !== undefined) {
-    return {
-      posted: before.id,
-      isSame: await conun.isSameWork(before, program, tasksOf(draft.inputs), optionsOf(draft)),
-    };
+  // The page posts with its own steps, and funds no run.
+  const options = { ...optionsOf(draft), key, checkpoints: false as const };
+  const posting = new Posting(conun, { program, inputs: () => tasksOf(draft.inputs), options });
+  try {
+    const before = again ? await posting.find() : undefined;
+    if (before !== undefined) return { posted: before.id, isSame: true };
+  } catch (error) {
+    if (!(error instanceof ConunError) || error.code !== "KEY_REUSED") throw error;
+    return { posted: String(error.details.jobId), isSame: false };
   }
   const of = program.bytes.length + inputBytes;
   let [first, rest] = [0, 0];
   const progress = (): void => tell({ news: "storing", bytes: Math.min(of, first + rest), of });
-  const { spec, hint } = await conun.prepare(program, tasksOf(draft.inputs), {
-    ...optionsOf(draft),
-    checkpoints: false, // the page posts with its own steps, and funds no run
-    ...{
-      name: draft.title || draft.program.name,
-      mediaType,
-      budget: draft.project === undefined ? estimate.spec.budget : 0n,
-      price: { taskFee: estimate.spec.taskFee, stepPrice: estimate.spec.maxStepPrice }, // what was shown
-      measured: estimate.measured,
-      key,
-    },
+  const { spec, hint } = await posting.prepare({
+    name: draft.title || draft.program.name,
+    mediaType,
+    budget: draft.project === undefined ? estimate.spec.budget : 0n,
+    price: { taskFee: estimate.spec.taskFee, stepPrice: estimate.spec.maxStepPrice }, // what was shown
+    measured: estimate.measured,
+    taskCount: estimate.tasks,
     onProgramStored: (bytes) => {
       first = bytes;
       progress();

@@ -1,6 +1,8 @@
+import { createHash } from "node:crypto";
 import { roughCon, withoutCursor } from "@conun/cli-kit";
 import { describeError, type Job, type TaskResult } from "@conun/sdk";
 import { withoutCredentials } from "@conun/sdk/internal";
+import { keyOf } from "@conun/sdk/internal/request";
 import { secretsWarning } from "@conun/sdk/node";
 import { splitOutput } from "@conun/vm/pack";
 import { connect } from "../../connect.ts";
@@ -16,12 +18,13 @@ import { checkedOptions } from "./containers/settings.ts";
 import type { InputSource } from "./inputs/inputs.ts";
 import { withInputs } from "./inputs/with-inputs.ts";
 import { estimateOptions, type JobOptions, type WaitingOptions } from "./options.ts";
-import { agreeOnBudget, estimateTold, withoutOutputs } from "./plan/budget.ts";
+import { estimateTold, withoutOutputs } from "./plan/budget.ts";
 import { describeEstimate } from "./plan/confirm.ts";
 import { NOT_POSTED, type OwnResult, ownName, writeOwn } from "./plan/done-here.ts";
 import { longPlan } from "./plan/long-plan.ts";
 import { readerOf } from "./plan/plan-lines.ts";
 import { type Formed, findRowForm } from "./plan/row-form.ts";
+import { warnOnce } from "./plan/warnings.ts";
 import { programName } from "./record/program-name.ts";
 import { updateRecord } from "./record/record.ts";
 import { describeInputs } from "./record/source.ts";
@@ -34,8 +37,9 @@ import { evidenceText } from "./results/summary.ts";
 import { writeFiles } from "./results/task-files.ts";
 import { streamCommand } from "./stream.ts";
 import { forgetCheckpoint } from "./submit/checkpoint.ts";
-import { postAgreed } from "./submit/post.ts";
-import { postMap } from "./submit/post-map.ts";
+import { inputsBar } from "./submit/inputs-bar.ts";
+import type { JobOrder } from "./submit/post.ts";
+import { postJob } from "./submit/post.ts";
 import { forgetJob } from "./submit/unfinished.ts";
 
 export interface MapCommandOptions extends JobOptions, InputSource, WaitingOptions, SourceOptions, ContainerOptions {
@@ -47,6 +51,8 @@ export interface MapCommandOptions extends JobOptions, InputSource, WaitingOptio
   readonly stream?: boolean;
 }
 
+const WAITING_ONLY = ["out", "check", "maxCoins", "timeout", "early", "final"] as const;
+
 /** `conun job map PROGRAM [FOLDER]`: runs a program on many inputs. */
 export async function mapCommand(
   context: Context,
@@ -57,6 +63,12 @@ export async function mapCommand(
   const options = await checkedOptions(context, program, { ...given, folder });
   const started = performance.now();
   if (options.stream === true) return streamCommand(context, program, options);
+  for (const name of options.wait ? [] : WAITING_ONLY) {
+    if (options[name] !== undefined)
+      context.out.note(
+        `warning: --${keyOf(name).replace("_", "-")} has no effect with --no-wait; give it to \`${COMMAND} job get\``,
+      );
+  }
   await withInputs(context, program, options, async (opened, bar) => {
     const load = await jobProgram(context, program, options);
     await using conun = await connect(context, { signer: "required" });
@@ -71,7 +83,7 @@ export async function mapCommand(
       const out = options.wait ? options.out : undefined;
       const takeOwn = (results: readonly OwnResult[]) => writeOwn(context, results, inputs, options);
       const order = { program: loaded, inputs, rows: inputs.rows, options, out, table: options.join, takeOwn };
-      return { ...formed, job: await postMap(context, conun, { ...order, mayPostEarly: options.wait, onTrial }, bar) };
+      return { ...formed, job: await postJob(context, conun, { ...order, mayPostEarly: options.wait, onTrial }, bar) };
     };
     const { job, inputs, form } = await post().catch((error: unknown) => {
       throw postingFailed(context, conun, error);
@@ -128,12 +140,9 @@ export async function runCommand(context: Context, program: string, given: RunCo
   };
   const post = async (): Promise<Job | undefined> => {
     const loaded = await load(conun);
-    const agreed = await agreeOnBudget(context, conun, loaded, () => [input], options, { takeOwn });
-    if (agreed === undefined) return undefined;
-    const posting = { ...estimateOptions(options), ...agreed };
-    return postAgreed(context, conun, { program: loaded, inputs: [input] }, posting, (prepared) =>
-      conun.submit(prepared, { prepaid: options.prepaid, signal: context.signal }),
-    );
+    const inputs = singleInput(input);
+    const order = { program: loaded, inputs, options, out: undefined, takeOwn };
+    return postJob(context, conun, order, inputsBar(context)).finally(() => forgetCheckpoint(inputs, loaded.name));
   };
   const job = await post().catch((error: unknown) => {
     throw postingFailed(context, conun, error);
@@ -158,6 +167,15 @@ export async function runCommand(context: Context, program: string, given: RunCo
   }
   if (disputed !== undefined) throw disputed;
   requireAllOk([result], { jobId: job.id });
+}
+
+/** The input of `job run`. Its content identifies it, because it may come from a pipe. */
+function singleInput(input: { readonly stdin: Uint8Array; readonly args?: string[] }): JobOrder["inputs"] {
+  const digest = createHash("sha256")
+    .update(JSON.stringify(input.args ?? []))
+    .update(input.stdin)
+    .digest("hex");
+  return { read: () => [input], count: 1, chunkTasks: 1, place: `run ${digest}`, stamp: () => digest };
 }
 
 /** Prints what a task wrote, and puts the files that it left into a folder. JSON has both in its result. */
@@ -186,7 +204,7 @@ export async function estimateCommand(
     const { signal } = context;
     const loaded = await load(conun);
     const { inputs } = await findRowForm(context, conun, loaded, opened, options);
-    const chosen = { ...estimateOptions(options), taskCount: inputs.count };
+    const chosen = { ...estimateOptions(options), taskCount: inputs.count, onWarning: warnOnce(context) };
     const estimate = await estimateTold(context, conun, loaded, inputs.read(), chosen);
     const prices = await conun.history.prices({ signal }).catch((error: unknown) => {
       signal.throwIfAborted();

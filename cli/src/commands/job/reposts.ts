@@ -7,7 +7,8 @@ import { showMeasuring } from "./plan/measuring.ts";
 
 /** How tasks that run out of steps are reposted: like the original job, and without a question. */
 export function repostOptions(context: Context, options: JobOptions): MapOptions {
-  return { ...estimateOptions(options), onMeasuring: showMeasuring(context) };
+  // The original job has shown the warnings about these options.
+  return { ...estimateOptions(options), onMeasuring: showMeasuring(context), onWarning: () => undefined };
 }
 
 export function describeRepost(repost: Repost): string {

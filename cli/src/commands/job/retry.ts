@@ -26,7 +26,7 @@ import { postingFailed, writeResults } from "./results/collect.ts";
 import type { ResultFolder } from "./results/results.ts";
 import { forgetCheckpoint } from "./submit/checkpoint.ts";
 import { inputsBar } from "./submit/inputs-bar.ts";
-import { type MapOrder, postMap } from "./submit/post-map.ts";
+import { type JobOrder, postJob } from "./submit/post.ts";
 
 export interface RetryOptions extends JobOptions, WaitingOptions, SourceOptions, ContainerOptions {
   /** Whether tasks that ended with a trap or an exit code are posted too, and not only those without a result. */
@@ -47,6 +47,8 @@ export async function retryCommand(
       hint: "Give the program after the job id.",
     });
   }
+  if (mended === undefined && asked.requirements !== undefined)
+    context.out.note("warning: --requirements has no effect without a program after the job id");
   await using conun = await connect(context, { signer: "required" });
   const job = await attachJob(context, conun, id);
   const options = await inheritedOptions(context, job, mended, asked);
@@ -65,7 +67,7 @@ export async function retryCommand(
       (await loadTold(context, conun, await doing(context.out, "fetching the program", false, original)));
     const inputs = await inputsOf(job, tasks, signal);
     const order = { program, inputs, options: posting, out: undefined };
-    const again = await postMap(context, conun, order, inputsBar(context));
+    const again = await postJob(context, conun, order, inputsBar(context));
     if (again === undefined) return undefined;
     context.out.note(`job ${again.id}`);
     await updateRecord(again.id, { program: mended === undefined ? record.program : programName(mended) });
@@ -118,7 +120,7 @@ async function inheritedOptions(
 }
 
 /** Some tasks of a job as the inputs of a map. */
-async function inputsOf(job: Job, tasks: readonly number[], signal: AbortSignal): Promise<MapOrder["inputs"]> {
+async function inputsOf(job: Job, tasks: readonly number[], signal: AbortSignal): Promise<JobOrder["inputs"]> {
   const read = async function* (): AsyncGenerator<TaskInput> {
     for await (const { region } of sameTasks(job, tasks, signal)) yield parseInputRegion(region);
   };

@@ -35,7 +35,7 @@ import { outcome } from "./results/results.ts";
 import { evidenceText, forgeriesText } from "./results/summary.ts";
 import { cancelJob } from "./settle/cancel.ts";
 import { forgetCheckpoint } from "./submit/checkpoint.ts";
-import { type MapOrder, postMap } from "./submit/post-map.ts";
+import { type JobOrder, postJob } from "./submit/post.ts";
 import { forgetJob } from "./submit/unfinished.ts";
 import { type RunSettings, showRun } from "./track/run.ts";
 
@@ -61,7 +61,7 @@ export async function streamCommand(given: Context, program: string, options: St
     const loaded = await load(conun);
     const { inputs } = await findRowForm(context, conun, loaded, opened, options);
     const warnOfFiles = fileWarning(context);
-    const review: MapOrder["review"] = async ({ tried = [], trial }) => {
+    const review: JobOrder["review"] = async ({ tried = [], trial }) => {
       for (const one of tried) warnOfFiles(one);
       if (options.review !== true) return;
       const results = tried.map((one) => resultFields(one.task, one));
@@ -83,7 +83,7 @@ export async function streamCommand(given: Context, program: string, options: St
       mayPostEarly,
       onTrial,
     };
-    const job = await postMap({ ...context, yes }, conun, order, bar).catch((error: unknown) => {
+    const job = await postJob({ ...context, yes }, conun, order, bar).catch((error: unknown) => {
       throw postingFailed(context, conun, error);
     });
     if (job === undefined) return;

@@ -2,7 +2,7 @@ import { type LoadedProgram, NOBODY, type PipelineOptions } from "@conun/sdk";
 import { type Output, pairs } from "../../output/output.ts";
 import { timeRows } from "../job/plan/plan-lines.ts";
 import { showPreparing } from "../job/plan/preparing.ts";
-import { describeEmptiness, describeOverpricing, describeSameness, QUORUM_WARNING } from "../job/plan/warnings.ts";
+import { describeEmptiness, describeSameness, QUORUM_WARNING } from "../job/plan/warnings.ts";
 import { describeRepost } from "../job/reposts.ts";
 import { workersText } from "../job/track/follow.ts";
 
@@ -39,8 +39,6 @@ export class StepNotes implements Disposable {
       const doubt = describeEmptiness(estimate.measured) ?? describeSameness(estimate.measured);
       if (doubt !== undefined) this.#out.note(`warning: ${prefixOf(step)}${doubt}`);
       for (const warning of estimate.measured?.warnings ?? []) this.#out.note(`warning: ${prefixOf(step)}${warning}`);
-      const dear = describeOverpricing(estimate.measured, "`conun job map` would price it at its measured speed");
-      if (dear !== undefined) this.#out.note(`warning: ${prefixOf(step)}${dear}`);
       this.#preparing.get(step)?.storing();
     },
     onRepost: (step, repost) => this.#out.note(describeRepost(repost).replace(/^(warning: )?/, `$1${prefixOf(step)}`)),

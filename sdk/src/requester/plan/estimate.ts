@@ -9,15 +9,16 @@ import { type Guarantee, guaranteeOf } from "../../runtimes/guarantee.ts";
 import { getWordGas } from "../../transactions/word-gas.ts";
 import type { Measurement } from "../local/measure.ts";
 import type { EstimateOptions } from "../options.ts";
-import { viewChain } from "./chain-view.ts";
+import { warn } from "../request/accept.ts";
 import type { CostEstimate } from "./cost.ts";
 import { jobSeedOf, peekInputs, type TaskInputs } from "./inputs.ts";
 import { auditRateOf } from "./judge.ts";
 import { MEASURED_TASKS } from "./measuring.ts";
 import { type Odds, oddsOfJob } from "./odds.ts";
-import { withPool } from "./pool-options.ts";
 import { estimatePrice, type PriceEstimate } from "./price-estimate.ts";
+import { describeOverpricing } from "./prices.ts";
 import type { LoadedProgram } from "./program.ts";
+import { resolveOptions } from "./resolve.ts";
 import { describeUnknown } from "./timed.ts";
 import { earlyRule, measuringFor, plannedProgram, planWork } from "./work.ts";
 
@@ -72,13 +73,12 @@ export async function estimateJob(
   given: EstimateOptions,
 ): Promise<Estimate> {
   const { traits } = program;
-  const options = await withPool(client, traits, given);
+  const { options, chain } = await resolveOptions(client, traits, given);
   const { signal } = options;
   const readers =
     options.private === true
       ? await (await import("../../private/index.ts")).getJobReaders(client, Number(options.pool), signal)
       : undefined;
-  const chain = await viewChain(client, options);
   const { first, all, sizes } = await peekInputs(inputs, MEASURED_TASKS, program.name, jobSeedOf(options));
   const measuring = measuringFor(client, program, options, chain);
   await measuring.first(first);
@@ -89,6 +89,7 @@ export async function estimateJob(
   });
   const taskCount = options.taskCount ?? sizes().count;
   const measured = await measuring.largest(sizes(), earlyRule(client, options, chain, taskCount));
+  warn(options, describeOverpricing(options, measured));
   const work = {
     programId: readers === undefined ? (await plannedProgram(program, measured)).id : UNKNOWN_PRIVATE_PROGRAM,
     tasksRoot: ZERO_HASH,

@@ -87,7 +87,12 @@ export interface PeekedInputs {
   readonly all: Iterable<PublishedTask> | AsyncIterable<PublishedTask>;
   /** Of the first, and of all others that were taken since. No file is read for it. */
   sizes(): InputSizes;
+  /** Before `all` is used, reads on up to {@link READ_AHEAD}. Returns whether `sizes` then covers every input. */
+  readAhead(): Promise<boolean>;
 }
+
+/** Inputs, and bytes of those that are not files, that are held in memory to plan a job before its upload. */
+const READ_AHEAD = { inputs: 100_000, bytes: 64 * 2 ** 20 } as const;
 
 /**
  * Reads the first `count` inputs ahead. What is synchronous stays so: awaiting a million inputs costs seconds.
@@ -126,6 +131,16 @@ export async function peekInputs(
     first,
     all: rest(kept, iterator as never, (input) => see(input).task),
     sizes: () => ({ count: seen, meanSize: bytes / seen, largest }),
+    readAhead: async () => {
+      for (let held = 0; seen <= READ_AHEAD.inputs && held <= READ_AHEAD.bytes; ) {
+        const { done, value } = await iterator.next();
+        if (done) return true;
+        const { task, size } = see(value);
+        kept.push(task);
+        if (typeof task !== "function") held += size;
+      }
+      return false;
+    },
   };
 }
 

@@ -65,6 +65,21 @@ const LEAST_EARLY_SPEED = Number(ORDINARY_STEPS) / 2;
 export const followsMeasurement = ({ price = {}, key, project = ZERO_HASH }: EstimateOptions): boolean =>
   price.stepPrice === undefined && price.stepsPerSecond === undefined && key === undefined && project === ZERO_HASH;
 
+/** A smaller excess over the assumed speed may come from a fast machine. */
+const OVERPRICED = 4;
+
+/** The warning for a job whose key makes its price assume a speed, if its program is far faster. */
+export function describeOverpricing(options: EstimateOptions, measured: Measurement | undefined): string | undefined {
+  if (options.key === undefined || !followsMeasurement({ ...options, key: undefined })) return undefined;
+  // Short tasks say little about speed, and a fault is billed at the step limit.
+  if (measured === undefined || measured.meanSteps < ORDINARY_STEPS || measured.failures?.length) return undefined;
+  const factor = Number(measured.meanSteps) / measured.seconds / Number(ORDINARY_STEPS);
+  if (!Number.isFinite(factor) || factor < OVERPRICED) return undefined;
+  const times = `about ${Math.round(factor)} times`;
+  const remedy = "give the step price that an estimate without a key shows";
+  return `the program ran ${times} as fast as the price assumes, so an hour of it costs ${times} the network's price; ${remedy}`;
+}
+
 /** The network's quote for one job's program. Throws `ARGUMENT_INVALID` for a speed that is none. */
 export function quoteFor(options: EstimateOptions, measured: Measurement | undefined, quote = DEFAULT_QUOTE): Quote {
   const { stepsPerSecond: named } = options.price ?? {};

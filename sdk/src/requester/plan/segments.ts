@@ -1,4 +1,5 @@
 /** Whether a job's tasks run in segments with checkpoints, and how long a segment is. See docs/guides/long-tasks.md. */
+
 import {
   isSuspended,
   leastSegmentSteps,
@@ -13,13 +14,14 @@ import { failure } from "../../errors/failure.ts";
 import { pinsQuickly } from "../../pinning.ts";
 import { formatCon, max, min } from "../../protocol/amounts.ts";
 import type { JobSpec } from "../../protocol/market.ts";
-import { NOBODY, ZERO_HASH } from "../../protocol/primitives.ts";
 import { PROVABLE_STEPS } from "../../protocol/slots.ts";
 import { ORDINARY_STEPS } from "../../protocol/speeds.ts";
 import type { Measurement, Segments } from "../local/measure.ts";
 import type { TaskRuntime } from "../local/runtime.ts";
 import { isOutOfSteps, SHORT_STEPS } from "../local/short-run.ts";
 import type { EstimateOptions } from "../options.ts";
+import { allows, featuresOf } from "../request/check.ts";
+import { requestOf } from "../request/convert.ts";
 import { mayHaveSegments } from "../track/outputs.ts";
 import { reservedByAll } from "./early.ts";
 import type { InputSizes, SizedTask } from "./inputs.ts";
@@ -50,24 +52,14 @@ const HELD_SEGMENTS = { usual: 8n, least: 2n } as const;
 
 /** Whether the options and the chain allow checkpoints, whatever the trial shows. Throws `ARGUMENT_INVALID` for a bad length. */
 export function allowsSegments(options: EstimateOptions, chain: ChainView): boolean {
-  const { checkpoints, budget = 0n, limits = {}, batchSize = 1, project = ZERO_HASH, callback = NOBODY } = options;
-  if (checkpoints === false) return false;
-  const obstacles = [
-    budget === 0n && "need a budget",
-    chain.resolver === undefined && "need an optimistic job",
-    (limits.steps ?? limits.seconds) !== undefined && "cannot be combined with a limit on a task's steps or seconds",
-    batchSize !== 1 && "need batches of one task",
-    (options.prepaid === true || project !== ZERO_HASH) && "cannot be paid from a prepaid balance or by a project",
-    callback !== NOBODY && "cannot be combined with a callback",
-  ].filter((text) => text !== false);
-  const { seconds, steps } = checkpoints ?? {};
-  if (seconds === undefined && steps === undefined) return obstacles.length === 0;
-  if (seconds !== undefined && steps !== undefined) obstacles.push("take a length in seconds or in steps, not both");
-  if (seconds !== undefined && !(seconds > 0 && seconds < Infinity)) obstacles.push("need a positive segment length");
+  if (options.checkpoints === false) return false;
+  const { seconds, steps } = options.checkpoints ?? {};
+  const invalid = (why: string): Error => failure("ARGUMENT_INVALID", `Checkpoints ${why}.`);
+  if (seconds !== undefined && steps !== undefined) throw invalid("take a length in seconds or in steps, not both");
+  if (seconds !== undefined && !(seconds > 0 && seconds < Infinity)) throw invalid("need a positive segment length");
   if (steps !== undefined && (steps < 1n || steps > PROVABLE_STEPS))
-    obstacles.push(`need a segment of 1 to ${PROVABLE_STEPS} steps`);
-  if (obstacles.length > 0) throw failure("ARGUMENT_INVALID", `Checkpoints ${obstacles[0]}.`);
-  return true;
+    throw invalid(`need a segment of 1 to ${PROVABLE_STEPS} steps`);
+  return allows(featuresOf(requestOf(options), { quorum: chain.resolver === undefined }), "segmentSeconds");
 }
 
 /** Whether the requester has named the segments' length, and so insists on them. */

@@ -17,7 +17,7 @@ import { followsMeasurement } from "./prices.ts";
 import type { LoadedProgram } from "./program.ts";
 import { allowsSegments, resumableOf, SegmentMeasuring } from "./segments.ts";
 import { SpeedMeter, withinBudget } from "./speed.ts";
-import { leastBond, timedCost, timedOptions } from "./timed.ts";
+import { timedCost, timedOptions } from "./timed.ts";
 import { workersAtWork } from "./workers-at-work.ts";
 
 /** The program that a job runs: the resumable one if its tasks were found to need checkpoints. */
@@ -66,31 +66,41 @@ export function mayRepost(options: EstimateOptions, spec: JobSpec): boolean {
   return isWanted && !isSponsored(spec) && spec.callback === NOBODY && spec.limits.steps < stepCeiling(options);
 }
 
+export interface Plan {
+  readonly spec: JobSpec;
+  readonly cost: CostEstimate;
+}
+
+type Work = WorkView & { readonly traits: ProgramTraits };
+type Identity = Parameters<typeof planJob>[3];
+
 /** A job and its cost, for the workers that there are and the money that the account has; estimated and posted alike. */
 export async function planWork(
   client: Client,
-  given: EstimateOptions,
-  exact: WorkView & { readonly traits: ProgramTraits },
+  options: EstimateOptions,
+  work: Work,
   chain: ChainView,
-  identity: Parameters<typeof planJob>[3],
-): Promise<{ readonly spec: JobSpec; readonly cost: CostEstimate }> {
-  const work = { ...exact, measured: billedMeasurement(given, exact.measured) };
-  const { isDeterministic, stepsPerSecond, resources } = work.traits;
-  const options =
-    isDeterministic && given.private !== true ? given : { ...given, bond: given.bond ?? leastBond(chain) };
+  identity: Identity,
+): Promise<Plan> {
   const hasChoice = options.batchSize === undefined && work.taskCount > LEAST_BATCHES;
   const [workers, funds] = await Promise.all([
     hasChoice ? workersAtWork(client, options.signal) : undefined,
     fundsOf(client, options),
   ]);
+  return planWithCost(options, work, { ...chain, workers, funds }, identity);
+}
+
+/** The pure part of {@link planWork}. */
+export function planWithCost(options: EstimateOptions, exact: Work, chain: ChainView, identity: Identity): Plan {
+  const work = { ...exact, measured: billedMeasurement(options, exact.measured) };
+  const { stepsPerSecond, resources } = work.traits;
+  const { funds } = chain;
   if (stepsPerSecond !== undefined) {
-    const view = { ...chain, workers, funds };
-    const plan = planJob(timedOptions(options, { stepsPerSecond, resources }, work, view), work, view, identity);
+    const plan = planJob(timedOptions(options, { stepsPerSecond, resources }, work, chain), work, chain, identity);
     const cost = timedCost(plan, estimateCost(plan, work.measured, chain.terms), work.measured, funds);
     return { spec: { ...plan, budget: options.budget ?? cost.suggestedBudget }, cost };
   }
-  const planOf = (measured: Measurement | undefined) =>
-    planJob(options, { ...work, measured }, { ...chain, workers, funds }, identity);
+  const planOf = (measured: Measurement | undefined) => planJob(options, { ...work, measured }, chain, identity);
   const suffices = (measured: Measurement): boolean => {
     const { tiedUp, expected, worstCase } = estimateCost(planOf(measured), measured, chain.terms);
     return (options.budget ?? tiedUp) >= min(tiedUp, expected + worstCase);

@@ -1,4 +1,5 @@
 // Loaded on demand. It takes jobs from its caller, because importing `Job` here would split the SDK's entry into more files.
+
 import pLimit from "p-limit";
 import { sleep } from "../../abort.ts";
 import { transfer } from "../../client/actions/token.ts";
@@ -12,8 +13,8 @@ import { type Address, type Hex, type JobId, NOBODY, sameAddress, ZERO_HASH } fr
 import { nextLook } from "../../rpc/poll.ts";
 import { StorageError } from "../../storage/errors.ts";
 import type { Storages } from "../../storage/storages.ts";
-import { LONG_RUN_LIMITS } from "../plan/segment-limits.ts";
 import { stopJobs } from "../children/stop.ts";
+import { LONG_RUN_LIMITS } from "../plan/segment-limits.ts";
 import { closeOnce, refundAll, Settling } from "../settle/settling.ts";
 import { requireBalance } from "../submit/pay.ts";
 import { othersMined } from "../submit/pending.ts";
@@ -39,7 +40,7 @@ import { fillGas, gasFor, gasToEnd, getPrices, sendGas } from "./funds.ts";
 import { RunJobs, type RunView } from "./jobs.ts";
 import { accountOfKey, clientOfKey, deriveRunKey, mayReceiveKey, requireStableKey } from "./key.ts";
 import { Loop, type LoopOptions } from "./loop.ts";
-import { readConfirms, readRecord, writeConfirms, writeRecord } from "./record.ts";
+import { readConfirms, readNoRelay, readRecord, writeConfirms, writeNoRelay, writeRecord } from "./record.ts";
 import { stateOf } from "./state.ts";
 
 export { gasFor, requireStableKey };
@@ -121,10 +122,13 @@ export async function startLongRun(job: SegmentJob, parts: RunParts, options: St
   else if (options.key === undefined) await requireStableKey(client);
   const missing = record?.cancelled ? 0n : budget - (await transferred(job, spec.requester, account, { signal }));
   if (missing > 0n) await requireBalance(client, missing, signal);
+  if (options.relay === false) await writeNoRelay(job, signal);
   let confirms = await readConfirms(job, { signal });
   if (record === undefined) {
     confirms ||=
-      options.sample !== true && isConfirmable(spec) && !(await hasOldRelay(client, parts.storages, { signal }));
+      options.sample !== true &&
+      isConfirmable(spec) &&
+      ((await readNoRelay(job, { signal })) || !(await hasOldRelay(client, parts.storages, { signal })));
     if (confirms) await writeConfirms(job, signal);
     await writeRecord(job, { account, maxUnconfirmed, cancelled: false }, signal);
   }
@@ -168,6 +172,7 @@ class Run implements LongRun {
   }
 
   async handOver({ signal, onTrouble }: DriveOptions = {}): Promise<boolean> {
+    if (await readNoRelay(this.job, { signal })) return false;
     const { client } = this.job;
     const [key, { postedBlock: fromBlock }] = [await this.#getKey(), await this.job.state({ signal })];
     const options = { mayReceive: (url: string) => mayReceiveKey(client, url), confirms: this.confirms, signal };

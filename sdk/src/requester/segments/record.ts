@@ -1,8 +1,10 @@
 // What a requester states on the chain about a long run (docs/design/formats.md, section 15). It is stored as the requester's
 // CON allowance for an address that nobody controls, so it needs no contract of its own and only the requester can change it.
+
 import { concat, keccak, toBytes, toHex } from "@conun/vm";
 import { approve, getAllowance } from "../../client/actions/token.ts";
 import type { ReadOptions } from "../../client/read.ts";
+import { failure } from "../../errors/failure.ts";
 import { type Address, address, type JobId } from "../../protocol/primitives.ts";
 import type { SegmentJob } from "../types/long-run.ts";
 
@@ -16,6 +18,7 @@ type FirstJob = Pick<SegmentJob, "id" | "spec" | "client">;
 
 /** A second allowance says that segments are confirmed: b15f5527 reads any further bit of the record as a cancellation. */
 const CONFIRMS = "conun/v1/long-run/confirms";
+const NO_RELAY = "conun/v1/long-run/no-relay";
 
 function spenderOf(id: JobId, label = "conun/v1/long-run"): Address {
   return address(toHex(keccak(concat([new TextEncoder().encode(label), toBytes(id)])).subarray(12)));
@@ -39,6 +42,22 @@ export async function readConfirms({ client, id, spec }: FirstJob, options: Read
 
 export async function writeConfirms({ client, id }: FirstJob, signal?: AbortSignal): Promise<void> {
   await approve(client, { spender: spenderOf(id, CONFIRMS), amount: 1n, signal });
+}
+
+/** Whether the requester keeps the run key, and with it the run's money, from every relay. */
+export async function readNoRelay({ client, id, spec }: FirstJob, options: ReadOptions): Promise<boolean> {
+  return (await getAllowance(client, { ...options, owner: spec.requester, spender: spenderOf(id, NO_RELAY) })) !== 0n;
+}
+
+/** Throws `ARGUMENT_INVALID` if it is too late for that. */
+export async function writeNoRelay(job: FirstJob, signal?: AbortSignal): Promise<void> {
+  if (await readNoRelay(job, { signal })) return;
+  if ((await readRecord(job, { signal })) !== undefined) {
+    throw failure("ARGUMENT_INVALID", `The long run ${job.id} has started, and a relay may have its key already.`, {
+      hint: "Cancel it, and post a new job without a relay.",
+    });
+  }
+  await approve(job.client, { spender: spenderOf(job.id, NO_RELAY), amount: 1n, signal });
 }
 
 /** Writes the record with the signer of the job's client, which must be its requester. */

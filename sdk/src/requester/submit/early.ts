@@ -30,7 +30,7 @@ export function prepareTrial(
   return { ...trial, ended, topUp, onTopUpError };
 }
 
-interface FollowedJob {
+export interface FollowedJob {
   readonly id: JobId;
   state(): Promise<Pick<JobState, "spec" | "funded" | "closed">>;
   fund(amount: bigint, options: WriteOptions): Promise<unknown>;

@@ -10,7 +10,6 @@ import { newestBlock } from "../../client/head.ts";
 import { eventsOf } from "../../client/write.ts";
 import { failure } from "../../errors/failure.ts";
 import type { PrivateJob } from "../../private/private-job.ts";
-import { isPrivate } from "../../private/spec.ts";
 import type { MarketEvent } from "../../protocol/events.ts";
 import type { JobSpec } from "../../protocol/market.ts";
 import type { Address, Hex, JobId } from "../../protocol/primitives.ts";
@@ -21,7 +20,6 @@ import type { TxLogs } from "../../transactions/record.ts";
 import type { MapOptions } from "../options.ts";
 import { jobSeedOf, type TaskInputs, toTask } from "../plan/inputs.ts";
 import type { LoadedProgram } from "../plan/program.ts";
-import { isSameProgram } from "../plan/segments.ts";
 import { othersMined } from "./pending.ts";
 
 /** Inputs, a power of two, and bytes of them that are hashed in one go. */
@@ -116,25 +114,7 @@ async function nothingPending(client: Client, account: Address, signal?: AbortSi
   await othersMined(client, account, signal);
 }
 
-type WorkOptions = Pick<MapOptions, "seed" | "seeding" | "signal" | "private">;
-
-/**
- * Checks that a job is the one that would be posted now.
- *
- * @param opened The job's keys, if it is private.
- * @throws ConunError `KEY_REUSED` if its privacy, its program or its inputs are others.
- */
-export async function requireSameWork(
-  job: PostedJob,
-  program: LoadedProgram,
-  inputs: TaskInputs,
-  options: WorkOptions = {},
-  opened?: PrivateJob,
-): Promise<void> {
-  if (isPrivate(job.spec) !== (options.private === true)) throw reused(job, "privacy settings");
-  if (!(await isSameProgram(opened?.plainSpec ?? job.spec, program))) throw reused(job, "program");
-  if ((await seedingOf(job.spec, program, inputs, options, opened)) === undefined) throw reused(job, "inputs or seed");
-}
+type WorkOptions = Pick<MapOptions, "seed" | "seeding" | "signal">;
 
 /**
  * How a job's tasks were seeded, if it has these inputs: they are read and hashed. Earlier releases seeded a task with its
@@ -183,10 +163,4 @@ export async function seedingOf(
   }
   if (tasks.length > 0) await flush();
   return added === taskCount ? forms.find(({ tree }) => toHex(tree.root()) === spec.tasksRoot)?.seeding : undefined;
-}
-
-function reused({ jobId }: PostedJob, what: string): Error {
-  return failure("KEY_REUSED", `The key belongs to job ${jobId}, whose ${what} differ from what is given now.`, {
-    details: { jobId },
-  });
 }

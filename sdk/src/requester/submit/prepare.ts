@@ -5,7 +5,7 @@ import { ROUNDS } from "../../dispute/game/rounds.ts";
 import { lastStored } from "../../dispute/source.ts";
 import { failure } from "../../errors/failure.ts";
 import type { JobReader, PrivatePosting, ProgramCode } from "../../private/posting.ts";
-import { CON, ceilDiv, formatCon, min } from "../../protocol/amounts.ts";
+import { min } from "../../protocol/amounts.ts";
 import type { JobSpec } from "../../protocol/market.ts";
 import { type Address, type Hex, NOBODY, ZERO_HASH } from "../../protocol/primitives.ts";
 import { replaySeconds } from "../../protocol/revealing.ts";
@@ -18,18 +18,21 @@ import { publishInputs } from "../../storage/publish/inputs.ts";
 import { publishJobManifest, publishProgram } from "../../storage/publish/objects.ts";
 import type { Storage, Stored } from "../../storage/storage.ts";
 import type { Measurement, TriedTask } from "../local/measure.ts";
-import type { MapOptions } from "../options.ts";
-import { viewChain } from "../plan/chain-view.ts";
+import type { EstimateOptions, MapOptions } from "../options.ts";
+import { mayBeTooSmall, requireEnough } from "../plan/budget.ts";
 import { type CostEstimate, estimateCost } from "../plan/cost.ts";
 import { starterBudget } from "../plan/early.ts";
 import { jobSeedOf, peekInputs, type TaskInputs } from "../plan/inputs.ts";
 import { MEASURED_TASKS } from "../plan/measuring.ts";
-import { type ChainView, isSponsored } from "../plan/plan.ts";
-import { withPool } from "../plan/pool-options.ts";
+import type { ChainView, WorkView } from "../plan/plan.ts";
+import { describeOverpricing } from "../plan/prices.ts";
 import type { LoadedProgram } from "../plan/program.ts";
+import { resolveOptions } from "../plan/resolve.ts";
 import { allowsSegments, withUsableMeasurement } from "../plan/segments.ts";
+import type { Plan } from "../plan/work.ts";
 import { earlyRule, measuringFor, plannedProgram, planWork } from "../plan/work.ts";
 import { PoolTrial } from "../pools/trial.ts";
+import { warn } from "../request/accept.ts";
 import { OUTPUTS_KEPT_SECONDS } from "../track/outputs.ts";
 import type { CheckOptions } from "../verify/options.ts";
 import { type PreparedTrial, prepareTrial } from "./early.ts";
@@ -60,6 +63,8 @@ export interface PreparedJob {
   readonly checkpoints?: MapOptions["checkpoints"];
   /** How results are compared, if the options say so. Pass it on to `submit`. */
   readonly comparing?: Pick<CheckOptions, "tolerance" | "compare"> | undefined;
+  /** How the posting is paid, if the options say so. Pass it on to `submit`. */
+  readonly payment?: Pick<MapOptions, "prepaid" | "maxFeePerGas"> | undefined;
 }
 
 /**
@@ -78,11 +83,11 @@ export async function prepareJob(
   requireKey: () => Promise<void>,
 ): Promise<PreparedJob> {
   const requester = signing(client).address;
-  const options = await withUsableMeasurement(await withPool(client, program.traits, given), requireKey);
+  const { options: resolved, chain } = await resolveOptions(client, program.traits, given);
+  const options = await withUsableMeasurement(resolved, requireKey);
   if (options.budget !== undefined) await requireFunds(client, options.budget, options); // before anything is uploaded
   const encryption = await beginEncryption(client, program, options);
-  const chain = await viewChain(client, options);
-  const planned = options.limits?.steps !== undefined && options.batchSize !== undefined && options.bond !== undefined;
+  const planned = given.limits?.steps !== undefined && given.batchSize !== undefined && given.bond !== undefined;
   const { stepsPerSecond } = program.traits;
   const measuring =
     stepsPerSecond !== undefined && options.trial === true && options.measured === undefined
@@ -116,26 +121,46 @@ async function storeAndPlan(
   client: Client,
   storage: Storage,
   { program: given, inputs, measuring, encryption, chain, requester, salt }: Order,
-  options: MapOptions,
+  options: EstimateOptions,
 ): Promise<PreparedJob> {
-  const { signal } = options;
-  const { first, all, sizes } = await peekInputs(inputs, MEASURED_TASKS, given.name, jobSeedOf(options));
+  const { signal, exclude = [], tolerance, compare, prepaid, maxFeePerGas } = options;
+  const { blobs, traits } = given;
+  const { first, all, sizes, readAhead } = await peekInputs(inputs, MEASURED_TASKS, given.name, jobSeedOf(options));
   if (first.length === 0) throw failure("ARGUMENT_INVALID", "inputs: there is no task.");
-  await given.publish?.(storage, options);
   const soFar = await measuring?.first(first);
   if (soFar !== undefined) options.onMeasured?.(soFar);
   signal?.throwIfAborted();
+  const identity = { requester, salt };
+  const measureAll = async (): Promise<Measurement | undefined> => {
+    const measured = await measuring?.largest(sizes(), earlyRule(client, options, chain, sizes().count));
+    if (soFar === undefined && measured !== undefined) options.onMeasured?.(measured);
+    warn(options, describeOverpricing(options, measured));
+    return measured;
+  };
+  const plan = async (work: WorkView): Promise<Plan> => {
+    const budget = options.budget && options.budget - (measuring instanceof PoolTrial ? measuring.spent : 0n);
+    const { spec, cost } = await planWork(client, { ...options, budget }, { ...work, traits }, chain, identity);
+    if (budget === undefined) await requireFunds(client, spec.budget, options);
+    else requireEnough({ spec, cost }, work.measured);
+    return { spec, cost };
+  };
+  // Uploading overlaps measuring, unless the budget may be refused.
+  const count = options.taskCount ?? (Array.isArray(inputs) ? inputs.length : first.length);
+  const draft = { programId: given.id, tasksRoot: ZERO_HASH, manifestDigest: ZERO_HASH, taskCount: count, traits };
+  const isPlannedFirst = mayBeTooSmall(options, { ...draft, measured: soFar }, chain, identity) && (await readAhead());
+  const known = isPlannedFirst ? await measureAll() : soFar;
+  if (isPlannedFirst) await plan({ ...draft, taskCount: sizes().count, measured: known });
+  await given.publish?.(storage, options);
   // A task that still runs may need the resumable program, which shares no block with the plain one.
-  const isUndecided = measuring !== undefined && soFar === undefined && allowsSegments(options, chain);
-  const likely = isUndecided ? undefined : await plannedProgram(given, soFar);
+  const isUndecided = measuring !== undefined && known === undefined && allowsSegments(options, chain);
+  const likely = isUndecided ? undefined : await plannedProgram(given, known);
   const storedFirst = likely && (await storeProgram(likely, encryption, storage, options));
   const before = await checkpointOf(options, given.name);
   const hashesAll = (before?.stored.size ?? 0) === 0;
   const tasks = encryption?.encryptTasks(all) ?? all;
   const published = await publishInputs(tasks, storage, { signal, onProgress: options.onStored, checkpoint: before });
   // Inputs that come as a stream are known only now.
-  const measured = await measuring?.largest(sizes(), earlyRule(client, options, chain, published.taskCount));
-  if (soFar === undefined && measured !== undefined) options.onMeasured?.(measured);
+  const measured = isPlannedFirst ? known : await measureAll();
   const program = await plannedProgram(given, measured);
   const stored = (program === likely && storedFirst) || (await storeProgram(program, encryption, storage, options));
   lastStored.set(client, {
@@ -143,19 +168,14 @@ async function storeAndPlan(
     bytes: stored.bytes,
     inputs: hashesAll ? published.index.cid : undefined,
   });
-  const [{ blobs, traits }, { exclude = [], tolerance, compare }] = [given, options];
   const { tasksRoot, taskCount } = published;
   const isKept = options.keeper !== false && client.deployment.knowsKeepers === true;
   const keeper = isKept ? await storage.keeper?.({ signal }) : undefined;
   const work = { programId: stored.id, tasksRoot, taskCount, manifestDigest: ZERO_HASH, measured, keeper };
-  const budget = options.budget && options.budget - (measuring instanceof PoolTrial ? measuring.spent : 0n);
-  const { spec: whole, cost } = await planWork(client, { ...options, budget }, { ...work, traits }, chain, {
-    requester,
-    salt,
-  });
-  if (options.budget === undefined) await requireFunds(client, whole.budget, options);
-  else if (!isSponsored(whole)) requireEnough(whole.budget, cost, measured);
+  const { spec: whole, cost } = await plan(work);
   const isLong = measured?.segments !== undefined;
+  if (isLong && maxFeePerGas !== undefined)
+    warn(options, "`maxFeePerGas` applies only to the first segments of long tasks.");
   const firstBudget = measured?.trial === undefined ? whole.budget : starterBudget(whole, cost, options);
   const planned = { ...whole, budget: isLong ? min(whole.budget, cost.tiedUp) : firstBudget };
   const { name = "", description = "", mediaType = BINARY } = options;
@@ -192,6 +212,7 @@ async function storeAndPlan(
     cost,
     tried,
     ...((tolerance ?? compare) !== undefined && { comparing: { tolerance, compare } }),
+    ...((prepaid ?? maxFeePerGas) !== undefined && { payment: { prepaid, maxFeePerGas } }),
     ...(trial && { trial }),
     ...(isLong && { runBudget: rest, checkpoints: options.checkpoints }),
   };
@@ -246,29 +267,4 @@ export function expectedOf(
     ends,
     until: ends + OUTPUTS_KEPT_SECONDS,
   };
-}
-
-/** Throws `BUDGET_TOO_SMALL` for a budget that would end before the job does. */
-function requireEnough(budget: bigint, cost: CostEstimate, measured: Measurement | undefined): void {
-  if (budget < cost.worstCase) throw tooSmall(budget, cost, "one batch may cost in the worst case", cost.worstCase);
-  if (measured !== undefined && !measured.cut && budget < cost.expected) {
-    throw tooSmall(budget, cost, "the job will cost by the tasks measured here", cost.expected);
-  }
-}
-
-/** Wei as CON with four significant digits, rounded up so that a budget copied from it is enough. */
-function roundedUp(wei: bigint): string {
-  const unit = min(CON, 10n ** BigInt(Math.max(0, String(wei).length - 4)));
-  return formatCon(ceilDiv(wei, unit) * unit);
-}
-
-function tooSmall(budget: bigint, cost: CostEstimate, what: string, needed: bigint): Error {
-  return failure(
-    "BUDGET_TOO_SMALL",
-    `The budget of ${formatCon(budget)} CON is below the ${roundedUp(needed)} CON that ${what}.`,
-    {
-      hint: `Give ${roundedUp(cost.suggestedBudget)} CON: you pay only for what the job uses, and the unspent part is refunded. Or lower step limit, price, replicas or batch size.`,
-      details: { budget, needed, suggestedBudget: cost.suggestedBudget },
-    },
-  );
 }

@@ -43,6 +43,8 @@ export interface StartLongRunOptions extends LongRunOptions {
   readonly maxUnconfirmed?: number | undefined;
   /** As in `CheckpointOptions`. Only the call that starts the run decides this. */
   readonly sample?: boolean | undefined;
+  /** As in `CheckpointOptions`. False is refused for a run that was started without it. */
+  readonly relay?: boolean | undefined;
 }
 
 /** The write options apply to the transfer of CON. */

@@ -32,15 +32,12 @@ import {
   describeFailures,
   describeHurry,
   describeNoCheckpoints,
-  describeOverpricing,
   describeRefusal,
   describeSameness,
   describeSlowness,
   QUORUM_WARNING,
   requireAble,
 } from "./warnings.ts";
-
-const NAME_A_PRICE = "with --key, pass the step price of `conun job estimate` without a key as --step-price";
 
 export interface Agreed
   extends Pick<
@@ -57,7 +54,7 @@ export interface Agreed
 }
 
 /** What a command knows of its job beside the inputs. */
-export interface Known {
+export interface Known extends Pick<EstimateOptions, "onWarning"> {
   readonly taskCount?: number;
   readonly rows?: InputRows | undefined;
   /** Whether the command stays with the job, which may then be posted while trial tasks still run. */
@@ -77,7 +74,7 @@ export async function agreeOnBudget(
   program: LoadedProgram,
   inputs: () => TaskInputs,
   options: JobOptions,
-  { taskCount, rows, takeOwn, mayPostEarly = false }: Known,
+  { taskCount, rows, takeOwn, onWarning, mayPostEarly = false }: Known,
 ): Promise<Agreed | undefined> {
   const { client } = conun;
   const warn = (text: string | undefined) => text !== undefined && context.out.note(`warning: ${text}`);
@@ -86,10 +83,6 @@ export async function agreeOnBudget(
   const warnOfResults = (measured: Measurement | undefined): void => {
     for (const text of [describeEmptiness(measured), describeSameness(measured), ...(measured?.warnings ?? [])])
       warn(text);
-  };
-  const warnOfPrice = (measured: Measurement | undefined): void => {
-    const { key, stepPrice, project } = options;
-    if (key !== undefined && (stepPrice ?? project) === undefined) warn(describeOverpricing(measured, NAME_A_PRICE));
   };
   const early = {
     postEarly: mayPostEarly && !context.dryRun && (options.budget === undefined ? "starter" : "whole"),
@@ -110,7 +103,7 @@ export async function agreeOnBudget(
   const money = () => [ratesOf(client.chainId, client.money), readerOf(context)] as const;
   const short = (plan: Parameters<typeof shortPlan>[0], budget: bigint): string => shortPlan(plan, budget, ...money());
   if (options.budget !== undefined && !context.dryRun && context.yes) {
-    // A job with a key is posted without `onPlanned`, so a quorum job that was asked for is warned of now.
+    // Before the upload, and also if the key finds a job, which is not planned again.
     const { resolver } = estimateOptions(options);
     const isQuorumAsked = resolver === "votes" || resolver === NOBODY;
     if (isQuorumAsked) warn(QUORUM_WARNING);
@@ -121,7 +114,6 @@ export async function agreeOnBudget(
       onMeasured: (measured) => {
         requireAble(measured, isUnseen);
         warn(describeFailures(measured));
-        warnOfPrice(measured);
       },
       onPlanned: async (prepared) => {
         const { spec, measured, cost, runBudget = 0n } = prepared;
@@ -139,7 +131,7 @@ export async function agreeOnBudget(
     };
   }
   const { signal } = context;
-  const asked = { ...estimateOptions(options), taskCount, ...early };
+  const asked = { ...estimateOptions(options), taskCount, onWarning, ...early };
   const estimate = await estimateTold(context, conun, program, inputs(), asked);
   const budget = options.budget ?? estimate.suggestedBudget;
   // With a key the job may be posted, and paid, already.
@@ -147,7 +139,6 @@ export async function agreeOnBudget(
   if (options.key === undefined) await require(client, budget, signal);
   const trusted = poolPlan(estimate, budget, ...money());
   if (trusted === undefined && estimate.spec.resolver === NOBODY) warn(QUORUM_WARNING);
-  warnOfPrice(estimate.measured);
   const shortfall = describeShortfall(estimate.spec, estimate, estimate.measured);
   const long = await longPlan(context, conun, estimate, budget, options);
   if (context.dryRun) {

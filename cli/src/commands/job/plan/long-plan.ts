@@ -18,7 +18,7 @@ export async function longPlan(
   conun: Conun,
   { spec, measured, expected }: Pick<Estimate, "spec" | "measured" | "expected">,
   budget: bigint,
-  { sampleSegments }: Pick<JobOptions, "sampleSegments">,
+  { sampleSegments, relay: mayRelay }: Pick<JobOptions, "sampleSegments" | "relay">,
 ): Promise<string | undefined> {
   if (measured?.segments === undefined) return undefined;
   const { steps, seconds, checkpointBytes } = measured.segments;
@@ -36,9 +36,14 @@ export async function longPlan(
       ? ""
       : `, which buys about ${duration((HOUR * Number(usable)) / Number(perHour))}${tasks > 1n ? " of all tasks together" : ""}`;
   const window = expectedWindow({ spec, measured: { ...measured, meanSteps: steps } });
-  const relay = (await conun.hasRelay(context).catch(() => false))
-    ? "the storage service continues the tasks while this machine is off; it holds the budget and the gas, and could forge results together with workers"
+  const isRelayed = mayRelay !== false && (await conun.hasRelay(context).catch(() => false));
+  const relay = isRelayed
+    ? "the storage service continues the tasks while this machine is off, and could forge results together with workers"
     : `none: the tasks pause when this command ends, and \`${COMMAND} job get JOB\` resumes them`;
+  const later = mayRelay === false ? "" : "; without --no-relay, also a relay that the storage service offers later";
+  const holder = isRelayed
+    ? "the storage service, which gets the key to the budget and the gas, and could take them; --no-relay keeps them with you"
+    : `you, in an account that is derived from your wallet${later}`;
   const gas = await conun.longRunGas(spec, budget, context);
   return pairs([
     [
@@ -52,6 +57,7 @@ export async function longPlan(
       "gas",
       `up to ${roughAmount(gas, "up")} ${coinName(client.deployment)} in addition to the budget; the unspent part is refunded`,
     ],
+    ["held by", holder],
     [
       "segments",
       confirms

@@ -1,10 +1,10 @@
 import { duration, roughCon } from "@conun/cli-kit";
 import type { Client, ConunError, JobSpec, Measurement } from "@conun/sdk";
-import { ORDINARY_STEPS } from "@conun/sdk/protocol";
 import { missingIn } from "@conun/sdk/scripts";
 import type { RefusalReason } from "@conun/worker-node";
 import { defaultTaskSeconds, refusedByDefault } from "@conun/worker-node/cli";
 import { cliError } from "../../../errors.ts";
+import type { Context } from "../../../globals.ts";
 import { quoted, wordsOf } from "../../../output/words.ts";
 import { adviceOn } from "../../program/advice.ts";
 import { outcome } from "../results/results.ts";
@@ -15,6 +15,15 @@ export const QUORUM_WARNING =
 
 export const SAME_CLOCK =
   "the clock is the same in every task, and the process id may be too, so seed from the system (no seed in Python, getentropy() in C, std::random_device in C++)";
+
+/** Prints the SDK's warnings, which an estimate and its posting both give. */
+export function warnOnce({ out }: Pick<Context, "out">): (text: string) => void {
+  const printed = new Set<string>();
+  return (text) => {
+    if (!printed.has(text)) out.note(`warning: ${text}`);
+    printed.add(text);
+  };
+}
 
 const ENDLESS = "look for an infinite loop; if the task is just slow, omit --seconds and --steps";
 
@@ -130,19 +139,6 @@ export function describeSlowness(measured: Measurement | undefined): string | un
   if (!(longest > most)) return undefined;
   const given = `workers with default settings give up after ${duration(most)}`;
   return `a task took ${duration(longest)} locally, and ${given}: only faster workers will take this job; split its work into more inputs`;
-}
-
-/** A smaller excess over the assumed speed may come from a fast machine. */
-const OVERPRICED = 4;
-
-/** For a job that is priced at the assumed speed: that its program is far faster. Undefined if it is not, or nobody knows. */
-export function describeOverpricing(measured: Measurement | undefined, remedy: string): string | undefined {
-  // Short tasks say little about speed, and a fault is billed at the step limit.
-  if (measured === undefined || measured.meanSteps < ORDINARY_STEPS || measured.failures?.length) return undefined;
-  const factor = Number(measured.meanSteps) / measured.seconds / Number(ORDINARY_STEPS);
-  if (!Number.isFinite(factor) || factor < OVERPRICED) return undefined;
-  const times = `about ${Math.round(factor)} times`;
-  return `the program ran ${times} as fast as the price assumes, so an hour of it costs ${times} the network's price; ${remedy}`;
 }
 
 /** Seconds in which no worker can see a job, compute a task and claim it: a lottery comes before the first claims. */

@@ -193,6 +193,7 @@ export async function settleOne(
     };
     return showRun(screen, conun, job, { write, waits: true }, options);
   });
+  await forgetJob(job.id);
   const forgeries = forgeriesText(received.forgeries);
   if (forgeries !== undefined) context.out.note(`warning: ${forgeries}`);
   if (last === undefined) throw await job.unsolved(1, { signal: context.signal });

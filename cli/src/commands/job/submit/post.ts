@@ -1,31 +1,109 @@
-import type { Job, JobOptions, LoadedProgram, PreparedJob, TaskInputs } from "@conun/sdk";
+/** What `job run`, `map` and `retry` ask and show while the SDK posts their job. */
+import { resolve } from "node:path";
+import type { EstimateOptions, Job, LoadedProgram } from "@conun/sdk";
+import { Posting, type PostingHooks, type Resumed } from "@conun/sdk/internal/request";
 import type { Conun } from "@conun/sdk/node";
 import type { Context } from "../../../globals.ts";
-import type { Agreed } from "../plan/budget.ts";
+import type { MapInputs } from "../inputs/inputs.ts";
+import { estimateOptions, type JobOptions } from "../options.ts";
+import { agreeOnBudget, type Known } from "../plan/budget.ts";
 import { showPreparing } from "../plan/preparing.ts";
+import { warnOnce } from "../plan/warnings.ts";
+import { updateRecord } from "../record/record.ts";
+import { checkTable } from "../results/joined.ts";
+import { unmark } from "../results/not-final.ts";
+import { checkFolder } from "../results/results.ts";
+import { openCheckpoint } from "./checkpoint.ts";
+import type { InputsBar } from "./inputs-bar.ts";
+import { postingStore } from "./unfinished.ts";
+
+export interface JobOrder extends Pick<Known, "rows" | "takeOwn" | "mayPostEarly">, Pick<PostingHooks, "review"> {
+  readonly program: LoadedProgram;
+  readonly inputs: Omit<MapInputs, "rows" | "notes" | "close">;
+  readonly options: JobOptions;
+  /** Folder that takes the results; undefined if it is named after the job, or nobody waits for them. */
+  readonly out: string | undefined;
+  /** File that takes inputs and results as one table. */
+  readonly table?: string | undefined;
+  /** Interrupts the posting's transaction, in place of the command's signal. */
+  readonly sending?: AbortSignal;
+  /** Called if the job is posted with a starter budget, which the trial of this process tops up. */
+  readonly onTrial?: () => void;
+}
 
 /**
- * Stores and posts a job that was agreed on, and says what it waits for.
+ * Posts a job once that is confirmed, or resumes the one that the same command began before it was interrupted.
  *
- * @param submit Posts it, unless it has a key.
+ * @returns Undefined if it was a dry run, or `takeOwn` has the results.
  */
-export async function postAgreed(
-  { out, signal }: Context,
+export async function postJob(
+  context: Context,
   conun: Conun,
-  { program, inputs }: { readonly program: LoadedProgram; readonly inputs: TaskInputs },
-  { onPlanned, ...options }: JobOptions & Pick<Agreed, "onPlanned">,
-  submit: (prepared: PreparedJob) => Promise<Job>,
-): Promise<Job> {
-  using shown = showPreparing(out, program);
-  if (options.measured === undefined) shown.measuring();
-  const onMeasured: JobOptions["onMeasured"] = (measured) => {
-    options.onMeasured?.(measured);
-    shown.storing();
+  order: JobOrder,
+  bar: InputsBar,
+): Promise<Job | undefined> {
+  const { program, inputs, options, out } = order;
+  const chosen = estimateOptions(options);
+  const command = [program.id, program.name, inputs.place, out === undefined ? null : resolve(out), chosen];
+  const known = { taskCount: inputs.count, onWarning: warnOnce(context) };
+  const posting = new Posting(
+    conun,
+    { program, inputs: inputs.read, options: { ...chosen, ...known, signal: context.signal } },
+    { store: postingStore(conun.client, command), stamp: () => inputs.stamp(0, inputs.count) },
+  );
+  const resumed = context.dryRun ? undefined : await posting.resume();
+  if (resumed !== undefined) context.out.note(describeResumed(resumed));
+  if (resumed !== undefined && "job" in resumed) return resumed.job;
+
+  // The folder may hold results of the job that is replaced.
+  const replaced = resumed?.kind === "changed" ? undefined : resumed?.jobId;
+  const isRepeated = (options.key ?? replaced) !== undefined;
+  if (out !== undefined && !context.dryRun) await checkFolder(out, isRepeated, inputs.files);
+  if (order.table !== undefined) await checkTable(order.table, isRepeated);
+  const agreed = await agreeOnBudget(context, conun, program, inputs.read, options, { ...order, ...known });
+  if (agreed === undefined) return undefined;
+
+  using shown = showPreparing(context.out, program);
+  if (agreed.measured === undefined) shown.measuring();
+  const storing: EstimateOptions = {
+    ...agreed,
+    checkpoint: await openCheckpoint(inputs, program.name, options.seed),
+    onStored: (progress) => bar.storing(progress, inputs.count),
+    onMeasured: (measured) => {
+      agreed.onMeasured?.(measured);
+      shown.storing();
+    },
   };
-  const posting = { ...options, onMeasured, signal };
-  if (options.key !== undefined) return await conun.map(program, inputs, posting);
-  const prepared = await conun.prepare(program, inputs, { ...posting, checkpoints: options.checkpoints ?? {} });
-  await onPlanned?.(prepared);
-  shown.posting();
-  return await submit(prepared);
+  const hooks: PostingHooks = {
+    signal: order.sending,
+    review: async (prepared) => {
+      bar.end();
+      await agreed.onPlanned?.(prepared);
+      shown.posting();
+      await order.review?.(prepared);
+      if (replaced !== undefined && out !== undefined) await unmark(out, replaced);
+    },
+    onSending: async (jobId, { spec, trial }) => {
+      if (trial === undefined || trial.topUp === 0n) return;
+      await updateRecord(jobId, { budget: String(spec.budget + trial.topUp) });
+      order.onTrial?.();
+    },
+  };
+  return await posting.post(storing, hooks).finally(() => bar.end());
+}
+
+function describeResumed(resumed: Resumed<Job>): string {
+  const interrupted = "this command was interrupted earlier";
+  switch (resumed.kind) {
+    case "found":
+      return `${interrupted}: resuming the job that it posted`;
+    case "posted":
+      return `${interrupted}: the job that it had stored is now posted`;
+    case "expired":
+      return `${interrupted}, and it is too late to post the job that it had stored: starting over`;
+    case "lost":
+      return `${interrupted}, but this network has neither its job nor its data: starting over`;
+    case "changed":
+      return `the inputs have changed since this command posted job ${resumed.jobId}, which keeps running; this is a new job`;
+  }
 }
