@@ -31,6 +31,21 @@ describe("leaving a job and coming back to it", function () {
   });
   after(() => network?.stop());
 
+  it("the same `job run` resumes its job until that has delivered", async () => {
+    await writeFile(path("limit"), "100");
+    const run = async (...more) => {
+      const { stdout, stderr } = await command("job", "run", PRIMES, "--input", path("limit"), ...more);
+      return { stdout, id: /^job (0x\w+)/m.exec(stderr)[1] };
+    };
+    const untaken = ["--memory", "2048", "--timeout", "1"];
+    const { id } = await run(...untaken);
+    expect((await run(...untaken)).id).to.equal(id);
+    await command("job", "cancel", id);
+    const delivered = await run("--early");
+    expect(delivered.stdout).to.equal("25\n");
+    expect((await run("--early")).id).to.not.equal(delivered.id);
+  });
+
   it("who goes when it is offered reads no error, and gets the table that it hears of", async () => {
     await writeFile(path("limits.csv"), "limit\n10\n1000\n");
     const map = [

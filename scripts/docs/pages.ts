@@ -4,6 +4,7 @@ import { commandGroupPages } from "./command-groups.ts";
 import { errorsPage } from "./errors.ts";
 import { eventsPage } from "./events.ts";
 import { instructionsPage } from "./instructions.ts";
+import { jobOptionsPage, pythonRequestPage } from "./job-options.ts";
 import { loweringPage } from "./lowering.ts";
 import { networksPage } from "./networks.ts";
 import type { Page } from "./page.ts";
@@ -17,6 +18,8 @@ export const PAGES: readonly Page[] = [
   conunPage,
   ...commandGroupPages,
   workerPage,
+  jobOptionsPage,
+  pythonRequestPage,
   errorsPage,
   eventsPage,
   ...apiPages,

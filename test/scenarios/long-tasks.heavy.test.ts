@@ -1,4 +1,4 @@
-import { con } from "@conun/sdk";
+import { con, exitCode } from "@conun/sdk";
 import { expect } from "chai";
 import { forProofs } from "../lib/dispute/stage.ts";
 import { blocksOf } from "../lib/documents.ts";
@@ -20,6 +20,7 @@ describeScenarios("long tasks", con("1"), (stage) => {
     await ended(command, 4);
     expect(command.out).to.equal("");
     expect(command.log).to.include("a second owner confirms each one");
+    expect(command.log).to.match(/held by +the storage service/);
     expect(command.log).to.include("The run is paused").and.include(`conun job fund ${jobId} AMOUNT`);
 
     expect(await json(["job", "fund", jobId, "1", "--yes"])).to.include({ relayed: true });
@@ -27,6 +28,29 @@ describeScenarios("long tasks", con("1"), (stage) => {
     expect([checked.segments.total > 1, checked.segments.confirmed], "with one owner").to.deep.equal([true, 0]);
     expect(readMixed(onlyOutput("funded"))).to.equal(mixedWhole(turns, 1));
     expect([BigInt(spent) + BigInt(refunded), await balance()]).to.deep.equal([con("1.005"), before - BigInt(spent)]);
+  });
+
+  it("with --no-relay, later commands do not give the run's key away either", async () => {
+    const turns = 30_000_000;
+    const task = [file("mixer.wasm", mixer), "--input", file("own.in", mixerInput(turns, 2))];
+    const command = conun([
+      "job",
+      "run",
+      ...task,
+      "--budget",
+      "1",
+      "--no-relay",
+      "--timeout",
+      "1",
+      ...SHORTEST,
+      ...QUICK,
+    ]);
+    const jobId = await jobIn(command);
+    await ended(command, exitCode.timeout);
+    expect(command.log).to.match(/held by +you/);
+    expect(await json(["job", "fund", jobId, "1", "--yes"])).to.include({ relayed: false });
+    await json(["job", "get", jobId, "--out", path("own")]);
+    expect(readMixed(onlyOutput("own"))).to.equal(mixedWhole(turns, 2));
   });
 
   it("the guide's program goes on from its checkpoints, and prints what it prints without them", async () => {

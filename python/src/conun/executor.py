@@ -13,8 +13,8 @@ from .call import Call
 from .dispatcher import Dispatcher
 from .errors import Caller
 from .options import JobOptions, check_function
-from .placement import Placement
 from .remote.calls import call_chunk
+from .request import Request
 
 P = ParamSpec("P")
 R = TypeVar("R")
@@ -38,11 +38,11 @@ class Executor(concurrent.futures.Executor):
         options: Sequence[str] = (),
         seed: int | None = None,
         trial: bool | float = True,
-        **placement: Unpack[Placement],
+        **request: Unpack[Request],
     ) -> None:
         if max_workers is not None:
             raise TypeError("Leave out max_workers: all free workers take part. To limit the cost, give budget=.")
-        job = JobOptions.of(budget, network, files, progress, options, seed, trial, **placement)
+        job = JobOptions.of(budget, network, files, progress, options, seed, trial, **request)
         self._dispatcher = Dispatcher(job, Caller())
 
     @property

@@ -33,7 +33,7 @@ WARNING_PACKAGES = "builtins", "numpy", "scipy", "sklearn"
 # What `Parallel` passes to every backend, beside the caller's further keywords.
 JOBLIB_OPTIONS = "context", "max_nbytes", "mmap_mode", "require", "temp_folder", "verbose"
 # Without one of these, a job could reach other machines or cost more.
-RESTRICTIONS = "private", "pool", "budget", "network", "options"
+RESTRICTIONS = "private", "pool", "budget", "network", "options", "relay"
 
 
 class Backend(ParallelBackendBase):  # type: ignore[misc]
@@ -115,7 +115,7 @@ class Backend(ParallelBackendBase):  # type: ignore[misc]
 def require_restrictions(outer: dict[str, Any], inner: dict[str, Any]) -> None:
     """The options of an inner `parallel_config` replace those of the outer one, which must not lift a restriction."""
     for name in RESTRICTIONS:
-        is_set = outer.get(name) is not None if name == "budget" else outer.get(name)
+        is_set = outer.get(name) is not None if name in ("budget", "relay") else outer.get(name)
         if is_set and name not in inner:
             raise TypeError(f"These options replace those of the enclosing parallel_config: give {name}= here too.")
 

@@ -12,7 +12,7 @@ from .errors import Caller, TaskFailed
 from .generators import Seed
 from .options import JobOptions, check_function
 from .parcel import Parcel
-from .placement import Placement
+from .request import Request
 from .results import Results
 from .run import Choices, Posted, Run
 
@@ -21,7 +21,7 @@ B = TypeVar("B")
 R = TypeVar("R")
 
 
-class Options(Placement, total=False):
+class Options(Request, total=False):
     budget: float | Decimal | None
     network: str | None
     files: str | os.PathLike[str] | None
@@ -85,7 +85,7 @@ def map(
     options: Sequence[str] = (),
     seed: Seed | None = None,
     trial: bool | float = True,
-    **placement: Unpack[Placement],
+    **request: Unpack[Request],
 ) -> Results[Any]:
     """As Python's `map`, on other people's machines. Unless `private`, the function, its data and inputs are public.
 
@@ -95,7 +95,7 @@ def map(
     ordered: results come in the order of the inputs; else as they arrive.
     return_exceptions: a `TaskFailed` is given in the place of a result, and not raised.
     progress: False shows nothing but warnings.
-    options: further ones of `conun job map`, such as ["--memory", "2048"].
+    options: further ones of `conun job map`, such as ["--check", "0.1"].
     seed: makes random numbers reproducible; else each map draws new ones. "index" seeds as the first release did.
     trial: the function runs on the first two inputs in a fork of this process, side effects included, and a
         `ResultMayDiffer` warns if the sandbox gives other results: before paying, unless tasks take seconds and the
@@ -104,10 +104,10 @@ def map(
     private: encrypts the function, files, inputs and results to the pool.
     native: runs the tasks in containers, with the packages of the script's PEP 723 header or requirements.txt. Results
         then rest on trust in the pool and on spot checks, and there is no local trial.
-    base, threads, gpus, gpu_memory, memory, disk, tolerance: as the options of `conun job map`; sizes are in MiB.
+    memory, replicas, gpus and others: as the options of `conun job map`; see docs/reference/job-options.md.
     """
     check_function(function, "conun.map(function, inputs)")
-    job = JobOptions.of(budget, network, files, progress, options, seed, trial, **placement)
+    job = JobOptions.of(budget, network, files, progress, options, seed, trial, **request)
     flags = job.map_flags
     if job.budget is not None:
         flags += ["--budget", con_text(job.budget), "--yes"]

@@ -12,9 +12,10 @@ from typing import Unpack
 
 from .budget import wei_of
 from .errors import Caller, CannotTravel
+from .flags import request_flags
 from .generators import Seed
 from .parcel import Parcel
-from .placement import Placement, placement_flags
+from .request import Request
 from .trial import DEFAULT_SECONDS
 
 SEED_BITS = 256
@@ -61,7 +62,7 @@ class JobOptions:
         options: Sequence[str] = (),
         seed: Seed | None = None,
         trial: bool | float = True,
-        **placement: Unpack[Placement],
+        **request: Unpack[Request],
     ) -> "JobOptions":
         if isinstance(options, str):
             raise TypeError('Give options as a list of words: options=["--memory", "2048"].')
@@ -70,7 +71,7 @@ class JobOptions:
             raise TypeError("Give the seed as an argument of its own: seed=7.")
         if "--native" in flags:
             raise TypeError("Give native=True as an argument of its own.")
-        is_native = bool(placement.get("native"))
+        is_native = bool(request.get("native"))
         if is_native and seed == "index":
             raise ValueError('seed="index" would leave numpy unseeded in a container: give a number.')
         if not 0 <= trial <= MAX_TRIAL_SECONDS:
@@ -80,7 +81,7 @@ class JobOptions:
             network_flags=[] if network is None else ["--network", network],
             files=None if files is None else Path(files).resolve(strict=True),
             progress=progress,
-            flags=[*placement_flags(placement), *flags],
+            flags=[*request_flags(request), *flags],
             seed=chosen_seed(seed),
             is_seeded=seed is not None,
             # This machine may lack the packages and the hardware of a native job, and has no stream for "index".

@@ -39,6 +39,8 @@ export function SettingsPart({ desk }: { readonly desk: Desk }): JSX.Element | n
   if (settings === undefined) return null;
   const { estimate, problem } = desk.trial.value;
   const set = (setting: Setting, value: string): void => desk.change({ settings: { ...settings, [setting]: value } });
+  const hasProject = draft.value?.project !== undefined;
+  const resolver = hasProject ? "proofs" : settings.resolver;
   const wrong = problem?.problem === "setting" ? problem.setting : undefined;
   return (
     <details class="new-more" open={wrong !== undefined}>
@@ -60,7 +62,8 @@ export function SettingsPart({ desk }: { readonly desk: Desk }): JSX.Element | n
             {setting === "resolver" ? (
               <select
                 id={`new-${setting}`}
-                value={settings.resolver ?? ""}
+                value={resolver ?? ""}
+                disabled={hasProject}
                 onChange={({ currentTarget }) => set(setting, currentTarget.value)}
               >
                 <option value="">{t.automatic}</option>
@@ -81,7 +84,7 @@ export function SettingsPart({ desk }: { readonly desk: Desk }): JSX.Element | n
           </label>
         ))}
       </div>
-      {settings.resolver === "votes" ? <p class="note">{t.agreeNote}</p> : null}
+      {resolver === "votes" ? <p class="note">{t.agreeNote}</p> : null}
     </details>
   );
 }

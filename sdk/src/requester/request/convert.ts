@@ -50,11 +50,24 @@ export function toOptions(request: JobRequest): MapOptions {
   };
 }
 
-/** The SDK's options under the names that the rules use. */
-export function requestOf({ limits, checkpoints, compare, seed: _, ...sameNames }: MapOptions): SdkRequest {
+/** The SDK's options that the rules are about. */
+export function requestOf(options: MapOptions): SdkRequest {
+  const { limits, checkpoints, compare } = options;
   const segments = checkpoints || {};
   return {
-    ...sameNames,
+    budget: options.budget,
+    resolver: options.resolver,
+    replicas: options.replicas,
+    retries: options.retries,
+    batchSize: options.batchSize,
+    auditRate: options.auditRate,
+    project: options.project,
+    prepaid: options.prepaid,
+    pool: options.pool,
+    private: options.private,
+    exclude: options.exclude,
+    callback: options.callback,
+    tolerance: options.tolerance,
     steps: limits?.steps,
     seconds: limits?.seconds,
     segmentSeconds: segments.seconds,

@@ -1,0 +1,37 @@
+"""Turns the options of a job into the flags of `conun job map`, which checks their values and combinations."""
+
+import sys
+from collections.abc import Mapping
+from typing import Any
+
+from .budget import con_text, wei_of
+from .request import AMOUNTS, NEED_NATIVE, NEED_POOL, OPT_OUTS, SWITCHES, Request
+
+
+def flag_of(name: str, value: Any) -> str | None:
+    """None if the value asks for the default."""
+    flag = name.replace("_", "-")
+    if value is None:
+        return None
+    if name in SWITCHES:
+        return f"--{flag}" if value else None
+    if name in OPT_OUTS:
+        if not isinstance(value, bool):
+            raise TypeError(f"{name}= must be True or False.")
+        return None if value else f"--no-{flag}"
+    return f"--{flag}={con_text(wei_of(value)) if name in AMOUNTS else value}"
+
+
+def request_flags(request: Mapping[str, Any]) -> list[str]:
+    if unknown := request.keys() - Request.__optional_keys__:
+        raise TypeError(f"There is no option {min(unknown)}=.")
+    given = {name: flag for name, value in request.items() if (flag := flag_of(name, value))}
+    for name in given:
+        if name in NEED_POOL and "pool" not in given:
+            raise TypeError(f'{name}=True needs a pool of workers that you trust: add pool="NAME".')
+        if name in NEED_NATIVE and "native" not in given:
+            raise TypeError(f"{name}= applies only to containers: add native=True.")
+    flags = list(given.values())
+    if "native" in given and "base" not in given:
+        flags.append(f"--python={sys.version_info.major}.{sys.version_info.minor}")
+    return flags
