@@ -18,7 +18,6 @@ import { storageSource } from "../dispute/source.ts";
 import { failure } from "../errors/failure.ts";
 import { History } from "../history/history.ts";
 import { checkPrivateOption } from "../private/option.ts";
-import type { PrivateJob } from "../private/private-job.ts";
 import { isPrivate } from "../private/spec.ts";
 import type { JobSpec } from "../protocol/market.ts";
 import { type Address, jobId as checkJobId, type Hex, sameAddress } from "../protocol/primitives.ts";
@@ -212,27 +211,13 @@ export class Conun {
     return turn;
   }
 
-  async #openIfPrivate(
-    client: Client,
-    { spec, hint = "" }: Pick<PreparedJob, "spec"> & Partial<Pick<PreparedJob, "hint">>,
-    signal: AbortSignal | undefined,
-  ): Promise<PrivateJob | undefined> {
-    if (!isPrivate(spec)) return undefined;
-    return (await import("../private/index.ts")).openOwnJob(client, this.#requireStorages(), { spec, hint }, signal);
-  }
-
   /** The job that the account has posted with a key; undefined if there is none. */
   async find(
     key: string,
     options: Pick<MapOptions, "signal" | "tolerance" | "compare"> = {},
   ): Promise<Job | undefined> {
-    const requester = signing(this.client).address;
-    const { findBySalt, saltOf } = await onDemand();
-    for (const client of [...(await earlierClients(this.client)), this.client]) {
-      const posted = await findBySalt(client, requester, saltOf(requester, key), options.signal);
-      if (posted !== undefined) return new Job(client, this.#storages, { ...posted, comparing: options });
-    }
-    return undefined;
+    const found = await (await onDemand()).findByKey(this.client, key, options.signal);
+    return found && new Job(found.client, this.#storages, { ...found.posted, comparing: options });
   }
 
   /**
@@ -320,10 +305,9 @@ export class Conun {
     options: Pick<MapOptions, "seed" | "seeding" | "signal"> = {},
   ): Promise<boolean> {
     const loaded = await this.load(program, options.signal);
-    const { isSameProgram, seedingOf } = await onDemand();
-    const opened = await this.#openIfPrivate(job instanceof Job ? job.client : this.client, job, options.signal);
-    if (!(await isSameProgram(opened?.plainSpec ?? job.spec, loaded))) return false;
-    return (await seedingOf(job.spec, loaded, inputs, options, opened)) !== undefined;
+    const { client } = job instanceof Job ? job : this;
+    const { isSameWork } = await onDemand();
+    return isSameWork(client, () => this.#requireStorages(), job, { program: loaded, inputs, options });
   }
 
   /**

@@ -2,29 +2,48 @@ import { inputRegion, inputRoots, type TaskInput as Task, TasksTree, taskSeed, t
 import { abortable } from "../../abort.ts";
 import { getJob } from "../../client/actions/market/jobs.ts";
 import type { Client } from "../../client/client.ts";
+import { earlierClients } from "../../client/earlier.ts";
 import { deepBlock, SHALLOW } from "../../client/events/depth.ts";
 import { type PostedJob, postedJob } from "../../client/events/jobs.ts";
 import { eventsNamed } from "../../client/events/logs.ts";
 import { requireLogs } from "../../client/events/proof.ts";
 import { newestBlock } from "../../client/head.ts";
-import { eventsOf } from "../../client/write.ts";
+import { eventsOf, signing } from "../../client/write.ts";
 import { failure } from "../../errors/failure.ts";
 import type { PrivateJob } from "../../private/private-job.ts";
+import { isPrivate } from "../../private/spec.ts";
 import type { MarketEvent } from "../../protocol/events.ts";
 import type { JobSpec } from "../../protocol/market.ts";
 import type { Address, Hex, JobId } from "../../protocol/primitives.ts";
 import { MAX_POLLS, pollUntilFound } from "../../rpc/poll.ts";
 import { deriveSeed } from "../../storage/publish/seeds.ts";
+import type { Storages } from "../../storage/storages.ts";
 import { TxChain } from "../../transactions/chain.ts";
 import type { TxLogs } from "../../transactions/record.ts";
 import type { MapOptions } from "../options.ts";
 import { jobSeedOf, type TaskInputs, toTask } from "../plan/inputs.ts";
 import type { LoadedProgram } from "../plan/program.ts";
+import { isSameProgram } from "../plan/segments.ts";
+import { saltOf } from "../track/salt.ts";
 import { othersMined } from "./pending.ts";
 
 /** Inputs, a power of two, and bytes of them that are hashed in one go. */
 const HASHED_AT_ONCE = 4_096;
 const HASHED_BYTES = 16 * 2 ** 20;
+
+/** The job that the signer has posted with a key, on this market or on one that it has replaced. Throws as {@link findBySalt}. */
+export async function findByKey(
+  current: Client,
+  key: string,
+  signal: AbortSignal | undefined,
+): Promise<{ readonly client: Client; readonly posted: PostedJob } | undefined> {
+  const requester = signing(current).address;
+  for (const client of [...(await earlierClients(current)), current]) {
+    const posted = await findBySalt(client, requester, saltOf(requester, key), signal);
+    if (posted !== undefined) return { client, posted };
+  }
+  return undefined;
+}
 
 /**
  * The job that an account has posted with a salt.
@@ -115,6 +134,20 @@ async function nothingPending(client: Client, account: Address, signal?: AbortSi
 }
 
 type WorkOptions = Pick<MapOptions, "seed" | "seeding" | "signal">;
+
+/** See `Conun.isSameWork`. @param storages Needed only for a private job. */
+export async function isSameWork(
+  client: Client,
+  storages: () => Storages,
+  { spec, hint = "" }: { readonly spec: JobSpec; readonly hint?: string },
+  { program, inputs, options }: { program: LoadedProgram; inputs: TaskInputs; options: WorkOptions },
+): Promise<boolean> {
+  const opened = isPrivate(spec)
+    ? await (await import("../../private/index.ts")).openOwnJob(client, storages(), { spec, hint }, options.signal)
+    : undefined;
+  if (!(await isSameProgram(opened?.plainSpec ?? spec, program))) return false;
+  return (await seedingOf(spec, program, inputs, options, opened)) !== undefined;
+}
 
 /**
  * How a job's tasks were seeded, if it has these inputs: they are read and hashed. Earlier releases seeded a task with its
