@@ -140,12 +140,12 @@ export type { PipelineOptions, PipelineProgress, PipelineStage } from "./request
 export type { JoinOptions } from "./requester/pipeline/outputs.ts";
 export type { PipelineStep } from "./requester/pipeline/steps.ts";
 export { type CostEstimate, estimateCost, worstCaseOf } from "./requester/plan/cost.ts";
+export { DEFAULT_PRICES } from "./requester/plan/default-prices.ts";
 export type { Estimate } from "./requester/plan/estimate.ts";
 export type { LazyBytes, Stdin, TaskInput, TaskInputs } from "./requester/plan/inputs.ts";
 export { expectedWindow } from "./requester/plan/judge.ts";
 export { type Odds, type OddsOfJobSettings, type OddsSettings, oddsOf, oddsOfJob } from "./requester/plan/odds.ts";
 export type { PriceEstimate } from "./requester/plan/price-estimate.ts";
-export { DEFAULT_PRICES } from "./requester/plan/prices.ts";
 export type { LoadedProgram, NamedProgram, Program, ProgramLoader } from "./requester/plan/program.ts";
 export { runJob } from "./requester/run/run-job.ts";
 export type {

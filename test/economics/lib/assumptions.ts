@@ -1,5 +1,5 @@
 import type { parametersOf } from "@conun/contracts/deploy";
-import { DEFAULT_PRICES } from "../../../sdk/src/requester/plan/prices.ts";
+import { DEFAULT_PRICES } from "../../../sdk/src/requester/plan/default-prices.ts";
 
 /** A chain whose parameters are in `ignition/parameters`. */
 export type Network = Exclude<keyof typeof parametersOf, "own">;

@@ -13,8 +13,9 @@ import { DEFAULT_LIMITS, type EstimateOptions } from "../options.ts";
 import { bestBatchSize, evenBatchSize, LEAST_WORKERS } from "./batching.ts";
 import { isFastChain, measuredSpeed, planBackupDelay, planNotice, planReplaySpeed } from "./clocks.ts";
 import { BATCHES_AT_ONCE, type CostView, FUNDS_PARTS, LITTLE, reservedBy, stepsHeldBy } from "./cost.ts";
+import type { Prices } from "./default-prices.ts";
 import { mostPaid, planAuditRate, planProvableBond, planResolver, planWindow, stepsInWindow } from "./judge.ts";
-import { type Prices, planBatchPrices, planPrices, type Quote, quoteFor, stepsWorthGas } from "./prices.ts";
+import { planBatchPrices, planPrices, type Quote, quoteFor, stepsWorthGas } from "./prices.ts";
 
 /** What a task may use beyond what others were measured to need, and the least of that where windows are short. */
 const STEP_MARGIN = 10n;

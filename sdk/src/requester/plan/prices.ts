@@ -16,9 +16,8 @@ import {
 } from "../../protocol/worker-costs.ts";
 import type { Measurement } from "../local/measure.ts";
 import type { EstimateOptions } from "../options.ts";
+import { type Prices, taskFeeAt } from "./default-prices.ts";
 
-/** Starting a task and keeping its result take a worker about 2 ms: the fee for a task pays for that time as for steps. */
-const TASK_STEPS = ORDINARY_STEPS / 500n;
 /** Gas is small where it is one in so many parts of the pay. */
 const GAS_PARTS = 10n;
 /** Share by which gas may rise after a posting, beside the reserve of workers, before they leave the job alone. */
@@ -28,14 +27,6 @@ const SOME_KEEPER = keeperExtension(`0x${"1".repeat(40)}`);
 
 /** What of a job the gas that it pays for depends on. */
 type Shape = Omit<GasShape, "extension">;
-
-/** What a job pays, in wei. */
-export interface Prices {
-  /** For each task, whatever its steps. */
-  readonly taskFee: bigint;
-  /** For 10^9 steps. */
-  readonly stepPrice: bigint;
-}
 
 /** What work costs on a network now. */
 export interface Quote {
@@ -47,11 +38,6 @@ export interface Quote {
   /** Undefined where the chain's coin has no known worth. */
   readonly gas?: GasTariff | undefined;
 }
-
-const taskFeeAt = (stepPrice: bigint): bigint => (stepPrice * TASK_STEPS) / PRICED_STEPS;
-
-/** Prices where the requester names none, and the network has neither a median nor a reference price of its own. */
-export const DEFAULT_PRICES: Prices = { taskFee: taskFeeAt(REFERENCE_PRICE), stepPrice: REFERENCE_PRICE };
 
 const DEFAULT_QUOTE: Quote = { stepPrice: REFERENCE_PRICE, source: "reference" };
 
