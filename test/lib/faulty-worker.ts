@@ -1,7 +1,7 @@
 // A worker with a fault: `faulty-worker.ts CONFIG_FILE start|watch FAULT`. It ends on SIGTERM.
 
 import { once } from "node:events";
-import { iJobMarketAbi } from "@conun/contracts";
+import { jobMarketAbi } from "@conun/contracts";
 import { filePassword, loadDeployment, unlockKeystore } from "@conun/sdk/node";
 import { createWorker, loadConfig, type WorkerModules } from "@conun/worker-node";
 import { Interface, type Provider, type TransactionRequest, Wallet } from "ethers";
@@ -9,7 +9,7 @@ import { firstHalf } from "../../cli/src/local/forger.ts";
 import { isRepeatable } from "../../worker-node/src/runtime/execute.ts";
 
 const recovery = new AbortController();
-const market = new Interface(iJobMarketAbi);
+const market = new Interface(jobMarketAbi);
 
 class UnrevealingWallet extends Wallet {
   override connect(provider: Provider | null): UnrevealingWallet {

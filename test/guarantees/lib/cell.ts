@@ -120,7 +120,7 @@ export class Cell<S extends Subject = Subject> {
       );
       return `job ${jobId.slice(0, 10)}, ${spec.taskCount} tasks, ${closed ? "closed" : "open"}: ${attempts.join(", ")}`;
     });
-    return [...jobs, this.user.log.slice(-3000), `All logs are in ${this.network.market.folder}`].join("\n");
+    return [...jobs, this.user.log.slice(-2000), `All logs are in ${this.network.market.folder}`].join("\n");
   }
 
   async #whileRunning(what: string, holds: () => Promise<boolean>): Promise<void> {
