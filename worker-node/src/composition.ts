@@ -89,6 +89,7 @@ import { Drafts } from "./services/work/drafts.ts";
 import { JobChoice } from "./services/work/job-choice.ts";
 import { JobPace } from "./services/work/job-pace.ts";
 import { LateClaims } from "./services/work/late-claims.ts";
+import { LivenessWatch } from "./services/work/liveness-watch.ts";
 import { LotteryOpener } from "./services/work/lottery-opener.ts";
 import { Outlooks } from "./services/work/outlook.ts";
 import { Preparer } from "./services/work/preparer.ts";
@@ -343,6 +344,7 @@ export function compose({
       new MemberWatch({ client, log, polling, storages, members: network.members, onMembers: network.onMembers }),
       ...[accountKeeper, pools, new ProfilePublisher({ ...shared, containers, pools }), new Silence(playing)],
       new Heartbeats({ ...shared, pools }),
+      new LivenessWatch(shared),
       new StopWatch({ ...shared, preparer }),
       ...[
         refutations,

@@ -1,4 +1,5 @@
 import { close, con, getAccount, getJobState, type Hex, type JobId, type JobState } from "@conun/sdk";
+import { sendHeartbeat } from "@conun/sdk/internal/pools";
 import { encodeExtension } from "@conun/sdk/protocol";
 import { resumable } from "@conun/vm";
 import { expect } from "chai";
@@ -7,6 +8,7 @@ import type { ConfigInput } from "../src/config/schema.ts";
 import { createWorker } from "../src/node.ts";
 import type { Task } from "../src/runtime/execute.ts";
 import type { Worker, WorkerModules } from "../src/worker.ts";
+import { gatedWorker } from "./lib/gated.ts";
 import { PRIMES, primesUpTo, Stage } from "./lib/stage.ts";
 import { until } from "./lib/wait.ts";
 
@@ -19,10 +21,12 @@ describe("workers with long batches", function () {
   this.timeout(180_000);
   let stage: Stage;
   const workers: Worker[] = [];
+  /** How far the clock of the storage service is ahead. */
+  let skippedMs = 0;
   const lines: string[] = [];
 
   before(async () => {
-    stage = await Stage.open({ answerFloor: 300, gameFloor: 600 });
+    stage = await Stage.open({ answerFloor: 300, gameFloor: 600 }, {}, { now: () => Date.now() + skippedMs });
     for (const owner of [SLOW, BACKUP]) await stage.staff(owner, owner + 1, 0n, con("1000"));
   });
   afterEach(async function () {
@@ -125,6 +129,30 @@ describe("workers with long batches", function () {
     expect(ofJob().filter((task) => task.limits.steps === limits.steps)).to.be.empty;
     expect(count(await getJobState(stage.requester, { jobId }), "BatchClaimed")).to.equal(0);
     await close(stage.requester, { spec });
+  });
+
+  it("compute an offline worker's batch at once, and take it over after the backup delay", async () => {
+    const dying = await gatedWorker(stage, SLOW);
+    workers.push(dying.worker);
+    const extension = encodeExtension({ replaySpeed: 10n ** 9n, backupDelay: 1_000 });
+    const shape = stage.provable({ batchSize: 2, commitTimeout: 3_000, version: 2, extension });
+    const { jobId } = await stage.post({ inputs: primesUpTo(100, 200), ...shape });
+    await when(jobId, "BatchClaimed");
+    await dying.worker.stop();
+    for (let beat = 0; beat < 5; beat++) {
+      skippedMs += 15_000;
+      await sendHeartbeat(stage.storage.url, stage.wallet(BACKUP + 1));
+    }
+    await stage.pass(75);
+    const computed: bigint[] = [];
+    await hire(BACKUP, { cores: 1 }, (honest) => (task, signal) => {
+      return honest(task, signal).finally(() => task.jobId === jobId && computed.push(task.index));
+    });
+    await until("the backup is computed", () => computed.length === 2 || undefined);
+    await stage.pass(1_000);
+    const { batches } = await when(jobId, "ResultRevealed");
+    expect(batches.get(0n)?.assignments[1]).to.include({ owner: ownerOf(BACKUP) });
+    expect(computed).to.deep.equal([0n, 1n]);
   });
 
   it("take an overdue batch over; the displaced one loses nothing, and challenges a forged takeover", async () => {

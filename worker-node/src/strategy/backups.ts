@@ -27,6 +27,8 @@ export interface JobTail {
   readonly exhaustedAt: number;
   /** Age from which a claim is overdue; also the length of the first backup's turn. */
   readonly overdue: number;
+  /** By operator: since when it is known to be offline, in Unix seconds. Its claims are overdue from then on. */
+  readonly offline?: ReadonlyMap<Address, number> | undefined;
   /** Workers that share each turn; 1 if left out. */
   readonly perTurn?: number;
   readonly now: number;
@@ -40,22 +42,28 @@ export interface JobTail {
  * as long. A task that is simply long therefore gets few backups.
  */
 export function dueBackups(tail: JobTail, self: Pick<Self, "operator" | "owner">): bigint[] {
-  const { id, claims, records, exhaustedAt, overdue, perTurn = 1, now } = tail;
+  const { id, claims, records, exhaustedAt, overdue, offline, perTurn = 1, now } = tail;
+  const overdueAt = ({ operator, claimedAt }: OpenClaim): number =>
+    Math.min(claimedAt + overdue, offline?.get(operator) ?? Number.POSITIVE_INFINITY);
   const late = claims
-    .filter(({ claimedAt }) => now >= claimedAt + overdue)
+    .filter((claim) => now >= overdueAt(claim))
     .sort((a, b) => a.claimedAt - b.claimedAt || Number(a.batch - b.batch));
   const stalled = new Set(late.map(({ operator }) => operator));
+  const holders = new Set(claims.map(({ operator }) => operator));
   const own = { ...self, ticket: ticketOf(id, self.operator), backups: 0 };
   const others = tail.workers
-    .filter(({ operator }) => !sameAddress(operator, self.operator))
+    .filter(({ operator }) => !sameAddress(operator, self.operator) && !offline?.has(operator))
     .map(({ operator, owner }) => ({ operator, owner, ticket: ticketOf(id, operator), backups: 0 }));
   const due: bigint[] = [];
-  for (const { batch, slot, owner, claimedAt } of late) {
+  for (const claim of late) {
+    const { batch, slot, owner } = claim;
     if (slot !== 0) continue;
-    const from = Math.max(claimedAt + overdue, exhaustedAt);
+    const from = Math.max(overdueAt(claim), exhaustedAt);
     const fitness = (operator: Address): number => {
       const record = records.get(operator);
       if (stalled.has(operator)) return 3;
+      // Before the usual time has passed, the other holders are still at their own batches.
+      if (offline?.has(claim.operator) && holders.has(operator)) return 3;
       if (record?.took === undefined || record.took > overdue) return 2;
       return record.claimedAt > from - overdue / 3 ? 1 : 0;
     };

@@ -46,7 +46,7 @@ export interface Chances {
   readonly audits?: ReadonlySet<bigint>;
   /** Whether the job's resolver gets no new work. */
   readonly isResolverClosed?: boolean;
-  /** Whether the claim comes with a result, which may take over a claim that is older than the job's backup delay. */
+  /** Whether the claim comes with a result, which may take over another claim: see {@link backupTurn}. */
   readonly takesOver?: boolean;
 }
 
@@ -146,13 +146,19 @@ export function freeSlot(
   let undrawn = false;
   for (let i = 0; i < slots; i++) {
     const slot = (first + i) % slots;
-    const backup = takesOver && view && slot === 0 ? backupAttempt(job.spec, view, now) : undefined;
-    const turn = backup && now >= backup.from ? backup.turn : view === undefined ? 0 : nextAttempt(view, slot, now);
+    const backup = takesOver && view && slot === 0 ? backupTurn(job, view, now) : undefined;
+    const turn = backup ?? (view === undefined ? 0 : nextAttempt(view, slot, now));
     if (turn === undefined) continue;
     if (drawn(batch, slot)) return { batch, slot, turn };
     undrawn = true;
   }
   return undrawn ? "not-drawn" : "slots-taken";
+}
+
+/** The attempt for which a backup of a batch may be computed now. For an offline holder, that is before the market takes it. */
+export function backupTurn({ spec, offline }: JobView, view: BatchView, now: number): number | undefined {
+  const backup = backupAttempt(spec, view, now);
+  return backup && (now >= backup.from || offline?.has(backup.holder.operator)) ? backup.turn : undefined;
 }
 
 /** Why no slot of a batch is for this worker, whoever holds them. */

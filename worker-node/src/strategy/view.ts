@@ -17,6 +17,8 @@ export interface JobAnnotations {
   readonly members?: ReadonlySet<string> | undefined;
   /** Whether its requester has asked workers to abandon its running tasks. */
   readonly isStopped?: boolean;
+  /** The operators that its storage services call offline, each with the Unix time at which that was noticed. */
+  readonly offline?: ReadonlyMap<Address, number>;
 }
 
 /** A job, as the chain's events tell it. */

@@ -37,6 +37,16 @@ describe("backups", () => {
     expect(times.map((now) => backupsOf(tailOf(1, 32, 1, now)).flat().length)).to.deep.equal([0, 1, 1, 2, 2, 3, 6]);
   });
 
+  it("begin at once for an offline worker, on one that is neither offline nor busy", () => {
+    fc.assert(
+      fc.property(fc.nat(), (id) => {
+        const offline = new Map([0, 2].map((n) => [workerOf(n).operator, 5]));
+        const [, busy, , idle] = backupsOf({ ...tailOf(id, 4, 2, 5), offline });
+        expect([busy, idle]).to.deep.equal([[], [0n]]);
+      }),
+    );
+  });
+
   it("count turns from when the free batches ran out, and pass over slow workers and those that just began a batch", () => {
     fc.assert(
       fc.property(fc.nat(), (id) => {

@@ -6,7 +6,7 @@ import type { Address } from "../../protocol/primitives.ts";
 import type { JobState } from "../../protocol/state.ts";
 import { describeProgram } from "../../runtimes/describe.ts";
 import { ableWorkersOf, describeUnfit, type Fitness, fitnessOf, type Needs, size } from "../plan/pool-workers.ts";
-import { holdersOf, strandedBatches, watchOffline } from "../track/liveness.ts";
+import { holdersIn, watchOffline } from "../track/liveness.ts";
 import type { Progress } from "../track/progress.ts";
 import type { JobView } from "../types/job-view.ts";
 
@@ -59,10 +59,10 @@ export async function whyUnclaimed(job: JobView, { funded, spent }: Progress, si
 }
 
 const describeOffline = (operator: Address): string =>
-  `Worker ${operator} is offline. The tasks that it holds wait until another worker backs them up, it returns, or its claims expire.`;
+  `Worker ${operator} is offline. The tasks that it holds wait until they are backed up, it returns, or its claims expire.`;
 
 /**
- * A listener for each poll of a pool's job. It reports the reason once whenever nobody has worked on the job for a while, or a
+ * A listener for each poll of a job. It reports the reason once whenever nobody has worked on a pool's job for a while, or a
  * worker that holds tasks goes offline.
  */
 export function waitingReporter(
@@ -74,9 +74,11 @@ export function waitingReporter(
   let reported: ReadonlySet<Address> = new Set();
   const offlineIn = watchOffline(job, signal);
   return (progress, state) => {
-    const gone = new Set(strandedBatches(state, offlineIn(state)).flatMap(holdersOf));
+    const offline = offlineIn(state);
+    const gone = new Set(offline.size === 0 ? [] : holdersIn(state).filter((operator) => offline.has(operator)));
     for (const operator of gone) if (!reported.has(operator)) report(describeOffline(operator));
     reported = gone;
+    if (decodeExtension(job.spec).pool === 0) return;
     const { waiting, claimed, committed, closed, done } = progress;
     const isIdle = waiting > 0 && claimed + committed === 0 && !closed && !done;
     since = isIdle ? (since ?? performance.now()) : undefined;

@@ -1,5 +1,7 @@
+import { type Address, NOBODY } from "../../protocol/primitives.ts";
 import { batchCount } from "../../protocol/spec.ts";
 import type { BatchState, JobState } from "../../protocol/state.ts";
+import { holdersOf, watchOffline } from "../track/liveness.ts";
 
 /** A batch is overdue when nothing has happened to it for this many times the usual duration, plus a grace time. */
 const TIMES_USUAL = 2;
@@ -8,11 +10,17 @@ const GRACE = { measured: 15, estimated: 60 } as const;
 /** The usual duration is the median of so many recent batches. */
 const RECENT = 101;
 
-/** Finds the last batches of a job whose results take far longer than those of the others. All times are in seconds. */
+/** Finds the last batches of a job whose results take far longer than those of the others, or wait for an offline worker. All times are in seconds. */
 export class OverdueBatches {
   /** Batches that a worker has started and that have no result yet. */
   readonly #open = new Map<bigint, { readonly startedAt: number; readonly changedAt: number }>();
   readonly #durations: number[] = [];
+  readonly #signal: AbortSignal;
+  #offlineIn: ((state: JobState) => ReadonlySet<Address>) | undefined;
+
+  constructor(signal: AbortSignal) {
+    this.#signal = signal;
+  }
 
   /** Something has happened to a batch. */
   see({ batch, status }: BatchState, hasResult: boolean, now: number): void {
@@ -28,11 +36,25 @@ export class OverdueBatches {
    *
    * @param taskSeconds What a task takes on this machine, if that is known.
    */
-  list({ spec, batches }: JobState, now: number, taskSeconds: number | undefined): bigint[] {
+  list(state: JobState, now: number, taskSeconds: number | undefined): bigint[] {
+    const { spec, batches, closed } = state;
     if (BigInt(batches.size) < batchCount(spec)) return [];
+    this.#offlineIn ??= watchOffline(state, this.#signal);
+    const offline = this.#offlineIn(state);
     const median = this.#durations.toSorted((a, b) => a - b)[Math.floor(this.#durations.length / 2)];
     const usual = median ?? (taskSeconds ?? Number.POSITIVE_INFINITY) * spec.batchSize;
     const patience = TIMES_USUAL * usual + (median === undefined ? GRACE.estimated : GRACE.measured);
-    return [...this.#open].filter(([, { changedAt }]) => now - changedAt > patience).map(([batch]) => batch);
+    const isOverdue = (batch: BatchState | undefined, changedAt: number): boolean => {
+      if (batch === undefined) return false;
+      // Its requester has stopped the job.
+      if (closed && batch.assignments.every(({ status }) => status === "released")) return false;
+      // Nobody can reveal while an auditor or a voter holds a claim.
+      if (holdersOf(batch).some((operator) => offline.has(operator))) return true;
+      // A quorum may be slow only because too few workers have come.
+      return spec.resolver !== NOBODY && now - changedAt > patience;
+    };
+    return [...this.#open]
+      .filter(([batch, { changedAt }]) => isOverdue(batches.get(batch), changedAt))
+      .map(([batch]) => batch);
   }
 }

@@ -127,8 +127,8 @@ export class SpotChecker {
       this.#distrust(owner),
     );
     this.#findings = new Findings(job.id, job.spec);
-    const backsUp = options.backup === true && !job.final && job.spec.resolver !== NOBODY;
-    this.#overdue = backsUp ? new OverdueBatches() : undefined;
+    const backsUp = options.backup === true && !job.final;
+    this.#overdue = backsUp ? new OverdueBatches(job.signal) : undefined;
     job.signal.addEventListener("abort", () => local.stop());
     for (const owner of liars) this.#distrust(owner);
     if (job.final) return;

@@ -107,7 +107,7 @@ export class ClaimOrder extends Component<
     const longest = prepared.isCold ? backupDelay : Number.POSITIVE_INFINITY;
     const usual = pace.seconds(job) ?? Math.min(longest, this.#longest(prepared));
     const overdue = Math.max(backupDelay, overdueAfter(usual, preparer.turnSeconds));
-    const times = { overdue, exhaustedAt: pace.lastBegunAt(job), now: clock.now() };
+    const times = { overdue, offline: job.offline, exhaustedAt: pace.lastBegunAt(job), now: clock.now() };
     const workers = eligibleIn(job, market.atWork);
     const tail = { id: job.id, claims: openClaims(job), workers, records: pace.records(job), ...times };
     // A sample shows too little of the others to compare their records, and only some of them will have found a given claim.

@@ -9,6 +9,7 @@ import {
   handBack,
   type JobId,
 } from "@conun/sdk";
+import { backupAttempt } from "@conun/sdk/protocol";
 import { commitment as commitmentOf, toHex } from "@conun/vm";
 import { toBeHex } from "ethers";
 import { batchOf } from "../../chain/outbox.ts";
@@ -129,8 +130,10 @@ export class Committer
       const view = job.batches.get(draft.batch);
       draft.seen = view?.block ?? 0;
       const slot = freeSlot(job, view, draft.batch, self, chances);
+      const takeoverFrom = (view && backupAttempt(job.spec, view, chances.now))?.from ?? 0;
       if (slot === "not-drawn") retries.again([draft]);
       else if (typeof slot === "string") retries.lost(draft, slot);
+      else if (slot.slot === 0 && chances.now < takeoverFrom) retries.again([draft]);
       else {
         chosen.push(draft);
         entries.push(this.#entry(draft, slot, self));

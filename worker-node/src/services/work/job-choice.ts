@@ -1,7 +1,7 @@
-import { backupAttempt, canBeJoined, isProvable, keeperOf } from "@conun/sdk/protocol";
+import { canBeJoined, isProvable, keeperOf } from "@conun/sdk/protocol";
 import { Component } from "../../component.ts";
 import { inFairOrder, type Offer } from "../../strategy/fairness.ts";
-import { pickBatches } from "../../strategy/pick.ts";
+import { backupTurn, pickBatches } from "../../strategy/pick.ts";
 import { judgeJob, judgeMembership, judgeSample } from "../../strategy/policy.ts";
 import { netOf } from "../../strategy/reckoning.ts";
 import { type Refusal, type RefusalReason, refuse } from "../../strategy/refusal.ts";
@@ -115,9 +115,7 @@ export class JobChoice extends Component<JobChoiceParts> {
     const { picks, skipped } = pickBatches(job, self, options);
     const [most] = Object.entries(skipped).sort(([, a], [, b]) => b - a);
     const mayBackUp = (batch: BatchView): boolean =>
-      batch.status === "open" &&
-      !job.mine.has(batch.batch) &&
-      (backupAttempt(job.spec, batch, options.now)?.from ?? Infinity) <= options.now;
+      batch.status === "open" && !job.mine.has(batch.batch) && backupTurn(job, batch, options.now) !== undefined;
     if (picks.length === 0 && most !== undefined && job.batches.size > 0 && !job.batches.values().some(mayBackUp)) {
       return refuse(most[0] as RefusalReason, `${most[1]} batches`);
     }
