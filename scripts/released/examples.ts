@@ -60,6 +60,7 @@ export const EXAMPLES: Readonly<Record<string, string>> = {
   "containers.podman": "/opt/podman/bin/podman",
   "price.per_gpu_hour": "2.5",
   "accept.pools": "2",
+  "accept.pool_managers": ADDRESS,
   "cost.gpu_watts": "450",
   "price.per_hour": "0.125",
   "price.per_billion_steps": "0.25",

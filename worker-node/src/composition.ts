@@ -60,6 +60,7 @@ import { PoolWatch } from "./services/pool-watch.ts";
 import { ProfilePublisher } from "./services/profile-publisher.ts";
 import { Pruner } from "./services/pruner.ts";
 import { Rounds } from "./services/rounds.ts";
+import { RunOwnerWatch } from "./services/run-owner-watch.ts";
 import { Sampler } from "./services/sampler.ts";
 import { SeedKeeper } from "./services/seed-keeper.ts";
 import type { Shared } from "./services/service.ts";
@@ -343,6 +344,7 @@ export function compose({
       new ClockWatch({ log }),
       new MemberWatch({ client, log, polling, storages, members: network.members, onMembers: network.onMembers }),
       ...[accountKeeper, pools, new ProfilePublisher({ ...shared, containers, pools }), new Silence(playing)],
+      new RunOwnerWatch(shared),
       new Heartbeats({ ...shared, pools }),
       new LivenessWatch(shared),
       new StopWatch({ ...shared, preparer }),

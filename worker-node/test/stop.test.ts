@@ -86,7 +86,9 @@ describe("a job that its requester stops", function () {
     const before = await conun.balance();
     const inputs = [inputOf(3)];
     const job = await conun.map(PROGRAM, inputs, LONG);
-    await using ada = await gatedWorker(stage, ADA, {}, ({ jobId }) => jobId !== job.id);
+    // The later segments come from the run's account.
+    const accept = { requesters: [job.spec.requester] };
+    await using ada = await gatedWorker(stage, ADA, { accept }, ({ jobId }) => jobId !== job.id);
     const run = await conun.startLongRun(job, { budget: BUDGET, sample: true });
     const driving = followed(run, { drive: true });
     await busy(ada);

@@ -1,16 +1,9 @@
 import { duration, pairs, roughCon } from "@conun/cli-kit";
-import {
-  batchRange,
-  type Client,
-  describeError,
-  getGasTariff,
-  getMarketEvents,
-  getPoolMembers,
-  type Hex,
-} from "@conun/sdk";
+import { batchRange, type Client, describeError, getGasTariff, getMarketEvents, type Hex } from "@conun/sdk";
 import { decodeExtension, isProvable, ordinarySteps, threadSeconds } from "@conun/sdk/protocol";
 import { Account } from "../chain/account.ts";
 import { MarketView } from "../chain/market-view.ts";
+import { type PoolFacts, readPoolFacts } from "../chain/pool-facts.ts";
 import { resolversOf } from "../chain/resolvers.ts";
 import { costBasisOf } from "../config/cost-basis.ts";
 import { policyOf } from "../config/policy.ts";
@@ -132,15 +125,12 @@ async function summaryOf(
   const basis = costBasisOf(loaded.config, client);
   const tariff = basis.coinsPerCon === undefined ? undefined : await getGasTariff(client, basis.coinsPerCon);
   const book = new RefusalBook();
-  const pools = new Map<number, Promise<readonly string[]>>();
+  const pools = new Map<number, Promise<PoolFacts>>();
   for (const job of view.jobs) {
     const { providerFee } = await account.terms(job.spec);
-    const own = judgeJob(job, policy, { now, stepPrice: job.spec.maxStepPrice, providerFee });
     const { pool } = decodeExtension(job.spec);
-    if (pool !== 0) {
-      const members = await remembered(pools, pool, () => getPoolMembers(client, { pool, signal }));
-      view.annotate(job.id, { members: new Set(members.map((member) => member.toLowerCase())) });
-    }
+    if (pool !== 0) view.annotate(job.id, await remembered(pools, pool, () => readPoolFacts(client, pool, signal)));
+    const own = judgeJob(job, policy, { now, stepPrice: job.spec.maxStepPrice, providerFee });
     const refusal = judgeMembership(job, owner) ?? own;
     const self = account.for(job.spec)?.self;
     if (refusal !== undefined || self === undefined) {

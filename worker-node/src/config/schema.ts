@@ -206,7 +206,7 @@ export const configSchema = z
       .prefault({}),
     accept: z
       .strictObject({
-        /** Only work for these requesters. Default: all. */
+        /** Only work for these requesters and their long runs. Default: all. */
         requesters: listOf(address).default([]).transform(lower),
         /** Only run programs with these ids. Default: all. */
         programs: listOf(digest).default([]).transform(lower),
@@ -217,6 +217,8 @@ export const configSchema = z
          * you without your consent. Other jobs of a pool need only membership.
          */
         pools: listOf(pool).default([]),
+        /** Managers whose pools count for `accept.pools` although their numbers had other managers before a market upgrade. */
+        pool_managers: listOf(address).default([]).transform(lower),
         /** Accepted dispute resolvers. An empty list means quorum jobs only. Default: the network's own. */
         resolvers: listOf(address)
           .optional()
@@ -227,7 +229,7 @@ export const configSchema = z
       .prefault({}),
     refuse: z
       .strictObject({
-        /** Never work for these requesters. */
+        /** Never work for these requesters or their long runs. */
         requesters: listOf(address).default([]).transform(lower),
         /** Never run programs with these ids. */
         programs: listOf(digest).default([]).transform(lower),

@@ -2,13 +2,13 @@ import {
   type Address,
   contractEvents,
   describeError,
-  getPoolMembers,
   getPoolsContract,
   hasPools,
   listPools,
   type MarketEvent,
 } from "@conun/sdk";
 import { decodeExtension } from "@conun/sdk/protocol";
+import { type PoolFacts, readPoolFacts } from "../chain/pool-facts.ts";
 import { Component } from "../component.ts";
 import { steadyNow } from "../steady-time.ts";
 import type { Service, Shared } from "./service.ts";
@@ -24,7 +24,7 @@ export class PoolWatch
 {
   /** The address of the pools contract, once it was read. */
   address: Address | undefined;
-  readonly #members = new Map<number, ReadonlySet<string>>();
+  readonly #pools = new Map<number, PoolFacts>();
   /** The owner, once it was found in a pool. */
   #member: Address | undefined;
   /** The owner for whom all pools were searched since the last change. */
@@ -40,7 +40,7 @@ export class PoolWatch
   }
 
   see(events: readonly MarketEvent[]): void {
-    for (const event of events) if (event.name === "JobPosted") this.#members.delete(decodeExtension(event.spec).pool);
+    for (const event of events) if (event.name === "JobPosted") this.#pools.delete(decodeExtension(event.spec).pool);
   }
 
   takeUp(): void {
@@ -65,20 +65,19 @@ export class PoolWatch
   async #read(owner: Address): Promise<void> {
     const { client, market, signal, wake } = this.parts;
     if (await this.#hasChanged()) {
-      this.#members.clear();
+      this.#pools.clear();
       this.#searched = undefined;
     }
     const byPool = Map.groupBy(market.jobs, ({ spec }) => decodeExtension(spec).pool);
     byPool.delete(0);
-    for (const pool of this.#members.keys()) if (!byPool.has(pool)) this.#members.delete(pool);
+    for (const pool of this.#pools.keys()) if (!byPool.has(pool)) this.#pools.delete(pool);
     for (const [pool, jobs] of byPool) {
-      const members =
-        this.#members.get(pool) ??
-        new Set((await getPoolMembers(client, { pool, signal })).map((member) => member.toLowerCase()));
-      this.#members.set(pool, members);
+      const facts = this.#pools.get(pool) ?? (await readPoolFacts(client, pool, signal));
+      this.#pools.set(pool, facts);
+      const { members } = facts;
       if (members.has(owner.toLowerCase())) this.#member = owner;
       if (jobs.every((job) => job.members === members)) continue;
-      for (const job of jobs) market.annotate(job.id, { members });
+      for (const job of jobs) market.annotate(job.id, facts);
       wake();
     }
     if (this.#member === owner || this.#searched === owner) return;

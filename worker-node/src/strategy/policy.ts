@@ -1,4 +1,4 @@
-import { formatCon, type JobSpec } from "@conun/sdk";
+import { formatCon, type JobSpec, mayHaveSegments } from "@conun/sdk";
 import { taskLimitsOf } from "@conun/sdk/private";
 import {
   begins,
@@ -13,7 +13,7 @@ import type { Resources } from "@conun/sdk/runtimes";
 import { WASM_PAGE_BYTES } from "@conun/vm";
 import { taskPay } from "./price.ts";
 import { type Refusal, refuse } from "./refusal.ts";
-import type { JobView } from "./view.ts";
+import type { JobAnnotations, JobView } from "./view.ts";
 
 const BILLION = 10n ** 9n;
 
@@ -32,6 +32,8 @@ export interface Policy {
   readonly timed: { readonly minPerGpuHour: bigint; readonly maxMemoryBytes: number };
   /** Pools whose members may outvote this worker. */
   readonly quorumPools: readonly number[];
+  /** Managers for whom those numbers hold although they were others' before a market upgrade. */
+  readonly poolManagers: readonly string[];
   readonly maxBatchOutputBytes: number;
   readonly maxBondPerBatch: bigint | undefined;
   /** Takes jobs where several results have to agree, and none may be added where they do not. */
@@ -76,6 +78,13 @@ export function judgeMembership({ spec, members }: JobView, owner: string | unde
 export const looksSegmented = ({ batchSize, limits }: JobSpec, policy: Policy): boolean =>
   batchSize === 1 && limits.outputBytes > policy.maxOutputBytes;
 
+/** Whether the lists of requesters cannot be applied to a job yet: a long run posts its segments from an account of its own. */
+export function needsRunOwner({ spec, runOwner }: JobView, policy: Policy): boolean {
+  if (runOwner !== undefined || !mayHaveSegments(spec)) return false;
+  const listed = [...policy.acceptRequesters, ...policy.refuseRequesters];
+  return listed.length > 0 && !listed.includes(spec.requester.toLowerCase());
+}
+
 /** What running one task showed. */
 export interface Sample {
   readonly seconds: number;
@@ -100,34 +109,39 @@ export function judgeJob(
     if (job.closed) return refuse("job-closed", "closed");
     return refuse("posting-over", `over since ${now - spec.postingDeadline} s`);
   }
+  if (needsRunOwner(job, policy)) return refuse("preparing", "the owner of its long run is being looked up");
   // Only its program tells which sizes and prices apply.
-  if (restsOnPool(spec)) return judgeTerms(spec, policy);
+  if (restsOnPool(spec)) return judgeTerms(spec, policy, job);
   return (
-    judgeSpec(spec, policyFor(policy, looksSegmented(spec, policy))) ??
+    judgeSpec(spec, policyFor(policy, looksSegmented(spec, policy)), job) ??
     judgeCeiling(spec, policy, stepPrice, providerFee)
   );
 }
 
 /** What of a specification is against the policy, whatever time it is and whatever is paid; undefined if nothing. */
-export function judgeSpec(spec: JobSpec, policy: Policy): Refusal | undefined {
-  return judgeTerms(spec, policy) ?? judgeSizes(spec, policy);
+export function judgeSpec(spec: JobSpec, policy: Policy, known: JobAnnotations = {}): Refusal | undefined {
+  return judgeTerms(spec, policy, known) ?? judgeSizes(spec, policy);
 }
 
 /** Whether a job is open to an owner, and on terms that it accepts, whatever its program and its price are. */
 export const mayTake = (job: JobView, owner: string, policy: Policy): boolean =>
-  (judgeMembership(job, owner) ?? judgeTerms(job.spec, policy)) === undefined;
+  (judgeMembership(job, owner) ?? judgeTerms(job.spec, policy, job)) === undefined;
 
-function judgeTerms(spec: JobSpec, policy: Policy): Refusal | undefined {
+function judgeTerms(spec: JobSpec, policy: Policy, known: JobAnnotations): Refusal | undefined {
   if (spec.version !== 1 && spec.version !== 2) return refuse("spec-unknown", `version ${spec.version}`);
-  const judged = isProvable(spec) ? judgeProvable(spec, policy) : judgeVotes(spec, policy);
-  return judged ?? judgeLists(spec, policy);
+  const judged = isProvable(spec) ? judgeProvable(spec, policy) : judgeVotes(spec, policy, known);
+  return judged ?? judgeLists(spec, policy, known);
 }
 
-function judgeVotes(spec: JobSpec, policy: Policy): Refusal | undefined {
+function judgeVotes(spec: JobSpec, policy: Policy, { newManager }: JobAnnotations): Refusal | undefined {
   const { pool } = decodeExtension(spec);
   // Anybody can put an owner into a pool whose other members agree on a wrong result, and being outvoted costs stake.
   if (pool !== 0 && spec.replicas > 1 && !policy.quorumPools.includes(pool)) {
     return refuse("pool-not-accepted", `pool ${pool}`);
+  }
+  if (spec.replicas > 1 && newManager !== undefined && !policy.poolManagers.includes(newManager)) {
+    const change = `pool ${pool} had another manager before the market was upgraded`;
+    return refuse("pool-not-accepted", `${change}; add ${newManager} to accept.pool_managers if you trust it`);
   }
   if (policy.withoutSpare || spec.replicas === 1 || spec.maxReplicas > spec.replicas) return undefined;
   return refuse("no-spare-replica", `${spec.replicas} equal results of ${spec.maxReplicas}`);
@@ -163,12 +177,12 @@ export function judgeSample(
   return judgePrice(spec, policy, { ...sample, stepPrice, providerFee });
 }
 
-function judgeLists(spec: JobSpec, policy: Policy): Refusal | undefined {
-  const requester = spec.requester.toLowerCase();
+function judgeLists(spec: JobSpec, policy: Policy, { runOwner }: JobAnnotations): Refusal | undefined {
+  const isRequester = (account: string): boolean => account === spec.requester.toLowerCase() || account === runOwner;
   const program = spec.programId.toLowerCase();
-  if (policy.refuseRequesters.includes(requester)) return refuse("requester-refused", spec.requester);
+  if (policy.refuseRequesters.some(isRequester)) return refuse("requester-refused", runOwner ?? spec.requester);
   if (policy.refusePrograms.includes(program)) return refuse("program-refused", spec.programId);
-  if (policy.acceptRequesters.length > 0 && !policy.acceptRequesters.includes(requester)) {
+  if (policy.acceptRequesters.length > 0 && !policy.acceptRequesters.some(isRequester)) {
     return refuse("requester-not-accepted", spec.requester);
   }
   if (policy.acceptPrograms.length > 0 && !policy.acceptPrograms.includes(program)) {

@@ -15,6 +15,10 @@ export interface BatchView extends BatchState {
 export interface JobAnnotations {
   /** The owners in the job's pool, in lower case. Undefined without a pool, and until they are read. */
   readonly members?: ReadonlySet<string> | undefined;
+  /** The manager of its pool, in lower case, if that number was another manager's before a market upgrade. */
+  readonly newManager?: string | undefined;
+  /** The configured requester, in lower case, whose long run it continues. Null if none, and undefined until that is read. */
+  readonly runOwner?: string | null;
   /** Whether its requester has asked workers to abandon its running tasks. */
   readonly isStopped?: boolean;
   /** The operators that its storage services call offline, each with the Unix time at which that was noticed. */

@@ -1,4 +1,6 @@
 import { con } from "@conun/sdk";
+import { encodeExtension } from "@conun/sdk/protocol";
+import { MAX_CHECKPOINT_BYTES } from "@conun/vm";
 import { expect } from "chai";
 import fc from "fast-check";
 import { parseConfig } from "../../src/config/load.ts";
@@ -15,6 +17,33 @@ describe("policy", () => {
     judgeJob(jobOf(changes, [], closed), { ...OPEN, ...policy }, NOW)?.reason;
 
   it("takes an ordinary job", () => expect(reason({})).to.equal(undefined));
+
+  it("applies the lists of requesters to the owner of a long run, once that is known", () => {
+    const segment = jobOf({
+      batchSize: 1,
+      limits: { steps: 1n, pages: 1n, outputBytes: BigInt(MAX_CHECKPOINT_BYTES) },
+    });
+    const reasons = (policy) =>
+      [undefined, null, account(3)].map(
+        (runOwner) => judgeJob({ ...segment, runOwner }, { ...OPEN, ...policy }, NOW)?.reason,
+      );
+    expect(reasons({})).to.deep.equal([undefined, undefined, undefined]);
+    expect(reasons({ acceptRequesters: [account(3)] })).to.deep.equal([
+      "preparing",
+      "requester-not-accepted",
+      undefined,
+    ]);
+    expect(reasons({ refuseRequesters: [account(3)] })).to.deep.equal(["preparing", undefined, "requester-refused"]);
+  });
+
+  it("lets no new manager inherit the trust in a pool's number", () => {
+    const job = jobOf({ version: 2, extension: encodeExtension({ replaySpeed: 10n ** 9n, pool: 3 }) });
+    const reasonOf = (newManager, accept = {}) =>
+      judgeJob({ ...job, newManager }, policyOf(parseConfig({ accept: { pools: [3], ...accept } })), NOW)?.reason;
+    expect(reasonOf(undefined)).to.equal(undefined);
+    expect(reasonOf(account(7))).to.equal("pool-not-accepted");
+    expect(reasonOf(account(7), { pool_managers: [account(7)] })).to.equal(undefined);
+  });
 
   it("names the reason for each kind of job that it leaves alone", () => {
     expect(reason({}, {}, true)).to.equal("job-closed");

@@ -21,18 +21,27 @@ export async function intendedPool(client: Client, reference: PoolReference, sig
   const { address } = client;
   if (address === undefined || sameAddress(address, manager) || splitManager(reference).manager !== undefined)
     return pool;
-  const markets = (await earlierClients(client)).filter(hasPools);
-  const earlier = await Promise.all(markets.map((market) => listPools(market, { from: id, limit: 1, signal })));
-  const other = earlier.flat().findLast((one) => !sameAddress(one.manager, manager));
+  const other = await formerManagerOf(client, pool, signal);
   if (other === undefined || (await hasPostedTo(client, address, id, signal))) return pool;
   throw failure(
     "POOL_UNKNOWN",
-    `Pool ${id} was managed by ${other.manager} before the market was upgraded, and is now a pool of ${manager}.`,
+    `Pool ${id} was managed by ${other} before the market was upgraded, and is now a pool of ${manager}.`,
     {
       hint: `Ask your pool's manager for its new number. If you trust the new manager, name the pool as ${id}@${manager}.`,
       details: { pool: id },
     },
   );
+}
+
+/** The latest other manager that a pool's number had on an earlier market. */
+export async function formerManagerOf(
+  client: Client,
+  { id, manager }: Pool,
+  signal?: AbortSignal,
+): Promise<Address | undefined> {
+  const markets = (await earlierClients(client)).filter(hasPools);
+  const earlier = await Promise.all(markets.map((market) => listPools(market, { from: id, limit: 1, signal })));
+  return earlier.flat().findLast((one) => !sameAddress(one.manager, manager))?.manager;
 }
 
 async function hasPostedTo(client: Client, requester: Address, pool: number, signal?: AbortSignal): Promise<boolean> {

@@ -365,7 +365,7 @@ export class Preparer extends Component<
       meetNewcomers(client, market, signal),
     ]);
     // Only its program tells whether a job has the limits of segments.
-    const refusal = judgeSpec(spec, this.policyOf({ material }));
+    const refusal = judgeSpec(spec, this.policyOf({ material }), job);
     if (refusal !== undefined) throw new MaterialError(refusal, undefined);
     await this.#requireKeeper(job, places);
     const cursor = firstBatchOf(job, account.operator, eligibleIn(job, market.atWork));

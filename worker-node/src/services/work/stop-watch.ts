@@ -68,7 +68,7 @@ export class StopWatch extends Component<StopWatchParts> implements Service {
     const { account, client, clock, computer, config, signal } = this.parts;
     const { spec } = job;
     const trusted = [...config.accept.requesters, ...config.containers.requesters];
-    const isTrusted = trusted.includes(spec.requester.toLowerCase());
+    const isTrusted = trusted.includes(job.runOwner ?? spec.requester.toLowerCase());
     if (!isTrusted && !mayForfeit(this.#forfeited, steadyNow() / 1000)) return;
     const refilledBy = clock.now() + STOP_SECONDS + (await account.parameters()).fillTimeout;
     const mayGo = ({ batch, held }: Draft): boolean =>
