@@ -5,6 +5,7 @@ import { until } from "../../test/lib/until.ts";
 import { gasPriceOf } from "../src/dispute/actions/bonds.ts";
 import { type Conun, claim, con, runJob, workingCapital } from "../src/index.ts";
 import { Challenges } from "../src/requester/loop/challenges.ts";
+import { sendHeartbeat } from "../src/storage/http/heartbeats.ts";
 import { Bench, type TestWorker } from "./support/bench.ts";
 
 const PROGRAM = readFileSync(new URL("../../examples/primes/primes.wasm", import.meta.url));
@@ -19,9 +20,11 @@ describe("runJob", function () {
   let honest: TestWorker;
   let forger: TestWorker;
   let stop: AbortController;
+  /** How far the clock of the storage service is ahead. */
+  let skippedMs = 0;
 
   before(async () => {
-    bench = await Bench.start();
+    bench = await Bench.startWith({ now: () => Date.now() + skippedMs });
     wire = await openWire(bench.anvil.url);
     conun = await bench.conun(0, { rpc: wire.url, deployment: bench.deployment });
     [honest, forger] = [
@@ -126,6 +129,29 @@ describe("runJob", function () {
     const later = start(await conun.attach(job.id), { check: { share: 0 } }, { store });
     expect(await later.done).to.include({ results: 2, windowEnd: undefined });
     expect(later.texts).to.deep.equal(["4\n", "8\n"]);
+  });
+
+  it("computes a quorum job's batch locally once one of its voters is offline, and says so", async () => {
+    const voters = [await bench.worker(4), await bench.worker(5)];
+    const job = await conun.map(PROGRAM, ["10"], {
+      resolver: "votes",
+      replicas: 2,
+      bond: con("10"),
+      timeouts: { execute: WINDOW },
+    });
+    await bench.anvil.request("anvil_mine", "0x40"); // past the lottery
+    for (const [slot, { operator }] of voters.entries()) {
+      await claim(operator, { spec: job.spec, claims: [{ batch: 0n, slot }] });
+      await sendHeartbeat(bench.storage.url, operator.signer);
+    }
+    for (let beat = 0; beat < 4; beat++) {
+      skippedMs += 15_000;
+      await sendHeartbeat(bench.storage.url, voters[0].operator.signer);
+    }
+    const run = start(await conun.attach(job.id), {});
+    expect(await run.done).to.include({ results: 1, unfinished: 1 });
+    expect(run.texts).to.deep.equal(["4\n"]);
+    expect(run.of("waiting")[0].reason).to.contain(`${voters[1].operator.address} is offline`);
   });
 
   it("retries a challenge through an outage, and closes the job only after the refutation", async () => {

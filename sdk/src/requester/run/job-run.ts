@@ -1,7 +1,6 @@
 import { eitherSignal } from "../../abort.ts";
 import { mapAtOnce } from "../../concurrent.ts";
 import { current } from "../../protocol/batch.ts";
-import { decodeExtension } from "../../protocol/extension.ts";
 import { type JobId, sameAddress } from "../../protocol/primitives.ts";
 import type { BatchState, JobState } from "../../protocol/state.ts";
 import { windowSeconds } from "../../protocol/windows.ts";
@@ -138,7 +137,7 @@ export class JobRun {
       },
     );
     const all = Promise.all([this.#settle(), reading, this.#follow()]);
-    if (decodeExtension(this.#job.spec).pool !== 0) this.#explainWaiting();
+    this.#explainWaiting();
     if (policy.until === "revealed") {
       await Promise.race([all, reading]);
       return { windowEnd: await this.#windowEnd() };

@@ -1,5 +1,5 @@
 import { batchRange, getBatch, getJob, type JobId, toUnits, UNIT } from "@conun/sdk";
-import { auditEnd, canBeJoined, decodeExtension, fillEnd, firstSlots } from "@conun/sdk/protocol";
+import { auditEnd, backupDelayOf, canBeJoined, fillEnd, firstSlots } from "@conun/sdk/protocol";
 import type { Allocation } from "../../chain/account.ts";
 import { Component } from "../../component.ts";
 import { steadyNow } from "../../steady-time.ts";
@@ -26,7 +26,7 @@ import type { ClaimOrder } from "./claim-order.ts";
 import { batchesDespiteLoss, claimsBeforeComputing, claimsSharedBatches, expectedSeconds } from "./claim-risk.ts";
 import type { Draft } from "./draft.ts";
 import type { LotteryOpener } from "./lottery-opener.ts";
-import { isDeterministic, longestSeconds, type PreparedJob, type Preparer } from "./preparer.ts";
+import { longestSeconds, type PreparedJob, type Preparer } from "./preparer.ts";
 import type { Profit } from "./profit.ts";
 import type { Reservations } from "./reservations.ts";
 
@@ -137,7 +137,7 @@ export class BatchChoice extends Component<
   async backups(prepared: PreparedJob, held: Allocation): Promise<Choice | undefined> {
     const { order, preparer, profit } = this.parts;
     const { job } = prepared;
-    if (decodeExtension(job.spec).backupDelay === 0 || !isDeterministic(prepared)) return undefined;
+    if (backupDelayOf(job.spec) === 0) return undefined;
     const idle = this.#freeCores(() => true);
     if (idle <= 0) return undefined;
     const limit = this.#room(job, held, Math.min(AT_ONCE, Math.ceil(idle / job.spec.batchSize)));

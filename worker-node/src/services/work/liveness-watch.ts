@@ -1,6 +1,6 @@
 import { type Address, describeError, sameAddress } from "@conun/sdk";
 import { fetchLiveness, HEARTBEAT_SECONDS, MAX_ASKED_OPERATORS } from "@conun/sdk/internal/pools";
-import { decodeExtension } from "@conun/sdk/protocol";
+import { backupDelayOf } from "@conun/sdk/protocol";
 import { Component } from "../../component.ts";
 import { steadyNow } from "../../steady-time.ts";
 import { openClaims } from "../../strategy/claims.ts";
@@ -35,7 +35,7 @@ export class LivenessWatch
     this.#dueAt = steadyNow() + HEARTBEAT_SECONDS * 1000;
     const hasFreeCore = drafts.unfinished() < computer.cores;
     const due = [...market.jobs]
-      .filter((job) => !job.closed && decodeExtension(job.spec).backupDelay > 0 && mayTake(job, owner, policy))
+      .filter((job) => !job.closed && backupDelayOf(job.spec) > 0 && mayTake(job, owner, policy))
       .filter((job) => (job.offline?.size ?? 0) > 0 || (hasFreeCore && this.#holders(job).length > 0))
       .sort((a, b) => (this.#askedAt.get(a) ?? 0) - (this.#askedAt.get(b) ?? 0));
     for (const job of due.slice(0, JOBS_AT_ONCE)) {
