@@ -253,7 +253,8 @@ export function compose({
   const doubtCheck = new DoubtCheck({ ...shared, doubts, preparer, runner, soundness });
   const retries = new Retries({ ...shared, preparer });
   const profit = new Profit({ ...shared, preparer });
-  const committer = new Committer({ ...shared, doubts, profit, retries });
+  const publisher = new Publisher({ ...shared, runner });
+  const committer = new Committer({ ...shared, doubts, profit, publisher, retries });
   const jobs = new JobChoice({
     ...shared,
     preparer,
@@ -285,7 +286,6 @@ export function compose({
   if (!works) producer.drain();
 
   const commitments = new OpenCommitments({ ...shared, stateCheck, spares: new SpareJournals(shared) });
-  const publisher = new Publisher({ ...shared, runner });
   const clocks = new BatchClocks(shared);
   const deliveries = new Deliveries({ ...shared, publisher, onChain: new OutputsOnChain({ ...shared, publisher }) });
   const timing = new SettleTiming({ ...shared, clocks });

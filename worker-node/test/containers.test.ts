@@ -136,6 +136,22 @@ describe("a worker in a pool, with containers", function () {
     ]);
   });
 
+  it("uploads its outputs before it commits, so that its death cannot strand a revealed batch", async () => {
+    const { storage } = stage.storage;
+    const { putPinned } = storage;
+    const jobId = await post(["echo uploaded first"]);
+    await using restore = new AsyncDisposableStack();
+    restore.defer(() => delete storage.putPinned);
+    let atUpload: Promise<string[]>;
+    storage.putPinned = async (...pin) => {
+      atUpload ??= timeline(jobId).then((events) => events.map(({ name }) => name));
+      await atUpload;
+      return putPinned.apply(storage, pin);
+    };
+    await results(jobId);
+    expect(await atUpload).to.deep.equal(["JobPosted", "BatchClaimed"]);
+  });
+
   it("leaves alone what excludes it, or asks for more than it has", async () => {
     await refused(await post(["true"], {}, { exclude: [owner] }), "excluded");
     expect(await refused(await post(["true"], { threads: 3 }), "resources-lacking")).to.include("work.cores");

@@ -126,7 +126,7 @@ export class Runs {
     return results[task % job.spec.batchSize] as TaskResult;
   }
 
-  /** A member uploads its outputs a little after it has revealed them. */
+  /** A member whose upload has failed reveals first, and tries again. */
   async #download(job: JobView, batch: bigint): Promise<readonly TaskResult[]> {
     for (; ; await sleep(RETRY_MS, this.#signal)) {
       try {

@@ -18,7 +18,11 @@ import { promiseCap } from "../../config/coin-rate.ts";
 import { steadyNow } from "../../steady-time.ts";
 import type { Commitment } from "../../store/journal.ts";
 import { freeSlot, type Pick as Slot } from "../../strategy/pick.ts";
+import { restsOnPool } from "../../strategy/policy.ts";
+import { margin } from "../../strategy/timing.ts";
 import type { JobView, Self } from "../../strategy/view.ts";
+import { within } from "../../within.ts";
+import type { Publisher } from "../duties/publisher.ts";
 import { KeyedThrottle } from "../keyed-throttle.ts";
 import type { Service, Shared } from "../service.ts";
 import type { Doubts } from "./doubts.ts";
@@ -32,9 +36,13 @@ const GROUP = 16;
 /** Sends claims, commitments and releases; the journal knows every commitment before the chain does. */
 export class Committer
   extends Component<
-    Pick<Shared, "account" | "config" | "drafts" | "draws" | "journal" | "log" | "outbox" | "results" | "wake"> & {
+    Pick<
+      Shared,
+      "account" | "clock" | "config" | "drafts" | "draws" | "journal" | "log" | "outbox" | "results" | "signal" | "wake"
+    > & {
       readonly doubts: Pick<Doubts, "has">;
       readonly profit: Profit;
+      readonly publisher: Pick<Publisher, "publish">;
       readonly retries: Retries;
     }
   >
@@ -171,11 +179,25 @@ export class Committer
     if (self === undefined) return retries.again(group);
     const entries = group.map((draft) => this.#entry(draft, draft.held as HeldSlot, self));
     journal.commit(...entries);
+    if (restsOnPool(job.spec)) await this.#uploadFirst(job, entries);
     const commits = entries.map(({ batch, slot, commitment }) => ({ batch, slot, commitment }));
     const facts = { job: job.id, batches: commits.length };
     const maxFeePerGas = promiseCap(config, job.spec.bond);
     await outbox.send(commit, { jobId: job.id as JobId, commits, maxFeePerGas }, "committed", facts);
     for (const draft of group) draft.end();
+  }
+
+  /**
+   * A slow upload outlasts the time to reveal, and a revealed batch gets no backup if its worker dies. Nobody can take over or
+   * copy these claims, so their own time is used. What fails here is tried again before the reveal.
+   */
+  async #uploadFirst(job: JobView, entries: readonly Commitment[]): Promise<void> {
+    const { clock, drafts, publisher, signal } = this.parts;
+    const deadlines = drafts.all.flatMap((draft) => (draft.job === job && draft.held ? [draft.held.deadline] : []));
+    const seconds = (Math.min(...deadlines) - clock.now() - margin(job.spec.commitTimeout)) / 2;
+    if (seconds <= 0) return;
+    const uploads = entries.filter(({ stored }) => !stored).map((entry) => publisher.publish(job, entry));
+    await within(seconds * 1000, signal, () => Promise.allSettled(uploads)).catch(() => signal.throwIfAborted());
   }
 
   /** Drafts without those that came into doubt a moment ago: they are computed again. */
