@@ -5,6 +5,7 @@ import { inputOf, JOB, PROGRAM as RESUMABLE } from "../../test/lib/long-runs.ts"
 import { until } from "../../test/lib/until.ts";
 import { type Conun, con } from "../src/index.ts";
 import { Downloads } from "../src/requester/track/downloads.ts";
+import { sendHeartbeat } from "../src/storage/http/heartbeats.ts";
 import { Bench, type TestWorker } from "./support/bench.ts";
 
 const PROGRAM = readFileSync(new URL("../../examples/primes/primes.wasm", import.meta.url));
@@ -15,6 +16,7 @@ const PAID = { detected: 1, refuted: 0, accepted: 1, open: 0 };
 describe("results, gather and settle beside a forger", function () {
   this.timeout(60_000);
   const { warn } = console;
+  let now = Date.now();
   let bench: Bench;
   let conun: Conun;
   let honest: TestWorker;
@@ -22,7 +24,7 @@ describe("results, gather and settle beside a forger", function () {
   let warnings: string[];
 
   before(async () => {
-    bench = await Bench.start();
+    bench = await Bench.startWith({ now: () => now });
     conun = await bench.conun(0, { deployment: bench.deployment });
     honest = await bench.worker(2, bench.deployment.disputeGame);
     forger = await bench.worker(3, bench.deployment.disputeGame);
@@ -89,6 +91,29 @@ describe("results, gather and settle beside a forger", function () {
     const later = await (await conun.attach(job.id)).gather();
     expect([...(await gathering), later].map(textsOf)).to.deep.equal([RIGHT, RIGHT, RIGHT]);
     expect((await job.state()).timeline.filter(({ name }) => name === "ResultContested")).to.have.length(1);
+  });
+
+  it("do without a worker that went offline after committing", async () => {
+    const { url } = bench.storage;
+    const job = await conun.map(PROGRAM, ["10", "20"], {
+      budget: con("5"),
+      batchSize: 2,
+      auditRate: 0,
+      bond: con("10"),
+    });
+    await honest.commit({ jobId: job.id, spec: job.spec, hint: job.hint }, 0n, 0, false);
+    await sendHeartbeat(url, honest.operator.signer);
+    const codeOf = (check) => job.gather({ check, timeouts: { total: 1 } }).catch(({ code }) => code);
+    expect(await codeOf({})).to.equal("TIMED_OUT");
+    for (let beat = 0; beat < 4; beat++) {
+      now += 15_000;
+      await sendHeartbeat(url, forger.operator.signer);
+    }
+    expect(await codeOf({ backup: false })).to.equal("TIMED_OUT");
+    expect(textsOf(await job.gather())).to.deep.equal(RIGHT);
+    const settling = await job.settle({ timeouts: { total: 1 } }).catch(({ code }) => code);
+    expect([settling, (await job.state()).closed]).to.deep.equal(["TIMED_OUT", false]);
+    await sendHeartbeat(url, honest.operator.signer);
   });
 
   it("finish a dispute when the loop is left", async () => {

@@ -75,6 +75,19 @@ describe("a pool's job with offline workers", function () {
     const results = await job.gather();
     expect([rightOnes(results), results[0].final]).to.deep.equal([[0], true]);
     expect(purposes()).to.deep.equal(["job", "backup", "backup"]);
+    const { spent } = await job.settle();
+    expect(spent).to.equal((await (await scene.conun.attach(scene.lab.jobs[2].id)).receipt()).spent);
+    expect(await job.wait({ until: () => true })).to.include({ closed: true, committed: 1 });
+  });
+
+  it("pays for no check of a stopped job, unless a share is asked for", async () => {
+    const job = await post([honest, honest], 1);
+    await job.wait({ until: ({ revealed, settled }) => revealed + settled === 1 });
+    await job.cancel({ now: true });
+    const { verdict, results } = await run(job);
+    expect(verdict.message).to.contain("the job was stopped");
+    expect([results[0].check, purposes()]).to.deep.equal(["unchecked", ["job"]]);
+    expect((await job.gather({ check: { share: 0.02 } }))[0].check).to.equal("sampled");
   });
 
   it("backs up a private job privately, within its default budget, also as a pipeline's step", async () => {

@@ -275,7 +275,7 @@ export class Job {
    * is left of a job that was posted out of the requester's prepaid balance goes back there. Workers whose outputs are with the
    * job's keeper, and who brought no receipt, are paid with it. The account's pledges are opened as by {@link claimRewards}.
    * Long tasks are waited for until they have ended, or their run is paused. A worker whose tasks {@link results} has delivered from
-   * a backup is not waited for: what its claim reserves comes back with a later call.
+   * a backup job is not waited for: what its claim reserves comes back with a later call.
    *
    * A container job's trial, and the checks that {@link results} has posted so far, are settled and billed with it, unless `checks`
    * is false, which also leaves out `forgeries`.

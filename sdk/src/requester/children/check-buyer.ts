@@ -14,6 +14,7 @@ import { leftOf } from "./funds.ts";
 import type { ChildPlan } from "./post.ts";
 import { ChildJobs } from "./post.ts";
 import { sameSettings } from "./same.ts";
+import { wasStopped } from "./stop.ts";
 
 export interface BuyerOptions extends Pick<MapOptions, "prepaid" | "maxFeePerGas"> {
   /** Called with a wrong result in a job of checks. */
@@ -80,7 +81,7 @@ export class CheckBuyer {
     return this.#children.idle();
   }
 
-  /** @returns Undefined if the budget has too little left. */
+  /** @returns Undefined if the budget has too little left, or the job was stopped. */
   async #plan(
     program: LoadedProgram,
     tasks: Parameters<BuyChecks>[0],
@@ -88,6 +89,7 @@ export class CheckBuyer {
   ): Promise<MapOptions | undefined> {
     const job = this.#job;
     const { prepaid, maxFeePerGas } = this.#options;
+    if (await wasStopped(job, signal)) return undefined;
     const maxSteps = tasks.reduce((most, { steps }) => max(most, steps), 1n);
     const meanSteps = sum(tasks.map(({ steps }) => steps)) / BigInt(tasks.length);
     const seconds = Number(meanSteps) / Number(decodeExtension(job.spec).replaySpeed || MODEST_STEPS);

@@ -6,7 +6,7 @@ import { signing, type WriteOptions } from "../../client/write.ts";
 import { current } from "../../protocol/batch.ts";
 import type { JobState } from "../../protocol/state.ts";
 import { nextLook } from "../../rpc/poll.ts";
-import { sendStopRequest } from "../../storage/http/stops.ts";
+import { hasStopRequest, sendStopRequest } from "../../storage/http/stops.ts";
 import type { JobView } from "../types/job-view.ts";
 import { childrenOf } from "./find.ts";
 
@@ -78,6 +78,11 @@ export async function stopWithChildren(
   const unstopped = await stopJobs({ list, close, signal });
   await Promise.all([...children.values()].map((child) => child.cancel(options)));
   return unstopped;
+}
+
+/** Whether a job's requester has stopped it, perhaps from another process. It then gets no further child job. */
+export async function wasStopped(job: JobView, signal: AbortSignal | undefined): Promise<boolean> {
+  return (await job.state({ signal })).closed && hasStopRequest(job, signal);
 }
 
 /** The tasks that a worker is computing, also as an auditor or a voter. @param now Unix seconds. */

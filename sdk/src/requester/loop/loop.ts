@@ -1,12 +1,13 @@
 import { sleep } from "../../abort.ts";
 import type { WriteOptions } from "../../client/write.ts";
-import { silenceOf } from "../../errors/revert.ts";
 import type { BatchState, JobState } from "../../protocol/state.ts";
 import type { Progress } from "../track/progress.ts";
 import { clock } from "../track/tracker.ts";
+import type { WaitTimeouts } from "../track/waiting.ts";
+import { Silence } from "../track/waiting.ts";
 import type { JobView } from "../types/job-view.ts";
 import type { ChainFacts, Collected, RunAction, RunEnd, RunFacts, RunGoal, RunState, Transition } from "./states.ts";
-import { awaitedBatches, COLLECTING, decide, FINALISING, hasEnded, isQuiet } from "./states.ts";
+import { afterFailure, awaitedBatches, COLLECTING, decide, hasEnded, isQuiet } from "./states.ts";
 
 /** Milliseconds between two decisions while the last checks or disputes are outstanding. */
 const BUSY_MS = 50;
@@ -18,8 +19,9 @@ export interface LoopParts {
   readonly isDisputing: () => boolean;
   /** Its signal must abort after the run, to end the polls. */
   readonly write: WriteOptions & { readonly signal: AbortSignal };
-  /** Called if the job could not be closed. The run then waits for the chain. */
+  /** Called if the job could not be closed. It is tried again later. */
   readonly onTrouble: (error: unknown) => void;
+  readonly timeouts?: WaitTimeouts | undefined;
   readonly reports?: RunReports;
 }
 
@@ -88,20 +90,20 @@ export class RunLoop {
     clearTimeout(timer);
   }
 
-  /** An action is repeated during an outage. The work fails if that lasts too long. */
+  /** An action is repeated during an outage. A run that stays survives any failure but its listener's. */
   async #take({ to, action }: Transition): Promise<RunState> {
-    const { job, goal, write, onTrouble } = this.#parts;
-    for (; ; await sleep(job.client.pollingMs, write.signal)) {
-      try {
-        if (action !== undefined) await this.#perform(action);
-        return to;
-      } catch (error) {
-        if (write.signal.aborted || action === "reportComplete") throw error;
-        if (silenceOf(error) !== undefined) continue;
-        if (!goal.stays) throw error;
-        onTrouble(error);
-        return FINALISING;
-      }
+    const { job, goal, write, timeouts, onTrouble } = this.#parts;
+    if (action === undefined) return to;
+    const perform = (): Promise<RunState> => this.#perform(action).then(() => to);
+    if (action === "reportComplete") return perform();
+    const silence = new Silence(timeouts?.chain, true);
+    try {
+      while ((await silence.bear(perform(), clock)) === undefined) await sleep(job.client.pollingMs, write.signal);
+      return to;
+    } catch (error) {
+      if (write.signal.aborted || !goal.stays) throw error;
+      onTrouble(error);
+      return afterFailure(clock());
     }
   }
 

@@ -33,7 +33,7 @@ export class OwnRun {
   readonly #challenges = new Set<Challenges>();
   readonly #backedUp = new Set<bigint>();
   #segments: Collected["segments"];
-  /** Whether a reading has come to its end with a checked result for every task. */
+  /** Whether a reading has come to its end with a checked result on chain for every task. */
   #isRead = false;
 
   constructor(job: JobView, log: ForgeryLog) {
@@ -55,7 +55,8 @@ export class OwnRun {
         given.onBackup?.(batch);
       },
       onProgress: (progress) => {
-        ({ isComplete } = progress);
+        // Local backups are stored nowhere, so their batches stay on offer for later readers.
+        isComplete = progress.isComplete && (this.#segments !== undefined || !progress.backups);
         given.onProgress?.(progress);
       },
     };
@@ -72,7 +73,7 @@ export class OwnRun {
   async settle(settle: (signal: AbortSignal) => Promise<Settled>, options: ClaimOptions): Promise<Settled> {
     const over = new AbortController();
     const signal = eitherSignal(over, options.signal);
-    const loop = this.#loop({ signal, maxFeePerGas: options.maxFeePerGas });
+    const loop = this.#loop({ signal, maxFeePerGas: options.maxFeePerGas }, () => this.#isRead);
     const settling = settle(signal);
     loop.wake();
     const end = await loop.run(settling).finally(() => over.abort());
@@ -95,7 +96,7 @@ export class OwnRun {
       emit: (news) => news.type === "unchallenged" && this.#log.warn(describeUnchallenged(news)),
       signal,
     });
-    const loop = this.#loop({ signal, maxFeePerGas: check.maxFeePerGas });
+    const loop = this.#loop({ signal, maxFeePerGas: check.maxFeePerGas }, () => false);
     const onWrong = (results: readonly WrongResult[]): void => {
       check.onWrong?.(results);
       challenges.add(this.#log.take(results, signal));
@@ -137,29 +138,29 @@ export class OwnRun {
     }
   }
 
-  #loop(write: LoopParts["write"]): RunLoop {
+  #loop(write: LoopParts["write"], isRead: () => boolean): RunLoop {
     return new RunLoop({
       job: this.#job,
       goal: GOAL,
       write,
-      collected: (state) => this.#collected(state),
+      collected: (state) => this.#collected(state, isRead()),
       isDisputing: () => [...this.#challenges].some(({ isIdle }) => !isIdle),
       onTrouble: (error) => this.#log.warn(`it could not be closed. ${describeError(error).message}`),
     });
   }
 
-  /** These calls wait for the workers, except for refuted batches and for those that a backup has delivered. */
-  #collected(state: JobState | undefined): Collected {
+  /** These calls wait for the workers, except for refuted batches and for those that a backup job has delivered. */
+  #collected(state: JobState | undefined, isRead: boolean): Collected {
     const segments = this.#segments;
-    const isBackedUp = this.#isRead && (this.#backedUp.size > 0 || segments !== undefined);
+    const isBackedUp = isRead && (this.#backedUp.size > 0 || segments !== undefined);
     const hasChallenged = this.#log.hasChallenged && segments === undefined;
     return {
       isComplete: isBackedUp || (hasChallenged && state !== undefined && hasOnlyRefutedLeft(state)),
       isIdle: true,
-      isRead: this.#isRead,
+      isRead,
       hasReposts: false,
       segments,
-      isComputedElsewhere: ({ batch }) => this.#backedUp.has(batch),
+      isComputedElsewhere: ({ batch }) => isRead && this.#backedUp.has(batch),
       isAccepted: () => false,
     };
   }

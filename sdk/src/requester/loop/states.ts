@@ -8,10 +8,11 @@ import type { Look } from "../track/tracker.ts";
 
 /** How long a run that ends early waits for an auditor's reveal, which starts a batch's challenge window. */
 const REVEAL_SECONDS = 10;
+const RETRY_SECONDS = 30;
 
 export type RunState =
   | { readonly name: "collecting" | "disputing" | "reviewing" | "closing" | "releasing" | "finalising" }
-  | { readonly name: "reopened" | "revealing"; readonly deadline: number }
+  | { readonly name: "reopened" | "revealing" | "retrying"; readonly deadline: number }
   | RunEnd;
 
 export type RunEnd =
@@ -71,7 +72,10 @@ export interface RunFacts {
 }
 
 export const COLLECTING: RunState = { name: "collecting" };
-export const FINALISING: RunState = { name: "finalising" };
+const FINALISING: RunState = { name: "finalising" };
+
+/** The state of a run whose action has failed. */
+export const afterFailure = (now: number): RunState => ({ name: "retrying", deadline: now + RETRY_SECONDS });
 
 export const hasEnded = (state: RunState): state is RunEnd =>
   ["finished", "released", "abandoned"].includes(state.name);
@@ -98,6 +102,8 @@ function decideByChain(state: RunState, facts: RunFacts, chain: ChainFacts): Tra
   const { goal, windowEnd, now } = facts;
   const { done, waiting } = chain.progress;
   switch (state.name) {
+    case "retrying":
+      return now >= state.deadline ? { to: { name: "disputing" } } : undefined;
     case "reviewing":
       return review(facts, chain);
     case "reopened":

@@ -7,6 +7,7 @@ import { type Address, type ResultRoot, ZERO_HASH } from "../../protocol/primiti
 import { batchOf } from "../../protocol/spec.ts";
 import type { Executable } from "../../runtimes/runtime.ts";
 import { sameTasks } from "../children/same.ts";
+import { wasStopped } from "../children/stop.ts";
 import { runTask, runtimeOf } from "../local/runtime.ts";
 import { offlineAmong } from "../track/liveness.ts";
 import { taskResults } from "../track/outputs.ts";
@@ -90,17 +91,27 @@ export class Opinions {
 
   /** @returns Whether anything new is known: a run, or a violation. */
   async ask(question: Question): Promise<boolean> {
+    if (await this.#isStopped()) return false;
     const { violations } = this.#parts.runs;
     const known = violations.size;
     const parts = await Promise.all(inParts(question.tasks).map((tasks) => this.#askMembers({ ...question, tasks })));
     const open = parts.flat();
-    const ranHere = open.length > 0 && question.mayAnswer(HERE) && (await this.#runHere(open));
+    const ranHere =
+      open.length > 0 && question.mayAnswer(HERE) && !(await this.#isStopped()) && (await this.#runHere(open));
     return ranHere || open.length < question.tasks.length || violations.size > known;
   }
 
   /** Releases the program, if it was loaded on this machine. */
   close(): void {
     this.#executable?.then((executable) => executable?.[Symbol.dispose]()).catch(() => undefined);
+  }
+
+  /** A stop ends paid checks, unless the reader has asked for a share. */
+  async #isStopped(): Promise<boolean> {
+    const { pool, able, options, signal } = this.#parts;
+    const isStopped = able.length > 0 && options.share === undefined && (await wasStopped(pool.job, signal));
+    if (isStopped) this.obstacle = "stopped";
+    return isStopped;
   }
 
   /** @returns The tasks that no member has answered. */

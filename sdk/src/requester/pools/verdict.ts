@@ -8,7 +8,16 @@ export type Doubt =
   | { readonly outcome: "disputed"; readonly task: number; readonly suspects: readonly Address[] };
 
 /** Why some checks were not made. */
-export type Obstacle = "off" | "alone" | "reader" | "budget" | "unanswered" | "offline" | "comparison" | "machine";
+export type Obstacle =
+  | "off"
+  | "alone"
+  | "reader"
+  | "budget"
+  | "unanswered"
+  | "offline"
+  | "comparison"
+  | "machine"
+  | "stopped";
 
 /** What gets a member named without a comparison of results. */
 export type Violation = "intrusion" | "undecryptable";
@@ -39,6 +48,7 @@ const OBSTACLES: Readonly<Record<Obstacle, string>> = {
   unanswered: "no other member answered. `conun job get` tries again",
   offline: "the other members are offline. `conun job get` tries again",
   comparison: "the job was checked with a `compare` function, which was not given now",
+  stopped: "the job was stopped. `conun job get --check 0.02` pays for checks",
   machine: "this machine could not run the tasks",
 };
 

@@ -1,5 +1,6 @@
+import { NOBODY } from "../../protocol/primitives.ts";
 import { Downloads, type DownloadsOptions } from "../track/downloads.ts";
-import { bytesOf, type TaskResult } from "../track/outputs.ts";
+import { bytesOf, mayHaveSegments, type TaskResult } from "../track/outputs.ts";
 import { isAllRevealed } from "../track/progress.ts";
 import type { Look } from "../track/tracker.ts";
 import type { CheckOptions } from "../verify/options.ts";
@@ -18,7 +19,7 @@ export interface FollowedJob extends Pick<CheckedJob, "id" | "spec" | "source" |
 
 export interface ReadOptions extends Pick<DownloadsOptions, "final" | "timeout"> {
   readonly check: CheckOptions | false;
-  /** Whether final results are checked as soon as they are revealed, in time for a challenge. */
+  /** Whether final results are checked as soon as they are revealed, in time for a challenge. Such a reader also does without offline workers. */
   readonly checksEarly: boolean;
   readonly untilRevealed: boolean;
   readonly signal: AbortSignal | undefined;
@@ -55,7 +56,16 @@ export async function* readResults(
   const fetch: DownloadsOptions["fetch"] = (...asked) => job.fetch(...asked, AbortSignal.any([signal]));
   const downloads = new Downloads({ final, timeout, onChange, fetch, mayPrefetch: held && (() => !held.isFull) });
   const hooks = { emit, onChange, onError: (error: unknown) => over.abort(error), signal };
-  const checked: CheckedJob = { ...job, ...hooks, final, fetch: (batch, root) => downloads.again(batch, root) };
+  // A contract that is called back needs every result on chain, and a long run replaces its own segments.
+  const needsWorkers = job.spec.callback !== NOBODY || mayHaveSegments(job.spec);
+  const backsUpOffline = options.checksEarly && check !== false && check.backup === undefined && !needsWorkers;
+  const checked: CheckedJob = {
+    ...job,
+    ...hooks,
+    final,
+    backsUpOffline,
+    fetch: (batch, root) => downloads.again(batch, root),
+  };
   const checker = check === false ? undefined : new SpotChecker(checked, check);
   const looks = job.looks(signal);
   let next: PromiseSettledResult<IteratorResult<Look>> | "asked" | undefined;
@@ -71,6 +81,7 @@ export async function* readResults(
         held?.see(batches);
         checker?.see(state, batches, progress);
         [isDone, next] = [progress.done || (untilRevealed && isAllRevealed(progress)), undefined];
+        isDone ||= backsUpOffline && checker?.isBackedUp === true;
       }
       const hasRoom = checker === undefined ? ready.length === 0 : readyBytes + checker.heldBytes < WAITING_BYTES;
       for (const { candidate, results } of hasRoom ? downloads.take() : []) {

@@ -90,6 +90,7 @@ export class JobRun {
       collected: () => this.#delivery,
       isDisputing: () => !this.#challenges.isIdle,
       write: { signal },
+      timeouts: policy.timeouts,
       onTrouble: this.#troubleWith("closing"),
       reports: {
         reportComplete: () => this.#delivery.inTurn(() => emit({ type: "complete" })),
@@ -216,13 +217,18 @@ export class JobRun {
       reposts,
       signal,
     });
-    return settleChildren(children, {
-      closes: isOurs,
-      waits: isOurs && stays,
-      onTrouble: this.#troubleWith("buying"),
-      maxFeePerGas: policy.repost?.maxFeePerGas,
-      signal,
-    });
+    // A node that lags may not show the last purchase yet.
+    const checks = [...new Set([...children.checks, ...(this.#buyer?.jobs.values() ?? [])])];
+    return settleChildren(
+      { ...children, checks },
+      {
+        closes: isOurs,
+        waits: isOurs && stays,
+        onTrouble: this.#troubleWith("buying"),
+        maxFeePerGas: policy.repost?.maxFeePerGas,
+        signal,
+      },
+    );
   }
 
   /** Finds out when the results become final, and who then refunds the rest of the budget. */

@@ -42,7 +42,7 @@ export interface CheckOptions {
   readonly wait?: boolean | undefined;
   /**
    * With `final: false`, computes the last batches of an optimistic job here when they are overdue, and hands them out as
-   * `recomputed`. False if left out.
+   * `recomputed`. If it is left out, only the batches of offline workers are, and only for a requester whose reading also challenges.
    *
    * In a container job or a private one, it has other workers run the tasks of an offline worker, within the job's budget. There it
    * is true if left out, unless `post` is false.

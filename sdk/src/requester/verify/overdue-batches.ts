@@ -16,9 +16,12 @@ export class OverdueBatches {
   readonly #open = new Map<bigint, { readonly startedAt: number; readonly changedAt: number }>();
   readonly #durations: number[] = [];
   readonly #signal: AbortSignal;
+  readonly #onlyOffline: boolean;
   #offlineIn: ((state: JobState) => ReadonlySet<Address>) | undefined;
 
-  constructor(signal: AbortSignal) {
+  /** @param onlyOffline Whether a slow worker is waited for as long as it is online. */
+  constructor(signal: AbortSignal, onlyOffline = false) {
+    this.#onlyOffline = onlyOffline;
     this.#signal = signal;
   }
 
@@ -51,7 +54,7 @@ export class OverdueBatches {
       // Nobody can reveal while an auditor or a voter holds a claim.
       if (holdersOf(batch).some((operator) => offline.has(operator))) return true;
       // A quorum may be slow only because too few workers have come.
-      return spec.resolver !== NOBODY && now - changedAt > patience;
+      return !this.#onlyOffline && spec.resolver !== NOBODY && now - changedAt > patience;
     };
     return [...this.#open]
       .filter(([batch, { changedAt }]) => isOverdue(batches.get(batch), changedAt))

@@ -36,6 +36,8 @@ export interface CheckedJob {
   readonly runtime: TaskRuntime;
   /** Whether only results of settled batches are read. */
   readonly final: boolean;
+  /** Whether the batches of offline workers are computed here, although `backup` is not set. */
+  readonly backsUpOffline?: boolean;
   /** What was published of a batch under a root. */
   readonly fetch: (batch: bigint, root: ResultRoot) => Promise<readonly TaskResult[]>;
   /** Takes results that can be handed out. */
@@ -128,7 +130,7 @@ export class SpotChecker {
     );
     this.#findings = new Findings(job.id, job.spec);
     const backsUp = options.backup === true && !job.final;
-    this.#overdue = backsUp ? new OverdueBatches(job.signal) : undefined;
+    this.#overdue = backsUp || job.backsUpOffline ? new OverdueBatches(job.signal, !backsUp) : undefined;
     job.signal.addEventListener("abort", () => local.stop());
     for (const owner of liars) this.#distrust(owner);
     if (job.final) return;
@@ -144,9 +146,17 @@ export class SpotChecker {
   /** Whether the results that were emitted for a batch are those that the chain has accepted, or were all computed here. */
   isCertain(batch: bigint): boolean {
     const arrival = this.#arrivals.get(batch);
-    if (arrival === undefined || !arrival.isHandedOut || arrival.review === "running") return false;
+    if (arrival === undefined) return this.#counted.has(batch);
+    if (!arrival.isHandedOut || arrival.review === "running") return false;
     const { status, resultRoot } = this.#stateOf(batch);
     return status === "settled" ? resultRoot === arrival.root : arrival.review === "done";
+  }
+
+  /** Whether there are local backups, and this machine has computed all batches that are still open. */
+  get isBackedUp(): boolean {
+    const isCovered = ({ batch, status }: BatchState): boolean =>
+      status === "open" ? this.isCertain(batch) : status !== "revealed";
+    return this.#counts.backups > 0 && [...this.#batches.values()].every(isCovered);
   }
 
   /** @param isDelivered Whether the reader has taken all results so far, and no download is outstanding. */

@@ -83,7 +83,7 @@ export function runRows(jobId: string, run: RunSummary, foundEarlier = false): R
       "reserved",
       unfinished === 0
         ? undefined
-        : `for ${count(unfinished, "task")} that ${run.guarantee.kind === "pool" ? "a backup" : "this machine"} finished first; ${later}`,
+        : `for ${count(unfinished, "task")} that ${run.guarantee.kind === "pool" || checked.segments ? "a backup" : "this machine"} finished first; ${later}`,
     ],
   ];
 }

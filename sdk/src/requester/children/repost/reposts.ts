@@ -15,6 +15,7 @@ import { leftFor } from "../funds.ts";
 import { repostKey } from "../keys.ts";
 import { findOrPost, postChild, programOf } from "../post.ts";
 import { sameInputs, sameTasks } from "../same.ts";
+import { wasStopped } from "../stop.ts";
 import { planRepost } from "./plan.ts";
 
 /** The job that runs tasks again. */
@@ -137,6 +138,7 @@ export class Reposts {
   async #post(tasks: readonly number[], signal: AbortSignal | undefined): Promise<JobView | undefined> {
     const options = { ...this.#options, signal };
     if (!mayRepost(options, this.#job.spec) || (await this.#job.longRun({ signal })) !== undefined) return undefined;
+    if (await wasStopped(this.#job, signal)) return undefined;
     const onWait = () => options.onRepost?.({ kind: "waiting", tasks });
     const funds = async (needed: bigint, wished: bigint): Promise<bigint> => {
       const extra = (await options.extraFunds?.(wished)) ?? 0n;
@@ -175,6 +177,7 @@ function checkOf({ check = {} }: ResultsOptions): ResultsOptions["check"] {
     check && {
       share: check.share,
       wait: check.wait,
+      ...(check.backup === false && { backup: false }),
       liars: check.liars,
       run: check.run,
       onWrong: check.onWrong,
