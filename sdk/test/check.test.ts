@@ -9,6 +9,7 @@ import { settleChildren } from "../src/requester/children/bill.ts";
 import { CheckBuyer } from "../src/requester/children/check-buyer.ts";
 import { checkingJobsOf } from "../src/requester/children/find.ts";
 import { leftOf } from "../src/requester/children/funds.ts";
+import { sendHeartbeat } from "../src/storage/http/heartbeats.ts";
 import { Bench, type TestWorker } from "./support/bench.ts";
 
 const PROGRAM = readFileSync(new URL("../../examples/primes/primes.wasm", import.meta.url));
@@ -21,11 +22,13 @@ const OUTPUTS = INPUTS.map((limit) => `${[...Array(Number(limit) + 1).keys()].fi
 describe("results are checked as they come", function () {
   this.timeout(120_000);
   let bench: Bench;
+  /** How far the clock of the storage service is ahead. */
+  let skippedMs = 0;
   let conun: Conun;
   let workers: [TestWorker, TestWorker, TestWorker];
 
   before(async () => {
-    bench = await Bench.start();
+    bench = await Bench.startWith({ now: () => Date.now() + skippedMs });
     conun = await bench.conun(0);
     workers = [await bench.worker(2), await bench.worker(3), await bench.worker(4)];
   });
@@ -166,6 +169,16 @@ describe("results are checked as they come", function () {
     expect(resumed.map(({ jobId }) => jobId)).to.deep.equal([checks.id]);
     const { spent, refunded } = await checks.receipt();
     expect([spent > 0n, spent + refunded, troubles]).to.deep.equal([true, checks.spec.budget, []]);
+
+    const abandoned = buy([{ task: 12, steps: said[0].steps }]);
+    const { id: jobId, spec, hint } = await until("more checks are posted", () => [...buyer.jobs.values()][1]);
+    await grace.commit({ jobId, spec, hint }, 0n, 0, false);
+    await sendHeartbeat(bench.storage.url, grace.operator.signer);
+    for (let beat = 0; beat < 4; beat++) {
+      skippedMs += 15_000;
+      await sendHeartbeat(bench.storage.url, ada.operator.signer);
+    }
+    expect(await abandoned, "an offline worker is not waited for").to.deep.equal([]);
   });
 
   it("a worker that overbills a right result is reported and refuted", async () => {

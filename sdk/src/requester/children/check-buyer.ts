@@ -1,11 +1,14 @@
+import { eitherSignal } from "../../abort.ts";
 import { max, sum } from "../../protocol/amounts.ts";
 import { decodeExtension } from "../../protocol/extension.ts";
 import type { JobSpec } from "../../protocol/market.ts";
 import { type JobId, NOBODY } from "../../protocol/primitives.ts";
 import { batchOf } from "../../protocol/spec.ts";
 import { MODEST_STEPS } from "../../protocol/speeds.ts";
+import type { JobState } from "../../protocol/state.ts";
 import type { MapOptions } from "../options.ts";
 import type { LoadedProgram } from "../plan/program.ts";
+import { holdersOf, watchOffline } from "../track/liveness.ts";
 import type { TaskResult } from "../track/outputs.ts";
 import type { JobView } from "../types/job-view.ts";
 import type { BoughtResult, BuyChecks, WrongResult } from "../verify/options.ts";
@@ -23,8 +26,8 @@ export interface BuyerOptions extends Pick<MapOptions, "prepaid" | "maxFeePerGas
   readonly onTrouble: (error: unknown) => void;
 }
 
-/** Seconds for which a job of checks is open to workers, if nothing closes it sooner. */
-const OPEN_SECONDS = 3_600;
+/** Seconds for which a job of checks is open to workers, if nothing closes it sooner. In the last hour it may not be stoppable. */
+const OPEN_SECONDS = 3 * 3_600;
 
 /** Tasks below which a job's checks are never worth a job of their own. */
 const LEAST_TASKS = 100n;
@@ -57,9 +60,8 @@ export class CheckBuyer {
     const job = await this.#children.post(indices, plan, signal).catch(trouble);
     if (job === undefined) return;
     this.jobs.set(job.id, job);
-    const open = new Set(tasks.keys());
     let state = await job.state({ signal });
-    for await (const result of job.results({ final: false, check: false, signal })) {
+    for await (const result of answersOf(job, signal)) {
       const holders = () =>
         state.batches.get(result.batch)?.assignments.filter((one) => one.resultRoot === result.root);
       if (!holders()?.length) state = await job.state({ signal });
@@ -69,8 +71,6 @@ export class CheckBuyer {
         owners: holders()?.map(({ owner }) => owner) ?? [],
         onWrong: () => void this.#report(job, result).catch(this.#options.onTrouble),
       };
-      open.delete(result.index);
-      if (open.size === 0) break;
     }
     // From now on, workers refund what it has not spent, whether or not this program stays.
     await job.leave({ signal, maxFeePerGas: this.#options.maxFeePerGas }).catch(trouble);
@@ -108,5 +108,32 @@ export class CheckBuyer {
   async #report(job: JobView, { index: task, root }: TaskResult): Promise<void> {
     const found = await job.contestable({ task, batch: batchOf(job.spec, task), root, isEqual: false });
     if (found.length > 0) this.#options.onWrong(found.map((one) => ({ ...one, root, tasks: [], isContestable: true })));
+  }
+}
+
+/** The results of a job of checks, until each task has one or waits for an offline worker. */
+async function* answersOf(job: JobView, given: AbortSignal): AsyncGenerator<TaskResult, void, undefined> {
+  const over = new AbortController();
+  const signal = eitherSignal(over, given);
+  const open = new Set(Array(Number(job.spec.taskCount)).keys());
+  const offlineIn = watchOffline(job, signal);
+  const endIfStranded = (_: unknown, state: JobState): boolean => {
+    const offline = offlineIn(state);
+    const batches = [...open].map((task) => state.batches.get(batchOf(job.spec, task)));
+    if (batches.every((batch) => batch && holdersOf(batch).some((operator) => offline.has(operator)))) over.abort();
+    return over.signal.aborted;
+  };
+  // The reader meets the same failures.
+  job.wait({ signal, until: endIfStranded }).catch(() => undefined);
+  try {
+    for await (const result of job.results({ final: false, check: false, signal })) {
+      yield result;
+      open.delete(result.index);
+      if (open.size === 0) return;
+    }
+  } catch (error) {
+    if (!over.signal.aborted) throw error;
+  } finally {
+    over.abort();
   }
 }
