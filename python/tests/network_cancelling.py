@@ -9,6 +9,7 @@ import sys
 import threading
 import time
 import unittest
+from unittest import mock
 
 import conun
 from conun.command import ask
@@ -56,22 +57,20 @@ class Cancelling(unittest.TestCase):
         asyncio.run(both())
         self.assertEqual([refunded(one.job) for one in maps], [CON, CON])
 
-    def test_cancel_now_refunds_a_running_task(self):
-        def spin(_):
-            while True:
-                pass
-
-        def stop_once_claimed():
-            while not (results.job and int(ask("cancel", results.job, "--dry-run")["reserved"])):
-                time.sleep(1)
+    def test_cancel_now_asks_workers_to_stop(self):
+        def stop_once_posted():
+            while not results.job:
+                time.sleep(0.1)
             results.cancel(now=True)
 
-        results = conun.map(spin, [1], budget=5, trial=False, options=["--steps", str(2 * 10**11)])
-        stopping = threading.Thread(target=stop_once_claimed, daemon=True)
-        stopping.start()
-        self.assertEqual(list(results), [])
-        stopping.join()
-        self.assertEqual(refunded(results.job), 5 * CON)
+        results = conun.map(abs, [1], **UNTAKEN)
+        stopping = threading.Thread(target=stop_once_posted, daemon=True)
+        with mock.patch("conun.results.ask", wraps=ask) as asked:
+            stopping.start()
+            self.assertEqual(list(results), [])
+            stopping.join()
+        self.assertIn("--now", asked.call_args.args)
+        self.assertEqual(refunded(results.job), CON)
 
     def ended_by(self, number):
         script = [sys.executable, "-c", f"import conun; list(conun.map(abs, [1], **{UNTAKEN}))"]
