@@ -1,27 +1,13 @@
 // A worker with a fault: `faulty-worker.ts CONFIG_FILE start|watch FAULT`. It ends on SIGTERM.
 
 import { once } from "node:events";
-import { jobMarketAbi } from "@conun/contracts";
 import { filePassword, loadDeployment, unlockKeystore } from "@conun/sdk/node";
 import { createWorker, loadConfig, type WorkerModules } from "@conun/worker-node";
-import { Interface, type Provider, type TransactionRequest, Wallet } from "ethers";
 import { firstHalf } from "../../cli/src/local/forger.ts";
 import { isRepeatable } from "../../worker-node/src/runtime/execute.ts";
+import { Duties } from "../../worker-node/src/services/duties/duties.ts";
 
 const recovery = new AbortController();
-const market = new Interface(jobMarketAbi);
-
-class UnrevealingWallet extends Wallet {
-  override connect(provider: Provider | null): UnrevealingWallet {
-    return new UnrevealingWallet(this.signingKey, provider);
-  }
-
-  override async signTransaction(transaction: TransactionRequest): Promise<string> {
-    const call = market.parseTransaction({ data: String(transaction.data) });
-    if (call?.name.startsWith("reveal")) throw new Error("this worker never reveals");
-    return super.signTransaction(transaction);
-  }
-}
 
 const FAULTS = {
   /** Inverts every output, and answers challenges as an honest worker does. */
@@ -50,7 +36,7 @@ const FAULTS = {
       return honest(task, signal);
     },
   },
-  /** Commits to right results, and has an {@link UnrevealingWallet}. */
+  /** Commits to right results, and does none of the duties that follow. */
   "never-reveals": {},
 } satisfies Record<string, WorkerModules>;
 
@@ -62,10 +48,11 @@ const { config, values, stateDir, lockDir, keyFile } = loadConfig({ file: proces
 
 // No top-level await: the bundle is CommonJS.
 async function main(): Promise<void> {
-  const key = await unlockKeystore(keyFile, [filePassword(config.key.password_file ?? "")]);
+  if (fault === "never-reveals") Duties.prototype.round = async () => undefined;
+  const operator = await unlockKeystore(keyFile, [filePassword(config.key.password_file ?? "")]);
   const worker = await createWorker(
     {
-      operator: fault === "never-reveals" ? new UnrevealingWallet(key.privateKey) : key,
+      operator,
       rpc: config.rpc,
       deployment: await loadDeployment(config.deployment ?? ""),
       dataDir: stateDir,
