@@ -1,7 +1,7 @@
 import { findPool, type LoadedProgram } from "@conun/sdk";
 import { featuresOf, inBytes } from "@conun/sdk/internal/request";
 import type { BuildOptions, Conun } from "@conun/sdk/node";
-import { isContainerProgram, withResources } from "@conun/sdk/runtimes";
+import { withResources } from "@conun/sdk/runtimes";
 import type { Context } from "../../../globals.ts";
 import { doing } from "../../../output/activity.ts";
 import { loadOnce } from "../../../resident.ts";
@@ -32,9 +32,11 @@ export async function jobProgram(
   };
 }
 
-/** The program of an earlier job, with the resources that the options name if it is a container. */
-export const withAskedResources = (program: Uint8Array, options: ContainerOptions): Uint8Array =>
-  isContainerProgram(program) ? withResources(program, resourcesOf(options)) : program;
+/** The program of an earlier job, with the resources that the options name. Checked options name some only for a container. */
+export function withAskedResources(program: Uint8Array, options: ContainerOptions): Uint8Array {
+  const resources = resourcesOf(options);
+  return Object.values(resources).every((one) => one === undefined) ? program : withResources(program, resources);
+}
 
 function resourcesOf({
   threads,
