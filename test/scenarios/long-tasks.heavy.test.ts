@@ -31,22 +31,12 @@ describeScenarios("long tasks", con("1"), (stage) => {
   });
 
   it("with --no-relay, later commands do not give the run's key away either", async () => {
-    const turns = 30_000_000;
+    const turns = 90_000_000;
     const task = [file("mixer.wasm", mixer), "--input", file("own.in", mixerInput(turns, 2))];
-    const command = conun([
-      "job",
-      "run",
-      ...task,
-      "--budget",
-      "1",
-      "--no-relay",
-      "--timeout",
-      "1",
-      ...SHORTEST,
-      ...QUICK,
-    ]);
+    const tooLittle = ["--budget", "0.005", "--task-fee", "0.001", "--step-price", "0"];
+    const command = conun(["job", "run", ...task, ...tooLittle, "--no-relay", ...SHORTEST, ...QUICK]);
     const jobId = await jobIn(command);
-    await ended(command, exitCode.timeout);
+    await ended(command, exitCode.budget);
     expect(command.log).to.match(/held by +you/);
     expect(await json(["job", "fund", jobId, "1", "--yes"])).to.include({ relayed: false });
     await json(["job", "get", jobId, "--out", path("own")]);
