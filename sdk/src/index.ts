@@ -138,7 +138,7 @@ export { DEFAULT_LIMITS } from "./requester/options.ts";
 export type { GoneOutputs } from "./requester/pipeline/again.ts";
 export type { PipelineOptions, PipelineProgress, PipelineStage } from "./requester/pipeline/options.ts";
 export type { JoinOptions } from "./requester/pipeline/outputs.ts";
-export type { PipelineStep } from "./requester/pipeline/steps.ts";
+export type { PipelineStep } from "./requester/pipeline/step.ts";
 export { type CostEstimate, estimateCost, worstCaseOf } from "./requester/plan/cost.ts";
 export { DEFAULT_PRICES } from "./requester/plan/default-prices.ts";
 export type { Estimate } from "./requester/plan/estimate.ts";

@@ -21,7 +21,7 @@ const PROGRAMS: Readonly<Record<string, (text: string) => string>> = {
   join: (text) => `<${text}>`,
 };
 const STEPS = [{ program: "double" }, { program: "join", group: 2 }];
-const OWNER = "0x01";
+const OWNER = `0x${"01".repeat(20)}`;
 const INPUTS = ["a", "", "c", "d", "e", "f"];
 
 /** A market in which each task costs 1 wei, and each job ties up twice that. */
@@ -40,14 +40,26 @@ class Market {
 
   readonly requester: Requester = {
     withReposts: async (job: Job) => job,
+    isSameWork: async () => true,
     client: {
       address: OWNER,
-      deployment: {},
-      provider: { getBlock: async () => ({ number: 9, hash: "0x", parentHash: "0x", timestamp: 10_000 }) },
+      deployment: { market: OWNER },
+      provider: {
+        getBlockNumber: async () => 9,
+        getBlock: async () => ({ number: 9, hash: "0x", parentHash: "0x", timestamp: 10_000 }),
+      },
     },
-    load: async (program: string) => ({ id: program, name: program, traits: { isDeterministic: true } }),
+    load: async (program: string) => ({
+      id: program,
+      name: program,
+      bytes: new Uint8Array(),
+      traits: { isDeterministic: true },
+    }),
     find: async (key: string) => this.jobs.get(key),
-    estimate: async (_: unknown, inputs: Iterable<string>) => ({ tiedUp: 2n * BigInt((await listed(inputs)).length) }),
+    estimate: async (_: unknown, inputs: Iterable<string>) => ({
+      guarantee: {},
+      tiedUp: 2n * BigInt((await listed(inputs)).length),
+    }),
     map: async (program: { name: string }, inputs: Iterable<string>, options: { key: string; budget: bigint }) =>
       this.jobs.get(options.key) ?? this.#post(program.name, await listed(inputs), options),
   } as never;
@@ -62,7 +74,7 @@ class Market {
       this.storage,
     );
     const spent = BigInt(texts.length);
-    const progress = { done: true, settled: texts.length, spent };
+    const progress = { done: true, tasks: texts.length, settled: texts.length, spent };
     const results: TaskResult[] = [];
     for await (const result of job.results()) results.push(result);
     const regions = texts.map((text, i) => ({
@@ -71,8 +83,9 @@ class Market {
     const made = Object.assign(job, {
       id: key,
       client: this.requester.client,
-      spec: { ...job.spec, requester: OWNER, budget, limits: { ...job.spec.limits, pages: 1n } },
+      spec: { ...job.spec, programId: program, requester: OWNER, budget, limits: { ...job.spec.limits, pages: 1n } },
       settle: async () => ({ spent, refunded: budget - spent }),
+      receipt: async () => ({ spent, funded: budget, refunded: budget - spent }),
       wait: async () => progress,
       async *progress() {
         yield progress;

@@ -1,28 +1,48 @@
+import { mkdir, mkdtemp, rm, writeFile } from "node:fs/promises";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
 import { expect } from "chai";
+import { unpackTar } from "modern-tar";
+import { appendFolder } from "../src/node/containers/out-archive.ts";
 import { con } from "../src/protocol/amounts.ts";
 import { NOBODY } from "../src/protocol/primitives.ts";
 import type { Job } from "../src/requester/job.ts";
+import type { Finder } from "../src/requester/pipeline/options.ts";
 import { Purse } from "../src/requester/pipeline/purse.ts";
-import { type Finder, type PipelineStep, placeSteps } from "../src/requester/pipeline/steps.ts";
+import { inputOf } from "../src/requester/pipeline/reads.ts";
+import type { PipelineStep } from "../src/requester/pipeline/step.ts";
+import { placeSteps } from "../src/requester/pipeline/steps.ts";
 
 const LIMITS = { steps: 1000n, pages: 16n, outputBytes: 100n };
+
+/** Of a chain without logs. */
+const client = {
+  address: NOBODY,
+  signer: {},
+  tx: {},
+  deployment: { market: NOBODY },
+  provider: { getBlockNumber: async () => 0 },
+};
 
 /** Jobs by their keys; programs are known by their names. */
 function requester(jobs: Readonly<Record<string, { done?: boolean; settled?: number }>>): Finder & { asked: string[] } {
   const asked: string[] = [];
   return {
     asked,
+    client,
     load: async (program) => ({ id: program }) as never,
     find: async (key) => {
       asked.push(key);
       const found = jobs[key];
       if (found === undefined) return undefined;
       const progress = { done: true, settled: 1, spent: found.settled === 0 ? 0n : 1n, ...found };
-      const spec = { limits: LIMITS, replicas: 1, resolver: NOBODY, taskCount: 1n, batchSize: 1 };
+      const spec = { requester: NOBODY, limits: LIMITS, replicas: 1, resolver: NOBODY, taskCount: 1n, batchSize: 1 };
       return {
         id: key,
         spec,
-        state: async () => ({ batches: new Map() }),
+        client,
+        state: async () => ({ postedBlock: 1, batches: new Map(found.claimed && [[0n, {}]]) }),
+        longRun: async () => undefined,
         wait: async () => progress,
       } as unknown as Job;
     },
@@ -70,12 +90,68 @@ describe("the steps of a pipeline", () => {
     expect(running).to.include({ key: "k > a 1", isVoid: false });
   });
 
+  it("keep an unpaid job whose batches may have been backed up, unless an earlier release has replaced it", async () => {
+    const jobs = { "k > a 1": { settled: 0, claimed: true } };
+    expect((await place(jobs, { program: "a" }))[0]).to.include({ key: "k > a 1", isVoid: false });
+    expect((await place({ ...jobs, "k > a 1 attempt 2": {} }, { program: "a" }))[0].key).to.equal("k > a 1 attempt 2");
+  });
+
+  it("have another key only for settings that change results or privacy", async () => {
+    const jobs = { "k > a 1": {}, "k > a 1 > b 1": {} };
+    const keyWith = async (settings) => (await place(jobs, { program: "a" }, { program: "b", ...settings }))[1].key;
+    const same = { pool: 1, private: false, reads: "stdout", seed: 0n, prepaid: true, checkpoints: {}, tolerance: 0 };
+    expect(await keyWith(same)).to.equal("k > a 1 > b 1");
+    const others = [{ pool: 1, private: true }, { reads: "/out/a" }, { seed: 7 }, { seeding: "index" }];
+    expect(await Promise.all(others.map(keyWith))).to.deep.equal(
+      ["private 1", 'reads "/out/a"', "seed 7", "seed index"].map((words) => `k > a 1 > b 1 ${words}`),
+    );
+  });
+
+  it("publish the inputs or outputs of a private step only if they say so", async () => {
+    const secret = { program: "a", pool: 1, private: true };
+    for (const from of [[0], []]) {
+      const error = await place({}, secret, { program: "b", from }).catch((thrown) => thrown);
+      expect(error.message).to.match(/^Step 2: .* inputs of a public one/);
+      expect(await place({}, secret, { program: "b", from, private: false }, { program: "c" })).to.have.length(3);
+    }
+  });
+
   it("read outputs of steps before them alone", async () => {
     const [, , last] = await place({}, { program: "a" }, { program: "b", from: [] }, { program: "c", from: [0, 1] });
     expect(last?.sources).to.deep.equal([0, 1]);
     for (const from of [[1], [2], [-1], [0.5]]) {
       const failing = place({}, { program: "a" }, { program: "b", from });
       expect(await failing.catch(({ code }) => code), String(from)).to.equal("ARGUMENT_INVALID");
+    }
+  });
+});
+
+describe("the files that a step reads", () => {
+  const NAME = `deep/${"é".repeat(80)}`;
+  let outputs = [];
+  before(async () => {
+    const folder = await mkdtemp(join(tmpdir(), "conun-reads-"));
+    for (const name of ["deep", "empty"]) await mkdir(join(folder, name));
+    await writeFile(join(folder, NAME), "file;");
+    const { output } = await appendFolder(Buffer.from("printed;"), folder, 10_000);
+    outputs = [4, 5].map((task) => [task, output]);
+    await rm(folder, { recursive: true });
+  });
+
+  it("are concatenated by name, or archived", async () => {
+    expect(Buffer.from(await inputOf(outputs, `/out/${NAME}`, 2)).toString()).to.equal("file;file;");
+    const names = async (group) =>
+      (await unpackTar(await inputOf(outputs.slice(0, group), "/out", group))).map(({ header }) => header.name);
+    expect(await names(1)).to.deep.equal(["empty/", NAME]);
+    expect(await names(2)).to.deep.equal(["4/empty/", `4/${NAME}`, "5/empty/", `5/${NAME}`]);
+  });
+
+  it("must exist, and be in /out", async () => {
+    const error = await inputOf(outputs, "/out/other", 2).catch((thrown) => thrown);
+    expect(error.message).to.contain("Task 4").and.contain(NAME);
+    for (const reads of ["a.txt", "/out/", "/out/../a", "/outer", ""]) {
+      const refused = await place({}, { program: "a" }, { program: "b", reads }).catch(({ code }) => code);
+      expect(refused, reads).to.equal("ARGUMENT_INVALID");
     }
   });
 });
@@ -118,6 +194,7 @@ describe("a pipeline option in a place where it would not apply", () => {
       placeSteps(requester({}), [{ program: "a", ...step }], { key: "k", ...options }).catch(({ message }) => message);
     expect(await refusal({}, { pool: "lab" })).to.contain("give it to each step");
     expect(await refusal({ budget: 0n }, {})).to.contain("give it to the pipeline");
-    expect(await refusal({ private: true }, {})).to.contain("cannot be private");
+    expect(await refusal({}, { private: true })).to.contain("give it to each step");
+    expect(await refusal({ reads: "/out" }, {})).to.contain("reads the pipeline's inputs");
   });
 });

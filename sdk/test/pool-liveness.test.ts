@@ -93,9 +93,9 @@ describe("a pool's job with offline workers", function () {
   it("backs up a private job privately, within its default budget, also as a pipeline's step", async () => {
     const options = { program: echo, private: true, batchSize: 2, budget: undefined };
     const job = await post([dying(0), exact], 2, options);
-    const step = await runChecked(scene.conun, job, {});
+    const step = await runChecked(scene.conun, job, { storage: scene.bench.storage.storage, providers: [] }, {});
     expect((await step.job.gather()).map((result) => result.text())).to.deep.equal(numbers(2));
-    expect([step.refusal, step.spent <= job.spec.budget]).to.deep.equal([undefined, true]);
+    expect([step.refusal, step.summary.settled.spent <= job.spec.budget]).to.deep.equal([undefined, true]);
     expect(await (await scene.conun.attach(scene.lab.jobs[1].id)).guarantee()).to.deep.equal(await job.guarantee());
   });
 

@@ -245,8 +245,9 @@ describe("private jobs", function () {
   it("pass their outputs to no public job by accident", async () => {
     const { job, loaded, secret } = first;
     expect((await failureOf(requester.mapOutputs(job, loaded))).message).to.contain("inputs of a public one");
-    const piped = requester.runPipeline(() => [secret.input], [{ program: loaded, pool, private: true }], { key: "k" });
-    expect((await failureOf(piped)).message).to.contain("cannot be private");
+    const steps = [{ program: loaded, pool, private: true }, { program: loaded }];
+    const piped = requester.runPipeline(() => [secret.input], steps, { key: "k" });
+    expect((await failureOf(piped)).message).to.contain("inputs of a public one");
     const next = await requester.mapOutputs(job, loaded, { pool, private: true });
     const twice = shifted(shifted(secret.input));
     expect((await next.gather(WAIT)).map((one) => one.text())).to.deep.equal([twice]);

@@ -66,7 +66,7 @@ export const sdkErrors = {
       "Use a new key for a new job, or the same program and inputs to find the old one.",
     ],
     PIPELINE_STOPPED: [
-      "A step has no usable outputs (all its tasks failed, or outputs are lost), so the next step cannot start.",
+      "A step has no usable outputs (they failed, are lost, unchecked or unfinished), so the next step cannot start.",
       "`conun job explain JOB 0 --replay` shows why. Fix the program or the step's settings, and rerun the pipeline: it resumes at that step.",
     ],
     JOB_NOT_PROVABLE: [
@@ -252,7 +252,7 @@ export const sdkErrors = {
     FILES_UNREADABLE: ["A folder bundled with the program cannot be packed.", "Name a folder of ordinary files."],
     TASK_TOO_LONG: [
       "A task that was run here did not end within the 2^40 steps that the market allows.",
-      "Look for an infinite loop. If the task is just long, post it with `conun job run` or `job map` and a `--budget`: it then runs with checkpoints for as long as the budget lasts. Pipelines, quorum jobs, research projects, `--prepaid` and `--batch-size` above 1 have no checkpoints. To have such tasks cut off and paid instead, pass `--seconds 300`.",
+      "Look for an infinite loop. If the task is just long, post it with `conun job run` or `job map` and a `--budget`: it then runs with checkpoints for as long as the budget lasts. A pipeline's step needs `checkpoints = true`. Quorum jobs, research projects, `--prepaid` and `--batch-size` above 1 have no checkpoints. To have such tasks cut off and paid instead, pass `--seconds 300`.",
     ],
     STATE_TOO_LARGE: [
       "A long task's memory, input and output do not fit into a checkpoint of 254 MiB.",

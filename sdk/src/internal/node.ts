@@ -11,3 +11,7 @@ export const readRunRecord: typeof readRecord = async (job, options) =>
   (await import("../requester/segments/record.ts")).readRecord(job, options);
 export const readCheckedResults: typeof checkedResults = async (...asked) =>
   (await import("../requester/segments/links.ts")).checkedResults(...asked);
+
+/** Loaded on demand: most users of this entry point never plan a job. */
+export const pipelines = (): Promise<typeof import("../requester/pipeline/pipeline.ts")> =>
+  import("../requester/pipeline/pipeline.ts");

@@ -28,9 +28,9 @@ import { connections } from "./children/connection.ts";
 import { Job } from "./job.ts";
 import { chosenRuntimes, nativeRuntimes, type TaskRuntime } from "./local/chosen-runtime.ts";
 import type { EstimateOptions, MapOptions } from "./options.ts";
-import type { PipelineOptions, PipelineStage } from "./pipeline/options.ts";
+import type { CancelledPipeline, CancelPipelineOptions, PipelineOptions, PipelineStage } from "./pipeline/options.ts";
 import type { JoinOptions } from "./pipeline/outputs.ts";
-import type { PipelineStep } from "./pipeline/steps.ts";
+import type { PipelineStep } from "./pipeline/step.ts";
 import type { Estimate } from "./plan/estimate.ts";
 import type { TaskInputs } from "./plan/inputs.ts";
 import { type LoadedProgram, loadProgram, type Program, type ProgramLoader } from "./plan/program.ts";
@@ -233,7 +233,7 @@ export class Conun {
   async mapOutputs(
     jobs: Job | readonly Job[],
     program: Program,
-    { group, onLeftOut, ...options }: MapOptions & JoinOptions = {},
+    { group, reads, onLeftOut, ...options }: MapOptions & JoinOptions = {},
   ): Promise<Job> {
     checkPrivateOption(options);
     const sources = jobs instanceof Job ? [jobs] : jobs;
@@ -243,11 +243,9 @@ export class Conun {
       });
     }
     const { checkedOutputs } = await pipelines();
-    const joining = { group, onLeftOut, signal: options.signal };
+    const joining = { ...options, group, reads, onLeftOut };
     const source = await checkedOutputs(this, sources, this.#requireStorages(), joining);
-    // Inputs that the storage joins have the default seed.
-    const stored = options.seed || options.seeding ? undefined : source.stored;
-    return this.map(program, source.read(), { ...stored, ...options });
+    return this.map(program, source.read(), { ...source.stored, ...options });
   }
 
   /**
@@ -269,8 +267,8 @@ export class Conun {
   }
 
   /**
-   * The jobs of each step of a pipeline: its own, then those that ran tasks of it again, because their outputs were gone
-   * or they had run out of steps. None where none was posted yet.
+   * The jobs of each step of a pipeline: its own, then those that ran tasks of it again, because their outputs were gone,
+   * they were cancelled, or they had run out of steps. None where none was posted yet.
    */
   async pipelineJobs(
     steps: readonly PipelineStep[],
@@ -278,6 +276,11 @@ export class Conun {
   ): Promise<readonly (readonly Job[])[]> {
     const { pipelineJobs } = await pipelines();
     return pipelineJobs(this, steps, options);
+  }
+
+  /** Cancels the jobs of all steps of a pipeline. Abort its {@link runPipeline} first; calling that again resumes it. */
+  async cancelPipeline(steps: readonly PipelineStep[], options: CancelPipelineOptions): Promise<CancelledPipeline> {
+    return (await pipelines()).cancelPipeline(this, steps, options);
   }
 
   /**

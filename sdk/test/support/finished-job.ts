@@ -30,8 +30,8 @@ export async function finishedJob(outcomes: readonly Outcome[], batchSize: numbe
       const output = new TextEncoder().encode(text);
       return { kind: "halted", code: text === "failed" ? 1 : 0, steps: 7n, output };
     });
-    told.push(...results.map((result, i) => ({ ...result, index: firstTask + i, batch })));
     const { resultRoot, hint } = await publishOutputs({ firstTask, results }, storage);
+    told.push(...results.map((result, i) => ({ ...result, index: firstTask + i, batch, root: resultRoot })));
     batches.set(batch, { ...place, status: "settled", resultRoot, paid: BigInt(own.length) });
     timeline.push({ name: "ResultRevealed", batch, slot: 0, turn: 0, resultRoot, hint });
   }
@@ -41,7 +41,7 @@ export async function finishedJob(outcomes: readonly Outcome[], batchSize: numbe
     wait: async () => undefined,
     guarantee: async () => ({ kind: "fraud-proof" }),
     longRun: async () => undefined,
-    state: async () => ({ spec, batches, timeline, spent: 0n }),
+    state: async () => ({ spec, batches, timeline, spent: 0n, postedBlock: 10 }),
     async *results() {
       yield* told;
     },

@@ -45,7 +45,7 @@ let pools = 0;
  *
  * @param scripts For each member `run(stdin, job, replay)`, `joins(job)` if it leaves some jobs alone, `intrudes(job)` if it takes
  * all of a job that excludes it, `garbles(task, job)` if it does not encrypt a result, and `surcharge` if it adds steps to a batch's bill.
- * `stalls(job)` is "claimed" or "committed" where it gets no further; `onStalled()` is then called.
+ * `stalls(job)` is "waiting", "claimed" or "committed" where it gets no further; after a claim, `onStalled()` is called.
  */
 export async function scriptedPool(bench: Bench, conun, workers, scripts) {
   const all = scripts.map((script, at) => ({ ...script, worker: workers[at], owner: workers[at].owner.address }));
@@ -66,6 +66,7 @@ export async function scriptedPool(bench: Bench, conun, workers, scripts) {
     const { operator, allotmentId } = member.worker;
     const { id: jobId, spec } = job;
     const stall = member.stalls?.(job);
+    if (stall === "waiting") return;
     if (stall === "claimed") {
       await claim(operator, { spec, claims: batches.map((batch) => ({ batch, slot: 0 })) });
       return member.onStalled();

@@ -12,3 +12,9 @@ export const checksKey = ({ id }: Pick<JobView, "id">, number: number): string =
 
 /** A trial that fails is repeated by another member, so that one member cannot block a job. */
 export const TRIAL_ATTEMPTS = 2;
+
+/** The key of a job that restores expired outputs of a pipeline's step. They are numbered from 1. */
+export const againKey = (stepKey: string, number: number): string => `${stepKey} again ${number}`;
+
+/** The key of a job that finishes a cancelled step of a pipeline. They are numbered from 1. */
+export const retryKey = (stepKey: string, number: number): string => `${stepKey} retry ${number}`;

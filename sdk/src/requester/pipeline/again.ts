@@ -5,13 +5,14 @@ import { formatCon } from "../../protocol/amounts.ts";
 import { batchCount } from "../../protocol/spec.ts";
 import { pollUntilFound } from "../../rpc/poll.ts";
 import type { TaskResult } from "../../storage/codec/outputs-bundle.ts";
+import { againKey } from "../children/keys.ts";
 import { sameSettings } from "../children/same.ts";
 import type { Job } from "../job.ts";
-import { seeded, type TaskInputs, toTask } from "../plan/inputs.ts";
+import { jobSeedOf, seeded, type TaskInputs, toTask } from "../plan/inputs.ts";
 import { seedingOf } from "../submit/key.ts";
 import type { Candidate } from "../track/outputs.ts";
 import { bringBack, goneBatches, type Reach } from "./gone.ts";
-import { againKey, type PlacedStep } from "./steps.ts";
+import type { PlacedStep } from "./step.ts";
 import { ifAble } from "./stored-batches.ts";
 
 /** Time between two looks for outputs of a job that has just ended. */
@@ -64,7 +65,10 @@ export async function ensureOutputs(
   const { job } = one;
   const restore = (gone: readonly Candidate[], from: Parameters<typeof bringBack>[2]) =>
     gone.length === 0 ? gone : bringBack(gone, parts, from);
-  if (one.reposts.length > 0) return requireKept([job, ...one.reposts], parts).then(() => "kept");
+  // The outputs of a long run's first job are checkpoints, which nobody needs any more.
+  if ((await job.longRun({ signal })) !== undefined) return "kept";
+  const others = [...one.reposts, ...one.retries];
+  if (others.length > 0) return requireKept([job, ...others], parts).then(() => "kept");
   let gone = await goneBatches(job, parts);
   if (gone.length === 0) return "kept";
   if (saved !== undefined) gone = await restore(gone, (batch) => savedResults(batch, (task) => saved(job, step, task)));
@@ -73,14 +77,14 @@ export async function ensureOutputs(
     if (isThere) gone = await restore(gone, resultsFrom(again, gone.length, signal));
   }
   if (gone.length === 0) return "restored";
-  // Only a deterministic program gives the outputs again that the chain has accepted.
-  if (onGone === undefined || !one.program.traits.isDeterministic) return "gone";
+  // Only a public, deterministic program gives the very outputs again that the chain has accepted.
+  if (onGone === undefined || one.step.private || !one.program.traits.isDeterministic) return "gone";
   const tasks = gone.reduce((sum, { batch }) => sum + batch.count, 0);
   await onGone({ step, job, tasks, paid: gone.reduce((sum, { batch }) => sum + (batch.paid ?? 0n), 0n) });
   const which = `The outputs of ${tasks} tasks of job ${job.id} are gone from storage`;
   const key = againKey(one.key, one.again.length + 1);
   const again = await parts
-    .post(await inputsOf(job, gone, one.program.name, parts), { key, ...sameLimits(job) })
+    .post(await inputsOf(job, gone, one, parts), { key, ...sameLimits(job) })
     .catch((error: unknown) => {
       if (!(error instanceof ConunError) || error.code !== "BUDGET_TOO_SMALL") throw error;
       const { budget = 0n, suggestedBudget = 0n } = error.details as { budget?: bigint; suggestedBudget?: bigint };
@@ -146,7 +150,7 @@ function resultsFrom(again: Job, gone: number, signal: AbortSignal): Parameters<
 async function inputsOf(
   job: Job,
   gone: readonly Candidate[],
-  program: string,
+  { program: { name: program }, step }: PlacedStep,
   { signal, inputs }: Parts,
 ): Promise<() => TaskInputs> {
   const spans = gone.map(({ batch }) => [Number(batch.firstTask), Number(batch.firstTask) + batch.count] as const);
@@ -163,13 +167,13 @@ async function inputsOf(
     };
   }
   const read = await inputs();
-  const isByIndex = (await seedingOf(job.spec, { name: program }, read(), { signal })) === "index";
+  const isByIndex = (await seedingOf(job.spec, { name: program }, read(), { ...step, signal })) === "index";
   return async function* () {
     let [index, at] = [0, 0];
     for await (const input of read()) {
       const [first = Number.POSITIVE_INFINITY, end = 0] = spans[at] ?? [];
       if (index >= first) {
-        const task = isByIndex ? toTask(input, program) : seeded(toTask(input, program), index, undefined);
+        const task = isByIndex ? toTask(input, program) : seeded(toTask(input, program), index, jobSeedOf(step));
         yield { seed: taskSeed(index), ...(typeof task === "function" ? await task() : task) };
         if (index + 1 === end) at++;
       }

@@ -1,87 +1,76 @@
 import { ConunError } from "../../errors/error.ts";
 import { failure } from "../../errors/failure.ts";
-import { mayRestOnPool } from "../../runtimes/guarantee.ts";
-import type { Job, ResultsOptions } from "../job.ts";
+import type { JobId } from "../../protocol/primitives.ts";
+import type { Storages } from "../../storage/storages.ts";
+import type { Job } from "../job.ts";
 import { runJob } from "../run/run-job.ts";
-import type { RunConnection, RunEvent, RunOptions } from "../run/types.ts";
-import type { TaskResult } from "../track/outputs.ts";
+import type { RunConnection, RunEvent, RunOptions, RunSummary } from "../run/types.ts";
+import { DeliveredResults } from "./delivered.ts";
+import { StepJob } from "./step-job.ts";
 
 /** A job that has been run to its end. */
 export interface CheckedJob {
   /** Its `results` are those that the run delivered, also where the chain has accepted another one or none. */
   readonly job: Job;
-  /** Wei that it and its reposts cost; undefined if the run did not settle it. */
-  readonly spent: bigint | undefined;
-  /** Tasks whose spot checks could not be run. */
-  readonly unchecked: number;
+  readonly summary: RunSummary;
+  /** Whether a worker or a backup has answered every task of its newest job. */
+  readonly isComplete: boolean;
   /** Why no other job may read its outputs. */
   readonly refusal: ConunError | undefined;
 }
 
-const corrected = new WeakSet<Job>();
-
-/** Whether some of a job's results are not the stored outputs that the chain has accepted. */
-export const isCorrected = (job: Job): boolean => corrected.has(job);
-
 /** Runs a job whose outputs another job may read. They are not downloaded; only those that storage lacks are kept. */
-export async function runChecked(conun: RunConnection, job: Job, options: RunOptions): Promise<CheckedJob> {
-  const { signal } = options;
-  const own = new Map<number, TaskResult>();
-  const delivered = new Map<number, Pick<TaskResult, "batch" | "root">>();
+export async function runChecked(
+  conun: RunConnection,
+  job: Job,
+  storages: Storages,
+  options: RunOptions,
+): Promise<CheckedJob> {
+  const delivered = new DeliveredResults();
+  /** The run's own handles would repost tasks whenever they are read. */
+  const readers = new Map<JobId, Job>([[job.id, job]]);
+  const complete = new Set<JobId>();
+  let running = job;
   let trouble: unknown;
+  const addRetry = async (jobId: JobId, tasks: readonly number[]): Promise<void> => {
+    delivered.addRetry({ jobId, tasks });
+    readers.set(jobId, await conun.attach(jobId, { signal: options.signal }));
+  };
   const onEvent = (event: RunEvent): unknown => {
+    running = readers.get(event.job.id) ?? event.job;
+    if (event.type === "result") return delivered.add(running, event.result);
+    if (event.type === "retry") return addRetry(event.job.id, event.tasks).then(() => options.onEvent?.(event));
     if (event.type === "trouble" && event.doing === "checking") trouble = event.error;
-    if (event.type !== "result") return options.onEvent?.(event);
-    const { index, batch, root, check, repost } = event.result;
-    if (check === "corrected" || repost !== undefined) own.set(index, event.result);
-    return delivered.set(index, { batch, root });
+    if (event.type === "checks" && event.checks.isComplete) complete.add(event.job.id);
+    return options.onEvent?.(event);
   };
-  // A resumed pipeline could not tell which tasks were computed here as backups. Those of a pool are on chain.
-  const backup = mayRestOnPool(job.spec) && options.policy?.check?.backup !== false;
-  const policy = { ...options.policy, outputs: false, check: { ...options.policy?.check, backup } };
-  const { settled, checked, guarantee, verdicts } = await runJob(conun, job, { ...options, policy, onEvent });
-  if (guarantee.kind === "pool") {
-    const open = verdicts.find(({ outcome }) => outcome === "disputed" || outcome === "incomplete");
-    const refusal = open && refusalOf(job, checked.unchecked, failure("PIPELINE_STOPPED", open.message));
-    // What this machine has redone is stored nowhere else.
-    const whole = withResults(await conun.withReposts(job, { repost: false }), own);
-    return { job: whole, spent: settled?.spent, unchecked: checked.unchecked, refusal };
-  }
-  const { batches } = await job.state({ signal });
-  for (const [index, place] of delivered) {
-    const [batch, mine] = [batches.get(place.batch), own.get(index)];
-    if (mine !== undefined && mine.repost === undefined && batch?.resultRoot === mine.root) own.delete(index);
-    if (mine !== undefined || batch?.status === "settled") continue;
-    // A right result in a refuted batch that no other worker has computed.
-    const { task: _, log: __, ...ended } = await job.replay(index, { signal });
-    const text = (): string => new TextDecoder().decode(ended.output);
-    own.set(index, { ...ended, ...place, index, final: true, check: "recomputed", text });
-  }
+  const onConfirmed = (tasks: readonly number[]): void => {
+    delivered.confirm(running, tasks);
+    options.policy?.check?.onConfirmed?.(tasks);
+  };
+  for (const { jobId, tasks } of (await options.store?.read(job.id))?.retries ?? []) await addRetry(jobId, tasks);
+  const policy = { ...options.policy, outputs: false, check: { ...options.policy?.check, onConfirmed } };
+  const summary = await runJob(conun, job, { ...options, policy, onEvent });
+  const refusal = refusalOf(job, summary, trouble);
+  const isAllAccepted = await delivered.finish(options.signal);
   return {
-    job: own.size === 0 ? job : withResults(await conun.withReposts(job, { repost: false }), own),
-    spent: settled?.spent,
-    unchecked: checked.unchecked,
-    refusal: checked.unchecked === 0 ? undefined : refusalOf(job, checked.unchecked, trouble),
+    job: isAllAccepted ? job : new StepJob(job, storages, (reading) => delivered.read(reading), refusal),
+    summary,
+    isComplete: complete.has(summary.lastJob.id),
+    refusal,
   };
 }
 
-/** Makes a handle that nobody else holds give these results in the place of the chain's. */
-function withResults(job: Job, own: ReadonlyMap<number, TaskResult>): Job {
-  const accepted = job.results.bind(job);
-  job.results = async function* (options?: ResultsOptions) {
-    for (const result of own.values()) yield { ...result, final: true };
-    for await (const result of accepted(options)) if (!own.has(result.index)) yield result;
-  };
-  corrected.add(job);
-  return job;
-}
-
-function refusalOf({ id }: Job, unchecked: number, cause: unknown): ConunError | undefined {
-  // Inputs that have expired from storage can never be recomputed.
-  if (cause instanceof ConunError && cause.code === "STORAGE_NOT_FOUND") return undefined;
-  return failure("PIPELINE_STOPPED", `${unchecked} results of job ${id} could not be checked, so no step reads them.`, {
-    cause,
-    hint: "Run the pipeline again to repeat the checks. With --check 0 (`check: { share: 0 }`), it goes on without them.",
+/** @param trouble What kept this machine from checking. */
+function refusalOf({ id }: Job, { verdicts, checked }: RunSummary, trouble: unknown): ConunError | undefined {
+  const open = verdicts.find(({ outcome }) => outcome === "disputed" || outcome === "incomplete");
+  // Any other verdict accounts for the unchecked results, and expired inputs can never be recomputed.
+  const isExpected = verdicts.length > 0 || (trouble instanceof ConunError && trouble.code === "STORAGE_NOT_FOUND");
+  if (open === undefined && (checked.unchecked === 0 || isExpected)) return undefined;
+  const message = `${checked.unchecked} results of job ${id} could not be checked, so no step reads them.`;
+  return failure("PIPELINE_STOPPED", message, {
+    cause: open === undefined ? trouble : failure("PIPELINE_STOPPED", open.message),
+    hint: "Run the pipeline again to repeat the checks, with a larger budget if they are paid. With --check 0 (`check: { share: 0 }`), it goes on without them.",
     details: { jobId: id },
   });
 }

@@ -1,12 +1,13 @@
-import type { Job } from "../job.ts";
-import type { JobOptions, Repost } from "../options.ts";
+import type { JobId } from "../../protocol/primitives.ts";
+import type { Cancelled, Job } from "../job.ts";
+import type { JobOptions, MapOptions, Repost } from "../options.ts";
 import type { Estimate } from "../plan/estimate.ts";
 import type { TaskInputs } from "../plan/inputs.ts";
 import type { LoadedProgram } from "../plan/program.ts";
-import type { RunConnection, RunEvent, RunOptions, RunPolicy } from "../run/types.ts";
+import type { RunConnection, RunEvent, RunOptions, RunPolicy, RunSummary } from "../run/types.ts";
 import type { Progress } from "../track/progress.ts";
+import type { LongRun, StartLongRunOptions } from "../types/long-run.ts";
 import type { AgainOptions } from "./again.ts";
-import type { Finder } from "./steps.ts";
 
 /** How far a pipeline is. */
 export interface PipelineProgress {
@@ -24,6 +25,7 @@ export interface PipelineOptions
   readonly budget: bigint;
   /** Names the pipeline: with the same key it goes on where it was, and no step is paid twice. */
   readonly key: string;
+  /** For the steps that do not say. */
   readonly prepaid?: boolean | undefined;
   /** Stops here; the jobs that run go on. */
   readonly signal?: AbortSignal | undefined;
@@ -35,6 +37,8 @@ export interface PipelineOptions
   readonly onRepost?: ((step: number, repost: Repost) => void) | undefined;
   /** Called while a long task of a step is run here, before the step is posted. */
   readonly onMeasuring?: JobOptions["onMeasuring"];
+  /** Called with what a step's posting warns of. Default: `console.warn`. */
+  readonly onWarning?: ((step: number, text: string) => void) | undefined;
   readonly onProgress?: ((progress: PipelineProgress) => void) | undefined;
   /** Called with the events of a step's run, such as wrong results and challenges, but not with its results. */
   readonly onEvent?: ((step: number, event: RunEvent) => unknown) | undefined;
@@ -55,9 +59,28 @@ export interface PipelineStage {
   readonly leftOut: number;
   /** Tasks whose spot checks were due and could not be run. */
   readonly unchecked: number;
+  /** Its guarantee and evidence, as `runJob` gives them. Undefined if an earlier run checked it, and this one has not. */
+  readonly summary?: RunSummary | undefined;
+}
+
+export interface CancelPipelineOptions extends Pick<PipelineOptions, "key" | "signal"> {
+  /** Whether running tasks end too, as in `Job.cancel`. */
+  readonly now?: boolean | undefined;
+}
+
+export interface CancelledPipeline extends Pick<Cancelled, "running" | "unstopped"> {
+  /** The jobs of all steps, which are closed now. */
+  readonly jobs: readonly JobId[];
+}
+
+/** What finds jobs. */
+export interface Finder extends Pick<RunConnection, "client" | "load" | "attach"> {
+  find(key: string, options: { signal?: AbortSignal | undefined }): Promise<Job | undefined>;
 }
 
 /** What posts and finds jobs. */
 export interface Requester extends Finder, RunConnection {
   map(program: LoadedProgram, inputs: TaskInputs, options: JobOptions): Promise<Job>;
+  isSameWork(job: Job, program: LoadedProgram, inputs: TaskInputs, options: MapOptions): Promise<boolean>;
+  startLongRun(job: Job, options: StartLongRunOptions): Promise<LongRun>;
 }

@@ -1,21 +1,23 @@
 import type { ConunError } from "../../errors/error.ts";
 import { failure } from "../../errors/failure.ts";
-import { joinedOutputs } from "../../storage/outputs/join.ts";
 import type { Job } from "../job.ts";
 import type { TaskResult } from "../track/outputs.ts";
 import type { TaskSpan } from "./groups.ts";
+import { inputOf, type Reads } from "./reads.ts";
 
 /** How outputs of jobs become inputs of another one. */
 export interface JoinOptions {
   /** Outputs that one task reads, one behind another; 1. */
   readonly group?: number | undefined;
+  /** What a task gets of each output, as in a step of a pipeline. */
+  readonly reads?: Reads | undefined;
   readonly signal?: AbortSignal | undefined;
   /** Called with tasks, at most `group` in a row, that become no input because one of them failed or has no result. */
   readonly onLeftOut?: ((tasks: TaskSpan) => void) | undefined;
 }
 
 /**
- * What the tasks of jobs printed as inputs, job after job in the order of their tasks. They are waited for; outputs are held
+ * The outputs of jobs as inputs, job after job in the order of their tasks. They are waited for; outputs are held
  * only until their turn.
  *
  * @throws ConunError `PIPELINE_STOPPED` if there are none, `STORAGE_TOO_LARGE` if a group is larger than an input may be,
@@ -23,7 +25,7 @@ export interface JoinOptions {
  */
 export async function* joinOutputs(
   jobs: readonly Job[],
-  { group = 1, signal, onLeftOut }: JoinOptions = {},
+  { group = 1, reads = "stdout", signal, onLeftOut }: JoinOptions = {},
 ): AsyncGenerator<Uint8Array, void, undefined> {
   checkGroup(group);
   const tasks = jobs.reduce((sum, { spec }) => sum + Number(spec.taskCount), 0);
@@ -33,13 +35,14 @@ export async function* joinOutputs(
   const failed = new Set<number>();
   let [next, given] = [0, 0];
   /** The groups whose turn has come. After the last result, incomplete ones are left out. */
-  const due = function* (isLast: boolean): Generator<Uint8Array> {
+  const due = async function* (isLast: boolean): AsyncGenerator<Uint8Array> {
     for (; next < groups; next++) {
       const [outputs, count] = [open.get(next), sizeOf(next)];
       if (outputs?.size === count) {
         open.delete(next);
         given++;
-        yield joinedOutputs([...outputs].sort(([a], [b]) => a - b).map(([, output]) => output));
+        const ordered = [...outputs].sort(([a], [b]) => a - b);
+        yield await inputOf(ordered, reads, group);
       } else if (isLast || failed.has(next)) onLeftOut?.({ first: next * group, count });
       else return;
     }

@@ -1,23 +1,40 @@
 import type { Storages } from "../../storage/storages.ts";
 import type { Job } from "../job.ts";
 import type { TaskInputs } from "../plan/inputs.ts";
+import { readBill, withChildren } from "./bill.ts";
 import { runChecked } from "./checked.ts";
-import type { PipelineOptions, PipelineStage, Requester } from "./options.ts";
-import { checkGroup, type JoinOptions } from "./outputs.ts";
+import type {
+  CancelledPipeline,
+  CancelPipelineOptions,
+  Finder,
+  PipelineOptions,
+  PipelineStage,
+  Requester,
+} from "./options.ts";
+import { checkGroup } from "./outputs.ts";
+import { checkReads } from "./reads.ts";
 import { PipelineRun } from "./run.ts";
-import { type OutputSource, outputSource } from "./source.ts";
-import { type Finder, type PipelineStep, placeSteps } from "./steps.ts";
+import { type OutputSource, outputSource, type SourceOptions } from "./source.ts";
+import { jobsOf, type PipelineStep, type PlacedStep } from "./step.ts";
+import { StepJob } from "./step-job.ts";
+import { placeSteps } from "./steps.ts";
+import { checkPlans } from "./validate.ts";
 
 /** The outputs of jobs as the inputs of another one, once they are final and checked. Wrong ones are challenged meanwhile. */
 export async function checkedOutputs(
   conun: Requester,
   jobs: readonly Job[],
   storages: Storages,
-  joining: JoinOptions,
+  joining: SourceOptions,
 ): Promise<OutputSource> {
   checkGroup(joining.group ?? 1);
+  checkReads(joining.reads ?? "stdout");
   const options = { policy: { settle: false, leave: false, check: { post: true } }, signal: joining.signal };
-  const checked = await Promise.all(jobs.map((job) => runChecked(conun, job, options)));
+  const checked = await Promise.all(
+    jobs.map((job) =>
+      job instanceof StepJob ? { job, refusal: job.refusal } : runChecked(conun, job, storages, options),
+    ),
+  );
   for (const { refusal } of checked) if (refusal !== undefined) throw refusal;
   return outputSource(
     checked.map(({ job }) => job),
@@ -33,7 +50,51 @@ export async function pipelineJobs(
   options: Pick<PipelineOptions, "key" | "signal">,
 ): Promise<(readonly Job[])[]> {
   const placed = await placeSteps(conun, steps, options);
-  return placed.map(({ job, again, reposts }) => (job === undefined ? [] : [job, ...again, ...reposts]));
+  return placed.map(({ job, again, retries, reposts }) =>
+    job === undefined ? [] : [job, ...again, ...retries, ...reposts],
+  );
+}
+
+/** The jobs of each step, and the wei that it has cost so far. */
+export async function inspectPipeline(
+  conun: Requester,
+  steps: readonly PipelineStep[],
+  options: Pick<PipelineOptions, "key" | "signal">,
+): Promise<(PlacedStep & { readonly spent: bigint })[]> {
+  const placed = await placeSteps(conun, steps, options);
+  const billed = async (one: PlacedStep) => ({
+    ...one,
+    spent: (await readBill(conun, jobsOf(one), options.signal)).spent,
+  });
+  return Promise.all(placed.map(billed));
+}
+
+/** See `Conun.cancelPipeline`. */
+export async function cancelPipeline(
+  conun: Requester,
+  steps: readonly PipelineStep[],
+  options: CancelPipelineOptions,
+): Promise<CancelledPipeline> {
+  const { now = false, signal } = options;
+  const own = (await placeSteps(conun, steps, options)).flatMap(jobsOf);
+  const all = await withChildren(conun, own, signal);
+  // With `now`, a job stops its children itself.
+  const cancelling = (now ? own : all).map((job) => job.cancel({ now, signal }));
+  await Promise.allSettled(cancelling);
+  const cancelled = await Promise.all(cancelling);
+  const total = (count: "running" | "unstopped"): number => cancelled.reduce((sum, one) => sum + (one[count] ?? 0), 0);
+  return { jobs: all.map(({ id }) => id), running: total("running"), ...(now && { unstopped: total("unstopped") }) };
+}
+
+/** Finds the jobs of a pipeline, and refuses it if a step could not be posted. Nothing is uploaded or paid. */
+export async function planPipeline(
+  conun: Requester,
+  steps: readonly PipelineStep[],
+  options: PipelineOptions,
+): Promise<PlacedStep[]> {
+  const placed = await placeSteps(conun, steps, options);
+  await checkPlans(conun, placed, options);
+  return placed;
 }
 
 /**
@@ -49,6 +110,6 @@ export async function runPipeline(
   steps: readonly PipelineStep[],
   options: PipelineOptions,
 ): Promise<PipelineStage[]> {
-  const placed = await placeSteps(conun, steps, options);
+  const placed = await planPipeline(conun, steps, options);
   return new PipelineRun({ conun, storages, inputs, placed, options }).finish();
 }

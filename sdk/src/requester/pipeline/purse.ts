@@ -11,6 +11,11 @@ export class Purse {
     this.#left = budget;
   }
 
+  /** What nobody holds. */
+  get left(): bigint {
+    return this.#left;
+  }
+
   /** Takes what a job has already. */
   hold(amount: bigint): void {
     this.#left -= amount;

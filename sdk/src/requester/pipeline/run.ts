@@ -1,52 +1,47 @@
 import { ConunError } from "../../errors/error.ts";
-import type { Storages } from "../../storage/storages.ts";
 import type { Job } from "../job.ts";
-import type { JobOptions } from "../options.ts";
 import type { TaskInputs } from "../plan/inputs.ts";
-import type { RunEvent } from "../run/types.ts";
 import { ensureOutputs } from "./again.ts";
-import { type CheckedJob, runChecked } from "./checked.ts";
-import type { Reach } from "./gone.ts";
+import type { CheckedJob } from "./checked.ts";
 import type { TaskSpan } from "./groups.ts";
-import type { PipelineOptions, PipelineStage, Requester } from "./options.ts";
+import type { PipelineStage } from "./options.ts";
 import type { JoinOptions } from "./outputs.ts";
 import { Purse } from "./purse.ts";
 import { type OutputSource, outputSource } from "./source.ts";
-import type { PlacedStep } from "./steps.ts";
+import { type PlacedStep, postedJobOf } from "./step.ts";
+import { type StepContext, StepJobs } from "./step-jobs.ts";
 
-interface Parts {
-  readonly conun: Requester;
-  readonly storages: Storages;
+interface Parts extends Pick<StepContext, "conun" | "storages" | "options"> {
   /** Gives the pipeline's inputs, anew each time. */
   readonly inputs: () => TaskInputs;
   readonly placed: readonly PlacedStep[];
-  readonly options: PipelineOptions;
+}
+
+interface Step extends PlacedStep {
+  readonly place: number;
+  readonly jobs: StepJobs;
 }
 
 /** A step that is over. */
-interface Stage extends PipelineStage, Pick<CheckedJob, "refusal"> {
+interface Stage extends Omit<PipelineStage, "spent">, Partial<Pick<CheckedJob, "refusal">> {
   /** The job as it was posted, until its results have been checked by this run. */
   readonly toCheck?: Job | undefined;
-  /** Wei of `spent` that went to jobs which restored its outputs. */
-  readonly restoring: bigint;
 }
 
-const publicPart = ({ job, spent, leftOut, unchecked }: Stage): PipelineStage => ({ job, spent, leftOut, unchecked });
+function checkedStage({ job, summary, refusal }: CheckedJob, leftOut: number): Stage {
+  return { job, summary, refusal, leftOut, unchecked: summary.checked.unchecked };
+}
 
-/** The jobs of a step that stand on the chain already. */
-const postedOf = ({ job, isVoid, again, reposts }: PlacedStep): readonly Job[] =>
-  job === undefined || isVoid ? [] : [job, ...again, ...reposts];
-/** What of a step its jobs are posted with. */
-const settingsOf = ({ step: { program, from, group, ...settings } }: PlacedStep) => settings;
-const budgetOf = (jobs: readonly Job[]): bigint => jobs.reduce((sum, { spec }) => sum + spec.budget, 0n);
+function publicPart({ jobs }: Step, { job, leftOut, unchecked, summary }: Stage): PipelineStage {
+  return { job, spent: jobs.funds.spent, leftOut, unchecked, summary };
+}
 
 /** A pipeline while it runs: each step begins when those that it reads are over, and all are paid out of one purse. */
 export class PipelineRun {
   readonly #parts: Parts;
-  readonly #purse: Purse;
   readonly #broken = new AbortController();
   readonly #signal: AbortSignal;
-  readonly #reach: Reach;
+  readonly #steps: readonly Step[];
   readonly #stages: Promise<Stage>[] = [];
   /** The steps whose outputs are needed, by their places, once these are available and checked. */
   readonly #ensured = new Map<number, Promise<Stage>>();
@@ -54,28 +49,29 @@ export class PipelineRun {
   constructor(parts: Parts) {
     const { placed, options } = parts;
     this.#parts = parts;
-    this.#purse = new Purse(options.budget);
-    for (const posted of placed.map(postedOf)) if (posted.length > 0) this.#purse.hold(budgetOf(posted));
     const { signal } = this.#broken;
     this.#signal = options.signal === undefined ? signal : AbortSignal.any([signal, options.signal]);
-    this.#reach = { client: parts.conun.client, storages: parts.storages, signal: this.#signal };
+    const rivalsOf = (place: number): number => this.#rivalsOf(place);
+    const context = { ...parts, purse: new Purse(options.budget), signal: this.#signal, rivalsOf };
+    this.#steps = placed.map((one, place) => ({ ...one, place, jobs: new StepJobs(context, one, place) }));
   }
 
   /** Runs all steps. A step for which nothing is left stops only those that need it. */
   async finish(): Promise<PipelineStage[]> {
-    for (const place of this.#parts.placed.keys()) this.#stages.push(this.#run(place));
+    for (const { jobs } of this.#steps) await jobs.open();
+    for (const step of this.#steps) this.#stages.push(this.#run(step));
     await Promise.allSettled(this.#stages);
     this.#broken.signal.throwIfAborted();
-    return Promise.all(this.#stages.map(async (stage, place) => publicPart(await (this.#ensured.get(place) ?? stage))));
+    const stages = await Promise.all(this.#stages.map((stage, place) => this.#ensured.get(place) ?? stage));
+    return this.#steps.map((step) => publicPart(step, stages[step.place] as Stage));
   }
 
-  async #run(place: number): Promise<Stage> {
-    const { placed, options } = this.#parts;
+  async #run(step: Step): Promise<Stage> {
     try {
-      const stage = await this.#runOnce(placed[place] as PlacedStep, place);
-      const isRead = placed.some(({ sources }) => sources.includes(place));
-      const ended = isRead ? stage : await this.#ensure(place, stage);
-      options.onStage?.(place, publicPart(ended));
+      const known = postedJobOf(step);
+      const stage = await (known ? step.jobs.funds.spending(() => this.#resume(step, known)) : this.#start(step));
+      const ended = this.#readersOf(step).length > 0 ? stage : await this.#ensure(step, stage);
+      this.#parts.options.onStage?.(step.place, publicPart(step, ended));
       return stage;
     } catch (error) {
       if (!isStopped(error)) this.#broken.abort(error);
@@ -83,192 +79,121 @@ export class PipelineRun {
     }
   }
 
-  async #runOnce(one: PlacedStep, place: number): Promise<Stage> {
-    const { conun } = this.#parts;
-    const posted = postedOf(one);
-    const [known] = posted;
-    let held = known === undefined ? undefined : budgetOf(posted);
-    let spent: bigint | undefined;
-    try {
-      const jobs = await (known === undefined ? this.#checkedJobs(one) : this.#jobsBefore(one));
-      let leftOut = 0;
-      const onLeftOut = ({ count }: TaskSpan): void => {
-        leftOut += count;
-      };
-      const { group = 1 } = one.step;
-      const post = async (): Promise<Job> => {
-        const source = await this.#sourceOf(one, jobs, onLeftOut);
-        // Its key names the jobs whose outputs it reads: there is nothing to compare.
-        if (known !== undefined && jobs.length > 0) return known;
-        const read = (): TaskInputs => {
-          if (source.stored === undefined) leftOut = 0;
-          return source.read();
-        };
-        const posting = { ...settingsOf(one), ...source.stored, key: one.key };
-        if (held !== undefined) return this.#map(one, read, { ...posting, budget: held });
-        const job = await this.#pay(one, place, read, posting);
-        held = job.spec.budget;
-        return job;
-      };
-      // The step before may have no stored output at all, if an earlier run corrected them.
-      const job = await post().catch((error: unknown) => (known && isStopped(error) ? known : Promise.reject(error)));
-      // Outputs that are gone do not tell which of them were left out, but the number of tasks does, more or less.
-      const [tasks, own] = [
-        jobs.reduce((sum, { spec }) => sum + Number(spec.taskCount), 0),
-        Number(job.spec.taskCount),
-      ];
-      const most = Math.max(0, Math.ceil(tasks / group) - own) * group;
-      leftOut = Math.min(most, Math.max(leftOut, tasks - own * group));
-      const restoring = await this.#settleAll(one.again);
-      let stage: Stage;
-      const states = await Promise.all(posted.map((each) => each.wait({ until: () => true, signal: this.#signal })));
-      if (known !== undefined && states.every(({ done }) => done)) {
-        // Its outputs may have expired, and are checked only if they are needed.
-        const whole = one.reposts.length === 0 ? job : await conun.withReposts(job, { repost: false });
-        const cost = restoring + (await this.#settleAll([job, ...one.reposts]));
-        stage = { job: whole, toCheck: job, spent: cost, restoring, leftOut, unchecked: 0, refusal: undefined };
-      } else {
-        const checked = await this.#check(job, place, true);
-        stage = { ...checked, spent: restoring + checked.spent, restoring, leftOut };
-      }
-      spent = stage.spent;
-      return stage;
-    } finally {
-      if (held !== undefined) this.#purse.giveBack(spent === undefined ? 0n : held - spent);
-    }
-  }
-
-  /**
-   * Runs a job of a step to its end. The caller holds a part of the purse, and accounts for all that this spends.
-   *
-   * @param mayRepost Whether tasks that run out of steps may be posted again, unless a later step has done without them.
-   */
-  async #check(job: Job, step: number, mayRepost: boolean): Promise<CheckedJob & { readonly spent: bigint }> {
-    const { conun, placed, options } = this.#parts;
-    const { check, challenge, store, prepaid, onMeasuring } = options;
-    const one = placed[step] as PlacedStep;
-    const isTooLate = placed.some((other) => other.sources.includes(step) && postedOf(other).length > 0);
-    let borrowed = 0n;
-    const extraFunds = async (wished: bigint): Promise<bigint> => {
-      const taken = await this.#purse.takeMore(wished, this.#signal);
-      borrowed += taken;
-      return taken;
+  async #start(step: Step): Promise<Stage> {
+    const { jobs, key } = step;
+    let leftOut = 0;
+    const source = await this.#sourceOf(step, await this.#checkedJobs(step), ({ count }) => {
+      leftOut += count;
+    });
+    const read = (): TaskInputs => {
+      if (source.stored === undefined) leftOut = 0;
+      return source.read();
     };
-    const reposts = mayRepost && !isTooLate && one.again.length === 0;
-    const repost = reposts ? { ...settingsOf(one), prepaid, onMeasuring, extraFunds } : { repost: false };
-    const onEvent = (event: RunEvent): unknown => {
-      if (event.type === "progress") options.onProgress?.({ step, job, progress: event.progress });
-      if (event.type === "repost") options.onRepost?.(step, event.repost);
-      return options.onEvent?.(step, event);
+    const checked = await jobs.funds.spending(async () => jobs.run(await jobs.post(read, { ...source.stored, key })));
+    return checkedStage(checked, leftOut);
+  }
+
+  async #resume(step: Step, job: Job): Promise<Stage> {
+    const { jobs, sources } = step;
+    // The key of any other step names the jobs whose outputs it reads.
+    if (sources.length === 0) await jobs.requireInputs(job, this.#parts.inputs());
+    await jobs.warnOfOtherPool(job);
+    const leftOut = await this.#leftOutOf(step, job);
+    if (this.#mayRepost(step) && !(await jobs.isDone())) return checkedStage(await jobs.resume(job, true), leftOut);
+    await jobs.settle();
+    // Its outputs may have expired, and are checked only if they are needed.
+    return { job: await jobs.asFinished(job), toCheck: job, leftOut, unchecked: 0 };
+  }
+
+  /** The outputs that a job of an earlier run did not get. */
+  async #leftOutOf(step: Step, job: Job): Promise<number> {
+    const before = (await this.#stagesBefore(step)).map((stage) => stage.job);
+    let leftOut = 0;
+    const onLeftOut = ({ count }: TaskSpan): void => {
+      leftOut += count;
     };
-    const policy = { check, challenge, repost };
-    const checked = await runChecked(conun, job, { policy, store, onEvent, signal: this.#signal });
-    this.#purse.add(borrowed);
-    return { ...checked, spent: checked.spent ?? job.spec.budget };
+    // The step before may have no stored output at all, if an earlier run corrected them.
+    await this.#sourceOf(step, before, onLeftOut).catch((error: unknown) => isStopped(error) || Promise.reject(error));
+    // Outputs that are not in storage do not tell which of them were left out, but the number of tasks does, more or less.
+    const { group = 1 } = step.step;
+    const tasks = before.reduce((sum, { spec }) => sum + Number(spec.taskCount), 0);
+    const own = Number(job.spec.taskCount);
+    const most = Math.max(0, Math.ceil(tasks / group) - own) * group;
+    return Math.min(most, Math.max(leftOut, tasks - own * group));
   }
 
-  /** Settles jobs whose results need no check, and gives what they cost. */
-  async #settleAll(jobs: readonly Job[]): Promise<bigint> {
-    const bills = await Promise.all(jobs.map((job) => job.settle({ signal: this.#signal })));
-    return bills.reduce((sum, { spent }) => sum + spent, 0n);
+  #readersOf({ place }: Step): Step[] {
+    return this.#steps.filter(({ sources }) => sources.includes(place));
   }
 
-  async #jobsBefore({ sources }: PlacedStep): Promise<readonly Job[]> {
-    const before = await Promise.all(sources.map((source) => this.#stages[source] as Promise<Stage>));
-    return before.map(({ job }) => job);
+  /** Whether a step's results may still change: no earlier run has read or restored them. */
+  #mayRepost(step: Step): boolean {
+    return step.again.length === 0 && this.#readersOf(step).every((reader) => postedJobOf(reader) === undefined);
+  }
+
+  #rivalsOf(place: number): number {
+    const waiting = new Set([place]);
+    for (const step of this.#steps) if (step.sources.some((source) => waiting.has(source))) waiting.add(step.place);
+    return this.#steps.filter((step) => !waiting.has(step.place) && !step.jobs.isPosted).length;
+  }
+
+  #stagesBefore({ sources }: Step): Promise<Stage[]> {
+    return Promise.all(sources.map((source) => this.#stages[source] as Promise<Stage>));
   }
 
   /** The jobs that a step reads, once their outputs are available and checked. */
-  async #checkedJobs({ sources }: PlacedStep): Promise<readonly Job[]> {
-    const stages = await Promise.all(sources.map((source) => this.#stages[source] as Promise<Stage>));
+  async #checkedJobs(reader: Step): Promise<readonly Job[]> {
+    const stages = await this.#stagesBefore(reader);
     const jobs: Job[] = [];
-    for (const [at, place] of sources.entries()) {
-      const [before, isKnown] = [stages[at] as Stage, this.#ensured.has(place)];
-      const stage = await this.#ensure(place, before);
-      if (!isKnown && stage.spent !== before.spent) this.#parts.options.onStage?.(place, publicPart(stage));
+    for (const [at, place] of reader.sources.entries()) {
+      const step = this.#steps[place] as Step;
+      const isKnown = this.#ensured.has(place);
+      const { spent } = step.jobs.funds;
+      const stage = await this.#ensure(step, stages[at] as Stage);
+      if (!isKnown && step.jobs.funds.spent !== spent) this.#parts.options.onStage?.(place, publicPart(step, stage));
       if (stage.refusal !== undefined) throw stage.refusal;
       jobs.push(stage.job);
     }
     return jobs;
   }
 
-  async #sourceOf(
-    { step: { group } }: PlacedStep,
-    jobs: readonly Job[],
-    onLeftOut?: JoinOptions["onLeftOut"],
-  ): Promise<OutputSource> {
+  async #sourceOf({ step }: Step, jobs: readonly Job[], onLeftOut?: JoinOptions["onLeftOut"]): Promise<OutputSource> {
     const { inputs, storages } = this.#parts;
     return jobs.length === 0
       ? { read: inputs }
-      : outputSource(jobs, storages, { group, signal: this.#signal, onLeftOut });
-  }
-
-  #map({ program }: PlacedStep, read: () => TaskInputs, options: JobOptions): Promise<Job> {
-    const { conun, options: own } = this.#parts;
-    const plain = { repost: false, checkpoints: false } as const;
-    return conun.map(program, read(), { ...options, ...plain, prepaid: own.prepaid, signal: this.#signal });
-  }
-
-  /** Posts a job with as much of the purse as lets all its batches run at once. */
-  async #pay(
-    one: PlacedStep,
-    place: number,
-    read: () => TaskInputs,
-    posting: Omit<JobOptions, "budget">,
-  ): Promise<Job> {
-    const { conun, options } = this.#parts;
-    const asked = { ...posting, repost: false, onMeasuring: options.onMeasuring, signal: this.#signal };
-    options.onPlanning?.(place);
-    const estimate = await conun.estimate(one.program, read(), asked);
-    options.onPlanned?.(place, estimate);
-    const { tiedUp, measured } = estimate;
-    // Without a measurement, all tasks at their limit would tie up far more than they cost; checks are paid on top.
-    const wished = estimate.unknown === undefined ? tiedUp : estimate.suggestedBudget;
-    const budget = await this.#purse.take(wished, this.#signal);
-    try {
-      return await this.#map(one, read, { ...posting, measured, budget });
-    } catch (error) {
-      this.#purse.giveBack(budget);
-      throw error;
-    }
+      : outputSource(jobs, storages, { ...step, signal: this.#signal, onLeftOut });
   }
 
   /** Sees to it, once, that the outputs of a step that is over can be had, and are checked. */
-  #ensure(place: number, stage: Stage): Promise<Stage> {
-    const ensured = this.#ensured.get(place) ?? this.#ensureOnce(place, stage);
-    this.#ensured.set(place, ensured);
+  #ensure(step: Step, stage: Stage): Promise<Stage> {
+    const ensured = this.#ensured.get(step.place) ?? this.#ensureOnce(step, stage);
+    this.#ensured.set(step.place, ensured);
     return ensured;
   }
 
-  async #ensureOnce(place: number, stage: Stage): Promise<Stage> {
-    const { placed, options } = this.#parts;
-    const [one, job] = [placed[place] as PlacedStep, stage.toCheck];
+  async #ensureOnce(step: Step, stage: Stage): Promise<Stage> {
+    const { conun, storages, options } = this.#parts;
+    const { jobs } = step;
+    const job = stage.toCheck;
     if (job === undefined) return stage;
-    let cost = 0n;
-    const outputs = await ensureOutputs({ ...one, job }, place, {
-      ...{ ...this.#reach, saved: options.saved, onGone: options.onGone, signal: this.#signal },
-      inputs: async () => (await this.#sourceOf(one, await this.#checkedJobs(one))).read,
-      post: async (read, posting) => {
-        const again = await this.#pay(one, place, read, { ...settingsOf(one), ...posting });
-        cost = again.spec.budget;
-        try {
-          cost = (await this.#check(again, place, false)).spent;
-        } finally {
-          this.#purse.giveBack(again.spec.budget - cost);
-        }
-        return again;
-      },
+    const outputs = await ensureOutputs({ ...step, job }, step.place, {
+      client: conun.client,
+      storages,
+      saved: options.saved,
+      onGone: options.onGone,
+      signal: this.#signal,
+      inputs: async () => (await this.#sourceOf(step, await this.#checkedJobs(step))).read,
+      post: (read, posting) =>
+        jobs.funds.spending(async () => {
+          const again = await jobs.post(read, { ...posting, checkpoints: false });
+          await jobs.runAgain(again);
+          return again;
+        }),
     });
     if (outputs === "gone") return { ...stage, unchecked: Number(job.spec.taskCount) };
-    let checked = { ...stage, spent: stage.spent - stage.restoring };
-    this.#purse.hold(0n);
-    try {
-      // A repost needs the inputs, which go from storage when the outputs do.
-      checked = { ...stage, ...(await this.#check(job, place, outputs === "kept")) };
-    } finally {
-      this.#purse.giveBack(stage.spent - stage.restoring - checked.spent);
-    }
-    return { ...checked, spent: checked.spent + stage.restoring + cost };
+    // A repost needs the inputs, which go from storage when the outputs do.
+    const mayRepost = outputs === "kept" && this.#mayRepost(step);
+    return checkedStage(await jobs.funds.spending(() => jobs.resume(job, mayRepost)), stage.leftOut);
   }
 }
 

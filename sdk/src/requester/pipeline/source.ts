@@ -1,9 +1,10 @@
+import { isPrivate } from "../../private/spec.ts";
 import type { Storages } from "../../storage/storages.ts";
 import type { Job } from "../job.ts";
 import type { EstimateOptions } from "../options.ts";
 import type { TaskInputs } from "../plan/inputs.ts";
-import { isCorrected } from "./checked.ts";
 import { checkGroup, type JoinOptions, joinOutputs, nothingLeft } from "./outputs.ts";
+import { StepJob } from "./step-job.ts";
 import { StoredOutputs } from "./stored.ts";
 
 /** Outputs of jobs as inputs of another one. */
@@ -14,26 +15,25 @@ export interface OutputSource {
   readonly stored?: Pick<EstimateOptions, "taskCount" | "checkpoint">;
 }
 
+/** With the options of the job that reads them. */
+export type SourceOptions = JoinOptions & Pick<EstimateOptions, "seed" | "seeding" | "private">;
+
 /**
- * Waits for jobs, and finds their outputs. Where the storage cannot make inputs of them they are read and stored here.
+ * Finds the outputs of jobs that were run to their end. Where the storage cannot make inputs of them they are read and stored here.
  *
  * @throws ConunError as {@link joinOutputs}.
  */
 export async function outputSource(
   jobs: readonly Job[],
   storages: Storages,
-  joining: JoinOptions,
+  joining: SourceOptions,
 ): Promise<OutputSource> {
-  const { group = 1, signal, onLeftOut } = joining;
+  const { group = 1, reads = "stdout", signal, onLeftOut } = joining;
   checkGroup(group);
-  await Promise.all(jobs.map((job) => job.wait({ signal })));
-  // The stored outputs of a run's first job are checkpoints.
-  const runs = await Promise.all(jobs.map((job) => job.longRun({ signal })));
-  // Storage cannot know which results of a pool were redone, or read private ones.
-  const guarantees = await Promise.all(jobs.map((job) => job.guarantee({ signal })));
-  const isIndirect =
-    guarantees.some(({ kind }) => kind === "pool") || jobs.some(isCorrected) || runs.some((run) => run !== undefined);
-  const stored = isIndirect ? undefined : await StoredOutputs.find(jobs, storages, group, signal);
+  // Storage joins what accepted results printed, unencrypted and with the default seed.
+  const isPlain = reads === "stdout" && !(joining.seed || joining.seeding || joining.private);
+  const isStored = jobs.every((job) => !(job instanceof StepJob || isPrivate(job.spec)));
+  const stored = isPlain && isStored ? await StoredOutputs.find(jobs, storages, group, signal) : undefined;
   if (stored === undefined) return { read: () => joinOutputs(jobs, joining) };
   for (const tasks of stored.leftOut) onLeftOut?.(tasks);
   if (stored.count === 0) throw nothingLeft(jobs);

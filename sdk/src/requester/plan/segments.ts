@@ -48,7 +48,7 @@ const BYTES_PER_SECOND = 20e6;
 /** A segment of a named length leaves room for the state to grow by this factor. */
 const GROWTH = 2n;
 /** Segments of each task that the budget should hold at once: each keeps its reservation until its window ends. */
-const HELD_SEGMENTS = { usual: 8n, least: 2n } as const;
+export const HELD_SEGMENTS = { usual: 8n, least: 2n } as const;
 
 /** Whether the options and the chain allow checkpoints, whatever the trial shows. Throws `ARGUMENT_INVALID` for a bad length. */
 export function allowsSegments(options: EstimateOptions, chain: ChainView): boolean {

@@ -7,6 +7,18 @@ import type { InputsCheckpoint } from "../../storage/publish/uploads.ts";
 import type { MapOptions } from "../options.ts";
 import type { LoadedProgram } from "../plan/program.ts";
 
+/** @throws ConunError `ARGUMENT_INVALID` unless a program's image is encrypted exactly if its job is private. */
+export function requireImagePrivacy({ bytes }: LoadedProgram, options: MapOptions): void {
+  const isPrivate = options.private === true;
+  const { hasEncryptedBlobs = isPrivate } = describeProgram(bytes);
+  if (hasEncryptedBlobs !== isPrivate) {
+    const message = isPrivate
+      ? "The container's image was built without `private`, so it would be stored unencrypted."
+      : "The container's image was built with `private`, and a public job would publish its keys.";
+    throw failure("ARGUMENT_INVALID", message, { hint: "Give `private` both for the image and for the job." });
+  }
+}
+
 /**
  * The keys of a new private job; undefined for a public one.
  *
@@ -16,18 +28,11 @@ import type { LoadedProgram } from "../plan/program.ts";
  */
 export async function beginEncryption(
   client: Client,
-  { bytes }: LoadedProgram,
+  program: LoadedProgram,
   options: MapOptions,
 ): Promise<PrivatePosting | undefined> {
-  const isPrivate = options.private === true;
-  const { hasEncryptedBlobs = isPrivate } = describeProgram(bytes);
-  if (hasEncryptedBlobs !== isPrivate) {
-    const message = isPrivate
-      ? "The container's image was built without `private`, so it would be stored unencrypted."
-      : "The container's image was built with `private`, and a public job would publish its keys.";
-    throw failure("ARGUMENT_INVALID", message, { hint: "Give `private` both for the image and for the job." });
-  }
-  if (!isPrivate) return undefined;
+  requireImagePrivacy(program, options);
+  if (options.private !== true) return undefined;
   const { PrivatePosting } = await import("../../private/index.ts");
   return PrivatePosting.begin(client, Number(options.pool), options.signal);
 }

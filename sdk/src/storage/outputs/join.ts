@@ -26,7 +26,8 @@ export function joinedOutputs(outputs: readonly Uint8Array[]): Uint8Array {
   return printed.length === 1 && only !== undefined ? only : concat(printed);
 }
 
-function checkJoined(count: number, size: number): void {
+/** @throws StorageError `STORAGE_TOO_LARGE` if so many bytes do not fit into one input. */
+export function checkJoined(count: number, size: number): void {
   if (size <= MAX_REGION_BYTES) return;
   const message = `${count} outputs have ${size} bytes together: too large for one input.`;
   const hint = "Take fewer outputs to a task, or join them in several steps.";

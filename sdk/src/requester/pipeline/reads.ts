@@ -1,0 +1,75 @@
+/** Which part of other steps' outputs a task gets as its standard input. */
+import { concat } from "@conun/vm";
+import { type TaskFiles, taskFiles } from "@conun/vm/pack";
+import { failure } from "../../errors/failure.ts";
+import { checkJoined, joinedOutputs } from "../../storage/outputs/join.ts";
+
+/** What was printed, one file of `/out`, or a tar archive of all its files. */
+export type Reads = "stdout" | "/out" | `/out/${string}`;
+
+/** Outputs in the order of their tasks, which are counted through all the jobs that are read. */
+type Outputs = readonly (readonly [task: number, output: Uint8Array])[];
+
+/** File names that an error lists. */
+const LISTED = 5;
+
+/** @throws ConunError `ARGUMENT_INVALID` */
+export function checkReads(reads: Reads): void {
+  if (/^(stdout|\/out(\/(?!\.\.?(\/|$))[^/\\:]+)*)$/.test(reads)) return;
+  throw failure("ARGUMENT_INVALID", `reads: "${reads}" is not "stdout", "/out" or a file such as "/out/model.bin".`);
+}
+
+/**
+ * The input of one task.
+ *
+ * @param group The step's setting. Above 1, each output has a folder of its own in an archive.
+ * @throws ConunError `PIPELINE_STOPPED` if a file is missing, `STORAGE_TOO_LARGE`.
+ */
+export async function inputOf(outputs: Outputs, reads: Reads, group: number): Promise<Uint8Array> {
+  if (reads === "stdout") return joinedOutputs(outputs.map(([, output]) => output));
+  const parts =
+    reads === "/out"
+      ? [await archiveOf(outputs, group > 1)]
+      : outputs.map(([task, output]) => fileOf(task, output, reads));
+  const size = parts.reduce((sum, { length }) => sum + length, 0);
+  checkJoined(outputs.length, size);
+  return concat(parts);
+}
+
+function fileOf(task: number, output: Uint8Array, path: string): Uint8Array {
+  const { files } = filesOf(task, output);
+  const file = files.get(path.slice("/out/".length));
+  if (file !== undefined) return file;
+  const names = [...files.keys()].slice(0, LISTED).map((name) => JSON.stringify(name));
+  const written = names.length === 0 ? "It wrote no file" : `Its files include ${names.join(", ")}`;
+  throw failure("PIPELINE_STOPPED", `Task ${task} of the earlier steps did not write ${path}. ${written}.`, {
+    hint: 'Correct the name in `reads`, or read whatever files there are with "/out". The pipeline resumes at this step.',
+  });
+}
+
+async function archiveOf(outputs: Outputs, hasFolders: boolean): Promise<Uint8Array> {
+  const { packTar } = await import("modern-tar");
+  // The same outputs must give the same input.
+  const mtime = new Date(0);
+  const entries = outputs.flatMap(([task, output]) => {
+    const { files, folders } = filesOf(task, output);
+    const prefix = hasFolders ? `${task}/` : "";
+    return [
+      ...folders.map((name) => ({ header: { name: `${prefix}${name}/`, size: 0, mtime, type: "directory" as const } })),
+      ...[...files].map(([name, body]) => ({ header: { name: prefix + name, size: body.length, mtime }, body })),
+    ];
+  });
+  return packTar(entries);
+}
+
+function filesOf(task: number, output: Uint8Array): TaskFiles {
+  try {
+    return taskFiles(output);
+  } catch (cause) {
+    const hint = "Name files in /out without colons, backslashes and line breaks.";
+    throw failure("PIPELINE_STOPPED", `The files of task ${task} of the earlier steps cannot be read.`, {
+      cause,
+      hint,
+    });
+  }
+}
