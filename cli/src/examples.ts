@@ -19,6 +19,7 @@ export const EXAMPLES = [
   "job cancel 0x1a2b3c4d",
   "pipeline run pipeline.toml --budget 5",
   "pipeline explain pipeline.toml",
+  "pipeline cancel pipeline.toml --now",
   "audit-job 0x1a2b3c4d --share 0.05 --challenge",
   "dispute list --job 0x1a2b3c4d",
   "dispute open 0x1a2b3c4d --batch 0 --slot 0 --position 3",

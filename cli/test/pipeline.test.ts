@@ -68,6 +68,22 @@ describe("a pipeline's file", () => {
     expect(stderr).to.contain("step 2's lnag");
   });
 
+  it("the options of a step are checked as those of a job", async () => {
+    for (const [top, step, message] of [
+      ["", 'program = "a.py"\nprivate = true', "step 1's private needs a pool"],
+      ["", 'program = "a.py"\ngpu_memory = 8', "step 1's gpu_memory applies only to containers"],
+      ["", 'program = "a.py"\nprivate = "yes"', "step 1's private: must be true or false"],
+      ["", 'program = "a.py"\nbudget = 1', "step 1's budget: belongs to the whole pipeline"],
+      ["", 'program = "a.py"\ncommand = ["ls"]', "step 1's command: needs an image"],
+      ["", 'program = "a.py"\nimage = "a"', "step 1's program: cannot be used with image"],
+      ["", 'pool = "lab"', "step 1's program: is required"],
+      ["private = true", 'program = "a.py"', "private: belongs to a step"],
+    ]) {
+      await writeFile(folder.path("p.toml"), `lines = "numbers"\n${top}\n[[step]]\n${step}\n`);
+      expect((await conun(["pipeline", "run", folder.path("p.toml")], folder.env())).stderr).to.contain(message);
+    }
+  });
+
   it("results that an earlier run has written are found by the table beside them", async () => {
     await mkdir(folder.path("old"));
     const rows = [

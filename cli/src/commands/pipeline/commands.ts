@@ -20,4 +20,10 @@ export function addPipelineCommands(program: Command, act: Actions<Context>): vo
     .description("show each step's status, cost and failed tasks")
     .argument("<file>", FILE)
     .action(act(async () => (await import("./explain.ts")).explainCommand));
+  group
+    .command("cancel")
+    .description("close the jobs of all steps, and start no further step")
+    .argument("<file>", FILE)
+    .option("--now", "also stop running tasks; their work is lost")
+    .action(act(async () => (await import("./cancel.ts")).cancelCommand));
 }

@@ -1,10 +1,13 @@
 import { roughCon } from "@conun/cli-kit";
 import type { Job } from "@conun/sdk";
+import { pipelines } from "@conun/sdk/internal/node";
 import { connect } from "../../connect.ts";
 import type { Context } from "../../globals.ts";
 import { COMMAND } from "../../name.ts";
 import { type Columns, table } from "../../output/output.ts";
+import { readRecord } from "../job/record/record.ts";
 import { outcome } from "../job/results/results.ts";
+import { evidenceOf } from "./evidence.ts";
 import { readPipeline } from "./file.ts";
 
 interface Step {
@@ -16,29 +19,36 @@ interface Step {
   readonly tasks: number;
   readonly settled: number;
   readonly failed: readonly { readonly task: number; readonly why: string }[];
-  /** Wei; what it cost to run tasks again is in it. */
+  /** Wei; with its trials, checks, segments and tasks that ran again. */
   readonly spent: bigint;
+  readonly evidence: string;
 }
 
 /** `conun pipeline explain FILE`: where each step stands. */
 export async function explainCommand(context: Context, path: string): Promise<void> {
   const { signal, out } = context;
-  const { steps, names, inputs, key } = await readPipeline(context, path);
+  const { steps, names, inputs, key, load } = await readPipeline(context, path);
   await inputs.close();
   await using conun = await connect(context, { signer: "required" });
   const found: Step[] = [];
   const waiting: string[] = [];
-  for (const [place, [job, ...again]] of (await conun.pipelineJobs(steps, { key, signal })).entries()) {
+  const placed = await (await pipelines()).inspectPipeline(conun, await load(conun), { key, signal });
+  for (const [place, { job, retries, spent }] of placed.entries()) {
     const step = { step: place + 1, program: names[place], from: (steps[place]?.from ?? []).map((one) => one + 1) };
     if (job === undefined) {
       waiting.push(`step ${step.step}, ${step.program}, has not started`);
       continue;
     }
-    const { tasks, settled, done, spent: own } = await job.wait({ until: () => true, signal });
-    let spent = own;
-    for (const other of again) spent += (await other.state({ signal })).spent;
+    const standings = await Promise.all([job, ...retries].map((one) => standingOf(one, signal)));
+    const settled = standings.reduce((sum, one) => sum + one.settled, 0);
+    const done = standings.every((one) => one.done);
+    const tasks = Number(job.spec.taskCount);
     const failed = done ? await failuresOf(await conun.withReposts(job, { repost: false }), signal) : [];
-    found.push({ ...step, jobId: job.id, tasks, settled, failed, spent });
+    for (const retry of done ? retries : []) {
+      const own = (await readRecord(job.id)).retries?.find(({ jobId }) => jobId === retry.id)?.tasks;
+      for (const { task, why } of await failuresOf(retry, signal)) failed.push({ task: own?.[task] ?? task, why });
+    }
+    found.push({ ...step, jobId: job.id, tasks, settled, failed, spent, evidence: await evidenceOf(job.id) });
   }
   const [failure] = found.filter(({ failed }) => failed.length > 0);
   const why =
@@ -48,9 +58,15 @@ export async function explainCommand(context: Context, path: string): Promise<vo
   out.result(value, lines.filter((line) => line !== undefined).join("\n"));
 }
 
-async function failuresOf(job: Job, signal: AbortSignal): Promise<Step["failed"]> {
+async function standingOf(job: Job, signal: AbortSignal): Promise<{ settled: number; done: boolean }> {
+  const run = await (await job.longRun({ signal }))?.state({ signal });
+  if (run === undefined) return job.wait({ until: () => true, signal });
+  return { settled: run.tasks.filter(({ final }) => final).length, done: run.status === "finished" };
+}
+
+async function failuresOf(job: Job, signal: AbortSignal): Promise<Step["failed"][number][]> {
   const failed: { task: number; why: string }[] = [];
-  for await (const result of job.results({ check: false, signal })) {
+  for await (const result of job.results({ check: false, drive: false, signal })) {
     const why = outcome(result);
     if (why !== "ok") failed.push({ task: result.index, why });
   }
@@ -65,4 +81,5 @@ const COLUMNS: Columns<Step> = {
   tasks: ({ settled, tasks }) => `${settled}/${tasks}`,
   failed: ({ failed }) => failed.length,
   spent: ({ spent }) => roughCon(spent),
+  checked: ({ evidence }) => evidence,
 };

@@ -1,54 +1,24 @@
 import { createHash } from "node:crypto";
 import { dirname, resolve } from "node:path";
 import { problemsOf, readToml } from "@conun/cli-kit";
-import { con, type PipelineStep } from "@conun/sdk";
+import type { LoadedProgram, PipelineStep } from "@conun/sdk";
 import { withoutCredentials } from "@conun/sdk/internal";
-import { recipes } from "@conun/sdk/node";
+import { keyOf, refusalOf } from "@conun/sdk/internal/request";
+import { type Conun, recipes } from "@conun/sdk/node";
 import { z } from "zod";
 import { cliError } from "../../errors.ts";
 import type { Context } from "../../globals.ts";
+import { comparerOf } from "../job/containers/compare.ts";
+import { jobProgram } from "../job/containers/program.ts";
+import { checkedOptions } from "../job/containers/settings.ts";
 import { type MapInputs, openInputs } from "../job/inputs/inputs.ts";
-import { inBytes } from "../job/options.ts";
-import { LANGUAGES, programAt } from "../program/source.ts";
 import { nameOf, sourcesOf } from "./sources.ts";
-
-const whole = z.int().min(1);
-const amount = z.union([z.string(), z.number()]).transform((value, issues) => {
-  try {
-    return con(String(value));
-  } catch {
-    issues.addIssue({ code: "custom", message: "must be an amount of CON such as 12.5" });
-    return z.NEVER;
-  }
-});
-
-const stepSchema = z.strictObject({
-  /** What other steps call it, and a folder of results; its program where there is none. */
-  name: z
-    .string()
-    .regex(/^[^/\\<>:"|?*]*[^/\\<>:"|?*. ]$/, "must be a valid folder name")
-    .optional(),
-  /** A .wasm file, a script, or an http(s) address. */
-  program: z.string(),
-  /** Steps above whose outputs it reads, one behind another; `[]`: the pipeline's inputs. Default: the step above. */
-  from: z.union([z.string(), z.array(z.string())]).optional(),
-  /** Folder of files that the program finds below /data. */
-  files: z.string().optional(),
-  lang: z.enum(LANGUAGES).optional(),
-  /** Outputs of other steps that one task reads, one behind another, or `all` of them. Default: 1. */
-  group: z.union([whole, z.literal("all")], 'must be a positive whole number, or "all"').optional(),
-  /** As the options of `conun job map`. */
-  resolver: z.enum(["votes", "proofs"]).optional(),
-  replicas: whole.max(15).optional(),
-  steps: whole.optional(),
-  memory: whole.max(4096).optional(),
-  max_output: whole.optional(),
-  seconds: whole.max(86_400).optional(),
-});
+import { fieldSchema, MISPLACED, requestOf, type StepKeys, settingsOf, stepSchema } from "./step-keys.ts";
 
 const fileSchema = z.strictObject({
+  ...MISPLACED,
   /** Most that all steps may cost together. */
-  budget: amount.optional(),
+  budget: fieldSchema("budget").optional(),
   /** Folder for the results of the last step, or of each that no other one reads. */
   out: z.string().optional(),
   /** Another key makes another run of the same. */
@@ -59,7 +29,7 @@ const fileSchema = z.strictObject({
   jsonl: z.string().optional(),
   /** As the options of `conun job map`. */
   rows: z.enum(["cells", "header", "objects"]).optional(),
-  header_line: whole.optional(),
+  header_line: z.int().min(1).optional(),
   all_rows: z.boolean().optional(),
   encoding: z.string().optional(),
   step: z.array(stepSchema).min(1, "is required: a pipeline needs at least one [[step]]"),
@@ -71,6 +41,9 @@ function keyName([first, place, ...rest]: readonly PropertyKey[]): string {
   return [first, place, ...rest].filter((part) => part !== undefined).join(".");
 }
 
+type Step = Omit<PipelineStep, "program"> & { readonly from: readonly number[] };
+export type LoadedStep = Step & { readonly program: LoadedProgram };
+
 /** A pipeline as its file describes it. */
 export interface Pipeline {
   readonly budget: bigint | undefined;
@@ -79,13 +52,15 @@ export interface Pipeline {
   readonly inputs: MapInputs;
   /** Steps as the file names them. */
   readonly names: readonly string[];
-  readonly steps: readonly (PipelineStep & { readonly from: readonly number[] })[];
+  readonly steps: readonly Step[];
+  /** Builds the images, and loads all programs. Nothing is uploaded. */
+  readonly load: (conun: Conun) => Promise<LoadedStep[]>;
 }
 
 /**
  * Reads a pipeline's file, its inputs and its programs. Paths in it begin where it lies.
  *
- * @throws CliError CONFIG_INVALID naming the key, and as `openInputs` and `programAt`.
+ * @throws CliError CONFIG_INVALID naming the key, and as `openInputs` and `jobProgram`.
  */
 export async function readPipeline(context: Context, path: string): Promise<Pipeline> {
   const fail = (message: string, cause?: unknown): Error =>
@@ -94,8 +69,13 @@ export async function readPipeline(context: Context, path: string): Promise<Pipe
   if (!parsed.success) throw fail(`In ${path}: ${problemsOf(parsed.error, keyName).join("; ")}.`);
   const { budget, out, key = "", step: steps, rows, header_line, all_rows, encoding, ...places } = parsed.data;
   const sources = sourcesOf(steps, (message) => fail(`In ${path}: ${message}`));
-  const at = (place: string | undefined): string | undefined =>
-    place === undefined || /^https?:/.test(place) ? place : resolve(dirname(path), place);
+  const resolved = (place: string): string => (/^https?:/.test(place) ? place : resolve(dirname(path), place));
+  const at = (place: string | undefined): string | undefined => (place === undefined ? place : resolved(place));
+  for (const [place, step] of steps.entries()) {
+    const refusal = refusalOf(requestOf(step, resolved), { spell: keyOf });
+    if (refusal === undefined) continue;
+    throw cliError("CONFIG_INVALID", `In ${path}: step ${place + 1}'s ${refusal.message}`, { hint: refusal.hint });
+  }
   const { signal } = context;
   const [first] = steps;
   const inputs = await openInputs(
@@ -106,26 +86,9 @@ export async function readPipeline(context: Context, path: string): Promise<Pipe
     { program: withoutCredentials(first?.program ?? ""), out: at(out), signal },
   );
   try {
-    const read: Pipeline["steps"][number][] = [];
-    for (const [place, { name, program, files, lang, group, resolver, replicas, ...step }] of steps.entries()) {
-      read.push({
-        name,
-        from: sources[place] ?? [],
-        program: await programAt(context, isKnown(program) ? program : (at(program) ?? program), {
-          files: at(files),
-          lang,
-        }),
-        group: group === "all" ? Number.MAX_SAFE_INTEGER : group,
-        resolver,
-        replicas,
-        limits: {
-          steps: step.steps === undefined ? undefined : BigInt(step.steps),
-          seconds: step.seconds,
-          memoryBytes: inBytes(step.memory),
-          outputBytes: inBytes(step.max_output),
-        },
-      });
-    }
+    const read: ReadStep[] = [];
+    for (const [place, step] of steps.entries())
+      read.push(await readStep(context, step, sources[place] ?? [], resolved));
     // Other inputs are another pipeline, and so are other files of the same name.
     const stamp = createHash("sha256")
       .update(`${key}\0${inputs.place}\0${inputs.stamp(0, inputs.count)}`)
@@ -136,12 +99,43 @@ export async function readPipeline(context: Context, path: string): Promise<Pipe
       key: `pipeline ${stamp}`,
       inputs,
       names: steps.map(nameOf),
-      steps: read,
+      steps: read.map(({ step }) => step),
+      load: async (conun) => {
+        const loaded: LoadedStep[] = [];
+        for (const { step, load } of read) loaded.push({ ...step, program: await load(conun) });
+        return loaded;
+      },
     };
   } catch (error) {
     await inputs.close();
     throw error;
   }
+}
+
+interface ReadStep {
+  readonly step: Step;
+  readonly load: (conun: Conun) => Promise<LoadedProgram>;
+}
+
+/** Prepares a step as `job map` prepares its job. @param at Resolves a path of the file. */
+async function readStep(
+  context: Context,
+  keys: StepKeys,
+  from: readonly number[],
+  at: (path: string) => string,
+): Promise<ReadStep> {
+  const { program, command, files, lang, snapshot, requirements } = keys;
+  const place = isKnown(program) ? program : at(program);
+  const options = await checkedOptions(context, place, {
+    ...requestOf(keys, at),
+    command,
+    files: files === undefined ? undefined : at(files),
+    lang,
+    snapshot,
+    requirements: requirements && at(requirements),
+  });
+  const compare = options.compare === undefined ? undefined : await comparerOf(options.compare, context.signal);
+  return { step: { ...settingsOf(keys, options), from, compare }, load: await jobProgram(context, place, options) };
 }
 
 const isKnown = (program: string): boolean => recipes().some(({ name }) => name === program);

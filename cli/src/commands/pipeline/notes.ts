@@ -1,3 +1,4 @@
+import { duration } from "@conun/cli-kit";
 import { type LoadedProgram, NOBODY, type PipelineOptions } from "@conun/sdk";
 import { type Output, pairs } from "../../output/output.ts";
 import { timeRows } from "../job/plan/plan-lines.ts";
@@ -13,6 +14,7 @@ export class StepNotes implements Disposable {
   readonly #out: Output;
   readonly #programs: readonly LoadedProgram[];
   readonly #askedForQuorum: readonly boolean[];
+  readonly #warned = new Set<string>();
   readonly #preparing = new Map<number, ReturnType<typeof showPreparing>>();
 
   /**
@@ -25,7 +27,7 @@ export class StepNotes implements Disposable {
     this.#askedForQuorum = askedForQuorum;
   }
 
-  readonly hooks: Pick<PipelineOptions, "onPlanning" | "onPlanned" | "onRepost"> = {
+  readonly hooks: Pick<PipelineOptions, "onPlanning" | "onPlanned" | "onRepost" | "onWarning"> = {
     onPlanning: (step) => {
       const shown = showPreparing(this.#out, this.#programs[step] as LoadedProgram, prefixOf(step));
       this.#preparing.set(step, shown);
@@ -33,13 +35,24 @@ export class StepNotes implements Disposable {
     },
     onPlanned: (step, estimate) => {
       this.#out.note(pairs(timeRows(estimate, STAYING)).replace(/^/gm, prefixOf(step)));
-      if (estimate.spec.resolver === NOBODY && !this.#askedForQuorum[step]) {
+      const { guarantee, measured } = estimate;
+      if (measured?.segments !== undefined) {
+        const every = duration(Math.max(1, measured.segments.seconds));
+        this.#out.note(`${prefixOf(step)}its tasks save a checkpoint every ${every}, and run while the budget lasts`);
+      }
+      if (guarantee?.kind === "pool") this.#out.note(`${prefixOf(step)}${guarantee.verification} ${guarantee.privacy}`);
+      else if (estimate.spec.resolver === NOBODY && !this.#askedForQuorum[step]) {
         this.#out.note(`warning: ${prefixOf(step)}${QUORUM_WARNING}`);
       }
       const doubt = describeEmptiness(estimate.measured) ?? describeSameness(estimate.measured);
       if (doubt !== undefined) this.#out.note(`warning: ${prefixOf(step)}${doubt}`);
       for (const warning of estimate.measured?.warnings ?? []) this.#out.note(`warning: ${prefixOf(step)}${warning}`);
       this.#preparing.get(step)?.storing();
+    },
+    onWarning: (step, text) => {
+      const line = `warning: ${prefixOf(step)}${text}`;
+      if (!this.#warned.has(line)) this.#out.note(line);
+      this.#warned.add(line);
     },
     onRepost: (step, repost) => this.#out.note(describeRepost(repost).replace(/^(warning: )?/, `$1${prefixOf(step)}`)),
   };

@@ -1,10 +1,12 @@
-import type { PipelineProgress, Progress } from "@conun/sdk";
+import type { LongRunState, PipelineProgress, Progress } from "@conun/sdk";
 import { type Counts, progressText, shareOf } from "../job/track/follow.ts";
+import { hasResult } from "../job/track/segments.ts";
 
 /** How far the steps of a pipeline are, some of which run at the same time. */
 export class StepsProgress {
   readonly #names: readonly string[];
   readonly #running = new Map<number, Progress>();
+  readonly #long = new Map<number, LongRunState>();
   readonly #over = new Set<number>();
   readonly #finalAt = new Map<number, number>();
 
@@ -14,7 +16,15 @@ export class StepsProgress {
   }
 
   tell({ step, progress }: Pick<PipelineProgress, "step" | "progress">): void {
-    this.#running.set(step, progress);
+    const long = this.#long.get(step);
+    this.#running.set(step, long === undefined ? progress : withSegments(progress, long));
+  }
+
+  /** A step's tasks run in segments, of which its job has only the first ones. */
+  segments(step: number, state: LongRunState): void {
+    this.#long.set(step, state);
+    const progress = this.#running.get(step);
+    if (progress !== undefined) this.tell({ step, progress });
   }
 
   /** A step has all its results. @param at Unix seconds by which they are final. */
@@ -45,8 +55,16 @@ export class StepsProgress {
     const numbers = steps.map((step) => step + 1).join(" and ");
     const which = steps.length === 1 ? `step ${numbers}` : `steps ${numbers}`;
     const names = steps.map((step) => this.#names[step]).join(" and ");
-    return `${which} of ${this.#names.length}, ${names}: ${progressText(added([...this.#running.values()]))}`;
+    const segments = steps.reduce((sum, step) => sum + (this.#long.get(step)?.segments ?? 0), 0);
+    const work = segments === 0 ? "" : `segment ${segments}, `;
+    return `${which} of ${this.#names.length}, ${names}: ${work}${progressText(added([...this.#running.values()]))}`;
   }
+}
+
+function withSegments(first: Progress, { tasks, spent, status }: LongRunState): Progress {
+  const ended = tasks.filter(hasResult);
+  const settled = ended.filter(({ final }) => final).length;
+  return { ...first, settled, revealed: ended.length - settled, spent, done: status !== "running" };
 }
 
 function added(all: readonly Counts[]): Counts {

@@ -1,6 +1,8 @@
 import { join } from "node:path";
 import { roughCon } from "@conun/cli-kit";
-import { ConunError, con, exitCode, type LoadedProgram, type PipelineStage } from "@conun/sdk";
+import { ConunError, con, exitCode, type PipelineStage } from "@conun/sdk";
+import { sum } from "@conun/sdk/internal";
+import { pipelines } from "@conun/sdk/internal/node";
 import type { Conun } from "@conun/sdk/node";
 import { connect } from "../../connect.ts";
 import { cliError } from "../../errors.ts";
@@ -13,7 +15,6 @@ import { folderOf } from "../job/map.ts";
 import type { WaitingOptions } from "../job/options.ts";
 import { confirmSpending } from "../job/plan/confirm.ts";
 import { showMeasuring } from "../job/plan/measuring.ts";
-import { loadTold } from "../job/plan/preparing.ts";
 import { QUORUM_WARNING } from "../job/plan/warnings.ts";
 import { records, updateRecord } from "../job/record/record.ts";
 import { type Collected, postingFailed, writeResults } from "../job/results/collect.ts";
@@ -21,10 +22,12 @@ import { clockText, settledBy } from "../job/settle/leaving.ts";
 import { challengePolicy, runNotes } from "../job/track/run-notes.ts";
 import { AgainQuestions } from "./again.ts";
 import { moveEarlier, requireRoom } from "./earlier.ts";
-import { type Pipeline, readPipeline } from "./file.ts";
+import { recordEvidence, reportStep, type StepReport, unconfirmedWarning } from "./evidence.ts";
+import { type LoadedStep, type Pipeline, readPipeline } from "./file.ts";
 import { StepNotes } from "./notes.ts";
 import { StepsProgress } from "./progress.ts";
 import { savedResults } from "./saved.ts";
+import { watchForStop } from "./stop-request.ts";
 
 type Checking = Pick<WaitingOptions, "check" | "maxCoins">;
 
@@ -38,6 +41,7 @@ export async function runCommand(
   given: Checking & { readonly budget?: bigint; readonly out?: string },
 ): Promise<void> {
   const { out } = context;
+  using stop = await watchForStop(path);
   const pipeline = await readPipeline(context, path);
   const { steps, names, inputs } = pipeline;
   try {
@@ -56,7 +60,9 @@ export async function runCommand(
     if (quorumSteps.length > 0) {
       out.note(`warning: ${quorumSteps.length === 1 ? "step" : "steps"} ${quorumSteps.join(", ")}: ${QUORUM_WARNING}`);
     }
+    const loaded = await pipeline.load(conun);
     if (context.dryRun) {
+      await (await pipelines()).planPipeline(conun, loaded, { budget, key: pipeline.key, signal: context.signal });
       out.result(
         { ok: true, dryRun: true, steps: names, inputs: inputs.count, budget },
         `${what}\nnothing was sent (--dry-run)`,
@@ -64,24 +70,27 @@ export async function runCommand(
       return;
     }
     await confirmSpending(context, `Run ${what}?`);
-    const { stages, stopped } = await runSteps(context, conun, pipeline, { ...given, budget, out: target }).catch(
-      (error: unknown) => {
-        throw context.signal.aborted ? detached(path) : postingFailed(context, conun, error);
-      },
-    );
-    let [all, missed] = [0n, 0];
-    for (const [step, { job, spent, leftOut }] of [...stages].sort(([a], [b]) => a - b)) {
-      const without = leftOut === 0 ? "" : `; missing ${count(leftOut, "output")} of earlier steps, whose tasks failed`;
-      out.note(`step ${step + 1}: job ${job.id}, ${roughCon(spent)}${without}`);
-      all += spent;
-      missed += leftOut;
-    }
+    const stoppable = { ...context, signal: AbortSignal.any([context.signal, stop.signal]) };
+    const { stages, stopped } = await runSteps(stoppable, conun, pipeline, loaded, {
+      ...given,
+      budget,
+      out: target,
+    }).catch((error: unknown) => {
+      if (stop.signal.aborted) throw cancelled(path);
+      throw context.signal.aborted ? detached(path) : postingFailed(context, conun, error);
+    });
+    const reports: StepReport[] = [];
+    for (const [step, stage] of [...stages].sort(([a], [b]) => a - b))
+      reports.push(await reportStep(context, step, stage));
+    const all = sum(reports.map(({ spent }) => spent));
+    const missed = reports.reduce((total, { leftOut }) => total + leftOut, 0);
     if (stages.size > 1) out.note(`all steps: ${roughCon(all)}`);
     await writeEnds(context, conun, pipeline, stages, {
       ...given,
       out: target,
       isWhole: missed === 0,
       spent: all,
+      reports,
     });
     if (stopped !== undefined) throw stopped;
     if (missed > 0) {
@@ -106,12 +115,11 @@ async function runSteps(
   context: Context,
   conun: Conun,
   { steps, names, inputs, key }: Pipeline,
+  loaded: readonly LoadedStep[],
   { budget, out, check, maxCoins }: Checking & { readonly budget: bigint; readonly out: string | undefined },
 ): Promise<Ended> {
   const { signal } = context;
-  const programs: LoadedProgram[] = [];
-  for (const { program } of steps) programs.push(await loadTold(context, conun, program));
-  const loaded = steps.map((step, place) => ({ ...step, program: programs[place] as LoadedProgram }));
+  const programs = loaded.map(({ program }) => program);
   const askedForQuorum = steps.map(({ resolver }) => resolver === "votes");
   using notes = new StepNotes(context.out, programs, askedForQuorum);
   const stages = new Map<number, PipelineStage>();
@@ -119,13 +127,17 @@ async function runSteps(
   const bar = waitingBar(context.out, () => progress.isEndNamed);
   const questions = new AgainQuestions(context, names, budget);
   const warn = runNotes(context, conun.client);
+  const recording: Promise<void>[] = [];
   let isAsking = false;
+  const draw = (): void => {
+    if (!questions.isOpen && !isAsking) bar.tell(progress.share, progress.text);
+  };
   const saved = savedResults((job, step) => [
     folderOf(job.id),
     ...(out === undefined ? [] : [out, join(out, folderNameOf(steps, step))]),
   ]);
   try {
-    await conun.runPipeline(() => inputs.read(), loaded, {
+    const ended = await conun.runPipeline(() => inputs.read(), loaded, {
       budget,
       key,
       signal,
@@ -140,6 +152,10 @@ async function runSteps(
         });
       }),
       onEvent: (step, event) => {
+        if (event.type === "segments") {
+          progress.segments(step, event.state);
+          return draw();
+        }
         if (event.type !== "released") return warn(event);
         const at = settledBy(conun.client, event.windowEnd);
         progress.waitsUntil(step, at);
@@ -156,19 +172,24 @@ async function runSteps(
       onProgress: (told) => {
         notes.posted(told.step);
         progress.tell(told);
-        if (!questions.isOpen && !isAsking) bar.tell(progress.share, progress.text);
+        draw();
       },
       onStage: (step, stage) => {
         progress.end(step);
         stages.set(step, stage);
+        const warning = unconfirmedWarning(step, stage);
+        if (warning !== undefined) context.out.note(warning);
+        // The step's report writes it again, and fails if it cannot.
+        recording.push(recordEvidence(stage).catch(() => undefined));
       },
     });
-    return { stages, stopped: undefined };
+    return { stages: new Map(ended.entries()), stopped: undefined };
   } catch (error) {
     if (error instanceof ConunError && error.code === "PIPELINE_STOPPED") return { stages, stopped: error };
     throw error;
   } finally {
     bar.end();
+    await Promise.all(recording);
   }
 }
 
@@ -184,23 +205,25 @@ function endsOf(steps: Pipeline["steps"], out: string | undefined): { step: numb
   }));
 }
 
+interface Ending extends Checking {
+  readonly out: string | undefined;
+  readonly isWhole: boolean;
+  readonly spent: bigint;
+  readonly reports: readonly StepReport[];
+}
+
 /** Writes what the steps gave whose outputs no other step reads. */
 async function writeEnds(
   context: Context,
   conun: Conun,
   { steps }: Pipeline,
   stages: Ended["stages"],
-  {
-    out,
-    isWhole,
-    spent,
-    check,
-  }: Checking & { readonly out: string | undefined; readonly isWhole: boolean; readonly spent: bigint },
+  { out, isWhole, spent, check, reports }: Ending,
 ): Promise<void> {
   const ends = endsOf(steps, out);
   const collected: (Collected & { readonly step: number })[] = [];
   for (const { step, folder: named } of ends) {
-    const job = stages.get(step)?.job;
+    const { job, summary } = stages.get(step) ?? {};
     if (job === undefined) continue;
     // With names, a task that failed leaves no file behind that would be in the way of the next run.
     const tasks = Number(job.spec.taskCount);
@@ -210,7 +233,11 @@ async function writeEnds(
     const folder = named ?? folderOf(job.id);
     collected.push({
       step: step + 1,
-      ...(await writeResults(context, conun, job, folder, { ...(check !== undefined && { check }), final: true })),
+      ...(await writeResults(context, conun, job, folder, {
+        ...(check !== undefined && { check }),
+        final: true,
+        summary,
+      })),
     });
   }
   if (collected.length === 0) return;
@@ -220,10 +247,10 @@ async function writeEnds(
   const unbilled = ({ rows }: Collected) => rows.filter(([name]) => !["spent", "cost", "refunded"].includes(name));
   const bill: Row = ["spent", `${roughCon(spent)}${stages.size > 1 ? ` for all ${stages.size} steps` : ""}`];
   if (only !== undefined && ends.length === 1) {
-    context.out.result({ ...only.value, ok, totalSpent: spent }, pairs([...unbilled(only), bill]));
+    context.out.result({ ...only.value, ok, steps: reports, totalSpent: spent }, pairs([...unbilled(only), bill]));
   } else {
     context.out.result(
-      { ok, ends: collected.map(({ step, value }) => ({ step, ...value })), totalSpent: spent },
+      { ok, ends: collected.map(({ step, value }) => ({ step, ...value })), steps: reports, totalSpent: spent },
       [...collected.map((one) => `step ${one.step}\n${pairs(unbilled(one))}`), pairs([bill])].join("\n\n"),
     );
   }
@@ -231,10 +258,18 @@ async function writeEnds(
   if (failure !== undefined) throw failure;
 }
 
+const cancelled = (path: string): Error =>
+  new ConunError({
+    code: "PIPELINE_STOPPED",
+    message: "The pipeline was cancelled.",
+    hint: `Resume it with: ${COMMAND} pipeline run ${argumentText(path)}`,
+    exitCode: exitCode.usage,
+  });
+
 const detached = (path: string): Error =>
   new ConunError({
     code: "DETACHED",
     message: "The pipeline was interrupted; jobs already posted keep running.",
-    hint: `Resume with the same command: ${COMMAND} pipeline run ${argumentText(path)}`,
+    hint: `Resume with the same command: ${COMMAND} pipeline run ${argumentText(path)}. To stop the jobs, use \`pipeline cancel\`.`,
     exitCode: exitCode.detached,
   });

@@ -33,6 +33,8 @@ export interface JobRecord extends RunRecord {
   readonly budget?: string | undefined;
   /** How the spot checks of a container job compare results. The path of the script is absolute. */
   readonly comparison?: CompareOptions | undefined;
+  /** What the checks of a pipeline's step found, in words. */
+  readonly evidence?: string | undefined;
 }
 
 /** A table of inputs and results that was requested with `--join`. */
@@ -63,6 +65,7 @@ const schema = z
     }),
     budget: z.string().regex(/^\d+$/),
     comparison: z.object({ tolerance: z.number(), compare: z.string() }).partial(),
+    evidence: z.string(),
     dishonest: strings,
     backups: z.array(z.int()),
     retries: z.array(z.object({ jobId: z.string(), tasks: z.array(z.int()) })),

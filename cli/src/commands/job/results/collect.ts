@@ -48,6 +48,8 @@ export interface Collected {
 export interface Receiving extends RunSettings {
   /** `performance.now()` at the start of the command that posted the job. */
   readonly since?: number;
+  /** Of a run that has already checked and settled the job. Its results are then only downloaded. */
+  readonly summary?: RunSummary | undefined;
   /** As the runner's policy; `post` also gets the folder that holds the earlier results. */
   readonly retry?: Omit<RetryPolicy, "post"> & {
     readonly post: (tasks: readonly number[], folder: ResultFolder) => Promise<Job | undefined>;
@@ -113,7 +115,10 @@ export async function writeResults(
       complete: async () => (files?.isMarked === true ? writeLists(screen.context, folder) : undefined),
       retry: retry && { ...retry, post: (tasks) => screen.alone(() => retry.post(tasks, folder)) },
     };
-    const summary = await showRun(screen, conun, job, sink, options);
+    if (options.summary !== undefined) {
+      for await (const result of job.results({ check: false, signal })) await sink.write(result, job);
+    }
+    const summary = options.summary ?? (await showRun(screen, conun, job, sink, options));
     if (isTrusted ? !disputedFailure(job.id, summary) : summary.windowEnd === undefined) await files?.end();
     return { folder, summary, screen };
   });

@@ -8,7 +8,7 @@ import { attachJob } from "../job-id.ts";
 import { confirmSpending } from "../plan/confirm.ts";
 import { forgetJob } from "../submit/unfinished.ts";
 
-const NOT_STOPPED =
+export const NOT_STOPPED =
   "a worker or the storage is offline or of an older release, or stopping would put a worker's stake or pay at risk";
 
 /** `conun job cancel JOB`: closes a job; what no worker has begun is refunded. With `--now`, running tasks end too. */

@@ -1,0 +1,41 @@
+import { connect } from "../../connect.ts";
+import type { Context } from "../../globals.ts";
+import { COMMAND } from "../../name.ts";
+import { count } from "../../output/output.ts";
+import { argumentText } from "../../output/words.ts";
+import { confirmSpending } from "../job/plan/confirm.ts";
+import { NOT_STOPPED } from "../job/settle/cancel.ts";
+import { readPipeline } from "./file.ts";
+import { requestStop } from "./stop-request.ts";
+
+/** `conun pipeline cancel FILE`: closes the jobs of all steps, and keeps further steps from starting. */
+export async function cancelCommand(
+  context: Context,
+  path: string,
+  { now }: { readonly now?: boolean },
+): Promise<void> {
+  const { signal, out } = context;
+  const { inputs, key, load } = await readPipeline(context, path);
+  await inputs.close();
+  await using conun = await connect(context, { signer: "required" });
+  const steps = await load(conun);
+  if (context.dryRun) {
+    const jobs = (await conun.pipelineJobs(steps, { key, signal })).flat().map(({ id }) => id);
+    out.result(
+      { ok: true, dryRun: true, jobs },
+      `${count(jobs.length, "job")} would be closed\nnothing was sent (--dry-run)`,
+    );
+    return;
+  }
+  const loss = now ? "The work of its running tasks is lost." : "Running batches are still paid.";
+  await confirmSpending(context, `Cancel the pipeline? ${loss}`);
+  await requestStop(path, signal);
+  const { jobs, running, unstopped } = await conun.cancelPipeline(steps, { key, now, signal });
+  if (unstopped) out.note(`warning: ${count(unstopped, "task")} did not stop: ${NOT_STOPPED}`);
+  const resume = `resume with: ${COMMAND} pipeline run ${argumentText(path)}`;
+  const text =
+    jobs.length === 0
+      ? `the pipeline has no job; if its file or inputs have changed, \`${COMMAND} job list\` shows the earlier jobs`
+      : `${count(jobs.length, "job")} closed, ${count(running, "task")} not final yet; the unspent budget is refunded\n${resume}`;
+  out.result({ ok: true, jobs, running, unstopped }, text);
+}

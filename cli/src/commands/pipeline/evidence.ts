@@ -1,0 +1,50 @@
+import { roughCon } from "@conun/cli-kit";
+import type { Guarantee, PipelineStage, RunSummary } from "@conun/sdk";
+import type { Context } from "../../globals.ts";
+import { count } from "../../output/output.ts";
+import { readRecord, updateRecord } from "../job/record/record.ts";
+import { guaranteeText } from "../job/results/guarantee.ts";
+import { evidenceText, forgeriesText } from "../job/results/summary.ts";
+
+/** What a step cost, and what stands behind its results. The counts are there if this command has checked it. */
+export interface StepReport
+  extends Pick<PipelineStage, "spent" | "leftOut">,
+    Partial<Pick<RunSummary, "checked" | "verdicts" | "forgeries">> {
+  /** From 1. */
+  readonly step: number;
+  readonly jobId: string;
+  readonly guarantee: Guarantee | undefined;
+  readonly evidence: string;
+}
+
+/** Keeps a step's evidence for later commands, which do not check it again once another step has read it. */
+export async function recordEvidence({ job, summary }: PipelineStage): Promise<void> {
+  if (summary === undefined) return;
+  const texts = [evidenceText(summary), forgeriesText(summary.forgeries) ?? []];
+  await updateRecord(job.id, { evidence: texts.flat().join("; ") });
+}
+
+export const evidenceOf = async (jobId: string): Promise<string> =>
+  (await readRecord(jobId)).evidence ?? "no record of checks on this machine";
+
+/** The warning about long tasks whose results rest on a single owner. */
+export function unconfirmedWarning(place: number, { summary }: PipelineStage): string | undefined {
+  const { total = 0, confirmed = 0 } = summary?.checked.segments ?? {};
+  if (confirmed === total) return undefined;
+  return `warning: step ${place + 1}: no second owner has confirmed ${total - confirmed} of ${count(total, "segment")}`;
+}
+
+/** Prints the summary of a step. */
+export async function reportStep({ out, signal }: Context, place: number, stage: PipelineStage): Promise<StepReport> {
+  const { job, spent, leftOut, summary } = stage;
+  await recordEvidence(stage);
+  const evidence = await evidenceOf(job.id);
+  // The program of an old step may have expired from storage.
+  const guarantee = summary?.guarantee ?? (await job.guarantee({ signal }).catch(() => undefined));
+  const without = leftOut === 0 ? "" : `; missing ${count(leftOut, "output")} of earlier steps, whose tasks failed`;
+  const step = place + 1;
+  out.note(`step ${step}: job ${job.id}, ${roughCon(spent)}${without}`);
+  out.note(`step ${step}: ${guarantee ? `${guaranteeText(guarantee, job.spec)}; ` : ""}checked: ${evidence}`);
+  const counts = summary && { checked: summary.checked, verdicts: summary.verdicts, forgeries: summary.forgeries };
+  return { step, jobId: job.id, spent, leftOut, guarantee, evidence, ...counts };
+}
