@@ -1,12 +1,12 @@
 import { whole } from "@conun/cli-kit";
 import type { Address, EstimateOptions, JobSpec } from "@conun/sdk";
-import { ADDRESS, AMOUNT, inBytes, type JobRequest, SHARE, STEPS, toOptions } from "@conun/sdk/internal/request";
+import { ADDRESS, AMOUNT, type JobRequest, SHARE, STEPS, toOptions } from "@conun/sdk/internal/request";
 import { sameSettings } from "@conun/sdk/node";
 import { type Command, Option } from "commander";
 import type { CompareOptions } from "./containers/options.ts";
 import { parserOf } from "./flags.ts";
 
-export { inBytes, whole };
+export { whole };
 
 /** What a job argument may be. */
 export const JOB = "job id, or a prefix of it";

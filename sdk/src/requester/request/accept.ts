@@ -61,6 +61,7 @@ export function warn({ onWarning }: Pick<MapOptions, "onWarning">, text: string 
   else if (!printed.has(text)) {
     if (printed.size === REMEMBERED_WARNINGS) printed.clear();
     printed.add(text);
+    // biome-ignore lint/suspicious/noConsole: the caller has given no other place for it
     console.warn(`CONUN: ${text}`);
   }
 }
