@@ -99,6 +99,7 @@ import { Profit } from "./services/work/profit.ts";
 import { RefusalBook } from "./services/work/refusal-book.ts";
 import { Reservations } from "./services/work/reservations.ts";
 import { Retries } from "./services/work/retries.ts";
+import { SegmentTurns } from "./services/work/segment-turns.ts";
 import { StandDown } from "./services/work/stand-down.ts";
 import { StopWatch } from "./services/work/stop-watch.ts";
 import { WindDown } from "./services/work/wind-down.ts";
@@ -269,6 +270,7 @@ export function compose({
   const order = new ClaimOrder({ ...shared, pace, preparer });
   const batches = new BatchChoice({
     ...{ ...shared, order, preparer, profit, blocks, lotteries, replays, reservations, helped },
+    turns: new SegmentTurns({ ...shared, preparer }),
   });
   const windDown = new WindDown({ ...shared, containers, preparer });
   const lateClaims = new LateClaims({ ...shared, claims, committer, preparer, profit });

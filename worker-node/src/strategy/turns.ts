@@ -38,9 +38,14 @@ export function turnsOf(
 export const eligibleIn = ({ members }: Pick<JobView, "members">, atWork: readonly AtWork[]): readonly AtWork[] =>
   members === undefined ? atWork : atWork.filter(({ owner }) => members.has(owner.toLowerCase()));
 
-/** With whom a worker takes turns on a job's batches: with nobody in a sampled job, where each has other candidates. */
-export const rivalsIn = (job: JobView, atWork: readonly AtWork[]): readonly AtWork[] =>
-  job.sample ? [] : eligibleIn(job, atWork);
+/**
+ * With whom a worker takes turns on a job's batches: with nobody in a sampled job, where each has other candidates.
+ *
+ * @param excluded The owners that the job's manifest excludes, in lower case.
+ */
+export function rivalsIn(job: JobView, atWork: readonly AtWork[], excluded: readonly string[] = []): readonly AtWork[] {
+  return job.sample ? [] : eligibleIn(job, atWork).filter(({ owner }) => !excluded.includes(owner.toLowerCase()));
+}
 
 /** A worker's ticket for each batch of a job: the lowest goes first. */
 export function ticketOf(job: Hex, operator: Address): (batch: bigint) => number {

@@ -29,6 +29,7 @@ import type { LotteryOpener } from "./lottery-opener.ts";
 import { longestSeconds, type PreparedJob, type Preparer } from "./preparer.ts";
 import type { Profit } from "./profit.ts";
 import type { Reservations } from "./reservations.ts";
+import type { Exchange, SegmentTurns } from "./segment-turns.ts";
 
 /** How much longer than expected a batch may take. */
 const SURPRISE = 2;
@@ -56,6 +57,7 @@ export class BatchChoice extends Component<
   Pick<Shared, "account" | "client" | "clock" | "computer" | "config" | "drafts" | "draws" | "refusals" | "signal"> & {
     readonly preparer: Preparer;
     readonly order: ClaimOrder;
+    readonly turns: SegmentTurns;
     readonly profit: Profit;
     readonly blocks: BlockMaker;
     readonly replays: Pick<ReplayLoad, "room">;
@@ -67,6 +69,28 @@ export class BatchChoice extends Component<
 > {
   /** @param onlyAudits Leaves the job's other batches for later: audits go before those of all jobs. */
   async choose(prepared: PreparedJob, held: Allocation, onlyAudits = false): Promise<readonly Choice[]> {
+    const exchange = onlyAudits ? undefined : this.#exchangeFor(prepared, held);
+    const choices = await this.#choose(prepared, held, onlyAudits, exchange);
+    if (exchange?.draft.stage === "running" && choices.some(({ slots }) => slots.length > 0)) {
+      exchange.draft.drop("another segment is more likely to be this worker's");
+    }
+    return choices;
+  }
+
+  #exchangeFor(prepared: PreparedJob, { self }: Allocation): Exchange | undefined {
+    const { config, drafts, draws, turns } = this.parts;
+    const { job, cursor } = prepared;
+    if (claimsBeforeComputing(config) || this.#freeCores((draft) => draft.isLong) !== 0) return undefined;
+    const left = { busy: drafts.batches(job.id), aside: drafts.aside(job) };
+    return turns.exchangeFor(prepared, self, { ...draws.prospects(job, self), ...left, want: 1, cursor });
+  }
+
+  async #choose(
+    prepared: PreparedJob,
+    held: Allocation,
+    onlyAudits: boolean,
+    exchange: Exchange | undefined,
+  ): Promise<readonly Choice[]> {
     const { account, blocks, config, drafts, draws, lotteries, order, profit, refusals } = this.parts;
     const { job } = prepared;
     const { self } = held;
@@ -77,7 +101,9 @@ export class BatchChoice extends Component<
     const least = profit.least(prepared, await profit.stepPrice(prepared));
     const hasLateAudit = () => order.audits(prepared, self, drawn, true, fillTimeout).size > 0;
     const { needs } = prepared;
-    const plan = needs ? this.#planReserved(prepared, needs, least) : this.#plan(prepared, least, hasLateAudit);
+    const plan = needs
+      ? this.#planReserved(prepared, needs, least)
+      : this.#plan(prepared, least, hasLateAudit, exchange?.draft);
     const limit = "reason" in plan ? plan : this.#room(job, held, plan.batches);
     if ("reason" in plan || "reason" in limit) {
       refusals.refused(job.id, limit as Refusal);
@@ -89,8 +115,8 @@ export class BatchChoice extends Component<
     const search = { ...all, audits: isLong ? order.audits(prepared, self, offered, isBusy, fillTimeout) : offered };
     lotteries.open(job);
     const { picks, skipped, cursor } =
-      onlyAudits || isBusy
-        ? pickBatches(job, self, { ...search, isDue: () => false })
+      onlyAudits || isBusy || exchange !== undefined
+        ? pickBatches(job, self, { ...search, isDue: exchange?.isBetter ?? (() => false) })
         : order[isLong ? "long" : "short"](prepared, self, search, least);
     if (picks.length === 0) {
       if (skipped["not-drawn"] !== undefined) blocks.make();
@@ -197,8 +223,14 @@ export class BatchChoice extends Component<
    *
    * @param least Fewer do not pay.
    * @param hasLateAudit Whether an audit has found no free core for so long that it should wait for one here.
+   * @param yielding A run whose core counts as free.
    */
-  #plan(prepared: PreparedJob, least: number, hasLateAudit: () => boolean): Plan | Refusal {
+  #plan(
+    prepared: PreparedJob,
+    least: number,
+    hasLateAudit: () => boolean,
+    yielding: Draft | undefined,
+  ): Plan | Refusal {
     const { clock, computer, config, helped, preparer, reservations } = this.parts;
     const cores = computer.cores - reservations.threads;
     if (cores <= 0) return refuse("waiting", "all cores are reserved for containers");
@@ -229,7 +261,7 @@ export class BatchChoice extends Component<
         : lookaheadFor(pace.mode, work.lookahead_seconds, taskSeconds, preparer.longSeconds);
     const lookahead = timing === "unknown" ? 0 : own + (helped?.(taskSeconds) ?? 0) / cores;
     // Short batches are about to leave their cores.
-    const free = isLong ? this.#freeCores((draft) => draft.isLong) : 0;
+    const free = isLong ? this.#freeCores((draft) => draft.isLong && draft !== yielding) : 0;
     // Of all cores' time: a batch may have fewer tasks than there are cores.
     const share = Math.min(seconds, (spec.batchSize * taskSeconds) / cores);
     const needed = Math.max(free / spec.batchSize, (lookahead - ahead.waiting) / Math.max(share, 1e-3));
