@@ -2,6 +2,7 @@ import type { DatabaseSync } from "node:sqlite";
 import type { Hex } from "@conun/sdk";
 import { workerError } from "../errors.ts";
 import { relaxed } from "./database.ts";
+import { versionOf } from "./queries.ts";
 import { type Fields, Table } from "./table.ts";
 
 /** A commitment with all that is needed to open it. */
@@ -42,6 +43,7 @@ const FIELDS: Fields<Commitment> = {
 export class Journal {
   readonly #database: DatabaseSync;
   readonly #commitments: Table<Commitment>;
+  #all: { readonly version: string; readonly entries: readonly Commitment[] } | undefined;
 
   constructor(database: DatabaseSync) {
     this.#database = database;
@@ -68,8 +70,12 @@ export class Journal {
     return this.#commitments.select("WHERE assignment = ?", assignment)[0];
   }
 
+  /** A round asks for them once for each job, so they are read again only after a write. */
   all(): readonly Commitment[] {
-    return this.#commitments.select("ORDER BY created_at, rowid");
+    const version = versionOf(this.#database);
+    if (this.#all?.version !== version)
+      this.#all = { version, entries: this.#commitments.select("ORDER BY created_at, rowid") };
+    return this.#all.entries;
   }
 
   /** The newest commitment to a result of a batch. */

@@ -1,5 +1,6 @@
 import type { DatabaseSync } from "node:sqlite";
 import { relaxed } from "./database.ts";
+import { query } from "./queries.ts";
 
 /** Small JSON values by name: where to go on reading the chain, and what `status` and `why` show. */
 export class Notes {
@@ -23,7 +24,7 @@ export class Notes {
 
   /** The value and when it was set (Unix milliseconds); undefined if it never was. */
   get<T>(key: string): { readonly value: T; readonly updatedAt: number } | undefined {
-    const row = this.#database.prepare("SELECT value, updated_at FROM note WHERE key = ?").get(key);
+    const row = query(this.#database, "SELECT value, updated_at FROM note WHERE key = ?").get(key);
     if (row === undefined) return undefined;
     return { value: JSON.parse(row.value as string) as T, updatedAt: row.updated_at as number };
   }

@@ -1,4 +1,5 @@
 import type { DatabaseSync, SQLInputValue } from "node:sqlite";
+import { query } from "./queries.ts";
 
 /** The fields of records, by how they are stored. */
 export interface Fields<T> {
@@ -44,7 +45,7 @@ export class Table<T extends object> {
 
   /** Records of the table. @param rest What follows the table's name in SQL. */
   select(rest: string, ...values: readonly SQLInputValue[]): T[] {
-    const rows = this.#database.prepare(`SELECT * FROM ${this.#name} ${rest}`).all(...values);
+    const rows = query(this.#database, `SELECT * FROM ${this.#name} ${rest}`).all(...values);
     return rows.map((row) => {
       const record: Record<string, unknown> = {};
       for (const [column, field, read] of this.#columns) {

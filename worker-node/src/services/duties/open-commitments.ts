@@ -79,11 +79,15 @@ export class OpenCommitments extends Component<
   #of(job: JobView, entries: readonly Commitment[], orphans: Map<Hex, Orphan>): readonly OpenCommitment[] {
     const open: OpenCommitment[] = [];
     const known = new Map(entries.map((entry) => [entry.assignment, entry]));
+    // Hashing every id again would take much of a round.
+    const ids = new Map(entries.map(({ batch, slot, turn, assignment }) => [`${batch} ${slot} ${turn}`, assignment]));
     for (const [index, slot] of job.mine) {
       const batch = job.batches.get(index);
       const mine = batch && lastAttempt(batch, slot);
       if (batch === undefined || (mine?.status !== "committed" && mine?.status !== "revealed")) continue;
-      const id = this.parts.results.idOf({ jobId: job.id, batch: index, slot, turn: mine.turn });
+      const id =
+        ids.get(`${index} ${slot} ${mine.turn}`) ??
+        this.parts.results.idOf({ jobId: job.id, batch: index, slot, turn: mine.turn });
       const made = known.get(id);
       const entry = made && isAttemptOf(made, mine) ? made : this.#restore(id, job, index, mine);
       if (entry === undefined && mine.status === "committed") {

@@ -1,8 +1,17 @@
-import { batchCount, batchRange, describeError, getJob, getWorstCase, type Hex, type JobId } from "@conun/sdk";
+import {
+  batchCount,
+  batchRange,
+  describeError,
+  getJob,
+  getWorstCase,
+  type Hex,
+  type JobId,
+  mayHaveSegments,
+} from "@conun/sdk";
 import { keeperOf } from "@conun/sdk/protocol";
 import { isResumable } from "@conun/vm";
 import PQueue from "p-queue";
-import { meetNewcomers } from "../../chain/newcomers.ts";
+import { Newcomers } from "../../chain/newcomers.ts";
 import { Component } from "../../component.ts";
 import { isOwnFailure } from "../../errors.ts";
 import { type Outcome, type Task, taskOf } from "../../runtime/execute.ts";
@@ -109,6 +118,7 @@ export class Preparer extends Component<
   > & { readonly capacity: () => Capacity; readonly pace: Pick<JobPace, "steps"> }
 > {
   readonly #jobs = new Map<Hex, PreparedJob | "pending">();
+  readonly #newcomers = new Newcomers(this.parts);
   readonly #setbacks = new Setbacks();
   readonly #segments = new SegmentTimings();
   readonly #queue = new PQueue({ concurrency: AT_ONCE });
@@ -356,13 +366,15 @@ export class Preparer extends Component<
     const { account, client, market, signal } = this.parts;
     const { spec } = job;
     const last = batchCount(spec) - 1n;
+    // Most segments of a confirmed run exclude this worker. The chain need not be asked about those.
+    if (mayHaveSegments(spec)) await loading;
     const [material, { postedAt }, full, ofLast, { providerFee }] = await Promise.all([
       loading,
       getJob(client, { jobId: job.id as JobId, signal }),
       getWorstCase(client, { spec, batch: 0n, signal }),
       getWorstCase(client, { spec, batch: last, signal }),
       account.terms(spec),
-      meetNewcomers(client, market, signal),
+      this.#newcomers.meet(),
     ]);
     // Only its program tells whether a job has the limits of segments.
     const refusal = judgeSpec(spec, this.policyOf({ material }), job);

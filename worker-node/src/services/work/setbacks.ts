@@ -27,7 +27,9 @@ export class Setbacks {
   add(job: Hex, refusal: Refusal): void {
     if (this.refusalOf(job) !== undefined) return;
     const failures = this.#jobs.get(job)?.failures ?? 0;
-    const until = steadyNow() + Math.min(LONGEST_PAUSE_MS, PAUSE_MS * 2 ** failures);
+    // Only another owner would end an exclusion.
+    const pauseMs = refusal.reason === "excluded" ? LONGEST_PAUSE_MS : PAUSE_MS * 2 ** failures;
+    const until = steadyNow() + Math.min(LONGEST_PAUSE_MS, pauseMs);
     this.#jobs.set(job, { refusal, until, failures: failures + 1 });
   }
 
