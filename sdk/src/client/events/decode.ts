@@ -35,7 +35,7 @@ export function topicsOf<C extends ContractName>(contract: C, names: readonly Ev
 }
 
 /** Values that a filter may name; nodes refuse long lists. */
-const MAX_VALUES = 100;
+export const MAX_VALUES = 100;
 
 /** Topics of an indexed field's values; undefined, which lets everything through, if there are too many. */
 export function anyOf(values: Iterable<Hex | number | bigint>): Hex[] | undefined {

@@ -5,7 +5,7 @@ import type { LongTask, Segment } from "../types/long-run.ts";
 import type { Conduct } from "./conduct.ts";
 import type { RunView } from "./jobs.ts";
 import type { EarlierResult } from "./links.ts";
-import { isFinal, isLive, schedule } from "./schedule.ts";
+import { isFinal, isLive, type Step, schedule } from "./schedule.ts";
 import type { Owner, Tally } from "./tally.ts";
 import { attemptAt, batchAt, type Head, type Place, type PlacedVote } from "./votes.ts";
 
@@ -36,7 +36,7 @@ export interface Chain {
   /** Its last revealed segment. */
   readonly head: Head | undefined;
   readonly requests: readonly SegmentRequest[];
-  /** The jobs that it uses or waits for. */
+  /** The jobs that it uses or waits for. Closed ones may be missing. */
   readonly jobs: readonly JobId[];
   /** By segment, all revealed copies of its result. */
   readonly copies: readonly (readonly PlacedVote[])[];
@@ -72,24 +72,61 @@ function segmentOf(ballot: Ballot, awaited: Place | undefined): Segment | undefi
  * The stakes of the owners that can confirm a task's segments. They are judged as of its latest result, so that a task that has
  * ended stays so when another owner arrives.
  */
-function availableFor(latest: PlacedVote | undefined, { stakesAt, record }: RunView, conduct: Conduct) {
-  if (stakesAt === undefined) return undefined;
+function availableFor(latest: PlacedVote | undefined, { stakes, record }: RunView, conduct: Conduct) {
+  if (stakes === undefined) return undefined;
   if (latest === undefined || record.cancelled) return new Map<Owner, bigint>();
   const isAvailable = (owner: Owner): boolean =>
     !conduct.distrusted.has(owner) && !conduct.isAbsent(owner, latest.claimedAt);
-  return new Map([...stakesAt(latest.revealedBlock)].filter(([owner]) => isAvailable(owner)));
+  return new Map([...stakes.at(latest.revealedBlock)].filter(([owner]) => isAvailable(owner)));
+}
+
+/** A ballot, with what follows from it at one moment. */
+interface ChainStep extends Ballot, Pick<Step, "attempts" | "bytes"> {
+  readonly live: readonly Place[];
+  readonly source: PlacedVote | undefined;
+  readonly segment: Segment | undefined;
+}
+
+/** The steps that nothing but a new ballot can change. */
+const settledSteps = new WeakMap<Ballot, ChainStep>();
+
+function stepOf(ballot: Ballot, conduct: Conduct, now: number): ChainStep {
+  const known = settledSteps.get(ballot);
+  if (known !== undefined) return known;
+  const { places, tally } = ballot;
+  const attempts = places.map((place) => attemptAt(place, conduct, now));
+  const live = places.filter((_, at) => attempts[at] !== undefined && isLive(attempts[at]));
+  const source = sourceOf(ballot);
+  const segment = segmentOf(ballot, live[0] ?? places.find(isStalled));
+  const step = { ...ballot, attempts, live, source, segment, bytes: source?.leaf?.outputLength ?? 0 };
+  const isAnswered = tally.isDecided || places.every(({ confirmer }) => confirmer === undefined);
+  if (isAnswered && live.length === 0) settledSteps.set(ballot, step);
+  return step;
+}
+
+/** Where a segment's checkpoint was revealed. Each worker has stored it in a bundle of its own. */
+function copiesOf({ source, tally }: ChainStep): Head[] {
+  const leaf = source?.leaf;
+  if (source === undefined || leaf === undefined) return [];
+  return [source, ...tally.leading.filter((vote) => vote !== source)].map(({ place, candidate }) => ({
+    state: place.state,
+    candidate,
+    leaf: { ...leaf, taskIndex: place.index },
+  }));
 }
 
 /** @param ballots The task's segments in their order, up to the first that has not saved a checkpoint. */
-export function chainOf(index: number, ballots: readonly Ballot[], view: RunView, conduct: Conduct): Chain {
-  const steps = ballots.map((ballot) => {
-    const attempts = ballot.places.map((place) => attemptAt(place, conduct, view.now));
-    const live = ballot.places.filter((_, at) => attempts[at] !== undefined && isLive(attempts[at]));
-    const source = sourceOf(ballot);
-    return { ...ballot, attempts, live, source, bytes: source?.leaf?.outputLength ?? 0 };
-  });
-  type Step = (typeof steps)[number];
-  const last = steps.at(-1) as Step;
+export function chainOf(
+  index: number,
+  ballots: readonly Ballot[],
+  view: RunView,
+  conduct: Conduct,
+  isLost: (copy: Head) => boolean,
+): Chain {
+  const steps = ballots.map((ballot) => stepOf(ballot, conduct, view.now));
+  const keptCopyOf = (segment: number): Head | undefined =>
+    steps[segment] && copiesOf(steps[segment]).find((copy) => !isLost(copy));
+  const last = steps.at(-1) as ChainStep;
   const latest = last.source ?? steps.at(-2)?.source;
   const stakes = availableFor(latest ?? last.tally.dissenting[0], view, conduct);
   const firstBatch = batchAt(ballots[0]?.places[0] as Place);
@@ -98,15 +135,16 @@ export function chainOf(index: number, ballots: readonly Ballot[], view: RunView
     maxUnsettled: view.record.maxUnconfirmed,
     // A task that nobody has computed has been cancelled, or has found no worker.
     mayRestart: stakes !== undefined && firstBatch?.assignments.some(({ commitment }) => commitment) === true,
+    isLost: (segment) => stakes !== undefined && keptCopyOf(segment) === undefined,
   });
   const requests = posts.map(({ segment, candidates }): SegmentRequest => {
-    const { input, tally, places } = steps[segment] as Step;
+    const { input, tally, places } = steps[segment] as ChainStep;
     const previous = steps[segment - 1]?.source;
     const votes = [...tally.leading, ...tally.dissenting];
     return {
       input,
       attempts: places.length,
-      from: headOf(previous) ?? index,
+      from: keptCopyOf(segment - 1) ?? headOf(previous) ?? index,
       since: Math.max(previous?.revealedBlock ?? 0, ...votes.map(({ revealedBlock }) => revealedBlock)),
       candidates: candidates && new Map(candidates.map((owner) => [owner, stakes?.get(owner) ?? 0n])),
       checks: candidates ? votes.map(({ place }) => ({ jobId: place.job.id, task: place.index })) : [],
@@ -123,21 +161,27 @@ export function chainOf(index: number, ballots: readonly Ballot[], view: RunView
     return "suspended";
   };
   const status = statusOf();
-  const segments = steps.flatMap((step) => segmentOf(step, step.live[0] ?? step.places.find(isStalled)) ?? []);
+  const segments = steps.flatMap(({ segment }) => segment ?? []);
   const final = status === "ended" && segments.every(({ result }) => result?.final);
   const computed = sum(segments.map(({ result }) => result?.leaf.steps ?? 0n));
   return {
     task: { index, status, final, steps: computed, segments, problem },
     head: headOf(latest),
     requests,
-    jobs: steps.flatMap(({ tally, live }) => {
-      const isAnswered = tally.leading.some(({ isContested }) => !isContested);
-      const awaited = isAnswered ? [] : live.slice(0, 1);
-      return [...tally.leading.map(({ place }) => place), ...awaited].map(({ job }) => job.id);
+    jobs: steps.flatMap(({ places, tally, live }) => {
+      if (places.every(({ state }) => state.closed)) return [];
+      return [...tally.leading.map(({ place }) => place), ...awaitedOf(tally, live)].map(({ job }) => job.id);
     }),
     copies: steps.map(({ tally }) => tally.leading),
     firstOpen,
   };
+}
+
+/** The postings of a segment whose results are still wanted. One that was posted after its result restores a lost checkpoint. */
+function awaitedOf({ leading }: Ballot["tally"], live: readonly Place[]): Place[] {
+  const answers = leading.filter(({ isContested }) => !isContested);
+  if (answers.length === 0) return live.slice(0, 1);
+  return live.filter(({ state }) => answers.every(({ revealedBlock }) => revealedBlock < state.postedBlock));
 }
 
 const isStalled = (place: Place): boolean => place.stalled.has(batchAt(place)?.batch ?? -1n);

@@ -1,6 +1,8 @@
 // How each owner has behaved in the jobs of a run. Pure.
 import type { RunJob } from "./jobs.ts";
 import type { VerifiedLinks } from "./links.ts";
+import { memoised } from "./memoised.ts";
+import { answerTimeOf } from "./stalls.ts";
 import type { Owner } from "./tally.ts";
 
 /** An owner that has missed a confirmation is drawn again after this many seconds, or once it reveals a result. */
@@ -9,7 +11,10 @@ const ABSENCE_SECONDS = 3_600;
 const GUARDED_JOBS = 8;
 
 /** A job of a run, with the owners that it is meant for. */
-export interface LinkedJob extends RunJob, Pick<VerifiedLinks, "confirmer" | "excluded"> {}
+export interface LinkedJob extends RunJob, Pick<VerifiedLinks, "confirmer" | "excluded"> {
+  /** Whether it is a confirmation for which the run expects no further claim. */
+  readonly hasLapsed: boolean;
+}
 
 export interface Conduct {
   /** Owners that were refuted, or claimed a job that excluded them. */
@@ -21,57 +26,69 @@ export interface Conduct {
   isAbsent(owner: Owner, at: number): boolean;
 }
 
-type Reveals = ReadonlyMap<string, number>;
-const reveals = new WeakMap<RunJob["state"], Reveals>();
+const revealBlocksOf = memoised(({ timeline }: RunJob["state"]): ReadonlyMap<string, number> => {
+  const events = timeline.filter((event) => event.name === "ResultRevealed");
+  return new Map(events.map(({ batch, slot, turn, log }) => [`${batch} ${slot} ${turn}`, log.blockNumber]));
+});
 
 /** The block in which an assignment was revealed; 0 if it was not. */
 export function revealBlockOf(state: RunJob["state"], batch: bigint, place: { slot: number; turn: number }): number {
-  let blocks = reveals.get(state);
-  if (blocks === undefined) {
-    const events = state.timeline.filter((event) => event.name === "ResultRevealed");
-    blocks = new Map(events.map(({ batch, slot, turn, log }) => [`${batch} ${slot} ${turn}`, log.blockNumber]));
-    reveals.set(state, blocks);
-  }
-  return blocks.get(`${batch} ${place.slot} ${place.turn}`) ?? 0;
+  return revealBlocksOf(state).get(`${batch} ${place.slot} ${place.turn}`) ?? 0;
 }
 
-/** @param jobs Oldest first. @param now Unix seconds. */
-export function conductOf(jobs: readonly LinkedJob[], now: number): Conduct {
+/** What one job shows. */
+interface JobConduct {
+  readonly distrusted: readonly Owner[];
+  readonly hasIntruder: boolean;
+  readonly reveals: readonly { readonly owner: Owner; readonly block: number }[];
+  /** The drawn owner, if it has not answered. */
+  readonly missedBy: Owner | undefined;
+}
+
+function conductIn({ state, stalled, confirmer, excluded, hasLapsed }: LinkedJob): JobConduct {
+  // The run may have ended, and returned its money, because it gave up on this job. A late answer must not reopen it.
+  const closedBlock = state.timeline.find(({ name }) => name === "JobClosed")?.log.blockNumber ?? Infinity;
+  const claims = [...state.batches.values()].flatMap(({ batch, assignments }) =>
+    assignments.map((assignment) => ({
+      owner: assignment.owner.toLowerCase(),
+      block: revealBlockOf(state, batch, assignment),
+      isRefuted: assignment.status === "refuted",
+      isWorking: ["claimed", "committed"].includes(assignment.status) && !stalled.has(batch) && !state.closed,
+    })),
+  );
+  const hasIntruder = claims.some(({ owner }) => excluded.has(owner) || owner !== (confirmer ?? owner));
+  const inTime = claims.filter(({ block }) => block > 0 && block <= closedBlock);
+  const isAttended = hasIntruder || inTime.length > 0 || claims.some(({ isWorking }) => isWorking);
+  return {
+    distrusted: claims.filter(({ owner, isRefuted }) => isRefuted || excluded.has(owner)).map(({ owner }) => owner),
+    hasIntruder,
+    reveals: inTime,
+    missedBy: (hasLapsed || stalled.size > 0) && !isAttended ? confirmer : undefined,
+  };
+}
+
+const knownConductIn = memoised(conductIn);
+
+/** @param jobs Oldest first. */
+export function conductOf(jobs: readonly LinkedJob[]): Conduct {
   const distrusted = new Set<Owner>();
   const lastReveal = new Map<Owner, number>();
   const lastMissed = new Map<Owner, RunJob["state"]>();
-  let lastIntrusion = -Infinity;
-  for (const [order, { state, stalled, confirmer, excluded }] of jobs.entries()) {
-    let isAttended = false;
-    let isOverdue = now >= state.spec.postingDeadline || stalled.size > 0;
-    // The run may have ended, and returned its money, because it gave up on this job. A late answer must not reopen it.
-    const closedBlock = state.timeline.find(({ name }) => name === "JobClosed")?.log.blockNumber ?? Infinity;
-    for (const { batch, assignments } of state.batches.values()) {
-      for (const assignment of assignments) {
-        const { status } = assignment;
-        const owner = assignment.owner.toLowerCase();
-        const isIntruder = excluded.has(owner) || (confirmer !== undefined && owner !== confirmer);
-        const isWorking = (status === "claimed" || status === "committed") && !stalled.has(batch) && !state.closed;
-        const revealedBlock = revealBlockOf(state, batch, assignment);
-        const isInTime = revealedBlock > 0 && revealedBlock <= closedBlock;
-        if (status === "refuted" || excluded.has(owner)) distrusted.add(owner);
-        if (isIntruder) lastIntrusion = order;
-        isAttended ||= isIntruder || isWorking || isInTime;
-        isOverdue ||= revealedBlock > closedBlock;
-        if (isInTime) lastReveal.set(owner, Math.max(lastReveal.get(owner) ?? 0, revealedBlock));
-      }
-    }
-    if (confirmer !== undefined && isOverdue && !isAttended) lastMissed.set(confirmer, state);
+  for (const job of jobs) {
+    const own = knownConductIn(job);
+    for (const owner of own.distrusted) distrusted.add(owner);
+    for (const { owner, block } of own.reveals) lastReveal.set(owner, Math.max(lastReveal.get(owner) ?? 0, block));
+    if (own.missedBy !== undefined) lastMissed.set(own.missedBy, job.state);
   }
   const hasRevealedSince = (owner: Owner, block: number): boolean => (lastReveal.get(owner) ?? 0) > block;
   return {
     distrusted,
-    needsAudits: jobs.length - lastIntrusion <= GUARDED_JOBS,
+    needsAudits: jobs.slice(-GUARDED_JOBS).some((job) => knownConductIn(job).hasIntruder),
     hasRevealedSince,
     isAbsent: (owner, at) => {
       const missed = lastMissed.get(owner);
       if (missed === undefined || hasRevealedSince(owner, missed.postedBlock)) return false;
-      return at < missed.spec.postingDeadline + ABSENCE_SECONDS;
+      return at < answerTimeOf(missed.spec) + ABSENCE_SECONDS;
     },
   };
 }

@@ -4,7 +4,7 @@ import { anyOf, topicsOf } from "../../client/events/decode.ts";
 import { type PostedJob, postedJob } from "../../client/events/jobs.ts";
 import { EventReader } from "../../client/events/reader.ts";
 import { contractEvents } from "../../client/events/source.ts";
-import { lacksBlock, newestBlock, requireBlock } from "../../client/head.ts";
+import { type BlockHead, lacksBlock, newestBlock, requireBlock } from "../../client/head.ts";
 import { mapAtOnce } from "../../concurrent.ts";
 import { answered } from "../../errors/revert.ts";
 import { sum } from "../../protocol/amounts.ts";
@@ -13,9 +13,11 @@ import type { Address, Hex, JobId } from "../../protocol/primitives.ts";
 import type { JobState } from "../../protocol/state.ts";
 import { isDone, isOver, progressOf } from "../track/progress.ts";
 import type { SegmentJob } from "../types/long-run.ts";
+import { NOBODY_OFFLINE, type Offline } from "./offline.ts";
 import { type RunRecord, readRecord } from "./record.ts";
-import { StakeReader, type StakesAt } from "./stakes.ts";
-import { StallDetector } from "./stalls.ts";
+import { StakeReader, type Stakes } from "./stakes.ts";
+import { answerTimeOf, StallDetector } from "./stalls.ts";
+import { unchangedStates } from "./unchanged.ts";
 
 /** Seconds for which a run that cannot continue keeps its checkpoints. */
 export const KEPT_SECONDS: number = 7 * 86_400;
@@ -23,21 +25,24 @@ const READS_AT_ONCE = 8;
 
 export interface RunJob {
   readonly job: SegmentJob;
+  /** It holds at the block of its view or a later one, even if it was read earlier. */
   readonly state: JobState;
   /** Whether it is settled, closed and refunded: nothing of it will change. */
   readonly isRefunded: boolean;
-  /** Batches whose workers are overdue. */
+  /** Batches whose workers are overdue or offline. */
   readonly stalled: ReadonlySet<bigint>;
 }
 
 /** What the chain says about a run. Balances and the list of jobs are those of one block; job states may be newer. */
 export interface RunView {
   readonly block: number;
+  readonly blockHash: Hex;
   /** Unix seconds. */
   readonly now: number;
   readonly record: RunRecord;
   /** Undefined unless the run confirms its segments. */
-  readonly stakesAt: StakesAt | undefined;
+  readonly stakes: Stakes | undefined;
+  readonly offline: Offline;
   readonly first: RunJob;
   /** The jobs of the run's account, oldest first. */
   readonly later: readonly RunJob[];
@@ -65,7 +70,7 @@ export class RunJobs {
   readonly #stakes: StakeReader | undefined;
   #reader: EventReader<MarketEvent> | undefined;
   #later: { readonly job: SegmentJob; readonly block: number }[] = [];
-  #last: { readonly hash: Hex; readonly view: RunView } | undefined;
+  #last: RunView | undefined;
 
   constructor(
     client: Client,
@@ -81,11 +86,11 @@ export class RunJobs {
     this.#stakes = confirms ? new StakeReader(client, first.spec) : undefined;
   }
 
-  /** The same object until there is a new block. Throws `CHAIN_UNAVAILABLE`. */
-  async read(signal?: AbortSignal): Promise<RunView> {
+  /** The same object until there is a new block, or other workers are offline. Throws `CHAIN_UNAVAILABLE`. */
+  async read(signal?: AbortSignal, offline: Offline = NOBODY_OFFLINE): Promise<RunView> {
     const { client, account } = this;
     const head = await newestBlock(client, 0, signal);
-    if (head.hash === this.#last?.hash) return this.#last.view;
+    if (head.hash === this.#last?.blockHash && offline === this.#last.offline) return this.#last;
     const topics = [topicsOf("market", ["JobPosted"]), undefined, anyOf([account])];
     this.#reader ??= new EventReader(client, contractEvents(client, "market", topics), {
       fromBlock: (await this.first.state({ signal })).postedBlock,
@@ -102,43 +107,63 @@ export class RunJobs {
     }
     const { number: block, timestamp: now } = head;
     if (this.#reader.cursor?.hash !== head.hash) throw lacksBlock(block);
-    const unread = this.#later.filter(({ job }) => !this.#refunded.has(job.id));
-    const [record, balance, gas, first, read] = await Promise.all([
+    const jobs = [this.first, ...this.#later.map(({ job }) => job)];
+    const unread = jobs.filter(({ id }) => !this.#refunded.has(id));
+    const [record, balance, gas, read] = await Promise.all([
       readRecord(this.first, { block, signal }),
       getBalance(client, { address: account, block, signal }),
       answered(client.provider.getBalance(account, block), "Reading the gas balance", signal),
-      this.#readJob(this.first, block, now, signal),
-      mapAtOnce(READS_AT_ONCE, unread, ({ job }) => this.#readJob(job, block, now, signal)),
+      this.#readJobs(unread, head, offline, signal),
     ]);
-    const open = read.filter(({ isRefunded }) => !isRefunded);
-    const later = this.#later.map(
-      ({ job }) => this.#refunded.get(job.id) ?? (open.find((one) => one.job === job) as RunJob),
-    );
+    const byJob = new Map(read.map((one) => [one.job, one]));
+    const [first, ...later] = jobs.map((job) => byJob.get(job) ?? this.#refunded.get(job.id)) as [RunJob, ...RunJob[]];
+    const open = read.filter((one) => one !== first && !one.isRefunded);
     const newest = open.length === 0 && isDone(first.state, now) ? lastProgressOf(first, later) : Infinity;
     const found = {
       ...{ block, now, first, later, open, balance, gas },
+      blockHash: head.hash,
+      offline,
       // Wallet tools offer to revoke allowances. A run without a record returns its money.
       record: record ?? { account, maxUnconfirmed: 0, cancelled: true },
       held: sum(open.map(({ state }) => heldBy(state, block))),
       keptUntil: newest > block ? undefined : (await requireBlock(client, newest, signal)).timestamp + KEPT_SECONDS,
     };
     const summary = summaryOf(found);
-    const same = this.#last?.view.revision.summary === summary ? this.#last.view : undefined;
-    const stakesAt = same?.stakesAt ?? (await this.#stakes?.read(head, signal));
-    const view = { ...found, stakesAt, revision: same?.revision ?? { summary } };
-    this.#last = { hash: head.hash, view };
+    const same = this.#last?.revision.summary === summary ? this.#last : undefined;
+    const stakes = same?.stakes ?? (await this.#stakes?.read(head, signal));
+    const view = { ...found, stakes, revision: same?.revision ?? { summary } };
+    this.#last = view;
     return view;
   }
 
-  async #readJob(job: SegmentJob, block: number, now: number, signal: AbortSignal | undefined): Promise<RunJob> {
-    const known = this.#refunded.get(job.id);
-    if (known !== undefined) return known;
-    const state = await job.state({ signal });
-    if (state.block < block) throw lacksBlock(block);
-    const isRefunded = state.closed && isDone(state, now) && lastBlockOf(state) <= block && isPaidOut(state);
-    const read = { job, state, isRefunded, stalled: await this.#stalls.stalled(state, now, signal) };
-    if (isRefunded) this.#refunded.set(job.id, read);
-    return read;
+  /** A job in which nothing has changed stays the same object, so that what follows from it can be kept. */
+  async #readJobs(
+    jobs: readonly SegmentJob[],
+    head: BlockHead,
+    offline: Offline,
+    signal?: AbortSignal,
+  ): Promise<RunJob[]> {
+    const { number: block, timestamp: now } = head;
+    const last = this.#last;
+    const wereOpen = last === undefined ? [] : [last.first, ...last.open].filter(({ isRefunded }) => !isRefunded);
+    const before = new Map(wereOpen.map((one) => [one.job, one]));
+    const states = wereOpen.map(({ state }) => state);
+    const unchanged = await unchangedStates(this.client, states, { from: last?.block ?? 0, to: block }, signal);
+    return mapAtOnce(READS_AT_ONCE, jobs, async (job) => {
+      const state = unchanged.get(job.id) ?? (await job.state({ signal }));
+      if (state.block < block && !unchanged.has(job.id)) throw lacksBlock(block);
+      const isRefunded = state.closed && isDone(state, now) && lastBlockOf(state) <= block && isPaidOut(state);
+      const read = {
+        job,
+        state,
+        isRefunded,
+        stalled: await this.#stalls.stalled(state, now, offline.operators, signal),
+      };
+      if (isRefunded) this.#refunded.set(job.id, read);
+      const known = before.get(job);
+      const isSame = !isRefunded && known?.state === state && [...known.stalled].join() === [...read.stalled].join();
+      return isSame ? known : read;
+    });
   }
 }
 
@@ -164,14 +189,26 @@ function summaryOf({
   held,
   gas,
   keptUntil,
-}: Omit<RunView, "revision" | "stakesAt">): string {
+  offline,
+}: Omit<RunView, "revision" | "stakes">): string {
   const jobs = [first, ...open].map(({ state, stalled }) => [
     ...[state.jobId, state.timeline.length, state.timeline.at(-1)?.log.blockHash],
     ...[progressOf(state, now).waiting, isOver(state, now)],
+    now >= answerTimeOf(state.spec),
     ...stalled,
   ]);
   const isExpired = now > (keptUntil ?? Infinity);
-  return [Object.values(record), later.length, balance, held, gas, keptUntil, isExpired, jobs].join();
+  return [
+    Object.values(record),
+    later.length,
+    balance,
+    held,
+    gas,
+    keptUntil,
+    isExpired,
+    jobs,
+    ...offline.owners,
+  ].join();
 }
 
 /** Whether the requester has got back all of its own budget that was not spent. It is spent before what others add. */

@@ -5,13 +5,16 @@ import type { JobId } from "../../protocol/primitives.ts";
 import { nextLook } from "../../rpc/poll.ts";
 import type { Storages } from "../../storage/storages.ts";
 import { closeOnce, Settling } from "../settle/settling.ts";
+import { holdersOf } from "../track/liveness.ts";
 import { OUTPUTS_KEPT_SECONDS } from "../track/outputs.ts";
-import { isDone } from "../track/progress.ts";
+import { isDone, progressOf } from "../track/progress.ts";
 import type { DriveOptions, SegmentJob } from "../types/long-run.ts";
 import type { Chain } from "./chain.ts";
 import type { Chains, RunReading } from "./chains.ts";
+import type { LinkedJob } from "./conduct.ts";
 import { returnGas } from "./funds.ts";
 import { KEPT_SECONDS, type RunJob, type RunJobs, type RunView } from "./jobs.ts";
+import { OfflineWatch } from "./offline.ts";
 import { Poster } from "./post.ts";
 import { type Posting, postingsOf } from "./postings.ts";
 import { keepRun, takeObsolete } from "./retention.ts";
@@ -28,6 +31,7 @@ export interface LoopOptions extends DriveOptions {
 
 const RETRY_MS = { first: 250, longest: 30_000 } as const;
 const SETTLE_FIRST = "settle the first job";
+const SETTLE_PAUSE_MS = 20;
 const RENEW_MS = 3_600_000;
 /** A paused run looks at the chain this many times less often. */
 const PAUSED_PACE = 10;
@@ -42,12 +46,14 @@ export class Loop {
   readonly #storages: Storages;
   readonly #options: LoopOptions;
   readonly #poster: Poster;
+  readonly #offline = new OfflineWatch();
   readonly #seed = crypto.getRandomValues(new Uint8Array(32));
   readonly #over = new AbortController();
   readonly #signal: AbortSignal;
   readonly #settling = new Map<JobId, Settling>();
   /** What runs beside the steps, by name. */
   readonly #background = new Map<string, Promise<void>>();
+  #settledAt = -Infinity;
   #renewedAt = -Infinity;
   /** No view of an earlier block shows what this loop has sent. */
   #sentAt = 0;
@@ -61,7 +67,7 @@ export class Loop {
     this.#chains = chains;
     this.#storages = storages;
     this.#options = options;
-    this.#poster = new Poster(jobs.client, storages, jobs.first, chains.results);
+    this.#poster = new Poster(jobs.client, storages, jobs.first, chains);
     this.#signal = AbortSignal.any([this.#over.signal, ...(options.signal ? [options.signal] : [])]);
   }
 
@@ -98,10 +104,11 @@ export class Loop {
   /** @returns Whether the loop is over. */
   async #step(): Promise<boolean> {
     const signal = this.#signal;
-    const view = await this.#jobs.read(signal);
+    const view = await this.#jobs.read(signal, this.#offline.current);
     if (view.block < this.#sentAt) return false;
-    for (const one of view.open) this.#beside(`settle ${one.job.id}`, () => this.#settleLater(one, view.now));
+    this.#settleOpen(view);
     if (view.record.cancelled) return this.#refund(view);
+    this.#beside("heartbeats", () => this.#offline.refresh(view, signal));
     if (!view.first.isRefunded) this.#beside(SETTLE_FIRST, () => this.#settleFirst(view));
     const [last, renews] = [this.#lastStep, performance.now() > this.#renewedAt + RENEW_MS];
     if (view === last?.view || (last?.isWaiting && view.revision === last.view.revision && !renews)) return false;
@@ -118,7 +125,7 @@ export class Loop {
       this.#renewedAt = Infinity;
       return this.#refund(view);
     }
-    const postings = postingsOf(reading, view.stakesAt?.(Infinity) ?? new Map(), this.#seed);
+    const postings = postingsOf(reading, view.stakes?.at(Infinity) ?? new Map(), this.#seed, view.offline.owners);
     const postedAt = await this.#postOne(view, postings);
     if (postedAt !== undefined) this.#sentAt = postedAt;
     else if (isExpired) return this.#refund(view);
@@ -163,22 +170,32 @@ export class Loop {
   }
 
   /** Only its requester can close the first job before its deadline. */
-  async #settleFirst({ first: { state }, now }: RunView): Promise<void> {
-    if (!isDone(state, now)) await this.#settlingOf(state.jobId).moveOn(state, now);
+  async #settleFirst(view: RunView): Promise<void> {
+    const { state } = view.first;
+    const { now } = view;
+    if (!isDone(state, now)) await this.#moveOn(state, view);
     else if (now >= state.spec.postingDeadline) await closeOnce(this.#jobs.client, state, { signal: this.#signal });
   }
 
+  /** The more jobs are open, the less often each is looked at. Their workers settle most of them. */
+  #settleOpen(view: RunView): void {
+    if (performance.now() < this.#settledAt + view.open.length * SETTLE_PAUSE_MS) return;
+    this.#settledAt = performance.now();
+    for (const one of view.open) this.#beside(`settle ${one.job.id}`, () => this.#settleLater(one, view));
+  }
+
   /** Works from the view until the job is done, so that waiting jobs do not poll the chain themselves. */
-  async #settleLater({ job, state }: RunJob, now: number): Promise<unknown> {
-    if (!isDone(state, now)) return this.#settlingOf(job.id).moveOn(state, now);
+  async #settleLater({ job, state }: RunJob, view: RunView): Promise<unknown> {
+    if (!isDone(state, view.now)) return this.#moveOn(state, view);
     this.#settling.delete(job.id);
     return job.settle({ signal: this.#signal });
   }
 
-  #settlingOf(jobId: JobId): Settling {
+  #moveOn(state: RunJob["state"], { block, blockHash, now }: RunView): Promise<unknown> {
+    const { jobId } = state;
     const settling = this.#settling.get(jobId) ?? new Settling(this.#jobs.client, { signal: this.#signal });
     this.#settling.set(jobId, settling);
-    return settling;
+    return settling.moveOn(state.block < block ? { ...state, block, blockHash } : state, now);
   }
 
   #close(job: SegmentJob): void {
@@ -223,11 +240,16 @@ export class Loop {
 }
 
 /**
- * The unclosed later jobs that no task needs: no further worker should be paid for them. Confirmations are left to their short
- * deadline, because an unanswered one counts as its owner's absence.
+ * The unclosed later jobs that no task needs: no further worker should be paid for them. A confirmation stays open until it has
+ * lapsed, because closing an unanswered one tells every reader that its owner is absent.
  */
 function voidJobs({ chains, jobs }: RunReading): SegmentJob[] {
   const used = new Set<JobId>(chains.flatMap((chain) => chain.jobs));
-  const open = jobs.slice(1).filter(({ state, confirmer }) => !state.closed && confirmer === undefined);
-  return open.map(({ job }) => job).filter(({ id }) => !used.has(id));
+  const isVoid = ({ job, state, stalled, confirmer, hasLapsed }: LinkedJob): boolean => {
+    if (confirmer === undefined) return !used.has(job.id);
+    const held = [...state.batches.values()].filter((batch) => holdersOf(batch).length > 0);
+    const isUnanswered = held.length > 0 || (hasLapsed && progressOf(state, 0).waiting > 0);
+    return isUnanswered && held.every(({ batch }) => stalled.has(batch));
+  };
+  return jobs.filter((one, order) => order > 0 && !one.state.closed && isVoid(one)).map(({ job }) => job);
 }

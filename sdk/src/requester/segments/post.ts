@@ -9,7 +9,7 @@ import { isContractError } from "../../errors/contracts.ts";
 import type { JobSpec } from "../../protocol/market.ts";
 import { encodeInputsChunk } from "../../storage/codec/inputs-chunk.ts";
 import { encodeInputsIndex, type JobManifest, jobManifest } from "../../storage/codec/manifest.ts";
-import { storageError } from "../../storage/errors.ts";
+import { StorageError, storageError } from "../../storage/errors.ts";
 import { parseManifestUri } from "../../storage/manifest-uri.ts";
 import { resumeOutput } from "../../storage/outputs/resume.ts";
 import { publishJobManifest } from "../../storage/publish/objects.ts";
@@ -19,12 +19,12 @@ import type { Storages } from "../../storage/storages.ts";
 import { expectedOf, gameSeconds } from "../submit/prepare.ts";
 import { saltOf } from "../track/salt.ts";
 import type { SegmentJob } from "../types/long-run.ts";
+import type { Chains } from "./chains.ts";
 import { costOf, getPrices, shortageOf } from "./funds.ts";
 import { KEPT_SECONDS, type RunView } from "./jobs.ts";
 import { ALWAYS_AUDITED, describeLinks, encodeLinks, type Link } from "./links.ts";
 import type { Posting } from "./postings.ts";
-import type { RunResults } from "./results.ts";
-import { patienceOf } from "./stalls.ts";
+import { graceOf, patienceOf } from "./stalls.ts";
 import type { Head } from "./votes.ts";
 
 /** Tasks of one later job at most. */
@@ -49,14 +49,14 @@ export class Poster {
   readonly #client: Client;
   readonly #storages: Storages;
   readonly #first: SegmentJob;
-  readonly #results: RunResults;
+  readonly #chains: Chains;
   #template: Template | undefined;
 
-  constructor(client: Client, storages: Storages, first: SegmentJob, results: RunResults) {
+  constructor(client: Client, storages: Storages, first: SegmentJob, chains: Chains) {
     this.#client = client;
     this.#storages = storages;
     this.#first = first;
-    this.#results = results;
+    this.#chains = chains;
   }
 
   /**
@@ -86,15 +86,19 @@ export class Poster {
       requester,
       terms: prices.terms.number,
       auditRate: isAudited ? ALWAYS_AUDITED : first.auditRate,
-      // A drawn owner may be offline.
-      postingDeadline: view.now + (confirmer === undefined ? matchSeconds : patienceOf(first)),
+      postingDeadline: view.now + (confirmer === undefined ? matchSeconds : patienceOf(first) + graceOf(first)),
     };
     const { ends } = expectedOf(client, draft, "", gameSeconds);
     const keeping = { until: Math.max(ends, Math.ceil(Date.now() / 1000) + KEPT_SECONDS), signal };
     const inputs: Input[] = [];
     let reader: Promise<InputsReader> | undefined;
     const inputOf = async (from: Head | number): Promise<Input> => {
-      if (typeof from !== "number") return this.#inputOf(from, { ...keeping, providers });
+      if (typeof from !== "number") {
+        return this.#inputOf(from, { ...keeping, providers }).catch((error: unknown) => {
+          if (error instanceof StorageError && error.code === "STORAGE_NOT_FOUND") this.#chains.markLost(from);
+          throw error;
+        });
+      }
       reader ??= this.#openFirstInputs(manifest, signal);
       return this.#firstInputOf(await reader, from, keeping);
     };
@@ -182,7 +186,7 @@ export class Poster {
   }
 
   async #inputOf({ state, candidate, leaf }: Head, options: Parameters<typeof resumeOutput>[2]): Promise<Input> {
-    const { cid: bundle, leaves } = await this.#results.bundle(state, candidate);
+    const { cid: bundle, leaves } = await this.#chains.results.bundle(state, candidate);
     const position = leaf.taskIndex - Number(candidate.batch.firstTask);
     const chunk = await resumeOutput(this.#storages.storage, { bundle, position }, options);
     const { outputRoot, inputRoot } = linkRoots(leaf.outputLength, toBytes(chunk.parts));

@@ -6,6 +6,9 @@ import type { SegmentRequest } from "./chain.ts";
 import type { RunReading } from "./chains.ts";
 import type { Owner } from "./tally.ts";
 
+/** Blocks for which a confirmation lets later segments go first: only those hold their task up. */
+const CONFIRMATION_DELAY = 16;
+
 /** Segments that can share a job. */
 export interface Posting {
   readonly requests: readonly SegmentRequest[];
@@ -31,22 +34,28 @@ function ticketOf({ input, attempts }: SegmentRequest, seed: Uint8Array): number
   return new DataView(hash.buffer, hash.byteOffset).getUint32(0) / 2 ** 32;
 }
 
+const turnOf = ({ since, candidates }: SegmentRequest): number => since + (candidates ? CONFIRMATION_DELAY : 0);
+
 /**
- * The jobs to post, the one that has waited longest first.
+ * The jobs to post, the most urgent first.
  *
  * @param stakes Of all owners that can take them now.
  * @param seed Workers must not know it.
+ * @param offline These owners are drawn only if there is no other.
  */
 export function postingsOf(
   { chains, conduct: { distrusted, needsAudits, hasRevealedSince } }: RunReading,
   stakes: ReadonlyMap<Owner, bigint>,
   seed: Uint8Array,
+  offline: ReadonlySet<Owner> = new Set(),
 ): Posting[] {
   // Tasks with equal inputs share their segments.
   const due = new Map(chains.flatMap(({ requests }) => requests).map((request) => [request.input, request]));
   const groups = new Map<Owner | undefined, SegmentRequest[]>();
-  for (const request of [...due.values()].sort((a, b) => a.since - b.since)) {
-    const confirmer = request.candidates && drawOwner(request.candidates, ticketOf(request, seed));
+  for (const request of [...due.values()].sort((a, b) => turnOf(a) - turnOf(b))) {
+    const { candidates = new Map<Owner, bigint>() } = request;
+    const online = new Map([...candidates].filter(([owner]) => !offline.has(owner)));
+    const confirmer = drawOwner(online.size > 0 ? online : candidates, ticketOf(request, seed));
     const group = groups.get(confirmer) ?? [];
     group.push(request);
     groups.set(confirmer, group);

@@ -1,16 +1,19 @@
-import { type Hex, toHex } from "@conun/vm";
+import { type Hex, type ResultLeaf, toHex } from "@conun/vm";
 import { mapAtOnce } from "../../concurrent.ts";
 import { parseManifestUri } from "../../storage/manifest-uri.ts";
 import type { Storages } from "../../storage/storages.ts";
 import type { Segment, SegmentJob } from "../types/long-run.ts";
 import type { Chain } from "./chain.ts";
 import type { Chains } from "./chains.ts";
+import { memoised } from "./memoised.ts";
 import type { Poster } from "./post.ts";
 import type { PlacedVote } from "./votes.ts";
 
 /** A checkpoint is released when so many later segments are final. The margin is for requesters that check segments late. */
 const FINAL_AFTER = 3;
 const PINS_AT_ONCE = 4;
+
+const keysOf = memoised(({ outputRoot }: ResultLeaf) => ({ checkpoint: toHex(outputRoot) }));
 
 /** How many of a task's segments, from the first, may have checkpoints that are no longer kept. May be negative. */
 export function releasedCount(segments: readonly Segment[]): number {
@@ -59,10 +62,11 @@ export function takeObsolete(
   const copies: PlacedVote[] = [];
   for (const chain of chains) {
     const { segments } = chain.task;
-    const end = Math.min(releasedCount(segments), chain.firstOpen - 1);
+    // One more than the first open segment needs, from which that one can be restored.
+    const end = Math.min(releasedCount(segments), chain.firstOpen - 2);
     for (const [at, { result }] of segments.entries()) {
       if (result === undefined) continue;
-      const checkpoint = toHex(result.leaf.outputRoot);
+      const { checkpoint } = keysOf(result.leaf);
       const votes = chain.copies[at] ?? [];
       (at < end ? old : needed).add(checkpoint);
       for (const { place, candidate } of votes) (at < end && !place.isInFirstJob ? old : needed).add(candidate.root);

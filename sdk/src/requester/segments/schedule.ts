@@ -7,6 +7,8 @@ const MAX_ATTEMPTS = 5;
 const MAX_DRAWS = 8;
 /** Segments that a task may run ahead of a pending confirmation. They are lost if that finds a wrong result. */
 export const MAX_AHEAD = 8;
+/** Segments that are computed again at most to restore a lost checkpoint. */
+const MAX_RESTORED = 8;
 /** How far back segments are confirmed late, once an owner is available: the larger of the two. */
 const CATCH_UP = { segments: 10, bytes: 2 ** 29 } as const;
 
@@ -34,6 +36,8 @@ export interface Rules {
   readonly maxUnsettled: number;
   /** Whether the first segment may be posted again if it has no result. */
   readonly mayRestart: boolean;
+  /** Whether all copies of a segment's checkpoint are known to be gone. */
+  readonly isLost?: (segment: number) => boolean;
 }
 
 export interface Schedule {
@@ -90,7 +94,7 @@ function pendingOf(steps: readonly Step[], available: readonly Owner[]) {
 }
 
 /** @param steps The task's segments so far. The last one has no result, unless it ends the task. */
-export function schedule(steps: readonly Step[], { available, maxUnsettled, mayRestart }: Rules): Schedule {
+export function schedule(steps: readonly Step[], { available, maxUnsettled, mayRestart, isLost }: Rules): Schedule {
   const pending = available === undefined ? [] : pendingOf(steps, available);
   const last = steps.length - 1;
   const mayRepeat = (segment: number): boolean => {
@@ -112,15 +116,26 @@ export function schedule(steps: readonly Step[], { available, maxUnsettled, mayR
   }
   posts.push(...pending.filter(({ candidates }) => candidates.length > 0));
 
+  let firstRestored = steps.length;
+  const possible = posts.flatMap((post) => {
+    let segment = post.segment;
+    while (segment > 0 && isLost?.(segment - 1)) segment--;
+    if (segment === post.segment || post.segment - segment > MAX_RESTORED) return post;
+    firstRestored = Math.min(firstRestored, segment);
+    // A confirmation stores the checkpoint too.
+    if (!isIdle(segment) || posts.some((other) => other.segment === segment)) return [];
+    return mayRepeat(segment) ? { segment } : post;
+  });
+
   // Twice as far, because a restart moves the end back.
   const keptFrom = available === undefined ? steps.length : catchUpFrom(steps, 2);
   const open = steps.findIndex(
     ({ tally }, at) => at >= keptFrom && !(tally.isDecided && tally.leading.every(({ final }) => final)),
   );
   return {
-    posts,
+    posts: possible,
     isConfirming: pending.length > 0,
     isExhausted: lacksResult && !mayRepeat(last),
-    firstOpen: open < 0 ? steps.length : open,
+    firstOpen: Math.min(firstRestored, open < 0 ? steps.length : open),
   };
 }

@@ -6,21 +6,36 @@ import { type BlockHead, lacksBlock } from "../../client/head.ts";
 import { UNIT } from "../../protocol/amounts.ts";
 import type { ContractEvent } from "../../protocol/events.ts";
 import type { JobSpec } from "../../protocol/market.ts";
-import { type AllotmentId, sameAddress } from "../../protocol/primitives.ts";
+import { type Address, type AllotmentId, sameAddress } from "../../protocol/primitives.ts";
 import type { Owner } from "./tally.ts";
 
 type RegistryEvent = ContractEvent<"registry">;
 
-/** By owner, the units of stake in allocations that cover a job's bond, as of a block. */
-export type StakesAt = (block: number) => ReadonlyMap<Owner, bigint>;
+/** Stake of one operator that covers a job's bond. */
+export interface Allocation {
+  readonly owner: Owner;
+  readonly operator: Address;
+  readonly units: bigint;
+}
+
+export interface Stakes {
+  /** As of the newest block. */
+  readonly allocations: readonly Allocation[];
+  /** By owner, the units in its allocations as of a block. */
+  at(block: number): ReadonlyMap<Owner, bigint>;
+}
 
 const EVENTS = ["OperatorAuthorised", "AllotmentChanged", "OperatorRevoked", "Penalised", "Slashed"] as const;
 
-function stakesOf(events: readonly RegistryEvent[], { resolver, bond }: JobSpec): Map<Owner, bigint> {
-  const allocations = new Map<AllotmentId, { readonly owner: Owner; units: bigint }>();
+function allocationsOf(events: readonly RegistryEvent[], { resolver, bond }: JobSpec): Allocation[] {
+  const allocations = new Map<AllotmentId, Omit<Allocation, "units"> & { units: bigint }>();
   for (const event of events) {
     if (event.name === "OperatorAuthorised" && sameAddress(event.market, resolver)) {
-      allocations.set(event.allotmentId, { owner: event.owner.toLowerCase(), units: event.units });
+      allocations.set(event.allotmentId, {
+        owner: event.owner.toLowerCase(),
+        operator: event.operator,
+        units: event.units,
+      });
     }
     const known = "allotmentId" in event ? allocations.get(event.allotmentId) : undefined;
     if (known === undefined) continue;
@@ -28,10 +43,12 @@ function stakesOf(events: readonly RegistryEvent[], { resolver, bond }: JobSpec)
     if (event.name === "Penalised" || event.name === "Slashed") known.units -= event.units;
     if (event.name === "OperatorRevoked") allocations.delete(event.allotmentId);
   }
+  return [...allocations.values()].filter(({ units }) => units > 0n && units * UNIT >= bond);
+}
+
+function byOwner(allocations: readonly Allocation[]): Map<Owner, bigint> {
   const stakes = new Map<Owner, bigint>();
-  for (const { owner, units } of allocations.values()) {
-    if (units > 0n && units * UNIT >= bond) stakes.set(owner, (stakes.get(owner) ?? 0n) + units);
-  }
+  for (const { owner, units } of allocations) stakes.set(owner, (stakes.get(owner) ?? 0n) + units);
   return stakes;
 }
 
@@ -47,18 +64,19 @@ export class StakeReader {
   }
 
   /** One reading at a time. Throws `CHAIN_UNAVAILABLE`. */
-  async read(head: BlockHead, signal: AbortSignal | undefined): Promise<StakesAt> {
+  async read(head: BlockHead, signal: AbortSignal | undefined): Promise<Stakes> {
     for await (const { events, rewoundTo = Infinity } of this.#reader.read(signal, { head })) {
       this.#events = [...this.#events.filter(({ log }) => log.blockNumber <= rewoundTo), ...events];
     }
     if (this.#reader.cursor?.hash !== head.hash) throw lacksBlock(head.number);
     const events = this.#events;
     const byCount = new Map<number, ReadonlyMap<Owner, bigint>>();
-    return (block) => {
+    const at: Stakes["at"] = (block) => {
       const count = events.findLastIndex(({ log }) => log.blockNumber <= block) + 1;
-      const stakes = byCount.get(count) ?? stakesOf(events.slice(0, count), this.#spec);
+      const stakes = byCount.get(count) ?? byOwner(allocationsOf(events.slice(0, count), this.#spec));
       byCount.set(count, stakes);
       return stakes;
     };
+    return { allocations: allocationsOf(events, this.#spec), at };
   }
 }

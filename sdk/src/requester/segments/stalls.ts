@@ -6,8 +6,10 @@ import { isHeld } from "../../protocol/attempts.ts";
 import { current } from "../../protocol/batch.ts";
 import { decodeExtension } from "../../protocol/extension.ts";
 import type { JobSpec } from "../../protocol/market.ts";
+import type { Address } from "../../protocol/primitives.ts";
 import { MODEST_STEPS } from "../../protocol/speeds.ts";
 import type { AssignmentState, BatchState, JobState } from "../../protocol/state.ts";
+import { holdersOf } from "../track/liveness.ts";
 
 /** Seconds to notice work, move a checkpoint and have a transaction mined. */
 const REACTION_SECONDS = 60;
@@ -21,6 +23,15 @@ export function patienceOf(spec: JobSpec): number {
   return computing + spec.rampSeconds + REACTION_SECONDS + Math.min(spec.challengeWindow, MAX_SETUP_SECONDS);
 }
 
+/**
+ * Seconds by which the posting deadline of a confirmation exceeds the time to answer it. Near that deadline, a worker could not
+ * hand a claim back without a penalty.
+ */
+export const graceOf = ({ commitTimeout }: JobSpec): number => commitTimeout + 3_600;
+
+/** Unix seconds at which the run stops waiting for a drawn owner to claim its confirmation. */
+export const answerTimeOf = (spec: JobSpec): number => spec.postingDeadline - graceOf(spec);
+
 export const claimTimeOf = ({ commitTimeout }: JobSpec, { deadline }: AssignmentState): number =>
   deadline - commitTimeout;
 
@@ -30,7 +41,7 @@ export function isChallenged(batch: BatchState, { status, contests, resultRoot }
   return status === "revealed" && (contests > 0 || current(batch).some(differs));
 }
 
-/** Finds the batches that are overdue for a commitment, a reveal or the end of a dispute. */
+/** Finds the batches that wait for an offline worker, or are overdue for a commitment, a reveal or the end of a dispute. */
 export class StallDetector {
   readonly #client: Client;
   /** Unix seconds of a batch's latest commitment. */
@@ -41,10 +52,17 @@ export class StallDetector {
     this.#client = client;
   }
 
-  async stalled(state: JobState, now: number, signal: AbortSignal | undefined): Promise<ReadonlySet<bigint>> {
+  async stalled(
+    state: JobState,
+    now: number,
+    offline: ReadonlySet<Address>,
+    signal: AbortSignal | undefined,
+  ): Promise<ReadonlySet<bigint>> {
     const stalled = new Set<bigint>();
     for (const batch of state.batches.values()) {
-      if (await this.#isStalled(state, batch, now, signal)) stalled.add(batch.batch);
+      // One is enough: a worker cannot reveal before its auditor has committed.
+      const isStranded = holdersOf(batch).some((operator) => offline.has(operator));
+      if (isStranded || (await this.#isStalled(state, batch, now, signal))) stalled.add(batch.batch);
     }
     return stalled;
   }

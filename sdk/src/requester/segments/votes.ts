@@ -45,16 +45,16 @@ export const batchAt = ({ state, index }: Place): BatchState | undefined =>
 export const rootAt = (leaf: ResultLeaf, taskIndex: number): string => toHex(resultTree([{ ...leaf, taskIndex }]).root);
 
 function stageAt(place: Place, now: number): Attempt["stage"] {
-  const { state, stalled, confirmer } = place;
+  const { state, stalled, confirmer, hasLapsed } = place;
   const batch = batchAt(place);
   if (batch?.status === "settled" || batch?.status === "refunded") return "over";
   const held = batch === undefined || isLeft(batch, now) ? [] : current(batch).filter(isHeld);
-  if (batch === undefined || held.length === 0) return isOver(state, now) ? "over" : "waiting";
+  if (batch === undefined || held.length === 0) return hasLapsed || isOver(state, now) ? "over" : "waiting";
   if (!isProvable(state.spec)) return "working";
   const hasBackups = confirmer === undefined && batch.slots === 1 && decodeExtension(state.spec).backupDelay > 0;
   if (hasBackups && held.every(({ status }) => status === "claimed")) return "working";
   if (stalled.has(batch.batch)) return "over";
-  if (held.some(({ status }) => status !== "revealed")) return "working";
+  if (held.some(({ status }) => status !== "revealed")) return hasLapsed && state.closed ? "over" : "working";
   return held.some((one) => isChallenged(batch, one)) ? "contested" : "over";
 }
 

@@ -37,7 +37,9 @@ export class Refusals {
   /** Takes in what the market said at a time. */
   add(batch: BatchState, { code, details }: Pick<ConunError, "code" | "details">, now: number): void {
     const end = endOf(batch, details);
-    const until = Math.min(end ?? now, now + LONGEST_SECONDS);
+    // A dispute can last for hours, and its end changes the batch.
+    const isContested = code === "BATCH_CONTESTED" && batch.assignments.some(({ contests }) => contests > 0);
+    const until = Math.min(end ?? (isContested ? Infinity : now), now + LONGEST_SECONDS);
     this.#known.set(batch.batch, { code, until, end, stand: standOf(batch) });
   }
 }

@@ -1,0 +1,60 @@
+// Which workers the driver of a run takes to be offline. Other readers learn of it from the jobs that it posts and closes.
+import { sum } from "../../protocol/amounts.ts";
+import type { Address } from "../../protocol/primitives.ts";
+import { HEARTBEAT_SECONDS } from "../../storage/service/heartbeat.ts";
+import { holdersIn, offlineAmong } from "../track/liveness.ts";
+import type { RunView } from "./jobs.ts";
+import type { Allocation } from "./stakes.ts";
+import type { Owner } from "./tally.ts";
+
+/** An idle worker sends no heartbeats. It gets this long to notice that a run has begun or resumed. */
+const NOTICE_MS = 60_000;
+
+export interface Offline {
+  readonly operators: ReadonlySet<Address>;
+  readonly owners: ReadonlySet<Owner>;
+}
+
+export const NOBODY_OFFLINE: Offline = { operators: new Set(), owners: new Set() };
+
+/**
+ * The owners whose workers are all offline; none if they hold more than two thirds of the stake. Otherwise a forger that
+ * suppresses the heartbeats of all others would be sure to confirm its own segments.
+ */
+export function offlineOwners(allocations: readonly Allocation[], operators: ReadonlySet<Address>): Set<Owner> {
+  const present = new Set(allocations.filter(({ operator }) => !operators.has(operator)).map(({ owner }) => owner));
+  const absent = allocations.filter(({ owner }) => !present.has(owner));
+  const stakeOf = (some: readonly Allocation[]): bigint => sum(some.map(({ units }) => units));
+  return new Set(3n * stakeOf(absent) > 2n * stakeOf(allocations) ? [] : absent.map(({ owner }) => owner));
+}
+
+const keyOf = ({ operators, owners }: Offline): string => [...operators, "|", ...owners].join();
+
+/** Follows the heartbeats of a run's workers and possible confirmers. */
+export class OfflineWatch {
+  /** The same object until it changes. */
+  current: Offline = NOBODY_OFFLINE;
+  #activeSince: number | undefined;
+  #dueAt = 0;
+
+  async refresh({ first, open, stakes, keptUntil }: RunView, signal: AbortSignal): Promise<void> {
+    const now = performance.now();
+    if (keptUntil !== undefined) {
+      this.#activeSince = undefined;
+      this.current = NOBODY_OFFLINE;
+      return;
+    }
+    this.#activeSince ??= now;
+    if (now < this.#dueAt) return;
+    this.#dueAt = now + HEARTBEAT_SECONDS * 1000;
+    const allocations = now < this.#activeSince + NOTICE_MS ? [] : (stakes?.allocations ?? []);
+    const holders = [first, ...open].flatMap(({ state }) => holdersIn(state));
+    const operators = await offlineAmong(
+      first.job,
+      [...allocations.map(({ operator }) => operator), ...holders],
+      signal,
+    );
+    const found = { operators, owners: offlineOwners(allocations, operators) };
+    if (keyOf(found) !== keyOf(this.current)) this.current = found;
+  }
+}
