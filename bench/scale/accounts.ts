@@ -7,14 +7,16 @@ import type { Network } from "./network.ts";
 
 const STAKE = con("1000");
 const GAS = con("0.05");
+/** What `stake setup` gives. It also pays the bonds of challenges. */
+const OPERATOR_GAS = con("1");
 const NEVER = new AbortController().signal;
 
 /** A new account with some CON, and gas. */
-export async function fundedAccount(funder: Client, amount: bigint): Promise<Wallet> {
+export async function fundedAccount(funder: Client, amount: bigint, gas: bigint = GAS): Promise<Wallet> {
   const wallet = new Wallet(hexlify(randomBytes(32)));
   const to = wallet.address as Address;
   await Promise.all([
-    funder.tx?.send({ to, data: "0x", value: GAS, kind: "gas" }),
+    funder.tx?.send({ to, data: "0x", value: gas, kind: "gas" }),
     amount > 0n && transfer(funder, { to, amount }),
   ]);
   return wallet;
@@ -22,7 +24,7 @@ export async function fundedAccount(funder: Client, amount: bigint): Promise<Wal
 
 /** An operator whose owner has staked for it, and for no other. */
 export async function stakedOperator({ rpc, deployment }: Network, funder: Client): Promise<Wallet> {
-  const [owner, operator] = await Promise.all([fundedAccount(funder, STAKE), fundedAccount(funder, 0n)]);
+  const [owner, operator] = await Promise.all([fundedAccount(funder, STAKE), fundedAccount(funder, 0n, OPERATOR_GAS)]);
   const client = await createClient({ rpc, deployment, signer: owner });
   try {
     await deposit(client, STAKE, NEVER);

@@ -13,13 +13,22 @@ export class ChainLog {
   readonly #client: Client;
   readonly #firstBlock: number;
   #block: number;
+  #reading: Promise<void> | undefined;
 
   constructor(client: Client, block: number) {
     this.#client = client;
     this.#firstBlock = this.#block = block;
   }
 
-  async update(): Promise<void> {
+  /** Calls that overlap share one reading. */
+  update(): Promise<void> {
+    this.#reading ??= this.#read().finally(() => {
+      this.#reading = undefined;
+    });
+    return this.#reading;
+  }
+
+  async #read(): Promise<void> {
     const toBlock = await this.#client.provider.getBlockNumber();
     if (toBlock <= this.#block) return;
     for await (const { events } of eventRanges(this.#client, "market", { fromBlock: this.#block + 1, toBlock })) {

@@ -7,33 +7,46 @@ import { at } from "../../scripts/lib/workspace.ts";
 import type { Network } from "./network.ts";
 import { inputOf, outputOf, waitingRuntime } from "./waiting.ts";
 
-const LOCAL_THREADS = 8;
+export const LOCAL_THREADS = 8;
 const PASSWORD = "a wallet of a benchmark";
+
+export type Services = Pick<Network, "rpc" | "deployment"> & { readonly storage: string };
+
+/** Writes the files of a `job map` into a new folder, and returns the command's arguments. */
+export function mapArguments(
+  { rpc, deployment, storage }: Services,
+  requester: Wallet,
+  folder: string,
+  lines: readonly string[],
+): string[] {
+  mkdirSync(folder);
+  const file = (name: string, text: string): string => {
+    writeFileSync(join(folder, name), text, { mode: 0o600 });
+    return join(folder, name);
+  };
+  const inputs = file("inputs.txt", `${lines.join("\n")}\n`);
+  return [
+    ...["job", "map", at("examples/primes/primes.wasm"), "--lines", inputs, "--yes"],
+    ...["--rpc", rpc, "--storage", storage, "--deployment", file("deployment.json", JSON.stringify(deployment))],
+    ...["--wallet", file("wallet.json", encryptKeystoreJsonSync(requester, PASSWORD, { scrypt: { N: 1024 } }))],
+    ...["--password-file", file("password", PASSWORD)],
+  ];
+}
 
 /**
  * Maps tasks of these durations, and returns the seconds until the command returns as it does on a terminal: with all
  * files written and checked. Throws if a file is missing or wrong.
  */
 export async function mapWaitingTasks(
-  { rpc, deployment, storage }: Pick<Network, "rpc" | "deployment"> & { readonly storage: string },
+  services: Services,
   requester: Wallet,
   folder: string,
   durations: readonly number[],
 ): Promise<number> {
-  mkdirSync(folder);
-  const file = (name: string, text: string): string => {
-    writeFileSync(join(folder, name), text, { mode: 0o600 });
-    return join(folder, name);
-  };
   const names = durations.map((_, task) => `${requester.address.slice(2, 8)}-${task}`);
-  const inputs = file("inputs.txt", durations.map((ms, task) => `${inputOf(`${names[task]}`, ms)}\n`).join(""));
+  const inputs = durations.map((ms, task) => inputOf(`${names[task]}`, ms));
   const out = join(folder, "results");
-  const args = [
-    ...["job", "map", at("examples/primes/primes.wasm"), "--lines", inputs, "--out", out, "--yes", "--early"],
-    ...["--rpc", rpc, "--storage", storage, "--deployment", file("deployment.json", JSON.stringify(deployment))],
-    ...["--wallet", file("wallet.json", encryptKeystoreJsonSync(requester, PASSWORD, { scrypt: { N: 1024 } }))],
-    ...["--password-file", file("password", PASSWORD)],
-  ];
+  const args = [...mapArguments(services, requester, folder, inputs), "--out", out, "--early"];
   const began = Date.now();
   const code = await run(args, { runtime: waitingRuntime(LOCAL_THREADS) });
   const seconds = (Date.now() - began) / 1000;

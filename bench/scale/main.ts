@@ -1,13 +1,12 @@
 // One run of a scenario, which is given as JSON: real command, workers, contracts and storage, all in this process but
 // for the chain. The result goes to the parent process, or else to standard output.
-import { mkdtempSync, rmSync } from "node:fs";
-import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
 import { con, createClient, formatCon } from "@conun/sdk";
 import { createPool } from "@conun/vm/pool";
 import { createWorker } from "@conun/worker-node";
 import type { Wallet } from "ethers";
+import { report, useScratchFolder } from "../lib/isolated.ts";
 import { fundedAccount, stakedOperator } from "./accounts.ts";
 import { ChainLog } from "./chain-log.ts";
 import { mapWaitingTasks } from "./command.ts";
@@ -25,10 +24,7 @@ const GIVE_UP = 5;
 
 const scenario = JSON.parse(process.argv[2] as string) as Scenario;
 const { slow = 0, killed = 0, smallJob } = scenario;
-const folder = mkdtempSync(join(tmpdir(), "conun-scale-"));
-process.once("exit", () => rmSync(folder, { recursive: true, force: true, maxRetries: 3 }));
-for (const signal of ["SIGINT", "SIGTERM"]) process.once(signal, () => process.exit(1));
-Object.assign(process.env, { CONUN_DATA_DIR: join(folder, "data"), CONUN_CONFIG_DIR: join(folder, "config") });
+const folder = useScratchFolder();
 
 const network = await openBenchNetwork(scenario);
 const { rpc, deployment } = network;
@@ -114,12 +110,4 @@ async function figures(seconds: number): Promise<Measured> {
     storageBytesPerTask: traffic.storageBytes / scenario.tasks,
     gasPerTask: (await chain.gas()) / scenario.tasks,
   };
-}
-
-function report(result: Measured): void {
-  if (process.send !== undefined) process.send(result, () => process.exit(0));
-  else
-    process.stdout.write(`${JSON.stringify({ speedup: threadSeconds / result.seconds, ...result })}\n`, () =>
-      process.exit(0),
-    );
 }

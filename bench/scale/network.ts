@@ -1,12 +1,13 @@
 // The network that a run takes place on: real validators, or a development chain with their contracts and parameters.
 import { deployNetwork, httpProvider, SUPPLY } from "@conun/contracts/deploy";
-import { type Address, type ClientDeployment, con } from "@conun/sdk";
+import { type Address, type ClientDeployment, con, type RpcSource } from "@conun/sdk";
 import { openNetwork } from "@conun/sdk/node";
 import { createStorageService } from "@conun/storage-node";
 import { id, toQuantity, Wallet } from "ethers";
 import { HARDFORK } from "../../network-node/src/founding/engine-genesis.ts";
 import { LEAST_TIP } from "../../network-node/src/founding/rehearsal.ts";
 import { startAnvil } from "../../test/lib/anvil.ts";
+import { ReadCache } from "./read-cache.ts";
 import { interceptRpc } from "./requests.ts";
 import type { Scenario } from "./scenario.ts";
 import { runVirtualClock } from "./virtual-clock.ts";
@@ -19,15 +20,21 @@ export interface Network {
   readonly deployment: ClientDeployment;
   /** Has CON and the native token for everybody. */
   readonly funder: Wallet;
+  /** A connection that costs little CPU time on the virtual clock. Its traffic is not that of a real client. */
+  connect(): Promise<RpcSource>;
   /** Ends the set-up, during which a development chain makes a block for each transaction. Returns the storage's URL. */
   start(): Promise<string>;
 }
 
-export async function openBenchNetwork({ validator, wallClock = false }: Scenario): Promise<Network> {
+export async function openBenchNetwork({
+  validator,
+  wallClock = false,
+}: Pick<Scenario, "validator" | "wallClock">): Promise<Network> {
   if (validator !== undefined) {
     const { url, key } = validator;
     const { deployment } = await openNetwork(url);
-    return { rpc: `${url}/rpc`, deployment, funder: new Wallet(key), start: async () => `${url}/storage` };
+    const rpc = `${url}/rpc`;
+    return { rpc, connect: async () => rpc, deployment, funder: new Wallet(key), start: async () => `${url}/storage` };
   }
   const chain = await startAnvil(
     ...["--hardfork", HARDFORK, "--chain-id", "4021", "--gas-limit", `${BLOCK_GAS}`],
@@ -47,16 +54,19 @@ export async function openBenchNetwork({ validator, wallClock = false }: Scenari
   });
   await chain.request("anvil_setNextBlockBaseFeePerGas", toQuantity(LEAST_TIP));
   await chain.request("evm_mine");
+  const cache = new ReadCache(chain.url);
+  const connect = async (): Promise<RpcSource> => (wallClock ? chain.url : cache.connect());
   const start = async (): Promise<string> => {
     await chain.request("evm_setAutomine", false);
     if (wallClock) await chain.request("evm_setIntervalMining", 1);
     else {
       const { timestamp } = (await chain.request("eth_getBlockByNumber", "latest", false)) as { timestamp: string };
-      void runVirtualClock(Number(timestamp), (time) => chain.request("evm_mine", time));
+      void runVirtualClock(Number(timestamp), (time) => chain.request("evm_mine", time).then(() => cache.clear()));
     }
-    const storage = createStorageService({ dataDir: null, httpPort: 0, keeper: true });
+    const relay = async () => ({ rpc: await connect(), deployment });
+    const storage = createStorageService({ dataDir: null, httpPort: 0, keeper: true, relay });
     await storage.start();
     return storage.url;
   };
-  return { rpc: chain.url, deployment, funder, start };
+  return { rpc: chain.url, deployment, funder, connect, start };
 }

@@ -1,6 +1,5 @@
 // What one run of the benchmark does, and what it measures.
-import { fork } from "node:child_process";
-import { once } from "node:events";
+import { runIsolated } from "../lib/isolated.ts";
 import type { BenchContext } from "../lib/report.ts";
 
 export interface Scenario {
@@ -43,18 +42,8 @@ export interface Measured {
   readonly batchSize: number;
 }
 
-/** Runs a scenario in a process of its own, because the virtual clock replaces that process's timers. */
-export async function measure(scenario: Scenario, { signal }: BenchContext): Promise<Measured> {
-  const main = new URL("./main.ts", import.meta.url);
-  const child = fork(main, [JSON.stringify(scenario)], { signal, stdio: ["ignore", 2, 2, "ipc"] });
-  let measured: Measured | undefined;
-  child.once("message", (message) => {
-    measured = message as Measured;
-  });
-  const [code] = await once(child, "close");
-  if (measured === undefined) throw new Error(`the run has ended with ${code}, and without a result`);
-  return measured;
-}
+export const measure = (scenario: Scenario, context: BenchContext): Promise<Measured> =>
+  runIsolated(new URL("./main.ts", import.meta.url), scenario, context);
 
 /** Just below the five minutes after which a default worker stops a task. */
 const LONGEST_MS = 290_000;

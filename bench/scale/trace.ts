@@ -46,9 +46,13 @@ export class Trace {
     this.#lastProgress = progress;
   }
 
+  messages(): void {
+    for (const [kind, count] of this.#messages) this.#say(`workers logged ${count} times: ${kind}`);
+  }
+
   summary({ rpc }: Traffic): void {
     if (!this.#isOn) return;
-    for (const [kind, count] of this.#messages) this.#say(`workers logged ${count} times: ${kind}`);
+    this.messages();
     for (const [methods, bytes] of rpc) this.#say(`workers' RPC: ${Math.round(bytes / 1000)} kB ${methods}`);
   }
 

@@ -16,6 +16,15 @@ const real = { setTimeout, clearTimeout, now: Date.now };
 const pending = new Set<object>();
 let onIdle = (): void => undefined;
 let lastActivity = 0;
+let stride = 1;
+
+/**
+ * From now on the clock runs through only one of so many seconds, and skips the others. Polling then costs that much less CPU
+ * time, but blocks are that far apart, and everybody reacts that much more slowly.
+ */
+export function setStride(seconds: number): void {
+  stride = seconds;
+}
 
 function begin(work: object): void {
   pending.add(work);
@@ -89,9 +98,16 @@ export async function runVirtualClock(from: number, everySecond: (time: number) 
   const timedOut = new DOMException("The operation timed out.", "TimeoutError");
   for (;;) {
     await untilIdle();
-    if ((clock.now + STEP_MS) % 1000 === 0) await everySecond((clock.now + STEP_MS) / 1000);
-    clock.tick(STEP_MS);
-    for (const controller of timeouts.get(clock.now) ?? []) controller.abort(timedOut);
-    timeouts.delete(clock.now);
+    const before = clock.now;
+    if ((before + STEP_MS) % 1000 === 0) {
+      const step = STEP_MS + 1000 * (stride - 1);
+      await everySecond((before + step) / 1000);
+      if (step === STEP_MS) clock.tick(step);
+      else clock.jump(step);
+    } else clock.tick(STEP_MS);
+    for (let due = before + STEP_MS; due <= clock.now; due += STEP_MS) {
+      for (const controller of timeouts.get(due) ?? []) controller.abort(timedOut);
+      timeouts.delete(due);
+    }
   }
 }

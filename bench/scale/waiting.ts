@@ -2,7 +2,7 @@
 import { createHash } from "node:crypto";
 import { tmpdir } from "node:os";
 import { setTimeout as sleep } from "node:timers/promises";
-import { outputRoot, parseInputRegion, type TaskLimits, type TaskResult, TrapReason } from "@conun/vm";
+import { isSuspended, outputRoot, parseInputRegion, type TaskLimits, type TaskResult, TrapReason } from "@conun/vm";
 import { ORDINARY_STEPS } from "../../sdk/src/protocol/speeds.ts";
 import type { TaskRuntime } from "../../sdk/src/requester/local/runtime.ts";
 import {
@@ -23,34 +23,42 @@ const OUTPUT_BYTES = 1_000;
 /** What a real process takes to start, and for a request that is no task. */
 const START_MS = 100;
 const REQUEST_MS = 25;
+const REPLAY_SLOWNESS = 10;
 
 export const inputOf = (name: string, ms: number): string => `wait ${ms} ${name}`;
 export const outputOf = (name: string): string => name.padEnd(OUTPUT_BYTES, ".");
 
-/** A task's result and duration; undefined for an input that is not the benchmark's. */
-function waitingTask(region: Uint8Array, limits: TaskLimits): { result: TaskResult; ms: number } | undefined {
+/** A task's result, whose steps say how long it takes; undefined for an input that is not the benchmark's. */
+export type SimulatedProgram = (region: Uint8Array, limits: TaskLimits) => TaskResult | undefined;
+
+function outOfSteps({ steps }: TaskLimits): TaskResult {
+  return { kind: "trapped", code: TrapReason.outOfSteps, output: new Uint8Array(), steps, log: new Uint8Array() };
+}
+
+const waitingTask: SimulatedProgram = (region, limits) => {
   const [, ms, name] = /^wait (\d+) (\S+)/.exec(new TextDecoder().decode(parseInputRegion(region).stdin)) ?? [];
   if (ms === undefined || name === undefined) return undefined;
   const [steps, log] = [BigInt(ms) * STEPS_PER_MS, new Uint8Array()];
-  const result: TaskResult =
-    steps > limits.steps
-      ? { kind: "trapped", code: TrapReason.outOfSteps, output: log, steps: limits.steps, log }
-      : { kind: "halted", code: 0, output: new TextEncoder().encode(outputOf(name)), steps, log };
-  return { result, ms: Number(result.steps / STEPS_PER_MS) };
-}
+  return steps > limits.steps
+    ? outOfSteps(limits)
+    : { kind: "halted", code: 0, output: new TextEncoder().encode(outputOf(name)), steps, log };
+};
+
+const msOf = ({ steps }: TaskResult): number => Number(steps / STEPS_PER_MS);
 
 /** The requester's threads. */
-export function waitingRuntime(threads: number): TaskRuntime {
+export function waitingRuntime(threads: number, program: SimulatedProgram = waitingTask): TaskRuntime {
   const queue: (() => void)[] = [];
   let free = threads;
   return {
     threads,
-    async run({ region, limits, signal }) {
-      const task = waitingTask(region, limits);
-      if (task === undefined) throw new Error("the requester runs a task that is not the benchmark's");
+    async run({ region, limits, isResumable, signal }) {
+      const result = program(region, limits);
+      if (result === undefined) throw new Error("the requester runs a task that is not the benchmark's");
+      const task = isSuspended(result) && isResumable !== true ? outOfSteps(limits) : result;
       if (free-- <= 0) await new Promise<void>((resolve) => queue.push(resolve));
       try {
-        return await sleep(task.ms, { ...task.result, seconds: task.ms / 1000 }, { signal });
+        return await sleep(msOf(task), { ...task, seconds: msOf(task) / 1000 }, { signal });
       } finally {
         free++;
         queue.shift()?.();
@@ -91,8 +99,10 @@ export class Machine {
   /** Milliseconds that tasks have run, finished or not, as a machine of ordinary speed counts them. */
   workedMs = 0;
   readonly #slowness: number;
+  readonly #program: SimulatedProgram;
 
-  constructor(slowness: number) {
+  constructor(slowness: number, program: SimulatedProgram = waitingTask) {
+    this.#program = program;
     this.#slowness = slowness;
   }
 
@@ -124,18 +134,25 @@ export class Machine {
 
   async #answer(command: Command, request: Buffer, maxPayload: number, signal: AbortSignal): Promise<Frame> {
     const kind = request[HEADER_BYTES - 1];
-    const run = kind === Kind.run || kind === Kind.runMany ? decodeRun(request.subarray(HEADER_BYTES)) : undefined;
+    const run =
+      kind === Kind.run || kind === Kind.runMany || kind === Kind.replay
+        ? decodeRun(request.subarray(HEADER_BYTES))
+        : undefined;
     // A real process answers the first of several tasks alone, if that takes a quarter of a second.
     const region = kind === Kind.runMany && run !== undefined ? splitParts(run.region)?.[0] : run?.region;
-    const task = run && region && waitingTask(region, run.limits);
+    const task = run && region && this.#program(region, run.limits);
     if (task === undefined) return sleep(REQUEST_MS, await askRealProcess(command, request, maxPayload), { signal });
     const running = { since: Date.now() };
     this.running.add(running);
-    await sleep(task.ms * this.#slowness, undefined, { signal }).finally(() => {
+    await sleep(msOf(task) * this.#slowness * (kind === Kind.replay ? REPLAY_SLOWNESS : 1), undefined, {
+      signal,
+    }).finally(() => {
       this.running.delete(running);
       this.workedMs += (Date.now() - running.since) / this.#slowness;
     });
-    const payload = encodeResult(task.result, outputRoot(task.result.output)).subarray(HEADER_BYTES);
-    return kind === Kind.run ? { kind: Kind.result, payload } : { kind: Kind.results, payload: joinParts([payload]) };
+    const payload = encodeResult(task, outputRoot(task.output)).subarray(HEADER_BYTES);
+    return kind !== Kind.runMany
+      ? { kind: Kind.result, payload }
+      : { kind: Kind.results, payload: joinParts([payload]) };
   }
 }
