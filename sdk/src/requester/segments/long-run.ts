@@ -75,8 +75,7 @@ type Signal = Pick<DriveOptions, "signal">;
 export async function hasRelay(
   client: Client,
   { storage }: Storages,
-  { signal }: Signal = {},
-  confirms = false,
+  { signal, confirms }: Signal & { readonly confirms?: boolean | undefined } = {},
 ): Promise<boolean> {
   return (await storage.hasRelay?.({ mayReceive: (url) => mayReceiveKey(client, url), confirms, signal })) === true;
 }
@@ -84,7 +83,9 @@ export async function hasRelay(
 /** Whether the relay is of a release that cannot confirm segments. Its runs go on without the requester, as they did there. */
 async function hasOldRelay(client: Client, storages: Storages, options: Signal): Promise<boolean> {
   try {
-    return !(await hasRelay(client, storages, options, true)) && (await hasRelay(client, storages, options));
+    return (
+      !(await hasRelay(client, storages, { ...options, confirms: true })) && (await hasRelay(client, storages, options))
+    );
   } catch (error) {
     if (error instanceof StorageError) return false;
     throw error;

@@ -27,7 +27,12 @@ export async function longPlan(
   const tasks = spec.taskCount;
   // `expected` is for the steps that were measured, with fees and audits.
   const perSegment = spec.taskFee + ((expected / tasks - spec.taskFee) * steps) / measured.meanSteps;
-  const confirms = sampleSegments !== true && isConfirmable(spec);
+  const isRelayed = mayRelay !== false && (await conun.hasRelay(context).catch(() => false));
+  const isWanted = sampleSegments !== true && isConfirmable(spec);
+  const isRelayOld =
+    isWanted && isRelayed && !(await conun.hasRelay({ confirms: true, signal: context.signal }).catch(() => true));
+  const confirms = isWanted && !isRelayOld;
+  const why = isRelayOld ? ", because the relay is too old (update it, or pass --no-relay)" : "";
   const perHour = BigInt(Math.ceil(((confirms ? 2 : 1) * Number(perSegment) * HOUR) / seconds));
   // What the first and the last segments reserve and do not spend is refunded, and buys no time.
   const usable = budget - 2n * tasks * perSegment;
@@ -36,7 +41,6 @@ export async function longPlan(
       ? ""
       : `, which buys about ${duration((HOUR * Number(usable)) / Number(perHour))}${tasks > 1n ? " of all tasks together" : ""}`;
   const window = expectedWindow({ spec, measured: { ...measured, meanSteps: steps } });
-  const isRelayed = mayRelay !== false && (await conun.hasRelay(context).catch(() => false));
   const relay = isRelayed
     ? "the storage service continues the tasks while this machine is off, and could forge results together with workers"
     : `none: the tasks pause when this command ends, and \`${COMMAND} job get JOB\` resumes them`;
@@ -62,7 +66,7 @@ export async function longPlan(
       "segments",
       confirms
         ? "a second owner confirms each one, which is half of the cost above; --sample-segments turns this off"
-        : "not confirmed by a second owner; while this machine is off, only audits check them",
+        : `not confirmed by a second owner${why}; while this machine is off, only audits check them`,
     ],
     ["relay", relay],
     ["results", `spot-checked and open to fraud proofs; final up to ${duration(window)} after they arrive`],
