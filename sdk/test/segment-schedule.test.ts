@@ -1,5 +1,6 @@
 import { expect } from "chai";
 import fc from "fast-check";
+import { offlineOwners } from "../src/requester/segments/offline.ts";
 import { drawOwner, postingsOf } from "../src/requester/segments/postings.ts";
 import { MAX_AHEAD, schedule } from "../src/requester/segments/schedule.ts";
 import { tally } from "../src/requester/segments/tally.ts";
@@ -70,6 +71,19 @@ describe("the jobs of a long run", () => {
     expect(won / 400).to.be.within(0.23, 0.37);
   });
 
+  it("go to an offline owner only if there is no other", () => {
+    const candidates = new Map(Object.entries({ a: 1_000n, b: 1n }));
+    const reading = { chains: [{ requests: [{ input: 0, candidates }] }], conduct };
+    const drawnWithout = (offline) => postingsOf(reading, candidates, seed, new Set(offline))[0].confirmer;
+    expect(["", "a", "ab"].map(drawnWithout)).to.deep.equal(["a", "b", "a"]);
+  });
+
+  it("count an owner as offline if all its workers are, unless most of the stake seems to be", () => {
+    const allocations = ["a1", "a2", "b1", "m1"].map((operator) => ({ owner: operator[0], operator, units: 1n }));
+    const owners = (...offline) => [...offlineOwners(allocations, new Set(offline))].join("");
+    expect([owners("a1", "b1"), owners("a1", "a2"), owners("a1", "a2", "b1")]).to.deep.equal(["b", "a", ""]);
+  });
+
   it("exclude a refuted owner only once another one has worked", () => {
     const excluded = (other) => postings([{ input: 0 }], new Map(Object.entries({ m: 1n, [other]: 1n })))[0].exclude;
     expect([excluded("a"), excluded("dormant")]).to.deep.equal([["m"], []]);
@@ -97,6 +111,16 @@ describe("the schedule of a long task", () => {
     expect([numbersOf(alone), alone.isConfirming, alone.firstOpen]).to.deep.equal([[100], false, 81]);
     expect(numbersOf(schedule(unconfirmed(100, 2 ** 27), rules(["a", "b"])))[0]).to.equal(91);
     expect(schedule(unconfirmed(100), rules(["a"])).firstOpen).to.equal(0);
+  });
+
+  it("restores the lost checkpoint of an old confirmation from the nearest one, within a limit", () => {
+    const confirmed = step([vote("a", "x"), drawn("b", "x")]);
+    const steps = [...Array(12).fill(confirmed), step([vote("a", "x")]), confirmed];
+    const lostFrom = (first) => schedule(steps, { ...rules(["a", "b"]), isLost: (at) => at >= first && at < 12 });
+    expect(lostFrom(10)).to.deep.include({ posts: [{ segment: 10 }], firstOpen: 10, isConfirming: true });
+    expect(numbersOf(lostFrom(3))).to.deep.equal([12]);
+    steps[10] = { ...confirmed, attempts: [{ stage: "working" }] };
+    expect(lostFrom(10).posts).to.deep.equal([]);
   });
 
   it("posts a challenged segment again only once its dispute has stalled", () => {

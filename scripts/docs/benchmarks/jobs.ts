@@ -73,7 +73,7 @@ export const JOBS: Benchmarks = {
   long: {
     title: "Long tasks",
     about:
-      "Tasks that are posted on `conun dev` with a budget, by a command that then exits. The overhead is the geometric mean of the slowdowns below, plus the longer hand-over as a share of a segment of two minutes; it leaves out audits. A hand-over is the median time between two segments' results, less their computation. The simulations are chaotic, and the benchmark fails unless they print the same bytes as an uninterrupted native run. Their times include the work that was lost, and the wait for the dead worker's claim. The numpy task's program has 157 MiB: before posting, the command reads and hashes it as plain and as resumable code, and uploads it to a network that does not have it yet.",
+      "Tasks that are posted on `conun dev` with a budget, by a command that then exits. The overhead is the geometric mean of the slowdowns below, plus the longer hand-over as a share of a segment of two minutes; it leaves out audits. These runs had no confirmations, as with `--sample-segments`, and their workers sent no heartbeats; [Jobs with failing workers](#jobs-with-failing-workers) measures both. A hand-over is the median time between two segments' results, less their computation. The simulations are chaotic, and the benchmark fails unless they print the same bytes as an uninterrupted native run. Their times include the work that was lost, and the wait for the dead worker's claim. The numpy task's program has 157 MiB: before posting, the command reads and hashes it as plain and as resumable code, and uploads it to a network that does not have it yet.",
     labels: {
       ...LONG_TASKS,
       c_stencil: "C: stencil",
@@ -86,7 +86,7 @@ export const JOBS: Benchmarks = {
       python_objects: "Python: objects",
       numpy: "numpy",
     },
-    defaults: Object.keys(LONG_TASKS),
+    defaults: Object.keys(LONG_TASKS).filter((name) => name.startsWith("plan")),
     grids: [{ about: "Resumable against plain code:", key: "Workload", columns: { "CPU time": "code_*" } }],
   },
   guarantees: {

@@ -1,8 +1,11 @@
 import { mock } from "node:test";
 import { encodeExtension, OPEN_LOTTERY } from "@conun/sdk/protocol";
+import { MAX_CHECKPOINT_BYTES } from "@conun/vm";
 import { expect } from "chai";
 import { ClaimOrder } from "../../src/services/work/claim-order.ts";
+import { Drafts } from "../../src/services/work/drafts.ts";
 import type { PreparedJob } from "../../src/services/work/preparer.ts";
+import { SegmentTurns } from "../../src/services/work/segment-turns.ts";
 import type { BatchView } from "../../src/strategy/view.ts";
 import { account, assignmentOf, batchOf, jobOf, SELF } from "../lib/samples.ts";
 import { holdTime } from "../lib/steady-time.ts";
@@ -48,6 +51,33 @@ describe("the order of claims", () => {
   it("fills 128 workers of 8 cores at once, without a collision", () => {
     const all = network(128, 10_000).flatMap(({ picks }) => picks(8));
     expect([all.length, new Set(all).size]).to.deep.equal([1_024, 1_024]);
+  });
+
+  it("has all but one home worker leave a shared segment for a confirmation, and fewer once it is overdue", () => {
+    const atWork = Array.from({ length: 8 }, (_, n) => ({ ...selfOf(n), block: 1 }));
+    const limits = { ...jobOf().spec.limits, outputBytes: BigInt(MAX_CHECKPOINT_BYTES) };
+    const segment = (exclude) => ({
+      job: jobOf({ taskCount: 1n, batchSize: 1, replicas: 1, maxReplicas: 1, resolver: account(9), limits }),
+      material: { manifest: { exclude } },
+      taskSeconds: 100,
+    });
+    const search = { want: 1, cursor: 0n, busy: new Set<bigint>(), now: NOW };
+    const leaving = atWork.map((self) => {
+      const shared = segment([]);
+      const confirmation = segment(atWork.filter((one) => one !== self).map(({ owner }) => owner.toLowerCase()));
+      const drafts = new Drafts();
+      drafts.add({ job: shared.job, batch: 0n, tasks: 1, mode: "run-first", isLong: true });
+      const turns = new SegmentTurns({
+        drafts,
+        market: { atWork },
+        preparer: { known: () => shared, turnSeconds: TURN },
+      });
+      expect(turns.exchangeFor(shared, self, search)).to.equal(undefined);
+      return () => turns.exchangeFor(confirmation, self, search) !== undefined;
+    });
+    expect(leaving.filter((leaves) => leaves())).to.have.length(7);
+    time.tick(150_000);
+    expect(leaving.filter((leaves) => leaves())).to.have.length(6);
   });
 
   it("takes another worker's short batches in the opposite direction, so that the two meet only once", () => {
