@@ -28,6 +28,7 @@ const SKIPS = { seconds: 7_200, most: 8 } as const;
 /** A run is given up after so many times its ideal duration, and an hour. */
 const GIVE_UP = 5;
 
+const log = (line: string): boolean => process.stderr.write(`${line}\n`);
 const scenario = JSON.parse(process.argv[2] as string) as LongScenario;
 const idealSeconds = scenario.segments * (scenario.segmentSeconds ?? DEFAULT_SEGMENT_SECONDS);
 const taskSteps = BigInt(idealSeconds) * ORDINARY_STEPS;
@@ -62,7 +63,7 @@ await sleep(10_000);
 setStride(BLOCK_SECONDS);
 await untilEnded();
 const seconds = elapsed();
-console.error(`the tasks have ended after ${seconds} s; waiting for disputes and payments`);
+log(`the tasks have ended after ${seconds} s; waiting for disputes and payments`);
 await untilSettled();
 trace.messages();
 report(await figures(await run.state()));
@@ -94,7 +95,7 @@ async function untilEnded(): Promise<void> {
   for (;;) {
     const state = await run.state();
     if (state.tasks.every(({ status }) => status === "ended" || status === "unsolved")) return;
-    console.error(progressOf(state));
+    log(progressOf(state));
     if (state.status === "paused" || elapsed() > 3_600 + GIVE_UP * idealSeconds) {
       throw new Error(`the run is ${state.status} after ${elapsed()} s`);
     }
@@ -108,7 +109,7 @@ async function untilSettled(): Promise<void> {
   for (let skips = 0; skips < SKIPS.most; ) {
     await sleep(60_000);
     const held = (await batches()).flatMap(({ assignments }) => assignments.filter(isHeld));
-    console.error(`${Math.round(elapsed())} s: ${held.length} results are unsettled`);
+    log(`${Math.round(elapsed())} s: ${held.length} results are unsettled`);
     if (held.length === 0) return;
     if (workers.some(({ machine }) => machine.running.size > 0)) continue;
     setStride(SKIPS.seconds);

@@ -13,15 +13,23 @@ import type { Address, Hex, JobId } from "../../protocol/primitives.ts";
 import type { JobState } from "../../protocol/state.ts";
 import { isDone, isOver, progressOf } from "../track/progress.ts";
 import type { SegmentJob } from "../types/long-run.ts";
-import { NOBODY_OFFLINE, type Offline } from "./offline.ts";
 import { type RunRecord, readRecord } from "./record.ts";
 import { StakeReader, type Stakes } from "./stakes.ts";
 import { answerTimeOf, StallDetector } from "./stalls.ts";
+import type { Owner } from "./tally.ts";
 import { unchangedStates } from "./unchanged.ts";
 
 /** Seconds for which a run that cannot continue keeps its checkpoints. */
 export const KEPT_SECONDS: number = 7 * 86_400;
 const READS_AT_ONCE = 8;
+
+/** Who has stopped sending heartbeats. */
+export interface Offline {
+  readonly operators: ReadonlySet<Address>;
+  readonly owners: ReadonlySet<Owner>;
+}
+
+export const NOBODY_OFFLINE: Offline = { operators: new Set(), owners: new Set() };
 
 export interface RunJob {
   readonly job: SegmentJob;

@@ -3,19 +3,12 @@ import { sum } from "../../protocol/amounts.ts";
 import type { Address } from "../../protocol/primitives.ts";
 import { HEARTBEAT_SECONDS } from "../../storage/service/heartbeat.ts";
 import { holdersIn, offlineAmong } from "../track/liveness.ts";
-import type { RunView } from "./jobs.ts";
+import { NOBODY_OFFLINE, type Offline, type RunView } from "./jobs.ts";
 import type { Allocation } from "./stakes.ts";
 import type { Owner } from "./tally.ts";
 
 /** An idle worker sends no heartbeats. It gets this long to notice that a run has begun or resumed. */
 const NOTICE_MS = 60_000;
-
-export interface Offline {
-  readonly operators: ReadonlySet<Address>;
-  readonly owners: ReadonlySet<Owner>;
-}
-
-export const NOBODY_OFFLINE: Offline = { operators: new Set(), owners: new Set() };
 
 /**
  * The owners whose workers are all offline; none if they hold more than two thirds of the stake. Otherwise a forger that
