@@ -51,7 +51,7 @@ describe("a job that its requester stops", function () {
   });
 
   it("frees a worker that computes before it claims, or that times a whole task", async () => {
-    await using ada = await gatedWorker(stage, ADA, { work: { claim: "after" } });
+    await using ada = await gatedWorker(stage, ADA, { work: { claim: "after", max_task_seconds: 20 } });
     const untimed = { ...SHORT, program: endless, limits: { steps: 2n ** 39n, pages: 64n, outputBytes: 64n } };
     for (const shape of [SHORT, untimed]) {
       const job = await post(stage.provable(shape));
