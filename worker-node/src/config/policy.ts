@@ -19,7 +19,7 @@ export function policyOf(config: Config, resolvers: readonly Address[] = []): Po
     segments: { maxTaskSeconds: work.max_segment_seconds, maxOutputBytes: work.maxCheckpointBytes },
     timed: { minPerGpuHour: price.per_gpu_hour, maxMemoryBytes: containers.memory_mib * 2 ** 20 },
     quorumPools: [...accept.pools, ...containers.pools],
-    poolManagers: accept.pool_managers,
+    poolManagers: accept.pool_managers ?? [],
     maxBatchOutputBytes: work.maxBatchOutputBytes,
     maxBondPerBatch: stake.max_per_batch,
     withoutSpare: accept.without_spare,

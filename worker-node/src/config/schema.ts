@@ -218,7 +218,7 @@ export const configSchema = z
          */
         pools: listOf(pool).default([]),
         /** Managers whose pools count for `accept.pools` although their numbers had other managers before a market upgrade. */
-        pool_managers: listOf(address).default([]).transform(lower),
+        pool_managers: listOf(address).transform(lower).optional(),
         /** Accepted dispute resolvers. An empty list means quorum jobs only. Default: the network's own. */
         resolvers: listOf(address)
           .optional()
