@@ -134,6 +134,21 @@ describe("jobs in a pool", function () {
     expect((await refusal(job.replay(0))).code).to.equal("RUNTIME_MISSING");
   });
 
+  it("posts a job with a key after its trials were interrupted", async () => {
+    const key = "interrupted trials";
+    await post([{}], 1);
+    const map = (options) => scene.conun.map(scene.program, numbers(40), { pool: scene.lab.pool, key, ...options });
+    const trials = new Set();
+    for (const count of [1, 2]) {
+      const stop = new AbortController();
+      await refusal(
+        map({ signal: stop.signal, onTrial: ({ jobId }) => trials.add(jobId).size === count && stop.abort() }),
+      );
+      expect(trials.size).to.equal(count);
+    }
+    expect((await map({})).spec.taskCount).to.equal(40n);
+  });
+
   it("posts no job whose trial fails on two members, and shows the log", async () => {
     const broken = {
       run: () => ({ ...printed(""), code: 1, output: withLog(encode(""), encode("No module torch"), 99) }),

@@ -300,6 +300,15 @@ describe("spot checks of long tasks", () => {
       expect(job.progress).to.include({ results: 12, backups: 0, isComplete: true });
     });
 
+    it("go by the step limit if no task has been timed", async () => {
+      await start({ tasks: 1 }, { backup: true, share: 0 });
+      job.claim(0, 9);
+      await pass(55);
+      expect(job.runs).to.deep.equal([]);
+      await pass(900);
+      expect(job.texts).to.deep.equal(right(1));
+    });
+
     it("are not made while batches are unclaimed, without workers, or unless asked for", async () => {
       for (const [backup, order] of [
         [true, [1, 2]],

@@ -28,7 +28,7 @@ const FIRST_TASKS = 2;
 const LOG_SHOWN = 2_000;
 
 interface Attempt {
-  /** Empty if offline workers hold all tasks. */
+  /** Empty if offline workers hold all tasks, or an earlier process has closed the trial without a result. */
   readonly results: readonly TaskResult[];
   /** Members that can run the job and took no part. */
   readonly others: readonly Address[];
@@ -69,7 +69,7 @@ export class PoolTrial {
     const steps = min(named ?? usual, usual);
     const isFailure = (result: TaskResult): boolean => hasFailed(result) && (steps === named || !isOutOfTime(result));
     let exclude = this.#options.exclude ?? [];
-    for (let attempt = 0; ; attempt++) {
+    for (let attempt = 0; attempt < TRIAL_ATTEMPTS; attempt++) {
       const { results, authors, others } = await this.#attempt(conun, tasks, { steps, exclude, attempt });
       if (results.length === 0) continue;
       const own = results.map((result) => ({ ...result, index: (tasks[result.index] as SizedTask).index }));
@@ -77,6 +77,7 @@ export class PoolTrial {
       if (attempt + 1 === TRIAL_ATTEMPTS || others.length === 0) throw trialFailed(own);
       exclude = [...exclude, ...authors];
     }
+    return undefined;
   }
 
   stop(): void {}
@@ -97,7 +98,9 @@ export class PoolTrial {
       name: "Trial",
       description: encodeRecord({ purpose: "trial", tasks: tasks.map(({ index }) => index) }),
     };
+    let isNew = false;
     const post = async () => {
+      isNew = true;
       const { tiedUp } = await conun.estimate(this.#program, inputs, options);
       const own = min(tiedUp, budget === undefined ? tiedUp : budget - this.spent);
       return postChild(conun, this.#program, inputs, { ...options, key, budget: own });
@@ -125,7 +128,7 @@ export class PoolTrial {
     }
     const state = await job.state({ signal });
     const authors = [...authorsOf(state).values()];
-    if (authors.length + stranded === 0) throw await job.unsolved(tasks.length, { signal });
+    if (isNew && authors.length + stranded === 0) throw await job.unsolved(tasks.length, { signal });
     const results: TaskResult[] = [];
     const revealed = job.results({ final: false, untilRevealed: true, check: false, signal });
     for await (const result of authors.length === 0 ? [] : revealed) {

@@ -1,5 +1,6 @@
 import { type Address, NOBODY } from "../../protocol/primitives.ts";
 import { batchCount } from "../../protocol/spec.ts";
+import { ORDINARY_STEPS } from "../../protocol/speeds.ts";
 import type { BatchState, JobState } from "../../protocol/state.ts";
 import { holdersOf, watchOffline } from "../track/liveness.ts";
 
@@ -37,7 +38,7 @@ export class OverdueBatches {
   /**
    * The batches that are overdue. None are while workers still have untouched batches to claim.
    *
-   * @param taskSeconds What a task takes on this machine, if that is known.
+   * @param taskSeconds What a task takes on this machine, if that is known. Otherwise its step limit counts.
    */
   list(state: JobState, now: number, taskSeconds: number | undefined): bigint[] {
     const { spec, batches, closed } = state;
@@ -45,7 +46,7 @@ export class OverdueBatches {
     this.#offlineIn ??= watchOffline(state, this.#signal);
     const offline = this.#offlineIn(state);
     const median = this.#durations.toSorted((a, b) => a - b)[Math.floor(this.#durations.length / 2)];
-    const usual = median ?? (taskSeconds ?? Number.POSITIVE_INFINITY) * spec.batchSize;
+    const usual = median ?? (taskSeconds ?? Number(spec.limits.steps / ORDINARY_STEPS)) * spec.batchSize;
     const patience = TIMES_USUAL * usual + (median === undefined ? GRACE.estimated : GRACE.measured);
     const isOverdue = (batch: BatchState | undefined, changedAt: number): boolean => {
       if (batch === undefined) return false;
