@@ -22,6 +22,13 @@ describe("a job that its requester stops", function () {
   const stakeOf = async (owner) => (await getAccount(stage.requester, { owner: stage.wallet(owner).address })).stake;
   const stakes = () => Promise.all([ADA, BOB].map(stakeOf));
   const post = async (options) => stage.attach((await stage.post(options)).jobId);
+  const connect = () =>
+    Conun.connect({
+      rpc: stage.node.url,
+      deployment: stage.deployment,
+      signer: stage.wallet(0),
+      storage: stage.storage.url,
+    });
   const busy = (...workers) => until("all compute", () => workers.every(({ waiting }) => waiting.size > 0));
   const free = (...workers) => until("all are free", () => workers.every(({ waiting }) => waiting.size === 0));
 
@@ -75,14 +82,31 @@ describe("a job that its requester stops", function () {
     await whenEvents(job, "AssignmentPaid");
   });
 
-  it("ends the segments of a long task, which can go on later", async () => {
-    const { node, deployment, storage } = stage;
-    await using conun = await Conun.connect({
-      rpc: node.url,
-      deployment,
-      signer: stage.wallet(0),
-      storage: storage.url,
+  it("ends the confirmation of a segment", async () => {
+    await using conun = await connect();
+    const job = await conun.map(PROGRAM, [inputOf(3)], LONG);
+    const isLater = ({ jobId }) => jobId !== job.id;
+    // Enough cores for the next segment, its backup and the confirmation.
+    const config = { work: { cores: 3 } };
+    await using ada = await gatedWorker(stage, ADA, config, isLater);
+    await using bob = await gatedWorker(stage, BOB, config, isLater);
+    await whenEvents(job, "BatchSettled");
+    const run = await conun.startLongRun(job, { budget: BUDGET });
+    expect(run.confirms).to.equal(true);
+    const driving = followed(run, { drive: true });
+    const confirmation = await until("a confirmation runs", async () => {
+      for (const { jobId } of [...ada.waiting, ...bob.waiting]) {
+        const later = await conun.attach(jobId);
+        if ((await later.manifest()).exclude !== undefined) return later;
+      }
     });
+    await whenEvents(confirmation, "BatchClaimed");
+    expect(await job.cancel({ now: true })).to.include({ running: 0, unstopped: 0 });
+    await Promise.all([free(ada, bob), driving]);
+  });
+
+  it("ends the segments of a long task, which can go on later", async () => {
+    await using conun = await connect();
     const before = await conun.balance();
     const inputs = [inputOf(3)];
     const job = await conun.map(PROGRAM, inputs, LONG);
