@@ -1,6 +1,6 @@
 import { expect } from "chai";
 import fc from "fast-check";
-import { offlineOwners } from "../src/requester/segments/offline.ts";
+import { offlineOf } from "../src/requester/segments/offline.ts";
 import { drawOwner, postingsOf } from "../src/requester/segments/postings.ts";
 import { MAX_AHEAD, schedule } from "../src/requester/segments/schedule.ts";
 import { tally } from "../src/requester/segments/tally.ts";
@@ -80,8 +80,9 @@ describe("the jobs of a long run", () => {
 
   it("count an owner as offline if all its workers are, unless most of the stake seems to be", () => {
     const allocations = ["a1", "a2", "b1", "m1"].map((operator) => ({ owner: operator[0], operator, units: 1n }));
-    const owners = (...offline) => [...offlineOwners(allocations, new Set(offline))].join("");
+    const owners = (...offline) => [...offlineOf(allocations, new Set(offline)).owners].join("");
     expect([owners("a1", "b1"), owners("a1", "a2"), owners("a1", "a2", "b1")]).to.deep.equal(["b", "a", ""]);
+    expect(offlineOf(allocations, new Set(["a1", "a2", "b1"])).operators.size).to.equal(0);
   });
 
   it("exclude a refuted owner only once another one has worked", () => {
@@ -92,6 +93,14 @@ describe("the jobs of a long run", () => {
 
 describe("the schedule of a long task", () => {
   const unconfirmed = (count, bytes?) => [...Array(count).fill(step([vote("a", "x")], undefined, bytes)), step([])];
+
+  it("asks the same owner again if an intruder has blocked its confirmation", () => {
+    const candidatesAfter = (hadIntruder) => {
+      const steps = [step([vote("m", "x")], [{ confirmer: "a", stage: "over", hadIntruder }])];
+      return schedule(steps, rules(["a", "m", "n"])).posts[0].candidates;
+    };
+    expect([true, false].map(candidatesAfter)).to.deep.equal([["a"], ["a", "n"]]);
+  });
 
   it("confirms beside the next segment, and waits when it is too far ahead", () => {
     expect(numbersOf(schedule(unconfirmed(1), rules(["a", "b"])))).to.deep.equal([1, 0]);

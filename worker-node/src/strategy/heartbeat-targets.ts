@@ -19,6 +19,11 @@ export function heartbeatTargets(jobs: readonly JobView[], { owner, isInPool, po
   const held = jobs.filter(({ mine }) => mine.size > 0);
   const offered = jobs.filter((job) => owner !== undefined && mayTake(job, owner, policy));
   if (!isInPool && held.length === 0 && offered.length === 0) return [];
-  const servicesOf = ({ hint }: JobView): string[] => hint.split(" ").filter((place) => /^https?:\/\//.test(place));
-  return [...new Set([...held.flatMap(servicesOf), ...network, ...offered.flatMap(servicesOf)])].slice(0, MAX_TARGETS);
+  return [...new Set([...network, ...servicesInTurn([...held, ...offered])])].slice(0, MAX_TARGETS);
+}
+
+/** Each job's first service comes before any job's second, so that one job cannot take all places. */
+function servicesInTurn(jobs: readonly JobView[]): string[] {
+  const lists = jobs.map(({ hint }) => hint.split(" ").filter((place) => /^https?:\/\//.test(place)));
+  return Array.from({ length: MAX_TARGETS }, (_, turn) => lists.flatMap((list) => list[turn] ?? [])).flat();
 }

@@ -1,4 +1,6 @@
 // How each owner has behaved in the jobs of a run. Pure.
+
+import type { JobId } from "../../protocol/primitives.ts";
 import type { RunJob } from "./jobs.ts";
 import type { VerifiedLinks } from "./links.ts";
 import { memoised } from "./memoised.ts";
@@ -21,6 +23,7 @@ export interface Conduct {
   readonly distrusted: ReadonlySet<Owner>;
   /** Whether new jobs need an audit slot. The market cannot keep an intruder out, but an auditor can compute beside it. */
   readonly needsAudits: boolean;
+  hadIntruder(jobId: JobId): boolean;
   hasRevealedSince(owner: Owner, block: number): boolean;
   /** @param at Unix seconds. */
   isAbsent(owner: Owner, at: number): boolean;
@@ -72,18 +75,21 @@ const knownConductIn = memoised(conductIn);
 /** @param jobs Oldest first. */
 export function conductOf(jobs: readonly LinkedJob[]): Conduct {
   const distrusted = new Set<Owner>();
+  const intruded = new Set<JobId>();
   const lastReveal = new Map<Owner, number>();
   const lastMissed = new Map<Owner, RunJob["state"]>();
   for (const job of jobs) {
     const own = knownConductIn(job);
     for (const owner of own.distrusted) distrusted.add(owner);
     for (const { owner, block } of own.reveals) lastReveal.set(owner, Math.max(lastReveal.get(owner) ?? 0, block));
+    if (own.hasIntruder) intruded.add(job.job.id);
     if (own.missedBy !== undefined) lastMissed.set(own.missedBy, job.state);
   }
   const hasRevealedSince = (owner: Owner, block: number): boolean => (lastReveal.get(owner) ?? 0) > block;
   return {
     distrusted,
     needsAudits: jobs.slice(-GUARDED_JOBS).some((job) => knownConductIn(job).hasIntruder),
+    hadIntruder: (jobId) => intruded.has(jobId),
     hasRevealedSince,
     isAbsent: (owner, at) => {
       const missed = lastMissed.get(owner);

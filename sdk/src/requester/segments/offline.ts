@@ -5,20 +5,20 @@ import { HEARTBEAT_SECONDS } from "../../storage/service/heartbeat.ts";
 import { holdersIn, offlineAmong } from "../track/liveness.ts";
 import { NOBODY_OFFLINE, type Offline, type RunView } from "./jobs.ts";
 import type { Allocation } from "./stakes.ts";
-import type { Owner } from "./tally.ts";
 
 /** An idle worker sends no heartbeats. It gets this long to notice that a run has begun or resumed. */
 const NOTICE_MS = 60_000;
 
 /**
- * The owners whose workers are all offline; none if they hold more than two thirds of the stake. Otherwise a forger that
+ * An owner is offline if all its workers are. Nobody is if such owners hold more than two thirds of the stake: a forger that
  * suppresses the heartbeats of all others would be sure to confirm its own segments.
  */
-export function offlineOwners(allocations: readonly Allocation[], operators: ReadonlySet<Address>): Set<Owner> {
+export function offlineOf(allocations: readonly Allocation[], operators: ReadonlySet<Address>): Offline {
   const present = new Set(allocations.filter(({ operator }) => !operators.has(operator)).map(({ owner }) => owner));
   const absent = allocations.filter(({ owner }) => !present.has(owner));
   const stakeOf = (some: readonly Allocation[]): bigint => sum(some.map(({ units }) => units));
-  return new Set(3n * stakeOf(absent) > 2n * stakeOf(allocations) ? [] : absent.map(({ owner }) => owner));
+  if (3n * stakeOf(absent) > 2n * stakeOf(allocations)) return NOBODY_OFFLINE;
+  return { operators, owners: new Set(absent.map(({ owner }) => owner)) };
 }
 
 const keyOf = ({ operators, owners }: Offline): string => [...operators, "|", ...owners].join();
@@ -47,7 +47,7 @@ export class OfflineWatch {
       [...allocations.map(({ operator }) => operator), ...holders],
       signal,
     );
-    const found = { operators, owners: offlineOwners(allocations, operators) };
+    const found = offlineOf(allocations, operators);
     if (keyOf(found) !== keyOf(this.current)) this.current = found;
   }
 }

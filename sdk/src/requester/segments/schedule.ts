@@ -20,6 +20,8 @@ export interface Attempt {
   readonly stage: "waiting" | "working" | "contested" | "over";
   /** Whether it lapsed while its confirmer was working on other segments of the run. */
   readonly wasCrowdedOut: boolean;
+  /** Whether another owner than its confirmer has claimed in its job. */
+  readonly hadIntruder: boolean;
 }
 
 export interface Step {
@@ -72,6 +74,10 @@ function candidatesFor(step: Step, available: readonly Owner[]): Owner[] {
   if (draws.length >= MAX_DRAWS) return [];
   const voters = new Set(votesOf(step).map(({ owner }) => owner));
   const others = available.filter((owner) => !voters.has(owner));
+  // With a new draw, a forger could block honest confirmers until one of its own is drawn.
+  const blocked = step.attempts.findLast(({ confirmer }) => confirmer !== undefined);
+  const same = others.filter((owner) => blocked?.hadIntruder === true && owner === blocked.confirmer);
+  if (same.length > 0) return same;
   if (others.length > 0 || step.tally.dissenting.length > 0) return others;
   // On a small network, the only other owner may have audited the segment. That counts once it is drawn.
   return available.filter((owner) => owner !== step.tally.leading[0]?.owner);

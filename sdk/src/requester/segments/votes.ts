@@ -63,7 +63,7 @@ export function attemptAt(place: Place, conduct: Conduct, now: number): Attempt 
   const { confirmer, state } = place;
   const isUntouched = confirmer !== undefined && batchAt(place) === undefined;
   const wasCrowdedOut = isUntouched && conduct.hasRevealedSince(confirmer, state.postedBlock);
-  return { confirmer, stage: stageAt(place, now), wasCrowdedOut };
+  return { confirmer, stage: stageAt(place, now), wasCrowdedOut, hadIntruder: conduct.hadIntruder(state.jobId) };
 }
 
 /** The results at a place, before their outputs are read. Those of excluded owners do not count. */
