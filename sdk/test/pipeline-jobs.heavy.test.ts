@@ -95,6 +95,19 @@ describe("the jobs of a pipeline", function () {
     expect(before - (await scene.conun.balance())).to.equal(spentBy(stages));
   });
 
+  it("check the results of a stopped container step when it resumes", async () => {
+    const member = { run: (stdin) => printed(stdin) };
+    const pool = await poolOf(member, { ...member, stalls: () => scene.lab.jobs.length === 1 && "waiting" });
+    const steps = [{ program: scene.program, pool }];
+    const stop = new AbortController();
+    const onProgress = ({ progress }) => progress.settled === 1 && stop.abort();
+    await refusal(run(2, steps, { signal: stop.signal, onProgress }));
+    await scene.conun.cancelPipeline(steps, { key: key(), now: true });
+    const [stage] = await run(2, steps);
+    expect(stage.summary.verdicts.map(({ outcome }) => outcome)).to.deep.equal(["passed", "passed"]);
+    expect(await textsOf(stage)).to.deep.equal(["1", "2"]);
+  });
+
   it("do not wait for a dead worker, and are not posted again once its claims have expired", async () => {
     const { bench, conun } = scene;
     const dying = { ...exact, stalls: ({ name }) => name, onStalled: () => undefined };

@@ -6,6 +6,7 @@ import { decodeExtension } from "../../protocol/extension.ts";
 import type { Storages } from "../../storage/storages.ts";
 import { retryKey } from "../children/keys.ts";
 import { sameInputs } from "../children/same.ts";
+import { wasStopped } from "../children/stop.ts";
 import type { Job } from "../job.ts";
 import type { EstimateOptions, MapOptions } from "../options.ts";
 import { fundsOf } from "../plan/chain-view.ts";
@@ -17,6 +18,7 @@ import { HELD_SEGMENTS } from "../plan/segments.ts";
 import { warn } from "../request/accept.ts";
 import type { RunEvent, RunPolicy } from "../run/types.ts";
 import type { LongRun, LongRunState } from "../types/long-run.ts";
+import { CHECKED_SHARE } from "../verify/sampling.ts";
 import { readBill, withChildren } from "./bill.ts";
 import { type CheckedJob, runChecked } from "./checked.ts";
 import type { PipelineOptions, Requester } from "./options.ts";
@@ -156,7 +158,7 @@ export class StepJobs {
 
   /** Continues the step's job, which an earlier run has posted. What was cancelled or paused goes on. */
   async resume(job: Job, mayRepost: boolean): Promise<CheckedJob> {
-    const { conun, signal } = this.#context;
+    const { conun, options, signal } = this.#context;
     const newest = this.#retries.at(-1) ?? job;
     const bills = await Promise.all([newest, ...this.#one.reposts].map((one) => readBill(conun, [one], signal)));
     // Checks and reposts are paid out of a job's refund, which other steps may have used since.
@@ -165,8 +167,11 @@ export class StepJobs {
     const isCovered = taken === refunded;
     for (const one of [job, ...this.#retries]) if (this.#isLong(one)) await this.#resumeRun(one);
     const post = (tasks: readonly number[]) => this.#postRetry(job, tasks);
+    const stops = await Promise.all(this.#posted.map((one) => wasStopped(one, signal)));
+    // A job that was stopped gets paid checks only if their share is named.
+    const share = options.check?.share ?? (stops.includes(true) ? CHECKED_SHARE : undefined);
     return this.#runToEnd(job, {
-      ...(!isCovered && { check: UNPAID }),
+      check: isCovered ? { share } : UNPAID,
       ...(isCovered && mayRepost && { repost: this.#reposting }),
       ...(wasCutShort(await newest.state({ signal })) && { retry: { post } }),
     });
