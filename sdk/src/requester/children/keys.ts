@@ -10,6 +10,9 @@ export const trialKey = (salt: Hex, attempt: number): string => `trial:${salt}:$
 /** The key of a job that checks tasks of another one. They are numbered from 0. */
 export const checksKey = ({ id }: Pick<JobView, "id">, number: number): string => `checks:${id}:${number}`;
 
+/** The key of a later job of a long run, under the run's own account. They are numbered from 0. */
+export const segmentsKey = (run: Hex, number: number): string => `segments:${run}:${number}`;
+
 /** A trial that fails is repeated by another member, so that one member cannot block a job. */
 export const TRIAL_ATTEMPTS = 2;
 

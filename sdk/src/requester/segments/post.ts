@@ -16,6 +16,7 @@ import { publishJobManifest } from "../../storage/publish/objects.ts";
 import { type InputsReader, openInputs } from "../../storage/read/inputs.ts";
 import type { PutOptions, Stored } from "../../storage/storage.ts";
 import type { Storages } from "../../storage/storages.ts";
+import { segmentsKey } from "../children/keys.ts";
 import { expectedOf, gameSeconds } from "../submit/prepare.ts";
 import { saltOf } from "../track/salt.ts";
 import type { SegmentJob } from "../types/long-run.ts";
@@ -132,7 +133,7 @@ export class Poster {
     );
     const spec: JobSpec = {
       ...draft,
-      salt: saltOf(requester, `segments:${run}:${view.later.length}`),
+      salt: saltOf(requester, segmentsKey(run, view.later.length)),
       tasksRoot: toHex(tasksRoot(concat(chunks.map(({ root }) => toBytes(root))))),
       taskCount: BigInt(chunks.length),
       budget: costOf(first, chunks.length, prices).tiedUp,
