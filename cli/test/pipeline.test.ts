@@ -4,6 +4,7 @@ import { expect } from "chai";
 import { StepsProgress } from "../src/commands/pipeline/progress.ts";
 import { savedResults } from "../src/commands/pipeline/saved.ts";
 import { sourcesOf } from "../src/commands/pipeline/sources.ts";
+import { settingsOf } from "../src/commands/pipeline/step-keys.ts";
 import { conun, temporaryFolder } from "./lib/cli.ts";
 
 const PRIMES = new URL("../../examples/primes/primes.wasm", import.meta.url).pathname;
@@ -82,6 +83,17 @@ describe("a pipeline's file", () => {
       await writeFile(folder.path("p.toml"), `lines = "numbers"\n${top}\n[[step]]\n${step}\n`);
       expect((await conun(["pipeline", "run", folder.path("p.toml")], folder.env())).stderr).to.contain(message);
     }
+  });
+
+  it("a step has checkpoints only if it asks for them", () => {
+    const requests = [{}, { relay: false }, { sampleSegments: false }, { checkpoints: true }, { segmentSeconds: 9 }];
+    expect(requests.map((one) => settingsOf({}, one).checkpoints !== false)).to.deep.equal([
+      false,
+      false,
+      false,
+      true,
+      true,
+    ]);
   });
 
   it("results that an earlier run has written are found by the table beside them", async () => {

@@ -1,3 +1,4 @@
+import { readFileSync } from "node:fs";
 import { expect } from "chai";
 import { until } from "../../test/lib/until.ts";
 import { echo } from "../../vm/test/lib/programs.ts";
@@ -93,6 +94,24 @@ describe("the jobs of a pipeline", function () {
     expect(await textsOf((await run(3, steps))[0])).to.deep.equal(["1", "2", "3"]);
     expect(scene.lab.jobs.map(({ spec }) => spec.taskCount)).to.deep.equal([3n, 1n, 1n]);
     expect(before - (await scene.conun.balance())).to.equal(spentBy(stages));
+  });
+
+  it("finish a task whose repost was cancelled, before a later step reads it", async () => {
+    const pool = await poolOf({ ...exact, stalls: () => scene.lab.jobs.length === 2 && "waiting" });
+    const primes = readFileSync(new URL("../../examples/primes/primes.wasm", import.meta.url));
+    const inputs = () => Array.from({ length: 11 }, (_, task) => (task === 9 ? "2000000" : "0000010"));
+    const steps = [
+      { program: primes, pool, resolver: "votes", batchSize: 11 },
+      { program: echo, pool, resolver: "votes", group: 11 },
+    ];
+    const pipe = (some) => scene.conun.runPipeline(inputs, some, { key: key(), budget: con("50") });
+    const stopped = refusal(pipe(steps));
+    await until("the repost", () => scene.lab.jobs.length === 2);
+    await scene.conun.cancelPipeline(steps, { key: key() });
+    expect((await stopped).message).to.contain("Step 1 is unfinished");
+    await pipe(steps.slice(0, 1));
+    expect(await textsOf((await pipe(steps))[1])).to.deep.equal([`${"4\n".repeat(9)}148933\n4\n`]);
+    expect(scene.lab.jobs).to.have.length(4);
   });
 
   it("check the results of a stopped container step when it resumes", async () => {

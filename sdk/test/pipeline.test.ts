@@ -41,7 +41,10 @@ function requester(jobs: Readonly<Record<string, { done?: boolean; settled?: num
         id: key,
         spec,
         client,
-        state: async () => ({ postedBlock: 1, batches: new Map(found.claimed && [[0n, {}]]) }),
+        state: async () => ({
+          postedBlock: 1,
+          batches: new Map(found.claimed && [[0n, { status: found.status, assignments: [] }]]),
+        }),
         longRun: async () => undefined,
         wait: async () => progress,
       } as unknown as Job;
@@ -92,6 +95,8 @@ describe("the steps of a pipeline", () => {
 
   it("keep an unpaid job whose batches may have been backed up, unless an earlier release has replaced it", async () => {
     const jobs = { "k > a 1": { settled: 0, claimed: true } };
+    const failed = { "k > a 1": { ...jobs["k > a 1"], status: "refunded" } };
+    expect((await place(failed, { program: "a" }))[0].isVoid, "no quorum").to.equal(true);
     expect((await place(jobs, { program: "a" }))[0]).to.include({ key: "k > a 1", isVoid: false });
     expect((await place({ ...jobs, "k > a 1 attempt 2": {} }, { program: "a" }))[0].key).to.equal("k > a 1 attempt 2");
   });

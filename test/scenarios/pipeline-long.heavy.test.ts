@@ -37,6 +37,15 @@ describeScenarios("a pipeline with a long step", con("1"), (stage) => {
     expect(await json(["pipeline", "run", ...pipeline])).to.include({ totalSpent });
   });
 
+  it("does not map the outputs of a paused job", async () => {
+    const { requester } = stage();
+    const price = { taskFee: con("0.001"), stepPrice: 0n };
+    const options = { checkpoints: { steps: 1n }, timeouts: { verify: 1 }, auditRate: 0, price, budget: con("0.005") };
+    const job = await requester.map(mixer, [mixerInput(TURNS, 3)], options);
+    expect(await requester.mapOutputs(job, echo).catch(({ code }) => code)).to.equal("RUN_OUT_OF_BUDGET");
+    await job.cancel();
+  });
+
   it("funds the segments of a job whose requester ended right after posting it", async () => {
     const { requester } = stage();
     const inputs = () => [mixerInput(TURNS / 3, 2)];

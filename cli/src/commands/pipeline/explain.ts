@@ -40,12 +40,18 @@ export async function explainCommand(context: Context, path: string): Promise<vo
       continue;
     }
     const standings = await Promise.all([job, ...retries].map((one) => standingOf(one, signal)));
-    const settled = standings.reduce((sum, one) => sum + one.settled, 0);
+
     const done = standings.every((one) => one.done);
     const tasks = Number(job.spec.taskCount);
-    const failed = done ? await failuresOf(await conun.withReposts(job, { repost: false }), signal) : [];
+    const settled = Math.min(
+      tasks,
+      standings.reduce((sum, one) => sum + one.settled, 0),
+    );
+    let failed = done ? await failuresOf(await conun.withReposts(job, { repost: false }), signal) : [];
     for (const retry of done ? retries : []) {
       const own = (await readRecord(job.id)).retries?.find(({ jobId }) => jobId === retry.id)?.tasks;
+      const retried = new Set(own);
+      failed = failed.filter(({ task }) => !retried.has(task));
       for (const { task, why } of await failuresOf(retry, signal)) failed.push({ task: own?.[task] ?? task, why });
     }
     found.push({ ...step, jobId: job.id, tasks, settled, failed, spent, evidence: await evidenceOf(job.id) });

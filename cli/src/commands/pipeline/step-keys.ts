@@ -51,6 +51,10 @@ export const stepSchema = z
   })
   .superRefine((step, issues) => {
     const refuse = (key: string, message: string): void => issues.addIssue({ code: "custom", path: [key], message });
+    const has = (key: string): boolean => Boolean(Reflect.get(step, key));
+    if (has("sample_segments") && !["checkpoints", "segment_seconds", "segment_steps"].some(has)) {
+      refuse("sample_segments", "needs checkpoints = true");
+    }
     if (step.image === undefined) {
       if (step.program === undefined) refuse("program", "is required, unless the step has an image");
       if (step.command !== undefined) refuse("command", "needs an image");
@@ -75,10 +79,12 @@ export function requestOf(step: StepKeys, at: (path: string) => string): JobRequ
 
 /** A step as the SDK takes it, without what needs files. */
 export function settingsOf({ group, reads }: StepKeys, request: JobRequest): Omit<PipelineStep, "program"> {
+  const options = toOptions(request);
+  const hasLength = (request.segmentSeconds ?? request.segmentSteps) !== undefined;
   return {
+    ...options,
     // Unlike a job, a step has no checkpoints by default, and needs `private = false` to publish private data.
-    ...(request.checkpoints === true && { checkpoints: {} }),
-    ...toOptions(request),
+    checkpoints: (request.checkpoints ?? hasLength) && (options.checkpoints ?? {}),
     private: request.private,
     group: group === "all" ? Number.MAX_SAFE_INTEGER : group,
     reads: reads as PipelineStep["reads"],

@@ -15,6 +15,8 @@ export interface CheckedJob {
   readonly summary: RunSummary;
   /** Whether a worker or a backup has answered every task of its newest job. */
   readonly isComplete: boolean;
+  /** Whether a task has run out of steps or time, and no repost has finished it. */
+  readonly hasCutOff: boolean;
   /** Why no other job may read its outputs. */
   readonly refusal: ConunError | undefined;
 }
@@ -54,9 +56,17 @@ export async function runChecked(
   const refusal = refusalOf(job, summary, trouble);
   const isAllAccepted = await delivered.finish(options.signal);
   return {
-    job: isAllAccepted ? job : new StepJob(job, storages, (reading) => delivered.read(reading), refusal),
+    job: isAllAccepted
+      ? job
+      : new StepJob(
+          job,
+          storages,
+          (reading) => delivered.read(reading),
+          async () => refusal,
+        ),
     summary,
     isComplete: complete.has(summary.lastJob.id),
+    hasCutOff: delivered.hasCutOff,
     refusal,
   };
 }

@@ -1,5 +1,6 @@
 import type { JobId } from "../../protocol/primitives.ts";
 import type { Job, ResultsOptions } from "../job.ts";
+import { isCutOff } from "../local/short-run.ts";
 import type { Retry } from "../run/types.ts";
 import type { TaskResult } from "../track/outputs.ts";
 
@@ -7,6 +8,7 @@ import type { TaskResult } from "../track/outputs.ts";
 const KEPT_BYTES = 256 * 2 ** 20;
 
 interface Entry extends Pick<TaskResult, "batch" | "root"> {
+  readonly isCutOff: boolean;
   readonly doubt: TaskResult["doubt"];
   /** The step's job, or a retry of it. */
   readonly job: Job;
@@ -23,6 +25,10 @@ export class DeliveredResults {
   readonly #tasks = new Map<JobId, readonly number[]>();
   #keptBytes = 0;
 
+  get hasCutOff(): boolean {
+    return this.#entries.values().some((entry) => entry.isCutOff);
+  }
+
   addRetry({ jobId, tasks }: Retry): void {
     this.#tasks.set(jobId, tasks);
   }
@@ -34,7 +40,15 @@ export class DeliveredResults {
     const isElsewhere = check === "corrected" || result.repost !== undefined || doubt === "refuted";
     // An empty output may just not have been downloaded.
     const keeps = isElsewhere || (isLocal && output.length > 0 && this.#keptBytes <= KEPT_BYTES);
-    this.#entries.set(index, { job, batch, root, doubt, isLocal, kept: keeps ? result : undefined });
+    this.#entries.set(index, {
+      job,
+      batch,
+      root,
+      doubt,
+      isLocal,
+      isCutOff: isCutOff(result),
+      kept: keeps ? result : undefined,
+    });
   }
 
   /** This machine has computed these tasks of a job, with the results that were delivered. */

@@ -31,11 +31,17 @@ export async function checkedOutputs(
   checkReads(joining.reads ?? "stdout");
   const options = { policy: { settle: false, leave: false, check: { post: true } }, signal: joining.signal };
   const checked = await Promise.all(
-    jobs.map((job) =>
-      job instanceof StepJob ? { job, refusal: job.refusal } : runChecked(conun, job, storages, options),
+    jobs.map(async (job) =>
+      job instanceof StepJob
+        ? { job, refusal: await job.refusal(joining.signal) }
+        : runChecked(conun, job, storages, options),
     ),
   );
   for (const { refusal } of checked) if (refusal !== undefined) throw refusal;
+  for (const job of jobs) {
+    // A run delivers the tasks that have ended, and does not fail for those that wait for money.
+    if ((await (await job.longRun(options))?.state(options))?.paused) throw await job.unsolved(1, options);
+  }
   return outputSource(
     checked.map(({ job }) => job),
     storages,

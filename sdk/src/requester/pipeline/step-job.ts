@@ -8,10 +8,10 @@ type ReadResults = (options: ResultsOptions) => AsyncGenerator<TaskResult, void,
 /** The job of a step whose results are not simply the outputs that the chain has accepted for it. */
 export class StepJob extends Job {
   /** Why no other job may read its results. */
-  readonly refusal: ConunError | undefined;
+  readonly refusal: (signal?: AbortSignal) => Promise<ConunError | undefined>;
   readonly #read: ReadResults;
 
-  constructor(job: Job, storages: Storages, read: ReadResults, refusal?: ConunError) {
+  constructor(job: Job, storages: Storages, read: ReadResults, refusal: StepJob["refusal"]) {
     super(job.client, storages, ...Job.originOf(job));
     this.#read = read;
     this.refusal = refusal;

@@ -26,6 +26,7 @@ import type { Purse } from "./purse.ts";
 import { jobsOf, type PlacedStep, postedJobOf, settingsOf } from "./step.ts";
 import { StepFunds } from "./step-funds.ts";
 import { StepJob } from "./step-job.ts";
+import { findReposts } from "./steps.ts";
 import { storeWithRetries, unpaidTasks, wasCutShort } from "./unfinished.ts";
 
 /** What the steps of one run share. */
@@ -153,7 +154,7 @@ export class StepJobs {
 
   /** Runs the step's job, which this run has posted. */
   run(job: Job): Promise<CheckedJob> {
-    return this.#runToEnd(job, { repost: this.#reposting });
+    return this.#runToEnd(job, { repost: this.#reposting }, true);
   }
 
   /** Continues the step's job, which an earlier run has posted. What was cancelled or paused goes on. */
@@ -170,24 +171,46 @@ export class StepJobs {
     const stops = await Promise.all(this.#posted.map((one) => wasStopped(one, signal)));
     // A job that was stopped gets paid checks only if their share is named.
     const share = options.check?.share ?? (stops.includes(true) ? CHECKED_SHARE : undefined);
-    return this.#runToEnd(job, {
+    const isUnfinished =
+      mayRepost && (wasCutShort(await newest.state({ signal })) || (await this.#lostReposts(newest)));
+    const policy = {
       check: isCovered ? { share } : UNPAID,
       ...(isCovered && mayRepost && { repost: this.#reposting }),
-      ...(wasCutShort(await newest.state({ signal })) && { retry: { post } }),
-    });
+      ...(isUnfinished && { retry: { post, cutOff: this.#hasPlannedLimit } }),
+    };
+    return this.#runToEnd(job, policy, mayRepost);
   }
 
   /** The job of a step that this run need not check. Its results are put together only if somebody reads them. */
   async asFinished(job: Job): Promise<Job> {
     const { conun, storages, options, signal } = this.#context;
     const { settled, tasks } = await job.wait({ until: () => true, signal });
-    if (settled === tasks) return this.#one.reposts.length === 0 ? job : conun.withReposts(job, { repost: false });
-    const retries = this.#retries;
-    return new StepJob(job, storages, async function* (reading) {
-      const store = await storeWithRetries(options.store, job, retries, reading.signal);
+    if (settled === tasks && this.#retries.length === 0) {
+      return this.#one.reposts.length === 0 ? job : conun.withReposts(job, { repost: false });
+    }
+    const check = async (reader: AbortSignal | undefined): Promise<CheckedJob> => {
+      const store = await storeWithRetries(options.store, job, this.#retries, reader);
       const policy = { check: UNPAID, repost: { repost: false } };
-      yield* (await runChecked(conun, job, storages, { policy, store, signal: reading.signal })).job.results(reading);
-    });
+      return runChecked(conun, job, storages, { policy, store, signal: reader });
+    };
+    const read: Job["results"] = async function* (reading) {
+      yield* (await check(reading?.signal)).job.results(reading);
+    };
+    return new StepJob(job, storages, read, async (reader) => (await check(reader)).refusal);
+  }
+
+  /** Only then can a task that was cut off get a higher one. */
+  get #hasPlannedLimit(): boolean {
+    const { steps, seconds } = this.#settings.limits ?? {};
+    return (steps ?? seconds) === undefined;
+  }
+
+  /** Whether a cancellation has prevented a job's reposts, or cut one short. */
+  async #lostReposts(job: Job): Promise<boolean> {
+    const { conun, signal } = this.#context;
+    if (!this.#hasPlannedLimit) return false;
+    const last = (await findReposts(conun, job, signal)).at(-1);
+    return last === undefined ? wasStopped(job, signal) : wasCutShort(await last.state({ signal }));
   }
 
   get #reposting(): MapOptions {
@@ -200,7 +223,7 @@ export class StepJobs {
   }
 
   /** @throws ConunError `PIPELINE_STOPPED` if a job is cancelled meanwhile, or long tasks have used up the budget. */
-  async #runToEnd(job: Job, { retry, ...policy }: RunPolicy): Promise<CheckedJob> {
+  async #runToEnd(job: Job, { retry, ...policy }: RunPolicy, mayRetry: boolean): Promise<CheckedJob> {
     const { signal } = this.#context;
     let checked = await this.#check(job, this.#retries, { ...policy, retry });
     let spentBefore: bigint | undefined;
@@ -215,7 +238,10 @@ export class StepJobs {
       checked = await this.#check(job, this.#retries, policy);
     }
     const { lastJob } = checked.summary;
-    if (checked.isComplete || !wasCutShort(await lastJob.state({ signal }))) return checked;
+    const isCancelled =
+      (!checked.isComplete && wasCutShort(await lastJob.state({ signal }))) ||
+      (checked.hasCutOff && (await this.#lostReposts(lastJob)));
+    if (!isCancelled || !mayRetry) return checked;
     // After its deadline, a job is closed without anybody's wish.
     if ((await chainTime(job.client, signal)) >= lastJob.spec.postingDeadline) return checked;
     throw this.#cancelled(lastJob);
@@ -240,7 +266,8 @@ export class StepJobs {
   async #postRetry(job: Job, missing: readonly number[]): Promise<Job | undefined> {
     const { signal } = this.#context;
     // A long task that has begun continues from its checkpoint instead.
-    if (unpaidTasks(await job.state({ signal }), missing).length < missing.length) return undefined;
+    if (this.#isLong(job) && unpaidTasks(await job.state({ signal }), missing).length < missing.length)
+      return undefined;
     const inputs = (): TaskInputs => sameInputs(job, missing, signal);
     await this.funds.reconcile();
     const retry = await this.post(inputs, { key: retryKey(this.#one.key, this.#retries.length + 1), trial: false });

@@ -9,8 +9,10 @@ import type { Job } from "../job.ts";
 // Through this file, bundlers split the SDK's entry into fewer parts.
 import { saltOf } from "../on-demand.ts";
 import { planSpace } from "../plan/plan.ts";
+import { hasRefuted } from "../track/progress.ts";
 import type { Finder } from "./options.ts";
 import { type PipelineStep, type PlacedStep, postedJobOf, sourcesOf } from "./step.ts";
+import { wasCutShort } from "./unfinished.ts";
 import { checkSteps } from "./validate.ts";
 
 /**
@@ -81,15 +83,15 @@ async function findOthers(
   key: string,
   signal: AbortSignal | undefined,
 ): Promise<Pick<PlacedStep, "again" | "retries" | "reposts">> {
-  const { closed, settled, tasks } = await job.wait({ until: () => true, signal });
+  const { closed } = await job.wait({ until: () => true, signal });
   return {
     again: await findSeries(conun, (index) => againKey(key, index + 1), signal),
-    retries: closed && settled < tasks ? await findSeries(conun, (index) => retryKey(key, index + 1), signal) : [],
+    retries: closed ? await findSeries(conun, (index) => retryKey(key, index + 1), signal) : [],
     reposts: await findReposts(conun, job, signal),
   };
 }
 
-async function findReposts(conun: Finder, job: Job, signal: AbortSignal | undefined): Promise<readonly Job[]> {
+export async function findReposts(conun: Finder, job: Job, signal: AbortSignal | undefined): Promise<readonly Job[]> {
   const posted = await repostOf(job, signal);
   if (posted === undefined) return [];
   const repost = await conun.attach(posted.jobId, { fromBlock: posted.log.blockNumber, signal });
@@ -143,13 +145,17 @@ function isAsSet(spec: JobSpec, step: PipelineStep): boolean {
 
 /**
  * Whether a job gives way to the one under another key, because it has ended without a result and without cost. One whose batches
- * were all claimed stays: backups or corrections may have given its results, and later steps may have read them.
+ * were all claimed and then abandoned or refuted stays: backups or corrections may have given its results, and later steps may have read them.
  */
 async function isReplaced(conun: Finder, job: Job, nextKey: string, signal: AbortSignal | undefined): Promise<boolean> {
   const { done, settled, spent } = await job.wait({ until: () => true, signal });
   if (!done || settled > 0 || spent > 0n) return false;
   // Earlier releases replaced more jobs.
   if ((await conun.find(nextKey, { signal })) !== undefined) return true;
-  if (BigInt((await job.state({ signal })).batches.size) === batchCount(job.spec)) return false;
+  const state = await job.state({ signal });
+  const batches = [...state.batches.values()];
+  const hasFailed =
+    batches.every(({ status }) => status === "refunded") && !batches.every(hasRefuted) && !wasCutShort(state);
+  if (BigInt(batches.length) === batchCount(job.spec) && !hasFailed) return false;
   return ((await (await job.longRun({ signal }))?.state({ signal }))?.segments ?? 0) === 0;
 }

@@ -1,5 +1,6 @@
 /** Tasks that a step's job left without a result because it was closed, and the retries that finish them. */
 import { keccak, toHex } from "@conun/vm";
+import { failure } from "../../errors/failure.ts";
 import { batchCount, batchOf } from "../../protocol/spec.ts";
 import type { JobState } from "../../protocol/state.ts";
 import { sameTasks } from "../children/same.ts";
@@ -42,20 +43,21 @@ export async function storeWithRetries(
 
 /** Finds the tasks of a retry in its job, by their inputs and seeds. */
 async function matchTasks(job: Job, retry: Job, signal: AbortSignal | undefined): Promise<Retry> {
-  const byInput = new Map<string, number[]>();
-  for await (const { index, region } of sameTasks(
-    job,
-    unpaidTasks(await job.state({ signal }), tasksOf(job)),
-    signal,
-  )) {
+  const open = new Map<string, number[]>();
+  for await (const { index, region } of sameTasks(retry, tasksOf(retry), signal)) {
     const hash = toHex(keccak(region));
-    byInput.set(hash, [...(byInput.get(hash) ?? []), index]);
+    open.set(hash, [...(open.get(hash) ?? []), index]);
   }
-  const tasks: number[] = [];
-  for await (const { region } of sameTasks(retry, tasksOf(retry), signal)) {
-    tasks.push(byInput.get(toHex(keccak(region)))?.shift() as number);
+  const likelyFirst = new Set([...unpaidTasks(await job.state({ signal }), tasksOf(job)), ...tasksOf(job)]);
+  const tasks = tasksOf(retry);
+  let unmatched = tasks.length;
+  for await (const { index, region } of sameTasks(job, likelyFirst, signal)) {
+    const position = open.get(toHex(keccak(region)))?.shift();
+    if (position === undefined) continue;
+    tasks[position] = index;
+    if (--unmatched === 0) return { jobId: retry.id, tasks };
   }
-  return { jobId: retry.id, tasks };
+  throw failure("KEY_REUSED", `Job ${retry.id} has the key of a retry of job ${job.id}, but other inputs.`);
 }
 
 const tasksOf = ({ spec }: Job): number[] => Array.from({ length: Number(spec.taskCount) }, (_, task) => task);

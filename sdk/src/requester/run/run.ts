@@ -1,5 +1,6 @@
 import type { Address, JobId } from "../../protocol/primitives.ts";
 import type { Job } from "../job.ts";
+import { isCutOff } from "../local/short-run.ts";
 import type { MapOptions, Repost } from "../options.ts";
 import { type JobOutcome, JobRun } from "./job-run.ts";
 import { summarise } from "./summary.ts";
@@ -22,6 +23,7 @@ export async function run(conun: RunConnection, original: Job, options: RunOptio
   const endings = new Uint8Array(Number(original.spec.taskCount));
   const steps = new Float32Array(endings.length);
   const count = (ending: number): number => endings.reduce((all, one) => all + Number(one === ending), 0);
+  const cutOff = new Set<number>();
   const dishonest = new Set<Address>();
   const parts = new Map<JobId, Part>();
   const outcomes = new Map<JobId, JobOutcome>();
@@ -51,6 +53,8 @@ export async function run(conun: RunConnection, original: Job, options: RunOptio
       const index = tasks === undefined ? result.index : tasks[result.index];
       if (index === undefined || (retriedBy.get(index) ?? original.id) !== job.id) return undefined;
       endings[index] = result.kind === "halted" && result.code === 0 ? SUCCEEDED : FAILED;
+      if (isCutOff(result)) cutOff.add(index);
+      else cutOff.delete(index);
       steps[index] = Number(result.steps);
       return onEvent?.({ type: "result", result: { ...result, index }, job });
     };
@@ -67,7 +71,9 @@ export async function run(conun: RunConnection, original: Job, options: RunOptio
   for (const part of parts.values()) await runPart(part, retry === undefined && part.job === lastJob);
 
   const needsRetry = (task: number): boolean =>
-    endings[task] === MISSING || (endings[task] === FAILED && retry?.failed === true);
+    endings[task] === MISSING ||
+    (endings[task] === FAILED && retry?.failed === true) ||
+    (retry?.cutOff === true && cutOff.has(task));
   const tasks = retry === undefined ? [] : [...endings.keys()].filter(needsRetry);
   const job = tasks.length === 0 ? undefined : await retry?.post(tasks);
   if (job !== undefined) {
