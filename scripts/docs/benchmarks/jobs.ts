@@ -92,9 +92,24 @@ export const JOBS: Benchmarks = {
   guarantees: {
     title: "Jobs with failing workers",
     about:
-      "Chain, storage, two workers of one thread and `conun job map` are separate processes. The job has two container tasks that wait 20 s. It runs once undisturbed, and once with a worker killed halfway through its task. Both runs are timed from the second claim to the end of the command, with spot checks.",
-    labels: { dead_container_delay_s: "Delay by a killed container worker, including the 10 s of lost work" },
-    defaults: ["dead_container_delay_s"],
+      "For the container row, chain, storage, two workers of one thread and `conun job map` are separate processes. The job has two container tasks that wait 20 s. It runs once undisturbed, and once with a worker killed halfway through its task. Both runs are timed from the second claim to the end of the command, with spot checks.\n\nThe long tasks are posted with `--budget` and `--no-wait`, and left to the relay. Workers, contracts and storage are real; segments wait on a virtual clock instead of computing, and their checkpoints have 80 bytes. To save CPU time, blocks are three seconds apart instead of one. The ten workers are idle home PCs of eight threads. One flips a bit in every output, and one forges like `conun dev --forgers`; both ignore challenges, but stay away once the run excludes them. A third is stopped after every tenth segment that it claims, for five minutes. The time runs until the last confirmation. Cost, without gas, and fines are counted after the disputes have ended. Each figure is one run.",
+    labels: {
+      dead_container_delay_s: "Delay by a killed container worker, including the 10 s of lost work",
+      long_right_share: "20 tasks of 50 segments, with three faulty workers among ten: right results",
+      long_time_over_ideal: "The same: time, compared with one uninterrupted thread for each task",
+      long_cost_over_single: "The same: cost, compared with computing each segment once",
+      long_work_over_single: "The same: workers' thread time, including unpaid duplicates",
+      honest_fined: "The same: fines of the seven honest workers that stay online",
+      deep_right_share: "One task of 720 segments of 5 s, with a forger among three workers: right results",
+    },
+    defaults: [
+      "dead_container_delay_s",
+      "long_right_share",
+      "long_time_over_ideal",
+      "long_cost_over_single",
+      "long_work_over_single",
+      "honest_fined",
+    ],
   },
   containers: {
     title: "Containers and private jobs",
