@@ -1,6 +1,7 @@
 import { ConunError } from "../../errors/error.ts";
 import type { Job } from "../job.ts";
 import type { TaskInputs } from "../plan/inputs.ts";
+import { throughOutage } from "../track/outage.ts";
 import { ensureOutputs } from "./again.ts";
 import type { CheckedJob } from "./checked.ts";
 import type { TaskSpan } from "./groups.ts";
@@ -82,9 +83,13 @@ export class PipelineRun {
   async #start(step: Step): Promise<Stage> {
     const { jobs, key } = step;
     let leftOut = 0;
-    const source = await this.#sourceOf(step, await this.#checkedJobs(step), ({ count }) => {
-      leftOut += count;
-    });
+    const before = await this.#checkedJobs(step);
+    const source = await throughOutage(() => {
+      leftOut = 0;
+      return this.#sourceOf(step, before, ({ count }) => {
+        leftOut += count;
+      });
+    }, this.#signal);
     const read = (): TaskInputs => {
       if (source.stored === undefined) leftOut = 0;
       return source.read();

@@ -17,6 +17,7 @@ import { intendedPool } from "../plan/pool-identity.ts";
 import { HELD_SEGMENTS } from "../plan/segments.ts";
 import { warn } from "../request/accept.ts";
 import type { RunEvent, RunPolicy } from "../run/types.ts";
+import { throughOutage } from "../track/outage.ts";
 import type { LongRun, LongRunState } from "../types/long-run.ts";
 import { CHECKED_SHARE } from "../verify/sampling.ts";
 import { readBill, withChildren } from "./bill.ts";
@@ -136,13 +137,13 @@ export class StepJobs {
     options.onPlanning?.(this.#place);
     // Only a plan with a budget has checkpoints.
     const most = posting.checkpoints === false ? undefined : options.budget;
-    const estimate = await conun.estimate(program, read(), { ...posting, budget: most });
+    const estimate = await this.#unattended(() => conun.estimate(program, read(), { ...posting, budget: most }));
     options.onPlanned?.(this.#place, estimate);
     const { measured, tiedUp } = estimate;
     const taken = await (measured?.segments ? this.#takeShare(tiedUp) : this.funds.take(wishedBudget(estimate)));
     // The step already holds the cost of an interrupted trial, which is deducted from its job's budget.
     const budget = taken + (this.isPosted ? 0n : (await readBill(conun, trials, signal)).committed);
-    const job = await conun.map(program, read(), { ...posting, measured, budget });
+    const job = await this.#unattended(() => conun.map(program, read(), { ...posting, measured, budget }));
     this.#posted.push(job);
     return job;
   }
@@ -211,6 +212,11 @@ export class StepJobs {
     if (!this.#hasPlannedLimit) return false;
     const last = (await findReposts(conun, job, signal)).at(-1);
     return last === undefined ? wasStopped(job, signal) : wasCutShort(await last.state({ signal }));
+  }
+
+  /** A later step waits for the end of an outage; its key makes that safe. A first step reports a wrong address at once. */
+  #unattended<T>(action: () => Promise<T>): Promise<T> {
+    return this.#one.sources.length === 0 ? action() : throughOutage(action, this.#context.signal);
   }
 
   get #reposting(): MapOptions {

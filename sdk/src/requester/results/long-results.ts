@@ -1,4 +1,5 @@
 /** The results of a job whose tasks run in segments. See docs/guides/long-tasks.md. */
+
 import { isSuspended, SegmentExit } from "@conun/vm";
 import { LONGEST_TIMER_MS } from "../../abort.ts";
 import { failure } from "../../errors/failure.ts";
@@ -6,6 +7,7 @@ import { StorageError } from "../../storage/errors.ts";
 import { runtimeOf } from "../local/runtime.ts";
 import { endedWith, stoppedRun, taskContinues } from "../plan/segment-errors.ts";
 import { evidenceOf } from "../segments/evidence.ts";
+import { throughOutage } from "../track/outage.ts";
 import type { TaskResult } from "../track/outputs.ts";
 import type { LongRun, LongRunState, LongTask } from "../types/long-run.ts";
 import type { ResultsOptions } from "../types/results-options.ts";
@@ -190,7 +192,7 @@ export async function* readLongResults(
       const [tasks, isLast] = [state?.tasks ?? [], !isFollowed];
       if (state !== undefined) checker.see(state);
       for (const task of tasks.filter(isDue)) {
-        const result = await run.result(task.index, { signal });
+        const result = await throughOutage(() => run.result(task.index, { signal }), signal);
         if (result === undefined || result.root !== task.segments.at(-1)?.result?.root) continue; // a newer state follows
         const { doubt: _, ...cleared } = result;
         const isCleared = checker.hasCleared(task);

@@ -2,6 +2,7 @@ import type { Address, JobId } from "../../protocol/primitives.ts";
 import type { Job } from "../job.ts";
 import { isCutOff } from "../local/short-run.ts";
 import type { MapOptions, Repost } from "../options.ts";
+import { throughOutage } from "../track/outage.ts";
 import { type JobOutcome, JobRun } from "./job-run.ts";
 import { summarise } from "./summary.ts";
 import type { RunConnection, RunNews, RunOptions, RunSummary } from "./types.ts";
@@ -90,7 +91,7 @@ export async function run(conun: RunConnection, original: Job, options: RunOptio
   }
 
   const totals = { steps: steps.reduce((all, one) => all + one, 0), dishonest, signal };
-  const summary = await summarise(original.client, [...outcomes.values()], totals);
+  const summary = await throughOutage(() => summarise(original.client, [...outcomes.values()], totals), signal);
   const guarantee = await original.guarantee({ signal });
   return { guarantee, results: endings.length - count(MISSING), failed: count(FAILED), lastJob, ...summary };
 }

@@ -19,6 +19,7 @@ import { closeOnce, refundAll, Settling } from "../settle/settling.ts";
 import { requireBalance } from "../submit/pay.ts";
 import { othersMined } from "../submit/pending.ts";
 import { fetchResults } from "../track/fetch-results.ts";
+import { throughOutage } from "../track/outage.ts";
 import { Places, type TaskResult } from "../track/outputs.ts";
 import { isDone } from "../track/progress.ts";
 import type {
@@ -380,12 +381,14 @@ class Run implements LongRun {
   async #keepDriven(driver: Driver, onTrouble: DriveOptions["onTrouble"]): Promise<void> {
     const { signal } = driver.over;
     for (; ; await sleep(HAND_OVER_MS, signal)) {
-      const isRelayed = await this.handOver({ signal, onTrouble }).catch((error: unknown) => {
-        signal.throwIfAborted();
-        onTrouble?.(error);
-      });
+      const isRelayed = await throughOutage(() => this.handOver({ signal, onTrouble }), signal).catch(
+        (error: unknown) => {
+          signal.throwIfAborted();
+          onTrouble?.(error);
+        },
+      );
       if (isRelayed === true) continue;
-      driver.loop = this.#loop({ signal, onTrouble });
+      driver.loop = throughOutage(() => this.#loop({ signal, onTrouble }), signal);
       await driver.loop;
     }
   }

@@ -1,27 +1,9 @@
 import { type ResultLeaf, resultTree, toHex } from "@conun/vm";
-import { sleep } from "../../abort.ts";
 import { leafOf } from "../../dispute/recompute.ts";
 import type { RunResult } from "../../dispute/source.ts";
-import { ConunError } from "../../errors/error.ts";
 import type { ResultRoot } from "../../protocol/primitives.ts";
 import type { BatchState } from "../../protocol/state.ts";
 import type { LocalResults } from "./local-results.ts";
-
-const OUTAGES = new Set(["STORAGE_UNREACHABLE", "STORAGE_TIMEOUT", "CHAIN_UNAVAILABLE"]);
-const OUTAGE_MS = { pause: 1_000, longest: 120_000 } as const;
-
-/** Repeats a part of a review while the program or the inputs cannot be fetched, for a limited time. */
-export async function throughOutage<T>(review: () => Promise<T>, signal: AbortSignal): Promise<T> {
-  for (let since: number | undefined; ; await sleep(OUTAGE_MS.pause, AbortSignal.any([signal]))) {
-    try {
-      return await review();
-    } catch (error) {
-      since ??= performance.now();
-      const isOutage = error instanceof ConunError && OUTAGES.has(error.code);
-      if (!isOutage || performance.now() - since > OUTAGE_MS.longest) throw error;
-    }
-  }
-}
 
 /** A batch that is computed again in full. */
 export interface ReviewedBatch {
