@@ -1,6 +1,7 @@
 // The tests that CI runs from end to end for every change. `pnpm test:due` runs the other end-to-end tests.
 
 const browser = (name: string): string => `app/test/browser/${name}.heavy.test.ts`;
+const guarantees = (name: string): string => `test/guarantees/ci-${name}.heavy.test.ts`;
 const scenario = (name: string): string => `test/scenarios/${name}.heavy.test.ts`;
 
 /**
@@ -19,7 +20,7 @@ export const FEATURES: Readonly<Record<string, readonly string[]>> = {
   "guides/compiled": ["cli/test/journeys.heavy.test.ts", "test/differential/c.heavy.test.ts"],
   "guides/containers": ["cli/test/containers.heavy.test.ts"],
   "guides/disputes": ["cli/test/dispute.test.ts"],
-  "guides/failures": ["cli/test/journeys.heavy.test.ts"],
+  "guides/failures": [...["workers", "outages", "users"].map(guarantees), "cli/test/journeys.heavy.test.ts"],
   "guides/governance": ["cli/test/economy.test.ts"],
   "guides/inputs": ["cli/test/local.test.ts"],
   "guides/jobs": [`geth:${scenario("defaults")}`],

@@ -2,8 +2,8 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import { con, isPrivate } from "@conun/sdk";
 import { decodeExtension } from "@conun/sdk/protocol";
-import { batchCount } from "../../sdk/src/protocol/spec.ts";
 import { expect } from "chai";
+import { batchCount } from "../../sdk/src/protocol/spec.ts";
 import type { Cell } from "./lib/cell.ts";
 import { type Network, POOL, type Setting } from "./lib/network.ts";
 import type { Kind, Options } from "./lib/subject.ts";
@@ -172,6 +172,26 @@ export const rpcOutage = outage({
   start: ({ rpcWire }) => rpcWire.mend(),
 });
 
+/** What follows the first results needs the storage too: checks, later segments, the next step. */
+export const lateStorageOutage: Scenario = {
+  title: "storage is down for a minute after the first results",
+  setting: { honestWorkers: 2 },
+  async play(cell) {
+    const { storage, honest } = cell.network;
+    await cell.post();
+    await cell.resumeHonest();
+    const isRevealed = ({ resultRoot }) => resultRoot !== undefined;
+    await cell.until("two results", async () => (await cell.books.attempts(...honest)).filter(isRevealed).length >= 2);
+    await cell.together("outage", async () => {
+      await storage.stop("SIGKILL");
+      await sleep(OUTAGE_MS);
+      await storage.start();
+    });
+    await cell.timed("from the end of the outage to the results", cell.expectRightResults());
+    await cell.expectSettled();
+  },
+};
+
 const WITH_OPTIONS: Setting = { honestWorkers: 1 };
 
 async function expectRefused(cell: Cell, options: Options, reason: RegExp): Promise<void> {
@@ -234,6 +254,6 @@ export const GUARANTEES = {
   deadWorker: [deathBeforeCommit, deathAfterCommit],
   absentRequester: [requesterKilled, requesterAway],
   stop: [stopped],
-  outage: [storageOutage, rpcOutage],
+  outage: [storageOutage, lateStorageOutage, rpcOutage],
   options: [inPool, inPrivate, noPool, unknownPool, tinyBudget],
 } as const;

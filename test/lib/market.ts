@@ -46,7 +46,7 @@ const FAR = 4_000_000_000;
 const COINS = 10n ** 20n;
 
 /** A worker to hire. */
-export type Hire = Pick<WorkerSettings, "name" | "config" | "lies" | "fault" | "watches"> & {
+export type Hire = Pick<WorkerSettings, "name" | "config" | "lies" | "fault" | "env" | "watches"> & {
   /** Another way to the chain than the direct one. */
   readonly rpc?: string | undefined;
   /** Coins for gas, in wei. */

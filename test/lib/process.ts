@@ -19,6 +19,11 @@ export interface Program {
 
 const START_SECONDS = 180;
 
+const running = new Set<ChildProcess>();
+process.once("exit", () => {
+  for (const child of running) child.kill("SIGKILL");
+});
+
 /** What a process gets of our environment: nothing that names configuration or networks. */
 function environment(home: string): NodeJS.ProcessEnv {
   const { PATH, TMPDIR, NODE_COMPILE_CACHE } = process.env;
@@ -64,12 +69,11 @@ export function startCommand(
     stdio: [input === undefined ? "ignore" : "pipe", "pipe", "pipe"],
   });
   child.stdin?.end(input);
-  const kill = () => child.kill("SIGKILL");
-  process.once("exit", kill);
+  running.add(child);
   const ended = new Promise<number | string>((resolve, reject) => {
     child.once("error", reject);
     child.once("close", (code, signal) => {
-      process.off("exit", kill);
+      running.delete(child);
       resolve(signal ?? code ?? 0);
     });
   });

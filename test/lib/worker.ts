@@ -24,6 +24,8 @@ export interface WorkerSettings {
   readonly lies?: boolean | undefined;
   /** Another fault than that. */
   readonly fault?: Fault | undefined;
+  /** Further variables of its process. */
+  readonly env?: Readonly<Record<string, string>> | undefined;
   /** Only looks at results of others: `conun-worker watch`. */
   readonly watches?: boolean | undefined;
 }
@@ -49,18 +51,20 @@ export class WorkerProcess {
   readonly #folder: string;
   readonly #config: string;
   readonly #fault: Fault | undefined;
+  readonly #env: WorkerSettings["env"];
   readonly #command: "start" | "watch";
   #program: Program | undefined;
   #starts = 0;
   #logs = "";
 
-  private constructor(folder: string, { name, owner, operator, lies, fault, watches = false }: WorkerSettings) {
+  private constructor(folder: string, { name, owner, operator, lies, fault, env, watches = false }: WorkerSettings) {
     this.name = name;
     this.owner = owner.address as Address;
     this.operator = operator.address as Address;
     this.#folder = folder;
     this.#config = join(folder, `${name}.toml`);
     this.#fault = lies ? "lies" : fault;
+    this.#env = env;
     this.#command = watches ? "watch" : "start";
   }
 
@@ -116,7 +120,7 @@ export class WorkerProcess {
       ? [this.#config, this.#command, this.#fault]
       : [this.#command, "--config", this.#config, "--output", "json"];
     const name = `${this.name}-${++this.#starts}`;
-    this.#program = start(source, args, { name, folder: this.#folder });
+    this.#program = start(source, args, { name, folder: this.#folder, env: this.#env });
     await this.#program.line();
   }
 

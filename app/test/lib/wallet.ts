@@ -1,5 +1,5 @@
 import { developmentAddress, developmentSigner } from "@conun/sdk/node";
-import { JsonRpcProvider, type TransactionRequest, type Wallet } from "ethers";
+import { JsonRpcProvider, type TransactionRequest, Wallet } from "ethers";
 import type { Page } from "playwright-core";
 
 export interface TestWalletOptions {
@@ -7,6 +7,8 @@ export interface TestWalletOptions {
   readonly rpc: string;
   /** Account that the wallet has first: it has the keys of all that the local chain funds. */
   readonly address: string;
+  /** The key of that account, if the wallet is to have no other. */
+  readonly privateKey?: string;
   /** Id of the chain that the wallet is on first, where that is another one than the page's. */
   readonly chainId?: number;
   /** Whether it has to be told of the page's chain before it can switch there. */
@@ -43,12 +45,13 @@ const ACCOUNTS = 20;
  */
 export async function installWallet(page: Page, options: TestWalletOptions): Promise<void> {
   await page.exposeFunction("testWalletSigns", (method: string, params: unknown) =>
-    method === "eth_sendTransaction" ? send(options.rpc, params) : signTyped(params),
+    method === "eth_sendTransaction" ? send(options, params) : signTyped(options, params),
   );
   await page.addInitScript(wallet, options);
 }
 
-function keyOf(address: string): Wallet {
+function keyOf(address: string, privateKey: string | undefined): Wallet {
+  if (privateKey !== undefined) return new Wallet(privateKey);
   for (let index = 0; index < ACCOUNTS; index++) {
     if (developmentAddress(index).toLowerCase() === address.toLowerCase()) return developmentSigner(index);
   }
@@ -56,12 +59,12 @@ function keyOf(address: string): Wallet {
 }
 
 /** Chooses number and fees, as wallets do. @returns the hash. */
-async function send(rpc: string, params: unknown): Promise<string> {
+async function send({ rpc, privateKey }: TestWalletOptions, params: unknown): Promise<string> {
   const [{ from, to, data, value, gas }] = params as [{ from: string; gas?: string } & Required<TransactionRequest>];
   const provider = new JsonRpcProvider(rpc);
   try {
     return (
-      await keyOf(from)
+      await keyOf(from, privateKey)
         .connect(provider)
         .sendTransaction({ to, data, value, gasLimit: gas ?? null })
     ).hash;
@@ -70,14 +73,14 @@ async function send(rpc: string, params: unknown): Promise<string> {
   }
 }
 
-function signTyped(params: unknown): Promise<string> {
+function signTyped({ privateKey }: TestWalletOptions, params: unknown): Promise<string> {
   const [address, text] = params as [string, string];
   const {
     domain,
     types: { EIP712Domain: _, ...types },
     message,
   } = JSON.parse(text);
-  return keyOf(address).signTypedData(domain, types, message);
+  return keyOf(address, privateKey).signTypedData(domain, types, message);
 }
 
 export function walletOf(page: Page): TestWallet {

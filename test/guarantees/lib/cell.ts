@@ -9,7 +9,7 @@ import type { Options, Outcome, Subject } from "./subject.ts";
 import { FUNDS, type User } from "./user.ts";
 
 /** The longest wait for any one step: enough for a busy machine, and far below the workers' deadlines. */
-const PATIENCE_SECONDS = Number(process.env.CONUN_TEST_PATIENCE ?? 480);
+export const PATIENCE_SECONDS = Number(process.env.CONUN_TEST_PATIENCE ?? 480);
 /** A look at the chain takes several requests. */
 const POLL_MS = 1000;
 

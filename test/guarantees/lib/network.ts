@@ -9,6 +9,7 @@ import { Market, STAKE } from "../../lib/market.ts";
 import { openWire, type Wire } from "../../lib/proxy.ts";
 import { StorageProcess } from "../../lib/storage.ts";
 import type { WorkerProcess } from "../../lib/worker.ts";
+import { EQUAL_PRIORITY } from "./equal-priority.ts";
 
 /** The number of the first pool on a new chain. All workers are its members. */
 export const POOL = 1;
@@ -84,6 +85,7 @@ export class Network {
         fault,
         rpc: this.rpc,
         proofs: STAKE,
+        env: EQUAL_PRIORITY,
         config: { work, containers },
       });
       await addPoolMember(client, { pool: POOL, owner: worker.owner });

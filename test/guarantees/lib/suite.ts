@@ -22,59 +22,71 @@ export const cross = (scenarios: readonly Scenario[], subjects: readonly Subject
 
 const titleOf = ({ scenario, subject }: Pairing): string => `${scenario.title}: ${subject.name}`;
 
-/** One test for each pairing. Those whose scenarios share a setting run at once, on one network. */
+/** What became of a cell. */
+interface Verdict {
+  readonly times?: readonly string[];
+  readonly error?: Error;
+}
+
+/** One test for each pairing. They mostly wait, so all run at once; scenarios with the same setting share a network. */
 export function describeGuarantees(pairings: readonly Pairing[]): void {
   const grep = new RegExp(process.env.CONUN_TEST_GREP ?? "");
   const selected = pairings.filter((one) => grep.test(`guarantees ${titleOf(one)}`));
-  for (const [setting, group] of Map.groupBy(selected, ({ scenario }) => scenario.setting))
-    describeGroup(setting, group);
-}
+  const groups = Map.groupBy(selected, ({ scenario }) => scenario.setting);
 
-function describeGroup(setting: Setting, pairings: readonly Pairing[]): void {
   describe("guarantees", function () {
     this.timeout(900_000);
-    const network = new Network();
-    const barriers = new Barriers(pairings);
-    const cells: Cell[] = [];
-    let plays: Promise<void>[] = [];
-    let hasFailed = false;
+    const played = new Map<Setting, Promise<Verdict[]>>();
+    let over: Promise<unknown>;
 
-    async function play(pairing: Pairing, cell: Cell): Promise<void> {
-      try {
-        await pairing.scenario.play(cell);
-      } catch (cause) {
-        hasFailed = true;
-        throw new Error(`${cause.message}\n${await cell.describe()}`, { cause });
-      } finally {
-        barriers.leave(pairing);
-        await cell.user.kill();
-      }
-    }
-
-    before(async () => {
-      await network.open(setting);
-      for (const pairing of pairings) {
-        const user = await User.create(network, `user-${cells.length}`);
-        cells.push(new Cell(pairing.subject, user, (name, event) => barriers.arrive(pairing, name, event)));
-      }
-      const trusted = cells.filter(({ subject }) => subject.needsContainers).map(({ user }) => user.key.address);
-      await network.staff(setting, trusted);
-      plays = pairings.map((pairing, at) => play(pairing, cells[at]));
-      // Each failure is reported by its own test.
-      void Promise.allSettled(plays);
+    before(() => {
+      for (const [setting, group] of groups) played.set(setting, playOnOneNetwork(setting, group));
+      over = Promise.allSettled(played.values());
     });
+    after(() => over);
 
-    after(async () => {
-      await Promise.all(cells.map(({ user }) => user.kill()));
-      await network.close();
-      if (!hasFailed) network.market?.remove();
-    });
-
-    for (const [at, pairing] of pairings.entries()) {
-      it(titleOf(pairing), async () => {
-        await plays[at];
-        for (const time of cells[at].times) process.stdout.write(`      ${pairing.subject.name}, ${time}\n`);
-      });
+    for (const [setting, group] of groups) {
+      for (const [at, pairing] of group.entries()) {
+        it(titleOf(pairing), async () => {
+          const { times, error } = (await played.get(setting))[at];
+          if (error !== undefined) throw error;
+          for (const time of times) process.stdout.write(`      ${pairing.subject.name}, ${time}\n`);
+        });
+      }
     }
   });
+}
+
+async function playOnOneNetwork(setting: Setting, pairings: readonly Pairing[]): Promise<Verdict[]> {
+  const network = new Network();
+  const barriers = new Barriers(pairings);
+  const cells: Cell[] = [];
+  let verdicts: Verdict[];
+  try {
+    await network.open(setting);
+    for (const pairing of pairings) {
+      const user = await User.create(network, `user-${cells.length}`);
+      cells.push(new Cell(pairing.subject, user, (name, event) => barriers.arrive(pairing, name, event)));
+    }
+    const trusted = cells.filter(({ subject }) => subject.needsContainers).map(({ user }) => user.key.address);
+    await network.staff(setting, trusted);
+    verdicts = await Promise.all(
+      pairings.map((one, at) => play(one.scenario, cells[at]).finally(() => barriers.leave(one))),
+    );
+  } finally {
+    await network.close();
+  }
+  if (verdicts.every(({ error }) => error === undefined)) network.market.remove();
+  return verdicts;
+}
+
+async function play(scenario: Scenario, cell: Cell): Promise<Verdict> {
+  try {
+    await scenario.play(cell);
+    return { times: cell.times };
+  } catch (cause) {
+    return { error: new Error(`${cause.message}\n${await cell.describe()}`, { cause }) };
+  } finally {
+    await cell.user.kill();
+  }
 }

@@ -1,4 +1,4 @@
-import { mkdirSync, writeFileSync } from "node:fs";
+import { existsSync, mkdirSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { con } from "@conun/sdk";
 import { conunPaths, filePassword, saveNetwork, writeKeystore } from "@conun/sdk/node";
@@ -6,6 +6,7 @@ import type { HDNodeWallet } from "ethers";
 import { scriptOf } from "../../lib/command.ts";
 import { type Program, startCommand } from "../../lib/process.ts";
 import { openWire, type Wire } from "../../lib/proxy.ts";
+import { EQUAL_PRIORITY } from "./equal-priority.ts";
 import type { Network } from "./network.ts";
 
 /** Wei of CON that each user starts with. */
@@ -48,10 +49,10 @@ export class User {
     return join(this.folder, ...parts);
   }
 
-  /** @returns The file's path. */
+  /** Leaves a file that exists, because a newer input counts as another one. @returns Its path. */
   write(name: string, content: string | Uint8Array, mode = 0o600): string {
     mkdirSync(dirname(this.path(name)), { recursive: true });
-    writeFileSync(this.path(name), content, { mode });
+    if (!existsSync(this.path(name))) writeFileSync(this.path(name), content, { mode });
     return this.path(name);
   }
 
@@ -90,6 +91,7 @@ export class User {
       PATH,
       TMPDIR,
       NODE_COMPILE_CACHE,
+      ...EQUAL_PRIORITY,
       HOME: this.folder,
       XDG_CACHE_HOME: dirname(conunPaths().cache),
       CONUN_WALLET: this.path("wallet.json"),
