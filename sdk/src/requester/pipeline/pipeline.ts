@@ -30,23 +30,23 @@ export async function checkedOutputs(
   checkGroup(joining.group ?? 1);
   checkReads(joining.reads ?? "stdout");
   const options = { policy: { settle: false, leave: false, check: { post: true } }, signal: joining.signal };
-  const checked = await Promise.all(
-    jobs.map(async (job) =>
+  const check = async (job: Job): Promise<Job> => {
+    const [checked] =
       job instanceof StepJob
-        ? { job, refusal: await job.refusal(joining.signal) }
-        : runChecked(conun, job, storages, options),
-    ),
-  );
-  for (const { refusal } of checked) if (refusal !== undefined) throw refusal;
-  for (const job of jobs) {
-    // A run delivers the tasks that have ended, and does not fail for those that wait for money.
-    if ((await (await job.longRun(options))?.state(options))?.paused) throw await job.unsolved(1, options);
-  }
-  return outputSource(
-    checked.map(({ job }) => job),
-    storages,
-    joining,
-  );
+        ? [{ job, refusal: await job.refusal(joining.signal) }]
+        : await Promise.all([runChecked(conun, job, storages, options), finishSegments(job, joining.signal)]);
+    if (checked.refusal !== undefined) throw checked.refusal;
+    return checked.job;
+  };
+  return outputSource(await Promise.all(jobs.map(check)), storages, joining);
+}
+
+/** A run that does not settle posts no segments, and does not fail for tasks that wait for money. */
+async function finishSegments(job: Job, signal: AbortSignal | undefined): Promise<void> {
+  const run = await job.longRun({ signal });
+  if (run === undefined) return;
+  await job.wait({ signal });
+  if ((await run.state({ signal })).paused !== undefined) throw await job.unsolved(1, { signal });
 }
 
 /** The jobs of each step of a pipeline: its own, then those that ran tasks of it again. */
