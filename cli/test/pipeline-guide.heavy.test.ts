@@ -58,12 +58,15 @@ describe("the pipelines of the guide", function () {
     expect(facts(JSON.parse((await command("explain")).stdout).steps)).to.deep.equal(facts(steps));
   });
 
-  it("stop from another terminal", async () => {
+  it("stop from another terminal, also after an edit", async () => {
     const step = '[[step]]\nimage = "tools.oci"\ncommand = ["sleep", "1234"]\npool = "lab"\n';
     await writeFile(path("pipeline.toml"), `folder = "texts"\n${step}${step}`);
     const running = command("run");
     await until("a running task", () => processesOf("sleep", "1234").length > 0, { seconds: 240 });
+    const text = await read("pipeline.toml");
+    await writeFile(path("pipeline.toml"), text.replace("1234", "12"));
     const { stdout, stderr } = await command("cancel", "--now");
+    await writeFile(path("pipeline.toml"), text);
     expect(JSON.parse(stdout).jobs, stdout + stderr).to.have.length(1);
     expect((await running).stderr).to.contain("The pipeline was cancelled");
     await until("the end of the tasks", () => processesOf("sleep", "1234").length === 0);

@@ -50,6 +50,7 @@ describe("the job request", () => {
   });
 
   it("reads values of the right type only", () => {
+    expect([0.0000009, 0.1].map((amount) => parseField("budget", amount))).to.eql([9n * 10n ** 11n, 10n ** 17n]);
     expect([parseField("budget", 0.5), parseField("pool", 3), parseField("relay", false)]).to.eql([
       5n * 10n ** 17n,
       "3",

@@ -6,6 +6,7 @@ import { argumentText } from "../../output/words.ts";
 import { confirmSpending } from "../job/plan/confirm.ts";
 import { NOT_STOPPED } from "../job/settle/cancel.ts";
 import { readPipeline } from "./file.ts";
+import { otherRunning, removeRunning } from "./running-jobs.ts";
 import { requestStop } from "./stop-request.ts";
 
 /** `conun pipeline cancel FILE`: closes the jobs of all steps, and keeps further steps from starting. */
@@ -21,6 +22,7 @@ export async function cancelCommand(
   const steps = await load(conun);
   if (context.dryRun) {
     const jobs = (await conun.pipelineJobs(steps, { key, signal })).flat().map(({ id }) => id);
+    for (const { id } of await otherRunning(path, conun, jobs, signal)) jobs.push(id);
     out.result(
       { ok: true, dryRun: true, jobs },
       `${count(jobs.length, "job")} would be closed\nnothing was sent (--dry-run)`,
@@ -30,12 +32,19 @@ export async function cancelCommand(
   const loss = now ? "The work of its running tasks is lost." : "Running batches are still paid.";
   await confirmSpending(context, `Cancel the pipeline? ${loss}`);
   await requestStop(path, signal);
-  const { jobs, running, unstopped } = await conun.cancelPipeline(steps, { key, now, signal });
+  let { jobs, running, unstopped } = await conun.cancelPipeline(steps, { key, now, signal });
+  for (const job of await otherRunning(path, conun, jobs, signal)) {
+    const cancelled = await job.cancel({ now, signal });
+    jobs = [...jobs, job.id];
+    running += cancelled.running;
+    if (cancelled.unstopped) unstopped = (unstopped ?? 0) + cancelled.unstopped;
+  }
+  await removeRunning(path, conun, jobs);
   if (unstopped) out.note(`warning: ${count(unstopped, "task")} did not stop: ${NOT_STOPPED}`);
   const resume = `resume with: ${COMMAND} pipeline run ${argumentText(path)}`;
   const text =
     jobs.length === 0
-      ? `the pipeline has no job; if its file or inputs have changed, \`${COMMAND} job list\` shows the earlier jobs`
+      ? `the pipeline has no job; if it was started on another machine and has changed since, \`${COMMAND} job list\` shows the earlier jobs`
       : `${count(jobs.length, "job")} closed, ${count(running, "task")} not final yet; the unspent budget is refunded\n${resume}`;
   out.result({ ok: true, jobs, running, unstopped }, text);
 }

@@ -26,6 +26,7 @@ import { recordEvidence, reportStep, type StepReport, unconfirmedWarning } from 
 import { type LoadedStep, type Pipeline, readPipeline } from "./file.ts";
 import { StepNotes } from "./notes.ts";
 import { StepsProgress } from "./progress.ts";
+import { addRunning, removeRunning } from "./running-jobs.ts";
 import { savedResults } from "./saved.ts";
 import { watchForStop } from "./stop-request.ts";
 
@@ -75,6 +76,7 @@ export async function runCommand(
       ...given,
       budget,
       out: target,
+      path,
     }).catch((error: unknown) => {
       if (stop.signal.aborted) throw cancelled(path);
       throw context.signal.aborted ? detached(path) : postingFailed(context, conun, error);
@@ -116,7 +118,13 @@ async function runSteps(
   conun: Conun,
   { steps, names, inputs, key }: Pipeline,
   loaded: readonly LoadedStep[],
-  { budget, out, check, maxCoins }: Checking & { readonly budget: bigint; readonly out: string | undefined },
+  {
+    budget,
+    out,
+    path,
+    check,
+    maxCoins,
+  }: Checking & { readonly path: string; readonly budget: bigint; readonly out: string | undefined },
 ): Promise<Ended> {
   const { signal } = context;
   const programs = loaded.map(({ program }) => program);
@@ -128,6 +136,7 @@ async function runSteps(
   const questions = new AgainQuestions(context, names, budget);
   const warn = runNotes(context, conun.client);
   const recording: Promise<void>[] = [];
+  const running = new Map<string, Promise<void>>();
   let isAsking = false;
   const draw = (): void => {
     if (!questions.isOpen && !isAsking) bar.tell(progress.share, progress.text);
@@ -152,6 +161,17 @@ async function runSteps(
         });
       }),
       onEvent: (step, event) => {
+        const { id } = event.job;
+        // Without the record, `pipeline cancel` still finds the jobs of an unchanged file.
+        if (!running.has(id))
+          running.set(
+            id,
+            addRunning(path, conun, id).catch(() => undefined),
+          );
+        if (event.type === "retry")
+          context.out.note(
+            `step ${step + 1}: ${count(event.tasks.length, "unfinished task")} posted again as job ${id}`,
+          );
         if (event.type === "segments") {
           progress.segments(step, event.state);
           return draw();
@@ -183,6 +203,8 @@ async function runSteps(
         recording.push(recordEvidence(stage).catch(() => undefined));
       },
     });
+    await Promise.all(running.values());
+    await removeRunning(path, conun, running.keys());
     return { stages: new Map(ended.entries()), stopped: undefined };
   } catch (error) {
     if (error instanceof ConunError && error.code === "PIPELINE_STOPPED") return { stages, stopped: error };

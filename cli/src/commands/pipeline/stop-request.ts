@@ -8,7 +8,7 @@ import { conunPaths } from "@conun/sdk/node";
 
 const POLL_MS = 200;
 
-async function requestFile(path: string): Promise<string> {
+export async function requestFile(path: string): Promise<string> {
   const real = await realpath(path).catch(() => resolve(path));
   return join(conunPaths().data, "pipeline-stops", createHash("sha256").update(real).digest("hex"));
 }

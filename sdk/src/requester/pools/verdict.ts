@@ -90,7 +90,7 @@ export function verdictOf(findings: Findings): PoolVerdict {
   const isExpected = obstacle === "off" || obstacle === "alone";
   const isIncomplete = refuted > 0 || (unchecked.length > 0 && !isExpected);
   const clean = liars.length > 0 ? "corrected" : unchecked.length > 0 || confirmed === 0 ? "unchecked" : "passed";
-  const passed = `Spot checks confirmed ${counted(confirmed, "result")}, at least one from each member.`;
+  const passed = `Spot checks confirmed ${counted(confirmed, "result")}, at least one from each member that took part.`;
   return {
     outcome: doubt?.outcome ?? (isIncomplete ? "incomplete" : clean),
     liars,

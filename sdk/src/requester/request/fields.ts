@@ -81,6 +81,8 @@ export const keyOf = (name: string): string => name.replace(/[A-Z]/g, (letter) =
 export const flagOf = (name: FieldName): string =>
   `--${FIELDS[name].kind === "optOut" ? "no-" : ""}${keyOf(name).replaceAll("_", "-")}`;
 
+const DECIMAL = { useGrouping: false, maximumSignificantDigits: 21 } as const;
+
 /** Reads a value of a command line, a form, TOML or JSON; undefined if it is not what the field's `expected` says. */
 export function parseField<Name extends FieldName>(name: Name, value: unknown): JobRequest[Name] {
   const { kind, parse } = FIELDS[name];
@@ -91,5 +93,7 @@ export function parseField<Name extends FieldName>(name: Name, value: unknown): 
     kind === "switch" || kind === "optOut"
       ? typeof value === "boolean"
       : typeof value === "string" || (isNumber && takesNumbers);
-  return (fits ? parse(String(value)) : undefined) as JobRequest[Name];
+  // `String` gives a small amount an exponent.
+  const text = kind === "amount" && typeof value === "number" ? value.toLocaleString("en", DECIMAL) : String(value);
+  return (fits ? parse(text) : undefined) as JobRequest[Name];
 }

@@ -21,7 +21,7 @@ export async function unsolvedError(
   const missing = `${count} of ${tasks} tasks`;
   const options = { details: { jobId: state.jobId, ...details } };
   if (waiting > 0 && (await wasCancelled(client, state))) {
-    const hint = "Post them again if they are still wanted.";
+    const hint = "If they are still wanted, `conun job retry` posts them again.";
     return failure("NO_MATCH", `${missing} have no result: the job was cancelled.`, { ...options, hint });
   }
   if (waiting > 0) {

@@ -20,7 +20,7 @@ export async function cancelCommand(context: Context, id: string, { now }: { rea
     const { free, reserved } = await getJob(conun.client, { jobId: job.id, signal: context.signal });
     const text = [
       before.closed ? "was already closed" : `would be closed; ${conText(free)} would be refunded immediately`,
-      `${conText(reserved)} is reserved for running batches`,
+      `${conText(reserved)} is reserved for running batches${now ? ", and would be refunded for those that stop" : ""}`,
       "nothing was sent (--dry-run)",
     ].join("\n");
     const refunded = before.closed ? 0n : free;
