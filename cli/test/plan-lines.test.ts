@@ -1,7 +1,6 @@
 import { con, type Estimate, NOBODY } from "@conun/sdk";
 import { encodeExtension, ratesOf } from "@conun/sdk/protocol";
 import { expect } from "chai";
-import { agreeOnBudget } from "../src/commands/job/plan/budget.ts";
 import { describeTrialEnd, describeTrialWait, planLines, shortPlan } from "../src/commands/job/plan/plan-lines.ts";
 import { describeNoCheckpoints, describeSlowness } from "../src/commands/job/plan/warnings.ts";
 import { describeShortfall } from "../src/commands/job/track/short.ts";
@@ -96,21 +95,6 @@ describe("the plan before a job", () => {
     const measured = { ...MEASURED, seconds: 40, meanSteps: 10n ** 11n };
     expect(describeSlowness({ ...measured, maxSteps: 7n * 10n ** 11n })).to.equal(undefined);
     expect(describeSlowness({ ...measured, maxSteps: 9n * 10n ** 11n })).to.match(/took 6 min locally.* after 5 min/);
-  });
-
-  it("warns where a job with a key pays for a far lower speed than its program has", async () => {
-    const simd = { ...MEASURED, seconds: 1, meanSteps: 56n * 10n ** 9n };
-    async function warnings(options, measured = simd) {
-      const notes: string[] = [];
-      const context = { yes: true, out: { note: (line: string) => notes.push(line) } };
-      const agreed = await agreeOnBudget(context, {}, {}, () => [], { budget: con("1"), ...options }, {});
-      agreed.onMeasured(measured);
-      return notes.join();
-    }
-    expect(await warnings({ key: "a" })).to.match(/costs about 19 times the network's price.*--step-price/);
-    expect(await warnings({})).to.equal("");
-    expect(await warnings({ key: "a", stepPrice: 1n })).to.equal("");
-    for (const seconds of [0, 10]) expect(await warnings({ key: "a" }, { ...simd, seconds })).to.equal("");
   });
 
   it("warns of a budget that runs out, slows the job down or is barely enough, and names one that is ample", () => {

@@ -80,7 +80,9 @@ describe("measuring a job", function () {
     };
     const error = await measure([input(1), ENDLESS], { limits: { seconds: 86_400 } }, soonOver).catch((one) => one);
     expect(error).to.deep.include({ code: "TASK_TOO_LONG", details: { task: 1, steps: 2n ** 40n - 1025n } });
-    expect(error.hint).to.match(/`conun job run`.*`--budget`.*Pipelines, quorum jobs.*`--prepaid`.*no checkpoints/);
+    expect(error.hint).to.match(
+      /`conun job run`.*`--budget`.*`checkpoints = true`. Quorum jobs.*`--prepaid`.*no checkpoints/,
+    );
   });
 
   it("is interrupted in the middle of a task that never ends", async () => {

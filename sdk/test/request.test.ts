@@ -2,6 +2,7 @@ import { readFileSync } from "node:fs";
 import { expect } from "chai";
 import { jobOptionsPage, pythonRequestPage } from "../../scripts/docs/job-options.ts";
 import { at } from "../../scripts/lib/workspace.ts";
+import { describeOverpricing } from "../src/requester/plan/prices.ts";
 import { acceptOptions } from "../src/requester/request/accept.ts";
 import { refusalOf } from "../src/requester/request/check.ts";
 import { toOptions } from "../src/requester/request/convert.ts";
@@ -92,5 +93,15 @@ describe("the job request", () => {
       expect(warningsOf(options).join()).to.include(words);
     const derived = { pool: 1, resolver: "votes", replicas: 1, limits: { steps: 1n, seconds: 1 }, checkpoints: false };
     expect(warningsOf(derived, { container: true, quorum: true })).to.eql([]);
+  });
+});
+
+describe("a job with a key", () => {
+  it("gets a warning if it pays for a far lower speed than its program has", () => {
+    const simd = { tasks: 8, seconds: 1, meanSteps: 56n * 10n ** 9n, cut: false };
+    expect(describeOverpricing({ key: "a" }, simd)).to.match(/costs about 19 times the network's price.*step.price/);
+    expect(describeOverpricing({}, simd)).to.equal(undefined);
+    expect(describeOverpricing({ key: "a", price: { stepPrice: 1n } }, simd)).to.equal(undefined);
+    for (const seconds of [0, 10]) expect(describeOverpricing({ key: "a" }, { ...simd, seconds })).to.equal(undefined);
   });
 });
