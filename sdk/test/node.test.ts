@@ -212,7 +212,7 @@ describe("Node entry", function () {
         for (const [name, call] of Object.entries(calls)) {
           expect(await call().catch((error) => error), `${name} with ${value}`).to.include({
             code: "ARGUMENT_INVALID",
-            message: "private: use true or false.",
+            message: `${name === "step" ? "Step 1: " : ""}private: use true or false.`,
           });
         }
       }
