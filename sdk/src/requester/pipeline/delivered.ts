@@ -26,7 +26,7 @@ export class DeliveredResults {
   #keptBytes = 0;
 
   get hasCutOff(): boolean {
-    return this.#entries.values().some((entry) => entry.isCutOff);
+    return [...this.#entries.values()].some((entry) => entry.isCutOff);
   }
 
   addRetry({ jobId, tasks }: Retry): void {
