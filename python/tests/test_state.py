@@ -227,6 +227,18 @@ class Settings(Project):
 
 
 class Definitions(Project):
+    def test_nothing_next_to_the_script_hides_an_installed_package(self):
+        def read():
+            import colorsys
+
+            from cloudpickle import CloudPickler
+
+            return CloudPickler.__module__, colorsys.ONE_THIRD
+
+        (self.outside / "colorsys.py").write_text("ONE_THIRD = 0")
+        sys.path.append(str(self.outside))
+        self.assertEqual(called(read), ("cloudpickle.cloudpickle", 1 / 3))
+
     def test_an_edited_module_is_refused(self):
         source = (
             "def outer(x):\n    return inner(x)\ndef inner(x):\n    if x:\n        x += 1\n    x *= 2\n    return x\n"

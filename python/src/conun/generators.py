@@ -8,7 +8,7 @@ from typing import Any, Literal
 
 from .edits import SCRIPT_SOURCE
 from .modules import Source
-from .remote.task import NO_SEED, SEED_BYTES
+from .remote.loading import NO_SEED, SEED_BYTES
 
 # numpy takes 128 bits from the system for a generator without a seed.
 UNSEEDED_BITS = 96

@@ -2,6 +2,7 @@
 
 import ast
 import dataclasses
+import importlib.machinery
 import os
 import sys
 from collections.abc import Iterable, Iterator
@@ -38,9 +39,18 @@ def own_modules() -> dict[str, Path]:
     found: dict[str, Path] = {}
     for folder in own_folders():
         for path in folder.glob("*"):
-            if path.stem.isidentifier() and is_module(path):
+            if path.stem.isidentifier() and is_module(path) and not is_hidden(path):
                 found.setdefault(path.stem, path)
     return {name: path for name, path in found.items() if name not in ("__main__", "conun", "cloudpickle")}
+
+
+def is_hidden(path: Path) -> bool:
+    """Whether an installed module of that name comes first here. Next to a task's script, this one would hide it."""
+    spec = importlib.machinery.PathFinder.find_spec(path.stem)
+    if spec is None or spec.origin is None:
+        return False
+    folder = Path(spec.origin).parents[1 if spec.submodule_search_locations else 0].resolve()
+    return folder != path.parent and is_library(folder)
 
 
 def is_library(folder: Path) -> bool:

@@ -22,7 +22,7 @@ from .excerpt import excerpt
 from .files import copy_files
 from .generators import Seed, describe_seeded, is_generator, task_seed
 from .modules import Source, imported_sources, is_library, own_modules
-from .remote.task import FUNCTION, SEED_BYTES
+from .remote.loading import FUNCTION, HELPERS, SEED_BYTES
 from .sending import InputSender, Needs, Sender
 from .settings import ModuleSettings, interpreter_settings
 
@@ -157,11 +157,9 @@ class Parcel:
         for source in self._sources:
             (program / source.path).parent.mkdir(parents=True, exist_ok=True)
             (program / source.path).write_bytes(source.content)
-        for package in "conun", "cloudpickle":
-            (program / package).mkdir(exist_ok=True)
-            (program / package / "__init__.py").touch()
+        (program / "conun" / "__init__.py").touch()
         helpers = excerpt(inspect.getsource(cloudpickle.cloudpickle), self._needs.helpers | USUAL_HELPERS)
-        (program / "cloudpickle" / "cloudpickle.py").write_text(helpers, "utf-8")
+        program.joinpath(*HELPERS.split(".")).with_suffix(".py").write_text(helpers, "utf-8")
         (program / SCRIPT).write_text(self._script(), "utf-8")
 
     def _script(self) -> str:
@@ -177,7 +175,7 @@ class Parcel:
             for statement, is_tried in sorted(statements)
         ]
         remote = ", ".join(f"conun.remote.{name}" for name in ("calls", "code", "making", "restoring"))
-        named_by_pickles = f"if False:\n    import cloudpickle.cloudpickle, {remote}"
+        named_by_pickles = f"if False:\n    import {HELPERS}, {remote}"
         if self._is_native:
             start = ["from conun.remote.native import main, reserve_stdout", "stdout = reserve_stdout()"]
             return "\n".join([*start, *imports, named_by_pickles, "main(__file__, stdout)\n"])

@@ -175,10 +175,13 @@ class Sender(cloudpickle.Pickler):  # type: ignore[misc]
 
     def _by_name(self, value: Any) -> Any:
         module, root = value.__module__, value.__module__.partition(".")[0]
-        self._need(module)
         if root == "cloudpickle":
+            if value.__name__ in cloudpickle.__all__:
+                return getattr, (cloudpickle, value.__name__)
             self.needs.helpers.add(value.__name__)
-        elif root in self.needs.own:
+            return NotImplemented
+        self._need(module)
+        if root in self.needs.own:
             self.needs.by_name[id(value)] = value
             if isinstance(value, types.FunctionType):
                 self._read(value.__code__)
@@ -199,7 +202,7 @@ class Sender(cloudpickle.Pickler):  # type: ignore[misc]
 
     def _need(self, module: str) -> None:
         root = module.partition(".")[0]
-        if root not in ("__main__", "builtins", "cloudpickle", "conun"):
+        if root not in ("__main__", "builtins", "conun"):
             # Packages name their inner modules in their own ways, from version to version.
             name = module if root in self.needs.own else ".".join(module.split("._")[0].split(".")[:2])
             self.needs.imports.add((f"import {name}", False))

@@ -13,7 +13,7 @@ from typing import IO, Any, NoReturn
 
 from .outline import outline
 from .parcel import Call, Parcel
-from .remote.task import SEED_BYTES, seed_generators
+from .remote.loading import SEED_BYTES, seed_generators
 
 SHOWN_CHARACTERS = 400
 CLOCKS = "time", "time_ns", "monotonic", "perf_counter", "process_time"

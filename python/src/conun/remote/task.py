@@ -6,37 +6,15 @@ With an error, the value describes the exception if the function raised it.
 import io
 import json
 import os
-import pickle
-import random
 import sys
 import traceback
 from typing import Any
 
+from .loading import load_call
 from .values import encoded
 
-FUNCTION = "conun-function.pickle"
 LAST_FRAMES = 10
 MAX_EXCEPTION_CHARACTERS = 100_000
-# An input is a seed of this length, the function if its file is empty, and the pickled arguments.
-SEED_BYTES = 16
-NO_SEED = bytes(SEED_BYTES)
-
-
-def seed_generators(seed: bytes, generators: list[Any]) -> None:
-    """Gives each generator a stream of its own."""
-    if seed == NO_SEED:
-        return
-    random.seed(seed)
-    sympy = getattr(sys.modules.get("sympy.core.random"), "rng", None)
-    others: list[Any] = [sys.modules.get("numpy.random"), sympy, *generators]
-    for place, one in enumerate(others):
-        key = seed + place.to_bytes(4)
-        if isinstance(one, random.Random):
-            one.seed(key)
-        elif hasattr(one, "set_state"):  # numpy.random, or a RandomState
-            one.seed(list(key))
-        elif one is not None:  # a BitGenerator
-            one.__init__(list(key))
 
 
 def own_names() -> set[str]:
@@ -61,24 +39,10 @@ def described(error: BaseException) -> Any:
 
 
 def main(script: str, on_seeded: Any = None) -> None:
-    folder = os.path.dirname(script)
     stdout, value, words = sys.stdout, None, None
     printed = sys.stdout = io.StringIO()
     try:
-        seed = sys.stdin.buffer.read(SEED_BYTES)
-        with open(os.path.join(os.path.dirname(folder), "data", FUNCTION), "rb") as file:
-            load = pickle.Unpickler(file if file.peek(1) else sys.stdin.buffer).load
-            function, _ = load()
-            for apply, *setting in load():
-                apply(*setting)
-            shared, generators = load(), load()
-
-        class Arguments(pickle.Unpickler):
-            def persistent_load(self, number: int) -> object:
-                return shared[number]
-
-        arguments = Arguments(sys.stdin.buffer).load()
-        seed_generators(seed, generators)
+        function, arguments = load_call(script)
         if on_seeded:
             on_seeded()
         try:
