@@ -1,8 +1,9 @@
-// Python with default options, beside native CPython and Dask: `pnpm bench python [plain] [arrays] [price] [map] [second]`.
+// Python with default options, beside native CPython and Dask: `pnpm bench python [PART]...`.
 import { runParts } from "./lib/parts.ts";
 import type { Bench } from "./lib/report.ts";
 import { withDev } from "./plan/network.ts";
 import { mapRows, secondMapRows } from "./python/maps.ts";
+import { nativeRows, nativeSmallRows } from "./python/pool.ts";
 import { arrayRows, plainRows, priceRows } from "./python/workloads.ts";
 
 export const run: Bench = (context) =>
@@ -13,6 +14,8 @@ export const run: Bench = (context) =>
       arrays: () => arrayRows(context),
       price: () => withDev(0, (conun) => priceRows(conun, context)),
       map: () => withDev(0, (_, dev) => mapRows(dev, context)),
+      native: () => nativeRows(context),
+      small: () => nativeSmallRows(context),
       second: () => withDev(0, (_, dev) => secondMapRows(dev, context)),
     }),
   );

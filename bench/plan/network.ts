@@ -14,12 +14,17 @@ export interface Dev {
   readonly env: Readonly<Record<string, string>>;
 }
 
-/** Starts `conun dev`, by default with its two honest workers, and gives a requester on it to some work. */
+/**
+ * Starts `conun dev`, by default with its two honest workers, and gives a requester on it to some work.
+ *
+ * @param launcher A command that runs the rest of its arguments.
+ */
 export async function withDev<T>(
   forgers: number,
   work: (conun: Conun, dev: Dev) => Promise<T>,
   honest = 2,
   more: readonly string[] = [],
+  launcher: readonly string[] = [],
 ): Promise<T> {
   await using stage = new AsyncDisposableStack();
   const folder = await mkdtemp(join(tmpdir(), "conun-plan-"));
@@ -27,7 +32,8 @@ export async function withDev<T>(
   const env = { CONUN_CONFIG_DIR: join(folder, "config"), CONUN_DATA_DIR: join(folder, "data") };
   const workers = ["--workers", String(honest), "--forgers", String(forgers)];
   const options = ["--port", "0", "--storage-port", "0", ...workers, ...more, "--output", "json"];
-  const dev = spawn(process.execPath, ["--conditions=conun-source", at("cli", "src", "main.ts"), "dev", ...options], {
+  const [program, ...words] = [...launcher, process.execPath, "--conditions=conun-source", at("cli", "src", "main.ts")];
+  const dev = spawn(program, [...words, "dev", ...options], {
     env: { ...process.env, ...env },
     stdio: ["ignore", "pipe", "inherit"],
   });

@@ -9,6 +9,12 @@ const PYTHON = {
   map_dask_s: "The same map on Dask",
   second_map_first_result_s: "First result of a second map: new function, same numpy imports",
   first_map_first_result_s: "First result of the first map, on workers that lack the numpy engine",
+  native_over_dask: "`native=True` against Dask: 200 tasks of 0.5 s, after imports of 4 s",
+  native_s: "The same native map on CONUN",
+  native_dask_s: "The same native map on Dask",
+  native_small_cpu_over_dask: "CPU time of `native=True` against Dask: 200 predictions of 8 ms, same imports",
+  native_small_cpu_s: "CPU time of these predictions on CONUN",
+  native_small_cpu_dask_s: "CPU time of these predictions on Dask",
   n_body: "N-body simulation",
   ising: "Ising model",
   alignment: "Sequence alignment",
@@ -26,7 +32,7 @@ export const EXECUTION: Benchmarks = {
   python: {
     title: "Python against CPython and Dask",
     about:
-      "Seven workloads in plain Python and three with numpy, beside the machine's `python3`. Speed compares CPU time after a first task, which compiles. Prices are what a plan for 1,000 tasks expects to pay on `conun dev`, with fees and audits. The maps run on the wall clock, with the requester, the chain, storage and two workers on one machine.",
+      "Seven workloads in plain Python and three with numpy, beside the machine's `python3`. Speed compares CPU time after a first task, which compiles. Prices are what a plan for 1,000 tasks expects to pay on `conun dev`, with fees and audits. The maps run on the wall clock, with the requester, the chain, storage and two workers on one machine. A native map (parts `native` and `small`) starts in a new Python process, on a running network whose workers have the layers of Python and scikit-learn, but neither the script's layer nor a warm container. Its trial and spot checks count. Dask's cluster is running too, and on both sides each worker then imports scikit-learn and fits a model. Imports and tasks repeat a prediction until they have used the stated CPU time. CPU time is that of all processes during the map, including Podman and the containers.",
     labels: PYTHON,
     defaults: [
       "usd_per_native_hour",
@@ -34,6 +40,10 @@ export const EXECUTION: Benchmarks = {
       "map_s",
       "second_map_first_result_s",
       "first_map_first_result_s",
+      "native_over_dask",
+      "native_s",
+      "native_small_cpu_over_dask",
+      "native_small_cpu_s",
     ],
     grids: [
       {
