@@ -16,6 +16,7 @@ import { readToken } from "./files.ts";
 import type { Context } from "./globals.ts";
 import { withChosenMarket } from "./market-choice.ts";
 import { passwordSources } from "./password.ts";
+import { unlockOnce } from "./resident.ts";
 
 /** The configured cap for a unit of gas, as the SDK takes it. */
 export function feeCap({ config: { max_fee: gwei } }: Context): { readonly maxFeePerGas?: bigint } {
@@ -95,5 +96,5 @@ async function signerOf(
   if (external !== undefined) return external;
   if (config.wallet === undefined && config.signer === undefined && isLocal) return developmentSigner(0);
   if (wanted === "optional") return undefined;
-  return unlockKeystore(config.walletFile, passwordSources(context));
+  return unlockOnce(config.walletFile, () => unlockKeystore(config.walletFile, passwordSources(context)));
 }

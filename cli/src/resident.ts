@@ -1,13 +1,16 @@
-/** Keeps the process of a streamed map for its reader's next one, with the numpy engine packed, pinned and compiled. */
+/** Keeps the process of a streamed map for its reader's next one, with its program packed, pinned and compiled. */
+import { stat } from "node:fs/promises";
 import { isDeepStrictEqual } from "node:util";
 import type { LoadedProgram, NamedProgram } from "@conun/sdk";
 import type { BuildOptions } from "@conun/sdk/node";
+import type { Signer } from "ethers";
 
 /** The reader ends an idle process much sooner, unless it has died and a fork of it holds the pipe. */
 const MAX_IDLE_MS = 600_000;
 
 let built: { readonly script: unknown; readonly bytes: Uint8Array } | undefined;
 let loaded: LoadedProgram | undefined;
+let unlocked: { readonly stamp: string; readonly signer: Signer } | undefined;
 let isOffered = false;
 
 /** Whether the reader can send a further command. */
@@ -29,9 +32,18 @@ export async function loadOnce(
   return loaded;
 }
 
-/** Called when a map is complete. The process stays only if it holds that map's program. */
-export function offerToStay(program: LoadedProgram): void {
-  isOffered = program === loaded;
+/** Unlocking takes a second by design, so a process that stays does it again only if the keystore has changed. */
+export async function unlockOnce(keystore: string, unlock: () => Promise<Signer>): Promise<Signer> {
+  const stats = mayStay() ? await stat(keystore, { bigint: true }).catch(() => undefined) : undefined;
+  if (stats === undefined) return unlock();
+  const stamp = [keystore, stats.ino, stats.size, stats.ctimeNs].join();
+  if (unlocked?.stamp !== stamp) unlocked = { stamp, signer: await unlock() };
+  return unlocked.signer;
+}
+
+/** Called when a map is complete. */
+export function offerToStay(): void {
+  isOffered = mayStay();
 }
 
 /** The arguments of the next command, which come as a line of JSON. Undefined if the process is to end. */

@@ -1,4 +1,4 @@
-"""Keeps the process of a finished map for the next one: it holds the numpy engine, packed, hashed and compiled."""
+"""Keeps the process of a finished map for the next one: it holds the program, packed, hashed and compiled."""
 
 import atexit
 import contextlib

@@ -11,6 +11,7 @@ const FIRST = "0xf39Fd6e51aad88F6F4ce6aB8827279cffFb92266";
 const KNOWN = 100;
 
 let addresses: Set<string> | undefined;
+const keys = new Map<number, string>();
 
 /** Whether an account's key is publicly known, because development chains use it. */
 export function isDevelopmentKey(address: string): boolean {
@@ -31,7 +32,8 @@ export function assertKeyAllowed(address: string, chainId: number): void {
 
 /** One of the accounts that a local chain funds; for the local chain only. @param index From 0. */
 export function developmentSigner(index: number, provider?: Provider): Wallet {
-  const { privateKey } = HDNodeWallet.fromPhrase(MNEMONIC, "", `m/44'/60'/0'/0/${index}`);
+  const privateKey = keys.get(index) ?? HDNodeWallet.fromPhrase(MNEMONIC, "", `m/44'/60'/0'/0/${index}`).privateKey;
+  keys.set(index, privateKey);
   return new Wallet(privateKey, provider ?? null);
 }
 

@@ -77,7 +77,7 @@ export interface ScriptOptions {
   /** Where that is done, and kept; in this thread, and each time, if left out. */
   readonly preparer?: Preparer | undefined;
   /**
-   * Called in place of packing a script with the numpy engine. It may return an earlier result of `pack` if `script`, which is
+   * Called in place of packing a script with a snapshot. It may return an earlier result of `pack` if `script`, which is
    * all that the program depends on, is deeply equal to the one of that time.
    */
   readonly reuse?: ((script: unknown, pack: () => Promise<Uint8Array>) => Promise<Uint8Array>) | undefined;
@@ -122,8 +122,8 @@ export async function programOf({ name, bytes }: NamedProgram, options: ScriptOp
   const module = (needs312 && options.python312) || (() => options.engine(language));
   if (snapshot && language !== "ruby") {
     try {
-      const engine = { engine: language, version: ENGINES[language].sha256, module };
-      return { bytes: await snapshotScript({ ...script, ...engine, imports }, preparer), name };
+      const whole = { ...script, engine: language, version: ENGINES[language].sha256, imports, needs312 };
+      return { bytes: await reuse(whole, () => snapshotScript({ ...whole, module }, preparer)), name };
     } catch (error) {
       // A browser's stack may not suffice for the imports; a worker's does.
       if (!(error instanceof HostFailure) || error.code !== "host-stack") throw error;

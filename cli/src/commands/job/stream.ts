@@ -1,15 +1,6 @@
 /** `conun job map --stream`: a map for another program, which reads lines of JSON and holds our standard input. */
 
-import {
-  getJob,
-  guaranteeOf,
-  type Job,
-  type JobId,
-  type LoadedProgram,
-  type Repost,
-  type RunSummary,
-  type TaskResult,
-} from "@conun/sdk";
+import { getJob, guaranteeOf, type Job, type JobId, type Repost, type RunSummary, type TaskResult } from "@conun/sdk";
 import type { Conun } from "@conun/sdk/node";
 import { ratesOf } from "@conun/sdk/protocol";
 import { splitOutput } from "@conun/vm/pack";
@@ -51,7 +42,7 @@ export async function streamCommand(given: Context, program: string, options: St
   }
   using reader = watchReader();
   const context = { ...given, signal: AbortSignal.any([given.signal, reader.gone]) };
-  let completed: LoadedProgram | undefined;
+  let isComplete = false;
   await withInputs(context, program, options, async (opened, bar) => {
     // Before an engine is fetched: the network may not be there.
     await using conun = await connect(given, { signer: "required" });
@@ -98,7 +89,7 @@ export async function streamCommand(given: Context, program: string, options: St
     const repost = { ...repostOptions(context, options), onRepost };
     try {
       await tellResults(context, conun, job, { ...options, final: true, repost, hasTrial }, warnOfFiles);
-      completed = loaded;
+      isComplete = true;
     } catch (error) {
       if (!reader.gone.aborted) throw error;
       for (const id of posted) {
@@ -111,7 +102,7 @@ export async function streamCommand(given: Context, program: string, options: St
       }
     }
   });
-  if (completed !== undefined && !context.signal.aborted) offerToStay(completed);
+  if (isComplete && !context.signal.aborted) offerToStay();
 }
 
 /** A task that fails is a result like others. @throws As `waitFor`, and where tasks stay without a result. */
