@@ -46,8 +46,6 @@ class Executing(WithStandIn):
         self.assertRaisesRegex(ValueError, "chunksize", pool.map, abs, [1], chunksize=0)
 
     def test_wrong_arguments_get_advice(self):
-        self.assertRaisesRegex(TypeError, "Leave out max_workers", conun.Executor, 4)
-        self.assertRaisesRegex(TypeError, "Leave out max_workers", conun.Executor, max_workers=4)
         self.assertRaisesRegex(TypeError, "A job id is a string", conun.attach, 9999)
 
     def test_asyncio_and_a_map_over_the_results_of_another(self):
@@ -134,12 +132,6 @@ class Executing(WithStandIn):
                 short = pool.submit(lambda: 1 / decimal.Decimal(3))
             usual = pool.submit(lambda: 1 / decimal.Decimal(3))
         self.assertEqual((str(short.result()), usual.result()), ("0.333", 1 / decimal.Decimal(3)))
-
-    def test_an_argument_that_changes_after_its_submit_gets_a_warning(self):
-        values = [1]
-        with self.assertWarnsRegex(conun.ResultMayDiffer, "has changed"), executor() as pool:
-            pool.submit(sum, values)
-            values.append(2)
 
     def test_a_cancelled_call_is_not_sent(self):
         with executor() as pool:

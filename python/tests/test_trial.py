@@ -136,7 +136,10 @@ class Trials(Project):
         values = [1]
         parcel = Parcel(len, [(values,)])
         values.append(2)
-        self.assertIn("has changed", tried(parcel).obstacle)
+        self.assertEqual(tried(parcel).reports[0].shown, "1")
+        parcel = Parcel(lambda: len(values), [()])
+        values.append(3)
+        self.assertEqual(tried(parcel).reports[0].shown, "2")
 
     def test_the_script_does_not_run_again_and_nothing_is_printed(self):
         (self.folder / "script.py").write_text(

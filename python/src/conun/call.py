@@ -1,71 +1,75 @@
-"""A call that waits for its task, and its future."""
+"""A task that waits for its job, and its future."""
 
 import contextvars
-import hashlib
-import io
-import pickle
 import sys
 import threading
-import types
+import traceback
 from collections.abc import Callable
 from concurrent.futures import Future
 from typing import Any
 
+from .capturing import Captured
+from .errors import CannotTravel
 from .settings import interpreter_settings
 
-# Larger values are not watched for changes: that would take too long for each call.
-WATCHED_ITEMS = 1000
-WATCHED_BYTES = 2**16
 
+class CallFuture(Future[Any]):
+    """Stays pending until it has a result, so that it can be cancelled while its job runs."""
 
-class Call:
-    """Its future stays pending until it has a result, so that it can be cancelled while its job runs."""
-
-    def __init__(self, function: Callable[..., Any], arguments: tuple[Any, ...], named: dict[str, Any]) -> None:
-        self.parts = function, arguments, named
-        self.future: Future[Any] = Future()
+    def __init__(self, on_interrupt: Callable[[], None]) -> None:
+        super().__init__()
         # Whether a value waits for the end of the job, when a wrong one has been replaced.
         self.waits_for_checks = False
-        self.thread = threading.get_ident()
-        # Calls can share a job if they have the same settings. The context holds those that belong to a thread.
-        self.settings, self.context = repr(list(interpreter_settings())), contextvars.copy_context()
-        if decimal := sys.modules.get("decimal"):
-            self.context.run(decimal.setcontext, decimal.getcontext().copy())
-        self._fingerprint = fingerprint(self.parts[1:])
+        self._on_interrupt = on_interrupt
         self._ending = threading.Lock()
-        self.future.add_done_callback(lambda _: self._may_end())
 
-    def has_changed(self) -> bool:
-        return fingerprint(self.parts[1:]) != self._fingerprint
+    def result(self, timeout: float | None = None) -> Any:
+        self.exception(timeout)
+        return super().result()
+
+    def exception(self, timeout: float | None = None) -> BaseException | None:
+        try:
+            return super().exception(timeout)
+        except KeyboardInterrupt:
+            self._on_interrupt()
+            raise
+
+    def cancel(self) -> bool:
+        if is_cancelled := super().cancel():
+            self._may_end()
+        return is_cancelled
 
     def succeed(self, value: Any) -> None:
         if self._may_end():
-            self.future.set_result(value)
+            self.set_result(value)
 
     def fail(self, error: BaseException) -> None:
         if self._may_end():
-            self.future.set_exception(error)
+            self.set_exception(error)
 
     def _may_end(self) -> bool:
         """True once at most. `wait` and `as_completed` hear of a cancelled future only through this."""
-        if not self._ending.acquire(blocking=False):
-            return False
-        return self.future.set_running_or_notify_cancel()
+        return self._ending.acquire(blocking=False) and self.set_running_or_notify_cancel()
 
 
-class Watcher(pickle.Pickler):
-    def persistent_id(self, value: Any) -> int | None:
-        kind = type(value)
-        if kind in (list, tuple, dict, set, str, bytes):
-            return len(value) if len(value) > WATCHED_ITEMS else None
-        is_large = kind.__module__ == "numpy" and getattr(value, "nbytes", 0) > WATCHED_BYTES
-        return 0 if is_large or isinstance(value, (type, types.FunctionType, types.ModuleType)) else None
+class Call:
+    """parts: what the task calls, one after another. edition: that of their `Capturer`."""
+
+    def __init__(self, parts: list[Captured | CannotTravel], future: CallFuture, edition: int) -> None:
+        self.parts = [one for one in parts if isinstance(one, Captured)]
+        self.error = next((one for one in parts if isinstance(one, CannotTravel)), None)
+        self.future = future
+        self.thread = threading.get_ident()
+        # Calls can share a job if they have the same settings. The context holds those that belong to a thread.
+        self.settings, self.context = repr([edition, *interpreter_settings()]), contextvars.copy_context()
+        if decimal := sys.modules.get("decimal"):
+            self.context.run(decimal.setcontext, decimal.getcontext().copy())
 
 
-def fingerprint(value: Any) -> bytes | None:
-    file = io.BytesIO()
-    try:
-        Watcher(file).dump(value)
-    except Exception:  # sending it reports the error
+def uncaught_interrupt() -> KeyboardInterrupt | None:
+    """The last Ctrl-C that ended the script, or a notebook's cell while it waited for futures."""
+    error = getattr(sys, "last_value", None)
+    if not isinstance(error, KeyboardInterrupt):
         return None
-    return hashlib.sha256(file.getvalue()).digest()
+    modules = {frame.f_globals.get("__name__") for frame, _ in traceback.walk_tb(error.__traceback__)}
+    return error if Future.__module__ in modules or not threading.main_thread().is_alive() else None

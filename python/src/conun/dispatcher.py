@@ -5,36 +5,45 @@ import itertools
 import sys
 import threading
 import time
-from collections.abc import Iterable
+import weakref
+from collections.abc import Iterable, Mapping
 from concurrent.futures import Future
+from concurrent.futures.process import BrokenProcessPool
 from typing import Any
 
 from .budget import Budget, con_text
-from .call import Call
+from .call import Call, CallFuture, uncaught_interrupt
+from .call_parcel import CallParcel, Streams
+from .capturing import Captured, Capturer
+from .command import Command
 from .display import bar_class
 from .errors import Caller, CannotTravel, ConunError, TaskFailed
+from .initializer import Initializer, is_initializer_failure, report_broken
 from .options import JobOptions
-from .parcel import Parcel
-from .remote.calls import call
 from .run import Choices, Run
-from .sharing import Sharing
 from .trial import Trial
 
 # A job starts when no call has come for the first time, or its first call has waited for the second.
 QUIET_SECONDS = 0.2
 GATHERING_SECONDS = 5
+POLL_SECONDS = 0.02
 MAX_CALLS_PER_JOB = 100_000
 # Each has a command, which may need a gigabyte. With a budget there is one, because a job gets all that is left.
 MAX_JOBS_AT_ONCE = 4
-CHANGED = "An argument has changed since its call was submitted, and the task gets the new value: submit a copy."
-# Packing changes the warning filters of the process for moments, which two threads must not do at once.
-_packing = threading.Lock()
+# Capturing and packing change the warning filters of the process for moments, which two threads must not do at once.
+_packing = threading.RLock()
 
 
 class Dispatcher:
     """Its threads live while there are calls, and the interpreter waits for them before it exits."""
 
-    def __init__(self, options: JobOptions, caller: Caller, stops_at_failure: bool = False) -> None:
+    def __init__(
+        self,
+        options: JobOptions,
+        caller: Caller,
+        initializer: Initializer | None = None,
+        stops_at_failure: bool = False,
+    ) -> None:
         if any(one.partition("=")[0] in ("--budget", "--network") for one in options.flags):
             raise TypeError("Give budget= and network= as arguments of their own.")
         if options.seed == "index":
@@ -42,14 +51,18 @@ class Dispatcher:
         bar_class()
         self._options, self._caller, self._stops_at_failure = options, caller, stops_at_failure
         self._budget = None if options.budget is None else Budget(options.budget, options.network_flags)
+        self._capturer = Capturer(initializer)
+        self._streams = Streams()
         self._state = threading.Condition()
         self._waiting: list[Call] = []
-        self._unfinished: set[Future[Any]] = set()
+        self._unfinished: set[CallFuture] = set()
         self._threads: set[threading.Thread] = set()
         self._runs: list[Run] = []
         self._jobs: list[str] = []
         self._first_at = self._last_at = 0.0
-        self._taken = 0
+        self._taken = self._capturing = 0
+        self._last_interrupt: object = None
+        self.broken: BrokenProcessPool | None = None
         self._is_gathering = self._is_closed = False
         self.replaced: dict[Future[Any], Any] = {}
 
@@ -58,20 +71,54 @@ class Dispatcher:
         with self._state:
             return [*self._jobs, *[run.job for run in self._runs if run.job]]
 
-    def submit(self, calls: list[Call]) -> None:
+    def capture(self, call: tuple[Any, ...], is_unchanged: bool = False) -> Captured | CannotTravel:
+        """call: a function, its arguments and its keywords. The time that this takes does not end a job's gathering."""
         if Trial.is_child:
             raise ConunError("A task cannot start a job of its own.")
         with self._state:
-            if self._is_closed:
-                raise RuntimeError("cannot schedule new futures after shutdown")
+            self._require_open()
+            self._capturing += 1
+        started = time.monotonic()
+        try:
+            with _packing:
+                return self._capturer.capture(call, is_unchanged)
+        except CannotTravel as error:
+            return error
+        finally:
+            with self._state:
+                self._capturing -= 1
+                self._last_at = time.monotonic()
+                self._first_at = min(self._first_at + self._last_at - started, self._last_at)
+
+    def call_of(self, parts: list[Captured | CannotTravel]) -> Call:
+        return Call(parts, CallFuture(self.cancel), self._capturer.edition)
+
+    def submit(self, calls: list[Call]) -> None:
+        """A call that cannot be sent fails alone."""
+        with self._state:
+            self._require_open()
             self._last_at = time.monotonic()
             if not self._waiting:
                 self._first_at = self._last_at
+            if not self._unfinished:
+                self._last_interrupt = getattr(sys, "last_value", None)
             self._waiting += calls
             for one in calls:
                 self._unfinished.add(one.future)
                 one.future.add_done_callback(self._forget)
             self._start_thread()
+        for one in calls:
+            if one.error:
+                one.future.fail(one.error)
+
+    def _require_open(self) -> None:
+        if self.broken:
+            raise BrokenProcessPool(*self.broken.args)
+        if self._is_closed:
+            raise RuntimeError("cannot schedule new futures after shutdown")
+        # Python does not wait for a thread that an exit handler starts.
+        if threading.current_thread() is threading.main_thread() and not threading.main_thread().is_alive():
+            raise RuntimeError("cannot schedule new futures after interpreter shutdown")
 
     def cancel(self) -> None:
         with self._state:
@@ -88,7 +135,7 @@ class Dispatcher:
         with self._state:
             self._state.wait_for(lambda: self._threads <= {threading.current_thread()})
 
-    def _forget(self, future: Future[Any]) -> None:
+    def _forget(self, future: Any) -> None:
         with self._state:
             self._unfinished.discard(future)
 
@@ -101,23 +148,24 @@ class Dispatcher:
             self._is_gathering = True
 
     def _work(self) -> None:
-        while taken := self._gather():
-            first, calls = taken
+        while numbered := self._gather():
+            # By the index of their task. Each is dropped when it has its result.
+            futures: dict[int, CallFuture] = {}
             try:
-                calls[0].context.run(self._run, dict(enumerate(calls, first)))
+                next(iter(numbered.values())).context.run(self._run, numbered, futures)
             except BaseException as error:
-                for one in calls:
-                    one.fail(error)
+                for future in [*futures.values(), *[one.future for one in numbered.values()]]:
+                    future.fail(error)
 
-    def _gather(self) -> tuple[int, list[Call]] | None:
-        """The next job's calls, and the number of the first. With None the thread has ended."""
+    def _gather(self) -> dict[int, Call] | None:
+        """The next job's calls, by their numbers. With None the thread has ended."""
         with self._state:
-            while self._waiting and not self._is_closed:
+            while 0 < len(self._waiting) < MAX_CALLS_PER_JOB and not self._is_closed:
                 self._is_gathering = True
                 due = min(self._last_at + QUIET_SECONDS, self._first_at + GATHERING_SECONDS)
-                if due <= time.monotonic():
+                if due <= time.monotonic() and not self._capturing:
                     break
-                self._state.wait(due - time.monotonic())
+                self._state.wait(max(due - time.monotonic(), POLL_SECONDS))
             self._is_gathering = False
             if not self._waiting:
                 self._threads.discard(threading.current_thread())
@@ -128,25 +176,28 @@ class Dispatcher:
             del self._waiting[: len(calls)]
             self._taken += len(calls)
             self._start_thread()
-            return self._taken - len(calls), calls
+            return dict(enumerate(calls, self._taken - len(calls)))
 
-    def _run(self, numbered: dict[int, Call]) -> None:
-        def is_wanted() -> bool:
-            return not all(one.future.done() for one in numbered.values())
+    def _is_wanted(self, futures: Iterable[CallFuture]) -> bool:
+        if (interrupt := uncaught_interrupt()) and interrupt is not self._last_interrupt:
+            self._last_interrupt = interrupt
+            self.cancel()
+        return not all(one.done() for one in futures)
 
+    def _start(
+        self, numbered: dict[int, Call], futures: dict[int, CallFuture], granted: int
+    ) -> tuple[Run, Command] | None:
+        """Moves the calls that are still wanted from `numbered` into a job, and their futures into `futures`."""
         options = self._options
-        granted = self._budget.grant(is_wanted) if self._budget and is_wanted() else 0
         with _packing:
-            sharing = Sharing()
-            numbered = {number: one for number, one in numbered.items() if is_sendable(one, sharing)}
-            calls = list(numbered.values())
+            self._capturer.release()
+            calls = {number: one for number, one in numbered.items() if not one.error and not one.future.done()}
+            futures.update(enumerate(one.future for one in calls.values()))
+            numbered.clear()
             if not calls:
-                return
-            parts = [one.parts for one in calls]
-            common = sharing.common()
-            parcel = Parcel(call, parts, options.files, options.seed, common, list(numbered), options.is_native)
-            if any(one.has_changed() for one in calls):
-                self._caller.warn(CHANGED)
+                return None
+            tasks = {number: one.parts for number, one in calls.items()}
+            parcel = CallParcel(tasks, self._capturer, self._streams, options)
             options.warn_of(parcel, self._caller)
             budget = ["--budget", con_text(granted), "--yes"] if self._budget else []
             choices = Choices(
@@ -154,30 +205,41 @@ class Dispatcher:
                 ordered=False,
                 raises=False,
                 progress=options.progress,
-                trial_seconds=options.trial_seconds if may_fork({one.thread for one in calls}) else 0,
-                stops_at_failure=self._stops_at_failure,
+                trial_seconds=options.trial_seconds if may_fork({one.thread for one in calls.values()}) else 0,
+                stops_at=self._stops_at if self._stops_at_failure or self._capturer.initializer else None,
             )
-            run = Run(parcel, choices, self._caller, functools.partial(self._replace, calls))
+            on_replaced = functools.partial(self._replace, weakref.WeakValueDictionary(futures))
+            run = Run(parcel, choices, self._caller, on_replaced)
             command = run.start()
         assert command
+        return run, command
+
+    def _run(self, numbered: dict[int, Call], futures: dict[int, CallFuture]) -> None:
+        def is_wanted() -> bool:
+            return self._is_wanted(one.future for one in numbered.values())
+
+        granted = self._budget.grant(is_wanted) if is_wanted() and self._budget else 0
+        if not (started := self._start(numbered, futures, granted)):
+            return
+        run, command = started
         with self._state:
             self._runs.append(run)
         held: dict[int, Any] = {}
         try:
             for result in run.results(command):
-                if result is None and not is_wanted():
+                if result is None and not self._is_wanted(futures.values()):
                     break
                 if result is None:
                     command.wait()
-                elif calls[result[0]].waits_for_checks and not isinstance(result[1], TaskFailed):
+                elif self._waits_for_checks(futures[result[0]], result[1]):
                     held[result[0]] = result[1]
                 else:
-                    deliver(calls[result[0]], result[1])
+                    self._deliver(futures.pop(result[0]), result[1])
             for index, value in held.items():
-                deliver(calls[index], run.replaced.get(index, value))
+                self._deliver(futures.pop(index), run.replaced.get(index, value))
         except TaskFailed as failure:
-            for one in calls:
-                deliver(one, failure)
+            for future in futures.values():
+                self._deliver(future, failure)
         finally:
             for _ in run.ending(command):
                 command.wait()
@@ -187,32 +249,39 @@ class Dispatcher:
                 self._runs.remove(run)
                 self._jobs += filter(None, [run.job])
 
-    def _replace(self, calls: list[Call], index: int, value: Any) -> str | None:
+    def _breaks(self, value: Any) -> bool:
+        return self._capturer.initializer is not None and is_initializer_failure(value)
+
+    def _stops_at(self, failure: TaskFailed) -> bool:
+        return self._stops_at_failure or self._breaks(failure)
+
+    def _waits_for_checks(self, future: CallFuture, value: Any) -> bool:
+        """A worker's claim that the initializer has failed must not end the job before its spot checks."""
+        return self._breaks(value) if isinstance(value, TaskFailed) else future.waits_for_checks
+
+    def _deliver(self, future: CallFuture, value: Any) -> None:
+        if not isinstance(value, TaskFailed):
+            future.succeed(value)
+        elif self._breaks(value):
+            with self._state:
+                self.broken = self.broken or report_broken(value)
+                unfinished = list(self._unfinished)
+            for one in unfinished:
+                one.fail(self.broken)
+        elif value.original is None:
+            future.fail(value)
+        else:
+            value.original.__cause__ = value
+            future.fail(value.original)
+
+    def _replace(self, futures: Mapping[int, CallFuture], index: int, value: Any) -> str | None:
         """Says where the correct value is, unless the wrong one was never delivered."""
-        if not calls[index].future.done():
+        future = futures.get(index)
+        if future and not future.done():
             return None
-        self.replaced[calls[index].future] = value
+        # The requester may have dropped the future.
+        self.replaced[future or Future()] = value
         return "`executor.replaced` has the correct one, by its future"
-
-
-def is_sendable(one: Call, sharing: Sharing) -> bool:
-    """A call that cannot be sent fails alone."""
-    try:
-        if not one.future.done():
-            sharing.add(one.parts)
-    except CannotTravel as error:
-        one.fail(error)
-    return not one.future.done()
-
-
-def deliver(one: Call, value: Any) -> None:
-    if not isinstance(value, TaskFailed):
-        one.succeed(value)
-    elif value.original is None:
-        one.fail(value)
-    else:
-        value.original.__cause__ = value
-        one.fail(value.original)
 
 
 def may_fork(submitters: Iterable[int]) -> bool:

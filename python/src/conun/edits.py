@@ -7,17 +7,19 @@ import bisect
 import dis
 import functools
 import importlib.util
+import inspect
 import linecache
 import marshal
 import sys
 import warnings
-from collections.abc import Iterator
+from collections.abc import Iterable, Iterator
 from pathlib import Path
 from types import CodeType
 from typing import Any
 
 from .errors import CannotTravel
 from .modules import Source
+from .notebook import magic_sources
 
 # The script as it was when it imported this package, so that it can be edited while it runs.
 SCRIPT = getattr(sys.modules.get("__main__"), "__file__", None) or ""
@@ -41,17 +43,26 @@ def source_of(code: CodeType) -> tuple[str, CodeType]:
     is_on_disk = len(entry) == 4 and entry[1] is not None
     # pytest rewrites functions that assert, and gives them names that no source can have.
     is_rewritten = any(name.startswith("@") for one in nested(code) for name in one.co_names)
+    if not current and (found := matching(code, magic_sources(), "co_name")):
+        return found
     if not is_on_disk or is_rewritten:
         return current, code
-    for source in [SCRIPT_SOURCE, current] if file == SCRIPT else [current]:
+    if found := matching(code, [SCRIPT_SOURCE, current] if file == SCRIPT else [current], "co_qualname"):
+        return found
+    raise SourceChanged(f"{file} has been edited since {code.co_qualname} was loaded. {ADVICE}")
+
+
+def matching(code: CodeType, sources: Iterable[str], name: str) -> tuple[str, CodeType] | None:
+    """The first source with the same code. name: the attribute that identifies it."""
+    for source in sources:
         codes = codes_in(source, code.co_flags & __future__.annotations.compiler_flag)
-        named = [one for one in codes if one.co_qualname == code.co_qualname]
+        named = [one for one in codes if getattr(one, name) == getattr(code, name)]
         if code in named:
             return source, code
         wanted = fingerprint(code)
         if same := [one for one in named if fingerprint(one) == wanted]:
             return source, min(same, key=lambda one: abs(one.co_firstlineno - code.co_firstlineno))
-    raise SourceChanged(f"{file} has been edited since {code.co_qualname} was loaded. {ADVICE}")
+    return None
 
 
 def describe_edit(source: Source) -> str | None:
@@ -100,5 +111,6 @@ def fingerprint(code: CodeType) -> list[object]:
     return [
         code.co_varnames,
         code.co_argcount,
+        code.co_flags & (inspect.CO_VARARGS | inspect.CO_VARKEYWORDS),
         *[(one.opname.replace("METHOD", "ATTR"), argument(one)) for one in kept],
     ]

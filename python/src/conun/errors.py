@@ -1,7 +1,10 @@
 """What can go wrong."""
 
+import re
 import sys
 import warnings
+
+NO_SHARED_MEMORY = "Workers do not share memory with you: pass the data itself, and return what the function writes."
 
 
 class ConunError(Exception):
@@ -23,6 +26,8 @@ class TaskFailed(ConunError):
     def __init__(self, index: int, words: str) -> None:
         super().__init__(index, words)
         self.index = index
+        if re.search(r"(?m)^ValueError: [\w ]{1,40} is read-only$", words):
+            self.add_note(f"A memmap or an array in shared memory is read-only in a task. {NO_SHARED_MEMORY}")
 
     def __str__(self) -> str:
         return f"Input {self.index} has failed:\n{self.args[1]}"

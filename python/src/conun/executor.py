@@ -2,35 +2,45 @@
 
 import concurrent.futures
 import itertools
+import operator
 import os
+import sys
 import time
 from collections.abc import Callable, Generator, Iterable, Iterator, Sequence
 from concurrent.futures import Future
 from decimal import Decimal
 from typing import Any, ParamSpec, TypeVar, Unpack
 
-from .call import Call
 from .dispatcher import Dispatcher
 from .errors import Caller
+from .initializer import Initializer
 from .options import JobOptions, check_function
 from .remote.calls import call_chunk
 from .request import Request
 
 P = ParamSpec("P")
 R = TypeVar("R")
+PASSIVE = list, tuple, range, str, bytes, set, frozenset, dict, itertools.repeat, itertools.count, itertools.product
 
 
 class Executor(concurrent.futures.Executor):
     """Runs calls on other people's machines. Unless `private`, the functions, their data and arguments are public.
 
     Calls that are submitted close together form one job. budget: the most that all jobs may cost together, in CON.
+    max_workers, mp_context: accepted as by `ProcessPoolExecutor`, without effect: all free workers take part.
+    initializer: called with `initargs` once in each process of a native job, and else before each task.
+    max_tasks_per_child: with any number, each task has a new process.
     The other options are those of `conun.map`.
     """
 
     def __init__(
         self,
-        max_workers: None = None,
+        max_workers: int | None = None,
+        mp_context: object = None,
+        initializer: Callable[..., object] | None = None,
+        initargs: Iterable[Any] = (),
         *,
+        max_tasks_per_child: int | None = None,
         budget: float | Decimal | None = None,
         network: str | None = None,
         files: str | os.PathLike[str] | None = None,
@@ -40,10 +50,18 @@ class Executor(concurrent.futures.Executor):
         trial: bool | float = True,
         **request: Unpack[Request],
     ) -> None:
-        if max_workers is not None:
-            raise TypeError("Leave out max_workers: all free workers take part. To limit the cost, give budget=.")
+        if max_workers is not None and max_workers <= 0:
+            raise ValueError("max_workers must be greater than 0")
+        if max_tasks_per_child is not None and operator.index(max_tasks_per_child) <= 0:
+            raise ValueError("max_tasks_per_child must be >= 1")
+        if mp_context is not None and not hasattr(mp_context, "Process") and not isinstance(mp_context, str):
+            raise TypeError("The second argument is mp_context, as for ProcessPoolExecutor: give others by name.")
         job = JobOptions.of(budget, network, files, progress, options, seed, trial, **request)
-        self._dispatcher = Dispatcher(job, Caller())
+        setup = None if initializer is None else Initializer(initializer, initargs, max_tasks_per_child is None)
+        caller = Caller()
+        if max_workers == 1:
+            caller.warn("max_workers=1 has no effect: calls run at once on all free workers, and share no state.")
+        self._dispatcher = Dispatcher(job, caller, setup)
 
     @property
     def jobs(self) -> list[str]:
@@ -58,7 +76,7 @@ class Executor(concurrent.futures.Executor):
     def submit(self, fn: Callable[P, R], /, *args: P.args, **kwargs: P.kwargs) -> Future[R]:
         """The future can be cancelled until it has its result. A job is cancelled when no future waits for it."""
         check_function(fn, "executor.submit(function, argument)")
-        call = Call(fn, args, kwargs)
+        call = self._dispatcher.call_of([self._dispatcher.capture((fn, args, kwargs))])
         self._dispatcher.submit([call])
         return call.future
 
@@ -71,8 +89,13 @@ class Executor(concurrent.futures.Executor):
             raise ValueError("chunksize must be >= 1.")
         deadline = None if timeout is None else time.monotonic() + timeout
         inputs = zip(*iterables, strict=False)
-        chunks = iter(lambda: tuple(itertools.islice(inputs, chunksize)), ())
-        calls = [Call(call_chunk, (fn, chunk), {}) for chunk in chunks]
+        capture = self._dispatcher.capture
+        if all(map(is_passive, iterables)):
+            chunks = enumerate(batched(inputs, chunksize))
+            tasks: Iterable[Any] = ([capture((call_chunk, (fn, chunk), {}), index > 0)] for index, chunk in chunks)
+        else:
+            tasks = batched((capture((call_chunk, (fn, [one]), {})) for one in inputs), chunksize)
+        calls = [self._dispatcher.call_of(parts) for parts in tasks]
         self._dispatcher.submit(calls)
         return results_of([call.future for call in reversed(calls)], deadline)
 
@@ -93,13 +116,25 @@ class Executor(concurrent.futures.Executor):
         self.shutdown(cancel_futures=kind is not None)
 
 
+def is_passive(iterable: object) -> bool:
+    """Whether reading it runs none of the requester's code, which could change the function or earlier inputs."""
+    arrays = getattr(sys.modules.get("numpy"), "ndarray", None), getattr(sys.modules.get("pandas"), "Series", None)
+    return type(iterable) in (*PASSIVE, *arrays)
+
+
+def batched(values: Iterator[R], size: int) -> Iterator[list[R]]:
+    return iter(lambda: list(itertools.islice(values, size)), [])
+
+
 def results_of(stack: list[Future[list[R]]], deadline: float | None) -> Generator[R, None, None]:
     """stack: the first future is last. Those that are left when the loop ends are cancelled."""
     try:
         while stack:
             values = stack[-1].result(None if deadline is None else deadline - time.monotonic())
             stack.pop()
-            yield from values
+            values.reverse()
+            while values:
+                yield values.pop()
     finally:
         for future in stack:
             future.cancel()

@@ -22,7 +22,8 @@ def definition_of(code: CodeType) -> tuple[Function, str] | None:
     return found[-1] if found else None
 
 
-def text_of(code: CodeType, definition: Function, holder: str) -> tuple[str, list[str], str, int, int]:
+@functools.lru_cache(maxsize=256)
+def text_of(code: CodeType, definition: Function, holder: str) -> tuple[str, tuple[str, ...], str, int, int]:
     """Arguments of `compiled`: the function alone, for a job is public, within one that has its free variables."""
     node = bare(definition)
     free = [name for name in code.co_freevars if name != "__class__"]
@@ -35,7 +36,7 @@ def text_of(code: CodeType, definition: Function, holder: str) -> tuple[str, lis
     bound = holder or code.co_name
     if bound.isidentifier() and bound not in free:
         outer.body.insert(0, ast.Global([bound]))
-    path = ["_outer_", *([holder] if holder else []), code.co_name]
+    path = "_outer_", *([holder] if holder else []), code.co_name
     flags = code.co_flags & __future__.annotations.compiler_flag
     return spaced(outer, first), path, os.path.basename(code.co_filename), node.lineno, flags
 

@@ -18,8 +18,10 @@ from joblib.parallel import (
 )
 
 from .call import Call
+from .capturing import Captured
 from .dispatcher import MAX_CALLS_PER_JOB, Dispatcher
 from .errors import Caller, CannotTravel, ConunError
+from .initializer import Initializer
 from .options import JobOptions
 from .remote.calls import call_batch, fit_and_score, require_sklearn
 from .sending import Reference
@@ -52,9 +54,7 @@ class Backend(ParallelBackendBase):  # type: ignore[misc]
         self._options: dict[str, Any] = options or outer_options
         require_restrictions(outer_options, self._options)
         self._dispatcher: Dispatcher = (
-            outer._dispatcher
-            if outer_options and not options
-            else Dispatcher(JobOptions.of(**options), Caller(), stops_at_failure=True)
+            outer._dispatcher if outer_options and not options else dispatcher_of(Caller(), **options)
         )
         # The calls of a loop that is still being read.
         self._collected: list[Call] | None = None
@@ -87,10 +87,22 @@ class Backend(ParallelBackendBase):  # type: ignore[misc]
         self._collected = self._collected or []
         sklearn = sys.modules.get("sklearn")
         self._run_batch = functools.partial(call_batch, sklearn and Reference(require_sklearn, (sklearn.__version__,)))
+        # joblib reads many calls before it submits the first, and the loop may change their objects in between.
+        self.parallel.dispatch_one_batch = functools.partial(self._dispatch_captured, self.parallel)
+
+    def _dispatch_captured(self, parallel: Any, calls: Iterator[tuple[Any, ...]]) -> Any:
+        items = map(self._capture, calls) if parallel._backend is self else calls
+        return type(parallel).dispatch_one_batch(parallel, items)
+
+    def _capture(self, call: tuple[Any, ...]) -> Captured:
+        captured = self._dispatcher.capture((self._run_batch, ([adapted(*call)],), {}))
+        if isinstance(captured, CannotTravel):
+            raise captured
+        return captured
 
     def submit(self, func: Any, callback: Callable[[Future[Any]], None]) -> Future[Any]:
-        call = Call(self._run_batch, ([adapted(*one) for one in func.items],), {})
-        call.waits_for_checks = not self.parallel.return_generator
+        call = self._dispatcher.call_of(func.items)
+        call.future.waits_for_checks = not self.parallel.return_generator
         call.future.add_done_callback(callback)
         if self._collected is None:
             self._dispatcher.submit([call])
@@ -101,7 +113,8 @@ class Backend(ParallelBackendBase):  # type: ignore[misc]
     @contextlib.contextmanager
     def retrieval_context(self) -> Iterator[None]:
         calls, self._collected = self._collected or [], None
-        self._dispatcher.submit([call for call in calls if not call.future.done()])
+        if not self.parallel._aborting:
+            self._dispatcher.submit([call for call in calls if not call.future.done()])
         yield
 
     def retrieve_result_callback(self, out: Future[Any]) -> Any:
@@ -110,6 +123,11 @@ class Backend(ParallelBackendBase):  # type: ignore[misc]
     def abort_everything(self, ensure_ready: bool = True) -> None:
         self._collected = None
         self._dispatcher.cancel()
+
+
+def dispatcher_of(caller: Caller, /, initializer: Any = None, initargs: Any = (), **options: Any) -> Dispatcher:
+    setup = None if initializer is None else Initializer(initializer, initargs, may_keep_process=True)
+    return Dispatcher(JobOptions.of(**options), caller, setup, stops_at_failure=True)
 
 
 def require_restrictions(outer: dict[str, Any], inner: dict[str, Any]) -> None:

@@ -2,6 +2,7 @@
 
 import ast
 import dataclasses
+import functools
 import importlib.machinery
 import os
 import sys
@@ -68,7 +69,7 @@ def is_module(path: Path) -> bool:
 def imported_sources(statements: Iterable[str], modules: dict[str, Path]) -> list[Source]:
     """The requester's files that these statements import, and those that they import in turn."""
     found: dict[Path, Source] = {}
-    folders = own_folders()
+    folders = functools.cache(own_folders)
     wanted = list(imported_by(ast.parse("\n".join(statements)), ()))
     for parts in wanted:
         if parts[0] not in modules:
@@ -77,7 +78,7 @@ def imported_sources(statements: Iterable[str], modules: dict[str, Path]) -> lis
         places = [Path(*parts[: last + 1]) for last in range(len(parts))]
         for path in (one for place in places for one in (Path(f"{place}.py"), place / "__init__.py")):
             if path not in found and os.path.isfile(folder / path):
-                found[path] = read_source(folder, path, folders)
+                found[path] = read_source(folder, path, folders())
                 wanted.extend(imported_by(found[path].tree, path.parent.parts))
     return list(found.values())
 
@@ -87,7 +88,11 @@ def read_source(folder: Path, path: Path, allowed: list[Path]) -> Source:
     if not any(file.is_relative_to(one) for one in allowed):
         advice = "Modules are sent to workers: to send it, copy it into the folder, or add its real folder to sys.path."
         raise CannotTravel(f"{folder / path} leads out of its folder through a link, to {file}. {advice}")
-    content = file.read_bytes()
+    return parsed_source(path, file.read_bytes())
+
+
+@functools.lru_cache(maxsize=256)
+def parsed_source(path: Path, content: bytes) -> Source:
     try:
         tree = ast.parse(content)
     except (SyntaxError, ValueError):  # the task reports it, if it imports the module

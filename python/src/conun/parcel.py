@@ -8,7 +8,7 @@ import json
 import re
 import shutil
 import sys
-from collections.abc import Iterable, Mapping, Sequence
+from collections.abc import Iterable
 from pathlib import Path
 from typing import Any
 
@@ -20,16 +20,15 @@ from .environment import describe_environment
 from .errors import CannotTravel
 from .excerpt import excerpt
 from .files import copy_files
-from .generators import Seed, describe_seeded, is_generator, task_seed
+from .generators import Seed, describe_seeded, task_seed
 from .modules import Source, imported_sources, is_library, own_modules
-from .remote.loading import FUNCTION, HELPERS, SEED_BYTES
-from .sending import InputSender, Needs, Sender
-from .settings import ModuleSettings, interpreter_settings
+from .remote.loading import FUNCTION, HELPERS, SEED_BYTES, is_generator
+from .sending import READS_HINTS, InputSender, Needs, Sender
+from .settings import ModuleSettings, Setting, interpreter_settings
 
 SCRIPT = "conun_map.py"
 # The second one shows whether a call depends on the one before.
 TRIAL_INPUTS = 2
-READS_HINTS = {"fields", "__dataclass_fields__", "__annotations__", "get_annotations", "get_type_hints", "signature"}
 # A function within these limits is sent with each input. The program is then the same for all functions with the same
 # imports, and workers that have it start at once. The command searches the first 48 KiB of the inputs for secrets.
 INLINE_FUNCTION_BYTES, INLINE_TOTAL_BYTES = 32 * 2**10, 4 * 2**20
@@ -47,7 +46,8 @@ def project() -> str:
 
 
 class Parcel:
-    """common: objects, by id, that are sent once for all inputs. numbers: these alone choose each task's seed."""
+    # Whether a container runs all its tasks in one process.
+    keeps_process = False
 
     def __init__(
         self,
@@ -55,11 +55,9 @@ class Parcel:
         calls: Iterable[Call],
         files: Path | None = None,
         seed: Seed = 0,
-        common: Mapping[int, Any] | None = None,
-        numbers: Sequence[int] | None = None,
         is_native: bool = False,
     ) -> None:
-        self._common, self._is_native = common or {}, is_native
+        self._is_native = is_native
         self.function, self.files, self._modules = function, files, own_modules()
         needs = self._needs = Needs({"__main__", *self._modules})
         # Inputs that may be pickled again: each with its objects, and as it was first pickled.
@@ -69,33 +67,48 @@ class Parcel:
         if settings.names & READS_HINTS:
             needs.has_hints = True
             sender, settings = self._send_function()
-        sender.pickled([*interpreter_settings(), *settings.changed], "A setting")
+        sender.pickled([*self._process_settings(), *settings.changed], "A setting")
         self._share_objects(pickles, sender)
         # Shared objects may hold further generators.
         sender.pickled(self._shared(), "An input")
         self.generators = list(needs.generators.values())
         self._function = sender.pickled(self.generators, "A random generator")
         self._sources = self._imported()
-        self.inputs = [
-            (task_seed(seed, numbers[index], b"") if numbers else task_seed(seed, index, one)) + one
-            for index, one in enumerate(pickles)
-        ]
-        size = len(self._function)
-        self._is_inline = size <= INLINE_FUNCTION_BYTES and size * len(pickles) <= INLINE_TOTAL_BYTES
-        if self._is_inline:
-            self.inputs = [one[:SEED_BYTES] + self._function + one[SEED_BYTES:] for one in self.inputs]
-        self.decoder = Decoder(needs.own, needs.classes)
+        self._complete([task_seed(seed, index, one) for index, one in enumerate(pickles)], pickles, [settings])
         # For maps without `seed=`.
-        self.seed_warning = describe_seeded(self.generators, settings.names, self._sources)
-        self.unverified, self._names = settings.unverified, settings.names
+        self.seed_warning = describe_seeded(self.generators, self._names, self._sources)
+
+    def _process_settings(self) -> list[Setting]:
+        return list(interpreter_settings())
+
+    def _complete(self, seeds: list[bytes], pickles: list[bytes], settings: list[ModuleSettings]) -> None:
+        """Makes the inputs and warnings, once everything is pickled. settings: the first tasks' come first."""
+        needs, size = self._needs, len(self._function)
+        is_small = size <= INLINE_FUNCTION_BYTES and size * len(pickles) <= INLINE_TOTAL_BYTES
+        self._is_inline = is_small and not self.keeps_process
+        inline = self._function if self._is_inline else b""
+        self.inputs = [seed + inline + one for seed, one in zip(seeds, pickles, strict=True)]
+        self.decoder = Decoder(needs.own, needs.classes)
+        self.defaults = [default for one in settings[: TRIAL_INPUTS + 1] for default in one.defaults]
+        self.unverified = list(dict.fromkeys(label for one in settings for label in one.unverified))
+        self._names = {name for one in settings for name in one.names}
         trees = [*needs.definitions, *[one.tree for one in self._sources]]
         environment = describe_environment(trees, [self._function, *pickles])
         others = filter(None, [environment, *map(describe_edit, self._sources)])
-        self.warnings = [*settings.warnings, *sorted(needs.warnings), *others]
+        of_settings = dict.fromkeys(text for one in settings for text in one.warnings)
+        self.warnings = [*of_settings, *sorted(needs.warnings), *others]
 
-    def trial_calls(self) -> dict[int, Call]:
-        """The first inputs, by index, unless they have changed since they were pickled."""
-        return {index: self._kept[index][0] for index in range(TRIAL_INPUTS) if self._is_unchanged(index)}
+    def live_calls(self) -> list[Call] | None:
+        """The first inputs themselves, if they and the function are as they were sent, and a fork has its own copy."""
+        if self._needs.has_shared_memory or not all(map(self._is_unchanged, self._kept)):
+            return None
+        is_same = self._function.startswith(Sender(self._needs).pickled(self._first_pickled, "The function"))
+        return [call for call, _, _ in self._kept.values()] if is_same else None
+
+    def trial_pickles(self) -> tuple[bytes, list[bytes]]:
+        """The function and the first inputs, as tasks get them."""
+        start = SEED_BYTES + (len(self._function) if self._is_inline else 0)
+        return self._function, [one[start:] for one in self.inputs[:TRIAL_INPUTS]]
 
     def write(self, folder: Path) -> list[str]:
         """Gives the arguments of `conun job map`."""
@@ -114,11 +127,12 @@ class Parcel:
     def _send_function(self) -> tuple[Sender, ModuleSettings]:
         """What the sender pickles next is appended, and refers to the same objects."""
         sender = Sender(self._needs)
-        sender.pickled((self.function, self._shared()), "The function")
+        self._first_pickled = self.function, self._shared()
+        sender.send(self._first_pickled, "The function")
         return sender, ModuleSettings(self._needs, self._imported())
 
     def _input(self, index: int, call: Call) -> bytes:
-        sender = InputSender(self._needs, self._common)
+        sender = InputSender(self._needs)
         pickled = sender.pickled(call, f"Input {index}")
         if sender.objects or index < TRIAL_INPUTS:
             self._kept[index] = call, sender.objects, pickled
@@ -126,10 +140,8 @@ class Parcel:
 
     def _is_unchanged(self, index: int) -> bool:
         """An iterator may yield the same object again and again, and change it in between."""
-        if index not in self._kept:
-            return False
         call, _, pickled = self._kept[index]
-        return InputSender(self._needs, self._common).pickled(call, f"Input {index}") == pickled
+        return InputSender(self._needs).pickled(call, f"Input {index}") == pickled
 
     def _share_objects(self, pickles: list[bytes], sender: Sender) -> None:
         """An object that the function has too stays one object. So does a generator that several inputs have."""
@@ -138,10 +150,9 @@ class Parcel:
         common = {key for key, count in generators.items() if count > 1}
         if objects:
             common |= sender.memo.copy().keys() & {key for key, _ in objects}
-        referred = {*common, *self._common}
         for index, (call, found, _) in self._kept.items():
             if not common.isdisjoint(found) and self._is_unchanged(index):
-                pickles[index] = InputSender(self._needs, referred).pickled(call, f"Input {index}")
+                pickles[index] = InputSender(self._needs, common).pickled(call, f"Input {index}")
         self._kept = {index: one for index, one in self._kept.items() if index < TRIAL_INPUTS}
 
     def _shared(self) -> list[Any]:
@@ -174,7 +185,7 @@ class Parcel:
             f"try:\n    {statement}\nexcept Exception:\n    pass" if is_tried else statement
             for statement, is_tried in sorted(statements)
         ]
-        remote = ", ".join(f"conun.remote.{name}" for name in ("calls", "code", "making", "restoring"))
+        remote = ", ".join(f"conun.remote.{name}" for name in ("calls", "code", "initializing", "making"))
         named_by_pickles = f"if False:\n    import {HELPERS}, {remote}"
         if self._is_native:
             start = ["from conun.remote.native import main, reserve_stdout", "stdout = reserve_stdout()"]

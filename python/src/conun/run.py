@@ -29,7 +29,7 @@ class Choices:
     # 0 for no local trial.
     trial_seconds: float = 0
     # Whether a task that fails in the sandbox on this machine is raised before the job is posted.
-    stops_at_failure: bool = False
+    stops_at: Callable[[TaskFailed], bool] | None = None
 
 
 @dataclasses.dataclass(frozen=True)
@@ -120,7 +120,7 @@ class Run:
         if isinstance(self._work, Posted):
             return ["get", self._work.job, "--early", *choices.flags]
         review = "--review" if choices.trial_seconds and self._caller.is_strict else "--post-early"
-        is_reviewed = choices.trial_seconds or choices.stops_at_failure
+        is_reviewed = choices.trial_seconds or choices.stops_at
         return ["map", *self._work.write(folder), "--early", *choices.flags, *([review] if is_reviewed else [])]
 
     def stop(self) -> None:
@@ -260,8 +260,10 @@ class Run:
 
     def _tried_here(self, command: Command, results: list[dict[str, Any]], running: list[int] | None) -> None:
         tried = {one["index"]: (one["outcome"], base64.b64decode(one["stdoutBase64"])) for one in results}
-        for index, answer in sorted(tried.items()) if self._choices.stops_at_failure else ():
-            if isinstance(failure := answer_of(index, *answer, self._decoder)[0], TaskFailed):
+        stops_at = self._choices.stops_at
+        for index, answer in sorted(tried.items()) if stops_at else ():
+            failure = answer_of(index, *answer, self._decoder)[0]
+            if stops_at and isinstance(failure, TaskFailed) and stops_at(failure):
                 failure.add_note("It failed in the sandbox on this machine; nothing was paid.")
                 raise failure
         if self._trial:

@@ -19,14 +19,20 @@ from typing import Any
 
 import cloudpickle
 
+from . import shared_memory
+from .chunks import MAX_BYTES
 from .classes import annotations_of, portable
 from .edits import SourceChanged, nested
-from .errors import CannotTravel
+from .errors import NO_SHARED_MEMORY, CannotTravel
 from .functions import definition_of, imports_in, text_of
-from .generators import is_generator, module_generator
+from .generators import module_generator
 from .remote import making, restoring
 from .remote.code import compiled
+from .remote.loading import is_generator
 from .remote.objects import attributes_of, is_plain_own, library_parts
+
+READS_HINTS = {"fields", "__dataclass_fields__", "__annotations__", "get_annotations", "get_type_hints", "signature"}
+WITHOUT_IDENTITY = str, bytes, int, float, complex, tuple, frozenset, types.NoneType, types.CodeType, types.ModuleType
 
 
 @dataclasses.dataclass
@@ -53,6 +59,23 @@ class Needs:
     warnings: set[str] = dataclasses.field(default_factory=set)
     # Whether type hints are sent. They would publish classes that the function does not otherwise use.
     has_hints: bool = False
+    # Whether an array lies in a file, or in memory that other processes share.
+    has_shared_memory: bool = False
+    # The global variables of functions, each with the id of its dict; and those that are not sent.
+    globals: set[tuple[int, str]] = dataclasses.field(default_factory=set)
+    omitted: Container[tuple[int, str]] = ()
+    # The ids of the objects that belong to an initializer.
+    initialized: Container[int] = ()
+    # The names of the requester's loaded modules, if they are known.
+    loaded: list[str] | None = None
+
+    def include(self, other: "Needs") -> None:
+        """Adds what the program and the decoder need for the other's pickles."""
+        self.imports |= other.imports
+        self.helpers |= other.helpers
+        self.classes |= other.classes
+        self.definitions |= other.definitions
+        self.warnings |= other.warnings
 
     def packages(self) -> set[str]:
         return {re.split(r"[ .,]", statement)[1] for statement, _ in self.imports}
@@ -66,7 +89,8 @@ class Needs:
 
     @functools.cached_property
     def variables(self) -> dict[int, list[restoring.Place]]:
-        return restoring.variables_of(self.own)
+        found = restoring.variables_of(self.own, self.loaded)
+        return {key: places for key, places in found.items() if key not in self.initialized}
 
 
 @dataclasses.dataclass(frozen=True)
@@ -78,11 +102,16 @@ class Reference:
 
 
 class Sender(cloudpickle.Pickler):  # type: ignore[misc]
-    def __init__(self, needs: Needs) -> None:
+    def __init__(self, needs: Needs, output: Any = None) -> None:
+        """output: takes the place of `file`."""
         self.needs, self.file = needs, io.BytesIO()
-        super().__init__(self.file, protocol=5)
+        super().__init__(output or self.file, protocol=5)
 
     def pickled(self, value: Any, what: str) -> bytes:
+        self.send(value, what)
+        return self.file.getvalue()
+
+    def send(self, value: Any, what: str) -> None:
         try:
             self.dump(value)
         except CannotTravel:
@@ -90,7 +119,6 @@ class Sender(cloudpickle.Pickler):  # type: ignore[misc]
         except Exception as error:
             advice = "Open files, locks, generators and connections cannot be serialised: pass their data instead."
             raise CannotTravel(f"{what} cannot be sent: {error}{self._culprit(value)}. {advice}") from error
-        return self.file.getvalue()
 
     def _culprit(self, value: Any) -> str:
         if value and isinstance(value[0], types.FunctionType):
@@ -110,10 +138,18 @@ class Sender(cloudpickle.Pickler):  # type: ignore[misc]
         if isinstance(value, types.CodeType):
             if found := self._read(value):
                 return compiled, text_of(value, *found)
-            advice = "define it in a file, or in a notebook's cell without %%time"
+            advice = "define it in a file, or in a notebook's cell"
             raise CannotTravel(f"The source of {value.co_name} cannot be found: {advice}.")
+        shared_memory.refuse_shared(value)
         if isinstance(value, types.ModuleType):
             self._need(value.__name__)
+        elif shared_memory.is_shared_array(value):
+            self.needs.has_shared_memory = True
+            return making.read_only, (sys.modules["numpy"].array(value), type(value))
+        elif shared_memory.is_shared_tensor(value):
+            self.needs.warnings.add(f"Tasks get a copy of a tensor in shared memory. {NO_SHARED_MEMORY}")
+        elif layout := large_array(value):
+            return making.array, layout
         elif parts := library_parts(value):
             self._need(parts[0])
             if parts[1] == "column" and not hasattr(value, "_ndarray"):
@@ -166,6 +202,9 @@ class Sender(cloudpickle.Pickler):  # type: ignore[misc]
         if isinstance(value, types.FunctionType):
             _, (_, names, *_), (_, slots), *_ = reduced
             slots["__annotations__"] = self._hints(value)
+            used = {(id(value.__globals__), name): one for name, one in slots["__globals__"].items()}
+            self.needs.globals.update(used)
+            slots["__globals__"] = {key[1]: one for key, one in used.items() if key not in self.needs.omitted}
             if "__file__" in names:
                 names["__file__"] = os.path.basename(names["__file__"])
         elif len(reduced) > 2:
@@ -248,6 +287,23 @@ def probed(value: Any, needs: Needs) -> bytes | None:
         return None
     needs.held.update(sender.memo.copy())
     return pickled
+
+
+def large_array(value: Any) -> tuple[Any, ...] | None:
+    """Arguments of `making.array`, which are pickled without copying the numbers."""
+    if type(value) is not getattr(sys.modules.get("numpy"), "ndarray", None):
+        return None
+    if value.nbytes < MAX_BYTES or value.dtype.kind not in "biufc" or not value.flags.forc:
+        return None
+    order = "C" if value.flags.c_contiguous else "F"
+    return type(value), value.shape, value.dtype.str, order, pickle.PickleBuffer(value)
+
+
+def needs_identity(value: Any) -> bool:
+    """Whether a task could tell it from a copy that was pickled separately."""
+    if isinstance(value, (type, types.FunctionType)):
+        return not cloudpickle.cloudpickle._should_pickle_by_reference(value)
+    return type(value) not in (*WITHOUT_IDENTITY, types.BuiltinFunctionType)
 
 
 def is_bare(value: object, own: set[str]) -> bool:

@@ -1,53 +1,50 @@
-"""Finds the objects that many calls of a job have in common, so that they are sent once."""
+"""Finds the chunks that many tasks of a job have in common, so that they are sent once."""
 
 import collections
-import types
-from typing import Any
+from collections.abc import Iterable
 
-from .modules import own_modules
-from .sending import InputSender, Needs
+from .capturing import Captured
+from .chunks import Chunks
+from .remote.captured import Pieces
 
-# Every task loads all shared objects, so an object is shared only if at least one call in so many uses it.
-SHARE_OF_CALLS = 16
-SHORT_TEXT = 256
-
-
-class Sharing:
-    def __init__(self) -> None:
-        self._needs = Needs({"__main__", *own_modules()})
-        # By id. Keeping the objects keeps their ids unique.
-        self._objects: dict[int, Any] = {}
-        self._uses: collections.Counter[int] = collections.Counter()
-        self._calls = 0
-
-    def add(self, call: tuple[Any, ...]) -> None:
-        """Raises CannotTravel if the call cannot be sent; it does not count then."""
-        scanner = Scanner(self._needs, self._objects)
-        scanner.pickled(call, "The call")
-        self._objects |= scanner.found
-        self._uses.update(scanner.found.keys())
-        self._calls += 1
-
-    def common(self) -> dict[int, Any]:
-        least = max(2, self._calls / SHARE_OF_CALLS)
-        return {key: one for key, one in self._objects.items() if self._uses[key] >= least or is_definition(one)}
+# Every task reads all common chunks, so a chunk is common only if at least one task in so many uses it.
+SHARE_OF_TASKS = 16
+# A reference to a shorter one would save little.
+MIN_BYTES = 128
 
 
-class Scanner(InputSender):
-    """Lists the objects of a call. It does not look into those that an earlier call had."""
+def common_chunks(tasks: list[list[Captured]]) -> dict[bytes, int]:
+    """Each with the number of tasks that use it. A context counts even with one: later jobs may have it too."""
+    contexts = collections.Counter(one for calls in tasks for one in dict.fromkeys(call.context for call in calls))
+    uses: collections.Counter[bytes] = collections.Counter()
+    for context, count in contexts.items():
+        uses.update(dict.fromkeys(context.chunks, count))
+    in_contexts = set(uses)
+    uses.update(chunk for calls in tasks for call in calls for chunk in dict.fromkeys(call.chunks))
+    return {
+        chunk: count
+        for chunk, count in uses.items()
+        if len(chunk) >= MIN_BYTES and count * SHARE_OF_TASKS >= len(tasks) and (count > 1 or chunk in in_contexts)
+    }
 
-    def __init__(self, needs: Needs, earlier: dict[int, Any]) -> None:
-        super().__init__(needs, earlier)
-        self.found: dict[int, Any] = {}
 
-    def persistent_id(self, value: Any) -> int | None:
-        kind = type(value)
-        is_number = value is None or kind in (bool, int, float, complex)
-        if not is_number and not (kind in (str, bytes) and len(value) < SHORT_TEXT) and (kind is not tuple or value):
-            self.found[id(value)] = value
-        return super().persistent_id(value)
+class CommonData:
+    def __init__(self, chunks: Iterable[bytes]) -> None:
+        self._starts: dict[bytes, int] = {}
+        size = 0
+        for chunk in dict.fromkeys(chunks):
+            self._starts[chunk] = size
+            size += len(chunk)
+        self.data = b"".join(self._starts)
 
-
-def is_definition(value: Any) -> bool:
-    """A top-level function is shared even by a single call: the random generators among its globals are reseeded."""
-    return type(value) is types.FunctionType and "<" not in value.__qualname__
+    def pieces(self, chunks: Chunks) -> Pieces:
+        pieces: Pieces = []
+        for chunk in chunks:
+            start = self._starts.get(chunk)
+            if start is None:
+                pieces.append(chunk)
+            elif pieces and isinstance(last := pieces[-1], tuple) and last[1] == start:
+                pieces[-1] = last[0], start + len(chunk)
+            else:
+                pieces.append((start, start + len(chunk)))
+        return pieces

@@ -28,9 +28,6 @@ class Trial:
         self.obstacle = f"the function did not return within {seconds:g} s in this interpreter"
         self.is_over = False
         self._lock = threading.Lock()
-        calls = self._calls = parcel.trial_calls()
-        if 0 not in calls:
-            self.obstacle = "the first input has changed since it was sent"
         self._file = tempfile.TemporaryFile()  # noqa: SIM115
         ended, running = os.pipe()
         try:
@@ -45,7 +42,7 @@ class Trial:
             return
         if self._child == 0:
             Trial.is_child = True
-            run_child(parcel, calls, seconds, self._file)
+            run_child(parcel, seconds, self._file)
         os.close(running)
         threading.Thread(target=self._follow, args=[ended, seconds, on_end], daemon=True).start()
 
@@ -62,7 +59,7 @@ class Trial:
         with self._lock, self._file as file:
             with contextlib.suppress(ChildProcessError):  # the requester may reap all children
                 _, status = os.waitpid(self._child, 0)
-                if has_exited and 0 in self._calls and os.waitstatus_to_exitcode(status) != -signal.SIGALRM:
+                if has_exited and os.waitstatus_to_exitcode(status) != -signal.SIGALRM:
                     self.obstacle = "the process that ran the function ended without a result"
             file.seek(0)
             reports = [Report(**json.loads(line)) for line in file if line.endswith(b"\n")]

@@ -2,18 +2,22 @@
 
 import contextlib
 import dataclasses
+import io
 import json
 import os
 import random
 import signal
 import sys
 import time
-from collections.abc import Callable
+from collections.abc import Callable, Iterator
 from typing import IO, Any, NoReturn
+
+import cloudpickle
 
 from .outline import outline
 from .parcel import Call, Parcel
-from .remote.loading import SEED_BYTES, seed_generators
+from .remote import restoring
+from .remote.loading import HELPERS, SEED_BYTES, forget_classes, load_arguments, load_common, seed_generators
 
 SHOWN_CHARACTERS = 400
 CLOCKS = "time", "time_ns", "monotonic", "perf_counter", "process_time"
@@ -43,16 +47,15 @@ def shown(value: object) -> str:
     return text if len(text) <= SHOWN_CHARACTERS else f"{text[:SHOWN_CHARACTERS]}..."
 
 
-def run_child(parcel: Parcel, calls: dict[int, Call], seconds: float, reports: IO[bytes]) -> NoReturn:
+def run_child(parcel: Parcel, seconds: float, reports: IO[bytes]) -> NoReturn:
     """Never returns into the requester's script, and runs none of its exit handlers."""
     try:
         isolate(seconds)
         observer, process = Observer(), os.getpid()
-        for index, call in calls.items():
-            seed_generators(parcel.inputs[index][:SEED_BYTES], parcel.generators)
+        for index, (function, call) in enumerate(seeded_calls(parcel)):
             report = observer.report = Report(index)
             try:
-                value = parcel.function(*call)
+                value = function(*call)
             except BaseException as error:
                 report.error, report.shown = type(error).__name__, shown(error)
             observer.report = Report(index)
@@ -64,6 +67,26 @@ def run_child(parcel: Parcel, calls: dict[int, Call], seconds: float, reports: I
             reports.flush()
     finally:
         os._exit(0)
+
+
+def seeded_calls(parcel: Parcel) -> Iterator[tuple[Any, Call]]:
+    """Prefers the requester's own objects, which also show what serializing has changed."""
+    seeds = (one[:SEED_BYTES] for one in parcel.inputs)
+    if calls := parcel.live_calls():
+        for call, seed in zip(calls, seeds, strict=False):
+            seed_generators(seed, parcel.generators)
+            yield parcel.function, call
+        return
+    function, pickles = parcel.trial_pickles()
+    sys.modules[HELPERS] = cloudpickle.cloudpickle
+    forget_classes()
+    restoring.own_modules = parcel.decoder.own
+    for apply, *setting in parcel.defaults:
+        apply(*setting)
+    restoring.keep(set())
+    common = load_common(io.BytesIO(function))
+    for pickled, seed in zip(pickles, seeds, strict=False):
+        yield load_arguments(common, seed, io.BytesIO(pickled))
 
 
 def isolate(seconds: float) -> None:

@@ -3,7 +3,7 @@
 from types import CodeType
 
 
-def compiled(source: str, path: list[str], file: str, line: int, flags: int) -> CodeType:
+def compiled(source: str, path: tuple[str, ...], file: str, line: int, flags: int) -> CodeType:
     """path: the names of what it is wrapped in, and its own."""
     code = compile(source, file, "exec", flags)
     for name in path:

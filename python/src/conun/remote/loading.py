@@ -1,16 +1,20 @@
 """Loads the function and the arguments of a task."""
 
+import abc
 import contextlib
 import os
 import pickle
 import random
 import sys
+from collections.abc import Callable
 from typing import IO, Any
 
 FUNCTION = "conun-function.pickle"
 # An input is a seed of this length, the function if its file is empty, and the pickled arguments.
 SEED_BYTES = 16
 NO_SEED = bytes(SEED_BYTES)
+# The random streams of numpy and sympy come before those of the requester's generators.
+LIBRARY_STREAMS = 2
 # The program's excerpt of cloudpickle. Under its own name, it would hide the installed package.
 HELPERS = "conun.remote.cloudpickle_excerpt"
 
@@ -20,13 +24,26 @@ _preloaded: Common | None = None
 
 
 class Unpickler(pickle.Unpickler):
-    shared: list[Any]
+    def __init__(self, file: IO[bytes], find: Callable[[Any], Any] | None = None) -> None:
+        super().__init__(file)
+        self._find = find
 
     def find_class(self, module: str, name: str) -> Any:
         return super().find_class(HELPERS if module == "cloudpickle.cloudpickle" else module, name)
 
-    def persistent_load(self, number: int) -> object:
-        return self.shared[number]
+    def persistent_load(self, key: Any) -> object:
+        assert self._find
+        return self._find(key)
+
+
+class Loader(abc.ABC):
+    """Takes the place of the function in a job whose inputs bring their own."""
+
+    @abc.abstractmethod
+    def preload(self) -> None: ...
+
+    @abc.abstractmethod
+    def load(self, seed: bytes, calls: tuple[Any, ...]) -> tuple[Any, tuple[Any, ...]]: ...
 
 
 def preload(script: str) -> None:
@@ -34,16 +51,24 @@ def preload(script: str) -> None:
     global _preloaded
     with contextlib.suppress(Exception, SystemExit):
         _preloaded = load_file(script)
+        if _preloaded and isinstance(_preloaded[0], Loader):
+            _preloaded[0].preload()
 
 
 def load_call(script: str) -> tuple[Any, tuple[Any, ...]]:
     """Reads the task's input, and seeds the random generators."""
+    global _preloaded
     stdin = sys.stdin.buffer
     seed = stdin.read(SEED_BYTES)
-    function, shared, generators = _preloaded or load_file(script) or load_common(stdin)
-    unpickler = Unpickler(stdin)
-    unpickler.shared = shared
-    arguments = unpickler.load()
+    _preloaded = _preloaded or load_file(script)
+    return load_arguments(_preloaded or load_common(stdin), seed, stdin)
+
+
+def load_arguments(common: Common, seed: bytes, file: IO[bytes]) -> tuple[Any, tuple[Any, ...]]:
+    function, shared, generators = common
+    arguments = Unpickler(file, shared.__getitem__).load()
+    if isinstance(function, Loader):
+        return function.load(seed, arguments)
     seed_generators(seed, generators)
     return function, arguments
 
@@ -61,18 +86,32 @@ def load_common(file: IO[bytes]) -> Common:
     return function, load(), load()
 
 
+def forget_classes() -> None:
+    """cloudpickle would fill a class that it knows a second time, instead of making a new one."""
+    getattr(sys.modules.get(HELPERS), "_DYNAMIC_CLASS_TRACKER_BY_ID", {}).clear()
+
+
 def seed_generators(seed: bytes, generators: list[Any]) -> None:
     """Gives each generator a stream of its own."""
     if seed == NO_SEED:
         return
     random.seed(seed)
     sympy = getattr(sys.modules.get("sympy.core.random"), "rng", None)
-    others: list[Any] = [sys.modules.get("numpy.random"), sympy, *generators]
-    for place, one in enumerate(others):
-        key = seed + place.to_bytes(4)
-        if isinstance(one, random.Random):
-            one.seed(key)
-        elif hasattr(one, "set_state"):  # numpy.random, or a RandomState
-            one.seed(list(key))
-        elif one is not None:  # a BitGenerator
-            one.__init__(list(key))
+    for stream, one in enumerate([sys.modules.get("numpy.random"), sympy, *generators], -LIBRARY_STREAMS):
+        seed_generator(one, seed, stream)
+
+
+def seed_generator(generator: Any, seed: bytes, stream: int) -> None:
+    key = seed + (LIBRARY_STREAMS + stream).to_bytes(4)
+    if isinstance(generator, random.Random):
+        generator.seed(key)
+    elif hasattr(generator, "set_state"):  # numpy.random, or a RandomState
+        generator.seed(list(key))
+    elif generator is not None:  # a BitGenerator
+        generator.__init__(list(key))
+
+
+def is_generator(value: object) -> bool:
+    """numpy's Generator keeps its state in a BitGenerator."""
+    numpy = sys.modules.get("numpy.random")
+    return isinstance(value, (random.Random, numpy.RandomState, numpy.BitGenerator) if numpy else random.Random)

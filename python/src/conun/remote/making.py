@@ -16,6 +16,15 @@ def library_value(library: str, *parts: Any) -> Any:
     return frame_of(*parts)
 
 
+def array(kind: Any, shape: tuple[int, ...], dtype: str, order: str, data: bytes | bytearray) -> Any:
+    return kind(shape, dtype, bytearray(data) if type(data) is bytes else data, order=order)
+
+
+def read_only(array: Any, kind: type) -> Any:
+    array.flags.writeable = False
+    return array.view(kind)
+
+
 def named_tuple(name: str, fields: list[str], defaults: list[Any], module: str) -> type:
     return collections.namedtuple(name, fields, defaults=defaults, module=module)
 

@@ -1,0 +1,180 @@
+"""Serializes a call when it is submitted. Its context is serialized again only if that has changed."""
+
+import dataclasses
+import sys
+import types
+from collections.abc import Callable, Hashable
+from pathlib import Path
+from typing import Any
+
+from .chunks import Chunks, ChunkStore
+from .context import ChunkSender, Context, LiveContext, ReferringSender, Scopes
+from .initializer import Initializer, references_to
+from .modules import imported_sources, own_modules
+from .remote.captured import ObjectId
+from .sending import READS_HINTS, Needs, needs_identity
+from .settings import ModuleSettings, Variable
+from .snapshot import Snapshot
+
+# An argument of this size that consecutive calls have moves to their context.
+LARGE_BYTES = 2**14
+MAX_LIVE_CONTEXTS = 16
+
+
+@dataclasses.dataclass(frozen=True, slots=True)
+class Captured:
+    """generators: the random generators that the call holds outside its context."""
+
+    context: Context
+    chunks: Chunks
+    generators: list[Any]
+
+
+class CallSender(ChunkSender):
+    """Leaves the roots to the context: classes, top-level functions, and the objects that `is_root` chooses."""
+
+    def __init__(
+        self, needs: Needs, store: ChunkStore, scopes: Scopes, recurring: dict[int, Any], is_root: Callable[[Any], bool]
+    ) -> None:
+        super().__init__(needs, store, scopes)
+        self._recurring, self._is_root = recurring, is_root
+        self.roots: list[Any] = []
+        self.numbers: dict[int, int] = {}
+
+    def persistent_id(self, value: Any) -> int | None:
+        key = id(value)
+        if key not in self._recurring and not isinstance(value, (type, types.FunctionType)):
+            return None
+        if key not in self.numbers and self._is_root(value):
+            self.numbers[key] = len(self.roots)
+            self.roots.append(value)
+        return self.numbers.get(key)
+
+
+class Capturer:
+    """Not thread-safe. `edition` counts the reloads of modules: calls of different editions cannot share a job."""
+
+    def __init__(self, initializer: Initializer | None = None) -> None:
+        self.initializer = initializer
+        # Captured with the first call, which is when a process pool starts its processes.
+        self.initial: LiveContext | None = None
+        self.edition = 0
+        self._initialized: dict[int, ObjectId] = {}
+        self._scopes: Scopes = {}
+        self._sources: dict[Path, bytes] = {}
+        self._first_values: dict[Variable, int] = {}
+        self._has_hints = False
+        self.release()
+
+    def release(self) -> None:
+        """Drops the references to the objects of earlier calls."""
+        self._store = ChunkStore()
+        self._contexts: dict[Hashable, LiveContext] = {}
+        # By id: the roots of the last call, and those with its other objects that may become roots.
+        self._roots: dict[int, Any] = {}
+        self._recurring: dict[int, Any] = {}
+        self._last: LiveContext | None = None
+        self._import_state: object = None
+
+    def capture(self, call: tuple[Any, ...], is_unchanged: bool = False) -> Captured:
+        """is_unchanged: none of the requester's code has run since the last capture. Raises CannotTravel."""
+        self._find_modules()
+        if self.initializer and not self.initial:
+            roots = [self.initializer.function, self.initializer.arguments]
+            self.initial = self._serialize(roots, self._needs(), ChunkStore(), "The initializer")
+            self._initialized = references_to(self.initial)
+        had_hints = self._has_hints
+        sender = CallSender(self._needs(), self._store, self._scopes, self._recurring, self._is_root)
+        chunks = sender.chunks(*call, what="The call")
+        objects = {key: one for key, (_, one) in sender.memo.copy().items()}
+        live, aliases = self._context_of(sender, objects, is_unchanged)
+        if self._has_hints != had_hints:
+            return self.capture(call)
+        self._remember(sender, objects)
+        if not aliases:
+            return Captured(live.context, chunks, sender.generators)
+        second = ReferringSender(self._needs(), self._store, self._scopes, aliases | sender.numbers)
+        return Captured(live.context, second.chunks(*call, what="The call"), second.generators)
+
+    def _find_modules(self) -> None:
+        state = len(sys.modules), tuple(sys.path)
+        if state != self._import_state:
+            self._import_state, self._modules = state, own_modules()
+            self._own = {"__main__", *self._modules}
+            self._loaded = [name for name in list(sys.modules) if name.partition(".")[0] in self._modules]
+            self._contexts.clear()
+
+    def _needs(self) -> Needs:
+        needs = Needs(self._own, loaded=self._loaded, initialized=self._initialized)
+        if self.initial:
+            needs.omitted = self.initial.context.needs.globals
+        return needs
+
+    def _is_root(self, value: Any) -> bool:
+        if isinstance(value, type) or id(value) in self._roots:
+            return True
+        if isinstance(value, types.FunctionType):
+            # A new lambda for each call would need a new context each time.
+            is_lasting = "<" not in value.__qualname__ or id(value) in self._recurring
+            return is_lasting or self._has_hints or self.initializer is not None
+        if isinstance(value, (str, bytes)):
+            return len(value) >= LARGE_BYTES
+        return Snapshot(value, self._store, self._own).file.size >= LARGE_BYTES
+
+    def _remember(self, sender: CallSender, objects: dict[int, Any]) -> None:
+        self._roots = dict(zip(sender.numbers, sender.roots, strict=True))
+        # In a context, an argument that the initializer has too would be replaced by the initializer's.
+        if sender.output.size < LARGE_BYTES or self.initializer:
+            objects = {key: one for key, one in objects.items() if type(one) is types.FunctionType}
+        self._recurring = objects | self._roots
+
+    def _context_of(
+        self, sender: CallSender, objects: dict[int, Any], is_unchanged: bool
+    ) -> tuple[LiveContext, dict[int, ObjectId]]:
+        """With references to those of the call's objects that the context holds too."""
+        needs = sender.needs
+        key = tuple(sender.numbers), frozenset([*needs.imports, *needs.definitions, *needs.by_name, *needs.warnings])
+        live = self._contexts.pop(key, None)
+        if (
+            live is None
+            or (not (is_unchanged and live is self._last) and live.has_changed())
+            or any(map(live.has_moved, aliases_in(live, objects)))
+        ):
+            live = self._serialize(sender.roots, needs, self._store, "The call")
+        self._contexts[key] = self._last = live
+        if len(self._contexts) > MAX_LIVE_CONTEXTS:
+            del self._contexts[next(iter(self._contexts))]
+        scopes = [one for one in map(id, self._scopes.values()) if one in objects and one in live.memo]
+        return live, {one: ~live.memo[one][0] for one in [*aliases_in(live, objects), *scopes]}
+
+    def _serialize(self, roots: list[Any], needs: Needs, store: ChunkStore, what: str) -> LiveContext:
+        def new_sender() -> ChunkSender:
+            if self.initial:
+                return ReferringSender(needs, store, self._scopes, self._initialized)
+            return ChunkSender(needs, store, self._scopes)
+
+        def statements() -> list[str]:
+            return sorted(statement for statement, _ in needs.imports)
+
+        if self.initial:
+            needs.include(self.initial.context.needs)
+        sender = new_sender()
+        sender.send(roots, what)
+        initial = self.initial.context.settings if self.initial else None
+        settings = ModuleSettings(needs, imported_sources(statements(), self._modules), initial, self._first_values)
+        if settings.names & READS_HINTS:
+            needs.has_hints = self._has_hints = True
+            sender = new_sender()
+            sender.send(roots, what)
+            settings = ModuleSettings(needs, imported_sources(statements(), self._modules), initial, self._first_values)
+        chunks = sender.chunks(settings.changed, what="A setting")
+        needs.generators = {id(one): one for one in sender.generators}
+        sources = imported_sources(statements(), self._modules)
+        self.edition += any(self._sources.get(one.path, one.content) != one.content for one in sources)
+        self._sources |= {one.path: one.content for one in sources}
+        return LiveContext(Context(chunks, needs, settings, sources), roots, sender, store, self._initialized)
+
+
+def aliases_in(live: LiveContext, objects: dict[int, Any]) -> list[int]:
+    """The ids of the objects that a call and its context both hold, and that must stay one object."""
+    return [key for key in objects.keys() & live.memo.keys() if needs_identity(objects[key]) and live.covers(key)]

@@ -1,0 +1,109 @@
+"""Runs an executor's initializer before the first call of a process, and keeps its variables for all calls."""
+
+import sys
+import types
+from collections.abc import Iterable
+from typing import Any
+
+from . import restoring
+from .captured import Pieces, Runner, Sent
+from .loading import is_generator, seed_generator, seed_generators
+from .task import own_names
+
+# Larger containers hold data, and are not searched for random generators.
+SEARCHED_ITEMS = 100
+
+
+class InitializerFailed(Exception):
+    """The requester recognizes its name."""
+
+
+class InitializedRunner(Runner):
+    """seed: the same for all processes, so that they give the same results. _nonce: makes the program unique."""
+
+    def __init__(self, common: bytes, initializer: Pieces, seed: bytes, _nonce: bytes) -> None:
+        super().__init__(common, None)
+        self._initializer, self._seed = initializer, seed
+        self._has_run = False
+        self._error: BaseException | None = None
+        # The global variables of its functions, with the names that they had when it returned.
+        self._scopes: list[tuple[dict[str, Any], list[str]]] = []
+
+    def load(self, seed: bytes, calls: tuple[Sent, ...]) -> tuple[Any, tuple[Any, ...]]:
+        if not self._has_run:
+            self._has_run = True
+            try:
+                self._initialize()
+            except BaseException as error:
+                self._error = error
+        if (failure := self._error) is not None:
+            raise InitializerFailed(f"{type(failure).__name__}: {failure}").with_traceback(failure.__traceback__)
+        # An earlier task may have changed its context.
+        self._context = None
+        for stream, one in enumerate(self._own_generators):
+            seed_generator(one, seed + b"initializer", stream)
+        return super().load(seed, calls)
+
+    def _initialize(self) -> None:
+        self._enter(self._initializer)
+        self._objects = self._memo()
+        function, arguments = self._roots
+        seed_generators(self._seed, self._generators)
+        if torch := sys.modules.get("torch"):
+            torch.manual_seed(int.from_bytes(self._seed[:7]))
+        own = restoring.own_modules or own_names()
+        before = module_variables(own)
+        function(*arguments)
+        after = module_variables(own)
+        restoring.keep({place for place, value in after.items() if place not in before or before[place] is not value})
+        scopes = [one for one in self._objects.values() if type(one) is dict and "__builtins__" in one]
+        self._scopes = [(one, list(one)) for one in scopes]
+        values = [value for scope in scopes for name, value in scope.items() if not name.startswith("__")]
+        self._own_generators = generators_in([*self._generators, *self._roots, *values, *after.values()], own)
+
+    def _enter(self, context: Pieces) -> None:
+        kept = [(scope, {name: scope[name] for name in names if name in scope}) for scope, names in self._scopes]
+        for scope, variables in kept:
+            scope.clear()
+            scope.update(variables)
+        try:
+            super()._enter(context)
+        finally:
+            for scope, variables in kept:
+                scope.update(variables)
+
+    def _find(self, key: Any) -> Any:
+        match key:
+            case [place]:
+                return self._objects[place]
+            case module, name:
+                return getattr(sys.modules[module], name)
+        return super()._find(key)
+
+
+def module_variables(own: set[str]) -> dict[restoring.Place, Any]:
+    places = sorted(place for found in restoring.variables_of(own - {"conun"}).values() for place in found)
+    return {(module, name): vars(sys.modules[module])[name] for module, name in places if not name.startswith("__")}
+
+
+def generators_in(values: list[Any], own: set[str]) -> list[Any]:
+    """Without a new seed, these would give each process the same numbers."""
+    seen: dict[int, Any] = {}
+    for value in values:
+        if id(value) not in seen:
+            seen[id(value)] = value
+            values.extend(children_of(value, own))
+    return list(filter(is_generator, seen.values()))
+
+
+def children_of(value: Any, own: set[str]) -> Iterable[Any]:
+    kind = type(value)
+    if kind in (dict, list, tuple):
+        return () if len(value) > SEARCHED_ITEMS else value.values() if kind is dict else value
+    if kind is getattr(sys.modules.get("numpy.random"), "Generator", None):
+        return [value.bit_generator]
+    if kind in (types.MethodType, types.BuiltinMethodType):
+        return [value.__self__]
+    module = str((value if isinstance(value, (type, types.FunctionType)) else kind).__module__)
+    is_searched = module.partition(".")[0] in own or module in ("types", "_thread")
+    return getattr(value, "__dict__", {}).values() if is_searched else ()
