@@ -146,3 +146,34 @@ describe("guaranteeOf", () => {
     expect(kinds).to.deep.equal(["fraud-proof", "pool", "pool", "votes", "pool", "pool"]);
   });
 });
+
+describe("comparing results of Python tasks", () => {
+  /** A section in brackets is a duration. */
+  function result(answer, sections, messages = "[]") {
+    const sizes = [answer, ...sections].map((one) => (Array.isArray(one) ? `~${one[0].length}` : one.length));
+    return Buffer.concat([`conun-result ${sizes.join(" ")}\n`, answer, ...sections.flat(), messages].map(bytes));
+  }
+  const floats = (...values) => npy("<f8", Float64Array.from(values));
+  const weights = floats(1, 2, 3, 4, 5);
+
+  it("applies the tolerance to the answer and to each array", () => {
+    const honest = result("[0.5]", [weights, floats(1e-17)]);
+    expect(agree(honest, result("[0.500001]", [floats(1.00001, 2, 3, 4, 5), floats(-3e-17)]))).to.equal(true);
+    for (const forged of [
+      result("[0.6]", [weights, floats(1e-17)]),
+      result("[0.5]", [weights, floats(0.01)]),
+      result("[0.5]", [weights]),
+      result("[0.5]", [weights, [floats(7)]]),
+      honest.subarray(0, -9),
+    ])
+      expect(agree(honest, forged)).to.equal(false);
+    expect(agree(result("[]", ["0.500001"]), result("[]", ["0.500002"])), "plain bytes").to.equal(false);
+  });
+
+  it("ignores messages and durations, whatever the tolerance", () => {
+    expect(agree(result("[1]", [["12"]], '["at 10:00"]'), result("[1]", [["34"]], '["at 9:59"]'), 0)).to.equal(true);
+    expect(agree("[1]", result("[1]", [], '["only one member warns"]'), 0)).to.equal(true);
+    expect(agree(result("[1]", [["12"]]), result("[1]", [["123"]]))).to.equal(false);
+    expect(agree("conun-result ~3\n[1]", "conun-result ~3\n[2]")).to.equal(false);
+  });
+});

@@ -4,6 +4,7 @@ import { splitOutput } from "@conun/vm/pack";
 import { failure } from "../../errors/failure.ts";
 import type { TaskResult } from "../track/outputs.ts";
 import { type FloatArray, readArrays } from "./arrays.ts";
+import { checkedSections } from "./python-result.ts";
 
 /** Different processors change float32 results by about 1e-6, and by 3e-5 after a hundred training steps. */
 export const DEFAULT_TOLERANCE = 1e-4;
@@ -36,7 +37,7 @@ export function outputsAgree(a: Uint8Array, b: Uint8Array, tolerance: number): b
   const [one, other] = [splitOutput(a), splitOutput(b)];
   if (one.files.size !== other.files.size || one.folders.join("\0") !== other.folders.join("\0")) return false;
   return (
-    filesAgree(one.stdout, other.stdout, tolerance) &&
+    stdoutsAgree(one.stdout, other.stdout, tolerance) &&
     [...one.files].every(([name, bytes]) => {
       const theirs = other.files.get(name);
       return theirs !== undefined && filesAgree(bytes, theirs, tolerance);
@@ -44,7 +45,42 @@ export function outputsAgree(a: Uint8Array, b: Uint8Array, tolerance: number): b
   );
 }
 
-function filesAgree(a: Uint8Array, b: Uint8Array, tolerance: number): boolean {
+function stdoutsAgree(a: Uint8Array, b: Uint8Array, tolerance: number): boolean {
+  const [answer, ...sections] = checkedSections(a);
+  const [otherAnswer, ...others] = checkedSections(b);
+  if (sections.length !== others.length) return false;
+  // Arrays of one result are each other's neighbours: a model's intercept may be one number near zero.
+  const least =
+    sections.length === 0 ? 0 : Math.min(1, typicalAcross(answer, sections), typicalAcross(otherAnswer, others));
+  return (
+    filesAgree(answer, otherAnswer, tolerance, least) &&
+    sections.every((section, i) => {
+      const theirs = others[i] as typeof section;
+      if (typeof section === "number" || typeof theirs === "number") return section === theirs;
+      return filesAgree(section, theirs, readArrays(section) === undefined ? 0 : tolerance, least);
+    })
+  );
+}
+
+/** The typical magnitude of all floats in a Python result's text and arrays. */
+function typicalAcross(answer: Uint8Array, sections: readonly (Uint8Array | number)[]): number {
+  const arrays = sections
+    .flatMap((section) => (typeof section === "number" ? [] : (readArrays(section)?.arrays ?? [])))
+    .filter((array): array is FloatArray => !(array instanceof Uint8Array));
+  const all = [decimalsIn(textOf(answer)?.split(NUMBER) ?? []), ...arrays];
+  const at = (index: number): number => {
+    let rest = index;
+    for (const array of all) {
+      if (rest < array.length) return array.at(rest);
+      rest -= array.length;
+    }
+    return 0;
+  };
+  return typicalOf({ length: all.reduce((sum, { length }) => sum + length, 0), at });
+}
+
+/** @param least The magnitude to which the tolerance is relative, at least. */
+function filesAgree(a: Uint8Array, b: Uint8Array, tolerance: number, least = 0): boolean {
   if (equalBytes(a, b)) return true;
   if (tolerance === 0) return false;
   const [one, other] = [readArrays(a), readArrays(b)];
@@ -52,11 +88,11 @@ function filesAgree(a: Uint8Array, b: Uint8Array, tolerance: number): boolean {
     return (
       one.layout === other.layout &&
       textsAgree(one.metadata, other.metadata, tolerance) &&
-      one.arrays.every((array, i) => arraysAgree(array, other.arrays[i] as typeof array, tolerance))
+      one.arrays.every((array, i) => arraysAgree(array, other.arrays[i] as typeof array, tolerance, least))
     );
   }
   const [text, otherText] = [textOf(a), textOf(b)];
-  return text !== undefined && otherText !== undefined && textsAgree(text, otherText, tolerance);
+  return text !== undefined && otherText !== undefined && textsAgree(text, otherText, tolerance, least);
 }
 
 function textOf(bytes: Uint8Array): string | undefined {
@@ -80,25 +116,32 @@ function isClose(a: number, b: number, tolerance: number, typical: number): bool
   return Math.abs(a - b) <= tolerance * Math.max(Math.abs(a), Math.abs(b), typical);
 }
 
-function arraysAgree(a: FloatArray | Uint8Array, b: FloatArray | Uint8Array, tolerance: number): boolean {
+function arraysAgree(
+  a: FloatArray | Uint8Array,
+  b: FloatArray | Uint8Array,
+  tolerance: number,
+  least: number,
+): boolean {
   if (a instanceof Uint8Array || b instanceof Uint8Array)
     return a instanceof Uint8Array && b instanceof Uint8Array && equalBytes(a, b);
-  const typical = Math.min(typicalOf(a), typicalOf(b));
+  const typical = Math.max(least, Math.min(typicalOf(a), typicalOf(b)));
   const allowed = Math.max(tolerance, a.epsilon);
   for (let i = 0; i < a.length; i++) if (!isClose(a.at(i), b.at(i), allowed, typical)) return false;
   return a.length === b.length;
 }
 
+/** @param parts A text, split at its numbers. */
+function decimalsIn(parts: readonly string[]): Pick<FloatArray, "length" | "at"> {
+  const decimals = parts.filter((part, i) => i % 2 === 1 && !INTEGER.test(part));
+  return { length: decimals.length, at: (i) => Number(decimals[i]) };
+}
+
 /** Words and integers must be equal. Spaces beside a number do not count, because tables pad for its sign. */
-function textsAgree(a: string, b: string, tolerance: number): boolean {
+function textsAgree(a: string, b: string, tolerance: number, least = 0): boolean {
   const [one, other] = [a.split(NUMBER), b.split(NUMBER)];
   if (one.length !== other.length) return false;
-  const typicalIn = (parts: readonly string[]): number => {
-    const decimals = parts.filter((part, i) => i % 2 === 1 && !INTEGER.test(part));
-    return typicalOf({ length: decimals.length, at: (i) => Number(decimals[i]) });
-  };
   // Text mixes quantities, so large ones must not hide errors in small ones.
-  const typical = Math.min(1, typicalIn(one), typicalIn(other));
+  const typical = Math.max(least, Math.min(1, typicalOf(decimalsIn(one)), typicalOf(decimalsIn(other))));
   return one.every((part, i) => {
     const theirs = other[i] as string;
     if (part === theirs) return true;
