@@ -1,6 +1,8 @@
-import type { Job } from "@conun/sdk";
+import { type Job, sameAddress } from "@conun/sdk";
 import type { Conun } from "@conun/sdk/node";
+import { decodeExtension } from "@conun/sdk/protocol";
 import type { Context } from "../../globals.ts";
+import { ownAddress } from "../wallet.ts";
 import { readRecord } from "./record/record.ts";
 import { guaranteeText } from "./results/guarantee.ts";
 import { fileWarning, tell, tellResults, watchReader } from "./stream.ts";
@@ -12,6 +14,9 @@ export async function streamJob(given: Context, conun: Conun, job: Job, options:
   const context = { ...given, signal: AbortSignal.any([given.signal, reader.gone]) };
   const { imports = [] } = await readRecord(job.id);
   const guarantee = guaranteeText(await job.guarantee(context), job.spec);
-  await tell(context, { event: "attached", jobId: job.id, imports, guarantee });
+  const { pool } = decodeExtension(job.spec);
+  const own = conun.address ?? (await ownAddress(context).catch(() => undefined));
+  const ours = sameAddress(own, job.spec.requester);
+  await tell(context, { event: "attached", jobId: job.id, imports, guarantee, pool, ours });
   await tellResults(context, conun, job, { ...options, final: true }, fileWarning(context));
 }

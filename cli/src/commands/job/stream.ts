@@ -2,7 +2,7 @@
 
 import { getJob, guaranteeOf, type Job, type JobId, type Repost, type RunSummary, type TaskResult } from "@conun/sdk";
 import type { Conun } from "@conun/sdk/node";
-import { ratesOf } from "@conun/sdk/protocol";
+import { decodeExtension, ratesOf } from "@conun/sdk/protocol";
 import { splitOutput } from "@conun/vm/pack";
 import { connect } from "../../connect.ts";
 import { cliError } from "../../errors.ts";
@@ -22,6 +22,7 @@ import { updateRecord } from "./record/record.ts";
 import { repostOptions } from "./reposts.ts";
 import { left, postingFailed, waitFor } from "./results/collect.ts";
 import { disputedFailure, guaranteeText } from "./results/guarantee.ts";
+import { trapOf } from "./results/outcomes.ts";
 import { outcome } from "./results/results.ts";
 import { evidenceText, forgeriesText } from "./results/summary.ts";
 import { cancelJob } from "./settle/cancel.ts";
@@ -55,7 +56,7 @@ export async function streamCommand(given: Context, program: string, options: St
     const review: JobOrder["review"] = async ({ tried = [], trial }) => {
       for (const one of tried) warnOfFiles(one);
       if (options.review !== true) return;
-      const results = tried.map((one) => resultFields(one.task, one));
+      const results = tried.map((one) => resultFields(one.task, { ...one, trap: trapOf(one) }));
       const running = trial && [...trial.running.keys()];
       await Promise.all([reader.approval(context.signal), tell(context, { event: "trial", results, running })]);
     };
@@ -81,7 +82,7 @@ export async function streamCommand(given: Context, program: string, options: St
     const guarantee = guaranteeText(guaranteeOf(job.spec, { ...loaded.traits, isPrivate: options.private }), job.spec);
     // The reader may end this command as soon as it has the id.
     await updateRecord(job.id, { program: programName(program), imports }).finally(() =>
-      tell(context, { event: "posted", jobId: job.id, guarantee }),
+      tell(context, { event: "posted", jobId: job.id, guarantee, pool: decodeExtension(job.spec).pool }),
     );
     await forgetCheckpoint(inputs, program);
     const posted = new Set<JobId>([job.id]);
@@ -177,7 +178,7 @@ export function fileWarning({ out }: Context): (result: Pick<TaskResult, "output
 
 function resultFields(
   index: number,
-  result: Pick<TaskResult, "kind" | "code" | "steps" | "output" | "log" | "reason">,
+  result: Pick<TaskResult, "kind" | "code" | "trap" | "steps" | "output" | "log" | "reason">,
 ) {
   const stdoutBase64 = Buffer.from(splitOutput(result.output).stdout).toString("base64");
   const log = result.log?.length ? new TextDecoder().decode(result.log) : result.reason;
