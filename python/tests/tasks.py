@@ -14,14 +14,17 @@ from conun.parcel import Parcel
 from conun.receiving import answer_of
 
 
-def results_of(parcel):
+def outputs_of(parcel, allow_pickle=False):
     environment = {name: os.environ[name] for name in ("LD_LIBRARY_PATH", "SYSTEMROOT") if name in os.environ}
     with tempfile.TemporaryDirectory() as folder:
-        script, *_ = parcel.write(Path(folder))
+        script, *_ = parcel.write(Path(folder), allow_pickle)
         command = [sys.executable, script]
         tasks = [subprocess.run(command, input=one, capture_output=True, env=environment) for one in parcel.inputs]
-    outcomes = [(task.stderr.decode() if task.returncode else "ok", task.stdout) for task in tasks]
-    return [answer_of(index, *one, parcel.decoder)[0] for index, one in enumerate(outcomes)]
+    return [(task.stderr.decode() if task.returncode else "ok", task.stdout) for task in tasks]
+
+
+def results_of(parcel):
+    return [answer_of(index, *one, parcel.decoder)[0] for index, one in enumerate(outputs_of(parcel))]
 
 
 def mapped(function, inputs, seed=0):

@@ -22,10 +22,11 @@ import warnings
 from pathlib import Path
 
 import numpy
+from scipy import sparse
 from tables import ARRAYS, FRAME, FRAMES, SUBCLASSES
 
 from conun import TaskFailed, UnreadableResult
-from conun.decoding import Decoder
+from conun.decoding import Decoder, Reader
 from conun.limits import MAX_COLLISIONS, MAX_DEPTH, MAX_NUMBER_BITS
 from conun.receiving import answer_of
 from conun.remote.values import encoded
@@ -77,6 +78,9 @@ VALUES = [2**99, b"x", bytearray(1), 1j, range(3), {(1,): {2}}, frozenset([1]), 
 VALUES += [decimal.Decimal(1), fractions.Fraction(1, 3), collections.Counter("a"), collections.deque([1]), Path("a")]
 VALUES += [uuid.UUID(int=1), urllib.parse.urlsplit("a://b"), Side(3), Span(1), Point(1), *ARRAYS, *SUBCLASSES]
 VALUES += [FRAMES[0], FRAMES[3], *[FRAME[name] for name in FRAME], *[FRAME[name].array for name in FRAME]]
+LOOP = [VALUES[5], VALUES[5], collections.defaultdict(list, a=[1])]
+LOOP.append((LOOP,))
+VALUES += [LOOP, sparse.csr_array(numpy.eye(2)), sparse.coo_matrix(numpy.eye(2))]
 HONEST = [encoded(one, DECODER.own) for one in VALUES]
 WATCHED, ENDLESS = ["own", __name__, "Watched", ["dict"]], ["range", 0, 10**9, 1]
 HOSTILE = [None, True, -1, 10**9, 2**63, 1e308, float("nan"), "", "\x1b[2J\ud800", "9" * 5000, "999999999B", {}, []]
@@ -125,7 +129,7 @@ class Fuzzing(unittest.TestCase):
     def setUp(self):
         self.enterContext(warnings.catch_warnings(action="ignore"))
         for one in HONEST:  # libraries load some of their parts on first use
-            DECODER.value(one)
+            Reader(DECODER, one).read()
         tracemalloc.start()
         self.addCleanup(tracemalloc.stop)
         self.addCleanup(calls.clear)

@@ -1,16 +1,13 @@
 """Options and tasks of jobs in containers."""
 
-import json
 import os
 import sys
-from unittest import mock
 
 import numpy
 from stand_in import WithStandIn
 
 import conun
 from conun.options import JobOptions
-from conun.receiving import answer_of
 
 
 def thirds():
@@ -48,8 +45,3 @@ class Native(WithStandIn):
         expected = numpy.arange(3, dtype="float32").reshape(1, -1) / 3
         numpy.testing.assert_array_equal(array, expected, strict=True)
         self.assertEqual((type(scalar), scalar), (numpy.float64, 0.5))
-
-    def test_floats_are_written_as_numbers_for_the_tolerance(self):
-        spy = self.enterContext(mock.patch("conun.run.answer_of", side_effect=answer_of))
-        list(conun.map(thirds(), [2], native=True, pool=1, progress=False))
-        self.assertIn(["list", 0.0, float(numpy.float32(1 / 3))], json.loads(spy.call_args.args[2])[0][1])

@@ -1,6 +1,7 @@
 """Results as strangers may send them."""
 
 import base64
+import contextlib
 import io
 import json
 import pickle
@@ -11,6 +12,8 @@ import numpy
 from conun import TaskFailed, UnreadableResult
 from conun.arrivals import Arrivals
 from conun.decoding import Decoder
+from conun.errors import Caller
+from conun.messages import Messenger
 from conun.receiving import answer_of
 
 DECODER = Decoder({__name__}, {})
@@ -81,8 +84,10 @@ class Receiving(unittest.TestCase):
         self.assertIn("outOfSteps", str(failure))
 
     def test_words_do_not_command_the_terminal(self):
-        failure, printed = answer_of(3, "exit code 1", json.dumps([None, "\x1b[2J", "a\x07\ud800"]).encode(), DECODER)
-        self.assertEqual((failure.args[1], printed), ("[2J", "a"))
+        failure, messages = answer_of(3, "exit code 1", json.dumps([None, "\x1b[2J", "a\x07\ud800"]).encode(), DECODER)
+        with contextlib.redirect_stdout(io.StringIO()) as printed:
+            Messenger(DECODER, Caller()).show(messages)
+        self.assertEqual((failure.args[1], printed.getvalue()), ("[2J", "a"))
 
     def test_results_wait_for_their_turn_and_are_replaced_meanwhile(self):
         wrong, right = ("ok", b"1"), ("ok", b"2")

@@ -4,10 +4,13 @@ import collections
 import dataclasses
 import enum
 import inspect
+import itertools
 import types
+import weakref
 from typing import Any
 
 from .remote import making
+from .remote.objects import SENT_NAME
 
 ANNOTATIONS = {"__annotations__", "__annotate_func__", "__annotations_cache__", "__classdictcell__"}
 OF_DATACLASSES = {"__dataclass_fields__", "__dataclass_params__", "__slots__", "_abc_impl"}
@@ -15,12 +18,22 @@ FIELD = "default", "default_factory", "init", "repr", "hash", "compare", "kw_onl
 OF_MEMBERS = {"_name_", "_value_", "_sort_order_", "_inverted_", "__objclass__"}
 OPTIONS = "init", "repr", "eq", "order", "unsafe_hash", "frozen"
 
+_sent_names: weakref.WeakKeyDictionary[type, str] = weakref.WeakKeyDictionary()
+_definitions: dict[str, "itertools.count[int]"] = collections.defaultdict(lambda: itertools.count(1))
+
+
+def sent_name(kind: type) -> str:
+    """The name by which results refer to it. No other class of this process gets the same."""
+    name = kind.__qualname__
+    return _sent_names.get(kind) or _sent_names.setdefault(kind, f"{name}#{next(_definitions[name])}")
+
 
 def portable(kind: type, reduced: tuple[Any, ...], hints: dict[str, Any]) -> tuple[Any, ...]:
     """reduced: how cloudpickle would send it. hints: what is sent for its annotations."""
     make, arguments, (written, slots), _, _, fill = reduced
     attributes = {name: one for name, one in written.items() if name not in ANNOTATIONS and not is_generated(one)}
     attributes["__qualname__"] = kind.__qualname__
+    attributes[SENT_NAME] = sent_name(kind)
     if "__dataclass_fields__" in vars(kind):
         return make, arguments, (*dataclass_state(kind, attributes), hints), None, None, making.fill_dataclass
     if hints:
@@ -56,7 +69,8 @@ def enum_state(kind: type[enum.Enum], attributes: dict[str, Any]) -> tuple[Any, 
     kept = {
         name: one
         for name, one in attributes.items()
-        if name not in kind.__members__ and (name[0] != "_" or name == "_boundary_" or isinstance(one, methods))
+        if name not in kind.__members__
+        and (name[0] != "_" or name in ("_boundary_", SENT_NAME) or isinstance(one, methods))
     }
     members = {
         name: {key: one for key, one in vars(member).items() if key not in OF_MEMBERS}

@@ -207,6 +207,7 @@ class Dispatcher:
                 progress=options.progress,
                 trial_seconds=options.trial_seconds if may_fork({one.thread for one in calls.values()}) else 0,
                 stops_at=self._stops_at if self._stops_at_failure or self._capturer.initializer else None,
+                allow_pickle=options.allow_pickle,
             )
             on_replaced = functools.partial(self._replace, weakref.WeakValueDictionary(futures))
             run = Run(parcel, choices, self._caller, on_replaced)

@@ -48,6 +48,7 @@ class Executor(concurrent.futures.Executor):
         options: Sequence[str] = (),
         seed: int | None = None,
         trial: bool | float = True,
+        allow_pickle: bool = False,
         **request: Unpack[Request],
     ) -> None:
         if max_workers is not None and max_workers <= 0:
@@ -56,7 +57,7 @@ class Executor(concurrent.futures.Executor):
             raise ValueError("max_tasks_per_child must be >= 1")
         if mp_context is not None and not hasattr(mp_context, "Process") and not isinstance(mp_context, str):
             raise TypeError("The second argument is mp_context, as for ProcessPoolExecutor: give others by name.")
-        job = JobOptions.of(budget, network, files, progress, options, seed, trial, **request)
+        job = JobOptions.of(budget, network, files, progress, options, seed, trial, allow_pickle, **request)
         setup = None if initializer is None else Initializer(initializer, initargs, max_tasks_per_child is None)
         caller = Caller()
         if max_workers == 1:

@@ -23,13 +23,12 @@ from .dispatcher import MAX_CALLS_PER_JOB, Dispatcher
 from .errors import Caller, CannotTravel, ConunError
 from .initializer import Initializer
 from .options import JobOptions
-from .remote.calls import call_batch, fit_and_score, require_sklearn
+from .remote.calls import call_batch, fit_and_score, require_sklearn, timed_fit_and_score
 from .sending import Reference
+from .sklearn_loops import why_local
 
 # The n_jobs of a `Parallel` that has none.
 UNSET_JOBS = 2**16
-# The loops of these modules return scores. scikit-learn's other loops are steps of a fit or a prediction.
-SCORING_MODULES = "sklearn.model_selection._search", "sklearn.model_selection._validation"
 # Filters for the warnings of other packages would make tasks import those.
 WARNING_PACKAGES = "builtins", "numpy", "scipy", "sklearn"
 # What `Parallel` passes to every backend, beside the caller's further keywords.
@@ -66,8 +65,13 @@ class Backend(ParallelBackendBase):  # type: ignore[misc]
         return 1 if n_jobs is None else n_jobs if n_jobs > 0 else max(2, int(joblib.cpu_count()) + 1 + n_jobs)
 
     def configure(self, n_jobs: int = 1, parallel: Any = None, prefer: str | None = None, **keywords: Any) -> int:
-        module = calling_module()
-        if prefer == "threads" or (module.startswith("sklearn.") and module not in SCORING_MODULES):
+        module, function = calling_place()
+        given = self._options | keywords
+        if reason := why_local(
+            module, function, prefer == "threads", n_jobs != UNSET_JOBS, bool(given.get("allow_pickle"))
+        ):
+            if n_jobs != 1:
+                note_local(f"{module}.{function}", reason)
             local = SequentialBackend if n_jobs == UNSET_JOBS else ThreadingBackend
             raise FallbackToBackend(local(nesting_level=self.nesting_level))
         options = {name: one for name, one in keywords.items() if name not in JOBLIB_OPTIONS}
@@ -95,7 +99,7 @@ class Backend(ParallelBackendBase):  # type: ignore[misc]
         return type(parallel).dispatch_one_batch(parallel, items)
 
     def _capture(self, call: tuple[Any, ...]) -> Captured:
-        captured = self._dispatcher.capture((self._run_batch, ([adapted(*call)],), {}))
+        captured = self._dispatcher.capture((self._run_batch, ([adapted(self._options, *call)],), {}))
         if isinstance(captured, CannotTravel):
             raise captured
         return captured
@@ -138,15 +142,23 @@ def require_restrictions(outer: dict[str, Any], inner: dict[str, Any]) -> None:
             raise TypeError(f"These options replace those of the enclosing parallel_config: give {name}= here too.")
 
 
-def calling_module() -> str:
-    """The module that has called `Parallel`."""
+@functools.cache
+def note_local(place: str, reason: str) -> None:
+    """Once for each loop."""
+    print(f"conun: the loop in {place} runs on this machine, because {reason}", file=sys.stderr)
+
+
+def calling_place() -> tuple[str, str]:
+    """The module and the function that have called `Parallel`."""
     frame = inspect.currentframe()
     while frame and frame.f_globals.get("__name__") in (__name__, "joblib.parallel", "sklearn.utils.parallel"):
         frame = frame.f_back
-    return str(frame.f_globals.get("__name__")) if frame else ""
+    return (str(frame.f_globals.get("__name__")), frame.f_code.co_name) if frame else ("", "")
 
 
-def adapted(function: Any, arguments: tuple[Any, ...], named: dict[str, Any]) -> tuple[Any, ...]:
+def adapted(
+    options: dict[str, Any], function: Any, arguments: tuple[Any, ...], named: dict[str, Any]
+) -> tuple[Any, ...]:
     """A call as tasks get it. Only those of scikit-learn change."""
     if type(function).__module__ != "sklearn.utils.parallel":
         return function, arguments, named
@@ -154,13 +166,13 @@ def adapted(function: Any, arguments: tuple[Any, ...], named: dict[str, Any]) ->
     function.warning_filters = [one for one in filters if is_sent(one[2])]
     if getattr(function, "__name__", None) != "_fit_and_score":
         return function, arguments, named
-    if named.get("return_estimator"):
-        raise CannotTravel("Fitted models cannot be returned from workers: leave out return_estimator, or fit locally.")
+    if named.get("return_estimator") and not options.get("allow_pickle"):
+        raise CannotTravel("Only a pool with allow_pickle=True can return fitted models: leave out return_estimator.")
     if getattr(named.get("callback_ctx"), "_callbacks", None):
         raise CannotTravel("Callbacks of a search cannot run on workers: remove them, or search locally.")
     # These only serve callbacks, and hold an object for every fit of the search.
     unused = {name: None for name in ("caller", "callback_ctx") if name in named}
-    return fit_and_score, (function, *arguments), named | unused
+    return timed_fit_and_score if options.get("native") else fit_and_score, (function, *arguments), named | unused
 
 
 def is_sent(category: Any) -> bool:

@@ -3,6 +3,7 @@
 import collections
 import itertools
 import json
+from collections.abc import Sequence
 from typing import Any
 
 MAX_DEPTH = 500
@@ -24,7 +25,7 @@ def parsed(output: bytes) -> Any:
     return json.loads(output.decode())
 
 
-def checked_keys(keys: list[Any]) -> list[Any]:
+def checked_keys(keys: Sequence[Any]) -> Sequence[Any]:
     if len(keys) > MAX_COLLISIONS and max(collections.Counter(map(hash, keys)).values()) > MAX_COLLISIONS:
         raise ValueError(f"more than {MAX_COLLISIONS} of its keys have the same hash")
     return keys

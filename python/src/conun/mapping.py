@@ -10,7 +10,7 @@ from .budget import con_text
 from .command import ask
 from .errors import Caller, TaskFailed
 from .generators import Seed
-from .options import JobOptions, check_function
+from .options import JobOptions, check_allow_pickle, check_function
 from .parcel import Parcel
 from .request import Request
 from .results import Results
@@ -30,6 +30,7 @@ class Options(Request, total=False):
     options: Sequence[str]
     seed: Seed | None
     trial: bool | float
+    allow_pickle: bool
 
 
 @overload
@@ -85,6 +86,7 @@ def map(
     options: Sequence[str] = (),
     seed: Seed | None = None,
     trial: bool | float = True,
+    allow_pickle: bool = False,
     **request: Unpack[Request],
 ) -> Results[Any]:
     """As Python's `map`, on other people's machines. Unless `private`, the function, its data and inputs are public.
@@ -104,10 +106,11 @@ def map(
     private: encrypts the function, files, inputs and results to the pool.
     native: runs the tasks in containers, with the packages of the script's PEP 723 header or requirements.txt. Results
         then rest on trust in the pool and on spot checks, and there is no local trial.
+    allow_pickle: returns any object, such as a fitted model. The pool's members can then run code on this machine.
     memory, replicas, gpus and others: as the options of `conun job map`; see docs/reference/job-options.md.
     """
     check_function(function, "conun.map(function, inputs)")
-    job = JobOptions.of(budget, network, files, progress, options, seed, trial, **request)
+    job = JobOptions.of(budget, network, files, progress, options, seed, trial, allow_pickle, **request)
     flags = job.map_flags
     if job.budget is not None:
         flags += ["--budget", con_text(job.budget), "--yes"]
@@ -116,7 +119,7 @@ def map(
     parcel = Parcel(function, zip(first, *more, strict=False), job.files, job.seed, is_native=job.is_native)
     caller = Caller()
     job.warn_of(parcel, caller)
-    choices = Choices(flags, ordered, not return_exceptions, progress, job.trial_seconds)
+    choices = Choices(flags, ordered, not return_exceptions, progress, job.trial_seconds, allow_pickle=allow_pickle)
     return Results(Run(parcel, choices, caller), lambda _, value: value, job.network_flags, job.seed)
 
 
@@ -129,6 +132,7 @@ def attach(
     return_exceptions: bool = False,
     progress: bool = True,
     options: Sequence[str] = (),
+    allow_pickle: bool = False,
 ) -> Results[Any]:
     """The results of a job that `map` has posted, in this process or another. Leaving their loop does not cancel it.
 
@@ -139,8 +143,11 @@ def attach(
         raise TypeError(f'A job id is a string such as "0x6a39ed3a", as in `results.job`; got {type(job).__name__}.')
     if not re.fullmatch(r"(0x)?[0-9a-fA-F]{1,64}", job):
         raise ValueError(f"{job!r} is not a job id.")
+    check_allow_pickle(allow_pickle)
     chosen = JobOptions.of(network=network, options=options)
     state = ask("describe", job, *chosen.network_flags)
     posted = Posted(state["jobId"], int(state["spec"]["taskCount"]))
-    choices = Choices([*chosen.flags, *chosen.network_flags], ordered, not return_exceptions, progress)
+    choices = Choices(
+        [*chosen.flags, *chosen.network_flags], ordered, not return_exceptions, progress, allow_pickle=allow_pickle
+    )
     return Results(Run(posted, choices, Caller()), lambda _, value: value, chosen.network_flags, None)

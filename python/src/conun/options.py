@@ -20,6 +20,8 @@ from .trial import DEFAULT_SECONDS
 
 SEED_BITS = 256
 MAX_TRIAL_SECONDS = 86_400
+# Workers take a limit of 256 MiB or more as a sign of a long task's segment.
+NATIVE_OUTPUT_MIB = 250
 
 
 def check_function(function: object, usage: str) -> None:
@@ -39,6 +41,20 @@ def chosen_seed(seed: Seed | None) -> Seed:
     return operator.index(seed)
 
 
+def check_allow_pickle(allow_pickle: object) -> None:
+    if not isinstance(allow_pickle, bool):
+        raise TypeError("allow_pickle= must be True or False.")
+
+
+def require_pool(pool: str | int | None, flags: list[str]) -> None:
+    """Refuses before payment. Results are unpickled only once the command has named the posted job's pool."""
+    if not str(pool or "").partition("@")[0].strip("0 ") or any(one.partition("=")[0] == "--pool" for one in flags):
+        raise TypeError(
+            "allow_pickle=True lets workers run code on this machine, so it needs a pool that you trust: "
+            'give pool="NAME" as an argument of its own.'
+        )
+
+
 @dataclasses.dataclass(frozen=True)
 class JobOptions:
     # In wei.
@@ -52,6 +68,7 @@ class JobOptions:
     is_seeded: bool
     trial_seconds: float
     is_native: bool
+    allow_pickle: bool
 
     @staticmethod
     def of(
@@ -62,6 +79,7 @@ class JobOptions:
         options: Sequence[str] = (),
         seed: Seed | None = None,
         trial: bool | float = True,
+        allow_pickle: bool = False,
         **request: Unpack[Request],
     ) -> "JobOptions":
         if isinstance(options, str):
@@ -71,6 +89,9 @@ class JobOptions:
             raise TypeError("Give the seed as an argument of its own: seed=7.")
         if "--native" in flags:
             raise TypeError("Give native=True as an argument of its own.")
+        check_allow_pickle(allow_pickle)
+        if allow_pickle:
+            require_pool(request.get("pool"), flags)
         is_native = bool(request.get("native"))
         if is_native and seed == "index":
             raise ValueError('seed="index" would leave numpy unseeded in a container: give a number.')
@@ -87,12 +108,15 @@ class JobOptions:
             # This machine may lack the packages and the hardware of a native job, and has no stream for "index".
             trial_seconds=0 if is_native or seed == "index" else DEFAULT_SECONDS if trial is True else float(trial),
             is_native=is_native,
+            allow_pickle=allow_pickle,
         )
 
     @property
     def map_flags(self) -> list[str]:
         """For `conun job map`, without the budget."""
-        return [*self.flags, "--seed", str(self.seed), *self.network_flags]
+        has_limit = any(one.partition("=")[0] == "--max-output" for one in self.flags)
+        limit = [f"--max-output={NATIVE_OUTPUT_MIB}"] if self.is_native and not has_limit else []
+        return [*self.flags, *limit, "--seed", str(self.seed), *self.network_flags]
 
     def warn_of(self, parcel: Parcel, caller: Caller) -> None:
         for text in filter(None, [*parcel.warnings, None if self.is_seeded else parcel.seed_warning]):

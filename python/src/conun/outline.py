@@ -4,24 +4,56 @@ import collections
 import enum
 import json
 import math
+import re
 import sys
-from collections.abc import Iterator
+import types
+from collections.abc import Callable, Iterator
 from typing import Any
 
+from .limits import MAX_DEPTH
 from .remote.objects import attributes_of, is_plain_own
 
 # Relative, by the kind of number.
 TOLERANCES = {"float": 1e-6, "float32": 1e-3}
 # Rounding errors of results that should be zero.
 NEGLIGIBLE = 1e-12
+# Values that are visited again through shared references.
+MAX_REPEATED = 200_000
+NOT_COMPARED = ["not compared"]
 
 
 def outline(value: Any, own: set[str]) -> Any:
     """Does not use the encoding of results, so that it also shows what gets lost in that."""
+    try:
+        return Outliner(own).visit(value, is_repeated=False)
+    except RecursionError:
+        return NOT_COMPARED
 
-    def each(values: Any) -> list[Any]:
-        return [outline(one, own) for one in values]
 
+class Outliner:
+    def __init__(self, own: set[str]) -> None:
+        self._own = own
+        # By id. Keeping the objects keeps their ids unique.
+        self._seen: dict[int, Any] = {}
+        self._enclosing: set[int] = set()
+        self._repeated = 0
+
+    def visit(self, value: Any, is_repeated: bool) -> Any:
+        self._repeated += is_repeated * (1 + len(value) // 100 if type(value) in (str, bytes) else 1)
+        if self._repeated > MAX_REPEATED or len(self._enclosing) > MAX_DEPTH:
+            raise RecursionError
+        if id(value) in self._enclosing:
+            return ["cycle"]
+        is_repeated |= id(value) in self._seen
+        if type(value) not in (int, float, str):
+            self._seen[id(value)] = value
+        self._enclosing.add(id(value))
+        outlined = outer_level(value, self._own, lambda values: [self.visit(one, is_repeated) for one in values])
+        self._enclosing.remove(id(value))
+        return outlined
+
+
+def outer_level(value: Any, own: set[str], each: Callable[[Any], list[Any]]) -> Any:
     kind, numpy, pandas = type(value), sys.modules.get("numpy"), sys.modules.get("pandas")
     if value is None or kind in (bool, str):
         return value
@@ -42,7 +74,10 @@ def outline(value: Any, own: set[str]) -> Any:
     if pandas and isinstance(value, pandas.Series):
         return ["series", *each([value.index, value.name, value.attrs, value.to_numpy()])]
     if pandas and isinstance(value, (pandas.Index, pandas.api.extensions.ExtensionArray)):
-        return ["index", outline(value.to_numpy(), own)]
+        return ["index", *each([value.to_numpy()])]
+    if (sparse := sys.modules.get("scipy.sparse")) and sparse.issparse(value):
+        entries = value.tocoo()
+        return ["sparse", *each([value.shape, entries.row, entries.col, entries.data])]
     match value:
         case int():
             return value if value.bit_length() <= 64 else ["int", hex(value)]
@@ -56,7 +91,9 @@ def outline(value: Any, own: set[str]) -> Any:
             return ["dict", *sorted(each(value.items()), key=lambda pair: json.dumps(pair[1]))]
         case list() | tuple() | collections.deque():
             return ["sequence", *each(value)]
-    return ["object", kind.__name__, outline(attributes_of(value), own) if is_plain_own(kind, own) else str(value)]
+    if is_plain_own(kind, own) or isinstance(value, types.SimpleNamespace):
+        return ["object", kind.__name__, *each([attributes_of(value)])]
+    return ["object", kind.__name__, re.sub(r" at 0x[0-9a-fA-F]+", "", str(value))]
 
 
 def narrowed(items: list[Any]) -> list[Any]:

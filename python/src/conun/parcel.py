@@ -21,6 +21,7 @@ from .errors import CannotTravel
 from .excerpt import excerpt
 from .files import copy_files
 from .generators import Seed, describe_seeded, task_seed
+from .messages import log_levels
 from .modules import Source, imported_sources, is_library, own_modules
 from .remote.loading import FUNCTION, HELPERS, SEED_BYTES, is_generator
 from .sending import READS_HINTS, InputSender, Needs, Sender
@@ -110,10 +111,12 @@ class Parcel:
         start = SEED_BYTES + (len(self._function) if self._is_inline else 0)
         return self._function, [one[start:] for one in self.inputs[:TRIAL_INPUTS]]
 
-    def write(self, folder: Path) -> list[str]:
+    def write(self, folder: Path, allow_pickle: bool = False) -> list[str]:
         """Gives the arguments of `conun job map`."""
         program, data, inputs = folder / "program", folder / "data", folder / "inputs.jsonl"
         self._write_program(program)
+        preferences = f"ALLOW_PICKLE = {allow_pickle}\nLOG_LEVELS = {log_levels()!a}\n"
+        (program / "conun" / "remote" / "preferences.py").write_text(preferences)
         data.mkdir()
         if self.files:
             copy_files(self.files, data, self._is_native)

@@ -4,12 +4,23 @@ import contextlib
 import re
 from typing import Any
 
-from .decoding import Decoder
+from .decoding import Decoder, Reader
 from .errors import CannotTravel, ConunError, TaskFailed, UnreadableResult
 from .exceptions import exception_of
 from .limits import parsed
+from .remote.values import MARK
 
-LIMITS = 'If it needs more room: options=["--memory", "2048"], "--max-output" or "--steps".'
+# By the name of a trap: the limit, and how to raise it.
+LIMITS = {
+    "outOfSteps": "step limit: raise steps= or seconds=",
+    "timeLimit": "time limit: raise seconds=",
+    "memoryLimit": "memory limit: raise memory=, in MiB",
+    "diskLimit": "disk limit: raise disk=, in MiB",
+    "processLimit": "limit of processes and threads: raise processes=",
+    "stackOverflow": "call stack, which has a fixed size: recurse less deeply",
+    "outputLimit": "output limit: return or print less, or raise max_output=, in MiB. "
+    "By default, workers accept more than 10 MiB only with native=True",
+}
 MISSING = {
     "module": "Workers have the standard library and the packages of docs/guides/python-packages.md. "
     "Another one is sent along if it is pure Python, and is next to your script or in its requirements. "
@@ -26,7 +37,8 @@ def as_text(words: str) -> str:
 
 
 def ended_with(outcome: str) -> str:
-    return f"Its task ended with {outcome}. {LIMITS}"
+    limit = LIMITS.get(outcome.removeprefix("trap: "))
+    return f"Its task ended with {outcome}." + (f" It exceeded its {limit}." if limit else "")
 
 
 def original_of(raised: Any, decoder: Decoder) -> Exception | None:
@@ -34,30 +46,59 @@ def original_of(raised: Any, decoder: Decoder) -> Exception | None:
         return as_text(value) if isinstance(value, str) else value
 
     with contextlib.suppress(Exception):
-        match decoder.value(raised):
+        match Reader(decoder, raised).read_printable():
             case str(module), str(name), tuple(arguments), dict(attributes):
                 attributes = {key: cleaned(value) for key, value in attributes.items()}
                 return exception_of(decoder, module, name, tuple(map(cleaned, arguments)), attributes)
     return None
 
 
-def answer_of(index: int, outcome: str, output: bytes, decoder: Decoder) -> tuple[Any, str]:
-    """A task's value or its `TaskFailed`, and what it has printed."""
+def sections_of(output: bytes) -> list[bytes]:
+    """The answer's JSON, its binary data, and the JSON of its messages."""
+    if not output.startswith(f"{MARK} ".encode()):
+        return [output, b"[]"]
+    start = output.index(b"\n") + 1
+    sections = []
+    for word in output[len(MARK) + 1 : start - 1].split(b" "):
+        size = word.removeprefix(b"~")
+        if not size.isdigit() or start + int(size) > len(output):
+            raise ValueError("it is incomplete")
+        sections.append(output[start : start + int(size)])
+        start += int(size)
+    return [*sections, output[start:]]
+
+
+def messages_in(section: bytes) -> list[Any]:
+    """Spot checks do not compare messages, so damaged ones must not cost the result."""
+    with contextlib.suppress(ValueError):
+        if isinstance(messages := parsed(section), list):
+            return messages
+    return []
+
+
+def answer_of(index: int, outcome: str, output: bytes, decoder: Decoder) -> tuple[Any, list[Any]]:
+    """A task's value or its `TaskFailed`, and its messages."""
     try:
-        match parsed(output):
-            case value, None, str(printed) if outcome == "ok":
-                return decoder.value(value), as_text(printed)
+        answer, *sections, rest = sections_of(output)
+        messages = messages_in(rest)
+        match parsed(answer):
+            case written, None, str(printed) if outcome == "ok":
+                reader = Reader(decoder, written, sections, len(output))
+                value = reader.read()
+                return value, [["stdout", printed], *messages, *[["loss", one] for one in sorted(reader.losses)]]
             case None | list() as raised, str(words), str(printed):
                 failure = TaskFailed(index, as_text(words))
                 failure.original = original_of(raised, decoder)
-                return failure, as_text(printed)
+                if re.search(r"(?m)^\w*MemoryError: ", words):
+                    failure.add_note(f"It exceeded its {LIMITS['memoryLimit']}.")
+                return failure, [["stdout", printed], *messages]
         raise ValueError("it is not an answer of this function")
     except Exception as error:
         if outcome != "ok":
-            return TaskFailed(index, ended_with(outcome)), ""
+            return TaskFailed(index, ended_with(outcome)), []
         why = as_text(f"{type(error).__name__}: {error}")[:500]
         advice = 'If a worker has made it up, options=["--check", "1"] finds that out.'
-        return UnreadableResult(index, f"Its result is here, but cannot be read ({why}). {advice}"), ""
+        return UnreadableResult(index, f"Its result is here, but cannot be read ({why}). {advice}"), []
 
 
 def error_of(failure: dict[str, Any]) -> ConunError:
@@ -70,7 +111,7 @@ def error_of(failure: dict[str, Any]) -> ConunError:
             advice = MISSING.get(missing, failure["hint"])
             error = CannotTravel(f"The function cannot run on workers; nothing was paid.\n{log}\n{advice}")
         case {"code": "PROGRAM_FAILED", "details": {"task": index, "log": log, "outcome": outcome}}:
-            words = log or ended_with(outcome)
+            words = f"{log}\n{ended_with(outcome)}".lstrip() if outcome.startswith("trap") or not log else log
             error = TaskFailed(index, f"{words}\nAll inputs that were tried here have failed; nothing was paid.")
         case {"code": "REQUIREMENTS_UNMET"}:
             error = CannotTravel(as_text(f"{failure['message']}\n{failure['hint']} Nothing was paid."))

@@ -13,6 +13,7 @@ from .command import Command
 from .decoding import Decoder
 from .display import Display
 from .errors import Caller, ConunError, ResultReplaced, TaskFailed
+from .messages import Messenger
 from .modules import module_of, own_modules
 from .parcel import TRIAL_INPUTS, Parcel
 from .receiving import answer_of, as_text, error_of
@@ -30,6 +31,7 @@ class Choices:
     trial_seconds: float = 0
     # Whether a task that fails in the sandbox on this machine is raised before the job is posted.
     stops_at: Callable[[TaskFailed], bool] | None = None
+    allow_pickle: bool = False
 
 
 @dataclasses.dataclass(frozen=True)
@@ -83,6 +85,7 @@ class Run:
             self._decoder = Decoder({"__main__", *own_modules()}, {}, {"__main__"})
         else:
             self.total, self._decoder = len(work.inputs), work.decoder
+        self._messenger = Messenger(self._decoder, caller)
         self.cost: Cost | None = None
         self.status = ""
         self.guarantee: str | None = None
@@ -121,7 +124,8 @@ class Run:
             return ["get", self._work.job, "--early", *choices.flags]
         review = "--review" if choices.trial_seconds and self._caller.is_strict else "--post-early"
         is_reviewed = choices.trial_seconds or choices.stops_at
-        return ["map", *self._work.write(folder), "--early", *choices.flags, *([review] if is_reviewed else [])]
+        written = self._work.write(folder, choices.allow_pickle)
+        return ["map", *written, "--early", *choices.flags, *([review] if is_reviewed else [])]
 
     def stop(self) -> None:
         """Ends the command, which cancels a job that this run owns."""
@@ -164,9 +168,13 @@ class Run:
             is_held = is_comparing or (self._arrivals.given == self.total - 1 and not is_over)
             if not is_held and (taken := self._arrivals.take()):
                 index, answer = taken
-                value, printed = answer_of(index, *answer, self._decoder)
+                value, messages = answer_of(index, *answer, self._decoder)
                 self._display.make_room()
-                sys.stdout.write(printed)
+                try:
+                    self._messenger.show(messages)
+                except Warning as warning:
+                    value = TaskFailed(index, f"{type(warning).__name__}: {warning}")
+                    value.original = warning
                 log = self._logs.pop(index, "")
                 if isinstance(value, TaskFailed) and log not in str(value):
                     value.add_note(f"Its standard error:\n{log}")
@@ -216,7 +224,7 @@ class Run:
         if 0 not in tried and not obstacle:
             obstacle = "no task ran to its end in the sandbox on this machine"
         for index in sorted(tried.keys() & trial.reports.keys()):
-            result, _ = answer_of(index, *tried[index], self._decoder)
+            result, _ = answer_of(index, *tried[index], self._trial_decoder)
             if difference := describe_difference(trial.reports[index], result, self._work):
                 obstacle = obstacle_in(trial.reports[index], self._work)
                 if obstacle is None:
@@ -225,6 +233,20 @@ class Run:
                 break
         if obstacle:
             self._display.note(f"the local trial could not compare results: {obstacle}")
+
+    @property
+    def _trial_decoder(self) -> Decoder:
+        """Until the job is posted, results come from this machine or from the pool that the caller has named."""
+        if self.job:
+            return self._decoder
+        return dataclasses.replace(self._decoder, allow_pickle=self._choices.allow_pickle)
+
+    def _trust(self, is_own_pool_job: bool) -> None:
+        """Goes by the job on the chain, whatever options were given."""
+        if self._choices.allow_pickle:
+            if not is_own_pool_job:
+                raise ConunError(f"allow_pickle=True is only for your own jobs in a pool, and {self.job} is none.")
+            self._decoder = dataclasses.replace(self._decoder, allow_pickle=True)
 
     def _failure(self) -> ConunError:
         error, self._error = self._error, None
@@ -244,10 +266,12 @@ class Run:
                     self._tried_here(command, results, event.get("running"))
                 case {"event": "attached", "imports": paths}:
                     self._decoder.importable.update(module_of(Path(path)) for path in paths)
+                    self._trust(bool(event.get("pool") and event.get("ours")))
                 case {"event": "cost"}:
                     self.cost = Cost.of(event)
                 case {"event": "posted", "jobId": job}:
                     self.job = job
+                    self._trust(bool(event.get("pool")))
                     self._display.note(f"job {job}")
                 case {"event": "progress", "text": text}:
                     self.status = self._display.standing = as_text(text)
@@ -261,8 +285,9 @@ class Run:
     def _tried_here(self, command: Command, results: list[dict[str, Any]], running: list[int] | None) -> None:
         tried = {one["index"]: (one["outcome"], base64.b64decode(one["stdoutBase64"])) for one in results}
         stops_at = self._choices.stops_at
-        for index, answer in sorted(tried.items()) if stops_at else ():
-            failure = answer_of(index, *answer, self._decoder)[0]
+        for index, answer in sorted(tried.items()):
+            failure, messages = answer_of(index, *answer, self._trial_decoder)
+            self._messenger.warn_of_losses(messages)
             if stops_at and isinstance(failure, TaskFailed) and stops_at(failure):
                 failure.add_note("It failed in the sandbox on this machine; nothing was paid.")
                 raise failure

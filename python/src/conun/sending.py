@@ -21,7 +21,7 @@ import cloudpickle
 
 from . import shared_memory
 from .chunks import MAX_BYTES
-from .classes import annotations_of, portable
+from .classes import annotations_of, portable, sent_name
 from .edits import SourceChanged, nested
 from .errors import NO_SHARED_MEMORY, CannotTravel
 from .functions import definition_of, imports_in, text_of
@@ -208,7 +208,7 @@ class Sender(cloudpickle.Pickler):  # type: ignore[misc]
             if "__file__" in names:
                 names["__file__"] = os.path.basename(names["__file__"])
         elif len(reduced) > 2:
-            self.needs.classes[value.__module__, value.__qualname__] = value
+            self.needs.classes[value.__module__, sent_name(value)] = value
             return portable(value, reduced, self._hints(value))
         return reduced
 

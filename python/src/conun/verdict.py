@@ -6,7 +6,7 @@ from collections.abc import Iterator
 from typing import Any
 
 from .errors import TaskFailed
-from .outline import differences, is_reordered, outline
+from .outline import NOT_COMPARED, differences, is_reordered, outline
 from .parcel import Parcel
 from .receiving import as_text
 from .trial_child import Report, shown
@@ -34,7 +34,10 @@ def describe_difference(report: Report, result: Any, parcel: Parcel) -> str | No
             return None
         details, found = [], []
     else:
-        there, outlined = shown(result), outline(result, parcel.decoder.own)
+        outlined = outline(result, parcel.decoder.own)
+        if NOT_COMPARED in (outlined, report.outline):
+            return None
+        there = shown(result)
         found = [] if report.error else list(differences(report.outline, outlined))
         if not found and not report.error:
             return None

@@ -5,11 +5,11 @@ import io
 import math
 from typing import Any
 
-from . import values
-
 # A statement would choose the engine with numpy for every map.
 numpy = importlib.import_module("numpy")
 FLOATS = "float16", "float32", "float64"
+# How many times larger than its fields a record may be.
+MAX_PADDING = 8
 
 
 def array_parts(value: Any) -> tuple[Any, ...] | None:
@@ -25,12 +25,47 @@ def array_parts(value: Any) -> tuple[Any, ...] | None:
         return None
     if value.dtype == object:
         return "numpy", "objects", value.shape, value.ravel().tolist()
-    if values.spells_floats and value.dtype.name in FLOATS:
-        shape = None if isinstance(value, numpy.generic) else value.shape
-        return "numpy", "floats", value.dtype.name, shape, value.ravel().tolist()
     file = io.BytesIO()
     numpy.save(file, value, allow_pickle=False)
-    return "numpy", "scalar" if isinstance(value, numpy.generic) else "array", file.getvalue()
+    parts = "scalar" if isinstance(value, numpy.generic) else "array", file.getvalue()
+    if value.dtype.char in "gG":
+        return "numpy", "long", int(numpy.finfo(value.dtype).nmant), *parts
+    return "numpy", *parts
+
+
+def result_parts(value: Any) -> tuple[Any, ...] | None:
+    """As `array_parts`, in forms that show spot checks every float and no padding."""
+    if isinstance(value, numpy.floating) and value.dtype.name in FLOATS:
+        return "numpy", "floats", value.dtype.name, None, [float(value)]
+    if type(value) not in (numpy.ndarray, numpy.void):
+        return array_parts(value)
+    if value.dtype.hasobject and value.dtype != object:
+        return None
+    if value.dtype.names and value.size:
+        fields = [numpy.asarray(value)[name] for name in value.dtype.names]
+        if 0 < value.nbytes <= MAX_PADDING * unpadded_bytes(numpy.asarray(value)) and value.itemsize <= 2**16:
+            shape = None if type(value) is numpy.void else value.shape
+            return "numpy", "fields", numpy.empty(0, value.dtype), shape, *fields
+    return array_parts(value)
+
+
+def records_of(dtype: Any, shape: tuple[Any, ...], fields: list[Any]) -> Any:
+    is_typed = all(type(size) is int for size in shape) and all(type(one) is numpy.ndarray for one in fields)
+    if not is_typed or [(one.dtype, one.shape) for one in fields] != [
+        (dtype[name].base, shape + dtype[name].shape) for name in dtype.names
+    ]:
+        raise ValueError("its fields do not fit its records")
+    if not 0 < math.prod(shape) * dtype.itemsize <= MAX_PADDING * sum(unpadded_bytes(one) for one in fields):
+        raise ValueError("its records are mostly padding")
+    records = numpy.zeros(shape, dtype)
+    for name, field in zip(dtype.names, fields, strict=True):
+        records[name] = field
+    return records
+
+
+def unpadded_bytes(array: Any) -> int:
+    names = array.dtype.names
+    return int(array.nbytes) if names is None else sum(unpadded_bytes(array[name]) for name in names)
 
 
 def is_complete(data: bytes) -> bool:
@@ -49,6 +84,16 @@ def array_of(*parts: Any) -> Any:
     match parts:
         case "array", bytes(data) if is_complete(data):
             return numpy.lib.format.read_array(io.BytesIO(data), allow_pickle=False)
+        case "long", int(bits), "array" | "scalar" as kind, data:
+            if bits != numpy.finfo(numpy.longdouble).nmant:
+                raise ValueError("longdouble has another format on workers than on your machine: use float64")
+            return array_of(kind, data)
+        case "fields", numpy.ndarray() as empty, None, *fields:
+            return records_of(empty.dtype, (), fields)[()]
+        case "fields", numpy.ndarray() as empty, tuple(shape), *fields:
+            return records_of(empty.dtype, shape, fields)
+        case "timings", bytes(data):
+            return numpy.frombuffer(data, "<f8").copy()
         case ["masked"]:
             return numpy.ma.masked
         case "masked", numpy.ndarray() as data, numpy.ndarray() as mask, numpy.ndarray(ndim=0) as fill, bool(is_hard):

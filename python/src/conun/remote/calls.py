@@ -26,14 +26,19 @@ def require_sklearn(version: str) -> None:
         raise RuntimeError(f"Workers have scikit-learn {here} and you have {version}, so results may differ: {advice}")
 
 
-def fit_and_score(function: Callable[..., dict[str, Any]], /, *arguments: Any, **named: Any) -> dict[str, Any]:
-    """Calls scikit-learn's function of that name, and leaves out what depends on the machine."""
+def timed_fit_and_score(function: Callable[..., dict[str, Any]], /, *arguments: Any, **named: Any) -> dict[str, Any]:
+    """Calls scikit-learn's `_fit_and_score`, and leaves out the paths of a traceback."""
     result = function(*arguments, **named)
     if trace := result.get("fit_error"):
         lines = [line for line in trace.splitlines() if line and not line.startswith(("  ", "Traceback"))]
         # scikit-learn would give the candidate the score of a failed fit, although it may be the best one.
         if any(line.partition(":")[0].endswith("MemoryError") for line in lines):
-            raise MemoryError('A fit ran out of memory on a worker: allow more with options=["--memory", "2048"].')
+            raise MemoryError("A fit ran out of memory on a worker: raise memory= (--memory), in MiB.")
         result["fit_error"] = "\n".join(lines) + "\n"
-    # The clock of a task does not measure time.
+    return result
+
+
+def fit_and_score(function: Callable[..., dict[str, Any]], /, *arguments: Any, **named: Any) -> dict[str, Any]:
+    """For the sandbox, whose clock does not measure time."""
+    result = timed_fit_and_score(function, *arguments, **named)
     return result | {name: float("nan") for name in ("fit_time", "score_time") if name in result}

@@ -11,6 +11,14 @@ def library_value(library: str, *parts: Any) -> Any:
         from .arrays import array_of
 
         return array_of(*parts)
+    if library == "torch":
+        from .tensors import tensor_of
+
+        return tensor_of(*parts)
+    if library == "scipy":
+        from .sparse import sparse_of
+
+        return sparse_of(*parts)
     from .frames import frame_of
 
     return frame_of(*parts)

@@ -4,7 +4,8 @@ import os
 import random
 import sys
 
-from . import task, values
+from . import task
+from .descriptors import Descriptors
 
 
 def reserve_stdout() -> int:
@@ -15,10 +16,9 @@ def reserve_stdout() -> int:
 
 
 def main(script: str, stdout: int) -> None:
-    values.spells_floats = True
     sys.stdout.flush()
     sys.stdout = os.fdopen(stdout, "w")
-    task.main(script, seed_torch)
+    task.main(script, seed_torch, Descriptors)
 
 
 def seed_torch() -> None:

@@ -1,10 +1,44 @@
-"""Takes apart results that are more than numbers, texts and plain containers."""
+"""Which objects are plain data, in calls and in results."""
 
 import collections
-import datetime
 import enum
-import os
+import types
 from typing import Any
+
+# A class that was sent has its name and a number in this attribute: a notebook may define a name several times.
+SENT_NAME = "__conun_name__"
+# Containers that return with their attributes, and as the requester's subclasses.
+BASES: dict[str, Any] = {
+    "Counter": collections.Counter,
+    "OrderedDict": collections.OrderedDict,
+    "defaultdict": collections.defaultdict,
+    "deque": collections.deque,
+    "SimpleNamespace": types.SimpleNamespace,
+    "dict": dict,
+    "list": list,
+    "set": set,
+    "tuple": tuple,
+}
+# What a worker may name as the factory of a defaultdict.
+FACTORIES: dict[str, Any] = BASES | {"None": None, "bool": bool, "int": int, "float": float, "str": str}
+
+
+def name_of(kind: type) -> tuple[str, str]:
+    return kind.__module__, vars(kind).get(SENT_NAME, kind.__qualname__)
+
+
+def base_of(kind: type, own: set[str]) -> str | None:
+    """The one of BASES that a class is, or that only the requester's classes extend."""
+    harmless = {*own, "abc", "typing"}
+    foreign = tuple(base for base in kind.__mro__ if base.__module__.partition(".")[0] not in harmless)
+    base = BASES.get(foreign[0].__name__)
+    is_plain = base and foreign == base.__mro__ and not hasattr(kind, "__del__")
+    return foreign[0].__name__ if is_plain else None
+
+
+def is_special(name: object) -> bool:
+    """Libraries obey attributes with such names: numpy takes `__array_interface__` for an address."""
+    return isinstance(name, str) and str.startswith(name, "__")
 
 
 def is_plain_own(kind: type, own: set[str]) -> bool:
@@ -22,7 +56,7 @@ def attributes_of(value: object) -> dict[str, Any]:
 
 
 def library_parts(value: Any) -> tuple[Any, ...] | None:
-    """A value of numpy or pandas. Their own pickles are bound to versions."""
+    """A value of numpy, pandas or torch. Their own pickles are bound to versions."""
     match str(type(value).__module__).partition(".")[0]:
         case "numpy":
             from .arrays import array_parts
@@ -32,52 +66,8 @@ def library_parts(value: Any) -> tuple[Any, ...] | None:
             from .frames import frame_parts
 
             return frame_parts(value)
+        case "torch":
+            from .tensors import is_whole, tensor_parts
+
+            return tensor_parts(value) if is_whole(value) else None
     return None
-
-
-def parts_of(value: Any, own: set[str]) -> tuple[Any, ...]:
-    kind = type(value)
-    if is_plain_own(kind, own):
-        name = kind.__module__, kind.__qualname__
-        if isinstance(value, enum.Flag):
-            return "own", *name, value._value_
-        if isinstance(value, enum.Enum):
-            # `_missing_` may make a member that the class does not list.
-            if value._name_ not in kind.__members__:
-                raise TypeError(f"{value!r} cannot come back, because its enum does not declare it: return its value.")
-            return "own", *name, value._name_
-        return "own", *name, tuple(value) if isinstance(value, tuple) else attributes_of(value)
-    if parts := library_parts(value):
-        return parts
-    match value:
-        case complex():
-            return "complex", value.real, value.imag
-        case range():
-            return "range", value.start, value.stop, value.step
-        case bytearray():
-            return "bytearray", bytes(value)
-        case collections.deque():
-            return "deque", list(value), value.maxlen
-        case dict() if kind in (collections.Counter, collections.OrderedDict):
-            return kind.__name__, dict(value)
-        case dict() if hasattr(kind, "__getattr__"):
-            return "Bunch", dict(value)
-        case dict():
-            return "dict", *[one for pair in value.items() for one in pair]
-        case tuple() if hasattr(kind, "_fields"):
-            further = {name: getattr(value, name) for name in getattr(kind, "_extra_fields", ())}
-            return "Record", dict(zip(kind._fields, value, strict=True)), further
-        case tuple():
-            return "tuple", *value
-        case datetime.timedelta():
-            return "timedelta", value.days, value.seconds, value.microseconds
-        case os.PathLike():
-            return "Path", os.fspath(value)
-    if kind.__name__ in ("date", "time", "datetime", "Decimal", "UUID"):
-        return kind.__name__, str(value)
-    if kind.__name__ == "Fraction":
-        return "Fraction", value.numerator, value.denominator
-    raise TypeError(
-        f"A {kind.__name__} cannot come back: return numbers, texts, containers, arrays, frames, "
-        "or plain objects of your own classes."
-    )

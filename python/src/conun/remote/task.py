@@ -1,17 +1,15 @@
-"""A task: reads its arguments, calls the function, and prints `[value, error, printed]` as JSON.
+"""A task: reads its arguments, calls the function, and writes its answer as in docs/design/python-results.md."""
 
-With an error, the value describes the exception if the function raised it.
-"""
-
-import io
 import json
 import os
 import sys
 import traceback
 from typing import Any
 
+from . import capturing
 from .loading import load_call
-from .values import encoded
+from .preferences import ALLOW_PICKLE
+from .values import MARK, Encoder, Unchecked, encoded
 
 LAST_FRAMES = 10
 MAX_EXCEPTION_CHARACTERS = 100_000
@@ -25,9 +23,11 @@ def own_names() -> set[str]:
 
 def described(error: BaseException) -> Any:
     """Its class, arguments and attributes; with only its message if those cannot be returned."""
+    from .objects import name_of
+
     kind = type(error)
     builtin: Any = next(base for base in kind.__mro__ if base.__module__ == "builtins")
-    name = kind.__module__, kind.__qualname__
+    name = name_of(kind)
     try:
         whole = encoded((*name, builtin.__reduce__(error)[1], vars(error)), own_names())
     except Exception:
@@ -38,9 +38,23 @@ def described(error: BaseException) -> Any:
     return None if vars(error) else encoded((*name, (str(error)[:MAX_EXCEPTION_CHARACTERS],), {}), set())
 
 
-def main(script: str, on_seeded: Any = None) -> None:
-    stdout, value, words = sys.stdout, None, None
-    printed = sys.stdout = io.StringIO()
+def write_answer(file: Any, value: Any, words: str | None, sections: list[bytes], messages: list[Any]) -> None:
+    answer = json.dumps([value, words, ""], separators=(",", ":")).encode()
+    parts = [answer, *sections]
+    if sections or messages:
+        sizes = " ".join(f"~{len(one)}" if type(one) is Unchecked else str(len(one)) for one in parts)
+        parts = [f"{MARK} {sizes}\n".encode(), *parts, json.dumps(messages, separators=(",", ":")).encode()]
+    file.writelines(parts)
+    file.flush()
+
+
+def main(script: str, on_seeded: Any = None, redirect: Any = None) -> None:
+    """redirect: captures further output, until its result is closed."""
+    stdout = sys.stdout
+    value = words = None
+    sections: list[bytes] = []
+    redirection = redirect and redirect()
+    capturing.start()
     try:
         function, arguments = load_call(script)
         if on_seeded:
@@ -50,13 +64,23 @@ def main(script: str, on_seeded: Any = None) -> None:
         except Exception as error:
             value = described(error)
             raise
-        value = encoded(result, own_names())
+        encoder = Encoder(own_names(), ALLOW_PICKLE)
+        try:
+            value = encoder.encode(result)
+        except RecursionError:
+            raise TypeError("The result cannot come back: it is nested too deeply.") from None
+        sections = encoder.sections
+        for loss in encoder.losses:
+            capturing.messages.add("loss", loss)
     except BaseException as error:
         # Python's own report costs so many steps that a small task would run out of them.
         places = [(frame.f_code, line) for frame, line in traceback.walk_tb(error.__traceback__)]
         lines = [f'  File "{code.co_filename}", line {line}, in {code.co_name}\n' for code, line in places]
         theirs = [line for line in lines if "conun/remote" not in line]
         words = f"{''.join(theirs[-LAST_FRAMES:])}{type(error).__name__}: {error}"
-    stdout.write(json.dumps([value, words, printed.getvalue()], separators=(",", ":")))
+    capturing.stop()
+    if redirection:
+        redirection.close()
     stdout.flush()
+    write_answer(stdout.buffer, value, words, sections, capturing.take())
     sys.exit(words)

@@ -1,24 +1,89 @@
-"""Writes a result as JSON: what that lacks is a list of a kind and its parts. `decoding` reads it."""
+"""Writes a result as JSON: what that lacks is a list of a kind and its parts. See docs/design/python-results.md."""
 
 import binascii
 from typing import Any
 
-# Whether arrays of floats are written number by number, which lets spot checks compare them within a tolerance.
-spells_floats = False
+MARK = "conun-result"
+# Longer bytes, and so all arrays, are written after the JSON.
+INLINE_BYTES = 48
+# scikit-learn's names for durations, which differ between honest runs.
+TIMINGS = {"refit_time_", *[f"{kind}{step}_time" for kind in ("", "mean_", "std_") for step in ("fit", "score")]}
+
+
+class Unchecked(bytes):
+    """Spot checks compare only its length."""
+
+
+class Encoder:
+    """own: the requester's modules."""
+
+    def __init__(self, own: set[str], allow_pickle: bool = False, has_sections: bool = True) -> None:
+        self.own = own
+        self.allow_pickle = allow_pickle
+        self.sections: list[bytes] = []
+        # What does not arrive as it was, without repetitions.
+        self.losses: dict[str, None] = {}
+        # By id: each object's node, and the object, which keeps that id unique.
+        self.seen: dict[int, tuple[list[Any], Any]] = {}
+        self._has_sections = has_sections
+        self._labels = 0
+
+    def encode(self, value: Any) -> Any:
+        kind = type(value)
+        if kind is float or kind is str or kind is bool or value is None:
+            return value
+        if kind is int:
+            return value if value.bit_length() <= 64 else ["int", hex(value)]
+        if id(value) in self.seen:
+            return self._reference(value)
+        head, body = self._split(value)
+        node = []
+        for part in head:
+            node.append(self.encode(part))
+        if id(value) in self.seen:  # a tuple within one of its own items
+            return ["last", *node[1:], self._reference(value)]
+        self.seen[id(value)] = node, value
+        for part in body:
+            node.append(part(self) if type(part) is Deferred else self.encode(part))
+        return node
+
+    def _reference(self, value: Any) -> list[Any]:
+        node, _ = self.seen[id(value)]
+        if node[0] != "shared":
+            self._labels += 1
+            node[:0] = "shared", self._labels
+        return ["ref", node[1]]
+
+    def _split(self, value: Any) -> tuple[Any, Any]:
+        """The parts that create the value, and those that fill it. Only the latter can refer to it."""
+        kind = type(value)
+        if kind is list or kind is set:
+            return [kind.__name__], value
+        if kind is tuple or kind is frozenset:
+            return [kind.__name__, *value], ()
+        if kind is dict and TIMINGS.isdisjoint(value):
+            return ["dict"], [one for pair in value.items() for one in pair]
+        if kind is bytes or kind is Unchecked:
+            if self._has_sections and (kind is Unchecked or len(value) > INLINE_BYTES):
+                self.sections.append(value)
+                return ["section", len(value)], ()
+            return ["bytes", binascii.b2a_base64(value, newline=False).decode()], ()
+        from .splitting import split
+
+        return split(value, self)
+
+
+class Deferred:
+    """A part that a function encodes, when its turn has come."""
+
+    def __init__(self, function: Any, value: Any) -> None:
+        self._function = function
+        self._value = value
+
+    def __call__(self, encoder: Encoder) -> Any:
+        return self._function(self._value, encoder)
 
 
 def encoded(value: Any, own: set[str]) -> Any:
-    kind = type(value)
-    if kind is float or kind is str or kind is bool or value is None:
-        return value
-    if kind is int:
-        return value if value.bit_length() <= 64 else ["int", hex(value)]
-    if kind in (list, tuple, set, frozenset):
-        return [kind.__name__, *[encoded(one, own) for one in value]]
-    if kind is dict:
-        return ["dict", *[encoded(one, own) for pair in value.items() for one in pair]]
-    if kind is bytes:
-        return ["bytes", binascii.b2a_base64(value, newline=False).decode()]
-    from .objects import parts_of
-
-    return [encoded(part, own) for part in parts_of(value, own)]
+    """As JSON alone."""
+    return Encoder(own, has_sections=False).encode(value)
