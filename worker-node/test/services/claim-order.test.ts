@@ -20,7 +20,7 @@ const claimed = (batch: number, n: number): BatchView =>
   });
 
 /** Workers that know of one another, at a job of tasks of 20 s. The first is slower by a factor. */
-function network(count: number, tasks: number, batches: readonly BatchView[] = [], slowness = 1) {
+function network(count: number, tasks: number, batches: readonly BatchView[] = [], slowness = 1, exclude = []) {
   const job = jobOf({ taskCount: BigInt(tasks), batchSize: 1, replicas: 1, maxReplicas: 1 }, batches);
   const atWork = Array.from({ length: count }, (_, n) => ({ ...selfOf(n), block: 1 }));
   return atWork.map((self, n) => {
@@ -29,7 +29,11 @@ function network(count: number, tasks: number, batches: readonly BatchView[] = [
       draws: { seedOf: () => undefined },
       ...{ pace: { seconds: () => 20, steps: () => 20 * SPEED }, preparer: { turnSeconds: TURN } },
     } as never);
-    const prepared = { job, stepsPerSecond: SPEED / (n === 0 ? slowness : 1) } as PreparedJob;
+    const prepared = {
+      job,
+      material: { manifest: { exclude } },
+      stepsPerSecond: SPEED / (n === 0 ? slowness : 1),
+    } as PreparedJob;
     const search = { cursor: 0n, busy: new Set<bigint>(), now: NOW, drawn: OPEN_LOTTERY };
     order.offer(prepared, job.batches.keys());
     return {
@@ -97,6 +101,11 @@ describe("the order of claims", () => {
     const [{ job, picks }] = network(128, 10_000);
     Object.assign(job, { sample: new Set([7_000n, 42n]) });
     expect(picks(8)).to.deep.equal([7_000n, 42n]);
+  });
+
+  it("does not wait for the turn of a member that a spot check excludes", () => {
+    const [checker] = network(2, 8, [], 1, [selfOf(1).owner.toLowerCase()]);
+    expect(checker.picks(8)).to.have.length(8);
   });
 
   it("lets one of many idle workers claim a single batch, then four times as many every half turn", () => {

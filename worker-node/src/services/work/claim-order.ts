@@ -67,7 +67,7 @@ export class ClaimOrder extends Component<
     const { job } = prepared;
     if (search.drawn !== OPEN_LOTTERY) return this.short(prepared, self, search, least);
     if (this.#othersEndSooner(prepared)) return pickBatches(job, self, { ...search, isDue: () => false });
-    const { isFirst, place } = this.#places(job, self);
+    const { isFirst, place } = this.#places(prepared, self);
     const isOwn = (batch: bigint) => isReserved(job, batch) || isFirst(batch);
     const own = pickBatches(job, self, { ...search, isDue: isOwn });
     if (own.picks.length === search.want || own.skipped["others-first"] === undefined) return own;
@@ -87,7 +87,7 @@ export class ClaimOrder extends Component<
    * @param fillTimeout Seconds in which an audit can be claimed.
    */
   audits(prepared: PreparedJob, self: Self, open: Iterable<bigint>, isBusy: boolean, fillTimeout: number): Set<bigint> {
-    const { place } = this.#places(prepared.job, self);
+    const { place } = this.#places(prepared, self);
     const patience = this.#slowness(prepared) >= SLOW ? AUDIT_PATIENCE.slow : isBusy ? AUDIT_PATIENCE.busy : 0;
     const seconds = patience * fillTimeout * (prepared.job.sample ? SAMPLED_PATIENCE : 1);
     const isDue = (batch: bigint): boolean => {
@@ -139,10 +139,10 @@ export class ClaimOrder extends Component<
     return roundsLeft(job, live.length) < slowness - 1;
   }
 
-  #places(job: JobView, self: Self): ReturnType<typeof placesOf> {
+  #places({ job, material }: PreparedJob, self: Self): ReturnType<typeof placesOf> {
     const { market } = this.parts;
     const busy = () => new Set([...market.jobs].flatMap(openClaims).map(({ operator }) => operator));
-    return placesOf(job, self.operator, rivalsIn(job, market.atWork), busy);
+    return placesOf(job, self.operator, rivalsIn(job, market.atWork, material.manifest.exclude), busy);
   }
 
   /** Seconds to wait behind so many workers. A claim is seen half a turn after it was sent. */
