@@ -134,6 +134,26 @@ describe("jobs in a pool", function () {
     expect((await refusal(job.replay(0))).code).to.equal("RUNTIME_MISSING");
   });
 
+  it("sizes batches without the trial's start-up, and leaves room for it in the time limit", async () => {
+    let runs = 0;
+    const warming = { run: () => printed("1", runs++ === 0 ? 20 : 0.5), joins: ({ name }) => name === "Trial" };
+    const { spec } = await post([warming], 80);
+    expect([spec.batchSize, spec.limits.steps]).to.deep.equal([10, 200_000_000n]);
+  });
+
+  it("posts a job unmeasured if its trial may fail and does", async () => {
+    const broken = { run: () => ({ ...printed(""), code: 1 }), joins: ({ name }) => name === "Trial" };
+    const { spec } = await post([broken], 40, { trialMayFail: true });
+    expect([purposes()[0], spec.batchSize]).to.deep.equal(["trial", 1]);
+  });
+
+  it("holds no result back if nothing will be checked", async () => {
+    const job = await post([honest, { ...honest, stalls: () => "waiting" }], 2);
+    const results = job.results({ final: false, check: { share: 0, wait: true } });
+    expect((await results.next()).value).to.include({ index: 0, check: "unchecked" });
+    await results.return();
+  });
+
   it("posts a job with a key after its trials were interrupted", async () => {
     const key = "interrupted trials";
     await post([{}], 1);

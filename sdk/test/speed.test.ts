@@ -2,6 +2,7 @@ import { cpuStopwatch, TrapReason } from "@conun/vm";
 import { expect } from "chai";
 import { discounted } from "../src/requester/plan/calibration.ts";
 import { SpeedMeter } from "../src/requester/plan/speed.ts";
+import { timingOfSamples, timingOfTrial } from "../src/requester/plan/start-up.ts";
 
 const SLICE = 2_000_000_000n;
 const WHOLE = 2n ** 39n;
@@ -57,7 +58,7 @@ describe("the speed of a program", () => {
 
   it("stays the one with which an early posting was found affordable", async () => {
     const { meter } = await meterAfter([SLICE], [cutOff(0.5), cutOff(0.25), halted(10n ** 10n, 10)]);
-    const soFar = { trial: {} };
+    const soFar = { trial: { ended: Promise.resolve() } };
     const largest = async (_, mayStop) => {
       await mayStop(soFar);
       await meter.run({ limits: { steps: WHOLE } });
@@ -71,5 +72,29 @@ describe("the speed of a program", () => {
     const seconds = cpuStopwatch();
     Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 300);
     expect(seconds()).to.be.below(0.15);
+  });
+});
+
+describe("start-up", () => {
+  it("is what a sample took beyond the pace of the fastest", () => {
+    const samples = [
+      { steps: 1024n, seconds: 2.25 },
+      { steps: 2048n, seconds: 0.5 },
+    ];
+    expect(timingOfSamples(samples, 4096)).to.deep.equal({ taskSeconds: 1, startSeconds: 2 });
+  });
+
+  it("is taken out of a trial that ends after the posting", async () => {
+    const { meter } = await meterAfter([SLICE], [cutOff(9), cutOff(0.5)]);
+    const ended = Promise.resolve({ seconds: 12, meanSteps: 4n * SLICE });
+    const { trial } = await meter.timed({ seconds: 9, meanSteps: SLICE, trial: { ended } });
+    expect((await trial.ended).timing).to.deep.equal({ taskSeconds: 2, startSeconds: 10 });
+  });
+
+  it("of containers is known only if a worker's later task was faster than every first one", () => {
+    const timing = (workers, times) => timingOfTrial(times.map((seconds, at) => ({ worker: workers[at], seconds })));
+    expect(timing("aba", [4, 5, 0.5])).to.deep.equal({ taskSeconds: 0.5, startSeconds: 4 });
+    expect(timing("abc", [4, 5, 0.5])).to.equal(undefined);
+    expect(timing("aba", [1, 30, 2])).to.equal(undefined);
   });
 });

@@ -73,5 +73,6 @@ export async function settleChildren(
     });
     return job.state({ signal });
   };
-  return { checks: await Promise.all(checks.map(stateAfter)), trials: await Promise.all(trials.map(stateAfter)) };
+  const states = await Promise.all([...checks, ...trials].map(stateAfter));
+  return { checks: states.slice(0, checks.length), trials: states.slice(checks.length) };
 }

@@ -10,6 +10,8 @@ export interface Measurement {
   readonly meanSteps: bigint;
   /** Seconds of one on average, likewise, on this machine. */
   readonly seconds: number;
+  /** The seconds of a task without start-up, and those that a worker spends once on compiling or imports, if they can be told apart. */
+  readonly timing?: { readonly taskSeconds: number; readonly startSeconds: number } | undefined;
   /** Steps per second of the program on an ordinary thread, if a task was long enough to tell. The default price follows it. */
   readonly speed?: number;
   /** Whether one of them used up what a measurement allows: then all figures are lower bounds. */

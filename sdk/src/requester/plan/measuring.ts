@@ -13,6 +13,7 @@ import type { EstimateOptions } from "../options.ts";
 import type { InputSizes, SizedTask } from "./inputs.ts";
 import { planSpace, stepCeiling } from "./plan.ts";
 import type { LoadedProgram } from "./program.ts";
+import { mean, timingOfSamples } from "./start-up.ts";
 
 /** First inputs that are run, at most. */
 export const MEASURED_TASKS = 8;
@@ -278,7 +279,7 @@ export class Measuring {
     const elapsed = Math.max(slice.seconds, (performance.now() - this.#longBegan) / 1000);
     const steps = this.#trialSteps ?? BigInt(Math.round(speed * elapsed));
     const seconds = this.#trialSteps === undefined ? elapsed : Number(steps) / speed;
-    return { ...known, tasks: this.#tasks, maxSteps: steps, meanSteps: steps, seconds, cut: true };
+    return { ...known, tasks: this.#tasks, maxSteps: steps, meanSteps: steps, seconds, timing: undefined, cut: true };
   }
 
   #trial(ended: Promise<Measurement | undefined>): Trial {
@@ -314,13 +315,16 @@ export class Measuring {
     const failed = samples.filter((one) =>
       isOutOfSteps(one) ? one.limit >= limit : !isSuspended(one) && (one.kind === "trapped" || one.code !== 0),
     );
+    const meanSteps = average(({ steps }) => Number(steps));
     const warnings = [...new Set(samples.flatMap(({ log }) => engineWarnings(log)))];
     return {
       ...(warnings.length > 0 && { warnings }),
       tasks: samples.length,
       maxSteps: samples.reduce((most, { steps }) => max(most, steps), 0n),
-      meanSteps: BigInt(Math.round(average(({ steps }) => Number(steps)))),
+      meanSteps: BigInt(Math.round(meanSteps)),
       seconds: average(({ seconds }) => seconds),
+      // A fault is billed at the step limit, not at the steps that ran.
+      timing: samples.some(({ kind }) => kind === "trapped") ? undefined : timingOfSamples(samples, meanSteps),
       cut: samples.some((one) => isOutOfSteps(one) || isSuspended(one)),
       failures: failed.map(({ task, kind, code, log }) => {
         return { task, kind, code, trap: kind === "trapped" ? trapName(code) : undefined, log };
@@ -335,8 +339,6 @@ function tooLong(task: number, seconds: number): Error {
   const message = `Task ${task} did not end in ${Math.round(seconds)} s here and ${most}.`;
   return failure("TASK_TOO_LONG", message, { details: { task, steps: PROVABLE_STEPS } });
 }
-
-const mean = (values: readonly number[]): number => values.reduce((sum, value) => sum + value, 0) / values.length;
 
 /** What a task gave, unless it was cut short. */
 function triedOf(sample: Sample | undefined): TriedTask | undefined {

@@ -47,6 +47,8 @@ export interface ChainView {
   readonly version?: 1 | 2 | undefined;
   /** Workers that were at work of late. */
   readonly workers?: number | undefined;
+  /** Members of the job's pool that can run it. */
+  readonly members?: number | undefined;
   /** Wei of CON that the requester has; plenty if left out. */
   readonly funds?: bigint | undefined;
   /** Seconds until the project that pays for it may do so. */

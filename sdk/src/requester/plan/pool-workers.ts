@@ -73,9 +73,9 @@ export async function ableWorkersOf(client: Client, needs: Omit<Needs, "exclude"
 export const describeUnfit = (pool: number, { reasons }: Fitness): string =>
   `No worker of pool ${pool} can run this job: ${reasons}.`;
 
-/** @throws ConunError `POOL_UNFIT` if no worker can run the job. */
-export async function requireAbleWorker(client: Client, needs: Needs): Promise<void> {
+/** @returns The number of members that can run the job. @throws ConunError `POOL_UNFIT` if there is none. */
+export async function requireAbleWorker(client: Client, needs: Needs): Promise<number> {
   const fitness = await fitnessOf(client, needs);
-  if (fitness.owners.length > 0) return;
+  if (fitness.owners.length > 0) return fitness.owners.length;
   throw failure("POOL_UNFIT", describeUnfit(needs.pool, fitness), { details: { pool: needs.pool } });
 }

@@ -47,6 +47,6 @@ export async function resolveOptions(
     exclude: options.exclude,
     signal,
   };
-  await requireAbleWorker(client, needs);
-  return { options, chain };
+  const members = await requireAbleWorker(client, needs);
+  return { options, chain: { ...chain, members } };
 }

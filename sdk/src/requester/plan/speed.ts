@@ -6,6 +6,7 @@ import { isOutOfSteps, SHORT_STEPS, unlessUnable } from "../local/short-run.ts";
 import { machineFactor } from "./calibration.ts";
 import { TIMED_STEPS } from "./clocks.ts";
 import type { Measuring } from "./measuring.ts";
+import { timingAtSpeed } from "./start-up.ts";
 
 /** CPU seconds of a run beside which compiling its program, two seconds for Python, matters little. */
 const SETTLED_SECONDS = 10;
@@ -55,7 +56,7 @@ export class SpeedMeter implements TaskRuntime {
     const settled = this.#timings.filter(({ cpuSeconds }) => cpuSeconds >= SETTLED_SECONDS);
     if (settled.length === 0) await this.#repeat();
     const here = settled.length > 0 ? speedOf(settled) : Math.max(...this.#timings.map((one) => speedOf([one])));
-    return { ...measured, speed: here / this.#machine() };
+    return { ...withTiming(measured, here), speed: here / this.#machine() };
   }
 
   /** Adds the speed to what a measurer that runs on this meter finds. */
@@ -71,7 +72,7 @@ export class SpeedMeter implements TaskRuntime {
         };
         const measured = await measurer.largest(sizes, mayStop && ask);
         // A job is posted early at the price that was found affordable.
-        const isAsked = measured?.trial !== undefined && measured.trial === asked?.trial;
+        const isAsked = measured?.trial !== undefined && measured.trial.running === asked?.trial?.running;
         return isAsked ? asked : measured && this.timed(measured);
       },
     };
@@ -94,6 +95,16 @@ export function withinBudget(measured: Measurement, suffices: (measured: Measure
   return (
     [0, 1, 2, 3, 4].map((quarters) => ({ ...measured, speed: speed * 2 ** (quarters / 4) })).find(suffices) ?? measured
   );
+}
+
+/** Takes start-up out of the time of a task, also in the final measurement of a trial that still runs. */
+function withTiming(measured: Measurement, stepsPerSecond: number): Measurement {
+  const { trial } = measured;
+  const timed = { ...measured, timing: timingAtSpeed(measured, stepsPerSecond) };
+  if (trial === undefined) return timed;
+  const ended = trial.ended.then((whole) => whole && withTiming(whole, stepsPerSecond));
+  ended.catch(() => undefined); // nobody listens unless the job is posted
+  return { ...timed, trial: { ...trial, ended } };
 }
 
 const speedOf = (timings: readonly Timing[]): number =>

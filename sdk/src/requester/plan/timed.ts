@@ -53,7 +53,7 @@ export function timedOptions(
   const seconds = Number(steps) / stepsPerSecond;
   const held =
     available === undefined ? undefined : available / max(1n, BATCHES_AT_ONCE.proofs * worstCaseOf(1n, steps, cost));
-  const batchSize = options.batchSize ?? planBatchSize(work, stepsPerSecond, seconds, chain.workers, held);
+  const batchSize = options.batchSize ?? planBatchSize(work, stepsPerSecond, seconds, chain, held);
   const deadline = Math.ceil(DEADLINE.factor * batchSize * seconds) + DEADLINE.seconds;
   const { execute = deadline } = options.timeouts ?? {};
   if (execute < deadline) {
@@ -103,7 +103,7 @@ function planBatchSize(
   { taskCount, measured }: Pick<WorkView, "taskCount" | "measured">,
   stepsPerSecond: number,
   limitSeconds: number,
-  workers: number | undefined,
+  { workers = LEAST_WORKERS, members = 0 }: ChainView,
   held: bigint | undefined,
 ): number {
   if (!isComplete(measured)) return 1;
@@ -112,7 +112,8 @@ function planBatchSize(
     BATCH_SECONDS.usual / (START_SECONDS + Number(measured.meanSteps) / stepsPerSecond),
     BATCH_SECONDS.limit / limitSeconds,
     BATCH_OUTPUT_BYTES / output,
-    taskCount / Math.max(LEAST_BATCHES, 4 * (workers ?? LEAST_WORKERS)),
+    // Members that were idle of late may be offline, so they count half.
+    taskCount / Math.max(LEAST_BATCHES, 4 * workers, 2 * members),
     Number(held ?? Number.POSITIVE_INFINITY),
   );
   return Math.max(1, Math.floor(size));

@@ -25,6 +25,7 @@ import { isWorkedOn, type Progress } from "../track/progress.ts";
 import type { JobView } from "../types/job-view.ts";
 import { authorsOf } from "./authors.ts";
 import { backupSettings, budgetCoversBackup } from "./backup-terms.ts";
+import { earlyCloser } from "./early-close.ts";
 import type { PoolJob } from "./job.ts";
 import { type CheckRecord, decodeRecord, encodeRecord } from "./record.ts";
 
@@ -42,7 +43,7 @@ export interface Answers {
   readonly authors: ReadonlyMap<bigint, Address>;
   /** Excluded owners that claimed a batch anyway. */
   readonly intruders: readonly Address[];
-  /** Whether a batch was given up because its worker is offline. */
+  /** Whether a batch was given up because its worker is offline, or has committed and never revealed. */
   readonly isStranded: boolean;
 }
 
@@ -146,10 +147,17 @@ export class CheckJobs {
       const isDeserted = asked.length > 0 && asked.every((operator) => offline.has(operator));
       return waiting === 0 || closed || isSpent || isDeserted || performance.now() - workedAt >= 1000 * patience;
     };
-    if (patience > 0) await job.wait({ signal, until: isOver });
+    const write = { signal, maxFeePerGas: this.#maxFeePerGas };
+    const closeEarly = earlyCloser(job, write);
+    let isClosedEarly = false;
+    const until = (progress: Progress, state: JobState): boolean => {
+      isClosedEarly = this.canPost && closeEarly(progress);
+      return isOver(progress, state);
+    };
+    if (patience > 0) await job.wait({ signal, until });
     let state = await job.state({ signal });
-    if (this.canPost && !state.closed) {
-      await job.leave({ signal, maxFeePerGas: this.#maxFeePerGas });
+    if (isClosedEarly || (this.canPost && !state.closed)) {
+      await job.leave(write);
       // A member may have claimed just before it closed.
       if (patience > 0) await job.wait({ signal, until: isOver });
       state = await job.state({ signal });
@@ -158,7 +166,7 @@ export class CheckJobs {
     return {
       authors: new Map([...authorsOf(state)].filter(([, owner]) => !isExcluded(owner))),
       intruders: [...new Set(claimants.filter(isExcluded))],
-      isStranded,
+      isStranded: isStranded || (isClosedEarly && authorsOf(state).size < state.batches.size),
     };
   }
 
@@ -213,10 +221,10 @@ export class CheckJobs {
       left = await this.#left(prepaid);
     }
     if (left < planned.tiedUp) planned = await plan(1, steps);
-    if (left < planned.worstCase) {
-      const states = await Promise.all(
-        [this.#pool, ...this.backups].map(({ job }) => job.state({ signal: this.#signal })),
-      );
+    // The average of a batch hides the start-up that a check may have to pay, and a trial task shows it.
+    for (const others of [this.all, this.backups]) {
+      if (left >= planned.worstCase) break;
+      const states = await Promise.all([this.#pool, ...others].map(({ job }) => job.state({ signal: this.#signal })));
       planned = await plan(1, max(1n, min(steps, LEAST_MARGIN * states.map(longestOf).reduce(max))));
     }
     return left < planned.worstCase ? undefined : { ...planned.options, budget: min(left, planned.tiedUp) };

@@ -91,6 +91,11 @@ class PoolChecks {
     return (this.#options.liars?.length ?? 0) > 0 || this.#jobs.all.some(({ purpose }) => purpose !== "trial");
   }
 
+  /** Whether a member may still be named. One sample can discard all its results, so none is safe before the last check. */
+  get mayRefute(): boolean {
+    return this.#share > 0 || this.#jobs.all.length > 0 || isPrivate(this.#pool.job.spec);
+  }
+
   /** A result as its member has published it, with the details of a failure. */
   readonly detailed = (result: TaskResult): TaskResult => withFailureDetails(result, this.#traits);
 
@@ -223,7 +228,7 @@ export async function* poolResults(
     for await (const result of pool.unchecked(reading(final))) yield checks.detailed(result);
     return;
   }
-  const waits = final || check.wait === true || checks.hasHistory;
+  const waits = final || (check.wait === true && checks.mayRefute) || checks.hasHistory;
   const expectsChecks = !waits && (await checks.willCheck());
   /** Results that will be replaced, and tasks that may be posted again with a higher limit once the checks have their budget. */
   const held = new Map<number, TaskResult>();

@@ -3,6 +3,7 @@ import type { Client } from "../../client/client.ts";
 import { failure } from "../../errors/failure.ts";
 import { max, min, sum } from "../../protocol/amounts.ts";
 import type { Address, Hex } from "../../protocol/primitives.ts";
+import type { JobState } from "../../protocol/state.ts";
 import { type Connection, connections } from "../children/connection.ts";
 import { TRIAL_ATTEMPTS, trialKey } from "../children/keys.ts";
 import { findOrPost, postChild } from "../children/post.ts";
@@ -11,12 +12,14 @@ import { isOutOfTime } from "../local/short-run.ts";
 import type { MapOptions } from "../options.ts";
 import type { InputSizes, SizedTask } from "../plan/inputs.ts";
 import type { LoadedProgram } from "../plan/program.ts";
+import { amortised, timingOfTrial } from "../plan/start-up.ts";
 import { FEW_TASKS, namedLimit } from "../plan/timed.ts";
 import { costOf } from "../settle/cost-so-far.ts";
 import { strandedBatches, watchOffline } from "../track/liveness.ts";
 import type { TaskResult } from "../track/outputs.ts";
 import { hasFailed } from "../verify/compare.ts";
 import { authorsOf } from "./authors.ts";
+import { earlyCloser } from "./early-close.ts";
 import { encodeRecord } from "./record.ts";
 import { fitnessFor, waitingReporter } from "./waiting.ts";
 
@@ -33,6 +36,7 @@ interface Attempt {
   /** Members that can run the job and took no part. */
   readonly others: readonly Address[];
   readonly authors: readonly Address[];
+  readonly timing: Measurement["timing"];
 }
 
 /** Measures a program that cannot run here with a small paid job in its pool. Its results later count as spot checks. */
@@ -70,10 +74,12 @@ export class PoolTrial {
     const isFailure = (result: TaskResult): boolean => hasFailed(result) && (steps === named || !isOutOfTime(result));
     let exclude = this.#options.exclude ?? [];
     for (let attempt = 0; attempt < TRIAL_ATTEMPTS; attempt++) {
-      const { results, authors, others } = await this.#attempt(conun, tasks, { steps, exclude, attempt });
+      const { results, authors, others, timing } = await this.#attempt(conun, tasks, { steps, exclude, attempt });
       if (results.length === 0) continue;
       const own = results.map((result) => ({ ...result, index: (tasks[result.index] as SizedTask).index }));
-      if (!own.every(isFailure)) return this.#measurementOf(own, isFailure);
+      if (!own.every(isFailure))
+        return amortised({ ...this.#measurementOf(own, isFailure), timing }, count, this.#stepsPerSecond);
+      if (this.#options.trialMayFail === true) return undefined;
       if (attempt + 1 === TRIAL_ATTEMPTS || others.length === 0) throw trialFailed(own);
       exclude = [...exclude, ...authors];
     }
@@ -111,12 +117,14 @@ export class PoolTrial {
     onTrial?.(news);
     const report = waitingReporter(job, (waiting) => onTrial?.({ ...news, waiting }), signal);
     const offlineIn = watchOffline(job, signal);
+    const closeEarly = earlyCloser(job, { maxFeePerGas });
     let stranded = 0;
     try {
       await job.wait({
         signal,
         until: (progress, state) => {
           report(progress, state);
+          closeEarly(progress);
           const mayGiveUp = attempt + 1 < TRIAL_ATTEMPTS || progress.revealed + progress.settled > 0;
           stranded = mayGiveUp ? strandedBatches(state, offlineIn(state)).length : 0;
           return progress.waiting + progress.claimed + progress.committed === stranded;
@@ -140,7 +148,9 @@ export class PoolTrial {
     if (stranded > 0)
       this.spent += BigInt(stranded) * (await getWorstCase(this.#client, { spec: job.spec, batch: 0n, signal }));
     const { owners } = await fitnessFor(job, signal);
-    return { results, authors, others: owners.filter((owner) => !authors.includes(owner) && !exclude.includes(owner)) };
+    const others = owners.filter((owner) => !authors.includes(owner) && !exclude.includes(owner));
+    const timing = results.some(hasFailed) ? undefined : timingOfTrial(runsOf(state, this.#stepsPerSecond));
+    return { results, authors, others, timing };
   }
 
   #measurementOf(results: readonly TaskResult[], isFailure: (result: TaskResult) => boolean): Measurement {
@@ -162,6 +172,14 @@ export class PoolTrial {
       results: ended.map(({ index, kind, code, steps, output }) => ({ task: index, kind, code, steps, output })),
     };
   }
+}
+
+/** The revealed tasks of a trial, in the order of their claims. */
+function runsOf({ batches }: JobState, stepsPerSecond: number): { worker: Address; seconds: number }[] {
+  return [...batches.values()]
+    .flatMap(({ assignments }) => assignments.filter(({ totalSteps }) => totalSteps !== undefined))
+    .sort((a, b) => a.deadline - b.deadline)
+    .map(({ operator, totalSteps }) => ({ worker: operator, seconds: Number(totalSteps) / stepsPerSecond }));
 }
 
 function trialFailed(results: readonly TaskResult[]): Error {

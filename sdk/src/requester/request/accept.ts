@@ -49,6 +49,7 @@ const KNOWN: Record<DataOption, true | readonly string[]> = {
   timeouts: ["match", "execute", "verify"],
   tolerance: true,
   trial: true,
+  trialMayFail: true,
 };
 
 const REMEMBERED_WARNINGS = 1_000;
