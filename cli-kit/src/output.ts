@@ -11,8 +11,12 @@ export interface Output {
   readonly format: OutputFormat;
   /** Whether a person watches: progress may redraw its line. */
   readonly live: boolean;
-  /** A line of what is going on; not part of the result. */
-  note(line: string): void;
+  /**
+   * A line of what is going on; not part of the result.
+   *
+   * @param kind For programs that read the log: a job's `plan`, or a routine `status` that the next one replaces.
+   */
+  note(line: string, kind?: "plan" | "status"): void;
   /** The command's result: `text` for people, `value` for programs. */
   result(value: unknown, text: string): void;
   /** Bytes to standard output, unchanged. */
@@ -33,8 +37,8 @@ export function processOutput(format: OutputFormat, logFormat = format, counts?:
   return {
     format,
     live: format === "text" && logFormat === "text" && process.stderr.isTTY === true,
-    note: (line) => {
-      if (logFormat === "json") print(process.stderr, { time: new Date().toISOString(), note: line });
+    note: (line, kind) => {
+      if (logFormat === "json") print(process.stderr, { time: new Date().toISOString(), note: line, kind });
       else write(process.stderr, `${line}\n`);
     },
     result: (value, text) => {

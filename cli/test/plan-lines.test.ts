@@ -73,6 +73,10 @@ describe("the plan before a job", () => {
   it("gives the cost once the trial has ended, and says why a job waits for it", () => {
     const ended = describeTrialEnd({ ...MEASURED, seconds: 20 }, con("19"));
     expect(ended).to.equal("measured: about 20 s per task, so the job should cost about 19 CON");
+    const timing = { taskSeconds: 0.52, startSeconds: 11.4 };
+    expect(describeTrialEnd({ ...MEASURED, seconds: 12, timing }, con("19"))).to.equal(
+      "measured: about 0.5 s per task, after 11 s of start-up per worker, so the job should cost about 19 CON",
+    );
     expect(describeTrialWait(con("674"), true)).to.match(/reserve 674 CON, more than its budget$/);
     expect(describeTrialWait(con("674"), false)).to.match(/more than half of your CON$/);
   });

@@ -9,10 +9,11 @@ import { NotFinalFolder } from "../src/commands/job/results/not-final.ts";
 import { ResultFolder } from "../src/commands/job/results/results.ts";
 import { disputesText, forgeriesText, runRows, speedOf, speedText } from "../src/commands/job/results/summary.ts";
 import { leavingText, type Standing } from "../src/commands/job/settle/leaving.ts";
-import { etaText, JobScreen, progressText } from "../src/commands/job/track/follow.ts";
+import { JobScreen, progressText } from "../src/commands/job/track/follow.ts";
 import { segmentsText, taskText } from "../src/commands/job/track/segments.ts";
 import { SILENT, watchSilence } from "../src/commands/job/track/silence.ts";
 import { standingOfRun } from "../src/commands/job/track/standing.ts";
+import { secondsLeft } from "../src/commands/job/track/time-left.ts";
 import { activity } from "../src/output/activity.ts";
 import { aside, type Drawn, leaveLine, takeLine } from "../src/output/last-line.ts";
 import type { Output } from "../src/output/output.ts";
@@ -65,8 +66,24 @@ describe("what is said while one waits", () => {
     });
   });
 
-  it("the remaining time follows from the rate so far", () => {
-    expect([etaText(0, 10, 5), etaText(32, 96, 25), etaText(10, 0, 5)]).to.deep.equal(["", ", about 75 s left", ""]);
+  it("the remaining time follows from the rate after start-up", () => {
+    const first = { results: 1, seconds: 33 };
+    const arrivals = [first, { results: 33, seconds: 58 }];
+    expect(secondsLeft(arrivals, 96)).to.equal(75);
+    for (const unknown of [secondsLeft([], 10), secondsLeft([first], 63), secondsLeft(arrivals, 0)])
+      expect(unknown).to.equal(undefined);
+  });
+
+  it("the remaining time is right at each arrival when workers deliver in rounds", () => {
+    for (const workers of [1, 2, 7]) {
+      // Batches of 4 tasks and 20 s, after 30 s of start-up.
+      const arrivals = Array.from({ length: 4 * workers }, (_, at) => ({
+        results: 4 * (at + 1),
+        seconds: 50 + 20 * Math.floor(at / workers) + (at % workers),
+      }));
+      const estimates = arrivals.map((_, at) => secondsLeft(arrivals.slice(0, at + 1), 40 * workers));
+      expect(estimates).to.deep.equal(arrivals.map((_, at) => (at < workers ? undefined : 200)));
+    }
   });
 
   it("the remaining time is withdrawn once it has passed, or the job is held up", async () => {
@@ -74,9 +91,15 @@ describe("what is said while one waits", () => {
     const bar = { tell: (_, text) => void lines.push(text), end() {} };
     using screen = new JobScreen({ out: { live: true, note() {} } }, { client: { pollingMs: 100 } }, bar);
     const job = { id: "0x12", state: () => new Promise(() => undefined) };
-    const show = (revealed) => screen.progress(job, { tasks: 4, settled: 0, refunded: 0, revealed });
+    const show = (revealed) => {
+      performance.now = () => 100 * revealed;
+      screen.progress(job, { tasks: 4, settled: 0, refunded: 0, revealed });
+      delete performance.now;
+    };
     show(0);
+    show(1);
     show(2);
+    expect(lines.slice(1)).to.deep.equal(["1/4 results in", "2/4 results in, about 1 s left"]);
     screen.withdrawEta();
     show(2);
     expect(lines.at(-1)).to.equal("2/4 results in");

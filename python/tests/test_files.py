@@ -92,7 +92,8 @@ class Files(Project):
 
     def test_warnings_are_shown_without_progress(self):
         with contextlib.redirect_stderr(io.StringIO()) as shown:
-            display = Display(1, False)
+            display = Display(False)
+            job = display.begin(1)
             for note in "packing", "warning: possible secrets", "plan\n\ntask 3 failed", "warning: posting anyway":
-                display.note(note)
+                display.command_note(job, note, "plan" if note.startswith("plan") else None)
         self.assertRegex(shown.getvalue(), "(?s)^conun: warning: possible secrets.*posting anyway.*task 3 failed")

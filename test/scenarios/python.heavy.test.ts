@@ -13,6 +13,8 @@ describe("the package for Python", function () {
 
   it("passes its unit tests", () => python.tests("test_*.py"));
 
+  it("prints a plan, one bar and a summary", () => python.tests("network_display.py"));
+
   it("runs the README's example", async () => {
     const [primes] = await python.examples("python run", "README.md");
     expect(primes?.stdout).to.equal("[4, 25, 168]\n");

@@ -23,8 +23,8 @@ export function activity({ live, note }: Output, patienceMs = PATIENCE_MS): Acti
       end();
       if (line === undefined) forget = remind(note, text);
       if (line !== undefined) line.tell(0, text);
-      else if (holdsThread) note(text);
-      else timer = setTimeout(() => note(text), patienceMs);
+      else if (holdsThread) note(text, "status");
+      else timer = setTimeout(() => note(text, "status"), patienceMs);
     },
     [Symbol.dispose]: end,
   };

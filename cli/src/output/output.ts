@@ -19,9 +19,9 @@ export const toJson = (value: unknown): string => commonJson(value, COUNTS);
 /** An output on the process's own streams, with that JSON. */
 export function processOutput(format: Output["format"], logFormat: Output["format"]): Output {
   const out = commonOutput(format, logFormat, COUNTS);
-  const note = (line: string): void => {
+  const note: Output["note"] = (line, kind) => {
     said();
-    aside(() => out.note(line));
+    aside(() => out.note(line, kind));
   };
   return { ...out, note };
 }

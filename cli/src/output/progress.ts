@@ -27,7 +27,7 @@ export function progressBar({ live, note }: Output, pauseMs = 0): ProgressBar {
     tell(_, text) {
       if (text === last || performance.now() < next) return;
       [last, next] = [text, performance.now() + pauseMs];
-      note(text);
+      note(text, "status");
     },
     end: () => undefined,
   };

@@ -1,5 +1,5 @@
 /** Keeps a log from falling silent: there nothing moves that shows a command to be alive. */
-import { duration } from "@conun/cli-kit";
+import { duration, type Output } from "@conun/cli-kit";
 
 /** Milliseconds of silence after which a log hears again what is waited for: with a late timer, still within 10 s. */
 export const SILENCE_MS = 8_000;
@@ -18,7 +18,7 @@ export function said(): void {
  * @returns What ends it.
  */
 export function remind(
-  note: (line: string) => void,
+  note: Output["note"],
   text: string,
   isNamed: () => boolean = () => false,
   silenceMs: number = SILENCE_MS,
@@ -28,7 +28,7 @@ export function remind(
     const now = performance.now();
     if (now - Math.max(since, lastSaid) < silenceMs || isNamed()) return;
     said();
-    note(`${text} (for ${duration((now - since) / 1000)} now)`);
+    note(`${text} (for ${duration((now - since) / 1000)} now)`, "status");
   }, silenceMs / 8);
   timer.unref();
   return () => clearInterval(timer);

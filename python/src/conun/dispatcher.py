@@ -16,7 +16,7 @@ from .call import Call, CallFuture, uncaught_interrupt
 from .call_parcel import CallParcel, Streams
 from .capturing import Captured, Capturer
 from .command import Command
-from .display import bar_class
+from .display import Display
 from .errors import Caller, CannotTravel, ConunError, TaskFailed
 from .initializer import Initializer, is_initializer_failure, report_broken
 from .options import JobOptions
@@ -48,7 +48,9 @@ class Dispatcher:
             raise TypeError("Give budget= and network= as arguments of their own.")
         if options.seed == "index":
             raise ValueError('seed="index" is only for conun.map: every job would draw the same numbers.')
-        bar_class()
+        self._display = Display(options.progress, options.flags)
+        # joblib never closes its backend.
+        weakref.finalize(self, self._display.close)
         self._options, self._caller, self._stops_at_failure = options, caller, stops_at_failure
         self._budget = None if options.budget is None else Budget(options.budget, options.network_flags)
         self._capturer = Capturer(initializer)
@@ -130,6 +132,7 @@ class Dispatcher:
         with self._state:
             self._is_closed = True
             self._state.notify_all()
+        self._display.close()
 
     def join(self) -> None:
         with self._state:
@@ -204,7 +207,7 @@ class Dispatcher:
                 [*options.map_flags, *budget, "--allow-failures"],
                 ordered=False,
                 raises=False,
-                progress=options.progress,
+                display=self._display,
                 trial_seconds=options.trial_seconds if may_fork({one.thread for one in calls.values()}) else 0,
                 stops_at=self._stops_at if self._stops_at_failure or self._capturer.initializer else None,
                 allow_pickle=options.allow_pickle,

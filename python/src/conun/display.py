@@ -1,18 +1,25 @@
-"""Shows how a map stands: with a bar in terminals and notebooks, with lines in a log."""
+"""Shows a plan, progress and a summary: with a bar in terminals and notebooks, with a line a minute in a log."""
 
+import dataclasses
 import functools
 import re
 import sys
+import threading
 import time
 import warnings
+from collections.abc import Sequence
+from decimal import Context
 from typing import Any
 
 from .receiving import as_text
 
-LINE_EVERY_SECONDS = 10
-REPEAT_SECONDS = 60
-# The rest of a progress line, such as the checkpoints and cost of long tasks, goes next to the bar.
-SHOWN_BY_BAR = r"^\d+/\d+ results in|, about [^,]* left"
+LINE_EVERY_SECONDS = 60
+# After its first summary, an executor shows no bar for shorter jobs.
+LATER_BAR_SECONDS = 10
+# tqdm's own estimate would count start-up as work. The command's is in the postfix.
+BAR_FORMAT = "conun: {n_fmt}/{total_fmt} |{bar:20}| {elapsed}{postfix}"
+NOTEBOOK_BAR_FORMAT = BAR_FORMAT.replace(":20", "")
+COUNT = re.compile(r"^(\d+)/\d+ results in(, )?")
 
 
 @functools.cache
@@ -22,36 +29,168 @@ def bar_class() -> Any:
     return tqdm
 
 
+def is_notebook() -> bool:
+    return type(sys.stderr).__module__.startswith("ipykernel")
+
+
+@dataclasses.dataclass(eq=False)
+class JobProgress:
+    total: int
+    computed: int = 0
+    status: str = ""
+    plan: str = ""
+
+
+@dataclasses.dataclass
+class Totals:
+    """Of the jobs that have completed. seconds: while any job was running. spent: in wei."""
+
+    jobs: int = 0
+    results: int = 0
+    seconds: float = 0
+    spent: int = 0
+    last_job: str | None = None
+    last_evidence: str = ""
+
+    def __str__(self) -> str:
+        results = f"{self.results:,} result{'' if self.results == 1 else 's'}"
+        minutes, seconds = divmod(max(1, round(self.seconds)), 60)
+        elapsed = f"{minutes} min {seconds} s" if minutes else f"{seconds} s"
+        cost = f"about {Context(prec=4).divide(self.spent, 10**18):f} CON"
+        if self.jobs == 1:
+            return f"{results} in {elapsed} for {cost}; spot checks: {self.last_evidence}"
+        return f"{results} of {self.jobs:,} jobs in {elapsed} for {cost}; the last job was {self.last_job}"
+
+
 class Display:
-    def __init__(self, total: int, is_wanted: bool) -> None:
-        self._is_notebook = type(sys.stderr).__module__.startswith("ipykernel")
-        has_bar = is_wanted and (sys.stderr.isatty() or self._is_notebook)
-        self._bar = bar_class()(total=total, unit="result", disable=not has_bar)
-        self._is_wanted, self._last_line = is_wanted, time.monotonic()
-        self.standing = self._withheld = self._written = ""
+    """For one map, or for all jobs of an executor, which share one bar and repeat no note."""
 
-    def note(self, text: str) -> None:
-        if text.startswith("warning: posting anyway"):  # the reasons are in the plan, which came just before
-            text = f"{text}\n{self._withheld}".rstrip()
-        if not self._is_wanted and not text.startswith("warning:"):
-            self._withheld = text
+    def __init__(self, is_wanted: bool, flags: Sequence[str] = ()) -> None:
+        """flags: those of the command. With --verbose, all its notes are printed."""
+        bar_class()
+        self._is_wanted = is_wanted
+        self._is_verbose = "--verbose" in flags
+        self._is_closed = False
+        self._lock = threading.RLock()
+        self._bar: Any = None
+        self._running: list[JobProgress] = []
+        # The jobs that have ended since the display was last idle, added up.
+        self._ended = JobProgress(0)
+        self._totals = Totals()
+        self._summarized_jobs = 0
+        self._printed: set[str] = set()
+        self._busy_since = self._last_line_at = time.monotonic()
+
+    def begin(self, total: int) -> JobProgress:
+        with self._lock:
+            if not self._running:
+                self._busy_since = time.monotonic()
+                self._ended = JobProgress(0)
+            self._running.append(JobProgress(total))
+            self._draw()
+            return self._running[-1]
+
+    def note(self, text: str, topic: str | None = None) -> None:
+        """Prints the first note of each topic, which is its text by default."""
+        with self._lock:
+            is_new = self._is_verbose or (topic or text) not in self._printed
+            if is_new and (self._is_wanted or text.startswith("warning:")):
+                self._printed.add(topic or text)
+                self._write(text)
+
+    def command_note(self, job: JobProgress, text: str, kind: str | None) -> None:
+        if kind == "status" and not self._is_verbose:
+            job.status = as_text(text)
+        elif kind == "plan":
+            job.plan = text
+            # A plan with other rows, such as that of long tasks or one with warnings, is another topic.
+            self.note(text, " ".join(re.findall(r"(?m)^\S+", text)))
+        elif text.startswith("warning: posting anyway") and not self._is_wanted:  # the reasons are in the plan
+            self.note(f"{text}\n{job.plan}".rstrip())
         else:
-            self._bar.write(f"conun: {as_text(text)}".replace("\n", "\n       "), file=sys.stderr)
-            self._last_line = time.monotonic()
+            self.note(text)
 
-    def show(self, arrived: int) -> None:
-        wait = REPEAT_SECONDS if self.standing == self._written else LINE_EVERY_SECONDS
-        if not self._bar.disable:
-            self._bar.n = arrived
-            self._bar.set_postfix_str(re.sub(SHOWN_BY_BAR, "", self.standing).strip(", "))
-        elif self.standing and time.monotonic() - self._last_line >= wait:
-            self._written = self.standing
-            self.note(self.standing)
+    def progress(self, job: JobProgress, text: str) -> None:
+        """The command also counts the results that still wait for their spot checks."""
+        if count := COUNT.match(text):
+            job.computed = int(count[1])
+        job.status = COUNT.sub("", text)
+
+    def show(self, job: JobProgress, arrived: int) -> None:
+        with self._lock:
+            job.computed = max(job.computed, arrived)
+            self._draw()
 
     def make_room(self) -> None:
         """For what the loop's body prints. A notebook shows that apart, and would store each clearing."""
-        if not self._is_notebook:
-            self._bar.clear()
+        with self._lock:
+            if self._bar is not None and not is_notebook():
+                self._bar.clear()
+
+    def completed(self, job: JobProgress, job_id: str | None, spent: int, evidence: str) -> None:
+        with self._lock:
+            self._totals.jobs += 1
+            self._totals.results += job.total
+            self._totals.spent += spent
+            self._totals.last_job = job_id
+            self._totals.last_evidence = evidence
+
+    def end(self, job: JobProgress) -> None:
+        with self._lock:
+            if job not in self._running:
+                return
+            self._running.remove(job)
+            self._ended.total += job.total
+            self._ended.computed += job.computed
+            if self._running:
+                return
+            self._totals.seconds += time.monotonic() - self._busy_since
+            if self._bar is not None:
+                self._draw()
+                self._bar.close()
+                self._bar = None
+            if self._is_closed or not self._summarized_jobs or is_line_due(self._last_line_at):
+                self._summarize()
 
     def close(self) -> None:
-        self._bar.close()
+        """No further job is expected: the last summary is printed as soon as none runs."""
+        with self._lock:
+            self._is_closed = True
+            if not self._running:
+                self._summarize()
+
+    def _summarize(self) -> None:
+        if self._is_wanted and self._totals.jobs > self._summarized_jobs:
+            self._summarized_jobs = self._totals.jobs
+            self._write(str(self._totals))
+
+    def _draw(self) -> None:
+        if not self._is_wanted:
+            return
+        jobs = [self._ended, *self._running]
+        computed = sum(job.computed for job in jobs)
+        total = sum(job.total for job in jobs)
+        status = f"{len(self._running)} jobs running" if len(self._running) > 1 else jobs[-1].status
+        if not sys.stderr.isatty() and not is_notebook():
+            if is_line_due(max(self._last_line_at, self._busy_since)):
+                self._write(f"{computed}/{total} results in, {status}".removesuffix(", "))
+            return
+        if self._bar is None:
+            if self._summarized_jobs and time.monotonic() - self._busy_since < LATER_BAR_SECONDS:
+                return
+            bar_format = NOTEBOOK_BAR_FORMAT if is_notebook() else BAR_FORMAT
+            self._bar = bar_class()(total=total, bar_format=bar_format, leave=not self._summarized_jobs)
+        if self._bar.total != total and not self._bar.disable:
+            began = self._bar.start_t
+            self._bar.reset(total)  # a notebook's widget takes a new total in no other way
+            self._bar.start_t = began
+        self._bar.n = computed
+        self._bar.set_postfix_str(status)
+
+    def _write(self, text: str) -> None:
+        bar_class().write(f"conun: {as_text(text)}".replace("\n", "\n       "), file=sys.stderr)
+        self._last_line_at = time.monotonic()
+
+
+def is_line_due(since: float) -> bool:
+    return time.monotonic() - since >= LINE_EVERY_SECONDS

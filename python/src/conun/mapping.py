@@ -8,6 +8,7 @@ from typing import Any, Literal, TypeVar, Unpack, overload
 
 from .budget import con_text
 from .command import ask
+from .display import Display
 from .errors import Caller, TaskFailed
 from .generators import Seed
 from .options import JobOptions, check_allow_pickle, check_function
@@ -119,7 +120,8 @@ def map(
     parcel = Parcel(function, zip(first, *more, strict=False), job.files, job.seed, is_native=job.is_native)
     caller = Caller()
     job.warn_of(parcel, caller)
-    choices = Choices(flags, ordered, not return_exceptions, progress, job.trial_seconds, allow_pickle=allow_pickle)
+    display = Display(progress, job.flags)
+    choices = Choices(flags, ordered, not return_exceptions, display, job.trial_seconds, allow_pickle=allow_pickle)
     return Results(Run(parcel, choices, caller), lambda _, value: value, job.network_flags, job.seed)
 
 
@@ -147,7 +149,8 @@ def attach(
     chosen = JobOptions.of(network=network, options=options)
     state = ask("describe", job, *chosen.network_flags)
     posted = Posted(state["jobId"], int(state["spec"]["taskCount"]))
+    display = Display(progress, chosen.flags)
     choices = Choices(
-        [*chosen.flags, *chosen.network_flags], ordered, not return_exceptions, progress, allow_pickle=allow_pickle
+        [*chosen.flags, *chosen.network_flags], ordered, not return_exceptions, display, allow_pickle=allow_pickle
     )
     return Results(Run(posted, choices, Caller()), lambda _, value: value, chosen.network_flags, None)

@@ -26,7 +26,7 @@ class Choices:
     flags: list[str]
     ordered: bool
     raises: bool
-    progress: bool
+    display: Display
     # 0 for no local trial.
     trial_seconds: float = 0
     # Whether a task that fails in the sandbox on this machine is raised before the job is posted.
@@ -69,6 +69,7 @@ class Run:
         on_replaced: Callable[[int, Any], str | None] = in_results,
     ) -> None:
         self._work, self._choices, self._caller, self._on_replaced = work, choices, caller, on_replaced
+        self._display = choices.display
         self._arrivals = Arrivals(choices.ordered)
         self._trial: Trial | None = None
         # The results of the command's own trial, until they are compared.
@@ -115,7 +116,7 @@ class Run:
             self._command = Command(self._arguments)
             if isinstance(self._work, Parcel) and self._choices.trial_seconds:
                 self._trial = Trial(self._work, self._choices.trial_seconds, self._command.wake)
-            self._display = Display(self.total, self._choices.progress)
+            self._progress = self._display.begin(self.total)
         return self._command
 
     def _arguments(self, folder: Path) -> list[str]:
@@ -184,7 +185,7 @@ class Run:
             elif is_over and not is_comparing:
                 raise self._failure()
             elif is_over or not command.is_over:
-                self._display.show(len(self._arrivals))
+                self._display.show(self._progress, len(self._arrivals))
                 yield None
 
     def ending(self, command: Command) -> Iterator[None]:
@@ -198,9 +199,9 @@ class Run:
                 self._hear(command)
             if self._error and self._error.code not in ("INTERRUPTED", "DETACHED"):
                 self._display.note(f"warning: {self._error}")
-            self._display.show(len(self._arrivals))
+            self._display.show(self._progress, len(self._arrivals))
         finally:
-            self._display.close()
+            self._display.end(self._progress)
 
     def _advance(self, command: Command) -> None:
         """Takes the command's events, and compares the two trials as soon as that is possible."""
@@ -272,11 +273,14 @@ class Run:
                 case {"event": "posted", "jobId": job}:
                     self.job = job
                     self._trust(bool(event.get("pool")))
-                    self._display.note(f"job {job}")
+                    self._display.note(f"job {job}", topic="job")
                 case {"event": "progress", "text": text}:
-                    self.status = self._display.standing = as_text(text)
+                    self.status = as_text(text)
+                    self._display.progress(self._progress, self.status)
+                case {"event": "done", "evidence": evidence} if self.cost:
+                    self._display.completed(self._progress, self.job, self.cost.spent, evidence)
                 case {"note": text}:
-                    self._display.note(text)
+                    self._display.command_note(self._progress, text, event.get("kind"))
                 case {"ok": False, "code": _}:
                     self._error = error_of(event)
                     # The job may have been posted although the command failed before it could say so.

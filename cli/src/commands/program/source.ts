@@ -80,7 +80,7 @@ export async function readProgram(
     onFetch: ({ name, version }) => out.note(`downloading ${name} (${version}), once for this machine`),
     onModules: (paths) => {
       onModules?.(paths);
-      out.note(modulesNote(place, paths));
+      out.note(modulesNote(place, paths), "status");
     },
   };
   try {

@@ -63,7 +63,7 @@ async function buildContainer(
       private: options.private,
       onModules: (paths) => {
         onModules?.(paths);
-        context.out.note(modulesNote(place, paths));
+        context.out.note(modulesNote(place, paths), "status");
       },
     }),
   );

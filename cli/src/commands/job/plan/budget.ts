@@ -42,7 +42,14 @@ import {
 export interface Agreed
   extends Pick<
     EstimateOptions,
-    "postEarly" | "trial" | "onTrial" | "onTrialAwaited" | "onTrialEnded" | "onTopUpError" | "onCheckpointsRefused"
+    | "postEarly"
+    | "trial"
+    | "trialMayFail"
+    | "onTrial"
+    | "onTrialAwaited"
+    | "onTrialEnded"
+    | "onTopUpError"
+    | "onCheckpointsRefused"
   > {
   readonly budget: bigint;
   /** What the estimate found: no task is run here twice. */
@@ -73,7 +80,7 @@ export async function agreeOnBudget(
   conun: Conun,
   program: LoadedProgram,
   inputs: () => TaskInputs,
-  options: JobOptions,
+  options: JobOptions & { readonly stream?: boolean; readonly native?: boolean | undefined },
   { taskCount, rows, takeOwn, onWarning, mayPostEarly = false }: Known,
 ): Promise<Agreed | undefined> {
   const { client } = conun;
@@ -86,13 +93,17 @@ export async function agreeOnBudget(
   };
   const early = {
     postEarly: mayPostEarly && !context.dryRun && (options.budget === undefined ? "starter" : "whole"),
-    trial: options.allowFailures !== true,
+    // Python's executor always allows failures. Without a trial, each of its calls would be a batch.
+    trial: options.allowFailures !== true || (options.stream === true && options.native === true),
+    trialMayFail: options.allowFailures,
     onTrial: ({ jobId, tasks, waiting }) =>
-      context.out.note(waiting ?? `first trying ${count(tasks, "task")} in the pool, as job ${jobId}`),
-    onTrialAwaited: (needed) => context.out.note(describeTrialWait(needed, options.budget !== undefined)),
+      waiting === undefined
+        ? context.out.note(`first trying ${count(tasks, "task")} in the pool, as job ${jobId}`, "status")
+        : context.out.note(waiting),
+    onTrialAwaited: (needed) => context.out.note(describeTrialWait(needed, options.budget !== undefined), "status"),
     onTrialEnded: (measured, expected) => {
       requireAble(measured, isUnseen, "posted");
-      context.out.note(describeTrialEnd(measured, expected));
+      context.out.note(describeTrialEnd(measured, expected), "plan");
       warn(describeFailures(measured));
       warnOfResults(measured);
       warn(describeSlowness(measured));
@@ -121,7 +132,7 @@ export async function agreeOnBudget(
         const budget = spec.budget + runBudget;
         const usual = context.verbose ? pairs(timeRows(plan)) : short(plan, budget);
         const trusted = poolPlan({ ...prepared, ...plan }, budget, ...money());
-        context.out.note(trusted ?? (await longPlan(context, conun, plan, budget, options)) ?? usual);
+        context.out.note(trusted ?? (await longPlan(context, conun, plan, budget, options)) ?? usual, "plan");
         if (!isQuorumAsked && trusted === undefined && spec.resolver === NOBODY) warn(QUORUM_WARNING);
         warnOfResults(measured);
         if (trusted === undefined) warn(describeRefusal(spec, client));
@@ -150,7 +161,7 @@ export async function agreeOnBudget(
   }
   const warnings = warningsOf(estimate, client);
   const plan = trusted ?? long ?? (context.verbose ? planLines(estimate, readerOf(context)) : short(estimate, budget));
-  context.out.note([plan, ...warnings].join("\n\n"));
+  context.out.note([plan, ...warnings].join("\n\n"), "plan");
   const failed = estimate.measured?.failures?.slice(0, 1).map(({ task }) => task) ?? [];
   for (const [task, origin] of rows ? await originsOf(rows, failed) : []) context.out.note(`task ${task} is ${origin}`);
   requireAble(estimate.measured, isUnseen);
@@ -160,7 +171,11 @@ export async function agreeOnBudget(
   const all = isSound ? "" : " anyway";
   const amount = options.budget === undefined ? `up to ${aboutCon(budget)}` : conText(budget);
   const question = `Post this job${all} with a budget of ${amount}? (--dry-run shows details)`;
-  const agreed = { ...early, budget, measured: estimate.measured };
+  const onPlanned: Agreed["onPlanned"] = async ({ measured, cost }) => {
+    if (estimate.measured === undefined && measured !== undefined)
+      context.out.note(describeTrialEnd(measured, cost.expected), "plan");
+  };
+  const agreed = { ...early, budget, measured: estimate.measured, onPlanned };
   const own = doneHere(estimate);
   if (own === undefined || takeOwn === undefined) {
     await confirmSpending(context, question, isSound);

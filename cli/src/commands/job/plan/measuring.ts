@@ -27,7 +27,8 @@ export function showMeasuring(
   const bar = progressBar(out, LINE_EVERY);
   return ({ task, seconds, mostSteps, isOver }) => {
     if (isOver) {
-      if (isShown && !out.live) out.note(`task ${task} has been running locally for ${Math.round(seconds)} s`);
+      if (isShown && !out.live)
+        out.note(`task ${task} has been running locally for ${Math.round(seconds)} s`, "status");
       isShown = false;
       return bar.end();
     }
@@ -37,6 +38,7 @@ export function showMeasuring(
     const bound = `at most ${mostSteps.toLocaleString("en")} steps`;
     out.note(
       `task ${task} is slow: running it locally to completion to estimate the price, ${bound}; press Ctrl-C to stop`,
+      "status",
     );
   };
 }

@@ -37,14 +37,27 @@ export function shortPlan(
 function describeBudget({ spec, measured }: Plan, budget: bigint): string {
   if (budget === 0n) return "its project pays";
   if (!measured?.trial) return `at most ${aboutCon(budget)}; the unspent part is refunded`;
-  const limit = duration((measured.seconds * Number(spec.limits.steps)) / Number(measured.meanSteps));
+  const limit = duration((taskSecondsOf(measured) * Number(spec.limits.steps)) / Number(measured.meanSteps));
   return `up to ${aboutCon(budget)} is reserved in case every task runs to its limit, about ${limit}; the unspent part is refunded`;
 }
 
-/** What replaces the plan's unknowns once the trial of a job that was posted early has ended. */
-export function describeTrialEnd({ seconds, cut }: Measurement, expected: bigint): string {
-  const bound = cut ? "at least" : "about";
-  return `measured: ${bound} ${duration(seconds)} per task, so the job should cost ${bound} ${aboutCon(expected)}`;
+const taskSecondsOf = ({ timing, seconds }: Measurement): number => timing?.taskSeconds ?? seconds;
+
+export function taskTimeText(measured: Measurement): string {
+  const seconds = taskSecondsOf(measured);
+  return seconds < 1 ? `${Number(seconds.toPrecision(1))} s` : duration(seconds);
+}
+
+/** What follows the time of tasks; empty if no start-up of a second or more was measured. */
+export function startUpText({ timing }: Measurement): string {
+  const seconds = timing?.startSeconds ?? 0;
+  return seconds < 1 ? "" : `, after ${duration(seconds)} of start-up per worker`;
+}
+
+/** What replaces the plan's unknowns once its trial has ended. */
+export function describeTrialEnd(measured: Measurement, expected: bigint): string {
+  const bound = costBound(measured);
+  return `measured: ${bound} ${taskTimeText(measured)} per task${startUpText(measured)}, so the job should cost ${bound} ${aboutCon(expected)}`;
 }
 
 /** Why a job is not posted while its trial runs. @param needed Wei that this would reserve. */
@@ -57,10 +70,10 @@ function describeTasks({ spec, measured }: Plan): string {
   const tasks = spec.taskCount.toLocaleString("en");
   if (measured === undefined) return tasks;
   if (measured.trial)
-    return `${tasks}; a task takes at least ${duration(Math.max(1, Math.floor(measured.seconds)))} (measuring continues)`;
-  const seconds = measured.seconds * Number(spec.taskCount);
-  if (seconds < 1 && !measured.cut) return `${tasks}, less than a second on one thread`;
-  return `${tasks}, ${measured.cut ? "more than" : "about"} ${duration(seconds)} on one thread`;
+    return `${tasks}; a task takes at least ${duration(Math.max(1, Math.floor(taskSecondsOf(measured))))} (measuring continues)`;
+  const seconds = taskSecondsOf(measured) * Number(spec.taskCount);
+  if (seconds < 1 && !measured.cut) return `${tasks}, less than a second on one thread${startUpText(measured)}`;
+  return `${tasks}, ${measured.cut ? "more than" : "about"} ${duration(seconds)} on one thread${startUpText(measured)}`;
 }
 
 function describeGuarantee({ resolver, replicas }: Plan["spec"]): string {
@@ -99,12 +112,12 @@ function describeTime({ measured, spec }: Pick<Estimate, "spec" | "measured">): 
   const [tasks, batches] = [Number(spec.taskCount), batchCount(spec)];
   const shared = batches > 1n ? `, shared by up to ${batches} workers` : "";
   if (measured === undefined) return `${count(tasks, "task")}${shared}; results arrive as they are computed`;
-  const timeOf = (some: number): string => {
-    const seconds = measured.seconds * some;
+  const timeOf = (some: number, startSeconds = 0): string => {
+    const seconds = startSeconds + taskSecondsOf(measured) * some;
     return `${measured.cut ? "more than " : ""}${seconds < 1 ? "a moment" : duration(seconds)}`;
   };
   const first = tasks === 1 ? "its result arrives" : batches > 1n ? "the first results arrive" : "results arrive";
-  const after = `${timeOf(Math.min(tasks, spec.batchSize))} after a worker has the program`;
+  const after = `${timeOf(Math.min(tasks, spec.batchSize), measured.timing?.startSeconds)} after a worker has the program`;
   return `${count(tasks, "task")}, ${timeOf(tasks)} on one thread${shared}; ${first} ${after}`;
 }
 

@@ -1,9 +1,9 @@
-import { duration } from "@conun/cli-kit";
 import { batchCount, type Estimate } from "@conun/sdk";
 import { decodeExtension, type Rates } from "@conun/sdk/protocol";
 import { WASM_PAGE_BYTES } from "@conun/vm";
 import { aboutCon, describeRates, type Reader, withWorth } from "../../../output/money.ts";
 import { count, mibText, pairs } from "../../../output/output.ts";
+import { startUpText, taskTimeText } from "./plan-lines.ts";
 
 type Plan = Pick<Estimate, "spec" | "measured" | "expected" | "unknown" | "readers"> &
   Partial<Pick<Estimate, "guarantee">>;
@@ -13,11 +13,15 @@ export function poolPlan(plan: Plan, budget: bigint, rates: Rates, reader: Reade
   const { spec, measured, expected, guarantee, unknown, readers = [] } = plan;
   if (guarantee?.kind !== "pool") return undefined;
   const batches = count(Number(batchCount(spec)), "batch", "batches");
-  const each = measured === undefined ? "" : `, about ${duration(Math.max(1, measured.seconds))} each`;
+  // Without a measurement, a trial may still change the batches.
+  const sizes =
+    measured === undefined
+      ? ""
+      : ` in ${batches}, ${measured.cut ? "at least" : "about"} ${taskTimeText(measured)} each${startUpText(measured)}`;
   const memory = mibText(Number(spec.limits.pages) * WASM_PAGE_BYTES);
   const owners = [...new Set(readers.map(({ owner }) => owner))];
   return pairs([
-    ["tasks", `${spec.taskCount.toLocaleString("en")} in ${batches}${each}, for pool ${decodeExtension(spec).pool}`],
+    ["tasks", `${spec.taskCount.toLocaleString("en")}${sizes}, for pool ${decodeExtension(spec).pool}`],
     ["limits", `${memory} of memory and ${mibText(Number(spec.limits.outputBytes))} of output per task`],
     [
       "cost",

@@ -15,7 +15,7 @@ export async function topUpStarter({ out, signal }: Context, job: Job): Promise<
     const missing = BigInt(budget) - funded;
     if (closed || missing <= 0n || (await job.longRun({ signal })) !== undefined) return;
     await job.fund(missing, { signal });
-    out.note(`added the remaining ${roughCon(missing)} of the agreed budget`);
+    out.note(`added the remaining ${roughCon(missing)} of the agreed budget`, "status");
   } catch (error) {
     signal.throwIfAborted();
     out.note(`warning: ${topUpFailure(error)}`);

@@ -11,6 +11,7 @@ import { obstaclesOf } from "./obstacles.ts";
 import { segmentsText } from "./segments.ts";
 import { shortText, usedUpText } from "./short.ts";
 import { watchSilence } from "./silence.ts";
+import { type Arrival, secondsLeft } from "./time-left.ts";
 
 /** Further milliseconds without any claim after which it is told what may keep workers away. */
 const UNCLAIMED_MS = 28_000;
@@ -39,9 +40,11 @@ export class JobScreen implements Disposable {
   readonly #hints = new Set([shortText, usedUpText]);
   #shown: { readonly job: Job; readonly since: number; readonly before: number; progress: Progress } | undefined;
   #checked: Pick<CheckProgress, "results" | "recomputed"> = { results: 0, recomputed: 0 };
+  /** Only workers' results: those of the local trial say nothing about the workers' rate. */
+  #arrivals: Arrival[] = [];
   #tenth = -1;
   /** The remaining time as of the latest result, until its timer withdraws it. */
-  #eta: { readonly left: number; readonly timer: NodeJS.Timeout | undefined; text: string } | undefined;
+  #eta: { readonly left: number; readonly timer: NodeJS.Timeout; text: string } | undefined;
   #segments: { readonly job: Job; readonly state?: LongRunState } | undefined;
   /** Notes that wait while somebody has the screen to itself. */
   #held: string[] | undefined;
@@ -53,15 +56,15 @@ export class JobScreen implements Disposable {
     this.#bar = bar ?? waitingBar(out, () => this.finalAt !== undefined, verbose ? undefined : REMINDER_MS);
     this.#isSparse = bar === undefined && !out.live && !verbose;
     this.#silence = watchSilence(conun.client.pollingMs, (line) => this.note(line));
-    this.context = { ...context, out: { ...out, note: (line) => this.note(line) } };
+    this.context = { ...context, out: { ...out, note: (line, kind) => this.note(line, kind) } };
   }
 
   /** The chain has answered. */
   readonly heard = (): void => this.#silence.heard();
 
-  note(line: string): void {
+  note(line: string, kind?: Parameters<Context["out"]["note"]>[1]): void {
     if (this.#held !== undefined) this.#held.push(line);
-    else this.#out.note(line);
+    else this.#out.note(line, kind);
   }
 
   /** A note that only `--verbose` prints. */
@@ -73,9 +76,13 @@ export class JobScreen implements Disposable {
     if (this.#shown?.job.id !== job.id) {
       this.#shown = { job, progress, since: performance.now(), before: progress.settled + progress.revealed };
       this.#checked = { results: 0, recomputed: 0 };
+      this.#arrivals = [];
       this.#explainUnclaimed(job).catch(() => undefined); // a hint that is missing is no failure
     }
     this.#shown.progress = progress;
+    const results = progress.settled + progress.revealed - this.#shown.before;
+    if (results > (this.#arrivals.at(-1)?.results ?? 0))
+      this.#arrivals.push({ results, seconds: (performance.now() - this.#shown.since) / 1000 });
     // No more polls of this job follow.
     if (progress.done) this.#silence.pause();
     // A batch that was computed locally still waits on the chain, but holds nothing up.
@@ -146,7 +153,7 @@ export class JobScreen implements Disposable {
 
   #draw(): void {
     if (this.#shown === undefined || this.#held !== undefined) return;
-    const { job, progress, since, before } = this.#shown;
+    const { job, progress } = this.#shown;
     if (this.#segments?.job.id === job.id) {
       const long = this.#segments.state;
       if (long === undefined) return;
@@ -163,21 +170,21 @@ export class JobScreen implements Disposable {
     const text = this.context.verbose
       ? `${progressText({ ...progress, revealed })}${checked}`
       : `${settled + revealed}/${tasks} results in`;
-    const seconds = (performance.now() - since) / 1000;
-    const eta = this.#etaText(settled + revealed - before, tasks - settled - revealed - refunded, seconds);
+    const eta = this.#etaText(tasks - settled - revealed - refunded);
     const { size } = this.#disputed;
     const disputes = share < 1 || size === 0 ? "" : `, waiting for ${count(size, "dispute")} to end`;
     this.#bar.tell(share, text + eta + disputes, this.#isMinor(share));
   }
 
-  #etaText(arrived: number, left: number, seconds: number): string {
-    if (arrived > 0 && this.#eta?.left === left) return this.#eta.text;
+  #etaText(left: number): string {
+    if (this.#eta?.left === left) return this.#eta.text;
     clearTimeout(this.#eta?.timer);
-    const text = etaText(arrived, left, seconds);
-    const overdueMs = Math.min(LONGEST_TIMER_MS, 1000 * secondsLeft(arrived, left, seconds));
-    const timer = text === "" ? undefined : setTimeout(() => this.withdrawEta(), overdueMs).unref();
-    this.#eta = { left, text, timer };
-    return text;
+    this.#eta = undefined;
+    const seconds = secondsLeft(this.#arrivals, left);
+    if (seconds === undefined) return "";
+    const timer = setTimeout(() => this.withdrawEta(), Math.min(LONGEST_TIMER_MS, 1000 * seconds)).unref();
+    this.#eta = { left, text: `, about ${duration(seconds)} left`, timer };
+    return this.#eta.text;
   }
 
   /** Whether a sparse log has had a line for this tenth of the job. */
@@ -211,15 +218,11 @@ export class JobScreen implements Disposable {
     const obstacles = await obstaclesOf(this.#conun, job, 0n, signal);
     const isTrusted = (await job.guarantee({ signal })).kind === "pool";
     const usual = `workers ${isTrusted ? "download the program" : "compute"} before they claim, or none is available. For details: ${COMMAND} job explain ${job.id} 0`;
-    this.note(`No task is claimed yet: ${obstacles.length === 0 ? usual : obstacles.join("; ")}`);
+    this.note(
+      `No task is claimed yet: ${obstacles.length === 0 ? usual : obstacles.join("; ")}`,
+      obstacles.length === 0 ? "status" : undefined,
+    );
   }
-}
-
-const secondsLeft = (arrived: number, left: number, seconds: number): number => Math.max(1, (seconds * left) / arrived);
-
-/** The remaining time at the average rate so far; empty before the first result and after the last. */
-export function etaText(arrived: number, left: number, seconds: number): string {
-  return arrived <= 0 || left <= 0 ? "" : `, about ${duration(secondsLeft(arrived, left, seconds))} left`;
 }
 
 /** Why nothing is claimed at first. @param bytes Of the program, if that is known. */

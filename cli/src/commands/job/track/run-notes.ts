@@ -78,14 +78,18 @@ export function runNotes(context: Context, client: Client): (event: RunEvent) =>
       case "dispute": {
         const { progress } = event;
         const isMove = progress.stage === "playing" && ["game", "over"].includes(progress.event.type);
-        return isMove && !verbose ? undefined : tellChallenge({ ...context, out: { ...out, note: once } }, progress);
+        return isMove && !verbose
+          ? undefined
+          : tellChallenge({ ...context, out: { ...out, note: (line) => once(line) } }, progress);
       }
       case "waiting":
         return once(`warning: ${event.reason}`);
       case "checking":
-        return out.note(event.posted.message);
+        return out.note(event.posted.message, event.posted.purpose === "check" ? "status" : undefined);
       case "verdict":
-        return out.note(`${event.verdict.outcome === "passed" ? "" : "warning: "}${event.verdict.message}`);
+        return event.verdict.outcome === "passed"
+          ? out.note(event.verdict.message, "status")
+          : out.note(`warning: ${event.verdict.message}`);
       case "replaced":
         return out.note(`warning: the result of batch ${event.batch} was replaced by another worker's`);
       case "reopened":

@@ -123,7 +123,9 @@ export async function showRun(
         return warn(event);
       case "released": {
         screen.finalAt = settledBy(client, event.windowEnd);
-        return screen.note(leavingText({ ...event, jobId: job.id, paidBy: screen.finalAt, stays, hasUnchallenged }));
+        const text = leavingText({ ...event, jobId: job.id, paidBy: screen.finalAt, stays, hasUnchallenged });
+        const isRoutine = event.refund !== "requester" && !hasUnchallenged && event.checks.unchecked === 0;
+        return screen.note(text, isRoutine ? "status" : undefined);
       }
       default:
         return warn(event);

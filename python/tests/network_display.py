@@ -1,0 +1,53 @@
+"""What the real command makes a map, an executor and joblib print."""
+
+import contextlib
+import io
+import re
+import unittest
+from unittest import mock
+
+import joblib
+
+import conun
+
+PLAN = r"conun: tasks .*\n +cost .* CON .*\n +budget .*\n +results .*fraud proofs.*\nconun: job 0x\w{64}\n"
+TIME_AND_COST = r"in (\d+ min )?\d+ s for about [\d.]+ CON"
+SUMMARY = rf"conun: 3 results {TIME_AND_COST}; spot checks: \d of 3 tasks recomputed locally\n"
+TOTAL = rf"conun: \d results of (\d) jobs {TIME_AND_COST}; the last job was (0x\w+)\n"
+
+
+class Terminal(io.StringIO):
+    def isatty(self):
+        return True
+
+    def screen(self):
+        return re.sub(r".*\r", "", self.getvalue())
+
+
+class Printing(unittest.TestCase):
+    def setUp(self):
+        self.enterContext(mock.patch("conun.display.LINE_EVERY_SECONDS", float("inf")))
+
+    def printed(self, text, pattern):
+        match = re.fullmatch(pattern, text)
+        self.assertIsNotNone(match, text)
+        return match
+
+    def test_a_map_leaves_its_plan_one_bar_and_a_summary_on_a_terminal(self):
+        with contextlib.redirect_stderr(Terminal()) as terminal:
+            self.assertEqual(list(conun.map(abs, range(3), trial=False)), [0, 1, 2])
+        self.printed(terminal.screen(), rf"{PLAN}conun: 3/3 \|.*\| [\d:]+ *\n{SUMMARY}")
+
+    def test_later_jobs_of_an_executor_add_only_a_total_to_a_log(self):
+        with contextlib.redirect_stderr(io.StringIO()) as log, conun.Executor(budget=9, trial=False) as executor:
+            for count in 3, 1, 1:
+                list(executor.map(abs, range(count)))
+        jobs, _, last = self.printed(log.getvalue(), PLAN + SUMMARY + TOTAL).groups()[-3:]
+        self.assertEqual((jobs, last), ("3", executor.jobs[-1]))
+
+    def test_a_log_gets_progress_lines_while_joblib_runs(self):
+        self.enterContext(mock.patch("conun.display.LINE_EVERY_SECONDS", 0))
+        with contextlib.redirect_stderr(io.StringIO()) as log, joblib.parallel_config("conun", trial=False):
+            joblib.Parallel()(joblib.delayed(abs)(x) for x in range(3))
+        self.assertIn("\nconun: 0/3 results in\n", log.getvalue())
+        self.assertRegex(re.sub(r"conun: \d/3 results in.*\n", "", log.getvalue()), f"^{PLAN}")
