@@ -1,5 +1,6 @@
 import { createHash } from "node:crypto";
 import { symlinkSync, utimesSync, writeFileSync } from "node:fs";
+import { createServer } from "node:http";
 import { join } from "node:path";
 import { buffer } from "node:stream/consumers";
 import { gunzipSync } from "node:zlib";
@@ -22,7 +23,7 @@ before(() => {
   Object.assign(process.env, { XDG_CACHE_HOME: bench.folder(), MAMBA_EXE: join(bench.folder(), "micromamba") });
 });
 after(async () => {
-  for (const name of ["XDG_CACHE_HOME", "MAMBA_EXE"]) delete process.env[name];
+  for (const name of ["XDG_CACHE_HOME", "MAMBA_EXE", "CONDA_CHANNEL_ALIAS"]) delete process.env[name];
   Object.assign(process.env, environment);
   await bench.clean();
 });
@@ -65,10 +66,22 @@ describe("Python images: what a script declares", () => {
     }
   });
 
-  it("needs micromamba unless there is a base", async () => {
+  it("fetches micromamba in place of an old one, and refuses another file", async () => {
+    writeFileSync(process.env.MAMBA_EXE, "#!/bin/sh\necho 2.8.1", { mode: 0o755 });
+    const mirror = createServer((_, response) => response.end("another program"));
+    await new Promise((resolve) => mirror.listen(0, "127.0.0.1", resolve));
+    process.env.CONDA_CHANNEL_ALIAS = `http://127.0.0.1:${mirror.address().port}`;
     const error = await buildContainerProgram(scriptOf("print(1)")).catch((reason) => reason);
-    expect(error.message).to.include("needs micromamba");
-    expect(error.hint).to.match(/^Install it .* --base/);
+    mirror.close();
+    expect(error.message).to.match(/conda-forge.*micromamba-2\.9.* is not the expected file/);
+    expect(error.hint).to.match(/^Install micromamba .* --base/);
+  });
+
+  it("gets a warning if its header has trailing spaces", async () => {
+    const notices = [];
+    const script = scriptOf(header('dependencies = ["absent"]').replaceAll("\n", " \n"));
+    await buildPythonImage(script, { base: await python311(), onNotice: (text) => notices.push(text) });
+    expect(notices.join()).to.match(/^warning: the header of .* is ignored.*trailing spaces/);
   });
 
   it("passes pip's index to uv, unless uv has its own", () => {
@@ -90,6 +103,19 @@ describe("Python images: on a base image", () => {
       ...{ python: "/usr/local/bin/python3.11", version: "3.11", libc: "manylinux_2_28" },
       distributions: [{ name: "numpy", version: "2.1", extras: [] }],
     });
+  });
+
+  it("chooses wheels for the image's own glibc", async () => {
+    const cases = [
+      ["usr/lib/x86_64-linux-gnu/libc.so.6", "GNU C Library (Debian) stable release version 2.36.", "2_36"],
+      ["usr/lib64/libc.so.6", "GNU C Library stable release version 2.99.", "2_40"],
+      ["lib/x86_64-linux-gnu/libc-2.31.so", "", "2_31"],
+      ["lib64/libc-2.27.so", "", "2_17"],
+    ];
+    for (const [name, content, version] of cases) {
+      const image = await readImage(await baseOf({ "usr/bin/python3.12": "", [name]: content }));
+      expect((await inspectBase(image, {})).libc).to.equal(`manylinux_${version}`);
+    }
   });
 
   it("reads metadata that follows another file and spans several chunks", async () => {

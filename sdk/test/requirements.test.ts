@@ -42,6 +42,8 @@ publish(
 for (const version of ["1.0", "2.0"]) publish("words", version, { "words.py": version });
 publish("modern", "1.0", { "modern-1.0.data/purelib/modern.py": "", "modern-1.0.data/scripts/run": "" });
 publish("fitting", "1.0", { "fitting.py": "" }, ["numpy>=2"]);
+publish("slug", "1.0", { "slug.py": "try:\n  import words, regex\nexcept ImportError:\n  pass" });
+publish("days", "1.0", { "days.py": "" }, ["python-dateutil>=2.7"]);
 publish("dated", "1.0", { "dated.py": "" }, ["numpy<2"]);
 publish("speedy", "1.0", { "speedy.so": "" }, [], "cp311-cp311-manylinux2014_x86_64");
 publish("disguised", "1.0", { "disguised/fast.so": "" });
@@ -66,7 +68,7 @@ describe("the requirements of a Python script", function () {
   after(() => new Promise((resolve) => index.close(resolve)));
   beforeEach(async () => {
     [folder, asked, notices] = [await mkdtemp(join(tmpdir(), "conun-requirements-")), [], []];
-    for (const name of Object.keys(process.env)) if (/^(PIP_|CONUN_PYPI)/.test(name)) delete process.env[name];
+    for (const name of Object.keys(process.env)) if (/^(PIP_|UV_|CONUN_PYPI)/.test(name)) delete process.env[name];
     const url = `http://127.0.0.1:${(index.address() as AddressInfo).port}/simple`;
     Object.assign(process.env, {
       PIP_CONFIG_FILE: "/dev/null",
@@ -102,15 +104,16 @@ describe("the requirements of a Python script", function () {
       ({ code, message, hint }) => `${code}: ${message} ${hint}`,
     );
 
-  it("come from the header, for the workers' platform, without what the script does not import", async () => {
+  it("come from the header, for the workers' platform, with a warning for what cannot be packed", async () => {
     const { files, science, imports } = await packed(
       `${header("greet", "speedy", "conun")}import greet, json`,
       "dated",
     );
     expect(files).to.have.members(["greet/__init__.py", "greet/core.py", "greet/extra.py", "words.py", "modern.py"]);
     expect({ science, imports }).to.deep.equal({ science: [], imports: ["json", "textwrap"] });
-    expect(notices).to.have.length(1);
-    expect(notices[0]).to.match(/a\.py: greet 1\.0, modern 1\.0, words 2\.0$/);
+    expect(notices).to.have.length(2);
+    expect(notices[0]).to.match(/^warning: speedy is left out/);
+    expect(notices[1]).to.match(/a\.py: greet 1\.0, modern 1\.0, words 2\.0$/);
   });
 
   it("come from requirements.txt, with its includes, pins and hashes", async () => {
@@ -155,9 +158,50 @@ describe("the requirements of a Python script", function () {
     expect(existsSync(join(folder, "built"))).to.equal(false);
   });
 
-  it("leave alone a project's file if the engine has all that the script imports", async () => {
+  it("only compare a project's pins if the engine has all that the script imports", async () => {
     expect(await packed("import numpy, os", "numpy==1.0\nspeedy")).to.deep.include({ files: [], science: ["numpy"] });
-    expect([...asked, ...notices]).to.deep.equal([]);
+    expect(asked).to.deep.equal([]);
+    expect(notices).to.have.length(1);
+    expect(notices[0])
+      .to.match(/^warning: /)
+      .and.contain(`numpy ${PROVIDED.get("numpy")} instead of numpy==1.0`);
+    await packed("import numpy", `numpy==${PROVIDED.get("numpy")}\npandas>=2,<9\npython-dateutil==2.9.0.post0`);
+    await packed("import os", "numpy==1.0");
+    expect(notices).to.have.length(1);
+  });
+
+  it("include what a package only tries to import, and all of a header", async () => {
+    expect((await packed("import slug", "slug\nwords\nmodern")).files).to.have.members(["slug.py", "words.py"]);
+    const { files, science } = await packed(`${header("slug", "modern", "regex")}import slug`);
+    expect({ files, science }).to.deep.equal({ files: ["modern.py", "slug.py"], science: ["regex"] });
+    await packed(`${header("slug", "numpy")}import os`);
+    expect(notices.at(-1)).to.match(/^warning: .*left out: slug$/);
+  });
+
+  it("may be an older `pip freeze`, with a warning that names both versions", async () => {
+    const { files } = await packed("import days, six", "days==1.0\npython-dateutil==2.8.2\nsix==1.17\ntqdm==4.70");
+    expect(files).to.deep.equal(["days.py"]);
+    expect(notices[1]).to.match(
+      /: python-dateutil \S+ instead of python-dateutil==2.8.2, tqdm \S+ instead of tqdm==4.70\./,
+    );
+  });
+
+  it("name a path of conda's, a marker that excludes the workers, and an editable project", async () => {
+    const line = `words @ file://${folder}/build/work`;
+    expect(await refusal("import words", line))
+      .to.contain(line)
+      .and.contain("pip list");
+    expect(await refusal("import greet", `greet\n${line}`)).to.contain("build/work");
+    await packed("import words, modern", 'words==1.0 ; python_version < "3.14"\nmodern\n-e ../lab');
+    expect(notices[0]).to.match(/^warning: workers run Python 3\.15.*words==1.0 ; python_version < "3.14"$/);
+    expect(notices[2]).to.match(/^warning: .*ignored: -e \.\.\/lab$/);
+  });
+
+  it("take a dependency from its listed wheel, not from the index", async () => {
+    const file = "words-1.0-py3-none-any.whl";
+    await writeFile(join(folder, file), wheels.get(file));
+    await packed("import greet", `greet\n./${file}\nunused @ file:///build/work`);
+    expect(notices[0]).to.match(/words 1\.0$/);
   });
 
   it("are resolved in an environment without pip, also by the system's Python", async () => {

@@ -20,6 +20,7 @@ import {
 import { transformed } from "./layers.ts";
 import { configOf } from "./read.ts";
 import { readRecord, writeRecord } from "./records.ts";
+import { OPTIONAL_LIBRARIES } from "./system-libraries.ts";
 
 const distributionSchema = z.object({
   name: z.string(),
@@ -35,6 +36,8 @@ const factsSchema = z.object({
   /** The C library as wheels name it, such as "manylinux_2_28". */
   libc: z.string(),
   distributions: z.array(distributionSchema),
+  /** Those of `OPTIONAL_LIBRARIES` that it has. */
+  libraries: z.array(z.string()),
 });
 
 export type Distribution = z.infer<typeof distributionSchema>;
@@ -49,6 +52,9 @@ export const manylinux = (glibc: string): string => `manylinux_${glibc.replace("
 
 /** Matches the metadata file of an installed distribution. The first group is the folder on the import path. */
 export const METADATA: RegExp = /^(.*\/(?:site|dist)-packages)\/[^/]+\.(?:dist-info\/METADATA|egg-info\/PKG-INFO)$/;
+const LIBC = /^(\/usr)?\/lib(64|\/[^/]+)?\/libc(-2\.\d+\.so|\.so\.6)$/;
+/** The minor versions of glibc for which uv can choose wheels. */
+const GLIBC_TARGETS = [17, 28, 31, 32, 33, 34, 35, 36, 37, 38, 39, 40];
 const INTERESTING = /\/(python3\.\d+|libc-2\.\d+\.so|alpine-release)$/;
 
 export function distributionOf(metadata: string): Distribution[] {
@@ -92,21 +98,29 @@ export async function inspectBase(image: LocalImage, following: Following): Prom
     ...[`../../local/lib/python${version}`, "../../lib/python3"].map((lib) => posix.join(python, lib, "dist-packages")),
   ];
   const installed = folders.flatMap((folder) => names.filter((name) => METADATA.exec(name)?.[1] === folder));
-  // From version 2.34 on, the file's name no longer tells the version.
-  const glibc = names.map((name) => /^(?:\/usr)?\/lib.*\/libc-(2\.\d+)\.so$/.exec(name)?.[1]).find(Boolean) ?? GLIBC;
   const isMusl = files.has("/etc/alpine-release");
   const distributions = installed.flatMap((name) => distributionOf(files.get(name) ?? ""));
   const facts = {
     python,
     version,
-    libc: isMusl ? "unknown-linux-musl" : manylinux(glibc < GLIBC ? "2.17" : GLIBC),
+    libc: isMusl ? "unknown-linux-musl" : manylinux(glibcOf(files)),
     distributions,
+    libraries: names.map((name) => posix.basename(name)).filter((name) => OPTIONAL_LIBRARIES.has(name)),
   };
   await writeRecord(record, facts);
   return { ...facts, image };
 }
 
-/** Interpreters, C libraries and metadata in the image's file system, by absolute path. Only metadata has its content. */
+/** The newest of uv's targets that the image's glibc supports. From 2.34 on, only the file's content tells the version. */
+function glibcOf(files: ReadonlyMap<string, string>): string {
+  const versions = [...files].map(([name, content]) =>
+    LIBC.test(name) ? /(?:libc-|release version )2\.(\d+)/.exec(name + content)?.[1] : undefined,
+  );
+  const minor = versions.find(Boolean);
+  return minor === undefined ? GLIBC : `2.${GLIBC_TARGETS.findLast((one) => one <= Number(minor)) ?? GLIBC_TARGETS[0]}`;
+}
+
+/** Interpreters, libraries and metadata in the image's file system, by absolute path. Only metadata and glibc have content. */
 async function interestingFiles(layers: readonly LocalBlob[], { onProgress, signal }: Following) {
   const files = new Map<string, string>();
   for (const [index, layer] of layers.entries()) {
@@ -120,9 +134,9 @@ async function interestingFiles(layers: readonly LocalBlob[], { onProgress, sign
       const removed = name.replace(/\/\.wh\.\.wh\.\.opq$/, "").replace(/\/\.wh\.([^/]+)$/, "/$1");
       if (removed !== name) {
         for (const lower of files.keys()) if (`${lower}/`.startsWith(`${removed}/`)) files.delete(lower);
-      } else if (METADATA.test(name) && header.size <= MAX_JSON_BYTES) {
+      } else if ((METADATA.test(name) || LIBC.test(name)) && header.size <= MAX_JSON_BYTES) {
         added.set(name, await text(body as unknown as ByteStream));
-      } else if (INTERESTING.test(name)) added.set(name, "");
+      } else if (INTERESTING.test(name) || OPTIONAL_LIBRARIES.has(posix.basename(name))) added.set(name, "");
       // Cancelling a body that has arrived whole would make the decoder skip a later one, which then never ends.
       if (!body.locked) for await (const _ of body as unknown as ByteStream);
     }

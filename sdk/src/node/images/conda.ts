@@ -1,7 +1,6 @@
-// A base image from conda-forge, installed by the user's micromamba. No program of the target platform is run.
+// A base image from conda-forge, installed by micromamba. No program of the target platform is run.
 import { readFile } from "node:fs/promises";
 import { join } from "node:path";
-import { failure } from "../../errors/failure.ts";
 import { folderOnce } from "../packages/folders.ts";
 import type { Following } from "../packages/progress.ts";
 import { distributionOf, GLIBC, METADATA, manylinux, type PythonBase } from "./base.ts";
@@ -10,8 +9,10 @@ import { emptyImage, withLayers } from "./compose.ts";
 import type { Environment } from "./environment.ts";
 import { DEFAULT_PATH, type ImagePlatform } from "./image.ts";
 import { cachedLayer } from "./layer-cache.ts";
-import { entriesBelow, type LayerEntries, textEntry } from "./layers.ts";
-import { isInstalled, runTool } from "./tools.ts";
+import { entriesBelow, type Layer, type LayerEntries, textEntry } from "./layers.ts";
+import { findMicromamba } from "./micromamba.ts";
+import { OPTIONAL_LIBRARIES } from "./system-libraries.ts";
+import { runTool } from "./tools.ts";
 
 const PREFIX = "/opt/conda";
 const LAUNCHER = `${PREFIX}/bin/activated-python`;
@@ -35,27 +36,30 @@ const TARGETS: Readonly<Record<ImagePlatform, { readonly subdir: string; readonl
 
 export const machineOf = (platform: ImagePlatform): string => TARGETS[platform].machine;
 
-/** `micromamba shell init` sets this variable, and does not put the program on the PATH. */
-const micromamba = (): string => process.env.MAMBA_EXE || "micromamba";
-
-export const hasMicromamba = (): Promise<boolean> => isInstalled(micromamba());
-
-async function create(prefix: string, args: readonly string[], env: NodeJS.ProcessEnv, { signal }: Following) {
-  if (!(await hasMicromamba())) {
-    throw failure("IMAGE_BUILD_FAILED", "Building a Python image needs micromamba, which is not installed.", {
-      hint: "Install it (https://mamba.readthedocs.io/en/latest/installation/micromamba-installation.html), or name a saved image that has Python with --base.",
-    });
-  }
+async function create(prefix: string, args: readonly string[], env: NodeJS.ProcessEnv, following: Following) {
   const fixed = ["--yes", "--no-pyc", "--no-always-softlink", "--override-channels", "--channel=conda-forge"];
   const settings = { MAMBA_REGISTER_ENVS: "false", MAMBA_ADD_PIP_AS_PYTHON_DEPENDENCY: "false" };
-  await runTool(micromamba(), ["create", "--prefix", prefix, ...fixed, ...args], {
+  await runTool(await findMicromamba(following), ["create", "--prefix", prefix, ...fixed, ...args], {
     env: { ...settings, ...env },
-    signal,
+    signal: following.signal,
     failed: {
       message: "micromamba cannot install the packages from conda-forge.",
-      hint: "Check the connection, `requires-python`, and the names and versions in [tool.conun].",
+      hint: "Check the connection, `requires-python`, and the names and versions in [tool.conun]. Without a header or a requirements.txt, native=True asks for the versions that are installed here.",
     },
   });
+}
+
+function createForImage(
+  prefix: string,
+  specs: readonly string[],
+  { platform, cuda }: { readonly platform: ImagePlatform; readonly cuda: string },
+  following: Following,
+): Promise<void> {
+  const { subdir, machine } = TARGETS[platform];
+  const target = [`--platform=${subdir}`, `--relocate-prefix=${PREFIX}`, "--skip-run-link-scripts"];
+  // The packages must suit every worker, not this machine.
+  const overrides = { CONDA_OVERRIDE_GLIBC: GLIBC, CONDA_OVERRIDE_LINUX: "5.4", CONDA_OVERRIDE_ARCHSPEC: machine };
+  return create(prefix, [...target, ...specs], { ...overrides, CONDA_OVERRIDE_CUDA: cuda }, following);
 }
 
 /** An interpreter for this machine, which compiles bytecode for the same version in an image. */
@@ -82,10 +86,7 @@ export async function condaBase(
       `installing ${[`Python ${version}`, ...conda].join(", ")} from conda-forge, once for this machine`,
     );
     const prefix = join(folder, "env");
-    const target = [`--platform=${subdir}`, `--relocate-prefix=${PREFIX}`, "--skip-run-link-scripts"];
-    // The packages must suit every worker, not this machine.
-    const overrides = { CONDA_OVERRIDE_GLIBC: GLIBC, CONDA_OVERRIDE_LINUX: "5.4", CONDA_OVERRIDE_ARCHSPEC: machine };
-    await create(prefix, [...target, ...specs], { ...overrides, CONDA_OVERRIDE_CUDA: cuda }, following);
+    await createForImage(prefix, specs, { platform, cuda }, following);
     await compileBytecode(await hostPython(version, following), join(prefix, "lib"), `${PREFIX}/lib`, following);
     const entries = await entriesOf(prefix, machine, version);
     const metadata = [...entries].flatMap(([name, entry]) =>
@@ -97,7 +98,26 @@ export async function condaBase(
   const { layer, facts } = await cachedLayer({ key: [specs, cuda], name: "Python", build }, following);
   const Env = [`PATH=${PREFIX}/bin:${DEFAULT_PATH}`, `CONDA_PREFIX=${PREFIX}`, "LANG=C.UTF-8"];
   const image = await withLayers(emptyImage(platform), [{ ...layer, isPublic: true }], { Env });
-  return { image, python: LAUNCHER, version, libc: manylinux(GLIBC), distributions: facts };
+  return { image, python: LAUNCHER, version, libc: manylinux(GLIBC), distributions: facts, libraries: [] };
+}
+
+/**
+ * X11, OpenGL and GLib, for the base from conda-forge.
+ *
+ * @throws ConunError `IMAGE_BUILD_FAILED`, `CACHE_UNWRITABLE`.
+ */
+export async function libraryLayer(platform: ImagePlatform, following: Following): Promise<Layer> {
+  const specs = [...new Set(OPTIONAL_LIBRARIES.values())];
+  const build = async (folder: string) => {
+    following.onNotice?.("installing X11, OpenGL and GLib from conda-forge, once for this machine");
+    const prefix = join(folder, "env");
+    await createForImage(prefix, specs, { platform, cuda: "" }, following);
+    const isUnused = (name: string): boolean => !/\.so\.\d/.test(name) || SYSTEM_LIBRARIES.includes(name);
+    const libraries = await entriesBelow(join(prefix, "lib"), isUnused);
+    return { entries: new Map([...libraries].map(([name, entry]) => [`usr/lib64/${name}`, entry])), facts: null };
+  };
+  const { layer } = await cachedLayer({ key: [specs, platform], name: "system libraries", build }, following);
+  return { ...layer, isPublic: true };
 }
 
 const sitePackages = (version: string): string => `${PREFIX}/lib/python${version}/site-packages`;

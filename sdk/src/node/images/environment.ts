@@ -3,7 +3,10 @@ import { dirname } from "node:path";
 import { parse } from "smol-toml";
 import * as z from "zod/mini";
 import { failure } from "../../errors/failure.ts";
-import { type Declaration, type Requirements, readRequirements, requirementOf } from "../requirements/declared.ts";
+import { type Declaration, type Requirements, withoutSecrets } from "../requirements/declared.ts";
+import { requirementsOf } from "../requirements/header.ts";
+import { isSpecifier, satisfies } from "../requirements/versions.ts";
+import type { InstalledPackage } from "./installed.ts";
 
 export interface Environment extends Requirements {
   /** The folder that relative paths in requirements start from. */
@@ -14,20 +17,19 @@ export interface Environment extends Requirements {
   readonly conda: readonly string[];
   /** The CUDA version that the workers' drivers support. Without it, conda-forge's CPU builds are chosen. */
   readonly cuda: string | undefined;
+  /** If nothing was declared: the caller's packages, which the other fields reproduce. */
+  readonly installed?: readonly InstalledPackage[];
 }
 
 /** In the order of preference. */
 const PYTHON_VERSIONS = ["3.12", "3.13", "3.14", "3.11", "3.10", "3.15", "3.9"];
-const CLAUSE = /^\s*(~=|===?|!=|<=?|>=?)\s*(\d+(?:\.\d+){0,2})(\.\*|(?:a|b|rc)\d+)?\s*$/;
 
 const COMMAND_DEFAULTS = ["files", "memory", "disk", "threads", "tolerance"];
 
 const matching = (pattern: RegExp, message: string) => z.string().check(z.regex(pattern, message));
 const headerSchema = z.object({
   dependencies: z.optional(z.array(matching(/^\s*\w.*$/, "not a requirement"))),
-  "requires-python": z.optional(
-    z.string().check(z.refine((text) => text.split(",").every((one) => CLAUSE.test(one)), "not a version specifier")),
-  ),
+  "requires-python": z.optional(z.string().check(z.refine(isSpecifier, "not a version specifier"))),
   tool: z.optional(
     z.object({
       conun: z.optional(
@@ -49,14 +51,8 @@ const headerSchema = z.object({
 export async function readEnvironment(declaration: Declaration | undefined): Promise<Environment> {
   const { path, header } = declaration ?? {};
   const declared = parseHeader(path, header ?? "");
-  const { listed, options } =
-    path !== undefined && header === undefined
-      ? await readRequirements(path)
-      : { listed: (declared.dependencies ?? []).map(requirementOf), options: [] };
   return {
-    // The client library is for the requester's side of a project.
-    listed: listed.filter(({ name }) => name !== "conun"),
-    options,
+    ...(declaration === undefined ? { listed: [], options: [], ignored: [] } : await requirementsOf(declaration)),
     folder: path && dirname(path),
     requiresPython: declared["requires-python"],
     conda: declared.tool?.conun?.conda ?? [],
@@ -69,23 +65,16 @@ function parseHeader(path: string | undefined, header: string): z.infer<typeof h
     return headerSchema.parse(parse(header));
   } catch (cause) {
     const why = cause instanceof z.core.$ZodError ? z.prettifyError(cause) : (cause as Error).message;
-    throw failure("IMAGE_BUILD_FAILED", `The header of ${path} is invalid: ${why}`, { cause, hint: "Fix the header." });
+    throw failure("IMAGE_BUILD_FAILED", `The header of ${path} is invalid: ${withoutSecrets(why)}`, {
+      hint: "Fix the header.",
+    });
   }
 }
 
 /** Whether a specifier allows some release of a Python version such as "3.12". */
 function allows(specifier: string, version: string): boolean {
-  const holds = (clause: string, release: readonly number[]): boolean => {
-    const [, operator = "", text = ""] = CLAUSE.exec(clause) ?? [];
-    const bound = text.split(".").map(Number);
-    const order = release.map((part, i) => part - (bound[i] ?? 0)).find((step) => step !== 0) ?? 0;
-    const startsWith = (prefix: readonly number[]): boolean => prefix.every((part, i) => part === release[i]);
-    if (operator === "~=") return order >= 0 && startsWith(bound.slice(0, -1));
-    if (operator.startsWith("==") || operator === "!=") return startsWith(bound) === (operator !== "!=");
-    return order === 0 ? operator.endsWith("=") : operator.startsWith(order > 0 ? ">" : "<");
-  };
-  const releases = Array.from({ length: 100 }, (_, patch) => [...version.split(".").map(Number), patch]);
-  return releases.some((release) => specifier.split(",").every((clause) => holds(clause, release)));
+  const releases = Array.from({ length: 100 }, (_, patch) => `${version}.${patch}`);
+  return releases.some((release) => satisfies(release, specifier));
 }
 
 /**

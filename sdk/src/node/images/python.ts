@@ -4,8 +4,9 @@ import { basename, dirname } from "node:path";
 import { buffer } from "node:stream/consumers";
 import { failure } from "../../errors/failure.ts";
 import { languageOf } from "../../scripts/program.ts";
+import { foreignImports } from "../../scripts/python-needs.ts";
 import { decodeText, encodingOf } from "../../scripts/text.ts";
-import { findDeclaration } from "../requirements/declared.ts";
+import { reviewDeclaration, withoutHeaderSecrets } from "../requirements/declared.ts";
 import { modulesBeside } from "../scripts/modules.ts";
 import { reviewSources } from "../upload/sources.ts";
 import { inspectBase, type PythonBase } from "./base.ts";
@@ -14,45 +15,37 @@ import { condaBase } from "./conda.ts";
 import { dataLayer } from "./data-layer.ts";
 import { type Environment, pythonVersionOf, readEnvironment } from "./environment.ts";
 import { DEFAULT_PATH, DEFAULT_PLATFORM, Digester, type LocalImage, MEDIA_TYPES, memoryBlob } from "./image.ts";
+import { readInstalled } from "./installed.ts";
 import { gzipped, type Layer, type LayerEntries, packLayer, textEntry } from "./layers.ts";
 import type { ContainerBuildOptions } from "./options.ts";
-import { pypiLayer, SITE } from "./pypi.ts";
+import { packageLayers } from "./package-layers.ts";
+import { SITE } from "./pypi.ts";
 import { configOf, readImage } from "./read.ts";
 import { STARTUP, STARTUP_FOLDER } from "./startup.ts";
 
 /** @throws ConunError as `buildContainerProgram`. */
 export async function buildPythonImage(path: string, options: ContainerBuildOptions): Promise<LocalImage> {
-  const { blobKey, files, gpus, onNotice, requirements } = options;
+  const { blobKey, files, requirements } = options;
   const bytes = await readScript(path);
   const declared =
     requirements === false
       ? undefined
-      : await findDeclaration(requirements ?? path, requirements ? undefined : decodeText(bytes));
-  const environment = await readEnvironment(declared);
+      : await reviewDeclaration(requirements ?? path, requirements ? undefined : decodeText(bytes), options);
+  const environment = (await readInstalled(declared, options)) ?? (await readEnvironment(declared));
   const modules = await modulesBeside({ path, bytes, language: "python" }, undefined);
   if (modules.size > 0) options.onModules?.([...modules.keys()]);
   if (blobKey === undefined) await reviewSources(dirname(path), [basename(path), ...modules.keys()], options);
   const data = files === undefined ? [] : [await dataLayer(files, blobKey === undefined, options)];
 
   const base = await baseOf(environment, options);
-  const needsTorch = ({ name }: { readonly name: string | undefined }): boolean => name === "torch";
-  if (
-    !gpus &&
-    environment.listed.some(needsTorch) &&
-    !base.distributions.some(needsTorch) &&
-    environment.options.length === 0
-  ) {
-    onNotice?.(
-      'warning: PyTorch from PyPI brings gigabytes of CUDA libraries. For CPUs, add conda = ["pytorch-cpu"] to the table [tool.conun] of the script\'s header',
-    );
-  }
-  const packages = await pypiLayer(environment, base, options);
+  const packages = await packageLayers(environment, base, foreignImports(bytes, modules, []), options);
 
   const script = `/app/${basename(path)}`;
   const entries: LayerEntries = new Map([...modules].map(([name, content]) => [`app/${name}`, { bytes: content }]));
-  entries.set(script.slice(1), encodingOf(bytes) === "utf-8" ? { bytes } : textEntry(decodeText(bytes)));
+  const sent = withoutHeaderSecrets(bytes);
+  entries.set(script.slice(1), encodingOf(sent) === "utf-8" ? { bytes: sent } : textEntry(decodeText(sent)));
   entries.set(`${STARTUP_FOLDER.slice(1)}/sitecustomize.py`, textEntry(STARTUP));
-  return withLayers(base.image, [...(packages ? [packages] : []), ...data, await memoryLayer(entries)], {
+  return withLayers(base.image, [...packages, ...data, await memoryLayer(entries)], {
     Env: variablesOf((await configOf(base.image.config)).config?.Env ?? []),
     Entrypoint: [],
     Cmd: [base.python, script],

@@ -2,6 +2,7 @@ import { spawn } from "node:child_process";
 import { once } from "node:events";
 import { stripVTControlCharacters } from "node:util";
 import { failure } from "../../errors/failure.ts";
+import { withoutSecrets } from "../requirements/declared.ts";
 
 export interface ToolOptions {
   /** Added to this process's environment. */
@@ -10,7 +11,7 @@ export interface ToolOptions {
   readonly signal?: AbortSignal | undefined;
   readonly onOutput?: ((text: string) => void) | undefined;
   /** The first sentence and the hint of the error if the tool fails. */
-  readonly failed: { readonly message: string; readonly hint?: string };
+  readonly failed: { readonly message: string; readonly hint?: string; readonly code?: "REQUIREMENTS_UNMET" };
 }
 
 const KEPT_CHARACTERS = 4_000;
@@ -18,7 +19,7 @@ const KEPT_CHARACTERS = 4_000;
 /**
  * Runs a tool of this machine, and returns the end of its standard output.
  *
- * @throws ConunError `IMAGE_BUILD_FAILED` with the end of its standard error.
+ * @throws ConunError `IMAGE_BUILD_FAILED`, or the given code, with the end of its standard error.
  */
 export async function runTool(command: string, args: readonly string[], options: ToolOptions): Promise<string> {
   const { cwd, env, failed, onOutput, signal } = options;
@@ -39,7 +40,9 @@ export async function runTool(command: string, args: readonly string[], options:
   signal?.throwIfAborted();
   if (code === 0) return said.stdout;
   const why = stripVTControlCharacters(said.stderr || said.stdout).trim() || `${command}: ${code ?? child.signalCode}`;
-  throw failure("IMAGE_BUILD_FAILED", `${failed.message}\n${why}`, { ...(failed.hint && { hint: failed.hint }) });
+  throw failure(failed.code ?? "IMAGE_BUILD_FAILED", `${failed.message}\n${withoutSecrets(why)}`, {
+    ...(failed.hint && { hint: failed.hint }),
+  });
 }
 
 /** Whether a tool can be started. */

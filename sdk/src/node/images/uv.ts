@@ -55,7 +55,10 @@ export function indexVariables(env: NodeJS.ProcessEnv = process.env): NodeJS.Pro
   const hasOwn = (env.UV_DEFAULT_INDEX || env.UV_INDEX_URL) && !env.CONUN_PYPI_INDEX;
   return {
     ...(!hasOwn && main.url.hostname !== "pypi.org" && { UV_DEFAULT_INDEX: withCredentials(main) }),
-    ...(!hasOwn && !env.UV_INDEX && extra.length > 0 && { UV_INDEX: extra.map(withCredentials).join(" ") }),
+    ...(!hasOwn &&
+      !env.UV_INDEX &&
+      !env.UV_EXTRA_INDEX_URL &&
+      extra.length > 0 && { UV_EXTRA_INDEX_URL: extra.map(withCredentials).join(" ") }),
     ...(main.caFile && !env.SSL_CERT_FILE && { SSL_CERT_FILE: main.caFile }),
   };
 }

@@ -3,6 +3,7 @@ import { readFile, stat } from "node:fs/promises";
 import { dirname, join, resolve } from "node:path";
 import { failure } from "../../errors/failure.ts";
 import { decodeText } from "../../scripts/text.ts";
+import type { Following } from "../packages/progress.ts";
 
 export interface Declaration {
   readonly path: string;
@@ -25,13 +26,49 @@ export interface Requirements {
   readonly listed: readonly Requirement[];
   /** Lines with options for pip, such as its index. */
   readonly options: readonly string[];
+  /** A header's [tool.uv]. */
+  readonly uv?: Readonly<Record<string, unknown>> | undefined;
+  /** What is declared and has no effect. */
+  readonly ignored: readonly string[];
 }
 
 const HEADER = /^# \/\/\/ script\r?\n((?:#(?: .*)?\r?\n)+)# \/\/\/\r?$/m;
+const LOOSE_HEADER = /^# ?\/\/\/ ?script[ \t]*\r?\n(?:#.*\r?\n)*/m;
 const HASH = /\s--hash[ =](\S+)/g;
 const MAX_NESTING = 20;
 
 export const normalized = (name: string): string => name.toLowerCase().replace(/[-_.]+/g, "-");
+
+/** Removes the credentials, and query parameters that look like credentials, from the URLs in a text. */
+export const withoutSecrets = (text: string): string =>
+  text.replace(/\bhttps?:\/\/[^\s"'`]+/g, (url) =>
+    url
+      .replace(/\/\/[^/]*@/, "//")
+      .replace(/([?&][\w-]*(?:token|key|sig|secret|password|credential|auth)[\w-]*=)[^&#]*/gi, "$1"),
+  );
+
+/** A script as workers get it. Only this machine needs the credentials of the indexes in its header. */
+export function withoutHeaderSecrets(script: Uint8Array): Uint8Array {
+  const text = decodeText(script);
+  const cleaned = text.replace(LOOSE_HEADER, withoutSecrets);
+  return cleaned === text ? script : new TextEncoder().encode(cleaned);
+}
+
+/** As `findDeclaration`, with a warning if a script has a header that is not well-formed. */
+export async function reviewDeclaration(
+  place: string,
+  script: string | undefined,
+  { onNotice }: Following,
+): Promise<Declaration | undefined> {
+  const declaration = await findDeclaration(place, script);
+  const text = script ?? (place.endsWith(".py") ? await textAt(place).catch(() => "") : "");
+  if (declaration?.header === undefined && LOOSE_HEADER.test(text)) {
+    onNotice?.(
+      `warning: the header of ${place} is ignored. Its first line must be "# /// script" and its last "# ///", without trailing spaces, and each line between them must be "#" or start with "# "`,
+    );
+  }
+  return declaration;
+}
 
 /**
  * Finds the Python requirements that a program declares.
@@ -62,20 +99,25 @@ export function requirementOf(line: string): Requirement {
 /** Reads a requirements file and those that it includes. Editable projects are left out: they have no wheel. */
 export async function readRequirements(path: string, depth = 0): Promise<Requirements> {
   if (depth > MAX_NESTING) throw failure("REQUIREMENTS_UNMET", `${path} includes itself.`, { hint: "Fix the file." });
-  const [listed, options]: [Requirement[], string[]] = [[], []];
+  const listed: Requirement[] = [];
+  const options: string[] = [];
+  const ignored: string[] = [];
   const text = (await textAt(path)).replace(/(^|\s)#.*/gm, "").replace(/\\\r?\n/g, " ");
   for (const line of text.split("\n").map((one) => one.trim())) {
     const [, option = "", value = ""] = /^(--[\w-]+|-\w)[ =]*["']?(.*?)["']?$/.exec(line) ?? [];
     const file = /^https?:/.test(value) ? undefined : resolve(dirname(path), value);
+    // The project's own modules are sent with the script.
+    if (["-e", "--editable"].includes(option) && !/^\.\/?(\[.*)?$/.test(value)) ignored.push(line);
     if (line === "" || ["-e", "--editable", "--no-binary", "--require-hashes"].includes(option)) continue;
     if (option === "") listed.push(requirementOf(line));
     else if (file && ["-r", "--requirement"].includes(option)) {
       const included = await readRequirements(file, depth + 1);
       listed.push(...included.listed);
       options.push(...included.options);
+      ignored.push(...included.ignored);
     } else options.push(file && ["-c", "--constraint"].includes(option) ? `-c ${JSON.stringify(file)}` : line);
   }
-  return { listed, options };
+  return { listed, options, ignored };
 }
 
 const textAt = (path: string): Promise<string> =>

@@ -1,139 +1,144 @@
 /** The pure-Python packages that go with a script. See docs/guides/programs.md. */
-import { dirname } from "node:path";
-import { ConunError } from "../../errors/error.ts";
-import { failure } from "../../errors/failure.ts";
-import { SCIENCE } from "../../scripts/engines.ts";
+import { ENGINES } from "../../scripts/engines.ts";
 import { type PythonImport, pythonImports } from "../../scripts/python-imports.ts";
 import { type PythonPackages, rootOf } from "../../scripts/python-needs.ts";
 import { decodeText } from "../../scripts/text.ts";
 import type { Following } from "../packages/progress.ts";
 import { pythonPaths } from "../scripts/modules.ts";
-import {
-  type Declaration,
-  normalized,
-  type Requirement,
-  type Requirements,
-  readRequirements,
-  requirementOf,
-} from "./declared.ts";
-import { distributionOf, type Inspected, inspect, interpreter, resolveWheels } from "./pip.ts";
-import { PROVIDED } from "./provided.ts";
-import { unpackWheels } from "./wheels.ts";
+import { type Declaration, normalized, type Requirement, type Requirements } from "./declared.ts";
+import { describeExcluded, describeFixedVersions, describeIgnored, warn } from "./differences.ts";
+import { type Fetched, fetchPackages, isUnmet, NOTHING } from "./fetch.ts";
+import { requirementsOf } from "./header.ts";
+import { interpreter, standardModules } from "./pip.ts";
+import { chosenFor, isInEngine, isProvided, namedBy } from "./selection.ts";
 
-/** The engine's distributions whose names do not follow from their modules'. */
-const DISTRIBUTIONS: ReadonlyMap<string, string> = new Map([
-  ["sklearn", "scikit-learn"],
-  ["PIL", "pillow"],
-  ["bs4", "beautifulsoup4"],
-  ["attr", "attrs"],
-  ["pylab", "matplotlib"],
-  ["mpl_toolkits", "matplotlib"],
-]);
+/** A conflicting pin of one of these is refused if the script imports it. The engine's other packages get a warning. */
+const NUMERICAL = ["numpy", "pandas", "scipy", "scikit-learn", "statsmodels"];
+const TARGET = `Python ${ENGINES.python.version} in WebAssembly`;
+
+interface Script {
+  readonly declaration: Declaration;
+  /** What it imports from outside the standard library. */
+  readonly foreign: readonly PythonImport[];
+  /** The part of that which it cannot do without. */
+  readonly required: readonly PythonImport[];
+}
 
 /**
- * Fetches the declared packages that a script imports, with their dependencies.
+ * Fetches the declared packages of a script, with their dependencies, and warns of each difference from the declaration.
  *
  * @param imports What the script and its modules import of others' code.
- * @throws ConunError `REQUIREMENTS_UNMET`, `CACHE_UNWRITABLE`.
+ * @throws ConunError `REQUIREMENTS_UNMET`, `PACKAGE_MISSING`, `CACHE_UNWRITABLE`.
  */
 export async function packagesFor(
   declaration: Declaration,
   imports: readonly PythonImport[],
-  { onNotice, signal }: Following,
+  following: Following,
 ): Promise<PythonPackages | undefined> {
   const { path, header, isImplicit } = declaration;
-  const inspected = await inspect(header ?? "", signal);
-  if (inspected === undefined) {
-    onNotice?.(
-      `warning: the requirements in ${path} are ignored: ${interpreter()} is not Python 3.11 or newer with pip`,
-    );
+  const standard = await standardModules(following.signal);
+  if (standard === undefined) {
+    warn(following, `the requirements in ${path} are ignored: ${interpreter()} is not Python 3.11 or newer with pip`);
     return undefined;
   }
-  const standard = new Set([...inspected.standard, "__main__"]);
-  const foreign = imports.filter(({ module }) => !standard.has(rootOf(module)));
-  const areProvided = (some: readonly PythonImport[]): boolean =>
-    some.every(({ module }) => SCIENCE.packages.includes(rootOf(module)));
-  if (isImplicit && areProvided(foreign)) return undefined;
+  const foreign = imports.filter(({ module }) => module !== "__main__" && !standard.includes(rootOf(module)));
+  if (isImplicit && foreign.length === 0) return undefined;
   // The script may work without what it only tries to import, or what a project's file lists for some other function.
   const required = foreign.filter(({ place }) => place === "top" || (place === "inner" && !isImplicit));
   try {
-    const requirements = header === undefined ? await readRequirements(path) : fromHeader(path, inspected);
-    return await fetchListed(declaration, requirements, { foreign, required }, { onNotice, signal });
+    return await pack({ declaration, foreign, required }, await requirementsOf(declaration), following);
   } catch (error) {
-    // A script that needs only the engine runs whatever its header says, as it did before headers were read.
-    if (header === undefined || !areProvided(required) || !isUnmet(error)) throw error;
-    onNotice?.(`warning: the script runs with the engine's own packages. ${error.message} ${error.hint}`);
+    // A script that needs only the engine runs whatever is declared, as it did before declarations were read.
+    const canRun = header === undefined ? isImplicit && foreign.every(isInEngine) : required.every(isInEngine);
+    if (!canRun || !isUnmet(error)) throw error;
+    warn(following, `the script runs with the engine's own packages. ${error.message} ${error.hint}`);
     return undefined;
   }
 }
 
-const isUnmet = (error: unknown): error is ConunError =>
-  error instanceof ConunError && error.code === "REQUIREMENTS_UNMET";
+async function pack(script: Script, requirements: Requirements, following: Following): Promise<PythonPackages> {
+  const { foreign, declaration } = script;
+  const { listed } = requirements;
+  const { fetched, chosen } = await fetchMost(script, requirements, following);
+  const { files, versions } = fetched;
+  const packable = chosen.filter((one) => !isProvided(one));
+  warn(following, describeExcluded(namedBy(foreign, packable), [...versions.keys()], TARGET));
 
-function fetchListed(
-  { path, isImplicit }: Declaration,
-  { listed, options }: Requirements,
-  { foreign, required }: Readonly<Record<"foreign" | "required", readonly PythonImport[]>>,
-  { onNotice, signal }: Following,
-): Promise<PythonPackages | undefined> {
-  const fetch = async (wanted: readonly PythonImport[]): Promise<PythonPackages | undefined> => {
-    const chosen = chosenFor(wanted, listed);
-    const isFree = ({ name, text }: Requirement): boolean => PROVIDED.has(name ?? "") && /^[\w.-]+$/.test(text);
-    if (chosen.every(isFree) || (isImplicit && chosen.every(({ name }) => PROVIDED.has(name ?? "")))) return undefined;
-    const others = listed.filter((one) => one.name !== undefined && !chosen.includes(one) && !/[@/\\]/.test(one.text));
-    const lines = [...options, ...chosen.map(({ text }) => text)];
-    const constraints = others.map(({ text }) => text.replace(/\[.*?\]/, ""));
-    const { wheels, provided } = await resolveWheels({ lines, constraints, cwd: dirname(path), source: path }, signal);
-    const files = await unpackWheels(wheels, listed);
-    const names = [...wheels.keys()].map((wheel) => `${distributionOf(wheel)} ${wheel.split("-")[1]}`);
-    if (names.length > 0) onNotice?.(`packed with the requirements in ${path}: ${names.join(", ")}`);
-    return { files, provided, imports: importsWithin(files, wanted) };
-  };
-
-  const isOptional = chosenFor(foreign, listed).length > chosenFor(required, listed).length;
-  return fetch(foreign).catch(async (error: unknown) => {
-    if (!isOptional || !isUnmet(error)) throw error;
-    const packages = await fetch(required);
-    onNotice?.(`warning: packages that are imported within a block are left out. ${error.message}`);
-    return packages;
-  });
-}
-
-function fromHeader(path: string, { dependencies, error }: Inspected): Requirements {
-  const isValid = (one: unknown): one is string => typeof one === "string" && /^\s*\w.*$/.test(one);
-  if (Array.isArray(dependencies) && dependencies.every(isValid))
-    return { listed: dependencies.map(requirementOf), options: [] };
-  const why = error ?? "`dependencies` is not a list of requirements";
-  throw failure("REQUIREMENTS_UNMET", `The header of ${path} is invalid: ${why}.`, { hint: "Fix the header." });
+  const names = [...versions].map((pair) => pair.join(" "));
+  if (names.length > 0)
+    following.onNotice?.(`packed with the requirements in ${declaration.path}: ${names.join(", ")}`);
+  // A declared package of the engine must be there even if it is only tried.
+  const tried = [...foreign, ...importsWithin(files, foreign, "all")].filter(({ place }) => place === "tried");
+  const optional = namedBy(tried, listed.filter(isProvided)).map(({ name = "" }) => name);
+  const provided = [...new Set([...fetched.provided, ...optional])];
+  if (provided.length > 0 || foreign.some(isInEngine))
+    warn(following, describeFixedVersions(requirements, declaration.path));
+  if (names.length > 0 || declaration.header !== undefined) warn(following, describeIgnored(requirements));
+  return { files, provided, imports: importsWithin(files, foreign, "top") };
 }
 
 /**
- * A project also lists what only its local part needs, so requirements are chosen by the names of the imports. If an import
- * matches none, any of them may provide it.
+ * Fetches what the script needs, and as much as possible of what it may use. A header describes one script, so that is all of
+ * it. A file also lists what other scripts need, so it is what the script and its packages import.
  */
-function chosenFor(imports: readonly PythonImport[], listed: readonly Requirement[]): Requirement[] {
-  const provides = ({ name = "" }: Requirement, { module }: PythonImport): boolean => {
-    const wanted = DISTRIBUTIONS.get(rootOf(module)) ?? normalized(rootOf(module));
-    return [wanted, `py${wanted}`, `python-${wanted}`, `${wanted}-python`].includes(name);
+async function fetchMost(
+  { declaration, foreign, required }: Script,
+  requirements: Requirements,
+  following: Following,
+): Promise<{ readonly fetched: Fetched; readonly chosen: readonly Requirement[] }> {
+  const { path, header, isImplicit } = declaration;
+  const packable = requirements.listed.filter((one) => !isProvided(one));
+  const isStrict = ({ name = "", text }: Requirement): boolean => NUMERICAL.includes(name) && normalized(text) !== name;
+  const needed = chosenFor(required, requirements.listed).filter((one) => !isProvided(one) || isStrict(one));
+  let chosen: readonly Requirement[] = [];
+  let fetched = NOTHING;
+  const add = async (more: readonly Requirement[]): Promise<void> => {
+    const all = [...chosen, ...more];
+    const isEmpty = all.length === 0 || (isImplicit && all.every(isProvided));
+    fetched = isEmpty ? NOTHING : await fetchPackages(all, requirements, path, following);
+    chosen = all;
   };
-  const isUnknown = (one: PythonImport): boolean =>
-    one.place !== "tried" && !SCIENCE.packages.includes(rootOf(one.module)) && !listed.some((it) => provides(it, one));
-  const takesAll = imports.some(isUnknown);
-  return listed.filter(
-    (it) =>
-      imports.some((one) => provides(it, one)) || (takesAll && it.name !== "conun" && !PROVIDED.has(it.name ?? "")),
-  );
+  const problemOf = (more: readonly Requirement[]): Promise<string | undefined> =>
+    add(more).then(
+      () => undefined,
+      (error: unknown) => (isUnmet(error) ? error.message : Promise.reject(error)),
+    );
+  const addEach = async (optional: readonly Requirement[]): Promise<void> => {
+    for (const one of optional) {
+      const problem = await problemOf([one]);
+      if (problem !== undefined) warn(following, `${one.name ?? one.text} is left out. ${problem}`);
+    }
+  };
+
+  const wanted = header === undefined ? chosenFor(foreign, packable) : packable;
+  if (foreign.length === 0 && wanted.length > 0) {
+    warn(following, `the job imports no package, so these are left out: ${wanted.map(({ text }) => text).join(", ")}`);
+    return { fetched, chosen };
+  }
+  const optional = wanted.filter((one) => !needed.includes(one));
+  if (optional.length === 0 || (await problemOf([...needed, ...optional])) !== undefined) {
+    await add(needed);
+    await addEach(optional);
+  }
+  const others = packable.filter((one) => !wanted.includes(one) && !fetched.versions.has(one.name ?? ""));
+  await addEach(namedBy(importsWithin(fetched.files, foreign, "all"), others));
+  return { fetched, chosen };
 }
 
-/** The top-level imports of the files that these imports load. */
-function importsWithin(files: ReadonlyMap<string, Uint8Array>, imports: readonly PythonImport[]): PythonImport[] {
+/** The imports in the files that these imports load: those at the top level, or all. */
+function importsWithin(
+  files: ReadonlyMap<string, Uint8Array>,
+  imports: readonly PythonImport[],
+  which: "top" | "all",
+): PythonImport[] {
   const paths = new Set(pythonPaths(imports, "script"));
   const found: PythonImport[] = [];
   for (const path of paths) {
     const bytes = files.get(path);
-    const top = bytes === undefined ? [] : pythonImports(decodeText(bytes)).filter(({ place }) => place === "top");
-    found.push(...top);
-    for (const next of pythonPaths(top, path)) paths.add(next);
+    const all = bytes === undefined ? [] : pythonImports(decodeText(bytes));
+    const followed = all.filter(({ place }) => which === "all" || place === "top");
+    found.push(...followed);
+    for (const next of pythonPaths(followed, path)) paths.add(next);
   }
   return found;
 }

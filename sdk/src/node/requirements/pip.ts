@@ -2,13 +2,13 @@
 import { execFile } from "node:child_process";
 import { mkdir, readdir, readFile, writeFile } from "node:fs/promises";
 import { join } from "node:path";
-import { pathToFileURL } from "node:url";
 import { promisify } from "node:util";
 import { failure } from "../../errors/failure.ts";
 import { ENGINES } from "../../scripts/engines.ts";
 import { withFolder } from "../packages/folders.ts";
-import { normalized } from "./declared.ts";
-import { PROVIDED } from "./provided.ts";
+import { normalized, withoutSecrets } from "./declared.ts";
+import { writePlaceholders } from "./placeholders.ts";
+import { conflictHint, PROVIDED } from "./provided.ts";
 
 const PYTHON_VERSION = ENGINES.python.version;
 const TIMEOUT_MS = 300_000;
@@ -16,7 +16,7 @@ const SHOWN_LINES = 20;
 
 /** An environment made by uv has no pip, but its Python usually carries the wheel. Debian keeps it in WHEEL_PKG_DIR. */
 const FIND_PIP = `
-import glob, importlib.util, json, os, sys, sysconfig, tomllib
+import glob, importlib.util, json, os, sys, sysconfig
 if not importlib.util.find_spec("pip"):
     import ensurepip
     for folder in filter(None, [os.path.join(ensurepip.__path__[0], "_bundled"), sysconfig.get_config_var("WHEEL_PKG_DIR")]):
@@ -24,13 +24,8 @@ if not importlib.util.find_spec("pip"):
 import pip
 `;
 
-const INSPECT = `${FIND_PIP}
-found = {"standard": sorted(sys.stdlib_module_names)}
-try:
-    found["dependencies"] = tomllib.loads(sys.argv[1]).get("dependencies", [])
-except ValueError as error:
-    found["error"] = str(error)
-print(json.dumps(found))
+const LIST_STANDARD = `${FIND_PIP}
+print(json.dumps(sorted(sys.stdlib_module_names)))
 `;
 
 /**
@@ -72,17 +67,9 @@ function python(code: string, args: readonly string[], options: { cwd?: string; 
   return promisify(execFile)(interpreter(), ["-P", "-c", code, ...args], { ...options, ...limits, env });
 }
 
-export interface Inspected {
-  /** The modules of the standard library. */
-  readonly standard: readonly string[];
-  readonly dependencies?: unknown;
-  /** Why the header is not TOML. */
-  readonly error?: string;
-}
-
-/** Parses a header. Undefined if this machine has no Python 3.11 or newer with pip. */
-export async function inspect(header: string, signal: AbortSignal | undefined): Promise<Inspected | undefined> {
-  const said = await python(INSPECT, [header], { signal }).catch(() => signal?.throwIfAborted());
+/** The modules of the standard library. Undefined if this machine has no Python 3.11 or newer with pip. */
+export async function standardModules(signal: AbortSignal | undefined): Promise<string[] | undefined> {
+  const said = await python(LIST_STANDARD, [], { signal }).catch(() => signal?.throwIfAborted());
   return said ? JSON.parse(said.stdout) : undefined;
 }
 
@@ -131,30 +118,6 @@ export function resolveWheels(wanted: Wanted, signal: AbortSignal | undefined): 
 
 export const distributionOf = (wheel: string): string => normalized(wheel.split("-")[0] as string);
 
-/**
- * Writes an empty wheel for each distribution that workers already have. `extras` are further lines of its metadata.
- *
- * @returns The constraints that make an installer take those wheels.
- */
-export async function writePlaceholders(
-  folder: string,
-  provided: Iterable<{ readonly name: string; readonly version: string; readonly extras?: readonly string[] }>,
-): Promise<string[]> {
-  const { strToU8, zipSync } = await import("fflate");
-  const written = [...provided].map(async ({ name, version, extras = [] }) => {
-    const stem = `${name.replaceAll("-", "_")}-${version}`;
-    const path = join(folder, `${stem}-py3-none-any.whl`);
-    const METADATA = strToU8(`Metadata-Version: 2.1\nName: ${name}\nVersion: ${version}\n${extras.join("\n")}\n`);
-    const WHEEL = strToU8("Wheel-Version: 1.0\nRoot-Is-Purelib: true\nTag: py3-none-any\n");
-    await writeFile(
-      path,
-      zipSync({ [`${stem}.dist-info`]: { METADATA, WHEEL, RECORD: new Uint8Array() } }, { level: 0 }),
-    );
-    return `${name} @ ${pathToFileURL(path)}`;
-  });
-  return Promise.all(written);
-}
-
 interface Failed {
   readonly stdout?: string;
   readonly stderr?: string;
@@ -163,17 +126,15 @@ interface Failed {
 
 function unmet(source: string, { stdout = "", stderr = "", killed }: Failed): Error {
   const conflict = /The conflict is caused by:\r?\n((?: +.*\r?\n)+)/.exec(stdout)?.[1] ?? "";
-  const errors = `${stdout}\n${stderr}`.match(/^(ERROR: (?!ResolutionImpossible|Ignored)|WARNING: Retrying).*/gm);
+  const errors = `${stdout}\n${stderr}`.match(
+    /^(ERROR: (?!ResolutionImpossible|Ignored)|WARNING: Retrying|[\w.]+Error: ).*/gm,
+  );
   const lines = [
     ...(errors ?? stderr.trim().split("\n")).slice(-SHOWN_LINES),
     ...conflict.split("\n").slice(0, SHOWN_LINES),
   ];
   const shown = lines.filter((line) => line.trim() !== "" && !line.includes("(constraint)")).join("\n");
-  const words = new Set(conflict.split(/[^\w-]+/).map(normalized));
-  const fixed = [...PROVIDED].filter(([name]) => words.has(name)).map((pin) => pin.join(" "));
   const why = killed ? `pip did not finish within ${TIMEOUT_MS / 1000} s.` : shown;
-  const hint = `Workers have ${fixed.join(", ")}, and no other version can be used: allow it, or give --no-requirements. In a pool, --native (native=True) can install any version.`;
-  return failure("REQUIREMENTS_UNMET", `The requirements in ${source} cannot be met on workers.\n${why}`, {
-    ...(fixed.length > 0 && { hint }),
-  });
+  const message = `The requirements in ${source} cannot be met on workers.\n${withoutSecrets(why)}`;
+  return failure("REQUIREMENTS_UNMET", message, conflictHint(conflict));
 }

@@ -1,3 +1,5 @@
+import { normalized } from "./declared.ts";
+
 /** The distributions in the engine with numpy, with their versions. */
 export const PROVIDED: ReadonlyMap<string, string> = new Map(
   `attrs==26.1.0 beautifulsoup4==4.15.0 charset-normalizer==3.5.2 cloudpickle==3.1.2 contourpy==1.4.0 cycler==0.12.1
@@ -12,3 +14,11 @@ export const PROVIDED: ReadonlyMap<string, string> = new Map(
     .split(/\s+/)
     .map((pin) => pin.split("==") as [string, string]),
 );
+
+/** The hint for an installer's report of a conflict, if that names any of these distributions. */
+export function conflictHint(report: string): { readonly hint?: string } {
+  const words = new Set(report.split(/[^\w-]+/).map(normalized));
+  const fixed = [...PROVIDED].filter(([name]) => words.has(name)).map((pin) => pin.join(" "));
+  const hint = `Workers have ${fixed.join(", ")}, and no other version can be used: allow it, or give --no-requirements. In a pool, --native (native=True) can install any version.`;
+  return fixed.length > 0 ? { hint } : {};
+}

@@ -11,6 +11,17 @@ const NOT_IMPORTED = /^[^/]+\.data\/(?!(pure|plat)lib\/)/;
 const refusal = (message: string, hint?: string): Error =>
   failure("REQUIREMENTS_UNMET", message, { ...(hint && { hint }) });
 
+/** Returns a check for the files of one program's packages. It refuses native code, and more than 200 MiB in all. */
+export function fileChecker(): (owner: string, name: string, bytes: number) => void {
+  let size = 0;
+  return (owner, name, bytes) => {
+    if (NATIVE.test(name)) throw refusal(`${owner} contains native code: ${name}.`);
+    if (name.split("/").some((part) => /^\.{0,2}$/.test(part))) throw refusal(`${owner} has an invalid path: ${name}.`);
+    size += bytes;
+    if (size > MAX_BYTES) throw refusal(`The requirements have more than ${MAX_BYTES / 2 ** 20} MiB.`, "List fewer.");
+  };
+}
+
 /**
  * The files of wheels, by their paths below a folder on the import path.
  *
@@ -22,7 +33,7 @@ export async function unpackWheels(
 ): Promise<Map<string, Uint8Array>> {
   const { unzipSync } = await import("fflate");
   const files = new Map<string, Uint8Array>();
-  let size = 0;
+  const check = fileChecker();
   for (const [wheel, bytes] of wheels) {
     const hashes = listed.flatMap(({ name, hashes }) => (name === distributionOf(wheel) ? hashes : []));
     if (hashes.length > 0 && !hashes.some((hash) => hasHash(bytes, hash))) {
@@ -30,11 +41,7 @@ export async function unpackWheels(
     }
     const filter = ({ name, originalSize }: { name: string; originalSize: number }): boolean => {
       if (name.endsWith("/") || NOT_IMPORTED.test(name)) return false;
-      if (NATIVE.test(name)) throw refusal(`${wheel} contains native code: ${name}.`);
-      if (name.split("/").some((part) => /^\.{0,2}$/.test(part)))
-        throw refusal(`${wheel} has an invalid path: ${name}.`);
-      size += originalSize;
-      if (size > MAX_BYTES) throw refusal(`The requirements have more than ${MAX_BYTES / 2 ** 20} MiB.`, "List fewer.");
+      check(wheel, name, originalSize);
       return true;
     };
     for (const [name, content] of Object.entries(unzipSync(bytes, { filter })))

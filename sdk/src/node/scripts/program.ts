@@ -12,7 +12,7 @@ import { foreignImports, type PythonPackages } from "../../scripts/python-needs.
 import { decodeText } from "../../scripts/text.ts";
 import type { Following } from "../packages/progress.ts";
 import { isQuickToPin, pinCached } from "../pin-cached.ts";
-import { findDeclaration } from "../requirements/declared.ts";
+import { reviewDeclaration, withoutHeaderSecrets } from "../requirements/declared.ts";
 import { reviewBundle, reviewSources } from "../upload/sources.ts";
 import { type EngineOptions, engineOf, openEngine } from "./engines.ts";
 import { readFiles } from "./folder.ts";
@@ -82,7 +82,8 @@ export async function buildProgram(place: string, options: BuildOptions = {}): P
   if (found && written) await reviewSources(dirname(path), [source.name, ...(modules?.keys() ?? [])], options);
   const required =
     written === "python" ? await requiredBy(found && path, source.bytes, modules, files, options) : undefined;
-  return programOf(source, {
+  const sent = written === "python" ? { ...source, bytes: withoutHeaderSecrets(source.bytes) } : source;
+  return programOf(sent, {
     ...{ language, files, modules, required, snapshot, reuse: options.reuse },
     engine: (needed) => engineOf(needed, options),
     science: async () => (await import("./science.ts")).scienceFiles(options),
@@ -104,8 +105,8 @@ async function requiredBy(
   const { requirements } = options;
   if (requirements === false) return undefined;
   const declared = await (requirements === undefined
-    ? findDeclaration(path ?? NAMES.python, decodeText(script))
-    : findDeclaration(requirements));
+    ? reviewDeclaration(path ?? NAMES.python, decodeText(script), options)
+    : reviewDeclaration(requirements, undefined, options));
   if (declared === undefined || (declared.isImplicit && (requirements ?? path) === undefined)) return undefined;
   const { packagesFor } = await import("../requirements/packages.ts");
   return packagesFor(declared, foreignImports(script, modules ?? new Map(), data.keys()), options);

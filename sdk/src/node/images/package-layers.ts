@@ -1,0 +1,49 @@
+// The layers between the base and the script, with a warning for each difference from what the job asked for.
+import type { PythonImport } from "../../scripts/python-imports.ts";
+import { describeExcluded, describeIgnored, warn } from "../requirements/differences.ts";
+import { namedBy } from "../requirements/selection.ts";
+import type { PythonBase } from "./base.ts";
+import { libraryLayer } from "./conda.ts";
+import type { Environment } from "./environment.ts";
+import { describeDifferences } from "./installed.ts";
+import type { Layer } from "./layers.ts";
+import type { ContainerBuildOptions } from "./options.ts";
+import { pypiLayer } from "./pypi.ts";
+
+/** @throws ConunError as `pypiLayer`. */
+export async function packageLayers(
+  environment: Environment,
+  base: PythonBase,
+  imports: readonly PythonImport[],
+  options: ContainerBuildOptions,
+): Promise<Layer[]> {
+  warn(options, describeIgnored(environment));
+  if (!options.gpus && takesTorchFromPypi(environment, base)) {
+    warn(
+      options,
+      'PyTorch from PyPI brings gigabytes of CUDA libraries. For CPUs, add conda = ["pytorch-cpu"] to the table [tool.conun] of the script\'s header',
+    );
+  }
+  const packages = await pypiLayer(environment, base, options);
+  const inBase = base.distributions.toReversed().map(({ name, version }) => [name, version] as const);
+  const versions = new Map([...inBase, ...Object.entries(packages?.versions ?? {})]);
+  const imported = namedBy(imports, environment.listed);
+  warn(options, describeExcluded(imported, [...versions.keys()], `Python ${base.version} on Linux`));
+  warn(options, describeDifferences(environment.installed ?? [], versions));
+  if (packages === undefined) return [];
+
+  const missing = packages.libraries.filter((name) => !base.libraries.includes(name));
+  if (missing.length === 0) return [packages.layer];
+  if (options.base === undefined) return [await libraryLayer(base.image.platform, options), packages.layer];
+  warn(
+    options,
+    `the base image lacks ${missing.join(", ")}, which the packages link to. If an import fails, add them to the image, or use a package such as opencv-python-headless`,
+  );
+  return [packages.layer];
+}
+
+const takesTorchFromPypi = ({ listed, options, uv }: Environment, base: PythonBase): boolean =>
+  listed.some(({ name, text }) => name === "torch" && !/[+@]/.test(text)) &&
+  !base.distributions.some(({ name }) => name === "torch") &&
+  options.length === 0 &&
+  uv === undefined;
