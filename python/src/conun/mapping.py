@@ -105,7 +105,7 @@ def map(
         warning is not an error. False for none, or a time limit in seconds.
     pool: the name or number of the pool whose members alone may run the tasks.
     private: encrypts the function, files, inputs and results to the pool.
-    native: runs the tasks in containers, with the packages of the script's PEP 723 header or requirements.txt. Results
+    native: runs the tasks in containers, with the declared packages, or else with your installed versions. Results
         then rest on trust in the pool and on spot checks, and there is no local trial.
     allow_pickle: returns any object, such as a fitted model. The pool's members can then run code on this machine.
     memory, replicas, gpus and others: as the options of `conun job map`; see docs/reference/job-options.md.

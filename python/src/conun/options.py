@@ -14,6 +14,7 @@ from .budget import wei_of
 from .errors import Caller, CannotTravel
 from .flags import request_flags
 from .generators import Seed
+from .packages import packages_for
 from .parcel import Parcel
 from .request import Request
 from .trial import DEFAULT_SECONDS
@@ -119,5 +120,11 @@ class JobOptions:
         return [*self.flags, *limit, "--seed", str(self.seed), *self.network_flags]
 
     def warn_of(self, parcel: Parcel, caller: Caller) -> None:
+        """Also chooses the packages of a native job, which can add warnings or refuse it."""
+        if self.is_native and (packages := packages_for(parcel.imports(), self.flags)):
+            parcel.packages = packages
+            parcel.warnings.extend(packages.warnings)
+            if self.progress:
+                packages.announce()
         for text in filter(None, [*parcel.warnings, None if self.is_seeded else parcel.seed_warning]):
             caller.warn(text)

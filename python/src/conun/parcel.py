@@ -7,7 +7,6 @@ import inspect
 import json
 import re
 import shutil
-import sys
 from collections.abc import Iterable
 from pathlib import Path
 from typing import Any
@@ -21,8 +20,10 @@ from .errors import CannotTravel
 from .excerpt import excerpt
 from .files import copy_files
 from .generators import Seed, describe_seeded, task_seed
+from .imports import Need, third_party_imports
 from .messages import log_levels
-from .modules import Source, imported_sources, is_library, own_modules
+from .modules import Source, imported_sources, own_modules
+from .packages import Selection, project
 from .remote.loading import FUNCTION, HELPERS, SEED_BYTES, is_generator
 from .sending import READS_HINTS, InputSender, Needs, Sender
 from .settings import ModuleSettings, Setting, interpreter_settings
@@ -39,16 +40,12 @@ USUAL_HELPERS = {"_function_setstate", "_make_cell", "_make_empty_cell", "_make_
 Call = tuple[Any, ...]
 
 
-def project() -> str:
-    """Where the command looks for requirements: the requester's script, or a notebook's folder."""
-    script = Path(getattr(sys.modules.get("__main__"), "__file__", None) or "")
-    is_own = script.suffix == ".py" and script.is_file() and not is_library(script.resolve().parent)
-    return str(script.resolve() if is_own else Path.cwd())
-
-
 class Parcel:
     # Whether a container runs all its tasks in one process.
     keeps_process = False
+
+    # Of a native job that declares none.
+    packages: Selection | None = None
 
     def __init__(
         self,
@@ -111,6 +108,9 @@ class Parcel:
         start = SEED_BYTES + (len(self._function) if self._is_inline else 0)
         return self._function, [one[start:] for one in self.inputs[:TRIAL_INPUTS]]
 
+    def imports(self) -> dict[str, Need]:
+        return third_party_imports(self._needs.imports, self._sources, self._needs.own)
+
     def write(self, folder: Path, allow_pickle: bool = False) -> list[str]:
         """Gives the arguments of `conun job map`."""
         program, data, inputs = folder / "program", folder / "data", folder / "inputs.jsonl"
@@ -125,7 +125,8 @@ class Parcel:
         (data / FUNCTION).write_bytes(b"" if self._is_inline else self._function)
         with inputs.open("w") as file:
             file.writelines(json.dumps({"stdinBase64": base64.b64encode(one).decode()}) + "\n" for one in self.inputs)
-        return [str(program / SCRIPT), "--jsonl", str(inputs), "--files", str(data), "--requirements", project()]
+        requirements = str(self.packages.write(folder) if self.packages else project())
+        return [str(program / SCRIPT), "--jsonl", str(inputs), "--files", str(data), "--requirements", requirements]
 
     def _send_function(self) -> tuple[Sender, ModuleSettings]:
         """What the sender pickles next is appended, and refers to the same objects."""
