@@ -1,5 +1,6 @@
-// Builds with the real micromamba and uv, and runs the result with Podman. The wheels are made here.
+// Builds with the real micromamba and uv, and runs the result with Podman. Most wheels are made here.
 
+import { execFileSync } from "node:child_process";
 import { writeFile } from "node:fs/promises";
 import { dirname, join } from "node:path";
 import { buffer } from "node:stream/consumers";
@@ -10,6 +11,7 @@ import { strToU8, zipSync } from "fflate";
 import { unpackTar } from "modern-tar";
 import { writeLayout } from "../src/node/containers/layout.ts";
 import { blobPath } from "../src/node/images/image.ts";
+import { findMicromamba } from "../src/node/images/micromamba.ts";
 import { buildContainerProgram } from "../src/node/images/program.ts";
 import { buildPythonImage } from "../src/node/images/python.ts";
 import { Bench } from "./storage/helpers.ts";
@@ -83,6 +85,18 @@ describe("Python images: packages", function () {
     expect(await refusal(build(`greet==1.0 --hash=${sha256(Object.values(GREET)[0])}`))).to.equal("accepted");
   });
 
+  it("of conda-forge need no installed micromamba", async () => {
+    const environment = { ...process.env };
+    const changed = { MAMBA_EXE: join(bench.folder(), "absent"), XDG_CACHE_HOME: bench.folder() };
+    Object.assign(process.env, changed);
+    try {
+      expect(execFileSync(await findMicromamba({}), ["--version"], { encoding: "utf8" })).to.equal("2.9.0\n");
+    } finally {
+      for (const name of Object.keys(changed)) delete process.env[name];
+      Object.assign(process.env, environment);
+    }
+  });
+
   it("of conda-forge that do not exist are named", async () => {
     const script = scriptOf(header('tool.conun.conda = ["bash 0.0.1"]'));
     expect(await refusal(buildPythonImage(script, {}))).to.match(/^IMAGE_BUILD_FAILED: micromamba.*bash/s);
@@ -129,6 +143,13 @@ if __name__ == "__main__":
       .and.include({ replaced: "new", appended: "a+" });
     expect(await run(again)).to.deep.equal(result);
     expect((await run(other)).files).to.not.deep.equal(result.files);
+  });
+
+  it("opencv-python gets the system libraries that it links to", async () => {
+    const text = `${header('dependencies = ["opencv-python==4.12.0.88"]')}import cv2, numpy
+print(cv2.resize(numpy.ones((2, 2)), (4, 3)).shape)`;
+    const run = await load(scriptOf(text), {});
+    expect(await run()).to.include({ ending: 0, log: "", stdout: "(3, 4)\n" });
   });
 
   it("a saved image with Python can be the base, and a failure shows the script's own traceback", async () => {

@@ -2,7 +2,7 @@ import { mkdir, readFile, writeFile } from "node:fs/promises";
 import { testImage } from "../../../test/lib/podman.ts";
 import { type DevNetwork, endOf, startDev } from "./network.ts";
 
-/** A local network whose workers run real containers, for the suite around the call. Needs Podman and micromamba. */
+/** A local network whose workers run real containers, for the suite around the call. Needs Podman. */
 export function onContainerNetwork(forgers: number) {
   let network: DevNetwork;
   let image: string;
