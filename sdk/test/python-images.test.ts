@@ -140,7 +140,11 @@ describe("Python images: on a base image", () => {
     ]);
     expect(Buffer.compare(entries[4]?.data as Uint8Array, noise(2 ** 21 + 1, 1))).to.equal(0);
     const parsed = await configOf(config);
-    expect(parsed.config?.Cmd).to.deep.equal(["/usr/local/bin/python3.11", "/app/main.py"]);
+    expect(parsed.config?.Cmd).to.deep.equal([
+      "/usr/local/bin/python3.11",
+      "/opt/conun/conun_launch.py",
+      "/app/main.py",
+    ]);
     expect(parsed.rootfs.diff_ids.slice(1)).to.deep.equal(
       tars.map((tar) => `sha256:${createHash("sha256").update(tar).digest("hex")}`),
     );

@@ -45,6 +45,8 @@ export interface LoadOptions {
   /** Where the parts that the program refers to are, such as the layers of an image. */
   readonly storage: Storage;
   readonly providers?: readonly string[] | undefined;
+  /** Whose tasks it runs. Loads of one program for one requester may share containers; without it, no loads do. */
+  readonly requester?: string | undefined;
   /** Called before and after a container image is downloaded and unpacked, with the size of its layers. Not for a cached image. */
   readonly onImage?: ((stage: "loading" | "loaded", bytes: number) => void) | undefined;
   readonly signal?: AbortSignal | undefined;

@@ -53,6 +53,7 @@ export async function openContainers(
     const runtime = await ContainerRuntime.open({
       ...{ directory: join(stateDir, "containers"), podman: containers.podman, gpus: await offeredGpus(config) },
       ...{ maxImageBytes: containers.image_cache_gib * 1024 * MIB, cdiDirectories: containers.cdi_dirs },
+      maxMemoryBytes: containers.memory_mib * MIB,
     });
     const check = await runtime.selfTest();
     if (check.ok) return { ...check, runtime };

@@ -216,7 +216,7 @@ export class JobLibrary {
     };
     const options: WorkerLoadOptions = { storage: storages.reader(providers), providers, signal, onLongPin, onImage };
     using _hold = this.hold(job.spec.programId);
-    return await runtime.load(program, options);
+    return await runtime.load(program, { ...options, requester: job.spec.requester });
   }
 
   /** Keeps a WebAssembly program from being unloaded: see {@link PoolRuntime.hold}. */

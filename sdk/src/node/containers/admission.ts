@@ -22,6 +22,11 @@ export class Admission {
     return this.#isPaused;
   }
 
+  /** Whether a task waits for a GPU. */
+  get needsGpus(): boolean {
+    return [...this.#waiting].some(({ resources }) => resources.gpus > 0);
+  }
+
   setPaused(isPaused: boolean): void {
     this.#isPaused = isPaused;
     this.#dispatch();

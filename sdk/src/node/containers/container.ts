@@ -1,21 +1,33 @@
 import type { ChildProcess } from "node:child_process";
 import { existsSync, type FSWatcher } from "node:fs";
-import { readFile } from "node:fs/promises";
+import { readFile, rename } from "node:fs/promises";
 import { basename, join } from "node:path";
 import { HostFailure } from "@conun/vm";
 import type { ContainerLimit } from "../../runtimes/container-result.ts";
+import { touch } from "../last-use.ts";
 import { Cgroup } from "./cgroup.ts";
-import { createMountFolder, deletedBytes, freeBytes, removeFolder, restoreAccess, usedBytes } from "./folders.ts";
+import { DiskWatch } from "./disk-watch.ts";
+import {
+  createMountFolder,
+  deletedBytes,
+  emptyFolder,
+  isEmpty,
+  removeFolder,
+  restoreAccess,
+  usedBytes,
+} from "./folders.ts";
 import type { Podman } from "./podman.ts";
-import { type ContainerLimits, type ContainerSpec, effectiveLimits, runArguments } from "./run-arguments.ts";
+import {
+  type ContainerLimits,
+  type ContainerSpec,
+  effectiveLimits,
+  REUSE_SECONDS,
+  runArguments,
+} from "./run-arguments.ts";
 import { Streams } from "./streams.ts";
+import { TaskChannel } from "./task-channel.ts";
 
 const POLL_MS = { starting: 10, running: 50, paused: 1000 };
-const DISK_POLL_MS = 500;
-/** Measuring a task's files starts a process, so it waits until the disk has lost so much free space, or for so long. */
-const REMEASURE = { bytes: 2 ** 20, ms: 5000 };
-/** Below this much free space, a task's failure may be the machine's. */
-const MIN_FREE_BYTES = 128 * 2 ** 20;
 const START_TIMEOUT_MS = 300_000;
 /** How long a process may be seen outside a cgroup of its own. One that is exiting also looks like that. */
 const NO_CGROUP_MS = 5000;
@@ -24,7 +36,7 @@ const MAX_ATTEMPTS = 5;
 /** What runc, crun and Podman say when the image lacks the command or its working directory. */
 const BAD_COMMAND = /exec: "|executable file|open executable|chdir|workdir/;
 
-/** How a container ended. `interrupted` is no result: the task must run again. */
+/** How a task ended. `interrupted` is no result: the task must run again. */
 export type Ending =
   | { readonly kind: "exited"; readonly code: number }
   | { readonly kind: "exceeded"; readonly limit: ContainerLimit }
@@ -36,19 +48,37 @@ export interface Finished {
   readonly log: Uint8Array;
   /** Running time, without start-up and pauses. */
   readonly seconds: number;
+  /** The folder with its files, to which no process can write. Undefined if it has none. */
+  readonly out: string | undefined;
 }
 
-/** One run of a container: starts it, enforces its limits, and finds out why it ended. */
+const NOT_STARTED: Finished = {
+  ending: { kind: "interrupted" },
+  stdout: new Uint8Array(0),
+  log: new Uint8Array(0),
+  seconds: 0,
+  out: undefined,
+};
+
+/** Starts a container, enforces the limits of its task, and finds out why that ended. It may stay for further tasks. */
 export class Container {
-  readonly limits: ContainerLimits;
+  /** Those of the latest task. */
+  limits: ContainerLimits;
   /** The folders of the host that the container sees. */
-  readonly mounts: Readonly<Record<"/tmp" | "/out" | "/checkpoint", string>>;
+  readonly mounts: Record<"/tmp" | "/out" | "/checkpoint", string>;
   cpuSeconds = 0;
   readonly #podman: Podman;
   readonly #folder: string;
   readonly #name: string;
   readonly #spec: ContainerSpec;
+  readonly #disk: DiskWatch;
+  readonly #createdAt = Date.now();
   #streams: Streams | undefined;
+  #channel: TaskChannel | undefined;
+  /** Settles when the container has ended. */
+  #exit: Promise<Finished> | undefined;
+  /** Whether a task has ended, and the next one has not begun. */
+  #isIdle = false;
   #pid: number | undefined;
   #cgroup: Cgroup | undefined;
   #watchers: FSWatcher[] = [];
@@ -57,15 +87,14 @@ export class Container {
   #hasExited = false;
   /** Whether the cgroup could still be read after the task's end, and showed no killed process. */
   #hadNoKills = false;
-  #wantsPause = false;
+  #isHeld = false;
+  #isFrozen = false;
   #isPaused = false;
   #failedAttempts = 0;
   #onSettled: (() => void)[] = [];
   #wake: () => void = () => undefined;
   #ranMs = 0;
   #runningSince: number | undefined;
-  #nextDiskCheck = 0;
-  #measured: { readonly at: number; readonly free: number } | undefined;
 
   /** @param folder A new folder for the container's files. Its name is also the container's. */
   constructor(podman: Podman, folder: string, spec: ContainerSpec) {
@@ -76,6 +105,7 @@ export class Container {
     this.#folder = folder;
     this.#name = basename(folder);
     this.#spec = { ...spec, limits: this.limits };
+    this.#disk = new DiskWatch(folder, () => this.#isOverDiskLimit());
   }
 
   get hasExited(): boolean {
@@ -86,31 +116,65 @@ export class Container {
     return this.#streams?.outputBytes ?? 0;
   }
 
-  /** @throws HostFailure; what was given to {@link stop}. */
+  /** Runs the first task. @throws HostFailure; what was given to {@link stop}. */
   async run(): Promise<Finished> {
     try {
       await Promise.all(Object.values(this.mounts).map(createMountFolder));
-      const streams = await Streams.create(this.#folder, this.#spec.stdin, this.limits.outputBytes);
-      this.#streams = streams;
-      const status = await this.#supervise(this.#start(streams));
-      const ending = this.#stop ?? (await this.#explain(status, streams));
-      if (ending instanceof Error) throw ending;
-      const stdout = await streams.finish();
-      const confirmed = ending.kind === "exited" ? await this.#confirm(ending) : ending;
-      return { ending: confirmed, stdout, log: streams.log, seconds: this.#ranMs / 1000 };
-    } finally {
-      this.#hasExited = true;
-      this.#settle();
-      for (const watcher of this.#watchers) watcher.close();
-      this.#streams?.destroy();
+      if (this.#spec.reuse) {
+        this.#channel = await TaskChannel.create(join(this.#folder, "channel"), (error) => this.stop(error));
+      }
+      this.#streams = await Streams.create(this.#folder, this.#spec.stdin, this.limits.outputBytes);
+    } catch (error) {
+      this.#close();
+      throw error;
     }
+    this.#exit = this.#untilExit(this.#streams).finally(() => this.#close());
+    return this.#untilTaskEnds(this.#exit, this.#streams);
+  }
+
+  /** Whether it waits for a task, and can enforce these limits. */
+  canRun(limits: ContainerLimits): boolean {
+    if (!this.#isIdle || this.#hasExited || this.#stop !== undefined || this.#channel?.isBlocked) return false;
+    const first = this.#spec.limits;
+    const secondsLeft = first.seconds + REUSE_SECONDS - (Date.now() - this.#createdAt) / 1000;
+    return effectiveLimits(limits).memoryBytes === first.memoryBytes && limits.seconds <= secondsLeft;
+  }
+
+  /** Deletes the output and the checkpoint of the task that has ended. The container deletes its other files. */
+  async forgetTask(): Promise<void> {
+    this.#streams?.reset(0);
+    await this.#moveCheckpoint(join(this.#folder, "checkpoint"));
+    if (this.#isFrozen) await emptyFolder(this.mounts["/checkpoint"]);
+  }
+
+  /** Runs another task, which has no checkpoint yet. @throws As {@link run}. */
+  async runNext({ checkpoint, limits, reuse, stdin }: Omit<ContainerSpec, "devices">): Promise<Finished> {
+    if (!reuse || !this.#channel || !this.#streams || !this.#exit) throw new Error("The container runs only one task.");
+    this.#isFrozen = false;
+    await this.#settled();
+    if (checkpoint !== undefined) await this.#moveCheckpoint(checkpoint);
+    // Whatever has ended the container so far is not this task's doing.
+    this.#observe();
+    if (!this.canRun(limits)) return NOT_STARTED;
+    this.limits = effectiveLimits(limits);
+    this.#streams.reset(limits.outputBytes);
+    await this.#channel.send(reuse.request, stdin);
+    this.#isIdle = false;
+    this.#ranMs = 0;
+    this.#startClock();
+    return this.#untilTaskEnds(this.#exit, this.#streams);
   }
 
   /** Resolves once the container is in that state, or has ended. */
   setPaused(isPaused: boolean): Promise<void> {
-    this.#wantsPause = isPaused;
-    this.#wake();
-    return this.#hasExited ? Promise.resolve() : new Promise((resolve) => this.#onSettled.push(resolve));
+    this.#isHeld = isPaused;
+    return this.#settled();
+  }
+
+  /** Pauses the container until its next task, whatever {@link setPaused} says. */
+  freeze(): Promise<void> {
+    this.#isFrozen = true;
+    return this.#settled();
   }
 
   /** Ends the container. Once it has ended by itself, this changes nothing. */
@@ -123,13 +187,68 @@ export class Container {
 
   /** Removes the container and its files, except for a checkpoint that was given. */
   async remove(): Promise<void> {
+    this.stop({ kind: "interrupted" });
+    await this.#exit?.catch(() => undefined);
     await this.#podman.remove(this.#name);
     await removeFolder(this.#folder);
   }
 
+  get #wantsPause(): boolean {
+    return this.#isHeld || this.#isFrozen;
+  }
+
+  #settled(): Promise<void> {
+    this.#wake();
+    return this.#hasExited ? Promise.resolve() : new Promise((resolve) => this.#onSettled.push(resolve));
+  }
+
+  /** The mount follows its folder, so a task's checkpoint is in place also if this process is killed. */
+  async #moveCheckpoint(path: string): Promise<void> {
+    await rename(this.mounts["/checkpoint"], path);
+    this.mounts["/checkpoint"] = path;
+    await touch(path);
+  }
+
+  async #untilExit(streams: Streams): Promise<Finished> {
+    const status = await this.#supervise(this.#start(streams));
+    const ending = this.#stop ?? (await this.#explain(status, streams));
+    if (ending instanceof Error) throw ending;
+    return this.#finished(ending, await streams.finish(), streams.log, this.mounts["/out"]);
+  }
+
+  async #untilTaskEnds(exit: Promise<Finished>, streams: Streams): Promise<Finished> {
+    const code = await Promise.race([exit, this.#channel?.reply() ?? exit]);
+    if (typeof code !== "number") return exit;
+    if (this.#pid === undefined) await this.#findProcess(Number.POSITIVE_INFINITY);
+    const stdout = streams.drain();
+    this.#observe();
+    this.#stopClock();
+    this.#isIdle = true;
+    if (this.#cgroup === undefined) this.stop(noCgroup());
+    // A running process could replace a folder with a link to the host's files while they are read or deleted.
+    const hasFiles = !isEmpty(this.mounts["/out"]) || !isEmpty(this.mounts["/checkpoint"]);
+    if (hasFiles) await this.freeze();
+    if (this.#hasExited || this.#stop !== undefined) return exit;
+    return this.#finished({ kind: "exited", code }, stdout, streams.log, hasFiles ? this.mounts["/out"] : undefined);
+  }
+
+  async #finished(ending: Ending, stdout: Uint8Array, log: Uint8Array, out: string | undefined): Promise<Finished> {
+    if (ending.kind === "exited" && out !== undefined) await Promise.all(Object.values(this.mounts).map(restoreAccess));
+    const confirmed = ending.kind === "exited" ? await this.#confirm(ending) : ending;
+    return { ending: confirmed, stdout, log, seconds: this.#ranMs / 1000, out };
+  }
+
+  #close(): void {
+    this.#hasExited = true;
+    this.#settle();
+    for (const watcher of this.#watchers) watcher.close();
+    this.#streams?.destroy();
+    this.#channel?.destroy();
+  }
+
   #start(streams: Streams): ChildProcess {
     try {
-      const args = runArguments(this.#spec, this.mounts, join(this.#folder, "pid"));
+      const args = runArguments(this.#spec, this.mounts, join(this.#folder, "pid"), this.#channel?.folder);
       return this.#podman.start(this.#name, args, this.#folder, [...streams.descriptors]);
     } finally {
       streams.handOver();
@@ -153,8 +272,8 @@ export class Container {
       if (this.#pid === undefined) await this.#findProcess(deadline);
       this.#observe();
       if (this.#stop !== undefined) await this.#kill(client);
-      else if (this.#wantsPause === this.#isPaused) this.#settle();
-      else if (this.#pid !== undefined) await this.#switchPause();
+      else if (this.#wantsPause !== this.#isPaused && this.#pid !== undefined) await this.#switchPause();
+      if (this.#stop === undefined && this.#wantsPause === this.#isPaused) this.#settle();
       await this.#nextPoll();
     }
     return client.exitCode;
@@ -177,8 +296,7 @@ export class Container {
     const pid = Number(await readFile(join(this.#folder, "pid"), "utf8").catch(() => ""));
     if (pid > 0) {
       this.#pid = pid;
-      if (!this.#hasExited) this.#runningSince = performance.now();
-      this.#nextDiskCheck = performance.now() + DISK_POLL_MS;
+      this.#startClock();
     } else if (performance.now() > deadline) {
       this.stop(new HostFailure("host-timeout", `Podman did not start a container in ${START_TIMEOUT_MS / 1000} s.`));
     }
@@ -204,44 +322,21 @@ export class Container {
     if (this.#runningSince === undefined) return;
     const ranMs = this.#ranMs + performance.now() - this.#runningSince;
     if (ranMs > this.limits.seconds * 1000) this.#exceed("time");
-    if (this.#cgroup === undefined && ranMs > NO_CGROUP_MS) {
-      this.stop(new HostFailure("host-broken", "The container has no cgroup, so its limits are not enforced."));
-    }
-    if (performance.now() > this.#nextDiskCheck) void this.#watchDisk();
+    if (this.#cgroup === undefined && ranMs > NO_CGROUP_MS) this.stop(noCgroup());
+    this.#disk.poll().then(
+      (isExceeded) => isExceeded && this.#exceed("disk"),
+      (error: Error) => this.stop(error),
+    );
   }
 
   #exceed(limit: ContainerLimit): void {
     this.stop({ kind: "exceeded", limit });
   }
 
-  async #watchDisk(): Promise<void> {
-    const began = performance.now();
-    this.#nextDiskCheck = Number.POSITIVE_INFINITY;
-    try {
-      const [free, last] = [await freeBytes(this.#folder), this.#measured];
-      const isFull = free < MIN_FREE_BYTES;
-      if (last === undefined || isFull || free < last.free - REMEASURE.bytes || began > last.at + REMEASURE.ms) {
-        this.#measured = { at: began, free };
-        if (await this.#isOverDiskLimit()) this.#exceed("disk");
-        else if (isFull) this.stop(this.#diskFull());
-      }
-    } catch (cause) {
-      this.stop(
-        new HostFailure("host-broken", `A task's files cannot be measured: ${(cause as Error).message}`, { cause }),
-      );
-    }
-    // Many files take long to count: spend at most a twentieth of the time on it.
-    this.#nextDiskCheck = began + Math.max(DISK_POLL_MS, 20 * (performance.now() - began));
-  }
-
   async #isOverDiskLimit(): Promise<boolean> {
     // In this order, a file that is deleted meanwhile is not counted twice.
     const deleted = this.#streams ? await deletedBytes(this.#cgroup?.pids() ?? [], this.#streams.input) : 0;
     return deleted + (await usedBytes(Object.values(this.mounts))) > this.limits.diskBytes;
-  }
-
-  #diskFull(): HostFailure {
-    return new HostFailure("host-broken", `The disk of ${this.#folder} is almost full.`);
   }
 
   async #switchPause(): Promise<void> {
@@ -255,7 +350,7 @@ export class Container {
     this.#failedAttempts = 0;
     this.#isPaused = pauses;
     if (pauses) this.#stopClock();
-    else if (!this.#hasExited) this.#runningSince = performance.now();
+    else this.#startClock();
   }
 
   #isAlive(): boolean {
@@ -272,6 +367,10 @@ export class Container {
       this.#stop = error as HostFailure;
     }
     client.kill("SIGKILL");
+  }
+
+  #startClock(): void {
+    if (!this.#hasExited && !this.#isIdle && !this.#isPaused) this.#runningSince ??= performance.now();
   }
 
   #stopClock(): void {
@@ -309,9 +408,9 @@ export class Container {
   /** Checks the limits that a task can exceed between the last poll and its end. */
   async #confirm(ending: Ending & { kind: "exited" }): Promise<Ending> {
     if (this.outputBytes > this.limits.outputBytes) return { kind: "exceeded", limit: "output" };
-    await Promise.all(Object.values(this.mounts).map(restoreAccess));
-    if (await this.#isOverDiskLimit()) return { kind: "exceeded", limit: "disk" };
-    if ((await freeBytes(this.#folder)) < MIN_FREE_BYTES) throw this.#diskFull();
-    return ending;
+    return (await this.#disk.measure()) ? { kind: "exceeded", limit: "disk" } : ending;
   }
 }
+
+const noCgroup = (): HostFailure =>
+  new HostFailure("host-broken", "The container has no cgroup, so its limits are not enforced.");

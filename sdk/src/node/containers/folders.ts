@@ -1,4 +1,5 @@
 // Folders that a task has written to. Their depth and permissions are the task's choice, so coreutils walk them.
+import { opendirSync } from "node:fs";
 import { chmod, mkdir, readdir, stat, statfs } from "node:fs/promises";
 import { execute, isRoot } from "./host.ts";
 
@@ -18,8 +19,28 @@ export async function removeFolder(path: string): Promise<void> {
   await execute("rm", ["-rf", "--", path]);
 }
 
+/** False also if the folder cannot be read. */
+export function isEmpty(path: string): boolean {
+  try {
+    const folder = opendirSync(path, { bufferSize: 1 });
+    try {
+      return folder.readSync() === null;
+    } finally {
+      folder.closeSync();
+    }
+  } catch {
+    return false;
+  }
+}
+
+/** Removes what a folder holds, while no process can write to it. */
+export async function emptyFolder(path: string): Promise<void> {
+  await execute("find", [path, "-mindepth", "1", "-delete"]);
+}
+
 /** The disk space that folders occupy. It follows no links. */
 export async function usedBytes(folders: readonly string[]): Promise<number> {
+  if (folders.every(isEmpty)) return 0;
   // du fails if a file disappears meanwhile, but still prints its totals.
   const stdout = await execute("du", ["-skc", "--", ...folders], { maxBuffer: 2 ** 26 }).then(
     (result) => result.stdout,

@@ -56,10 +56,13 @@ export class ImageStore {
   readonly #podman: Podman;
   readonly #directory: string;
   readonly #maxBytes: number;
+  readonly #onFull: () => Promise<void>;
   /** One import at a time, so that the next one finds the layers that they share. */
   readonly #queue = pLimit(1);
 
-  constructor(podman: Podman, directory: string, maxBytes: number) {
+  /** @param onFull Called before images are evicted. */
+  constructor(podman: Podman, directory: string, maxBytes: number, onFull: () => Promise<void>) {
+    this.#onFull = onFull;
     this.#podman = podman;
     this.#directory = directory;
     this.#maxBytes = maxBytes;
@@ -177,6 +180,7 @@ export class ImageStore {
     const images = await Promise.all((await this.#keys()).map(async (key) => ({ key, usedAt: await lastUse(key) })));
     for (const { key } of images.sort((a, b) => a.usedAt - b.usedAt)) {
       if (await this.#fits()) return true;
+      await this.#onFull();
       const leases = await readdir(this.#path("leases"));
       const isHeld = key === kept || leases.some((lease) => lease.endsWith(key) && !isAbandoned(lease));
       // Podman refuses while a finished container of the image is still being removed.

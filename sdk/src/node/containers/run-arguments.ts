@@ -1,5 +1,6 @@
 import { readFileSync } from "node:fs";
 import { isRoot } from "./host.ts";
+import { CHANNEL_FOLDER, type TaskRequest } from "./task-channel.ts";
 
 /** The OCI runtime itself needs this much to start a container. */
 const MIN_MEMORY_BYTES = 32 * 2 ** 20;
@@ -7,6 +8,8 @@ const MIN_PROCESSES = 16;
 const MAX_OPEN_FILES = 65_536;
 /** Podman's own time-out counts paused time. It ends a container whose worker and guard process were both killed. */
 const MAX_PAUSED_SECONDS = 86_400;
+/** How long a container can take further tasks that have the time limit of its first. */
+export const REUSE_SECONDS = 86_400;
 
 export interface ContainerLimits {
   readonly seconds: number;
@@ -29,6 +32,8 @@ export interface ContainerSpec {
   readonly devices: readonly string[];
   /** A folder that outlives the container, to be its /checkpoint. */
   readonly checkpoint?: string | undefined;
+  /** Set if the image can run several tasks in one container. */
+  readonly reuse?: { readonly request: TaskRequest; readonly keepsState: boolean } | undefined;
 }
 
 /** The limits as they are enforced. */
@@ -42,9 +47,16 @@ export const effectiveLimits = (limits: ContainerLimits): ContainerLimits => ({
  * The arguments of `podman run`: all of a task's isolation.
  *
  * @param mounts Folders of the host by their path in the container.
+ * @param channel The folder of its task channel, if it has one.
  */
-export function runArguments(spec: ContainerSpec, mounts: Readonly<Record<string, string>>, pidFile: string): string[] {
+export function runArguments(
+  spec: ContainerSpec,
+  mounts: Readonly<Record<string, string>>,
+  pidFile: string,
+  channel?: string,
+): string[] {
   const { seconds, memoryBytes, diskBytes, processes, threads } = spec.limits;
+  const lifetime = Math.ceil(seconds) + MAX_PAUSED_SECONDS + (channel === undefined ? 0 : REUSE_SECONDS);
   return [
     `--pidfile=${pidFile}`,
     "--pull=never",
@@ -63,12 +75,13 @@ export function runArguments(spec: ContainerSpec, mounts: Readonly<Record<string
     "--ipc=none",
     `--tmpfs=/dev/shm:rw,nosuid,nodev,mode=1777,size=${memoryBytes}`,
     ...Object.entries(mounts).map(([target, source]) => `--volume=${source}:${target}:rw,nosuid,nodev,Z`),
+    ...(channel === undefined ? [] : [`--volume=${channel}:${CHANNEL_FOLDER}:ro,nosuid,nodev,Z`]),
     ...spec.devices.map((device) => `--device=${device}`),
     `--memory=${memoryBytes}`,
     `--memory-swap=${memoryBytes}`,
     `--cpus=${threads}`,
     `--pids-limit=${processes}`,
-    `--timeout=${Math.min(Math.ceil(seconds) + MAX_PAUSED_SECONDS, 2 ** 31 - 1)}`,
+    `--timeout=${Math.min(lifetime, 2 ** 31 - 1)}`,
     // This also bounds files in /dev/shm. A file that reaches it is over the disk limit.
     `--ulimit=fsize=${Math.max(diskBytes, memoryBytes) + 2 ** 20}`,
     `--ulimit=nofile=${Math.min(ownLimit("open files") ?? MAX_OPEN_FILES, MAX_OPEN_FILES)}`,

@@ -1,3 +1,5 @@
+import { randomUUID } from "node:crypto";
+import { existsSync } from "node:fs";
 import { writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { HostFailure } from "@conun/vm";
@@ -12,25 +14,25 @@ import {
 import type { Executable, Executed, Execution, LoadOptions, Resources, Runtime } from "../../runtimes/runtime.ts";
 import { touch } from "../last-use.ts";
 import { Admission } from "./admission.ts";
-import { Container, type Finished } from "./container.ts";
+import { Container, type Ending, type Finished } from "./container.ts";
 import { checkpointName, createDirectory, fetchResuming, hasCheckpoint, sweep } from "./directory.ts";
 import { removeFolder } from "./folders.ts";
 import { chooseGpus, type Gpu } from "./gpus.ts";
 import { hostPlatform } from "./host.ts";
 import { hostImage } from "./host-image.ts";
+import { type Allocation, IdleContainers, reservedBytes } from "./idle-containers.ts";
 import { ImageStore } from "./image-store.ts";
 import { ownedName } from "./owned-names.ts";
 import { Podman, type PodmanOptions } from "./podman.ts";
 import type { ContainerSpec } from "./run-arguments.ts";
 import { type ContainerCheck, failedCheck, type Probe, selfTest, tryGpu } from "./self-test.ts";
+import { KILLED } from "./task-channel.ts";
 import { taskResult, unstartedResult } from "./task-result.ts";
 import { commandOf, taskSpec } from "./task-spec.ts";
 
 const DEFAULT_IMAGE_BYTES = 20 * 2 ** 30;
 const SWEEP_MS = 3_600_000;
 const REMOVAL_RETRY_MS = { first: 500, last: 300_000 };
-/** The exit code of a container that was killed from outside. A task can also end with it, as a shell does whose child was killed. */
-const KILLED = 128 + 9;
 const INTERRUPTED = { kind: "interrupted" } as const;
 
 export interface ContainerRuntimeOptions extends PodmanOptions {
@@ -38,6 +40,8 @@ export interface ContainerRuntimeOptions extends PodmanOptions {
   readonly maxImageBytes?: number | undefined;
   /** The GPUs that tasks may use, from `findGpus`. Default: none. */
   readonly gpus?: readonly Gpu[] | undefined;
+  /** A new container evicts idle ones until the memory limits of all fit in this. Default: 0, which evicts them all. */
+  readonly maxMemoryBytes?: number | undefined;
 }
 
 /** Runs container programs with Podman: docs/design/containers.md. The caller schedules threads and memory. */
@@ -49,6 +53,8 @@ export class ContainerRuntime implements Runtime {
   readonly #admission: Admission;
   /** The containers of tasks, and whether each has a GPU. */
   readonly #running = new Map<Container, boolean>();
+  readonly #idle = new IdleContainers((allocation) => this.#remove(allocation));
+  readonly #maxMemoryBytes: number;
   readonly #checkpoints = new Set<string>();
   /** What {@link close} waits for. */
   readonly #pending = new Set<Promise<unknown>>();
@@ -60,7 +66,10 @@ export class ContainerRuntime implements Runtime {
     this.gpus = options.gpus ?? [];
     this.#directory = directory;
     this.#podman = podman;
-    this.#images = new ImageStore(podman, directory, options.maxImageBytes ?? DEFAULT_IMAGE_BYTES);
+    this.#images = new ImageStore(podman, directory, options.maxImageBytes ?? DEFAULT_IMAGE_BYTES, () =>
+      this.#idle.evict(),
+    );
+    this.#maxMemoryBytes = options.maxMemoryBytes ?? 0;
     this.#admission = new Admission(this.gpus);
     const renewAndSweep = () => Promise.all([...this.#checkpoints].map(touch)).then(() => sweep(directory, podman));
     this.#sweeper = setInterval(() => this.#track(renewAndSweep()), SWEEP_MS).unref();
@@ -80,7 +89,8 @@ export class ContainerRuntime implements Runtime {
 
   /** The processor time that all tasks have used so far. */
   get cpuSeconds(): number {
-    return [...this.#running.keys()].reduce((sum, { cpuSeconds }) => sum + cpuSeconds, this.#endedCpuSeconds);
+    const containers = [...this.#running.keys(), ...this.#idle.containers];
+    return containers.reduce((sum, { cpuSeconds }) => sum + cpuSeconds, this.#endedCpuSeconds);
   }
 
   /** Whether the task with this key has saved anything in /checkpoint. */
@@ -123,6 +133,7 @@ export class ContainerRuntime implements Runtime {
       await image.release();
       throw failure("PROGRAM_REFUSED", "The image has no command.", { hint: "Give the job a command." });
     }
+    const scope = `${id} ${options.requester ?? randomUUID()}`;
     const run = async (task: Execution): Promise<Executed> => {
       let spec: Omit<ContainerSpec, "devices">;
       try {
@@ -132,15 +143,23 @@ export class ContainerRuntime implements Runtime {
       }
       const checkpoint =
         task.key === undefined ? undefined : join(this.#directory, "checkpoints", checkpointName(task.key, id));
-      return this.#track(this.#run({ ...spec, checkpoint }, traits.resources, task));
+      return this.#track(this.#run({ ...spec, checkpoint }, traits.resources, scope, task));
     };
-    return { id, traits, run, [Symbol.dispose]: () => void this.#track(image.release()) };
+    const dispose = (): void => {
+      if (options.requester === undefined) void this.#idle.evict((one) => one.scope === scope);
+      void this.#track(image.release());
+    };
+    return { id, traits, run, [Symbol.dispose]: dispose };
   }
 
   /** Freezes running tasks and holds new ones back. A task with a GPU is ended, to free its memory, and runs again later. */
   async pause(): Promise<void> {
     this.#admission.setPaused(true);
-    await Promise.all([...this.#running].map(([container, hasGpu]) => hold(container, hasGpu)));
+    await Promise.all([
+      this.#idle.evict(hasGpus),
+      ...this.#idle.containers.map((container) => container.freeze()),
+      ...[...this.#running].map(([container, hasGpu]) => hold(container, hasGpu)),
+    ]);
   }
 
   async resume(): Promise<void> {
@@ -165,6 +184,7 @@ export class ContainerRuntime implements Runtime {
     this.#closing.abort(reason);
     this.#admission.close(reason);
     for (const container of this.#running.keys()) container.stop(INTERRUPTED);
+    await this.#idle.evict();
     while (this.#pending.size > 0) await Promise.allSettled(this.#pending);
     await this.#images.idle();
   }
@@ -176,21 +196,30 @@ export class ContainerRuntime implements Runtime {
     return work;
   }
 
-  async #run(spec: Omit<ContainerSpec, "devices">, resources: Resources, task: Execution): Promise<Executed> {
+  async #run(
+    spec: Omit<ContainerSpec, "devices">,
+    resources: Resources,
+    scope: string,
+    task: Execution,
+  ): Promise<Executed> {
     // If a task runs twice at once, the second run gets a checkpoint folder that is not kept.
     const checkpoint = spec.checkpoint && !this.#checkpoints.has(spec.checkpoint) ? spec.checkpoint : undefined;
     if (checkpoint !== undefined) this.#checkpoints.add(checkpoint);
     try {
-      for (let wasKilled = false; ; ) {
+      for (let wasKilled = false, isFirst = true; ; isFirst = false) {
         if (checkpoint !== undefined) await touch(checkpoint);
-        const gpus = await this.#admission.enter(resources, task.signal);
-        const result = await this.#attempt({ ...spec, checkpoint }, gpus, task);
+        const mayReuse = isFirst && spec.reuse !== undefined && !(checkpoint !== undefined && existsSync(checkpoint));
+        // This only waits for the end of a pause: an idle container has its GPUs.
+        if (mayReuse) await this.#admission.enter({ ...resources, gpus: 0 }, task.signal);
+        const idle = mayReuse ? this.#idle.take(scope, spec.limits) : undefined;
+        const allocation = idle ?? (await this.#allocate({ ...spec, checkpoint }, resources, scope, task.signal));
+        const result = await this.#attempt(allocation, idle && { ...spec, checkpoint }, task);
         if (result === undefined) continue;
         if (result.kind === "halted" && result.code === KILLED && !wasKilled) {
           wasKilled = true;
           continue;
         }
-        if (checkpoint !== undefined) await removeFolder(checkpoint).catch(() => undefined);
+        if (checkpoint !== undefined && existsSync(checkpoint)) await removeFolder(checkpoint).catch(() => undefined);
         return result;
       }
     } finally {
@@ -198,35 +227,61 @@ export class ContainerRuntime implements Runtime {
     }
   }
 
-  /** @returns Undefined if the container was interrupted. */
-  async #attempt(
+  async #allocate(
     spec: Omit<ContainerSpec, "devices">,
-    gpus: Gpu[],
+    resources: Resources,
+    scope: string,
+    signal: AbortSignal | undefined,
+  ): Promise<Allocation> {
+    const admitted = this.#admission.enter(resources, signal);
+    if (this.#admission.needsGpus) void this.#idle.evict(hasGpus);
+    const gpus = await admitted;
+    return { container: this.#container({ ...spec, devices: gpus.map(({ device }) => device) }), gpus, scope };
+  }
+
+  /**
+   * @param next The task, unless it is the container's first.
+   * @returns Undefined if the task must run again.
+   */
+  async #attempt(
+    allocation: Allocation,
+    next: Omit<ContainerSpec, "devices"> | undefined,
     { limits, signal }: Execution,
   ): Promise<Executed | undefined> {
-    const container = this.#container({ ...spec, devices: gpus.map(({ device }) => device) });
+    const { container } = allocation;
     const interrupt = (): void => container.stop(INTERRUPTED);
-    this.#running.set(container, gpus.length > 0);
+    this.#running.set(container, hasGpus(allocation));
     signal?.addEventListener("abort", interrupt);
     if (signal?.aborted || this.#closing.signal.aborted) interrupt();
-    if (this.#admission.isPaused) void hold(container, gpus.length > 0);
+    void (this.#admission.isPaused ? hold(container, hasGpus(allocation)) : container.setPaused(false));
     let result: Executed | undefined;
     try {
-      const { ending, ...run } = await container.run();
-      if (ending.kind === "interrupted") return undefined;
-      result = await taskResult({ ...run, ending }, container.mounts["/out"], container.limits, limits.steps);
+      if (!next) await this.#idle.shrinkTo(this.#maxMemoryBytes - reservedBytes([...this.#running.keys()]));
+      const { ending, ...run } = await (next ? container.runNext(next) : container.run());
+      if (ending.kind === "interrupted" || (next?.reuse?.keepsState && isCumulative(ending))) return undefined;
+      result = await taskResult({ ...run, ending }, container.limits, limits.steps);
+      if (result.kind === "trapped" || result.code === KILLED) interrupt();
+      if (container.canRun(container.limits)) await container.forgetTask().catch(interrupt);
       return result;
     } catch (error) {
       throw asHostFailure(error);
     } finally {
       signal?.removeEventListener("abort", interrupt);
       this.#running.delete(container);
-      this.#endedCpuSeconds += container.cpuSeconds;
-      const removed = container.remove();
-      void this.#track(removed.catch(() => this.#removeLater(container)).finally(() => this.#admission.release(gpus)));
-      // A result need not wait. Without one the container may still be writing to its checkpoint.
-      if (result === undefined) await removed.catch(() => undefined);
+      if (hasGpus(allocation) && this.#admission.needsGpus) interrupt();
+      if (result !== undefined && container.canRun(container.limits)) this.#idle.add(allocation);
+      else if (result !== undefined && container.hasExited) void this.#remove(allocation);
+      // The container may still be writing to its checkpoint.
+      else await this.#remove(allocation);
     }
+  }
+
+  /** Resolves after the first attempt. The container keeps its GPUs until it is gone. */
+  #remove({ container, gpus }: Allocation): Promise<void> {
+    this.#endedCpuSeconds += container.cpuSeconds;
+    const removed = container.remove();
+    void this.#track(removed.catch(() => this.#removeLater(container)).finally(() => this.#admission.release(gpus)));
+    return removed.catch(() => undefined);
   }
 
   /** Repeats a removal that failed. If it keeps failing, the next process that opens the directory removes the container. */
@@ -267,6 +322,12 @@ export async function checkContainers(options: ContainerRuntimeOptions): Promise
   const check = (runtime: ContainerRuntime) => runtime.selfTest().finally(() => runtime.close());
   return ContainerRuntime.open(options).then(check, failedCheck);
 }
+
+const hasGpus = ({ gpus }: Allocation): boolean => gpus.length > 0;
+
+/** Whether what earlier tasks left in a container counts towards the limit that ended a task. */
+const isCumulative = (ending: Ending): boolean =>
+  ending.kind === "exceeded" && ["memory", "process", "disk"].includes(ending.limit);
 
 function hold(container: Container, hasGpu: boolean): Promise<void> {
   if (hasGpu) container.stop(INTERRUPTED);

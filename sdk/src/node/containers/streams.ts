@@ -1,10 +1,13 @@
-import { closeSync, constants, fstatSync, openSync, type Stats } from "node:fs";
+import { closeSync, constants, fstatSync, openSync, readSync, type Stats } from "node:fs";
 import { rm, writeFile } from "node:fs/promises";
 import { Socket } from "node:net";
 import { join } from "node:path";
 import { execute } from "./host.ts";
 
 const MAX_LOG_BYTES = 65_536;
+/** The most that an unprivileged process can make a pipe hold. */
+const MAX_PIPE_BYTES = 2 ** 20;
+const scratch = Buffer.allocUnsafe(MAX_PIPE_BYTES);
 
 /**
  * A container's standard streams. Input is a deleted file and the outputs are named pipes, because a program cannot
@@ -21,12 +24,16 @@ export class Streams {
   readonly #chunks: Buffer[] = [];
   readonly #readers: Socket[] = [];
   readonly #closed: Promise<unknown>[] = [];
+  readonly #drains: (() => void)[] = [];
+  #maxOutputBytes: number;
   #error: Error | undefined;
 
   private constructor(folder: string, maxOutputBytes: number) {
+    this.#maxOutputBytes = maxOutputBytes;
     const stdin = openSync(join(folder, "stdin"), "r");
     const stdout = this.#pipe(join(folder, "stdout"), (chunk) => {
-      if (this.outputBytes < maxOutputBytes) this.#chunks.push(chunk.subarray(0, maxOutputBytes - this.outputBytes));
+      const room = this.#maxOutputBytes - this.outputBytes;
+      if (room > 0) this.#chunks.push(chunk.subarray(0, room));
       this.outputBytes += chunk.length;
     });
     const stderr = this.#pipe(join(folder, "stderr"), (chunk) => {
@@ -53,6 +60,13 @@ export class Streams {
       this.#error = error;
     });
     this.#readers.push(reader);
+    this.#drains.push(() => {
+      try {
+        if (!reader.destroyed) onData(Buffer.from(scratch.subarray(0, readSync(fd, scratch))));
+      } catch (error) {
+        if ((error as NodeJS.ErrnoException).code !== "EAGAIN") this.#error = error as Error;
+      }
+    });
     this.#closed.push(new Promise((resolve) => reader.once("close", resolve)));
     return writer;
   }
@@ -65,8 +79,23 @@ export class Streams {
   /** Standard output up to the limit, once every writer has closed both outputs. */
   async finish(): Promise<Buffer> {
     await Promise.all(this.#closed);
+    return this.drain();
+  }
+
+  /** Standard output up to the limit, with all that has been written so far. */
+  drain(): Buffer {
+    for (const drain of this.#drains) drain();
     if (this.#error !== undefined) throw this.#error;
     return Buffer.concat(this.#chunks);
+  }
+
+  /** Discards what has been written so far. */
+  reset(maxOutputBytes: number): void {
+    for (const drain of this.#drains) drain();
+    this.#maxOutputBytes = maxOutputBytes;
+    this.#chunks.length = 0;
+    this.outputBytes = 0;
+    this.log = Buffer.alloc(0);
   }
 
   destroy(): void {

@@ -8,7 +8,7 @@ import {
 } from "../../runtimes/container-result.ts";
 import type { Executed } from "../../runtimes/runtime.ts";
 import type { Ending, Finished } from "./container.ts";
-import { appendFolder } from "./out-archive.ts";
+import { appendFolder, type OutFolder } from "./out-archive.ts";
 import type { ContainerLimits } from "./run-arguments.ts";
 
 /** So much of a failed task's log is returned even if its output must be cut for it. */
@@ -16,15 +16,12 @@ const RESERVED_LOG_BYTES = 4096;
 
 type Completed = Finished & { readonly ending: Exclude<Ending, { kind: "interrupted" }> };
 
-/** The result of a container that has ended, with the files of `out`, and with its log if it failed. */
-export async function taskResult(
-  run: Completed,
-  out: string,
-  limits: ContainerLimits,
-  maxSteps: bigint,
-): Promise<Executed> {
-  const { ending, stdout, seconds } = run;
-  const files = ending.kind === "exited" ? await appendFolder(stdout, out, limits.outputBytes) : undefined;
+/** The result of a task that has ended, with its files, and with its log if it failed. */
+export async function taskResult(run: Completed, limits: ContainerLimits, maxSteps: bigint): Promise<Executed> {
+  const { ending, stdout, seconds, out } = run;
+  let files: OutFolder | undefined;
+  if (ending.kind === "exited")
+    files = out === undefined ? { output: stdout } : await appendFolder(stdout, out, limits.outputBytes);
   const measured = BigInt(Math.max(1, Math.round(seconds * CONTAINER_STEPS_PER_SECOND)));
   const steps = measured < maxSteps ? measured : maxSteps;
   const failed = (kind: Executed["kind"], code: number, note?: string): Executed => {

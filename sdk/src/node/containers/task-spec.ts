@@ -4,6 +4,7 @@ import type { Execution } from "../../runtimes/runtime.ts";
 import { DEFAULT_PATH } from "../images/image.ts";
 import type { HeldImage } from "./image-store.ts";
 import type { ContainerSpec } from "./run-arguments.ts";
+import { REUSE_VARIABLE } from "./task-channel.ts";
 
 /** An output is held in memory, and its archive has 32-bit offsets. */
 const MAX_OUTPUT_BYTES = 2 ** 31 - 1;
@@ -45,7 +46,13 @@ export function taskSpec(
   }
   const seconds = Number(limits.steps) / CONTAINER_STEPS_PER_SECOND;
   const [memoryBytes, outputBytes] = [limits.pages * WASM_PAGE_BYTES, Math.min(limits.outputBytes, MAX_OUTPUT_BYTES)];
+  const reuse = image.settings.Env?.find((entry) => entry.startsWith(`${REUSE_VARIABLE}=`));
+  const request = { args: args.slice(1), seed: toHex(seed) };
   return {
+    reuse:
+      reuse !== undefined && program.command.length === 0
+        ? { request, keepsState: reuse.endsWith("=process") }
+        : undefined,
     image: image.id,
     command,
     environment,

@@ -16,6 +16,7 @@ import { dataLayer } from "./data-layer.ts";
 import { type Environment, pythonVersionOf, readEnvironment } from "./environment.ts";
 import { DEFAULT_PATH, DEFAULT_PLATFORM, Digester, type LocalImage, MEDIA_TYPES, memoryBlob } from "./image.ts";
 import { readInstalled } from "./installed.ts";
+import { launcherFor, reuseOf } from "./launcher/launcher.ts";
 import { gzipped, type Layer, type LayerEntries, packLayer, textEntry } from "./layers.ts";
 import type { ContainerBuildOptions } from "./options.ts";
 import { packageLayers } from "./package-layers.ts";
@@ -32,6 +33,7 @@ export async function buildPythonImage(path: string, options: ContainerBuildOpti
       ? undefined
       : await reviewDeclaration(requirements ?? path, requirements ? undefined : decodeText(bytes), options);
   const environment = (await readInstalled(declared, options)) ?? (await readEnvironment(declared));
+  const reuse = await reuseOf(path, decodeText(bytes));
   const modules = await modulesBeside({ path, bytes, language: "python" }, undefined);
   if (modules.size > 0) options.onModules?.([...modules.keys()]);
   if (blobKey === undefined) await reviewSources(dirname(path), [basename(path), ...modules.keys()], options);
@@ -45,10 +47,12 @@ export async function buildPythonImage(path: string, options: ContainerBuildOpti
   const sent = withoutHeaderSecrets(bytes);
   entries.set(script.slice(1), encodingOf(sent) === "utf-8" ? { bytes: sent } : textEntry(decodeText(sent)));
   entries.set(`${STARTUP_FOLDER.slice(1)}/sitecustomize.py`, textEntry(STARTUP));
+  const launcher = launcherFor(reuse, base.version);
+  for (const [name, text] of launcher.files) entries.set(name.slice(1), textEntry(text));
   return withLayers(base.image, [...packages, ...data, await memoryLayer(entries)], {
-    Env: variablesOf((await configOf(base.image.config)).config?.Env ?? []),
+    Env: variablesOf([...((await configOf(base.image.config)).config?.Env ?? []), ...launcher.variables]),
     Entrypoint: [],
-    Cmd: [base.python, script],
+    Cmd: [base.python, ...launcher.arguments, script],
     WorkingDir: "/out",
   });
 }

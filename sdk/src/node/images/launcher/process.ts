@@ -1,0 +1,84 @@
+/** What the launcher's process holds besides memory: descriptors, threads and children. */
+export const PROCESS: string = `import contextlib, ctypes, fcntl, os, signal, sys, threading
+
+STATELESS_DEVICES = "/dev/null", "/dev/random", "/dev/urandom"
+# The allocator of Arrow works in a fork without this thread.
+OPTIONAL_THREAD = "jemalloc_bg_thd"
+LIBC = ctypes.CDLL(None)
+
+
+def move(descriptor, target):
+    if descriptor != target:
+        os.dup2(descriptor, target)
+        os.close(descriptor)
+    os.set_inheritable(target, True)
+
+
+def flush():
+    for stream in sys.stdout, sys.stderr, sys.__stdout__, sys.__stderr__:
+        stream.flush()
+    LIBC.fflush(None)
+
+
+def kill_others():
+    """Only for process 1 of a container."""
+    with contextlib.suppress(ProcessLookupError):
+        os.kill(-1, signal.SIGKILL)
+    with contextlib.suppress(ChildProcessError):
+        while True:
+            os.wait()
+
+
+def descriptors():
+    """The paths of all but the standard streams."""
+    found = {}
+    for descriptor in map(int, os.listdir("/proc/self/fd")):
+        with contextlib.suppress(FileNotFoundError):
+            if descriptor > 2:
+                found[descriptor] = os.readlink(f"/proc/self/fd/{descriptor}")
+    return found
+
+
+def offsets():
+    """Of the files that are open for reading. A fork shares them."""
+    files = [one for one, path in descriptors().items() if os.path.isfile(path)]
+    read = [one for one in files if fcntl.fcntl(one, fcntl.F_GETFL) & os.O_ACCMODE == os.O_RDONLY]
+    return {one: os.lseek(one, 0, os.SEEK_CUR) for one in read}
+
+
+def holds_results():
+    """Whether a file of the task is still open, and may be incomplete until Python exits."""
+    return any(path.startswith(("/out/", "/checkpoint/")) for path in descriptors().values())
+
+
+def fork_obstacle():
+    """Why forks of this process could block, fail or share state."""
+    harmless, read = {*STATELESS_DEVICES, os.readlink("/proc/self/fd/2")}, offsets()
+    for descriptor, path in descriptors().items():
+        if descriptor not in read and path not in harmless:
+            return f"leaves {path} open"
+    if sum(name.isdigit() for name in os.listdir("/proc")) > 1:
+        return "starts a process"
+    if " rw-s " in text_of("/proc/self/maps"):
+        return "maps shared memory"
+    if signal.getitimer(signal.ITIMER_REAL)[0] or signal.getsignal(signal.SIGCHLD) != signal.SIG_DFL:
+        return "sets an alarm or handles SIGCHLD"
+    return "starts a thread" if threading.active_count() > 1 or has_native_threads() else None
+
+
+def has_native_threads():
+    # OpenBLAS ends its threads at a fork.
+    child = os.fork()
+    if child == 0:
+        os._exit(0)
+    os.kill(child, signal.SIGKILL)
+    os.waitpid(child, 0)
+    names = [text_of(f"/proc/self/task/{thread}/comm").strip() for thread in os.listdir("/proc/self/task")]
+    return sum(name not in ("", OPTIONAL_THREAD) for name in names) > 1
+
+
+def text_of(path):
+    with contextlib.suppress(OSError), open(path, errors="replace") as file:
+        return file.read()
+    return ""
+`;

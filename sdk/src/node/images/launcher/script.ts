@@ -1,0 +1,136 @@
+/** A script in two parts: its setup, which runs once and must not depend on the first task, and what each task runs. */
+export const SCRIPT: string = `import __future__, ast, builtins, contextlib, io, os, socket, sys, types
+from importlib.machinery import SourceFileLoader
+
+from . import imports, process
+from .generators import Generators, observed
+
+
+class Arguments(list):
+    """Notes whether more than the script's name is read."""
+
+    was_read = False
+
+
+def noting(name):
+    def method(self, *arguments):
+        Arguments.was_read |= (name, arguments) != ("__getitem__", (0,))
+        return getattr(list, name)(self, *arguments)
+
+    return method
+
+
+for special in "getitem setitem delitem iter reversed len contains add iadd eq ne repr".split():
+    setattr(Arguments, f"__{special}__", noting(f"__{special}__"))
+for ordinary in "append clear copy count extend index insert pop remove".split():
+    setattr(Arguments, ordinary, noting(ordinary))
+# A list that is added to this one reads it without a method.
+Arguments.__radd__ = lambda self, other: other + self.copy()
+
+
+class Script:
+    def __init__(self, path, mode):
+        """Runs the setup."""
+        body = imports.statements_of(path)
+        split = 0 if mode == "imports" else [*map(imports.is_main_block, body)].index(True)
+        setup = compile(ast.Module(body[:split], []), path, "exec")
+        flags = setup.co_flags & __future__.annotations.compiler_flag
+        self._task = compile(ast.Module(body[split:], []), path, "exec", flags)
+        main = sys.modules["__main__"] = types.ModuleType("__main__")
+        main.__file__, main.__loader__ = path, SourceFileLoader("__main__", path)
+        main.__builtins__, main.__cached__ = builtins, None
+        sys.path[0] = os.path.dirname(path)
+        self._command = sys.argv
+        sys.argv = Arguments(sys.argv)
+        self.generators = Generators()
+        self.obstacle = None
+        with self._without_streams(), self.generators.watching():
+            with observed(type(os.environ), "__getitem__", self._reads_variable):
+                if mode == "imports":
+                    imports.preload(body)
+                exec(setup, vars(main))
+        if self.generators.used_seed:
+            self.obstacle = "draws from the module random without seeding it"
+        self._fixed_command = sys.argv.copy() if Arguments.was_read or type(sys.argv) is not Arguments else None
+        if mode == "imports":
+            sys.argv = list(sys.argv)
+        self._streams = standard_streams()
+
+    def _reads_variable(self, _value, _environment, name):
+        if name == "CONUN_SEED":
+            caller = sys._getframe(2)
+            # Copying the environment, as for a child process, reads every variable.
+            if caller.f_code.co_name == "get" or name in caller.f_code.co_consts:
+                self.obstacle = "reads CONUN_SEED"
+
+    @contextlib.contextmanager
+    def _without_streams(self):
+        """Reading standard input fails. Standard output is kept, to begin that of each task."""
+        stdin, stdout = os.dup(0), os.dup(1)
+        with socket.socket(socket.AF_UNIX) as unreadable, open("/tmp/conun-output", "a+b") as printed:
+            os.unlink(printed.name)
+            os.dup2(unreadable.fileno(), 0)
+            os.dup2(printed.fileno(), 1)
+            try:
+                yield
+                process.flush()
+                # A copy of descriptor 1 would go on writing to this file.
+                if [*process.descriptors().values()].count(f"{printed.name} (deleted)") > 1:
+                    raise OSError("The setup keeps standard output.")
+            finally:
+                process.move(stdin, 0)
+                process.move(stdout, 1)
+            printed.seek(0)
+            self._printed = printed.read()
+
+    def assign(self, args, seed, stdin):
+        """Replaces the task."""
+        if self._fixed_command is not None and args != self._command[1:]:
+            raise ValueError("The setup has read other arguments.")
+        sys.argv[:] = self._fixed_command or [self._command[0], *args]
+        os.environ["CONUN_SEED"] = seed
+        process.move(os.open(stdin, os.O_RDONLY), 0)
+        if sys.stdin.closed:
+            sys.stdin = open(0, encoding=sys.stdin.encoding, errors=sys.stdin.errors, newline="\\n", closefd=False)
+        # Only a seek from the end discards what has been buffered.
+        sys.stdin.seek(0, os.SEEK_END)
+        sys.stdin.seek(0)
+
+    def run(self):
+        """Returns the task's exit code."""
+        with open(1, "wb", closefd=False) as stdout:
+            stdout.write(self._printed)
+        try:
+            exec(self._task, vars(sys.modules["__main__"]))
+        except SystemExit as ending:
+            if ending.code is None or isinstance(ending.code, int):
+                return (ending.code or 0) % 256
+            print(ending.code, file=sys.stderr)
+            return 1
+        except BaseException as error:
+            error.__traceback__ = error.__traceback__.tb_next
+            sys.excepthook(type(error), error, error.__traceback__)
+            return 1
+        return 0
+
+    def flush(self):
+        """False if the task has closed, redirected or wrapped its output: only Python's exit completes that."""
+        variables = vars(sys.modules["__main__"]).values()
+        streams = {one for one in variables if issubclass(type(one), io.IOBase) and writes_to_stdout(one)}
+        try:
+            process.flush()
+            return standard_streams() == self._streams and streams <= {sys.stdout, sys.__stdout__.buffer}
+        except (OSError, ValueError):
+            return False
+
+
+def standard_streams():
+    return sys.stdout, sys.stderr, os.fstat(1).st_ino, os.fstat(2).st_ino
+
+
+def writes_to_stdout(stream):
+    try:
+        return stream.fileno() == 1
+    except (AttributeError, OSError, ValueError):
+        return False
+`;

@@ -1,0 +1,90 @@
+import { CHANNEL_FOLDER, KILLED, REUSE_VARIABLE } from "../../containers/task-channel.ts";
+
+/** Takes tasks from the worker. Where reuse could change a result, the container ends with its first task. */
+export const SERVER: string = `import gc, json, os, signal, sys
+
+from . import files, process
+from .script import Script
+
+CHANNEL = "${CHANNEL_FOLDER}"
+FOLDERS = ["/out", "/tmp", "/dev/shm"]
+# With this exit code, the worker runs the task again in a new container.
+RUN_AGAIN = ${KILLED}
+
+
+def main():
+    del sys.argv[0]
+    command = [sys.executable, *sys.argv]
+    environment = dict(os.environ)
+    del environment["CONUN_STARTED"]
+    own = {name.removesuffix(".py") for name in os.listdir("/app") if f"/app/{name}" != sys.argv[0]}
+    # Older workers have no channel. The script's own modules must take precedence over those that are loaded here.
+    if not os.path.isdir(CHANNEL) or os.getpid() != 1 or own & sys.modules.keys() or os.listdir("/checkpoint"):
+        os.execve(sys.executable, command, environment)
+    mode = os.environ["${REUSE_VARIABLE}"]
+    untouched = files.Snapshot([*FOLDERS, "/checkpoint"])
+    try:
+        script = Script(sys.argv[0], mode)
+    except BaseException:
+        # The setup may need the task's input. Otherwise it fails again, with Python's own report.
+        process.kill_others()
+        untouched.restore()
+        os.chdir("/out")
+        os.execve(sys.executable, command, environment)
+    sys.exit(serve(script, forks=mode != "process"))
+
+
+def serve(script, forks):
+    """Returns the exit code of a task that ends with this process, or with a fork of it."""
+    snapshot = files.Snapshot(FOLDERS if forks else ["/out"])
+    obstacle = script.obstacle or snapshot.obstacle or (forks and process.fork_obstacle())
+    if os.listdir("/checkpoint"):
+        obstacle = "writes to /checkpoint"
+    if obstacle:
+        print(f"conun: every task repeats the script's start-up, which {obstacle}.", file=sys.stderr)
+        return script.run()
+    offsets = process.offsets() if forks else {}
+    folder = os.getcwd()
+    if forks:
+        # Otherwise each fork's collector would copy the whole heap.
+        gc.freeze()
+    while True:
+        if not forks:
+            script.generators.reseed()
+            code = script.run()
+            if os.getpid() != 1 or not script.flush() or process.holds_results():
+                return code
+        elif child := os.fork():
+            code = wait_for(child)
+        else:
+            script.generators.reseed()
+            return script.run()
+        files.remove_data_links()
+        try:
+            script.assign(**exchange(code), stdin=f"{CHANNEL}/stdin")
+            snapshot.restore()
+            os.chdir(folder)
+            for descriptor, offset in offsets.items():
+                os.lseek(descriptor, offset, os.SEEK_SET)
+        except BaseException:
+            os._exit(RUN_AGAIN)
+
+
+def wait_for(child):
+    while (ended := os.wait())[0] != child:
+        pass
+    code = os.waitstatus_to_exitcode(ended[1])
+    # It may have come from outside, as at a shutdown.
+    if -code in (signal.SIGKILL, signal.SIGTERM):
+        os._exit(RUN_AGAIN)
+    process.kill_others()
+    return code if code >= 0 else 128 - code
+
+
+def exchange(code):
+    """Reports a task's end, and waits for the next one."""
+    with open(f"{CHANNEL}/replies", "wb") as replies:
+        replies.write(bytes([code]))
+    with open(f"{CHANNEL}/requests", "rb") as requests:
+        return json.loads(requests.readline())
+`;

@@ -1,0 +1,251 @@
+// Python scripts in real containers that stay for further tasks.
+import { rejects } from "node:assert/strict";
+import { mkdirSync, readdirSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { decodeContainerProgram, encodeContainerProgram } from "@conun/sdk/runtimes";
+import { taskSeed } from "@conun/vm";
+import { expect } from "chai";
+import { until } from "../../test/lib/until.ts";
+import { buildContainerProgram } from "../src/node/images/program.ts";
+import { buildPythonImage } from "../src/node/images/python.ts";
+import { configOf } from "../src/node/images/read.ts";
+import { Bench } from "./storage/helpers.ts";
+import { containerBench, MIB, readResult, shellTask, text } from "./support/containers.ts";
+import { fixturesOf, header, refusal } from "./support/images.ts";
+
+const MAIN = 'if __name__ == "__main__":';
+/** Logs when the container's first process started, and runs the task's input as code. */
+const TASK = `${MAIN}
+    print("container", open("/proc/1/stat").read().split()[21], file=sys.stderr, flush=True)
+    exec(sys.stdin.read())`;
+const PAGES = 2048;
+
+describe("a container that runs several tasks", function () {
+  this.timeout(600_000);
+  const bench = new Bench();
+  const { folderOf, scriptOf } = fixturesOf(bench);
+  let containers: Awaited<ReturnType<typeof containerBench>>;
+  let runtime: Awaited<ReturnType<typeof containers.open>>;
+
+  before(async () => {
+    containers = await containerBench();
+    const cdi = join(containers.folder, "cdi");
+    const devices = [{ name: "0", containerEdits: { deviceNodes: [{ path: "/dev/gpu0", hostPath: "/dev/zero" }] } }];
+    mkdirSync(cdi);
+    writeFileSync(join(cdi, "dummy.json"), JSON.stringify({ cdiVersion: "0.5.0", kind: "example.org/gpu", devices }));
+    runtime = await containers.open("main", {
+      gpus: [{ device: "example.org/gpu=0", model: "Dummy", memoryBytes: MIB }],
+      cdiDirectories: [cdi],
+      maxMemoryBytes: 2 * PAGES * 65_536,
+    });
+  });
+  after(async () => {
+    await runtime.close();
+    const left = readdirSync(join(containers.folder, "main", "work"));
+    await containers.close();
+    await bench.clean();
+    expect(left).to.deep.equal([]);
+  });
+
+  const sourceOf = (reuse, setup, packages = []) => {
+    const lines = [`dependencies = ${JSON.stringify(packages)}`, ...(reuse ? [`tool.conun.reuse = "${reuse}"`] : [])];
+    return `${header(...lines)}\nimport os, random, sys, time\n${setup}\n${TASK}`;
+  };
+
+  async function build(reuse, setup = "", { modules, packages, ...options } = {}) {
+    const script = scriptOf(sourceOf(reuse, setup, packages), modules);
+    const program = await buildContainerProgram(script, { disk: 8 * MIB, processes: 32, ...options });
+    await program.publish(containers.storage);
+    return program.bytes;
+  }
+
+  async function load(program, requester) {
+    const loaded = await runtime.load(await program, { storage: containers.storage, requester });
+    return async (stdin = "", { limits, ...task } = {}) => {
+      const result = await loaded.run(shellTask("", { stdin, args: [], limits: { pages: PAGES, ...limits }, ...task }));
+      const log = text(result.log);
+      return { ...readResult(result), log, container: /container (\d+)/.exec(log)?.[1], seconds: result.seconds };
+    };
+  }
+  const outcome = ({ ending, stdout, files, folders }) => ({ ending, stdout, files, folders });
+
+  for (const reuse of [undefined, "setup", "process"]) {
+    describe(`with reuse = ${reuse ?? "imports, the default"}`, () => {
+      const SETUP = 'import this\nfrom sys import argv, stdin\nos.mkdir("plots")\nseen = []';
+      let run: Awaited<ReturnType<typeof load>>;
+      let fresh: typeof run;
+      before(async () => {
+        const files = folderOf({ table: "rows" });
+        run = await load(build(reuse, SETUP, { files }));
+        fresh = await load(build("nothing", SETUP, { files }));
+      });
+
+      it("gives each task the result that a container of its own gives", async () => {
+        const tasks = [
+          'open("table", "a").write("+"); open("plots/a", "w").write("a"); print("x" * 300_000, end="")',
+          'print(open("table").read(), argv, __file__, os.environ["CONUN_SEED"], random.random()); sys.exit(3)',
+          'print(sorted(os.listdir()), stdin.read(), flush=True); os.system("cat /dev/stdin"); os.chdir("/"); 1 / 0',
+          'left = open("left", "w"); left.write("unflushed"); sys.stdin.close()',
+        ];
+        const used = new Set();
+        for (const [i, code] of tasks.entries()) {
+          const task = { args: [`é "${i}"\n`], seed: taskSeed(i) };
+          const result = await run(code, task);
+          expect(outcome(result), code).to.deep.equal(outcome(await fresh(code, task)));
+          expect(result.log.match(/container|conun/g)).to.deep.equal(["container"]);
+          used.add(result.container);
+        }
+        expect(used.size).to.equal(1);
+      });
+
+      it(reuse === "process" ? "keeps variables, /tmp and processes" : "hides what earlier tasks left", async () => {
+        const first = await run(`seen.append(1); this.mark = 1; os.environ["MARK"] = "1"
+os.system("touch /tmp/a /dev/shm/b /checkpoint/c; sleep 600 &")`);
+        const second = await run(`print(seen, hasattr(this, "mark"), os.getenv("MARK"), end=" ")
+print(*map(os.listdir, ["/tmp", "/dev/shm", "/checkpoint"]), "sleep" in os.popen("cat /proc/*/comm").read())`);
+        const expected = reuse === "process" ? "[1] True 1 ['a'] ['b'] [] True" : "[] False None [] [] [] False";
+        expect(second.stdout.trim().split("\n").at(-1)).to.equal(expected);
+        expect(second.container).to.equal(first.container);
+      });
+
+      if (reuse === "setup") return;
+      it("fails only the task that crashes or exceeds a limit", async () => {
+        for (const [ending, code, limits] of [
+          [139, "import ctypes; ctypes.string_at(0)"],
+          [7, "os._exit(7)"],
+          ["memoryLimit", 'b"x" * 2**28'],
+          ["timeLimit", "time.sleep(600)", { steps: 300_000n }],
+          ["outputLimit", 'print("x" * 5000)', { outputBytes: 4000 }],
+          ["diskLimit", 'open("/tmp/large", "wb").write(bytes(10**7))'],
+          ["processLimit", "try:\n  while os.fork(): pass\nexcept OSError: pass\ntime.sleep(600)"],
+        ]) {
+          expect((await run(code, { limits })).ending, code).to.equal(ending);
+          expect((await run()).ending, `after ${code}`).to.equal(0);
+        }
+      });
+    });
+  }
+
+  it("imports packages once and the script's modules for each task, with new random numbers", async () => {
+    const modules = { "own.py": "import numpy.random, os\nprocess = os.getpid()" };
+    const setup = 'os.environ["A"] = "1"\nloaded = "numpy" in sys.modules\nimport own';
+    const run = await load(build(undefined, setup, { modules, packages: ["numpy"], threads: 2 }));
+    const code = "print(loaded, own.process == os.getpid() != 1, own.numpy.random.rand())";
+    const first = await run(code);
+    const second = await run(code);
+    expect(second.stdout)
+      .to.match(/^True True 0/)
+      .and.not.equal(first.stdout);
+    expect(second.container).to.equal(first.container);
+  });
+
+  it("starts each task from the setup's files and seeds, and reseeds its other generators", async () => {
+    const setup = `import numpy.random as nr
+random.seed(1); nr.seed(1); source = open(__file__); open("/tmp/cache", "w").write("old")
+fixed = [random, nr, random.Random(1), nr.default_rng(2**127)]; free = [random.Random(), nr.default_rng()]`;
+    const run = await load(build("setup", setup, { packages: ["numpy"] }));
+    const code = `print([one.random() for one in fixed], len(source.read()), open("/tmp/cache").read())
+open("/tmp/cache", "w").write("new")
+for one in free: print(one.random())`;
+    const results = [await run(code), await run(code)];
+    const [first, second] = results.map(({ stdout }) => stdout.trim().split("\n"));
+    expect(first.map((line, i) => line === second[i])).to.deep.equal([true, false, false]);
+    expect(results[1].container).to.equal(results[0].container);
+  });
+
+  for (const [what, setup] of Object.entries({
+    "standard input": 'value = open("/dev/stdin").read()',
+    arguments: "import argparse; value = argparse.ArgumentParser().parse_known_args()",
+    "the seed": 'value = os.getenv("CONUN_SEED")',
+    "random numbers": "value = random.random()",
+    "a thread": "import _thread; _thread.start_new_thread(time.sleep, (600,)); value = time.time()",
+    "a GPU": 'gpu = open("/dev/gpu0"); value = time.time()',
+  })) {
+    it(`repeats a setup that uses ${what}`, async () => {
+      const run = await load(build("setup", setup, { gpus: 1 }));
+      const task = (i) => run(`print(value) # ${i}`, { args: [`${i}`], seed: taskSeed(i) });
+      expect((await task(1)).stdout).to.not.equal((await task(2)).stdout);
+    });
+  }
+
+  describe("with a kept process", () => {
+    let program: Uint8Array;
+    const changed = (changes) => encodeContainerProgram({ ...decodeContainerProgram(program), ...changes });
+    const count = async (run, task) => Number((await run("seen.append(1); print(len(seen))", task)).stdout);
+    before(async () => {
+      program = await build("process", "seen = []");
+    });
+
+    it("serves one requester's jobs and no other's, within the worker's memory", async () => {
+      const counts = [];
+      for (const requester of "ababcba") counts.push(await count(await load(program, requester)));
+      expect(counts).to.deep.equal([1, 1, 2, 2, 1, 3, 1]);
+      expect(await count(await load(program, "a"), { limits: { pages: PAGES / 2 } })).to.equal(1);
+    });
+
+    it("keeps its GPU until another program or the owner needs it", async () => {
+      const run = await load(changed({ gpus: 1 }));
+      const other = await load(changed({ gpus: 1 }));
+      expect([await count(run), await count(run), await count(other), await count(run)]).to.deep.equal([1, 2, 1, 1]);
+      await runtime.pause();
+      await runtime.resume();
+      expect(await Promise.all([count(run), count(other)])).to.deep.equal([1, 1]);
+    });
+
+    it("survives a pause, and bills a task for neither that nor earlier tasks", async () => {
+      const run = await load(program);
+      await run("seen.append(1); time.sleep(1)");
+      await runtime.pause();
+      const held = run("print(seen)");
+      const resumedAt = performance.now();
+      await runtime.resume();
+      expect((await held).stdout).to.equal("[1]\n");
+      expect((await held).seconds).to.be.at.most((performance.now() - resumedAt) / 1000);
+    });
+
+    it("does not fail a task for the memory that earlier ones leaked", async () => {
+      const run = await load(program);
+      const leak = async () => (await run('seen.append(b"x" * 70_000_000)')).ending;
+      expect([await leak(), await leak()]).to.deep.equal([0, 0]);
+    });
+
+    it("keeps the checkpoint of a later task that is stopped, for that task alone", async () => {
+      const run = await load(program);
+      const list = async (key) => (await run('print(os.listdir("/checkpoint"))', { key })).stdout;
+      await run('os.mkdir("/checkpoint/first")', { key: "first" });
+      const stopping = new AbortController();
+      const stopped = run('os.mkdir("/checkpoint/second"); time.sleep(600)', {
+        key: "second",
+        signal: stopping.signal,
+      });
+      await until("the task saves a checkpoint", () => runtime.hasCheckpoint("second"));
+      stopping.abort();
+      await rejects(stopped, { name: "AbortError" });
+      expect([await list("first"), await list("second"), await list("second")].join("")).to.equal(
+        "[]\n['second']\n[]\n",
+      );
+    });
+
+    it("is paused while the worker reads its files", async () => {
+      const run = await load(program);
+      const code = `def swap():
+    while True:
+        try: os.rename("a", "b"); os.rename("b", "a")
+        except OSError: return
+import _thread; os.mkdir("a"); [open(f"a/{i}", "w").close() for i in range(200)]; _thread.start_new_thread(swap, ())`;
+      expect(Object.keys((await run(code)).files)).to.have.length(200);
+    });
+
+    it("runs one task where the worker offers no channel, as older ones do", async () => {
+      const { config } = await buildPythonImage(scriptOf(sourceOf("process", "")), {});
+      const run = await load(changed({ command: (await configOf(config)).config.Cmd }));
+      expect([await count(run), await count(run)]).to.deep.equal([1, 1]);
+    });
+  });
+
+  it("is refused for an unknown mode, and for a setup without an end", async () => {
+    const refused = (reuse) => refusal(buildPythonImage(scriptOf(header(`tool.conun.reuse = ${reuse}`)), {}));
+    expect(await refused("true")).to.match(/^IMAGE_BUILD_FAILED.*one of "imports"/);
+    expect(await refused('"setup"')).to.include(MAIN);
+  });
+});
