@@ -23,6 +23,7 @@ from .generators import Seed, describe_seeded, task_seed
 from .imports import Need, third_party_imports
 from .messages import log_levels
 from .modules import Source, imported_sources, own_modules
+from .native_script import native_script
 from .packages import Selection, project
 from .remote.loading import FUNCTION, HELPERS, SEED_BYTES, is_generator
 from .sending import READS_HINTS, InputSender, Needs, Sender
@@ -192,6 +193,5 @@ class Parcel:
         remote = ", ".join(f"conun.remote.{name}" for name in ("calls", "code", "initializing", "making"))
         named_by_pickles = f"if False:\n    import {HELPERS}, {remote}"
         if self._is_native:
-            start = ["from conun.remote.native import main, reserve_stdout", "stdout = reserve_stdout()"]
-            return "\n".join([*start, *imports, named_by_pickles, "main(__file__, stdout)\n"])
+            return native_script([*imports, named_by_pickles], self._names, self.keeps_process)
         return "\n".join([*imports, named_by_pickles, "from conun.remote.task import main", "main(__file__)\n"])

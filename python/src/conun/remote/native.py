@@ -1,13 +1,34 @@
 """A task in a container."""
 
+import contextlib
+import functools
 import os
 import random
 import sys
+from collections.abc import Iterator
 
 from . import task
 from .descriptors import Descriptors
+from .loading import preload
 
 
+@contextlib.contextmanager
+def setup(script: str) -> Iterator[None]:
+    """Around the imports, which run once for all tasks of a container. What they print goes to standard error."""
+    reserved = os.dup(1)
+    os.dup2(2, 1)
+    yield
+    preload(script)
+    sys.stdout.flush()
+    with contextlib.suppress(ImportError):
+        import ctypes
+
+        ctypes.CDLL(None).fflush(None)
+    os.dup2(reserved, 1)
+    os.close(reserved)
+
+
+@functools.cache
 def reserve_stdout() -> int:
     """Libraries and child processes print to descriptor 1, where they would corrupt the result. Returns its copy."""
     reserved = os.dup(1)
@@ -15,10 +36,20 @@ def reserve_stdout() -> int:
     return reserved
 
 
-def main(script: str, stdout: int) -> None:
-    sys.stdout.flush()
-    sys.stdout = os.fdopen(stdout, "w")
-    task.main(script, seed_torch, Descriptors)
+def main(script: str) -> None:
+    """A kept process calls it for each task."""
+    try:
+        with open(reserve_stdout(), "w", closefd=False) as stdout, contextlib.redirect_stdout(stdout):
+            task.main(script, seed_torch, Descriptors)
+    except SystemExit as ending:
+        # Python's exit takes longer than a short task, and is needed only to complete the files that it has written.
+        if not ending.code and os.getppid() == 1 and os.environ.get("CONUN_REUSE") == "setup" and not has_files():
+            os._exit(0)
+        raise
+
+
+def has_files() -> bool:
+    return not all(os.path.islink(f"/out/{name}") for name in os.listdir("/out"))
 
 
 def seed_torch() -> None:

@@ -54,7 +54,7 @@ class Script:
         self._fixed_command = sys.argv.copy() if Arguments.was_read or type(sys.argv) is not Arguments else None
         if mode == "imports":
             sys.argv = list(sys.argv)
-        self._streams = standard_streams()
+        self._streams = sys.stdout, sys.stderr
 
     def _reads_variable(self, _value, _environment, name):
         if name == "CONUN_SEED":
@@ -114,18 +114,14 @@ class Script:
         return 0
 
     def flush(self):
-        """False if the task has closed, redirected or wrapped its output: only Python's exit completes that."""
+        """False if the task has closed, replaced or wrapped its output: only Python's exit completes that."""
         variables = vars(sys.modules["__main__"]).values()
         streams = {one for one in variables if issubclass(type(one), io.IOBase) and writes_to_stdout(one)}
         try:
             process.flush()
-            return standard_streams() == self._streams and streams <= {sys.stdout, sys.__stdout__.buffer}
+            return (sys.stdout, sys.stderr) == self._streams and streams <= {sys.stdout, sys.__stdout__.buffer}
         except (OSError, ValueError):
             return False
-
-
-def standard_streams():
-    return sys.stdout, sys.stderr, os.fstat(1).st_ino, os.fstat(2).st_ino
 
 
 def writes_to_stdout(stream):
