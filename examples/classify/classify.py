@@ -4,6 +4,7 @@
 # [tool.conun]
 # conda = ["pytorch-cpu", "torchvision"]
 # files = "model"
+# reuse = "process"
 # ///
 """Labels one photo, or each photo in a tar archive, with ResNet-18. Prints one JSON line per photo."""
 
@@ -34,8 +35,14 @@ model = timm.create_model("resnet18.a1_in1k", pretrained=True, pretrained_cfg_ov
 prepare = create_transform(**resolve_model_data_config(model))
 classes = ImageNetInfo()
 
-with torch.inference_mode():
+
+@torch.inference_mode()
+def main():
     for fields, photo in photos(sys.stdin.buffer.read()):
         pixels = prepare(Image.open(io.BytesIO(photo)).convert("RGB"))
         score, index = model(pixels[None])[0].softmax(0).max(0)
         print(json.dumps({**fields, "label": classes.index_to_description(int(index)), "score": float(score)}))
+
+
+if __name__ == "__main__":
+    main()

@@ -5,6 +5,7 @@ import { join } from "node:path";
 import { decodeContainerProgram, encodeContainerProgram } from "@conun/sdk/runtimes";
 import { taskSeed } from "@conun/vm";
 import { expect } from "chai";
+import { blocksOf } from "../../test/lib/documents.ts";
 import { until } from "../../test/lib/until.ts";
 import { buildContainerProgram } from "../src/node/images/program.ts";
 import { buildPythonImage } from "../src/node/images/python.ts";
@@ -236,11 +237,26 @@ import _thread; os.mkdir("a"); [open(f"a/{i}", "w").close() for i in range(200)]
       expect(Object.keys((await run(code)).files)).to.have.length(200);
     });
 
+    it("returns the standard error that a crashed task had redirected, but follows no link", async () => {
+      const run = await load(program);
+      const crashed = async (command) => (await run(`os.system("${command} /tmp/.conun-stderr"); os._exit(9)`)).log;
+      expect(await crashed("echo last words >")).to.match(/\nlast words\n$/);
+      expect(await crashed(`ln -s ${import.meta.filename}`)).to.match(/^container \d+\n$/);
+    });
+
     it("runs one task where the worker offers no channel, as older ones do", async () => {
       const { config } = await buildPythonImage(scriptOf(sourceOf("process", "")), {});
       const run = await load(changed({ command: (await configOf(config)).config.Cmd }));
       expect([await count(run), await count(run)]).to.deep.equal([1, 1]);
     });
+  });
+
+  it("runs the guide's example", async () => {
+    const { code } = blocksOf("docs/guides/containers.md").find(({ info }) => info === "python reuse");
+    const program = await buildContainerProgram(scriptOf(code));
+    await program.publish(containers.storage);
+    const run = await load(program.bytes);
+    expect([(await run("3\nunread")).stdout, (await run("12")).stdout]).to.deep.equal(["9\n", "144\n"]);
   });
 
   it("is refused for an unknown mode, and for a setup without an end", async () => {

@@ -24,7 +24,7 @@ import {
   REUSE_SECONDS,
   runArguments,
 } from "./run-arguments.ts";
-import { Streams } from "./streams.ts";
+import { Streams, withRedirectedLog } from "./streams.ts";
 import { TaskChannel } from "./task-channel.ts";
 
 const POLL_MS = { starting: 10, running: 50, paused: 1000 };
@@ -235,7 +235,9 @@ export class Container {
   async #finished(ending: Ending, stdout: Uint8Array, log: Uint8Array, out: string | undefined): Promise<Finished> {
     if (ending.kind === "exited" && out !== undefined) await Promise.all(Object.values(this.mounts).map(restoreAccess));
     const confirmed = ending.kind === "exited" ? await this.#confirm(ending) : ending;
-    return { ending: confirmed, stdout, log, seconds: this.#ranMs / 1000, out };
+    const hasSucceeded = confirmed.kind === "exited" && confirmed.code === 0;
+    const wholeLog = hasSucceeded ? log : await withRedirectedLog(log, this.mounts["/tmp"]);
+    return { ending: confirmed, stdout, log: wholeLog, seconds: this.#ranMs / 1000, out };
   }
 
   #close(): void {

@@ -1,5 +1,5 @@
 import { closeSync, constants, fstatSync, openSync, readSync, type Stats } from "node:fs";
-import { rm, writeFile } from "node:fs/promises";
+import { open, rm, writeFile } from "node:fs/promises";
 import { Socket } from "node:net";
 import { join } from "node:path";
 import { execute } from "./host.ts";
@@ -8,6 +8,25 @@ const MAX_LOG_BYTES = 65_536;
 /** The most that an unprivileged process can make a pipe hold. */
 const MAX_PIPE_BYTES = 2 ** 20;
 const scratch = Buffer.allocUnsafe(MAX_PIPE_BYTES);
+
+/** The Python client's tasks redirect standard error to this file in /tmp, and delete it unless they are cut short. */
+const REDIRECTED_LOG = ".conun-stderr";
+
+/** A failed task's log, followed by the end of what it had redirected. */
+export async function withRedirectedLog(log: Uint8Array, tmp: string): Promise<Uint8Array> {
+  const flags = constants.O_RDONLY | constants.O_NOFOLLOW | constants.O_NONBLOCK;
+  const file = await open(join(tmp, REDIRECTED_LOG), flags).catch(() => undefined);
+  if (file === undefined) return log;
+  try {
+    const stats = await file.stat();
+    if (!stats.isFile()) return log;
+    const position = Math.max(0, stats.size - MAX_LOG_BYTES);
+    const { buffer, bytesRead } = await file.read({ buffer: Buffer.alloc(MAX_LOG_BYTES), position });
+    return Buffer.concat([log, buffer.subarray(0, bytesRead)]).subarray(-MAX_LOG_BYTES);
+  } finally {
+    await file.close();
+  }
+}
 
 /**
  * A container's standard streams. Input is a deleted file and the outputs are named pipes, because a program cannot

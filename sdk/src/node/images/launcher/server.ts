@@ -41,7 +41,8 @@ def serve(script, forks):
     if os.listdir("/checkpoint"):
         obstacle = "writes to /checkpoint"
     if obstacle:
-        print(f"conun: every task repeats the script's start-up, which {obstacle}.", file=sys.stderr)
+        os.environ["CONUN_NOT_REUSED"] = f"Every task repeats the start-up, because that {obstacle}."
+        print("conun:", os.environ["CONUN_NOT_REUSED"], file=sys.stderr)
         return script.run()
     offsets = process.offsets() if forks else {}
     folder = os.getcwd()
