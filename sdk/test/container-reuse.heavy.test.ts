@@ -130,7 +130,7 @@ print(*map(os.listdir, ["/tmp", "/dev/shm", "/checkpoint"]), "sleep" in os.popen
   it("imports packages once and the script's modules for each task, with new random numbers", async () => {
     const modules = { "own.py": "import numpy.random, os\nprocess = os.getpid()" };
     const setup = 'os.environ["A"] = "1"\nloaded = "numpy" in sys.modules\nimport own';
-    const run = await load(build(undefined, setup, { modules, packages: ["numpy"], threads: 2 }));
+    const run = await load(build(undefined, setup, { modules, packages: ["numpy", "tqdm"], threads: 2 }));
     const code = "print(loaded, own.process == os.getpid() != 1, own.numpy.random.rand())";
     const first = await run(code);
     const second = await run(code);
@@ -141,10 +141,11 @@ print(*map(os.listdir, ["/tmp", "/dev/shm", "/checkpoint"]), "sleep" in os.popen
   });
 
   it("starts each task from the setup's files and seeds, and reseeds its other generators", async () => {
-    const setup = `import numpy.random as nr
+    const setup = `import copy, tqdm, numpy.random as nr
+list(tqdm.trange(1))
 random.seed(1); nr.seed(1); source = open(__file__); open("/tmp/cache", "w").write("old")
-fixed = [random, nr, random.Random(1), nr.default_rng(2**127)]; free = [random.Random(), nr.default_rng()]`;
-    const run = await load(build("setup", setup, { packages: ["numpy"] }));
+fixed = [random, nr, copy.deepcopy(random.Random(1)), copy.deepcopy(nr.RandomState(1)), nr.default_rng(2**127)]; free = [random.Random(), nr.default_rng()]`;
+    const run = await load(build("setup", setup, { packages: ["numpy", "tqdm"] }));
     const code = `print([one.random() for one in fixed], len(source.read()), open("/tmp/cache").read())
 open("/tmp/cache", "w").write("new")
 for one in free: print(one.random())`;
@@ -156,6 +157,9 @@ for one in free: print(one.random())`;
 
   for (const [what, setup] of Object.entries({
     "standard input": 'value = open("/dev/stdin").read()',
+    "standard input, hiding errors": 'try: value = open("/dev/stdin").read()\nexcept OSError: value = 0',
+    "a copy of the environment": "value = {**os.environ}",
+    "a process that prints": 'import atexit; value = 0; atexit.register(os.popen("cat; date +%N", "w").close)',
     arguments: "import argparse; value = argparse.ArgumentParser().parse_known_args()",
     "the seed": 'value = os.getenv("CONUN_SEED")',
     "random numbers": "value = random.random()",
@@ -188,6 +192,8 @@ for one in free: print(one.random())`;
       const run = await load(changed({ gpus: 1 }));
       const other = await load(changed({ gpus: 1 }));
       expect([await count(run), await count(run), await count(other), await count(run)]).to.deep.equal([1, 2, 1, 1]);
+      await run('gpu = open("/dev/gpu0"); 1 / 0');
+      expect(await count(run), "after an error").to.equal(1);
       await runtime.pause();
       await runtime.resume();
       expect(await Promise.all([count(run), count(other)])).to.deep.equal([1, 1]);
@@ -202,6 +208,17 @@ for one in free: print(one.random())`;
       await runtime.resume();
       expect((await held).stdout).to.equal("[1]\n");
       expect((await held).seconds).to.be.at.most((performance.now() - resumedAt) / 1000);
+    });
+
+    it("ends with a task whose output only Python's exit completes", async () => {
+      const run = await load(program);
+      for (const code of [
+        'with open(1, "w") as closed: print("whole", file=closed)',
+        'wrapped = open(1, "w", closefd=False); print("whole", file=wrapped)',
+        'import threading; threading.Timer(0.3, print, ["whole"]).start()',
+      ]) {
+        expect(await run(code), code).to.include({ ending: 0, stdout: "whole\n" });
+      }
     });
 
     it("does not fail a task for the memory that earlier ones leaked", async () => {

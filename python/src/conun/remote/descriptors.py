@@ -11,7 +11,7 @@ import tempfile
 
 from .capturing import MAX_CHARACTERS, messages
 
-# If the task crashes, the image's launcher adds the end of this file to its log.
+# If the task crashes, the worker adds the end of this file to its log.
 LAST_WORDS = "/tmp/.conun-stderr"
 LIBC = ctypes.CDLL(None)
 

@@ -8,7 +8,7 @@ import sys
 from collections.abc import Iterator
 
 from . import task
-from .descriptors import Descriptors
+from .descriptors import Descriptors, flush
 from .loading import preload
 
 
@@ -19,11 +19,7 @@ def setup(script: str) -> Iterator[None]:
     os.dup2(2, 1)
     yield
     preload(script)
-    sys.stdout.flush()
-    with contextlib.suppress(ImportError):
-        import ctypes
-
-        ctypes.CDLL(None).fflush(None)
+    flush()
     os.dup2(reserved, 1)
     os.close(reserved)
 

@@ -321,10 +321,11 @@ export class Container {
       this.#stopClock();
       this.#hadNoKills ||= this.#cgroup?.oomKills() === 0;
     }
-    if (this.#runningSince === undefined) return;
-    const ranMs = this.#ranMs + performance.now() - this.#runningSince;
-    if (ranMs > this.limits.seconds * 1000) this.#exceed("time");
-    if (this.#cgroup === undefined && ranMs > NO_CGROUP_MS) this.stop(noCgroup());
+    if (this.#runningSince !== undefined) {
+      const ranMs = this.#ranMs + performance.now() - this.#runningSince;
+      if (ranMs > this.limits.seconds * 1000) this.#exceed("time");
+      if (this.#cgroup === undefined && ranMs > NO_CGROUP_MS) this.stop(noCgroup());
+    } else if (this.#isPaused || !this.#isIdle) return;
     this.#disk.poll().then(
       (isExceeded) => isExceeded && this.#exceed("disk"),
       (error: Error) => this.stop(error),

@@ -216,7 +216,8 @@ export class ContainerRuntime implements Runtime {
         const result = await this.#attempt(allocation, idle && { ...spec, checkpoint }, task);
         if (result === undefined) continue;
         if (result.kind === "halted" && result.code === KILLED && !wasKilled) {
-          wasKilled = true;
+          // A reused container also declines a task in this way.
+          wasKilled = idle === undefined;
           continue;
         }
         if (checkpoint !== undefined && existsSync(checkpoint)) await removeFolder(checkpoint).catch(() => undefined);

@@ -1,7 +1,8 @@
 /** Gives each task the writable folders as the setup has left them. */
-export const FILES: string = `import contextlib, os, shutil, stat
+export const FILES: string = `import contextlib, itertools, os, shutil, stat
 
 MAX_MIB = 16
+MANY_FILES = 10_000
 
 
 def stamp_of(status):
@@ -60,6 +61,14 @@ def create(path, mode, content):
     else:
         with open(os.open(path, os.O_WRONLY | os.O_CREAT, mode), "wb") as file:
             file.write(content)
+
+
+def are_many(folders):
+    counts = (1 + len(names) for folder in folders for _, _, names in os.walk(folder))
+    try:
+        return any(total > MANY_FILES for total in itertools.accumulate(counts))
+    except RecursionError:
+        return True
 
 
 def remove_data_links():

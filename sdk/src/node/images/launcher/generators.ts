@@ -1,5 +1,5 @@
 /** Gives each task the random numbers of a new process: a fork would repeat those of every generator without a seed. */
-export const GENERATORS: string = `import contextlib, gc, os, random, sys
+export const GENERATORS: string = `import contextlib, gc, os, pickle, random, sys
 
 # PyTorch takes 64 bits from the system, and does not record whether it has been given a seed since.
 TORCH_SEED_BITS = 40
@@ -31,10 +31,16 @@ class Generators:
         def seeded(_, generator, a=None, version=2):
             seeds[id(generator)] = generator, a
 
-        with observed(random, "_urandom", lambda data, _: entropy.add(int.from_bytes(data, "big"))):
-            with observed(random.Random, "seed", seeded):
-                with observed(random, "seed", lambda _, *given, **named: seeded(_, random, *given, **named)):
-                    yield
+        with contextlib.ExitStack() as stack:
+            for holder, name, notice in [
+                (random, "_urandom", lambda data, _: entropy.add(int.from_bytes(data, "big"))),
+                (random, "seed", lambda _, *given, **named: seeded(_, random, *given, **named)),
+                (random.Random, "seed", seeded),
+                (random.Random, "setstate", lambda _, generator, state: seeded(_, generator, state)),
+            ]:
+                stack.enter_context(observed(holder, name, notice))
+            yield
+        self.fork_obstacle = None
         self._state = None if random.getstate() == initial else random.getstate()
         self.used_seed = self._state is not None and id(random) not in seeds
         self._reseeders = [generator.seed for generator, seed in seeds.values() if seed is None]
@@ -42,7 +48,11 @@ class Generators:
             for one in [one for one in gc.get_objects() if issubclass(type(one), kind)]:
                 source = getattr(one._seed_seq, "entropy", None)
                 if isinstance(source, int) and source in entropy:
-                    self._reseeders.append(one.__init__)
+                    # Another state may have been drawn from the system's seed, or have been assigned.
+                    if pickle.dumps(one.state) == pickle.dumps(type(one)(one._seed_seq).state):
+                        self._reseeders.append(one.__init__)
+                    else:
+                        self.fork_obstacle = "uses a numpy generator that has no seed"
         torch = sys.modules.get("torch")
         if hasattr(torch, "initial_seed") and torch.initial_seed().bit_length() > TORCH_SEED_BITS:
             self._reseeders.append(torch.default_generator.seed)

@@ -7,6 +7,10 @@ SETTING = re.compile(
     r"|(os\\.environ\\.setdefault|(matplotlib|mpl)\\.use|warnings\\.(filterwarnings|simplefilter))"
     r"\\(((\\w+=)?('[^']*'|(Deprecation|Future|Runtime|User)Warning)(, )?)+\\)"
 )
+HARMLESS_CALL = re.compile(
+    r"(\\w+\\.)?(getLogger|Path|TypeVar|namedtuple)|re\\.compile|os\\.(path\\.\\w+|getenv|environ\\.get)|.*\\)\\.resolve"
+    r"|dict|float|frozenset|int|len|list|object|range|set|str|tuple"
+)
 
 
 def statements_of(path):
@@ -69,6 +73,8 @@ def is_main_block(node):
 
 
 def is_inert(node):
+    if isinstance(node, ast.If):
+        return ast.unparse(node.test) in ("TYPE_CHECKING", "typing.TYPE_CHECKING") and not node.orelse
     if isinstance(node, (ast.Assign, ast.AnnAssign, ast.Expr)):
         return not any(map(has_effect, ast.walk(node)))
     return isinstance(node, (ast.FunctionDef, ast.AsyncFunctionDef, ast.ClassDef, ast.Pass))
@@ -76,6 +82,6 @@ def is_inert(node):
 
 def has_effect(node):
     if isinstance(node, ast.Call):
-        return ast.unparse(node.func) != "logging.getLogger"
+        return not HARMLESS_CALL.fullmatch(ast.unparse(node.func))
     return isinstance(node, (ast.Attribute, ast.Subscript)) and isinstance(node.ctx, ast.Store)
 `;

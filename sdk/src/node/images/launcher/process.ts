@@ -1,9 +1,10 @@
 /** What the launcher's process holds besides memory: descriptors, threads and children. */
-export const PROCESS: string = `import contextlib, ctypes, fcntl, os, signal, sys, threading
+export const PROCESS: string = `import contextlib, ctypes, fcntl, glob, os, signal, sys, threading, time
 
 STATELESS_DEVICES = "/dev/null", "/dev/random", "/dev/urandom"
 # The allocator of Arrow works in a fork without this thread.
 OPTIONAL_THREAD = "jemalloc_bg_thd"
+ENDING_SECONDS = 0.1
 LIBC = ctypes.CDLL(None)
 
 
@@ -39,6 +40,15 @@ def descriptors():
     return found
 
 
+def copies_of(descriptor):
+    """How many other descriptors in the container have the same file."""
+    count = 0
+    for path in glob.glob("/proc/[0-9]*/fd/*"):
+        with contextlib.suppress(OSError):
+            count += os.path.samestat(os.stat(path), os.fstat(descriptor))
+    return count - 1
+
+
 def offsets():
     """Of the files that are open for reading. A fork shares them."""
     files = [one for one, path in descriptors().items() if os.path.isfile(path)]
@@ -51,6 +61,17 @@ def holds_results():
     return any(path.startswith(("/out/", "/checkpoint/")) for path in descriptors().values())
 
 
+def holds_device():
+    devices = [path for path in descriptors().values() if path.startswith("/dev/") and not path.startswith("/dev/shm/")]
+    return any(path not in STATELESS_DEVICES for path in devices)
+
+
+def awaited_threads():
+    """Those that Python's exit would wait for, except the workers of thread pools."""
+    pooled = getattr(sys.modules.get("concurrent.futures.thread"), "_threads_queues", ())
+    return {one for one in threading.enumerate() if not one.daemon and one not in pooled}
+
+
 def fork_obstacle():
     """Why forks of this process could block, fail or share state."""
     harmless, read = {*STATELESS_DEVICES, os.readlink("/proc/self/fd/2")}, offsets()
@@ -59,7 +80,14 @@ def fork_obstacle():
             return f"leaves {path} open"
     if sum(name.isdigit() for name in os.listdir("/proc")) > 1:
         return "starts a process"
-    if " rw-s " in text_of("/proc/self/maps"):
+    # A progress bar leaves a lock, which forks may share, and a thread, which the next bar starts again.
+    bar_lock = getattr(getattr(sys.modules.get("tqdm.std"), "TqdmDefaultWriteLock", None), "mp_lock", None)
+    for thread in threading.enumerate()[1:]:
+        if type(thread).__module__ == "tqdm._monitor":
+            thread.exit()
+        with contextlib.suppress(AssertionError, RuntimeError):
+            thread.join(ENDING_SECONDS)
+    if text_of("/proc/self/maps").count(" rw-s ") > (bar_lock is not None):
         return "maps shared memory"
     if signal.getitimer(signal.ITIMER_REAL)[0] or signal.getsignal(signal.SIGCHLD) != signal.SIG_DFL:
         return "sets an alarm or handles SIGCHLD"
@@ -73,8 +101,14 @@ def has_native_threads():
         os._exit(0)
     os.kill(child, signal.SIGKILL)
     os.waitpid(child, 0)
+    if count_threads() > 1:
+        time.sleep(ENDING_SECONDS)
+    return count_threads() > 1
+
+
+def count_threads():
     names = [text_of(f"/proc/self/task/{thread}/comm").strip() for thread in os.listdir("/proc/self/task")]
-    return sum(name not in ("", OPTIONAL_THREAD) for name in names) > 1
+    return sum(name not in ("", OPTIONAL_THREAD) for name in names)
 
 
 def text_of(path):

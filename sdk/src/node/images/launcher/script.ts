@@ -1,9 +1,13 @@
 /** A script in two parts: its setup, which runs once and must not depend on the first task, and what each task runs. */
-export const SCRIPT: string = `import __future__, ast, builtins, contextlib, io, os, socket, sys, types
+export const SCRIPT: string = `import __future__, ast, builtins, contextlib, io, os, sys, types
 from importlib.machinery import SourceFileLoader
 
 from . import imports, process
 from .generators import Generators, observed
+
+
+class NeedsStreams(Exception):
+    """The setup must run again, with the standard streams of its task."""
 
 
 class Arguments(list):
@@ -41,7 +45,7 @@ class Script:
         main.__builtins__, main.__cached__ = builtins, None
         sys.path[0] = os.path.dirname(path)
         self._command = sys.argv
-        sys.argv = Arguments(sys.argv)
+        sys.argv = self._arguments = Arguments(sys.argv)
         self.generators = Generators()
         self.obstacle = None
         with self._without_streams(), self.generators.watching():
@@ -59,27 +63,33 @@ class Script:
     def _reads_variable(self, _value, _environment, name):
         if name == "CONUN_SEED":
             caller = sys._getframe(2)
-            # Copying the environment, as for a child process, reads every variable.
-            if caller.f_code.co_name == "get" or name in caller.f_code.co_consts:
+            while caller.f_globals.get("__name__") in ("os", "collections.abc", "_collections_abc"):
+                caller = caller.f_back
+            # Libraries read every variable to find their own, or to start a process.
+            if caller.f_code.co_filename.startswith("/app/") or name in caller.f_code.co_consts:
                 self.obstacle = "reads CONUN_SEED"
 
     @contextlib.contextmanager
     def _without_streams(self):
-        """Reading standard input fails. Standard output is kept, to begin that of each task."""
+        """Standard input is one byte, which shows whether it is read. Standard output is kept, to begin each task's."""
         stdin, stdout = os.dup(0), os.dup(1)
-        with socket.socket(socket.AF_UNIX) as unreadable, open("/tmp/conun-output", "a+b") as printed:
+        reader, writer = os.pipe()
+        os.write(writer, b"\\n")
+        os.close(writer)
+        with open(reader, "rb") as unread, open("/tmp/conun-output", "a+b") as printed:
             os.unlink(printed.name)
-            os.dup2(unreadable.fileno(), 0)
+            os.dup2(reader, 0)
             os.dup2(printed.fileno(), 1)
             try:
                 yield
                 process.flush()
-                # A copy of descriptor 1 would go on writing to this file.
-                if [*process.descriptors().values()].count(f"{printed.name} (deleted)") > 1:
-                    raise OSError("The setup keeps standard output.")
             finally:
                 process.move(stdin, 0)
                 process.move(stdout, 1)
+                if not unread.read():
+                    raise NeedsStreams("reads standard input")
+            if process.copies_of(reader) or process.copies_of(printed.fileno()):
+                raise NeedsStreams("copies a standard stream, or starts a process with it")
             printed.seek(0)
             self._printed = printed.read()
 
@@ -87,7 +97,7 @@ class Script:
         """Replaces the task."""
         if self._fixed_command is not None and args != self._command[1:]:
             raise ValueError("The setup has read other arguments.")
-        sys.argv[:] = self._fixed_command or [self._command[0], *args]
+        sys.argv[:] = self._arguments[:] = self._fixed_command or [self._command[0], *args]
         os.environ["CONUN_SEED"] = seed
         process.move(os.open(stdin, os.O_RDONLY), 0)
         if sys.stdin.closed:
@@ -119,6 +129,8 @@ class Script:
         streams = {one for one in variables if issubclass(type(one), io.IOBase) and writes_to_stdout(one)}
         try:
             process.flush()
+            os.fstat(1)
+            os.fstat(2)
             return (sys.stdout, sys.stderr) == self._streams and streams <= {sys.stdout, sys.__stdout__.buffer}
         except (OSError, ValueError):
             return False

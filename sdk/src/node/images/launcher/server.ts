@@ -4,7 +4,7 @@ import { CHANNEL_FOLDER, KILLED, REUSE_VARIABLE } from "../../containers/task-ch
 export const SERVER: string = `import gc, json, os, signal, sys
 
 from . import files, process
-from .script import Script
+from .script import NeedsStreams, Script
 
 CHANNEL = "${CHANNEL_FOLDER}"
 FOLDERS = ["/out", "/tmp", "/dev/shm"]
@@ -25,8 +25,10 @@ def main():
     untouched = files.Snapshot([*FOLDERS, "/checkpoint"])
     try:
         script = Script(sys.argv[0], mode)
-    except BaseException:
-        # The setup may need the task's input. Otherwise it fails again, with Python's own report.
+    except BaseException as error:
+        # Any other error occurs again, with Python's own report.
+        if isinstance(error, NeedsStreams):
+            explain(error, environment)
         process.kill_others()
         untouched.restore()
         os.chdir("/out")
@@ -34,15 +36,21 @@ def main():
     sys.exit(serve(script, forks=mode != "process"))
 
 
+def explain(obstacle, environment=os.environ):
+    environment["CONUN_NOT_REUSED"] = f"Every task repeats the start-up, because that {obstacle}."
+    print("conun:", environment["CONUN_NOT_REUSED"], file=sys.stderr, flush=True)
+
+
 def serve(script, forks):
     """Returns the exit code of a task that ends with this process, or with a fork of it."""
     snapshot = files.Snapshot(FOLDERS if forks else ["/out"])
-    obstacle = script.obstacle or snapshot.obstacle or (forks and process.fork_obstacle())
-    if os.listdir("/checkpoint"):
-        obstacle = "writes to /checkpoint"
+    obstacle = script.obstacle or snapshot.obstacle
+    if forks:
+        obstacle = obstacle or script.generators.fork_obstacle or process.fork_obstacle()
+    if os.listdir("/checkpoint") or process.holds_results():
+        obstacle = "writes to /checkpoint, or leaves a file in /out open"
     if obstacle:
-        os.environ["CONUN_NOT_REUSED"] = f"Every task repeats the start-up, because that {obstacle}."
-        print("conun:", os.environ["CONUN_NOT_REUSED"], file=sys.stderr)
+        explain(obstacle)
         return script.run()
     offsets = process.offsets() if forks else {}
     folder = os.getcwd()
@@ -52,8 +60,11 @@ def serve(script, forks):
     while True:
         if not forks:
             script.generators.reseed()
+            threads = process.awaited_threads()
             code = script.run()
-            if os.getpid() != 1 or not script.flush() or process.holds_results():
+            is_complete = script.flush() and not process.holds_results() and process.awaited_threads() <= threads
+            # Some errors leave a GPU unusable for the rest of the process.
+            if os.getpid() != 1 or not is_complete or (code and process.holds_device()):
                 return code
         elif child := os.fork():
             code = wait_for(child)
@@ -79,7 +90,10 @@ def wait_for(child):
     if -code in (signal.SIGKILL, signal.SIGTERM):
         os._exit(RUN_AGAIN)
     process.kill_others()
-    return code if code >= 0 else 128 - code
+    # A crash may leave a lock held, and the next task would pay for deleting many files.
+    if code < 0 or files.are_many(["/tmp", "/dev/shm"]):
+        os._exit(code if code >= 0 else 128 - code)
+    return code
 
 
 def exchange(code):
