@@ -1,7 +1,6 @@
 """Ways to leave a map on the local network."""
 
 import asyncio
-import json
 import os
 import signal
 import subprocess
@@ -11,18 +10,10 @@ import time
 import unittest
 from unittest import mock
 
+from jobs import CON, UNTAKEN, refunded
+
 import conun
 from conun.command import ask
-
-CON = 10**18
-# No worker takes a job that asks for such a stake.
-UNTAKEN = {"budget": 1, "options": ["--bond", "1000000"]}
-
-
-def refunded(job):
-    """By the chain's account."""
-    told = subprocess.check_output([os.environ["CONUN_COMMAND"], "job", "describe", job, "--output", "json"])
-    return sum(map(int, json.loads(told)["refunded"].values()))
 
 
 class Cancelling(unittest.TestCase):

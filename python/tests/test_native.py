@@ -2,12 +2,14 @@
 
 import os
 import sys
+import unittest
 
 import numpy
-from stand_in import WithStandIn
+from tasks import results_of
 
 import conun
 from conun.options import JobOptions
+from conun.parcel import Parcel
 
 
 def thirds():
@@ -18,7 +20,7 @@ def thirds():
     return noisy
 
 
-class Native(WithStandIn):
+class Native(unittest.TestCase):
     def test_options_become_those_of_the_command(self):
         job = JobOptions.of(pool="lab", native=True, private=False, gpus=1, gpu_memory=8000, tolerance=0, disk=None)
         python = f"--python=3.{sys.version_info.minor}"
@@ -41,7 +43,7 @@ class Native(WithStandIn):
                 conun.Executor(**options)
 
     def test_arrays_come_back_exactly_although_libraries_print(self):
-        [(array, scalar)] = conun.map(thirds(), [3], native=True, pool=1, progress=False)
+        [(array, scalar)] = results_of(Parcel(thirds(), [(3,)], is_native=True))
         expected = numpy.arange(3, dtype="float32").reshape(1, -1) / 3
         numpy.testing.assert_array_equal(array, expected, strict=True)
         self.assertEqual((type(scalar), scalar), (numpy.float64, 0.5))

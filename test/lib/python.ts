@@ -10,6 +10,9 @@ import { scriptOf } from "./command.ts";
 import { blocksOf } from "./documents.ts";
 import { pythonWithRequirements } from "./python-requirements.ts";
 
+/** Whether Debian's libpython3.11-testsuite is installed. */
+export const HAS_CPYTHON_TESTS = existsSync("/usr/lib/python3.11/test/test_concurrent_futures.py");
+
 interface Said {
   readonly stdout: string;
   readonly stderr: string;
@@ -26,7 +29,7 @@ export interface Python {
 }
 
 /** The wheel, installed, and a local network, for the suite around the call; that is skipped without Python 3.11. */
-export function installedPython(): Python {
+export function installedPython(devOptions: readonly string[] = []): Python {
   let network: DevNetwork;
   /** A path in the folder that the files of one test run share. */
   const shared = (name: string): string => join(process.env.CONUN_TEST_SHARED ?? network.path(), name);
@@ -62,7 +65,7 @@ export function installedPython(): Python {
   before(async function () {
     if (spawnSync("python3", ["-c", "import ensurepip, sys; sys.exit(sys.version_info < (3, 11))"]).status !== 0)
       this.skip();
-    network = await startDev(1);
+    network = await startDev(1, 0, devOptions);
     const { path } = network;
     await cp(at("python"), path("python"), { recursive: true });
     await mkdir(path("examples"));

@@ -4,21 +4,17 @@ import contextlib
 import os
 from unittest import mock
 
-from stand_in import WithStandIn
+from jobs import CON, UNTAKEN, WithJobs, refunded, tampered
 
 import conun
 from conun import resident
 
 
-class Resident(WithStandIn):
-    def setUp(self):
-        super().setUp()
-        self.addCleanup(resident.release_all)
-
+class Resident(WithJobs):
     def pid_of_map(self, factor=2):
-        results = conun.map(lambda one: factor * one, [1, 2], options=["--stay"], progress=False)
+        results = conun.map(lambda one: factor * one, [1, 2], progress=False)
         self.assertEqual(list(results), [factor, 2 * factor])
-        return self.logged("posted")[-1]["pid"]
+        return self.posted[-1]["pid"]
 
     def assert_ended(self, pid):
         self.assertRaises(ProcessLookupError, os.kill, pid, 0)
@@ -30,8 +26,8 @@ class Resident(WithStandIn):
 
     def test_starts_another_after_a_change_of_variables_or_folder_or_after_its_time(self):
         for change in (
-            mock.patch.dict(os.environ, CONUN_NETWORK="other"),
-            contextlib.chdir(self.market),
+            mock.patch.dict(os.environ, CONUN_NETWORK="local"),
+            contextlib.chdir(os.path.dirname(os.getcwd())),
             mock.patch("conun.resident.IDLE_SECONDS", 0),
         ):
             first = self.pid_of_map()
@@ -51,16 +47,15 @@ class Resident(WithStandIn):
             self.assert_ended(self.pid_of_map())
 
     def test_cancelling_a_finished_map_leaves_its_process_alone(self):
-        results = conun.map(lambda one: -one, [1], options=["--stay"], progress=False)
+        results = conun.map(lambda one: -one, [1], progress=False)
         self.assertEqual(list(results), [-1])
         results.cancel()
-        self.assertEqual(self.pid_of_map(), self.logged("posted")[0]["pid"])
+        self.assertEqual(self.pid_of_map(), self.posted[0]["pid"])
 
     def test_cancels_in_a_reused_process_and_does_not_keep_it(self):
         first = self.pid_of_map()
-        for _ in conun.map(
-            lambda one: one, [0, 1, 2], options=["--stay", "--slow"], progress=False, ordered=False, trial=False
-        ):
-            break
-        self.assertEqual((len(self.logged("cancelled")), self.logged("posted")[-1]["pid"]), (1, first))
+        results = conun.map(abs, [1], progress=False, **UNTAKEN)
+        with tampered("posted", lambda event: results.cancel() or [event]):
+            self.assertEqual(list(results), [])
+        self.assertEqual((refunded(results.job), self.posted[-1]["pid"]), (CON, first))
         self.assertNotEqual(self.pid_of_map(), first)
