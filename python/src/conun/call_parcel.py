@@ -18,6 +18,7 @@ from .parcel import Parcel
 from .remote.captured import Runner
 from .remote.initializing import InitializedRunner
 from .sending import Needs, Reference, Sender
+from .settings import interpreter_settings
 from .sharing import CommonData, common_chunks
 
 # Up to this size, inputs repeat their common data if that keeps the program, and so the workers' processes.
@@ -78,7 +79,7 @@ class CallParcel(Parcel):
             usual, count = uses.most_common(1)[0]
             runner = Reference(Runner, (common.data, pieces[usual] if 2 * count >= len(calls) else None))
         sender = Sender(self._needs)
-        for part in (runner, ()), self._process_settings(), (), ():
+        for part in (runner, ()), list(interpreter_settings()), (), ():
             sender.send(part, "A setting")
         self._function = sender.file.getvalue()
 

@@ -27,7 +27,7 @@ from .native_script import native_script
 from .packages import Selection, project
 from .remote.loading import FUNCTION, HELPERS, SEED_BYTES, is_generator
 from .sending import READS_HINTS, InputSender, Needs, Sender
-from .settings import ModuleSettings, Setting, interpreter_settings
+from .settings import ModuleSettings, interpreter_settings
 
 SCRIPT = "conun_map.py"
 # The second one shows whether a call depends on the one before.
@@ -66,7 +66,7 @@ class Parcel:
         if settings.names & READS_HINTS:
             needs.has_hints = True
             sender, settings = self._send_function()
-        sender.pickled([*self._process_settings(), *settings.changed], "A setting")
+        sender.pickled([*interpreter_settings(), *settings.changed], "A setting")
         self._share_objects(pickles, sender)
         # Shared objects may hold further generators.
         sender.pickled(self._shared(), "An input")
@@ -76,9 +76,6 @@ class Parcel:
         self._complete([task_seed(seed, index, one) for index, one in enumerate(pickles)], pickles, [settings])
         # For maps without `seed=`.
         self.seed_warning = describe_seeded(self.generators, self._names, self._sources)
-
-    def _process_settings(self) -> list[Setting]:
-        return list(interpreter_settings())
 
     def _complete(self, seeds: list[bytes], pickles: list[bytes], settings: list[ModuleSettings]) -> None:
         """Makes the inputs and warnings, once everything is pickled. settings: the first tasks' come first."""

@@ -53,7 +53,7 @@ class Snapshot(cloudpickle.Pickler):  # type: ignore[misc]
         elif isinstance(value, type):
             state = None if _should_pickle_by_reference(value) else class_state(value)
         elif isinstance(value, functools._lru_cache_wrapper):
-            state = value.__wrapped__
+            state = value.__wrapped__ if value.__module__ == "__main__" else None
         elif isinstance(value, enum.Enum):
             state = kind, vars(value)
         # Tasks reseed a generator, so its state does not count.
