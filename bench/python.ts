@@ -2,7 +2,7 @@
 import { runParts } from "./lib/parts.ts";
 import type { Bench } from "./lib/report.ts";
 import { withDev } from "./plan/network.ts";
-import { mapRows, secondMapRows } from "./python/maps.ts";
+import { mapRows, secondMapRows, sklearnRows, submitRows } from "./python/maps.ts";
 import { nativeRows, nativeSmallRows } from "./python/pool.ts";
 import { arrayRows, plainRows, priceRows } from "./python/workloads.ts";
 
@@ -16,6 +16,8 @@ export const run: Bench = (context) =>
       map: () => withDev(0, (_, dev) => mapRows(dev, context)),
       native: () => nativeRows(context),
       small: () => nativeSmallRows(context),
+      sklearn: () => withDev(0, (_, dev) => sklearnRows(dev, context)),
+      submit: () => withDev(0, (_, dev) => submitRows(dev, context)),
       second: () => withDev(0, (_, dev) => secondMapRows(dev, context)),
     }),
   );

@@ -1,5 +1,6 @@
 """Times maps with default options. Each line of input names a step; each line of output is that step's figures, as JSON."""
 
+import functools
 import json
 import random
 import sys
@@ -9,6 +10,7 @@ import conun
 
 TASKS, TASK_SECONDS = 64, 0.3
 NUMPY_TASKS = 8
+FIT_SECONDS = 0.5
 
 
 def walk(seed, steps):
@@ -21,13 +23,35 @@ def walk(seed, steps):
     return max(visits.values()), x, y
 
 
-def steps_for(seconds):
+def fit(samples, labels, seed, trees):
+    """The accuracy of a random forest on the samples that it has not seen."""
+    from sklearn.ensemble import RandomForestClassifier
+
+    forest = RandomForestClassifier(n_estimators=trees, random_state=seed).fit(samples[:1500], labels[:1500])
+    return forest.score(samples[1500:], labels[1500:])
+
+
+def choose(function, size, seconds):
+    """Sets the function of the next maps, with its second argument scaled so that a call takes these CPU seconds."""
+
     def cpu_seconds():
         began = time.process_time()
-        walk(0, 200_000)
+        function(0, size)
         return time.process_time() - began
 
-    return round(200_000 * seconds / min(cpu_seconds() for _ in range(3)))
+    shared["function"] = function
+    shared["sizes"] = [round(size * seconds / min(cpu_seconds() for _ in range(3)))] * TASKS
+
+
+def choose_walks():
+    choose(walk, 200_000, TASK_SECONDS)
+
+
+def choose_fits():
+    from sklearn.datasets import make_classification
+
+    data = make_classification(n_samples=2000, n_features=20, n_informative=8, random_state=0)
+    choose(functools.partial(fit, *data), 50, FIT_SECONDS)
 
 
 def timed(make_results):
@@ -50,18 +74,24 @@ def warm():
     return checked_map(lambda seed: random.Random(seed).random(), range(NUMPY_TASKS))
 
 
+def first_use():
+    """The same for the chosen function, on other inputs than the timed ones."""
+    return timed(lambda: conun.map(shared["function"], range(TASKS, TASKS + 4), shared["sizes"], progress=False))[1]
+
+
 def on_dask():
     from distributed import Client, LocalCluster
 
+    function, sizes = shared["function"], shared["sizes"]
     cluster = LocalCluster(n_workers=2, threads_per_worker=1, host="127.0.0.1", dashboard_address=None)
     with cluster, Client(cluster) as client:
-        client.gather(client.map(walk, range(4), [1] * 4))
-        shared["results"], seconds = timed(lambda: client.gather(client.map(walk, range(TASKS), shared["steps"])))
+        client.gather(client.map(function, range(4), [1] * 4))
+        shared["results"], seconds = timed(lambda: client.gather(client.map(function, range(TASKS), sizes)))
     return seconds
 
 
 def on_conun():
-    results, seconds = timed(lambda: conun.map(walk, range(TASKS), shared["steps"], progress=False))
+    results, seconds = timed(lambda: conun.map(shared["function"], range(TASKS), shared["sizes"], progress=False))
     assert results == shared["results"], "the workers' results differ from Dask's"
     return seconds
 
@@ -80,7 +110,17 @@ def second_numpy():
     return checked_map(lambda seed: int(np.sort(np.arange(size) * 7 % 1009)[seed * 1000]), range(NUMPY_TASKS))
 
 
+def submit():
+    """One call on an executor that stays open."""
+    if "executor" not in shared:
+        shared["executor"] = conun.Executor(progress=False)
+    seed = random.randrange(10**9)
+    results, seconds = timed(lambda: [shared["executor"].submit(walk, seed, 10).result()])
+    assert results == [walk(seed, 10)], "the worker's result differs from that of this process"
+    return seconds
+
+
 if __name__ == "__main__":
-    shared = {"steps": [steps_for(TASK_SECONDS)] * TASKS}
+    shared = {}
     for line in sys.stdin:
         print(json.dumps(globals()[line.strip()]()), flush=True)

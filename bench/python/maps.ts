@@ -1,12 +1,15 @@
 // `conun.map` from a Python process, on `conun dev`.
 import { join } from "node:path";
 import { at } from "../../scripts/lib/workspace.ts";
-import { round } from "../lib/figures.ts";
+import { median, round } from "../lib/figures.ts";
 import { DASK_VERSION, nativePython } from "../lib/native-python.ts";
 import { withChildrenSeconds } from "../lib/processes.ts";
 import type { BenchContext, Row } from "../lib/report.ts";
 import type { Dev } from "../plan/network.ts";
 import { startScript } from "./native.ts";
+
+/** Calls that are timed after an executor's first one. */
+const SUBMITS = 5;
 
 /** Seconds until the first and the last result, and the CPU seconds of each side. */
 interface Timing {
@@ -16,27 +19,28 @@ interface Timing {
   readonly network: number;
 }
 
-/** Runs steps of maps.py in one process. */
-async function timingsOf<Step extends string>(
-  steps: readonly Step[],
+/** Runs steps of maps.py in one new process. @param setup A step that comes first and is not timed. */
+async function timingsOf<const Steps extends readonly string[]>(
+  steps: Steps,
   dev: Dev,
   { log, signal }: BenchContext,
-): Promise<Record<Step, Timing>> {
+  setup?: string,
+): Promise<{ [Place in keyof Steps]: Timing }> {
   const env = { ...dev.env, CONUN_COMMAND: at("bin", "conun"), PYTHONPATH: at("python", "src") };
   using script = startScript(await nativePython(signal), join(import.meta.dirname, "maps.py"), env);
-  const timings = {} as Record<Step, Timing>;
+  if (setup !== undefined) await script.ask(setup);
+  const timings: Timing[] = [];
   for (const step of steps) {
     signal.throwIfAborted();
-    const before = [withChildrenSeconds(script.pid), withChildrenSeconds(dev.pid)] as const;
+    const before = { requester: withChildrenSeconds(script.pid), network: withChildrenSeconds(dev.pid) };
     const { first, all } = JSON.parse(await script.ask(step)) as Timing;
-    const [requester, network] = [
-      withChildrenSeconds(script.pid) - before[0],
-      withChildrenSeconds(dev.pid) - before[1],
-    ];
-    timings[step] = { first, all, requester, network };
-    log(`${step}: first result after ${first.toFixed(1)} s, all after ${all.toFixed(1)} s; ${cpuNote(timings[step])}`);
+    const requester = withChildrenSeconds(script.pid) - before.requester;
+    const network = withChildrenSeconds(dev.pid) - before.network;
+    const timing = { first, all, requester, network };
+    timings.push(timing);
+    log(`${step}: first result after ${first.toFixed(1)} s, all after ${all.toFixed(1)} s; ${cpuNote(timing)}`);
   }
-  return timings;
+  return timings as { [Place in keyof Steps]: Timing };
 }
 
 const cpuNote = ({ requester, network }: Timing): string =>
@@ -51,16 +55,36 @@ const seconds = (name: string, value: number, note: string, goal: number | null 
 });
 
 export async function mapRows(dev: Dev, context: BenchContext): Promise<Row[]> {
-  const { on_dask: dask, on_conun: conun } = await timingsOf(["warm", "on_dask", "on_conun"], dev, context);
+  const [, dask, conun] = await timingsOf(["warm", "on_dask", "on_conun"], dev, context, "choose_walks");
   return [
-    { name: "map_over_dask", value: round(conun.all / dask.all), unit: "x Dask", goal: 3.5 },
+    { name: "map_over_dask", value: round(conun.all / dask.all), unit: "x Dask", goal: 2.5 },
     seconds("map_s", conun.all, cpuNote(conun)),
     seconds("map_dask_s", dask.all, `Dask ${DASK_VERSION}, two processes`),
   ];
 }
 
+export async function sklearnRows(dev: Dev, context: BenchContext): Promise<Row[]> {
+  await timingsOf(["first_use"], dev, context, "choose_fits");
+  const [dask, conun] = await timingsOf(["on_dask", "on_conun"], dev, context, "choose_fits");
+  return [
+    { name: "sklearn_over_dask", value: round(conun.all / dask.all), unit: "x Dask", goal: 3.5 },
+    { name: "first_ordered_share", value: round(conun.first / conun.all), unit: "of the job", goal: 0.5 },
+    seconds("sklearn_s", conun.all, cpuNote(conun)),
+    seconds("sklearn_dask_s", dask.all, `Dask ${DASK_VERSION}, two processes`),
+  ];
+}
+
+export async function submitRows(dev: Dev, context: BenchContext): Promise<Row[]> {
+  const [, ...later] = await timingsOf(Array<string>(1 + SUBMITS).fill("submit"), dev, context);
+  const note = `median of ${SUBMITS} calls`;
+  return [
+    seconds("submit_cpu_s", median(later.map(({ requester }) => requester)), note, 0.5),
+    seconds("submit_round_trip_s", median(later.map(({ all }) => all)), note),
+  ];
+}
+
 export async function secondMapRows(dev: Dev, context: BenchContext): Promise<Row[]> {
-  const { first_numpy: first, second_numpy: second } = await timingsOf(["first_numpy", "second_numpy"], dev, context);
+  const [first, second] = await timingsOf(["first_numpy", "second_numpy"], dev, context);
   return [
     seconds("second_map_first_result_s", second.first, cpuNote(second), 6),
     seconds("first_map_first_result_s", first.first, cpuNote(first)),
