@@ -9,13 +9,13 @@ describe("every job ends", function () {
 
   it("also where all of its budget is held by a claim that somebody has left, far from where a worker looks first", async () => {
     const stage = opened();
-    const [tasks, operator] = [300, stage.wallet(2).address];
+    const tasks = 300;
     const { jobId, spec } = await stage.post({
       inputs: primesUpTo(...Array.from({ length: tasks }, (_, i) => i)),
       ...stage.provable({ ...CHEAP, commitTimeout: 10 }),
       budget: await worstCaseOfBatch(1),
     });
-    const batch = (BigInt(operator) + 290n) % BigInt(tasks);
+    const batch = 290n;
     const gone = await createClient({ rpc: stage.node.url, deployment: stage.deployment, signer: stage.wallet(4) });
     await claim(gone, { spec, claims: [{ batch, slot: 0 }] }).finally(() => gone.close());
     await stage.pass(11);

@@ -99,20 +99,29 @@ export const waitOf = (ahead: number): number => (ahead === 0 ? 0 : 1 + Math.flo
 
 /** Batches among which a worker looks for its first one. */
 const NEAR = 64n;
+/** Workers up to which all begin at the start of a job. Among more, the views of who is at work differ too often. */
+const FEW = 16;
 
-/** The batch that a worker begins with, and whose first task is its sample: one that is its turn, or the sample would be in vain. */
+/**
+ * The batch that a worker begins with, and whose first task is its sample: one that is its turn, or the sample would be in vain.
+ * A few workers that know of one another begin at the start, so that results come roughly in order. Others spread out.
+ *
+ * @param hasLottery If so, the turns change when it ends, and workers that are close together would repeat each other's batches.
+ */
 export function firstBatchOf(
   job: Pick<JobView, "id" | "postedBlock" | "spec">,
   self: Address,
   atWork: readonly AtWork[],
+  hasLottery = false,
 ): bigint {
   const turns = turnsOf(job, self, atWork);
-  const from = (BigInt(self) % job.spec.taskCount) / BigInt(job.spec.batchSize);
+  const isInOrder = !hasLottery && atWork.length <= FEW && atWork.some(({ operator }) => sameAddress(operator, self));
+  const spread = (BigInt(self) % job.spec.taskCount) / BigInt(job.spec.batchSize);
   for (let step = 0n; step < NEAR; step++) {
-    const batch = (from + step) % batchCount(job.spec);
+    const batch = ((isInOrder ? 0n : spread) + step) % batchCount(job.spec);
     if (turns(batch) === 0) return batch;
   }
-  return from;
+  return spread;
 }
 
 /**

@@ -26,6 +26,20 @@ describe("turns to begin a batch", () => {
     expect(all.map((self) => turnsOf(job, self, atWork)(firstBatchOf(job, self, atWork)))).to.deep.equal([0, 0, 0]);
   });
 
+  it("have a few workers that know of one another begin at the start, and all others spread out", () => {
+    const job = { ...jobOf({ taskCount: 100_000n, batchSize: 1 }), ...JOB };
+    const crowd = Array.from({ length: 17 }, (_, i) => account(1000 * (i + 1)));
+    const few = crowd.slice(0, 3);
+    const starts = (known, hasLottery = false) =>
+      few.map((self) => Number(firstBatchOf(job, self, known.map(seen(99)), hasLottery)));
+    expect(new Set(starts(few)))
+      .to.have.length(3)
+      .and.to.include(0);
+    expect(Math.max(...starts(few))).to.be.below(64);
+    for (const spread of [starts([]), starts(crowd.slice(3)), starts(crowd), starts(few, true)])
+      expect(spread.map((batch) => Math.floor(batch / 1000))).to.deep.equal([1, 2, 3]);
+  });
+
   it("are the same for all who know one another: one is first, one second, and so on", () => {
     fc.assert(
       fc.property(operators, fc.bigInt({ min: 0n, max: 2n ** 64n }), (numbers, batch) => {

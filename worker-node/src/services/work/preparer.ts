@@ -8,7 +8,7 @@ import {
   type JobId,
   mayHaveSegments,
 } from "@conun/sdk";
-import { keeperOf } from "@conun/sdk/protocol";
+import { keeperOf, lotteryBlocksOf } from "@conun/sdk/protocol";
 import { isResumable } from "@conun/vm";
 import PQueue from "p-queue";
 import { Newcomers } from "../../chain/newcomers.ts";
@@ -380,7 +380,8 @@ export class Preparer extends Component<
     const refusal = judgeSpec(spec, this.policyOf({ material }), job);
     if (refusal !== undefined) throw new MaterialError(refusal, undefined);
     await this.#requireKeeper(job, places);
-    const cursor = firstBatchOf(job, account.operator, eligibleIn(job, market.atWork));
+    const hasLottery = lotteryBlocksOf(spec, await account.parameters()) > 0;
+    const cursor = firstBatchOf(job, account.operator, eligibleIn(job, market.atWork), hasLottery);
     const timing = await this.#firstTiming(job, material, cursor);
     const pauseMs = Math.max(RETIMING_MS, timing.timing === "bounded" ? 0 : timing.taskSeconds * 1000);
     return {
