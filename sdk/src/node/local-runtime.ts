@@ -87,7 +87,8 @@ export class LocalRuntime implements TaskRuntime {
   async #runShort(task: TaskRun): Promise<Result | undefined> {
     const { program, limits } = task;
     const steps = min(limits.steps, SHORT_STEPS);
-    const result = await unlessUnable(() => THREAD_RUNTIME.run({ ...task, limits: { ...limits, steps } }));
+    const isProbe = task.isProbe || steps < limits.steps;
+    const result = await unlessUnable(() => THREAD_RUNTIME.run({ ...task, limits: { ...limits, steps }, isProbe }));
     const isLong = result === undefined || (steps === SHORT_STEPS && isOutOfSteps(result));
     const seconds = isLong ? Number.POSITIVE_INFINITY : (result.seconds ?? 0);
     this.#spent.set(program, (this.#spent.get(program) ?? 0) + seconds);
@@ -96,7 +97,7 @@ export class LocalRuntime implements TaskRuntime {
     return isLong ? undefined : THREAD_RUNTIME.run(task);
   }
 
-  #runInProcess({ program, region, limits }: TaskRun, signal: AbortSignal): Promise<Result> {
+  #runInProcess({ program, region, limits, isProbe, isResumable }: TaskRun, signal: AbortSignal): Promise<Result> {
     signal.throwIfAborted();
     const { pool: opening, limit, users } = this.#processesFor(limits.pages / PAGES_PER_MIB, region.length / MIB);
     const running = limit(async () => {
@@ -109,7 +110,8 @@ export class LocalRuntime implements TaskRuntime {
         const onTimed = (seconds: number): void => {
           cpuSeconds = seconds;
         };
-        const result = await pool.run(program.id, region, limits, { signal, onTimed });
+        const triesQuickly = isResumable === false;
+        const result = await pool.run(program.id, region, limits, { signal, onTimed, isProbe, triesQuickly });
         return { ...result, cpuSeconds, seconds: (performance.now() - started) / 1000 };
       } finally {
         const others = (users.get(program.id) ?? 1) - 1;

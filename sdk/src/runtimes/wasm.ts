@@ -22,8 +22,8 @@ export class WasmRuntime implements Runtime {
     return {
       id: program.id,
       traits: WASM_TRAITS,
-      run: ({ region, limits, signal }) =>
-        this.#threads.run({ program, region, limits, signal, isResumable: isResumable(bytes) }),
+      run: ({ region, limits, signal, isProbe }) =>
+        this.#threads.run({ program, region, limits, signal, isProbe, isResumable: isResumable(bytes) }),
       [Symbol.dispose]: () => undefined,
     };
   }

@@ -100,10 +100,10 @@ const programOf = (codeKey: string, withCode: (code: CompiledCode) => CompiledPr
   return code && { compiled: withCode(code.compiled), isQuick: code.isQuick };
 };
 
-function run({ programId, limits, region }: RunRequest): Uint8Array {
+function run({ programId, limits, region, isProbe }: RunRequest): Uint8Array {
   const program = programs.get(toHex(programId))?.();
   if (!program) throw notLoaded();
-  const task = () => runner.run(program.compiled, region, limits);
+  const task = () => runner.run(program.compiled, region, limits, isProbe);
   const result = program.isQuick ? quickly(task) : task();
   return encodeResult(result, outputRoot(result.output), runner.cpuSeconds);
 }

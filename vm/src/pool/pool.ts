@@ -29,6 +29,7 @@ import {
   Kind,
   keep,
   type Loadable,
+  RESULT_BYTES,
 } from "./frames.ts";
 import { evict, touch } from "./held.ts";
 import { IdleProcesses } from "./idle-processes.ts";
@@ -36,7 +37,7 @@ import { type Command, executorCommand, type Isolation } from "./isolation.ts";
 import { PausableTimer } from "./pausable-timer.ts";
 import { growthOf, piecesWithoutData, pinningCost } from "./pinned-code.ts";
 import { type Executor, ExecutorProcess, type Held, ProcessGone } from "./process.ts";
-import { startsQuickly, staysQuick } from "./quick-start.ts";
+import { quickAttempt, startsQuickly, staysQuick } from "./quick-start.ts";
 
 export interface PoolOptions {
   /** Tasks at a time; one for each core if left out. One more process may start for {@link RunOptions.spare}. */
@@ -76,6 +77,13 @@ export interface RunOptions {
   readonly spare?: boolean | undefined;
   /** Whether it runs much code a few times, as a preparation does: then it starts quickly whatever its limit is. */
   readonly brief?: boolean | undefined;
+  /** The limit is not the task's own, so running out of steps is no result: see `Runner.run`. */
+  readonly isProbe?: boolean | undefined;
+  /**
+   * In {@link Pool.run}, a large program first tries the task with a quick start and a lower step limit. Not for resumable
+   * programs, whose results depend on the limit.
+   */
+  readonly triesQuickly?: boolean | undefined;
 }
 
 export interface LoadOptions extends RunOptions {
@@ -110,6 +118,8 @@ interface Needed {
 interface Job<T> {
   readonly program: Needed | undefined;
   readonly request: () => Uint8Array | readonly Uint8Array[];
+  /** Set if the task may be tried with a lower step limit: gives that request, and tells whether its answer counts. */
+  readonly attempt?: { request(steps: bigint): Uint8Array; counts(frame: Frame): boolean } | undefined;
   readonly maxPayload: number;
   readonly read: (frame: Frame) => T;
   readonly timeoutMs: number;
@@ -395,15 +405,22 @@ export class Pool {
     id: ProgramId,
     region: Uint8Array,
     limits: TaskLimits,
-    { timeoutMs = this.#timeoutMs, signal, urgent = false, spare = false, brief = false }: RunOptions,
+    { timeoutMs = this.#timeoutMs, signal, urgent = false, spare = false, brief, isProbe, triesQuickly }: RunOptions,
     read: (frame: Frame) => T,
   ): Promise<T> {
     const ready = this.#pinned.get(id);
     if (!ready) throw new VmError("not-loaded", `Program ${id} is not loaded.`, "Call load() first.");
     this.#makeRoomForData(region.length + limits.outputBytes);
+    const task = { programId: toBytes(id), limits, region, isProbe };
+    const attempt = {
+      request: (steps: bigint) => encodeRun(kind, { ...task, limits: { ...limits, steps }, isProbe: true }),
+      // A fault is billed at the step limit, so a trap counts only under the real one.
+      counts: (frame: Frame) => readResult(frame, limits).kind === "halted",
+    };
     return await this.#submit({
       program: { id, ready, form: kind === Kind.replay ? Kind.lower : Kind.load, steps: brief ? 0n : limits.steps },
-      request: () => encodeRun(kind, { programId: toBytes(id), limits, region }),
+      request: () => encodeRun(kind, task),
+      attempt: triesQuickly && kind === Kind.run ? attempt : undefined,
       maxPayload: limits.outputBytes,
       read,
       timeoutMs,
@@ -525,10 +542,8 @@ export class Pool {
     job.timer = new PausableTimer(late, job.timeoutMs);
     this.#running.add(job);
     try {
-      const held = job.program && (await this.#provide(process, job.program));
-      const began = performance.now();
-      job.resolve(job.read(await process.ask(job.request(), job.maxPayload)));
-      if (held?.quickMs !== undefined) held.quickMs += performance.now() - began;
+      const quick = job.attempt && (await this.#tryQuickly(process, job));
+      job.resolve(job.read(quick ?? (await this.#ask(process, job))));
     } catch (error) {
       this.#failed(process, job, error);
     } finally {
@@ -540,6 +555,27 @@ export class Pool {
     if (process.command !== this.#command || this.#live > this.#size + this.#suspended + this.#spare) process.kill();
     if (!process.gone) this.#idle.add(process);
     this.#schedule();
+  }
+
+  async #ask(process: Executor, { program, request, maxPayload }: Job<unknown>): Promise<Frame> {
+    const held = program && (await this.#provide(process, program));
+    const began = performance.now();
+    const answer = await process.ask(request(), maxPayload);
+    if (held?.quickMs !== undefined) held.quickMs += computingMs(answer) ?? performance.now() - began;
+    return answer;
+  }
+
+  /** The answer of a task that has a high limit, if it halts before optimising all code would have paid off. */
+  async #tryQuickly(process: Executor, job: Job<unknown>): Promise<Frame | undefined> {
+    const { attempt, program } = job;
+    if (attempt === undefined || program === undefined) return undefined;
+    const { shared } = program.ready;
+    const held = process.programs[Kind.load].get(shared?.code.key ?? program.id);
+    const steps = quickAttempt(shared?.code.first ?? program.ready.module, program.steps, held);
+    if (steps === undefined) return undefined;
+    const request = (): Uint8Array => attempt.request(steps);
+    const answer = await this.#ask(process, { ...job, program: { ...program, steps: 0n }, request });
+    return attempt.counts(answer) ? answer : undefined;
   }
 
   /** Gives the process what it lacks of a program, or holds too slow a form of. Returns how it holds the code. */
@@ -585,6 +621,10 @@ export class Pool {
 
 /** The keys under which processes hold a program, and its shared code. */
 const keysOf = ({ id, ready: { shared } }: Needed): string[] => (shared ? [id, shared.code.key] : [id]);
+
+/** CPU time, where an answer tells it: waiting for a core is no reason to compile again. */
+const computingMs = ({ kind, payload }: Frame): number | undefined =>
+  kind === Kind.result && payload.length >= RESULT_BYTES ? 1000 * cpuSecondsOf(payload) : undefined;
 
 async function give(process: Executor, request: readonly Uint8Array[]): Promise<void> {
   const { kind, payload } = await process.ask(request, 0);

@@ -167,34 +167,35 @@ export class Runner {
    * Runs one task from the start to its end.
    *
    * @param region Input region (`inputRegion`).
+   * @param isProbe The limit is not the task's own, so running out of steps is no result, and the exact form need not confirm it.
    * @throws HostFailure if this machine cannot finish it; that is no result.
    */
-  run(program: CompiledProgram, region: Uint8Array, limits: TaskLimits): TaskResult {
+  run(program: CompiledProgram, region: Uint8Array, limits: TaskLimits, isProbe = false): TaskResult {
     if (limits.steps < 0n || limits.steps >= 1n << 63n) {
       throw new VmError("bad-limits", "The step limit is not between 0 and 2^63.", "Check the limits.");
     }
     if (this.#garbage > GARBAGE_BYTES) this.#collect();
     const hadGarbage = this.#garbage > 0;
     try {
-      return this.#attempt(program, region, limits);
+      return this.#attempt(program, region, limits, isProbe);
     } catch (error) {
       const worthAnother =
         hadGarbage && this.#collectGarbage && error instanceof HostFailure && error.code === "host-memory";
       if (!worthAnother) throw error;
     }
     this.#collect();
-    return this.#attempt(program, region, limits);
+    return this.#attempt(program, region, limits, isProbe);
   }
 
-  #attempt(program: CompiledProgram, region: Uint8Array, limits: TaskLimits): TaskResult {
-    const speculated = this.#speculate ? this.#try(program, region, limits) : undefined;
+  #attempt(program: CompiledProgram, region: Uint8Array, limits: TaskLimits, isProbe: boolean): TaskResult {
+    const speculated = this.#speculate ? this.#try(program, region, limits, isProbe) : undefined;
     if (speculated) return speculated;
     const run = this.#launch(program, program.module, region, limits);
     return this.#settle(run, ending(run), limits);
   }
 
   /** Runs the speculative form, if that has been worth it. Only a program that halts has a result then. */
-  #try(program: CompiledProgram, region: Uint8Array, limits: TaskLimits): TaskResult | undefined {
+  #try(program: CompiledProgram, region: Uint8Array, limits: TaskLimits, isProbe: boolean): TaskResult | undefined {
     const score = this.#scores.get(program) ?? { won: 0, lost: 0 };
     if (!worthTrying(score)) return undefined;
     const { speculative } = program;
@@ -206,6 +207,7 @@ export class Runner {
       score.won++;
       return this.#settle(run, end, limits);
     }
+    if (isProbe && isOutOfSteps(run)) return this.#settle(run, ending(run), limits);
     score.lost++;
     this.#putBack(run.host);
     // The run to come needs the memory that this one had.
@@ -273,6 +275,9 @@ function halting({ exports, host }: Run): Ending | undefined {
   if (host.failed || exports[EXPORTS.status].value !== Status.halted) return undefined;
   return { kind: "halted", code: exports[EXPORTS.code].value >>> 0, stepsLeft: exports[EXPORTS.stepsLeft].value };
 }
+
+const isOutOfSteps = ({ exports }: Run): boolean =>
+  exports[EXPORTS.status].value === Status.trapped && exports[EXPORTS.code].value === TrapReason.outOfSteps;
 
 /** An instance that has run. */
 interface Run {

@@ -73,6 +73,17 @@ describe("run: speculative form", () => {
     expect([kept, result.kind, ...result.output]).to.deep.equal([true, "halted", 0, 0, 0, 0, 0, 0, 0, 0]);
   });
 
+  it("is enough for a probe that runs out of steps, however often, but not for one that makes a NaN", () => {
+    const compiled = compileProgram(pin(floats(SHOWN)).module);
+    const withoutExact = { ...compiled, module: undefined };
+    const runner = new Runner();
+    for (let probes = 0; probes < 4; probes++) {
+      const cut = runner.run(withoutExact, region(2.5), { ...limits, steps: 300n }, true);
+      expect(cut).to.include({ kind: "trapped", code: TrapReason.outOfSteps });
+    }
+    expect([...runner.run(compiled, region(Number.POSITIVE_INFINITY), limits, true).output]).to.deep.equal(CANONICAL);
+  });
+
   it("is not believed where a NaN was made, however it came about", () => {
     for (const value of [Number.NaN, Number.POSITIVE_INFINITY, Number.NEGATIVE_INFINITY, Number.MAX_VALUE]) {
       const { result, kept } = both(floats(SHOWN), value);

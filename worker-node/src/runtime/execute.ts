@@ -24,6 +24,8 @@ export interface Task {
   readonly urgent?: boolean;
   /** It is short, and starts at once even while all cores are busy. */
   readonly spare?: boolean;
+  /** Its step limit is lower than its job's, so running out of steps is no result. */
+  readonly isProbe?: boolean;
   /** Where this machine runs it, it does so twice and compares. */
   readonly twice?: boolean;
   /** The second run may wait for an idle core; otherwise it comes before the outcome counts. */
@@ -76,7 +78,9 @@ export type Execute = (task: Task, signal: AbortSignal) => Promise<Outcome>;
 export const taskKey = (jobId: string, index: bigint): string => `${jobId}-${index}`;
 
 /** An execution with the worker's scheduling hints, which a runtime may ignore. */
-type Scheduled = Execution & Partial<Pick<Task, "group" | "spare" | "timeoutSeconds" | "urgent">>;
+type Scheduled = Execution &
+  Pick<RunOptions, "triesQuickly"> &
+  Partial<Pick<Task, "group" | "spare" | "timeoutSeconds" | "urgent">>;
 
 function executionOf({ jobId, index, input, limits, ...hints }: Task, signal: AbortSignal): Scheduled {
   return { ...hints, region: input, limits: vmLimits(limits), key: taskKey(jobId, index), signal };
@@ -140,9 +144,9 @@ export function poolReplay(pool: Pool) {
   };
 }
 
-function runOptions({ signal, timeoutSeconds, urgent, spare }: Scheduled): RunOptions {
+function runOptions({ signal, timeoutSeconds, urgent, spare, isProbe, triesQuickly }: Scheduled): RunOptions {
   const timeout = timeoutSeconds === undefined ? {} : { timeoutMs: timeoutSeconds * 1000 };
-  return { ...(signal && { signal }), ...timeout, urgent, spare };
+  return { ...(signal && { signal }), ...timeout, urgent, spare, isProbe, triesQuickly };
 }
 
 async function withHostFailure<T>(signal: AbortSignal, run: () => Promise<T>): Promise<T> {

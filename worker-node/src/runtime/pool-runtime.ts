@@ -1,5 +1,5 @@
 import { type Executable, type LoadOptions, type Runtime, WASM_TRAITS } from "@conun/sdk/runtimes";
-import type { ProgramId } from "@conun/vm";
+import { isResumable, type ProgramId } from "@conun/vm";
 import type { Pool } from "@conun/vm/pool";
 import { poolRun } from "./execute.ts";
 
@@ -39,7 +39,9 @@ export class PoolRuntime implements Runtime {
     const id =
       known !== undefined && this.#pool.has(known) ? known : (await this.#pool.load(program, options)).programId;
     this.#ids.set(program, id);
-    return { id, traits: WASM_TRAITS, run: (execution) => this.#run(id, execution), ...this.hold(id) };
+    const triesQuickly = !isResumable(program);
+    const run: Executable["run"] = (execution) => this.#run(id, { ...execution, triesQuickly });
+    return { id, traits: WASM_TRAITS, run, ...this.hold(id) };
   }
 
   /** Keeps a program from being unloaded. Take the hold before loading it; disposing of the last hold unloads it. */

@@ -9,8 +9,10 @@ export interface TaskRun {
   readonly limits: TaskLimits;
   /** It has run before, and is now timed: it should run where its code is already optimised. */
   readonly isRepeat?: boolean | undefined;
-  /** It is known to run out of steps, so the speculative form, which has no result then, need not run. */
+  /** It is known to run out of steps, so one form of the program is enough. */
   readonly isCutOff?: boolean | undefined;
+  /** The step limit is lower than the task's own, so running out of steps is no result. */
+  readonly isProbe?: boolean | undefined;
   /** The program saves checkpoints, so a run with a lower step limit says nothing about its result. */
   readonly isResumable?: boolean | undefined;
   readonly signal?: AbortSignal | undefined;

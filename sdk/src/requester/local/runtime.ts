@@ -17,12 +17,12 @@ let runner: Runner | undefined;
 /** Runs tasks in the calling thread, which is blocked meanwhile. The default in browsers. */
 export const THREAD_RUNTIME: TaskRuntime = {
   threads: 1,
-  async run({ program, region, limits, isCutOff, signal }) {
+  async run({ program, region, limits, isCutOff, isProbe, signal }) {
     const compiled = await compileOnce(program);
     await sleep(0, signal); // other work has its turn
     runner ??= new Runner();
     const started = performance.now();
-    const result = runner.run(isCutOff ? { ...compiled, speculative: undefined } : compiled, region, limits);
+    const result = runner.run(compiled, region, limits, isCutOff || isProbe);
     return { ...result, seconds: (performance.now() - started) / 1000, cpuSeconds: runner.cpuSeconds };
   },
 };

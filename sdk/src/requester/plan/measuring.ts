@@ -193,9 +193,10 @@ export class Measuring {
   /** Runs a slice of a task. Gives nothing if this machine cannot, or the task is long and was started anew. */
   async #try(task: SizedTask): Promise<Sample | undefined> {
     const started = performance.now();
-    const slice = await this.run(task, min(SHORT_STEPS, this.#trialSteps ?? SHORT_STEPS));
+    const isProbe = this.#mostSteps > SHORT_STEPS;
+    const slice = await this.run(task, min(SHORT_STEPS, this.#trialSteps ?? SHORT_STEPS), isProbe);
     this.#compileMs ??= performance.now() - started - 1000 * (slice?.seconds ?? 0);
-    const isFinal = slice !== undefined && !(this.#mostSteps > SHORT_STEPS && isOutOfSteps(slice));
+    const isFinal = slice !== undefined && !(isProbe && isOutOfSteps(slice));
     // A page must not stand still for a minute; its workers may.
     const isPage = blocksPage(this.#runtime);
     if (isFinal || isPage || this.#options.limits?.steps !== undefined) return slice && this.#keep(task, slice);
@@ -235,12 +236,12 @@ export class Measuring {
   }
 
   /** Runs a task once, and keeps nothing of it. Gives nothing if this machine cannot run it. */
-  async run({ index, task }: SizedTask, steps: bigint): Promise<Ended | undefined> {
+  async run({ index, task }: SizedTask, steps: bigint, isProbe = false): Promise<Ended | undefined> {
     const executable = await new WasmRuntime(this.#runtime).load(this.#program.bytes);
     const { stdin, args = [], seed = taskSeed(index) } = typeof task === "function" ? await task() : task;
     const { pages, outputBytes } = planSpace(this.#options);
     const limits = { steps, pages: Number(pages), outputBytes: Number(outputBytes) };
-    const run = { region: inputRegion({ stdin, args, seed }), limits, signal: this.#signal };
+    const run = { region: inputRegion({ stdin, args, seed }), limits, isProbe, signal: this.#signal };
     const started = performance.now();
     const result = await unlessUnable(() => executable.run(run));
     return result && { ...result, limit: steps, seconds: result.seconds ?? (performance.now() - started) / 1000 };

@@ -458,9 +458,12 @@ export class Preparer extends Component<
     steps: bigint,
     when: "now" | "idle",
   ): Promise<{ readonly outcome: Outcome; readonly seconds: number }> {
-    const { computer, signal } = this.parts;
-    const limits = task.limits.steps > steps ? { ...task.limits, steps } : task.limits;
-    const tasks = [{ ...task, limits, spare: when === "now" }];
+    const { computer, config, signal } = this.parts;
+    const isCut = task.limits.steps > steps;
+    const limits = isCut ? { ...task.limits, steps } : task.limits;
+    // A fleet compares its machines' outcomes, also those of slices.
+    const isProbe = isCut && !config.fleet.enabled;
+    const tasks = [{ ...task, limits, isProbe, spare: when === "now" }];
     const { outcomes, coreSeconds } = await computer.run({ tasks, signal, idle: when === "idle" });
     return { outcome: outcomes[0] as Outcome, seconds: coreSeconds };
   }
