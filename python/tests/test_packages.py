@@ -52,6 +52,7 @@ class Packages(unittest.TestCase):
         requires = ["core[fast]>=1", 'mac; sys_platform == "darwin"', 'old; python_version < "3.99"']
         extras = ['better; extra == "better"', 'absent; extra == "better"', 'checker; extra == "tests"']
         self.install("fit_kit", *requires, *extras, files=["fit/__init__.py"])
+        self.install("~it_kit", files=["fit/__init__.py"])
         self.install("core", "Fit.Kit", "turbo; extra == 'fast'", "checker; extra == 'other'")
         for name in "mac", "old", "better", "checker", "turbo", "unused":
             self.install(name)

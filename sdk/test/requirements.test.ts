@@ -191,7 +191,10 @@ describe("the requirements of a Python script", function () {
     expect(await refusal("import words", line))
       .to.contain(line)
       .and.contain("pip list");
-    expect(await refusal("import greet", `greet\n${line}`)).to.contain("build/work");
+    await packed("import greet", `greet\n${line}`);
+    expect(notices.splice(0)[0])
+      .to.match(/^warning: these come from the index/)
+      .and.contain(line);
     await packed("import words, modern", 'words==1.0 ; python_version < "3.14"\nmodern\n-e ../lab');
     expect(notices[0]).to.match(/^warning: workers run Python 3\.15.*words==1.0 ; python_version < "3.14"$/);
     expect(notices[2]).to.match(/^warning: .*ignored: -e \.\.\/lab$/);

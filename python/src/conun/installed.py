@@ -119,8 +119,8 @@ class Installation:
             paths = [*sorted(folder.glob("*.dist-info")), *sorted(folder.glob("*.egg-info"))]
             records = self._conda_records(folder) if paths else {}
             for path in paths:
-                # An interrupted upgrade leaves a folder without metadata.
-                if path.suffix == ".egg-info" or (path / "METADATA").is_file():
+                # An interrupted upgrade leaves a folder that starts with "~", or has no metadata.
+                if path.name[0] != "~" and (path.suffix == ".egg-info" or (path / "METADATA").is_file()):
                     package = Package(path, records.get(path.name))
                     self.packages.setdefault(package.name, package)
 

@@ -21,7 +21,7 @@ UNUSED_EXTRA = re.compile(
     r"|notebook|jupyter|ipython|interactive|clipboard|qt|gui"
 )
 # What packages use if it is installed, and do not declare.
-UNDECLARED = {"torch": ["numpy"]}
+UNDECLARED = {"torch": ["numpy"], "scikit-learn": ["pandas"]}
 DECLARE = "list the packages in the script's PEP 723 header or in requirements.txt"
 
 announced: set[str] = set()

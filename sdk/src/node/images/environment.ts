@@ -6,7 +6,6 @@ import { failure } from "../../errors/failure.ts";
 import { type Declaration, type Requirements, withoutSecrets } from "../requirements/declared.ts";
 import { requirementsOf } from "../requirements/header.ts";
 import { isSpecifier, satisfies } from "../requirements/versions.ts";
-import type { InstalledPackage } from "./installed.ts";
 
 export interface Environment extends Requirements {
   /** The folder that relative paths in requirements start from. */
@@ -17,8 +16,6 @@ export interface Environment extends Requirements {
   readonly conda: readonly string[];
   /** The CUDA version that the workers' drivers support. Without it, conda-forge's CPU builds are chosen. */
   readonly cuda: string | undefined;
-  /** If nothing was declared: the caller's packages, which the other fields reproduce. */
-  readonly installed?: readonly InstalledPackage[];
 }
 
 /** In the order of preference. */

@@ -4,7 +4,7 @@ import { readFile } from "node:fs/promises";
 import { basename } from "node:path";
 import * as z from "zod/mini";
 import { failure } from "../../errors/failure.ts";
-import { type Declaration, normalized, type Requirement } from "../requirements/declared.ts";
+import { type Declaration, namesIn, type Requirement } from "../requirements/declared.ts";
 import type { Site } from "../requirements/uv-install.ts";
 import type { Environment } from "./environment.ts";
 import { type Identity, identityOf, isSamePackage } from "./identity.ts";
@@ -30,6 +30,11 @@ export interface InstalledPackage extends z.infer<typeof packageSchema> {
   readonly identity: Identity;
 }
 
+export interface JobEnvironment extends Environment {
+  /** If nothing was declared: the caller's packages, which the other fields reproduce. */
+  readonly installed?: readonly InstalledPackage[];
+}
+
 export const INSTALLED_FAILED = {
   code: "REQUIREMENTS_UNMET",
   message: "The packages that are installed here cannot be installed for workers.",
@@ -44,7 +49,7 @@ export const INSTALLED_FAILED = {
 export async function readInstalled(
   declaration: Declaration | undefined,
   { base, gpus }: ContainerOptions,
-): Promise<Environment | undefined> {
+): Promise<JobEnvironment | undefined> {
   if (declaration === undefined || basename(declaration.path) !== LIST_FILE) return undefined;
   const { packages, cuda } = await readFile(declaration.path, "utf8")
     .then((text) => listSchema.parse(JSON.parse(text)))
@@ -109,7 +114,7 @@ export async function reproduce(
     if (site instanceof Error) {
       // The layer is cached, so a lost connection must not leave a package out.
       const [, report = ""] = site.message.split("No solution found");
-      return retryWithout(report.split(/[^\w-]+/).map(normalized), site);
+      return retryWithout(namesIn(report), site);
     }
     const others = await namesakesIn(site, expected);
     if (others.length === 0) return site;

@@ -4,15 +4,14 @@ import { describeExcluded, describeIgnored, warn } from "../requirements/differe
 import { namedBy } from "../requirements/selection.ts";
 import type { PythonBase } from "./base.ts";
 import { libraryLayer } from "./conda.ts";
-import type { Environment } from "./environment.ts";
-import { describeDifferences } from "./installed.ts";
+import { describeDifferences, type JobEnvironment } from "./installed.ts";
 import type { Layer } from "./layers.ts";
 import type { ContainerBuildOptions } from "./options.ts";
 import { pypiLayer } from "./pypi.ts";
 
 /** @throws ConunError as `pypiLayer`. */
 export async function packageLayers(
-  environment: Environment,
+  environment: JobEnvironment,
   base: PythonBase,
   imports: readonly PythonImport[],
   options: ContainerBuildOptions,
@@ -42,7 +41,7 @@ export async function packageLayers(
   return [packages.layer];
 }
 
-const takesTorchFromPypi = ({ listed, options, uv }: Environment, base: PythonBase): boolean =>
+const takesTorchFromPypi = ({ listed, options, uv }: JobEnvironment, base: PythonBase): boolean =>
   listed.some(({ name, text }) => name === "torch" && !/[+@]/.test(text)) &&
   !base.distributions.some(({ name }) => name === "torch") &&
   options.length === 0 &&

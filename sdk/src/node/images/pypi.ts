@@ -10,8 +10,7 @@ import { readUvSettings } from "../requirements/uv-settings.ts";
 import type { PythonBase } from "./base.ts";
 import { compileBytecode } from "./bytecode.ts";
 import { hostPython, machineOf } from "./conda.ts";
-import type { Environment } from "./environment.ts";
-import { INSTALLED_FAILED, reproduce, torchFlags } from "./installed.ts";
+import { INSTALLED_FAILED, type JobEnvironment, reproduce, torchFlags } from "./installed.ts";
 import { cachedLayer } from "./layer-cache.ts";
 import { entriesBelow, type Layer, type LayerEntries, textEntry } from "./layers.ts";
 import { systemLibrariesOf } from "./system-libraries.ts";
@@ -41,7 +40,7 @@ export interface PackageLayer {
  * @throws ConunError `IMAGE_BUILD_FAILED`, `REQUIREMENTS_UNMET`, `PACKAGE_MISSING`, `CACHE_UNWRITABLE`.
  */
 export async function pypiLayer(
-  environment: Environment,
+  environment: JobEnvironment,
   base: PythonBase,
   following: Following,
 ): Promise<PackageLayer | undefined> {

@@ -39,6 +39,9 @@ const MAX_NESTING = 20;
 
 export const normalized = (name: string): string => name.toLowerCase().replace(/[-_.]+/g, "-");
 
+/** The words of an installer's report, as names of distributions. */
+export const namesIn = (report: string): string[] => report.match(/\w(?:[\w.-]*\w)?/g)?.map(normalized) ?? [];
+
 /** Removes the credentials, and query parameters that look like credentials, from the URLs in a text. */
 export const withoutSecrets = (text: string): string =>
   text.replace(/\bhttps?:\/\/[^\s"'`]+/g, (url) =>

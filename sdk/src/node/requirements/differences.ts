@@ -51,16 +51,28 @@ export function describeExcluded(
   return `workers run ${target}, so these markers leave out packages that the script imports: ${excluded.map(({ text }) => text).join(", ")}`;
 }
 
-/** Refuses a requirement with a file URL that does not exist. One with a marker may be meant for another machine. */
+const FREEZE_HINT = "In a conda environment, `pip freeze` writes such lines. Use `pip list --format=freeze` instead.";
+
+/** Whether it has a file URL that does not exist. One with a marker may be meant for another machine. */
+export function hasMissingPath({ text }: Requirement): boolean {
+  const url = /@\s*(file:\/\/\/[^\s;$]+)$/.exec(text)?.[1];
+  return url !== undefined && !existsSync(new URL(url));
+}
+
 export function checkLocalPaths(
   listed: readonly Requirement[],
   code: "REQUIREMENTS_UNMET" | "IMAGE_BUILD_FAILED",
 ): void {
-  for (const { text } of listed) {
-    const url = /@\s*(file:\/\/\/[^\s;$]+)$/.exec(text)?.[1];
-    if (url === undefined || existsSync(new URL(url))) continue;
-    throw failure(code, `The requirement "${text}" names a path that does not exist.`, {
-      hint: "In a conda environment, `pip freeze` writes such lines. Use `pip list --format=freeze` instead.",
-    });
-  }
+  const missing = listed.find(hasMissingPath);
+  if (missing)
+    throw failure(code, `The requirement "${missing.text}" names a path that does not exist.`, { hint: FREEZE_HINT });
+}
+
+/** The dependencies that were installed although their listed paths do not exist. */
+export function describeMissingPaths(listed: readonly Requirement[], installed: readonly string[]): string | undefined {
+  const lines = listed
+    .filter((one) => installed.includes(one.name ?? "") && hasMissingPath(one))
+    .map(({ text }) => text);
+  if (lines.length === 0) return undefined;
+  return `these come from the index, because their paths do not exist: ${lines.join(", ")}. ${FREEZE_HINT}`;
 }

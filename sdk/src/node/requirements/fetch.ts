@@ -9,7 +9,7 @@ import { entriesBelow } from "../images/layers.ts";
 import { withFolder } from "../packages/folders.ts";
 import type { Following } from "../packages/progress.ts";
 import type { Requirement, Requirements } from "./declared.ts";
-import { checkLocalPaths } from "./differences.ts";
+import { checkLocalPaths, hasMissingPath } from "./differences.ts";
 import { distributionOf, interpreter, resolveWheels } from "./pip.ts";
 import { conflictHint, PROVIDED } from "./provided.ts";
 import { isProvided, withSources } from "./selection.ts";
@@ -48,7 +48,9 @@ export async function fetchPackages(
   checkLocalPaths(chosen, "REQUIREMENTS_UNMET");
   const { listed, options, uv } = requirements;
   const cwd = dirname(source);
-  const others = listed.filter((one) => one.name !== undefined && !chosen.includes(one) && !isProvided(one));
+  const others = listed.filter(
+    (one) => one.name !== undefined && !chosen.includes(one) && !isProvided(one) && !hasMissingPath(one),
+  );
   const settings = await readUvSettings(uv, cwd);
   if (needsUv(settings)) {
     const withHashes = (line: string, one: Requirement): string =>

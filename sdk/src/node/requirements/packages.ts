@@ -5,8 +5,8 @@ import { type PythonPackages, rootOf } from "../../scripts/python-needs.ts";
 import { decodeText } from "../../scripts/text.ts";
 import type { Following } from "../packages/progress.ts";
 import { pythonPaths } from "../scripts/modules.ts";
-import { type Declaration, normalized, type Requirement, type Requirements } from "./declared.ts";
-import { describeExcluded, describeFixedVersions, describeIgnored, warn } from "./differences.ts";
+import { type Declaration, namesIn, normalized, type Requirement, type Requirements } from "./declared.ts";
+import { describeExcluded, describeFixedVersions, describeIgnored, describeMissingPaths, warn } from "./differences.ts";
 import { type Fetched, fetchPackages, isUnmet, NOTHING } from "./fetch.ts";
 import { requirementsOf } from "./header.ts";
 import { interpreter, standardModules } from "./pip.ts";
@@ -15,6 +15,11 @@ import { chosenFor, isInEngine, isProvided, namedBy } from "./selection.ts";
 /** A conflicting pin of one of these is refused if the script imports it. The engine's other packages get a warning. */
 const NUMERICAL = ["numpy", "pandas", "scipy", "scikit-learn", "statsmodels"];
 const TARGET = `Python ${ENGINES.python.version} in WebAssembly`;
+
+interface Selection {
+  readonly chosen: readonly Requirement[];
+  readonly fetched: Fetched;
+}
 
 interface Script {
   readonly declaration: Declaration;
@@ -63,6 +68,7 @@ async function pack(script: Script, requirements: Requirements, following: Follo
   const { files, versions } = fetched;
   const packable = chosen.filter((one) => !isProvided(one));
   warn(following, describeExcluded(namedBy(foreign, packable), [...versions.keys()], TARGET));
+  warn(following, describeMissingPaths(listed, [...versions.keys()]));
 
   const names = [...versions].map((pair) => pair.join(" "));
   if (names.length > 0)
@@ -85,44 +91,54 @@ async function fetchMost(
   { declaration, foreign, required }: Script,
   requirements: Requirements,
   following: Following,
-): Promise<{ readonly fetched: Fetched; readonly chosen: readonly Requirement[] }> {
+): Promise<Selection> {
   const { path, header, isImplicit } = declaration;
   const packable = requirements.listed.filter((one) => !isProvided(one));
   const isStrict = ({ name = "", text }: Requirement): boolean => NUMERICAL.includes(name) && normalized(text) !== name;
   const needed = chosenFor(required, requirements.listed).filter((one) => !isProvided(one) || isStrict(one));
-  let chosen: readonly Requirement[] = [];
-  let fetched = NOTHING;
-  const add = async (more: readonly Requirement[]): Promise<void> => {
-    const all = [...chosen, ...more];
-    const isEmpty = all.length === 0 || (isImplicit && all.every(isProvided));
-    fetched = isEmpty ? NOTHING : await fetchPackages(all, requirements, path, following);
-    chosen = all;
-  };
-  const problemOf = (more: readonly Requirement[]): Promise<string | undefined> =>
-    add(more).then(
-      () => undefined,
-      (error: unknown) => (isUnmet(error) ? error.message : Promise.reject(error)),
-    );
-  const addEach = async (optional: readonly Requirement[]): Promise<void> => {
-    for (const one of optional) {
-      const problem = await problemOf([one]);
-      if (problem !== undefined) warn(following, `${one.name ?? one.text} is left out. ${problem}`);
-    }
-  };
+  const fetch = async (chosen: readonly Requirement[]): Promise<Fetched> =>
+    chosen.length === 0 || (isImplicit && chosen.every(isProvided))
+      ? NOTHING
+      : fetchPackages(chosen, requirements, path, following);
 
   const wanted = header === undefined ? chosenFor(foreign, packable) : packable;
   if (foreign.length === 0 && wanted.length > 0) {
     warn(following, `the job imports no package, so these are left out: ${wanted.map(({ text }) => text).join(", ")}`);
-    return { fetched, chosen };
+    return { fetched: NOTHING, chosen: [] };
   }
   const optional = wanted.filter((one) => !needed.includes(one));
-  if (optional.length === 0 || (await problemOf([...needed, ...optional])) !== undefined) {
-    await add(needed);
-    await addEach(optional);
+  const first = await fetchWithOptional(needed, optional, fetch, following);
+  const others = packable.filter((one) => !wanted.includes(one) && !first.fetched.versions.has(one.name ?? ""));
+  const indirect = namedBy(importsWithin(first.fetched.files, foreign, "all"), others);
+  return indirect.length === 0 ? first : fetchWithOptional(first.chosen, indirect, fetch, following);
+}
+
+/** After a failure, tries again without the optional requirements that the installer names, or else without all of them. */
+async function fetchWithOptional(
+  needed: readonly Requirement[],
+  optional: readonly Requirement[],
+  fetch: (chosen: readonly Requirement[]) => Promise<Fetched>,
+  following: Following,
+): Promise<Selection> {
+  const chosen = [...needed, ...optional];
+  try {
+    return { fetched: await fetch(chosen), chosen };
+  } catch (error) {
+    if (optional.length === 0 || !isUnmet(error)) throw error;
+    const mentioned = namesIn(error.message.slice(error.message.indexOf("\n") + 1));
+    const named = optional.filter(({ name = "" }) => mentioned.includes(name));
+    const dropped = named.length > 0 ? named : optional;
+    const kept = optional.filter((one) => !dropped.includes(one));
+    const selection = await fetchWithOptional(needed, kept, fetch, following);
+    const absent = dropped
+      .map(({ name, text }) => name ?? text)
+      .filter((name) => !selection.fetched.versions.has(name));
+    warn(
+      following,
+      `${absent.join(", ") || "an extra"} ${absent.length > 1 ? "are" : "is"} left out. ${error.message}`,
+    );
+    return selection;
   }
-  const others = packable.filter((one) => !wanted.includes(one) && !fetched.versions.has(one.name ?? ""));
-  await addEach(namedBy(importsWithin(fetched.files, foreign, "all"), others));
-  return { fetched, chosen };
 }
 
 /** The imports in the files that these imports load: those at the top level, or all. */

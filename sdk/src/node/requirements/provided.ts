@@ -1,4 +1,4 @@
-import { normalized } from "./declared.ts";
+import { namesIn } from "./declared.ts";
 
 /** The distributions in the engine with numpy, with their versions. */
 export const PROVIDED: ReadonlyMap<string, string> = new Map(
@@ -17,7 +17,7 @@ export const PROVIDED: ReadonlyMap<string, string> = new Map(
 
 /** The hint for an installer's report of a conflict, if that names any of these distributions. */
 export function conflictHint(report: string): { readonly hint?: string } {
-  const words = new Set(report.split(/[^\w-]+/).map(normalized));
+  const words = new Set(namesIn(report));
   const fixed = [...PROVIDED].filter(([name]) => words.has(name)).map((pin) => pin.join(" "));
   const hint = `Workers have ${fixed.join(", ")}, and no other version can be used: allow it, or give --no-requirements. In a pool, --native (native=True) can install any version.`;
   return fixed.length > 0 ? { hint } : {};
