@@ -199,6 +199,20 @@ describe("spot checks of long tasks", () => {
     expect(job.runs.filter(({ from }) => from < 20)).to.deep.equal([]);
   });
 
+  it("hands out a trial's result while the worker's equal one still waits for another check", async () => {
+    const running = () => new Map([[0, sleep(10_000).then(() => ({ task: 0, ...job.truth(0) }))]]);
+    await start({ tasks: 2 }, () => ({ running: running(), wait: true }));
+    for (const batch of [1, 0]) {
+      job.claim(batch, 0);
+      job.reveal(batch);
+      await pass(2);
+    }
+    await pass(8);
+    expect(job.results.map(({ index, check }) => [index, check])).to.deep.equal([[0, "recomputed"]]);
+    await pass(15);
+    expect(job.results.map(({ index }) => index)).to.deep.equal([0, 1]);
+  });
+
   it("corrects every result of a worker once one is caught, and blames no honest worker", async () => {
     const whole = (max) => fc.integer({ min: 1, max });
     const shapes = fc.record({ tasks: whole(40), batchSize: whole(5), threads: whole(4), seconds: whole(3) });

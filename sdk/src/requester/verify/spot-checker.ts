@@ -438,7 +438,8 @@ export class SpotChecker {
   }
 
   #emitMeasured(tried: readonly TriedTask[]): void {
-    const isNew = ({ batch }: TaskResult): boolean => !this.#arrivals.has(batch) && !this.#ownRoots.has(batch);
+    const isNew = ({ batch }: TaskResult): boolean =>
+      !this.#arrivals.get(batch)?.isHandedOut && !this.#ownRoots.has(batch);
     const results = measuredResults(this.#job.spec, tried).filter(isNew);
     for (const { batch, root } of results) this.#ownRoots.set(batch, root);
     this.#job.emit(results);
