@@ -272,6 +272,23 @@ print(t.twice(square.area(json.load(open("data/side.json")))), name)`,
     expect(taken).to.have.members(["tools.py", "도구.py", ...shapes]);
   });
 
+  it("the Python client's modules are compiled once for all tasks, and again after a change", async () => {
+    const lines = Array.from({ length: 1000 }, (_, i) => `    x = [x, ${i}]`).join("\n");
+    const resultOf = async (module: string, word: string) => {
+      await write({
+        "main.py": `import conun.remote.${module}`,
+        [`conun/remote/${module}.py`]: `def unused(x):\n${lines}\nprint("${word}", input())`,
+      });
+      const { pinned } = await loadProgram(await buildProgram(join(folder, "main.py")), undefined);
+      const region = inputRegion({ stdin: Buffer.from("input"), args: ["task"] });
+      const { output, steps } = await THREAD_RUNTIME.run({ program: pinned, region, limits: LIMITS });
+      expect(Buffer.from(output).toString()).to.equal(`${word} input\n`);
+      return Number(steps);
+    };
+    const inEachTask = await resultOf("preferences", "plain");
+    for (const word of ["old", "new"]) expect(await resultOf("task", word)).to.be.below(inEachTask / 5);
+  });
+
   it("a script that finds its modules among its files by its own path stays the program that it was", async () => {
     const script = { path: join(folder, "main.py"), language: "python" } as const;
     await write({ "tools.py": "" });

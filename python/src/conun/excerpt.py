@@ -1,10 +1,12 @@
 """Cuts a module down to what some of its names need: each task compiles what it imports, and pays for that."""
 
 import ast
+import functools
 import textwrap
 
 
-def excerpt(source: str, names: set[str]) -> str:
+@functools.lru_cache(maxsize=16)
+def excerpt(source: str, names: frozenset[str]) -> str:
     """The module's first words, which hold its licence, stay as a comment."""
     tree, wanted = ast.parse(source), set(names)
     left = {statement: defined_by(statement) for statement in tree.body}

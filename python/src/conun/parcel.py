@@ -171,7 +171,7 @@ class Parcel:
             (program / source.path).parent.mkdir(parents=True, exist_ok=True)
             (program / source.path).write_bytes(source.content)
         (program / "conun" / "__init__.py").touch()
-        helpers = excerpt(inspect.getsource(cloudpickle.cloudpickle), self._needs.helpers | USUAL_HELPERS)
+        helpers = excerpt(inspect.getsource(cloudpickle.cloudpickle), frozenset(self._needs.helpers | USUAL_HELPERS))
         program.joinpath(*HELPERS.split(".")).with_suffix(".py").write_text(helpers, "utf-8")
         (program / SCRIPT).write_text(self._script(), "utf-8")
 

@@ -14,7 +14,7 @@ import type { NamedProgram } from "../requester/plan/program.ts";
 import { ENGINES, SCIENCE } from "./engines.ts";
 import { withData } from "./files.ts";
 import { packPlaces } from "./places.ts";
-import { needsPython312, type PythonPackages, pythonNeeds } from "./python-needs.ts";
+import { needsPython312, type PythonPackages, precompiledOf, pythonNeeds } from "./python-needs.ts";
 import { decodeText, encodingOf } from "./text.ts";
 
 /** Languages by the endings of scripts' names. */
@@ -108,6 +108,7 @@ export async function programOf({ name, bytes }: NamedProgram, options: ScriptOp
     name,
     source,
     places,
+    precompiled: language === "python" ? precompiledOf(modules.keys()) : [],
     files: new Map([...(options.required?.files ?? []), ...modules, ...packages, ...withData(data)]),
   };
   const { science = [], imports = [...packages.keys()].map((path) => `/${path}`) } =

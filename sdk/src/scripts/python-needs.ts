@@ -30,6 +30,13 @@ const REMOVED = `_compression _crypt _decimal aifc audioop cgi cgitb chunk crypt
 /** More are left to the script. */
 const MOST_IMPORTS = 500;
 
+/** The modules that the Python client sends with every function, without the two that it writes for each job. */
+const CLIENT_MODULE = /^conun\/remote\/(?!preferences|cloudpickle_excerpt)\w+\.py$/;
+
+/** The modules that a snapshot compiles for all tasks. A script's own change too often: each edit would need a new snapshot. */
+export const precompiledOf = (paths: Iterable<string>): string[] =>
+  [...paths].filter((path) => CLIENT_MODULE.test(path));
+
 export const rootOf = (module: string): string => module.split(".", 1)[0] as string;
 
 /**

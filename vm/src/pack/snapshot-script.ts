@@ -16,6 +16,7 @@ import { withPlaces } from "./places.ts";
 import { preludeText } from "./prelude-text.ts";
 import { PYTHON_315_PATCHES } from "./python/cpython-patches.ts";
 import { NUMPY_PATCHES } from "./python/numpy-patches.ts";
+import { precompile } from "./python/precompile.ts";
 import { type SmallPython, smallPython } from "./python/small-engine.ts";
 import { PYTHON_STARTER, SCIENCE_STARTER } from "./python-starter.ts";
 import { javascriptEngine, type Script } from "./script.ts";
@@ -35,6 +36,8 @@ export interface SnapshotScript extends Pick<Script, "name" | "source" | "places
   readonly library?: ReadonlyMap<string, Uint8Array> | undefined;
   /** What it imports before it begins. Python: `module`, or `module:name`. JavaScript: paths among the files. */
   readonly imports: readonly string[];
+  /** Python: modules among the files that are compiled before it begins. A change of one needs a new snapshot. */
+  readonly precompiled?: readonly string[] | undefined;
   readonly files: ReadonlyMap<string, Uint8Array>;
 }
 
@@ -47,7 +50,7 @@ export interface Preparer {
 
 interface Kind {
   readonly command: (engine: Uint8Array) => Uint8Array;
-  /** Arguments of the preparation, before the imports; and of a task, before the script. */
+  /** Arguments of the preparation, before the imports, of which Python's last is its code; and of a task, before the script. */
   readonly preparation: readonly string[];
   readonly task: readonly string[];
   readonly env?: Readonly<Record<string, string>>;
@@ -134,9 +137,11 @@ const keyOf = (...parts: readonly unknown[]): string => toHex(keccak(utf8.encode
  * print, fail or depend on the task are left to the script.
  */
 export async function snapshotScript(script: SnapshotScript, { run, keep }: Preparer): Promise<Uint8Array> {
-  const { engine, name, source, places } = script;
+  const { engine, name, source, places, precompiled = [] } = script;
   const kind = engine === "python" ? pythonKind(smallPython(await script.module())) : KINDS[engine];
-  const { command, preparation, task, env = {} } = kind;
+  const { command, task, env = {} } = kind;
+  const prelude = precompiled.length > 0 ? precompile(precompiled) : "";
+  const preparation = kind.preparation.with(-1, prelude + kind.preparation.at(-1));
   const library = new Map([...(kind.library ?? []), ...(script.library ?? [])]);
   const joined = keyOf(
     FORM,
@@ -147,7 +152,7 @@ export async function snapshotScript(script: SnapshotScript, { run, keep }: Prep
   );
   const program = await keep(joined, async () => command(await script.module()));
   const stateAfter = (imports: readonly string[]): Promise<Uint8Array> => {
-    const read = engine === "javascript" ? [...script.files].filter(([path]) => imports.includes(`/${path}`)) : [];
+    const read = [...script.files].filter(([path]) => imports.includes(`/${path}`) || precompiled.includes(path));
     const packed: Packed = { files: new Map([...library, ...read]), args: [...preparation, ...imports], env };
     const key = keyOf(
       joined,
