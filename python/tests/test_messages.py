@@ -10,6 +10,7 @@ import unittest
 import warnings
 from unittest import mock
 
+import joblib
 from tasks import outputs_of
 
 from conun.decoding import Decoder
@@ -18,6 +19,7 @@ from conun.messages import Messenger
 from conun.parcel import Parcel
 from conun.receiving import answer_of
 from conun.remote.capturing import MAX_CHARACTERS
+from conun.sklearn_loops import why_local
 
 
 def shown(messages, decoder=None):
@@ -94,6 +96,9 @@ class Messages(unittest.TestCase):
         with self.assertWarnsRegex(UserWarning, "late"):
             self.assertIn("standard error is left out", shown(messages)[1])
 
+    def test_a_workers_notice_is_shown_once(self):
+        self.assertEqual(shown([["notice", "Slow."]] * 2), ("", "conun: a worker reports: Slow.\n"))
+
     def test_malformed_messages_are_skipped(self):
         malformed = [
             1,
@@ -106,3 +111,18 @@ class Messages(unittest.TestCase):
         self.assertEqual(shown(malformed), ("", ""))
         with self.assertWarns(UserWarning):
             shown([["warning", "x", [1, ["builtins", "SystemExit"], ["conun.errors", "ResultReplaced"]], "f", 1, "m"]])
+
+
+class LocalLoops(unittest.TestCase):
+    def test_a_loop_that_stays_local_says_so_once(self):
+        with contextlib.redirect_stderr(io.StringIO()) as error, joblib.parallel_config("conun"):
+            for _ in range(2):
+                self.assertEqual(joblib.Parallel(prefer="threads")([joblib.delayed(abs)(-1)]), [1])
+        self.assertRegex(error.getvalue(), r"\Aconun: the loop in test_messages.* it prefers threads\n\Z")
+
+    def test_only_loops_that_return_models_need_allow_pickle(self):
+        self.assertIsNone(why_local("sklearn.inspection._permutation_importance", "any", False, False, False))
+        self.assertIn("allow_pickle", why_local("sklearn.feature_selection._rfe", "fit", False, True, False))
+        self.assertIsNone(why_local("sklearn.feature_selection._rfe", "fit", False, False, True))
+        self.assertIn("n_jobs", why_local("sklearn.ensemble._forest", "fit", True, False, True))
+        self.assertIn("a step", why_local("sklearn.multiclass", "partial_fit", False, True, True))

@@ -15,6 +15,8 @@ describe("the package for Python", function () {
 
   it("prints a plan, one bar and a summary", () => python.tests("network_display.py"));
 
+  it("returns object graphs and messages from the sandbox", () => python.tests("network_values.py"));
+
   it("runs the README's example", async () => {
     const [primes] = await python.examples("python run", "README.md");
     expect(primes?.stdout).to.equal("[4, 25, 168]\n");

@@ -209,7 +209,7 @@ class Dispatcher:
                 raises=False,
                 display=self._display,
                 trial_seconds=options.trial_seconds if may_fork({one.thread for one in calls.values()}) else 0,
-                stops_at=self._stops_at if self._stops_at_failure or self._capturer.initializer else None,
+                stops_at=self._stops_at,
                 allow_pickle=options.allow_pickle,
             )
             on_replaced = functools.partial(self._replace, weakref.WeakValueDictionary(futures))

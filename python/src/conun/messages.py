@@ -37,6 +37,7 @@ class Messenger:
         # By module: the warnings that Python has shown.
         self._registries: dict[str, dict[Any, Any]] = {}
         self._losses: set[str] = set()
+        self._has_notice = False
 
     def show(self, messages: list[Any]) -> None:
         """Raises a warning that the filters turn into an error."""
@@ -44,6 +45,9 @@ class Messenger:
             match message:
                 case "stdout" | "stderr" as stream, str(text):
                     write(stream, text)
+                case "notice", str(text) if not self._has_notice:
+                    self._has_notice = True
+                    write("stderr", f"conun: a worker reports: {text}\n")
                 case "cut", str(kind) if kind in CUT:
                     write("stderr", f"\nconun: the rest of this task's {CUT[kind]} is left out\n")
                 case "log", str(text), dict(fields), dict(extra), list(shown):

@@ -101,6 +101,12 @@ def answer_of(index: int, outcome: str, output: bytes, decoder: Decoder) -> tupl
         return UnreadableResult(index, f"Its result is here, but cannot be read ({why}). {advice}"), []
 
 
+def is_unreturnable(result: Any) -> bool:
+    """Whether the function has ended well, but its value cannot be had."""
+    is_refused = isinstance(result, TaskFailed) and not result.original and " cannot come back" in str(result)
+    return is_refused or isinstance(result, UnreadableResult)
+
+
 def error_of(failure: dict[str, Any]) -> ConunError:
     """failure: the command's last line."""
     error: ConunError

@@ -16,7 +16,7 @@ from .errors import Caller, ConunError, ResultReplaced, TaskFailed
 from .messages import Messenger
 from .modules import module_of, own_modules
 from .parcel import TRIAL_INPUTS, Parcel
-from .receiving import answer_of, as_text, error_of
+from .receiving import answer_of, as_text, error_of, is_unreturnable
 from .trial import Trial
 from .verdict import describe_difference, obstacle_in
 
@@ -288,19 +288,28 @@ class Run:
 
     def _tried_here(self, command: Command, results: list[dict[str, Any]], running: list[int] | None) -> None:
         tried = {one["index"]: (one["outcome"], base64.b64decode(one["stdoutBase64"])) for one in results}
-        stops_at = self._choices.stops_at
-        for index, answer in sorted(tried.items()):
-            failure, messages = answer_of(index, *answer, self._trial_decoder)
-            self._messenger.warn_of_losses(messages)
-            if stops_at and isinstance(failure, TaskFailed) and stops_at(failure):
-                failure.add_note("It failed in the sandbox on this machine; nothing was paid.")
-                raise failure
+        self._check_before_posting(tried)
         if self._trial:
             self._tried = tried
         # Without a result to compare, posting does not wait for the local trial.
         if running is not None or not tried or not self._trial:
             self._awaited = set(range(TRIAL_INPUTS)).intersection(running or ())
             command.post()
+
+    def _check_before_posting(self, tried: dict[int, Answer]) -> None:
+        """Raises the failure that keeps the job from being posted."""
+        failures = []
+        for index, answer in sorted(tried.items()):
+            result, messages = answer_of(index, *answer, self._trial_decoder)
+            self._messenger.warn_of_losses(messages)
+            if isinstance(result, TaskFailed):
+                failures.append(result)
+        stops_at = self._choices.stops_at
+        is_futile = sum(map(is_unreturnable, failures)) == len(tried) >= min(2, self.total)
+        for failure in failures if stops_at or self._choices.raises else ():
+            if is_futile or (stops_at and stops_at(failure)):
+                failure.add_note("It failed in the sandbox on this machine; nothing was paid.")
+                raise failure
 
     def _arrived(self, index: int, outcome: str, output: bytes) -> None:
         if self._tried is not None and self._awaited and index in self._awaited:

@@ -4,16 +4,14 @@ It uses files: a library that holds the interpreter's lock would block on a full
 """
 
 import contextlib
-import ctypes
 import os
 import sys
 import tempfile
 
 from .capturing import MAX_CHARACTERS, messages
 
-# If the task crashes, the worker adds the end of this file to its log.
+# If the task crashes, its worker adds the end of this file to its log.
 LAST_WORDS = "/tmp/.conun-stderr"
-LIBC = ctypes.CDLL(None)
 
 
 class Descriptors:
@@ -50,4 +48,7 @@ def flush() -> None:
     for stream in sys.__stdout__, sys.__stderr__:
         if stream and not stream.closed:
             stream.flush()
-    LIBC.fflush(None)
+    with contextlib.suppress(ImportError):
+        import ctypes
+
+        ctypes.CDLL(None).fflush(None)

@@ -2,14 +2,18 @@
 
 import contextlib
 import functools
+import importlib
 import os
 import random
 import sys
 from collections.abc import Iterator
 
 from . import task
+from .capturing import messages
 from .descriptors import Descriptors, flush
 from .loading import preload
+
+ENCODERS = {"logging": "logs", "numpy": "arrays", "pandas": "frames", "scipy.sparse": "sparse", "torch": "tensors"}
 
 
 @contextlib.contextmanager
@@ -19,9 +23,20 @@ def setup(script: str) -> Iterator[None]:
     os.dup2(2, 1)
     yield
     preload(script)
+    import_encoders()
     flush()
     os.dup2(reserved, 1)
     os.close(reserved)
+
+
+def import_encoders() -> None:
+    """Otherwise each task would compile them."""
+    from . import reducing, splitting  # noqa: F401
+
+    for library, module in ENCODERS.items():
+        if library in sys.modules:
+            with contextlib.suppress(ImportError, AttributeError):  # a module of the requester's with that name
+                importlib.import_module(f".{module}", __package__)
 
 
 @functools.cache
@@ -34,6 +49,8 @@ def reserve_stdout() -> int:
 
 def main(script: str) -> None:
     """A kept process calls it for each task."""
+    if notice := os.environ.get("CONUN_NOT_REUSED"):
+        messages.add("notice", notice)
     try:
         with open(reserve_stdout(), "w", closefd=False) as stdout, contextlib.redirect_stdout(stdout):
             task.main(script, seed_torch, Descriptors)

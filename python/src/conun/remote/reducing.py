@@ -56,7 +56,8 @@ def reduction_of(value: Any) -> Any:
 
         if is_dense(value):
             return library_value, tensor_parts(value), dict(vars(value)), None, None, fill_object
-    if type(value).__reduce__ is collections.Counter.__reduce__:  # which drops attributes, and fails on a cycle
+    # Its own reduction drops attributes, and fails on a cycle.
+    if type(value).__reduce__ is vars(collections.Counter)["__reduce__"]:
         return type(value), (), dict(vars(value)) or None, None, value.items()
     registered = copyreg.dispatch_table.get(type(value))
     return registered(value) if registered else value.__reduce_ex__(4)
