@@ -24,6 +24,12 @@ async function install(): Promise<void> {
   writeFileSync(marker, "");
 }
 
+/** The interpreter of that environment. */
+export async function pythonWithTorch(): Promise<string> {
+  await withLock(`${PREFIX}.lock.db`, install);
+  return join(PREFIX, "bin/python");
+}
+
 export const jsonLines = (text: Buffer | string) =>
   String(text)
     .trim()
@@ -35,7 +41,7 @@ export const distance = (a: number[], b: number[]) =>
 
 /** A container network with a copy of an example, and PyTorch on this machine, for the enclosing suite. */
 export function usePyTorchExample(example: string) {
-  before(() => withLock(`${PREFIX}.lock.db`, install));
+  before(pythonWithTorch);
   const { path, map } = useContainerNetwork();
   before(() => cp(at("examples", example), path(example), { recursive: true }));
 

@@ -1,0 +1,91 @@
+"""Results and messages from the pool `lab` of the local network."""
+
+import contextlib
+import io
+import logging
+import os
+import re
+import sys
+import time
+import unittest
+import warnings
+
+import joblib
+import numpy
+from sklearn.base import clone
+from sklearn.calibration import CalibratedClassifierCV
+from sklearn.ensemble import BaggingClassifier, StackingClassifier, VotingClassifier
+from sklearn.model_selection import TunedThresholdClassifierCV
+from sklearn.multiclass import OneVsRestClassifier
+from sklearn.multioutput import MultiOutputClassifier
+from sklearn.naive_bayes import GaussianNB
+
+import conun
+
+NATIVE = {"pool": "lab", "native": True}
+
+
+class PoolResults(unittest.TestCase):
+    def setUp(self):
+        self.shown = self.enterContext(contextlib.redirect_stderr(io.StringIO()))
+
+    def test_a_hundred_megabytes_return_and_pass_a_check_despite_noise(self):
+        results = conun.map(lambda size: numpy.arange(size) * (1 + time.time() % 1 / 1e9), [12_500_000], **NATIVE)
+        numpy.testing.assert_allclose(*results, numpy.arange(12_500_000))
+        self.assertIn("spot checks: passed", self.shown.getvalue())
+
+    def test_a_limit_and_a_crash_are_explained(self):
+        def fail(is_crash):
+            if is_crash:
+                os.write(2, b"last words\n")
+                os._exit(3)
+            return bytes(2**21)
+
+        large, crashed = conun.map(fail, [False, True], max_output=1, return_exceptions=True, **NATIVE)
+        self.assertIn("raise max_output=", str(large))
+        self.assertIn("last words", crashed.__notes__[0])
+
+    def test_each_task_of_a_kept_process_has_its_own_messages(self):
+        def talk(number):
+            print(f"python {number} at {time.time_ns()}", file=sys.stderr)
+            os.write(2, f"library {number} at {time.time_ns()}\n".encode())
+            logging.getLogger("solver").info("%d", number)
+            warnings.warn("slow", stacklevel=1)
+            return number
+
+        with (
+            self.assertLogs("solver", "INFO") as logs,
+            warnings.catch_warnings(record=True, action="always") as caught,
+            conun.Executor(initializer=logging.basicConfig, private=True, **NATIVE) as executor,
+        ):
+            self.assertEqual(list(executor.map(talk, range(5))), list(range(5)))
+        for source in "python", "library":
+            self.assertCountEqual(re.findall(rf"{source} (\d) at", self.shown.getvalue()), "01234")
+        self.assertCountEqual([one.getMessage() for one in logs.records], "01234")
+        self.assertEqual([str(one.message) for one in caught], ["slow"] * 5)
+        self.assertIn("spot checks: passed", self.shown.getvalue())
+
+    def test_attach_unpickles_only_if_it_is_asked_to(self):
+        job = conun.map(re.compile, ["a+"], pool="lab", allow_pickle=True).detach()
+        self.assertRaisesRegex(conun.UnreadableResult, "needs allow_pickle", list, conun.attach(job))
+        self.assertEqual(list(conun.attach(job, allow_pickle=True)), [re.compile("a+")])
+
+    def test_ensembles_are_fitted_on_workers(self):
+        X = numpy.random.default_rng(0).normal(size=(40, 2))
+        y = X.sum(axis=1) > 0
+        base = GaussianNB()
+        for model, target in [
+            (BaggingClassifier(base, 2, random_state=0, n_jobs=2), y),
+            (CalibratedClassifierCV(base, cv=2), y),
+            (MultiOutputClassifier(base), X > 0),
+            (OneVsRestClassifier(base), X > 0),
+            (StackingClassifier([("a", base)], cv=2, n_jobs=2), y),
+            (TunedThresholdClassifierCV(base, cv=2), y),
+            (VotingClassifier([("a", base)], voting="soft"), y),
+        ]:
+            start = self.shown.tell()
+            with joblib.parallel_config("conun", allow_pickle=True, options=["--check", "0"], **NATIVE):
+                fitted = clone(model).fit(X, target)
+            self.assertIn("job 0x", self.shown.getvalue()[start:], model)
+            with joblib.parallel_config("threading"):
+                numpy.testing.assert_allclose(fitted.predict_proba(X), model.fit(X, target).predict_proba(X))
