@@ -161,7 +161,7 @@ describe("comparing results of Python tasks", () => {
     expect(agree(honest, result("[0.500001]", [floats(1.00001, 2, 3, 4, 5), floats(-3e-17)]))).to.equal(true);
     for (const forged of [
       result("[0.6]", [weights, floats(1e-17)]),
-      result("[0.5]", [weights, floats(0.01)]),
+      result("[0.5]", [weights, floats(1e-9)]),
       result("[0.5]", [weights]),
       result("[0.5]", [weights, [floats(7)]]),
       honest.subarray(0, -9),
@@ -172,7 +172,8 @@ describe("comparing results of Python tasks", () => {
 
   it("ignores messages and durations, whatever the tolerance", () => {
     expect(agree(result("[1]", [["12"]], '["at 10:00"]'), result("[1]", [["34"]], '["at 9:59"]'), 0)).to.equal(true);
-    expect(agree("[1]", result("[1]", [], '["only one member warns"]'), 0)).to.equal(true);
+    expect(agree(result("[1]", []), result("[1]", [], '["only one member warns"]'), 0)).to.equal(true);
+    expect(agree("a,1\n", result("a,1\n", [], "b,999\n")), "rows added to another program's output").to.equal(false);
     expect(agree(result("[1]", [["12"]]), result("[1]", [["123"]]))).to.equal(false);
     expect(agree("conun-result ~3\n[1]", "conun-result ~3\n[2]")).to.equal(false);
   });

@@ -38,11 +38,14 @@ def described(error: BaseException) -> Any:
     return None if vars(error) else encoded((*name, (str(error)[:MAX_EXCEPTION_CHARACTERS],), {}), set())
 
 
-def write_answer(file: Any, value: Any, words: str | None, sections: list[bytes], messages: list[Any]) -> None:
+def write_answer(
+    file: Any, value: Any, words: str | None, sections: list[bytes], messages: list[Any], is_marked: bool = True
+) -> None:
+    """is_marked: also without sections and messages, because another run in a container may have messages."""
     answer = json.dumps([value, words, ""], separators=(",", ":")).encode()
     parts = [answer, *sections]
-    if sections or messages:
-        sizes = " ".join(f"~{len(one)}" if type(one) is Unchecked else str(len(one)) for one in parts)
+    sizes = " ".join(f"~{len(one)}" if type(one) is Unchecked else str(len(one)) for one in parts)
+    if is_marked or sections or messages:
         parts = [f"{MARK} {sizes}\n".encode(), *parts, json.dumps(messages, separators=(",", ":")).encode()]
     file.writelines(parts)
     file.flush()
@@ -82,5 +85,5 @@ def main(script: str, on_seeded: Any = None, redirect: Any = None) -> None:
     if redirection:
         redirection.close()
     stdout.flush()
-    write_answer(stdout.buffer, value, words, sections, capturing.take())
+    write_answer(stdout.buffer, value, words, sections, capturing.take(), is_marked=bool(redirect))
     sys.exit(words)

@@ -16,6 +16,8 @@ const NUMBER = /((?<![\w.])[-+]?(?:\d+\.?\d*|\.\d+)(?:[eE][-+]?\d+)?(?!\w|\.\d))
 const INTEGER = /^[-+]?\d+\.?$/;
 /** Decimal places from which a difference of one in the last place counts as rounding. */
 const ROUNDED_FROM = 2;
+/** Rounding noise, relative to the other arrays of a result: so many times a type's precision, and at least so much. */
+const NOISE = { epsilons: 100, least: 1e-10 } as const;
 
 type Ended = Pick<TaskResult, "kind" | "code" | "output">;
 
@@ -46,18 +48,22 @@ export function outputsAgree(a: Uint8Array, b: Uint8Array, tolerance: number): b
 }
 
 function stdoutsAgree(a: Uint8Array, b: Uint8Array, tolerance: number): boolean {
-  const [answer, ...sections] = checkedSections(a);
-  const [otherAnswer, ...others] = checkedSections(b);
+  const one = checkedSections(a);
+  const other = checkedSections(b);
+  // Otherwise a member could add unchecked text to the output of any program.
+  if (one === undefined || other === undefined) return filesAgree(a, b, tolerance);
+  const [answer, ...sections] = one;
+  const [otherAnswer, ...others] = other;
   if (sections.length !== others.length) return false;
   // Arrays of one result are each other's neighbours: a model's intercept may be one number near zero.
-  const least =
+  const scale =
     sections.length === 0 ? 0 : Math.min(1, typicalAcross(answer, sections), typicalAcross(otherAnswer, others));
   return (
-    filesAgree(answer, otherAnswer, tolerance, least) &&
+    filesAgree(answer, otherAnswer, tolerance, scale) &&
     sections.every((section, i) => {
       const theirs = others[i] as typeof section;
       if (typeof section === "number" || typeof theirs === "number") return section === theirs;
-      return filesAgree(section, theirs, readArrays(section) === undefined ? 0 : tolerance, least);
+      return filesAgree(section, theirs, readArrays(section) === undefined ? 0 : tolerance, scale);
     })
   );
 }
@@ -79,8 +85,8 @@ function typicalAcross(answer: Uint8Array, sections: readonly (Uint8Array | numb
   return typicalOf({ length: all.reduce((sum, { length }) => sum + length, 0), at });
 }
 
-/** @param least The magnitude to which the tolerance is relative, at least. */
-function filesAgree(a: Uint8Array, b: Uint8Array, tolerance: number, least = 0): boolean {
+/** @param scale The typical magnitude of the whole result, whose rounding noise is ignored. */
+function filesAgree(a: Uint8Array, b: Uint8Array, tolerance: number, scale = 0): boolean {
   if (equalBytes(a, b)) return true;
   if (tolerance === 0) return false;
   const [one, other] = [readArrays(a), readArrays(b)];
@@ -88,11 +94,11 @@ function filesAgree(a: Uint8Array, b: Uint8Array, tolerance: number, least = 0):
     return (
       one.layout === other.layout &&
       textsAgree(one.metadata, other.metadata, tolerance) &&
-      one.arrays.every((array, i) => arraysAgree(array, other.arrays[i] as typeof array, tolerance, least))
+      one.arrays.every((array, i) => arraysAgree(array, other.arrays[i] as typeof array, tolerance, scale))
     );
   }
   const [text, otherText] = [textOf(a), textOf(b)];
-  return text !== undefined && otherText !== undefined && textsAgree(text, otherText, tolerance, least);
+  return text !== undefined && otherText !== undefined && textsAgree(text, otherText, tolerance, scale);
 }
 
 function textOf(bytes: Uint8Array): string | undefined {
@@ -111,6 +117,10 @@ function typicalOf({ length, at }: Pick<FloatArray, "length" | "at">): number {
   return sorted[Math.floor((sorted.length - 1) / 4)] ?? 0;
 }
 
+/** The magnitude at which the tolerance allows for rounding noise, and for no more. */
+const noiseFloor = (scale: number, tolerance: number, epsilon: number): number =>
+  scale * Math.min(1, Math.max(NOISE.least, NOISE.epsilons * epsilon) / tolerance);
+
 function isClose(a: number, b: number, tolerance: number, typical: number): boolean {
   if (!Number.isFinite(a) || !Number.isFinite(b)) return Object.is(a, b);
   return Math.abs(a - b) <= tolerance * Math.max(Math.abs(a), Math.abs(b), typical);
@@ -120,12 +130,12 @@ function arraysAgree(
   a: FloatArray | Uint8Array,
   b: FloatArray | Uint8Array,
   tolerance: number,
-  least: number,
+  scale: number,
 ): boolean {
   if (a instanceof Uint8Array || b instanceof Uint8Array)
     return a instanceof Uint8Array && b instanceof Uint8Array && equalBytes(a, b);
-  const typical = Math.max(least, Math.min(typicalOf(a), typicalOf(b)));
   const allowed = Math.max(tolerance, a.epsilon);
+  const typical = Math.max(noiseFloor(scale, allowed, a.epsilon), Math.min(typicalOf(a), typicalOf(b)));
   for (let i = 0; i < a.length; i++) if (!isClose(a.at(i), b.at(i), allowed, typical)) return false;
   return a.length === b.length;
 }
@@ -137,11 +147,14 @@ function decimalsIn(parts: readonly string[]): Pick<FloatArray, "length" | "at">
 }
 
 /** Words and integers must be equal. Spaces beside a number do not count, because tables pad for its sign. */
-function textsAgree(a: string, b: string, tolerance: number, least = 0): boolean {
+function textsAgree(a: string, b: string, tolerance: number, scale = 0): boolean {
   const [one, other] = [a.split(NUMBER), b.split(NUMBER)];
   if (one.length !== other.length) return false;
   // Text mixes quantities, so large ones must not hide errors in small ones.
-  const typical = Math.max(least, Math.min(1, typicalOf(decimalsIn(one)), typicalOf(decimalsIn(other))));
+  const typical = Math.max(
+    noiseFloor(scale, tolerance, 0),
+    Math.min(1, typicalOf(decimalsIn(one)), typicalOf(decimalsIn(other))),
+  );
   return one.every((part, i) => {
     const theirs = other[i] as string;
     if (part === theirs) return true;

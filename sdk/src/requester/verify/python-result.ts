@@ -5,18 +5,18 @@ const decode = (bytes: Uint8Array): string => new TextDecoder("latin1").decode(b
 
 /**
  * The answer's JSON and its binary sections, without the messages. A duration is given as its length alone.
- * Any other output is returned whole.
+ * Undefined for any other output.
  */
-export function checkedSections(output: Uint8Array): [Uint8Array, ...(Uint8Array | number)[]] {
+export function checkedSections(output: Uint8Array): [Uint8Array, ...(Uint8Array | number)[]] | undefined {
   let start = decode(output.subarray(0, MARK.length)) === MARK ? output.indexOf(0x0a) + 1 : 0;
-  if (start === 0) return [output];
+  if (start === 0) return undefined;
   const sections: (Uint8Array | number)[] = [];
   for (const word of decode(output.subarray(MARK.length, start - 1)).split(" ")) {
     const size = Number(/^~?(\d{1,10})$/.exec(word)?.[1]);
-    if (!(start + size <= output.length)) return [output];
+    if (!(start + size <= output.length)) return undefined;
     sections.push(word.startsWith("~") ? size : output.subarray(start, start + size));
     start += size;
   }
   const [answer, ...rest] = sections;
-  return answer instanceof Uint8Array ? [answer, ...rest] : [output];
+  return answer instanceof Uint8Array ? [answer, ...rest] : undefined;
 }
