@@ -36,11 +36,12 @@ class Doubling(dict):
         super().__setitem__(key, (value, value))
 
     def __reduce__(self):
-        return Doubling, (), (dict(self), vars(self))
+        return Doubling, (), (dict(self), vars(self)), None, None, fill_doubling
 
-    def __setstate__(self, state):
-        self.update(state[0])
-        vars(self).update(state[1])
+
+def fill_doubling(made, state):
+    made.update(state[0])
+    vars(made).update(state[1])
 
 
 class Pair(typing.NamedTuple):

@@ -15,6 +15,7 @@ import unittest
 import zoneinfo
 
 import numpy
+import pandas
 from graphs import Key, Node, Tally, described, graph
 from scipy import sparse
 from tables import ARRAYS, FRAME, SUBCLASSES
@@ -43,6 +44,11 @@ class Settings(dict):
     def __init__(self, **values):
         super().__init__(values)
         self.__dict__ = self
+
+
+class Restored(list):
+    def __setstate__(self, state):
+        raise AssertionError
 
 
 class Offset(datetime.tzinfo):
@@ -115,6 +121,7 @@ class RoundTrip(unittest.TestCase):
         for value, words in [
             (collections.defaultdict(lambda: 1, a=2), "without its default_factory"),
             ([locked, b"y" * 98, locked.data], "Tally arrives without its attributes"),
+            (Restored([1]), "__setstate__ is not called"),
             (Local(a=1), "not defined here"),
             (http.cookies.SimpleCookie(), "as a plain dict"),
             (datetime.datetime(2026, 1, 1, tzinfo=Offset()), "fixed offset"),
@@ -127,6 +134,17 @@ class RoundTrip(unittest.TestCase):
     def test_arrays_are_binary(self):
         array = numpy.random.default_rng(0).random(10_000, "f4")
         self.assertLess(len(output_of(array)), array.nbytes + 300)
+
+    def test_only_scikit_learns_times_are_left_out_of_spot_checks(self):
+        times = {"fit_time": numpy.ones(2), "score_time": 0.5, "test_score": numpy.ones(2)}
+        for value, unchecked in (times, 2), (pandas.DataFrame(times), 2), ({"fit_time": numpy.ones(2)}, 0):
+            self.assertEqual(output_of(value).partition(b"\n")[0].count(b"~"), unchecked)
+            self.assertEqual(repr(returned(value)[0]), repr(value))
+
+    def test_a_zone_without_a_name_needs_pickling(self):
+        moment = pandas.Timestamp("2020", tz="dateutil/Europe/Paris")
+        self.assertRaisesRegex(TypeError, "Paris.* cannot come back", output_of, moment)
+        self.assertEqual(repr(returned(moment, allow_pickle=True)[0]), repr(moment))
 
     def test_results_of_earlier_releases_are_read(self):
         for written, value in [
@@ -145,7 +163,8 @@ class Limits(unittest.TestCase):
     def test_shared_values_are_not_written_out(self):
         got, _ = returned(doubled(100))
         self.assertIs(got[0], got[1])
-        self.assertEqual(outline(got, OWN), NOT_COMPARED)
+        for value in got, [bytearray(50_000)] * 200, [2**800_000] * 200, pandas.RangeIndex(10**9):
+            self.assertTrue(outline(value, OWN) == NOT_COMPARED, type(value))
 
     def test_references_cannot_make_decoding_costly(self):
         tuples = encoded(doubled(100), OWN)
@@ -159,7 +178,8 @@ class Limits(unittest.TestCase):
             ["set", ["shared", 0, "own", "graphs", "Key", ["dict", "number", ["ref", 0]]]],
         ]:
             self.assertIn("repeats shared values too often", str(read(written)))
-        raised = json.dumps([["tuple", "builtins", "ValueError", tuples, ["dict"]], "", ""]).encode()
+        holder = ["own", "graphs", "Node", ["dict", "link", tuples]]
+        raised = json.dumps([["tuple", "builtins", "ValueError", ["tuple", holder], ["dict"]], "", ""]).encode()
         self.assertTrue(answer_of(0, "exit code 1", raised, Decoder(OWN, {}))[0].original is None)
 
     def test_a_dense_graph_of_plain_objects_is_cheap(self):

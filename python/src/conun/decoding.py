@@ -132,7 +132,7 @@ class Reader:
 
     def read_printable(self) -> Any:
         """A value that is small enough to print with its references written out."""
-        budget = ReferenceBudget(self._size, self._has_identity)
+        budget = ReferenceBudget(self._size, lambda *_: False)
         budget.charge(budget.measure(self._written))
         return self.read()
 

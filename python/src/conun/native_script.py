@@ -10,7 +10,11 @@ def native_script(imports: list[str], names: set[str], keeps_process: bool) -> s
     """names: those in the function's code. All but the last line runs once for each container."""
     torch = [one for one in imports if one.startswith(("import torch", "from torch"))]
     has_optimizer = torch and ("optim" in names or any("optim" in one for one in torch))
-    setup = [*imports, *([TORCH_COMPILER] if has_optimizer else []), "import conun.remote.calls, conun.remote.splitting"]
+    setup = [
+        *imports,
+        *([TORCH_COMPILER] if has_optimizer else []),
+        "import conun.remote.calls, conun.remote.splitting",
+    ]
     lines = [
         "# /// script",
         f'# tool.conun.reuse = "{"process" if keeps_process else "setup"}"',

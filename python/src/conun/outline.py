@@ -19,6 +19,9 @@ TOLERANCES = {"float": 1e-6, "float32": 1e-3}
 NEGLIGIBLE = 1e-12
 # Values that are visited again through shared references.
 MAX_REPEATED = 200_000
+CHARACTERS_PER_VALUE = 100
+# A range of any length takes a few bytes of a result.
+MAX_RANGE = 10**7
 NOT_COMPARED = ["not compared"]
 
 
@@ -26,7 +29,7 @@ def outline(value: Any, own: set[str]) -> Any:
     """Does not use the encoding of results, so that it also shows what gets lost in that."""
     try:
         return Outliner(own).visit(value, is_repeated=False)
-    except RecursionError:
+    except (OverflowError, RecursionError, MemoryError):
         return NOT_COMPARED
 
 
@@ -39,17 +42,19 @@ class Outliner:
         self._repeated = 0
 
     def visit(self, value: Any, is_repeated: bool) -> Any:
-        self._repeated += is_repeated * (1 + len(value) // 100 if type(value) in (str, bytes) else 1)
         if self._repeated > MAX_REPEATED or len(self._enclosing) > MAX_DEPTH:
-            raise RecursionError
+            raise OverflowError
         if id(value) in self._enclosing:
             return ["cycle"]
         is_repeated |= id(value) in self._seen
-        if type(value) not in (int, float, str):
+        if type(value) not in (int, float, str) or sys.getsizeof(value) > CHARACTERS_PER_VALUE:
             self._seen[id(value)] = value
         self._enclosing.add(id(value))
         outlined = outer_level(value, self._own, lambda values: [self.visit(one, is_repeated) for one in values])
         self._enclosing.remove(id(value))
+        if is_repeated:
+            text = outlined[-1] if isinstance(outlined, list) else outlined
+            self._repeated += 1 + (len(text) // CHARACTERS_PER_VALUE if isinstance(text, str) else 0)
         return outlined
 
 
@@ -73,6 +78,8 @@ def outer_level(value: Any, own: set[str], each: Callable[[Any], list[Any]]) -> 
         ]
     if pandas and isinstance(value, pandas.Series):
         return ["series", *each([value.index, value.name, value.attrs, value.to_numpy()])]
+    if pandas and isinstance(value, pandas.RangeIndex) and len(value) > MAX_RANGE:
+        raise OverflowError
     if pandas and isinstance(value, (pandas.Index, pandas.api.extensions.ExtensionArray)):
         return ["index", *each([value.to_numpy()])]
     if (sparse := sys.modules.get("scipy.sparse")) and sparse.issparse(value):

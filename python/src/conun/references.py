@@ -71,7 +71,8 @@ class ReferenceBudget:
     def charge(self, extent: Extent) -> None:
         self._left -= extent.repeated
         if self._left < 0 or extent.depth > MAX_DEPTH:
-            raise ValueError("a key, array or frame in it contains itself, or repeats shared values too often")
+            advice = "use plain keys, or allow_pickle=True for a pool that you trust"
+            raise ValueError(f"a key, array or frame contains itself, or repeats shared values too often: {advice}")
 
 
 def is_read(kind: str, position: int, part: list[Any]) -> bool:

@@ -10,6 +10,7 @@ from .arrays import numpy
 pandas = importlib.import_module("pandas")
 Extension = pandas.api.extensions.ExtensionArray
 NULLABLE = r"boolean|string|(U?Int|Float)\d+"
+ZONE = r"[A-Z][\w/+-]*"
 # Characters of a frequency: pandas parses long ones in quadratic time.
 MAX_STEP = 40
 
@@ -51,6 +52,8 @@ def taken_apart(value: Any) -> tuple[Any, ...] | None:
             return "intervals", value.left.array, value.right.array, value.closed
         case pandas.arrays.DatetimeArray() if value.tz:
             zone = value.tz.utcoffset(None)
+            if zone is None and not re.fullmatch(ZONE, str(value.tz)):
+                return None
             return "zoned", value.tz_convert(None).to_numpy(), str(value.tz) if zone is None else zone
         case pandas.arrays.SparseArray():
             return "sparse", value.to_dense(), value.fill_value
@@ -143,7 +146,7 @@ def of_column(values: Any, *parts: Any) -> Any:
         case "zoned", datetime.timedelta() as offset if values.dtype.kind == "M":
             return pandas.DatetimeIndex(values, tz="UTC").tz_convert(datetime.timezone(offset)).array
         # Other names than those of places have pandas open any file.
-        case "zoned", str(zone) if values.dtype.kind == "M" and re.fullmatch(r"[A-Z][\w/+-]*", zone):
+        case "zoned", str(zone) if values.dtype.kind == "M" and re.fullmatch(ZONE, zone):
             return pandas.DatetimeIndex(values, tz="UTC").tz_convert(zone).array
         case "nullable", str(name) if re.fullmatch(NULLABLE, name) and are_scalars(values):
             return pandas.array(values, name)

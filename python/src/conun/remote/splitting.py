@@ -19,7 +19,7 @@ AS_TEXT = {"datetime.date", "decimal.Decimal", "uuid.UUID", "pathlib.PurePosixPa
 def split(value: Any, encoder: Encoder) -> Split:
     kind = type(value)
     if kind is dict:
-        return ("dict",), tuple(one for key, item in value.items() for one in (key, marked_timing(key, item)))
+        return ("dict",), tuple(one for key, item in value.items() for one in (key, marked_timing(key, item, value)))
     if parts := standard_parts(value) or scientific_parts(value, encoder):
         return parts, ()
     if encoder.allow_pickle:
@@ -29,9 +29,14 @@ def split(value: Any, encoder: Encoder) -> Split:
     return container_split(value, encoder) or own_split(value, encoder) or (nearest_parts(value, encoder), ())
 
 
-def marked_timing(key: Any, value: Any) -> Any:
-    is_vector = type(value).__name__ == "ndarray" and value.dtype == "<f8" and value.ndim == 1
-    return Deferred(timing_node, value) if key in TIMINGS and (type(value) is float or is_vector) else value
+def marked_timing(key: Any, value: Any, keys: Any) -> Any:
+    """scikit-learn gives fit and score times together. One of these names alone may mean anything."""
+    if type(key) is not str or key not in TIMINGS:
+        return value
+    is_paired = key == "refit_time_" or (key.replace("fit", "score") in keys and key.replace("score", "fit") in keys)
+    plain = value.to_numpy() if public_name(value) == "pandas.NumpyExtensionArray" else value
+    is_vector = public_name(plain) == "numpy.ndarray" and plain.dtype == "<f8" and plain.ndim == 1
+    return Deferred(timing_node, plain) if is_paired and (type(plain) is float or is_vector) else value
 
 
 def timing_node(value: Any, encoder: Encoder) -> list[Any]:
@@ -84,6 +89,9 @@ def scientific_parts(value: Any, encoder: Encoder) -> Parts | None:
 
             if parts := frame_parts(value):
                 loss = frame_loss(value, parts)
+            if parts and parts[1] == "frame":
+                columns = zip(value.columns, parts[5:], strict=True)
+                parts = *parts[:5], *[marked_timing(name, one, value.columns) for name, one in columns]
         case "scipy", "sparse", *_:
             from .sparse import sparse_parts
 
@@ -122,6 +130,10 @@ def own_split(value: Any, encoder: Encoder) -> Split | None:
 
 def ordinary_attributes(value: Any, encoder: Encoder) -> dict[str, Any]:
     attributes = attributes_of(value)
+    if getattr(getattr(type(value), "__setstate__", None), "__module__", "dataclasses") != "dataclasses":
+        encoder.losses[f"A {type(value).__name__} arrives with its attributes, but its __setstate__ is not called"] = (
+            None
+        )
     for name in filter(is_special, attributes):
         encoder.losses[f"A {type(value).__name__} arrives without its attribute {name}"] = None
     return {name: one for name, one in attributes.items() if not is_special(name)}
@@ -205,8 +217,10 @@ def nearest_parts(value: Any, encoder: Encoder) -> Parts:
         case os.PathLike():
             parts = "Path", os.fspath(value)
         case _:
+            is_typed = public_name(value) in ("numpy.ndarray", "pandas.DatetimeArray")
+            name = f"{kind.__name__} of type {value.dtype}" if is_typed else kind.__name__
             raise TypeError(
-                f"A {kind.__name__} cannot come back: return numbers, texts, containers, arrays, frames, "
+                f"A {name} cannot come back: return numbers, texts, containers, arrays, frames, "
                 "or plain objects of your own classes. From a pool that you trust, allow_pickle=True returns others."
             )
     encoder.losses[f"A {kind.__name__} arrives as a plain {parts[0]}"] = None

@@ -39,7 +39,7 @@ class Encoder:
         head, body = self._split(value)
         node = []
         for part in head:
-            node.append(self.encode(part))
+            node.append(part(self) if type(part) is Deferred else self.encode(part))
         if id(value) in self.seen:  # a tuple within one of its own items
             return ["last", *node[1:], self._reference(value)]
         self.seen[id(value)] = node, value
