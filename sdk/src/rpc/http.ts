@@ -13,7 +13,10 @@ import {
 /** An address of HTTP: each request by itself. */
 export function httpTransport(url: string, timeoutMs: number): Transport {
   const ask = async (payload: RpcPayload, signal: AbortSignal): Promise<RpcAnswer> => {
-    const ended = AbortSignal.any([signal, AbortSignal.timeout(timeoutMs)]);
+    // The timer of `AbortSignal.timeout` would also fire after each request that was answered.
+    const late = new AbortController();
+    const timer = setTimeout(() => late.abort(new DOMException("No answer in time", "TimeoutError")), timeoutMs);
+    const ended = AbortSignal.any([signal, late.signal]);
     try {
       const posted = await postJson(url, JSON.stringify(payload), ended);
       const { status } = posted;
@@ -28,10 +31,11 @@ export function httpTransport(url: string, timeoutMs: number): Transport {
     } catch (error) {
       if (error instanceof EndpointError) throw error;
       if (signal.aborted) throw signal.reason;
-      const timedOut = error instanceof Error && error.name === "TimeoutError";
-      const text = timedOut ? `no answer in ${timeoutMs} ms` : reasonOf(error);
+      const text = late.signal.aborted ? `no answer in ${timeoutMs} ms` : reasonOf(error);
       const refused = /ECONNREFUSED|ENOTFOUND/.test(codeOf(error));
       throw new EndpointError(text, refused ? "down" : "unanswered", { cause: error });
+    } finally {
+      clearTimeout(timer);
     }
   };
   return { ask, close: () => undefined }; // requests end by their signal

@@ -1,3 +1,4 @@
+import { existsSync } from "node:fs";
 import { readFile, stat } from "node:fs/promises";
 import { dirname, join, posix } from "node:path";
 import type { ScriptLanguage } from "@conun/vm/pack";
@@ -51,7 +52,8 @@ export async function modulesBeside(
   for (const name of wanted) {
     const path = join(dirname(script.path), name);
     if (name.startsWith("../") || path === join(script.path) || (setsPath && data?.has(name))) continue;
-    const found = await stat(path).catch(() => undefined);
+    // Most names are those of libraries, and a failed `stat` costs many times as much.
+    const found = existsSync(path) ? await stat(path).catch(() => undefined) : undefined;
     if (found?.isFile() !== true) continue;
     const bytes = await readFile(path);
     modules.set(name, bytes);
