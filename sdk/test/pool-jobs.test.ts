@@ -137,8 +137,10 @@ describe("jobs in a pool", function () {
   it("sizes batches without the trial's start-up, and leaves room for it in the time limit", async () => {
     let runs = 0;
     const warming = { run: () => printed("1", runs++ === 0 ? 20 : 0.5), joins: ({ name }) => name === "Trial" };
-    const { spec } = await post([warming], 80);
-    expect([spec.batchSize, spec.limits.steps]).to.deep.equal([10, 200_000_000n]);
+    const program = await containerProgram(scene.bench, { processes: 65 });
+    const cold = await post([warming], 80, { program });
+    const warm = await scene.conun.map(program, numbers(80), { pool: scene.lab.pool, budget: con("100") });
+    for (const { spec } of [cold, warm]) expect([spec.batchSize, spec.limits.steps]).to.deep.equal([10, 200_000_000n]);
   });
 
   it("posts a job unmeasured if its trial may fail and does", async () => {

@@ -44,13 +44,18 @@ export async function checksOf(job: JobView, signal: AbortSignal | undefined): P
   return (await childrenOf(job, signal)).filter((posted) => !isRepost(posted));
 }
 
-export async function trialsOf(job: JobView, signal: AbortSignal | undefined): Promise<PostedJob[]> {
-  const { client, spec } = job;
-  if (spec.taskCount <= FEW_TASKS) return [];
+/** The requester's recent jobs, up to the block of this one. */
+export async function earlierJobsOf(job: JobView, signal: AbortSignal | undefined): Promise<PostedJob[]> {
   const { postedBlock: toBlock } = await job.state({ signal });
-  const fromBlock = Math.max(client.deployment.block, toBlock - TRIAL_BLOCKS);
+  const fromBlock = Math.max(job.client.deployment.block, toBlock - TRIAL_BLOCKS);
+  return postedBy(job, { fromBlock, toBlock, signal });
+}
+
+export async function trialsOf(job: JobView, signal: AbortSignal | undefined): Promise<PostedJob[]> {
+  const { spec } = job;
+  if (spec.taskCount <= FEW_TASKS) return [];
   const keys = Array.from({ length: TRIAL_ATTEMPTS }, (_, attempt) => trialKey(spec.salt, attempt));
-  return (await postedBy(job, { fromBlock, toBlock, signal })).filter(hasKey(job, keys));
+  return (await earlierJobsOf(job, signal)).filter(hasKey(job, keys));
 }
 
 export type CheckingJobs<Each> = Readonly<Record<"checks" | "trials", readonly Each[]>>;

@@ -31,6 +31,8 @@ import { type CheckRecord, decodeRecord, encodeRecord } from "./record.ts";
 
 /** Where the budget is short, a check's time limit goes down to this multiple of the longest time that a member reported. */
 const LEAST_MARGIN = 2n;
+/** Checks that take this long together share a batch: the transactions of a second one would take as long. */
+const SHORT_BATCH_SECONDS = 1.5;
 
 export interface CheckJob extends CheckRecord {
   readonly job: JobView;
@@ -214,7 +216,9 @@ export class CheckJobs {
     const plan = (batchSize: number, steps: bigint): ReturnType<Planner> =>
       planner({ name, batchSize, limits: { steps }, price: { stepPrice: spec.maxStepPrice } });
     const { steps } = spec.limits;
-    let planned = await plan(Math.min(spec.batchSize, Math.ceil(tasks.length / LEAST_BATCHES)), steps);
+    const together = purpose === "check" ? Math.min(tasks.length, await this.#tasksPerShortBatch()) : 1;
+    const batchSize = Math.max(together, Math.ceil(tasks.length / LEAST_BATCHES));
+    let planned = await plan(Math.min(spec.batchSize, batchSize), steps);
     let left = await this.#left(prepaid);
     if (left < planned.tiedUp) {
       await this.#settleAnswered();
@@ -228,6 +232,14 @@ export class CheckJobs {
       planned = await plan(1, max(1n, min(steps, LEAST_MARGIN * states.map(longestOf).reduce(max))));
     }
     return left < planned.worstCase ? undefined : { ...planned.options, budget: min(left, planned.tiedUp) };
+  }
+
+  async #tasksPerShortBatch(): Promise<number> {
+    const { job } = this.#pool;
+    const signal = this.#signal;
+    const { stepsPerSecond = 0 } = await job.traits({ signal });
+    const longest = max(1n, longestOf(await job.state({ signal })));
+    return Math.floor((SHORT_BATCH_SECONDS * stepsPerSecond) / Number(longest));
   }
 
   get #checks(): JobView[] {

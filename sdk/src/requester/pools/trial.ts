@@ -3,7 +3,6 @@ import type { Client } from "../../client/client.ts";
 import { failure } from "../../errors/failure.ts";
 import { max, min, sum } from "../../protocol/amounts.ts";
 import type { Address, Hex } from "../../protocol/primitives.ts";
-import type { JobState } from "../../protocol/state.ts";
 import { type Connection, connections } from "../children/connection.ts";
 import { TRIAL_ATTEMPTS, trialKey } from "../children/keys.ts";
 import { findOrPost, postChild } from "../children/post.ts";
@@ -19,6 +18,7 @@ import { strandedBatches, watchOffline } from "../track/liveness.ts";
 import type { TaskResult } from "../track/outputs.ts";
 import { hasFailed } from "../verify/compare.ts";
 import { authorsOf } from "./authors.ts";
+import { coldStartSteps, revealedRuns } from "./cold-start.ts";
 import { earlyCloser } from "./early-close.ts";
 import { encodeRecord } from "./record.ts";
 import { fitnessFor, waitingReporter } from "./waiting.ts";
@@ -37,6 +37,7 @@ interface Attempt {
   readonly others: readonly Address[];
   readonly authors: readonly Address[];
   readonly timing: Measurement["timing"];
+  readonly coldSteps: bigint;
 }
 
 /** Measures a program that cannot run here with a small paid job in its pool. Its results later count as spot checks. */
@@ -74,11 +75,18 @@ export class PoolTrial {
     const isFailure = (result: TaskResult): boolean => hasFailed(result) && (steps === named || !isOutOfTime(result));
     let exclude = this.#options.exclude ?? [];
     for (let attempt = 0; attempt < TRIAL_ATTEMPTS; attempt++) {
-      const { results, authors, others, timing } = await this.#attempt(conun, tasks, { steps, exclude, attempt });
+      const { results, authors, others, timing, coldSteps } = await this.#attempt(conun, tasks, {
+        steps,
+        exclude,
+        attempt,
+      });
       if (results.length === 0) continue;
       const own = results.map((result) => ({ ...result, index: (tasks[result.index] as SizedTask).index }));
-      if (!own.every(isFailure))
-        return amortised({ ...this.#measurementOf(own, isFailure), timing }, count, this.#stepsPerSecond);
+      if (!own.every(isFailure)) {
+        const measured = this.#measurementOf(own, isFailure);
+        const maxSteps = max(measured.maxSteps, coldSteps);
+        return amortised({ ...measured, maxSteps, timing }, count, this.#stepsPerSecond);
+      }
       if (this.#options.trialMayFail === true) return undefined;
       if (attempt + 1 === TRIAL_ATTEMPTS || others.length === 0) throw trialFailed(own);
       exclude = [...exclude, ...authors];
@@ -149,8 +157,12 @@ export class PoolTrial {
       this.spent += BigInt(stranded) * (await getWorstCase(this.#client, { spec: job.spec, batch: 0n, signal }));
     const { owners } = await fitnessFor(job, signal);
     const others = owners.filter((owner) => !authors.includes(owner) && !exclude.includes(owner));
-    const timing = results.some(hasFailed) ? undefined : timingOfTrial(runsOf(state, this.#stepsPerSecond));
-    return { results, authors, others, timing };
+    const runs = revealedRuns(state).map(({ worker, steps }) => ({
+      worker,
+      seconds: Number(steps) / this.#stepsPerSecond,
+    }));
+    const timing = results.some(hasFailed) ? undefined : timingOfTrial(runs);
+    return { results, authors, others, timing, coldSteps: await coldStartSteps(job, signal) };
   }
 
   #measurementOf(results: readonly TaskResult[], isFailure: (result: TaskResult) => boolean): Measurement {
@@ -172,14 +184,6 @@ export class PoolTrial {
       results: ended.map(({ index, kind, code, steps, output }) => ({ task: index, kind, code, steps, output })),
     };
   }
-}
-
-/** The revealed tasks of a trial, in the order of their claims. */
-function runsOf({ batches }: JobState, stepsPerSecond: number): { worker: Address; seconds: number }[] {
-  return [...batches.values()]
-    .flatMap(({ assignments }) => assignments.filter(({ totalSteps }) => totalSteps !== undefined))
-    .sort((a, b) => a.deadline - b.deadline)
-    .map(({ operator, totalSteps }) => ({ worker: operator, seconds: Number(totalSteps) / stepsPerSecond }));
 }
 
 function trialFailed(results: readonly TaskResult[]): Error {
