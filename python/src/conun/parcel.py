@@ -188,7 +188,8 @@ class Parcel:
             for statement, is_tried in sorted(statements)
         ]
         remote = ", ".join(f"conun.remote.{name}" for name in ("calls", "code", "initializing", "making"))
-        named_by_pickles = f"if False:\n    import {HELPERS}, {remote}"
+        named_by_pickles = f"import {HELPERS}, {remote}"
         if self._is_native:
             return native_script([*imports, named_by_pickles], self._names, self.keeps_process)
-        return "\n".join([*imports, named_by_pickles, "from conun.remote.task import main", "main(__file__)\n"])
+        packed = f"if False:\n    {named_by_pickles}"
+        return "\n".join([*imports, packed, "from conun.remote.task import main", "main(__file__)\n"])
