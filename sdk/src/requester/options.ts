@@ -90,7 +90,7 @@ export interface JobOptions extends Pick<CheckOptions, "tolerance" | "compare"> 
    * whether the program works. True for `map`, false for `prepare`; an estimate has none.
    */
   readonly trial?: boolean | undefined;
-  /** Posts the job, unmeasured, even if all tasks of that trial fail. */
+  /** Posts the job, unmeasured, even if all tasks of that trial fail. The default time limit is then 10 minutes or more. */
   readonly trialMayFail?: boolean | undefined;
   /** Called when the trial is posted, and when no member claims it for a while, with the reason. */
   readonly onTrial?:

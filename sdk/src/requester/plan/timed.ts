@@ -16,8 +16,8 @@ import { planPrices } from "./prices.ts";
 
 /** A job of at most this many tasks has no trial: batches of one task cost little, and a broken program ends early. */
 export const FEW_TASKS = 32;
-/** Seconds of a task's default time limit: without a measurement, and at least. */
-export const TIME_LIMIT = { unknown: 4 * 3_600, least: 60 } as const;
+/** Seconds of a task's default time limit: without a measurement, at least, and if the trial only sizes the batches. */
+export const TIME_LIMIT = { unknown: 4 * 3_600, least: 60, lenient: 600 } as const;
 /** The time limit in multiples of the longest trial task: by default, and at least where the budget is small. */
 const MARGIN = { usual: 10n, least: 2n } as const;
 const START_SECONDS = 0.5;
@@ -49,7 +49,8 @@ export function timedOptions(
   const price = { ...options.price, stepPrice };
   const cost = { ...planPrices({ price }, chain.quote), replicas: 1, maxReplicas: 1, fee: chain.terms.requesterFee };
   const available = options.budget ?? (chain.funds === undefined ? undefined : chain.funds / FUNDS_PARTS);
-  const steps = namedLimit(options, stepsPerSecond) ?? planLimit(work, BigInt(stepsPerSecond), cost, available);
+  const steps =
+    namedLimit(options, stepsPerSecond) ?? planLimit(options, work, BigInt(stepsPerSecond), cost, available);
   const seconds = Number(steps) / stepsPerSecond;
   const held =
     available === undefined ? undefined : available / max(1n, BATCHES_AT_ONCE.proofs * worstCaseOf(1n, steps, cost));
@@ -86,13 +87,17 @@ export function namedLimit(
 }
 
 function planLimit(
+  { trialMayFail }: EstimateOptions,
   { taskCount, measured }: Pick<WorkView, "taskCount" | "measured">,
   second: bigint,
   cost: CostView,
   available: bigint | undefined,
 ): bigint {
   const least = max(BigInt(TIME_LIMIT.least) * second, MARGIN.least * (measured?.maxSteps ?? 0n));
-  const wished = isComplete(measured) ? MARGIN.usual * measured.maxSteps : BigInt(TIME_LIMIT.unknown) * second;
+  const floor = trialMayFail === true ? BigInt(TIME_LIMIT.lenient) * second : 0n;
+  const wished = isComplete(measured)
+    ? max(floor, MARGIN.usual * measured.maxSteps)
+    : BigInt(TIME_LIMIT.unknown) * second;
   // `stepsHeldBy` counts two slots a task, of which one is paid.
   const held = available === undefined ? wished : stepsHeldBy(2n * available, tasksAtLimit(taskCount), cost);
   return min(PROVABLE_STEPS, (max(least, min(wished, held)) / second) * second);
