@@ -3,12 +3,14 @@
 import contextlib
 import io
 import re
+import tempfile
 import unittest
 from unittest import mock
 
 import joblib
 
 import conun
+from conun.display import Display
 
 PLAN = r"conun: tasks .*\n +cost .* CON .*\n +budget .*\n +results .*fraud proofs.*\nconun: job 0x\w{64}\n"
 TIME_AND_COST = r"in (\d+ min )?\d+ s for about [\d.]+ CON"
@@ -26,6 +28,7 @@ class Terminal(io.StringIO):
 
 class Printing(unittest.TestCase):
     def setUp(self):
+        self.enterContext(contextlib.chdir(self.enterContext(tempfile.TemporaryDirectory())))
         self.enterContext(mock.patch("conun.display.LINE_EVERY_SECONDS", float("inf")))
 
     def printed(self, text, pattern):
@@ -44,6 +47,19 @@ class Printing(unittest.TestCase):
                 list(executor.map(abs, range(count)))
         jobs, _, last = self.printed(log.getvalue(), PLAN + SUMMARY + TOTAL).groups()[-3:]
         self.assertEqual((jobs, last), ("3", executor.jobs[-1]))
+
+    def test_a_much_larger_job_shows_its_plan_and_an_unfinished_one_is_named(self):
+        with contextlib.redirect_stderr(io.StringIO()) as log:
+            display = Display(True)
+            for total in 1, 2, 500:
+                job = display.begin(total)
+                display.command_note(job, f"tasks {total}", "plan")
+                display.posted(job, f"0x{total}")
+                if total == 500:
+                    display.completed(job, "0x500", 10**17, "passed")
+                display.end(job)
+        plans = "conun: tasks 1\nconun: job 0x1\nconun: tasks 500\nconun: job 0x500\n"
+        self.printed(log.getvalue(), plans + r"conun: 500 results .* 0\.1 CON, not counting 2 unfinished jobs; .*\n")
 
     def test_a_log_gets_progress_lines_while_joblib_runs(self):
         self.enterContext(mock.patch("conun.display.LINE_EVERY_SECONDS", 0))

@@ -39,6 +39,7 @@ class JobProgress:
     computed: int = 0
     status: str = ""
     plan: str = ""
+    is_unfinished: bool = False
 
 
 @dataclasses.dataclass
@@ -46,6 +47,8 @@ class Totals:
     """Of the jobs that have completed. seconds: while any job was running. spent: in wei."""
 
     jobs: int = 0
+    # Posted jobs that were cancelled or have failed. Their cost is not known here.
+    others: int = 0
     results: int = 0
     seconds: float = 0
     spent: int = 0
@@ -57,6 +60,8 @@ class Totals:
         minutes, seconds = divmod(max(1, round(self.seconds)), 60)
         elapsed = f"{minutes} min {seconds} s" if minutes else f"{seconds} s"
         cost = f"about {Context(prec=4).divide(self.spent, 10**18):f} CON"
+        if self.others:
+            cost += f", not counting {self.others:,} unfinished job{'' if self.others == 1 else 's'}"
         if self.jobs == 1:
             return f"{results} in {elapsed} for {cost}; spot checks: {self.last_evidence}"
         return f"{results} of {self.jobs:,} jobs in {elapsed} for {cost}; the last job was {self.last_job}"
@@ -90,23 +95,26 @@ class Display:
             self._draw()
             return self._running[-1]
 
-    def note(self, text: str, topic: str | None = None) -> None:
-        """Prints the first note of each topic, which is its text by default."""
+    def note(self, text: str) -> None:
+        self._print_once(text, topic=text)
+
+    def _print_once(self, text: str, topic: str) -> None:
         with self._lock:
-            is_new = self._is_verbose or (topic or text) not in self._printed
+            is_new = self._is_verbose or topic not in self._printed
             if is_new and (self._is_wanted or text.startswith("warning:")):
-                self._printed.add(topic or text)
+                self._printed.add(topic)
                 self._write(text)
 
     def command_note(self, job: JobProgress, text: str, kind: str | None) -> None:
         if kind == "status" and not self._is_verbose:
             job.status = as_text(text)
         elif kind == "plan":
-            job.plan = text
-            # A plan with other rows, such as that of long tasks or one with warnings, is another topic.
-            self.note(text, " ".join(re.findall(r"(?m)^\S+", text)))
+            job.plan += f"\n{text}"
+            # A plan is new if it has other rows, as with long tasks or warnings, or another order of magnitude.
+            rows = re.findall(r"(?m)^\S+", text)
+            self._print_once(text, f"{len(str(job.total))} {rows}")
         elif text.startswith("warning: posting anyway") and not self._is_wanted:  # the reasons are in the plan
-            self.note(f"{text}\n{job.plan}".rstrip())
+            self.note(text + job.plan)
         else:
             self.note(text)
 
@@ -127,8 +135,13 @@ class Display:
             if self._bar is not None and not is_notebook():
                 self._bar.clear()
 
+    def posted(self, job: JobProgress, job_id: str) -> None:
+        job.is_unfinished = True
+        self.command_note(job, f"job {job_id}", "plan")
+
     def completed(self, job: JobProgress, job_id: str | None, spent: int, evidence: str) -> None:
         with self._lock:
+            job.is_unfinished = False
             self._totals.jobs += 1
             self._totals.results += job.total
             self._totals.spent += spent
@@ -140,6 +153,7 @@ class Display:
             if job not in self._running:
                 return
             self._running.remove(job)
+            self._totals.others += job.is_unfinished
             self._ended.total += job.total
             self._ended.computed += job.computed
             if self._running:

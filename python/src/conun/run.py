@@ -273,7 +273,7 @@ class Run:
                 case {"event": "posted", "jobId": job}:
                     self.job = job
                     self._trust(bool(event.get("pool")))
-                    self._display.note(f"job {job}", topic="job")
+                    self._display.posted(self._progress, job)
                 case {"event": "progress", "text": text}:
                     self.status = as_text(text)
                     self._display.progress(self._progress, self.status)
