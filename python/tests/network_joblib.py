@@ -1,6 +1,9 @@
 """scikit-learn on the local network."""
 
-from joblib import parallel_config
+import tempfile
+
+import numpy
+from joblib import Parallel, delayed, parallel_config
 from jobs import WithJobs
 from searches import assert_same_search, searched
 
@@ -13,3 +16,15 @@ class Searching(WithJobs):
             search = searched()
         assert_same_search(self, *search)
         self.assertEqual([one["tasks"] for one in self.posted], [6])
+
+    def test_large_and_mapped_arrays_are_sent_once_and_can_be_read(self):
+        def read(array, table, at):
+            array += 1
+            return float(array[at, 1] + table[at]), array.flags.aligned, type(table).__name__
+
+        array = numpy.arange(100_000.0).reshape((-1, 2), order="F")
+        table = numpy.memmap(self.enterContext(tempfile.TemporaryFile()), "int64", "w+", shape=10_000)
+        table[:] = 7
+        got = Parallel(backend="conun", trial=False)([delayed(read)(array, table, at) for at in range(5)])
+        self.assertEqual(got, [(50_008.0 + at, True, "memmap") for at in range(5)])
+        self.assertLess(self.posted[0]["bytes"], 1.1 * (array.nbytes + table.nbytes))

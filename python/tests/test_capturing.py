@@ -10,6 +10,7 @@ import random
 import subprocess
 import sys
 import unittest
+from unittest import mock
 
 import numpy
 from captures import Calls, Scripts, in_one_process, size_of
@@ -18,9 +19,11 @@ from test_trial import tried
 
 import conun
 from conun.chunks import MAX_BYTES, ChunkFile, ChunkStore
+from conun.iterables import is_passive
 from conun.parcel import Parcel
 from conun.remote.captured import Reader
 from conun.sharing import CommonData
+from conun.snapshot import Snapshot
 
 SWEPT = """
     import dataclasses, functools
@@ -83,6 +86,16 @@ class Sweeps(Scripts):
         self.assertEqual(in_one_process(parcel), list("aba"))
         self.assertIn("swept.MODE has changed between calls", parcel.warnings[0])
 
+    def test_of_a_large_variable_of_a_module(self):
+        calls, module = Calls(), self.module("swept", "W = bytearray(10**6)\ndef read():\n    return W[0]")
+        for module.W[0] in range(3):
+            calls.submit(module.read)
+        self.assertEqual(in_one_process(calls.parcel()), [0, 1, 2])
+
+    def test_only_inputs_that_run_no_code_skip_the_comparison(self):
+        self.assertTrue(is_passive(enumerate(zip([1], {}.items(), strict=False))))
+        self.assertFalse(is_passive(enumerate(zip([1], (one for one in [1]), strict=False))))
+
     def test_calls_do_not_share_a_job_across_a_reload(self):
         calls, module = Calls(), self.module("swept", "def read():\n    return 1")
         calls.submit(module.read)
@@ -119,6 +132,21 @@ class CommonDataIsSentOnce(Scripts):
         parcel = calls.parcel()
         self.assertEqual(in_one_process(parcel), [["x" * step, "word 49999", step // 4] for step in range(8)])
         self.assertLess(size_of(parcel), 1.1 * len(pickle.dumps((script.words, array))))
+
+    def test_also_if_few_tasks_use_each_part(self):
+        calls, sets = Calls(), [random.Random(seed).randbytes(2**17) for seed in range(20)]
+        for one in sets * 5:
+            calls.submit(len, one)
+        self.assertLess(size_of(calls.parcel()), 1.1 * sum(map(len, sets)))
+
+    def test_and_is_not_measured_for_each_object_that_refers_to_it(self):
+        calls, world = Calls(), list(range(10_000))
+        agents = [[world] for _ in range(500)]
+        with mock.patch("conun.capturing.Snapshot", wraps=Snapshot) as measure:
+            for _ in range(3):
+                calls.submit(lambda all: len({id(one[0]) for one in all}), agents[:])
+        self.assertLess(measure.call_count, 50)
+        self.assertEqual(in_one_process(calls.parcel()), [1] * 3)
 
     def test_and_is_not_serialized_for_each_call(self):
         calls, script, array = Calls(), self.script(SWEPT), numpy.ones(100_000)

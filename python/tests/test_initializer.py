@@ -65,6 +65,51 @@ class Initializers(Scripts):
     def test_and_those_of_a_module(self):
         self.assert_kept(self.module("worker", WORKER))
 
+    def test_what_it_assigns_changes_only_those_variables(self):
+        source = """
+            class Settings:
+                scale = 1
+            READY = False
+            DEFAULTS = [1]
+            CHOSEN = DEFAULTS
+            def load(name):
+                global READY, CHOSEN
+                READY, CHOSEN = True, [2]
+                setattr(Settings, name, 5)
+        """
+        module = self.module("worker", source)
+        module.Settings.scale, calls = 2, Calls(module.load, "scale", **NATIVE)
+        calls.submit(lambda flag=False, old=module.CHOSEN: [flag, old, module.CHOSEN, module.Settings.scale])
+        self.assertEqual(in_one_process(calls.parcel()), [[False, [1], [2], 5]])
+
+    def test_a_kept_process_keeps_classes_and_reseeds_generators_in_closures(self):
+        script = self.script("""
+            import dataclasses, enum, random
+            class Color(enum.Enum):
+                RED = 1
+            @dataclasses.dataclass(frozen=True)
+            class Key:
+                color: Color = Color.RED
+            class Plain:
+                pass
+            def load():
+                global seen, draw
+                seen, dice = set(), random.Random(1)
+                draw = lambda: dice.random()
+            def read():
+                seen.add((Key(), Plain))
+                return len(seen), hasattr(Plain, "added"), draw()
+        """)
+        calls = Calls(script.load, **NATIVE)
+        script.Plain.added = 1
+        calls.submit(script.read)
+        del script.Plain.added
+        calls.submit(script.read)
+        parcel = calls.parcel()
+        first, second = in_one_process(parcel)
+        self.assertEqual((first[:2], second[:2]), ([1, True], [1, False]))
+        self.assertEqual([one[2] for one in results_of(parcel)], [first[2], second[2]])
+
     def test_in_the_sandbox_it_runs_for_each_task_with_new_random_numbers(self):
         script = self.script(WORKER)
         calls = Calls(script.load, "m")

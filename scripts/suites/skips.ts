@@ -1,12 +1,15 @@
 import { existsSync } from "node:fs";
 import { add, broken, type Outcome } from "./outcome.ts";
 
+/** Only Debian 12 packages the tests of CPython 3.11. */
+const CPYTHON_SKIPS = existsSync("/usr/lib/python3.11/test/test_concurrent_futures.py") ? 0 : 1;
+
 /** How many tests of a file may be skipped in CI, and why. Any other skip means that a tool is missing. */
 export const EXPECTED_SKIPS: Readonly<Record<string, number>> = {
   // It checks what root does.
   "subgraph/test/programs.test.ts": process.getuid?.() === 0 ? 0 : 1,
-  // Only Debian 12 packages the tests of CPython 3.11.
-  "test/scenarios/python.heavy.test.ts": existsSync("/usr/lib/python3.11/test/test_concurrent_futures.py") ? 0 : 1,
+  "test/scenarios/python.heavy.test.ts": CPYTHON_SKIPS,
+  "test/scenarios/python-executor.heavy.test.ts": CPYTHON_SKIPS,
   // Only x64 processors can lack SIMD.
   "vm/test/hash.test.ts": process.arch === "x64" ? 0 : 1,
 };

@@ -12,12 +12,15 @@ from .context import ChunkSender, Context, LiveContext, ReferringSender, Scopes
 from .initializer import Initializer, references_to
 from .modules import imported_sources, own_modules
 from .remote.captured import ObjectId
+from .remote.restoring import Variable
 from .sending import READS_HINTS, Needs, needs_identity
-from .settings import ModuleSettings, Variable
+from .settings import ModuleSettings
 from .snapshot import Snapshot
 
 # An argument of this size that consecutive calls have moves to their context.
 LARGE_BYTES = 2**14
+# Measuring one reads all that it refers to, which may be the same for thousands of them.
+MAX_LARGE_ARGUMENTS = 16
 MAX_LIVE_CONTEXTS = 16
 
 
@@ -38,16 +41,22 @@ class CallSender(ChunkSender):
     ) -> None:
         super().__init__(needs, store, scopes)
         self._recurring, self._is_root = recurring, is_root
+        self._examined: dict[int, Any] = {}
+        self._large = 0
         self.roots: list[Any] = []
         self.numbers: dict[int, int] = {}
 
     def persistent_id(self, value: Any) -> int | None:
         key = id(value)
-        if key not in self._recurring and not isinstance(value, (type, types.FunctionType)):
+        is_data = not isinstance(value, (type, types.FunctionType))
+        if is_data and key not in self._recurring:
             return None
-        if key not in self.numbers and self._is_root(value):
-            self.numbers[key] = len(self.roots)
-            self.roots.append(value)
+        if key not in self._examined and (not is_data or self._large < MAX_LARGE_ARGUMENTS):
+            self._examined[key] = value
+            if self._is_root(value):
+                self.numbers[key] = len(self.roots)
+                self.roots.append(value)
+                self._large += is_data
         return self.numbers.get(key)
 
 

@@ -54,7 +54,7 @@ def portable(kind: type, reduced: tuple[Any, ...], hints: dict[str, Any]) -> tup
             None,
             making.fill_enum,
         )
-    return make, arguments, (attributes, slots), None, None, fill
+    return make, arguments, (fill, attributes, slots), None, None, making.fill_plain_class
 
 
 def annotations_of(value: Any) -> dict[str, Any]:

@@ -27,6 +27,12 @@ from .trial import Trial
 QUIET_SECONDS = 0.2
 GATHERING_SECONDS = 5
 POLL_SECONDS = 0.02
+# Captures that each take longer than the first time get a note, once they have taken the second together.
+SLOW_CAPTURE_SECONDS, SLOW_TOTAL_SECONDS = 0.02, 10
+SLOW = (
+    "submitting is slow, because each call's data is checked for changes. "
+    "Give large data to an initializer, or all inputs as a list to executor.map or Parallel"
+)
 MAX_CALLS_PER_JOB = 100_000
 # Each has a command, which may need a gigabyte. With a budget there is one, because a job gets all that is left.
 MAX_JOBS_AT_ONCE = 4
@@ -61,7 +67,7 @@ class Dispatcher:
         self._threads: set[threading.Thread] = set()
         self._runs: list[Run] = []
         self._jobs: list[str] = []
-        self._first_at = self._last_at = 0.0
+        self._first_at = self._last_at = self._slow_seconds = 0.0
         self._taken = self._capturing = 0
         self._last_interrupt: object = None
         self.broken: BrokenProcessPool | None = None
@@ -90,7 +96,11 @@ class Dispatcher:
             with self._state:
                 self._capturing -= 1
                 self._last_at = time.monotonic()
-                self._first_at = min(self._first_at + self._last_at - started, self._last_at)
+                seconds = self._last_at - started
+                self._first_at = min(self._first_at + seconds, self._last_at)
+                self._slow_seconds += seconds if seconds > SLOW_CAPTURE_SECONDS else 0
+            if self._slow_seconds > SLOW_TOTAL_SECONDS:
+                self._display.note(SLOW)
 
     def call_of(self, parts: list[Captured | CannotTravel]) -> Call:
         return Call(parts, CallFuture(self.cancel), self._capturer.edition)

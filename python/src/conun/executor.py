@@ -4,7 +4,6 @@ import concurrent.futures
 import itertools
 import operator
 import os
-import sys
 import time
 from collections.abc import Callable, Generator, Iterable, Iterator, Sequence
 from concurrent.futures import Future
@@ -14,13 +13,13 @@ from typing import Any, ParamSpec, TypeVar, Unpack
 from .dispatcher import Dispatcher
 from .errors import Caller
 from .initializer import Initializer
+from .iterables import is_passive
 from .options import JobOptions, check_function
 from .remote.calls import call_chunk
 from .request import Request
 
 P = ParamSpec("P")
 R = TypeVar("R")
-PASSIVE = list, tuple, range, str, bytes, set, frozenset, dict, itertools.repeat, itertools.count, itertools.product
 
 
 class Executor(concurrent.futures.Executor):
@@ -115,12 +114,6 @@ class Executor(concurrent.futures.Executor):
     def __exit__(self, kind: type[BaseException] | None, *_: Any) -> None:
         """An exception cancels the remaining calls: they would cost money."""
         self.shutdown(cancel_futures=kind is not None)
-
-
-def is_passive(iterable: object) -> bool:
-    """Whether reading it runs none of the requester's code, which could change the function or earlier inputs."""
-    arrays = getattr(sys.modules.get("numpy"), "ndarray", None), getattr(sys.modules.get("pandas"), "Series", None)
-    return type(iterable) in (*PASSIVE, *arrays)
 
 
 def batched(values: Iterator[R], size: int) -> Iterator[list[R]]:

@@ -22,6 +22,7 @@ from .capturing import Captured
 from .dispatcher import MAX_CALLS_PER_JOB, Dispatcher
 from .errors import Caller, CannotTravel, ConunError
 from .initializer import Initializer
+from .iterables import is_passive
 from .options import JobOptions
 from .remote.calls import call_batch, fit_and_score, require_sklearn, timed_fit_and_score
 from .sending import Reference
@@ -99,7 +100,10 @@ class Backend(ParallelBackendBase):  # type: ignore[misc]
         return type(parallel).dispatch_one_batch(parallel, items)
 
     def _capture(self, call: tuple[Any, ...]) -> Captured:
-        captured = self._dispatcher.capture((self._run_batch, ([adapted(self._options, *call)],), {}))
+        # The first call of a loop is always compared.
+        is_unchanged = self.parallel.n_dispatched_tasks > 0 and self._collected is not None
+        is_unchanged &= is_passive(self.parallel._original_iterator)
+        captured = self._dispatcher.capture((self._run_batch, ([adapted(self._options, *call)],), {}), is_unchanged)
         if isinstance(captured, CannotTravel):
             raise captured
         return captured

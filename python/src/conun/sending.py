@@ -303,7 +303,7 @@ def needs_identity(value: Any) -> bool:
     """Whether a task could tell it from a copy that was pickled separately."""
     if isinstance(value, (type, types.FunctionType)):
         return not cloudpickle.cloudpickle._should_pickle_by_reference(value)
-    return type(value) not in (*WITHOUT_IDENTITY, types.BuiltinFunctionType)
+    return type(value) not in (*WITHOUT_IDENTITY, bool, types.BuiltinFunctionType)
 
 
 def is_bare(value: object, own: set[str]) -> bool:

@@ -9,6 +9,8 @@ from .remote.captured import Pieces
 
 # Every task reads all common chunks, so a chunk is common only if at least one task in so many uses it.
 SHARE_OF_TASKS = 16
+# Rarer ones are common too if together they are at most this large, and save more than that.
+RARE_BYTES = 8 * 2**20
 # A reference to a shorter one would save little.
 MIN_BYTES = 128
 
@@ -21,11 +23,13 @@ def common_chunks(tasks: list[list[Captured]]) -> dict[bytes, int]:
         uses.update(dict.fromkeys(context.chunks, count))
     in_contexts = set(uses)
     uses.update(chunk for calls in tasks for call in calls for chunk in dict.fromkeys(call.chunks))
-    return {
-        chunk: count
-        for chunk, count in uses.items()
-        if len(chunk) >= MIN_BYTES and count * SHARE_OF_TASKS >= len(tasks) and (count > 1 or chunk in in_contexts)
+    repeated = {
+        chunk: count for chunk, count in uses.items() if len(chunk) >= MIN_BYTES and (count > 1 or chunk in in_contexts)
     }
+    frequent = {chunk: count for chunk, count in repeated.items() if count * SHARE_OF_TASKS >= len(tasks)}
+    rare = {chunk: count for chunk, count in repeated.items() if count > 1 and chunk not in frequent}
+    saved = sum(len(chunk) * (count - 1) for chunk, count in rare.items())
+    return frequent | rare if sum(map(len, rare)) <= RARE_BYTES < saved else frequent
 
 
 class CommonData:

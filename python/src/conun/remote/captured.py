@@ -73,7 +73,7 @@ class Runner(Loader):
     def _enter(self, context: Pieces) -> None:
         self._context = None
         restoring.undo()
-        forget_classes()
+        self._forget_classes()
         unpickler = self._unpickler(context)
         self._roots = unpickler.load()
         settings, self._generators = unpickler.load()
@@ -81,6 +81,9 @@ class Runner(Loader):
             apply(*setting)
         self._memo = functools.cache(unpickler.memo.copy)
         self._context = context
+
+    def _forget_classes(self) -> None:
+        forget_classes()
 
     def _unpickler(self, pieces: Pieces) -> Any:
         return Unpickler(io.BufferedReader(Reader(pieces, self._common)), self._find)

@@ -1,5 +1,10 @@
 """Runs an executor's initializer before the first call of a process, and keeps its variables for all calls."""
 
+import contextlib
+import functools
+import gc
+import importlib
+import itertools
 import sys
 import types
 from collections.abc import Iterable
@@ -12,6 +17,7 @@ from .task import own_names
 
 # Larger containers hold data, and are not searched for random generators.
 SEARCHED_ITEMS = 100
+SEARCHED_OBJECTS = 20_000
 
 
 class InitializerFailed(Exception):
@@ -38,8 +44,6 @@ class InitializedRunner(Runner):
                 self._error = error
         if (failure := self._error) is not None:
             raise InitializerFailed(f"{type(failure).__name__}: {failure}").with_traceback(failure.__traceback__)
-        # An earlier task may have changed its context.
-        self._context = None
         for stream, one in enumerate(self._own_generators):
             seed_generator(one, seed + b"initializer", stream)
         return super().load(seed, calls)
@@ -52,7 +56,7 @@ class InitializedRunner(Runner):
         if torch := sys.modules.get("torch"):
             torch.manual_seed(int.from_bytes(self._seed[:7]))
         own = restoring.own_modules or own_names()
-        before = module_variables(own)
+        before = self._before = module_variables(own)
         function(*arguments)
         after = module_variables(own)
         restoring.keep({place for place, value in after.items() if place not in before or before[place] is not value})
@@ -72,28 +76,39 @@ class InitializedRunner(Runner):
             for scope, variables in kept:
                 scope.update(variables)
 
+    def _forget_classes(self) -> None:
+        """The process may hold objects of an earlier context's classes, so these are filled again instead."""
+
     def _find(self, key: Any) -> Any:
         match key:
             case [place]:
                 return self._objects[place]
             case module, name:
-                return getattr(sys.modules[module], name)
+                # The initializer may have given the variable another object since.
+                holder = importlib.import_module(module)
+                place = id(holder), name
+                return self._before[place] if place in self._before else getattr(holder, name)
         return super()._find(key)
 
 
-def module_variables(own: set[str]) -> dict[restoring.Place, Any]:
-    places = sorted(place for found in restoring.variables_of(own - {"conun"}).values() for place in found)
-    return {(module, name): vars(sys.modules[module])[name] for module, name in places if not name.startswith("__")}
+def module_variables(own: set[str]) -> dict[restoring.Variable, Any]:
+    """Those of the requester's modules, and of the classes that they define."""
+    names = sorted({module for found in restoring.variables_of(own - {"conun"}).values() for module, _ in found})
+    holders: list[Any] = [sys.modules[name] for name in names]
+    values = [one for module in holders for one in vars(module).values()]
+    holders += [one for one in values if isinstance(one, type) and one.__module__ in names]
+    return {(id(one), name): value for one in holders for name, value in vars(one).items() if not name.startswith("__")}
 
 
 def generators_in(values: list[Any], own: set[str]) -> list[Any]:
     """Without a new seed, these would give each process the same numbers."""
     seen: dict[int, Any] = {}
-    for value in values:
+    for value in itertools.islice(values, SEARCHED_OBJECTS):
         if id(value) not in seen:
             seen[id(value)] = value
             values.extend(children_of(value, own))
-    return list(filter(is_generator, seen.values()))
+    of_torch = getattr(sys.modules.get("torch"), "Generator", None)
+    return [one for one in seen.values() if is_generator(one) or type(one) is of_torch]
 
 
 def children_of(value: Any, own: set[str]) -> Iterable[Any]:
@@ -102,8 +117,12 @@ def children_of(value: Any, own: set[str]) -> Iterable[Any]:
         return () if len(value) > SEARCHED_ITEMS else value.values() if kind is dict else value
     if kind is getattr(sys.modules.get("numpy.random"), "Generator", None):
         return [value.bit_generator]
-    if kind in (types.MethodType, types.BuiltinMethodType):
-        return [value.__self__]
-    module = str((value if isinstance(value, (type, types.FunctionType)) else kind).__module__)
-    is_searched = module.partition(".")[0] in own or module in ("types", "_thread")
-    return getattr(value, "__dict__", {}).values() if is_searched else ()
+    if kind in (types.MethodType, types.BuiltinMethodType, types.CellType, functools.partial):
+        return gc.get_referents(value)
+    if isinstance(value, (type, types.FunctionType)) and str(value.__module__).partition(".")[0] not in own:
+        return ()
+    if kind is types.FunctionType:
+        return value.__closure__, value.__defaults__, value.__kwdefaults__, vars(value)
+    with contextlib.suppress(Exception):  # it has no attributes
+        return () if isinstance(value, types.ModuleType) else list(vars(value).values())
+    return ()

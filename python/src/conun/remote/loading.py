@@ -105,6 +105,8 @@ def seed_generator(generator: Any, seed: bytes, stream: int) -> None:
     key = seed + (LIBRARY_STREAMS + stream).to_bytes(4)
     if isinstance(generator, random.Random):
         generator.seed(key)
+    elif hasattr(generator, "manual_seed"):  # of torch
+        generator.manual_seed(random.Random(key).getrandbits(63))
     elif hasattr(generator, "set_state"):  # numpy.random, or a RandomState
         generator.seed(list(key))
     elif generator is not None:  # a BitGenerator

@@ -3,7 +3,10 @@
 import collections
 import dataclasses
 import functools
+import weakref
 from typing import Any
+
+_filled: weakref.WeakKeyDictionary[type, set[str]] = weakref.WeakKeyDictionary()
 
 
 def library_value(library: str, *parts: Any) -> Any:
@@ -42,8 +45,25 @@ def fill_class(kind: type, attributes: dict[str, Any]) -> None:
         setattr(kind, name, value)
 
 
+def fill_plain_class(kind: type, state: Any) -> None:
+    fill, attributes, slots = state
+    drop_others(kind, attributes)
+    fill(kind, (attributes, slots))
+
+
+def drop_others(kind: type, attributes: dict[str, Any]) -> None:
+    """A kept process fills a class again for other calls, which must not see what only the last ones had."""
+    for name in _filled.get(kind, set()) & vars(kind).keys() - attributes.keys():
+        delattr(kind, name)
+    _filled[kind] = set(attributes)
+
+
 def fill_dataclass(kind: type, state: Any) -> None:
     attributes, fields, passing, options, types = state
+    drop_others(kind, attributes)
+    if "__dataclass_fields__" in vars(kind):
+        fill_class(kind, attributes)
+        return
     fill_class(kind, attributes | {name: dataclasses.field(**field) for name, field in fields.items()})
     kind.__annotations__ = {name: dataclasses.InitVar if name in passing else object for name in fields}
     made: Any = dataclasses.dataclass(**options)(kind)

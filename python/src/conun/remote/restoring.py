@@ -9,12 +9,14 @@ from .task import own_names
 
 # A module, and a variable of it.
 Place = tuple[str, str]
+# The id of a module, class or function, and the name of its variable.
+Variable = tuple[int, str]
 # The local trial sets these. In a task, they are next to this package.
 own_modules: set[str] = set()
 # What reverts each change, for a process that runs calls with other settings next.
 _undoing: list[Callable[[], object]] = []
 # The variables that an initializer has assigned.
-_kept: set[Place] = set()
+_kept: set[Variable] = set()
 
 
 def variables_of(own: set[str], loaded: list[str] | None = None) -> dict[int, list[Place]]:
@@ -32,10 +34,10 @@ def undo() -> None:
         _undoing.pop()()
 
 
-def keep(places: set[Place]) -> None:
+def keep(variables: set[Variable]) -> None:
     """Makes the changes so far permanent, and protects these variables from later ones."""
     _undoing.clear()
-    _kept.update(places)
+    _kept.update(variables)
 
 
 def is_only_at(value: object, places: list[Place]) -> bool:
@@ -45,7 +47,7 @@ def is_only_at(value: object, places: list[Place]) -> bool:
 
 def assign(holder: Any, name: str, value: Any, places: list[Place]) -> None:
     """places: the requester's variables with this value. A container is changed in place, for code that holds it."""
-    if (getattr(holder, "__name__", None), name) in _kept:
+    if (id(holder), name) in _kept:
         return
     old: Any = getattr(holder, "__dict__", {}).get(name)
     if old is not value and type(old) is type(value) and type(old) in (dict, set, list) and is_only_at(old, places):
