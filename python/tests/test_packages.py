@@ -79,6 +79,8 @@ class Packages(unittest.TestCase):
     def test_packages_from_folders_and_repositories_are_not_taken_from_an_index(self):
         self.install("edited", files=["__editable___finder.py"], origin={"dir_info": {"editable": True}})
         self.install("forked", origin={"vcs_info": {}})
+        self.install("zipped", origin={"url": "https://host.example/main.zip", "archive_info": {}})
+        self.assertRaisesRegex(conun.CannotTravel, "source archive", self.select, "import zipped")
         self.install("user", "forked")
         self.install("built", origin={"url": "file:///built-1.0-py3-none-any.whl", "archive_info": {}})
         self.assertRaisesRegex(conun.CannotTravel, "edited was installed from a folder", self.select, "import edited")

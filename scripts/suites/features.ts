@@ -36,7 +36,7 @@ export const FEATURES: Readonly<Record<string, readonly string[]>> = {
     "test/differential/python.heavy.test.ts",
   ],
   "guides/programs-by-name": ["cli/test/journeys.heavy.test.ts"],
-  "guides/python": [scenario("python")],
+  "guides/python": [scenario("python-installed"), scenario("python")],
   "guides/python-packages": [scenario("python-numpy")],
   "guides/scripting": ["cli/test/local.test.ts"],
   "guides/solidity": [scenario("packages")],

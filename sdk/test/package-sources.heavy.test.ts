@@ -34,7 +34,8 @@ function release(origin, name, version, { requires = "", year = 2020 } = {}) {
 const PUBLIC = release("public", "lab", "1.0");
 const PRIVATE = release("private", "lab", "1.0");
 const USER = release("public", "user", "1.0", { requires: "lab" });
-const RELEASES = [PUBLIC, PRIVATE, USER, release("public", "lab", "2.0", { year: 2025 })];
+const STRICT = release("public", "strict", "1.0", { requires: "lab>=2" });
+const RELEASES = [STRICT, PUBLIC, PRIVATE, USER, release("public", "lab", "2.0", { year: 2025 })];
 
 describe("the sources of Python packages", function () {
   this.timeout(600_000);
@@ -130,6 +131,11 @@ describe("the sources of Python packages", function () {
       const project = { "uv.toml": `index-url = "${secret()}"` };
       expect(await build(declaring([], project))).to.equal("private lab 1.0");
       expect(await build(declaring(['tool.uv.prerelease = "allow"'], project))).to.equal("private lab 1.0");
+      const forPip = { "uv.toml": `pip.index-url = "${secret()}"` };
+      expect(await build(declaring(["[tool.uv]"], forPip))).to.equal("private lab 1.0");
+      process.env.UV_CONFIG_FILE = join(folderOf(project), "uv.toml");
+      expect(await build(declaring(["[tool.uv]"]))).to.equal("private lab 1.0");
+      delete process.env.UV_CONFIG_FILE;
       process.env.UV_INDEX = secret();
       expect(await build(declaring([]))).to.equal("private lab 1.0");
     });
@@ -154,6 +160,31 @@ describe("the sources of Python packages", function () {
     const script = scriptOf(header('dependencies = ["user", "absent", "lab"]', ...explicit()));
     expect(await sandbox(script, "user")).to.equal("private lab 1.0, public user 1.0");
     expect(notices[0]).to.match(/^warning: absent is left out/);
+  });
+
+  it("sandbox: stay those of pip if it has its own, and unused settings are named", async () => {
+    const wheels = folderOf({ [PRIVATE.filename]: PRIVATE.bytes });
+    Object.assign(process.env, { PIP_FIND_LINKS: wheels, PIP_NO_INDEX: "1", UV_DEFAULT_INDEX: urlOf("public") });
+    expect(await sandbox(declaring([]))).to.equal("private lab 1.0");
+    expect(notices.splice(0)[0]).to.match(/^warning: uv's indexes are not used/);
+    await sandbox(declaring(["[tool.uv]"]));
+    expect(notices[0]).to.match(/^warning: .*without pip's setting find-links, no-index$/);
+  });
+
+  it("sandbox: another script's header gives only what is imported", async () => {
+    const declaration = await findDeclaration(scriptOf(header('dependencies = ["numpy", "lab"]')));
+    const { files } = await packagesFor(
+      declaration,
+      [{ module: "numpy", names: [], place: "top" }],
+      { onNotice },
+      true,
+    );
+    expect(files.size).to.equal(0);
+    expect(notices.join()).to.match(/^left out .*: lab$/);
+  });
+
+  it("image: has no password from the header of a module", async () => {
+    expect(await image(scriptOf("import train", { "train.py": header(...explicit()) }))).to.equal("");
   });
 
   it("image: is found again without a request, also with a new password", async () => {
@@ -182,6 +213,10 @@ describe("the sources of Python packages", function () {
       notices = [];
       await installed([PUBLIC, USER]);
       expect({ requests, notices }).to.deep.equal({ requests: 0, notices: [] });
+    });
+
+    it("keep versions that conflict with each other", async () => {
+      expect(await installed([PUBLIC, STRICT])).to.equal("public lab 1.0, public strict 1.0");
     });
 
     it("are never replaced by a public package of the same name", async () => {

@@ -170,6 +170,13 @@ describe("the requirements of a Python script", function () {
     expect(notices).to.have.length(1);
   });
 
+  it("compare constraints with the engine's versions too", async () => {
+    await writeFile(join(folder, "pins.txt"), "pandas==2.3.3");
+    await packed("import pandas", "pandas\n-c pins.txt");
+    await packed('# /// script\n# tool.uv.override-dependencies = ["pandas==2.3.3"]\n# ///\nimport pandas');
+    expect(notices.filter((text) => text.includes("instead of pandas==2.3.3"))).to.have.length(2);
+  });
+
   it("include what a package only tries to import, and all of a header", async () => {
     expect((await packed("import slug", "slug\nwords\nmodern")).files).to.have.members(["slug.py", "words.py"]);
     const { files, science } = await packed(`${header("slug", "modern", "regex")}import slug`);

@@ -82,8 +82,8 @@ class Package:
 
     @property
     def is_from_source(self) -> bool:
-        """Whether it was installed from a folder or a repository. An index may have other code under its name."""
-        return "dir_info" in self._origin or "vcs_info" in self._origin or not is_library(self.path.parent)
+        """Whether it came from a folder, repository or archive. An index may have other code under its name."""
+        return (bool(self._origin) and not self.wheel_url) or not is_library(self.path.parent)
 
     def modules_in(self, root: str) -> frozenset[str]:
         """Its modules and regular packages at or below a top-level name."""

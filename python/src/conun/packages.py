@@ -108,7 +108,7 @@ def select(imports: Mapping[str, Need], installed: Installation, has_base: bool 
         if source := next((one for one in needed if one.is_from_source), None):
             subject = root.name if source is root else f"{root.name} needs {source.name}, which"
             advice = f"Install {source.name} from a wheel (`pip wheel` builds one), or {DECLARE}"
-            report(f"{subject} was installed from a folder or a repository", advice, is_required)
+            report(f"{subject} was installed from a folder, repository or source archive", advice, is_required)
             continue
         for package, is_certain in needed.items():
             selection.packages[package] = selection.packages.get(package, False) or (is_required and is_certain)

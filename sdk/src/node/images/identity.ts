@@ -26,6 +26,6 @@ export async function identityOf(metadata: string): Promise<Identity> {
   };
 }
 
-/** Builds for different platforms have different files, so only their summaries can be compared. */
+/** Builds for different platforms have different files, so only their summaries can be compared, if they have any. */
 export const isSamePackage = (a: Identity, b: Identity): boolean =>
-  a.tags !== "" && a.tags === b.tags ? a.sources === b.sources : a.summary === b.summary;
+  a.tags !== "" && (a.tags === b.tags || a.summary === "") ? a.sources === b.sources : a.summary === b.summary;

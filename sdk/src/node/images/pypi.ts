@@ -73,16 +73,20 @@ export async function pypiLayer(
     const python = await interpreterFor(base.version, following);
     const failed = installed ? INSTALLED_FAILED : DECLARED_FAILED;
     const install = async (wanted: readonly Requirement[]): Promise<Site> =>
-      installWithUv(requestFor(wanted), await mkdtemp(join(folder, "uv-")), { ...following, python, failed });
+      installWithUv(requestFor(wanted), await mkdtemp(join(folder, "uv-")), {
+        ...following,
+        python,
+        failed,
+        overrides: installed !== undefined,
+      });
     const site = await (installed ? reproduce(installed, listed, install) : install(listed));
     if (python !== undefined) await compileBytecode(python, site.path, SITE, following);
-    else
-      following.onNotice?.(
-        `warning: tasks start slowly, because Python ${base.version} is not installed here to compile the packages`,
-      );
     const entries = await entriesOf(site.path, provided);
     const versions = Object.fromEntries([...site.distributions].map(([name, { version }]) => [name, version]));
-    return { entries, facts: { versions, libraries: await systemLibrariesOf(entries) } };
+    return {
+      entries,
+      facts: { versions, libraries: await systemLibrariesOf(entries), lacksBytecode: python === undefined },
+    };
   }
 
   const key = [await keyOf(requestFor(listed)), installed?.map(({ identity }) => identity)];
@@ -92,6 +96,11 @@ export async function pypiLayer(
   const { versions } = built.facts;
   const lacking = installed?.filter(({ name, isRequired }) => isRequired && replaced.includes(name) && !versions[name]);
   if (lacking?.length) built = await cachedLayer({ ...recipe, key: [key, lacking.map(({ name }) => name)] }, following);
+  if (built.facts.lacksBytecode) {
+    following.onNotice?.(
+      `warning: tasks start slowly, because there was no Python ${base.version} here to compile the packages. Install it, and delete the folder images of the cache`,
+    );
+  }
   return { layer: built.layer, ...built.facts };
 }
 

@@ -6,7 +6,7 @@ import { failure } from "../../errors/failure.ts";
 import { languageOf } from "../../scripts/program.ts";
 import { foreignImports } from "../../scripts/python-needs.ts";
 import { decodeText, encodingOf } from "../../scripts/text.ts";
-import { reviewDeclaration, withoutHeaderSecrets } from "../requirements/declared.ts";
+import { reviewDeclaration, withoutHeaderSecrets, withoutModuleSecrets } from "../requirements/declared.ts";
 import { modulesBeside } from "../scripts/modules.ts";
 import { reviewSources } from "../upload/sources.ts";
 import { inspectBase, type PythonBase } from "./base.ts";
@@ -43,7 +43,9 @@ export async function buildPythonImage(path: string, options: ContainerBuildOpti
   const packages = await packageLayers(environment, base, foreignImports(bytes, modules, []), options);
 
   const script = `/app/${basename(path)}`;
-  const entries: LayerEntries = new Map([...modules].map(([name, content]) => [`app/${name}`, { bytes: content }]));
+  const entries: LayerEntries = new Map(
+    [...withoutModuleSecrets(modules)].map(([name, content]) => [`app/${name}`, { bytes: content }]),
+  );
   const sent = withoutHeaderSecrets(bytes);
   entries.set(script.slice(1), encodingOf(sent) === "utf-8" ? { bytes: sent } : textEntry(decodeText(sent)));
   entries.set(`${STARTUP_FOLDER.slice(1)}/sitecustomize.py`, textEntry(STARTUP));

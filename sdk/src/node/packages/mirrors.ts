@@ -106,6 +106,12 @@ function pipSettings(env: NodeJS.ProcessEnv): Map<string, string> {
   return new Map([...entries, ...variablesOf(env, "pip_")]);
 }
 
+/** The names of pip's settings that are in use and choose sources other than its main index. */
+export function pipSourceSettings(): string[] {
+  const settings = pipSettings(process.env);
+  return ["extra-index-url", "find-links", "no-index"].filter((name) => settings.get(name));
+}
+
 /** The indexes of Python packages, in the order in which to ask them. */
 export function pypiMirrors(env: NodeJS.ProcessEnv = process.env): Mirror[] {
   const settings = pipSettings(env);

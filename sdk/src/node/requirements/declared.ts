@@ -26,6 +26,8 @@ export interface Requirements {
   readonly listed: readonly Requirement[];
   /** Lines with options for pip, such as its index. */
   readonly options: readonly string[];
+  /** Constraints and overrides. The installer reads them itself, but does not install the engine's packages. */
+  readonly constraints?: readonly Requirement[];
   /** A header's [tool.uv]. */
   readonly uv?: Readonly<Record<string, unknown>> | undefined;
   /** What is declared and has no effect. */
@@ -56,6 +58,9 @@ export function withoutHeaderSecrets(script: Uint8Array): Uint8Array {
   const cleaned = text.replace(LOOSE_HEADER, withoutSecrets);
   return cleaned === text ? script : new TextEncoder().encode(cleaned);
 }
+
+export const withoutModuleSecrets = (modules: ReadonlyMap<string, Uint8Array>): Map<string, Uint8Array> =>
+  new Map([...modules].map(([path, bytes]) => [path, path.endsWith(".py") ? withoutHeaderSecrets(bytes) : bytes]));
 
 /** As `findDeclaration`, with a warning if a script has a header that is not well-formed. */
 export async function reviewDeclaration(
@@ -105,6 +110,7 @@ export async function readRequirements(path: string, depth = 0): Promise<Require
   const listed: Requirement[] = [];
   const options: string[] = [];
   const ignored: string[] = [];
+  const constraints: Requirement[] = [];
   const text = (await textAt(path)).replace(/(^|\s)#.*/gm, "").replace(/\\\r?\n/g, " ");
   for (const line of text.split("\n").map((one) => one.trim())) {
     const [, option = "", value = ""] = /^(--[\w-]+|-\w)[ =]*["']?(.*?)["']?$/.exec(line) ?? [];
@@ -118,9 +124,13 @@ export async function readRequirements(path: string, depth = 0): Promise<Require
       listed.push(...included.listed);
       options.push(...included.options);
       ignored.push(...included.ignored);
-    } else options.push(file && ["-c", "--constraint"].includes(option) ? `-c ${JSON.stringify(file)}` : line);
+      constraints.push(...(included.constraints ?? []));
+    } else if (file && ["-c", "--constraint"].includes(option)) {
+      options.push(`-c ${JSON.stringify(file)}`);
+      constraints.push(...(await readRequirements(file, depth + 1)).listed);
+    } else options.push(line);
   }
-  return { listed, options, ignored };
+  return { listed, options, constraints, ignored };
 }
 
 const textAt = (path: string): Promise<string> =>

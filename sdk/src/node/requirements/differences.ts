@@ -16,14 +16,17 @@ export const describeIgnored = ({ ignored }: Requirements): string | undefined =
 
 /** The requirements that ask for one of the engine's packages in another version, or from another source. */
 export function describeFixedVersions(requirements: Requirements, path: string): string | undefined {
-  const { listed, uv = {} } = requirements;
+  const { listed, constraints = [], uv = {} } = requirements;
   const sources = withSources(requirements).map(({ name }) => name);
   const differences = [...PROVIDED].flatMap(([name, version]) => {
     // Several lines for one package have different markers.
-    const lines = listed.filter((one) => one.name === name).map(({ text }) => text.replace(/\s*;.*/, ""));
-    if (lines.length === 0) return [];
+    const groups = [listed, constraints]
+      .map((all) => all.filter((one) => one.name === name).map(({ text }) => text.replace(/\s*;.*/, "")))
+      .filter((lines) => lines.length > 0);
+    if (groups.length === 0) return [];
     if (sources.includes(name)) return [`${name} ${version} instead of the one in tool.uv.sources`];
-    if (!lines.some((line) => allows(line, version))) return [`${name} ${version} instead of ${lines.join(" or ")}`];
+    const unmet = groups.find((lines) => !lines.some((line) => allows(line, version)));
+    if (unmet) return [`${name} ${version} instead of ${unmet.join(" or ")}`];
     return uv["exclude-newer"] === undefined ? [] : [`${name} ${version} regardless of exclude-newer`];
   });
   if (differences.length === 0) return undefined;

@@ -7,14 +7,15 @@ import { failure } from "../../errors/failure.ts";
 import { ENGINES } from "../../scripts/engines.ts";
 import { entriesBelow } from "../images/layers.ts";
 import { withFolder } from "../packages/folders.ts";
+import { pipSourceSettings } from "../packages/mirrors.ts";
 import type { Following } from "../packages/progress.ts";
 import type { Requirement, Requirements } from "./declared.ts";
-import { checkLocalPaths, hasMissingPath } from "./differences.ts";
+import { checkLocalPaths, hasMissingPath, warn } from "./differences.ts";
 import { distributionOf, interpreter, resolveWheels } from "./pip.ts";
 import { conflictHint, PROVIDED } from "./provided.ts";
 import { isProvided, withSources } from "./selection.ts";
-import { installWithUv, LOCAL_FILES, type UvRequest } from "./uv-install.ts";
-import { needsUv, readUvSettings } from "./uv-settings.ts";
+import { installWithUv, LOCAL_FILES, type UvRequest, unusedPipSettings } from "./uv-install.ts";
+import { hasAmbientIndex, readUvSettings } from "./uv-settings.ts";
 import { fileChecker, unpackWheels } from "./wheels.ts";
 
 export interface Fetched {
@@ -52,7 +53,8 @@ export async function fetchPackages(
     (one) => one.name !== undefined && !chosen.includes(one) && !isProvided(one) && !hasMissingPath(one),
   );
   const settings = await readUvSettings(uv, cwd);
-  if (needsUv(settings)) {
+  const ofPip = pipSourceSettings();
+  if (uv !== undefined || (hasAmbientIndex(settings) && ofPip.length === 0)) {
     const withHashes = (line: string, one: Requirement): string =>
       [line, ...(isProvided(one) ? [] : one.hashes)].join(" --hash=");
     const lines = [...options, ...chosen.map((one) => withHashes(one.text, one))];
@@ -68,6 +70,12 @@ export async function fetchPackages(
       (one) => others.includes(one) && fetched.versions.has(one.name ?? ""),
     );
     return indirect.length === 0 ? fetched : fetchPackages([...chosen, ...indirect], requirements, source, following);
+  }
+  if (hasAmbientIndex(settings)) {
+    warn(
+      following,
+      `uv's indexes are not used, because pip has the setting ${ofPip.join(", ")}. To use them, add [tool.uv] to the header`,
+    );
   }
   const lines = [...options, ...chosen.map(({ text }) => text)];
   const constraints = others.map((one) => constraintOf(one, cwd));
@@ -85,6 +93,8 @@ function constraintOf({ name, text }: Requirement, cwd: string): string {
 }
 
 function fetchWithUv(request: UvRequest, source: string, following: Following): Promise<Fetched> {
+  const unused = unusedPipSettings(request);
+  if (unused.length > 0) warn(following, `uv fetches the packages, without pip's setting ${unused.join(", ")}`);
   const message = `The requirements in ${source} cannot be met on workers.`;
   const options = { ...following, python: interpreter(), failed: { code: "REQUIREMENTS_UNMET", message } } as const;
   return withFolder(async (folder) => {

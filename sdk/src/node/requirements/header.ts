@@ -3,7 +3,7 @@ import { parse } from "smol-toml";
 import * as z from "zod/mini";
 import { failure } from "../../errors/failure.ts";
 import { type Declaration, type Requirements, readRequirements, requirementOf, withoutSecrets } from "./declared.ts";
-import { ignoredKeys } from "./uv-settings.ts";
+import { ignoredKeys, stringsIn } from "./uv-settings.ts";
 
 const NOT_A_LIST = "`dependencies` is not a list of requirements";
 const headerSchema = z.object({
@@ -26,7 +26,16 @@ function fromHeader(path: string, header: string): Requirements {
     const { dependencies = [], tool } = headerSchema.parse(parse(header));
     const keys = ignoredKeys(tool?.uv ?? {}).map((key) => `tool.uv.${key}`);
     const lock = existsSync(`${path}.lock`) ? [`${path}.lock (give its \`uv export\` to --requirements)`] : [];
-    return { listed: dependencies.map(requirementOf), options: [], uv: tool?.uv, ignored: [...keys, ...lock] };
+    const constraints = stringsIn([tool?.uv?.["constraint-dependencies"], tool?.uv?.["override-dependencies"]]).map(
+      requirementOf,
+    );
+    return {
+      listed: dependencies.map(requirementOf),
+      options: [],
+      constraints,
+      uv: tool?.uv,
+      ignored: [...keys, ...lock],
+    };
   } catch (error) {
     const why = error instanceof z.core.$ZodError ? error.issues[0]?.message : (error as Error).message;
     throw failure("REQUIREMENTS_UNMET", withoutSecrets(`The header of ${path} is invalid: ${why}`), {

@@ -23,6 +23,8 @@ interface Selection {
 
 interface Script {
   readonly declaration: Declaration;
+  /** Whether the declaration is its own header, and so describes nothing else. */
+  readonly hasOwnHeader: boolean;
   /** What it imports from outside the standard library. */
   readonly foreign: readonly PythonImport[];
   /** The part of that which it cannot do without. */
@@ -33,12 +35,14 @@ interface Script {
  * Fetches the declared packages of a script, with their dependencies, and warns of each difference from the declaration.
  *
  * @param imports What the script and its modules import of others' code.
+ * @param isBorrowed Whether the declaration is that of another script, such as the one that calls `conun.map`.
  * @throws ConunError `REQUIREMENTS_UNMET`, `PACKAGE_MISSING`, `CACHE_UNWRITABLE`.
  */
 export async function packagesFor(
   declaration: Declaration,
   imports: readonly PythonImport[],
   following: Following,
+  isBorrowed = false,
 ): Promise<PythonPackages | undefined> {
   const { path, header, isImplicit } = declaration;
   const standard = await standardModules(following.signal);
@@ -51,7 +55,8 @@ export async function packagesFor(
   // The script may work without what it only tries to import, or what a project's file lists for some other function.
   const required = foreign.filter(({ place }) => place === "top" || (place === "inner" && !isImplicit));
   try {
-    return await pack({ declaration, foreign, required }, await requirementsOf(declaration), following);
+    const hasOwnHeader = header !== undefined && !isBorrowed;
+    return await pack({ declaration, hasOwnHeader, foreign, required }, await requirementsOf(declaration), following);
   } catch (error) {
     // A script that needs only the engine runs whatever is declared, as it did before declarations were read.
     const canRun = header === undefined ? isImplicit && foreign.every(isInEngine) : required.every(isInEngine);
@@ -73,6 +78,12 @@ async function pack(script: Script, requirements: Requirements, following: Follo
   const names = [...versions].map((pair) => pair.join(" "));
   if (names.length > 0)
     following.onNotice?.(`packed with the requirements in ${declaration.path}: ${names.join(", ")}`);
+  const unused = listed
+    .filter((one) => !isProvided(one) && !versions.has(one.name ?? ""))
+    .flatMap(({ name }) => name ?? []);
+  if (declaration.header !== undefined && !script.hasOwnHeader && foreign.length > 0 && unused.length > 0) {
+    following.onNotice?.(`left out of the requirements in ${declaration.path}: ${unused.join(", ")}`);
+  }
   // A declared package of the engine must be there even if it is only tried.
   const tried = [...foreign, ...importsWithin(files, foreign, "all")].filter(({ place }) => place === "tried");
   const optional = namedBy(tried, listed.filter(isProvided)).map(({ name = "" }) => name);
@@ -84,15 +95,15 @@ async function pack(script: Script, requirements: Requirements, following: Follo
 }
 
 /**
- * Fetches what the script needs, and as much as possible of what it may use. A header describes one script, so that is all of
- * it. A file also lists what other scripts need, so it is what the script and its packages import.
+ * Fetches what the script needs, and as much as possible of what it may use. That is all of its own header. Another
+ * declaration also lists what other code needs, so it is what the script and its packages import.
  */
 async function fetchMost(
-  { declaration, foreign, required }: Script,
+  { declaration, hasOwnHeader, foreign, required }: Script,
   requirements: Requirements,
   following: Following,
 ): Promise<Selection> {
-  const { path, header, isImplicit } = declaration;
+  const { path, isImplicit } = declaration;
   const packable = requirements.listed.filter((one) => !isProvided(one));
   const isStrict = ({ name = "", text }: Requirement): boolean => NUMERICAL.includes(name) && normalized(text) !== name;
   const needed = chosenFor(required, requirements.listed).filter((one) => !isProvided(one) || isStrict(one));
@@ -101,9 +112,12 @@ async function fetchMost(
       ? NOTHING
       : fetchPackages(chosen, requirements, path, following);
 
-  const wanted = header === undefined ? chosenFor(foreign, packable) : packable;
+  const wanted = hasOwnHeader ? packable : chosenFor(foreign, packable);
   if (foreign.length === 0 && wanted.length > 0) {
-    warn(following, `the job imports no package, so these are left out: ${wanted.map(({ text }) => text).join(", ")}`);
+    warn(
+      following,
+      `the script imports no package, so these are left out: ${wanted.map(({ text }) => text).join(", ")}`,
+    );
     return { fetched: NOTHING, chosen: [] };
   }
   const optional = wanted.filter((one) => !needed.includes(one));

@@ -6,6 +6,7 @@ import { stringify } from "smol-toml";
 import { failure } from "../../errors/failure.ts";
 import { runTool, type ToolOptions } from "../images/tools.ts";
 import { findUv, indexVariables } from "../images/uv.ts";
+import { type Mirror, pipSourceSettings, pypiMirrors } from "../packages/mirrors.ts";
 import type { Following } from "../packages/progress.ts";
 import { normalized, withoutSecrets } from "./declared.ts";
 import { type Provided, writePlaceholders } from "./placeholders.ts";
@@ -26,6 +27,8 @@ export interface UvRequest {
 interface InstallOptions extends Following, Pick<ToolOptions, "failed"> {
   /** An interpreter of this machine. Default: any that uv finds. */
   readonly python: string | undefined;
+  /** Whether the lines also apply where packages ask for other versions of each other. */
+  readonly overrides?: boolean;
 }
 
 export interface Site {
@@ -34,6 +37,7 @@ export interface Site {
   readonly distributions: ReadonlyMap<string, { readonly version: string; readonly metadata: string }>;
 }
 
+const REQUIREMENTS_FILE = "requirements.txt";
 /** Files that record paths and times of this machine, and URLs that may hold credentials. */
 export const LOCAL_FILES: RegExp = /^\.lock$|^bin\/.*\.exe$|\.dist-info\/(direct_url|uv_cache|uv_build)\.json$/;
 
@@ -64,6 +68,7 @@ export async function installWithUv(request: UvRequest, folder: string, options:
   );
   const args = [
     ...(await writeRequirements(request, folder)),
+    ...(options.overrides ? [`--override=${pathToFileURL(join(folder, REQUIREMENTS_FILE))}`] : []),
     ...request.target,
     ...new Set(wheels.map((name) => `--refresh-package=${name}`)),
     ...(python === undefined ? [] : [`--python=${python}`]),
@@ -106,7 +111,7 @@ export async function installWithUv(request: UvRequest, folder: string, options:
 /** `uv pip` ignores the indexes, sources and settings of a script, but reads those of a project. Returns its flags. */
 async function writeRequirements({ cwd, lines, settings }: UvRequest, folder: string): Promise<string[]> {
   if (settings.script === undefined) {
-    const path = join(folder, "requirements.txt");
+    const path = join(folder, REQUIREMENTS_FILE);
     await writeFile(path, lines.map((line) => withAbsoluteLinks(line, cwd)).join("\n"));
     return [`--requirement=${path}`];
   }
@@ -116,14 +121,25 @@ async function writeRequirements({ cwd, lines, settings }: UvRequest, folder: st
   return [`--requirement=${path}`, `--project=${folder}`];
 }
 
+/** The names of pip's settings for sources that uv does not get. */
+export function unusedPipSettings(request: UvRequest): string[] {
+  const { UV_DEFAULT_INDEX, UV_EXTRA_INDEX_URL } = variablesFor(request);
+  const [{ url }] = pypiMirrors() as [Mirror];
+  const isNamed = stringsIn(request.settings).some((one) => `${withoutSecrets(one)}/`.includes(url.href));
+  const main = UV_DEFAULT_INDEX || isNamed || url.hostname === "pypi.org" ? [] : ["index-url"];
+  return [...main, ...pipSourceSettings().filter((name) => name !== "extra-index-url" || !UV_EXTRA_INDEX_URL)];
+}
+
 /** Variables override files, so pip's indexes are passed only if neither the job nor uv's own files name one. */
 function variablesFor({ lines, settings }: UvRequest): NodeJS.ProcessEnv {
   const variables = indexVariables();
-  const { UV_DEFAULT_INDEX: _main, UV_EXTRA_INDEX_URL: _extra, ...others } = variables;
+  const { UV_DEFAULT_INDEX: _main, UV_EXTRA_INDEX_URL, ...others } = variables;
   if (hasDefaultIndex(settings.script ?? {}) || lines.some((line) => /^(-i|--index-url|--no-index)\b/.test(line))) {
     return { ...others, UV_DEFAULT_INDEX: undefined, UV_INDEX_URL: undefined };
   }
-  return settings.ambient.some(hasDefaultIndex) && !process.env.CONUN_PYPI_INDEX ? others : variables;
+  return settings.ambient.some(hasDefaultIndex) && !process.env.CONUN_PYPI_INDEX
+    ? { ...others, ...(UV_EXTRA_INDEX_URL && { UV_EXTRA_INDEX_URL }) }
+    : variables;
 }
 
 /** uv would look for a relative folder of wheels next to the temporary requirements file. */

@@ -40,23 +40,28 @@ const listOf = (value: unknown): unknown[] => [value ?? []].flat();
 const picked = (table: Table, keys: readonly string[]): Table =>
   Object.fromEntries(Object.entries(table).filter(([key]) => keys.includes(key)));
 
+const withPipTable = (table: Table): Table => ({ ...table, ...tableOf(table.pip) });
+
 export const ignoredKeys = (header: Table): string[] => Object.keys(header).filter((key) => !HEADER_KEYS.includes(key));
 
 /** @param folder Where relative paths start, and where uv looks for a project. */
 export async function readUvSettings(header: Table | undefined, folder: string): Promise<UvSettings> {
   const { env } = process;
-  const project = await projectTable(folder);
+  const named = env.UV_CONFIG_FILE && resolve(folder, env.UV_CONFIG_FILE);
+  const project = withPipTable(
+    named ? anchored(tableOf(await readTable(named)), dirname(named)) : await projectTable(folder),
+  );
   const homes = [
     env.APPDATA || env.XDG_CONFIG_HOME || join(homedir(), ".config"),
     env.ProgramData || "/etc",
     "/etc/xdg",
   ];
-  const paths = env.UV_CONFIG_FILE ? [env.UV_CONFIG_FILE] : homes.map((home) => join(home, "uv", "uv.toml"));
+  const paths = named ? [] : homes.map((home) => join(home, "uv", "uv.toml"));
   const files = [project, ...(await Promise.all(paths.map(readTable)))].map(tableOf);
   const variables = VARIABLES.map((key) => [key, env[`UV_${key.toUpperCase().replaceAll("-", "_")}`]]);
   const ambient = [
     Object.fromEntries(variables.filter(([, value]) => value)),
-    ...files.map((file) => picked({ ...file, ...tableOf(file.pip) }, SETTINGS)),
+    ...files.map((file) => picked(withPipTable(file), SETTINGS)),
   ];
   if (header === undefined) return { script: undefined, ambient };
   const own = anchored(picked(header, HEADER_KEYS), folder);
@@ -73,9 +78,8 @@ export async function readUvSettings(header: Table | undefined, folder: string):
 export const hasDefaultIndex = (table: Table): boolean =>
   Boolean(table["index-url"] || table["no-index"]) || listOf(table.index).some((one) => tableOf(one).default);
 
-/** Whether pip, which reads none of these settings, could take other packages than the user means. */
-export const needsUv = ({ script, ambient }: UvSettings): boolean =>
-  script !== undefined ||
+/** Whether uv's variables or files name a source of packages, which pip would not know of. */
+export const hasAmbientIndex = ({ ambient }: UvSettings): boolean =>
   ambient.some((table) => LOCATIONS.flatMap((key) => listOf(table[key])).some((one) => !tableOf(one).explicit));
 
 /** All strings in the settings. Some are paths. */

@@ -12,7 +12,7 @@ import { foreignImports, type PythonPackages } from "../../scripts/python-needs.
 import { decodeText } from "../../scripts/text.ts";
 import type { Following } from "../packages/progress.ts";
 import { isQuickToPin, pinCached } from "../pin-cached.ts";
-import { reviewDeclaration, withoutHeaderSecrets } from "../requirements/declared.ts";
+import { reviewDeclaration, withoutHeaderSecrets, withoutModuleSecrets } from "../requirements/declared.ts";
 import { reviewBundle, reviewSources } from "../upload/sources.ts";
 import { type EngineOptions, engineOf, openEngine } from "./engines.ts";
 import { readFiles } from "./folder.ts";
@@ -84,7 +84,8 @@ export async function buildProgram(place: string, options: BuildOptions = {}): P
     written === "python" ? await requiredBy(found && path, source.bytes, modules, files, options) : undefined;
   const sent = written === "python" ? { ...source, bytes: withoutHeaderSecrets(source.bytes) } : source;
   return programOf(sent, {
-    ...{ language, files, modules, required, snapshot, reuse: options.reuse },
+    ...{ language, files, required, snapshot, reuse: options.reuse },
+    modules: modules && withoutModuleSecrets(modules),
     engine: (needed) => engineOf(needed, options),
     science: async () => (await import("./science.ts")).scienceFiles(options),
     python312: () => openEngine(PYTHON_312, options),
@@ -109,7 +110,12 @@ async function requiredBy(
     : reviewDeclaration(requirements, undefined, options));
   if (declared === undefined || (declared.isImplicit && (requirements ?? path) === undefined)) return undefined;
   const { packagesFor } = await import("../requirements/packages.ts");
-  return packagesFor(declared, foreignImports(script, modules ?? new Map(), data.keys()), options);
+  return packagesFor(
+    declared,
+    foreignImports(script, modules ?? new Map(), data.keys()),
+    options,
+    requirements !== undefined,
+  );
 }
 
 const filesOf = async (options: BuildOptions): Promise<Map<string, Uint8Array>> =>

@@ -1,0 +1,15 @@
+import { expect } from "chai";
+import "../lib/podman.ts";
+import { installedPython } from "../lib/python.ts";
+
+describe("a native map that declares no packages", function () {
+  this.timeout(900_000);
+  const python = installedPython(["--containers"]);
+
+  it("runs the guide's example with the installed numpy, and prints its version", async () => {
+    const [{ stdout, stderr }] = await python.examples("python native");
+    expect(stdout).to.match(/^\[2\.0, 3\.0\]/);
+    expect(stderr).to.match(/^conun: packages, as installed here: numpy \d[\d.]+$/m);
+    expect(stderr).to.not.include("results may differ");
+  });
+});
