@@ -57,6 +57,18 @@ const measurements = fc.option(
 );
 
 describe("planning a job", () => {
+  it("gives tasks with an allowance the step limit of longer ones", () => {
+    const work = { programId: ZERO_HASH, tasksRoot: ZERO_HASH, manifestDigest: ZERO_HASH, taskCount: 100 };
+    for (const chain of [CHAIN, { ...CHAIN, version: 2, resolver: `0x${"1".repeat(40)}` }]) {
+      const limitOf = (steps, allowance) => {
+        const measured = { tasks: 8, maxSteps: steps, meanSteps: steps, seconds: 0.1, cut: false, allowance };
+        return planJob({}, { ...work, measured }, chain, IDENTITY).limits.steps;
+      };
+      expect(limitOf(20_000_000n, 30_000_000n)).to.equal(limitOf(50_000_000n, undefined));
+      expect(limitOf(20_000_000n, 30_000_000n)).to.not.equal(limitOf(20_000_000n, undefined));
+    }
+  });
+
   it("always gives what the market accepts, within the budget where that is possible", () => {
     fc.assert(
       fc.property(

@@ -24,6 +24,8 @@ const PATIENCE_MS = 3_000;
 const PROGRESS_MS = 1_000;
 /** What a slice counts as at least, however coarse the clock is. */
 const LEAST_SECONDS = 0.01;
+/** The steps that a snapshot saves each task of the Python client. Uneven maps rely on the step limit that they lead to. */
+const PYTHON_CLIENT = { script: "conun_map.py", allowance: 30_000_000n } as const;
 
 export interface Ended extends TaskResult {
   readonly seconds: number;
@@ -320,6 +322,7 @@ export class Measuring {
     const warnings = [...new Set(samples.flatMap(({ log }) => engineWarnings(log)))];
     return {
       ...(warnings.length > 0 && { warnings }),
+      ...(this.#program.name === PYTHON_CLIENT.script && { allowance: PYTHON_CLIENT.allowance }),
       tasks: samples.length,
       maxSteps: samples.reduce((most, { steps }) => max(most, steps), 0n),
       meanSteps: BigInt(Math.round(meanSteps)),

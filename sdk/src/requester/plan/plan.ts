@@ -224,10 +224,10 @@ function planSteps(options: EstimateOptions, { measured, taskCount }: WorkView, 
   const usual = stepsIn(options.limits?.seconds ?? DEFAULT_LIMITS.seconds);
   if (measured === undefined || measured.cut) return usual;
   const ceiling = stepCeiling(options);
-  const { tasks, maxSteps } = measured;
+  const { tasks, maxSteps, allowance = 0n } = measured;
   if (tasks >= taskCount) return min(max(1n, maxSteps), ceiling);
-  const ample = min(max(LEAST_STEP_LIMIT, STEP_MARGIN * maxSteps), usual);
-  return min(max(LEAST_STEP_MARGIN * maxSteps, min(ample, stepsInWindow(parameters))), ceiling);
+  const ample = min(max(LEAST_STEP_LIMIT, STEP_MARGIN * (maxSteps + allowance)), usual);
+  return min(max(LEAST_STEP_MARGIN * (maxSteps + allowance), min(ample, stepsInWindow(parameters))), ceiling);
 }
 
 /**
@@ -244,7 +244,9 @@ function ampleSteps(
   const isDear = ordinaryPrice(cost.stepPrice) > AMPLE_PRICE;
   const isFixed = options.limits?.steps !== undefined || options.bond !== undefined || isDear;
   if (isFixed || measured === undefined || measured.cut || measured.tasks >= taskCount) return 0n;
-  const { maxSteps, meanSteps } = measured;
+  const { allowance = 0n } = measured;
+  const maxSteps = measured.maxSteps + allowance;
+  const meanSteps = measured.meanSteps + allowance;
   const tasks = BigInt(taskCount);
   const available = options.budget ?? (funds === undefined ? undefined : funds / FUNDS_PARTS);
   const bounds = [
