@@ -573,8 +573,9 @@ export class Pool {
     const held = process.programs[Kind.load].get(shared?.code.key ?? program.id);
     const steps = quickAttempt(shared?.code.first ?? program.ready.module, program.steps, held);
     if (steps === undefined) return undefined;
-    const request = (): Uint8Array => attempt.request(steps);
-    const answer = await this.#ask(process, { ...job, program: { ...program, steps: 0n }, request });
+    const quick = { ...job, program: { ...program, steps: 0n } };
+    if (steps === program.steps) return this.#ask(process, quick);
+    const answer = await this.#ask(process, { ...quick, request: () => attempt.request(steps) });
     return attempt.counts(answer) ? answer : undefined;
   }
 
