@@ -24,11 +24,11 @@ def walk(seed, steps):
 
 
 def fit(samples, labels, seed, trees):
-    """The accuracy of a random forest on the samples that it has not seen."""
+    """The seed, and the accuracy of a random forest on the samples that it has not seen."""
     from sklearn.ensemble import RandomForestClassifier
 
     forest = RandomForestClassifier(n_estimators=trees, random_state=seed).fit(samples[:1500], labels[:1500])
-    return forest.score(samples[1500:], labels[1500:])
+    return seed, forest.score(samples[1500:], labels[1500:])
 
 
 def choose(function, size, seconds):
@@ -47,20 +47,24 @@ def choose_walks():
     choose(walk, 200_000, TASK_SECONDS)
 
 
-def choose_fits():
+def choose_fits(data_seed=0):
     from sklearn.datasets import make_classification
 
-    data = make_classification(n_samples=2000, n_features=20, n_informative=8, random_state=0)
+    data = make_classification(n_samples=2000, n_features=20, n_informative=8, random_state=data_seed)
     choose(functools.partial(fit, *data), 50, FIT_SECONDS)
+
+
+def choose_other_fits():
+    choose_fits(data_seed=1)
 
 
 def timed(make_results):
     began = time.monotonic()
-    results, first = [], None
+    results, times = [], []
     for result in make_results():
-        first = first or time.monotonic() - began
+        times.append(time.monotonic() - began)
         results.append(result)
-    return results, {"first": first, "all": time.monotonic() - began}
+    return results, {"first": times[0], "quarter": times[(len(times) - 1) // 4], "all": time.monotonic() - began}
 
 
 def checked_map(function, inputs):
@@ -75,8 +79,8 @@ def warm():
 
 
 def first_use():
-    """The same for the chosen function, on other inputs than the timed ones."""
-    return timed(lambda: conun.map(shared["function"], range(TASKS, TASKS + 4), shared["sizes"], progress=False))[1]
+    """The same for the engine and the imports of the chosen function."""
+    return timed(lambda: conun.map(shared["function"], range(4), shared["sizes"], progress=False))[1]
 
 
 def on_dask():

@@ -11,9 +11,10 @@ import { startScript } from "./native.ts";
 /** Calls that are timed after an executor's first one. */
 const SUBMITS = 5;
 
-/** Seconds until the first and the last result, and the CPU seconds of each side. */
+/** Seconds until the first result, a quarter of them and the last one, and the CPU seconds of each side. */
 interface Timing {
   readonly first: number;
+  readonly quarter: number;
   readonly all: number;
   readonly requester: number;
   readonly network: number;
@@ -33,10 +34,10 @@ async function timingsOf<const Steps extends readonly string[]>(
   for (const step of steps) {
     signal.throwIfAborted();
     const before = { requester: withChildrenSeconds(script.pid), network: withChildrenSeconds(dev.pid) };
-    const { first, all } = JSON.parse(await script.ask(step)) as Timing;
+    const { first, quarter, all } = JSON.parse(await script.ask(step)) as Timing;
     const requester = withChildrenSeconds(script.pid) - before.requester;
     const network = withChildrenSeconds(dev.pid) - before.network;
-    const timing = { first, all, requester, network };
+    const timing = { first, quarter, all, requester, network };
     timings.push(timing);
     log(`${step}: first result after ${first.toFixed(1)} s, all after ${all.toFixed(1)} s; ${cpuNote(timing)}`);
   }
@@ -64,11 +65,13 @@ export async function mapRows(dev: Dev, context: BenchContext): Promise<Row[]> {
 }
 
 export async function sklearnRows(dev: Dev, context: BenchContext): Promise<Row[]> {
-  await timingsOf(["first_use"], dev, context, "choose_fits");
+  const [firstUse] = await timingsOf(["first_use"], dev, context, "choose_other_fits");
   const [dask, conun] = await timingsOf(["on_dask", "on_conun"], dev, context, "choose_fits");
   return [
     { name: "sklearn_over_dask", value: round(conun.all / dask.all), unit: "x Dask", goal: 3.5 },
     { name: "first_ordered_share", value: round(conun.first / conun.all), unit: "of the job", goal: 0.5 },
+    { name: "quarter_ordered_share", value: round(conun.quarter / conun.all), unit: "of the job", goal: null },
+    seconds("sklearn_first_use_s", firstUse.all, cpuNote(firstUse)),
     seconds("sklearn_s", conun.all, cpuNote(conun)),
     seconds("sklearn_dask_s", dask.all, `Dask ${DASK_VERSION}, two processes`),
   ];

@@ -8,9 +8,11 @@ const PYTHON = {
   map_s: "The same map on CONUN",
   map_dask_s: "The same map on Dask",
   sklearn_over_dask: "`conun.map` against Dask: 64 fits of 0.5 s in the sandbox, from a new Python process",
-  first_ordered_share: "Time to the first of these results in order",
+  first_ordered_share: "Time to the first of these results in order, which the requester's own trial may give",
+  quarter_ordered_share: "Time to the first 16 results in order",
   sklearn_s: "The same fits on CONUN",
   sklearn_dask_s: "The same fits on Dask",
+  sklearn_first_use_s: "The four earlier fits, on a new network whose storage lacks the engine",
   submit_cpu_s: "Requester's CPU time for one more `submit().result()`",
   submit_round_trip_s: "Duration of that call, with one block a second",
   second_map_first_result_s: "First result of a second map: new function, same numpy imports",
@@ -38,7 +40,7 @@ export const EXECUTION: Benchmarks = {
   python: {
     title: "Python against CPython and Dask",
     about:
-      "Seven workloads in plain Python and three with numpy, beside the machine's `python3`. Speed compares CPU time after a first task, which compiles. Prices are what a plan for 1,000 tasks expects to pay on `conun dev`, with fees and audits. The maps run on the wall clock, with the requester, the chain, storage and two workers on one machine, from the call to the last result, with spot checks. The fits (part `sklearn`) are random forests on 1,500 samples. An earlier Python process has run four of them, so the engine is in the disk caches and on the workers; the timed process starts its own command. Dask's workers have imported scikit-learn, and both sides must give the same results. Part `submit` makes six short calls on one executor, one after another, and counts the last five: the CPU time of Python, its local trial and the command. A native map (parts `native` and `small`) starts in a new Python process, on a running network whose workers have the layers of Python and scikit-learn, but neither the script's layer nor a warm container. Its trial and spot checks count. Dask's cluster is running too, and on both sides each worker then imports scikit-learn and fits a model. Imports and tasks repeat a prediction until they have used the stated CPU time. CPU time is that of all processes during the map, including Podman and the containers.",
+      "Seven workloads in plain Python and three with numpy, beside the machine's `python3`. Speed compares CPU time after a first task, which compiles. Prices are what a plan for 1,000 tasks expects to pay on `conun dev`, with fees and audits. The maps run on the wall clock, with the requester, the chain, storage and two workers on one machine, from the call to the last result, with spot checks. The fits (part `sklearn`) are random forests on 1,500 samples. An earlier Python process has run four of them on other data, so the engine is in the disk caches and on the workers; the timed process starts its own command, and its program is new to the network. Dask's workers have imported scikit-learn, and both sides must give the same results. Part `submit` makes six short calls on one executor, one after another, and counts the last five: the CPU time of Python, its local trial and the command. A native map (parts `native` and `small`) starts in a new Python process, on a running network whose workers have the layers of Python and scikit-learn, but neither the script's layer nor a warm container. Its trial and spot checks count. Dask's cluster is running too, and on both sides each worker then imports scikit-learn and fits a model. Imports and tasks repeat a prediction until they have used the stated CPU time. CPU time is that of all processes during the map, including Podman and the containers.",
     labels: PYTHON,
     defaults: [
       "usd_per_native_hour",
