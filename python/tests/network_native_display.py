@@ -21,7 +21,8 @@ class Printing(unittest.TestCase):
         self.assertRegex(
             re.sub(OCCASIONAL, "", log.getvalue()),
             r"conun: tasks +40, for pool 1\n( +.*\n)+ +guarantee +Trust in the pool.*\n +data .*\n"
-            r"conun: measured: .* per task.*\nconun: job 0x\w+\n(conun: warning: .* no other member .*\n)?"
+            r"conun: measured: .* per task.*\nconun: job 0x\w+\n"
+            r"(conun: warning: .* no other member .*\nconun: All 40 .* 40 could not be checked.*\n)?"
             r"conun: 40 results in .* CON; spot checks: .*\n$",
         )
         self.assertGreaterEqual(ask("describe", *executor.jobs)["spec"]["limits"]["steps"], 600_000_000)
