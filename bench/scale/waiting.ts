@@ -135,7 +135,7 @@ export class Machine {
   async #answer(command: Command, request: Buffer, maxPayload: number, signal: AbortSignal): Promise<Frame> {
     const kind = request[HEADER_BYTES - 1];
     const run =
-      kind === Kind.run || kind === Kind.runMany || kind === Kind.replay
+      kind === Kind.run || kind === Kind.probe || kind === Kind.runMany || kind === Kind.replay
         ? decodeRun(request.subarray(HEADER_BYTES))
         : undefined;
     // A real process answers the first of several tasks alone, if that takes a quarter of a second.

@@ -54,7 +54,7 @@ const collectGarbage = (globalThis as { gc?: () => void }).gc;
 const runner = new Runner({ collectGarbage });
 
 async function answer({ kind, payload }: Frame): Promise<Uint8Array> {
-  if (kind === Kind.run) return run(decodeRun(payload));
+  if (kind === Kind.run || kind === Kind.probe) return run(decodeRun(payload), kind === Kind.probe);
   if (kind === Kind.runMany) return runMany(decodeRun(payload));
   if (kind === Kind.load) return load(decodeLoad(payload));
   if (kind === Kind.pin || kind === Kind.pinCode) {
@@ -100,7 +100,7 @@ const programOf = (codeKey: string, withCode: (code: CompiledCode) => CompiledPr
   return code && { compiled: withCode(code.compiled), isQuick: code.isQuick };
 };
 
-function run({ programId, limits, region, isProbe }: RunRequest): Uint8Array {
+function run({ programId, limits, region }: RunRequest, isProbe = false): Uint8Array {
   const program = programs.get(toHex(programId))?.();
   if (!program) throw notLoaded();
   const task = () => runner.run(program.compiled, region, limits, isProbe);

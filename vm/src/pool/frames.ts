@@ -9,7 +9,7 @@ import type { ValidationReport } from "../validate.ts";
 export const Kind = {
   /** Request: {@link encodeLoad}. Answer: `ready`. */
   load: 1,
-  /** Request: `programId, u64 steps, u32 pages, f64 outputBytes, u8 isProbe, input region`. Answer: `result` or `failure`. */
+  /** Request: `programId, u64 steps, u32 pages, f64 outputBytes, input region`. Answer: `result` or `failure`. */
   run: 2,
   /** Request: a program as its author built it. Answer: `pinned`, `refused` or `failure`. */
   pin: 3,
@@ -28,6 +28,8 @@ export const Kind = {
   trace: 7,
   /** Request: as `pin`. Answer: `code`, `refused` or `failure`. */
   pinCode: 9,
+  /** As `run`, with a step limit that is not the task's own: see `Runner.run`. */
+  probe: 10,
   ready: 128,
   /** `u8 kind, u32 code, u64 steps, outputRoot, u32 logLength, f64 cpuSeconds, log, output`. */
   result: 129,
@@ -59,7 +61,8 @@ export function keep<T>(entries: Map<string, T>, id: string, entry: T, most: num
 
 /** Bytes before a payload. */
 export const HEADER_BYTES = 5;
-const RUN_BYTES = 32 + 8 + 4 + 8 + 1;
+/** Layouts must not change: after an upgrade in place, a running pool starts processes of the new version. */
+const RUN_BYTES = 32 + 8 + 4 + 8;
 /** Bytes of a result before its log. */
 export const RESULT_BYTES: number = 1 + 4 + 8 + 32 + 4 + 8;
 /** Bytes that an answer may have beside the output: header, fixed fields, log; or a report. */
@@ -132,21 +135,18 @@ export function decodeLoad(payload: Uint8Array): LoadRequest {
 }
 
 export interface RunRequest {
-  /** See `Runner.run`. */
-  readonly isProbe?: boolean | undefined;
   readonly programId: Uint8Array;
   readonly limits: TaskLimits;
   readonly region: Uint8Array;
 }
 
-export function encodeRun(kind: number, { programId, limits, region, isProbe }: RunRequest): Uint8Array {
+export function encodeRun(kind: number, { programId, limits, region }: RunRequest): Uint8Array {
   const { frame, payload } = newFrame(kind, RUN_BYTES + region.length);
   const view = viewOf(payload);
   payload.set(programId);
   view.setBigUint64(32, limits.steps, true);
   view.setUint32(40, limits.pages, true);
   view.setFloat64(44, limits.outputBytes, true);
-  view.setUint8(52, isProbe ? 1 : 0);
   payload.set(region, RUN_BYTES);
   return frame;
 }
@@ -160,7 +160,6 @@ export function decodeRun(payload: Uint8Array): RunRequest {
       pages: view.getUint32(40, true),
       outputBytes: view.getFloat64(44, true),
     },
-    ...(view.getUint8(52) === 1 && { isProbe: true }),
     region: payload.subarray(RUN_BYTES),
   };
 }

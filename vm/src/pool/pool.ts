@@ -411,15 +411,15 @@ export class Pool {
     const ready = this.#pinned.get(id);
     if (!ready) throw new VmError("not-loaded", `Program ${id} is not loaded.`, "Call load() first.");
     this.#makeRoomForData(region.length + limits.outputBytes);
-    const task = { programId: toBytes(id), limits, region, isProbe };
+    const task = { programId: toBytes(id), limits, region };
     const attempt = {
-      request: (steps: bigint) => encodeRun(kind, { ...task, limits: { ...limits, steps }, isProbe: true }),
+      request: (steps: bigint) => encodeRun(Kind.probe, { ...task, limits: { ...limits, steps } }),
       // A fault is billed at the step limit, so a trap counts only under the real one.
       counts: (frame: Frame) => readResult(frame, limits).kind === "halted",
     };
     return await this.#submit({
       program: { id, ready, form: kind === Kind.replay ? Kind.lower : Kind.load, steps: brief ? 0n : limits.steps },
-      request: () => encodeRun(kind, task),
+      request: () => encodeRun(isProbe && kind === Kind.run ? Kind.probe : kind, task),
       attempt: triesQuickly && kind === Kind.run ? attempt : undefined,
       maxPayload: limits.outputBytes,
       read,
