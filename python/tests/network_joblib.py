@@ -5,7 +5,9 @@ import tempfile
 import numpy
 from joblib import Parallel, delayed, parallel_config
 from jobs import WithJobs
-from searches import assert_same_search, searched
+from searches import X, Y, assert_same_search, searched
+from sklearn.ensemble import RandomForestClassifier
+from sklearn.inspection import permutation_importance
 
 import conun  # noqa: F401
 
@@ -28,3 +30,11 @@ class Searching(WithJobs):
         got = Parallel(backend="conun", trial=False)([delayed(read)(array, table, at) for at in range(5)])
         self.assertEqual(got, [(50_008.0 + at, True, "memmap") for at in range(5)])
         self.assertLess(self.posted[0]["bytes"], 1.1 * (array.nbytes + table.nbytes))
+
+    def test_a_fitted_forest_is_inspected_in_the_sandbox(self):
+        forest = RandomForestClassifier(2, random_state=0).fit(X, Y)
+        here = permutation_importance(forest, X, Y, n_repeats=1, random_state=0)
+        with parallel_config(backend="conun", budget=20):
+            there = permutation_importance(forest, X, Y, n_repeats=1, random_state=0)
+        numpy.testing.assert_allclose(there.importances, here.importances)
+        self.assertEqual([one["tasks"] for one in self.posted], [4])

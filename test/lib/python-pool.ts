@@ -62,5 +62,6 @@ export function usePythonPool(interpreter: () => Promise<string> = pythonWithReq
     expect(remote.stderr, remote.stderr).not.to.match(/ResultMayDiffer|unverified|wrong results|not checked/);
   }
 
-  return { python, expectSameOutput };
+  const tests = (file: string) => python("-m", "unittest", "discover", at("python/tests"), file);
+  return { python, tests, expectSameOutput };
 }

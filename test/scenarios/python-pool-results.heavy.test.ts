@@ -8,18 +8,9 @@ import { usePythonPool } from "../lib/python-pool.ts";
 
 describe("results of Python tasks in a pool", function () {
   this.timeout(1_200_000);
-  const { python } = usePythonPool();
+  const { python, tests } = usePythonPool();
 
-  it("returns large results, messages and pickled objects", () =>
-    python(
-      "-m",
-      "unittest",
-      "discover",
-      "--start-directory",
-      at("python/tests"),
-      "--pattern",
-      "network_pool_results.py",
-    ));
+  it("returns large results, messages and pickled objects", () => tests("network_pool_results.py"));
 
   it("accepts fitted models that differ by rounding, and no others", async () => {
     async function fitted(noise: string) {

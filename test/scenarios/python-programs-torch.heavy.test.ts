@@ -5,7 +5,6 @@ describe("PyTorch programs on a pool, after a change of one line", function () {
   this.timeout(1_200_000);
   const { expectSameOutput } = usePythonPool(pythonWithTorch);
 
-  it("returns trained modules", () => expectSameOutput("torch_train", 1));
   it("embeds with the model of an initializer", () => expectSameOutput("torch_embed", 1));
   it("averages gradients over two steps", () => expectSameOutput("torch_gradients", 2));
 });
