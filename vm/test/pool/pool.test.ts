@@ -19,6 +19,7 @@ import {
 import { createPool, type Pool } from "@conun/vm/pool";
 import { expect } from "chai";
 import { until } from "../../../test/lib/until.ts";
+import { decodeRun } from "../../src/pool/frames.ts";
 import * as programs from "../lib/programs.ts";
 
 const limits: TaskLimits = { steps: 10n ** 8n, pages: 64, outputBytes: 1 << 20 };
@@ -280,5 +281,14 @@ describe("pool", function () {
     }
     expect(other.pids).to.deep.equal([]);
     expect(folders()).to.not.include.members(made);
+  });
+});
+
+describe("a pool of the last release, after an upgrade in place", () => {
+  it("has its requests read as it meant them", () => {
+    const request = Buffer.from(`${"ab".repeat(32)}0700000000000000020000000000000000002040010203`, "hex");
+    const { limits, region } = decodeRun(request);
+    expect(limits).to.deep.equal({ steps: 7n, pages: 2, outputBytes: 8 });
+    expect([...region]).to.deep.equal([1, 2, 3]);
   });
 });
