@@ -90,6 +90,15 @@ describe("container jobs on the command line", () => {
     expect(message).to.match(/task 7.*broken/s);
   });
 
+  it("gives a comparison script the answers of Python tasks without their messages", async () => {
+    await writeFile(path("json.sh"), 'test "$(cat "$1" "$2")" = "[1][1]"');
+    const [a, b, plain] = ["conun-result 3\n[1][]", "conun-result 3\n[1][9]", "[1]"].map((text) => ({
+      output: bytes(text),
+    }));
+    const compare = await comparerOf(path("json.sh"));
+    expect([await compare(a, b, 0), await compare(a, plain, 0)]).to.eql([true, false]);
+  });
+
   it("runs an executable comparison script with the interpreter that it names", async () => {
     await writeFile(path("same.py"), '#!/bin/sh\nexec cmp -s "$1" "$2"', { mode: 0o755 });
     const [a, b] = ["1", "2"].map((text) => ({ output: bytes(text) }));

@@ -31,10 +31,10 @@ class Searching(WithJobs):
         self.assertEqual(got, [(50_008.0 + at, True, "memmap") for at in range(5)])
         self.assertLess(self.posted[0]["bytes"], 1.1 * (array.nbytes + table.nbytes))
 
-    def test_a_fitted_forest_is_inspected_in_the_sandbox(self):
+    def test_a_fitted_forest_is_inspected_without_being_published(self):
         forest = RandomForestClassifier(2, random_state=0).fit(X, Y)
         here = permutation_importance(forest, X, Y, n_repeats=1, random_state=0)
         with parallel_config(backend="conun", budget=20):
             there = permutation_importance(forest, X, Y, n_repeats=1, random_state=0)
         numpy.testing.assert_allclose(there.importances, here.importances)
-        self.assertEqual([one["tasks"] for one in self.posted], [4])
+        self.assertEqual(self.posted, [])

@@ -14,10 +14,10 @@ from conun.parcel import Parcel
 from conun.receiving import answer_of
 
 
-def outputs_of(parcel, allow_pickle=False):
+def outputs_of(parcel, allow_pickle=False, has_sections=True):
     environment = {name: os.environ[name] for name in ("LD_LIBRARY_PATH", "SYSTEMROOT") if name in os.environ}
     with tempfile.TemporaryDirectory() as folder:
-        script, *_ = parcel.write(Path(folder), allow_pickle)
+        script, *_ = parcel.write(Path(folder), allow_pickle, has_sections)
         command = [sys.executable, script]
         tasks = [subprocess.run(command, input=one, capture_output=True, env=environment) for one in parcel.inputs]
     return [(task.stderr.decode() if task.returncode else "ok", task.stdout) for task in tasks]

@@ -121,7 +121,7 @@ class LocalLoops(unittest.TestCase):
         self.assertRegex(error.getvalue(), r"\Aconun: the loop in test_messages.* it prefers threads\n\Z")
 
     def test_only_loops_that_return_models_need_allow_pickle(self):
-        self.assertIsNone(why_local("sklearn.inspection._permutation_importance", "any", False, False, False))
+        self.assertIsNone(why_local("sklearn.inspection._permutation_importance", "any", False, False, False, True))
         self.assertIn("allow_pickle", why_local("sklearn.feature_selection._rfe", "fit", False, True, False))
         self.assertIsNone(why_local("sklearn.feature_selection._rfe", "fit", False, False, True))
         self.assertIn("n_jobs", why_local("sklearn.ensemble._forest", "fit", True, False, True))

@@ -5,7 +5,7 @@ import sys
 import unittest
 
 import numpy
-from tasks import results_of
+from tasks import outputs_of, results_of
 
 import conun
 from conun.options import JobOptions
@@ -41,6 +41,10 @@ class Native(unittest.TestCase):
                 conun.map(abs, [1], **options)
             with self.assertRaisesRegex(TypeError, message):
                 conun.Executor(**options)
+
+    def test_a_comparison_script_gets_floats_as_numbers(self):
+        [(_, output)] = outputs_of(Parcel(thirds(), [(2,)], is_native=True), has_sections=False)
+        self.assertRegex(output, rb'^conun-result \d+\n.*\["list",0.0,0.33333')
 
     def test_arrays_come_back_exactly_although_libraries_print(self):
         [(array, scalar)] = results_of(Parcel(thirds(), [(3,)], is_native=True))

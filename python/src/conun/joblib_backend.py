@@ -69,7 +69,12 @@ class Backend(ParallelBackendBase):  # type: ignore[misc]
         module, function = calling_place()
         given = self._options | keywords
         if reason := why_local(
-            module, function, prefer == "threads", n_jobs != UNSET_JOBS, bool(given.get("allow_pickle"))
+            module,
+            function,
+            prefer == "threads",
+            n_jobs != UNSET_JOBS,
+            bool(given.get("allow_pickle")),
+            bool(given.get("native")),
         ):
             if n_jobs != 1:
                 note_local(f"{module}.{function}", reason)

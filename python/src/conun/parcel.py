@@ -109,11 +109,11 @@ class Parcel:
     def imports(self) -> dict[str, Need]:
         return third_party_imports(self._needs.imports, self._sources, self._needs.own)
 
-    def write(self, folder: Path, allow_pickle: bool = False) -> list[str]:
+    def write(self, folder: Path, allow_pickle: bool = False, has_sections: bool = True) -> list[str]:
         """Gives the arguments of `conun job map`."""
         program, data, inputs = folder / "program", folder / "data", folder / "inputs.jsonl"
         self._write_program(program)
-        preferences = f"ALLOW_PICKLE = {allow_pickle}\nLOG_LEVELS = {log_levels()!a}\n"
+        preferences = f"ALLOW_PICKLE = {allow_pickle}\nHAS_SECTIONS = {has_sections}\nLOG_LEVELS = {log_levels()!a}\n"
         (program / "conun" / "remote" / "preferences.py").write_text(preferences)
         data.mkdir()
         if self.files:

@@ -125,7 +125,8 @@ class Run:
             return ["get", self._work.job, "--early", *choices.flags]
         review = "--review" if choices.trial_seconds and self._caller.is_strict else "--post-early"
         is_reviewed = choices.trial_seconds or choices.stops_at
-        written = self._work.write(folder, choices.allow_pickle)
+        has_comparer = any(one.partition("=")[0] == "--compare" for one in choices.flags)
+        written = self._work.write(folder, choices.allow_pickle, has_sections=not has_comparer)
         return ["map", *written, "--early", *choices.flags, *([review] if is_reviewed else [])]
 
     def stop(self) -> None:

@@ -5,6 +5,7 @@ import type { readRecord } from "../requester/segments/record.ts";
 export { isTemporary, requirePrivate, temporaryBeside, writeAtomic, writePrivate } from "../node/atomic.ts";
 export { isInside, misencodedName } from "../node/upload/paths.ts";
 export { thisUser } from "../node/user.ts";
+export { checkedSections } from "../requester/verify/python-result.ts";
 
 /** Loaded on demand: commands that only handle files import this entry too. */
 export const readRunRecord: typeof readRecord = async (job, options) =>

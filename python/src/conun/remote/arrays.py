@@ -5,6 +5,8 @@ import io
 import math
 from typing import Any
 
+from .preferences import HAS_SECTIONS
+
 # A statement would choose the engine with numpy for every map.
 numpy = importlib.import_module("numpy")
 FLOATS = "float16", "float32", "float64"
@@ -39,6 +41,8 @@ def result_parts(value: Any) -> tuple[Any, ...] | None:
         return "numpy", "floats", value.dtype.name, None, [float(value)]
     if type(value) not in (numpy.ndarray, numpy.void):
         return array_parts(value)
+    if not HAS_SECTIONS and value.dtype.name in FLOATS:
+        return "numpy", "floats", value.dtype.name, value.shape, value.ravel().tolist()
     if value.dtype.hasobject and value.dtype != object:
         return None
     if value.dtype.names and value.size:

@@ -8,7 +8,7 @@ from typing import Any
 
 from . import capturing
 from .loading import load_call
-from .preferences import ALLOW_PICKLE
+from .preferences import ALLOW_PICKLE, HAS_SECTIONS
 from .values import MARK, Encoder, Unchecked, encoded
 
 LAST_FRAMES = 10
@@ -67,7 +67,7 @@ def main(script: str, on_seeded: Any = None, redirect: Any = None) -> None:
         except Exception as error:
             value = described(error)
             raise
-        encoder = Encoder(own_names(), ALLOW_PICKLE)
+        encoder = Encoder(own_names(), ALLOW_PICKLE, HAS_SECTIONS)
         try:
             value = encoder.encode(result)
         except RecursionError:

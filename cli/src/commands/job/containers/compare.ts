@@ -4,6 +4,7 @@ import { access, constants, mkdtemp, readFile, rm, writeFile } from "node:fs/pro
 import { tmpdir } from "node:os";
 import { extname, join, resolve } from "node:path";
 import type { CheckOptions, TaskResult } from "@conun/sdk";
+import { checkedSections } from "@conun/sdk/internal/node";
 import { splitOutput } from "@conun/vm/pack";
 import { cliError } from "../../../errors.ts";
 import { quoted } from "../../../output/words.ts";
@@ -16,6 +17,7 @@ const PYTHON = process.platform === "win32" ? "python" : "python3";
 const INTERPRETERS: Readonly<Record<string, string>> = { ".py": PYTHON, ".js": "node", ".mjs": "node", ".sh": "sh" };
 
 type Output = Pick<TaskResult, "output">;
+type Parts = ReturnType<typeof splitOutput>;
 
 /** Keeps the comparison that was asked for, if any, for later commands about the same job. */
 export async function rememberComparison(jobId: string, { tolerance, compare }: CompareOptions): Promise<void> {
@@ -52,7 +54,8 @@ export async function comparerOf(
   return async (a, b, task) => {
     const folder = await mkdtemp(join(tmpdir(), "conun-compare-"));
     try {
-      const paths = await Promise.all([a, b].map((one, i) => write(join(folder, String(i + 1)), one)));
+      const outputs = withoutMessages([a, b].map(({ output }) => splitOutput(output)));
+      const paths = await Promise.all(outputs.map((one, i) => write(join(folder, String(i + 1)), one)));
       const args = interpreter === undefined ? paths : [path, ...paths];
       return await new Promise((answer, fail) => {
         const options = { signal, timeout: TIMEOUT_SECONDS * 1000, encoding: "buffer" } as const;
@@ -76,8 +79,16 @@ async function namesInterpreter(path: string): Promise<boolean> {
   return (await text.catch(() => "")).startsWith("#!");
 }
 
-async function write(path: string, { output }: Output): Promise<string> {
-  const { stdout, ...left } = splitOutput(output);
-  await (left.files.size + left.folders.length > 0 ? writeFiles(path, left, stdout) : writeFile(path, output));
+/** The answers of Python tasks as JSON alone, if both outputs are such answers. */
+function withoutMessages(outputs: readonly Parts[]): readonly Parts[] {
+  const answers = outputs.flatMap((one) => {
+    const sections = checkedSections(one.stdout);
+    return sections?.length === 1 ? [{ ...one, stdout: sections[0] }] : [];
+  });
+  return answers.length === outputs.length ? answers : outputs;
+}
+
+async function write(path: string, { stdout, ...left }: Parts): Promise<string> {
+  await (left.files.size + left.folders.length > 0 ? writeFiles(path, left, stdout) : writeFile(path, stdout));
   return path;
 }
