@@ -2,9 +2,12 @@
 
 import type { WriteOptions } from "../../client/write.ts";
 import { max, sum } from "../../protocol/amounts.ts";
+import { decodeExtension } from "../../protocol/extension.ts";
+import { isProvable } from "../../protocol/slots.ts";
 import type { JobState } from "../../protocol/state.ts";
 import type { ClaimOptions } from "../settle/claims.ts";
 import type { JobReceipt } from "../settle/receipt.ts";
+import { wasPrepaid } from "../settle/settling.ts";
 import { isWorkedOn } from "../track/progress.ts";
 import type { WaitOptions } from "../track/waiting.ts";
 import type { Settled } from "../types/bill.ts";
@@ -53,6 +56,14 @@ interface ChildSettling extends WriteOptions, WaitOptions {
   readonly onTrouble?: (error: unknown) => void;
 }
 
+/** Members settle and refund a closed job of a pool. Racing them for it costs gas and two blocks. */
+async function isLeftToWorkers(job: JobView, signal: AbortSignal | undefined): Promise<boolean> {
+  if (isProvable(job.spec) || decodeExtension(job.spec).pool === 0) return false;
+  const state = await job.state({ signal });
+  const isUnsettled = [...state.batches.values()].some(({ status }) => status === "revealed");
+  return state.closed && isUnsettled && !isWorkedOn(state) && !(await wasPrepaid(job.client, state, signal));
+}
+
 /** Takes back the rest of the budgets of checks and trials. @returns Their states after that. */
 export async function settleChildren(
   { checks, trials }: CheckingJobs<JobView>,
@@ -60,6 +71,7 @@ export async function settleChildren(
 ): Promise<CheckingJobs<JobState>> {
   const { signal } = options;
   const settle = async (job: JobView): Promise<void> => {
+    if (closes && !waits && (await isLeftToWorkers(job, signal))) return;
     const isOver = closes && (await job.cancel(options)).running === 0;
     if (isOver || !waits) return;
     const state = await job.state({ signal });

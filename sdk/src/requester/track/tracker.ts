@@ -30,6 +30,12 @@ export interface Look {
 /** Seconds, from any start. */
 export const clock = (): number => performance.now() / 1000;
 
+/** In the middle of a longer job nothing waits for the next block, and ten polls a second take a tenth of a core. */
+function pollingPause(pollingMs: number, progress: Progress | undefined, seconds: number): number {
+  const isMidway = progress && !progress.closed && progress.waiting > 0 && progress.revealed + progress.settled > 0;
+  return isMidway && seconds > 5 ? Math.max(pollingMs, Math.min(5 * pollingMs, 500)) : pollingMs;
+}
+
 /** Reads one job from the chain. All who follow it share its polls, and only new blocks are read again. */
 export class JobTracker {
   readonly #client: Client;
@@ -104,7 +110,9 @@ export class JobTracker {
     const stalls = new StallTimeouts(timeouts, clock());
     const silence = new Silence(timeouts.chain);
     const end = clock() + (timeouts.total ?? Infinity);
-    for (; ; await nextLook(this.#client.pollingMs, signal)) {
+    const began = clock();
+    const pause = (): number => pollingPause(this.#client.pollingMs, this.#found?.progress, clock() - began);
+    for (; ; await nextLook(pause(), signal)) {
       const look = await silence.bear(this.#lookTogether(signal), clock).catch((error: unknown) => {
         // Members undo no block. One that lacks the job's is behind, and stays so while their network stands still.
         const isBehind =
