@@ -12,4 +12,9 @@ describe("a native map that declares no packages", function () {
     expect(stderr).to.match(/^conun: packages, as installed here: numpy \d[\d.]+$/m);
     expect(stderr).to.not.include("results may differ");
   });
+
+  it("runs the guide's example with an initializer and returned models", async () => {
+    const [{ stdout }] = await python.examples("python models");
+    expect(stdout).to.equal("[6, 38, 100]\n");
+  });
 });

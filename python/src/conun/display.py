@@ -50,6 +50,7 @@ class Totals:
     # Posted jobs that were cancelled or have failed. Their cost is not known here.
     others: int = 0
     results: int = 0
+    failures: int = 0
     seconds: float = 0
     spent: int = 0
     last_job: str | None = None
@@ -57,6 +58,8 @@ class Totals:
 
     def __str__(self) -> str:
         results = f"{self.results:,} result{'' if self.results == 1 else 's'}"
+        if self.failures:
+            results += f" ({self.failures:,} failed)"
         minutes, seconds = divmod(max(1, round(self.seconds)), 60)
         elapsed = f"{minutes} min {seconds} s" if minutes else f"{seconds} s"
         cost = f"about {Context(prec=4).divide(self.spent, 10**18):f} CON"
@@ -139,6 +142,10 @@ class Display:
         job.is_unfinished = True
         self.command_note(job, f"job {job_id}", "plan")
 
+    def count_failure(self) -> None:
+        with self._lock:
+            self._totals.failures += 1
+
     def completed(self, job: JobProgress, job_id: str | None, spent: int, evidence: str) -> None:
         with self._lock:
             job.is_unfinished = False
@@ -202,7 +209,7 @@ class Display:
         self._bar.set_postfix_str(status)
 
     def _write(self, text: str) -> None:
-        bar_class().write(f"conun: {as_text(text)}".replace("\n", "\n       "), file=sys.stderr)
+        bar_class().write(f"conun: {as_text(text)}".replace("\n", "\n       ") + "\n", file=sys.stderr, end="")
         self._last_line_at = time.monotonic()
 
 

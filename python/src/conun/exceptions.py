@@ -14,7 +14,8 @@ UNUSED_METHODS = {"__init__", "__reduce__", "__weakref__", "__dict__"}
 def exception_of(decoder: Decoder, module: str, name: str, arguments: Any, attributes: Any) -> Exception:
     """Raises ValueError if the class is unknown here, or is not safe to make from untrusted data."""
     kind = decoder.find(module, name)
-    if not (kind and issubclass(kind, Exception) and is_safe(kind, decoder.own)):
+    is_trusted = kind and decoder.allow_pickle and not issubclass(kind, REFUSED)
+    if not (kind and issubclass(kind, Exception) and (is_trusted or is_safe(kind, decoder.own))):
         raise ValueError(f"{module}.{name} is not rebuilt")
     builtin: Any = next(base for base in kind.__mro__ if base.__module__ == "builtins")
     error: Exception = builtin.__new__(kind, *arguments)

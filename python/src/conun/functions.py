@@ -3,6 +3,7 @@
 import __future__
 
 import ast
+import contextlib
 import copy
 import functools
 import os
@@ -58,12 +59,28 @@ def spaced(tree: ast.AST, first: ast.stmt) -> str:
     text = ast.unparse(tree)
     before, after = ([one for one in ast.walk(it) if isinstance(one, ast.stmt)] for it in (tree, ast.parse(text)))
     start = before.index(first)
-    lines, shift = text.split("\n"), first.lineno - after[start].lineno
-    for now, wanted in sorted((new.lineno, old.lineno) for new, old in zip(after[start:], before[start:], strict=True)):
-        gap = max(0, wanted - now - shift)
-        lines[now - 1] = "\n" * gap + lines[now - 1]
+    shift = first.lineno - after[start].lineno
+    places = sorted((new.lineno, old.lineno - shift) for new, old in zip(after[start:], before[start:], strict=True))
+    # As in `if done: return`, which takes two lines in the text.
+    with contextlib.suppress(SyntaxError):
+        joined = moved_lines(text, places, may_join=True)
+        if ast.dump(ast.parse(joined)) == ast.dump(ast.parse(text)):
+            return joined
+    return moved_lines(text, places, may_join=False)
+
+
+def moved_lines(text: str, places: list[tuple[int, int]], may_join: bool) -> str:
+    """places: the numbers that lines have, and those that they should get."""
+    lines = [f"\n{line}" for line in text.split("\n")]
+    shift = 0
+    for now, wanted in places:
+        gap = max(-1 if may_join else 0, wanted - now - shift)
+        if gap < 0:
+            lines[now - 1] = (" " if lines[now - 2].endswith(":") else "; ") + lines[now - 1].lstrip()
+        else:
+            lines[now - 1] = "\n" * gap + lines[now - 1]
         shift += gap
-    return "\n".join(lines)
+    return "".join(lines)[1:]
 
 
 def imports_in(node: ast.AST, is_tried: bool = False) -> Iterator[tuple[str, bool]]:

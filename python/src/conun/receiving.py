@@ -21,6 +21,12 @@ LIMITS = {
     "outputLimit": "output limit: return or print less, or raise max_output=, in MiB. "
     "By default, workers accept more than 10 MiB only with native=True",
 }
+# Workers run Linux, whose signals may have other numbers than this machine's.
+CRASHES = {
+    "exit code 132": "an illegal instruction",
+    "exit code 134": "an abort",
+    "exit code 139": "a segmentation fault",
+}
 MISSING = {
     "module": "Workers have the standard library and the packages of docs/guides/python-packages.md. "
     "Another one is sent along if it is pure Python, and is next to your script or in its requirements. "
@@ -37,6 +43,8 @@ def as_text(words: str) -> str:
 
 
 def ended_with(outcome: str) -> str:
+    if crash := CRASHES.get(outcome):
+        return f"Its task ended with {outcome}, which usually means {crash}."
     limit = LIMITS.get(outcome.removeprefix("trap: "))
     return f"Its task ended with {outcome}." + (f" It exceeded its {limit}." if limit else "")
 
@@ -91,11 +99,15 @@ def answer_of(index: int, outcome: str, output: bytes, decoder: Decoder) -> tupl
                 failure.original = original_of(raised, decoder)
                 if re.search(r"(?m)^\w*MemoryError: ", words):
                     failure.add_note(f"It exceeded its {LIMITS['memoryLimit']}.")
+                if re.search(r"(?m)^FileNotFoundError: ", words):
+                    failure.add_note(f"The function does not get this machine's files. {MISSING['file']}")
                 return failure, [["stdout", printed], *messages]
         raise ValueError("it is not an answer of this function")
     except Exception as error:
         if outcome != "ok":
             return TaskFailed(index, ended_with(outcome)), []
+        if not output:
+            return UnreadableResult(index, "Its task exited without a result, as after os._exit(0)."), []
         why = as_text(f"{type(error).__name__}: {error}")[:500]
         advice = 'If a worker has made it up, options=["--check", "1"] finds that out.'
         return UnreadableResult(index, f"Its result is here, but cannot be read ({why}). {advice}"), []

@@ -178,10 +178,12 @@ class Run:
                     value = TaskFailed(index, f"{type(warning).__name__}: {warning}")
                     value.original = warning
                 log = self._logs.pop(index, "")
-                if isinstance(value, TaskFailed) and log not in str(value):
+                if isinstance(value, TaskFailed) and log.strip() not in str(value):
                     value.add_note(f"Its standard error:\n{log}")
-                if self._choices.raises and isinstance(value, TaskFailed):
-                    raise value
+                if isinstance(value, TaskFailed):
+                    self._display.count_failure()
+                    if self._choices.raises:
+                        raise value
                 yield index, value
             elif is_over and not is_comparing:
                 raise self._failure()
