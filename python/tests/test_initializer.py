@@ -65,6 +65,22 @@ class Initializers(Scripts):
     def test_and_those_of_a_module(self):
         self.assert_kept(self.module("worker", WORKER))
 
+    def test_what_a_task_changes_in_its_argument_does_not_reach_the_next(self):
+        script = self.script("""
+            START = [0]
+            def load(*_):
+                pass
+            def step(weights, delta):
+                weights[0] += delta * len(START)
+                return weights
+        """)
+        for initargs in (), (script.START,):
+            with self.subTest(initargs):
+                calls = Calls(script.load, *initargs, **NATIVE)
+                for delta in 1, 2, 3:
+                    calls.submit(script.step, script.START, delta)
+                self.assertEqual(in_one_process(calls.parcel()), [[1], [2], [3]])
+
     def test_what_it_assigns_changes_only_those_variables(self):
         source = """
             class Settings:

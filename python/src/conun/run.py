@@ -308,7 +308,9 @@ class Run:
             if isinstance(result, TaskFailed):
                 failures.append(result)
         stops_at = self._choices.stops_at
-        is_futile = sum(map(is_unreturnable, failures)) == len(tried) >= min(2, self.total)
+        # The other calls of an executor may be of other functions, and must not fail with these.
+        enough = min(2, self.total) if self._choices.raises else self.total
+        is_futile = sum(map(is_unreturnable, failures)) == len(tried) >= enough
         for failure in failures if stops_at or self._choices.raises else ():
             if is_futile or (stops_at and stops_at(failure)):
                 failure.add_note("It failed in the sandbox on this machine; nothing was paid.")

@@ -41,7 +41,7 @@ def result_parts(value: Any) -> tuple[Any, ...] | None:
         return "numpy", "floats", value.dtype.name, None, [float(value)]
     if type(value) not in (numpy.ndarray, numpy.void):
         return array_parts(value)
-    if not HAS_SECTIONS and value.dtype.name in FLOATS:
+    if not HAS_SECTIONS and value.dtype.isnative and value.dtype.name in FLOATS:
         return "numpy", "floats", value.dtype.name, value.shape, value.ravel().tolist()
     if value.dtype.hasobject and value.dtype != object:
         return None

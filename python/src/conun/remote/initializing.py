@@ -44,6 +44,8 @@ class InitializedRunner(Runner):
                 self._error = error
         if (failure := self._error) is not None:
             raise InitializerFailed(f"{type(failure).__name__}: {failure}").with_traceback(failure.__traceback__)
+        # An earlier task may have changed its context, of which its arguments can be a part.
+        self._context = None
         for stream, one in enumerate(self._own_generators):
             seed_generator(one, seed + b"initializer", stream)
         return super().load(seed, calls)

@@ -162,7 +162,10 @@ export class PoolTrial {
       seconds: Number(steps) / this.#stepsPerSecond,
     }));
     const timing = results.some(hasFailed) ? undefined : timingOfTrial(runs);
-    return { results, authors, others, timing, coldSteps: await coldStartSteps(job, signal) };
+    // Without it, tasks that run out of time are reposted.
+    const coldSteps = await coldStartSteps(job, signal).catch(() => 0n);
+    signal?.throwIfAborted();
+    return { results, authors, others, timing, coldSteps };
   }
 
   #measurementOf(results: readonly TaskResult[], isFailure: (result: TaskResult) => boolean): Measurement {
