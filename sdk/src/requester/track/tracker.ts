@@ -30,7 +30,7 @@ export interface Look {
 /** Seconds, from any start. */
 export const clock = (): number => performance.now() / 1000;
 
-/** In the middle of a longer job nothing waits for the next block, and ten polls a second take a tenth of a core. */
+/** In the middle of a longer job nothing waits for the next block, so it is polled less often. */
 function pollingPause(pollingMs: number, progress: Progress | undefined, seconds: number): number {
   const isMidway = progress && !progress.closed && progress.waiting > 0 && progress.revealed + progress.settled > 0;
   return isMidway && seconds > 5 ? Math.max(pollingMs, Math.min(5 * pollingMs, 500)) : pollingMs;
