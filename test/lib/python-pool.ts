@@ -56,7 +56,7 @@ export function usePythonPool(interpreter: () => Promise<string> = pythonWithReq
     const remote = await python(changed);
     expect(local.stdout).not.to.equal("");
     expect(remote.stdout, remote.stderr).to.equal(local.stdout);
-    const summaries = [...remote.stderr.matchAll(/results? (?:of (\d+) jobs )?in \d.* CON;/g)];
+    const summaries = [...remote.stderr.matchAll(/results? (?:\(\d+ failed\) )?(?:of (\d+) jobs )?in \d.* CON;/g)];
     expect(Math.max(...summaries.map(([, count = 1]) => Number(count))), remote.stderr).to.be.at.least(jobs);
     expect(remote.stderr, remote.stderr).to.include("spot checks: passed");
     expect(remote.stderr, remote.stderr).not.to.match(/ResultMayDiffer|unverified|wrong results|not checked/);
