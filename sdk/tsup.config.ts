@@ -9,6 +9,7 @@ export default library({
   "internal/index": "src/internal/index.ts",
   "internal/node": "src/internal/node.ts",
   "internal/request": "src/internal/request.ts",
+  "internal/status": "src/internal/status.ts",
   "members/index": "src/members/index.ts",
   "node/index": "src/node/index.ts",
   "pay/index": "src/pay/index.ts",
