@@ -6,6 +6,7 @@ export default library(
   {
     index: "src/index.ts",
     cli: "src/cli/index.ts",
+    internal: "src/internal.ts",
     launch: "src/launch/index.ts",
     main: "src/main.ts",
   },

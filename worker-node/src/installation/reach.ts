@@ -4,12 +4,12 @@ import { workerError } from "../errors.ts";
 import type { Program } from "./program.ts";
 
 /** Refuses a program that a service could not start later, or not as another user. Throws SERVICE_UNAVAILABLE. */
-export function requireReachable({ command }: Program, byOthers: boolean): void {
+export function requireReachable({ command }: Pick<Program, "command">, byOthers: boolean): void {
   const files = command.filter((word) => !word.startsWith("-"));
   const fleeting = files.find((file) => /[\\/]_npx[\\/]/.test(file));
   if (fleeting !== undefined) {
     throw workerError("SERVICE_UNAVAILABLE", `npx only keeps ${fleeting} temporarily.`, {
-      hint: "Install the package, and call conun-worker from there.",
+      hint: "Install the package, and run the command from there.",
     });
   }
   const closed = byOthers ? files.find((file) => !isOpen(file)) : undefined;

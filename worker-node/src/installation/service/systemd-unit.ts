@@ -1,4 +1,5 @@
 import { SYSTEM_VARIABLE } from "@conun/cli-kit";
+import type { Words } from "../commands.ts";
 import { type Definition, GRACE_SECONDS, startArguments } from "./service.ts";
 
 /** Where the system's own worker keeps everything, and the password of its key. */
@@ -12,9 +13,6 @@ export const SYSTEM = {
 /** The unit's text. */
 export function unitOf(definition: Definition, ofSystem: boolean): string {
   const { program, environment, drainSeconds } = definition;
-  const [file, ...first] = program.command;
-  const words = [quoted(file), ...[...first, ...startArguments(definition)].map(quotedArgument)];
-  const variables = Object.entries(environment).map(([name, value]) => `Environment=${quoted(`${name}=${value}`)}`);
   return `${[
     "# Made by `conun-worker service install`. For settings of your own:",
     `# systemctl ${ofSystem ? "" : "--user "}edit conun-worker`,
@@ -24,8 +22,7 @@ export function unitOf(definition: Definition, ofSystem: boolean): string {
     "",
     "[Service]",
     "Type=exec",
-    `ExecStart=${words.join(" ")}`,
-    ...variables,
+    ...execLines([...program.command, ...startArguments(definition)], environment),
     ...(ofSystem ? OWN_USER : []),
     "# The signal is for the worker alone: tasks finish, or are given back.",
     "KillMode=mixed",
@@ -50,6 +47,14 @@ const OWN_USER = [
   "ProtectSystem=full",
   "PrivateTmp=yes",
 ];
+
+/** The lines of a unit that give its command and its variables. */
+export function execLines([file, ...args]: Words, environment: Readonly<Record<string, string>>): string[] {
+  return [
+    `ExecStart=${[quoted(file), ...args.map(quotedArgument)].join(" ")}`,
+    ...Object.entries(environment).map(([name, value]) => `Environment=${quoted(`${name}=${value}`)}`),
+  ];
+}
 
 /** A word that systemd reads as it is. */
 function quoted(word: string): string {
