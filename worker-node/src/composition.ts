@@ -30,6 +30,7 @@ import { BlockMaker } from "./services/block-maker.ts";
 import { isBusy } from "./services/busy.ts";
 import { ClockWatch } from "./services/clock-watch.ts";
 import { Costs } from "./services/costs.ts";
+import { DirectoryWatch } from "./services/directory-watch.ts";
 import { Answerer } from "./services/disputes/answerer.ts";
 import { Answers } from "./services/disputes/answers.ts";
 import { Asker } from "./services/disputes/asker.ts";
@@ -228,6 +229,7 @@ export function compose({
       maxTaskSeconds: Math.max(config.work.max_task_seconds, config.work.max_segment_seconds),
     },
     costs: new Costs({ client, follower, basis }),
+    directory: new DirectoryWatch({ ...chain, log, signal, wake: () => loop.wake() }),
     draws: new Draws({ ...chain, signal }),
     outbox: new Outbox({ ...chain, confirmed: () => keeper.confirmed(), log, signal }),
     results: new OwnResults({ client, ...stores }),
@@ -344,6 +346,7 @@ export function compose({
     follower,
     services: [
       new ClockWatch({ log }),
+      shared.directory,
       new MemberWatch({ client, log, polling, storages, members: network.members, onMembers: network.onMembers }),
       ...[accountKeeper, pools, new ProfilePublisher({ ...shared, containers, pools }), new Silence(playing)],
       new RunOwnerWatch(shared),

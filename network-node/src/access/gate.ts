@@ -1,11 +1,13 @@
 import type { IncomingMessage, ServerResponse } from "node:http";
 import type { Duplex } from "node:stream";
+import { DIRECTORY_PATH } from "@conun/sdk/internal/pools";
 import { ACCESS_HEADER, ACCESS_REFUSALS, USAGE_PATH } from "@conun/sdk/protocol";
 import { CODES } from "../gateway/calls.ts";
 import { refuse, refuseStorage, sendJson } from "../gateway/http.ts";
 import type { Usage } from "../gateway/usage.ts";
 import { KEEPER_PATH } from "../member/keeper-key.ts";
 import type { Access, Credential, Standing } from "./access.ts";
+import { directoryOf } from "./directory.ts";
 import { UPLOADS_PATH } from "./uploads.ts";
 
 const INVITED = /^\/invite\/([\w-]+)(\/[^?]*)?(\?.*)?$/;
@@ -107,15 +109,20 @@ export class Gate {
     if (pathname === UPLOADS_PATH && user === undefined) {
       return sendJson(response, 200, JSON.stringify(access.uploads.rows(Number(searchParams.get("from")))));
     }
+    if (pathname === DIRECTORY_PATH) {
+      if (!(await access.sync())) return refuse(response, 503, CODES.down, "this validator catches up with the chain");
+      const directory = await directoryOf(access, searchParams.get("market") ?? undefined);
+      return sendJson(response, 200, JSON.stringify(directory));
+    }
     if (pathname !== USAGE_PATH) return refuse(response, 404, CODES.request, "there is no such route");
     const month = searchParams.get("month");
     if (month !== null && !/^\d{4}-(0[1-9]|1[0-2])$/.test(month)) {
       return refuse(response, 400, CODES.params, "a month has the form 2027-01");
     }
-    // Only an administrator's request makes this validator ask the others.
+    // Only a validator's request makes this validator ask the others.
     await Promise.allSettled([access.sync(), user === undefined && access.exchangeUploads()]);
     if (!access.wasRead) return refuse(response, 503, CODES.down, "this validator catches up with the chain");
-    const users = user === undefined ? access.ledger.state.users.values() : [user];
+    const users = user === undefined || user.isAdministrator ? access.ledger.state.users.values() : [user];
     sendJson(response, 200, JSON.stringify(access.report(users, month === null ? undefined : Date.parse(month))));
   }
 }

@@ -3,8 +3,9 @@ import { deserialize, serialize } from "node:v8";
 import { writePrivate } from "@conun/sdk/internal/node";
 import type { AllowancePurpose } from "@conun/sdk/protocol";
 import { dataPath, type MemberFolder } from "../folder/folder.ts";
+import { whyNoPlace } from "./machine-places.ts";
 import { dayOf, type Period, within } from "./periods.ts";
-import { type AccessRecord, type Terms, termsSchema } from "./records.ts";
+import { type AccessRecord, recordFormat, type Terms, termsSchema } from "./records.ts";
 
 /** Wei that a user has put into jobs on one day, less refunds, and wei that it was sent for each purpose. */
 type Day = Record<"compute" | AllowancePurpose, bigint> & { jobs: number };
@@ -14,6 +15,20 @@ export interface User extends Terms {
   /** The CometBFT node that may follow the chain with this invitation. */
   follower?: string | undefined;
   readonly days: Record<number, Day>;
+}
+
+/** A worker that has joined with an invitation for machines. */
+export interface Machine {
+  readonly name: string;
+  readonly user: User;
+  readonly owner: string;
+  readonly operator: string;
+  /** SHA-256 of its own secret, which it uses in place of the shared invitation. */
+  readonly hash: string;
+  /** Wei that it was sent as stake. */
+  staked: bigint;
+  /** Once it is removed: the hash of the invitation at that time, with which it cannot join again. */
+  removedUnder?: string | null | undefined;
 }
 
 interface State {
@@ -30,6 +45,35 @@ interface State {
   readonly charges: Map<string, { readonly day: Day; amount: bigint }[]>;
   /** By CometBFT node id: the last block at which it was a validator's, or null while it is. */
   readonly peers: Map<string, number | null>;
+  /** By owner, including those that were removed. */
+  readonly machines: Map<string, Machine>;
+  pool?: { readonly name: string; readonly manager: string };
+}
+
+/** It includes the block, because an older release keeps the stamp while it reads on. */
+const stampOf = ({ next }: State): string => `${recordFormat()} ${next}`;
+
+function readSaved(file: string): (State & { readonly stamp?: string }) | undefined {
+  try {
+    return deserialize(readFileSync(file));
+  } catch {
+    return undefined; // missing or damaged
+  }
+}
+
+/** @param outdated Keeps a closed network closed while its chain is read again. */
+function initialState({ genesis }: MemberFolder, outdated: State | undefined): State {
+  return {
+    next: 0,
+    closed: outdated?.closed ?? genesis.closed ?? false,
+    validators: new Set(genesis.founders.map(({ account }) => account.toLowerCase())),
+    users: new Map(),
+    hashes: new Map(),
+    accounts: new Map(),
+    charges: new Map(),
+    peers: outdated?.peers ?? new Map(),
+    machines: new Map(),
+  };
 }
 
 export const LEDGER_FILE = "access.bin";
@@ -43,19 +87,14 @@ export class Ledger {
 
   constructor(folder: MemberFolder) {
     this.#file = dataPath(folder, LEDGER_FILE);
-    try {
-      this.state = deserialize(readFileSync(this.#file));
-    } catch {
-      // Missing or damaged: the chain is read from its start.
-      const { closed = false, founders } = folder.genesis;
-      const validators = new Set(founders.map(({ account }) => account.toLowerCase()));
-      const [users, hashes, accounts, charges, peers] = [new Map(), new Map(), new Map(), new Map(), new Map()];
-      this.state = { next: 0, closed, validators, users, hashes, accounts, charges, peers };
-    }
+    const saved = readSaved(this.#file);
+    // Another release has skipped the records that it did not know, so the chain is read again from its start.
+    const isComplete = saved !== undefined && saved.stamp === stampOf(saved);
+    this.state = isComplete ? saved : initialState(folder, saved);
   }
 
   save(): Promise<void> {
-    return writePrivate(this.#file, serialize(this.state), true);
+    return writePrivate(this.#file, serialize({ ...this.state, stamp: stampOf(this.state) }), true);
   }
 
   /** @param amount Wei of the transfer that carries the record. */
@@ -63,12 +102,19 @@ export class Ledger {
     const { state } = this;
     if (record.kind === "network") state.closed = record.closed;
     else if (record.kind === "user") this.#setTerms(record.name, record.terms);
+    else if (record.kind === "pool") state.pool = { name: record.pool, manager: record.manager };
+    else if (record.kind === "machine-removed") this.#removeMachines(({ owner }) => owner === record.owner);
     else {
       const user = state.users.get(record.name);
       if (user === undefined) return;
       if (record.kind === "account") state.accounts.set(record.account, user);
       else if (record.kind === "follower") user.follower = record.peer;
-      else dayIn(user, ms)[record.purpose] += amount;
+      else if (record.kind === "machine") this.#setMachine(user, record);
+      else {
+        dayIn(user, ms)[record.purpose] += amount;
+        const machine = state.machines.get(record.owner ?? "");
+        if (machine !== undefined && record.purpose === "stake") machine.staked += amount;
+      }
     }
   }
 
@@ -104,6 +150,20 @@ export class Ledger {
     const user = Object.assign(known ?? { name, days: {} }, data);
     users.set(name, user);
     if (user.hash !== null) hashes.set(user.hash, user);
+    else this.#removeMachines((machine) => machine.user === user);
+  }
+
+  /** Two validators may give away the same place or name at once. The first record wins. */
+  #setMachine(user: User, { machine: name, owner, operator, hash }: AccessRecord & { kind: "machine" }): void {
+    const { machines, hashes } = this.state;
+    const machine = { staked: 0n, ...machines.get(owner), name, user, owner, operator, hash, removedUnder: undefined };
+    if (whyNoPlace(machine, this.state) !== undefined) return;
+    machines.set(owner, machine);
+    hashes.set(hash, user);
+  }
+
+  #removeMachines(isMeant: (machine: Machine) => boolean): void {
+    for (const machine of this.state.machines.values()) if (isMeant(machine)) machine.removedUnder = machine.user.hash;
   }
 }
 
@@ -115,6 +175,9 @@ function dayIn({ days }: User, ms: number): Day {
 /** A user's total of one kind in a period, or in all time. */
 export const totalOf = ({ days }: User, kind: keyof Day, period?: Period): bigint =>
   (period ? within(days, period) : Object.values(days)).reduce((sum, day) => sum + BigInt(day[kind]), 0n);
+
+export const isActiveMachine = ({ removedUnder, user }: Machine, ms: number): boolean =>
+  removedUnder === undefined && stateOf(user, ms) === "active";
 
 export function stateOf({ hash, expires }: User, ms: number): "active" | "expired" | "revoked" {
   if (hash === null) return "revoked";

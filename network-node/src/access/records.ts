@@ -21,7 +21,12 @@ const CALL_LENGTH = 2 + 2 * (4 + 64);
 /** Any script and spaces, but no control characters. */
 export const USER_NAME: RegExp = /^(?!\s)[^\p{C}\p{Zl}\p{Zp}]{1,64}(?<!\s)$/u;
 export const PEER_ID: RegExp = /^[\da-f]{40}$/;
+/** Like a host name. */
+export const MACHINE_NAME: RegExp = /^[\p{L}\p{N}][\p{L}\p{M}\p{N}._-]{0,63}$/u;
+/** The most members that a pool can have. */
+export const MAX_MACHINES = 256;
 
+const account = z.string().regex(/^0x[\da-f]{40}$/);
 const name = z.string().regex(USER_NAME);
 const wei = z.string().regex(/^\d{1,30}$/);
 
@@ -40,8 +45,12 @@ export const termsSchema = z.object({
   storage: z.int().nonnegative().nullable(),
   /** Bytes of outputs per period after which its workers cannot claim batches. */
   outputs: z.int().nonnegative().nullish(),
-  /** What its workers may draw in total; null if it may not run workers. */
+  /** What its workers may draw in total, or each of its `machines`; null if it may not run workers. */
   stake: wei.nullable(),
+  /** Makes it an invitation for this many machines of the network's pool. It cannot post jobs. */
+  machines: z.int().min(1).max(MAX_MACHINES).optional(),
+  /** Sees all users' usage. Decisions still need a validator's key. */
+  isAdministrator: z.boolean().optional(),
 });
 export type Terms = z.output<typeof termsSchema>;
 
@@ -50,12 +59,26 @@ const recordSchema = z.discriminatedUnion("kind", [
   /** Creates a user if the terms are complete, or changes some terms. */
   z.object({ kind: z.literal("user"), name, terms: termsSchema.partial() }),
   /** From now on, this account's jobs count against this user. */
-  z.object({ kind: z.literal("account"), name, account: z.string().regex(/^0x[\da-f]{40}$/) }),
+  z.object({ kind: z.literal("account"), name, account }),
   /** The user's node may follow the chain. */
   z.object({ kind: z.literal("follower"), name, peer: z.string().regex(PEER_ID) }),
-  /** The transfer that carries this record is drawn from the user's allowance. */
-  z.object({ kind: z.literal("grant"), name, purpose: z.enum(["job", "stake", "gas"]) }),
+  /** The transfer that carries this record is drawn from the allowance of the user, or of its machine with this `owner`. */
+  z.object({ kind: z.literal("grant"), name, purpose: z.enum(["job", "stake", "gas"]), owner: account.optional() }),
+  /** The network's pool, on every market: the one of this name that this validator manages. */
+  z.object({ kind: z.literal("pool"), pool: z.string(), manager: account }),
+  /** A machine takes a place of an invitation, or changes its entry. `hash` is that of its own secret. */
+  z.object({
+    kind: z.literal("machine"),
+    name,
+    machine: z.string().regex(MACHINE_NAME),
+    owner: account,
+    operator: account,
+    hash: z.string().length(64),
+  }),
+  z.object({ kind: z.literal("machine-removed"), owner: account }),
 ]);
+/** Changes whenever a release understands other records than the one before. */
+export const recordFormat = (): string => id(JSON.stringify(z.toJSONSchema(recordSchema)));
 export type AccessRecord = z.output<typeof recordSchema>;
 
 export const hashOfSecret = (secret: string): string => createHash("sha256").update(secret).digest("hex");

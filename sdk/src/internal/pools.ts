@@ -1,5 +1,12 @@
 // Like index.ts. It is separate because it loads ethers, which commands that only read their configuration do not need.
 
+export {
+  DIRECTORY_PATH,
+  type Directory,
+  type DirectoryMachine,
+  type DirectoryUser,
+  getDirectory,
+} from "../access/directory.ts";
 export { formerManagerOf } from "../requester/plan/pool-identity.ts";
 export { fetchLiveness, sendHeartbeat } from "../storage/http/heartbeats.ts";
 export { hasStopRequest, signerOfStop } from "../storage/http/stops.ts";

@@ -18,6 +18,7 @@ import type { OwnResults } from "../store/own-results.ts";
 import type { Stores } from "../store/stores.ts";
 import type { Policy } from "../strategy/policy.ts";
 import type { Costs } from "./costs.ts";
+import type { DirectoryWatch } from "./directory-watch.ts";
 import type { Drafts } from "./work/drafts.ts";
 import type { RefusalBook } from "./work/refusal-book.ts";
 
@@ -58,6 +59,7 @@ export interface Shared extends Stores {
   readonly resolvers: readonly Address[];
   readonly policy: Policy;
   readonly costs: Costs;
+  readonly directory: DirectoryWatch;
 
   /** Says whether tasks may run now. */
   readonly gate: Standstill;

@@ -1,0 +1,27 @@
+import type { Ledger, Machine } from "./ledger.ts";
+import { MAX_MACHINES } from "./records.ts";
+
+type Known = Pick<Ledger["state"], "hashes" | "machines">;
+
+/** The machines that hold a place and a name, except one. */
+const othersThan = (owner: string, { machines }: Known): Machine[] =>
+  [...machines.values()].filter((machine) => machine.owner !== owner && machine.removedUnder === undefined);
+
+/** Why a machine cannot join; undefined if it can. One that has a place keeps it. */
+export function whyNoPlace(wanted: Omit<Machine, "staked">, known: Known): string | undefined {
+  const { name, user, owner, operator, hash } = wanted;
+  if (user.machines === undefined || user.hash === null) return "This invitation is not one for machines.";
+  const before = known.machines.get(owner);
+  if (before?.removedUnder === user.hash) {
+    return "This machine was removed from the network, and needs a new invitation to join again.";
+  }
+  const others = othersThan(owner, known);
+  if (others.some((other) => other.name === name)) return `Another machine is named ${name}.`;
+  if (others.some((other) => other.operator === operator)) return "Another machine has the same key.";
+  if (known.hashes.has(hash) && before?.hash !== hash) return "This machine's secret was used before.";
+  if (before?.user === user && before.removedUnder === undefined) return undefined;
+  if (others.length >= MAX_MACHINES) return `A network's pool has at most ${MAX_MACHINES} machines.`;
+  const taken = others.filter((other) => other.user === user).length;
+  if (taken < user.machines) return undefined;
+  return `The invitation "${user.name}" has no place for another machine: ${taken} of ${user.machines} have joined. The network's administrator can add one with \`conun network quota NAME --machines ${taken + 1}\`.`;
+}

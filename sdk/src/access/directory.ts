@@ -1,0 +1,82 @@
+import type { Client } from "../client/client.ts";
+import { fetchWithCredentials } from "../credentials.ts";
+import { failure } from "../errors/failure.ts";
+import type { UserUsage } from "../protocol/access.ts";
+import type { Address } from "../protocol/primitives.ts";
+import { accessHeaders } from "./invitations.ts";
+import { refusalIn } from "./refusals.ts";
+
+/** The path at which a validator serves the directory. `?market=ADDRESS` asks for the pool's number on that market. */
+export const DIRECTORY_PATH = "/access/directory";
+const TIMEOUT_MS = 10_000;
+
+export interface DirectoryUser {
+  readonly name: string;
+  readonly state: UserUsage["state"];
+  /** The accounts from which the user has paid for jobs. */
+  readonly accounts: readonly Address[];
+}
+
+export interface DirectoryMachine {
+  /** Unique in the network. */
+  readonly name: string;
+  /** The name of the invitation that it has joined with. */
+  readonly user: string;
+  readonly owner: Address;
+  readonly operator: Address;
+}
+
+/** Who is who on a closed network. All addresses are in lower case. */
+export interface Directory {
+  /** The newest block that it reflects. */
+  readonly block: number;
+  /** False once the network is open again. */
+  readonly closed: boolean;
+  /** The network's own pool. */
+  readonly pool?: { readonly id: number; readonly name: string; readonly manager: Address } | undefined;
+  /** People. Invitations for machines cannot post jobs, and are not listed. */
+  readonly users: readonly DirectoryUser[];
+  readonly machines: readonly DirectoryMachine[];
+  /** Machines that were removed, or whose invitation has ended. Their names may be in use again. */
+  readonly formerMachines: readonly DirectoryMachine[];
+}
+
+/** The validator that answered a client last. It is asked first, so that a dead one delays only one request. */
+const lastAnswered = new WeakMap<object, string>();
+
+/**
+ * The directory of the client's network. Undefined without an invitation, and if the validators' release has none.
+ *
+ * @throws ConunError `INVITATION_REFUSED`, `NETWORK_UNREACHABLE`.
+ */
+export async function getDirectory(
+  client: Pick<Client, "deployment" | "rpc">,
+  { signal }: { readonly signal?: AbortSignal | undefined } = {},
+): Promise<Directory | undefined> {
+  const preferred = lastAnswered.get(client);
+  const validators = (client.rpc?.health() ?? [])
+    .map(({ url }) => url.replace(/\/(rpc)?$/, ""))
+    .filter((url) => accessHeaders(url).authorization !== undefined)
+    .sort((a, b) => Number(b === preferred) - Number(a === preferred));
+  let hasNone = validators.length === 0;
+  let refusal: Error | undefined;
+  for (const url of validators) {
+    try {
+      const response = await fetchWithCredentials(`${url}${DIRECTORY_PATH}?market=${client.deployment.market}`, {
+        signal: AbortSignal.any([AbortSignal.timeout(TIMEOUT_MS), ...(signal ? [signal] : [])]),
+      });
+      const text = await response.text();
+      hasNone ||= response.status === 404;
+      refusal ??= refusalIn(response.status, (name) => response.headers.get(name));
+      if (!response.ok) continue;
+      const directory = JSON.parse(text) as Directory;
+      if (![directory.users, directory.machines, directory.formerMachines].every(Array.isArray)) continue;
+      lastAnswered.set(client, url);
+      return directory;
+    } catch {
+      signal?.throwIfAborted();
+    }
+  }
+  if (hasNone) return undefined;
+  throw refusal ?? failure("NETWORK_UNREACHABLE", `No validator lists users and machines: ${validators.join(", ")}.`);
+}

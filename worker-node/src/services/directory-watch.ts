@@ -1,0 +1,62 @@
+import { describeError, type MarketEvent } from "@conun/sdk";
+import { type Directory, type DirectoryMachine, type DirectoryUser, getDirectory } from "@conun/sdk/internal/pools";
+import { Component } from "../component.ts";
+import { steadyNow } from "../steady-time.ts";
+import type { Service, Shared } from "./service.ts";
+
+/** Milliseconds between two requests, while there are jobs and while there are none. */
+const REFRESH_MS = { busy: 3_000, idle: 15_000 } as const;
+
+/** Follows a closed network's users, machines and pool. Without an invitation it sends no request. */
+export class DirectoryWatch
+  extends Component<Pick<Shared, "account" | "client" | "log" | "market" | "signal" | "wake">>
+  implements Service
+{
+  /** Undefined on a network without a directory, and until the first answer. It is kept while no validator answers. */
+  current: Directory | undefined;
+  #users = new Map<string, DirectoryUser>();
+  #askedAt = Number.NEGATIVE_INFINITY;
+  #isReading = false;
+
+  /** The user who pays for jobs from an account. */
+  userOf(account: string): DirectoryUser | undefined {
+    return this.#users.get(account.toLowerCase());
+  }
+
+  /** This worker's own entry. */
+  get machine(): DirectoryMachine | undefined {
+    const operator = this.parts.account.operator.toLowerCase();
+    return this.current?.machines.find((machine) => machine.operator === operator);
+  }
+
+  see(events: readonly MarketEvent[]): void {
+    const isNews = (event: MarketEvent): boolean =>
+      event.name === "JobPosted" && this.userOf(event.spec.requester)?.state !== "active";
+    if (events.some(isNews)) this.#askedAt = Number.NEGATIVE_INFINITY;
+  }
+
+  round(): void {
+    const { log, market, signal } = this.parts;
+    const [job] = market.jobs;
+    if (this.#isReading || steadyNow() < this.#askedAt + REFRESH_MS[job === undefined ? "idle" : "busy"]) return;
+    this.#isReading = true;
+    this.#askedAt = steadyNow();
+    void this.#read()
+      .catch((error: unknown) => {
+        if (!signal.aborted) log.debug({ error: describeError(error) }, "the network's directory could not be read");
+      })
+      .finally(() => {
+        this.#isReading = false;
+      });
+  }
+
+  async #read(): Promise<void> {
+    const { client, signal, wake } = this.parts;
+    const directory = await getDirectory(client, { signal });
+    // A validator that lags must not bring a revoked user back.
+    if (directory === undefined || directory.block < (this.current?.block ?? 0)) return;
+    this.current = directory;
+    this.#users = new Map(directory.users.flatMap((user) => user.accounts.map((account) => [account, user])));
+    wake();
+  }
+}
