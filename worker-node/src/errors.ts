@@ -174,7 +174,7 @@ export const workerErrors = {
   },
   SERVICE_UNAVAILABLE: {
     exit: exitCode.usage,
-    what: "This system has no service manager that could run the worker, or it does not answer.",
+    what: "This system has no service manager that could run the worker or the validator, or it does not answer.",
     hint: "In a container, the container engine restarts the worker: docs/start/install.md. Elsewhere, run `conun-worker start`.",
   },
   SERVICE_CHANGED: {
@@ -184,7 +184,7 @@ export const workerErrors = {
   },
   SERVICE_FAILED: {
     exit: exitCode.unexpected,
-    what: "The worker's service failed to start, stop or become ready.",
+    what: "The worker's or the validator's service failed to start, stop or become ready.",
     hint: "Check `conun-worker service status` and the log that it names.",
   },
   RELEASE_REFUSED: {

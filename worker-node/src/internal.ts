@@ -1,4 +1,5 @@
 // What our other packages use of the worker. Not offered to users.
+export { workerError } from "./errors.ts";
 export type { Words } from "./installation/commands.ts";
 export { requireReachable } from "./installation/reach.ts";
 export { enableLinger } from "./installation/service/linger.ts";

@@ -46,7 +46,13 @@ export function addNetworkCommands(program: Command, act: Actions<Context>): voi
     .option("--forgers <n>", "dishonest workers to start, for testing disputes", whole(0, 16), 0)
     .option("--external-engines", "geth and CometBFT run in their own containers, as in the folder's compose.yaml")
     .option("--no-index", "do not run the index; lists are read from the chain, which is slower")
+    .option("--service", "run it as a systemd service that starts at boot, and return once it is ready")
     .action(act(async () => (await import("./start.ts")).startCommand));
+  group
+    .command("stop")
+    .description("stop and remove the service that `start --service` installed; the validator's folder stays")
+    .argument("[folder]", "a validator's folder, or the network's name (default: the current folder)")
+    .action(act(async () => (await import("./service/stop.ts")).stopCommand));
   addAccessCommands(group, act);
   addUpkeepCommands(group, act);
   addVoteCommands(group, act);

@@ -1,5 +1,6 @@
 import { untilAborted } from "@conun/cli-kit";
 import {
+  accountOf,
   findFolders,
   isRestored,
   type Logger,
@@ -7,6 +8,7 @@ import {
   type MemberFolder,
   openFolder,
   startMember,
+  urlOf,
 } from "@conun/network-node";
 import { quorumOf } from "@conun/sdk/members";
 import { cliError } from "../../errors.ts";
@@ -21,6 +23,9 @@ import { argumentText, pathText } from "../../output/words.ts";
 import { requireEngines } from "./engines.ts";
 import { startIndex } from "./index-process.ts";
 import { remember } from "./known.ts";
+import { startService } from "./service/install.ts";
+import { reportStage } from "./service/ready.ts";
+import { serviceLines } from "./service/summary.ts";
 
 export interface StartOptions {
   readonly workers?: number;
@@ -28,6 +33,7 @@ export interface StartOptions {
   /** False: it runs no index. */
   readonly index: boolean;
   readonly externalEngines?: boolean;
+  readonly service?: boolean;
 }
 
 type Some<T> = readonly [T, ...T[]];
@@ -87,6 +93,12 @@ function startedLast(folders: Some<MemberFolder>): readonly MemberFolder[] {
   return folders.length - restored.length >= quorumOf(folders.length) ? restored : [];
 }
 
+/** Whether the network has validators that do not run in this process. */
+function dependsOnOthers(members: Some<Member>): boolean {
+  const here = members.map(({ folder }) => accountOf(folder.keys));
+  return members[0].roster.seats.some(({ account }) => !here.includes(account));
+}
+
 function tell({ out }: Context, members: Some<Member>, network: string, workers: number): void {
   const { name } = members[0].folder.genesis;
   const { deployment } = members[0].upgrades;
@@ -114,10 +126,19 @@ function tell({ out }: Context, members: Some<Member>, network: string, workers:
   out.result({ ok: true, name, network, deployment, members: rows, workers }, text.join("\n"));
 }
 
+async function startAsService(context: Context, folders: Some<MemberFolder>, options: StartOptions): Promise<void> {
+  const service = await startService(context, folders, options);
+  const { name } = folders[0].genesis;
+  const members = folders.map(({ settings }) => ({ name: settings.name, url: urlOf(settings) }));
+  const text = [pairs(members.map((member) => [member.name, member.url])), "", ...serviceLines(service, name)];
+  context.out.result({ ok: true, name, members, service }, text.join("\n"));
+}
+
 /** `conun network start [FOLDER]`: runs the members whose folders are there, until it is interrupted. */
 export async function startCommand(context: Context, path: string | undefined, options: StartOptions): Promise<void> {
   const { signal, out } = context;
   const folders = await foldersIn(path);
+  if (options.service) return startAsService(context, folders, options);
   // The founders of a network that took over a token have no CON for their workers' stake.
   const isTried = folders.length > 1 && folders[0].genesis.deployment.takeover === undefined;
   const { forgers, workers = isTried ? WORKERS_TO_TRY : 0 } = options;
@@ -143,6 +164,7 @@ export async function startCommand(context: Context, path: string | undefined, o
       (a, b) => folders.indexOf(a.folder) - folders.indexOf(b.folder),
     ) as unknown as Some<Member>;
     const network = await remember(members);
+    if (dependsOnOthers(members)) await reportStage(folders[0], "waiting");
     await untilFounded(context, members);
     if (workers + forgers > 0) {
       out.note(`contracts deployed; starting ${count(workers + forgers, "worker")}`);
@@ -150,6 +172,7 @@ export async function startCommand(context: Context, path: string | undefined, o
       stage.defer(() => staff.stop());
     }
     tell(context, members, network, workers);
+    await reportStage(folders[0], "ready");
     await untilAborted(signal);
   } catch (error) {
     if (!signal.aborted) throw error; // interrupted while it started: that is an end like any other
