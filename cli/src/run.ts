@@ -23,5 +23,5 @@ export interface RunOptions {
 export function run(argv: readonly string[], options: RunOptions | ServeSubgraph = {}): Promise<number> {
   const { serve, runtime }: RunOptions = typeof options === "function" ? { serve: options } : options;
   const create = (signal: AbortSignal, exit: (code: number) => void) => createProgram(signal, serve, exit, runtime);
-  return runProgram(argv, create, cliError, ["SIGINT", "SIGTERM", "SIGHUP"]);
+  return runProgram(argv, create, cliError, ["SIGINT", "SIGTERM", "SIGHUP", "SIGBREAK"]);
 }

@@ -73,7 +73,7 @@ async function serve(): Promise<void> {
 // Nobody reads after the validator was killed.
 process.stdout.on("error", () => undefined);
 // A service manager signals the whole process tree, and the validator then ends its parts in order.
-process.on("SIGTERM", () => undefined).on("SIGINT", () => undefined);
+for (const signal of ["SIGTERM", "SIGINT", "SIGBREAK"]) process.on(signal, () => undefined);
 serve().then(
   () => process.exit(0),
   (error: unknown) => {

@@ -45,7 +45,7 @@ interface Compiled<T> {
 
 /** By id. A program whose shared code was evicted gives nothing until that is loaded again. */
 // Ctrl-C reaches every process of a terminal, but the pool decides whether a task is finished or stopped.
-process.on("SIGINT", () => undefined);
+for (const signal of ["SIGINT", "SIGBREAK"]) process.on(signal, () => undefined);
 
 const programs = new Map<string, () => Compiled<CompiledProgram> | undefined>();
 const codes = new Map<string, Compiled<CompiledCode>>();

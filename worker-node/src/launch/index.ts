@@ -24,6 +24,8 @@ function become(node: string, file: string): void {
     // A terminal's ctrl-C reaches both processes; handed on, it would count as the second one, which ends all at once.
     process.on(signal, () => (signal === "SIGINT" && atTerminal ? undefined : child.kill(signal)));
   }
+  // Windows sends Ctrl-Break to both processes, and would end the other one with this one.
+  process.on("SIGBREAK", () => undefined);
   child.once("error", ({ message }) => {
     tell(`${node} does not start: ${message}. Install Node 24 from https://nodejs.org.`);
     process.exitCode = 1;
