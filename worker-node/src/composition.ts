@@ -88,6 +88,7 @@ import { Committer } from "./services/work/committer.ts";
 import { DoubtCheck } from "./services/work/doubt-check.ts";
 import { Doubts } from "./services/work/doubts.ts";
 import { Drafts } from "./services/work/drafts.ts";
+import { FairShares } from "./services/work/fair-shares.ts";
 import { JobChoice } from "./services/work/job-choice.ts";
 import { JobPace } from "./services/work/job-pace.ts";
 import { LateClaims } from "./services/work/late-claims.ts";
@@ -248,7 +249,8 @@ export function compose({
   const pools: PoolWatch = new PoolWatch(shared);
   const capacity = () => containers.capacity;
   const preparer = new Preparer({ ...shared, capacity, pace });
-  const reservations = new Reservations({ ...shared, capacity, preparer });
+  const shares = new FairShares({ ...shared, capacity, preparer });
+  const reservations = new Reservations({ ...shared, capacity, preparer, shares });
   const phones = scheduler && works && config.phones.enabled ? new Crew({ ...shared, ...scheduler }) : undefined;
   const helpers = scheduler === undefined ? [] : [scheduler.isDoubtful];
   const doubts = new Doubts({ ...shared, sources: [...helpers, () => soundness.hold !== undefined] });
@@ -280,6 +282,7 @@ export function compose({
     ...shared,
     jobs,
     batches,
+    shares,
     lateClaims,
     runner,
     committer,
@@ -360,6 +363,7 @@ export function compose({
         confirmations,
         jobKeeper,
         windDown,
+        shares,
         producer,
         new ClaimCheck({ ...shared, pace, preparer, retries, stateCheck }),
       ],

@@ -3,6 +3,7 @@ import type { Reckoning } from "./reckoning.ts";
 /** Why a job, or a batch of it, is not worked on; with what a person can do about it. */
 export const REFUSALS = {
   "job-closed": "The requester closed the job.",
+  "job-stopped": "The network's administrator has stopped the job, or revoked its user.",
   "posting-over": "The job's claim deadline has passed, or is too close for another batch.",
   "spec-unknown": "The job uses something that this version of the worker does not know. Update the worker.",
   "requester-refused": "The requester is on your list `refuse.requesters`.",
@@ -79,6 +80,9 @@ export const REFUSALS = {
     "are paid; more `work.cores` raise the bound.",
   replaying: "All cores are replaying tasks for disputes, which take priority over new work.",
   waiting: "Enough work is queued for now; it is reconsidered as the queue empties.",
+  reserved:
+    "The free threads, memory or GPUs are kept for a larger task of another job, which has had less than its share.",
+  draining: "The network's administrator has drained this machine. `conun network drain MACHINE --undo` ends that.",
   preparing: "Program and inputs are being fetched and checked.",
   "all-done": "All its batches are done or in progress.",
 } as const;

@@ -46,3 +46,10 @@ export function tasksThatFit(needs: Needs, capacity: Capacity, used: Usage = NO_
   );
   return Math.max(0, Math.floor(fitting));
 }
+
+/** The largest part of any of a machine's resources that a usage takes, expressed in the machine's threads. */
+export function dominantThreads({ threads, memoryBytes, gpus }: Usage, capacity: Capacity): number {
+  const memoryPart = memoryBytes / Math.max(1, capacity.memoryBytes);
+  const gpuPart = gpus / Math.max(1, capacity.gpuMemoryBytes.length);
+  return Math.max(threads, capacity.threads * Math.max(memoryPart, gpuPart));
+}

@@ -19,6 +19,10 @@ export interface JobAnnotations {
   readonly newManager?: string | undefined;
   /** The configured requester, in lower case, whose long run it continues. Null if none, and undefined until that is read. */
   readonly runOwner?: string | null;
+  /** On a closed network, the name of the user who posted it. */
+  readonly user?: string | undefined;
+  /** Whether the network's administrator has stopped it. Only its requester can close it, so it may still be open. */
+  readonly isStoppedByAdministrator?: boolean;
   /** Whether its requester has asked workers to abandon its running tasks. */
   readonly isStopped?: boolean;
   /** The operators that its storage services call offline, each with the Unix time at which that was noticed. */

@@ -6,6 +6,7 @@ import { BatchRunner } from "../../src/services/work/batch-runner.ts";
 import type { Draft } from "../../src/services/work/draft.ts";
 import { Drafts } from "../../src/services/work/drafts.ts";
 import type { PreparedJob } from "../../src/services/work/preparer.ts";
+import { FairShares } from "../../src/services/work/fair-shares.ts";
 import { Producer } from "../../src/services/work/producer.ts";
 import { steadyNow } from "../../src/steady-time.ts";
 import type { Refusal } from "../../src/strategy/refusal.ts";
@@ -51,7 +52,8 @@ function claiming(
     journal: { all: () => [] },
     results: { commitment: () => undefined },
     refusals: { refused: () => undefined },
-    jobs: { ranked: async () => [ready] },
+    jobs: { candidates: async () => [{ prepared: ready, rate: 1 }] },
+    shares: new FairShares({ drafts, gate: {}, capacity: () => ({ threads: 1 }), preparer: { known: () => ready } }),
     batches: {
       choose: async () => [{ mode: "claim-first", slots: [{ batch: 0n, slot: 0, turn: 0 }] }],
       backups: async () => undefined,

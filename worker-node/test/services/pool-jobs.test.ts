@@ -1,4 +1,3 @@
-import { mock } from "node:test";
 import { con } from "@conun/sdk";
 import { encodeExtension } from "@conun/sdk/protocol";
 import { expect } from "chai";
@@ -11,12 +10,10 @@ import { BatchRunner } from "../../src/services/work/batch-runner.ts";
 import { ClaimCheck } from "../../src/services/work/claim-check.ts";
 import { Drafts } from "../../src/services/work/drafts.ts";
 import { Profit } from "../../src/services/work/profit.ts";
-import { Reservations } from "../../src/services/work/reservations.ts";
 import { judgeContainerJob, judgeContainerProgram } from "../../src/strategy/container-policy.ts";
 import { judgeJob, judgeMembership, judgeSample, policyForTimed } from "../../src/strategy/policy.ts";
 import { rivalsIn } from "../../src/strategy/turns.ts";
 import { account, jobOf, SELF, word } from "../lib/samples.ts";
-import { holdTime } from "../lib/steady-time.ts";
 
 const [GIB, HOUR] = [2 ** 30, 3600];
 const limits = { steps: BigInt(HOUR * 1e6), pages: 32_768n, outputBytes: 1024n };
@@ -56,8 +53,6 @@ describe("the jobs of a pool", () => {
 });
 
 describe("a container job", () => {
-  afterEach(() => mock.restoreAll());
-
   it("needs a named pool, a named requester, one replica and no resolver", () => {
     const reason = (changes, config = ALLOWED) => judgeContainerJob(poolJob(changes).spec, parseConfig(config))?.reason;
     expect(reason({})).to.equal(undefined);
@@ -139,31 +134,5 @@ describe("a container job", () => {
     expect(stage({ worked: 8, paused: 9 })).to.equal("running");
     expect(stage({ worked: 8, paused: 1, resumesIn: 16 })).to.equal("failed");
     expect(stage({ worked: 0.1, paused: 1 })).to.equal("failed");
-  });
-
-  it("that is wide is not starved by narrow ones, and does not starve them", () => {
-    const time = holdTime();
-    const drafts = new Drafts();
-    const [wasm, narrow, wide] = [1, 2, 3].map((id) => ({ ...poolJob(), id: word(id) }));
-    const needs = new Map([narrow, wide].map((job, i) => [job, { threads: 1 + 3 * i, memoryBytes: 1, gpus: 0 }]));
-    const reservations = new Reservations({
-      ...{ drafts, capacity: () => ({ threads: 4, memoryBytes: GIB, gpuMemoryBytes: [] }) },
-      preparer: { known: (job) => ({ needs: needs.get(job) }) },
-    });
-    const begin = (job) => drafts.add({ job, batch: 0n, tasks: 1, mode: "claim-first", isLong: true });
-    const room = (job) => reservations.room(job, needs.get(job));
-    const [first, second] = [begin(narrow), begin(wasm)];
-    expect([room(narrow), room(wide), room(narrow)]).to.deep.equal([2, 0, 0]);
-    expect(reservations.threads, "WebAssembly goes on while the wide job waits for a container").to.equal(1);
-    first.end();
-    expect(reservations.threads, "and yields when it waits for nothing else").to.equal(4);
-    time.tick(6_000);
-    expect(reservations.threads, "a job that no longer asks loses its place").to.equal(0);
-    second.end();
-    expect(room(wide)).to.equal(1);
-    const running = begin(wide);
-    expect([room(wide), reservations.threads]).to.deep.equal([0, 4]);
-    running.end();
-    expect(reservations.threads, "it does not wait in line for its next batch").to.equal(0);
   });
 });

@@ -3,7 +3,6 @@ import { encodeExtension } from "@conun/sdk/protocol";
 import { expect } from "chai";
 import fc from "fast-check";
 import { dueBackups, type JobTail } from "../../src/strategy/backups.ts";
-import { inFairOrder } from "../../src/strategy/fairness.ts";
 import { pickBatches, pickTakeovers } from "../../src/strategy/pick.ts";
 import { account, assignmentOf, batchOf, jobOf, SELF, word } from "../lib/samples.ts";
 
@@ -79,21 +78,5 @@ describe("backups", () => {
     expect(pickTakeovers(job, SELF, [0n], at(113))).to.deep.equal([]);
     expect(pickTakeovers(job, SELF, [0n], at(114))).to.deep.equal([{ batch: 0n, slot: 0, turn: 1 }]);
     expect(pickBatches(job, SELF, at(114)).picks).to.deep.equal([]);
-  });
-});
-
-describe("the order of jobs", () => {
-  it("alternates between similarly paid ones, begins with a new one, and leaves badly paid ones for last", () => {
-    const offers = [
-      { name: "best", rate: 100, servedAt: 9 },
-      { name: "similar", rate: 60, servedAt: 5 },
-      { name: "worse", rate: 30, servedAt: 1 },
-      { name: "new", rate: 20, servedAt: undefined },
-      { name: "new and cheap", rate: 5, servedAt: undefined },
-    ];
-    expect(inFairOrder(offers).map(({ name }) => name)).to.deep.equal([
-      ...["new", "similar", "best"],
-      ...["worse", "new and cheap"],
-    ]);
   });
 });

@@ -50,6 +50,9 @@ interface Plan extends Pace {
   readonly mayClaim: boolean;
 }
 
+/** What a job may take: only its audits, the fewest container batches that pay, or all that fit. */
+type Scope = "audits" | "fewest" | "all";
+
 const NONE: ReadonlySet<bigint> = new Set();
 
 /** Chooses batches of a job: as many as time, stake, their defence and the job's budget allow. */
@@ -67,10 +70,9 @@ export class BatchChoice extends Component<
     readonly helped?: ((taskSeconds: number) => number) | undefined;
   }
 > {
-  /** @param onlyAudits Leaves the job's other batches for later: audits go before those of all jobs. */
-  async choose(prepared: PreparedJob, held: Allocation, onlyAudits = false): Promise<readonly Choice[]> {
-    const exchange = onlyAudits ? undefined : this.#exchangeFor(prepared, held);
-    const choices = await this.#choose(prepared, held, onlyAudits, exchange);
+  async choose(prepared: PreparedJob, held: Allocation, scope: Scope): Promise<readonly Choice[]> {
+    const exchange = scope === "audits" ? undefined : this.#exchangeFor(prepared, held);
+    const choices = await this.#choose(prepared, held, scope, exchange);
     if (exchange?.draft.stage === "running" && choices.some(({ slots }) => slots.length > 0)) {
       exchange.draft.drop("another segment is more likely to be this worker's");
     }
@@ -80,7 +82,7 @@ export class BatchChoice extends Component<
   #exchangeFor(prepared: PreparedJob, { self }: Allocation): Exchange | undefined {
     const { config, drafts, draws, turns } = this.parts;
     const { job, cursor } = prepared;
-    if (claimsBeforeComputing(config) || this.#freeCores((draft) => draft.isLong) !== 0) return undefined;
+    if (claimsBeforeComputing(config) || this.#freeCores(job, (draft) => draft.isLong) !== 0) return undefined;
     const left = { busy: drafts.batches(job.id), aside: drafts.aside(job) };
     return turns.exchangeFor(prepared, self, { ...draws.prospects(job, self), ...left, want: 1, cursor });
   }
@@ -88,12 +90,13 @@ export class BatchChoice extends Component<
   async #choose(
     prepared: PreparedJob,
     held: Allocation,
-    onlyAudits: boolean,
+    scope: Scope,
     exchange: Exchange | undefined,
   ): Promise<readonly Choice[]> {
     const { account, blocks, config, drafts, draws, lotteries, order, profit, refusals } = this.parts;
     const { job } = prepared;
     const { self } = held;
+    const onlyAudits = scope === "audits";
     const { audits: drawn = NONE } = draws.prospects(job, self);
     order.offer(prepared, drawn);
     if (onlyAudits && drawn.size === 0) return [];
@@ -102,7 +105,7 @@ export class BatchChoice extends Component<
     const hasLateAudit = () => order.audits(prepared, self, drawn, true, fillTimeout).size > 0;
     const { needs } = prepared;
     const plan = needs
-      ? this.#planReserved(prepared, needs, least)
+      ? this.#planReserved(prepared, needs, least, scope)
       : this.#plan(prepared, least, hasLateAudit, exchange?.draft);
     const limit = "reason" in plan ? plan : this.#room(job, held, plan.batches);
     if ("reason" in plan || "reason" in limit) {
@@ -164,7 +167,7 @@ export class BatchChoice extends Component<
     const { order, preparer, profit } = this.parts;
     const { job } = prepared;
     if (backupDelayOf(job.spec) === 0) return undefined;
-    const idle = this.#freeCores(() => true);
+    const idle = this.#freeCores(job, () => true);
     if (idle <= 0) return undefined;
     const limit = this.#room(job, held, Math.min(AT_ONCE, Math.ceil(idle / job.spec.batchSize)));
     if ("reason" in limit) return undefined;
@@ -183,17 +186,17 @@ export class BatchChoice extends Component<
   }
 
   /** Cores that the drafts which count leave without a task; negative if tasks wait. */
-  #freeCores(counts: (draft: Draft) => boolean): number {
+  #freeCores(job: JobView, counts: (draft: Draft) => boolean): number {
     const { computer, drafts, preparer, reservations } = this.parts;
     const tasks = drafts.unfinished((draft) => counts(draft) && !reservations.reserves(draft));
-    return computer.cores - reservations.threads - preparer.sampling - tasks;
+    return computer.cores - reservations.threadsBeside(job) - preparer.sampling - tasks;
   }
 
   /**
    * The same as {@link #plan} for tasks that reserve their resources. A batch is claimed only when it can start, and only if it
    * ends in time even when each task reaches its time limit.
    */
-  #planReserved(prepared: PreparedJob, needs: Needs, least: number): Plan | Refusal {
+  #planReserved(prepared: PreparedJob, needs: Needs, least: number, scope: Scope): Plan | Refusal {
     const { clock, preparer, reservations } = this.parts;
     const { job, postedAt } = prepared;
     const { commitTimeout, postingDeadline } = job.spec;
@@ -207,12 +210,13 @@ export class BatchChoice extends Component<
     };
     const late = judgeTime(times);
     if (late !== undefined) return late;
-    const free = reservations.room(job, needs);
-    if (free === 0) return refuse("waiting", "the threads, memory or GPUs that a task needs are in use");
+    const { fitting, allowed: free } = reservations.room(job, needs);
+    if (fitting === 0) return refuse("waiting", "the threads, memory or GPUs that a task needs are in use");
+    if (free === 0) return refuse("reserved", "a larger task goes first");
     const tasks = batchRange(job.spec, 0n).count;
     const isInTime = (batches: number): boolean =>
       judgeTime({ ...times, seconds: batchSeconds(batches * tasks, longestSeconds(prepared), free) }) === undefined;
-    let batches = Math.min(AT_ONCE, Math.max(least, Math.ceil(free / tasks)));
+    let batches = Math.min(AT_ONCE, Math.max(least, scope === "fewest" ? 1 : Math.ceil(free / tasks)));
     while (batches > 0 && !isInTime(batches)) batches--;
     if (batches === 0) return refuse("waiting", "too few resources are free to finish a batch in time");
     return { ...pace, isBusy: false, mayClaim: true, batches };
@@ -232,7 +236,7 @@ export class BatchChoice extends Component<
     yielding: Draft | undefined,
   ): Plan | Refusal {
     const { clock, computer, config, helped, preparer, reservations } = this.parts;
-    const cores = computer.cores - reservations.threads;
+    const cores = computer.cores - reservations.threadsBeside(prepared.job);
     if (cores <= 0) return refuse("waiting", "all cores are reserved for containers");
     const { work } = config;
     const { job, taskSeconds, timing } = prepared;
@@ -261,7 +265,7 @@ export class BatchChoice extends Component<
         : lookaheadFor(pace.mode, work.lookahead_seconds, taskSeconds, preparer.longSeconds);
     const lookahead = timing === "unknown" ? 0 : own + (helped?.(taskSeconds) ?? 0) / cores;
     // Short batches are about to leave their cores.
-    const free = isLong ? this.#freeCores((draft) => draft.isLong && draft !== yielding) : 0;
+    const free = isLong ? this.#freeCores(job, (draft) => draft.isLong && draft !== yielding) : 0;
     // Of all cores' time: a batch may have fewer tasks than there are cores.
     const share = Math.min(seconds, (spec.batchSize * taskSeconds) / cores);
     const needed = Math.max(free / spec.batchSize, (lookahead - ahead.waiting) / Math.max(share, 1e-3));
@@ -346,7 +350,7 @@ export class BatchChoice extends Component<
     const { spec } = job;
     const isShared = ({ batch, slot }: Slot): boolean =>
       slot > 0 || (job.batches.get(batch)?.slots ?? firstSlots(spec)) > 1;
-    const ahead = this.#ahead(computer.cores - reservations.threads).all;
+    const ahead = this.#ahead(computer.cores - reservations.threadsBeside(job)).all;
     const inTime = slots.filter(isShared).filter((_, i) => fitsClaim(ahead + (i + 1) * seconds, spec.commitTimeout));
     return [
       { mode: "claim-first", isLong: true, slots: inTime },
@@ -376,7 +380,7 @@ export class BatchChoice extends Component<
 }
 
 /** Whether the budget was too small when it was looked at last, and nothing has happened to the job since. */
-function isStillShort({ job, short }: PreparedJob): boolean {
+export function isStillShort({ job, short }: PreparedJob): boolean {
   return short !== undefined && short.changedAt === job.changedAt && steadyNow() < short.until;
 }
 

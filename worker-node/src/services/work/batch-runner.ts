@@ -6,7 +6,6 @@ import { type Computes, checkOutputBytes } from "../../runtime/computer.ts";
 import type { Outcome } from "../../runtime/execute.ts";
 import { MaterialError } from "../../runtime/library.ts";
 import { type Result, resultOf } from "../../runtime/result.ts";
-import { steadyNow } from "../../steady-time.ts";
 import { bundleName } from "../../store/bundles.ts";
 import type { Commitment } from "../../store/journal.ts";
 import { taskPay } from "../../strategy/price.ts";
@@ -134,13 +133,9 @@ export class BatchRunner extends Component<
     const fresh = tasks.filter(({ index }) => !known.has(index));
     draft.started = tasks.length - fresh.length;
     draft.done = draft.started;
-    const onStart = () => {
-      draft.started++;
-      draft.lastStartedAt = steadyNow();
-      draft.startedAt ??= draft.lastStartedAt;
-    };
+    const onStart = () => draft.taskStarted();
     const onDone = () => {
-      draft.done++;
+      draft.taskEnded();
       // A core has become free.
       if (draft.isLong && draft.started === draft.tasks) wake();
     };

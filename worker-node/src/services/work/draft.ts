@@ -1,4 +1,5 @@
 import type { Hex } from "@conun/sdk";
+import { steadyNow } from "../../steady-time.ts";
 import type { Mode } from "../../strategy/timing.ts";
 import type { JobView } from "../../strategy/view.ts";
 
@@ -98,6 +99,7 @@ export class Draft {
   #result: DraftResult | undefined;
   #failure: string | undefined;
   #notBefore = 0;
+  #busy = { seconds: 0, at: 0, tasks: 0 };
   #waitsAt: number | undefined;
 
   constructor({ job, batch, tasks, mode, isLong = false, result }: DraftStart, onEnd: () => void) {
@@ -132,6 +134,33 @@ export class Draft {
   /** Steady time before which nothing is sent for it. */
   get notBefore(): number {
     return this.#notBefore;
+  }
+
+  /** Whether its tasks run, or are about to. */
+  get isActive(): boolean {
+    return this.#stage === "claiming" || this.#stage === "running";
+  }
+
+  /** The sum of the times for which its tasks have run so far. */
+  get busySeconds(): number {
+    const { seconds, at, tasks } = this.#busy;
+    return seconds + (tasks * (steadyNow() - at)) / 1000;
+  }
+
+  taskStarted(): void {
+    this.started++;
+    this.lastStartedAt = steadyNow();
+    this.startedAt ??= this.lastStartedAt;
+    this.#countBusyTime();
+  }
+
+  taskEnded(): void {
+    this.done++;
+    this.#countBusyTime();
+  }
+
+  #countBusyTime(): void {
+    this.#busy = { seconds: this.busySeconds, at: steadyNow(), tasks: Math.max(0, this.started - this.done) };
   }
 
   /** Whether its commitment or its release is on its way. */

@@ -86,9 +86,7 @@ export class Drafts {
 
   /** Tasks in hand that run or wait for a core, of the drafts that count. */
   unfinished(counts: (draft: Draft) => boolean = () => true): number {
-    const active = this.all.filter(
-      (draft) => (draft.stage === "running" || draft.stage === "claiming") && counts(draft),
-    );
+    const active = this.all.filter((draft) => draft.isActive && counts(draft));
     return active.reduce((sum, { tasks, done }) => sum + tasks - done, 0);
   }
 

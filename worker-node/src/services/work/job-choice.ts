@@ -1,6 +1,5 @@
 import { canBeJoined, isProvable, keeperOf } from "@conun/sdk/protocol";
 import { Component } from "../../component.ts";
-import { inFairOrder, type Offer } from "../../strategy/fairness.ts";
 import { backupTurn, pickBatches } from "../../strategy/pick.ts";
 import { judgeJob, judgeMembership, judgeSample } from "../../strategy/policy.ts";
 import { netOf } from "../../strategy/reckoning.ts";
@@ -9,6 +8,7 @@ import { fitsStepLimit } from "../../strategy/timing.ts";
 import type { BatchView, JobView, Self } from "../../strategy/view.ts";
 import { owedBy, type Undelivered } from "../duties/deliveries.ts";
 import type { Shared } from "../service.ts";
+import type { Candidate } from "./fair-shares.ts";
 import type { PreparedJob, Preparer } from "./preparer.ts";
 import type { Profit } from "./profit.ts";
 
@@ -27,11 +27,11 @@ interface JobChoiceParts
 
 /** Knows which jobs are worth working on, and says of the others why they are not. */
 export class JobChoice extends Component<JobChoiceParts> {
-  /** Jobs that are worth it, in the order in which they get free cores. */
-  async ranked(): Promise<readonly PreparedJob[]> {
+  /** Jobs that are worth it. */
+  async candidates(): Promise<readonly Candidate[]> {
     const { account, clock, config, costs, market, policy, preparer, profit, refusals } = this.parts;
     const now = clock.now();
-    const ranked: (Offer & { readonly prepared: PreparedJob })[] = [];
+    const candidates: Candidate[] = [];
     for (const job of market.jobs) {
       const { spec } = job;
       const { providerFee } = await account.terms(spec);
@@ -64,9 +64,9 @@ export class JobChoice extends Component<JobChoiceParts> {
         refusals.refused(job.id, isRising ? { ...refusal, reason: "price-rising" } : refusal);
         continue;
       }
-      ranked.push({ prepared, rate: profit.rate(prepared, stepPrice), servedAt: prepared.servedAt });
+      candidates.push({ prepared, rate: profit.rate(prepared, stepPrice) });
     }
-    return inFairOrder(ranked).map(({ prepared }) => prepared);
+    return candidates;
   }
 
   /** Whether a batch of unknown duration is done in time and pays, alone, also if its tasks use all their steps. */

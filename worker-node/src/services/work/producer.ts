@@ -7,10 +7,11 @@ import { refuse } from "../../strategy/refusal.ts";
 import type { JobView, Self } from "../../strategy/view.ts";
 import type { Service, Shared } from "../service.ts";
 import type { StateCheck } from "../state-check.ts";
-import type { BatchChoice, Choice } from "./batch-choice.ts";
+import { type BatchChoice, type Choice, isStillShort } from "./batch-choice.ts";
 import type { BatchRunner } from "./batch-runner.ts";
 import type { Committer } from "./committer.ts";
 import type { Draft } from "./draft.ts";
+import type { FairShares, Turn } from "./fair-shares.ts";
 import type { JobChoice } from "./job-choice.ts";
 import type { LateClaims } from "./late-claims.ts";
 import type { PreparedJob } from "./preparer.ts";
@@ -25,6 +26,7 @@ interface ProducerParts
   > {
   readonly jobs: JobChoice;
   readonly batches: BatchChoice;
+  readonly shares: FairShares;
   readonly lateClaims: LateClaims;
   readonly runner: BatchRunner;
   readonly committer: Committer;
@@ -89,7 +91,7 @@ export class Producer extends Component<ProducerParts> implements Service {
 
   /** Takes up claims that this process knows nothing of, then takes on new work as far as there is room. */
   async round(): Promise<void> {
-    const { account, batches, gate, jobs, log, market, refusals } = this.parts;
+    const { account, batches, gate, jobs, log, market, refusals, shares } = this.parts;
     if (account.state.allocations.size === 0) {
       const refusal = refuse("no-stake", "no allocation of stake");
       if (!this.#draining) for (const job of market.jobs) refusals.refused(job.id, refusal);
@@ -101,17 +103,15 @@ export class Producer extends Component<ProducerParts> implements Service {
     }
     if (this.#draining || this.#waiting || gate.hold !== undefined || this.parts.windDown.isFinishing) return;
     await this.parts.lateClaims.send();
-    const staked = (await jobs.ranked()).flatMap((prepared) => {
+    const staked = shares.admit(await jobs.candidates()).flatMap((prepared) => {
       const held = account.for(prepared.job.spec);
       return held === undefined ? [] : [{ prepared, held }];
     });
     // Audits hold up finished results. The first job's are chosen with its other batches.
     for (const { prepared, held } of staked.slice(1)) {
-      for (const choice of await batches.choose(prepared, held, true)) this.#begin(prepared, choice, held.self);
+      for (const choice of await batches.choose(prepared, held, "audits")) this.#begin(prepared, choice, held.self);
     }
-    for (const { prepared, held } of staked) {
-      for (const choice of await batches.choose(prepared, held)) this.#begin(prepared, choice, held.self);
-    }
+    await shares.serve((prepared, hasRivals) => this.#take(prepared, hasRivals));
     for (const { prepared, held } of staked) {
       const backups = await batches.backups(prepared, held);
       if (backups === undefined) continue;
@@ -119,6 +119,18 @@ export class Producer extends Component<ProducerParts> implements Service {
         log.info({ job: prepared.job.id, batch: `${batch}` }, "backing up an overdue batch");
       this.#begin(prepared, backups, held.self);
     }
+  }
+
+  /** Beside rivals, a container job takes its batches one by one: a task may hold its threads for hours. */
+  async #take(prepared: PreparedJob, hasRivals: boolean): Promise<Turn> {
+    const { account, batches, refusals } = this.parts;
+    const held = account.for(prepared.job.spec);
+    if (held === undefined || this.#draining) return "satisfied";
+    const scope = hasRivals && prepared.needs !== undefined ? "fewest" : "all";
+    const choices = await batches.choose(prepared, held, scope);
+    for (const choice of choices) this.#begin(prepared, choice, held.self);
+    if (choices.some(({ slots }) => slots.length > 0)) return scope === "fewest" ? "again" : "waiting";
+    return refusals.lacksRoom(prepared.job.id) && !isStillShort(prepared) ? "waiting" : "satisfied";
   }
 
   #begin(prepared: PreparedJob, { mode, isLong, slots }: Choice, self: Self): void {

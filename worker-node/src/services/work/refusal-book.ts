@@ -35,6 +35,12 @@ export class RefusalBook {
     this.#jobs.set(job, { job, reason: undefined, detail: "", batches });
   }
 
+  /** Whether only a lack of free resources holds a job back. */
+  lacksRoom(job: Hex): boolean {
+    const reason = this.#jobs.get(job)?.reason;
+    return reason === "waiting" || reason === "reserved";
+  }
+
   forget(job: Hex): void {
     this.#jobs.delete(job);
   }

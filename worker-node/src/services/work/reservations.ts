@@ -1,67 +1,61 @@
-import type { Hex } from "@conun/sdk";
 import { Component } from "../../component.ts";
-import { steadyNow } from "../../steady-time.ts";
 import { addUsage, type Capacity, type Needs, NO_USAGE, tasksThatFit, type Usage } from "../../strategy/resources.ts";
 import type { JobView } from "../../strategy/view.ts";
 import type { Shared } from "../service.ts";
 import type { Draft } from "./draft.ts";
+import type { FairShares } from "./fair-shares.ts";
 import type { Preparer } from "./preparer.ts";
-
-/** A job loses its place in the line if it has not asked for this long. */
-const FORGET_MS = 5_000;
 
 interface ReservationsParts extends Pick<Shared, "drafts"> {
   readonly capacity: () => Capacity;
   readonly preparer: Pick<Preparer, "known">;
+  readonly shares: Pick<FairShares, "owedBefore">;
 }
 
 /**
- * Shares threads, memory and GPUs among jobs before anything is claimed. A job whose task does not fit yet gets a place in a
- * line, and later jobs leave its resources free: otherwise narrow tasks would keep a wide one waiting forever.
+ * Counts the threads, memory and GPUs that a job may claim for. It leaves room for one task of each job that has larger tasks and
+ * is owed its share: otherwise narrow tasks would keep a wide one waiting forever.
  */
 export class Reservations extends Component<ReservationsParts> {
-  /** In the order of arrival. */
-  readonly #line = new Map<Hex, { readonly needs: Needs; readonly askedAt: number }>();
-
   /** Whether a draft's tasks reserve their resources. */
   reserves({ job }: Pick<Draft, "job">): boolean {
     return this.parts.preparer.known(job)?.needs !== undefined;
   }
 
-  /** Threads that tasks without reservations must leave free. They yield to a job in line once it waits only for them. */
-  get threads(): number {
+  /** Threads that a job without reservations must leave free. It yields to a waiting task once that waits only for such jobs. */
+  threadsBeside(job: JobView): number {
+    const { capacity, shares } = this.parts;
     const held = this.#held();
-    const next = this.#waiting().find(([, { needs }]) => tasksThatFit(needs, this.parts.capacity(), held) > 0);
-    return held.threads + (next?.[1].needs.threads ?? 0);
+    const [next] = shares.owedBefore(job, ({ needs }) => !!needs && tasksThatFit(needs, capacity(), held) > 0);
+    return held.threads + (next?.needs?.threads ?? 0);
   }
 
-  /** How many more tasks of a job could start now. If none can and none is in hand, the job joins the line. */
-  room(job: JobView, needs: Needs): number {
-    const { capacity, drafts } = this.parts;
-    // Short batches are about to leave their threads.
-    const threads = drafts.unfinished((draft) => draft.isLong && !this.reserves(draft));
-    let used = addUsage(this.#held(), { ...NO_USAGE, threads });
-    for (const [id, waiting] of this.#waiting()) {
-      if (id === job.id) break;
-      used = addUsage(used, waiting.needs);
-    }
-    const count = tasksThatFit(needs, capacity(), used);
-    const isServed = count > 0 || drafts.unfinished((draft) => draft.job === job) > 0;
-    if (isServed) this.#line.delete(job.id);
-    else this.#line.set(job.id, { needs, askedAt: steadyNow() });
-    return count;
+  /** How many more tasks of a job fit now, and how many of them may start. */
+  room(job: JobView, needs: Needs): { readonly fitting: number; readonly allowed: number } {
+    const { drafts, shares } = this.parts;
+    const capacity = this.parts.capacity();
+    const isLarger = (other: Needs): boolean => tasksThatFit(other, capacity) < tasksThatFit(needs, capacity);
+    const owed = shares.owedBefore(job, (other) => other.needs === undefined || isLarger(other.needs));
+    // Short batches are about to leave their threads, unless their job is owed more.
+    const stays = (draft: Draft): boolean => draft.isLong || owed.some((other) => other.job === draft.job);
+    const threads = drafts.unfinished((draft) => !this.reserves(draft) && stays(draft));
+    const used = addUsage(this.#held(), { ...NO_USAGE, threads });
+    const kept = owed.reduce((sum, other) => addUsage(sum, this.#keptFor(other.job, other.needs, used)), used);
+    return { fitting: tasksThatFit(needs, capacity, used), allowed: tasksThatFit(needs, capacity, kept) };
   }
 
-  #waiting(): readonly (readonly [Hex, { readonly needs: Needs }])[] {
-    for (const [id, { askedAt }] of this.#line) if (steadyNow() > askedAt + FORGET_MS) this.#line.delete(id);
-    return [...this.#line];
+  /** Nothing is kept for a job that only its own tasks hold up, and no thread for one that waits for a GPU. */
+  #keptFor(job: JobView, needs: Needs | undefined, { gpus }: Usage): Usage {
+    const capacity = this.parts.capacity();
+    if (needs === undefined || tasksThatFit(needs, capacity, this.#held(job)) === 0) return NO_USAGE;
+    return tasksThatFit(needs, capacity, { ...NO_USAGE, gpus }) === 0 ? { ...NO_USAGE, gpus: needs.gpus } : needs;
   }
 
-  /** What the drafts reserve: for their running tasks, and for one that waits. */
-  #held(): Usage {
+  /** What the drafts of all jobs, or of one, reserve: for their running tasks, and for one that waits. */
+  #held(only?: JobView): Usage {
     const { capacity, drafts, preparer } = this.parts;
-    return drafts.all.reduce((sum, { job, stage, tasks, done }) => {
-      const needs = stage === "running" || stage === "claiming" ? preparer.known(job)?.needs : undefined;
+    return drafts.all.reduce((sum, { job, isActive, tasks, done }) => {
+      const needs = isActive && job === (only ?? job) ? preparer.known(job)?.needs : undefined;
       if (needs === undefined) return sum;
       return addUsage(sum, needs, Math.min(tasks - done, tasksThatFit(needs, capacity()) + 1));
     }, NO_USAGE);
