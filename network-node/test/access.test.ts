@@ -312,8 +312,8 @@ describe("a closed network's gateways", function () {
 
     const { users } = await reportFor(folders[0], {});
     const [uploader, outputs] = usageCsv(users).split("\n").slice(-2);
-    expect(uploader).to.match(/^"'=uploader",active,,.*,0,0,100,1000,1000,month,0,$/);
-    expect(outputs).to.match(/^"'007",.*,0,0,month,5000,$/);
+    expect(uploader).to.match(/^"'=uploader",active,,.*,0,0,100,1000,1000,month,0,,(0\.000000,){3}0$/);
+    expect(outputs).to.match(/^"'007",.*,0,0,month,5000,,(0\.000000,){3}0$/);
     ahead = 32 * DAY_MS;
     expect((await upload(second, 1000)).status).to.equal(201);
   });
@@ -404,6 +404,7 @@ describe("a closed network's gateways", function () {
       admitsPeer: () => false,
       exchangeUploads: async () => rounds++,
       uploads: { save() {} },
+      time: { async sync() {} },
     };
     const [chain, logger] = [{ pause: async () => restarts++ }, { info() {}, debug() {} }];
     stack.defer(keepClosed(access, { settings, chain, logger, roundMs: 1 }).stop);

@@ -265,6 +265,7 @@ describeWithEngines("somebody who has nothing but CON", () => {
     const greedy = await people.type(member.url, ...job, "--budget", "51");
     expect(greedy.log).to.match(/QUOTA_EXCEEDED: This needs 51 CON, .* of 50 CON per month .* renews on \d{4}-\d\d-01/);
     const [first, second] = JSON.parse(await people.administer("usage", "--output", "json")).users;
+    expect(first.time.threadHours).to.be.above(0).and.equal(first.time.estimatedThreadHours);
     expect([first.jobs, first.uploadedBytes > 0, second.uploadedBytes, second.outputBytes > 0]).to.deep.equal([
       1,
       true,

@@ -10,6 +10,7 @@ import { Ledger, stateOf, totalOf, type User } from "./ledger.ts";
 import { dayOf, periodOf, startOf } from "./periods.ts";
 import { type Ask, readLedger } from "./read-ledger.ts";
 import { hashOfSecret } from "./records.ts";
+import { TimeUsage } from "./time-usage.ts";
 import { UPLOADS_PATH, Uploads } from "./uploads.ts";
 
 export interface AccessOptions {
@@ -44,6 +45,7 @@ const EXCHANGE_MS = 3_000;
 export class Access {
   readonly ledger: Ledger;
   readonly uploads: Uploads;
+  readonly time: TimeUsage;
   readonly ask: Ask;
   readonly now: () => number;
   deployment: OwnDeployment;
@@ -66,6 +68,7 @@ export class Access {
     this.deployment = options.folder.genesis.deployment;
     this.ledger = new Ledger(options.folder);
     this.uploads = new Uploads(options.folder, this.#self);
+    this.time = new TimeUsage(options.folder, this.ledger, this.ask);
     this.#savedAt = this.ledger.state.next;
   }
 
@@ -152,6 +155,7 @@ export class Access {
         ...{ computeUsed: String(totalOf(user, "compute", period)), computeQuota: compute },
         jobs: Number(totalOf(user, "jobs", period)),
         ...{ uploadedBytes: bytes, storageQuota: storage, outputBytes, outputQuota: outputs, stake },
+        time: this.time.totalOf(name, period),
       };
     });
     return { closed: this.isClosed, block: this.ledger.state.next - 1, users: rows };

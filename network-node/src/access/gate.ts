@@ -1,5 +1,6 @@
 import type { IncomingMessage, ServerResponse } from "node:http";
 import type { Duplex } from "node:stream";
+import { abortable } from "@conun/sdk/internal";
 import { DIRECTORY_PATH } from "@conun/sdk/internal/pools";
 import { ACCESS_HEADER, ACCESS_REFUSALS, USAGE_PATH } from "@conun/sdk/protocol";
 import { CODES } from "../gateway/calls.ts";
@@ -15,6 +16,8 @@ const INVITED = /^\/invite\/([\w-]+)(\/[^?]*)?(\?.*)?$/;
 const DESCRIBING = ["/status", "/networks.json", "/genesis.json"];
 /** Points for checking a signature. */
 const RECOVERY_POINTS = 100;
+/** How long a report waits for the count of thread-hours. */
+const COUNTING_MS = 5_000;
 const SWEEP_MS = 1_000;
 const HINT = "Ask the network's administrator for an invitation.";
 
@@ -122,6 +125,7 @@ export class Gate {
     // Only a validator's request makes this validator ask the others.
     await Promise.allSettled([access.sync(), user === undefined && access.exchangeUploads()]);
     if (!access.wasRead) return refuse(response, 503, CODES.down, "this validator catches up with the chain");
+    await abortable(access.time.sync(access.deployment), AbortSignal.timeout(COUNTING_MS)).catch(() => undefined);
     const users = user === undefined || user.isAdministrator ? access.ledger.state.users.values() : [user];
     sendJson(response, 200, JSON.stringify(access.report(users, month === null ? undefined : Date.parse(month))));
   }

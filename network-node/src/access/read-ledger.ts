@@ -18,7 +18,7 @@ const PAYMENTS = ["JobPosted", "JobFunded", "JobRefunded"].map((event) => topicO
 /** Blocks per query once a network has users, so that a busy market's events fit in one response. */
 const BUSY_BLOCKS = 500;
 
-interface Log {
+export interface Log {
   readonly topics: readonly [string, string, string];
   readonly data: string;
   readonly blockNumber: string;
@@ -63,7 +63,7 @@ export async function readLedger(ledger: Ledger, ask: Ask, deployment: OwnDeploy
     const steps: (() => void)[] = [];
     for (const log of [...seats, ...carriers, ...payments].sort(inOrder)) {
       const [topic, first, second] = log.topics;
-      const ms = 1000 * Number(log.blockTimestamp ?? (await timeOf(ask, log.blockNumber)));
+      const ms = await msOf(ask, log);
       if (topic === SEAT_CHANGED) {
         steps.push(() => state.validators[BigInt(log.data) === 0n ? "delete" : "add"](addressIn(first)));
       } else if (PAYMENTS.includes(topic)) {
@@ -89,6 +89,10 @@ export async function readLedger(ledger: Ledger, ask: Ask, deployment: OwnDeploy
 }
 
 const upTo = (block: number) => (log: Log) => Number(log.blockNumber) <= block;
+
+/** The time of a log's block. */
+export const msOf = async (ask: Ask, log: Log): Promise<number> =>
+  1000 * Number(log.blockTimestamp ?? (await timeOf(ask, log.blockNumber)));
 
 const timeOf = async (ask: Ask, block: string): Promise<string> =>
   (await ask<{ timestamp: string }>("eth_getBlockByNumber", block, false)).timestamp;

@@ -9,7 +9,7 @@ const ROUND_MS = 5_000;
 /** The least time between two restarts, so that peers that come and go cannot keep the chain down. */
 const RESTART_GAP_MS = 300_000;
 
-/** While a network is closed: exchanges upload counts, and disconnects CometBFT peers that are no longer admitted. */
+/** While a network is closed: counts time, exchanges upload counts, and disconnects peers that are no longer admitted. */
 export function keepClosed(
   access: Access,
   {
@@ -32,6 +32,7 @@ export function keepClosed(
   };
   const timer = setInterval(() => {
     if (!access.isClosed) return;
+    access.time.sync(access.deployment).catch((error: unknown) => logger.debug(describeError(error).message));
     running ??= round()
       .catch((error: unknown) => logger.debug(describeError(error).message))
       .finally(() => {

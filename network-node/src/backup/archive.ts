@@ -10,6 +10,7 @@ import { constants, createGunzip, createGzip, gunzipSync } from "node:zlib";
 import { ConunError } from "@conun/sdk";
 import { packTar, unpackTar } from "modern-tar/fs";
 import { LEDGER_FILE } from "../access/ledger.ts";
+import { TIME_USAGE_FILE } from "../access/time-usage.ts";
 import { UPLOADS_FILE } from "../access/uploads.ts";
 import { networkError } from "../errors.ts";
 import type { Genesis } from "../folder/genesis.ts";
@@ -24,6 +25,7 @@ export type Kind = "backup" | "snapshot";
 export const OWN_FILES: readonly string[] = [
   ...["member.toml", "keys.json", "genesis.json", "compose.yaml"],
   ...["data/members.json", `data/${LEDGER_FILE}`, `data/${UPLOADS_FILE}`, SIGNED, UNCONFIRMED],
+  `data/${TIME_USAGE_FILE}`,
 ];
 
 const VERSION = 1;

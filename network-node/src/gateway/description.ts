@@ -10,6 +10,7 @@ export function descriptionOf(
   seats: readonly Seat[],
   hasIndex: boolean,
   upgrades: readonly Upgrade[] = [],
+  isClosed = false,
 ) {
   const { name, deployment } = genesis;
   const own = urlOf(settings);
@@ -18,6 +19,7 @@ export function descriptionOf(
     ...{ id: name, name, chainId: deployment.chainId, deployment, coin: "CON", coinsPerCon: 1, members },
     ...servicesOf(members.toSorted((a, b) => Number(b.url === own) - Number(a.url === own))),
     ...(hasIndex ? { subgraph: `${own}/index` } : {}),
+    ...(isClosed ? { closed: true } : {}),
     // Apart from `deployment`: releases that know no upgrades would take another market for another network.
     ...(upgrades.length === 0 ? {} : { upgrades: upgrades.map(encodeUpgrade) }),
   };

@@ -71,7 +71,8 @@ export async function startGateway(options: GatewayOptions): Promise<Serving> {
   const gate = access && new Gate(access);
   const quota = access && new ComputeQuota(access, signer.connect);
   const storageQuota = access && quota && new StorageQuota(access, quota);
-  const described = () => descriptionOf(folder, roster.seats, index?.() !== undefined, options.upgrades?.all);
+  const described = () =>
+    descriptionOf(folder, roster.seats, index?.() !== undefined, options.upgrades?.all, access?.isClosed);
   const sendFile = appFiles(await readApp(), described, [join(folder.path, "release"), cloneRelease()]);
 
   const route = async (request: IncomingMessage, response: ServerResponse, usage: Usage): Promise<void> => {

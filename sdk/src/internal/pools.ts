@@ -8,6 +8,7 @@ export {
   getDirectory,
 } from "../access/directory.ts";
 export { formerManagerOf } from "../requester/plan/pool-identity.ts";
+export { type Metering, mayBePublicContainer, meteringOf } from "../runtimes/metering.ts";
 export { fetchLiveness, sendHeartbeat } from "../storage/http/heartbeats.ts";
 export { hasStopRequest, signerOfStop } from "../storage/http/stops.ts";
 export {

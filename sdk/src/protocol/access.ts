@@ -63,6 +63,17 @@ export interface UserUsage {
   readonly outputQuota: number | null;
   /** The stake that its workers may draw; null if it may not run workers. */
   readonly stake: string | null;
+  /** How long its finished tasks ran. Undefined from an older validator, and from one that is still counting. */
+  readonly time?:
+    | {
+        readonly threadHours: number;
+        readonly gpuHours: number;
+        /** The part of `threadHours` that is derived from WebAssembly steps, or from a private job's price. */
+        readonly estimatedThreadHours: number;
+        /** Batches that are left out, because neither their program nor their price tells their time. */
+        readonly uncountedBatches: number;
+      }
+    | undefined;
 }
 
 export interface UsageReport {

@@ -55,11 +55,27 @@ const CSV: Readonly<Record<string, (user: UserUsage) => unknown>> = {
   quota_per: ({ per }) => per,
   output_bytes: ({ outputBytes }) => outputBytes,
   output_quota_bytes: ({ outputQuota }) => outputQuota,
+  thread_hours: ({ time }) => time?.threadHours.toFixed(6),
+  estimated_thread_hours: ({ time }) => time?.estimatedThreadHours.toFixed(6),
+  gpu_hours: ({ time }) => time?.gpuHours.toFixed(6),
+  uncounted_batches: ({ time }) => time?.uncountedBatches,
 };
 
 /** The byte order mark tells Excel that this is UTF-8. */
 export const usageCsv = (users: readonly UserUsage[]): string =>
   `\uFEFF${[Object.keys(CSV), ...users.map((user) => Object.values(CSV).map((cell) => cell(user)))].join("\n")}`;
+
+function threadHoursText({ time }: UserUsage): string {
+  if (time === undefined) return "-";
+  return `${time.estimatedThreadHours > 0 ? "~" : ""}${rounded(time.threadHours)}${time.uncountedBatches > 0 ? "+" : ""}`;
+}
+
+/** What each mark in the column of thread-hours means. */
+const MARKS: readonly (readonly [RegExp, string])[] = [
+  [/^~/, "~ Partly estimated: WebAssembly by its steps, and private jobs by their price, with a GPU as 25 threads."],
+  [/\+$/, "+ Without private jobs that set their own price."],
+  [/^-$/, "- The validator is still counting hours, or runs an older release."],
+];
 
 function usageText({ closed, users }: UsageReport, month: string | undefined): string {
   const of = (used: string, quota: string | undefined): string => (quota && !month ? `${used} of ${quota}` : used);
@@ -74,9 +90,16 @@ function usageText({ closed, users }: UsageReport, month: string | undefined): s
     outputs: (user) => (user.stake === null ? "-" : sizeOf(user.outputBytes, user.outputQuota)),
     ...(month === undefined && { renews: ({ until }: UserUsage) => until.slice(0, 10) }),
     expires: ({ expires }) => expires?.slice(0, 16).replace("T", " ") ?? "never",
+    "thread-hours": threadHoursText,
+    "GPU-hours": ({ time }) => (time === undefined ? "-" : rounded(time.gpuHours)),
   });
   const state = closed ? "The network is closed." : "The network is open: quotas do not apply.";
-  return `${users.length === 0 ? "Nobody has been invited." : list}\n\n${state} Times are in UTC.`;
+  const notes = MARKS.filter(([mark]) => users.some((user) => mark.test(threadHoursText(user)))).map(
+    ([, note]) => note,
+  );
+  return [users.length === 0 ? "Nobody has been invited." : list, "", ...notes, `${state} Times are in UTC.`].join(
+    "\n",
+  );
 }
 
 /** `conun network usage` */
