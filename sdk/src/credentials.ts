@@ -1,5 +1,6 @@
 /** URLs with `user:password@`. `fetch` refuses them, with an error that quotes the password. */
 import { accessHeaders, withoutInvitation } from "./access/invitations.ts";
+import { fetchWithPin } from "./access/pin.ts";
 
 /** The value of a Basic authorization header for the credentials in a URL, if it has any. */
 export function basicAuthorization({ username, password }: URL): string | undefined {
@@ -16,7 +17,7 @@ export function withoutCredentials(url: string): string {
   return withoutInvitation(url).replace(URL.canParse(url) ? /^(\w+:\/\/)[^/?#]*@/ : /^(\w+:\/\/).*@/s, "$1");
 }
 
-/** Like `fetch`, but sends a URL's credentials or its validator's invitation as a header, which `fetch` drops on a redirect to another origin. */
+/** Like {@link fetchWithPin}, but sends a URL's credentials or its validator's invitation as a header, which `fetch` drops on a redirect to another origin. */
 export async function fetchWithCredentials(
   url: string,
   init: Omit<RequestInit, "headers"> & { readonly headers?: Readonly<Record<string, string>> },
@@ -24,6 +25,6 @@ export async function fetchWithCredentials(
   if (!URL.canParse(url)) throw new TypeError("Invalid URL; special characters in a password must be percent-encoded");
   const target = new URL(url);
   const authorization = basicAuthorization(target) ?? accessHeaders(url).authorization;
-  if (authorization === undefined) return fetch(url, init);
-  return fetch(withoutCredentials(target.href), { ...init, headers: { ...init.headers, authorization } });
+  if (authorization === undefined) return fetchWithPin(url, init);
+  return fetchWithPin(withoutCredentials(target.href), { ...init, headers: { ...init.headers, authorization } });
 }

@@ -1,5 +1,5 @@
 import { once } from "node:events";
-import { mkdtempSync, readFileSync, rmSync, statSync } from "node:fs";
+import { mkdtempSync, readFileSync, rmSync, statSync, writeFileSync } from "node:fs";
 import { createServer } from "node:http";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
@@ -58,6 +58,32 @@ describe("an invitation", () => {
     expect([second, other].map(isSentTo)).to.deep.equal([true, false]);
   });
 
+  it("is not sent to its validator's address under somebody else's pin", () => {
+    useInvitation(`${second}/invite/s3cret`);
+    expect([`${second}/storage`, `${second}/tls-${"A".repeat(43)}/storage`].map(isSentTo)).to.deep.equal([true, false]);
+  });
+
+  it("is extended to HTTP on another machine only if it was given for HTTP, also in an earlier run", async () => {
+    using stack = new DisposableStack();
+    const folder = stack.adopt(mkdtempSync(join(tmpdir(), "conun-invitations-")), (at) =>
+      rmSync(at, { recursive: true }),
+    );
+    const plain = ["http://plain.example", "http://127.0.0.1.example", "http://127.0.0.1:8600"];
+    stack.defer(() => withdrawInvitation(plain));
+    const reached = async (saved, given = second) => {
+      withdrawInvitation([second, ...plain]);
+      writeFileSync(join(folder, "invitations.json"), JSON.stringify(saved));
+      await loadInvitations({ paths: conunPaths({ CONUN_CONFIG_DIR: folder }) });
+      extendInvitation([useInvitation(given)], plain);
+      return plain.filter(secretFor);
+    };
+    expect(await reached({}, `${second}/invite/given-a`)).to.deep.equal([plain[2]]);
+    expect(await reached({ [second]: "saved-a" })).to.deep.equal([plain[2]]);
+    expect(await reached({ [plain[0]]: "given-b" }, `${second}/invite/given-b`)).to.deep.equal([plain[2]]);
+    expect(await reached({}, `${plain[0]}/invite/given-c`)).to.deep.equal(plain);
+    expect(await reached({ [second]: "saved-b", [plain[0]]: "saved-b" })).to.deep.equal(plain);
+  });
+
   describe("on a network whose validators change", () => {
     const [own, lookAlike] = ["11", "22"].map((digits) => `0x${digits.repeat(20)}`);
     const contracts = ["deployer", "token", "seed", "timelock", "registry", "annex", "market", "members"];
@@ -111,6 +137,18 @@ describe("an invitation", () => {
       expect(await secretsAfter()).to.deep.equal(["s3cret", undefined]);
       useInvitation(`${host.url}/invite/s3cret`);
       expect(await secretsAfter()).to.deep.equal([undefined, "s3cret"]);
+    });
+
+    it("leaves out a validator without HTTPS, and still follows the others", async () => {
+      const host = await startValidator();
+      host.listed = [host.url, "http://plain.invalid"];
+      const found = await findNetwork(`${host.url}/invite/s3cret`);
+      expect(found.rpc).to.deep.equal([`${host.url}/rpc`]);
+      const rpc = stack.adopt(new MemberPool(found.rpc), (pool) => pool.close());
+      host.listed.push(second);
+      await followMembers({ deployment, rpc }, found.members);
+      expect(host.listed.map(isSentTo)).to.deep.equal([true, false, true]);
+      expect(rpc.health().map(({ url }) => url)).to.have.members([`${host.url}/rpc`, `${second}/rpc`]);
     });
 
     it("does not follow the list of a look-alike contract on the same chain", async () => {

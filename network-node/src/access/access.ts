@@ -1,4 +1,5 @@
-import { accessHeaders, isCurrentProof, reachableMembers, signerOfProof } from "@conun/sdk/members";
+import { fetchWithCredentials } from "@conun/sdk/internal";
+import { isCurrentProof, reachableMembers, signerOfProof } from "@conun/sdk/members";
 import type { ACCESS_REFUSALS, UsageReport } from "@conun/sdk/protocol";
 import pLimit from "p-limit";
 import type { MemberFolder } from "../folder/folder.ts";
@@ -130,11 +131,13 @@ export class Access {
     const others = reachableMembers(this.#options.roster.seats).filter(({ account }) => account !== this.#self);
     const fetching = others.map(async ({ account, url }) => {
       const today = dayOf(this.now());
-      const response = await fetch(`${url}${UPLOADS_PATH}?from=${(this.#exchanged.get(account) ?? 1) - 1}`, {
-        headers: accessHeaders(url),
-        redirect: "error",
-        signal: AbortSignal.timeout(EXCHANGE_MS),
-      });
+      const response = await fetchWithCredentials(
+        `${url}${UPLOADS_PATH}?from=${(this.#exchanged.get(account) ?? 1) - 1}`,
+        {
+          redirect: "error",
+          signal: AbortSignal.timeout(EXCHANGE_MS),
+        },
+      );
       this.uploads.merge(await response.json());
       this.#exchanged.set(account, today);
     });

@@ -4,6 +4,7 @@ import { join, resolve } from "node:path";
 import { requirePrivate, writePrivate } from "@conun/sdk/internal/node";
 import type { z } from "zod";
 import { networkError } from "../errors.ts";
+import { withPin } from "../tls/key.ts";
 import { composeText } from "./compose.ts";
 import { type Genesis, genesisSchema } from "./genesis.ts";
 import { type Keys, keysSchema } from "./keys.ts";
@@ -43,7 +44,8 @@ export async function openFolder(path: string): Promise<MemberFolder> {
   const settings = readSettings(join(path, SETTINGS));
   const keys = await readJson(join(path, KEYS), keysSchema);
   await requirePrivate(join(path, KEYS));
-  return { path: resolve(path), settings, keys, genesis: await readJson(join(path, GENESIS), genesisSchema) };
+  const genesis = await readJson(join(path, GENESIS), genesisSchema);
+  return { path: resolve(path), settings: withPin(settings, keys), keys, genesis };
 }
 
 /** The member whose folder this is, else those whose folders are in it, else those of the networks in it. */

@@ -20,6 +20,8 @@ export const keysSchema = z.object({
   keeper: secret.optional(),
   /** The secret of the invitation with which a newcomer follows a closed network until it is a validator. */
   invitation: z.string().optional(),
+  /** Whether that was an HTTPS invitation, which is never sent in clear text. */
+  invitationNeedsTls: z.boolean().optional(),
 });
 
 /** A member's secrets, in keys.json. */

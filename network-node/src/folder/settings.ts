@@ -1,4 +1,5 @@
 import { problemsOf, readToml } from "@conun/cli-kit";
+import { isClearText, pinPath } from "@conun/sdk/internal";
 import { z } from "zod";
 import { networkError } from "../errors.ts";
 
@@ -28,6 +29,7 @@ const schema = z.strictObject({
     .url({ protocol: /^https?$/ })
     .max(256)
     .optional(),
+  tls: z.boolean().optional(),
   proxies: z.array(z.ipv4()).max(32).optional(),
   port: z
     .int()
@@ -39,14 +41,18 @@ const schema = z.strictObject({
 });
 
 /** What a member's administrator sets, in member.toml. */
-export type Settings = z.output<typeof schema>;
+export type Settings = z.output<typeof schema> & {
+  /** With `tls`, the pin of the validator's key. It is derived from keys.json, and is not in the file. */
+  readonly pin?: string;
+};
 export type SettingsInput = z.input<typeof schema>;
 
-const MEANINGS: Readonly<Record<keyof Settings, string>> = {
+const MEANINGS: Readonly<Record<keyof SettingsInput, string>> = {
   name: "The validator's display name.",
   country: "The country that it is in.",
   host: "The host at which other validators reach it.",
-  url: "Its public URL, if that is not http at host and port: behind a TLS proxy, for example.",
+  url: "Its public URL, if that is not at host and port: behind a TLS proxy, for example.",
+  tls: "Serve HTTPS with a self-signed certificate that its URL pins, and refuse HTTP from other machines.",
   proxies: "Addresses of reverse proxies on other machines. Only they and this machine may set X-Forwarded-For.",
   port: `The first of ${PORTS.length} ports. Open it and the next two (TCP); the others stay on this machine.`,
   listen: "The interface that those three listen on.",
@@ -57,13 +63,18 @@ export const portsOf = ({ port }: Settings): Ports =>
   Object.fromEntries(PORTS.map((name, index) => [name, port + index])) as Ports;
 
 /** Where people reach a member. */
-export const urlOf = ({ url, host, port }: Settings): string => url?.replace(/\/+$/, "") ?? `http://${host}:${port}`;
+export function urlOf({ url, host, port, pin }: Settings): string {
+  if (url !== undefined) return url.replace(/\/+$/, "");
+  return pin === undefined ? `http://${host}:${port}` : `https://${host}:${port}${pinPath(pin)}`;
+}
 
 /** @param fail Makes the error for values that do not fit. */
 export function parseSettings(values: unknown, fail: (problems: string) => Error): Settings {
   const parsed = schema.safeParse(values);
-  if (parsed.success) return parsed.data;
-  throw fail(problemsOf(parsed.error).join("; "));
+  if (!parsed.success) throw fail(problemsOf(parsed.error).join("; "));
+  const { tls, url = "" } = parsed.data;
+  if (tls && isClearText(url)) throw fail("url: must begin with https:// when tls is true");
+  return parsed.data;
 }
 
 /** @throws NetworkError `MEMBER_FOLDER_INVALID` */
@@ -76,10 +87,10 @@ export function readSettings(path: string): Settings {
 
 /** The text of member.toml. */
 export function settingsText(settings: Settings): string {
+  const examples: Record<string, string> = { url: `"https://${settings.host}"`, tls: "true", proxies: '["10.0.0.5"]' };
   const lines = Object.entries(MEANINGS).map(([key, meaning]) => {
     const value = settings[key as keyof Settings];
-    const example = key === "url" ? `"https://${settings.host}"` : '["10.0.0.5"]';
-    const line = value === undefined ? `# ${key} = ${example}` : `${key} = ${JSON.stringify(value)}`;
+    const line = value === undefined ? `# ${key} = ${examples[key]}` : `${key} = ${JSON.stringify(value)}`;
     return `# ${meaning}\n${line}\n`;
   });
   return lines.join("\n");

@@ -9,6 +9,7 @@ import { type Seat, seatOf, toStruct } from "../folder/seat.ts";
 import type { SettingsInput } from "../folder/settings.ts";
 import type { Takeover } from "../takeover/allot.ts";
 import { planOf } from "../takeover/plan.ts";
+import { withPin } from "../tls/key.ts";
 import { checkChainId, checkFounders, checkName, invalid } from "./checks.ts";
 import { consensusGenesis, executionGenesis, HARDFORK } from "./engine-genesis.ts";
 import { rehearse } from "./rehearsal.ts";
@@ -40,7 +41,10 @@ export async function foundNetwork(options: FoundingOptions): Promise<readonly M
   checkName(name, path);
   checkChainId(chainId);
   const keeper = newSecret();
-  const members = checkFounders(options.members).map((settings) => ({ settings, keys: { ...newKeys(), keeper } }));
+  const members = checkFounders(options.members).map((settings) => {
+    const keys = { ...newKeys(), keeper };
+    return { settings: withPin(settings, keys), keys };
+  });
   const founders = members.map(({ settings, keys }) => seatOf(settings, keys));
   const giving = givingOf(options, founders);
 

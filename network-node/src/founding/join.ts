@@ -5,8 +5,8 @@ import { resolve } from "node:path";
 import { isDeepStrictEqual } from "node:util";
 import { withClient } from "@conun/cli-kit";
 import { describeError } from "@conun/sdk";
+import { fetchWithCredentials, pinOf, usableWith } from "@conun/sdk/internal";
 import {
-  accessHeaders,
   extendInvitation,
   isInvitationRefused,
   memberUrl,
@@ -25,6 +25,7 @@ import { PORTS_OF_A_MEMBER, parseSettings, type SettingsInput, USUAL_PORT } from
 import { MEMBER_HEADER } from "../gateway/genesis.ts";
 import { plainText } from "../health/status.ts";
 import { Roster } from "../member/roster.ts";
+import { withPin } from "../tls/key.ts";
 import { MembersView } from "../votes/contract.ts";
 
 /** What a member says of its network. */
@@ -47,8 +48,7 @@ async function fetchGenesis(url: string, signal: AbortSignal): Promise<Omit<Told
   const silence = new AbortController();
   const timer = setTimeout(() => silence.abort(new Error("it does not answer")), SILENCE_MS);
   try {
-    const response = await fetch(`${url}/genesis.json`, {
-      headers: accessHeaders(url),
+    const response = await fetchWithCredentials(`${url}/genesis.json`, {
       signal: AbortSignal.any([signal, silence.signal]),
     });
     const refusal = refusalIn(response.status, (name) => response.headers.get(name));
@@ -104,7 +104,7 @@ async function askMember(url: string, signal: AbortSignal): Promise<Told> {
 /**
  * Asks a member for genesis and members, and has a second one confirm both.
  *
- * @returns No witness where there is no second member.
+ * @returns No witness where there is no second member, or none that may get the invitation.
  * @throws NetworkError `JOIN_FAILED`
  */
 export async function learnNetwork(
@@ -115,8 +115,9 @@ export async function learnNetwork(
   const url = memberUrl(plain);
   if (url === undefined) throw failed(`"${plain}" is not a validator's URL, such as http://node.example.org:8600.`);
   const told = await askMember(url, signal);
-  if (told.seats.length === 1 && told.seats[0]?.account === told.account) return told;
-  const others = reachableMembers(told.seats).filter((other) => other.account !== told.account && other.url !== url);
+  const usable = usableWith([url], told.seats);
+  if (usable.length === 1 && usable[0]?.account === told.account) return told;
+  const others = reachableMembers(usable).filter((other) => other.account !== told.account && other.url !== url);
   extendInvitation(
     [url],
     others.map((other) => other.url),
@@ -146,19 +147,21 @@ function freePort(seats: readonly Seat[], host: string): number {
   return port;
 }
 
-/** A newcomer's folder with new keys, before it is written. Throws `JOIN_FAILED`. */
+/** A newcomer's folder with new keys, before it is written. It serves TLS if another validator does. Throws `JOIN_FAILED`. */
 export function newcomerOf(
   { genesis, seats, url }: Omit<Told, "url"> & Partial<Pick<Told, "url">>,
   given: SettingsInput,
   path: string,
 ): MemberFolder {
-  const values = { ...given, port: given.port ?? freePort(seats, given.host) };
+  const isPinned = seats.some((seat) => pinOf(seat.url) !== undefined);
+  const values = { ...(isPinned && { tls: true }), ...given, port: given.port ?? freePort(seats, given.host) };
   const settings = parseSettings(values, (problems) => failed(`${problems}.`, "Fix the problem named in the message."));
   if (existsSync(path) && readdirSync(path).length > 0) {
     throw failed(`${path} is there already, and not empty.`, "Choose another name, or another place with --folder.");
   }
   const invitation = url === undefined ? undefined : secretFor(url);
-  return { path: resolve(path), settings, keys: { ...newKeys(), ...(invitation && { invitation }) }, genesis };
+  const keys = { ...newKeys(), ...(invitation && { invitation, invitationNeedsTls: url?.startsWith("https:") }) };
+  return { path: resolve(path), settings: withPin(settings, keys), keys, genesis };
 }
 
 /** On a closed network, has the validators admit a newcomer's node for as long as its invitation is valid. */

@@ -2,9 +2,12 @@ import type { IncomingMessage } from "node:http";
 import type { Socket } from "node:net";
 import { clientNetwork } from "@conun/sdk/internal";
 
+export const isThisMachine = ({ remoteAddress: peer = "", localAddress }: Socket): boolean =>
+  peer === "127.0.0.1" || peer === localAddress;
+
 /** Whether a connection comes from this machine, or from a reverse proxy that member.toml lists. */
-export const isProxy = ({ remoteAddress: peer = "", localAddress }: Socket, proxies: readonly string[] = []): boolean =>
-  peer === "127.0.0.1" || peer === localAddress || proxies.includes(peer);
+export const isProxy = (socket: Socket, proxies: readonly string[] = []): boolean =>
+  isThisMachine(socket) || proxies.includes(socket.remoteAddress ?? "");
 
 /** The address that limits apply to. A proxy appends it to `X-Forwarded-For`; the rest of that header may be forged. */
 export function clientOf({ socket, headers }: IncomingMessage, proxies?: readonly string[]): string {

@@ -16,6 +16,8 @@ import { lazyClient, ownRpcOf } from "../member/client.ts";
 import { KEEPER_PATH, sealKeeperKey } from "../member/keeper-key.ts";
 import type { Roster } from "../member/roster.ts";
 import type { Upgrades } from "../member/upgrades.ts";
+import { tlsIdentityOf } from "../tls/identity.ts";
+import { serveTls, stripPin } from "../tls/listener.ts";
 import { CODES } from "./calls.ts";
 import { clientOf } from "./client-address.ts";
 import { inTurn, limitConnections } from "./connections.ts";
@@ -76,6 +78,7 @@ export async function startGateway(options: GatewayOptions): Promise<Serving> {
   const sendFile = appFiles(await readApp(), described, [join(folder.path, "release"), cloneRelease()]);
 
   const route = async (request: IncomingMessage, response: ServerResponse, usage: Usage): Promise<void> => {
+    stripPin(request, settings.pin);
     const invited = liftInvitation(request);
     if (invited !== undefined && request.method === "GET" && invited.route.length <= 1) {
       // Opened as a link. The web app takes the secret from the fragment, which browsers send nowhere.
@@ -139,9 +142,11 @@ export async function startGateway(options: GatewayOptions): Promise<Serving> {
   const server = createServer({ ...TIMES, shouldUpgradeCallback: isForHeads }, (request, response) =>
     inTurn(request, response, () => void serve(request, response).catch(() => response.destroy())),
   );
+  const tls = settings.tls ? serveTls(server, await tlsIdentityOf(folder)) : undefined;
   limitConnections(server, settings.proxies);
   const heads = new Heads(ports.rpc);
   const subscribe = async (request: IncomingMessage, socket: Duplex, head: Buffer): Promise<void> => {
+    stripPin(request, settings.pin);
     liftInvitation(request);
     socket.on("error", () => undefined); // it is closed then
     const usage = meter.open(clientOf(request, settings.proxies));
@@ -162,6 +167,7 @@ export async function startGateway(options: GatewayOptions): Promise<Serving> {
     async stop() {
       gate?.stop();
       await signer.close();
+      tls?.stop();
       await Promise.all([serving.stop(), heads.stop()]);
       disk.stop();
     },
@@ -170,7 +176,7 @@ export async function startGateway(options: GatewayOptions): Promise<Serving> {
 
 /** Others ask for an upgrade too, to HTTP/2, and are answered without one. */
 function isForHeads(request: IncomingMessage): boolean {
-  const path = placeOf(request)?.pathname.replace(/^\/invite\/[\w-]+\/?/, "/");
+  const path = placeOf(request)?.pathname.replace(/^(\/tls-[\w-]+)?(\/invite\/[\w-]+)?\/?/, "/");
   return request.headers.upgrade?.toLowerCase() === "websocket" && (path === "/rpc" || path === "/");
 }
 

@@ -1,4 +1,4 @@
-import { accessHeaders } from "@conun/sdk/members";
+import { fetchWithCredentials } from "@conun/sdk/internal";
 import { z } from "zod";
 
 /** A stranger's text, short, and without anything that a terminal would obey. */
@@ -36,9 +36,8 @@ const PATIENCE_MS = 5_000;
 /** What a member answers, as JSON; undefined if that is nothing, too much or too late. */
 export async function askMember(url: string, signal: AbortSignal, question?: object): Promise<unknown> {
   try {
-    const response = await fetch(url, {
+    const response = await fetchWithCredentials(url, {
       ...(question && { method: "POST", body: JSON.stringify(question) }),
-      headers: accessHeaders(url),
       redirect: "error",
       signal: AbortSignal.any([signal, AbortSignal.timeout(PATIENCE_MS)]),
     });

@@ -1,4 +1,5 @@
 import { type Client, createClient } from "@conun/sdk";
+import { isClearText } from "@conun/sdk/internal";
 import { actAsValidator, reachableMembers, useInvitation } from "@conun/sdk/members";
 import { Wallet } from "ethers";
 import type { MemberFolder } from "../folder/folder.ts";
@@ -23,7 +24,9 @@ export function authenticate(folder: MemberFolder, seats: readonly Seat[]): void
   const isValidator = seats.some((seat) => seat.account === account);
   actAsValidator(keys.account, [{ account, url: ownGatewayOf(folder) }, ...(isValidator ? validators : [])]);
   if (isValidator || keys.invitation === undefined) return;
-  for (const { url } of validators) useInvitation(`${url}/invite/${keys.invitation}`);
+  for (const { url } of validators) {
+    if (!(keys.invitationNeedsTls && isClearText(url))) useInvitation(`${url}/invite/${keys.invitation}`);
+  }
 }
 
 /**

@@ -2,7 +2,7 @@
 // is given it by one of the others, sealed for its account.
 
 import { createCipheriv, createDecipheriv, randomBytes } from "node:crypto";
-import { accessHeaders } from "@conun/sdk/members";
+import { fetchWithCredentials } from "@conun/sdk/internal";
 import { computeAddress, getBytes, hexlify, SigningKey, sha256 } from "ethers";
 import type { Keys } from "../folder/keys.ts";
 import type { Seat } from "../folder/seat.ts";
@@ -44,10 +44,7 @@ export function sealKeeperKey(keys: Keys, seats: readonly Seat[], asker: string)
 
 async function ask(keys: Keys, { url, account }: Seat, signal: AbortSignal): Promise<string> {
   const asking = { signal: AbortSignal.any([signal, AbortSignal.timeout(ASKING_MS)]), redirect: "error" } as const;
-  const response = await fetch(url + KEEPER_PATH + SigningKey.computePublicKey(keys.account), {
-    ...asking,
-    headers: accessHeaders(url),
-  });
+  const response = await fetchWithCredentials(url + KEEPER_PATH + SigningKey.computePublicKey(keys.account), asking);
   const { from, nonce, sealed, tag } = (await response.json()) as Sealed;
   if (computeAddress(from) !== account) throw new Error("somebody else has answered");
   const cipher = createDecipheriv(CIPHER, secretWith(keys, from), getBytes(nonce)).setAuthTag(getBytes(tag));

@@ -1,4 +1,5 @@
 // Credentials for the validators of closed networks. They are kept apart from URLs, which end up in logs and on chain.
+import { isClearText, pinOf } from "./pin.ts";
 
 /** An invitation is a validator's URL followed by `/invite/SECRET`. A route may follow. */
 const INVITATION = /^((?:http|ws)s?:\/\/[^\s?#]+?)\/invite\/([\w-]+)(\/[^\s?#]*)?$/i;
@@ -10,13 +11,16 @@ interface Registry {
   readonly replaced: Map<string, string[]>;
   /** By validator URL: how the validator that runs in this process identifies itself there. */
   readonly proofs: Map<string, () => string>;
+  /** By secret: whether it was given only in HTTPS invitations. An older copy of this package does not create it. */
+  needsTls?: Map<string, boolean>;
 }
 
 // Global, because a process may load several entries of this package that do not share modules.
 const KEY = Symbol.for("conun.credentials");
 const holder = globalThis as { [KEY]?: Registry };
 holder[KEY] ??= { secrets: new Map(), replaced: new Map(), proofs: new Map() };
-const { secrets, replaced, proofs } = holder[KEY];
+holder[KEY].needsTls ??= new Map();
+const { secrets, replaced, proofs, needsTls } = holder[KEY];
 
 const normalized = (url: string): string =>
   URL.canParse(url) ? new URL(url.replace(/^ws/i, "http")).href.replace(/\/+$/, "") : "";
@@ -24,10 +28,23 @@ const normalized = (url: string): string =>
 function baseIn(map: ReadonlyMap<string, unknown>, url: string): string | undefined {
   if (map.size === 0) return undefined;
   const target = `${normalized(url)}/`;
-  return [...map.keys()].filter((base) => target.startsWith(`${base}/`)).sort((a, b) => b.length - a.length)[0];
+  // Anybody can append a pin of their own to a validator's URL.
+  const bases = [...map.keys()].filter((base) => target.startsWith(`${base}/`) && pinOf(base) === pinOf(target));
+  return bases.sort((a, b) => b.length - a.length)[0];
+}
+
+/** Whether a secret must not go to a URL, because it is from an HTTPS invitation and would travel in clear text. */
+const isWithheld = (secret: string | undefined, url: string): boolean =>
+  needsTls.get(secret ?? "") === true && isClearText(url);
+
+/** Keeps a secret out of clear text, unless the user has given it in an HTTP invitation too. */
+export function requireTls(secret: string): void {
+  if (!needsTls.has(secret)) needsTls.set(secret, true);
+  for (const [base, held] of secrets) if (isWithheld(held, base)) secrets.delete(base);
 }
 
 function setSecret(base: string, secret: string, old = secrets.get(base)): void {
+  if (isWithheld(secret, base)) return;
   if (old !== undefined && old !== secret) replaced.set(base, [...new Set(replaced.get(base)).add(old)]);
   secrets.set(base, secret);
 }
@@ -49,7 +66,12 @@ export function withoutInvitation(url: string): string {
  */
 export function useInvitation(url: string): string {
   const [, base, secret] = INVITATION.exec(url.trim()) ?? [];
-  if (base !== undefined && secret !== undefined && URL.canParse(base)) setSecret(normalized(base), secret);
+  if (base !== undefined && secret !== undefined && URL.canParse(base)) {
+    const validator = normalized(base);
+    if (validator.startsWith("https:") || pinOf(validator) !== undefined) requireTls(secret);
+    else if (isClearText(validator)) needsTls.set(secret, false);
+    setSecret(validator, secret);
+  }
   return withoutInvitation(url);
 }
 
@@ -61,6 +83,15 @@ export function useSavedSecret(url: string, saved: string): void {
 /** The secret of the invitation that is in use for a URL. */
 export const secretFor = (url: string): string | undefined => secrets.get(baseIn(secrets, url) ?? "");
 
+/**
+ * The validators that may get the invitation in use for these URLs. The others would only refuse, and anybody on the way
+ * could forge their answers.
+ */
+export const usableWith = <T extends { readonly url: string }>(
+  urls: readonly string[],
+  validators: readonly T[],
+): T[] => validators.filter(({ url }) => !urls.some((one) => isWithheld(secretFor(one), url)));
+
 /** A URL with the invitation that is in use for it, for programs that cannot send a header, such as wallets. */
 export function withInvitation(url: string): string {
   const base = baseIn(secrets, url);
@@ -70,7 +101,8 @@ export function withInvitation(url: string): string {
 /**
  * Extends an invitation to the validators that some trusted ones have named. Nothing happens unless all of the trusted
  * ones have the same invitation: a stranger's list could otherwise name one real validator beside its own hosts. A
- * validator with another invitation keeps it, unless that is one which the trusted ones had before.
+ * validator with another invitation keeps it, unless that is one which the trusted ones had before. An HTTPS invitation
+ * is not extended to HTTP on another machine.
  *
  * @returns The secret of the trusted ones, if they share one.
  */

@@ -1,8 +1,10 @@
 // What the other packages of this repository share with the SDK. Not for users: it can change in any release.
 // Everything here also runs in browsers; what needs Node is in node.ts.
 export { abortable, LONGEST_TIMER_MS, sleep } from "../abort.ts";
+export { usableWith } from "../access/invitations.ts";
+export { fetchWithPin, isClearText, pinOf, pinPath } from "../access/pin.ts";
 export { bareAddress, clientNetwork } from "../client-network.ts";
-export { basicAuthorization, withoutCredentials } from "../credentials.ts";
+export { basicAuthorization, fetchWithCredentials, withoutCredentials } from "../credentials.ts";
 export { max, min, sum } from "../protocol/amounts.ts";
 export { spreadsheetText } from "../requester/cell.ts";
 export { isConfirmable } from "../requester/segments/confirmable.ts";

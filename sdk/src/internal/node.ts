@@ -2,6 +2,7 @@
 import type { checkedResults } from "../requester/segments/links.ts";
 import type { readRecord } from "../requester/segments/record.ts";
 
+export { pinOfKey } from "../access/pinned-agent.ts";
 export { isTemporary, requirePrivate, temporaryBeside, writeAtomic, writePrivate } from "../node/atomic.ts";
 export { isInside, misencodedName } from "../node/upload/paths.ts";
 export { thisUser } from "../node/user.ts";

@@ -1,5 +1,5 @@
 import type { Deployment } from "@conun/contracts";
-import { extendInvitation, secretFor, useInvitation, withdrawInvitation } from "../access/invitations.ts";
+import { extendInvitation, secretFor, usableWith, useInvitation, withdrawInvitation } from "../access/invitations.ts";
 import { isInvitationRefused } from "../access/refusals.ts";
 import { failure } from "../errors/failure.ts";
 import { sameAddress } from "../protocol/primitives.ts";
@@ -55,7 +55,9 @@ export async function findNetwork(address: string | undefined, options: FindOpti
       "network: use a validator URL like https://node.example.org, without user or query.",
     );
   }
-  const { deployment, members: before } = known ?? (await introduce(named as string, signal));
+  const { deployment, members: listed } = known ?? (await introduce(named as string, signal));
+  const entrances = named === undefined ? listed.map(({ url }) => url) : [named];
+  const before = usableWith(entrances, listed);
   // What is known may have been edited, for another resolver; what a stranger says is compared in full.
   const fits = (report: Report): boolean => (known ? isSameNetwork : isEqual)(report.deployment, deployment);
   // An address that is no member's may be a second one of a member: it has no voice.
@@ -92,7 +94,7 @@ export async function findNetwork(address: string | undefined, options: FindOpti
 
   // Where nothing was known, the contract of the one who answers says more than its own list.
   const told = agreed ?? (known === undefined ? votes(reports)[0]?.members : undefined);
-  const members = told?.length ? told : before;
+  const members = told?.length ? told : listed;
   const current = members.map(({ url }) => url);
   // Only a validator that knows the invitation can vouch for another.
   const invited = reports.filter((report) => fits(report) && secretFor(report.url) === secretFor(trusted[0] ?? ""));
@@ -104,7 +106,9 @@ export async function findNetwork(address: string | undefined, options: FindOpti
   withdrawInvitation(urls.filter((url) => url !== named && !current.includes(url) && secretFor(url) === secret));
   const near = reports.filter((report) => fits(report) && members.some(({ url }) => url === report.url));
   const well = near.filter((report) => report.members !== undefined);
-  const rest = members.filter(({ url }) => ![...well, ...strangers].some((report) => report.url === url));
+  const rest = usableWith(entrances, members).filter(
+    ({ url }) => ![...well, ...strangers].some((report) => report.url === url),
+  );
   // As behind a router that does not lead back to its own address.
   const only =
     well.length === 0 ? reports.find((report) => report.url === named && report.members !== undefined) : undefined;
@@ -138,6 +142,16 @@ async function stillListed(named: string, remembered: string[], signal: AbortSig
   return remembered.filter((url) => told?.members.some((member) => member.url === url) ?? true);
 }
 
+/** Failures that come from a URL of the wrong form, in plainer words than OpenSSL's or HTTP's. */
+const EXPLANATIONS: readonly (readonly [RegExp, string])[] = [
+  [/wrong version number/, "it speaks http, not https"],
+  [/HTTP status 426/, "it speaks only https; use your invitation, or its whole URL with the /tls-... part"],
+  [
+    /^self.signed certificate(?! in)/,
+    "it has a self-signed certificate; use your invitation, or its whole URL with the /tls-... part",
+  ],
+];
+
 /** What an address says of itself, of which nothing is known yet. */
 async function introduce(url: string, signal: AbortSignal | undefined): Promise<Description> {
   const late = AbortSignal.timeout(WAIT_MS.first);
@@ -148,8 +162,7 @@ async function introduce(url: string, signal: AbortSignal | undefined): Promise<
       const why = late.aborted
         ? `no answer in ${WAIT_MS.first / 1000} s`
         : (cause.cause as Error | undefined)?.message || cause.message;
-      // What OpenSSL says of an answer in plain text.
-      const told = /wrong version number/.test(why) ? "it speaks http, not https" : why;
+      const told = EXPLANATIONS.find(([symptom]) => symptom.test(why))?.[1] ?? why;
       throw failure("NETWORK_UNREACHABLE", `${url} serves no network: ${told}.`, { cause });
     },
   );

@@ -1,4 +1,4 @@
-import { extendInvitation, secretFor, withdrawInvitation } from "../access/invitations.ts";
+import { extendInvitation, secretFor, usableWith, withdrawInvitation } from "../access/invitations.ts";
 import type { Client } from "../client/client.ts";
 import { failure } from "../errors/failure.ts";
 import { sameAddress } from "../protocol/primitives.ts";
@@ -24,14 +24,17 @@ export async function followMembers(
   const { result } = await rpc.confirmed(membersQuestion(deployment.members, head.result as string), false);
   const members = membersIn(result);
   if (!members?.length || JSON.stringify(members) === JSON.stringify(before)) return undefined;
-  const [known, current] = [before.map(({ url }) => url), members.map(({ url }) => url)];
   // The endpoints that were asked need not be the known validators: a stranger's network can list real ones.
   const asked = rpc.health().map(({ url }) => url.replace(/\/rpc$/, ""));
+  const usable = usableWith(asked, members);
+  if (usable.length === 0) return undefined;
+  const known = usableWith(asked, before).map(({ url }) => url);
+  const current = usable.map(({ url }) => url);
   if (asked.every((url) => secretFor(url) !== undefined)) await requireOwnContract(asked, deployment.members);
   if (extendInvitation([...known, ...asked], current) !== undefined) {
     withdrawInvitation(known.filter((url) => !current.includes(url)));
   }
-  const [was, is] = [servicesOf(before).rpc, servicesOf(members).rpc];
+  const [was, is] = [servicesOf(before).rpc, servicesOf(usable).rpc];
   rpc.change(
     is.filter((url) => !was.includes(url)),
     was.filter((url) => !is.includes(url)),

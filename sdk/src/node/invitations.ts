@@ -1,7 +1,8 @@
 // Invitations that have worked on this machine, so that a validator's plain URL or the network's name is enough later.
 import { readFile } from "node:fs/promises";
 import { join } from "node:path";
-import { secretFor, useSavedSecret } from "../access/invitations.ts";
+import { requireTls, secretFor, useSavedSecret } from "../access/invitations.ts";
+import { isClearText } from "../access/pin.ts";
 import { writePrivate } from "./atomic.ts";
 import type { NetworkOptions } from "./networks.ts";
 import { conunPaths } from "./paths.ts";
@@ -17,8 +18,11 @@ function read(options: NetworkOptions): Promise<Record<string, string>> {
 
 /** Uses the saved invitations for validators that this process has none for. */
 export async function loadInvitations(options: NetworkOptions): Promise<void> {
-  for (const [url, secret] of Object.entries(await read(options))) {
-    if (/^[\w-]+$/.test(secret)) useSavedSecret(url, secret);
+  const saved = Object.entries(await read(options)).filter(([, secret]) => /^[\w-]+$/.test(secret));
+  const usedInClearText = new Set(saved.filter(([url]) => isClearText(url)).map(([, secret]) => secret));
+  for (const [url, secret] of saved) {
+    if (url.startsWith("https:") && !usedInClearText.has(secret)) requireTls(secret);
+    useSavedSecret(url, secret);
   }
 }
 

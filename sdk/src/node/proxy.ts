@@ -1,8 +1,11 @@
 import type { Agent } from "node:http";
 import { FetchRequest } from "ethers";
 import { HttpsProxyAgent } from "https-proxy-agent";
+import { pinOf } from "../access/pin.ts";
+import { pinnedAgent, useTunnel } from "../access/pinned-agent.ts";
 import { basicAuthorization } from "../credentials.ts";
 import { exemptLoopback, hasProxy, proxyFor } from "./proxy-settings.ts";
+import { openTunnel } from "./proxy-tunnel.ts";
 
 /** Options of {@link useProxy}. */
 export interface ProxyOptions {
@@ -34,6 +37,7 @@ async function install({ onProblem = (message) => process.emitWarning(message) }
   // Node's own dispatcher for NODE_USE_ENV_PROXY would send loopback requests to the proxy.
   const direct = earlier.constructor.name.startsWith("EnvHttpProxyAgent") ? undefined : earlier;
   setGlobalDispatcher(new ProxyDispatcher({ direct, onProblem: report }));
+  useTunnel(openTunnel);
 
   // ethers uses node:http, not fetch.
   const getDirectly = FetchRequest.createGetUrlFunc();
@@ -57,8 +61,10 @@ async function install({ onProblem = (message) => process.emitWarning(message) }
   });
 }
 
-/** An agent that tunnels to a URL through its proxy, for clients such as `ws`; undefined for a direct connection. */
+/** An agent for clients such as `ws` that tunnels through a URL's proxy and verifies its pin; undefined if it has neither. */
 export function proxyAgentFor(url: string): Agent | undefined {
+  const pin = pinOf(url);
+  if (pin !== undefined) return pinnedAgent(pin, openTunnel);
   const proxy = proxyFor(url);
   if (proxy === undefined) return undefined;
   const authorization = basicAuthorization(proxy);

@@ -32,7 +32,7 @@ export function httpTransport(url: string, timeoutMs: number): Transport {
       if (error instanceof EndpointError) throw error;
       if (signal.aborted) throw signal.reason;
       const text = late.signal.aborted ? `no answer in ${timeoutMs} ms` : reasonOf(error);
-      const refused = /ECONNREFUSED|ENOTFOUND/.test(codeOf(error));
+      const refused = /ECONNREFUSED|ENOTFOUND|ERR_PIN_MISMATCH/.test(codeOf(error));
       throw new EndpointError(text, refused ? "down" : "unanswered", { cause: error });
     } finally {
       clearTimeout(timer);

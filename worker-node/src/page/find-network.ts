@@ -1,6 +1,7 @@
 import { withClient } from "@conun/cli-kit";
 import { parseDeployment } from "@conun/contracts";
 import { ConunError, failure } from "@conun/sdk";
+import { fetchWithPin } from "@conun/sdk/internal";
 import { isInvitation } from "@conun/sdk/members";
 import { isMemberAddress, loadNetwork, openNetwork, saveNetwork } from "@conun/sdk/node";
 import { z } from "zod";
@@ -101,7 +102,7 @@ async function adopt(entry: z.infer<typeof offered>, host: string, signal: Abort
 async function networksAt(address: string, stop: AbortSignal): Promise<readonly z.infer<typeof offered>[]> {
   try {
     const signal = AbortSignal.any([stop, AbortSignal.timeout(ANSWER_MS)]);
-    const { body } = await fetch(`${address}/networks.json`, { signal, redirect: "error" });
+    const { body } = await fetchWithPin(`${address}/networks.json`, { signal, redirect: "error" });
     const parts: Uint8Array[] = [];
     let length = 0;
     for await (const part of body ?? []) {

@@ -1,4 +1,5 @@
 import { describeError } from "@conun/sdk";
+import { usableWith } from "@conun/sdk/internal";
 import { followMembers, servicesOf } from "@conun/sdk/members";
 import { Component } from "../component.ts";
 import { steadyNow } from "../steady-time.ts";
@@ -35,8 +36,9 @@ export class MemberWatch
     const members = this.#members && (await followMembers(client, this.#members));
     if (members === undefined) return;
     this.#members = members;
-    storages.useSpares(servicesOf(members).storage);
-    log.info({ members: members.map(({ url }) => url) }, "the validators have changed");
+    const urls = members.map(({ url }) => url);
+    storages.useSpares(servicesOf(usableWith(urls, members)).storage);
+    log.info({ members: urls }, "the validators have changed");
     await onMembers?.(members);
   }
 }

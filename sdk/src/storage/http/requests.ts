@@ -1,6 +1,7 @@
 import { concat } from "@conun/vm";
 import { sleep } from "../../abort.ts";
 import { accessHeaders } from "../../access/invitations.ts";
+import { fetchWithPin } from "../../access/pin.ts";
 import { OUTPUTS_HEADER } from "../../protocol/access.ts";
 import type { BlockSource } from "../blocks/source.ts";
 import { MAX_BLOCK_BYTES } from "../cid.ts";
@@ -54,7 +55,7 @@ const MAX_JSON_BYTES = 65_536;
  * @throws StorageError for every answer that is not 2xx. A failing connection throws what `fetch` throws.
  */
 export async function send(endpoint: HttpEndpoint, request: HttpRequest, retried = 0): Promise<Response> {
-  const { url, token, fetch = globalThis.fetch } = endpoint;
+  const { url, token, fetch = fetchWithPin } = endpoint;
   const headers: Record<string, string> = { ...request.headers, ...accessHeaders(url) };
   if (endpoint.outputs && headers.authorization !== undefined) headers[OUTPUTS_HEADER] = "1";
   if (token !== undefined) headers.authorization = `Bearer ${token}`;
@@ -72,7 +73,7 @@ export async function send(endpoint: HttpEndpoint, request: HttpRequest, retried
   const to = movesTo === undefined ? undefined : redirected(response, movesTo);
   if (to !== undefined) {
     await response.body?.cancel();
-    return send({ url: to.origin, fetch }, { ...rest, path: `${to.pathname}${to.search}`.slice(1) });
+    return send({ url: to.origin, fetch: endpoint.fetch }, { ...rest, path: `${to.pathname}${to.search}`.slice(1) });
   }
   if (response.ok) return response;
   const failure = await readFailure(url, request, response);

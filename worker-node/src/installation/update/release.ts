@@ -4,7 +4,7 @@ import { readFile } from "node:fs/promises";
 import { basename, dirname, join, resolve } from "node:path";
 import { Readable } from "node:stream";
 import { pipeline } from "node:stream/promises";
-import { basicAuthorization, withoutCredentials } from "@conun/sdk/internal";
+import { basicAuthorization, fetchWithPin, withoutCredentials } from "@conun/sdk/internal";
 import { workerError } from "../../errors.ts";
 
 const SUMS = "SHA256SUMS";
@@ -101,7 +101,7 @@ function onTheWeb(source: string, signal: AbortSignal): Place {
     requireSecure(address);
     const authorization = basicAuthorization(address.origin === url.origin ? given : target);
     const headers = authorization === undefined ? {} : { authorization };
-    const response = await fetch(address, { headers, signal, redirect: "manual" }).catch((cause) => {
+    const response = await fetchWithPin(address.href, { headers, signal, redirect: "manual" }).catch((cause) => {
       throw refused(`${address} cannot be fetched.`, cause);
     });
     const elsewhere = response.headers.get("location");
