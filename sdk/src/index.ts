@@ -125,6 +125,7 @@ export type {
   TriedTask,
 } from "./requester/local/measure.ts";
 export type { Replay } from "./requester/local/replay.ts";
+export type { LogEntry, LogOptions } from "./requester/logs/types.ts";
 export type {
   EstimateOptions,
   JobOptions,

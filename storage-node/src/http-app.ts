@@ -19,6 +19,7 @@ import {
 } from "./http-routes.ts";
 import { describeJob, expectJob, takeOutputs } from "./job-routes.ts";
 import { describeOutputs, joinOutputs } from "./join-routes.ts";
+import { LogRoutes } from "./log-routes.ts";
 import { storeAs } from "./quota-shares.ts";
 import { findOutputs, findOwnOutputs, signOutputs } from "./receipt-routes.ts";
 import { describeRun, resumeOutput, takeRun } from "./run-routes.ts";
@@ -43,6 +44,7 @@ export function createApp(): Hono<Env> {
   const [blocks, files, group] = [admit(REQUESTS.blocks), admit(REQUESTS.files), admit(REQUESTS.group)];
   const holders = new Holders();
   const stops = new StopRequests();
+  const logs = new LogRoutes();
   const app = new Hono<Env>()
     .get("/ipfs/:rest{.*}", (c, next) => (wantsBlock(c) ? blocks : files)(c, next), sendContent)
     .get("/healthz", noHead, (c) => c.json({ ok: true }))
@@ -66,6 +68,8 @@ export function createApp(): Hono<Env> {
     .post("/v0/heartbeats", takeHeartbeat)
     .get("/v0/stops/:rest{.*}", noHead, (c) => stops.describe(c))
     .put("/v0/stops/:rest{.*}", (c) => stops.take(c))
+    .get("/v0/logs/:rest{.*}", noHead, admit(REQUESTS.logReads), (c) => logs.send(c))
+    .post("/v0/logs/:rest{.*}", admit(REQUESTS.logUploads), (c) => logs.take(c))
     .get("/v0/results/:rest{.*}", noHead, blocks, findOutputs)
     .get("/v0/group/blocks/:rest{.*}", noHead, group, sendOwnBlock)
     .get("/v0/group/results/:rest{.*}", noHead, findOwnOutputs)

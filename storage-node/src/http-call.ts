@@ -1,6 +1,7 @@
 import type { IncomingMessage } from "node:http";
 import { ReadableStream as NodeStream } from "node:stream/web";
 import {
+  type AssignmentLookup,
   checkJsonSize,
   type NodeStatus,
   type StorageError,
@@ -14,6 +15,7 @@ import type { Group } from "./group/group.ts";
 import type { HeartbeatBook } from "./heartbeat-book.ts";
 import type { HeliaStorage } from "./helia-storage.ts";
 import type { Keeper } from "./keeper.ts";
+import type { LogBook } from "./log-book.ts";
 import type { OutputUploads } from "./output-uploads.ts";
 import type { Relay } from "./relay.ts";
 
@@ -31,6 +33,8 @@ export interface HttpServerOptions {
   /** Takes workers' outputs. */
   readonly uploads: OutputUploads;
   readonly heartbeats: HeartbeatBook;
+  /** Undefined where the service cannot ask the chain who may write logs. */
+  readonly logs: { readonly book: LogBook; readonly lookup: AssignmentLookup } | undefined;
   /** Signs receipts; undefined where nobody does. */
   readonly keeper: Keeper | undefined;
   /** Undefined where the service drives no long runs. */

@@ -18,6 +18,8 @@ export const REQUESTS = {
   jobs: { client: 2, total: 4 },
   checkpoints: { client: 4, total: 8 },
   runs: { client: 2, total: 8 },
+  logUploads: { client: 4, total: 16 },
+  logReads: { client: 8, total: 32 },
   group: { client: 16, total: 64 },
 } as const;
 const CONNECTIONS: GateLimits = { client: 1024, total: 4096 };

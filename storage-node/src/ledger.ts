@@ -40,7 +40,7 @@ const RELEASED = `
  * @throws StorageError `STORAGE_BAD_INPUT` if another process has it open, or a newer version wrote it, or this Node
  * has no SQLite.
  */
-export function openDatabase(path: string): DatabaseSync {
+export function openDatabase(path: string, schema: readonly string[] = SCHEMA): DatabaseSync {
   // Asked for when it is needed, so that older versions of Node can load the readers and adapters beside it.
   const sqlite = process.getBuiltinModule("node:sqlite");
   if (sqlite === undefined) {
@@ -54,12 +54,12 @@ export function openDatabase(path: string): DatabaseSync {
     // Exclusive: one process owns a data folder. WAL: a killed process loses nothing that it had confirmed.
     db.exec("PRAGMA locking_mode = EXCLUSIVE; PRAGMA journal_mode = WAL; PRAGMA synchronous = NORMAL; BEGIN EXCLUSIVE");
     const version = Number(db.prepare("PRAGMA user_version").get()?.user_version);
-    if (version > SCHEMA.length) {
+    if (version > schema.length) {
       const message = `${path} was written by a newer version (${version}).`;
       throw storageError("STORAGE_BAD_INPUT", message, undefined, "Update.");
     }
-    for (const tables of SCHEMA.slice(version)) db.exec(tables);
-    db.exec(`PRAGMA user_version = ${SCHEMA.length}`);
+    for (const tables of schema.slice(version)) db.exec(tables);
+    db.exec(`PRAGMA user_version = ${schema.length}`);
     db.exec("COMMIT");
     if (path !== ":memory:") chmodSync(path, 0o600);
     return db;

@@ -1,5 +1,6 @@
 import type { Server } from "node:http";
 import { isIP } from "node:net";
+import { NetworkLookup } from "@conun/sdk/internal/pools";
 import {
   type GroupStatus,
   httpStorage,
@@ -14,10 +15,12 @@ import type { Group } from "./group/group.ts";
 import { asMember, Member } from "./group/member.ts";
 import { HeartbeatBook } from "./heartbeat-book.ts";
 import { HeliaStorage } from "./helia-storage.ts";
+import type { HttpServerOptions } from "./http-call.ts";
 import { portOf, startHttpServer, stopHttpServer } from "./http-server.ts";
 import { Keeper } from "./keeper.ts";
 import { type KeeperKey, openKeeperKey } from "./keeper-key.ts";
 import { LateJobs } from "./late-jobs.ts";
+import { LOG_LIMITS, LogBook } from "./log-book.ts";
 import { OutputUploads } from "./output-uploads.ts";
 import { Relay } from "./relay.ts";
 import { DEFAULT_QUOTA, silent } from "./settings.ts";
@@ -27,6 +30,9 @@ const UNSPECIFIED: ReadonlyMap<string, string> = new Map([
   ["0.0.0.0", "127.0.0.1"],
   ["::", "::1"],
 ]);
+
+/** Logs take at most this share of the quota, in addition to it. */
+const LOG_SHARE = 0.1;
 
 /** A storage service; `start` resolves when it listens. `docs/reference/storage.md` describes its requests. */
 export function createStorageService(options: StorageServiceOptions): StorageService {
@@ -45,6 +51,8 @@ class Service implements StorageService {
   #late: LateJobs | undefined;
   #relay: Relay | undefined;
   #heartbeats: HeartbeatBook | undefined;
+  #logs: LogBook | undefined;
+  #chain: NetworkLookup | undefined;
 
   constructor(options: StorageServiceOptions) {
     this.#options = options;
@@ -128,6 +136,7 @@ class Service implements StorageService {
         compress: this.#options.compress,
         uploads,
         heartbeats: this.#heartbeats,
+        logs: this.#openLogs(),
         keeper: this.#key && new Keeper(this.#node, { key: this.#key, group, ...signing }),
         relay,
         group,
@@ -167,8 +176,19 @@ class Service implements StorageService {
     await Promise.all([this.#group?.stop(), stopHttpServer(server)]);
     this.#group = undefined;
     await this.#heartbeats?.save();
+    this.#logs?.close();
+    this.#chain?.close();
     await this.#node.stop();
     this.#logger.info("storage service stopped");
+  }
+
+  #openLogs(): HttpServerOptions["logs"] {
+    const { assignments, dataDir, now = Date.now, quotaBytes = DEFAULT_QUOTA, relay } = this.#options;
+    const totalBytes = Math.min(LOG_LIMITS.totalBytes, LOG_SHARE * quotaBytes);
+    this.#logs = new LogBook(dataDir, { ...LOG_LIMITS, totalBytes }, now);
+    this.#chain = relay && new NetworkLookup(relay);
+    const lookup = assignments ?? this.#chain?.lookup;
+    return lookup && { book: this.#logs, lookup };
   }
 
   #createRelay(): Relay | undefined {

@@ -55,6 +55,7 @@ import { SettleTiming } from "./services/duties/settle-timing.ts";
 import { Treasurer } from "./services/duties/treasurer.ts";
 import { Heartbeats } from "./services/heartbeats.ts";
 import { JobKeeper } from "./services/job-keeper.ts";
+import { TaskLogs } from "./services/logs/task-logs.ts";
 import { Loop } from "./services/loop.ts";
 import { MemberWatch } from "./services/member-watch.ts";
 import { PoolWatch } from "./services/pool-watch.ts";
@@ -254,7 +255,8 @@ export function compose({
   const phones = scheduler && works && config.phones.enabled ? new Crew({ ...shared, ...scheduler }) : undefined;
   const helpers = scheduler === undefined ? [] : [scheduler.isDoubtful];
   const doubts = new Doubts({ ...shared, sources: [...helpers, () => soundness.hold !== undefined] });
-  const runner = new BatchRunner({ ...shared, doubts, preparer });
+  const taskLogs = new TaskLogs(shared);
+  const runner = new BatchRunner({ ...shared, doubts, preparer, taskLogs });
   const doubtCheck = new DoubtCheck({ ...shared, doubts, preparer, runner, soundness });
   const retries = new Retries({ ...shared, preparer });
   const profit = new Profit({ ...shared, preparer });
@@ -397,6 +399,7 @@ export function compose({
     disputes,
     budget,
     reporter,
+    taskLogs,
     sweep: () => sweep(stores),
   };
 }

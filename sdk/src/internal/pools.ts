@@ -7,6 +7,17 @@ export {
   type DirectoryUser,
   getDirectory,
 } from "../access/directory.ts";
+export { encodePiece, type LogChunk, type LogCipher, type LogPiece, type TaskEnd, taskEndOf } from "../logs/chunk.ts";
+export {
+  LOG_MESSAGE,
+  type LogPage,
+  type LogQuery,
+  type LogUpload,
+  logUploadSchema,
+  type StoredLogChunk,
+  sendLogs,
+  signerOfLogs,
+} from "../logs/http.ts";
 export { formerManagerOf } from "../requester/plan/pool-identity.ts";
 export { type Metering, mayBePublicContainer, meteringOf } from "../runtimes/metering.ts";
 export { fetchLiveness, sendHeartbeat } from "../storage/http/heartbeats.ts";
@@ -18,3 +29,4 @@ export {
   MAX_ASKED_OPERATORS,
   signerOfHeartbeat,
 } from "../storage/service/heartbeat.ts";
+export { NetworkLookup } from "../storage/service/network-lookup.ts";

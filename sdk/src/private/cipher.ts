@@ -7,7 +7,7 @@ const CONTEXT_BYTES = 16;
 /** Bytes that a ciphertext is longer than its plaintext. */
 export const CIPHER_OVERHEAD_BYTES: number = NONCE_BYTES + TAG_BYTES;
 
-const PURPOSES = { input: 1, result: 2, blob: 3 } as const;
+const PURPOSES = { input: 1, result: 2, blob: 3, log: 4 } as const;
 
 /** Where a ciphertext belongs. It decrypts nowhere else. */
 export interface Context {

@@ -93,6 +93,16 @@ export class PrivateJob {
     return this.#tasks.encryptInput(index, region);
   }
 
+  /** The stored form of a piece of a task's log. */
+  encryptLog(index: number, plain: Uint8Array): Promise<Uint8Array> {
+    return this.#tasks.encryptLog(index, plain);
+  }
+
+  /** The piece, padded with zeros; undefined if it is not of this task's log. */
+  decryptLog(index: number, stored: Uint8Array): Promise<Uint8Array | undefined> {
+    return this.#tasks.decryptLog(index, stored);
+  }
+
   /** What a worker commits to and uploads for a task. Equal results give equal bytes. */
   encryptResult(index: number, result: TaskResult): Promise<TaskResult> {
     return this.#tasks.encryptResult(index, result, this.#spec.limits);

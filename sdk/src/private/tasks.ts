@@ -44,6 +44,14 @@ export class TaskCipher {
     throw storageError("STORAGE_CORRUPT", `The input of task ${index} is not encrypted with the job's key.`);
   }
 
+  encryptLog(index: number, plain: Uint8Array): Promise<Uint8Array> {
+    return this.#cipher.encrypt({ purpose: "log", index }, [plain], paddedLength(plain.length));
+  }
+
+  decryptLog(index: number, stored: Uint8Array): Promise<Uint8Array | undefined> {
+    return this.#cipher.decrypt({ purpose: "log", index }, stored);
+  }
+
   /** The result that is published in place of a task's own. @param limits As in the job's specification. */
   async encryptResult(index: number, result: TaskResult, limits: TaskLimits): Promise<TaskResult> {
     const header = new Uint8Array(RESULT_HEADER_BYTES);

@@ -20,6 +20,7 @@ import type { InputsReader } from "../storage/read/inputs.ts";
 import type { Storages } from "../storage/storages.ts";
 import type { TriedTask } from "./local/measure.ts";
 import type { Replay } from "./local/replay.ts";
+import type { LogEntry, LogOptions } from "./logs/types.ts";
 import type { JobEngine } from "./loop/engine.ts";
 import type { ClaimOptions } from "./settle/claims.ts";
 import { type JobReceipt, receiptOf } from "./settle/receipt.ts";
@@ -359,6 +360,21 @@ export class Job {
     this.#requireTask(task);
     const state = await this.#tracker.stateOf(batchOf(this.spec, task), options.signal);
     return explainTask(this.#client, state, task, options.signal);
+  }
+
+  /**
+   * What the tasks of a container job write to standard error, and the time and peak memory of each. Trials, checks, backups and
+   * retries appear under the task that they run.
+   *
+   * @throws ConunError `ARGUMENT_INVALID` for a WebAssembly job or a task beyond the job, `JOB_PRIVATE`, `STORAGE_*`.
+   *
+   * @example for await (const entry of job.logs({ follow: true })) if (entry.kind === "line") console.log(entry.text);
+   */
+  async *logs(options: LogOptions = {}): AsyncGenerator<LogEntry, void, undefined> {
+    this.#requireTask(options.task ?? 0);
+    const { readLogs } = await import("./on-demand.ts");
+    const open = (posted: Posted): Job => new Job(this.#client, this.#storages, posted);
+    yield* readLogs(this, { open, keysOf: (job) => (job as Job).#data.keys(options.signal) }, options);
   }
 
   /**

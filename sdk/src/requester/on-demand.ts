@@ -7,6 +7,7 @@ export { Reposts } from "./children/repost/reposts.ts";
 export { stopWithChildren } from "./children/stop.ts";
 export { replayOf } from "./local/replay.ts";
 export { loadHere, runOn, runtimeOf, THREAD_RUNTIME } from "./local/runtime.ts";
+export { readLogs } from "./logs/read.ts";
 export { JobEngine } from "./loop/engine.ts";
 export { estimateJob } from "./plan/estimate.ts";
 export { onlyFirstSegment, stoppedRun } from "./plan/segment-errors.ts";

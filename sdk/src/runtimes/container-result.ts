@@ -18,11 +18,17 @@ const MARK = new TextEncoder().encode("CONUNLOG");
 /** A trailer is the log, its length as a little-endian u32, and the mark. */
 export const LOG_TRAILER_BYTES: number = 4 + MARK.length;
 
+/** The limit that ended a task, if one did. */
+export function limitOf({ kind, code }: Ending): ContainerLimit | undefined {
+  const limits = Object.keys(CONTAINER_LIMITS) as ContainerLimit[];
+  return kind === "trapped" ? limits.find((name) => CONTAINER_LIMITS[name].code === code) : undefined;
+}
+
 /** Names the limit that ended a task, with its value if given, and how to raise it. Undefined for other endings. */
-export function exceededLimit({ kind, code }: Ending, value?: string): string | undefined {
-  const found = Object.entries(CONTAINER_LIMITS).find(([, limit]) => limit.code === code);
-  if (kind !== "trapped" || found === undefined) return undefined;
-  const [name, { flag }] = found;
+export function exceededLimit(ending: Ending, value?: string): string | undefined {
+  const name = limitOf(ending);
+  if (name === undefined) return undefined;
+  const { flag } = CONTAINER_LIMITS[name];
   return `The task exceeded its ${name} limit${value === undefined ? "" : ` of ${value}`}. Raise it with ${flag}.`;
 }
 

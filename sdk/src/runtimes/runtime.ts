@@ -29,11 +29,13 @@ export interface Execution {
   readonly isProbe?: boolean | undefined;
   /** Names the task across restarts, so that it finds its checkpoint folder again. */
   readonly key?: string | undefined;
+  /** Gets a container's standard error as it is written, and how many bytes before these were skipped. It must not throw. */
+  readonly onLog?: ((bytes: Uint8Array, skipped?: number) => void) | undefined;
   readonly signal?: AbortSignal | undefined;
 }
 
 /** How a task ended. `seconds` is the time that it ran, without any wait for a thread, if the runtime knows it. */
-export type Executed = TaskResult & { readonly seconds?: number };
+export type Executed = TaskResult & { readonly seconds?: number; readonly peakMemoryBytes?: number | undefined };
 
 /** A program that is ready to run, until it is disposed of. */
 export interface Executable extends Disposable {

@@ -11,6 +11,7 @@ import type { Commitment } from "../../store/journal.ts";
 import { taskPay } from "../../strategy/price.ts";
 import { refuse } from "../../strategy/refusal.ts";
 import type { JobView } from "../../strategy/view.ts";
+import type { TaskLogs } from "../logs/task-logs.ts";
 import type { Shared } from "../service.ts";
 import type { Doubts } from "./doubts.ts";
 import type { Draft, DraftResult } from "./draft.ts";
@@ -24,6 +25,7 @@ export class BatchRunner extends Component<
   Pick<Shared, "bundles" | "clock" | "config" | "journal" | "log" | "signal" | "wake"> & {
     readonly computer: Pick<Computes, "run" | "sampled">;
     readonly preparer: Preparer;
+    readonly taskLogs: Pick<TaskLogs, "attach">;
     readonly doubts: Pick<Doubts, "computed" | "has">;
   }
 > {
@@ -124,13 +126,15 @@ export class BatchRunner extends Component<
   }
 
   async #compute(draft: Draft, prepared: PreparedJob): Promise<DraftResult> {
-    const { bundles, computer, config, doubts, preparer, wake } = this.parts;
+    const { bundles, computer, config, doubts, preparer, taskLogs, wake } = this.parts;
     const { job, batch, abort } = draft;
     const { known, material, needs } = prepared;
     // A lower bound would have long tasks handed out like short ones.
     const taskSeconds = prepared.timing === "unknown" ? {} : { taskSeconds: prepared.taskSeconds };
     const tasks = await preparer.tasks(prepared, batch, abort.signal);
-    const fresh = tasks.filter(({ index }) => !known.has(index));
+    const unknown = tasks.filter(({ index }) => !known.has(index));
+    // A replay gives the log of a deterministic task.
+    const fresh = isDeterministic(prepared) ? unknown : taskLogs.attach(unknown, draft, material);
     draft.started = tasks.length - fresh.length;
     draft.done = draft.started;
     const onStart = () => draft.taskStarted();

@@ -1,0 +1,82 @@
+/** The pieces in which a task's log travels: docs/reference/storage.md, "Logs". */
+import { concat } from "@conun/vm";
+import { base64 } from "@scure/base";
+import * as z from "zod/mini";
+import { CONTAINER_LIMITS, type ContainerLimit, limitOf } from "../runtimes/container-result.ts";
+import type { Executed } from "../runtimes/runtime.ts";
+
+/** How a run ended. With neither `exitCode` nor `exceeded`, it was interrupted and has no result. */
+export interface TaskEnd {
+  readonly exitCode?: number | undefined;
+  readonly exceeded?: ContainerLimit | undefined;
+  /** Running time, without pauses. */
+  readonly seconds?: number | undefined;
+  /** Of all its processes and /dev/shm, without the file cache. Missing if it ended before it could be measured. */
+  readonly peakMemoryBytes?: number | undefined;
+}
+
+export function taskEndOf(result: Executed): TaskEnd {
+  const { kind, code, seconds, peakMemoryBytes } = result;
+  const ending = kind === "halted" ? { exitCode: code } : { exceeded: limitOf(result) };
+  return { ...ending, seconds: seconds && Number(seconds.toFixed(3)), peakMemoryBytes };
+}
+
+/** What a storage service sees. */
+export interface LogChunk {
+  readonly task: number;
+  /** Random for each run of a task. */
+  readonly run: string;
+  /** Counts the chunks of a run. */
+  readonly index: number;
+  readonly isEnd: boolean;
+  /** A {@link LogPiece} in base64, encrypted if the job is private. */
+  readonly data: string;
+}
+
+export interface LogPiece {
+  /** Bytes that the run has written before these. */
+  readonly offset: number;
+  readonly bytes: Uint8Array;
+  readonly end?: TaskEnd | undefined;
+}
+
+/** The keys of a private job. */
+export interface LogCipher {
+  encryptLog(task: number, plain: Uint8Array): Promise<Uint8Array>;
+  decryptLog(task: number, stored: Uint8Array): Promise<Uint8Array | undefined>;
+}
+
+const NEWLINE = 0x0a;
+const count = z.int().check(z.nonnegative());
+const headerSchema = z.object({
+  offset: count,
+  length: count,
+  end: z.optional(
+    z.object({
+      exitCode: z.optional(count),
+      exceeded: z.optional(z.enum(Object.keys(CONTAINER_LIMITS) as ContainerLimit[])),
+      seconds: z.optional(z.number().check(z.nonnegative())),
+      peakMemoryBytes: z.optional(count),
+    }),
+  ),
+});
+
+export async function encodePiece(task: number, { offset, bytes, end }: LogPiece, cipher?: LogCipher): Promise<string> {
+  const header = `${JSON.stringify({ offset, length: bytes.length, end })}\n`;
+  const plain = concat([new TextEncoder().encode(header), bytes]);
+  return base64.encode(cipher === undefined ? plain : await cipher.encryptLog(task, plain));
+}
+
+/** @returns Undefined if it is malformed, or does not decrypt. */
+export async function decodePiece({ task, data }: LogChunk, cipher?: LogCipher): Promise<LogPiece | undefined> {
+  try {
+    const stored = base64.decode(data);
+    const plain = cipher === undefined ? stored : await cipher.decryptLog(task, stored);
+    if (plain === undefined) return undefined;
+    const start = plain.indexOf(NEWLINE) + 1;
+    const { offset, length, end } = headerSchema.parse(JSON.parse(new TextDecoder().decode(plain.subarray(0, start))));
+    return { offset, bytes: plain.subarray(start, start + length), end };
+  } catch {
+    return undefined;
+  }
+}

@@ -1,0 +1,70 @@
+import { sleep } from "../../abort.ts";
+import { fetchLogPage, type LogQuery, logServicesOf, type StoredLogChunk } from "../../logs/http.ts";
+import { StorageError, storageError } from "../../storage/errors.ts";
+import type { JobView } from "../types/job-view.ts";
+
+/** Pages of one service that are held in memory. */
+const MAX_PAGES = 32;
+/** How long the other services are waited for once one has answered. Late answers count for the next read. */
+const PATIENCE_MS = { first: 3_000, later: 500 } as const;
+
+interface Service {
+  readonly url: string;
+  cursor: number;
+  hasMore: boolean;
+  reading?: Promise<void> | undefined;
+}
+
+export const isNotFound = (error: unknown): boolean =>
+  error instanceof StorageError && error.code === "STORAGE_NOT_FOUND";
+
+/** The chunks of one job from all its storage services, each of which may have missed some. */
+export class LogFeed {
+  readonly #job: Pick<JobView, "id" | "hint">;
+  readonly #query: Omit<LogQuery, "after">;
+  readonly #services: readonly Service[];
+  readonly #arrived: StoredLogChunk[] = [];
+  #patienceMs: number = PATIENCE_MS.first;
+
+  constructor(job: Pick<JobView, "id" | "hint">, query: Omit<LogQuery, "after">) {
+    this.#job = job;
+    this.#query = query;
+    this.#services = logServicesOf(job).map((url) => ({ url, cursor: 0, hasMore: false }));
+  }
+
+  get hasMore(): boolean {
+    return this.#services.some(({ hasMore }) => hasMore);
+  }
+
+  /** New chunks, with duplicates. @throws StorageError if no service answers. */
+  async read(signal: AbortSignal): Promise<StoredLogChunk[]> {
+    const readings = this.#services.map((service) => {
+      service.reading ??= this.#readFrom(service, signal).finally(() => {
+        service.reading = undefined;
+      });
+      return service.reading;
+    });
+    await Promise.any(readings).catch(({ errors }: AggregateError) => {
+      const hint = "Ask its administrator to upgrade it. The result of a failed task has the end of its log.";
+      const tooOld = storageError("STORAGE_NOT_FOUND", "The job's storage service keeps no logs.", undefined, hint);
+      throw errors.find((error) => !isNotFound(error)) ?? tooOld;
+    });
+    const answered = new AbortController();
+    await Promise.race([Promise.allSettled(readings), sleep(this.#patienceMs, answered.signal)]);
+    answered.abort();
+    this.#patienceMs = PATIENCE_MS.later;
+    return this.#arrived.splice(0);
+  }
+
+  async #readFrom(service: Service, signal: AbortSignal): Promise<void> {
+    service.hasMore = false;
+    for (let pages = 0; pages < MAX_PAGES; pages++) {
+      const after = service.cursor;
+      const page = await fetchLogPage(service.url, this.#job.id, { ...this.#query, after }, signal);
+      for (const chunk of page.chunks) this.#arrived.push(chunk);
+      service.cursor = page.cursor;
+      if (!page.hasMore || page.cursor <= after) return;
+    }
+    service.hasMore = true;
+  }
+}

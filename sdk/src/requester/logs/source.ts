@@ -1,0 +1,115 @@
+import { decodePiece, type LogCipher } from "../../logs/chunk.ts";
+import type { StoredLogChunk } from "../../logs/http.ts";
+import { type Address, sameAddress } from "../../protocol/primitives.ts";
+import { batchOf } from "../../protocol/spec.ts";
+import type { JobState } from "../../protocol/state.ts";
+import { tasksOf } from "../pools/backup-plan.ts";
+import type { JobView } from "../types/job-view.ts";
+import { LogFeed } from "./feed.ts";
+import { RunText } from "./run-text.ts";
+import type { LogContent, LogEntry, LogOrigin } from "./types.ts";
+
+/** Reads for which chunks wait for their claim: the reader's node may be behind the worker's. */
+const CLAIM_READS = 10;
+
+export interface SourceParts {
+  readonly job: JobView;
+  readonly purpose: LogOrigin["purpose"];
+  /** The wanted tasks of this job, with their numbers in the original one. Undefined for all of the original's. */
+  readonly tasks: ReadonlyMap<number, number> | undefined;
+  readonly cipher: LogCipher | undefined;
+  readonly onlyEnds: boolean;
+  readonly numberRun: (task: number) => number;
+}
+
+interface Run {
+  readonly origin: LogOrigin;
+  /** Undefined once it has ended. */
+  text: RunText | undefined;
+  index: number;
+}
+
+type Waiting = StoredLogChunk & { readonly reads?: number };
+
+const runKey = ({ operator, task, run }: StoredLogChunk): string => `${operator} ${task} ${run}`;
+
+/** The chunk's operator, if that has ever claimed its task. */
+function holderOf({ batches, spec }: JobState, { operator, task }: StoredLogChunk): Address | undefined {
+  if (task >= spec.taskCount) return undefined;
+  return batches.get(batchOf(spec, task))?.assignments.find((one) => sameAddress(one.operator, operator))?.operator;
+}
+
+/** The logs of one job on the chain: the original one, or one that runs some of its tasks again. */
+export class LogSource {
+  readonly parts: SourceParts;
+  readonly feed: LogFeed;
+  /** As of the last read. */
+  state: JobState | undefined;
+  /** Tasks that have exceeded their time limit. */
+  readonly timedOut: Set<number> = new Set();
+  readonly #finished = new Set<number>();
+  readonly #runs = new Map<string, Run>();
+  #waiting: Waiting[] = [];
+
+  constructor(parts: SourceParts) {
+    const { job, tasks, onlyEnds } = parts;
+    this.parts = parts;
+    this.feed = new LogFeed(job, { task: tasks?.size === 1 ? [...tasks.keys()][0] : undefined, onlyEnds });
+  }
+
+  /** A task's number in the original job; undefined if it is not wanted. */
+  originalOf(task: number): number | undefined {
+    return this.parts.tasks === undefined ? task : this.parts.tasks.get(task);
+  }
+
+  /** Whether a task has a result, but the end of its log has not come. */
+  get lacksEnds(): boolean {
+    return [...(this.state?.batches.values() ?? [])]
+      .filter(({ assignments }) => assignments.some(({ resultRoot }) => resultRoot !== undefined))
+      .flatMap(tasksOf)
+      .some((task) => this.originalOf(task) !== undefined && !this.#finished.has(task));
+  }
+
+  /** What is new, by task and run. */
+  async *read(signal: AbortSignal): AsyncGenerator<LogEntry, void, undefined> {
+    if (this.parts.tasks?.size !== 0) this.#waiting = this.#waiting.concat(await this.feed.read(signal));
+    const state = await this.parts.job.state({ signal });
+    this.state = state;
+    const byTask = this.#waiting.splice(0).sort((a, b) => a.task - b.task);
+    for (const chunks of Map.groupBy(byTask, runKey).values()) {
+      for (const { reads = 0, ...chunk } of chunks.sort((a, b) => a.index - b.index)) {
+        const operator = holderOf(state, chunk);
+        if (operator !== undefined) yield* await this.#take(chunk, operator);
+        else if (reads < CLAIM_READS) this.#waiting.push({ ...chunk, reads: reads + 1 });
+      }
+    }
+  }
+
+  /** Unfinished lines that are due. */
+  *partials(now: number): Generator<LogEntry, void, undefined> {
+    for (const { origin, text } of this.#runs.values()) {
+      for (const content of text?.partial(now) ?? []) yield { ...origin, ...content };
+    }
+  }
+
+  async #take(chunk: StoredLogChunk, operator: Address): Promise<LogEntry[]> {
+    const { cipher, job, numberRun, onlyEnds, purpose } = this.parts;
+    const task = this.originalOf(chunk.task);
+    if (task === undefined) return [];
+    const run = this.#runs.get(runKey(chunk)) ?? {
+      origin: { task, purpose, jobId: job.id, operator, run: numberRun(task) },
+      text: new RunText(),
+      index: -1,
+    };
+    this.#runs.set(runKey(chunk), run);
+    if (run.text === undefined || chunk.index <= run.index) return [];
+    const piece = await decodePiece(chunk, cipher);
+    if (piece === undefined) return [];
+    run.index = chunk.index;
+    const contents: LogContent[] = run.text.add(piece, performance.now());
+    if (piece.end !== undefined) run.text = undefined;
+    if (piece.end?.seconds !== undefined) this.#finished.add(chunk.task);
+    if (piece.end?.exceeded === "time") this.timedOut.add(chunk.task);
+    return contents.filter(({ kind }) => kind === "end" || !onlyEnds).map((content) => ({ ...run.origin, ...content }));
+  }
+}

@@ -1,0 +1,36 @@
+import type { TaskEnd } from "../../logs/chunk.ts";
+import type { Address, JobId } from "../../protocol/primitives.ts";
+
+export interface LogOptions {
+  /** Only this task, counted from 0. */
+  readonly task?: number | undefined;
+  /** Goes on until the job has ended, also through outages. */
+  readonly follow?: boolean | undefined;
+  /** With false, only `end` entries are read. */
+  readonly text?: boolean | undefined;
+  /** The job's retries, as in its `RunRecord`: the chain does not link them to it. */
+  readonly retries?: readonly { readonly jobId: string; readonly tasks: readonly number[] }[] | undefined;
+  readonly signal?: AbortSignal | undefined;
+}
+
+/** One run of a task on one worker. */
+export interface LogOrigin {
+  /** Its number in the job whose logs were asked for. */
+  readonly task: number;
+  readonly purpose: "task" | "trial" | "check" | "backup" | "retry";
+  /** The job that ran it, which is another one unless the purpose is `task`. */
+  readonly jobId: JobId;
+  readonly operator: Address;
+  /** Numbers the runs of this task from 1, in the order in which they are read. */
+  readonly run: number;
+}
+
+export type LogContent =
+  /** Without control characters other than tabs. The run's next line replaces a partial one, such as a progress bar. */
+  | { readonly kind: "line"; readonly text: string; readonly isPartial: boolean }
+  /** A part of the log that was dropped at a limit. */
+  | { readonly kind: "gap"; readonly bytes: number }
+  | ({ readonly kind: "end" } & TaskEnd);
+
+/** What a worker reports of a task. Spot checks do not cover it. */
+export type LogEntry = LogOrigin & LogContent;

@@ -1,0 +1,132 @@
+import { describeError } from "@conun/sdk";
+import { type LogUpload, sendLogs, taskEndOf } from "@conun/sdk/internal/pools";
+import type { Executable } from "@conun/sdk/runtimes";
+import { Component } from "../../component.ts";
+import type { Task } from "../../runtime/execute.ts";
+import type { Material } from "../../runtime/library.ts";
+import { steadyNow } from "../../steady-time.ts";
+import type { JobView } from "../../strategy/view.ts";
+import type { Shared } from "../service.ts";
+import type { Draft } from "../work/draft.ts";
+import { type ClaimOf, JobLogs } from "./job-logs.ts";
+import type { RunLog } from "./run-log.ts";
+
+const UPLOAD_MS = 1_000;
+/** After a failure, an upload waits for this share of the time for which they have failed, up to a limit. */
+const RETRY = { share: 0.1, mostMs: 5_000, unwantedMs: 60_000 } as const;
+/** The logs of a job without running tasks are dropped after failing for so long, or if there are more such jobs. */
+const GIVE_UP = { ms: 3_600_000, jobs: 16 } as const;
+/** How long a stopping worker goes on uploading. */
+const STOP_MS = 3_000;
+
+interface Entry {
+  readonly job: Pick<JobView, "id" | "hint">;
+  readonly logs: JobLogs;
+  uploading?: Promise<boolean> | undefined;
+  failingSince?: number | undefined;
+  /** Whether its services have said that they keep no logs, as older ones do. */
+  isUnwanted?: boolean;
+  dueAt: number;
+}
+
+/** Uploads the standard error of container tasks, once a second for each job. No task or result ever waits for it. */
+export class TaskLogs extends Component<Pick<Shared, "client" | "log">> {
+  readonly #entries = new Map<string, Entry>();
+  readonly #stopped = new AbortController();
+  #timer: NodeJS.Timeout | undefined;
+
+  /** The same tasks of a batch, with their runs logged. */
+  attach(tasks: readonly Task[], draft: Draft, { executable, privateJob }: Material): Task[] {
+    const claimOf = this.#claimOf(draft);
+    return tasks.map((task) => {
+      const begin = (): RunLog => this.#logsOf(draft.job, privateJob).begin(Number(task.index), claimOf);
+      return { ...task, executable: logging(executable, begin) };
+    });
+  }
+
+  /** Call it after the containers have ended. */
+  async stop(): Promise<void> {
+    clearInterval(this.#timer);
+    const timeout = setTimeout(() => this.#stopped.abort(), STOP_MS);
+    const flush = async (entry: Entry): Promise<void> => {
+      await entry.uploading;
+      while (await this.#upload(entry));
+    };
+    await Promise.all([...this.#entries.values()].map(flush));
+    clearTimeout(timeout);
+    this.#stopped.abort();
+  }
+
+  #claimOf(draft: Draft): ClaimOf {
+    const { chainId, deployment } = this.parts.client;
+    let claim: LogUpload["claim"] | undefined;
+    return () => {
+      claim ??= draft.held && { chainId, market: deployment.market, batch: Number(draft.batch), slot: draft.held.slot };
+      return claim ?? (draft.stage === "ended" ? "lost" : undefined);
+    };
+  }
+
+  #logsOf({ id, hint }: JobView, cipher: Material["privateJob"]): JobLogs {
+    const entry = this.#entries.get(id) ?? { job: { id, hint }, logs: new JobLogs(cipher), dueAt: 0 };
+    this.#entries.set(id, entry);
+    this.#timer ??= setInterval(() => this.#tick(), UPLOAD_MS).unref();
+    return entry.logs;
+  }
+
+  #tick(): void {
+    const now = steadyNow();
+    for (const [id, entry] of this.#entries) {
+      entry.logs.trim();
+      if (entry.uploading !== undefined) continue;
+      if (entry.logs.isEmpty || this.#isHopeless(entry, now)) this.#entries.delete(id);
+      else if (now >= entry.dueAt) entry.uploading = this.#upload(entry);
+    }
+    if (this.#entries.size > 0) return;
+    clearInterval(this.#timer);
+    this.#timer = undefined;
+  }
+
+  #isHopeless({ failingSince, isUnwanted = false, logs }: Entry, now: number): boolean {
+    if (failingSince === undefined || logs.isRunning) return false;
+    return isUnwanted || now - failingSince > GIVE_UP.ms || this.#entries.size > GIVE_UP.jobs;
+  }
+
+  /** @returns Whether something was stored. */
+  async #upload(entry: Entry): Promise<boolean> {
+    const { client, log } = this.parts;
+    const { signer } = client;
+    if (signer === undefined) return false;
+    try {
+      const wasStored = await entry.logs.upload((upload) => sendLogs(entry.job, upload, signer, this.#stopped.signal));
+      entry.failingSince = undefined;
+      return wasStored;
+    } catch (error) {
+      const errors = (error instanceof AggregateError ? error.errors : [error]).map((one) => describeError(one));
+      const now = steadyNow();
+      entry.isUnwanted = errors.every(({ code }) => code === "STORAGE_NOT_FOUND");
+      const isNews = entry.failingSince === undefined && !entry.isUnwanted;
+      log[isNews ? "info" : "debug"]({ job: entry.job.id, error: errors[0] }, "task logs could not be uploaded");
+      entry.failingSince ??= now;
+      const pauseMs = Math.min(RETRY.mostMs, RETRY.share * (now - entry.failingSince));
+      entry.dueAt = now + (entry.isUnwanted ? RETRY.unwantedMs : pauseMs);
+      return false;
+    } finally {
+      entry.uploading = undefined;
+    }
+  }
+}
+
+function logging(executable: Executable, begin: () => RunLog): Executable {
+  const run: Executable["run"] = async (execution) => {
+    const log = begin();
+    try {
+      const result = await executable.run({ ...execution, onLog: (bytes, skipped) => log.write(bytes, skipped) });
+      log.end(taskEndOf(result));
+      return result;
+    } catch (error) {
+      log.end({});
+      throw error;
+    }
+  };
+  return { ...executable, run };
+}
