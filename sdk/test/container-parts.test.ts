@@ -8,8 +8,8 @@ import { expect } from "chai";
 import { Admission } from "../src/node/containers/admission.ts";
 import { Cgroup } from "../src/node/containers/cgroup.ts";
 import { findGpus } from "../src/node/containers/gpus.ts";
+import { fixFor, installPodman } from "../src/node/containers/host-fixes.ts";
 import { appendFolder } from "../src/node/containers/out-archive.ts";
-import { fixFor } from "../src/node/containers/self-test.ts";
 
 describe("parts of the container runtime", () => {
   let folder: string;
@@ -71,7 +71,13 @@ describe("parts of the container runtime", () => {
     expect(fixFor("", host)).to.include("Delegate=cpu memory pids");
     expect(fixFor("", { ...host, cgroupManager: "cgroupfs" })).to.include("enable-linger");
     expect(fixFor("", { ...host, cgroupVersion: "v1" })).to.include("cgroup v2");
-    expect(fixFor('exec: "newuidmap": executable file not found', undefined)).to.include("uidmap");
+    expect(fixFor('exec: "newuidmap": executable file not found', undefined, "ID=debian")).to.include("uidmap");
+  });
+
+  it("names the command that installs Podman on each distribution", () => {
+    expect(installPodman("ID=ubuntu\nID_LIKE=debian\n")).to.include("`sudo apt install podman ");
+    expect(installPodman('ID="rocky"\nID_LIKE="rhel centos fedora"\n')).to.include("`sudo dnf install podman ");
+    expect(installPodman('NAME="not debian"\nID=nixos\n')).to.not.include("sudo");
   });
 
   it("does not let small GPU tasks overtake a large one", async () => {

@@ -2,7 +2,16 @@ import { rejects } from "node:assert/strict";
 import { spawn } from "node:child_process";
 import { randomBytes, randomInt } from "node:crypto";
 import { once } from "node:events";
-import { existsSync, mkdirSync, readdirSync, readFileSync, utimesSync, writeFileSync } from "node:fs";
+import {
+  existsSync,
+  mkdirSync,
+  readdirSync,
+  readFileSync,
+  readlinkSync,
+  rmSync,
+  utimesSync,
+  writeFileSync,
+} from "node:fs";
 import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
 import { type ContainerRuntime, checkContainers, findPodman } from "@conun/sdk/node";
@@ -63,15 +72,15 @@ describe("the container runtime", function () {
 
   describe("a task", () => {
     it("gets its input, arguments and seed, and returns its output and files", async () => {
-      const script = `cat /dev/stdin; echo "$0|$1|$CONUN_SEED" >/dev/stdout; echo noise >&2
+      const script = `cat /dev/stdin; printf '%s\\n' "$0|$1|$CONUN_SEED" >/dev/stdout; echo noise >&2
         mkdir -p /out/a/b /out/empty; echo deep >/out/a/b/é.txt; chmod 000 /out/a; ln -s /data/x /out/x`;
       const stdin = randomBytes(300_000).toString("hex");
       const result = await shell.run(
-        shellTask("", { stdin, args: [script, "--privileged", "a b"], seed: taskSeed(255) }),
+        shellTask("", { stdin, args: [script, "--privileged", "a '$b' `é`\\\n"], seed: taskSeed(255) }),
       );
       expect(readResult(result)).to.deep.equal({
         ending: 0,
-        stdout: `${stdin}--privileged|a b|0x${"ff".padStart(64, "0")}\n`,
+        stdout: `${stdin}--privileged|a '$b' \`é\`\\\n|0x${"ff".padStart(64, "0")}\n`,
         log: "",
         files: { "a/b/é.txt": "deep\n" },
         folders: ["empty"],
@@ -88,7 +97,7 @@ describe("the container runtime", function () {
         Env: ["CONTAINERS_CONF", "XDG*", "KEPT=yes"],
         WorkingDir: "/tmp",
       };
-      const environment = { ODD: "a,b\n--network=host", CONUN_SEED: "mine", MKL_NUM_THREADS: "7" };
+      const environment = { RAW: ' "a" #$b ', ODD: "a,b\n--network=host", CONUN_SEED: "mine", MKL_NUM_THREADS: "7" };
       using program = await bench.load(runtime, { config, environment, threads: 2 });
       const script = `env >/out/env; cat /proc/self/status >/out/status; cat /proc/net/route >/out/routes
         cat /sys/fs/cgroup/cpu.max /sys/fs/cgroup/cpu/cpu.cfs_quota_us >/out/cpu
@@ -102,7 +111,7 @@ describe("the container runtime", function () {
       expect(files.routes.trim().split("\n").slice(1)).to.deep.equal([]);
       expect(files.cpu).to.match(/^200000\b/);
       const threads = ["OMP_NUM_THREADS=2", "OPENBLAS_NUM_THREADS=2", "MKL_NUM_THREADS=7"];
-      const lines = [...threads, "KEPT=yes", "HOME=/tmp", "PWD=/tmp", "ODD=a,b", "--network=host"];
+      const lines = [...threads, "KEPT=yes", "HOME=/tmp", "PWD=/tmp", 'RAW= "a" #$b ', "ODD=a,b", "--network=host"];
       expect(files.env.split("\n")).to.include.members(lines);
       expect(files.env).to.not.match(/CONTAINERS_CONF|XDG|mine/);
     });
@@ -208,9 +217,42 @@ describe("the container runtime", function () {
       expect(await running).to.include({ ending: 0, stdout: "again\n" });
     });
 
-    it("but a second exit code 137 is the task's own", async () => {
-      const script = "echo run >>/checkpoint/runs; cat /checkpoint/runs >&2; exit 137";
-      expect(await run(script, { key: "137" })).to.include({ ending: 137, log: "run\nrun\n" });
+    for (const code of [137, 143]) {
+      it(`but a second exit code ${code} is the task's own, though its checkpoint stays`, async () => {
+        const script = `echo run >>/checkpoint/runs; cat /checkpoint/runs >&2; exit ${code}`;
+        expect(await run(script, { key: "twice" })).to.include({ ending: code, log: "run\nrun\n" });
+        expect(runtime.hasCheckpoint("twice")).to.equal(true);
+        rmSync(listed("checkpoints")[0], { recursive: true });
+      });
+    }
+
+    for (const isReused of [false, true]) {
+      it(`a task that survives a signal to all processes runs again${isReused ? ", in a container that stays" : ""}`, async () => {
+        const time = longTime();
+        const reply = isReused ? "head -c 1 /dev/zero >/run/conun/replies; : >/tmp/ended; sleep 600" : ": >/tmp/ended";
+        const script = `echo 1; cat /checkpoint/row || { echo 2 >/checkpoint/row; sleep ${time}; }; ${reply}`;
+        const config = { Entrypoint: ["sh", "-c"], Env: ["CONUN_REUSE=imports"] };
+        using program = await bench.load(runtime, isReused ? { config, command: [] } : {});
+        const running = run(`: >/tmp/${time}; ${script}`, { key: "all" }, program);
+        const tmp = await reached(time);
+        const child = Number(await sleeper(time));
+        // In the worst order, the task has ended before this process sees any of it.
+        process.kill(sentinelOf(tmp), "SIGTERM");
+        process.kill(child, "SIGTERM");
+        while (!existsSync(join(tmp, "ended"))) Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 50);
+        expect(await running).to.include({ ending: 0, stdout: "1\n2\n" });
+      });
+    }
+
+    it("a signal to Podman does not reach the task, and Podman's arguments show no variables", async () => {
+      const script = `trap exit TERM; cat /checkpoint/row && exit; echo 2 >/checkpoint/row; : >/tmp/proxy; ${WAIT}`;
+      const running = run(script, { key: "proxy" });
+      const [podman] = childrenOf(sentinelOf(await reached("proxy")));
+      expect(readFileSync(`/proc/${podman}/cmdline`, "utf8"))
+        .to.include("--env-file")
+        .and.not.include("CONUN_SEED");
+      process.kill(podman, "SIGTERM");
+      expect(await running).to.include({ ending: 0, stdout: "2\n" });
     });
 
     it("a device that Podman does not know", async () => {
@@ -469,7 +511,16 @@ describe("the container runtime", function () {
       expect(check.fix).to.include("Install Podman");
     });
 
+    it("says where to get a newer Podman", async () => {
+      const podman = join(bench.folder, "podman");
+      writeFileSync(podman, "#!/bin/sh\necho podman version 3.4.4", { mode: 0o755 });
+      const check = await checkContainers({ directory: join(bench.folder, "none"), podman });
+      expect(check.cause).to.equal("Containers need Podman 4.3 or newer, and this is 3.4.4.");
+      expect(check.fix).to.include("conda-forge podman");
+    });
+
     const faults = [
+      ["--interactive) exec </dev/null;;", /standard input/],
       ["--memory*) ;;", /memory limit is not enforced/],
       ["--pids-limit*) ;;", /process limit is not enforced/],
       ["pause|unpause) exit 0;;", /could not be paused/],
@@ -488,3 +539,9 @@ describe("the container runtime", function () {
 });
 
 const childrenOf = (pid) => readFileSync(`/proc/${pid}/task/${pid}/children`, "utf8").trim().split(" ").map(Number);
+
+/** The shell that waits for the container with this /tmp. */
+const sentinelOf = (tmp) =>
+  processesOf("/bin/sh", "conun-task.sh")
+    .map(Number)
+    .find((pid) => childrenOf(process.pid).includes(pid) && readlinkSync(`/proc/${pid}/cwd`) === join(tmp, ".."));

@@ -42,7 +42,9 @@ export class Cgroup {
   /** @param text The content of /proc/PID/cgroup. */
   static parse(text: string, root: string = ROOT): Cgroup | undefined {
     const folders = new Map<string, string>();
-    for (const [, controllers = "", path = ""] of text.matchAll(/^\d+:([^:]*):(.*\/libpod-[0-9a-f]{64}.*)$/gm)) {
+    for (const [, controllers = "", path = ""] of text.matchAll(
+      /^\d+:([^:]*):(.*\/libpod-(?:payload-)?[0-9a-f]{64}.*)$/gm,
+    )) {
       for (const controller of controllers.split(",")) folders.set(controller, join(root, controllers, path));
     }
     const isUnified = !/[:,]memory[:,]/.test(text);

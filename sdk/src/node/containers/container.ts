@@ -1,12 +1,14 @@
 import type { ChildProcess } from "node:child_process";
-import { existsSync, type FSWatcher } from "node:fs";
-import { readFile, rename } from "node:fs/promises";
+import { type FSWatcher, writeFileSync } from "node:fs";
+import { rename } from "node:fs/promises";
 import { basename, join } from "node:path";
 import { HostFailure } from "@conun/vm";
 import type { ContainerLimit } from "../../runtimes/container-result.ts";
 import { touch } from "../last-use.ts";
 import { Cgroup } from "./cgroup.ts";
 import { DiskWatch } from "./disk-watch.ts";
+import { type Ending, endingOf, INTERRUPTED, inspect } from "./ending.ts";
+import { splitEnvironment } from "./environment.ts";
 import {
   createMountFolder,
   deletedBytes,
@@ -24,23 +26,13 @@ import {
   REUSE_SECONDS,
   runArguments,
 } from "./run-arguments.ts";
+import { Stopwatch } from "./stopwatch.ts";
 import { Streams, withRedirectedLog } from "./streams.ts";
+import { Supervisor } from "./supervisor.ts";
 import { TaskChannel } from "./task-channel.ts";
 
-const POLL_MS = { starting: 10, running: 50, paused: 1000 };
-const START_TIMEOUT_MS = 300_000;
 /** How long a process may be seen outside a cgroup of its own. One that is exiting also looks like that. */
-const NO_CGROUP_MS = 5000;
-/** Attempts to pause, resume or remove. Podman refuses them while a container is starting or ending. */
-const MAX_ATTEMPTS = 5;
-/** What runc, crun and Podman say when the image lacks the command or its working directory. */
-const BAD_COMMAND = /exec: "|executable file|open executable|chdir|workdir/;
-
-/** How a task ended. `interrupted` is no result: the task must run again. */
-export type Ending =
-  | { readonly kind: "exited"; readonly code: number }
-  | { readonly kind: "exceeded"; readonly limit: ContainerLimit }
-  | { readonly kind: "interrupted" };
+const NO_CGROUP_SECONDS = 5;
 
 export interface Finished {
   readonly ending: Ending;
@@ -53,7 +45,7 @@ export interface Finished {
 }
 
 const NOT_STARTED: Finished = {
-  ending: { kind: "interrupted" },
+  ending: INTERRUPTED,
   stdout: new Uint8Array(0),
   log: new Uint8Array(0),
   seconds: 0,
@@ -72,6 +64,7 @@ export class Container {
   readonly #name: string;
   readonly #spec: ContainerSpec;
   readonly #disk: DiskWatch;
+  readonly #process: Supervisor;
   readonly #createdAt = Date.now();
   #streams: Streams | undefined;
   #channel: TaskChannel | undefined;
@@ -79,22 +72,13 @@ export class Container {
   #exit: Promise<Finished> | undefined;
   /** Whether a task has ended, and the next one has not begun. */
   #isIdle = false;
-  #pid: number | undefined;
   #cgroup: Cgroup | undefined;
   #watchers: FSWatcher[] = [];
-  /** The first reason to end the container early. */
-  #stop: Ending | Error | undefined;
-  #hasExited = false;
   /** Whether the cgroup could still be read after the task's end, and showed no killed process. */
   #hadNoKills = false;
   #isHeld = false;
   #isFrozen = false;
-  #isPaused = false;
-  #failedAttempts = 0;
-  #onSettled: (() => void)[] = [];
-  #wake: () => void = () => undefined;
-  #ranMs = 0;
-  #runningSince: number | undefined;
+  #clock = new Stopwatch();
 
   /** @param folder A new folder for the container's files. Its name is also the container's. */
   constructor(podman: Podman, folder: string, spec: ContainerSpec) {
@@ -106,10 +90,17 @@ export class Container {
     this.#name = basename(folder);
     this.#spec = { ...spec, limits: this.limits };
     this.#disk = new DiskWatch(folder, () => this.#isOverDiskLimit());
+    this.#process = new Supervisor(podman, {
+      name: this.#name,
+      pidFile: join(folder, "pid"),
+      wantsPause: () => this.#isHeld || this.#isFrozen,
+      onPoll: () => this.#observe(),
+      onRunning: (isRunning) => (isRunning ? this.#startClock() : this.#clock.stop()),
+    });
   }
 
   get hasExited(): boolean {
-    return this.#hasExited;
+    return this.#process.hasExited;
   }
 
   get outputBytes(): number {
@@ -134,7 +125,7 @@ export class Container {
 
   /** Whether it waits for a task, and can enforce these limits. */
   canRun(limits: ContainerLimits): boolean {
-    if (!this.#isIdle || this.#hasExited || this.#stop !== undefined || this.#channel?.isBlocked) return false;
+    if (!this.#isIdle || this.#process.isEnding || this.#channel?.isBlocked) return false;
     const first = this.#spec.limits;
     const secondsLeft = first.seconds + REUSE_SECONDS - (Date.now() - this.#createdAt) / 1000;
     return effectiveLimits(limits).memoryBytes === first.memoryBytes && limits.seconds <= secondsLeft;
@@ -151,7 +142,7 @@ export class Container {
   async runNext({ checkpoint, limits, reuse, stdin }: Omit<ContainerSpec, "devices">): Promise<Finished> {
     if (!reuse || !this.#channel || !this.#streams || !this.#exit) throw new Error("The container runs only one task.");
     this.#isFrozen = false;
-    await this.#settled();
+    await this.#process.settled();
     if (checkpoint !== undefined) await this.#moveCheckpoint(checkpoint);
     // Whatever has ended the container so far is not this task's doing.
     this.#observe();
@@ -160,7 +151,7 @@ export class Container {
     this.#streams.reset(limits.outputBytes);
     await this.#channel.send(reuse.request, stdin);
     this.#isIdle = false;
-    this.#ranMs = 0;
+    this.#clock = new Stopwatch();
     this.#startClock();
     return this.#untilTaskEnds(this.#exit, this.#streams);
   }
@@ -168,38 +159,26 @@ export class Container {
   /** Resolves once the container is in that state, or has ended. */
   setPaused(isPaused: boolean): Promise<void> {
     this.#isHeld = isPaused;
-    return this.#settled();
+    return this.#process.settled();
   }
 
   /** Pauses the container until its next task, whatever {@link setPaused} says. */
   freeze(): Promise<void> {
     this.#isFrozen = true;
-    return this.#settled();
+    return this.#process.settled();
   }
 
   /** Ends the container. Once it has ended by itself, this changes nothing. */
   stop(reason: Ending | Error): void {
-    if (this.#hasExited || this.#stop !== undefined) return;
-    this.#stop = reason;
-    this.#failedAttempts = 0;
-    this.#wake();
+    this.#process.stop(reason);
   }
 
   /** Removes the container and its files, except for a checkpoint that was given. */
   async remove(): Promise<void> {
-    this.stop({ kind: "interrupted" });
+    this.stop(INTERRUPTED);
     await this.#exit?.catch(() => undefined);
     await this.#podman.remove(this.#name);
     await removeFolder(this.#folder);
-  }
-
-  get #wantsPause(): boolean {
-    return this.#isHeld || this.#isFrozen;
-  }
-
-  #settled(): Promise<void> {
-    this.#wake();
-    return this.#hasExited ? Promise.resolve() : new Promise((resolve) => this.#onSettled.push(resolve));
   }
 
   /** The mount follows its folder, so a task's checkpoint is in place also if this process is killed. */
@@ -210,25 +189,28 @@ export class Container {
   }
 
   async #untilExit(streams: Streams): Promise<Finished> {
-    const status = await this.#supervise(this.#start(streams));
-    const ending = this.#stop ?? (await this.#explain(status, streams));
+    const status = await this.#process.untilExit(this.#start(streams));
+    const ending = this.#process.stopReason ?? (await this.#explain(status, streams));
     if (ending instanceof Error) throw ending;
-    return this.#finished(ending, await streams.finish(), streams.log, this.mounts["/out"]);
+    // After a signal to Podman alone, the container runs on with its streams open until it is removed.
+    const stdout = ending.kind === "exited" ? await streams.finish() : streams.drain();
+    return this.#finished(ending, stdout, streams.log, this.mounts["/out"]);
   }
 
   async #untilTaskEnds(exit: Promise<Finished>, streams: Streams): Promise<Finished> {
     const code = await Promise.race([exit, this.#channel?.reply() ?? exit]);
     if (typeof code !== "number") return exit;
-    if (this.#pid === undefined) await this.#findProcess(Number.POSITIVE_INFINITY);
+    await this.#process.findProcess();
     const stdout = streams.drain();
     this.#observe();
-    this.#stopClock();
+    this.#clock.stop();
     this.#isIdle = true;
     if (this.#cgroup === undefined) this.stop(noCgroup());
     // A running process could replace a folder with a link to the host's files while they are read or deleted.
     const hasFiles = !isEmpty(this.mounts["/out"]) || !isEmpty(this.mounts["/checkpoint"]);
     if (hasFiles) await this.freeze();
-    if (this.#hasExited || this.#stop !== undefined) return exit;
+    this.#process.stopIfSignalled();
+    if (this.#process.isEnding) return exit;
     return this.#finished({ kind: "exited", code }, stdout, streams.log, hasFiles ? this.mounts["/out"] : undefined);
   }
 
@@ -237,12 +219,11 @@ export class Container {
     const confirmed = ending.kind === "exited" ? await this.#confirm(ending) : ending;
     const hasSucceeded = confirmed.kind === "exited" && confirmed.code === 0;
     const wholeLog = hasSucceeded ? log : await withRedirectedLog(log, this.mounts["/tmp"]);
-    return { ending: confirmed, stdout, log: wholeLog, seconds: this.#ranMs / 1000, out };
+    return { ending: confirmed, stdout, log: wholeLog, seconds: this.#clock.seconds, out };
   }
 
   #close(): void {
-    this.#hasExited = true;
-    this.#settle();
+    this.#process.close();
     for (const watcher of this.#watchers) watcher.close();
     this.#streams?.destroy();
     this.#channel?.destroy();
@@ -250,65 +231,21 @@ export class Container {
 
   #start(streams: Streams): ChildProcess {
     try {
-      const args = runArguments(this.#spec, this.mounts, join(this.#folder, "pid"), this.#channel?.folder);
+      const files = { pid: join(this.#folder, "pid"), environment: join(this.#folder, "environment") };
+      const { file, visible } = splitEnvironment(this.#spec.environment);
+      writeFileSync(files.environment, file);
+      const args = runArguments({ ...this.#spec, environment: visible }, this.mounts, files, this.#channel?.folder);
       return this.#podman.start(this.#name, args, this.#folder, [...streams.descriptors]);
     } finally {
       streams.handOver();
     }
   }
 
-  /** @returns Podman's exit code; null if it was killed. */
-  async #supervise(client: ChildProcess): Promise<number | null> {
-    const onExit = (): void => {
-      this.#observe();
-      this.#stopClock();
-      this.#hasExited = true;
-      this.#wake();
-    };
-    client.once("exit", onExit).on("error", (cause) => {
-      this.stop(new HostFailure("host-broken", `Podman could not be started: ${cause.message}`, { cause }));
-      if (client.pid === undefined) onExit();
-    });
-    const deadline = performance.now() + START_TIMEOUT_MS;
-    while (!this.#hasExited) {
-      if (this.#pid === undefined) await this.#findProcess(deadline);
-      this.#observe();
-      if (this.#stop !== undefined) await this.#kill(client);
-      else if (this.#wantsPause !== this.#isPaused && this.#pid !== undefined) await this.#switchPause();
-      if (this.#stop === undefined && this.#wantsPause === this.#isPaused) this.#settle();
-      await this.#nextPoll();
-    }
-    return client.exitCode;
-  }
-
-  #nextPoll(): Promise<void> {
-    if (this.#hasExited) return Promise.resolve();
-    const isIdle = this.#isPaused && this.#wantsPause && this.#stop === undefined && this.#onSettled.length === 0;
-    const delay = this.#pid === undefined ? POLL_MS.starting : POLL_MS[isIdle ? "paused" : "running"];
-    return new Promise((resolve) => {
-      const timer = setTimeout(resolve, delay);
-      this.#wake = () => {
-        clearTimeout(timer);
-        resolve();
-      };
-    });
-  }
-
-  async #findProcess(deadline: number): Promise<void> {
-    const pid = Number(await readFile(join(this.#folder, "pid"), "utf8").catch(() => ""));
-    if (pid > 0) {
-      this.#pid = pid;
-      this.#startClock();
-    } else if (performance.now() > deadline) {
-      this.stop(new HostFailure("host-timeout", `Podman did not start a container in ${START_TIMEOUT_MS / 1000} s.`));
-    }
-  }
-
   /** Reads the container's counters, and stops it at a limit. */
   #observe(): void {
-    if (this.#pid === undefined || this.#hasExited) return;
+    if (this.#process.pid === undefined || this.#process.hasExited) return;
     if (this.#cgroup === undefined) {
-      this.#cgroup = Cgroup.of(this.#pid);
+      this.#cgroup = Cgroup.of(this.#process.pid);
       this.#watchers = this.#cgroup?.watch(() => this.#observe()) ?? [];
     }
     this.cpuSeconds = this.#cgroup?.cpuSeconds() || this.cpuSeconds;
@@ -317,15 +254,14 @@ export class Container {
       this.stop(new HostFailure("host-memory", "The machine ran out of memory and killed a task."));
     else if (exceeded !== undefined) this.#exceed(exceeded);
     if (this.outputBytes > this.limits.outputBytes) this.#exceed("output");
-    if (!this.#isAlive()) {
-      this.#stopClock();
+    if (!this.#process.isAlive) {
+      this.#clock.stop();
       this.#hadNoKills ||= this.#cgroup?.oomKills() === 0;
     }
-    if (this.#runningSince !== undefined) {
-      const ranMs = this.#ranMs + performance.now() - this.#runningSince;
-      if (ranMs > this.limits.seconds * 1000) this.#exceed("time");
-      if (this.#cgroup === undefined && ranMs > NO_CGROUP_MS) this.stop(noCgroup());
-    } else if (this.#isPaused || !this.#isIdle) return;
+    if (this.#clock.isRunning) {
+      if (this.#clock.seconds > this.limits.seconds) this.#exceed("time");
+      if (this.#cgroup === undefined && this.#clock.seconds > NO_CGROUP_SECONDS) this.stop(noCgroup());
+    } else if (this.#process.isPaused || !this.#isIdle) return;
     this.#disk.poll().then(
       (isExceeded) => isExceeded && this.#exceed("disk"),
       (error: Error) => this.stop(error),
@@ -342,70 +278,13 @@ export class Container {
     return deleted + (await usedBytes(Object.values(this.mounts))) > this.limits.diskBytes;
   }
 
-  async #switchPause(): Promise<void> {
-    const pauses = this.#wantsPause;
-    try {
-      await this.#podman.call([pauses ? "pause" : "unpause", this.#name]);
-    } catch {
-      if (this.#isAlive() && ++this.#failedAttempts >= MAX_ATTEMPTS) this.stop({ kind: "interrupted" });
-      return;
-    }
-    this.#failedAttempts = 0;
-    this.#isPaused = pauses;
-    if (pauses) this.#stopClock();
-    else this.#startClock();
-  }
-
-  #isAlive(): boolean {
-    return this.#pid !== undefined && existsSync(`/proc/${this.#pid}`);
-  }
-
-  async #kill(client: ChildProcess): Promise<void> {
-    this.#stopClock();
-    try {
-      await this.#podman.remove(this.#name);
-      if (!(this.#stop instanceof HostFailure && this.#stop.code === "host-timeout")) return;
-    } catch (error) {
-      if (++this.#failedAttempts < MAX_ATTEMPTS) return;
-      this.#stop = error as HostFailure;
-    }
-    client.kill("SIGKILL");
-  }
-
   #startClock(): void {
-    if (!this.#hasExited && !this.#isIdle && !this.#isPaused) this.#runningSince ??= performance.now();
+    if (!this.#process.hasExited && !this.#isIdle && !this.#process.isPaused) this.#clock.start();
   }
 
-  #stopClock(): void {
-    if (this.#runningSince !== undefined) this.#ranMs += performance.now() - this.#runningSince;
-    this.#runningSince = undefined;
-  }
-
-  #settle(): void {
-    for (const resolve of this.#onSettled.splice(0)) resolve();
-  }
-
-  /** Podman's exit code is either the task's or its own, and a task can exit with 0 although a child was killed. */
   async #explain(status: number | null, streams: Streams): Promise<Ending | HostFailure> {
     if (status === 0 && this.#hadNoKills) return { kind: "exited", code: 0 };
-    const inspect = () =>
-      this.#podman.call(["container", "inspect", "--format={{json .State}}", this.#name]).then(JSON.parse);
-    const state: { Status?: string; ExitCode?: number; OOMKilled?: boolean; StartedAt?: string; Error?: string } =
-      await inspect()
-        .catch(inspect)
-        .catch(() => ({}));
-    const said = state.Error || streams.log.toString().trim().slice(-1000);
-    const hasRun = state.StartedAt?.startsWith("0001") === false;
-    if (!hasRun && (status === 126 || status === 127) && BAD_COMMAND.test(said))
-      return { kind: "exited", code: status };
-    if (status === null || !hasRun || state.ExitCode !== status) {
-      return new HostFailure(
-        "host-broken",
-        `Podman failed (${status === null ? "killed" : `exit code ${status}`}): ${said}`,
-      );
-    }
-    if (state.OOMKilled) return { kind: "exceeded", limit: "memory" };
-    return { kind: "exited", code: status };
+    return endingOf(status, status === null ? {} : await inspect(this.#podman, this.#name), streams.log.toString());
   }
 
   /** Checks the limits that a task can exceed between the last poll and its end. */

@@ -2,10 +2,19 @@ import { stat } from "node:fs/promises";
 import { basename, dirname, resolve } from "node:path";
 import { buffer } from "node:stream/consumers";
 import { HostFailure } from "@conun/vm";
+import { packTar } from "modern-tar";
 import { type LocalImage, MEDIA_TYPES, memoryBlob } from "../images/image.ts";
 import { type LayerEntries, packLayer } from "../images/layers.ts";
 import { execute, findProgram, hostPlatform } from "./host.ts";
 import { imageConfig } from "./layout.ts";
+
+const TAR_HEADER_BYTES = 512;
+
+/** The tar entry of an empty file that is not root's. Most images have such files, and not every account can import them. */
+async function foreignFile(): Promise<Uint8Array> {
+  const header = { name: ".foreign", size: 0, uid: 42, gid: 42, mode: 0o644, mtime: new Date(0) };
+  return (await packTar([{ header }])).subarray(0, TAR_HEADER_BYTES);
+}
 
 /** A small image that needs no registry: programs of this machine in /bin, with the libraries that they load. */
 export async function hostImage(programs: readonly string[]): Promise<LocalImage> {
@@ -26,7 +35,7 @@ export async function hostImage(programs: readonly string[]): Promise<LocalImage
       libraryFolders.add(dirname(resolve(library)));
     }
   }
-  const layer = memoryBlob(MEDIA_TYPES.tar, await buffer(packLayer(entries)));
+  const layer = memoryBlob(MEDIA_TYPES.tar, Buffer.concat([await foreignFile(), await buffer(packLayer(entries))]));
   const Env = ["PATH=/bin", `LD_LIBRARY_PATH=${[...libraryFolders].join(":")}`];
   return { platform, config: imageConfig([layer.digest], { Env }), layers: [layer] };
 }

@@ -1,15 +1,20 @@
 import { type ChildProcess, type StdioOptions, spawn } from "node:child_process";
 import { existsSync } from "node:fs";
-import { lstat, mkdir } from "node:fs/promises";
+import { lstat, mkdir, readFile, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import { HostFailure } from "@conun/vm";
 import { writeAtomic } from "../atomic.ts";
 import { digestOf } from "../packages/download.ts";
 import { execute, findProgram, hostPlatform, isRoot } from "./host.ts";
+import { installPodman, NEWER_PODMAN } from "./host-fixes.ts";
+import { inScope, lowerPriority } from "./scope.ts";
+import { startSentinel } from "./sentinel.ts";
 
 const COMMAND_TIMEOUT_MS = 120_000;
 const IMPORT_TIMEOUT_MS = 3_600_000;
+/** The first versions of Podman that have what is used here. */
+const SINCE = { supported: "4.3", transientStore: "4.4", cdiDirectories: "5.5" };
 
 /** Replaces the machine's containers.conf, which could add volumes, devices or variables to every container. */
 const CONFIGURATION = `[containers]
@@ -37,12 +42,20 @@ export class Podman {
   readonly #flags: readonly string[];
   readonly #env: NodeJS.ProcessEnv;
   readonly #directory: string;
+  readonly #usesSystemd: boolean;
 
-  private constructor(path: string, flags: readonly string[], env: NodeJS.ProcessEnv, directory: string) {
+  private constructor(
+    path: string,
+    flags: readonly string[],
+    env: NodeJS.ProcessEnv,
+    directory: string,
+    usesSystemd: boolean,
+  ) {
     this.#path = path;
     this.#flags = flags;
     this.#env = env;
     this.#directory = directory;
+    this.#usesSystemd = usesSystemd;
   }
 
   /** @throws HostFailure if this machine has no Podman that can use the directory, which must be absolute. */
@@ -52,10 +65,7 @@ export class Podman {
     const path = findPodman(podman);
     if (path === undefined) {
       const where = podman === undefined ? "on the search path" : `at ${podman}`;
-      throw new Unavailable(
-        `Podman is not ${where}.`,
-        "Install Podman 5, or set the path of the one that is installed.",
-      );
+      throw new Unavailable(`Podman is not ${where}.`, installPodman());
     }
     if (/[:,]/.test(directory)) {
       throw new Unavailable(`Podman cannot use ${directory}.`, "Choose a folder whose path has no colon and no comma.");
@@ -66,7 +76,7 @@ export class Podman {
     const runtime = (isUnified ? ["crun", "runc"] : ["runc", "crun"])
       .map((name) => findProgram(name, PATH))
       .find(Boolean);
-    if (runtime === undefined) throw new Unavailable("Podman has no OCI runtime.", "Install crun or runc.");
+    if (runtime === undefined) throw new Unavailable("Podman has no OCI runtime.", installPodman());
 
     const session = isRoot()
       ? undefined
@@ -77,20 +87,6 @@ export class Podman {
     await mkdir(join(session ?? state, "libpod", "tmp"), { recursive: true, mode: 0o700 });
     await writeAtomic(join(directory, "containers.conf"), CONFIGURATION, { flush: false });
     await writeAtomic(join(directory, "policy.json"), JSON.stringify(POLICY), { flush: false });
-    const flags = [
-      `--root=${join(directory, "store")}`,
-      `--runroot=${state}`,
-      `--tmpdir=${join(state, "libpod")}`,
-      "--transient-store",
-      "--storage-driver=overlay",
-      "--storage-opt=overlay.skip_mount_home=true",
-      `--runtime=${runtime}`,
-      `--cgroup-manager=${isUnified && hasSystemd ? "systemd" : "cgroupfs"}`,
-      "--events-backend=none",
-      "--default-mounts-file=/dev/null",
-      "--log-level=error",
-      ...cdiDirectories.map((folder) => `--cdi-spec-dir=${folder}`),
-    ];
     const env = {
       PATH,
       // A service account may have no home folder.
@@ -99,7 +95,30 @@ export class Podman {
       DBUS_SESSION_BUS_ADDRESS: session && hasSystemd ? `unix:path=${join(session, "bus")}` : undefined,
       CONTAINERS_CONF: join(directory, "containers.conf"),
     };
-    return new Podman(path, flags, env, directory);
+    const version = await versionOf(path, env);
+    requireVersion(version, SINCE.supported, "Containers");
+    if (cdiDirectories.length > 0) requireVersion(version, SINCE.cdiDirectories, "Other CDI folders than /etc/cdi");
+    const isTransient = isAtLeast(version, SINCE.transientStore);
+    if (!isTransient) await dropStaleDatabase(join(directory, "store", "libpod"), state);
+    const usesSystemd = isUnified && hasSystemd;
+    if (usesSystemd) await lowerPriority(env);
+    const flags = [
+      `--root=${join(directory, "store")}`,
+      `--runroot=${state}`,
+      `--tmpdir=${join(state, "libpod")}`,
+      ...(isTransient ? ["--transient-store"] : []),
+      "--storage-driver=overlay",
+      "--storage-opt=overlay.skip_mount_home=true",
+      // An account without subordinate ids, as is usual with LDAP, then owns all files of an image.
+      ...(isRoot() ? [] : ["--storage-opt=overlay.ignore_chown_errors=true"]),
+      `--runtime=${runtime}`,
+      `--cgroup-manager=${usesSystemd ? "systemd" : "cgroupfs"}`,
+      "--events-backend=none",
+      "--default-mounts-file=/dev/null",
+      "--log-level=error",
+      ...cdiDirectories.map((folder) => `--cdi-spec-dir=${folder}`),
+    ];
+    return new Podman(path, flags, env, directory, usesSystemd);
   }
 
   /** Runs a command to its end and returns its output. @throws HostFailure */
@@ -132,13 +151,17 @@ export class Podman {
   /**
    * Starts `podman run` for the container `name`, with a guard process that removes the container if this process dies.
    * Both have their own process group, so that Ctrl-C reaches only this process.
+   *
+   * @returns The sentinel of `podman run`.
    */
   start(name: string, args: readonly string[], cwd: string, stdio: StdioOptions): ChildProcess {
     const options = { env: this.#env, cwd, detached: true };
-    const client = spawn(this.#path, [...this.#flags, "run", `--name=${name}`, ...args], { ...options, stdio });
+    const cgroups = this.#usesSystemd ? ["--cgroups=split"] : [];
+    const run = [this.#path, ...this.#flags, "run", `--name=${name}`, ...cgroups, ...args];
+    const client = startSentinel(this.#usesSystemd ? inScope(name) : [], run, { ...options, stdio });
     if (client.pid === undefined) return client;
     // `read` returns when this process's end of the pipe closes. The container may not exist yet, hence the retries.
-    const script = `read _; for _ in 1 2 3 4 5 6 7 8; do "$@"; kill -0 ${client.pid} || exit; sleep 2; done`;
+    const script = `trap '' HUP TERM; read _; for _ in 1 2 3 4 5 6 7 8; do "$@"; kill -0 ${client.pid} || exit; sleep 2; done`;
     const command = ["-c", script, "conun-container-guard", this.#path, ...this.#flags, ...removal([name])];
     const guard = spawn("/bin/sh", command, { ...options, stdio: ["pipe", "ignore", "ignore"] });
     guard.on("error", (error) => client.emit("error", error));
@@ -169,4 +192,28 @@ async function stateFolder(parent: string, directory: string): Promise<string> {
   await mkdir(folder, { recursive: true, mode: 0o700 });
   if ((await lstat(folder)).uid === process.getuid?.()) return folder;
   throw new Unavailable(`${folder} belongs to another user.`, "Remove it.");
+}
+
+async function versionOf(path: string, env: NodeJS.ProcessEnv): Promise<string> {
+  const { stdout } = await execute(path, ["--version"], { env, cwd: "/", timeout: COMMAND_TIMEOUT_MS });
+  const version = /\d+\.\d+\S*/.exec(stdout)?.[0];
+  if (version === undefined) throw new Unavailable(`${path} does not print a version.`, installPodman());
+  return version;
+}
+
+const isAtLeast = (version: string, least: string): boolean =>
+  version.localeCompare(least, "en", { numeric: true }) >= 0;
+
+function requireVersion(version: string, least: string, feature: string): void {
+  if (isAtLeast(version, least)) return;
+  throw new Unavailable(`${feature} need Podman ${least} or newer, and this is ${version}.`, NEWER_PODMAN);
+}
+
+/** Podman's list of containers is tied to one state folder, and that changes when the user gets a session. */
+async function dropStaleDatabase(folder: string, state: string): Promise<void> {
+  const note = join(folder, "state-folder");
+  if ((await readFile(note, "utf8").catch(() => state)) !== state)
+    await rm(join(folder, "bolt_state.db"), { force: true });
+  await mkdir(folder, { recursive: true });
+  await writeAtomic(note, state);
 }

@@ -47,20 +47,22 @@ export const effectiveLimits = (limits: ContainerLimits): ContainerLimits => ({
  * The arguments of `podman run`: all of a task's isolation.
  *
  * @param mounts Folders of the host by their path in the container.
+ * @param files Where Podman writes the id of the first process, and where it reads further variables.
  * @param channel The folder of its task channel, if it has one.
  */
 export function runArguments(
   spec: ContainerSpec,
   mounts: Readonly<Record<string, string>>,
-  pidFile: string,
+  files: { readonly pid: string; readonly environment: string },
   channel?: string,
 ): string[] {
   const { seconds, memoryBytes, diskBytes, processes, threads } = spec.limits;
   const lifetime = Math.ceil(seconds) + MAX_PAUSED_SECONDS + (channel === undefined ? 0 : REUSE_SECONDS);
   return [
-    `--pidfile=${pidFile}`,
+    `--pidfile=${files.pid}`,
     "--pull=never",
     "--interactive",
+    "--sig-proxy=false",
     "--log-driver=passthrough",
     "--sdnotify=ignore",
     "--systemd=false",
@@ -70,12 +72,14 @@ export function runArguments(
     `--user=${isRoot() ? "65534:65534" : "0:0"}`,
     "--cap-drop=all",
     "--security-opt=no-new-privileges",
+    // SELinux would deny a confined container its standard streams, GPUs and a store outside the usual place.
+    "--security-opt=label=disable",
     "--read-only",
     "--read-only-tmpfs=false",
     "--ipc=none",
     `--tmpfs=/dev/shm:rw,nosuid,nodev,mode=1777,size=${memoryBytes}`,
-    ...Object.entries(mounts).map(([target, source]) => `--volume=${source}:${target}:rw,nosuid,nodev,Z`),
-    ...(channel === undefined ? [] : [`--volume=${channel}:${CHANNEL_FOLDER}:ro,nosuid,nodev,Z`]),
+    ...Object.entries(mounts).map(([target, source]) => `--volume=${source}:${target}:rw,nosuid,nodev`),
+    ...(channel === undefined ? [] : [`--volume=${channel}:${CHANNEL_FOLDER}:ro,nosuid,nodev`]),
     ...spec.devices.map((device) => `--device=${device}`),
     `--memory=${memoryBytes}`,
     `--memory-swap=${memoryBytes}`,
@@ -89,8 +93,8 @@ export function runArguments(
     "--ulimit=core=0",
     "--http-proxy=false",
     "--unsetenv-all",
-    // Podman would fill in a name without a value from its own environment.
-    ...spec.environment.filter((entry) => /^[^=\s]+=/.test(entry)).map((entry) => `--env=${entry}`),
+    `--env-file=${files.environment}`,
+    ...spec.environment.map((entry) => `--env=${entry}`),
     "--",
     spec.image,
     ...spec.command,

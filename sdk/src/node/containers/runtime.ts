@@ -14,8 +14,9 @@ import {
 import type { Executable, Executed, Execution, LoadOptions, Resources, Runtime } from "../../runtimes/runtime.ts";
 import { touch } from "../last-use.ts";
 import { Admission } from "./admission.ts";
-import { Container, type Ending, type Finished } from "./container.ts";
+import { Container, type Finished } from "./container.ts";
 import { checkpointName, createDirectory, fetchResuming, hasCheckpoint, sweep } from "./directory.ts";
+import { type Ending, INTERRUPTED, isSignalCode } from "./ending.ts";
 import { removeFolder } from "./folders.ts";
 import { chooseGpus, type Gpu } from "./gpus.ts";
 import { hostPlatform } from "./host.ts";
@@ -33,7 +34,10 @@ import { commandOf, taskSpec } from "./task-spec.ts";
 const DEFAULT_IMAGE_BYTES = 20 * 2 ** 30;
 const SWEEP_MS = 3_600_000;
 const REMOVAL_RETRY_MS = { first: 500, last: 300_000 };
-const INTERRUPTED = { kind: "interrupted" } as const;
+/** A task that is ended from outside so often is left to another machine. */
+const MAX_SIGNALS = 5;
+/** At a logout or shutdown no container can start, and this process is about to be stopped too. */
+const AFTER_SIGNAL_MS = 3000;
 
 export interface ContainerRuntimeOptions extends PodmanOptions {
   /** The most disk space that unpacked images keep. Default: 20 GiB. */
@@ -206,7 +210,9 @@ export class ContainerRuntime implements Runtime {
     const checkpoint = spec.checkpoint && !this.#checkpoints.has(spec.checkpoint) ? spec.checkpoint : undefined;
     if (checkpoint !== undefined) this.#checkpoints.add(checkpoint);
     try {
-      for (let wasKilled = false, isFirst = true; ; isFirst = false) {
+      let signals = 0;
+      let hadSignalCode = false;
+      for (let isFirst = true; ; isFirst = false) {
         if (checkpoint !== undefined) await touch(checkpoint);
         const mayReuse = isFirst && spec.reuse !== undefined && !(checkpoint !== undefined && existsSync(checkpoint));
         // This only waits for the end of a pause: an idle container has its GPUs.
@@ -215,9 +221,15 @@ export class ContainerRuntime implements Runtime {
         const allocation = idle ?? (await this.#allocate({ ...spec, checkpoint }, resources, scope, task.signal));
         const result = await this.#attempt(allocation, idle && { ...spec, checkpoint }, task);
         if (result === undefined) continue;
-        if (result.kind === "halted" && result.code === KILLED && !wasKilled) {
+        if (result === "signalled") {
+          if (++signals >= MAX_SIGNALS) throw new HostFailure("host-killed", `A task was killed ${signals} times.`);
+          await sleep(AFTER_SIGNAL_MS, task.signal);
+          continue;
+        }
+        if (result.kind === "halted" && isSignalCode(result.code)) {
+          if (hadSignalCode) return result;
           // A reused container also declines a task in this way.
-          wasKilled = idle === undefined;
+          hadSignalCode = idle === undefined || result.code !== KILLED;
           continue;
         }
         if (checkpoint !== undefined && existsSync(checkpoint)) await removeFolder(checkpoint).catch(() => undefined);
@@ -242,13 +254,13 @@ export class ContainerRuntime implements Runtime {
 
   /**
    * @param next The task, unless it is the container's first.
-   * @returns Undefined if the task must run again.
+   * @returns Undefined if the task must run again, or `signalled` if that is due to a signal from outside.
    */
   async #attempt(
     allocation: Allocation,
     next: Omit<ContainerSpec, "devices"> | undefined,
     { limits, signal }: Execution,
-  ): Promise<Executed | undefined> {
+  ): Promise<Executed | "signalled" | undefined> {
     const { container } = allocation;
     const interrupt = (): void => container.stop(INTERRUPTED);
     this.#running.set(container, hasGpus(allocation));
@@ -259,9 +271,10 @@ export class ContainerRuntime implements Runtime {
     try {
       if (!next) await this.#idle.shrinkTo(this.#maxMemoryBytes - reservedBytes([...this.#running.keys()]));
       const { ending, ...run } = await (next ? container.runNext(next) : container.run());
+      if (ending.kind === "interrupted" && ending.isFromOutside) return "signalled";
       if (ending.kind === "interrupted" || (next?.reuse?.keepsState && isCumulative(ending))) return undefined;
       result = await taskResult({ ...run, ending }, container.limits, limits.steps);
-      if (result.kind === "trapped" || result.code === KILLED) interrupt();
+      if (result.kind === "trapped" || isSignalCode(result.code)) interrupt();
       if (container.canRun(container.limits)) await container.forgetTask().catch(interrupt);
       return result;
     } catch (error) {
@@ -296,7 +309,14 @@ export class ContainerRuntime implements Runtime {
     return new Container(this.#podman, join(this.#directory, "work", ownedName()), spec);
   }
 
-  readonly #probe: Probe = async ({ programs, script, limits, devices = [], during }): Promise<Finished> => {
+  readonly #probe: Probe = async ({
+    programs,
+    script,
+    stdin = "",
+    limits,
+    devices = [],
+    during,
+  }): Promise<Finished> => {
     const source = await hostImage(programs);
     const image = await this.#images.acquire({ ...source, fetch: (blob, file) => writeFile(file, blob.open()) });
     const [command, environment] = [["sh", "-c", script], image.settings.Env ?? []];
@@ -304,7 +324,7 @@ export class ContainerRuntime implements Runtime {
       image: image.id,
       command,
       environment,
-      stdin: new Uint8Array(0),
+      stdin: Buffer.from(stdin),
       limits,
       devices,
     });

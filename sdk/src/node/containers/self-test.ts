@@ -5,6 +5,7 @@ import { setTimeout as sleep } from "node:timers/promises";
 import type { Container, Finished } from "./container.ts";
 import type { Gpu } from "./gpus.ts";
 import { findProgram } from "./host.ts";
+import { fixFor } from "./host-fixes.ts";
 import { type Podman, Unavailable } from "./podman.ts";
 import type { ContainerLimits } from "./run-arguments.ts";
 
@@ -16,6 +17,7 @@ export type ContainerCheck =
 export type Probe = (trial: {
   readonly programs: readonly string[];
   readonly script: string;
+  readonly stdin?: string;
   readonly limits: ContainerLimits;
   readonly devices?: readonly string[];
   readonly during?: (container: Container) => Promise<void>;
@@ -29,8 +31,9 @@ const LIMITS = { seconds: 60, memoryBytes: 32 * MIB, outputBytes: MIB, diskBytes
 const PROCESS_SCRIPT = `readlink /proc/self/ns/net; cat /proc/net/route
 until [ -e /tmp/go ]; do echo; sleep 0.02; done
 (i=0; while [ $i -lt 32 ]; do sleep 3 & i=$((i + 1)); done); exec sleep 3`;
-/** Doubles a string to 128 MiB. */
-const MEMORY_SCRIPT = "x=x; i=0; while [ $i -lt 27 ]; do x=$x$x; i=$((i + 1)); done";
+/** Copies its input, and doubles a string to 128 MiB. */
+const MEMORY_SCRIPT = "cat; x=x; i=0; while [ $i -lt 27 ]; do x=$x$x; i=$((i + 1)); done";
+const INPUT = "input";
 
 export async function selfTest(podman: Podman, probe: Probe): Promise<ContainerCheck> {
   const cause = await firstProblem(probe).catch((error: Error) => error.message);
@@ -39,8 +42,9 @@ export async function selfTest(podman: Podman, probe: Probe): Promise<ContainerC
 }
 
 async function firstProblem(probe: Probe): Promise<string | undefined> {
-  const memory = await probe({ programs: PROGRAMS, script: MEMORY_SCRIPT, limits: LIMITS });
+  const memory = await probe({ programs: PROGRAMS, script: MEMORY_SCRIPT, stdin: INPUT, limits: LIMITS });
   if (!hasExceeded(memory, "memory")) return `The memory limit is not enforced (${outcome(memory)}).`;
+  if (Buffer.from(memory.stdout).toString() !== INPUT) return "A container cannot use its standard input or output.";
   let hasPaused = false;
   const during = async (container: Container): Promise<void> => {
     while (container.outputBytes === 0 && !container.hasExited) await sleep(20);
@@ -72,39 +76,9 @@ function outcome({ ending, log }: Finished): string {
   return `the test container exited with code ${ending.code}${said === "" ? "" : `: ${said}`}`;
 }
 
-interface PodmanHost {
-  readonly cgroupVersion: string;
-  readonly cgroupManager: string;
-  readonly cgroupControllers: readonly string[] | null;
-  readonly security: { readonly rootless: boolean };
-}
-
 async function diagnose(podman: Podman, cause: string): Promise<{ cause: string; fix: string }> {
   const host = await podman.call(["info", "--format={{json .Host}}"]).then(JSON.parse, () => undefined);
   return { cause, fix: fixFor(cause, host) };
-}
-
-/** @param host What `podman info` says, if it works. */
-export function fixFor(cause: string, host: PodmanHost | undefined): string {
-  if (/unknown flag/.test(cause)) return "Install Podman 5.";
-  if (/almost full|no space left/.test(cause)) return "Free some disk space, or choose a folder on another disk.";
-  if (/newuidmap|subuid|UIDs or GIDs|user namespace|cannot clone/.test(cause)) {
-    return "Allow user namespaces, install the package uidmap, and give this user a range in /etc/subuid and /etc/subgid.";
-  }
-  if (/overlay/.test(cause))
-    return "Choose a folder on a local ext4, XFS or Btrfs file system, or install fuse-overlayfs.";
-  if (host?.security.rootless) {
-    if (host.cgroupVersion === "v1") {
-      return "Without root, limits need cgroup v2: start Linux with systemd.unified_cgroup_hierarchy=1.";
-    }
-    if (host.cgroupManager !== "systemd") {
-      return "Give this user a systemd session: install dbus-user-session, and run `sudo loginctl enable-linger` with its name.";
-    }
-    if (["cpu", "memory", "pids"].some((name) => !host.cgroupControllers?.includes(name))) {
-      return "Add `Delegate=cpu memory pids` under [Service] with `sudo systemctl edit user@.service`, and restart the machine.";
-    }
-  }
-  return "Run `podman info` as this user, and check that Podman 5 can run a container with --memory and --pids-limit.";
 }
 
 /** Starts a container with the device. For an NVIDIA card, the driver's nvidia-smi must list it there. */

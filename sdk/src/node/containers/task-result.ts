@@ -7,7 +7,8 @@ import {
   withLog,
 } from "../../runtimes/container-result.ts";
 import type { Executed } from "../../runtimes/runtime.ts";
-import type { Ending, Finished } from "./container.ts";
+import type { Finished } from "./container.ts";
+import type { Ending } from "./ending.ts";
 import { appendFolder, type OutFolder } from "./out-archive.ts";
 import type { ContainerLimits } from "./run-arguments.ts";
 

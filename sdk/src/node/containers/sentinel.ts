@@ -1,0 +1,45 @@
+// A task can survive a signal and exit with 0, but the shell that waits for its `podman run` cannot. So the death of
+// that shell, the sentinel, shows a signal that was sent to the container's scope, the user or the whole machine.
+import { type ChildProcess, type SpawnOptions, spawn } from "node:child_process";
+import { readFileSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { STOP_SIGNALS } from "./ending.ts";
+
+const SCRIPT = "conun-task.sh";
+
+const quoted = (word: string): string => `'${word.replaceAll("'", "'\\''")}'`;
+
+/**
+ * Runs a command below a sentinel, which exits with its code. They have a process group of their own.
+ *
+ * @param prefix A command that replaces itself with its arguments.
+ */
+export function startSentinel(
+  prefix: readonly string[],
+  command: readonly string[],
+  options: SpawnOptions & { readonly cwd: string },
+): ChildProcess {
+  // In a file, because some versions of systemd-run expand variables in arguments.
+  writeFileSync(join(options.cwd, SCRIPT), `#!/bin/sh\n${command.map(quoted).join(" ")}\nexit $?\n`);
+  const [program, ...args] = [...prefix, "/bin/sh", SCRIPT];
+  const sentinel = spawn(program, args, { ...options, detached: true });
+  return sentinel.once("exit", (code) => {
+    try {
+      if (code === null && sentinel.pid !== undefined) process.kill(-sentinel.pid, "SIGKILL");
+    } catch {
+      // The signal has ended the command too.
+    }
+  });
+}
+
+/** The kernel lists a fatal signal as pending from the moment it is sent until the process is reaped. */
+export function wasSignalled({ pid, exitCode, signalCode }: ChildProcess): boolean {
+  if (exitCode !== null || signalCode !== null) return signalCode !== null;
+  try {
+    const pending = BigInt(`0x${/^ShdPnd:\s*(\w+)/m.exec(readFileSync(`/proc/${pid}/status`, "utf8"))?.[1] ?? 0}`);
+    return STOP_SIGNALS.some((signal) => (pending >> BigInt(signal - 1)) & 1n);
+  } catch {
+    // It has just been reaped, and its exit event is still to come.
+    return true;
+  }
+}

@@ -1,0 +1,153 @@
+import type { ChildProcess } from "node:child_process";
+import { existsSync } from "node:fs";
+import { readFile } from "node:fs/promises";
+import { HostFailure } from "@conun/vm";
+import { type Ending, INTERRUPTED, SIGNALLED } from "./ending.ts";
+import type { Podman } from "./podman.ts";
+import { wasSignalled } from "./sentinel.ts";
+
+const POLL_MS = { starting: 10, running: 50, paused: 1000 };
+const START_TIMEOUT_MS = 300_000;
+/** Attempts to pause, resume or remove. Podman refuses them while a container is starting or ending. */
+const MAX_ATTEMPTS = 5;
+
+interface Supervised {
+  readonly name: string;
+  readonly pidFile: string;
+  wantsPause(): boolean;
+  /** Called regularly, and once more at the exit. */
+  onPoll(): void;
+  /** Called when its processes begin or cease to run. */
+  onRunning(isRunning: boolean): void;
+}
+
+/** Follows a container's process from start to exit, and has Podman pause, resume or remove it. */
+export class Supervisor {
+  /** Of the container's first process, once that exists. */
+  pid: number | undefined;
+  hasExited = false;
+  isPaused = false;
+  /** The first reason to end the container early. */
+  stopReason: Ending | Error | undefined;
+  readonly #podman: Podman;
+  readonly #container: Supervised;
+  #sentinel: ChildProcess | undefined;
+  #failedAttempts = 0;
+  #onSettled: (() => void)[] = [];
+  #wake: () => void = () => undefined;
+
+  constructor(podman: Podman, container: Supervised) {
+    this.#podman = podman;
+    this.#container = container;
+  }
+
+  get isAlive(): boolean {
+    return this.pid !== undefined && existsSync(`/proc/${this.pid}`);
+  }
+
+  get isEnding(): boolean {
+    return this.hasExited || this.stopReason !== undefined;
+  }
+
+  /** @returns Podman's exit code; null if it was killed. */
+  async untilExit(sentinel: ChildProcess): Promise<number | null> {
+    const { onPoll, onRunning, wantsPause } = this.#container;
+    const onExit = (): void => {
+      onPoll();
+      onRunning(false);
+      this.hasExited = true;
+      this.#wake();
+    };
+    this.#sentinel = sentinel;
+    sentinel.once("exit", onExit).on("error", (cause) => {
+      this.stop(new HostFailure("host-broken", `Podman could not be started: ${cause.message}`, { cause }));
+      if (sentinel.pid === undefined) onExit();
+    });
+    const deadline = performance.now() + START_TIMEOUT_MS;
+    while (!this.hasExited) {
+      await this.findProcess();
+      if (this.pid === undefined && performance.now() > deadline) {
+        this.stop(new HostFailure("host-timeout", `Podman did not start a container in ${START_TIMEOUT_MS / 1000} s.`));
+      }
+      onPoll();
+      if (this.stopReason !== undefined) await this.#kill(sentinel);
+      else if (wantsPause() !== this.isPaused && this.pid !== undefined) await this.#switchPause();
+      if (this.stopReason === undefined && wantsPause() === this.isPaused) this.#settle();
+      await this.#nextPoll();
+    }
+    return sentinel.exitCode;
+  }
+
+  async findProcess(): Promise<void> {
+    if (this.pid !== undefined) return;
+    const pid = Number(await readFile(this.#container.pidFile, "utf8").catch(() => ""));
+    if (!(pid > 0)) return;
+    this.pid = pid;
+    this.#container.onRunning(true);
+  }
+
+  stop(reason: Ending | Error): void {
+    if (this.isEnding) return;
+    this.stopReason = reason;
+    this.#failedAttempts = 0;
+    this.#wake();
+  }
+
+  /** A container that stays can report its task's end before this process learns of the sentinel's. */
+  stopIfSignalled(): void {
+    if (this.#sentinel !== undefined && wasSignalled(this.#sentinel)) this.stop(SIGNALLED);
+  }
+
+  /** Resolves once the container is paused or running as it is wanted, or has ended. */
+  settled(): Promise<void> {
+    this.#wake();
+    return this.hasExited ? Promise.resolve() : new Promise((resolve) => this.#onSettled.push(resolve));
+  }
+
+  close(): void {
+    this.hasExited = true;
+    this.#settle();
+  }
+
+  #nextPoll(): Promise<void> {
+    if (this.hasExited) return Promise.resolve();
+    const isIdle = this.isPaused && this.#container.wantsPause() && !this.isEnding && this.#onSettled.length === 0;
+    const delay = this.pid === undefined ? POLL_MS.starting : POLL_MS[isIdle ? "paused" : "running"];
+    return new Promise((resolve) => {
+      const timer = setTimeout(resolve, delay);
+      this.#wake = () => {
+        clearTimeout(timer);
+        resolve();
+      };
+    });
+  }
+
+  async #switchPause(): Promise<void> {
+    const pauses = this.#container.wantsPause();
+    try {
+      await this.#podman.call([pauses ? "pause" : "unpause", this.#container.name]);
+    } catch {
+      if (this.isAlive && ++this.#failedAttempts >= MAX_ATTEMPTS) this.stop(INTERRUPTED);
+      return;
+    }
+    this.#failedAttempts = 0;
+    this.isPaused = pauses;
+    this.#container.onRunning(!pauses);
+  }
+
+  async #kill(sentinel: ChildProcess): Promise<void> {
+    this.#container.onRunning(false);
+    try {
+      await this.#podman.remove(this.#container.name);
+      if (!(this.stopReason instanceof HostFailure && this.stopReason.code === "host-timeout")) return;
+    } catch (error) {
+      if (++this.#failedAttempts < MAX_ATTEMPTS) return;
+      this.stopReason = error as HostFailure;
+    }
+    sentinel.kill("SIGKILL");
+  }
+
+  #settle(): void {
+    for (const resolve of this.#onSettled.splice(0)) resolve();
+  }
+}
