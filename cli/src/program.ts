@@ -162,7 +162,7 @@ export function createProgram(
     .action(act(async () => (await import("./commands/job/submit/fund.ts")).fundCommand));
   job
     .command("cancel")
-    .description("close a job and refund the batches that have not started")
+    .description("close a job and refund the batches that have not started; as a network's administrator, stop any job")
     .argument("<job>", JOB)
     .option("--now", "also end the running tasks; they are not paid")
     .action(act(async () => (await import("./commands/job/settle/cancel.ts")).cancelCommand));

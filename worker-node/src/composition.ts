@@ -55,6 +55,7 @@ import { SettleTiming } from "./services/duties/settle-timing.ts";
 import { Treasurer } from "./services/duties/treasurer.ts";
 import { Heartbeats } from "./services/heartbeats.ts";
 import { JobKeeper } from "./services/job-keeper.ts";
+import { JobUsers } from "./services/job-users.ts";
 import { TaskLogs } from "./services/logs/task-logs.ts";
 import { Loop } from "./services/loop.ts";
 import { MemberWatch } from "./services/member-watch.ts";
@@ -352,6 +353,7 @@ export function compose({
     services: [
       new ClockWatch({ log }),
       shared.directory,
+      new JobUsers(shared),
       new MemberWatch({ client, log, polling, storages, members: network.members, onMembers: network.onMembers }),
       ...[accountKeeper, pools, new ProfilePublisher({ ...shared, containers, pools }), new Silence(playing)],
       new RunOwnerWatch(shared),

@@ -1,5 +1,6 @@
 import { randomBytes } from "node:crypto";
 import { setTimeout as sleep } from "node:timers/promises";
+import { type Directory, getDirectory } from "@conun/sdk/internal/pools";
 import { getUsage, reachableMembers } from "@conun/sdk/members";
 import type { UsageReport } from "@conun/sdk/protocol";
 import type { MemberFolder } from "../folder/folder.ts";
@@ -25,6 +26,13 @@ const othersOf = (folder: MemberFolder) =>
 export function reportFor(folder: MemberFolder, options: Parameters<typeof getUsage>[1]): Promise<UsageReport> {
   authenticate(folder, new Roster(folder).seats);
   return getUsage([ownGatewayOf(folder), ...othersOf(folder).map(({ url }) => url)], options);
+}
+
+/** The users and machines, from the same validators as {@link reportFor}. */
+export function directoryFor(folder: MemberFolder, signal: AbortSignal): Promise<Directory | undefined> {
+  authenticate(folder, new Roster(folder).seats);
+  const validators = [{ url: ownGatewayOf(folder) }, ...othersOf(folder)];
+  return getDirectory({ deployment: folder.genesis.deployment, rpc: { health: () => validators } }, { signal });
 }
 
 /** Records a decision on chain. @returns The validators that have not confirmed that they apply it. */

@@ -22,11 +22,12 @@ async function poolOn({ ask, deployment, ledger }: Access, market: string): Prom
   return id === 0 ? undefined : { id, name: pool.name, manager: pool.manager as Address };
 }
 
-const entryOf = ({ name, user, owner, operator }: Machine): DirectoryMachine => ({
+const entryOf = ({ name, user, owner, operator, isDraining }: Machine): DirectoryMachine => ({
   name,
   user: user.name,
   owner: owner as Address,
   operator: operator as Address,
+  isDraining,
 });
 
 /** The users, the machines and the pool, as everybody with an invitation may see them. */
@@ -41,6 +42,7 @@ export async function directoryOf(access: Access, market: string = access.deploy
     block: state.next - 1,
     closed: state.closed,
     pool,
+    stopped: [...state.stopped.keys()],
     users: people.map((user) => ({
       name: user.name,
       state: stateOf(user, now),

@@ -27,6 +27,7 @@ export interface Machine {
   readonly hash: string;
   /** Wei that it was sent as stake. */
   staked: bigint;
+  isDraining?: boolean;
   /** Once it is removed: the hash of the invitation at that time, with which it cannot join again. */
   removedUnder?: string | null | undefined;
 }
@@ -47,6 +48,8 @@ interface State {
   readonly peers: Map<string, number | null>;
   /** By owner, including those that were removed. */
   readonly machines: Map<string, Machine>;
+  /** By job id or account: the Unix time until which it is listed as stopped. */
+  readonly stopped: Map<string, number>;
   pool?: { readonly name: string; readonly manager: string };
 }
 
@@ -73,6 +76,7 @@ function initialState({ genesis }: MemberFolder, outdated: State | undefined): S
     charges: new Map(),
     peers: outdated?.peers ?? new Map(),
     machines: new Map(),
+    stopped: new Map(),
   };
 }
 
@@ -104,6 +108,8 @@ export class Ledger {
     else if (record.kind === "user") this.#setTerms(record.name, record.terms);
     else if (record.kind === "pool") state.pool = { name: record.pool, manager: record.manager };
     else if (record.kind === "machine-removed") this.#removeMachines(({ owner }) => owner === record.owner);
+    else if (record.kind === "drain") this.#drain(record);
+    else if (record.kind === "stop") this.#stop(record, ms);
     else {
       const user = state.users.get(record.name);
       if (user === undefined) return;
@@ -160,6 +166,17 @@ export class Ledger {
     if (whyNoPlace(machine, this.state) !== undefined) return;
     machines.set(owner, machine);
     hashes.set(hash, user);
+  }
+
+  #drain({ owner, isDraining }: AccessRecord & { kind: "drain" }): void {
+    const machine = this.state.machines.get(owner);
+    if (machine !== undefined) machine.isDraining = isDraining;
+  }
+
+  #stop({ ids, until }: AccessRecord & { kind: "stop" }, ms: number): void {
+    const { stopped } = this.state;
+    for (const [id, end] of stopped) if (end * 1000 < ms) stopped.delete(id);
+    for (const id of ids) stopped.set(id, until);
   }
 
   #removeMachines(isMeant: (machine: Machine) => boolean): void {

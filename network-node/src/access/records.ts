@@ -76,6 +76,10 @@ const recordSchema = z.discriminatedUnion("kind", [
     hash: z.string().length(64),
   }),
   z.object({ kind: z.literal("machine-removed"), owner: account }),
+  /** A draining machine finishes its tasks, and takes no new ones. */
+  z.object({ kind: z.literal("drain"), owner: account, isDraining: z.boolean() }),
+  /** Workers abandon these jobs, and all jobs of these accounts of long runs. After `until`, in Unix seconds, none can run. */
+  z.object({ kind: z.literal("stop"), ids: z.array(account.or(z.string().regex(/^0x[\da-f]{64}$/))), until: z.int() }),
 ]);
 /** Changes whenever a release understands other records than the one before. */
 export const recordFormat = (): string => id(JSON.stringify(z.toJSONSchema(recordSchema)));

@@ -24,6 +24,8 @@ export interface DirectoryMachine {
   readonly user: string;
   readonly owner: Address;
   readonly operator: Address;
+  /** Whether the administrator has told it to take no new tasks. */
+  readonly isDraining?: boolean | undefined;
 }
 
 /** Who is who on a closed network. All addresses are in lower case. */
@@ -39,6 +41,8 @@ export interface Directory {
   readonly machines: readonly DirectoryMachine[];
   /** Machines that were removed, or whose invitation has ended. Their names may be in use again. */
   readonly formerMachines: readonly DirectoryMachine[];
+  /** The ids of jobs, and the accounts of long runs, that the administrator has stopped. */
+  readonly stopped?: readonly string[];
 }
 
 /** The validator that answered a client last. It is asked first, so that a dead one delays only one request. */
@@ -50,7 +54,7 @@ const lastAnswered = new WeakMap<object, string>();
  * @throws ConunError `INVITATION_REFUSED`, `NETWORK_UNREACHABLE`.
  */
 export async function getDirectory(
-  client: Pick<Client, "deployment" | "rpc">,
+  client: Pick<Client, "deployment"> & { readonly rpc?: { health(): readonly { readonly url: string }[] } | undefined },
   { signal }: { readonly signal?: AbortSignal | undefined } = {},
 ): Promise<Directory | undefined> {
   const preferred = lastAnswered.get(client);

@@ -7,6 +7,7 @@ export {
   type DirectoryUser,
   getDirectory,
 } from "../access/directory.ts";
+export { isStoppedByAdministrator } from "../access/stopped-jobs.ts";
 export { encodePiece, type LogChunk, type LogCipher, type LogPiece, type TaskEnd, taskEndOf } from "../logs/chunk.ts";
 export {
   LOG_MESSAGE,
@@ -18,6 +19,8 @@ export {
   sendLogs,
   signerOfLogs,
 } from "../logs/http.ts";
+export { childrenOf } from "../requester/children/find.ts";
+export { tasksHeldAfterStop } from "../requester/children/stop.ts";
 export { formerManagerOf } from "../requester/plan/pool-identity.ts";
 export { type Metering, mayBePublicContainer, meteringOf } from "../runtimes/metering.ts";
 export { fetchLiveness, sendHeartbeat } from "../storage/http/heartbeats.ts";

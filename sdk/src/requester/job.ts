@@ -10,6 +10,7 @@ import { failure } from "../errors/failure.ts";
 import { isPrivate } from "../private/spec.ts";
 import type { AssignmentRef } from "../protocol/dispute.ts";
 import type { JobSpec } from "../protocol/market.ts";
+import { hasMembers } from "../protocol/own-chain.ts";
 import type { JobId } from "../protocol/primitives.ts";
 import { batchOf } from "../protocol/spec.ts";
 import type { JobState } from "../protocol/state.ts";
@@ -86,7 +87,11 @@ export class Job {
     this.id = jobId;
     this.spec = spec;
     this.hint = hint;
-    this.#tracker = new JobTracker(client, posted, () => trial?.throwIfRefused());
+    this.#tracker = new JobTracker(client, posted, async () => {
+      await trial?.throwIfRefused();
+      if (!this.#data.isRequester || !hasMembers(client.deployment)) return;
+      await (await import("./on-demand.ts")).cancelIfStopped(this, () => this.cancel({ now: true }));
+    });
     this.#data = new JobData(client, storages, posted, async (...task) => {
       const { runOn, runtimeOf } = await import("./on-demand.ts");
       return runOn(runtimeOf(client))(...task);

@@ -14,6 +14,7 @@ export { onlyFirstSegment, stoppedRun } from "./plan/segment-errors.ts";
 export { Posting } from "./posting/posting.ts";
 export { startRun, submitJob } from "./posting/submit.ts";
 export { verifyLaterSegments } from "./results/later-segments.ts";
+export { cancelIfStopped } from "./settle/administrator-stop.ts";
 export { findByKey, isPosted, isSameWork } from "./submit/key.ts";
 export { prepareJob } from "./submit/prepare.ts";
 export { prepareRepost } from "./submit/prepare-repost.ts";

@@ -170,6 +170,7 @@ function unfit(job: JobView, view: BatchView | undefined, self: Self, now: numbe
     if (isBarred(view, self.owner)) return "barred";
     if (view.committed > 0 && !isAbandoned(job, view)) return undefined;
   }
+  if (job.isStoppedByAdministrator) return "job-stopped";
   if (begins(job.spec, { closed: job.closed, now })) return undefined;
   return job.closed ? "job-closed" : "posting-over";
 }

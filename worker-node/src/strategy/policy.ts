@@ -105,7 +105,9 @@ export function judgeJob(
   { now, stepPrice, providerFee }: { now: number; stepPrice: bigint; providerFee: number },
 ): Refusal | undefined {
   const { spec } = job;
-  if (!begins(spec, { closed: job.closed, now }) && ![...job.batches.values()].some(canBeJoined)) {
+  const isOpen = !job.isStoppedByAdministrator && begins(spec, { closed: job.closed, now });
+  if (!isOpen && ![...job.batches.values()].some(canBeJoined)) {
+    if (job.isStoppedByAdministrator) return refuse("job-stopped", "stopped");
     if (job.closed) return refuse("job-closed", "closed");
     return refuse("posting-over", `over since ${now - spec.postingDeadline} s`);
   }

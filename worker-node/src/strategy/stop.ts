@@ -11,8 +11,10 @@ const FORFEITED_SHARE = 0.05;
  * Whether no further work is done for a batch. One that has a commitment still gets its votes, or strangers could outvote
  * its worker; and its audit, if anybody but the requester pays for the result or acts on it.
  */
-export function isAbandoned({ spec, closed, isStopped, isCofunded }: JobView, batch: BatchView | undefined): boolean {
-  if (!closed || !isStopped) return false;
+export function isAbandoned(job: JobView, batch: BatchView | undefined): boolean {
+  const { spec, closed, isStopped, isStoppedByAdministrator, isCofunded } = job;
+  // The requester has not chosen to do without audits.
+  if (!closed || !isStopped) return isStoppedByAdministrator === true && (batch?.committed ?? 0) === 0;
   if (batch === undefined || batch.committed === 0) return true;
   return isProvable(spec) && spec.project === ZERO_HASH && spec.callback === NOBODY && !isCofunded;
 }

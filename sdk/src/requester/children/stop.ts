@@ -1,4 +1,5 @@
 /** Has workers abandon the running tasks of jobs. Closing a job alone lets them finish. */
+import { wasStoppedByAdministrator } from "../../access/stopped-jobs.ts";
 import type { Client } from "../../client/client.ts";
 import type { PostedJob } from "../../client/events/jobs.ts";
 import { chainTime } from "../../client/time.ts";
@@ -40,12 +41,21 @@ export async function stopJobs({ list, close, signal }: Stopping): Promise<numbe
   // Workers look for the request as soon as they see a job closed.
   await request();
   await close();
-  const jobs = await request();
+  const jobs = (await request()).map(({ job }) => job);
+  return tasksHeldAfterStop(jobs, signal, (id) => requested.get(id) === true);
+}
+
+/** Waits for workers' hand-backs. @param wasAnnounced Whether they can know of a job's stop. */
+export async function tasksHeldAfterStop(
+  jobs: readonly Pick<JobView, "id" | "client" | "state">[],
+  signal: AbortSignal | undefined,
+  wasAnnounced: (id: string) => boolean = () => true,
+): Promise<number> {
   const end = performance.now() + HAND_BACK_MS;
-  const handedBack = async ({ job }: OwnJob): Promise<number> => {
+  const handedBack = async (job: (typeof jobs)[number]): Promise<number> => {
     for (; ; await nextLook(job.client.pollingMs, signal)) {
       const tasks = claimedTasks(await job.state({ signal }), await chainTime(job.client, signal));
-      if (tasks === 0 || !requested.get(job.id) || performance.now() >= end) return tasks;
+      if (tasks === 0 || !wasAnnounced(job.id) || performance.now() >= end) return tasks;
     }
   };
   return (await Promise.all(jobs.map(handedBack))).reduce((all, tasks) => all + tasks, 0);
@@ -80,8 +90,9 @@ export async function stopWithChildren(
   return unstopped;
 }
 
-/** Whether a job's requester has stopped it, perhaps from another process. It then gets no further child job. */
+/** Whether the administrator has stopped a job, or its requester, perhaps from another process. It then gets no further child job. */
 export async function wasStopped(job: JobView, signal: AbortSignal | undefined): Promise<boolean> {
+  if (await wasStoppedByAdministrator(job.client, job)) return true;
   return (await job.state({ signal })).closed && hasStopRequest(job, signal);
 }
 

@@ -6,6 +6,7 @@ import type { Address, Hex } from "../../protocol/primitives.ts";
 import { type Connection, connections } from "../children/connection.ts";
 import { TRIAL_ATTEMPTS, trialKey } from "../children/keys.ts";
 import { findOrPost, postChild } from "../children/post.ts";
+import { wasStopped } from "../children/stop.ts";
 import type { Measurement } from "../local/measure.ts";
 import { isOutOfTime } from "../local/short-run.ts";
 import type { MapOptions } from "../options.ts";
@@ -144,7 +145,10 @@ export class PoolTrial {
     }
     const state = await job.state({ signal });
     const authors = [...authorsOf(state).values()];
-    if (isNew && authors.length + stranded === 0) throw await job.unsolved(tasks.length, { signal });
+    const missing = tasks.length - authors.length;
+    if (isNew && (authors.length + stranded === 0 || (missing > 0 && (await wasStopped(job, signal))))) {
+      throw await job.unsolved(missing, { signal });
+    }
     const results: TaskResult[] = [];
     const revealed = job.results({ final: false, untilRevealed: true, check: false, signal });
     for await (const result of authors.length === 0 ? [] : revealed) {

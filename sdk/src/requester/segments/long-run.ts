@@ -15,6 +15,7 @@ import { StorageError } from "../../storage/errors.ts";
 import type { Storages } from "../../storage/storages.ts";
 import { stopJobs } from "../children/stop.ts";
 import { LONG_RUN_LIMITS } from "../plan/segment-limits.ts";
+import { cancelIfStopped } from "../settle/administrator-stop.ts";
 import { closeOnce, refundAll, Settling } from "../settle/settling.ts";
 import { requireBalance } from "../submit/pay.ts";
 import { othersMined } from "../submit/pending.ts";
@@ -219,6 +220,7 @@ class Run implements LongRun {
         if (read === undefined) continue;
         readAt = performance.now();
         const { view, state } = read;
+        if (state.status === "running") await cancelIfStopped(this.job, () => this.cancel({ now: true, wait: false }));
         const summary = state === summarised ? last : summaryOf(state);
         summarised = state;
         if (summary !== last) {

@@ -1,3 +1,4 @@
+import { wasStoppedByAdministrator } from "../../access/stopped-jobs.ts";
 import type { Client } from "../../client/client.ts";
 import type { ConunError } from "../../errors/error.ts";
 import { failure } from "../../errors/failure.ts";
@@ -22,7 +23,9 @@ export async function unsolvedError(
   const options = { details: { jobId: state.jobId, ...details } };
   if (waiting > 0 && (await wasCancelled(client, state))) {
     const hint = "If they are still wanted, `conun job retry` posts them again.";
-    return failure("NO_MATCH", `${missing} have no result: the job was cancelled.`, { ...options, hint });
+    const isStopped = await wasStoppedByAdministrator(client, { id: state.jobId, spec: state.spec });
+    const by = isStopped ? " by the network's administrator" : "";
+    return failure("NO_MATCH", `${missing} have no result: the job was cancelled${by}.`, { ...options, hint });
   }
   if (waiting > 0) {
     const message = `${waiting} of ${tasks} tasks waited for a worker until the job ended${rejections(state)}.`;

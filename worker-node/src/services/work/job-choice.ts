@@ -15,7 +15,17 @@ import type { Profit } from "./profit.ts";
 interface JobChoiceParts
   extends Pick<
     Shared,
-    "account" | "clock" | "computer" | "config" | "costs" | "drafts" | "draws" | "market" | "policy" | "refusals"
+    | "account"
+    | "clock"
+    | "computer"
+    | "config"
+    | "costs"
+    | "directory"
+    | "drafts"
+    | "draws"
+    | "market"
+    | "policy"
+    | "refusals"
   > {
   readonly preparer: Preparer;
   readonly profit: Profit;
@@ -39,7 +49,8 @@ export class JobChoice extends Component<JobChoiceParts> {
       const offer = { now, stepPrice: spec.maxStepPrice, providerFee };
       const first = judgeMembership(job, owner) ?? judgeJob(job, policy, offer);
       const broke = gas < config.gas.min_balance ? refuse("gas-low", `${gas} wei left`) : undefined;
-      const prepared = first ?? broke ?? this.#owing(job) ?? this.#unstaked(job) ?? this.#prepared(job);
+      const prepared =
+        first ?? this.#drained() ?? broke ?? this.#owing(job) ?? this.#unstaked(job) ?? this.#prepared(job);
       if ("reason" in prepared) {
         refusals.refused(job.id, prepared);
         continue;
@@ -82,6 +93,11 @@ export class JobChoice extends Component<JobChoiceParts> {
       profit.judge(longest, stepPrice) === undefined &&
       profit.least(prepared, stepPrice) === 1
     );
+  }
+
+  #drained(): Refusal | undefined {
+    const { machine } = this.parts.directory;
+    return machine?.isDraining ? refuse("draining", machine.name) : undefined;
   }
 
   /** Nothing more is done for a keeper while it owes a receipt. */

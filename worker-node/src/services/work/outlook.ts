@@ -27,7 +27,7 @@ const LASTING: ReadonlySet<RefusalReason> = new Set<RefusalReason>([
   ...(["resolver-not-accepted", "window-too-long", "no-resolver-stake", "no-stake", "bond-too-high"] as const),
   ...(["memory-too-large", "output-too-large", "too-cheap", "barred", "owner-in-batch", "program-invalid"] as const),
   ...(["not-in-pool", "pool-not-accepted", "excluded", "containers-off"] as const),
-  ...(["not-deterministic", "resources-lacking"] as const),
+  ...(["not-deterministic", "resources-lacking", "job-stopped", "draining"] as const),
 ]);
 
 /** Answers for each batch that nobody holds whether this worker will take it, and when. */

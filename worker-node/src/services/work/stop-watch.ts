@@ -22,7 +22,7 @@ interface StopWatchParts
   readonly preparer: Pick<Preparer, "endTiming">;
 }
 
-/** Ends the claimed tasks of a closed job at its requester's request. `ClaimCheck` ends the unclaimed ones. */
+/** Ends the claimed tasks of a job that its requester or the administrator has stopped. `ClaimCheck` ends the unclaimed ones. */
 export class StopWatch extends Component<StopWatchParts> implements Service {
   /** Of each job's last check: the block of its last event then, and the steady time before which there is no other. */
   readonly #checks = new WeakMap<JobView, { readonly changedAt: number; readonly notBefore: number }>();
@@ -33,6 +33,7 @@ export class StopWatch extends Component<StopWatchParts> implements Service {
     const { owner } = account.state;
     if (owner === undefined) return;
     for (const job of market.jobs) {
+      if (job.isStoppedByAdministrator) this.#obey(job);
       const last = this.#checks.get(job);
       if (!job.closed || steadyNow() < (last?.notBefore ?? 0)) continue;
       const hasOpenSlots = job.batches.values().some((batch) => canBeJoined(batch) && !isAbandoned(job, batch));
@@ -40,6 +41,14 @@ export class StopWatch extends Component<StopWatchParts> implements Service {
       // An idle worker must know too, or it would take the audit that another one has just handed back.
       const mayJoin = hasOpenSlots && last?.changedAt !== job.changedAt && mayTake(job, owner, policy);
       if (mayJoin || this.#running(job).length > 0) void this.#check(job, owner);
+    }
+  }
+
+  /** The administrator provides a closed network's stake, so such a stop holds even where handing back has a penalty. */
+  #obey(job: JobView): void {
+    if (!job.batches.values().some(canBeJoined)) this.parts.preparer.endTiming(job);
+    for (const draft of this.#running(job)) {
+      if (isAbandoned(job, job.batches.get(draft.batch))) draft.drop("the administrator has stopped the job");
     }
   }
 

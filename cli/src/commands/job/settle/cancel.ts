@@ -1,4 +1,5 @@
-import { getJob, type Job } from "@conun/sdk";
+import { getJob, type Job, sameAddress } from "@conun/sdk";
+import { getDirectory } from "@conun/sdk/internal/pools";
 import { connect } from "../../../connect.ts";
 import type { Context } from "../../../globals.ts";
 import { COMMAND } from "../../../name.ts";
@@ -16,6 +17,14 @@ export async function cancelCommand(context: Context, id: string, { now }: { rea
   await using conun = await connect(context, { signer: "required" });
   const job = await attachJob(context, conun, id);
   const before = await job.state({ signal: context.signal });
+  const isOwn = sameAddress(conun.client.address, job.spec.requester);
+  const directory = isOwn ? undefined : await getDirectory(conun.client, context);
+  // Anybody may have a closed job refunded, which stops nothing.
+  if (directory?.closed && (now || !before.closed || (await job.longRun(context)) !== undefined)) {
+    const { isAdministratorOf, stopAsAdministrator } = await import("../../network/access/stop-job.ts");
+    if (await isAdministratorOf(job)) return stopAsAdministrator(context, conun, job, directory);
+    context.out.note("Another account posted this job. The network's administrator can stop it, on a validator.");
+  }
   if (context.dryRun) {
     const { free, reserved } = await getJob(conun.client, { jobId: job.id, signal: context.signal });
     const text = [

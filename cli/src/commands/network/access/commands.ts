@@ -97,6 +97,11 @@ export function addAccessCommands(group: Command, act: Actions<Context>): void {
   withTerms(memberCommand(group, "quota"))
     .description("change a user's quotas or expiry")
     .action(act(async () => (await decisions()).quotaCommand));
+  memberCommand(group, "drain")
+    .description("have a machine finish its running tasks, and take no new ones")
+    .argument("<machine>", "its name, as in `conun status`")
+    .option("--undo", "let it take tasks again")
+    .action(act(async () => (await import("./drain.ts")).drainCommand));
   memberCommand(group, "usage")
     .description("show quotas and usage: all users' from a validator's folder, or your own with an invitation")
     .option("--month <yyyy-mm>", "report this month instead of each user's current period", month)

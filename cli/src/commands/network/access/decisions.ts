@@ -59,7 +59,7 @@ function termsOf(options: TermsOptions, user: UserUsage | undefined): Partial<Te
 }
 
 /** Any validator decides for the whole network, so of several folders the first will do. */
-async function administer(context: Context, options: MemberOption, typed?: string) {
+export async function administer(context: Context, options: MemberOption, typed?: string) {
   const name = typed?.normalize();
   if (name !== undefined && !USER_NAME.test(name)) {
     throw cliError("USAGE", "A user's name has 1 to 64 characters, no control characters, and no space at either end.");
@@ -73,16 +73,25 @@ async function administer(context: Context, options: MemberOption, typed?: strin
   return { folder, closed, name: name ?? "", user: users.find((user) => user.name === name) };
 }
 
-async function record(context: Context, folder: MemberFolder, entry: AccessRecord, value: object, text: string) {
-  const { out, dryRun, signal } = context;
-  if (dryRun) return out.result({ ok: true, dryRun }, "nothing was sent (--dry-run)");
+/** @returns The validators that have not confirmed it. */
+export async function recordDecision(
+  { out, signal }: Context,
+  folder: MemberFolder,
+  entry: AccessRecord,
+): Promise<string[]> {
   const unconfirmed = await decide(folder, entry, signal);
   if (unconfirmed.length > 0) {
     out.note(
       `warning: not confirmed by ${unconfirmed.join(", ")}. A stopped validator applies this when it starts; one with an older release ignores it.`,
     );
   }
-  out.result({ ok: true, ...value, unconfirmed }, text);
+  return unconfirmed;
+}
+
+export async function record(context: Context, folder: MemberFolder, entry: AccessRecord, value: object, text: string) {
+  const { out, dryRun } = context;
+  if (dryRun) return out.result({ ok: true, dryRun }, "nothing was sent (--dry-run)");
+  out.result({ ok: true, ...value, unconfirmed: await recordDecision(context, folder, entry) }, text);
 }
 
 const unknownUser = (name: string): Error =>

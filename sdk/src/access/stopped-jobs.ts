@@ -1,0 +1,19 @@
+import type { Client } from "../client/client.ts";
+import { type Directory, getDirectory } from "./directory.ts";
+
+interface NamedJob {
+  readonly id: string;
+  readonly spec: { readonly requester: string };
+}
+
+/** Whether the administrator has stopped a job or revoked its user. Only its requester can close it, so it may still be open. */
+export function isStoppedByAdministrator(directory: Directory | undefined, { id, spec }: NamedJob): boolean {
+  const requester = spec.requester.toLowerCase();
+  if (directory?.stopped?.some((entry) => entry === id || entry === requester)) return true;
+  const revoked = directory?.closed ? directory.users.filter(({ state }) => state === "revoked") : [];
+  return revoked.some(({ accounts }) => accounts.some((account) => account === requester));
+}
+
+/** Asks a validator. False if none answers. */
+export const wasStoppedByAdministrator = async (client: Client, job: NamedJob): Promise<boolean> =>
+  isStoppedByAdministrator(await getDirectory(client).catch(() => undefined), job);
