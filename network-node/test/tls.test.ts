@@ -8,6 +8,7 @@ import { findNetwork, useInvitation } from "@conun/sdk/members";
 import { proxyAgentFor } from "@conun/sdk/node";
 import { expect } from "chai";
 import WebSocket, { WebSocketServer } from "ws";
+import { addressWarnings } from "../../cli/src/commands/network/access/encryption-notes.ts";
 import { defaultHost } from "../../cli/src/commands/network/default-host.ts";
 import { withdrawInvitation } from "../../sdk/src/access/invitations.ts";
 import { until } from "../../test/lib/until.ts";
@@ -53,6 +54,19 @@ describe("a validator's certificate", () => {
   it("gives way to a proxy's URL, unless that is HTTP", () => {
     expect(urlOf(folderOf(keys, { url: "https://lab.example" }).settings)).to.equal("https://lab.example");
     expect(() => folderOf(keys, { url: "http://lab.example" })).to.throw("url: must begin with https://");
+  });
+
+  it("is asked for where other machines reach a validator by HTTP", () => {
+    const urls = ["https://a.example", "http://127.0.0.1:8600", "http://c.example"];
+    const seats = urls.map((url, index) => ({ account: `0x${"11".repeat(20)}`, name: `v${index}\x1b`, url }));
+    expect(addressWarnings(folderOf(keys), seats)[0]).to.contain("no HTTPS at v2  (http://c.example).");
+    expect(addressWarnings(folderOf(keys), seats.slice(0, 2))).to.deep.equal([]);
+  });
+
+  it("comes with a warning if its address is not this machine's", () => {
+    const warningFor = (host) => addressWarnings(folderOf(keys, { host }), [])[0];
+    expect(warningFor("203.0.113.9")).to.contain("invitations name 203.0.113.9");
+    expect(["127.0.0.1", "lab.example"].filter(warningFor)).to.deep.equal([]);
   });
 
   it("names the physical interface with the default route", () => {

@@ -14,6 +14,7 @@ import { Health } from "../health/health.ts";
 import { serveMonitor } from "../health/monitor.ts";
 import { askOwnStatus } from "../health/survey.ts";
 import type { Logger } from "../log.ts";
+import { movedWarning } from "../tls/moved.ts";
 import { type Chain, startChain } from "./chain.ts";
 import { authenticate, ownGatewayOf, ownRpcOf } from "./client.ts";
 import { Duties } from "./duties.ts";
@@ -62,6 +63,8 @@ export async function startMember(options: MemberOptions): Promise<Member> {
   const { folder, engines, guard, appRoute, startIndex, logger, signal } = options;
   if (engines === "external" && !(await askOwnStatus(folder, signal))) await endExternal(folder);
   await requirePorts(folder.settings);
+  const moved = movedWarning(folder.settings);
+  if (moved !== undefined) logger.warn(moved);
   await using started = new AsyncDisposableStack();
   const roster = new Roster(folder);
   authenticate(folder, roster.seats);

@@ -2,6 +2,7 @@
 import type { Agent, RequestOptions } from "node:https";
 import type { Duplex } from "node:stream";
 import type { TLSSocket } from "node:tls";
+import { PIN_MISMATCH } from "./pin.ts";
 
 /** Opens a connection to `HOST:PORT` through a proxy; undefined if it needs none. */
 type Tunnel = (authority: string, signal: AbortSignal) => Promise<Duplex | undefined>;
@@ -69,5 +70,5 @@ function mismatch(authority: string): Error {
   const message =
     `the certificate of ${authority} does not match the pin in its URL, so nothing was sent. ` +
     "Another server has that address, or the connection is intercepted; ask the network's administrator";
-  return Object.assign(new Error(message), { code: "ERR_PIN_MISMATCH" });
+  return Object.assign(new Error(message), { code: PIN_MISMATCH });
 }

@@ -1,5 +1,7 @@
 import type { Deployment, Upgrade } from "@conun/contracts";
+import { PIN_MISMATCH } from "../access/pin.ts";
 import { isInvitationRefused } from "../access/refusals.ts";
+import { failure } from "../errors/failure.ts";
 import type { NetworkMember } from "./list.ts";
 import { describe, listOf } from "./report.ts";
 
@@ -20,7 +22,7 @@ export const WAIT_MS = { first: 10_000, second: 2_000, rest: 150 } as const;
  * Asks addresses at once, and does not wait for those that are dead or far.
  *
  * @returns What they said, the nearest one's first.
- * @throws ConunError `INVITATION_REFUSED` if that is all they say; the signal's reason.
+ * @throws ConunError `INVITATION_REFUSED` if that is all they say, `NETWORK_UNREACHABLE` if only a wrong certificate answers; the signal's reason.
  */
 export async function survey(
   urls: readonly string[],
@@ -43,7 +45,11 @@ export async function survey(
   over.abort();
   for (const timer of timers) clearTimeout(timer);
   signal?.throwIfAborted();
-  const refusal = outcomes.map((outcome) => Object(outcome).reason).find(isInvitationRefused);
-  if (reports.length === 0 && refusal !== undefined) throw refusal;
+  if (reports.length > 0) return reports;
+  const errors = outcomes.map((outcome) => Object(outcome).reason);
+  const refusal = errors.find(isInvitationRefused);
+  if (refusal !== undefined) throw refusal;
+  const mismatch: Error | undefined = errors.find((error) => error?.cause?.code === PIN_MISMATCH)?.cause;
+  if (mismatch !== undefined) throw failure("NETWORK_UNREACHABLE", `No validator answers: ${mismatch.message}.`);
   return reports;
 }

@@ -1,3 +1,4 @@
+import { PIN_MISMATCH } from "../access/pin.ts";
 import { refusalIn } from "../access/refusals.ts";
 import { meaningOfStatus } from "./answers.ts";
 import { type Posted, postJson } from "./post.ts";
@@ -32,7 +33,7 @@ export function httpTransport(url: string, timeoutMs: number): Transport {
       if (error instanceof EndpointError) throw error;
       if (signal.aborted) throw signal.reason;
       const text = late.signal.aborted ? `no answer in ${timeoutMs} ms` : reasonOf(error);
-      const refused = /ECONNREFUSED|ENOTFOUND|ERR_PIN_MISMATCH/.test(codeOf(error));
+      const refused = ["ECONNREFUSED", "ENOTFOUND", PIN_MISMATCH].includes(codeOf(error));
       throw new EndpointError(text, refused ? "down" : "unanswered", { cause: error });
     } finally {
       clearTimeout(timer);

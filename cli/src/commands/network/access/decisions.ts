@@ -19,6 +19,7 @@ import { COMMAND } from "../../../name.ts";
 import type { MemberOption } from "../member-option.ts";
 import { connectAny } from "../votes/voter.ts";
 import { DEFAULT_TERMS } from "./defaults.ts";
+import { addressWarnings, browserNote } from "./encryption-notes.ts";
 
 /** Commander would turn a parser's null into an empty string, so "no limit" stays a word. */
 export type Limit<T> = T | "none";
@@ -70,7 +71,7 @@ export async function administer(context: Context, options: MemberOption, typed?
     throw cliError("USAGE", `"${folder.settings.name}" is not in the validator set, so it cannot manage access.`);
   }
   const { closed, users } = await reportFor(folder, { signal: context.signal });
-  return { folder, closed, name: name ?? "", user: users.find((user) => user.name === name) };
+  return { folder, seats: voter.seats, closed, name: name ?? "", user: users.find((user) => user.name === name) };
 }
 
 /** @returns The validators that have not confirmed it. */
@@ -99,9 +100,10 @@ const unknownUser = (name: string): Error =>
 
 /** `conun network close` */
 export async function closeCommand(context: Context, options: MemberOption): Promise<void> {
-  const { folder } = await administer(context, options);
+  const { folder, seats } = await administer(context, options);
   const text = `The network is closed. Users and workers now need an invitation: ${COMMAND} network invite NAME`;
   await record(context, folder, { kind: "network", closed: true }, { closed: true }, text);
+  for (const warning of addressWarnings(folder, seats)) context.out.note(warning);
 }
 
 /** `conun network open` */
@@ -114,7 +116,7 @@ export async function openCommand(context: Context, options: MemberOption): Prom
 
 /** `conun network invite NAME`: prints only the invitation on standard output. */
 export async function inviteCommand(context: Context, typed: string, options: TermsOptions): Promise<void> {
-  const { folder, closed, name, user } = await administer(context, options, typed);
+  const { folder, seats, closed, name, user } = await administer(context, options, typed);
   if (user?.state === "active" && !options.replace) {
     const hint = `Add --replace to revoke it and issue another, or change its terms with \`${COMMAND} network quota\`.`;
     throw cliError("USAGE", `"${name}" already has an invitation.`, { hint });
@@ -130,9 +132,9 @@ export async function inviteCommand(context: Context, typed: string, options: Te
       ? "Use it as --network, as a link, or as a wallet's RPC URL."
       : "On the worker's machine, run `conun-worker join` and enter it.";
   context.out.note(`The invitation is a secret, and is shown only once. ${use}`);
-  if (/^http:\/\/(?!127\.|localhost)/.test(invitation)) {
-    context.out.note("warning: without HTTPS, anybody on the way to the validator can read it.");
-  }
+  const forBrowsers = options.worker ? undefined : await browserNote(folder);
+  if (forBrowsers !== undefined) context.out.note(forBrowsers);
+  for (const warning of addressWarnings(folder, seats)) context.out.note(warning);
   if (!closed) context.out.note(`The network is still open, so quotas do not apply yet: ${COMMAND} network close`);
 }
 
