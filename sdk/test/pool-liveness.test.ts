@@ -99,6 +99,18 @@ describe("a pool's job with offline workers", function () {
     expect(await (await scene.conun.attach(scene.lab.jobs[1].id)).guarantee()).to.deep.equal(await job.guarantee());
   });
 
+  it("backs up a batch that the only available member has handed back, and then that backup", async () => {
+    const restarting = { ...honest, stalls: () => scene.lab.jobs.length < 3 && "released" };
+    const job = await post([restarting, {}], 1);
+    await job.wait({ until: (_, { batches }) => batches.get(0n)?.assignments[0].status === "released" });
+    await expectToWait(job);
+    expect(purposes(), "while another member may claim it").to.deep.equal(["job"]);
+    await kill(1);
+    const { results, summary } = await run(job);
+    expect([rightOnes(results), summary.unfinished]).to.deep.equal([[0], 0]);
+    expect(purposes()).to.deep.equal(["job", "backup", "backup"]);
+  });
+
   it("checks the results of a backup", async () => {
     const job = await post([dying(0), garbage, honest], 1);
     const { results, verdict } = await run(job);

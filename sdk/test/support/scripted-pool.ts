@@ -1,6 +1,15 @@
 import { assignmentId, commitment, parseInputRegion, toHex } from "@conun/vm";
 import { sleep } from "../../src/abort.ts";
-import { claim, claimAndCommit, createPool, getWorstCase, reveal, settle, setWorkerProfile } from "../../src/index.ts";
+import {
+  claim,
+  claimAndCommit,
+  createPool,
+  getWorstCase,
+  release,
+  reveal,
+  settle,
+  setWorkerProfile,
+} from "../../src/index.ts";
 import { accountKeyOf, isPrivate, PrivateJob } from "../../src/private/index.ts";
 import { encodeContainerProgram } from "../../src/runtimes/index.ts";
 import { publishOutputs, publishProgram } from "../../src/storage/publish/objects.ts";
@@ -45,7 +54,7 @@ let pools = 0;
  *
  * @param scripts For each member `run(stdin, job, replay)`, `joins(job)` if it leaves some jobs alone, `intrudes(job)` if it takes
  * all of a job that excludes it, `garbles(task, job)` if it does not encrypt a result, and `surcharge` if it adds steps to a batch's bill.
- * `stalls(job)` is "waiting", "claimed" or "committed" where it gets no further; after a claim, `onStalled()` is called.
+ * `stalls(job)` is "waiting", "claimed", "released" or "committed" where it gets no further; after a claim, `onStalled()` is called.
  */
 export async function scriptedPool(bench: Bench, conun, workers, scripts) {
   const all = scripts.map((script, at) => ({ ...script, worker: workers[at], owner: workers[at].owner.address }));
@@ -67,9 +76,10 @@ export async function scriptedPool(bench: Bench, conun, workers, scripts) {
     const { id: jobId, spec } = job;
     const stall = member.stalls?.(job);
     if (stall === "waiting") return;
-    if (stall === "claimed") {
+    if (stall === "claimed" || stall === "released") {
       await claim(operator, { spec, claims: batches.map((batch) => ({ batch, slot: 0 })) });
-      return member.onStalled();
+      for (const batch of stall === "released" ? batches : []) await release(operator, { spec, batch, slot: 0 });
+      return member.onStalled?.();
     }
     const opened = isPrivate(spec) && (await PrivateJob.open(operator, spec, job));
     const [claims, openings] = [[], []];

@@ -1,4 +1,5 @@
 /** Decides which tasks of a pool's job get a backup. Pure. */
+import { isBarred } from "../../protocol/batch.ts";
 import type { Address } from "../../protocol/primitives.ts";
 import { batchCount, batchOf } from "../../protocol/spec.ts";
 import type { BatchState, JobState } from "../../protocol/state.ts";
@@ -38,6 +39,21 @@ interface BackupPlan {
   readonly isComplete: boolean;
 }
 
+export interface Availability {
+  /** The operators among the holders of batches that are offline. */
+  readonly offline: ReadonlySet<Address>;
+  /** The owners whose workers could claim now. */
+  readonly owners: readonly Address[];
+}
+
+/** The batches that were claimed before, and that nobody holds. */
+export const reopenedBatches = ({ batches }: JobState): BatchState[] =>
+  [...batches.values()].filter((batch) => batch.status === "open" && holdersOf(batch).length === 0);
+
+/** Whoever hands a batch back may not claim it again. In a small pool, a reboot can leave nobody who may. */
+const isBarredForAll = (batch: BatchState | undefined, { owners }: Availability): boolean =>
+  batch !== undefined && owners.length > 0 && owners.every((owner) => isBarred(batch, owner));
+
 export const tasksOf = ({ firstTask, count }: Pick<BatchState, "firstTask" | "count">): number[] =>
   Array.from({ length: count }, (_, at) => Number(firstTask) + at);
 
@@ -59,29 +75,30 @@ export function coverageOf(state: JobState, posted: readonly Backup[]): Coverage
 /** For each task of a backup: whether a member has claimed it, and whether its result can still come. */
 function attemptsOf(
   { state, tasks }: Backup,
-  offline: ReadonlySet<Address>,
+  available: Availability,
 ): { task: number; isClaimed: boolean; isPending: boolean }[] {
   return tasks.map((task, position) => {
     const batch = state.batches.get(batchOf(state.spec, position));
     const holders = batch === undefined ? [] : holdersOf(batch);
     const isOffered = !state.closed && holders.length === 0 && (batch?.status ?? "open") === "open";
-    const isRunning = holders.some((operator) => !offline.has(operator));
-    return { task, isClaimed: batch !== undefined, isPending: isOffered || isRunning };
+    const isRunning = holders.some((operator) => !available.offline.has(operator));
+    const isPending = isRunning || (isOffered && !isBarredForAll(batch, available));
+    return { task, isClaimed: batch !== undefined, isPending };
   });
 }
 
-export function planBackups(state: JobState, posted: readonly Backup[], offline: ReadonlySet<Address>): BackupPlan {
+export function planBackups(state: JobState, posted: readonly Backup[], available: Availability): BackupPlan {
   const { backups } = coverageOf(state, posted);
   const lacksResult = (task: number): boolean => !backups.has(task);
-  const open = [...state.batches.values()].filter(({ status }) => status === "open");
-  const held = open.filter((batch) => holdersOf(batch).length > 0);
-  const reopened = open.filter((batch) => holdersOf(batch).length === 0);
+  const held = [...state.batches.values()].filter((batch) => holdersOf(batch).length > 0);
+  const reopened = reopenedBatches(state);
+  const barred = reopened.filter((batch) => isBarredForAll(batch, available));
   const hasUntouched = BigInt(state.batches.size) < batchCount(state.spec);
   // While the job has free batches, members are busy with those. A closed job was cancelled, or has its results.
-  const stranded = state.closed || hasUntouched ? [] : strandedBatches(state, offline);
+  const stranded = state.closed || hasUntouched ? [] : [...strandedBatches(state, available.offline), ...barred];
   const wanted = new Set(stranded.flatMap(tasksOf).filter(lacksResult));
   const attempts = Map.groupBy(
-    posted.flatMap((backup) => attemptsOf(backup, offline)),
+    posted.flatMap((backup) => attemptsOf(backup, available)),
     ({ task }) => task,
   );
   const needsBackup = (task: number): boolean => {

@@ -1,17 +1,18 @@
 /**
- * Has other workers of a pool run the tasks that an offline worker holds. The market lets nobody take over a claim in a job
- * without fraud proofs, so a backup is a job of its own.
+ * Has other workers of a pool run the tasks that an offline worker holds, or that no available member may claim again.
+ * The market lets nobody take over a claim in a job without fraud proofs, so a backup is a job of its own.
  */
 import { sleep } from "../../abort.ts";
 import { ConunError } from "../../errors/error.ts";
-import { address } from "../../protocol/primitives.ts";
+import { type Address, address } from "../../protocol/primitives.ts";
 import type { JobState } from "../../protocol/state.ts";
+import { wasStopped } from "../children/stop.ts";
 import { holdersIn, LIVENESS_POLL_MS, offlineAmong, strandedBatches, watchOffline } from "../track/liveness.ts";
 import { isAllRevealed } from "../track/progress.ts";
 import type { WaitOptions } from "../track/waiting.ts";
 import type { JobView } from "../types/job-view.ts";
 import type { CheckOptions } from "../verify/options.ts";
-import { type Backup, type Coverage, coverageOf, planBackups } from "./backup-plan.ts";
+import { type Backup, type Coverage, coverageOf, planBackups, reopenedBatches } from "./backup-plan.ts";
 import type { CheckJobs } from "./check-jobs.ts";
 import { inParts } from "./record.ts";
 import { ableWorkersFor } from "./waiting.ts";
@@ -54,7 +55,8 @@ export class Backups {
       signal,
       until: (progress, state) => {
         if (isAllRevealed(progress)) return true;
-        if (this.#jobs.backups.length > 0 || strandedBatches(state, offlineIn(state)).length > 0) needed.resolve();
+        const atRisk = [...strandedBatches(state, offlineIn(state)), ...reopenedBatches(state)];
+        if (this.#jobs.backups.length + atRisk.length > 0) needed.resolve();
         return false;
       },
     });
@@ -80,7 +82,9 @@ export class Backups {
     const state = await this.#job.state({ signal });
     const posted = await this.#posted(signal);
     const states: JobState[] = [state, ...posted.map((backup) => backup.state)];
-    const plan = planBackups(state, posted, await offlineAmong(this.#job, states.flatMap(holdersIn), signal));
+    const offline = await offlineAmong(this.#job, states.flatMap(holdersIn), signal);
+    const owners = states.flatMap(reopenedBatches).length > 0 ? await this.#availableOwners(signal) : [];
+    const plan = planBackups(state, posted, { offline, owners });
     if (plan.isComplete) return true;
     await this.#close(plan.close, signal);
     if (plan.post.length === 0 || performance.now() < this.#retryAt) return false;
@@ -92,18 +96,28 @@ export class Backups {
     return false;
   }
 
-  /** @returns False if no worker could claim a backup, or the money is short. */
+  async #excluded(signal: AbortSignal): Promise<Address[]> {
+    const { exclude = [] } = await this.#job.manifest({ signal });
+    return [...new Set([...exclude, ...(this.#options.liars ?? [])].map((owner) => address(owner, "exclude")))];
+  }
+
+  async #availableOwners(signal: AbortSignal): Promise<Address[]> {
+    const exclude = await this.#excluded(signal);
+    const able = (await ableWorkersFor(this.#job, signal)).filter(({ owner }) => !exclude.includes(owner));
+    const operators = able.map(({ operator }) => operator);
+    const away = await offlineAmong(this.#job, operators, signal);
+    return able.filter(({ operator }) => !away.has(operator)).map(({ owner }) => owner);
+  }
+
+  /** @returns False if no worker could claim a backup, the job was stopped, or the money is short. */
   async #post(stranded: readonly number[], signal: AbortSignal): Promise<boolean> {
-    const { liars = [], onPosted } = this.#options;
-    const manifest = await this.#job.manifest({ signal });
-    const exclude = [...new Set([...(manifest.exclude ?? []), ...liars].map((owner) => address(owner, "exclude")))];
-    const able = await ableWorkersFor(this.#job, signal);
-    const operators = able.filter(({ owner }) => !exclude.includes(owner)).map(({ operator }) => operator);
-    if ((await offlineAmong(this.#job, operators, signal)).size === operators.length) return false;
+    const { onPosted } = this.#options;
+    if ((await this.#availableOwners(signal)).length === 0 || (await wasStopped(this.#job, signal))) return false;
+    const exclude = await this.#excluded(signal);
     for (const tasks of inParts(stranded)) {
       const backup = await this.#jobs.post({ purpose: "backup", tasks }, exclude);
       if (backup === undefined) return false;
-      const message = `Other workers back up ${tasks.length} task${tasks.length === 1 ? "" : "s"} of an offline worker.`;
+      const message = `A backup runs ${tasks.length} task${tasks.length === 1 ? "" : "s"} whose worker went offline or was interrupted.`;
       onPosted?.({ jobId: backup.job.id, purpose: "redo", tasks: tasks.length, message });
     }
     return true;
