@@ -11,6 +11,7 @@ import {
 } from "node:fs";
 import { join } from "node:path";
 import { gzipSync } from "node:zlib";
+import { SHIPPED_FOLDER } from "../../network-node/src/engines/find.ts";
 import { mustRun } from "../lib/run.ts";
 import { at } from "../lib/workspace.ts";
 
@@ -60,6 +61,7 @@ export async function makePackage(folder: string, file: string, about: About, ti
   cpSync(join(sources, "control"), place("DEBIAN"), { recursive: true });
   mkdirSync(place("usr/bin"));
   cpSync(join(folder, "conun"), place("usr/bin/conun"));
+  cpSync(join(folder, SHIPPED_FOLDER), place("usr/lib/conun", SHIPPED_FOLDER), { recursive: true });
   symlinkSync("conun", place("usr/bin/conun-worker"));
   symlinkSync("conun.1.gz", place("usr/share/man/man1/conun-worker.1.gz"));
   cpSync(join(folder, "LICENSES-OTHERS"), place("usr/share/doc/conun/LICENSES-OTHERS"));

@@ -2,12 +2,14 @@
 // `CONUN_RELEASE_KEY` names a PEM file with an ed25519 key, the list of digests is signed.
 import { cpSync, linkSync, mkdirSync, readdirSync, readFileSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
+import { SHIPPED_FOLDER } from "../../network-node/src/engines/find.ts";
 import { main } from "../lib/main.ts";
 import { at } from "../lib/workspace.ts";
 import { prepareApp } from "../prepare.ts";
 import { archive, releaseTime } from "./archive.ts";
 import { type Bundle, bundle } from "./bundle.ts";
 import { type About, makePackage } from "./debian.ts";
+import { buildEngines, SOURCE_ARCHIVE } from "./engines.ts";
 import { makeExecutable } from "./executable.ts";
 import { writeLauncher } from "./launchers.ts";
 import { licencesOf } from "./licences.ts";
@@ -64,6 +66,7 @@ await main(async () => {
     Promise.all(platforms.map((platform) => fetchParts(platform, say))),
     prepareApp(),
   ]);
+  const engines = platforms.some(({ name }) => name === "linux-x64") ? await buildEngines(say) : undefined;
   for (const folder of [RELEASE, WORK]) {
     rmSync(folder, { recursive: true, force: true });
     mkdirSync(folder, { recursive: true });
@@ -73,6 +76,10 @@ await main(async () => {
   for (const parts of all) {
     say(`Making the executable for ${parts.name}...`);
     await makeFolder(join(WORK, parts.name), parts, code);
+  }
+  if (engines !== undefined) {
+    cpSync(join(engines, SHIPPED_FOLDER), join(WORK, "linux-x64", SHIPPED_FOLDER), { recursive: true });
+    cpSync(join(engines, SOURCE_ARCHIVE), join(RELEASE, SOURCE_ARCHIVE));
   }
   say("Packing...");
   await Promise.all(all.map(({ name }) => pack(join(WORK, name), name, time)));

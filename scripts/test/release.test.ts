@@ -7,7 +7,7 @@ import { mustRun } from "../lib/run.ts";
 import { at } from "../lib/workspace.ts";
 import { archive } from "../release/archive.ts";
 import { makePackage } from "../release/debian.ts";
-import { licencesOf } from "../release/licences.ts";
+import { goLicencesOf, licencesOf } from "../release/licences.ts";
 import { PLATFORMS } from "../release/platforms.ts";
 
 const TIME = "1700000000";
@@ -22,6 +22,8 @@ describe("release", function () {
     mkdirSync(path("linux"));
     writeFileSync(path("linux", "conun"), "a program", { mode: 0o755 });
     writeFileSync(path("linux", "LICENSES-OTHERS"), "licences");
+    mkdirSync(path("linux", "conun-engines"));
+    writeFileSync(path("linux", "conun-engines", "geth"), "an engine", { mode: 0o755 });
   });
   afterEach(() => rmSync(folder, { recursive: true, force: true }));
 
@@ -57,6 +59,18 @@ describe("release", function () {
       .and.to.contain("Permission is hereby granted");
   });
 
+  it("has every licence file of a Go module once, and refuses a module without one", () => {
+    mkdirSync(path("module", "copied"), { recursive: true });
+    writeFileSync(path("module", "license.go"), "package code");
+    const module = { Path: "example.org/module", Version: "v1.2.3", Dir: path("module") };
+    expect(() => goLicencesOf([module])).to.throw("example.org/module@v1.2.3 has no licence file");
+    writeFileSync(path("module", "COPYING"), "its own");
+    writeFileSync(path("module", "copied", "LICENSE.md"), "another's");
+    expect(goLicencesOf([module, module]).split(/-{80}/).slice(1)).to.deep.equal([
+      "\n\nexample.org/module@v1.2.3\n\nCOPYING:\n\nits own\n\ncopied/LICENSE.md:\n\nanother's\n",
+    ]);
+  });
+
   it("makes a Debian package with both commands and the service", async function () {
     if (!existsSync("/usr/bin/dpkg-deb")) this.skip();
     await makePackage(path("linux"), path("conun.deb"), { version: "1.2.3", author: "Ada and others" }, TIME);
@@ -67,6 +81,7 @@ describe("release", function () {
     const list = await mustRun("dpkg-deb", ["--contents", path("conun.deb")]);
     for (const line of [
       /^-rwxr-xr-x root\/root .* \.\/usr\/bin\/conun$/m,
+      /^-rwxr-xr-x root\/root .* \.\/usr\/lib\/conun\/conun-engines\/geth$/m,
       /^lrwxrwxrwx root\/root .* \.\/usr\/bin\/conun-worker -> conun$/m,
       /^-rwxr-xr-x root\/root .* \.\/usr\/sbin\/conun-worker-service$/m,
       /^-rw-r--r-- root\/root .* \.\/usr\/lib\/systemd\/system\/conun-worker\.service$/m,

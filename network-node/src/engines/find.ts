@@ -1,7 +1,7 @@
 import { execFile } from "node:child_process";
 import { accessSync, constants } from "node:fs";
 import { homedir } from "node:os";
-import { delimiter, join } from "node:path";
+import { delimiter, dirname, join } from "node:path";
 import { promisify } from "node:util";
 import { conunPaths } from "@conun/sdk/node";
 import { networkError } from "../errors.ts";
@@ -17,6 +17,9 @@ export type EngineName = keyof typeof ENGINES;
 /** Paths of both programs. */
 export type Engines = Readonly<Record<EngineName, string>>;
 
+/** The folder in which a release has both. */
+export const SHIPPED_FOLDER = "conun-engines";
+
 /** Minor versions of CometBFT change its consensus rules. */
 const COMETBFT_BEYOND = "0.41.0";
 /** What CometBFT 0.39 and 0.40 print unless their makers built them. */
@@ -25,12 +28,14 @@ const COMETBFT_PLACEHOLDER = "0.39.0";
 /** How to get an engine on a system, in a line. */
 export function howToGet(name: EngineName, platform: NodeJS.Platform = process.platform): string {
   const { module, version } = ENGINES[name];
-  const system = { darwin: "macOS", win32: "Windows" }[platform as string] ?? "Linux";
-  const page =
-    name === "geth" ? "geth.ethereum.org/downloads" : `github.com/cometbft/cometbft/releases/tag/v${version}`;
-  const packaged = name === "geth" && platform === "darwin" ? "`brew install ethereum`" : undefined;
-  const first = packaged ?? `put the program for ${system} from https://${page} on your PATH`;
-  return `To get ${name}: ${first}, or with Go \`go install ${module}@v${version}\`.`;
+  const withGo = `with Go \`go install ${module}@v${version}\``;
+  if (platform === "linux" && process.arch === "x64") {
+    return `To get ${name}: install CONUN's Debian package, or unpack ${SHIPPED_FOLDER} from its Linux archive next to \`conun\`, or ${withGo}.`;
+  }
+  // CometBFT's makers may not have published programs of this version.
+  if (name === "cometbft") return `To get ${name}: ${withGo}.`;
+  const download = "put the program from https://geth.ethereum.org/downloads on your PATH";
+  return `To get ${name}: ${platform === "darwin" ? "`brew install ethereum`" : download}, or ${withGo}.`;
 }
 
 const fileOf = (name: EngineName): string => (process.platform === "win32" ? `${name}.exe` : name);
@@ -39,11 +44,19 @@ const fileOf = (name: EngineName): string => (process.platform === "win32" ? `${
 export const cachedPath = (name: EngineName, env: NodeJS.ProcessEnv): string =>
   join(conunPaths(env).cache, "validator", `${name}-${ENGINES[name].version}`, fileOf(name));
 
-/** Every copy of an engine: on the PATH, in our cache, and where Go puts programs. */
+/** Next to the executable, as in the archive, or in /usr/lib/conun for the Debian package's /usr/bin/conun. */
+const shippedFolders = (): string[] =>
+  [".", "../lib/conun"].map((place) => join(dirname(process.execPath), place, SHIPPED_FOLDER));
+
+/** Every copy of an engine: on the PATH, in an installed release, in our cache, and where Go puts programs. */
 function copiesOf(name: EngineName, env: NodeJS.ProcessEnv): string[] {
   const { PATH = "", GOBIN = "", GOPATH = join(homedir(), "go") } = env;
   const within = (folders: string[]) => folders.filter(Boolean).map((folder) => join(folder, fileOf(name)));
-  const paths = [...within(PATH.split(delimiter)), cachedPath(name, env), ...within([GOBIN, join(GOPATH, "bin")])];
+  const paths = [
+    ...within([...PATH.split(delimiter), ...shippedFolders()]),
+    cachedPath(name, env),
+    ...within([GOBIN, join(GOPATH, "bin")]),
+  ];
   return [...new Set(paths)].filter(isProgram);
 }
 

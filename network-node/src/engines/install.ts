@@ -21,7 +21,7 @@ export async function requireGo(names: readonly EngineName[], env: NodeJS.Proces
     `Building ${names.join(" and ")} needs Go ${OLDEST_GO} or newer, and ${found}.`,
     {
       hint: [
-        "Install Go from https://go.dev/dl and run this command again, or download the programs, which needs no Go.",
+        "Install Go from https://go.dev/dl and run this command again.",
         ...names.map((name) => howToGet(name)),
       ].join("\n"),
     },
