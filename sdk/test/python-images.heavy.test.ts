@@ -87,7 +87,7 @@ describe("Python images: packages", function () {
 
   it("of conda-forge need no installed micromamba", async () => {
     const environment = { ...process.env };
-    const changed = { MAMBA_EXE: join(bench.folder(), "absent"), XDG_CACHE_HOME: bench.folder() };
+    const changed = { MAMBA_EXE: join(bench.folder(), "absent"), PATH: "/nowhere", XDG_CACHE_HOME: bench.folder() };
     Object.assign(process.env, changed);
     try {
       expect(execFileSync(await findMicromamba({}), ["--version"], { encoding: "utf8" })).to.equal("2.9.0\n");

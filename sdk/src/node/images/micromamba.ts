@@ -1,18 +1,20 @@
 // Finds micromamba, or fetches it from conda-forge.
-import { rm, writeFile } from "node:fs/promises";
-import { join } from "node:path";
+import { mkdir, writeFile } from "node:fs/promises";
+import { dirname, join } from "node:path";
+import { unpackTar } from "modern-tar";
 import { failure } from "../../errors/failure.ts";
+import { bunzip2 } from "../packages/bzip2.ts";
 import { download, type Location } from "../packages/download.ts";
 import { folderOnce } from "../packages/folders.ts";
 import { mirrorAt, urlIn } from "../packages/mirrors.ts";
 import { type Following, megabytes } from "../packages/progress.ts";
-import { interpreter } from "../requirements/pip.ts";
 import { satisfies } from "../requirements/versions.ts";
 import { runTool } from "./tools.ts";
 
 /** The first version that can skip the installation scripts of packages. */
 const VERSION = "2.9.0";
 const FILE = `micromamba-${VERSION}-0.tar.bz2`;
+const PROGRAM = process.platform === "win32" ? "Library/bin/micromamba.exe" : "bin/micromamba";
 /** By Node's platform and architecture. The sizes are upper bounds. */
 const PACKAGES: Readonly<Record<string, readonly [subdir: string, sha256: string, bytes: number]>> = {
   "linux-x64": ["linux-64", "8761c382127e6363bd9e0a2451aa3ef90d071a79133f736e2f759a3bf13040dd", 7_000_000],
@@ -41,11 +43,9 @@ export async function findMicromamba(following: Following): Promise<string> {
   const folder = await folderOnce(join("images", `micromamba-${sha256.slice(0, 16)}`), async (empty) => {
     following.onNotice?.(`fetching micromamba ${VERSION}, once for this machine: ${megabytes(bytes)}`);
     const origin = { name: "micromamba", locate: () => locate(subdir), hint: HINT };
-    await writeFile(join(empty, FILE), await download({ file: FILE, sha256, bytes }, origin, following));
-    await unpack(empty, following);
-    await rm(join(empty, FILE));
+    await unpack(await download({ file: FILE, sha256, bytes }, origin, following), empty);
   });
-  return join(folder, process.platform === "win32" ? "Library/bin/micromamba.exe" : "bin/micromamba");
+  return join(folder, PROGRAM);
 }
 
 function locate(subdir: string): Location {
@@ -53,10 +53,10 @@ function locate(subdir: string): Location {
   return { mirror, url: urlIn(mirror, `conda-forge/${subdir}/${FILE}`) };
 }
 
-/** Node cannot read bzip2, and GNU tar needs a program for it that small systems lack. */
-async function unpack(cwd: string, { signal }: Following): Promise<void> {
-  const failed = { message: "micromamba cannot be unpacked without either tar and bzip2, or Python.", hint: HINT };
-  await runTool("tar", ["-xjf", FILE], { cwd, signal, failed }).catch(() =>
-    runTool(interpreter(), ["-m", "tarfile", "--extract", FILE], { cwd, signal, failed }),
-  );
+async function unpack(archive: Uint8Array, folder: string): Promise<void> {
+  for (const { header, data } of await unpackTar(bunzip2(archive), { filter: ({ type }) => type === "file" })) {
+    const path = join(folder, header.name);
+    await mkdir(dirname(path), { recursive: true });
+    await writeFile(path, data as Uint8Array, { mode: 0o755 });
+  }
 }
