@@ -21,6 +21,7 @@ import { transformed } from "./layers.ts";
 import { configOf } from "./read.ts";
 import { readRecord, writeRecord } from "./records.ts";
 import { OPTIONAL_LIBRARIES } from "./system-libraries.ts";
+import { unzstd } from "./zstd.ts";
 
 const distributionSchema = z.object({
   name: z.string(),
@@ -149,7 +150,5 @@ function uncompressed(layer: LocalBlob): ByteStream {
   const content = verified(layer.open(), layer);
   if (layer.mediaType === MEDIA_TYPES.tar) return content;
   if (layer.mediaType === MEDIA_TYPES.gzip) return transformed(content, zlib.createGunzip());
-  if (zlib.createZstdDecompress !== undefined) return transformed(content, zlib.createZstdDecompress());
-  const hint = "Use Node.js 22.15 or newer, or save the image with gzip.";
-  throw failure("IMAGE_INVALID", "This Node.js cannot read layers that are compressed with zstd.", { hint });
+  return unzstd(content);
 }
