@@ -1,12 +1,13 @@
 import { join, resolve } from "node:path";
 import { listOf, overlay, problemsOf, readConfigFile, readVariables } from "@conun/cli-kit";
+import { readLogin } from "@conun/sdk/internal/node";
 import { useInvitation } from "@conun/sdk/members";
 import { conunPaths } from "@conun/sdk/node";
 import { z } from "zod";
 import { cliError } from "./errors.ts";
 
 const configSchema = z.strictObject({
-  /** `local`, the URL of any validator of a private network, an invitation to one, or a name from networks.json next to the configuration file. */
+  /** `local`, the URL of any validator of a private network, an invitation to one, or a name from networks.json next to the configuration file. `conun login` changes the default. */
   network: z.string().min(1).default("local"),
   /** HTTP or WebSocket endpoints of the chain, as a list or separated by commas. Default: the network's own. */
   rpc: listOf(z.url()).default([]),
@@ -48,7 +49,11 @@ const configSchema = z.strictObject({
 });
 
 /** The command line's configuration, whole. */
-export type Config = z.infer<typeof configSchema> & { readonly walletFile: string };
+export type Config = z.infer<typeof configSchema> & {
+  readonly walletFile: string;
+  /** The flag, variable or file that has chosen the network; absent if it is the default. */
+  readonly networkSource?: string;
+};
 
 /** Every key of the configuration, which is also its variable `CONUN_<KEY>` and its flag `--<key>`. */
 export const CONFIG_KEYS = Object.keys(configSchema.shape) as (keyof typeof configSchema.shape)[];
@@ -76,11 +81,16 @@ export function loadConfig(
     if (stronger.signer !== undefined) delete values.wallet;
     values = overlay(values, stronger);
   }
+  const sources = [flags.network && "--network", env.CONUN_NETWORK && "CONUN_NETWORK", values.network && read.path];
+  const networkSource = sources.find(Boolean) as string | undefined;
+  // Whoever names endpoints or contracts does not mean the network of the login.
+  if ((values.rpc ?? values.deployment) === undefined) values.network ??= readLogin(env)?.network;
   const config = check(values, "the configuration", flags);
   // From here on the network's name holds no secret.
   return {
     ...config,
     network: useInvitation(config.network),
+    ...(networkSource !== undefined && { networkSource }),
     walletFile: resolve(config.wallet ?? join(conunPaths(env).config, "wallet.json")),
   };
 }

@@ -1,5 +1,6 @@
 import { configuredNetwork, noticesTo, topUpText } from "@conun/cli-kit";
-import { type Address, LOCAL_CHAIN_ID } from "@conun/sdk";
+import { type Address, ConunError, LOCAL_CHAIN_ID } from "@conun/sdk";
+import { withInvitation } from "@conun/sdk/members";
 import {
   Conun,
   connectExternalSigner,
@@ -49,6 +50,7 @@ export async function connect(context: Context, options: ConnectOptions): Promis
 export async function connectionOf(context: Context, { signer }: ConnectOptions): Promise<NodeConnectOptions> {
   const { config, signal } = context;
   const network = await withChosenMarket(await networkOf(context), context);
+  const isInvited = network.rpc.some((url) => withInvitation(url) !== url);
   return {
     network,
     signer: await signerOf(context, network, signer),
@@ -57,9 +59,21 @@ export async function connectionOf(context: Context, { signer }: ConnectOptions)
     tx: feeCap(context),
     runtime: context.runtime,
     pool: noticesTo(context.out),
-    onTopUp: (exchanged) => context.out.note(topUpText(exchanged)),
+    // An invitation provides the gas.
+    onTopUp: isInvited && !context.verbose ? undefined : (exchanged) => context.out.note(topUpText(exchanged)),
     signal,
   };
+}
+
+/** On a validator's machine, its key takes the place of a missing invitation. */
+async function asValidator(error: unknown, open: () => Promise<NetworkDefinition>): Promise<NetworkDefinition> {
+  if (!(error instanceof ConunError && error.code === "INVITATION_REFUSED" && error.details.reason === "missing"))
+    throw error;
+  const folders = await (await import("./commands/network/folders-here.ts")).allFoldersHere();
+  if (folders.length === 0) throw error;
+  const { actAsFolder } = await import("@conun/network-node/internal");
+  for (const folder of folders.toReversed()) actAsFolder(folder);
+  return open();
 }
 
 const found = new WeakMap<Context["config"], NetworkDefinition>();
@@ -71,8 +85,9 @@ export async function networkOf({ config, out, signal }: Context): Promise<Netwo
       hint: "Add --rpc.",
     });
   }
+  const open = (): Promise<NetworkDefinition> => configuredNetwork(config, { ...noticesTo(out), signal });
   // Its members are asked once for a command; the local network may be started meanwhile.
-  const network = found.get(config) ?? (await configuredNetwork(config, { ...noticesTo(out), signal }));
+  const network = found.get(config) ?? (await open().catch((error: unknown) => asValidator(error, open)));
   if (network.members !== undefined) found.set(config, network);
   return network;
 }

@@ -1,6 +1,7 @@
 import { openSync } from "node:fs";
 import { ReadStream } from "node:tty";
 import { askHidden, storedPasswords as savedPasswords } from "@conun/cli-kit";
+import { loginKeys } from "@conun/sdk/internal/node";
 import { type PasswordSource, promptPassword } from "@conun/sdk/node";
 import { cliError } from "./errors.ts";
 import type { Context } from "./globals.ts";
@@ -8,9 +9,10 @@ import type { Context } from "./globals.ts";
 /** Name of the systemd credential that holds the wallet's password. */
 const CREDENTIAL = "conun-password";
 
-/** Where the wallet's password may come from: the file that is named, systemd, the terminal. Never the command line. */
+/** Where the wallet's password may come from: `conun login`, the file that is named, systemd, the terminal. Never the command line. */
 export function passwordSources(context: Context): PasswordSource[] {
-  return [...storedPasswords(context), askedPassword(context, "Password of the wallet")];
+  const generated: PasswordSource = async () => (await loginKeys()).generatedPassword(context.config.walletFile);
+  return [generated, ...storedPasswords(context), askedPassword(context, "Password of the wallet")];
 }
 
 /** As {@link passwordSources} for a new wallet: the terminal asks twice. */

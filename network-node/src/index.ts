@@ -1,4 +1,4 @@
-export { decide, directoryFor, newSecretPair, reportFor } from "./access/administration.ts";
+export { decide, newSecretPair, reportFor } from "./access/administration.ts";
 export { type AccessRecord, type Terms, USER_NAME } from "./access/records.ts";
 export { type Kind, kindOf } from "./backup/archive.ts";
 export { hasChain } from "./backup/chain-files.ts";

@@ -14,7 +14,7 @@ const GROUPS: readonly Group[] = [
   { page: "jobs", title: "Jobs and pipelines", commands: ["job", "pipeline"] },
   { page: "programs", title: "Programs", commands: ["validate", "program", "vm"] },
   { page: "disputes", title: "Audits and disputes", commands: ["audit-job", "dispute"] },
-  { page: "wallets", title: "Wallets and balances", commands: ["wallet", "prepaid"] },
+  { page: "wallets", title: "Wallets and balances", commands: ["login", "wallet", "prepaid"] },
   { page: "services", title: "Local network and storage", commands: ["demo", "dev", "storage"] },
   { page: "networks", title: "Private networks and pools", commands: ["network", "pool"] },
   {

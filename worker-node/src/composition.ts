@@ -160,6 +160,7 @@ export function compose({
   const { containers, fleet, ownGate, programs, scheduler, soundness, ...computing } = openComputing({
     ...{ ...stores, cacheDir, config, counts, database, dataDir, idleMs, keeper, log, modules, signal, works },
     policy,
+    directory: () => shared.directory,
     wake: () => loop.wake(),
   });
   const { computer } = computing;

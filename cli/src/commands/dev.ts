@@ -146,6 +146,9 @@ export const devCommand =
       stage.defer(() => app?.stop());
       const name = await takeLocalName({ rpc: [chain.rpc], storage: [storage.url], deployment, pay, ...subgraph });
       stage.defer(() => name.release());
+      if (context.config.network !== "local" && context.config.networkSource === undefined) {
+        context.out.note("You are logged in to another network. To use this one: export CONUN_NETWORK=local");
+      }
       if (name.taken !== undefined) {
         context.out.note(
           `"local" now refers to this network; after it stops, "local" refers to the one at ${name.taken} again`,

@@ -7,7 +7,7 @@ import type { OwnDeployment } from "../folder/genesis.ts";
 import { accountOf } from "../folder/keys.ts";
 import { LIMITS } from "../gateway/limits.ts";
 import type { Roster } from "../member/roster.ts";
-import { Ledger, stateOf, totalOf, type User } from "./ledger.ts";
+import { Ledger, type Machine, stateOf, totalOf, type User } from "./ledger.ts";
 import { dayOf, periodOf, startOf } from "./periods.ts";
 import { type Ask, readLedger } from "./read-ledger.ts";
 import { hashOfSecret } from "./records.ts";
@@ -33,6 +33,8 @@ export interface Credential {
 /** What a credential is worth at the moment. */
 export interface Standing {
   readonly user?: User;
+  /** If the secret is that of one of the user's machines. */
+  readonly machine?: Machine | undefined;
   readonly isValidator?: true;
   readonly refusal?: keyof typeof ACCESS_REFUSALS;
 }
@@ -113,8 +115,10 @@ export class Access {
     if (hash === undefined) return { refusal: "missing" };
     const user = this.ledger.state.hashes.get(hash);
     if (user === undefined) return { refusal: "unknown" };
-    const state = user.hash === hash ? stateOf(user, this.now()) : "revoked";
-    return state === "active" ? { user } : { refusal: state };
+    const isIts = (machine: Machine): boolean => machine.hash === hash && machine.removedUnder === undefined;
+    const machine = user.hash === hash ? undefined : this.ledger.state.machines.values().find(isIts);
+    const state = user.hash === hash || machine !== undefined ? stateOf(user, this.now()) : "revoked";
+    return state === "active" ? { user, machine } : { refusal: state };
   }
 
   /** Whether a CometBFT node may be connected, and thereby read the chain. */
@@ -158,6 +162,7 @@ export class Access {
         ...{ computeUsed: String(totalOf(user, "compute", period)), computeQuota: compute },
         jobs: Number(totalOf(user, "jobs", period)),
         ...{ uploadedBytes: bytes, storageQuota: storage, outputBytes, outputQuota: outputs, stake },
+        ...(user.machines !== undefined && { machines: user.machines }),
         time: this.time.totalOf(name, period),
       };
     });

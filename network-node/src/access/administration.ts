@@ -1,6 +1,6 @@
 import { randomBytes } from "node:crypto";
 import { setTimeout as sleep } from "node:timers/promises";
-import { type Directory, getDirectory } from "@conun/sdk/internal/pools";
+import { type Directory, fetchDirectory } from "@conun/sdk/internal/pools";
 import { getUsage, reachableMembers } from "@conun/sdk/members";
 import type { UsageReport } from "@conun/sdk/protocol";
 import type { MemberFolder } from "../folder/folder.ts";
@@ -28,11 +28,19 @@ export function reportFor(folder: MemberFolder, options: Parameters<typeof getUs
   return getUsage([ownGatewayOf(folder), ...othersOf(folder).map(({ url }) => url)], options);
 }
 
-/** The users and machines, from the same validators as {@link reportFor}. */
-export function directoryFor(folder: MemberFolder, signal: AbortSignal): Promise<Directory | undefined> {
+/** The directory of the first validator that serves one, and the names of those whose release has none. */
+export async function directoriesFor(
+  folder: MemberFolder,
+  signal: AbortSignal,
+): Promise<{ readonly directory: Directory | undefined; readonly outdated: readonly string[] }> {
   authenticate(folder, new Roster(folder).seats);
-  const validators = [{ url: ownGatewayOf(folder) }, ...othersOf(folder)];
-  return getDirectory({ deployment: folder.genesis.deployment, rpc: { health: () => validators } }, { signal });
+  const validators = [{ name: folder.settings.name, url: ownGatewayOf(folder) }, ...othersOf(folder)];
+  const answers = await Promise.allSettled(validators.map(({ url }) => fetchDirectory([url], { signal })));
+  signal.throwIfAborted();
+  const served = answers.map((answer) => (answer.status === "fulfilled" ? answer.value : null));
+  if (served.every((one) => one === null)) throw (answers[0] as PromiseRejectedResult).reason;
+  const outdated = validators.filter((_, index) => served[index] === undefined).map(({ name }) => name);
+  return { directory: served.find((one) => one != null), outdated };
 }
 
 /** Records a decision on chain. @returns The validators that have not confirmed that they apply it. */

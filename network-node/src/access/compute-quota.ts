@@ -1,19 +1,22 @@
 import { payAddressesOf, X402_ADDRESSES } from "@conun/contracts";
 import { type Address, type Client, CON, formatCon, getBalance } from "@conun/sdk";
 import { min } from "@conun/sdk/internal";
-import { ALLOWANCE_METHOD, type AllowanceGrant, QUOTA_ERROR } from "@conun/sdk/protocol";
+import { JOIN_METHOD, MACHINE_GAS_CON } from "@conun/sdk/internal/pools";
+import { ALLOWANCE_METHOD, type AllowanceGrant } from "@conun/sdk/protocol";
 import { keccak256, Transaction, toQuantity } from "ethers";
 import pLimit, { type LimitFunction } from "p-limit";
 import { z } from "zod";
 import { type Call, CODES, Refusal } from "../gateway/calls.ts";
 import type { Access, Standing } from "./access.ts";
+import { denied } from "./denied.ts";
 import { totalOf, type User } from "./ledger.ts";
+import { joinMachine } from "./machine-join.ts";
 import { periodOf, renewalText } from "./periods.ts";
 import { MARKET, marketsOf } from "./read-ledger.ts";
-import { type AccessRecord, PEER_ID, sendRecord } from "./records.ts";
+import { type AccessRecord, MAX_MACHINES, PEER_ID, sendRecord } from "./records.ts";
 
-/** Wei for gas and challenge bonds: in one grant, in one period, and with a worker's stake. */
-const GAS = { grant: CON, period: 10n * CON, worker: 2n * CON } as const;
+/** Wei for gas and challenge bonds: in one grant, in one period, and with the stake of a worker or of a machine. */
+const GAS = { grant: CON, period: 10n * CON, worker: 2n * CON, machine: BigInt(MACHINE_GAS_CON + 2) * CON } as const;
 /** Accounts and followers that a validator records for one user in an hour; it pays their gas. */
 const RECORDS = { count: 200, ms: 3_600_000 } as const;
 /** Milliseconds in which an admitted transaction reaches geth. */
@@ -45,8 +48,7 @@ interface Pending {
   recordedAt: number[];
 }
 
-/** Clients classify a refused transaction by the first two words. */
-const denied = (why: string): Refusal => new Refusal(QUOTA_ERROR, `not authorized: ${why}`);
+const ONLY_WORK = "An invitation for machines can only run workers.";
 
 export const raising = (option: string): string =>
   `The network's administrator can raise it with \`conun network quota NAME ${option}\`.`;
@@ -76,6 +78,7 @@ export class ComputeQuota {
     // A validator's relay posts the segments of long runs from their users' accounts.
     const user = caller.user ?? access.ledger.state.accounts.get(from);
     if (user === undefined) return;
+    if (user.machines !== undefined) throw denied(ONLY_WORK);
     const [amount, { nonce }, hash] = [call.amount, tx, keccak256(raw as string)];
     await this.#inTurn(user, async (pending) => {
       // It may have come through another validator, and be counted already.
@@ -92,14 +95,23 @@ export class ComputeQuota {
     return this.#inTurn(user, (pending) => this.#bind(user, pending, account.toLowerCase()));
   }
 
-  /** Answers `conun_allowance` and `conun_follow`. Without a user, as on an open network, they do nothing. @throws Refusal */
-  async answer({ method, params }: Call, user: User | undefined): Promise<AllowanceGrant> {
+  /** Answers `conun_allowance`, `conun_join` and `conun_follow`. Without a user, as on an open network, they do nothing. @throws Refusal */
+  async answer({ method, params }: Call, { user, machine }: Standing): Promise<object> {
     if (user === undefined) return {};
     if (method === ALLOWANCE_METHOD) {
       const [request] = allowanceParams.safeParse(params).data ?? [];
       if (request === undefined) throw new Refusal(CODES.params, "an allowance has account, purpose and amount");
-      return this.#inTurn(user, (pending) => this.#grant(user, pending, request));
+      const isForWork = request.purpose !== "job" && machine !== undefined;
+      if (user.machines !== undefined && !isForWork) throw denied(`${ONLY_WORK} Use \`conun-worker join\`.`);
+      return this.#inTurn(user, (pending) => this.#grant(user, pending, request, machine?.owner));
     }
+    if (method === JOIN_METHOD) {
+      if (machine !== undefined) throw denied("This is one machine's own secret. Join with the invitation.");
+      return this.#inTurn(user, (pending) =>
+        joinMachine(this.#access, { user, params }, (record) => this.#record(pending, record)),
+      );
+    }
+    if (user.machines !== undefined) throw denied(ONLY_WORK);
     const [peer] = followParams.safeParse(params).data ?? [];
     if (peer === undefined) throw new Refusal(CODES.params, "a node id has 40 hexadecimal digits");
     await this.#inTurn(user, (pending) => this.#follow(user, pending, peer));
@@ -189,12 +201,20 @@ export class ComputeQuota {
     );
   }
 
-  async #grant(user: User, pending: Pending, request: z.output<typeof allowanceParams>[0]): Promise<AllowanceGrant> {
+  /** @param owner Of the machine that asks. */
+  async #grant(
+    user: User,
+    pending: Pending,
+    request: z.output<typeof allowanceParams>[0],
+    owner: string | undefined,
+  ): Promise<AllowanceGrant> {
     const { account, purpose } = request;
     const [client, period] = [await this.#client(), periodOf(user.per, this.#access.now())];
     const balance = await getBalance(client, { address: account as Address });
-    const drawn = totalOf(user, purpose, purpose === "stake" ? undefined : period);
-    let [amount, limit] = [GAS.grant, GAS.period];
+    const machine = this.#access.ledger.state.machines.get(owner ?? "");
+    const drawn = purpose === "stake" ? (machine?.staked ?? totalOf(user, purpose)) : totalOf(user, purpose, period);
+    let amount = GAS.grant;
+    let limit = GAS.period * BigInt(user.machines ?? 1);
     if (purpose === "job") {
       const left = await this.#requireRoom(user, pending, BigInt(request.amount));
       if (left === undefined || user.compute === null) return {};
@@ -203,7 +223,9 @@ export class ComputeQuota {
       if (amount <= 0n) return { available: toQuantity(min(left, fundable)) };
     } else if (purpose === "stake") {
       if (user.stake === null) throw denied("This invitation does not allow workers.");
-      [amount, limit] = [BigInt(request.amount) + GAS.worker - balance, BigInt(user.stake) + GAS.worker];
+      const gas = machine === undefined ? GAS.worker : GAS.machine;
+      amount = BigInt(request.amount) + gas - balance;
+      limit = BigInt(user.stake) + gas;
     }
     if (amount <= 0n) return {};
     if (drawn + amount > limit) {
@@ -219,7 +241,7 @@ export class ComputeQuota {
     }
     const { hash } = await sendRecord(
       client,
-      { kind: "grant", name: user.name, purpose },
+      { kind: "grant", name: user.name, purpose, owner },
       { transfer: [account, amount] },
     );
     return { hash };
@@ -237,6 +259,7 @@ export class ComputeQuota {
   }
 
   async #bind(user: User, pending: Pending, account: string): Promise<void> {
+    if (user.machines !== undefined) throw denied(ONLY_WORK);
     if (this.#access.ledger.state.accounts.get(account) === user) return;
     await this.#record(pending, { kind: "account", name: user.name, account });
   }
@@ -244,7 +267,7 @@ export class ComputeQuota {
   async #record(pending: Pending, record: AccessRecord): Promise<void> {
     const now = this.#access.now();
     pending.recordedAt = pending.recordedAt.filter((at) => now - at < RECORDS.ms);
-    if (pending.recordedAt.length >= RECORDS.count) {
+    if (pending.recordedAt.length >= RECORDS.count + (record.kind === "machine" ? MAX_MACHINES : 0)) {
       throw denied(`An invitation can use ${RECORDS.count} new accounts an hour.`);
     }
     pending.recordedAt.push(now);

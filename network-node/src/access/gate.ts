@@ -127,6 +127,7 @@ export class Gate {
     if (!access.wasRead) return refuse(response, 503, CODES.down, "this validator catches up with the chain");
     await abortable(access.time.sync(access.deployment), AbortSignal.timeout(COUNTING_MS)).catch(() => undefined);
     const users = user === undefined || user.isAdministrator ? access.ledger.state.users.values() : [user];
-    sendJson(response, 200, JSON.stringify(access.report(users, month === null ? undefined : Date.parse(month))));
+    const report = access.report(users, month === null ? undefined : Date.parse(month));
+    sendJson(response, 200, JSON.stringify({ ...report, caller: user?.name }));
   }
 }

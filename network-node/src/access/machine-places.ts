@@ -25,3 +25,11 @@ export function whyNoPlace(wanted: Omit<Machine, "staked">, known: Known): strin
   if (taken < user.machines) return undefined;
   return `The invitation "${user.name}" has no place for another machine: ${taken} of ${user.machines} have joined. The network's administrator can add one with \`conun network quota NAME --machines ${taken + 1}\`.`;
 }
+
+/** A name, with a number if another machine has it. */
+export function freeName(wanted: string, owner: string, known: Known): string {
+  const taken = new Set(othersThan(owner, known).map(({ name }) => name));
+  let name = wanted;
+  for (let number = 2; taken.has(name); number++) name = `${[...wanted].slice(0, 60).join("")}-${number}`;
+  return name;
+}

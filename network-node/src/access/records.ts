@@ -2,6 +2,7 @@
 // calldata of a call to the token, which ignores it. The call's event makes the record easy to find.
 import { createHash } from "node:crypto";
 import type { Address, Client, Hex, TxReceipt } from "@conun/sdk";
+import { MACHINE_NAME } from "@conun/sdk/internal/pools";
 import { concat, dataSlice, getAddress, hexlify, Interface, id, toUtf8Bytes, toUtf8String } from "ethers";
 import { z } from "zod";
 
@@ -21,8 +22,6 @@ const CALL_LENGTH = 2 + 2 * (4 + 64);
 /** Any script and spaces, but no control characters. */
 export const USER_NAME: RegExp = /^(?!\s)[^\p{C}\p{Zl}\p{Zp}]{1,64}(?<!\s)$/u;
 export const PEER_ID: RegExp = /^[\da-f]{40}$/;
-/** Like a host name. */
-export const MACHINE_NAME: RegExp = /^[\p{L}\p{N}][\p{L}\p{M}\p{N}._-]{0,63}$/u;
 /** The most members that a pool can have. */
 export const MAX_MACHINES = 256;
 

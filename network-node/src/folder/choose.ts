@@ -1,15 +1,18 @@
 import { basename, relative } from "node:path";
+import { readLogin } from "@conun/sdk/internal/node";
 import { networkError } from "../errors.ts";
 import { findFolders, type MemberFolder, openFolder } from "./folder.ts";
 
 /**
  * The members that a command may be about: those at a path, else those of this name below the current folder.
  *
- * @param wanted A folder, or the name of one; the current folder if left out.
+ * @param wanted A folder, or the name of one; if left out, the current folder, or else that of the administrator's login.
  * @throws NetworkError `MEMBER_FOLDER_INVALID` if there is none.
  */
 export async function foldersNamed(wanted?: string): Promise<[string, ...string[]]> {
-  const there = await findFolders(wanted ?? ".");
+  let there = await findFolders(wanted ?? ".");
+  const administered = there.length === 0 && wanted === undefined ? readLogin()?.folder : undefined;
+  if (administered !== undefined) there = await findFolders(administered, 0);
   const [first, ...more] = there.length > 0 ? there : (await findFolders(".")).filter((at) => basename(at) === wanted);
   if (first !== undefined) return [first, ...more];
   const message =

@@ -6,6 +6,7 @@ import { appFiles, cloneRelease, listen, placeOf, readApp, type Serving } from "
 import type { Access, Standing } from "../access/access.ts";
 import { ComputeQuota } from "../access/compute-quota.ts";
 import { Gate, liftInvitation } from "../access/gate.ts";
+import { keepPool } from "../access/pool-keeper.ts";
 import { StorageQuota } from "../access/storage-quota.ts";
 import type { MemberFolder } from "../folder/folder.ts";
 import { accountOf } from "../folder/keys.ts";
@@ -48,6 +49,8 @@ export interface GatewayOptions {
   readonly index?: (() => string | undefined) | undefined;
   /** Without it, everybody is admitted. */
   readonly access?: Access | undefined;
+  /** Hears that the network's pool could not be updated; that is tried again. */
+  readonly onPoolError?: ((error: unknown) => void) | undefined;
   /** How the member is. */
   readonly status: () => Status;
   readonly appRoute?: AppRoute | undefined;
@@ -162,10 +165,12 @@ export async function startGateway(options: GatewayOptions): Promise<Serving> {
   };
   server.on("upgrade", (request, socket, head) => void subscribe(request, socket, head).catch(() => socket.destroy()));
   const serving = await listen(server, ports.web, settings.listen);
+  const pool = access && keepPool({ access, self, connect: signer.connect, onError: options.onPoolError });
   return {
     ...serving,
     async stop() {
       gate?.stop();
+      pool?.stop();
       await signer.close();
       tls?.stop();
       await Promise.all([serving.stop(), heads.stop()]);

@@ -44,7 +44,7 @@ export async function answerRpc(request: IncomingMessage, response: ServerRespon
     usage.spend(RELAY_POINTS);
     const call = JSON.parse(json) as Call;
     if (call.method === RELAY_METHOD) return relay.answer(call, usage.client);
-    return Promise.resolve(quota?.answer(call, caller.user) ?? {}).then(
+    return Promise.resolve(quota?.answer(call, caller) ?? {}).then(
       (result) => ({ jsonrpc: "2.0", id, result }),
       (error: unknown) => refusalOf(id, error),
     );

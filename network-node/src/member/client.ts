@@ -29,6 +29,9 @@ export function authenticate(folder: MemberFolder, seats: readonly Seat[]): void
   }
 }
 
+/** As {@link authenticate}, to the validators that the folder knew last. */
+export const actAsFolder = (folder: MemberFolder): void => authenticate(folder, new Roster(folder).seats);
+
 /**
  * Where a member's commands find the chain: at its own node, then at the others that it knew last. A node that is not a
  * validator has no peers to pass transactions to, so it uses only the others.

@@ -1,4 +1,5 @@
 import { setTimeout as sleep } from "node:timers/promises";
+import { describeError } from "@conun/sdk";
 import { Access } from "../access/access.ts";
 import { keepClosed } from "../access/upkeep.ts";
 import { copyInPause } from "../backup/save.ts";
@@ -134,6 +135,7 @@ export async function startMember(options: MemberOptions): Promise<Member> {
     upgrades,
     chain,
     access,
+    onPoolError: (error) => logger.warn(`the network's pool was not updated: ${describeError(error).message}`),
     status,
     index: () => index?.url(),
     appRoute,

@@ -19,9 +19,9 @@ from .launcher import find_command
 from .receiving import error_of
 
 
-def ask(*arguments: str) -> dict[str, Any]:
+def ask(*arguments: str, group: str = "job") -> dict[str, Any]:
     """The JSON result of a command that has no events."""
-    words = [*find_command(), "job", *arguments, "--output", "json", "--log-format", "json"]
+    words = [*find_command(), group, *arguments, "--output", "json", "--log-format", "json"]
     ended = subprocess.run(words, stdin=subprocess.DEVNULL, capture_output=True)
     if ended.returncode == 0:
         return dict(json.loads(ended.stdout))
@@ -30,7 +30,7 @@ def ask(*arguments: str) -> dict[str, Any]:
             match json.loads(line):
                 case {"ok": False, "code": _} as failure:
                     raise error_of(failure)
-    raise ConunError(f"`conun job {arguments[0]}` failed: {ended.stderr.decode(errors='replace')}")
+    raise ConunError(f"`conun {group} {arguments[0]}` failed: {ended.stderr.decode(errors='replace')}")
 
 
 class Command:

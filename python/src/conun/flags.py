@@ -5,7 +5,7 @@ from collections.abc import Mapping
 from typing import Any
 
 from .budget import con_text, wei_of
-from .request import AMOUNTS, NEED_NATIVE, NEED_POOL, OPT_OUTS, SWITCHES, Request
+from .request import AMOUNTS, NEED_NATIVE, OPT_OUTS, SWITCHES, Request
 
 
 def flag_of(name: str, value: Any) -> str | None:
@@ -27,8 +27,6 @@ def request_flags(request: Mapping[str, Any]) -> list[str]:
         raise TypeError(f"There is no option {min(unknown)}=.")
     given = {name: flag for name, value in request.items() if (flag := flag_of(name, value))}
     for name in given:
-        if name in NEED_POOL and "pool" not in given:
-            raise TypeError(f'{name}=True needs a pool of workers that you trust: add pool="NAME".')
         if name in NEED_NATIVE and "native" not in given:
             raise TypeError(f"{name}= applies only to containers: add native=True.")
     flags = list(given.values())

@@ -92,7 +92,7 @@ def map(
 ) -> Results[Any]:
     """As Python's `map`, on other people's machines. Unless `private`, the function, its data and inputs are public.
 
-    budget: the most that it may cost, in CON. Needed unless the network's CON is play money.
+    budget: the most that it may cost, in CON. Needed unless the network's CON is play money or a lab's quota.
     network: its name; else the one that the command `conun` is configured with.
     files: a folder or a file that the function finds below /data.
     ordered: results come in the order of the inputs; else as they arrive.
@@ -103,7 +103,8 @@ def map(
     trial: the function runs on the first two inputs in a fork of this process, side effects included, and a
         `ResultMayDiffer` warns if the sandbox gives other results: before paying, unless tasks take seconds and the
         warning is not an error. False for none, or a time limit in seconds.
-    pool: the name or number of the pool whose members alone may run the tasks.
+    pool: the name or number of the pool whose members alone may run the tasks. Native and private jobs
+        default to a closed network's own.
     private: encrypts the function, files, inputs and results to the pool.
     native: runs the tasks in containers, with the declared packages, or else with your installed versions. Results
         then rest on trust in the pool and on spot checks, and there is no local trial.

@@ -14,9 +14,10 @@ from .budget import wei_of
 from .errors import Caller, CannotTravel
 from .flags import request_flags
 from .generators import Seed
+from .network_pool import require_network_pool
 from .packages import packages_for
 from .parcel import Parcel
-from .request import Request
+from .request import NEED_POOL, Request
 from .trial import DEFAULT_SECONDS
 
 SEED_BITS = 256
@@ -91,8 +92,12 @@ class JobOptions:
         if "--native" in flags:
             raise TypeError("Give native=True as an argument of its own.")
         check_allow_pickle(allow_pickle)
-        if allow_pickle:
+        network_flags = [] if network is None else ["--network", network]
+        needing = [name for name in NEED_POOL if request.get(name) and request.get("pool") is None]
+        if allow_pickle and (not needing or any(one.partition("=")[0] == "--pool" for one in flags)):
             require_pool(request.get("pool"), flags)
+        if needing:
+            require_network_pool(needing[0], [*flags, *network_flags])
         is_native = bool(request.get("native"))
         if is_native and seed == "index":
             raise ValueError('seed="index" would leave numpy unseeded in a container: give a number.')
@@ -100,7 +105,7 @@ class JobOptions:
             raise ValueError(f"trial must be True, False, or a time limit of at most {MAX_TRIAL_SECONDS} seconds.")
         return JobOptions(
             budget=None if budget is None else wei_of(budget),
-            network_flags=[] if network is None else ["--network", network],
+            network_flags=network_flags,
             files=None if files is None else Path(files).resolve(strict=True),
             progress=progress,
             flags=[*request_flags(request), *flags],

@@ -54,7 +54,7 @@ const lastAnswered = new WeakMap<object, string>();
  * @throws ConunError `INVITATION_REFUSED`, `NETWORK_UNREACHABLE`.
  */
 export async function getDirectory(
-  client: Pick<Client, "deployment"> & { readonly rpc?: { health(): readonly { readonly url: string }[] } | undefined },
+  client: Pick<Client, "deployment" | "rpc">,
   { signal }: { readonly signal?: AbortSignal | undefined } = {},
 ): Promise<Directory | undefined> {
   const preferred = lastAnswered.get(client);
@@ -62,11 +62,28 @@ export async function getDirectory(
     .map(({ url }) => url.replace(/\/(rpc)?$/, ""))
     .filter((url) => accessHeaders(url).authorization !== undefined)
     .sort((a, b) => Number(b === preferred) - Number(a === preferred));
+  const onAnswer = (url: string): void => void lastAnswered.set(client, url);
+  return fetchDirectory(validators, { market: client.deployment.market, onAnswer, signal });
+}
+
+interface FetchOptions {
+  /** The current one by default. */
+  readonly market?: Address;
+  readonly onAnswer?: (validator: string) => void;
+  readonly signal?: AbortSignal | undefined;
+}
+
+/** As {@link getDirectory}, from the first of these validators that serves one. */
+export async function fetchDirectory(
+  validators: readonly string[],
+  { market, onAnswer, signal }: FetchOptions,
+): Promise<Directory | undefined> {
+  const query = market === undefined ? "" : `?market=${market}`;
   let hasNone = validators.length === 0;
   let refusal: Error | undefined;
   for (const url of validators) {
     try {
-      const response = await fetchWithCredentials(`${url}${DIRECTORY_PATH}?market=${client.deployment.market}`, {
+      const response = await fetchWithCredentials(`${url}${DIRECTORY_PATH}${query}`, {
         signal: AbortSignal.any([AbortSignal.timeout(TIMEOUT_MS), ...(signal ? [signal] : [])]),
       });
       const text = await response.text();
@@ -75,7 +92,7 @@ export async function getDirectory(
       if (!response.ok) continue;
       const directory = JSON.parse(text) as Directory;
       if (![directory.users, directory.machines, directory.formerMachines].every(Array.isArray)) continue;
-      lastAnswered.set(client, url);
+      onAnswer?.(url);
       return directory;
     } catch {
       signal?.throwIfAborted();

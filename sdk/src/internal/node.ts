@@ -4,6 +4,9 @@ import type { readRecord } from "../requester/segments/record.ts";
 
 export { pinOfKey } from "../access/pinned-agent.ts";
 export { isTemporary, requirePrivate, temporaryBeside, writeAtomic, writePrivate } from "../node/atomic.ts";
+export { firstLine } from "../node/first-line.ts";
+export { saveInvitation } from "../node/invitations.ts";
+export { readLogin, saveLogin } from "../node/login.ts";
 export { isInside, misencodedName } from "../node/upload/paths.ts";
 export { thisUser } from "../node/user.ts";
 export { checkedSections } from "../requester/verify/python-result.ts";
@@ -17,3 +20,6 @@ export const readCheckedResults: typeof checkedResults = async (...asked) =>
 /** Loaded on demand: most users of this entry point never plan a job. */
 export const pipelines = (): Promise<typeof import("../requester/pipeline/pipeline.ts")> =>
   import("../requester/pipeline/pipeline.ts");
+
+/** Loaded on demand, because it needs ethers. */
+export const loginKeys = (): Promise<typeof import("../node/login-key.ts")> => import("../node/login-key.ts");

@@ -1,10 +1,12 @@
 // Like index.ts. It is separate because it loads ethers, which commands that only read their configuration do not need.
 
+export { availableQuota } from "../access/allowance.ts";
 export {
   DIRECTORY_PATH,
   type Directory,
   type DirectoryMachine,
   type DirectoryUser,
+  fetchDirectory,
   getDirectory,
 } from "../access/directory.ts";
 export { isStoppedByAdministrator } from "../access/stopped-jobs.ts";
@@ -21,6 +23,9 @@ export {
 } from "../logs/http.ts";
 export { childrenOf } from "../requester/children/find.ts";
 export { tasksHeldAfterStop } from "../requester/children/stop.ts";
+export { joinAsMachine, joinStatement, MACHINE_GAS_CON, MACHINE_NAME } from "../access/machines.ts";
+export { JOIN_METHOD } from "../access/methods.ts";
+export { getNetworkPool, type PoolNames, poolNamesOf } from "../pools/network-pool.ts";
 export { formerManagerOf } from "../requester/plan/pool-identity.ts";
 export { type Metering, mayBePublicContainer, meteringOf } from "../runtimes/metering.ts";
 export { fetchLiveness, sendHeartbeat } from "../storage/http/heartbeats.ts";

@@ -7,7 +7,7 @@ export {
   type Resumed,
   type StoredPosting,
 } from "../requester/posting/posting.ts";
-export { type Features, featuresOf, refusalOf } from "../requester/request/check.ts";
+export { type Features, featuresOf, refusalOf, usesNetworkPool } from "../requester/request/check.ts";
 export { inBytes, toOptions } from "../requester/request/convert.ts";
 export {
   FIELD_NAMES,

@@ -1,3 +1,4 @@
+import { join } from "node:path";
 import type { Eip1193Provider, Signer } from "ethers";
 import { LOCAL_CHAIN_ID } from "../client/client.ts";
 import { createClient } from "../client/create.ts";
@@ -16,10 +17,15 @@ import { takeTurnsBy } from "../requester/submit/turns.ts";
 import { openStorages, type StorageSource } from "../storage/storages.ts";
 import { assertKeyAllowed, developmentSigner } from "./devkeys.ts";
 import { type ContainerOptions, containerOptionsIn, withoutContainerOptions } from "./images/options.ts";
+import { unlockKeystore } from "./keystore.ts";
 import { LocalContainers } from "./local-containers.ts";
 import { LocalRuntime } from "./local-runtime.ts";
+import { readLogin } from "./login.ts";
+import { generatedPassword } from "./login-key.ts";
 import { openNetwork } from "./members.ts";
 import type { NetworkDefinition } from "./networks.ts";
+import { filePassword } from "./passwords.ts";
+import { conunPaths } from "./paths.ts";
 import { paymentTurn } from "./payment-turn.ts";
 import { isQuickToPin, pinCached } from "./pin-cached.ts";
 import { useProxy } from "./proxy.ts";
@@ -47,7 +53,7 @@ export class Conun extends BrowserConun {
   readonly #containers = new LocalContainers();
 
   /**
-   * Connects to a network.
+   * Connects to a network. Without `network` and `rpc`, it uses the network and the key of `conun login`.
    *
    * On the local chain a signer may be left out: the first development account signs. Publicly known keys are refused
    * everywhere else.
@@ -58,8 +64,11 @@ export class Conun extends BrowserConun {
    * const conun = await Conun.connect({ network: "local" });
    * const job = await conun.map("./primes.wasm", inputs, { budget: con("5") });
    */
-  static override async connect(options: NodeConnectOptions): Promise<Conun> {
+  static override async connect(
+    given: NodeConnectOptions | Omit<NetworkConnectOptions, "network" | "rpc"> = {},
+  ): Promise<Conun> {
     await useProxy();
+    const options = "network" in given || "rpc" in given ? given : await withLogin(given);
     const resolved = "network" in options ? await resolve(options) : options;
     const signer: Signer | Eip1193Provider | undefined = resolved.signer;
     const client = await createClient(resolved);
@@ -129,6 +138,19 @@ export class Conun extends BrowserConun {
   override async close(): Promise<void> {
     await Promise.all([this.#runtime.stop(), this.#containers.close(), super.close()]);
   }
+}
+
+/** Adds what `conun login` has saved. CONUN_NETWORK and CONUN_PASSWORD_FILE apply as they do to commands. */
+async function withLogin(options: Omit<NetworkConnectOptions, "network">): Promise<NetworkConnectOptions> {
+  const { CONUN_NETWORK: named, CONUN_PASSWORD_FILE: passwordFile } = process.env;
+  const network = named || readLogin()?.network;
+  if (network === undefined) {
+    throw failure("NETWORK_UNKNOWN", "No network was given.", { hint: "Give `network`, or run `conun login`." });
+  }
+  if (options.signer !== undefined || network === "local") return { ...options, network };
+  const keystore = join(conunPaths().config, "wallet.json");
+  const passwords = [() => generatedPassword(keystore), ...(passwordFile ? [filePassword(passwordFile)] : [])];
+  return { ...options, network, signer: await unlockKeystore(keystore, passwords) };
 }
 
 async function resolve({ network, ...options }: NetworkConnectOptions): Promise<RpcOptions> {

@@ -3,6 +3,7 @@ import { type ReadOptions, readContract } from "../client/read.ts";
 import { failure } from "../errors/failure.ts";
 import { type Address, address, NOBODY, sameAddress } from "../protocol/primitives.ts";
 import { getPoolsContract } from "./contract.ts";
+import type { getNetworkPool } from "./network-pool.ts";
 import { type PoolReference, parsePoolReference, splitManager } from "./reference.ts";
 
 /** A named group of stake owners. Only their workers can claim a job that names the pool. */
@@ -44,7 +45,11 @@ async function readPools(client: Client, first: number, count: number, options: 
   return pools.map((pool) => ({ ...pool, nextManager: pool.nextManager === NOBODY ? undefined : pool.nextManager }));
 }
 
-/** The number of a pool. A name is looked up among one manager's pools only; a plain number is not looked up. */
+/** A closed network's own pool. Its reader is loaded on demand. */
+export const networkPoolOf: typeof getNetworkPool = async (client, signal) =>
+  (await import("./network-pool.ts")).getNetworkPool(client, signal);
+
+/** The number of a pool. A name is one of the manager's pools, or else the network's own; a plain number is not looked up. */
 export async function poolId(client: Client, parameters: PoolParameters): Promise<number> {
   const { pool, manager = client.address, ...options } = parameters;
   const expected = splitManager(pool);
@@ -56,16 +61,19 @@ export async function poolId(client: Client, parameters: PoolParameters): Promis
   const name = parsePoolReference(pool);
   if (typeof name === "number") return name;
   const contract = await getPoolsContract(client, options);
-  if (manager === undefined) {
-    throw failure("POOL_UNKNOWN", `The name "${name}" refers to a pool of the signer's, and there is no signer.`);
-  }
-  const id = await readContract(client, contract, "poolOf", { manager, name }, options);
-  if (id === 0) throw failure("POOL_UNKNOWN", `${manager} manages no pool named "${name}".`);
-  return id;
+  const id = manager === undefined ? 0 : await readContract(client, contract, "poolOf", { manager, name }, options);
+  if (id !== 0) return id;
+  const shared = await networkPoolOf(client, options.signal);
+  if (shared?.name === name) return shared.id;
+  const message =
+    manager === undefined
+      ? `The name "${name}" refers to a pool of the signer's, and there is no signer.`
+      : `${manager} manages no pool named "${name}".`;
+  throw failure("POOL_UNKNOWN", message, shared && { hint: `The network's pool is named ${shared.name}.` });
 }
 
 /**
- * Any pool by its number, or one of the signer's own by its name.
+ * Any pool by its number, or one of the signer's own or a closed network's by its name.
  *
  * @throws ConunError `POOL_UNKNOWN`, `POOLS_UNSUPPORTED`, `ARGUMENT_INVALID`.
  * @example const { id } = await findPool(client, { pool: "lab" });

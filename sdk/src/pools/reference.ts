@@ -1,7 +1,7 @@
 import { failure } from "../errors/failure.ts";
 import { type Address, address } from "../protocol/primitives.ts";
 
-/** A pool's number (also as decimal text), `NUMBER@MANAGER` to require its manager's address, or the name of a pool that the signer manages. */
+/** A pool's number (also as decimal text), `NUMBER@MANAGER` to require its manager's address, or the name of a pool that the signer manages or of a closed network's own. */
 export type PoolReference = number | string;
 
 const MAX_POOL = 2 ** 32 - 1;

@@ -63,6 +63,8 @@ export interface UserUsage {
   readonly outputQuota: number | null;
   /** The stake that its workers may draw; null if it may not run workers. */
   readonly stake: string | null;
+  /** For an invitation for machines: how many it admits. */
+  readonly machines?: number | undefined;
   /** How long its finished tasks ran. Undefined from an older validator, and from one that is still counting. */
   readonly time?:
     | {
@@ -80,5 +82,7 @@ export interface UsageReport {
   readonly closed: boolean;
   /** The newest block that the report reflects. */
   readonly block: number;
+  /** The user who has asked; absent for a validator. */
+  readonly caller?: string | undefined;
   readonly users: readonly UserUsage[];
 }

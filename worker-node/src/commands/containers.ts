@@ -1,43 +1,73 @@
 import type { Settings } from "@conun/cli-kit";
+import { getNetworkPool } from "@conun/sdk/internal/pools";
 import { changeConfig } from "../config/edit.ts";
 import { loadAgain } from "../config/load.ts";
 import { workerError } from "../errors.ts";
-import type { CommandContext } from "./context.ts";
+import { allowsContainers } from "../strategy/container-policy.ts";
+import { type CommandContext, reading } from "./context.ts";
 
 const RESTART = "Restart the worker to apply this.";
+export const TRUSTS_INVITED: string =
+  "Containers are on for every user whom the network's administrator invites, now or later, until that invitation ends.\n" +
+  "They get no network and none of your files, but share this machine's kernel. To end this: conun-worker containers off";
 
 export interface AllowOptions {
-  readonly pool: readonly string[];
-  readonly requester: readonly string[];
+  readonly invited?: boolean;
+  readonly pool?: readonly string[];
+  readonly requester?: readonly string[];
   readonly gpu?: readonly string[];
 }
 
 /** Adds pools, requesters and GPUs to the `containers` section of the configuration file. */
-export async function containersAllow(context: CommandContext, { pool, requester, gpu }: AllowOptions): Promise<void> {
+export async function containersAllow(context: CommandContext, options: AllowOptions): Promise<void> {
+  const { pool = [], requester = [], gpu } = options;
+  const needsLists = !options.invited || pool.length + requester.length > 0;
+  if (needsLists && (pool.length === 0 || requester.length === 0)) {
+    throw workerError("USAGE", "Give both --pool and --requester, or on a closed network --invited.");
+  }
+  if (options.invited) await requireNetworkPool(context);
   const before = context.loaded.config.containers;
   const name = pool.find((one) => !/^\d+$/.test(one));
   if (name !== undefined) {
     throw workerError("USAGE", `--pool takes a pool's number, not "${name}": see \`conun pool list\`.`);
   }
-  const { pools, requesters, gpus } = await change(context, {
+  const { pools, requesters, gpus, invited } = await change(context, {
+    "containers.invited": options.invited,
     "containers.pools": [...new Set([...before.pools, ...pool.map(Number)])],
     "containers.requesters": [...new Set([...before.requesters, ...requester.map((one) => one.toLowerCase())])],
     "containers.gpus": gpu && [...new Set([...before.gpus, ...gpu])],
   });
-  context.out.result(
-    { pools, requesters, gpus },
-    `Containers are on in pool ${pools.join(", ")} for ${requesters.join(", ")}.\n` +
-      `Check this machine with \`conun-worker doctor${gpus.length > 0 ? " --gpu" : ""}\`. ${RESTART}`,
-  );
+  const lines = [
+    ...(invited ? [TRUSTS_INVITED] : []),
+    ...(pools.length > 0 ? [`Containers are on in pool ${pools.join(", ")} for ${requesters.join(", ")}.`] : []),
+    `Check this machine with \`conun-worker doctor${gpus.length > 0 ? " --gpu" : ""}\`. ${RESTART}`,
+  ];
+  context.out.result({ pools, requesters, gpus, invited }, lines.join("\n"));
+}
+
+/** @returns The name of the network's own pool. @throws WorkerError USAGE if it has none. */
+export async function requireNetworkPool(context: CommandContext): Promise<string> {
+  const pool = await reading(context, (client) => getNetworkPool(client, context.signal));
+  if (pool !== undefined) return pool.name;
+  throw workerError("USAGE", "This network has no pool of its own, so it has no invited users' containers to allow.", {
+    hint: "A closed network gets one with its first `conun network invite NAME --machines N`.",
+  });
 }
 
 export async function containersOff(context: CommandContext): Promise<void> {
-  const { pools, requesters, gpus } = await change(context, { "containers.pools": [], "containers.requesters": [] });
-  const isOverridden = pools.length > 0 && requesters.length > 0;
-  const text = isOverridden
-    ? "The file is changed, but CONUN_CONTAINERS_POOLS and CONUN_CONTAINERS_REQUESTERS keep containers on."
-    : `Containers are off. ${RESTART}`;
-  context.out.result({ pools, requesters, gpus }, text);
+  const containers = await change(context, {
+    "containers.pools": [],
+    "containers.requesters": [],
+    // An earlier release refuses a file with this key.
+    "containers.invited": context.loaded.config.containers.invited ? false : undefined,
+  });
+  const { pools, requesters, gpus, invited } = containers;
+  const isOverridden = allowsContainers({ containers });
+  const cause = invited
+    ? "CONUN_CONTAINERS_INVITED keeps"
+    : "CONUN_CONTAINERS_POOLS and CONUN_CONTAINERS_REQUESTERS keep";
+  const text = isOverridden ? `The file is changed, but ${cause} containers on.` : `Containers are off. ${RESTART}`;
+  context.out.result({ pools, requesters, gpus, invited }, text);
 }
 
 async function change({ loaded }: CommandContext, settings: Settings) {

@@ -1,99 +1,125 @@
-import { randomBytes } from "node:crypto";
 import { existsSync } from "node:fs";
-import { dirname, join } from "node:path";
-import { withClient } from "@conun/cli-kit";
-import { ConunError, failure, formatCon, getAllotmentOf, getOwnerOf } from "@conun/sdk";
-import { writePrivate } from "@conun/sdk/internal/node";
-import { drawAllowance, getUsage } from "@conun/sdk/members";
-import { createKeystore, filePassword, keystoreAddress } from "@conun/sdk/node";
-import { VoidSigner } from "ethers";
+import type { Settings } from "@conun/cli-kit";
+import { failure, getAllotmentOf, getOwnerOf } from "@conun/sdk";
+import { MACHINE_GAS_CON } from "@conun/sdk/internal/pools";
+import { getUsage } from "@conun/sdk/members";
+import { createKeystore, filePassword } from "@conun/sdk/node";
 import { changeConfig } from "../config/edit.ts";
-import { loadAgain } from "../config/load.ts";
+import { type LoadedConfig, loadAgain } from "../config/load.ts";
+import { allowsContainers } from "../strategy/container-policy.ts";
+import { requireNetworkPool, TRUSTS_INVITED } from "./containers.ts";
 import { type CommandContext, networkOf, reading } from "./context.ts";
 import { initialise } from "./initialise.ts";
+import { joinMachine, untilInPool } from "./join-machine.ts";
 import { hasOperator, operatorAddress } from "./operator.ts";
+import { serviceInstall } from "./service.ts";
 import { passwordBeside } from "./service-password.ts";
-import { stakeSetup } from "./stake.ts";
 import { scopesOf } from "./stake-allocation.ts";
+import { ensurePassword, QUICK_KEYSTORE, silent, stakeFromInvitation } from "./stake-wallet.ts";
 import { startCommand } from "./start.ts";
+import { localState } from "./status.ts";
 
 const DRAIN_SECONDS = 30;
 
+export interface NetworkOptions {
+  readonly name?: string;
+  readonly containers?: boolean;
+  readonly service?: boolean;
+}
+
 /** Makes keys and configuration, draws gas and stake from an invitation, and runs the worker. Finished steps are skipped. */
-export async function joinNetwork(given: CommandContext, invitation: string): Promise<void> {
-  const { out, signal } = given;
-  const invited = { ...given, loaded: loadAgain(given.loaded, { network: invitation }) };
-  const { members = [] } = await networkOf(invited.loaded, invited);
-  const { users } = await getUsage([invited.loaded.config.network, ...members.map(({ url }) => url)], { signal });
-  const stake = users[0]?.stake;
-  if (stake == null) {
-    const hint = "The network's administrator can allow them: conun network quota NAME --worker";
-    throw failure("QUOTA_EXCEEDED", "This invitation does not allow workers.", { hint });
+export async function joinNetwork(given: CommandContext, invitation: string, options: NetworkOptions): Promise<void> {
+  const { out } = given;
+  const invited = withSettings(given, { network: invitation });
+  const { user, stake, isForMachines } = await termsOf(invited);
+  if (options.containers) await requireNetworkPool(invited);
+  const key = await ensureOperator(invited.loaded);
+  const machine = isForMachines
+    ? await joinMachine(withSettings(invited, key), { invitation, user, name: options.name })
+    : undefined;
+  const context = await configure(invited, {
+    ...key,
+    network: machine?.invitation ?? invitation,
+    "containers.invited": options.containers,
+    "stake.follow_upgrades": machine && true,
+  });
+  if (!(await isFunded(context))) {
+    if (machine === undefined) await stakeFromInvitation(context, stake);
+    else {
+      out.note("setting this machine up");
+      await stakeFromInvitation(silent(context), stake, String(MACHINE_GAS_CON));
+    }
   }
-  const context = await configure(invited, invitation);
-  if (!(await isStaked(context))) await stakeFromInvitation(context, BigInt(stake));
-  out.note(nextSteps(await ownerOf(context)));
+  out.note(machine === undefined ? await nextSteps(context) : await untilInPool(context, machine));
+  const { config } = context.loaded;
+  if (config.containers.invited) out.note(TRUSTS_INVITED);
+  else if (machine !== undefined && !allowsContainers(config)) {
+    out.note("Containers are off. To run those of all invited users: conun-worker containers allow --invited");
+  }
+  if (options.service) return serviceInstall(context, { drainSeconds: DRAIN_SECONDS });
+  if (machine !== undefined && (await localState(context)).running) {
+    return out.result({ name: machine.name }, "Its worker is already running. Restart it to apply a change.");
+  }
   await startCommand(context, { drainSeconds: DRAIN_SECONDS });
 }
 
-const nextSteps = (owner: string | undefined): string =>
-  [
+const withSettings = (context: CommandContext, settings: Settings): CommandContext => ({
+  ...context,
+  loaded: loadAgain(context.loaded, settings),
+});
+
+async function termsOf(context: CommandContext): Promise<{ user: string; stake: bigint; isForMachines: boolean }> {
+  const { loaded, signal } = context;
+  const { members = [] } = await networkOf(loaded, context);
+  const { users, caller } = await getUsage([loaded.config.network, ...members.map(({ url }) => url)], { signal });
+  const own = users.find(({ name }) => name === caller) ?? users[0];
+  if (own?.stake == null) {
+    const hint = "Ask the network's administrator for one that does: conun network invite NAME --worker --machines N";
+    throw failure("QUOTA_EXCEEDED", "This invitation does not allow workers.", { hint });
+  }
+  return { user: own.name, stake: BigInt(own.stake), isForMachines: own.machines !== undefined };
+}
+
+async function nextSteps(context: CommandContext): Promise<string> {
+  const operator = await operatorAddress(context.loaded);
+  const owner = await reading(context, (client) => getOwnerOf(client, { operator, signal: context.signal }));
+  const allow =
+    "For its container jobs, then run the `conun-worker containers allow` command that the manager is shown, and restart the worker.";
+  return [
     "Set up. From now on, `conun-worker start` or `conun-worker service install` runs this worker.",
     `To work in a pool, ask its manager to run: conun pool add POOL ${owner ?? "OWNER"}`,
-    "For its container jobs, then run the `conun-worker containers allow` command that the manager is shown, and restart the worker.",
+    ...(context.loaded.config.containers.invited ? [] : [allow]),
   ].join("\n");
-
-async function ownerOf(context: CommandContext): Promise<string | undefined> {
-  const operator = await operatorAddress(context.loaded);
-  return reading(context, (client) => getOwnerOf(client, { operator, signal: context.signal }));
 }
 
-/** A password that nobody has to know: it is kept beside the key, where a service finds it. */
-async function ensurePassword(file: string): Promise<string> {
-  if (!existsSync(file)) await writePrivate(file, `${randomBytes(24).toString("base64url")}\n`, false);
-  return file;
+/** Makes the operator's key unless there is one. @returns The setting with which it opens. */
+async function ensureOperator(loaded: LoadedConfig): Promise<Settings> {
+  const named = loaded.config.key.password_file;
+  const beside = passwordBeside(loaded);
+  if (!hasOperator(loaded)) {
+    const isGenerated = named === undefined && !existsSync(beside);
+    const password = filePassword(named ?? (await ensurePassword(beside)));
+    await createKeystore(loaded.keyFile, [password], isGenerated ? QUICK_KEYSTORE : {});
+  }
+  return { "key.password_file": named ?? (existsSync(beside) ? beside : undefined) };
 }
 
-async function configure(context: CommandContext, invitation: string): Promise<CommandContext> {
-  const { loaded } = context;
-  const file = hasOperator(loaded)
-    ? undefined
-    : (loaded.config.key.password_file ?? (await ensurePassword(passwordBeside(loaded))));
-  const settings = { network: invitation, "key.password_file": file };
-  const password = file === undefined ? [] : [filePassword(file)];
-  const { configFile, madeConfig } = await initialise(context, { password, settings });
+/** The file is written only now, so that a machine that was refused keeps no invitation. */
+async function configure(given: CommandContext, settings: Settings): Promise<CommandContext> {
+  const context = withSettings(given, { network: settings.network });
+  const { configFile, madeConfig } = await initialise(context, { password: [], settings });
   if (!madeConfig) await changeConfig(configFile, settings);
-  return { ...context, loaded: loadAgain(loaded) };
+  return withSettings(context, {});
 }
 
-async function isStaked(context: CommandContext): Promise<boolean> {
-  const [operator, { signal }] = [await operatorAddress(context.loaded), context];
-  const allotments = await reading(context, (client) =>
-    Promise.all(
+/** Gas comes last, so a run that was interrupted may have left stake without it. */
+async function isFunded(context: CommandContext): Promise<boolean> {
+  const { signal } = context;
+  const operator = await operatorAddress(context.loaded);
+  return reading(context, async (client) => {
+    const allotments = await Promise.all(
       scopesOf(client.deployment).map(({ address }) => getAllotmentOf(client, { operator, market: address, signal })),
-    ),
-  );
-  return allotments.every((id) => id !== 0);
-}
-
-/** The stake gets a wallet of its own, so that the user's wallet needs no password and is never spent from. */
-async function stakeFromInvitation(context: CommandContext, amount: bigint): Promise<void> {
-  const { loaded, out, signal } = context;
-  const wallet = join(dirname(loaded.keyFile), "stake-wallet.json");
-  const walletPasswordFile = await ensurePassword(join(dirname(loaded.keyFile), "stake-wallet-password"));
-  const password = [filePassword(walletPasswordFile)];
-  const owner = await (existsSync(wallet) ? keystoreAddress : createKeystore)(wallet, password);
-  const { rpc, deployment } = await networkOf(loaded, context);
-  await withClient({ rpc, deployment, signer: new VoidSigner(owner), signal }, (client) =>
-    drawAllowance(client, { purpose: "stake", amount, signal }),
-  ).catch((error: unknown) => {
-    // An interrupted run may have staked it already. If not, the next step says what is missing.
-    if (!(error instanceof ConunError) || error.code !== "QUOTA_EXCEEDED") throw error;
-    out.note(`${error.message} Each worker needs an invitation of its own.`);
+    );
+    return allotments.every((id) => id !== 0) && (await client.provider.getBalance(operator)) > 0n;
   });
-  // The command has one result: that the worker runs.
-  const quiet = { ...context, yes: true, out: { ...out, result: () => undefined } };
-  await stakeSetup(quiet, formatCon(amount), { wallet, walletPasswordFile });
-  out.note(`${owner} has staked ${formatCon(amount)} CON.`);
-  out.note(`For \`stake\` commands, add: --wallet ${wallet} --wallet-password-file ${walletPasswordFile}`);
 }

@@ -126,6 +126,8 @@ export function createProgram(signal: AbortSignal, exit: (code: number) => void)
     .option("--code-file <file>", "file that contains the join code")
     .option("--group <name>", "group in fleet.toml that sets when this machine may compute")
     .option("--name <name>", "display name of this machine; default: its host name")
+    .option("--containers", "with an invitation: run the containers of all invited users")
+    .option("--service", "with an invitation: run the worker as a service that starts at boot")
     .option("--log-level <level>", "trace, debug, info, warn, error or silent")
     .action(act(async () => (await import("./join.ts")).joinCommand));
   program
@@ -163,8 +165,9 @@ function addContainers(containers: Command, act: Actions<CommandContext>): void 
   containers
     .command("allow")
     .description("run the container jobs that these requesters post to these pools; allow only people you trust")
-    .requiredOption("--pool <number>", "a pool's number (repeatable)", collect)
-    .requiredOption("--requester <address>", "a requester (repeatable)", collect)
+    .option("--invited", "on a closed network: all invited users, in the network's pool")
+    .option("--pool <number>", "a pool's number (repeatable)", collect)
+    .option("--requester <address>", "a requester (repeatable)", collect)
     .option("--gpu <device>", "offer a GPU by its CDI name, or all NVIDIA cards with `all` (repeatable)", collect)
     .action(act(async () => (await import("./containers.ts")).containersAllow));
   containers

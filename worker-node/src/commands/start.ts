@@ -114,6 +114,9 @@ async function serve(
         latest = await networkOf(loaded, { out: { note: (text) => log.debug(text) }, signal });
         return latest.deployment;
       },
+      ...(loaded.config.stake.follow_upgrades && {
+        moveStake: async (_, signal) => (await import("./stake-wallet.ts")).moveMachineStake({ ...context, signal }),
+      }),
     },
     dataDir: loaded.stateDir,
     lockDir: loaded.lockDir,

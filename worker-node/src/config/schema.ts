@@ -153,10 +153,12 @@ export const configSchema = z
       .prefault({}),
     containers: z
       .strictObject({
-        /** Numbers of the pools whose container jobs run here. Containers are off unless `containers.requesters` is set too. */
+        /** Numbers of the pools whose container jobs run here. It applies together with `containers.requesters`. */
         pools: listOf(pool).default([]),
         /** The requesters whose containers run here. Anybody can post a job to a pool, so name only people you trust. */
         requesters: listOf(address).default([]).transform(lower),
+        /** On a closed network, also run the containers that any user with a valid invitation posts to the network's pool. */
+        invited: flag.default(false),
         /** Memory for all container tasks together. Default: half of the machine's. */
         memory_mib: count.default(Math.floor(totalmem() / MIB / 2)),
         /** Maximum disk limit of a container task. */
@@ -192,6 +194,8 @@ export const configSchema = z
       .prefault({}),
     stake: z
       .strictObject({
+        /** Move the stake to the new market after an upgrade, with the wallet that `join` has made. `join` sets this for a lab's machines. */
+        follow_upgrades: flag.default(false),
         /** Maximum CON reserved for one batch. */
         max_per_batch: limit,
         /**

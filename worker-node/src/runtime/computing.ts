@@ -10,6 +10,7 @@ import { thisMachine } from "../idle/machine.ts";
 import { rulesOf } from "../idle/rules.ts";
 import type { Counts } from "../monitor/counts.ts";
 import { MeteredComputer } from "../monitor/metered-computer.ts";
+import type { DirectoryWatch } from "../services/directory-watch.ts";
 import type { Keeper } from "../store/keeper.ts";
 import type { Notes } from "../store/notes.ts";
 import type { Policy } from "../strategy/policy.ts";
@@ -29,6 +30,7 @@ interface Given {
   readonly counts: Counts;
   readonly database: DatabaseSync;
   readonly dataDir: string;
+  readonly directory: () => DirectoryWatch;
   readonly idleMs: number | undefined;
   readonly keeper: Pick<Keeper, "neighbours">;
   readonly log: Logger;
@@ -67,14 +69,14 @@ function runnerOf(pool: Runner, containers: Containers): Runner {
 
 /** Makes what runs tasks: this machine's processes, the gate that holds them, and other machines where there is a fleet. */
 export function openComputing({ cacheDir, config, counts, dataDir, modules, signal, wake, works, ...given }: Given) {
-  const { idleMs, keeper, log, policy } = given;
+  const { directory, idleMs, keeper, log, policy } = given;
   const { cores, max_memory_mib: memoryMiB, replay_share: share } = config.work;
   const pool = (modules.pool ?? createPool)({ size: cores, memoryMiB: memoryMiB + 64, cache: cacheDir, idleMs });
   const traces = new TracePool({ size: cores, memoryBytes: snapshotBytes(config), cache: cacheDir, idleMs });
   const replay = poolReplay(pool);
   const hardware = modules.hardware?.(poolExecute(pool)) ?? poolExecute(pool);
   const soundness = new Soundness({ passes: () => passesSelfTest(pool, hardware, signal), dataDir, log, signal, wake });
-  const containers = new Containers({ config, dataDir, log, policy, wake });
+  const containers = new Containers({ config, dataDir, directory, log, policy, wake });
   const ownGate = new RunGate({
     ...{
       rules: rulesOf(config.run),

@@ -6,6 +6,7 @@ import type { Logger } from "pino";
 import { Component } from "../component.ts";
 import type { Config } from "../config/schema.ts";
 import { workerError } from "../errors.ts";
+import type { DirectoryWatch } from "../services/directory-watch.ts";
 import { steadyNow } from "../steady-time.ts";
 import { allowsContainers, judgeContainerJob, judgeContainerProgram } from "../strategy/container-policy.ts";
 import type { Policy } from "../strategy/policy.ts";
@@ -68,6 +69,7 @@ export async function openContainers(
 interface ContainersParts {
   readonly config: Config;
   readonly policy: Policy;
+  readonly directory: () => Pick<DirectoryWatch, "current" | "refresh">;
   readonly dataDir: string;
   readonly log: Logger;
   readonly wake: () => void;
@@ -128,7 +130,7 @@ export class Containers extends Component<ContainersParts> implements WorkerRunt
   /** Whether a task of a batch could resume after a restart. */
   hasCheckpoint({ id, spec }: Pick<JobView, "id" | "spec">, batch: bigint): boolean {
     const runtime = this.#runtime;
-    if (runtime === undefined || judgeContainerJob(spec, this.parts.config) !== undefined) return false;
+    if (runtime === undefined || this.#judge(spec) !== undefined) return false;
     const { firstTask, count } = batchRange(spec, batch);
     return Array.from({ length: count }, (_, i) => taskKey(id, firstTask + BigInt(i))).some((key) =>
       runtime.hasCheckpoint(key),
@@ -140,7 +142,12 @@ export class Containers extends Component<ContainersParts> implements WorkerRunt
   }
 
   async refusalOf(spec: JobSpec, program: Uint8Array): Promise<Refusal | undefined> {
-    const refusal = judgeContainerJob(spec, this.parts.config);
+    const { config, directory } = this.parts;
+    // The requester may have been invited a moment ago. Without an answer, a claim from before a restart must stay.
+    if (config.containers.invited && this.#judge(spec) !== undefined && !(await directory().refresh())) {
+      return refuse("containers-unavailable", "No validator says who is invited.");
+    }
+    const refusal = this.#judge(spec);
     if (refusal !== undefined) return refusal;
     await this.#test();
     const { status } = this;
@@ -154,6 +161,11 @@ export class Containers extends Component<ContainersParts> implements WorkerRunt
   async load(program: Uint8Array, options: LoadOptions): Promise<Executable> {
     if (this.#runtime === undefined) throw workerError("HOST_FAILURE", "Containers are not available.");
     return this.#runtime.load(program, options);
+  }
+
+  #judge(spec: JobSpec): Refusal | undefined {
+    const { config, directory } = this.parts;
+    return judgeContainerJob(spec, config, config.containers.invited ? directory().current : undefined);
   }
 
   async #test(): Promise<void> {

@@ -16,7 +16,7 @@ export class DirectoryWatch
   current: Directory | undefined;
   #users = new Map<string, DirectoryUser>();
   #askedAt = Number.NEGATIVE_INFINITY;
-  #isReading = false;
+  #reading: Promise<boolean> | undefined;
 
   /** The user who pays for jobs from an account. */
   userOf(account: string): DirectoryUser | undefined {
@@ -36,18 +36,29 @@ export class DirectoryWatch
   }
 
   round(): void {
-    const { log, market, signal } = this.parts;
-    const [job] = market.jobs;
-    if (this.#isReading || steadyNow() < this.#askedAt + REFRESH_MS[job === undefined ? "idle" : "busy"]) return;
-    this.#isReading = true;
+    const [job] = this.parts.market.jobs;
+    if (steadyNow() >= this.#askedAt + REFRESH_MS[job === undefined ? "idle" : "busy"]) this.#reading ??= this.#ask();
+  }
+
+  /** Waits for a copy that is newer than this call. @returns False if no validator answers. */
+  async refresh(): Promise<boolean> {
+    await this.#reading;
+    this.#reading ??= this.#ask();
+    return this.#reading;
+  }
+
+  async #ask(): Promise<boolean> {
+    const { log, signal } = this.parts;
     this.#askedAt = steadyNow();
-    void this.#read()
-      .catch((error: unknown) => {
-        if (!signal.aborted) log.debug({ error: describeError(error) }, "the network's directory could not be read");
-      })
-      .finally(() => {
-        this.#isReading = false;
-      });
+    try {
+      await this.#read();
+      return true;
+    } catch (error) {
+      if (!signal.aborted) log.debug({ error: describeError(error) }, "the network's directory could not be read");
+      return false;
+    } finally {
+      this.#reading = undefined;
+    }
   }
 
   async #read(): Promise<void> {

@@ -1,5 +1,6 @@
 import { duration } from "@conun/cli-kit";
-import type { JobSpec } from "@conun/sdk";
+import type { Address, JobSpec } from "@conun/sdk";
+import type { Directory } from "@conun/sdk/internal/pools";
 import { decodeExtension } from "@conun/sdk/protocol";
 import { CONTAINER_STEPS_PER_SECOND, type ContainerProgram, containerTraits } from "@conun/sdk/runtimes";
 import type { Config } from "../config/schema.ts";
@@ -11,13 +12,29 @@ const GIB = 2 ** 30;
 
 /** Whether the owner has turned containers on. */
 export const allowsContainers = ({ containers }: Pick<Config, "containers">): boolean =>
-  containers.pools.length > 0 && containers.requesters.length > 0;
+  containers.invited || (containers.pools.length > 0 && containers.requesters.length > 0);
+
+/** Whether the owner trusts an account because its user has a valid invitation. */
+export function trustsAsInvited(
+  account: string,
+  { containers }: Pick<Config, "containers">,
+  directory: Directory | undefined,
+): boolean {
+  if (!containers.invited || directory === undefined) return false;
+  const wanted = account.toLowerCase() as Address;
+  return directory.users.some(({ state, accounts }) => state === "active" && accounts.includes(wanted));
+}
 
 /** Whether the owner lets this job run a container; undefined if so. */
-export function judgeContainerJob(spec: JobSpec, { containers }: Pick<Config, "containers">): Refusal | undefined {
+export function judgeContainerJob(
+  spec: JobSpec,
+  { containers }: Pick<Config, "containers">,
+  directory?: Directory,
+): Refusal | undefined {
   if (!restsOnPool(spec)) return refuse("not-deterministic", "it needs a pool, one replica and no resolver");
   const { pool } = decodeExtension(spec);
   if (containers.pools.includes(pool) && containers.requesters.includes(spec.requester.toLowerCase())) return undefined;
+  if (pool === directory?.pool?.id && trustsAsInvited(spec.requester, { containers }, directory)) return undefined;
   return refuse("containers-off", `pool ${pool}, requester ${spec.requester}`);
 }
 

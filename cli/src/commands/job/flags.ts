@@ -53,7 +53,7 @@ const HELP: Record<FieldName, readonly [description: string, placeholder?: strin
   keeper: ["use no storage attester: pay for results without a storage receipt for their outputs"],
   prepaid: ["pay from the prepaid balance; the unspent budget returns to it"],
   pool: [
-    "only members of this pool may run the tasks: its number, NUMBER@MANAGER, or the name of one of your own",
+    "only members of this pool may run the tasks: its number, NUMBER@MANAGER, or the name of your own or the network's, which is the default for container and private jobs",
     "pool",
   ],
   private: ["encrypt program, files, inputs and results to the pool's members"],

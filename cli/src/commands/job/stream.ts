@@ -16,6 +16,7 @@ import { jobProgram } from "./containers/program.ts";
 import type { InputSource } from "./inputs/inputs.ts";
 import { withInputs } from "./inputs/with-inputs.ts";
 import type { JobOptions, WaitingOptions } from "./options.ts";
+import { isCoveredByQuota } from "./plan/quota.ts";
 import { findRowForm } from "./plan/row-form.ts";
 import { programName } from "./record/program-name.ts";
 import { updateRecord } from "./record/record.ts";
@@ -47,7 +48,10 @@ export async function streamCommand(given: Context, program: string, options: St
   await withInputs(context, program, options, async (opened, bar) => {
     // Before an engine is fetched: the network may not be there.
     await using conun = await connect(given, { signer: "required" });
-    const yes = context.yes || ratesOf(conun.client.chainId, conun.client.money).playMoney;
+    const yes =
+      context.yes ||
+      ratesOf(conun.client.chainId, conun.client.money).playMoney ||
+      (await isCoveredByQuota(conun.client, given.signal));
     const imports: string[] = [];
     const load = await jobProgram(context, program, options, (paths) => imports.push(...paths));
     const loaded = await load(conun);

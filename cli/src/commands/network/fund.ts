@@ -1,8 +1,6 @@
-import { readdir, readFile } from "node:fs/promises";
-import { dirname, join } from "node:path";
 import { withClient } from "@conun/cli-kit";
-import { accountOf, connectMember, findFolders, type MemberFolder, openFolder } from "@conun/network-node";
-import { type Address, failure, getBalance, sameAddress, transfer } from "@conun/sdk";
+import { accountOf, connectMember } from "@conun/network-node";
+import { type Address, failure, getBalance, transfer } from "@conun/sdk";
 import { membersIn, membersQuestion } from "@conun/sdk/members";
 import type { NetworkDefinition } from "@conun/sdk/node";
 import { cliError } from "../../errors.ts";
@@ -10,7 +8,7 @@ import type { Context } from "../../globals.ts";
 import { COMMAND } from "../../name.ts";
 import { conText } from "../../output/output.ts";
 import { requireReceiver } from "../receiver.ts";
-import { foldersFile } from "./known.ts";
+import { foldersHere } from "./folders-here.ts";
 
 /** `conun wallet fund` on a network of one's own: a member whose folder is on this machine gives CON of its account. */
 export async function fundByMember(
@@ -41,28 +39,6 @@ export async function fundByMember(
     { ok: true, address: to, con: amount, gas: 0n, member: name, ...(dryRun && { dryRun }) },
     `${to} ${dryRun ? "would get" : "got"} ${conText(amount)} from the validator "${name}"; CON also pays for gas`,
   );
-}
-
-/** The network's members in the current folder or below, then those that `network start` has run. */
-async function foldersHere({ deployment }: NetworkDefinition): Promise<MemberFolder[]> {
-  // Named by a member's address, a network does not tell which list is its own.
-  const lists = dirname(foldersFile("any"));
-  const names = await readdir(lists).catch(() => []);
-  const started = await Promise.all(names.map((name) => pathsIn(join(lists, name))));
-  const paths = [...(await findFolders(".")), ...started.flat()];
-  // What is gone by now, or another user's, is no member of ours.
-  const opened = await Promise.all(paths.map((path) => openFolder(path).catch(() => undefined)));
-  const own = opened
-    .filter((folder) => folder !== undefined)
-    .filter(({ genesis }) => sameAddress(genesis.deployment.token, deployment.token));
-  return [...new Map(own.map((folder) => [folder.path, folder])).values()];
-}
-
-async function pathsIn(file: string): Promise<string[]> {
-  const list: unknown = await readFile(file, "utf8")
-    .then(JSON.parse)
-    .catch(() => []);
-  return Array.isArray(list) ? list.map(String) : [];
 }
 
 async function whomToAsk({ signal }: Context, network: NetworkDefinition, to: Address): Promise<Error> {

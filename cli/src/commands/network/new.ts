@@ -30,7 +30,7 @@ export interface NewOptions extends FounderOptions {
 }
 
 /** Ids that are drawn: above those of the chains that wallets know. */
-const CHAIN_IDS = [10 ** 8, 2 ** 31] as const;
+export const randomChainId = (): number => randomInt(10 ** 8, 2 ** 31);
 
 function grantOf(text: string): Grant {
   const [account = "", amount, ...more] = text.split("=").map((part) => part.trim());
@@ -68,7 +68,7 @@ export async function newCommand(context: Context, name: string, options: NewOpt
   const file = options.takeover;
   const takeover = file === undefined ? undefined : await takeoverFor(context, file, members.length);
   const grants = options.give?.map(grantOf) ?? (isAsked && takeover === undefined ? await askGrants(context) : []);
-  const drawn = randomInt(...CHAIN_IDS);
+  const drawn = randomChainId();
   const readId = (text: string): number => checkChainId(Number(text || drawn));
   const asksId = isAsked && options.chainId === undefined;
   const chainId = asksId

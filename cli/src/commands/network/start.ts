@@ -10,6 +10,7 @@ import {
   startMember,
   urlOf,
 } from "@conun/network-node";
+import { askOwnStatus } from "@conun/network-node/internal";
 import { quorumOf } from "@conun/sdk/members";
 import { cliError } from "../../errors.ts";
 import type { Context } from "../../globals.ts";
@@ -20,6 +21,8 @@ import { startTogether } from "../../local/together.ts";
 import { COMMAND } from "../../name.ts";
 import { count, pairs } from "../../output/output.ts";
 import { argumentText, pathText } from "../../output/words.ts";
+import { closedFolder } from "./closed/folder.ts";
+import { type ClosedSetup, setUpClosed } from "./closed/set-up.ts";
 import { requireEngines } from "./engines.ts";
 import { startIndex } from "./index-process.ts";
 import { remember } from "./known.ts";
@@ -34,6 +37,9 @@ export interface StartOptions {
   readonly index: boolean;
   readonly externalEngines?: boolean;
   readonly service?: boolean;
+  readonly closed?: boolean;
+  readonly host?: string;
+  readonly port?: number;
 }
 
 type Some<T> = readonly [T, ...T[]];
@@ -99,11 +105,11 @@ function dependsOnOthers(members: Some<Member>): boolean {
   return members[0].roster.seats.some(({ account }) => !here.includes(account));
 }
 
-function tell({ out }: Context, members: Some<Member>, network: string, workers: number): void {
+function tell({ out }: Context, members: Some<Member>, network: string, workers: number, setup?: ClosedSetup): void {
   const { name } = members[0].folder.genesis;
   const { deployment } = members[0].upgrades;
   const rows = members.map(({ folder, url }) => ({ name: folder.settings.name, url }));
-  const text = [
+  const lines = setup?.lines ?? [
     pairs([
       ["network", `${name}, chain id ${deployment.chainId}`],
       ...rows.map((row) => [row.name, `${row.url}   web app, and the URL for --network`] as const),
@@ -114,31 +120,39 @@ function tell({ out }: Context, members: Some<Member>, network: string, workers:
     ...(members[0].access.isClosed
       ? [
           `  ${COMMAND} network invite NAME --member ${argumentText(pathText(members[0].folder.path) || ".")}   # the network is closed`,
-          "  export CONUN_NETWORK=INVITATION",
-          `  ${COMMAND} wallet new`,
+          `  ${COMMAND} login`,
         ]
       : [`  export CONUN_NETWORK=${network}`, `  ${COMMAND} wallet new && ${COMMAND} wallet fund`]),
     `  echo 1000000 | ${COMMAND} job run ${primesPath()} --input - --yes`,
     `  ${COMMAND} network status`,
-    "",
-    "Press Ctrl-C to stop; the next start resumes the chain.",
   ];
-  out.result({ ok: true, name, network, deployment, members: rows, workers }, text.join("\n"));
+  const text = [...lines, "", "Press Ctrl-C to stop; the next start resumes the chain."];
+  out.result({ ok: true, name, network, deployment, members: rows, workers, ...setup?.value }, text.join("\n"));
 }
 
 async function startAsService(context: Context, folders: Some<MemberFolder>, options: StartOptions): Promise<void> {
   const service = await startService(context, folders, options);
   const { name } = folders[0].genesis;
   const members = folders.map(({ settings }) => ({ name: settings.name, url: urlOf(settings) }));
-  const text = [pairs(members.map((member) => [member.name, member.url])), "", ...serviceLines(service, name)];
-  context.out.result({ ok: true, name, members, service }, text.join("\n"));
+  const setup = options.closed ? await setUpClosed(context, folders[0]) : undefined;
+  const lines = setup?.lines ?? [pairs(members.map((member) => [member.name, member.url]))];
+  const text = [...lines, "", ...serviceLines(service, name)];
+  context.out.result({ ok: true, name, members, service, ...setup?.value }, text.join("\n"));
 }
 
 /** `conun network start [FOLDER]`: runs the members whose folders are there, until it is interrupted. */
 export async function startCommand(context: Context, path: string | undefined, options: StartOptions): Promise<void> {
   const { signal, out } = context;
-  const folders = await foldersIn(path);
+  if (options.closed && context.dryRun) return out.result({ ok: true, dryRun: true }, "nothing was done (--dry-run)");
+  if (!options.closed && (options.host ?? options.port) !== undefined) {
+    throw cliError("USAGE", "--host and --port apply only to a network that --closed creates.");
+  }
+  const folders = await foldersIn(options.closed ? await closedFolder(context, path, options) : path);
   if (options.service) return startAsService(context, folders, options);
+  if (options.closed && (await askOwnStatus(folders[0], signal)) !== undefined) {
+    const { value, lines } = await setUpClosed(context, folders[0]);
+    return out.result({ ok: true, ...value }, [...lines, "", "It is already running."].join("\n"));
+  }
   // The founders of a network that took over a token have no CON for their workers' stake.
   const isTried = folders.length > 1 && folders[0].genesis.deployment.takeover === undefined;
   const { forgers, workers = isTried ? WORKERS_TO_TRY : 0 } = options;
@@ -166,12 +180,13 @@ export async function startCommand(context: Context, path: string | undefined, o
     const network = await remember(members);
     if (dependsOnOthers(members)) await reportStage(folders[0], "waiting");
     await untilFounded(context, members);
+    const setup = options.closed ? await setUpClosed(context, folders[0]) : undefined;
     if (workers + forgers > 0) {
       out.note(`contracts deployed; starting ${count(workers + forgers, "worker")}`);
       const staff = await (await import("./staff.ts")).startStaff(context, members[0], { workers, forgers });
       stage.defer(() => staff.stop());
     }
-    tell(context, members, network, workers);
+    tell(context, members, network, workers, setup);
     await reportStage(folders[0], "ready");
     await untilAborted(signal);
   } catch (error) {

@@ -15,7 +15,9 @@ import type { MemberOption } from "./member-option.ts";
 
 async function surveyOf(context: Context, { member }: MemberOption): Promise<Surveyed[]> {
   const { config, signal } = context;
-  const network = member === undefined && config.network !== "local" ? await networkOf(context) : undefined;
+  // A login does not hide the validator of this machine, which can be asked while its gateway is down.
+  const isHere = config.networkSource === undefined && (await foldersNamed().catch(() => [])).length > 0;
+  const network = member === undefined && config.network !== "local" && !isHere ? await networkOf(context) : undefined;
   if (network?.deployment.members !== undefined) return surveyFromEndpoints(network.rpc, signal);
   const [path] = await foldersNamed(member);
   return surveyFromFolder(await openFolder(path), signal);

@@ -8,6 +8,7 @@ import { type Conun, recipes } from "@conun/sdk/node";
 import { z } from "zod";
 import { cliError } from "../../errors.ts";
 import type { Context } from "../../globals.ts";
+import { withDefaultPool } from "../job/containers/default-pool.ts";
 import { comparerOf } from "../job/containers/compare.ts";
 import { jobProgram } from "../job/containers/program.ts";
 import { checkedOptions } from "../job/containers/settings.ts";
@@ -72,7 +73,8 @@ export async function readPipeline(context: Context, path: string): Promise<Pipe
   const resolved = (place: string): string => (/^https?:/.test(place) ? place : resolve(dirname(path), place));
   const at = (place: string | undefined): string | undefined => (place === undefined ? place : resolved(place));
   for (const [place, step] of steps.entries()) {
-    const refusal = refusalOf(requestOf(step, resolved), { spell: keyOf });
+    const request = requestOf(step, resolved);
+    const refusal = refusalOf(request, { spell: keyOf, known: await withDefaultPool(context, request) });
     if (refusal === undefined) continue;
     throw cliError("CONFIG_INVALID", `In ${path}: step ${place + 1}'s ${refusal.message}`, { hint: refusal.hint });
   }

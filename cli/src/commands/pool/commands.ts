@@ -3,8 +3,13 @@ import type { Command } from "commander";
 import type { Context } from "../../globals.ts";
 import { addresses, addressIn } from "../job/options.ts";
 
-const POOL = "the pool's number, or the name of a pool that you manage";
+const POOL = "the pool's number, or the name of the network's pool or of one that you manage";
 const OWNERS = "addresses of stake owners";
+
+const members = (text: string, before: readonly string[] = []): readonly string[] => [
+  ...before,
+  text.startsWith("0x") ? addressIn(text) : text.normalize(),
+];
 
 const managing = () => import("./manage.ts");
 const showing = () => import("./show.ts");
@@ -27,7 +32,7 @@ export function addPoolCommands(program: Command, act: Actions<Context>): void {
     .command("remove")
     .description("remove members, or leave a pool; batches that they hold are finished and paid")
     .argument("<pool>", POOL)
-    .argument("<owners...>", OWNERS, addresses)
+    .argument("<owners...>", `${OWNERS}, or names of the network's machines, which lose their access at once`, members)
     .action(act(async () => (await managing()).poolRemove));
   pool
     .command("list")

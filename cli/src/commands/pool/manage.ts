@@ -13,6 +13,8 @@ import {
   removePoolMember,
   sameAddress,
 } from "@conun/sdk";
+import { type DirectoryMachine, getDirectory, getNetworkPool } from "@conun/sdk/internal/pools";
+import { cliError } from "../../errors.ts";
 import type { Context } from "../../globals.ts";
 import { COMMAND } from "../../name.ts";
 import { count } from "../../output/output.ts";
@@ -37,6 +39,19 @@ function changePool(
   });
 }
 
+/** Sends a change of members as the user, or for the network's own pool as its validator. @returns Whether it is that pool. */
+async function managing(
+  context: Context,
+  client: Client,
+  pool: number,
+  send: (manager: Client) => Promise<unknown>,
+): Promise<boolean> {
+  const shared = await getNetworkPool(client, context.signal);
+  if (shared?.id === pool) await (await import("./network-pool.ts")).asManager(context, client, shared.manager, send);
+  else await send(client);
+  return shared?.id === pool;
+}
+
 const describeSize = (pool: Pool): string => `${titleOf(pool)} has ${count(pool.memberCount, "member")}`;
 
 /** `conun pool create NAME`. */
@@ -52,16 +67,19 @@ export function poolCreate(context: Context, name: string): Promise<void> {
 
 /** `conun pool add POOL OWNER...`. */
 export function poolAdd(context: Context, reference: string, owners: readonly Address[]): Promise<void> {
+  let isShared = false;
   const send = async (client: Client, pool: number) => {
     for (const owner of owners) await checkOwner(context, client, owner);
-    await addPoolMember(client, { pool, owner: owners, signal: context.signal });
+    isShared = await managing(context, client, pool, (manager) =>
+      addPoolMember(manager, { pool, owner: owners, signal: context.signal }),
+    );
   };
   const would = `${count(owners.length, "owner")} would be added to pool ${reference}`;
   return changePool(context, reference, would, send, (pool) =>
     [
       describeSize(pool),
       "To run your container jobs, each owner allows them and restarts its worker:",
-      `  conun-worker containers allow --pool ${pool.id} --requester ${pool.manager}`,
+      `  conun-worker containers allow ${isShared ? "--invited" : `--pool ${pool.id} --requester ${pool.manager}`}`,
     ].join("\n"),
   );
 }
@@ -78,11 +96,30 @@ async function checkOwner({ out, signal }: Context, client: Client, owner: Addre
 }
 
 /** `conun pool remove POOL OWNER...`. */
-export function poolRemove(context: Context, reference: string, owners: readonly Address[]): Promise<void> {
-  const send = (client: Client, pool: number) =>
-    removePoolMember(client, { pool, owner: owners, signal: context.signal });
-  const would = `${count(owners.length, "owner")} would be removed from pool ${reference}`;
-  return changePool(context, reference, would, send, describeSize);
+export function poolRemove(context: Context, reference: string, members: readonly string[]): Promise<void> {
+  const { signal } = context;
+  let removed: readonly DirectoryMachine[] = [];
+  const send = async (client: Client, pool: number): Promise<void> => {
+    const isShared = (await getNetworkPool(client, signal))?.id === pool;
+    const machines = (isShared && (await getDirectory(client, { signal }))?.machines) || [];
+    const machineOf = (member: string) =>
+      machines.find(({ name, owner }) => name === member || sameAddress(owner, member as Address));
+    const owners = members.filter((member) => machineOf(member) === undefined) as Address[];
+    const unknown = owners.find((owner) => !owner.startsWith("0x"));
+    if (unknown !== undefined) {
+      throw cliError("USAGE", `"${unknown}" is neither an address nor the name of a machine in pool ${reference}.`, {
+        hint: `\`${COMMAND} pool show ${reference}\` lists its members.`,
+      });
+    }
+    removed = members.flatMap((member) => machineOf(member) ?? []);
+    if (removed.length > 0) await (await import("./network-pool.ts")).removeMachines(context, client, removed);
+    if (owners.length === 0) return;
+    await managing(context, client, pool, (manager) => removePoolMember(manager, { pool, owner: owners, signal }));
+  };
+  const would = `${count(members.length, "owner")} would be removed from pool ${reference}`;
+  return changePool(context, reference, would, send, (pool) =>
+    removed.length === 0 ? describeSize(pool) : `removed ${members.join(", ")} from pool ${pool.name}`,
+  );
 }
 
 /** `conun pool offer POOL [MANAGER]`. */

@@ -8,7 +8,7 @@ import {
   listPools,
   type PoolWorker,
 } from "@conun/sdk";
-import { fetchLiveness, type Liveness } from "@conun/sdk/internal/pools";
+import { fetchLiveness, getNetworkPool, type Liveness } from "@conun/sdk/internal/pools";
 import { connect, networkOf } from "../../connect.ts";
 import type { Context } from "../../globals.ts";
 import { COMMAND } from "../../name.ts";
@@ -22,13 +22,17 @@ export async function poolList(
 ): Promise<void> {
   await using conun = await connect(context, { signer: "none" });
   const pools = await listPools(conun.client, { manager, member, signal: context.signal });
+  const shared = await getNetworkPool(conun.client, context.signal);
   const text = table(pools, {
     pool: (pool) => pool.id,
     name: (pool) => pool.name,
     members: (pool) => pool.memberCount,
-    manager: (pool) => pool.manager,
+    manager: (pool) => (pool.id === shared?.id ? "the network (default pool)" : pool.manager),
   });
-  context.out.result({ ok: true, pools }, pools.length > 0 ? text : `no pools; \`${COMMAND} pool create\` makes one`);
+  context.out.result(
+    { ok: true, pools, default: shared?.id },
+    pools.length > 0 ? text : `no pools; \`${COMMAND} pool create\` makes one`,
+  );
 }
 
 /** `conun pool show POOL`. */

@@ -40,7 +40,7 @@ export async function placeSteps(
     const own = postedJobOf(one);
     const others = own && (await findOthers(conun, own, one.key, signal));
     const trialKeyOf = (attempt: number): string => trialKey(saltOf(signing(conun.client).address, one.key), attempt);
-    const mayHaveTrial = isReady && own === undefined && step.pool !== undefined;
+    const mayHaveTrial = isReady && own === undefined && (step.pool !== undefined || !program.traits.isDeterministic);
     const trials = mayHaveTrial ? await findSeries(conun, trialKeyOf, signal) : [];
     placed.push({ ...one, trials, again: [], retries: [], reposts: [], ...others });
   }

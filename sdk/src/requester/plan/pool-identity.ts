@@ -4,14 +4,14 @@ import { postedJob } from "../../client/events/jobs.ts";
 import { eventsNamed } from "../../client/events/logs.ts";
 import { failure } from "../../errors/failure.ts";
 import { hasPools } from "../../pools/contract.ts";
-import { findPool, listPools, type Pool } from "../../pools/read.ts";
+import { findPool, listPools, networkPoolOf, type Pool } from "../../pools/read.ts";
 import { type PoolReference, splitManager } from "../../pools/reference.ts";
 import { decodeExtension } from "../../protocol/extension.ts";
 import { type Address, sameAddress } from "../../protocol/primitives.ts";
 
 /**
  * The pool that a new job is meant for. Numbers restart with each market, so one that had another manager before an upgrade is
- * refused, unless the reference names the manager, or the signer manages the pool or has posted to it since.
+ * refused, unless it is the network's own, the reference names the manager, or the signer manages the pool or has posted to it since.
  *
  * @throws ConunError as `findPool`.
  */
@@ -22,7 +22,8 @@ export async function intendedPool(client: Client, reference: PoolReference, sig
   if (address === undefined || sameAddress(address, manager) || splitManager(reference).manager !== undefined)
     return pool;
   const other = await formerManagerOf(client, pool, signal);
-  if (other === undefined || (await hasPostedTo(client, address, id, signal))) return pool;
+  if (other === undefined || (await networkPoolOf(client, signal))?.id === id) return pool;
+  if (await hasPostedTo(client, address, id, signal)) return pool;
   throw failure(
     "POOL_UNKNOWN",
     `Pool ${id} was managed by ${other} before the market was upgraded, and is now a pool of ${manager}.`,

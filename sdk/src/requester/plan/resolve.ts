@@ -1,9 +1,11 @@
 import { WASM_PAGE_BYTES } from "@conun/vm";
 import type { Client } from "../../client/client.ts";
+import { networkPoolOf } from "../../pools/read.ts";
 import { address } from "../../protocol/primitives.ts";
 import type { ProgramTraits } from "../../runtimes/runtime.ts";
 import type { EstimateOptions } from "../options.ts";
 import { acceptOptions } from "../request/accept.ts";
+import { usesNetworkPool } from "../request/check.ts";
 import { requireTolerance } from "../verify/compare.ts";
 import { viewChain } from "./chain-view.ts";
 import { planSpace } from "./plan.ts";
@@ -29,9 +31,12 @@ export async function resolveOptions(
   const trust = container || given.private === true ? ({ resolver: "votes", replicas: 1 } as const) : undefined;
   const chain = await viewChain(client, { ...given, ...trust });
   requireTolerance(given.tolerance);
-  acceptOptions(given, { container, quorum: chain.resolver === undefined });
-  if (given.pool === undefined) return { options: given, chain };
-  const { id: pool } = await intendedPool(client, given.pool, signal);
+  const reference = usesNetworkPool({ container, private: given.private === true, pool: given.pool !== undefined })
+    ? (await networkPoolOf(client, signal))?.id
+    : given.pool;
+  acceptOptions({ ...given, pool: reference }, { container, quorum: chain.resolver === undefined });
+  if (reference === undefined) return { options: given, chain };
+  const { id: pool } = await intendedPool(client, reference, signal);
   const memoryBytes = given.limits?.memoryBytes ?? (traits.platform === undefined ? undefined : NATIVE_MEMORY_BYTES);
   const options = {
     ...given,

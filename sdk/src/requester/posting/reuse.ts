@@ -2,7 +2,7 @@
 
 import { getWorstCase } from "../../client/actions/market/jobs.ts";
 import { failure } from "../../errors/failure.ts";
-import { findPool } from "../../pools/read.ts";
+import { findPool, networkPoolOf } from "../../pools/read.ts";
 import { isPrivate, taskLimitsOf } from "../../private/spec.ts";
 import { formatCon, MILLION } from "../../protocol/amounts.ts";
 import { decodeExtension } from "../../protocol/extension.ts";
@@ -12,6 +12,7 @@ import { batchCount } from "../../protocol/spec.ts";
 import type { MapOptions } from "../options.ts";
 import { planSpace } from "../plan/plan.ts";
 import { warn } from "../request/accept.ts";
+import { usesNetworkPool } from "../request/check.ts";
 import type { Posted, Poster, Work } from "./poster.ts";
 import { startRun } from "./submit.ts";
 
@@ -44,7 +45,9 @@ export async function reuseJob<Job extends Posted>(
     const most = batchCount(spec) * (await getWorstCase(client, { spec, batch: 0n, signal }));
     if (isLong || most > budget) throw reused(`which can cost more than the budget of ${formatCon(budget)} CON`);
   }
-  const kept = differences(spec, options);
+  const features = { container: !program.traits.isDeterministic, private: isPrivate(spec), pool: pool !== undefined };
+  const usual = usesNetworkPool(features) ? await networkPoolOf(client, signal) : undefined;
+  const kept = differences(spec, usual?.id === decodeExtension(spec).pool ? { ...options, pool: usual.id } : options);
   if (isLong && options.budget !== undefined) {
     const run = await conun.longRun(job, { signal });
     if (run !== undefined && (await conun.balance(run.account)) > budget - spec.budget) kept.push("budget");

@@ -51,6 +51,10 @@ export function featuresOf(request: SdkRequest, known: Partial<Features> = {}): 
   };
 }
 
+/** Whether a job runs in the network's own pool, if there is one: it needs trusted workers, and names none. */
+export const usesNetworkPool = (features: Pick<Features, "container" | "pool" | "private">): boolean =>
+  !features.pool && (features.container || features.private);
+
 /** Whether an option is given, and not with a value that changes nothing. */
 function asksFor(request: SdkRequest, name: OptionName): boolean {
   const value = request[name];

@@ -4,6 +4,7 @@ import { canBeJoined } from "@conun/sdk/protocol";
 import { Component } from "../../component.ts";
 import { steadyNow } from "../../steady-time.ts";
 import { openClaims } from "../../strategy/claims.ts";
+import { trustsAsInvited } from "../../strategy/container-policy.ts";
 import { mayUseAllowance, STOP_SECONDS } from "../../strategy/hand-back.ts";
 import { mayTake } from "../../strategy/policy.ts";
 import { type Forfeited, forfeit, isAbandoned, mayForfeit } from "../../strategy/stop.ts";
@@ -17,7 +18,18 @@ const POLL_MS = 2_000;
 interface StopWatchParts
   extends Pick<
     Shared,
-    "account" | "client" | "clock" | "computer" | "config" | "drafts" | "log" | "market" | "policy" | "signal" | "wake"
+    | "account"
+    | "client"
+    | "clock"
+    | "computer"
+    | "config"
+    | "directory"
+    | "drafts"
+    | "log"
+    | "market"
+    | "policy"
+    | "signal"
+    | "wake"
   > {
   readonly preparer: Pick<Preparer, "endTiming">;
 }
@@ -74,10 +86,11 @@ export class StopWatch extends Component<StopWatchParts> implements Service {
   }
 
   async #handBack(job: JobView, owner: Address): Promise<void> {
-    const { account, client, clock, computer, config, signal } = this.parts;
+    const { account, client, clock, computer, config, directory, signal } = this.parts;
     const { spec } = job;
     const trusted = [...config.accept.requesters, ...config.containers.requesters];
-    const isTrusted = trusted.includes(job.runOwner ?? spec.requester.toLowerCase());
+    const requester = job.runOwner ?? spec.requester.toLowerCase();
+    const isTrusted = trusted.includes(requester) || trustsAsInvited(requester, config, directory.current);
     if (!isTrusted && !mayForfeit(this.#forfeited, steadyNow() / 1000)) return;
     const refilledBy = clock.now() + STOP_SECONDS + (await account.parameters()).fillTimeout;
     const mayGo = ({ batch, held }: Draft): boolean =>

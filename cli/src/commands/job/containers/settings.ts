@@ -12,6 +12,7 @@ import type { Context } from "../../../globals.ts";
 import type { SourceOptions } from "../../program/source.ts";
 import type { JobOptions } from "../options.ts";
 import { comparerOf } from "./compare.ts";
+import { withDefaultPool } from "./default-pool.ts";
 import type { CompareOptions, ContainerOptions } from "./options.ts";
 
 type Options = JobOptions & SourceOptions & ContainerOptions & CompareOptions;
@@ -47,12 +48,12 @@ const header = z.looseObject({
  * @throws CliError USAGE for options that do not go together.
  */
 export async function checkedOptions<T extends Options>(
-  { out }: Pick<Context, "out">,
+  context: Context,
   program: string | undefined,
   options: T,
   known?: Partial<Features>,
 ): Promise<T> {
-  const refusal = refusalOf(options, { spell: flagOf, known });
+  const refusal = refusalOf(options, { spell: flagOf, known: await withDefaultPool(context, options, known) });
   if (refusal !== undefined) throw cliError("USAGE", refusal.message, { hint: refusal.hint });
   if (options.compare !== undefined) await comparerOf(options.compare);
   if (options.native !== true || program === undefined) return options;
@@ -60,7 +61,7 @@ export async function checkedOptions<T extends Options>(
     ([name]) => options[name as Name] === undefined && !(name === "tolerance" && options.compare !== undefined),
   );
   if (defaults.length > 0)
-    out.note(`from the script's header: ${defaults.map(([name, value]) => `--${name} ${value}`).join(" ")}`);
+    context.out.note(`from the script's header: ${defaults.map(([name, value]) => `--${name} ${value}`).join(" ")}`);
   return { ...options, ...Object.fromEntries(defaults) };
 }
 

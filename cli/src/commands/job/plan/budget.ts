@@ -27,6 +27,7 @@ import { showMeasuring } from "./measuring.ts";
 import { describeTrialEnd, describeTrialWait, planLines, readerOf, shortPlan, timeRows } from "./plan-lines.ts";
 import { poolPlan } from "./pool-plan.ts";
 import { showPreparing } from "./preparing.ts";
+import { isCoveredByQuota } from "./quota.ts";
 import {
   describeEmptiness,
   describeFailures,
@@ -177,6 +178,8 @@ export async function agreeOnBudget(
   };
   const agreed = { ...early, budget, measured: estimate.measured, onPlanned };
   const own = doneHere(estimate);
+  const canChoose = own !== undefined && takeOwn !== undefined && process.stdin.isTTY === true;
+  if (isSound && !context.yes && !canChoose && (await isCoveredByQuota(client, signal))) return agreed;
   if (own === undefined || takeOwn === undefined) {
     await confirmSpending(context, question, isSound);
     return agreed;

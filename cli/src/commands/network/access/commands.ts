@@ -1,10 +1,10 @@
 import type { Actions } from "@conun/cli-kit";
 import { type Command, InvalidArgumentError, Option } from "commander";
 import type { Context } from "../../../globals.ts";
-import { amount } from "../../job/options.ts";
+import { amount, whole } from "../../job/options.ts";
 import { memberCommand } from "../member-option.ts";
-import type { Limit } from "./decisions.ts";
-import { DEFAULT_TERMS } from "./defaults.ts";
+import { DEFAULT_TERMS, POOL_TERMS } from "./defaults.ts";
+import type { Limit } from "./terms.ts";
 
 const UNITS = { b: 1, kb: 1e3, mb: 1e6, gb: 1e9, tb: 1e12, kib: 2 ** 10, mib: 2 ** 20, gib: 2 ** 30, tib: 2 ** 40 };
 const MS = { h: 3_600_000, d: 86_400_000, w: 604_800_000 };
@@ -65,6 +65,11 @@ const withTerms = (command: Command, defaults: Readonly<Record<string, string>> 
     .option("--expires <when>", `a date, a time such as 90d, or none${usual("expires")}`, orNone(expiry))
     .option("--worker", "allow the user to run a worker")
     .option(
+      "--machines <n>",
+      "let this many machines join the network's pool; such an invitation cannot post jobs",
+      whole(1, 256),
+    )
+    .option(
       "--stake <con>",
       `CON that its worker gets as stake; implies --worker (default with --worker: ${DEFAULT_TERMS.stakeCon})`,
       stake,
@@ -81,9 +86,9 @@ export function addAccessCommands(group: Command, act: Actions<Context>): void {
     .description("admit everybody again, without quotas; invitations are kept")
     .action(act(async () => (await decisions()).openCommand));
   withTerms(memberCommand(group, "invite"), {
-    compute: `${DEFAULT_TERMS.computeCon}`,
-    storage: `${DEFAULT_TERMS.storageGb}GB`,
-    outputs: `${DEFAULT_TERMS.outputsGb}GB`,
+    compute: `${DEFAULT_TERMS.computeCon}, or ${POOL_TERMS.computeCon} on a network with its own pool`,
+    storage: `${DEFAULT_TERMS.storageGb}GB, or ${POOL_TERMS.storageGb}GB on a network with its own pool`,
+    outputs: `${DEFAULT_TERMS.outputsGb}GB, or none with --machines`,
     per: DEFAULT_TERMS.per,
     expires: DEFAULT_TERMS.expires ?? "none",
   })

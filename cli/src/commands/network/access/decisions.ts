@@ -7,57 +7,20 @@ import {
   newSecretPair,
   openFolder,
   reportFor,
-  type Terms,
   USER_NAME,
   urlOf,
 } from "@conun/network-node";
-import { con } from "@conun/sdk";
-import type { UserUsage } from "@conun/sdk/protocol";
+import { directoriesFor } from "@conun/network-node/internal";
 import { cliError } from "../../../errors.ts";
 import type { Context } from "../../../globals.ts";
 import { COMMAND } from "../../../name.ts";
+import { logIn } from "../../login.ts";
+import { ensurePool } from "../closed/pool.ts";
 import type { MemberOption } from "../member-option.ts";
 import { connectAny } from "../votes/voter.ts";
-import { DEFAULT_TERMS } from "./defaults.ts";
+import { ADMINISTRATOR } from "./defaults.ts";
+import { type TermsOptions, termsOf, usualTerms } from "./terms.ts";
 import { addressWarnings, browserNote } from "./encryption-notes.ts";
-
-/** Commander would turn a parser's null into an empty string, so "no limit" stays a word. */
-export type Limit<T> = T | "none";
-
-interface TermsOptions extends MemberOption {
-  readonly compute?: Limit<bigint>;
-  readonly storageQuota?: Limit<number>;
-  readonly outputQuota?: Limit<number>;
-  readonly per?: Terms["per"];
-  readonly expires?: Limit<number>;
-  readonly worker?: boolean;
-  readonly stake?: bigint;
-  readonly replace?: boolean;
-}
-
-const USUAL = {
-  compute: String(con(DEFAULT_TERMS.computeCon)),
-  storage: DEFAULT_TERMS.storageGb * 1e9,
-  outputs: DEFAULT_TERMS.outputsGb * 1e9,
-  per: DEFAULT_TERMS.per,
-  expires: DEFAULT_TERMS.expires,
-  stake: null,
-} as const;
-const USUAL_STAKE = String(con(DEFAULT_TERMS.stakeCon));
-
-/** The terms that the options name. */
-function termsOf(options: TermsOptions, user: UserUsage | undefined): Partial<Terms> {
-  const { compute, storageQuota: storage, outputQuota: outputs, per, expires, worker, stake } = options;
-  return {
-    ...(compute !== undefined && { compute: compute === "none" ? null : String(compute) }),
-    ...(storage !== undefined && { storage: storage === "none" ? null : storage }),
-    ...(outputs !== undefined && { outputs: outputs === "none" ? null : outputs }),
-    ...(expires !== undefined && { expires: expires === "none" ? null : expires }),
-    ...(per !== undefined && { per }),
-    ...(worker && { stake: user?.stake ?? USUAL_STAKE }),
-    ...(stake !== undefined && { stake: String(stake) }),
-  };
-}
 
 /** Any validator decides for the whole network, so of several folders the first will do. */
 export async function administer(context: Context, options: MemberOption, typed?: string) {
@@ -114,6 +77,17 @@ export async function openCommand(context: Context, options: MemberOption): Prom
   await record(context, folder, { kind: "network", closed: false }, { closed: false }, text);
 }
 
+function usageHint({
+  isForMachines,
+  isForWorker,
+  hasPool,
+}: Record<"isForMachines" | "isForWorker" | "hasPool", boolean>): string {
+  if (isForMachines) return "On each machine, run `conun-worker join --containers --service` and paste it.";
+  if (!isForWorker) return `Its user runs \`${COMMAND} login\` and pastes it, or opens it as a link.`;
+  const outside = hasPool ? " Without --machines, that worker is not in the network's pool." : "";
+  return `On the worker's machine, run \`conun-worker join\` and enter it.${outside}`;
+}
+
 /** `conun network invite NAME`: prints only the invitation on standard output. */
 export async function inviteCommand(context: Context, typed: string, options: TermsOptions): Promise<void> {
   const { folder, seats, closed, name, user } = await administer(context, options, typed);
@@ -121,18 +95,25 @@ export async function inviteCommand(context: Context, typed: string, options: Te
     const hint = `Add --replace to revoke it and issue another, or change its terms with \`${COMMAND} network quota\`.`;
     throw cliError("USAGE", `"${name}" already has an invitation.`, { hint });
   }
+  const named = termsOf(options, user);
+  const isForMachines = (options.machines ?? user?.machines) !== undefined;
+  if (isForMachines && !closed) {
+    throw cliError("USAGE", "--machines needs a closed network.", { hint: `Run \`${COMMAND} network close\` first.` });
+  }
+  if (isForMachines && !context.dryRun) await ensurePool(context, folder);
+  const hasPool = (await directoriesFor(folder, context.signal)).directory?.pool !== undefined;
+  const usual = usualTerms({ hasPool, isForMachines });
   const { secret, hash } = newSecretPair();
   const hasExpired = Date.parse(user?.expires ?? "") <= Date.now();
-  const terms = { ...(user === undefined ? USUAL : hasExpired && { expires: null }), ...termsOf(options, user), hash };
+  const terms = { ...(user === undefined ? usual : hasExpired && { expires: null }), ...named, hash };
   const invitation = `${urlOf(folder.settings)}/invite/${secret}`;
   await record(context, folder, { kind: "user", name, terms }, { name, invitation }, invitation);
   if (context.dryRun) return;
-  const use =
-    (terms.stake ?? user?.stake ?? null) === null
-      ? "Use it as --network, as a link, or as a wallet's RPC URL."
-      : "On the worker's machine, run `conun-worker join` and enter it.";
+  if (hasPool && name === ADMINISTRATOR && user !== undefined && !isForMachines)
+    await logIn(context, invitation, { folder: folder.path });
+  const use = usageHint({ isForMachines, isForWorker: (terms.stake ?? user?.stake ?? null) !== null, hasPool });
   context.out.note(`The invitation is a secret, and is shown only once. ${use}`);
-  const forBrowsers = options.worker ? undefined : await browserNote(folder);
+  const forBrowsers = options.worker || isForMachines ? undefined : await browserNote(folder);
   if (forBrowsers !== undefined) context.out.note(forBrowsers);
   for (const warning of addressWarnings(folder, seats)) context.out.note(warning);
   if (!closed) context.out.note(`The network is still open, so quotas do not apply yet: ${COMMAND} network close`);
@@ -152,7 +133,10 @@ export async function quotaCommand(context: Context, typed: string, options: Ter
   if (user === undefined) throw unknownUser(name);
   const terms = termsOf(options, user);
   if (Object.keys(terms).length === 0) {
-    throw cliError("USAGE", "Give --compute, --storage-quota, --output-quota, --per, --expires, --worker or --stake.");
+    throw cliError(
+      "USAGE",
+      "Give --compute, --storage-quota, --output-quota, --per, --expires, --worker, --machines or --stake.",
+    );
   }
   await record(context, folder, { kind: "user", name, terms }, { name }, `The terms of "${name}" are changed.`);
 }

@@ -6,8 +6,9 @@ import { isMemberAddress } from "@conun/sdk/node";
 import type { UsageReport, UserUsage } from "@conun/sdk/protocol";
 import { networkOf } from "../../../connect.ts";
 import type { Context } from "../../../globals.ts";
-import { table } from "../../../output/output.ts";
+import { count, table } from "../../../output/output.ts";
 import { lineOf } from "../../economy/act.ts";
+import { foldersHere } from "../folders-here.ts";
 import type { MemberOption } from "../member-option.ts";
 
 interface UsageOptions extends MemberOption {
@@ -22,7 +23,11 @@ async function reportOf(context: Context, { member, month }: UsageOptions): Prom
   if (member !== undefined || isAdministrator) {
     return reportFor(await openFolder((await foldersNamed(member))[0]), { month, signal });
   }
-  const { rpc } = await networkOf(context);
+  const network = await networkOf(context);
+  // On a validator's machine, only `--network INVITATION` asks for one user's view.
+  const [folder] = config.networkSource === "--network" ? [] : await foldersHere(network);
+  if (folder !== undefined) return reportFor(folder, { month, signal });
+  const { rpc } = network;
   return getUsage(
     rpc.map((url) => url.replace(/\/rpc$/, "")),
     { month, signal },
@@ -83,7 +88,7 @@ function usageText({ closed, users }: UsageReport, month: string | undefined): s
     of(sizeText(used), quota === null ? "" : sizeText(quota));
   const list = table(users, {
     user: ({ name }) => lineOf(name),
-    state: ({ state }) => state,
+    state: ({ state, machines }) => (machines === undefined ? state : `${state}, for ${count(machines, "machine")}`),
     jobs: ({ jobs }) => jobs,
     "compute (CON)": (user) => of(rounded(Number(conOf(user.computeUsed))), conOf(user.computeQuota)),
     uploads: (user) => sizeOf(user.uploadedBytes, user.storageQuota),
