@@ -8,8 +8,8 @@ import * as z from "zod/mini";
 
 /** A nonce is handed out for one period, and accepted during the next one too. */
 const PERIOD_MS = 30_000;
-/** Operators that are remembered, and heartbeats that are verified in one period. */
-export const HEARTBEAT_LIMITS = { operators: 4_096, perPeriod: 3_072 } as const;
+/** Operators and reports that are remembered, and heartbeats that are verified in one period. */
+export const HEARTBEAT_LIMITS = { operators: 4_096, reports: 1_024, perPeriod: 3_072 } as const;
 /** The most that a pause between any two heartbeats counts against a worker: a longer one may be an outage. */
 const LONGEST_PAUSE_MS = 1.5 * HEARTBEAT_SECONDS * 1000;
 
@@ -28,12 +28,14 @@ export class HeartbeatBook {
   readonly #file: string | undefined;
   /** By operator in lower case, the longest silent first: the time and `#reachableMs` of its last heartbeat. */
   readonly #last = new Map<string, { readonly at: number; readonly reachableMs: number }>();
+  /** What each operator last said of itself, the oldest first. These are not saved. */
+  readonly #reports = new Map<string, { readonly text: string; readonly at: number }>();
   /** A clock that runs only while heartbeats arrive. */
   #reachableMs = 0;
   /** Its value when a heartbeat was last refused for the rate limit. */
   #overloadedMs = 0;
   #heardAt: number | undefined;
-  #period = { number: Number.NaN, nonce: "", admitted: 0, isSaved: false };
+  #period = { number: Number.NaN, nonce: "", admitted: 0, updates: 0, isSaved: false };
   #previousNonce: string | undefined;
   #saving: Promise<unknown> = Promise.resolve();
 
@@ -82,6 +84,24 @@ export class HeartbeatBook {
     return false;
   }
 
+  /** Updates have a limit of their own, so that busy workers cannot crowd out the regular heartbeats. */
+  admitUpdate(): boolean {
+    this.#renewPeriod();
+    return ++this.#period.updates <= HEARTBEAT_LIMITS.perPeriod;
+  }
+
+  attach(operator: string, text: string): void {
+    this.#reports.delete(operator);
+    this.#reports.set(operator, { text, at: this.#options.now() });
+    if (this.#reports.size > HEARTBEAT_LIMITS.reports)
+      this.#reports.delete(this.#reports.keys().next().value as string);
+  }
+
+  attachedBy(operator: string): HeartbeatReport["report"] {
+    const report = this.#reports.get(operator);
+    return report && { text: report.text, age: Math.max(0, this.#options.now() - report.at) / 1000 };
+  }
+
   record(operator: string): void {
     const now = this.#options.now();
     const pause = Math.max(0, now - (this.#heardAt ?? now));
@@ -111,6 +131,6 @@ export class HeartbeatBook {
     const number = Math.floor(this.#options.now() / PERIOD_MS);
     if (number === this.#period.number) return;
     this.#previousNonce = number === this.#period.number + 1 ? this.#period.nonce : undefined;
-    this.#period = { number, nonce: randomBytes(16).toString("hex"), admitted: 0, isSaved: false };
+    this.#period = { number, nonce: randomBytes(16).toString("hex"), admitted: 0, updates: 0, isSaved: false };
   }
 }

@@ -35,6 +35,7 @@ export {
   type HeartbeatReport,
   type Liveness,
   MAX_ASKED_OPERATORS,
+  MAX_REPORT_BYTES,
   signerOfHeartbeat,
 } from "../storage/service/heartbeat.ts";
 export { NetworkLookup } from "../storage/service/network-lookup.ts";

@@ -126,8 +126,11 @@ async function unbroken(signal: AbortSignal, ask: () => Promise<Response>): Prom
 }
 
 /** A JSON object of an answer. */
-export async function readJson(response: Response): Promise<Readonly<Record<string, unknown>>> {
-  const text = new TextDecoder().decode(await readBytes(response, MAX_JSON_BYTES));
+export async function readJson(
+  response: Response,
+  maxBytes: number = MAX_JSON_BYTES,
+): Promise<Readonly<Record<string, unknown>>> {
+  const text = new TextDecoder().decode(await readBytes(response, maxBytes));
   try {
     const value: unknown = JSON.parse(text);
     if (typeof value === "object" && value !== null) return value as Record<string, unknown>;

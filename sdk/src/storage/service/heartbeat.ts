@@ -9,6 +9,8 @@ export const HEARTBEAT_SECONDS = 10;
 const SILENT_SECONDS = 60;
 /** Operators that one request can ask about. */
 export const MAX_ASKED_OPERATORS = 64;
+/** The longest report that a heartbeat can carry. */
+export const MAX_REPORT_BYTES = 8_192;
 
 /** What one service knows of an operator, in seconds. */
 export interface HeartbeatReport {
@@ -16,6 +18,8 @@ export interface HeartbeatReport {
   readonly age: number;
   /** The part of that time in which the service received other workers' heartbeats. */
   readonly missed: number;
+  /** What the worker last said of itself, if that was asked for. */
+  readonly report?: { readonly text: string; readonly age: number } | undefined;
 }
 
 /** A `silent` worker may be running: its services have heard nobody else either, as in an outage. */
@@ -34,9 +38,16 @@ export function livenessOf(reports: readonly HeartbeatReport[]): Liveness {
   return { status: isOffline ? "offline" : "silent", secondsSinceHeartbeat };
 }
 
+/** A worker's last report, unless its heartbeats have gone on without one, as after a downgrade. */
+export function newestReport(records: readonly HeartbeatReport[]): string | undefined {
+  const [newest] = records.flatMap(({ report }) => report ?? []).sort((a, b) => a.age - b.age);
+  return newest && records.every(({ age }) => newest.age < age + SILENT_SECONDS) ? newest.text : undefined;
+}
+
 /** What an operator signs, by EIP-191. The service's nonce prevents replays without relying on the worker's clock. */
-export const heartbeatMessage = (nonce: string): string => `CONUN heartbeat 1 ${nonce}`;
+export const heartbeatMessage = (nonce: string, report?: string): string =>
+  `CONUN heartbeat 1 ${nonce}${report === undefined ? "" : ` ${report}`}`;
 
 /** The signer in lower case; undefined if the signature is malformed. */
-export const signerOfHeartbeat = (nonce: string, signature: string): Hex | undefined =>
-  signerOfDigest(hashMessage(heartbeatMessage(nonce)) as Hex, signature);
+export const signerOfHeartbeat = (nonce: string, signature: string, report?: string): Hex | undefined =>
+  signerOfDigest(hashMessage(heartbeatMessage(nonce, report)) as Hex, signature);
