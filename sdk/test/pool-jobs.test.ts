@@ -249,12 +249,12 @@ describe("jobs in a pool", function () {
     const running = runJob(scene.conun, job, {
       signal: stop.signal,
       onEvent,
-      onAnswer: () => (skipped += 2_000),
+      onAnswer: () => (skipped += 20_000),
     }).catch(() => undefined);
     await until("the reason", () => reason, { seconds: 3_600 });
     stop.abort();
     await running;
-    expect(reason).to.match(/^Members download and load the image \(\d+ MiB\) before their first task/);
+    expect(reason).to.contain(`${scene.workers[0].operator.address.slice(0, 10)}: gives no reason.`);
     expect(reason).to.contain(`containers allow --pool ${scene.lab.pool} --requester ${scene.conun.address}`);
   });
 });

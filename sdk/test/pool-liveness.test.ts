@@ -3,6 +3,7 @@ import { Wallet } from "ethers";
 import { until } from "../../test/lib/until.ts";
 import { echo } from "../../vm/test/lib/programs.ts";
 import { runJob } from "../src/index.ts";
+import { Families, postingsIn } from "../src/internal/status.ts";
 import { runChecked } from "../src/requester/pipeline/checked.ts";
 import { sendHeartbeat } from "../src/storage/http/heartbeats.ts";
 import { exact, garbage, honest, isRight, numbers, poolScene, refusal } from "./support/pool-scene.ts";
@@ -43,6 +44,16 @@ describe("a pool's job with offline workers", function () {
     expect((await refusal(job.gather({ check, timeouts: { total: 2 } }))).code).to.equal("TIMED_OUT");
   }
 
+  /** The roles of a job's children, for an account without its keys. */
+  async function rolesUnder(job) {
+    const { client } = await scene.bench.conun(1, { deployment: scene.bench.deployment });
+    const postings = await postingsIn(client, undefined, { fromBlock: 0 });
+    const families = new Families(client, [scene.bench.storage.url]);
+    families.add(postings);
+    const kin = await Promise.all(postings.map((one) => families.kinshipOf(one)));
+    return kin.flatMap(({ root, role }) => (root.jobId === job.id && role) || []);
+  }
+
   beforeEach(() => {
     dead.clear();
     return passMinute();
@@ -68,6 +79,7 @@ describe("a pool's job with offline workers", function () {
     expect([rightOnes(later.results), later.summary.unfinished]).to.deep.equal([[0, 1, 2], 0]);
     expect(later.summary.settled.spent + later.summary.settled.refunded).to.equal(job.spec.budget);
     expect(purposes()).to.deep.equal(["job", "backup", "check", "check"]);
+    expect(await rolesUnder(job)).to.deep.equal(["backup", "check", "check"]);
   });
 
   it("backs up a worker that had committed, and then the backup's worker", async () => {
@@ -97,6 +109,7 @@ describe("a pool's job with offline workers", function () {
     expect((await step.job.gather()).map((result) => result.text())).to.deep.equal(numbers(2));
     expect([step.refusal, step.summary.settled.spent <= job.spec.budget]).to.deep.equal([undefined, true]);
     expect(await (await scene.conun.attach(scene.lab.jobs[1].id)).guarantee()).to.deep.equal(await job.guarantee());
+    expect(await rolesUnder(job)).to.deep.equal(["backup"]);
   });
 
   it("backs up a batch that the only available member has handed back, and then that backup", async () => {
@@ -153,6 +166,7 @@ describe("a pool's job with offline workers", function () {
   it("plans with the part of a trial that was delivered", async () => {
     const job = await post([dying(0, "trial"), honest], 33);
     expect(job.spec.limits.steps).to.equal(60_000_000n);
+    expect(await rolesUnder(job)).to.deep.equal(["trial"]);
   });
 
   it("asks no offline member for a check", async () => {
@@ -167,6 +181,21 @@ describe("a pool's job with offline workers", function () {
     await until("the check", () => purposes().includes("check"));
     await kill(1);
     expect((await running).verdict.outcome).to.equal("incomplete");
+  });
+
+  it("says why a check waits, and gives it up when the other member's owner returns", async () => {
+    const { signer, address } = scene.workers[1].operator;
+    const report = (state, jobs) =>
+      sendHeartbeat(scene.bench.storage.url, signer, undefined, { report: JSON.stringify({ state, jobs }) });
+    await report("ready", [{ id: "other", running: { tasks: 1, requester: bystander.address } }]);
+    const job = await post([honest, {}], 1);
+    await job.wait({ until: ({ revealed, settled }) => revealed + settled === 1 });
+    const events = [];
+    const running = runJob(scene.conun, job, { onEvent: (event) => void events.push(event) });
+    const { reason } = await until("the reason", () => events.find(({ type }) => type === "queued"));
+    expect(reason).to.contain(`${address.slice(0, 10)}: busy with jobs of ${bystander.address}`);
+    await report("owner-present", []);
+    expect((await running).verdicts[0].outcome).to.equal("incomplete");
   });
 
   it("asks another member if one dies during a check", async () => {

@@ -1,7 +1,11 @@
+import { once } from "node:events";
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { createServer } from "node:http";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
+import { json } from "node:stream/consumers";
 import { fetchLiveness, sendHeartbeat } from "@conun/sdk/internal/pools";
+import { hearWorkers, Names } from "@conun/sdk/internal/status";
 import { expect } from "chai";
 import { Wallet } from "ethers";
 import { HEARTBEAT_LIMITS, HeartbeatBook } from "../src/heartbeat-book.ts";
@@ -103,6 +107,39 @@ describe("heartbeats", () => {
     const many = Array.from({ length: 65 }, (_, at) => `0x${`${at}`.padStart(40, "0")}`);
     expect((await fetch(`${route}?operators=${many}`)).status).to.equal(400);
     expect((await fetchLiveness([url], [...many, worker.address])).get(worker.address).status).to.equal("online");
+  });
+
+  it("carry a signed report of limited size, which is dropped if they go on without one", async () => {
+    const { url } = await start();
+    const reportAt = async () => (await hearWorkers([{ operator: worker.address }], new Names(), [url]))[0].report;
+    const report = '{"state":"ready","jobs":[]}';
+    await sendHeartbeat(url, worker, undefined, { report });
+    await sendHeartbeat(url, worker);
+    const { nonce } = await (await fetch(`${url}/v0/heartbeats`)).json();
+    const signature = await worker.signMessage(`CONUN heartbeat 1 ${nonce} ${report}`);
+    const post = async (text) => {
+      const body = JSON.stringify({ operator: worker.address, nonce, signature, report: text });
+      return (await fetch(`${url}/v0/heartbeats?report`, { method: "POST", body })).status;
+    };
+    const texts = [report, "{}", "\n", "é".repeat(4_097), "x".repeat(17_000)];
+    expect(await Promise.all(texts.map(post))).to.deep.equal([204, 401, 400, 400, 413]);
+    expect(await reportAt()).to.deep.equal(JSON.parse(report));
+    now += 120_000;
+    await sendHeartbeat(url, worker);
+    expect(await reportAt()).to.equal(undefined);
+  });
+
+  it("go without their report to an older service", async () => {
+    const posted = [];
+    const older = createServer(async (request, response) => {
+      if (request.method === "POST") posted.push(await json(request));
+      response.end(JSON.stringify({ nonce: "0".repeat(32), workers: {} }));
+    });
+    await once(opened.use(older).listen(0, "127.0.0.1"), "listening");
+    const url = `http://127.0.0.1:${older.address().port}`;
+    for (const isUpdate of [false, true]) await sendHeartbeat(url, worker, undefined, { report: "{}", isUpdate });
+    const signature = await worker.signMessage(`CONUN heartbeat 1 ${"0".repeat(32)}`);
+    expect(posted).to.deep.equal([{ operator: worker.address, nonce: "0".repeat(32), signature }]);
   });
 
   it("are limited in rate and number, which makes nobody offline", () => {

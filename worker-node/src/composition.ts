@@ -68,6 +68,7 @@ import { Sampler } from "./services/sampler.ts";
 import { SeedKeeper } from "./services/seed-keeper.ts";
 import type { Shared } from "./services/service.ts";
 import { StateCheck } from "./services/state-check.ts";
+import { OwnReport } from "./services/status/own-report.ts";
 import { ProfitLog } from "./services/status/profit-log.ts";
 import { Refutations } from "./services/status/refutations.ts";
 import { Reporter } from "./services/status/reporter.ts";
@@ -347,6 +348,15 @@ export function compose({
     ...{ ...shared, upgrade, containers, crew: phones, fleet, metrics },
     ...{ disputes, doubtCheck, duties, refutations, replays, stopCost, unopened, watcher, windDown },
   });
+  const ownReport = new OwnReport({
+    ...shared,
+    containers,
+    preparer,
+    isDraining: () =>
+      reporter.state === "draining" || windDown.isFinishing || shared.directory.machine?.isDraining === true,
+    isLocal: modules.isLocal === true,
+  });
+  const heartbeats = new Heartbeats({ ...shared, ownReport, pools });
   const treasurer = new Treasurer(shared);
   const rewardClaims = new RewardClaims(shared);
   const rounds: Rounds = new Rounds({
@@ -358,7 +368,7 @@ export function compose({
       new MemberWatch({ client, log, polling, storages, members: network.members, onMembers: network.onMembers }),
       ...[accountKeeper, pools, new ProfilePublisher({ ...shared, containers, pools }), new Silence(playing)],
       new RunOwnerWatch(shared),
-      new Heartbeats({ ...shared, pools }),
+      heartbeats,
       new LivenessWatch(shared),
       new StopWatch({ ...shared, preparer }),
       ...[
@@ -403,6 +413,7 @@ export function compose({
     budget,
     reporter,
     taskLogs,
+    heartbeats,
     sweep: () => sweep(stores),
   };
 }

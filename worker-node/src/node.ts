@@ -147,7 +147,7 @@ export async function createWorker(options: WorkerOptions, modules: WorkerModule
   const stop = (why?: Error): Promise<void> => {
     ended ??= (async () => {
       stopping.abort(why ?? new Error("the worker stops"));
-      if (parts !== undefined) await stopParts(parts);
+      if (parts !== undefined) await Promise.all([stopParts(parts), parts.heartbeats.stop()]);
       await monitor.stop();
       const last = parts?.reporter.state === "stopped" ? parts.reporter.status() : undefined;
       const told = alerts.stop(last, why && describeError(why).message);

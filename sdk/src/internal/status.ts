@@ -1,3 +1,17 @@
 // Like index.ts, for the machines and the queue of a network. It runs in browsers.
 
+export { chainTime } from "../client/time.ts";
+export { TRIAL_BLOCKS } from "../requester/children/keys.ts";
+export { Families } from "../status/families.ts";
+export { readWaitingReasons } from "../status/job-waiting.ts";
+export { describeMachineState, machineOf, stateOf } from "../status/machines.ts";
+export { Names, readNames } from "../status/names.ts";
+export { LOOK_BACK_BLOCKS, postingsIn } from "../status/postings.ts";
+export { type StatusOptions, StatusReader } from "../status/reader.ts";
+export { causeOfRefusal, describeReason, isRoutine } from "../status/reasons.ts";
+export { encodeReport, type ReportedJob, reportedId, type WorkerReport } from "../status/report.ts";
+export { type HeardWorker, hearWorkers, knowsAllWorkers, Roster } from "../status/roster.ts";
+export { waitingAdvice } from "../status/stall.ts";
+export { liveClaims, stageText, taskCounts } from "../status/tasks.ts";
+export { someNames } from "../status/text.ts";
 export type * from "../status/types.ts";

@@ -136,10 +136,10 @@ export class Conun {
     const loaded = await this.load(program, options.signal);
     const requester = signing(this.client).address;
     const { storage } = this.#requireStorages();
-    const { prepareJob, saltOf } = await onDemand();
+    const { prepareJob, saltOf, withRetryLink } = await onDemand();
     const requireKey = async (): Promise<void> => (await longRuns()).requireStableKey(this.client);
-    const salt = saltOf(requester, options.key);
-    return prepareJob(this.client, storage, loaded, inputs, { ...options, checkpoints }, salt, requireKey);
+    const linked = withRetryLink(saltOf(requester, options.key), { ...options, checkpoints });
+    return prepareJob(this.client, storage, loaded, inputs, linked.options, linked.salt, requireKey);
   }
 
   /**

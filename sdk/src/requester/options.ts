@@ -92,7 +92,11 @@ export interface JobOptions extends Pick<CheckOptions, "tolerance" | "compare"> 
   readonly trial?: boolean | undefined;
   /** Posts the job, unmeasured, even if all tasks of that trial fail. The default time limit is then 10 minutes or more. */
   readonly trialMayFail?: boolean | undefined;
-  /** Called when the trial is posted, and when no member claims it for a while, with the reason. */
+  /** The `state()` of the signer's job whose tasks this one runs again. It is then listed under that job. */
+  readonly retryOf?: { readonly jobId: JobId; readonly postedBlock: number } | undefined;
+  /** Called with the reason why no task of the trial runs whenever that changes, and with undefined once one does. */
+  readonly onTrialQueued?: ((reason: string | undefined) => void) | undefined;
+  /** Called when the trial is posted, and when no member will take it for now, with the reason. */
   readonly onTrial?:
     | ((trial: { readonly jobId: JobId; readonly tasks: number; readonly waiting?: string }) => void)
     | undefined;

@@ -84,6 +84,8 @@ export type JobRole = "trial" | "check" | "backup" | "retry" | "segments";
 export interface QueuedJob {
   readonly jobId: JobId;
   readonly requester: Address;
+  /** As in `UserQueue`. */
+  readonly user: string;
   /** From its manifest. */
   readonly name: string | undefined;
   /** Undefined for a job that a user posted. A trial has no parent yet, so it is listed on its own. */

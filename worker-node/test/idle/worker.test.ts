@@ -1,4 +1,5 @@
-import { con, getJobState, type JobId, type JobState } from "@conun/sdk";
+import { con, createPool, getJobState, type JobId, type JobState } from "@conun/sdk";
+import { StatusReader } from "@conun/sdk/internal/status";
 import { expect } from "chai";
 import { endless } from "../../../vm/test/lib/programs.ts";
 import type { ConfigInput } from "../../src/config/schema.ts";
@@ -34,14 +35,15 @@ describe("idle: a worker whose owner comes back", function () {
   afterEach(() => worker.stop());
   after(() => stage?.close());
 
-  async function hire(config: ConfigInput): Promise<void> {
+  async function hire(config: ConfigInput, isLocal = false): Promise<void> {
     worker = await createWorker(
       {
         ...{ operator: stage.wallet(2), rpc: stage.node.url, deployment: stage.deployment, log: createLog("silent") },
         ...{ dataDir: stage.folder(), lockDir: stage.folder() },
+        storage: [stage.storage.url],
         config: { ...config, work: { cores: 1, ...config.work } },
       },
-      { machine: () => ({ read: async () => reading, close: () => undefined }) },
+      { isLocal, machine: () => ({ read: async () => reading, close: () => undefined }) },
     );
     await worker.start();
   }
@@ -78,5 +80,23 @@ describe("idle: a worker whose owner comes back", function () {
       timeline.some(({ name }) => name === "AssignmentReleased"),
     );
     expect(state.timeline.some(({ name }) => name === "ResultCommitted")).to.equal(false);
+  });
+
+  it("reports that and a clean stop, but keeps the owner's presence from an open network", async () => {
+    const reader = new StatusReader(stage.requester, { storage: [stage.storage.url] });
+    const state = async () => (await reader.read()).machines[0].state;
+    reading = { ...CALM, inputIdle: 0 };
+    await hire({ run: { mode: "auto" } }, true);
+    await until("the owner is reported", async () => (await state()) === "owner-present" || undefined);
+    await worker.stop();
+    expect(await state()).to.equal("off");
+
+    await createPool(stage.requester, { name: "open", members: [stage.wallet(1).address] });
+    await hire({ run: { mode: "auto" } });
+    await until("it is back", async () => (await state()) !== "off" || undefined);
+    const answer = await fetch(`${stage.storage.url}/v0/heartbeats?operators=${worker.operator}&reports`);
+    const report = JSON.parse((await answer.json()).workers[worker.operator.toLowerCase()].report.text);
+    expect(worker.status().run.hold.reason).to.equal("in-use");
+    expect(report).to.include({ state: "undisclosed" }).and.have.keys("state", "openSince", "jobs");
   });
 });

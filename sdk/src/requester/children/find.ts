@@ -9,10 +9,7 @@ import type { AbortOptions } from "../../storage/storage.ts";
 import { FEW_TASKS } from "../plan/timed.ts";
 import { saltOf } from "../track/salt.ts";
 import type { JobView } from "../types/job-view.ts";
-import { checksKey, repostKey, TRIAL_ATTEMPTS, trialKey } from "./keys.ts";
-
-/** Blocks before a job in which its trial is looked for. */
-const TRIAL_BLOCKS = 100_000;
+import { checksKey, repostKey, TRIAL_ATTEMPTS, TRIAL_BLOCKS, trialKey } from "./keys.ts";
 
 async function postedBy({ client, spec }: JobView, span: LogSpan): Promise<PostedJob[]> {
   const all: PostedJob[] = [];

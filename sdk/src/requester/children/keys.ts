@@ -13,6 +13,9 @@ export const checksKey = ({ id }: Pick<JobView, "id">, number: number): string =
 /** The key of a later job of a long run, under the run's own account. They are numbered from 0. */
 export const segmentsKey = (run: Hex, number: number): string => `segments:${run}:${number}`;
 
+/** Blocks before a job in which its trial is looked for. */
+export const TRIAL_BLOCKS = 100_000;
+
 /** A trial that fails is repeated by another member, so that one member cannot block a job. */
 export const TRIAL_ATTEMPTS = 2;
 

@@ -276,7 +276,8 @@ export class StepJobs {
       return undefined;
     const inputs = (): TaskInputs => sameInputs(job, missing, signal);
     await this.funds.reconcile();
-    const retry = await this.post(inputs, { key: retryKey(this.#one.key, this.#retries.length + 1), trial: false });
+    const key = retryKey(this.#one.key, this.#retries.length + 1);
+    const retry = await this.post(inputs, { key, trial: false, retryOf: await job.state({ signal }) });
     this.#retries.push(retry);
     return retry;
   }

@@ -70,7 +70,7 @@ export async function ableWorkersOf(client: Client, needs: Omit<Needs, "exclude"
   return workers.filter(({ profile }) => obstaclesOf(profile.containers, needs).length === 0);
 }
 
-export const describeUnfit = (pool: number, { reasons }: Fitness): string =>
+const describeUnfit = (pool: number, { reasons }: Fitness): string =>
   `No worker of pool ${pool} can run this job: ${reasons}.`;
 
 /** @returns The number of members that can run the job. @throws ConunError `POOL_UNFIT` if there is none. */

@@ -14,8 +14,8 @@ import type { JobView } from "../types/job-view.ts";
 import type { CheckOptions } from "../verify/options.ts";
 import { type Backup, type Coverage, coverageOf, planBackups, reopenedBatches } from "./backup-plan.ts";
 import type { CheckJobs } from "./check-jobs.ts";
+import { ableWorkersFor } from "./fitness.ts";
 import { inParts } from "./record.ts";
-import { ableWorkersFor } from "./waiting.ts";
 
 /** Milliseconds after which a backup that could not be posted is tried again. */
 const RETRY_MS = 15_000;

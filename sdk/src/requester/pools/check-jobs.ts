@@ -23,6 +23,7 @@ import { wasPrepaid } from "../settle/settling.ts";
 import { strandedBatches, watchOffline } from "../track/liveness.ts";
 import { isWorkedOn, type Progress } from "../track/progress.ts";
 import type { JobView } from "../types/job-view.ts";
+import { absentAmong } from "./absent.ts";
 import { authorsOf } from "./authors.ts";
 import { backupSettings, budgetCoversBackup } from "./backup-terms.ts";
 import { earlyCloser } from "./early-close.ts";
@@ -127,7 +128,8 @@ export class CheckJobs {
     const isExcluded = (owner: Address): boolean => exclude.includes(owner);
     const worstCase = patience === 0 ? 0n : await getWorstCase(job.client, { spec: job.spec, batch: 0n, signal });
     const asked = able.filter(({ owner }) => !isExcluded(owner)).map(({ operator }) => operator);
-    const offlineIn = watchOffline(job, signal, asked);
+    const offlineIn = watchOffline(job, signal);
+    const absentIn = watchOffline(job, signal, asked, absentAmong);
     let isStranded = false;
     let workedAt = performance.now();
     const isOver = (
@@ -146,7 +148,7 @@ export class CheckJobs {
         return false;
       }
       const isSpent = revealed === 0 && funded - spent < worstCase;
-      const isDeserted = asked.length > 0 && asked.every((operator) => offline.has(operator));
+      const isDeserted = asked.length > 0 && asked.every((operator) => absentIn(state).has(operator));
       return waiting === 0 || closed || isSpent || isDeserted || performance.now() - workedAt >= 1000 * patience;
     };
     const write = { signal, maxFeePerGas: this.#maxFeePerGas };

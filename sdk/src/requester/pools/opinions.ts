@@ -9,9 +9,9 @@ import type { Executable } from "../../runtimes/runtime.ts";
 import { sameTasks } from "../children/same.ts";
 import { wasStopped } from "../children/stop.ts";
 import { runTask, runtimeOf } from "../local/runtime.ts";
-import { offlineAmong } from "../track/liveness.ts";
 import { taskResults } from "../track/outputs.ts";
 import type { CheckOptions, PostedCheck } from "../verify/options.ts";
+import { absentAmong } from "./absent.ts";
 import type { CheckJob, CheckJobs } from "./check-jobs.ts";
 import type { PoolJob } from "./job.ts";
 import { withFailureDetails } from "./logs.ts";
@@ -123,7 +123,7 @@ export class Opinions {
       const asked = able.filter(({ owner }) => isAllowed(owner) && (purpose === "redo" || !this.#absent.has(owner)));
       if (asked.length === 0) break;
       const operators = asked.map(({ operator }) => operator);
-      if (purpose !== "redo" && (await offlineAmong(pool.job, operators, signal)).size === operators.length) {
+      if (purpose !== "redo" && (await absentAmong(pool.job, operators, signal)).size === operators.length) {
         this.obstacle = "offline";
         break;
       }

@@ -6,6 +6,7 @@ import { decodeExtension } from "../../protocol/extension.ts";
 import { type Address, address, type ResultRoot, sameAddress, ZERO_HASH } from "../../protocol/primitives.ts";
 import { batchOf } from "../../protocol/spec.ts";
 import type { ProgramTraits } from "../../runtimes/runtime.ts";
+import { readNames } from "../../status/names.ts";
 import { connections } from "../children/connection.ts";
 import { isCutOff } from "../local/short-run.ts";
 import type { TaskResult } from "../track/outputs.ts";
@@ -17,13 +18,13 @@ import type { Coverage } from "./backup-plan.ts";
 import { Backups } from "./backups.ts";
 import { CheckJobs } from "./check-jobs.ts";
 import { backedUpBatch, coveredResults } from "./covered-results.ts";
+import { ableWorkersFor, fitnessFor } from "./fitness.ts";
 import { Inquiry } from "./inquiry.ts";
 import type { PoolJob } from "./job.ts";
 import { withFailureDetails } from "./logs.ts";
 import { Opinions } from "./opinions.ts";
 import { OUTPUTS_SECONDS, Runs } from "./runs.ts";
-import { type Obstacle, verdictOf } from "./verdict.ts";
-import { ableWorkersFor, fitnessFor } from "./waiting.ts";
+import { type Findings, type Obstacle, verdictOf } from "./verdict.ts";
 
 /** Reads what earlier checks have found, and waits for nothing. */
 const RECORDED: CheckOptions = { share: 0, post: false, patience: 0 };
@@ -158,7 +159,7 @@ class PoolChecks {
       ["reader", !jobs.canPost],
       ["alone", isAlone],
     ];
-    const verdict = verdictOf({
+    const findings: Findings = {
       ...{ pool: id, comparison, doubt: inquiry.doubt, refuted, redone: discarded.length - refuted },
       liars: [...runs.ignored] as Address[],
       violations: runs.violations,
@@ -166,7 +167,9 @@ class PoolChecks {
       unchecked: unchecked.map(([member]) => member),
       slow: unchecked.map(([member]) => member).filter((member) => inquiry.slow.has(member)),
       confirmed: inquiry.confirmed.size,
-    });
+    };
+    const names = await readNames(this.#pool.job.client, this.#signal);
+    const verdict = verdictOf(findings, (owner) => names.member(owner));
     // Without the function that found a difference, its outcome is unknown.
     const isOpen =
       agree === undefined && runs.ignored.size === 0 && jobs.all.some(({ purpose }) => purpose === "tiebreak");

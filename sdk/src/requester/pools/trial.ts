@@ -21,8 +21,9 @@ import { hasFailed } from "../verify/compare.ts";
 import { authorsOf } from "./authors.ts";
 import { coldStartSteps, revealedRuns } from "./cold-start.ts";
 import { earlyCloser } from "./early-close.ts";
+import { fitnessFor } from "./fitness.ts";
 import { encodeRecord } from "./record.ts";
-import { fitnessFor, waitingReporter } from "./waiting.ts";
+import { WaitingWatch } from "./waiting.ts";
 
 /** Seconds after which a trial task counts as long. Longer ones have a batch each anyway. */
 const TRIAL_SECONDS = 60;
@@ -124,7 +125,10 @@ export class PoolTrial {
     const job = await (this.#options.key === undefined ? post() : findOrPost(conun, key, post, signal));
     const news = { jobId: job.id, tasks: tasks.length };
     onTrial?.(news);
-    const report = waitingReporter(job, (waiting) => onTrial?.({ ...news, waiting }), signal);
+    const watch = new WaitingWatch(job, {
+      onQueued: (reason) => this.#options.onTrialQueued?.(reason),
+      onWarning: (waiting) => onTrial?.({ ...news, waiting }),
+    });
     const offlineIn = watchOffline(job, signal);
     const closeEarly = earlyCloser(job, { maxFeePerGas });
     let stranded = 0;
@@ -132,7 +136,7 @@ export class PoolTrial {
       await job.wait({
         signal,
         until: (progress, state) => {
-          report(progress, state);
+          watch.see(state);
           closeEarly(progress);
           const mayGiveUp = attempt + 1 < TRIAL_ATTEMPTS || progress.revealed + progress.settled > 0;
           stranded = mayGiveUp ? strandedBatches(state, offlineIn(state)).length : 0;
@@ -140,6 +144,7 @@ export class PoolTrial {
         },
       });
     } finally {
+      watch.stop();
       // Workers settle a closed job and refund the rest of its budget.
       await job.leave({ maxFeePerGas }).catch(() => undefined);
     }

@@ -46,7 +46,7 @@ const OBSTACLES: Readonly<Record<Obstacle, string>> = {
   reader: "only the job's requester can pay for that",
   budget: "too little is left of the budget",
   unanswered: "no other member answered. `conun job get` tries again",
-  offline: "the other members are offline. `conun job get` tries again",
+  offline: "the other members are offline or take no work now. `conun job get` tries again",
   comparison: "the job was checked with a `compare` function, which was not given now",
   stopped: "the job was stopped. `conun job get --check 0.02` pays for checks",
   machine: "this machine could not run the tasks",
@@ -58,34 +58,39 @@ const DEEDS: Readonly<Record<Violation | "outvoted", string>> = {
   undecryptable: "published results that do not decrypt, or billed other steps than they contain",
 };
 
+/** What a member is called in messages. */
+type NameOf = (owner: Address) => string;
+
 const counted = (count: number, noun: string): string => `${count} ${noun}${count === 1 ? "" : "s"}`;
 
-function describeDoubt(doubt: Doubt, comparison: Comparison): string {
+function describeDoubt(doubt: Doubt, comparison: Comparison, nameOf: NameOf): string {
   const cure = comparison === "custom" ? "change the `compare` function" : `raise the tolerance (now ${comparison})`;
   if (doubt.outcome === "unreproducible") {
     return `Task ${doubt.task} gives different outputs from run to run, so the results are unverified. To have them checked, seed the program from CONUN_SEED, print no times or host names, or ${cure}.`;
   }
-  return `${doubt.suspects.join(" and ")} disagree about task ${doubt.task}, and no further run could decide it, so the results are unverified. Add a member or install Podman here, and fetch the results again; if honest runs can differ, ${cure}.`;
+  return `${doubt.suspects.map(nameOf).join(" and ")} disagree about task ${doubt.task}, and no further run could decide it, so the results are unverified. Add a member or install Podman here, and fetch the results again; if honest runs can differ, ${cure}.`;
 }
 
-export function verdictOf(findings: Findings): PoolVerdict {
+export function verdictOf(findings: Findings, nameOf: NameOf): PoolVerdict {
   const { pool, liars, violations, doubt, obstacle, unchecked, slow, confirmed, redone, refuted } = findings;
   const skipped = unchecked.filter((owner) => !slow.includes(owner));
   const why = OBSTACLES[obstacle];
   const sentences = [
     ...liars.map((owner) => {
       const deed = DEEDS[violations.get(owner) ?? "outvoted"];
-      return `Member ${owner} ${deed}; \`conun pool remove ${pool} ${owner}\` removes it.`;
+      return `Member ${nameOf(owner)} ${deed}; \`conun pool remove ${pool} ${owner}\` removes it.`;
     }),
     redone > 0 && `${counted(redone, "task")} had to be redone.`,
     refuted > 0 &&
       `${counted(refuted, "task")} could not be redone, and ${refuted === 1 ? "counts" : "count"} as failed: ${why}.`,
-    doubt !== undefined && describeDoubt(doubt, findings.comparison),
+    doubt !== undefined && describeDoubt(doubt, findings.comparison, nameOf),
     ...slow.map(
       (owner) =>
-        `Member ${owner} exceeded the time limit in all its tasks, although another member finished one of them, so its results are unchecked.`,
+        `Member ${nameOf(owner)} exceeded the time limit in all its tasks, although another member finished one of them, so its results are unchecked.`,
     ),
-    doubt === undefined && skipped.length > 0 && `The results of ${skipped.join(", ")} were not checked: ${why}.`,
+    doubt === undefined &&
+      skipped.length > 0 &&
+      `The results of ${skipped.map(nameOf).join(", ")} were not checked: ${why}.`,
   ].filter((sentence) => sentence !== false);
   const isExpected = obstacle === "off" || obstacle === "alone";
   const isIncomplete = refuted > 0 || (unchecked.length > 0 && !isExpected);

@@ -1,92 +1,160 @@
-import { WASM_PAGE_BYTES } from "@conun/vm";
-import { getWorstCase } from "../../client/actions/market/jobs.ts";
-import type { PoolWorker } from "../../pools/workers.ts";
+/** Tells whoever follows a job why it is held up. */
+import type { Client } from "../../client/client.ts";
+import { newestBlock } from "../../client/head.ts";
 import { decodeExtension } from "../../protocol/extension.ts";
-import type { Address } from "../../protocol/primitives.ts";
+import type { Address, JobId } from "../../protocol/primitives.ts";
 import type { JobState } from "../../protocol/state.ts";
-import { describeProgram } from "../../runtimes/describe.ts";
-import { ableWorkersOf, describeUnfit, type Fitness, fitnessOf, type Needs, size } from "../plan/pool-workers.ts";
-import { holdersIn, watchOffline } from "../track/liveness.ts";
-import type { Progress } from "../track/progress.ts";
+import { readWaitingReasons } from "../../status/job-waiting.ts";
+import { stateOf } from "../../status/machines.ts";
+import { type Names, readNames } from "../../status/names.ts";
+import { postingsIn } from "../../status/postings.ts";
+import { describeReason } from "../../status/reasons.ts";
+import { hearWorkers, Roster } from "../../status/roster.ts";
+import { SaltLinks } from "../../status/salt-links.ts";
+import { stallWarning } from "../../status/stall.ts";
+import { reportedTasks, taskCounts } from "../../status/tasks.ts";
+import type { WaitingReason } from "../../status/types.ts";
+import { parseManifestUri } from "../../storage/manifest-uri.ts";
+import { getJobState } from "../track/job-state.ts";
+import { holdersIn, LIVENESS_POLL_MS, watchOffline } from "../track/liveness.ts";
+import { isDone } from "../track/progress.ts";
 import type { JobView } from "../types/job-view.ts";
 
-/** Milliseconds without any worker at a job after which the user is told why. */
-const QUIET_MS = 10_000;
+/** The newest checks, backups, reposts and segments of a job that are looked at. */
+const MAX_CHILDREN = 4;
 
-async function needsOf(job: JobView, signal: AbortSignal | undefined): Promise<Needs> {
-  const traits = await job.traits({ signal });
-  return {
-    pool: decodeExtension(job.spec).pool,
-    traits,
-    memoryBytes: Number(job.spec.limits.pages) * WASM_PAGE_BYTES,
-    signal,
-  };
+interface Listeners {
+  /** Why none of the job's tasks runs, whenever that changes; undefined once one does. */
+  readonly onQueued: (reason: string | undefined) => void;
+  /** Somebody may have to act. */
+  readonly onWarning: (text: string) => void;
 }
 
-export const fitnessFor = async (job: JobView, signal: AbortSignal | undefined): Promise<Fitness> =>
-  fitnessOf(job.client, await needsOf(job, signal));
+export class WaitingWatch {
+  readonly #client: Client;
+  readonly #listeners: Listeners;
+  readonly #over = new AbortController();
+  readonly #roster: Roster;
+  readonly #offlineIn: (state: JobState) => ReadonlySet<Address>;
+  readonly #children = new Map<JobId, JobState | undefined>();
+  readonly #links = new SaltLinks();
+  /** The first block that was not searched for children. */
+  #nextBlock: number | undefined;
+  #state: JobState | undefined;
+  #names: Names | undefined;
+  #offline: ReadonlySet<Address> = new Set();
+  #queuedId: JobId | undefined;
+  #line: string | undefined;
+  #stall: { readonly causes: string; readonly since: number; isReported: boolean } | undefined;
+  #timer: NodeJS.Timeout | undefined;
 
-export const ableWorkersFor = async (job: JobView, signal: AbortSignal | undefined): Promise<PoolWorker[]> =>
-  ableWorkersOf(job.client, await needsOf(job, signal));
-
-async function imageNote(job: JobView, signal: AbortSignal | undefined): Promise<string> {
-  const { blobs } = describeProgram(await job.program({ signal }));
-  const bytes = blobs.reduce((total, blob) => total + blob.size, 0);
-  return `Members download and load the image (${size(bytes)}) before their first task; a large one takes minutes.`;
-}
-
-/** Why no member claims a batch of a pool's job, as far as the chain tells. */
-export async function whyUnclaimed(job: JobView, { funded, spent }: Progress, signal?: AbortSignal): Promise<string> {
-  const { spec, client } = job;
-  if (funded - spent < (await getWorstCase(client, { spec, batch: 0n, signal }))) {
-    return `The budget has too little left for another batch. \`conun job fund ${job.id}\` adds to it.`;
+  constructor(job: Pick<JobView, "client" | "hint">, listeners: Listeners) {
+    this.#client = job.client;
+    this.#listeners = listeners;
+    this.#roster = new Roster(job.client);
+    this.#offlineIn = watchOffline(job, this.#over.signal);
   }
-  const needs = await needsOf(job, signal);
-  const fitness = await fitnessOf(client, needs);
-  if (fitness.owners.length === 0) return describeUnfit(needs.pool, fitness);
-  const { length } = fitness.owners;
-  const able = `${length} member${length === 1 ? "" : "s"} of pool ${needs.pool} can run this job, but none has claimed a batch.`;
-  const allow = `conun-worker containers allow --pool ${needs.pool} --requester ${spec.requester}`;
-  const causes =
-    needs.traits.platform === undefined
-      ? [able, "Workers may be offline or busy, or decline the job's price or limits."]
-      : [
-          await imageNote(job, signal),
-          able,
-          `Workers may also be offline or busy, or their owners have not run \`${allow}\`.`,
-        ];
-  return [...causes, ...(fitness.reasons === "" ? [] : [`Of the others, ${fitness.reasons}.`])].join(" ");
-}
 
-const describeOffline = (operator: Address): string =>
-  `Worker ${operator} is offline. The tasks that it holds wait until they are backed up, it returns, or its claims expire.`;
-
-/**
- * A listener for each poll of a job. It reports the reason once whenever nobody has worked on a pool's job for a while, or a
- * worker that holds tasks goes offline.
- */
-export function waitingReporter(
-  job: JobView,
-  report: (reason: string) => void,
-  signal?: AbortSignal,
-): (progress: Progress, state: JobState) => void {
-  let since: number | undefined;
-  let reported: ReadonlySet<Address> = new Set();
-  const offlineIn = watchOffline(job, signal);
-  return (progress, state) => {
-    const offline = offlineIn(state);
+  /** Takes in each poll of the job. */
+  see(state: JobState): void {
+    if (this.#state === undefined) this.#schedule();
+    const isQueuedJob = this.#line !== undefined && this.#queuedId === state.jobId;
+    // A claim ends the wait before the next look.
+    if (isQueuedJob && state.timeline.slice(this.#state?.timeline.length).some(({ name }) => name === "BatchClaimed"))
+      this.#tell(undefined);
+    this.#state = state;
+    const offline = this.#offlineIn(state);
     const gone = new Set(offline.size === 0 ? [] : holdersIn(state).filter((operator) => offline.has(operator)));
-    for (const operator of gone) if (!reported.has(operator)) report(describeOffline(operator));
-    reported = gone;
-    if (decodeExtension(job.spec).pool === 0) return;
-    const { waiting, claimed, committed, closed, done } = progress;
-    const isIdle = waiting > 0 && claimed + committed === 0 && !closed && !done;
-    since = isIdle ? (since ?? performance.now()) : undefined;
-    if (since === undefined || performance.now() - since < QUIET_MS) return;
-    since = Number.POSITIVE_INFINITY;
+    for (const operator of gone) if (!this.#offline.has(operator)) this.#warnOfOffline(operator).catch(() => undefined);
+    this.#offline = gone;
+  }
+
+  /** Also explains the waiting of a job that works for this one. Those of the same account are found anyway. */
+  follow(jobId: JobId): void {
+    if (!this.#children.has(jobId)) this.#children.set(jobId, undefined);
+    if (this.#children.size > MAX_CHILDREN) this.#children.delete(this.#children.keys().next().value as JobId);
+  }
+
+  stop(): void {
+    this.#over.abort();
+    clearTimeout(this.#timer);
+  }
+
+  async #warnOfOffline(operator: Address): Promise<void> {
+    const name = (await readNames(this.#client, this.#over.signal)).machine(operator) ?? operator;
+    this.#listeners.onWarning(
+      `Worker ${name} is offline. The tasks that it holds wait until they are backed up, it returns, or its claims expire.`,
+    );
+  }
+
+  #tell(line: string | undefined): void {
+    if (line !== this.#line) this.#listeners.onQueued(line);
+    this.#line = line;
+  }
+
+  #schedule(): void {
+    if (this.#over.signal.aborted) return;
     // The reason is only advice; whoever follows the job notices an outage too.
-    whyUnclaimed(job, progress, signal)
-      .then(report)
-      .catch(() => undefined);
-  };
+    const look = (): Promise<void> => this.#look().catch(() => undefined);
+    this.#timer = setTimeout(() => void look().then(() => this.#schedule()), LIVENESS_POLL_MS);
+  }
+
+  async #look(): Promise<void> {
+    const { signal } = this.#over;
+    const own = this.#state as JobState;
+    if (this.#names?.directory === undefined) this.#names = await readNames(this.#client, signal);
+    if (decodeExtension(own.spec).pool === 0 && this.#names.directory?.closed !== true) return;
+    const queued = await this.#findQueued(own);
+    const reasons = queued === undefined ? [] : await this.#reasonsOf(queued);
+    signal.throwIfAborted();
+    if (queued === own && own.timeline.length !== this.#state?.timeline.length) return;
+    this.#queuedId = queued?.jobId;
+    this.#tell(reasons.map(describeReason).join("; ") || undefined);
+    const causes = reasons.map(({ cause }) => cause).join();
+    if (this.#stall?.causes !== causes) this.#stall = { causes, since: performance.now(), isReported: false };
+    if (queued === undefined || this.#stall.isReported) return;
+    const warning = stallWarning(queued, reasons, (performance.now() - this.#stall.since) / 1000);
+    this.#stall.isReported = warning !== undefined;
+    if (warning !== undefined) this.#listeners.onWarning(warning);
+  }
+
+  /** The job or child whose tasks wait while none of them is claimed. */
+  async #findQueued(own: JobState): Promise<JobState | undefined> {
+    const { signal } = this.#over;
+    const { timestamp: now, number: head } = await newestBlock(this.#client, LIVENESS_POLL_MS, signal);
+    const isQueued = (state: JobState): boolean => {
+      const { waiting, running } = taskCounts(state, now);
+      return waiting > 0 && running === 0;
+    };
+    if (isQueued(own)) return own;
+    await this.#findChildren(own, head);
+    for (const [jobId, from] of [...this.#children]) {
+      if (from !== undefined && isDone(from, now)) continue;
+      const state = await getJobState(this.#client, { jobId, from, fromBlock: own.postedBlock, signal });
+      if (this.#children.has(jobId)) this.#children.set(jobId, state);
+      if (isQueued(state)) return state;
+    }
+    return undefined;
+  }
+
+  async #findChildren(own: JobState, toBlock: number): Promise<void> {
+    if (this.#nextBlock === undefined) this.#links.add(own);
+    const span = { fromBlock: this.#nextBlock ?? own.postedBlock, toBlock, signal: this.#over.signal };
+    for (const posted of await postingsIn(this.#client, own.spec.requester, span)) {
+      if (this.#links.linkOf(posted) === undefined) continue;
+      this.#links.add(posted);
+      this.follow(posted.jobId);
+    }
+    this.#nextBlock = toBlock + 1;
+  }
+
+  /** Empty if a worker computes tasks before it claims them. */
+  async #reasonsOf(state: JobState): Promise<WaitingReason[]> {
+    const { signal } = this.#over;
+    const names = await readNames(this.#client, signal);
+    const known = await this.#roster.workersOf(decodeExtension(state.spec).pool, names, signal);
+    const workers = await hearWorkers(known, names, parseManifestUri(state.hint).providers, signal);
+    if (workers.some((worker) => stateOf(worker) === "busy" && reportedTasks(worker, state.jobId) > 0)) return [];
+    return readWaitingReasons(this.#client, state, { workers, names }, signal);
+  }
 }

@@ -50,6 +50,7 @@ const KNOWN: Record<DataOption, true | readonly string[]> = {
   tolerance: true,
   trial: true,
   trialMayFail: true,
+  retryOf: true,
 };
 
 const REMEMBERED_WARNINGS = 1_000;

@@ -13,7 +13,7 @@ import { Challenges } from "../loop/challenges.ts";
 import { RunLoop } from "../loop/loop.ts";
 import type { RunGoal } from "../loop/states.ts";
 import { closesJob, heldBatches } from "../loop/states.ts";
-import { waitingReporter } from "../pools/waiting.ts";
+import { WaitingWatch } from "../pools/waiting.ts";
 import type { ClaimOptions } from "../settle/claims.ts";
 import { wasPrepaid } from "../settle/settling.ts";
 import type { Progress } from "../track/progress.ts";
@@ -57,6 +57,7 @@ export class JobRun {
   readonly #challenges: Challenges;
   readonly #buyer: CheckBuyer | undefined;
   readonly #loop: RunLoop;
+  readonly #watch: WaitingWatch;
   readonly #attached = new Map<JobId, Job>();
   #release: Pick<Extract<RunNews, { type: "released" }>, "windowEnd" | "refund"> | undefined;
 
@@ -75,7 +76,17 @@ export class JobRun {
       mayLeave: policy.leave !== false,
       isOurs: this.#settles && sameAddress(client.address, job.spec.requester),
     };
-    this.#delivery = new Delivery(job, options, {
+    this.#watch = new WaitingWatch(job, {
+      onQueued: (reason) => signal.aborted || emit({ type: "queued", reason }),
+      onWarning: (reason) => signal.aborted || emit({ type: "waiting", reason }),
+    });
+    const emitAndFollow: JobRunOptions["emit"] = (news) => {
+      const newest = news.type === "segments" ? news.state.jobs.at(-1) : undefined;
+      if (newest !== undefined) this.#watch.follow(newest.id);
+      return emit(news);
+    };
+    const delivering = { ...options, emit: emitAndFollow };
+    this.#delivery = new Delivery(job, delivering, {
       onWrong: (results) => this.#challenges.add(results),
       onComplete: () => this.#loop.wake(),
     });
@@ -114,6 +125,7 @@ export class JobRun {
       throw error;
     } finally {
       this.#over.abort();
+      this.#watch.stop();
       await Promise.allSettled([this.#challenges.end(), this.#delivery.inTurn()]);
     }
     const reposts = await Promise.all([...this.#delivery.reposts].map((id) => this.#jobOf(id, signal)));
@@ -158,13 +170,8 @@ export class JobRun {
 
   #explainWaiting(): void {
     const signal = this.#signal;
-    const report = waitingReporter(
-      this.#job,
-      (reason) => signal.aborted || this.#options.emit({ type: "waiting", reason }),
-      signal,
-    );
-    const until = (progress: Progress, state: JobState): boolean => {
-      report(progress, state);
+    const until = (_: Progress, state: JobState): boolean => {
+      this.#watch.see(state);
       return false;
     };
     // `#follow` reports what fails.

@@ -91,7 +91,9 @@ export type RunNews =
   | { readonly type: "progress"; readonly progress: Progress }
   /** The tasks run in segments. `progress` is then about the first segments only. */
   | { readonly type: "segments"; readonly state: LongRunState; readonly isRelayed: boolean }
-  /** No member of the job's pool has claimed a batch for a while, or a worker that holds one is offline. */
+  /** In a pool or a closed network: why no task of the job, or of its check, runs. Undefined once one does. */
+  | { readonly type: "queued"; readonly reason: string | undefined }
+  /** No machine has claimed a batch for a while and none is about to, or a worker that holds one is offline. */
   | { readonly type: "waiting"; readonly reason: string }
   /** Other members were asked to check, redo or back up tasks. */
   | { readonly type: "checking"; readonly posted: PostedCheck }

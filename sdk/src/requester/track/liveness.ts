@@ -44,12 +44,13 @@ export function watchOffline(
   job: { readonly hint: string },
   signal: AbortSignal | undefined,
   others: readonly Address[] = [],
+  among: typeof offlineAmong = offlineAmong,
 ): (state: JobState) => ReadonlySet<Address> {
   let offline: ReadonlySet<Address> = new Set();
   let dueAt = 0;
   const refresh = async (state: JobState): Promise<void> => {
     dueAt = Number.POSITIVE_INFINITY;
-    offline = await offlineAmong(job, [...holdersIn(state), ...others], signal).catch(() => new Set<Address>());
+    offline = await among(job, [...holdersIn(state), ...others], signal).catch(() => new Set<Address>());
     dueAt = performance.now() + LIVENESS_POLL_MS;
   };
   return (state) => {

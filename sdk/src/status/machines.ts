@@ -1,0 +1,57 @@
+import type { WorkerReport } from "./report.ts";
+import type { HeardWorker } from "./roster.ts";
+import { plainLine } from "./text.ts";
+import type { Amount, HeldTasks, Machine, MachineState } from "./types.ts";
+
+export const isOff = ({ liveness, report }: HeardWorker): boolean =>
+  liveness.status === "offline" || liveness.status === "silent" || report?.state === "stopped";
+
+export const currentReport = (worker: HeardWorker): WorkerReport | undefined =>
+  isOff(worker) ? undefined : worker.report;
+
+/** @param hasClaims Whether the chain shows it at work. */
+export function stateOf(worker: HeardWorker, hasClaims = false): MachineState {
+  const { report, liveness, isDraining } = worker;
+  if (isOff(worker)) return "off";
+  if (isDraining || report?.state === "draining") return "draining";
+  if (report?.containerFault !== undefined) return "containers-broken";
+  if (report?.state === "owner-present" || report?.state === "paused") return report.state;
+  if (hasClaims || report?.jobs.some(({ running }) => running !== undefined)) return "busy";
+  if (liveness.status === "unknown") return "unknown";
+  return report?.state === "ready" ? "idle" : "online";
+}
+
+export function machineOf(worker: HeardWorker, running: readonly HeldTasks[] = []): Machine {
+  const { name, owner, operator, liveness, profile, report } = worker;
+  const current = currentReport(worker);
+  const offer = profile?.containers;
+  const amountOf = (kind: "threads" | "memory" | "gpus", offered: number | undefined): Amount | undefined => {
+    const total = report?.[kind]?.total ?? offered;
+    return total === undefined ? undefined : { used: current?.[kind]?.used, total };
+  };
+  const state = stateOf(worker, running.length > 0);
+  const details: Partial<Record<MachineState, string | undefined>> = {
+    "containers-broken": current?.containerFault,
+    paused: current?.detail,
+  };
+  const gpus = amountOf("gpus", offer?.gpus.length);
+  return {
+    name,
+    owner,
+    operator,
+    state,
+    detail: details[state] || undefined,
+    secondsSinceHeartbeat: liveness.status === "unknown" ? undefined : liveness.secondsSinceHeartbeat,
+    threads: amountOf("threads", offer?.threads),
+    memory: amountOf("memory", offer?.memory),
+    gpus: gpus && { ...gpus, models: offer?.gpus.map(({ model }) => plainLine(model, 64)) ?? [] },
+    running,
+  };
+}
+
+export function describeMachineState({
+  state,
+  detail,
+}: Pick<Machine, "state"> & Partial<Pick<Machine, "detail">>): string {
+  return `${state.replace("-", " ")}${detail === undefined ? "" : ` (${detail})`}`;
+}

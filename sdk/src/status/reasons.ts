@@ -1,0 +1,104 @@
+/** Why a job's tasks wait, by the workers' reports. Pure. */
+import { isOff, stateOf } from "./machines.ts";
+import type { Names } from "./names.ts";
+import { reportedId } from "./report.ts";
+import type { HeardWorker } from "./roster.ts";
+import { someNames } from "./text.ts";
+import type { WaitingCause, WaitingReason } from "./types.ts";
+
+/** In the order in which reasons are listed. */
+const WORDS: Readonly<Record<WaitingCause, string>> = {
+  budget: "the budget has too little free for another batch",
+  "no-machines": "no machine has joined",
+  starting: "about to take a task",
+  loading: "loading the image or program",
+  busy: "busy",
+  "fair-share": "other jobs have their turn first",
+  reserved: "keeping resources free for a larger task",
+  "owner-present": "owner present",
+  paused: "paused",
+  draining: "draining",
+  off: "off",
+  "containers-broken": "containers broken",
+  "not-allowed": "requester not allowed",
+  memory: "too little memory",
+  resources: "lacks what a task needs",
+  excluded: "excluded from these tasks",
+  declined: "declines the job",
+  "no-report": "gives no reason",
+};
+const ORDER = Object.keys(WORDS);
+
+/** The workers' refusal codes of each cause. Any other code is `declined`. */
+const REFUSALS: readonly (readonly [WaitingCause, readonly string[]])[] = [
+  ["budget", ["budget-short"]],
+  ["starting", ["others-first", "not-drawn", "set-aside", "slots-taken", "all-done"]],
+  ["loading", ["preparing"]],
+  ["busy", ["waiting", "replaying"]],
+  ["fair-share", ["fair-share"]],
+  ["reserved", ["reserved"]],
+  ["draining", ["draining"]],
+  ["containers-broken", ["containers-unavailable"]],
+  ["not-allowed", ["containers-off", "requester-refused", "requester-not-accepted"]],
+  ["memory", ["memory-too-large"]],
+  ["resources", ["resources-lacking"]],
+  ["excluded", ["excluded", "barred", "owner-in-batch"]],
+];
+
+const ROUTINE: readonly WaitingCause[] = ["starting", "loading", "busy", "fair-share", "reserved"];
+
+/** Whether a cause passes without anybody's help. */
+export const isRoutine = (cause: WaitingCause): boolean => ROUTINE.includes(cause);
+
+export function causeOfRefusal(refusal: string | undefined): WaitingCause {
+  if (refusal === undefined) return "starting";
+  return REFUSALS.find(([, codes]) => codes.includes(refusal))?.[0] ?? "declined";
+}
+
+function causeAt(worker: HeardWorker, jobId: string): { cause: WaitingCause; detail?: string | undefined } {
+  const { report } = worker;
+  if (isOff(worker)) return { cause: "off" };
+  const state = stateOf(worker);
+  if (state === "draining") return { cause: state };
+  const entry = report?.jobs.find(({ id }) => id === reportedId(jobId));
+  const cause = entry && causeOfRefusal(entry.refusal);
+  if (cause === "containers-broken") return { cause, detail: report?.containerFault || undefined };
+  if (cause === "declined") {
+    return { cause, detail: [entry?.refusal?.replaceAll("-", " "), entry?.detail].filter(Boolean).join(": ") };
+  }
+  // Such a refusal would outlast a pause.
+  if (cause !== undefined && !isRoutine(cause)) return { cause, detail: entry?.detail };
+  if (report?.state === "owner-present" || report?.state === "paused") {
+    return { cause: report.state, detail: report.detail };
+  }
+  if (cause === "starting" && entry?.running !== undefined) return { cause: "busy" };
+  return { cause: cause ?? (state === "busy" ? "busy" : "no-report") };
+}
+
+/** @param workers Those that may claim the job. */
+export function waitingReasons(
+  { jobId, isBudgetSpent }: { readonly jobId: string; readonly isBudgetSpent: boolean },
+  workers: readonly HeardWorker[],
+  names: Pick<Names, "user">,
+): WaitingReason[] {
+  if (isBudgetSpent || workers.length === 0) {
+    return [{ cause: isBudgetSpent ? "budget" : "no-machines", machines: [], users: [], detail: undefined }];
+  }
+  const reasons = new Map<string, WaitingReason>();
+  for (const worker of workers) {
+    const { cause, detail } = causeAt(worker, jobId);
+    const key = `${cause} ${detail}`;
+    const { machines = [], users = [] } = reasons.get(key) ?? {};
+    const jobs = cause === "busy" ? (worker.report?.jobs ?? []) : [];
+    const served = jobs.flatMap(({ running }) => (running === undefined ? [] : names.user(running.requester)));
+    const all = [...new Set([...users, ...served])].sort();
+    reasons.set(key, { cause, detail, machines: [...machines, worker.name], users: all });
+  }
+  return [...reasons.values()].sort((a, b) => ORDER.indexOf(a.cause) - ORDER.indexOf(b.cause));
+}
+
+export function describeReason({ cause, machines, users, detail }: WaitingReason): string {
+  const where = machines.length === 0 ? "" : `${someNames(machines)}: `;
+  const whose = users.length === 0 ? "" : ` with jobs of ${someNames(users)}`;
+  return `${where}${WORDS[cause]}${whose}${detail === undefined ? "" : ` (${detail})`}`;
+}

@@ -1,0 +1,30 @@
+/** When a wait deserves a warning, and what to do about it. Pure. */
+import { decodeExtension } from "../protocol/extension.ts";
+import type { JobState } from "../protocol/state.ts";
+import { describeReason, isRoutine } from "./reasons.ts";
+import type { WaitingCause, WaitingReason } from "./types.ts";
+
+/** A machine that gives no reason may be loading a large image. */
+const PATIENCE_SECONDS = { refused: 10, unexplained: 180 } as const;
+
+type Job = Pick<JobState, "jobId" | "spec">;
+
+export function waitingAdvice({ jobId, spec }: Job, reasons: readonly WaitingReason[]): string[] {
+  const { pool } = decodeExtension(spec);
+  const has = (wanted: WaitingCause): boolean => reasons.some(({ cause }) => cause === wanted);
+  const allow = `conun-worker containers allow --pool ${pool} --requester ${spec.requester}`;
+  return [
+    has("budget") && `\`conun job fund ${jobId} AMOUNT\` adds to the budget.`,
+    (has("no-report") || has("declined")) && "`conun-worker why` on a machine says more.",
+    pool !== 0 && (has("not-allowed") || has("no-report")) && `A machine's owner allows containers with \`${allow}\`.`,
+  ].filter((sentence) => sentence !== false);
+}
+
+/** Undefined while any machine is on its way to the job. @param seconds For how long the causes have been the same. */
+export function stallWarning(job: Job, reasons: readonly WaitingReason[], seconds: number): string | undefined {
+  if (reasons.length === 0 || reasons.some(({ cause }) => isRoutine(cause))) return undefined;
+  const isExplained = reasons.every(({ cause }) => cause !== "no-report");
+  if (seconds < PATIENCE_SECONDS[isExplained ? "refused" : "unexplained"]) return undefined;
+  const why = reasons.map(describeReason).join("; ");
+  return [`No machine takes job ${job.jobId.slice(0, 10)} now: ${why}.`, ...waitingAdvice(job, reasons)].join(" ");
+}

@@ -1,0 +1,52 @@
+/** Where a job's tasks are, by the chain and the workers' reports. Pure. */
+import { current } from "../protocol/batch.ts";
+import type { Address } from "../protocol/primitives.ts";
+import type { AssignmentState, BatchState, JobState } from "../protocol/state.ts";
+import { isOver, progressOf, type Stage, stageOf } from "../requester/track/progress.ts";
+import { currentReport } from "./machines.ts";
+import { reportedId } from "./report.ts";
+import type { HeardWorker } from "./roster.ts";
+import type { QueuedJob } from "./types.ts";
+
+/** The claims of a batch that are being computed. @param now Unix seconds. */
+export const liveClaims = (batch: BatchState, now: number): AssignmentState[] =>
+  current(batch).filter(({ status, deadline }) => status === "claimed" && deadline >= now);
+
+export const reportedTasks = (worker: HeardWorker, jobId: string): number =>
+  currentReport(worker)?.jobs.find(({ id }) => id === reportedId(jobId))?.running?.tasks ?? 0;
+
+/** A batch's stage, but `stopped` if it waits in vain. */
+export function stageText(state: JobState, batch: BatchState, now: number): Stage | "stopped" {
+  const stage = stageOf(batch, now);
+  return stage === "waiting" && isOver(state, now) ? "stopped" : stage;
+}
+
+/** How many of a job's tasks each operator has in hand. Short tasks are computed before they are claimed. */
+export function tasksInHand(state: JobState, workers: readonly HeardWorker[], now: number): Map<Address, number> {
+  const held = new Map<Address, number>();
+  for (const batch of state.batches.values()) {
+    for (const { operator } of liveClaims(batch, now)) held.set(operator, (held.get(operator) ?? 0) + batch.count);
+  }
+  const unclaimed = taskCounts(state, now).waiting;
+  for (const worker of workers) {
+    const tasks = Math.min(unclaimed, reportedTasks(worker, state.jobId));
+    if (tasks > 0 && !held.has(worker.operator)) held.set(worker.operator, tasks);
+  }
+  return held;
+}
+
+/** By the chain alone, so that no report can hide a waiting task. */
+export function taskCounts(state: JobState, now: number): QueuedJob["tasks"] {
+  const { tasks, waiting, claimed, committed, revealed, settled } = progressOf(state, now);
+  return {
+    total: tasks,
+    waiting: isOver(state, now) ? 0 : waiting,
+    running: claimed + committed,
+    done: revealed + settled,
+  };
+}
+
+export function isInQueue(state: JobState, now: number): boolean {
+  const { waiting, running } = taskCounts(state, now);
+  return waiting + running > 0;
+}

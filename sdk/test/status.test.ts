@@ -1,0 +1,81 @@
+import { expect } from "chai";
+import { encodeExtension } from "../src/protocol/extension.ts";
+import { checksKey } from "../src/requester/children/keys.ts";
+import { saltOf } from "../src/requester/track/salt.ts";
+import { machineOf } from "../src/status/machines.ts";
+import { Names } from "../src/status/names.ts";
+import { describeReason, waitingReasons } from "../src/status/reasons.ts";
+import { decodeReport, encodeReport, reportedId } from "../src/status/report.ts";
+import { SaltLinks } from "../src/status/salt-links.ts";
+import { stallWarning } from "../src/status/stall.ts";
+import { MAX_REPORT_BYTES } from "../src/storage/service/heartbeat.ts";
+
+const ADA = `0x${"a".repeat(40)}`;
+const BOB = `0x${"b".repeat(40)}`;
+const jobId = `0x${"1".repeat(64)}`;
+const names = new Names({ users: [{ name: "ada", accounts: [ADA] }], machines: [], formerMachines: [] });
+const worker = (report, more = {}) => ({
+  name: "desk",
+  liveness: { status: "online", secondsSinceHeartbeat: 1 },
+  report: report && { state: "ready", jobs: [], ...report },
+  ...more,
+});
+const refusing = (refusal, detail) => ({ jobs: [{ id: reportedId(jobId), refusal, detail }] });
+const BUSY = { jobs: [...refusing("waiting").jobs, { id: "other", running: { tasks: 2, requester: ADA } }] };
+const reasonsOf = (...workers) => waitingReasons({ jobId, isBudgetSpent: false }, workers, names);
+
+describe("status", () => {
+  it("gives each machine's state, and its reason for not taking a job", () => {
+    for (const [one, state, reason] of [
+      [worker(BUSY), "busy", "busy with jobs of ada"],
+      [worker(refusing("preparing")), "idle", "loading the image or program"],
+      [worker({ ...BUSY, state: "owner-present" }), "owner-present", "owner present"],
+      [worker({ state: "paused", detail: "on battery" }), "paused", "paused (on battery)"],
+      [worker({ state: "paused", ...refusing("containers-off") }), "paused", "requester not allowed"],
+      [worker(refusing("memory-too-large", "9 MiB of 8 MiB")), "idle", "too little memory (9 MiB of 8 MiB)"],
+      [worker(refusing("too-cheap")), "idle", "declines the job (too cheap)"],
+      [
+        worker({ containerFault: "No Podman", ...refusing("containers-unavailable") }),
+        "containers-broken",
+        "containers broken (No Podman)",
+      ],
+      [worker(BUSY, { isDraining: true }), "draining", "draining"],
+      [worker({ state: "stopped" }), "off", "off"],
+      [worker(BUSY, { liveness: { status: "silent" } }), "off", "off"],
+      [worker(undefined), "online", "gives no reason"],
+      [worker(undefined, { liveness: { status: "unknown" } }), "unknown", "gives no reason"],
+    ]) {
+      expect([machineOf(one).state, ...reasonsOf(one).map(describeReason)]).to.eql([state, `desk: ${reason}`]);
+    }
+  });
+
+  it("warns only if no machine is on its way to the job", () => {
+    const job = { jobId, spec: { requester: BOB, extension: encodeExtension({ pool: 3 }) } };
+    const refuser = worker(refusing("containers-off"));
+    expect(stallWarning(job, reasonsOf(refuser), 10)).to.contain(`allow --pool 3 --requester ${BOB}`);
+    expect(stallWarning(job, reasonsOf(refuser, worker(refusing("preparing"))), 9_999)).to.equal(undefined);
+    expect(stallWarning(job, reasonsOf(refuser, worker(undefined)), 60)).to.equal(undefined);
+  });
+
+  it("bounds a report, cleans its text, and ignores a malformed one", () => {
+    const long = encodeReport({ state: "ready", jobs: Array(500).fill({ id: "1", detail: '한"'.repeat(500) }) });
+    expect(Buffer.byteLength(long)).to.be.within(MAX_REPORT_BYTES - 600, MAX_REPORT_BYTES);
+    expect(decodeReport(long).jobs[0].detail).to.have.length(200);
+    const noisy = JSON.stringify({ state: "paused", detail: "a\u001b[2J\n\u202eb", jobs: [] });
+    expect(decodeReport(noisy).detail).to.equal("a [2J b");
+    for (const bad of ["", "null", '{"state":"ready"}']) expect(decodeReport(bad)).to.equal(undefined);
+  });
+
+  it("links checks to their job in any order, but not another account's job with the same salt", () => {
+    const parent = { jobId, spec: { requester: ADA, salt: jobId } };
+    const checks = [7, 5, 3, 1].map((number) => ({
+      jobId: `0x${number}`,
+      spec: { requester: ADA, salt: saltOf(ADA, checksKey({ id: jobId }, number)) },
+    }));
+    const foreign = { jobId: "0xf", spec: { ...checks[0].spec, requester: BOB } };
+    const links = new SaltLinks();
+    for (const job of [foreign, ...checks, parent]) links.add(job);
+    for (const check of checks) expect(links.linkOf(check)).to.include({ parent, role: "check" });
+    expect(links.linkOf(foreign)).to.equal(undefined);
+  });
+});

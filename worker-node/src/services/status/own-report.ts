@@ -1,0 +1,92 @@
+import { batchCount } from "@conun/sdk";
+import { causeOfRefusal, isRoutine, type ReportedJob, reportedId, type WorkerReport } from "@conun/sdk/internal/status";
+import { isPrivate } from "@conun/sdk/private";
+import { decodeExtension } from "@conun/sdk/protocol";
+import { Component } from "../../component.ts";
+import type { Containers } from "../../runtime/containers.ts";
+import { DETAILED_REFUSALS, forPublic, HOLD_STATES } from "../../strategy/own-report.ts";
+import { addUsage, NO_USAGE, tasksThatFit } from "../../strategy/resources.ts";
+import type { BatchView, JobView } from "../../strategy/view.ts";
+import type { Shared } from "../service.ts";
+import type { Preparer } from "../work/preparer.ts";
+import type { JobRefusals } from "../work/refusal-book.ts";
+
+interface OwnReportParts
+  extends Pick<Shared, "client" | "computer" | "directory" | "drafts" | "gate" | "market" | "refusals"> {
+  readonly containers: Pick<Containers, "capacity" | "status">;
+  readonly preparer: Pick<Preparer, "known">;
+  readonly isDraining: () => boolean;
+  /** Whether the whole network runs on this machine. */
+  readonly isLocal: boolean;
+}
+
+const hasEnded = ({ status }: BatchView): boolean => status === "settled" || status === "refunded";
+
+const isUnfinished = ({ spec, batches }: JobView): boolean =>
+  BigInt(batches.size) < batchCount(spec) || !batches.values().every(hasEnded);
+
+/** Builds the report that goes with this worker's heartbeats. */
+export class OwnReport extends Component<OwnReportParts> {
+  /** Whether strangers cannot read the network's storage. */
+  get isConfidential(): boolean {
+    return this.parts.isLocal || this.parts.directory.current?.closed === true;
+  }
+
+  build(): WorkerReport {
+    const { client, containers, gate, isDraining, market } = this.parts;
+    const { status } = containers;
+    const unfinished = [...market.jobs].filter(isUnfinished);
+    const block = unfinished.reduce((first, { postedBlock }) => Math.min(first, postedBlock), market.block);
+    const report: WorkerReport = {
+      state: "ready",
+      ...(isDraining() ? { state: "draining" } : gate.hold && HOLD_STATES[gate.hold.reason]),
+      containerFault: status?.state === "unavailable" ? status.cause : undefined,
+      ...this.#resources(),
+      openSince: { market: client.deployment.market, block },
+      jobs: this.#jobs(unfinished.filter(({ spec }) => this.isConfidential || decodeExtension(spec).pool !== 0)),
+    };
+    return this.isConfidential ? report : forPublic(report);
+  }
+
+  #resources(): Pick<WorkerReport, "threads" | "memory" | "gpus"> {
+    const { computer, containers, drafts, preparer } = this.parts;
+    const { capacity } = containers;
+    let used = NO_USAGE;
+    for (const job of new Set(drafts.all.map((draft) => draft.job))) {
+      const tasks = drafts.unfinished((draft) => draft.job === job);
+      const needs = preparer.known(job)?.needs;
+      if (needs === undefined) used = addUsage(used, { ...NO_USAGE, threads: tasks });
+      else used = addUsage(used, needs, Math.min(tasks, tasksThatFit(needs, capacity, used)));
+    }
+    const threads = { used: Math.min(used.threads, computer.cores), total: computer.cores };
+    if (containers.status?.state !== "ready") return { threads };
+    return {
+      threads,
+      memory: { used: used.memoryBytes, total: capacity.memoryBytes },
+      gpus: { used: used.gpus, total: capacity.gpuMemoryBytes.length },
+    };
+  }
+
+  /** Those in hand come first, because a long list is cut off. */
+  #jobs(jobs: readonly JobView[]): ReportedJob[] {
+    const { drafts, refusals } = this.parts;
+    const verdicts = new Map(refusals.jobs.map((verdict) => [verdict.job, verdict]));
+    const reported = jobs.flatMap((job): ReportedJob[] => {
+      const tasks = drafts.unfinished((draft) => draft.job === job);
+      const verdict = verdicts.get(job.id);
+      if (tasks === 0 && (verdict === undefined || verdict.reason === "not-in-pool" || job.closed)) return [];
+      const running = tasks === 0 ? undefined : { tasks, requester: job.spec.requester };
+      return [{ id: reportedId(job.id), running, ...(verdict && refusalOf(job, verdict)) }];
+    });
+    return reported.sort((a, b) => Number(b.running !== undefined) - Number(a.running !== undefined));
+  }
+}
+
+function refusalOf(
+  { spec }: JobView,
+  { reason, detail, batches }: JobRefusals,
+): Pick<ReportedJob, "refusal" | "detail"> {
+  if (reason === undefined) return { refusal: Object.keys(batches).find((one) => !isRoutine(causeOfRefusal(one))) };
+  // What a private job needs is part of its encrypted program.
+  return { refusal: reason, detail: DETAILED_REFUSALS.includes(reason) && !isPrivate(spec) ? detail : undefined };
+}
