@@ -91,15 +91,25 @@ export type Actions<C> = (load: () => Promise<Work<C>>) => (...args: unknown[]) 
  *
  * @param contextOf Reads the options and the configuration of a command that is about to run.
  * @param exit Hears the number that a command returns: its exit code.
+ * @param onError Sees what a command throws, before it is printed.
  */
-export function actions<C>(contextOf: (command: Command) => C, exit?: (code: number) => void): Actions<C> {
+export function actions<C>(
+  contextOf: (command: Command) => C,
+  exit?: (code: number) => void,
+  onError?: (error: unknown, context: C) => void,
+): Actions<C> {
   return (load) =>
     async (...args: unknown[]): Promise<void> => {
       const command = args.at(-1) as Command;
       const given = [...args.slice(0, command.processedArgs.length), command.opts()] as never[];
       const context = contextOf(command);
-      const code = await (await load())(context, ...given);
-      if (typeof code === "number") exit?.(code);
+      try {
+        const code = await (await load())(context, ...given);
+        if (typeof code === "number") exit?.(code);
+      } catch (error) {
+        onError?.(error, context);
+        throw error;
+      }
     };
 }
 

@@ -5,6 +5,7 @@ import { addDisputeCommands } from "./commands/dispute/commands.ts";
 import { addEconomyCommands } from "./commands/economy/commands.ts";
 import { acceptImageCommand } from "./commands/job/containers/options.ts";
 import { addCompareOptions, addJobOptions, addSeedOption } from "./commands/job/flags.ts";
+import { nameJobInHint } from "./commands/job/hints.ts";
 import { addresses, addWaitingOptions, amount, JOB, whole } from "./commands/job/options.ts";
 import { addNetworkCommands } from "./commands/network/commands.ts";
 import { addPayCommands } from "./commands/pay/commands.ts";
@@ -44,7 +45,11 @@ export function createProgram(
   );
   addGlobalOptions(program);
 
-  const act = actions<Context>((command) => ({ ...contextOf(command, signal), runtime }), exit);
+  const act = actions<Context>(
+    (command) => ({ ...contextOf(command, signal), runtime }),
+    exit,
+    (error, { job }) => nameJobInHint(error, job),
+  );
 
   program.commandsGroup("Jobs:");
   const demo = program
@@ -149,7 +154,7 @@ export function createProgram(
   acceptImageCommand(retry, "optional");
   job
     .command("explain")
-    .description("show a task's history, with transactions and cost")
+    .description("show why a task waits or where it runs, and its history with transactions and cost")
     .argument("<job>", JOB)
     .argument("<task>", "task number, from 0", whole(0, Number.MAX_SAFE_INTEGER))
     .option("--replay", "run the task locally and show its standard error")
@@ -166,6 +171,12 @@ export function createProgram(
     .argument("<job>", JOB)
     .option("--now", "also end the running tasks; they are not paid")
     .action(act(async () => (await import("./commands/job/settle/cancel.ts")).cancelCommand));
+
+  program
+    .command("status")
+    .description("list the machines, and the jobs that wait or run, by user")
+    .argument("[pool]", "show only this pool, by number or name")
+    .action(act(async () => (await import("./commands/status.ts")).statusCommand));
 
   addPipelineCommands(program, act);
   addDisputeCommands(program, act);

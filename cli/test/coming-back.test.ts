@@ -186,4 +186,38 @@ describe("leaving a job and coming back to it", function () {
     expect((await get(ours.id)).stderr).to.contain("PASSWORD_MISSING");
     expect((await get(ours.id, "--password-file", path("password"))).stdout).to.contain("refunded");
   });
+
+  it("`status` says why a job waits, and a retry is listed under its job but a stranger's is not", async () => {
+    await using own = await connect(1);
+    await using stranger = await connect(2);
+    const job = await own.map(PRIMES, ["10"], UNTAKEN);
+    const id = job.id.slice(0, 10);
+    const reason = /0x\w{8}: too little memory \(2048 MiB of 512 MiB\)/;
+    await until("the reason", async () => reason.test((await command("status")).stdout));
+    expect((await command("job", "explain", id, "0")).stdout).to.match(reason);
+    await job.cancel();
+    expect((await command("job", "explain", id, "0")).stdout)
+      .to.match(/stage +stopped/)
+      .and.not.contain("waiting");
+
+    const retryOf = await job.state();
+    const jobs = [];
+    for (const by of [own, stranger])
+      for (const key of [undefined, "keyed"]) jobs.push(await by.map(PRIMES, ["10"], { ...UNTAKEN, retryOf, key }));
+    const { queue } = JSON.parse((await command("status", "--output", "json")).stdout);
+    const familiesOf = ({ address }) =>
+      queue
+        .find(({ user }) => user === address)
+        .jobs.map((one) => [one.jobId, ...one.children.map(({ role }) => role)]);
+    expect(familiesOf(own)).to.eql([[job.id, "retry", "retry"]]);
+    expect(familiesOf(stranger)).to.eql([[jobs[2].id], [jobs[3].id]]);
+    const [first, second] = jobs.map((one) => one.id.slice(0, 10));
+    expect((await command("job", "list", "--all")).stdout).to.match(
+      new RegExp(`^${id} .*\n.*\n  by .*\n  ${first} +retry .*\n  ${second} +retry `, "m"),
+    );
+    expect((await command("job", "describe", id)).stdout).to.match(
+      new RegExp(`1 stopped without a result\n.*\nretry +${first}, 1 task\nretry +${second}, 1 task\n$`),
+    );
+    for (const one of jobs) await one.cancel();
+  });
 });

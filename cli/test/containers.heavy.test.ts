@@ -42,6 +42,8 @@ describe("container jobs in an honest pool", function () {
     const again = await conun("job", "retry", jobId, "--failed", "--memory", "256", "--check", "0", "--yes");
     expect(again.code, again.stderr).to.equal(0);
     expect(again.stderr).not.to.include("running it locally");
+    expect(first.stderr).to.contain(`job retry ${jobId.slice(0, 10)} --failed`);
+    expect((await conun("job", "describe", jobId)).stdout).to.match(/^retry +0x\w{8}, 1 task$/m);
     expect(await read("filled", "index.csv")).to.match(/\nlarge,large,0,.*,trust in pool 1; public\nsmall,small,0,/);
   });
 
@@ -54,6 +56,10 @@ describe("container jobs in an honest pool", function () {
     const options = ["--pool", "lab", "--budget", "5", "--no-wait"];
     const { jobId } = await json("map", "--image", image(), ...options, inputs, "--", "sleep", "9999");
     await until("it is claimed", async () => BigInt((await json("cancel", jobId, "--dry-run")).reserved) > 0n);
+    expect((await conun("job", "explain", jobId, "0")).stdout).to.match(/claimed by +0x\w{8} \(busy\); deadline 20/);
+    await until("it is reported", async () =>
+      /busy +1\/1 +[\d./]+ GiB +- +1 of 0x/.test((await conun("status")).stdout),
+    );
     expect(await json("cancel", jobId, "--now")).to.include({ running: 0, refunded: `${5n * 10n ** 18n}` });
 
     const proved = await json("map", at("examples", "primes", "primes.wasm"), inputs, "--no-wait");

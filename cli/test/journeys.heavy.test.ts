@@ -68,8 +68,8 @@ describe("jobs on one local network", function () {
     await writeFile(path("limits.csv"), "limit\n10\nword\n1000\n");
     const to = ["--out", path("counts"), "--join", path("counts.csv"), "--early", "--output", "json"];
     const first = await command("job", "map", PRIMES, path("limits.csv"), ...to);
-    expect(first.stderr).to.contain("job retry JOB --failed");
     const { jobId } = JSON.parse(first.stdout) as { jobId: string };
+    expect(first.stderr).to.contain(`job retry ${jobId.slice(0, 10)} --failed`);
     expect(await text("counts.csv")).to.match(/^\uFEFFlimit,result,status\n10,4,ok\nword,,.+\n1000,168,ok\n$/);
     expect((await command("job", "retry", jobId, "--early")).stderr).to.contain(
       "--failed posts the 1 task that failed",

@@ -11,7 +11,7 @@ interface Group {
 }
 
 const GROUPS: readonly Group[] = [
-  { page: "jobs", title: "Jobs and pipelines", commands: ["job", "pipeline"] },
+  { page: "jobs", title: "Jobs and pipelines", commands: ["job", "status", "pipeline"] },
   { page: "programs", title: "Programs", commands: ["validate", "program", "vm"] },
   { page: "disputes", title: "Audits and disputes", commands: ["audit-job", "dispute"] },
   { page: "wallets", title: "Wallets and balances", commands: ["login", "wallet", "prepaid"] },

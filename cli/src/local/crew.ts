@@ -142,7 +142,7 @@ export async function hireCrew(
               works: watches === undefined,
               log: log.child({ worker: index }),
             },
-            modules,
+            { ...modules, isLocal: true },
           );
           workers[index] = worker;
           worker.superseded.addEventListener("abort", () => {

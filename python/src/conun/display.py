@@ -192,6 +192,8 @@ class Display:
         computed = sum(job.computed for job in jobs)
         total = sum(job.total for job in jobs)
         status = f"{len(self._running)} jobs running" if len(self._running) > 1 else jobs[-1].status
+        if len(self._running) > 1 and all("waiting: " in job.status for job in self._running):
+            status = f"{len(self._running)} jobs, {self._running[0].status}"
         if not sys.stderr.isatty() and not is_notebook():
             if is_line_due(max(self._last_line_at, self._busy_since)):
                 self._write(f"{computed}/{total} results in, {status}".removesuffix(", "))

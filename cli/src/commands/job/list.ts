@@ -1,6 +1,7 @@
 import { describeSource, roughCon, withoutCursor } from "@conun/cli-kit";
-import type { Conun, Guarantee } from "@conun/sdk";
+import type { Address, Conun, Guarantee } from "@conun/sdk";
 import { address, type PastJob, type PastJobs, type Provenance } from "@conun/sdk";
+import { readNames } from "@conun/sdk/internal/status";
 import { connect } from "../../connect.ts";
 import type { Context } from "../../globals.ts";
 import { type Columns, table, timeText } from "../../output/output.ts";
@@ -8,10 +9,13 @@ import { ownAddress } from "../wallet.ts";
 import { shortId } from "./job-id.ts";
 import { readRecord } from "./record/record.ts";
 import { guaranteeText } from "./results/guarantee.ts";
+import { type Relation, relationsOf } from "./track/family.ts";
 import { type Standing, standingOf, standingOfRun } from "./track/standing.ts";
 
 /** A job with what its program is called: its file where it was posted from here, else the beginning of its id. */
-export interface ListedJob extends PastJob {
+export interface ListedJob extends PastJob, Relation {
+  /** The requester's name on a closed network, or else its address. */
+  readonly user?: string;
   readonly program: string | undefined;
   /** Undefined where the node does not tell. */
   readonly state: Standing | undefined;
@@ -29,11 +33,13 @@ export async function listCommand(
   const requester =
     options.all === true ? undefined : address(options.requester ?? (await ownAddress(context)), "requester");
   const told = await conun.history.jobs({ requester, first: options.limit, signal });
-  const jobs = await listed(conun, told, signal);
+  const jobs = await listed(context, conun, told, requester);
   for (const earlier of (await conun.earlier()).toReversed()) {
     const first = options.limit - jobs.length;
     if (first > 0)
-      jobs.push(...(await listed(earlier, await earlier.history.jobs({ requester, first, signal }), signal)));
+      jobs.push(
+        ...(await listed(context, earlier, await earlier.history.jobs({ requester, first, signal }), requester)),
+      );
   }
   signal.throwIfAborted();
   const older = jobs.length < options.limit ? "" : "\nOlder jobs are omitted; raise --limit to list more.";
@@ -48,13 +54,28 @@ export async function listCommand(
   );
 }
 
-function listed(conun: Conun, { jobs, time }: PastJobs & Provenance, signal: AbortSignal): Promise<ListedJob[]> {
+async function listed(
+  context: Context,
+  conun: Conun,
+  { jobs, time }: PastJobs & Provenance,
+  requester: Address | undefined,
+): Promise<ListedJob[]> {
+  const { signal } = context;
+  const unknown = () => undefined;
+  // The list is worth having where the node no longer tells of so old a block.
+  const attached = await Promise.all(
+    jobs.map(({ id, block }) => conun.attach(id, { fromBlock: block, signal }).catch(unknown)),
+  );
+  const postings = jobs.flatMap(({ id: jobId, block }, index) => {
+    const posted = attached[index];
+    return posted === undefined ? [] : { jobId, block, spec: posted.spec, hint: posted.hint };
+  });
+  const relations = await relationsOf(context, conun.client, postings, requester).catch(unknown);
+  const names = await readNames(conun.client, signal);
   return Promise.all(
-    jobs.map(async (job) => {
-      const unknown = () => undefined;
+    jobs.map(async (job, index) => {
       const name = (await readRecord(job.id).catch(unknown))?.program;
-      // The list is worth having where the node no longer tells of so old a block.
-      const posted = await conun.attach(job.id, { fromBlock: job.block, signal }).catch(unknown);
+      const posted = attached[index];
       const found = await posted?.guarantee({ signal }).catch(unknown);
       const guarantee = posted && found && { ...found, summary: guaranteeText(found, posted.spec) };
       const program = name ?? posted?.spec.programId.slice(0, 10);
@@ -65,7 +86,10 @@ function listed(conun: Conun, { jobs, time }: PastJobs & Provenance, signal: Abo
         const { spent, left } = state;
         return { state: standingOfRun(state), spent, funded: job.funded + spent - job.spent + left + returned };
       };
-      return { ...job, program, guarantee, state: undefined, ...(await standing().catch(unknown)) };
+      const known = { ...job, ...relations?.get(job.id), user: names.user(job.requester), program, guarantee };
+      const row: ListedJob = { ...known, state: undefined, ...(await standing().catch(unknown)) };
+      const isStopped = row.state === "waiting" && posted !== undefined && names.isStopped(posted);
+      return isStopped ? { ...row, state: "cancelled" } : row;
     }),
   );
 }
@@ -92,22 +116,30 @@ const LEAST = 10n ** 12n;
 
 const amountText = (wei: bigint): string => (wei > 0n && wei < LEAST ? `<${roughCon(LEAST)}` : roughCon(wei));
 
-/** A row for each job, and below it what is too long for a column. */
-export function describeJobs(jobs: readonly ListedJob[], { requesters }: { readonly requesters: boolean }): string {
-  const job = ({ id }: ListedJob): string => shortId(id);
+/** A row for each job, and below it what is too long for a column, and the jobs that belong to it. */
+export function describeJobs(all: readonly ListedJob[], { requesters }: { readonly requesters: boolean }): string {
+  const ids = new Set(all.map(({ id }) => id));
+  const isNested = ({ parent }: ListedJob): boolean => parent !== undefined && ids.has(parent);
+  const withChildren = (one: ListedJob): ListedJob[] => [
+    one,
+    ...all.filter(({ parent }) => parent === one.id).reverse(),
+  ];
+  const jobs = all.filter((one) => !isNested(one)).flatMap(withChildren);
+  const job = (one: ListedJob): string => `${isNested(one) ? GAP : ""}${shortId(one.id)}`;
   const taken = Math.max(
     ...table(jobs, { job, ...COLUMNS })
       .split("\n")
       .map((line) => line.length),
   );
-  const program = (one: ListedJob): string => fitted(one.program ?? "unknown", WIDTH - taken - GAP.length);
+  const program = (one: ListedJob): string => fitted(one.role ?? one.program ?? "unknown", WIDTH - taken - GAP.length);
   const [titles, ...rows] = table(jobs, { job, program, ...COLUMNS }).split("\n");
-  const lines = jobs.flatMap(({ name, requester, guarantee }, index) => [
-    rows[index],
+  const notesOf = ({ name, requester, user = requester, guarantee, parent }: ListedJob): string[] => [
+    ...(parent === undefined ? [] : [`${GAP}belongs to ${shortId(parent)}`]),
     ...(guarantee === undefined ? [] : [`${GAP}${guarantee.summary}`]),
     ...(name === undefined ? [] : [`${GAP}${fitted(name, WIDTH - GAP.length)}`]),
-    ...(requesters ? [`${GAP}by ${requester}`] : []),
-  ]);
+    ...(requesters ? [`${GAP}by ${user}`] : []),
+  ];
+  const lines = jobs.flatMap((one, index) => [rows[index], ...(isNested(one) ? [] : notesOf(one))]);
   const legend = jobs.some(({ state }) => state === "cancelled") ? ["", CLOSED] : [];
   return [titles, ...lines, ...legend].join("\n");
 }

@@ -66,7 +66,7 @@ export async function retryCommand(
       (await load?.(conun)) ??
       (await loadTold(context, conun, await doing(context.out, "fetching the program", false, original)));
     const inputs = await inputsOf(job, tasks, signal);
-    const order = { program, inputs, options: posting, out: undefined };
+    const order = { program, inputs, options: posting, out: undefined, retryOf: await job.state({ signal }) };
     const again = await postJob(context, conun, order, inputsBar(context));
     if (again === undefined) return undefined;
     context.out.note(`job ${again.id}`);

@@ -7,7 +7,6 @@ import { splitOutput } from "@conun/vm/pack";
 import { connect } from "../../connect.ts";
 import { cliError } from "../../errors.ts";
 import type { Context } from "../../globals.ts";
-import { COMMAND } from "../../name.ts";
 import { toJson } from "../../output/output.ts";
 import { mayStay, offerToStay } from "../../resident.ts";
 import type { SourceOptions } from "../program/source.ts";
@@ -15,6 +14,7 @@ import type { ContainerOptions } from "./containers/options.ts";
 import { jobProgram } from "./containers/program.ts";
 import type { InputSource } from "./inputs/inputs.ts";
 import { withInputs } from "./inputs/with-inputs.ts";
+import { getCommandText } from "./job-id.ts";
 import type { JobOptions, WaitingOptions } from "./options.ts";
 import { isCoveredByQuota } from "./plan/quota.ts";
 import { findRowForm } from "./plan/row-form.ts";
@@ -116,7 +116,7 @@ export async function tellResults(
   conun: Conun,
   job: Job,
   options: RunSettings,
-  onResult: (result: TaskResult) => void,
+  onResult: (result: TaskResult, jobId: JobId) => void,
 ): Promise<void> {
   const told = new Set<number>();
   let isDisputed = false;
@@ -127,7 +127,7 @@ export async function tellResults(
     told.add(result.index);
     // The reader would use it before it sees the error.
     if (isDisputed && result.doubt === "unverified") return;
-    onResult(result);
+    onResult(result, job.id);
     await tell(context, { event: "result", ...resultFields(result.index, result) });
   };
   const sink = { write, waits: true, onDisputed };
@@ -167,13 +167,13 @@ async function mostCost(job: Job, summary: RunSummary, hasReposted: boolean, sig
 }
 
 /** Warns once of a result with files: events carry only what a task printed. */
-export function fileWarning({ out }: Context): (result: Pick<TaskResult, "output">) => void {
+export function fileWarning({ out }: Context): (result: Pick<TaskResult, "output">, jobId?: JobId) => void {
   let hasWarned = false;
-  return ({ output }) => {
+  return ({ output }, jobId) => {
     const [name] = hasWarned ? [] : splitOutput(output).files.keys();
     if (name === undefined) return;
     hasWarned = true;
-    const advice = `return or print the data instead, or download the files with \`${COMMAND} job get JOB\``;
+    const advice = `return or print the data instead, or download the files with ${getCommandText(jobId ?? "JOB", undefined)}`;
     out.note(
       `warning: a task wrote the file ${JSON.stringify(name)}, but files are not delivered with the results; ${advice}`,
     );

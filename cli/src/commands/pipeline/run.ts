@@ -172,6 +172,8 @@ async function runSteps(
           context.out.note(
             `step ${step + 1}: ${count(event.tasks.length, "unfinished task")} posted again as job ${id}`,
           );
+        if (event.type === "queued" && event.reason !== undefined)
+          context.out.note(`step ${step + 1} is waiting: ${event.reason}`, "status");
         if (event.type === "segments") {
           progress.segments(step, event.state);
           return draw();

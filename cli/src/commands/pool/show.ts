@@ -8,7 +8,16 @@ import {
   listPools,
   type PoolWorker,
 } from "@conun/sdk";
-import { fetchLiveness, getNetworkPool, type Liveness } from "@conun/sdk/internal/pools";
+import { getNetworkPool, type Liveness } from "@conun/sdk/internal/pools";
+import {
+  describeMachineState,
+  type HeardWorker,
+  hearWorkers,
+  machineOf,
+  type Names,
+  readNames,
+  stateOf,
+} from "@conun/sdk/internal/status";
 import { connect, networkOf } from "../../connect.ts";
 import type { Context } from "../../globals.ts";
 import { COMMAND } from "../../name.ts";
@@ -43,48 +52,55 @@ export async function poolShow(context: Context, reference: string): Promise<voi
   const manager = isPoolName(reference) ? await ownAddress(context) : undefined;
   const pool = await findPool(client, { pool: reference, manager, signal });
   const asked = { pool: pool.id, signal };
-  const [owners, workers] = await Promise.all([getPoolMembers(client, asked), getPoolWorkers(client, asked)]);
+  const [owners, published] = await Promise.all([getPoolMembers(client, asked), getPoolWorkers(client, asked)]);
   const { storage = [] } = await networkOf(context);
-  const liveness = await fetchLiveness(
-    storage,
-    workers.map(({ operator }) => operator),
-    signal,
-  );
+  const names = await readNames(client, signal);
+  const workers = await hearWorkers(published, names, storage, signal);
   const members = owners.map((owner) => ({
     owner,
     workers: workers
       .filter((one) => one.owner === owner)
-      .map(({ operator, profile }) => ({ operator, ...profile, ...liveness.get(operator) })),
+      .map((one) => ({ operator: one.operator, name: one.name, state: stateOf(one), ...one.profile, ...one.liveness })),
   }));
   const heading = pairs([
     ["pool", `${pool.id} (${pool.name})`],
-    ["manager", pool.manager],
+    ["manager", withName(names.user(pool.manager), pool.manager)],
     ["offered to", pool.nextManager],
     ["members", String(owners.length)],
   ]);
   const sections = owners.map((owner) => {
-    const lines = workers
-      .filter((one) => one.owner === owner)
-      .flatMap((one) => describeWorker(one, liveness.get(one.operator)));
-    return [`owner ${owner}`, ...(lines.length > 0 ? lines : ["  no worker has published a profile"])].join("\n");
+    const lines = workers.filter((one) => one.owner === owner).flatMap((one) => describeWorker(one, names));
+    return [
+      `owner ${withName(names.member(owner), owner)}`,
+      ...(lines.length > 0 ? lines : ["  no worker has published a profile"]),
+    ].join("\n");
   });
   context.out.result({ ok: true, pool, members }, [heading, ...sections].join("\n\n"));
 }
 
-function livenessText(liveness: Liveness = { status: "unknown" }): string {
+const withName = (name: string | undefined, address: Address): string =>
+  name === undefined || name === address ? address : `${address} (${name})`;
+
+function statusText(worker: HeardWorker): string {
+  const machine = machineOf(worker);
+  if (worker.report?.state === "stopped") return `off (stopped ${duration(machine.secondsSinceHeartbeat ?? 0)} ago)`;
+  const saysMore = worker.liveness.status === "online" && machine.state !== "online";
+  return saysMore ? `online, ${describeMachineState(machine)}` : livenessText(worker.liveness);
+}
+
+function livenessText(liveness: Liveness): string {
   if (liveness.status === "unknown") return "unknown (no storage service reports a heartbeat)";
   if (liveness.status === "online") return "online";
   const status = liveness.status === "offline" ? "offline" : "offline or cut off from storage";
   return `${status} (last heartbeat ${duration(liveness.secondsSinceHeartbeat)} ago)`;
 }
 
-function describeWorker(
-  { operator, profile: { publicKey, containers } }: PoolWorker,
-  liveness: Liveness | undefined,
-): string[] {
+function describeWorker(worker: PoolWorker & HeardWorker, names: Names): string[] {
+  const { operator } = worker;
+  const { publicKey, containers } = worker.profile;
   const gpus = containers?.gpus.map(({ model, memory }) => `${model} (${mibText(memory)})`).join(", ");
   const details = pairs([
-    ["status", livenessText(liveness)],
+    ["status", statusText(worker)],
     ["private jobs", publicKey === undefined ? "no" : "yes"],
     [
       "containers",
@@ -94,5 +110,8 @@ function describeWorker(
     ],
     ["GPUs", gpus === "" ? "none" : gpus],
   ]);
-  return [`  worker ${operator}`, ...details.split("\n").map((line) => `    ${line}`)];
+  return [
+    `  worker ${withName(names.machine(operator), operator)}`,
+    ...details.split("\n").map((line) => `    ${line}`),
+  ];
 }

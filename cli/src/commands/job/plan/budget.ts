@@ -49,6 +49,7 @@ export interface Agreed
     | "onTrial"
     | "onTrialAwaited"
     | "onTrialEnded"
+    | "onTrialQueued"
     | "onTopUpError"
     | "onCheckpointsRefused"
   > {
@@ -101,6 +102,8 @@ export async function agreeOnBudget(
       waiting === undefined
         ? context.out.note(`first trying ${count(tasks, "task")} in the pool, as job ${jobId}`, "status")
         : context.out.note(waiting),
+    onTrialQueued: (reason) =>
+      context.out.note(reason === undefined ? "the trial is running" : `the trial is waiting: ${reason}`, "status"),
     onTrialAwaited: (needed) => context.out.note(describeTrialWait(needed, options.budget !== undefined), "status"),
     onTrialEnded: (measured, expected) => {
       requireAble(measured, isUnseen, "posted");

@@ -17,7 +17,10 @@ import { openCheckpoint } from "./checkpoint.ts";
 import type { InputsBar } from "./inputs-bar.ts";
 import { postingStore } from "./unfinished.ts";
 
-export interface JobOrder extends Pick<Known, "rows" | "takeOwn" | "mayPostEarly">, Pick<PostingHooks, "review"> {
+export interface JobOrder
+  extends Pick<Known, "rows" | "takeOwn" | "mayPostEarly">,
+    Pick<PostingHooks, "review">,
+    Pick<EstimateOptions, "retryOf"> {
   readonly program: LoadedProgram;
   readonly inputs: Omit<MapInputs, "rows" | "notes" | "close">;
   readonly options: JobOptions;
@@ -67,6 +70,7 @@ export async function postJob(
   if (agreed.measured === undefined) shown.measuring();
   const storing: EstimateOptions = {
     ...agreed,
+    retryOf: order.retryOf,
     checkpoint: await openCheckpoint(inputs, program.name, options.seed),
     onStored: (progress) => bar.storing(progress, inputs.count),
     onMeasured: (measured) => {

@@ -1,13 +1,15 @@
 import { roughAmount, roughCon } from "@conun/cli-kit";
 import { type BatchState, failure, type Guarantee, type JobState, NOBODY } from "@conun/sdk";
+import { chainTime, type Names, readNames, stageText, taskCounts } from "@conun/sdk/internal/status";
 import type { Conun } from "@conun/sdk/node";
 import { lastWindowEnd } from "@conun/sdk/node";
 import { connect } from "../../../connect.ts";
 import type { Context } from "../../../globals.ts";
-import { type Columns, pairs, table, timeText } from "../../../output/output.ts";
-import { attachJob } from "../job-id.ts";
+import { type Columns, count, pairs, table, timeText } from "../../../output/output.ts";
+import { attachJob, shortId } from "../job-id.ts";
 import { judgeOf } from "../plan/confirm.ts";
 import { guaranteeText } from "../results/guarantee.ts";
+import { type Family, familyOf } from "./family.ts";
 import { segmentRows, segmentsValue } from "./segments.ts";
 
 /** `conun job describe JOB`: where a job stands. */
@@ -24,15 +26,22 @@ export async function describeCommand(context: Context, id: string): Promise<voi
   const { timeline: _, ...summary } = state;
   // The manifest of an old pool job may be gone.
   const guarantee = await job.guarantee(context).catch(() => undefined);
+  const names = await readNames(conun.client, context.signal);
+  const now = await chainTime(conun.client, context.signal);
+  const family = await familyOf(context, job.client, state);
+  const operators = batchesOf(state).flatMap(({ assignments }) => assignments.map(({ operator }) => operator));
   const value = {
     ok: true,
     ...summary,
+    ...family,
+    user: names.user(state.spec.requester),
+    machines: Object.fromEntries([...new Set(operators)].map((operator) => [operator, names.label(operator)])),
     guarantee,
     postedTime,
     windowEnd: windowEnd ?? null,
     batches: batchesOf(state),
   };
-  const text = describeState(state, postedTime, windowEnd, guarantee);
+  const text = describeState(state, { postedTime, windowEnd, guarantee, family, names, now });
   if (run === undefined || segments === undefined) return context.out.result(value, text);
   context.out.result(
     { ...value, run: segmentsValue(run, segments) },
@@ -51,19 +60,32 @@ function batchesOf(state: JobState): BatchState[] {
   return [...state.batches.values()].sort((a, b) => Number(a.batch - b.batch));
 }
 
+interface Circumstances {
+  readonly postedTime: number;
+  readonly windowEnd: number | undefined;
+  readonly guarantee: Guarantee | undefined;
+  readonly family: Family;
+  readonly names: Names;
+  readonly now: number;
+}
+
 function describeState(
   state: JobState,
-  postedTime: number,
-  windowEnd: number | undefined,
-  guarantee: Guarantee | undefined,
+  { postedTime, windowEnd, guarantee, family, names, now }: Circumstances,
 ): string {
   const { spec } = state;
+  const actual = names.withStop(state);
+  const user = names.user(spec.requester);
+  const { total, done, running, waiting } = taskCounts(actual, now);
+  const counts = { done, running, waiting, "stopped without a result": total - done - running - waiting };
+  const progress = Object.entries(counts).flatMap(([what, tasks]) => (tasks === 0 ? [] : `${tasks} ${what}`));
   const batches = batchesOf(state);
   const untouched = Math.ceil(Number(spec.taskCount) / spec.batchSize) - batches.length;
   return [
     pairs([
       ["job", state.jobId],
-      ["requester", spec.requester],
+      [`${family.role} of`, family.parent],
+      ["requester", user === spec.requester ? user : `${user} (${spec.requester})`],
       ["program", spec.programId],
       [
         "tasks",
@@ -78,17 +100,22 @@ function describeState(
         windowEnd === undefined ? undefined : timeText(windowEnd),
       ],
       ["funded", `${roughCon(state.funded)}, spent ${roughCon(state.spent)}`],
-      ["state", state.closed ? "closed" : "open"],
+      ["state", state.closed ? "closed" : actual.closed ? "stopped by the administrator" : "open"],
+      ["progress", progress.join(", ")],
       ["unclaimed batches", String(untouched)],
+      ...family.children.map(
+        ({ jobId, role = "child", tasks }) => [role, `${shortId(jobId)}, ${count(tasks, "task")}`] as const,
+      ),
     ]),
-    ...(batches.length === 0 ? [] : ["", table(batches, BATCH_COLUMNS)]),
+    ...(batches.length === 0 ? [] : ["", table(batches, batchColumns(actual, names, now))]),
   ].join("\n");
 }
 
-const BATCH_COLUMNS: Columns<BatchState> = {
+const batchColumns = (state: JobState, names: Names, now: number): Columns<BatchState> => ({
   batch: ({ batch }) => batch,
-  status: ({ status }) => status,
+  status: (batch) => (stageText(state, batch, now) === "stopped" ? "stopped" : batch.status),
   slots: ({ assignments, slots }) => `${assignments.length}/${slots}`,
-  workers: ({ assignments }) => assignments.map(({ owner, status }) => `${owner.slice(0, 8)} ${status}`).join(", "),
+  workers: ({ assignments }) =>
+    assignments.map(({ operator, status }) => `${names.label(operator)} ${status}`).join(", "),
   paid: ({ paid }) => (paid === undefined ? "" : roughAmount(paid)),
-};
+});

@@ -10,6 +10,11 @@ import { guaranteeText } from "../results/guarantee.ts";
 import { outcome } from "../results/results.ts";
 import { obstaclesOf } from "./obstacles.ts";
 import { segmentsTable, taskText, taskValue } from "./segments.ts";
+import { whereaboutsOf } from "./whereabouts.ts";
+
+/** The chain knows every cause but the administrator's stop. */
+const whyStopped = (waitsFor: string): string =>
+  /^Nothing: (.*)/.exec(waitsFor)?.[1] ?? "the administrator has stopped the job or revoked its user.";
 
 /**
  * `conun job explain JOB TASK`: what happened to a task, with transactions, times and cost.
@@ -29,7 +34,9 @@ export async function explainCommand(
   const explanation = await job.explain(task, { signal: context.signal });
   const { batch, stage, waitsFor, timeline: entries, paid } = explanation;
   const replayed = replay ? await job.replay(task, { signal: context.signal }) : undefined;
+  const { rows, ...whereabouts } = await whereaboutsOf(context, job, batch);
   const obstacles = stage === "waiting" ? await obstaclesOf(conun, job, batch.batch, context.signal) : [];
+  const { stopped } = whereabouts;
   const chain = (await (await job.longRun(context))?.state(context))?.tasks[task];
   const ending = replayed && chain && isSuspended(replayed) ? "its first segment saved a checkpoint" : undefined;
   const guarantee = await job.guarantee(context).catch(() => undefined);
@@ -40,6 +47,7 @@ export async function explainCommand(
       ...explanation,
       guarantee,
       obstacles,
+      ...whereabouts,
       timeline: told,
       ...(replayed && { replay: ending ? { ...replayed, output: undefined, continues: true } : replayed }),
       ...(chain && { run: taskValue(chain) }),
@@ -51,9 +59,10 @@ export async function explainCommand(
       pairs([
         ["task", `${task}, in batch ${batch.batch} of ${count(batch.count, "task")}`],
         ["guarantee", guarantee && guaranteeText(guarantee, job.spec)],
-        ["stage", stage],
-        ["waiting for", waitsFor],
-        ...obstacles.map((text, i) => [i === 0 ? "may deter workers" : "", text] as const),
+        ["stage", stopped ? "stopped" : stage],
+        stopped ? ["because", whyStopped(waitsFor)] : ["waiting for", waitsFor],
+        ...rows,
+        ...(stopped ? [] : obstacles).map((text, i) => [i === 0 ? "may deter workers" : "", text] as const),
         ["paid", `${roughCon(paid)} for the batch`],
         ["local run", replayed && `${ending ?? outcome(replayed)}, ${replayed.steps} steps`],
       ]),

@@ -43,6 +43,9 @@ export class JobScreen implements Disposable {
   /** Only workers' results: those of the local trial say nothing about the workers' rate. */
   #arrivals: Arrival[] = [];
   #tenth = -1;
+  /** Why no task runs, by the workers' reports. */
+  #queued: string | undefined;
+  readonly #loggedReasons = new Set<string | undefined>();
   /** The remaining time as of the latest result, until its timer withdraws it. */
   #eta: { readonly left: number; readonly timer: NodeJS.Timeout; text: string } | undefined;
   #segments: { readonly job: Job; readonly state?: LongRunState } | undefined;
@@ -77,6 +80,7 @@ export class JobScreen implements Disposable {
       this.#shown = { job, progress, since: performance.now(), before: progress.settled + progress.revealed };
       this.#checked = { results: 0, recomputed: 0 };
       this.#arrivals = [];
+      this.#queued = undefined;
       this.#explainUnclaimed(job).catch(() => undefined); // a hint that is missing is no failure
     }
     this.#shown.progress = progress;
@@ -87,6 +91,14 @@ export class JobScreen implements Disposable {
     if (progress.done) this.#silence.pause();
     // A batch that was computed locally still waits on the chain, but holds nothing up.
     else if (this.#checked.results < progress.tasks) void this.#hint(job, progress);
+    this.#draw();
+  }
+
+  queued(reason: string | undefined): void {
+    this.#queued = reason;
+    // A sparse log gets a line for each new reason.
+    if (reason !== undefined && !this.#loggedReasons.has(reason)) this.#tenth = -1;
+    this.#loggedReasons.add(reason);
     this.#draw();
   }
 
@@ -125,6 +137,7 @@ export class JobScreen implements Disposable {
   }
 
   complete(): void {
+    this.#queued = undefined;
     if (this.#shown?.before === 0) this.completedAt ??= performance.now();
   }
 
@@ -154,11 +167,12 @@ export class JobScreen implements Disposable {
   #draw(): void {
     if (this.#shown === undefined || this.#held !== undefined) return;
     const { job, progress } = this.#shown;
+    const queued = this.#queued === undefined ? "" : `, waiting: ${this.#queued}`;
     if (this.#segments?.job.id === job.id) {
       const long = this.#segments.state;
       if (long === undefined) return;
       const share = long.tasks.filter(({ status }) => status === "ended").length / long.tasks.length;
-      this.#bar.tell(share, segmentsText(long), this.#isMinor(share));
+      this.#bar.tell(share, segmentsText(long) + queued, this.#isMinor(share));
       return;
     }
     const { tasks, settled, refunded } = progress;
@@ -173,7 +187,7 @@ export class JobScreen implements Disposable {
     const eta = this.#etaText(tasks - settled - revealed - refunded);
     const { size } = this.#disputed;
     const disputes = share < 1 || size === 0 ? "" : `, waiting for ${count(size, "dispute")} to end`;
-    this.#bar.tell(share, text + eta + disputes, this.#isMinor(share));
+    this.#bar.tell(share, text + (queued || eta) + disputes, this.#isMinor(share));
   }
 
   #etaText(left: number): string {
@@ -216,6 +230,7 @@ export class JobScreen implements Disposable {
     await sleep(UNCLAIMED_MS, undefined, { signal });
     if (!isUnclaimed()) return;
     const obstacles = await obstaclesOf(this.#conun, job, 0n, signal);
+    if (obstacles.length === 0 && this.#queued !== undefined) return;
     const isTrusted = (await job.guarantee({ signal })).kind === "pool";
     const usual = `workers ${isTrusted ? "download the program" : "compute"} before they claim, or none is available. For details: ${COMMAND} job explain ${job.id} 0`;
     this.note(

@@ -90,6 +90,8 @@ export async function showRun(
         return screen.progress(event.job, event.progress);
       case "segments":
         return screen.segments(event.job, event.state, event.isRelayed);
+      case "queued":
+        return screen.queued(event.reason);
       case "waiting":
         screen.withdrawEta();
         return warn(event);

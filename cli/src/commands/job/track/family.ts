@@ -1,0 +1,74 @@
+/** The checks, trials, backups and retries of jobs, as anybody can find them. */
+import type { Address, Client, JobId, JobState, PastJob } from "@conun/sdk";
+import { Families, type JobRole, LOOK_BACK_BLOCKS, postingsIn, TRIAL_BLOCKS } from "@conun/sdk/internal/status";
+import { networkOf } from "../../../connect.ts";
+import type { Context } from "../../../globals.ts";
+
+/** Later jobs with the same program whose manifests are read, because they may be retries with a key. */
+const MAX_DESCRIBED = 32;
+
+export interface Relation {
+  readonly role?: JobRole | undefined;
+  /** The job that the user posted. */
+  readonly parent?: JobId | undefined;
+}
+
+interface ChildJob {
+  readonly jobId: JobId;
+  readonly role: JobRole | undefined;
+  readonly tasks: number;
+}
+
+export interface Family extends Relation {
+  readonly children: readonly ChildJob[];
+}
+
+type Posting = Pick<JobState, "jobId" | "spec" | "hint">;
+
+async function familiesOf(context: Context, client: Client): Promise<Families> {
+  return new Families(client, (await networkOf(context)).storage ?? []);
+}
+
+async function relationOf(families: Families, job: Posting, signal: AbortSignal): Promise<Relation> {
+  const { role, root } = await families.kinshipOf(job, signal);
+  return { role, parent: root.jobId === job.jobId ? undefined : root.jobId };
+}
+
+export async function familyOf(context: Context, client: Client, job: JobState): Promise<Family> {
+  const { signal } = context;
+  const families = await familiesOf(context, client);
+  const postings = await postingsIn(client, job.spec.requester, { fromBlock: job.postedBlock - TRIAL_BLOCKS, signal });
+  families.add(postings);
+  const alike = postings
+    .filter(({ spec, log }) => spec.programId === job.spec.programId && log.blockNumber > job.postedBlock)
+    .filter((one) => !families.hasLinkedSalt(one))
+    .slice(0, MAX_DESCRIBED);
+  const relations = await Promise.all(alike.map((one) => relationOf(families, one, signal)));
+  const heads = [job, ...alike.filter((_, index) => relations[index]?.parent === job.jobId)];
+  const related = postings.filter(
+    (one) => one.jobId !== job.jobId && heads.some((head) => families.isSaltedFrom(one, head)),
+  );
+  const children = related.map(async (one) => {
+    const { role } = await relationOf(families, one, signal);
+    return { jobId: one.jobId, role, tasks: Number(one.spec.taskCount) };
+  });
+  return { children: await Promise.all(children), ...(await relationOf(families, job, signal)) };
+}
+
+/** For the jobs of a list, whose parents may be older than the list. */
+export async function relationsOf(
+  context: Context,
+  client: Client,
+  jobs: readonly (Posting & Pick<PastJob, "block">)[],
+  requester: Address | undefined,
+): Promise<Map<JobId, Relation>> {
+  if (jobs.length === 0) return new Map();
+  const { signal } = context;
+  const families = await familiesOf(context, client);
+  const toBlock = Math.min(...jobs.map(({ block }) => block));
+  families.add(await postingsIn(client, requester, { fromBlock: toBlock - LOOK_BACK_BLOCKS, toBlock, signal }));
+  families.add(jobs);
+  return new Map(
+    await Promise.all(jobs.map(async (job) => [job.jobId, await relationOf(families, job, signal)] as const)),
+  );
+}
