@@ -12,6 +12,7 @@ import {
 import { join } from "node:path";
 import { gzipSync } from "node:zlib";
 import { SHIPPED_FOLDER } from "../../network-node/src/engines/find.ts";
+import { SESSION_SCRIPT } from "../../worker-node/src/installation/service/session.ts";
 import { mustRun } from "../lib/run.ts";
 import { at } from "../lib/workspace.ts";
 
@@ -29,6 +30,7 @@ Architecture: amd64
 Maintainer: ${author}
 Installed-Size: ${kib}
 Depends: adduser, libc6 (>= 2.28), libgcc-s1, libstdc++6 (>= 8)
+Recommends: dbus-user-session
 Section: net
 Priority: optional
 Description: open market for computing power
@@ -59,6 +61,7 @@ export async function makePackage(folder: string, file: string, about: About, ti
   const sources = at("scripts", "release", "debian");
   cpSync(join(sources, "files"), root, { recursive: true });
   cpSync(join(sources, "control"), place("DEBIAN"), { recursive: true });
+  writeFileSync(place("usr/lib/conun/session"), SESSION_SCRIPT, { mode: 0o755 });
   mkdirSync(place("usr/bin"));
   cpSync(join(folder, "conun"), place("usr/bin/conun"));
   cpSync(join(folder, SHIPPED_FOLDER), place("usr/lib/conun", SHIPPED_FOLDER), { recursive: true });

@@ -3,6 +3,7 @@ import { address, signOperator } from "@conun/sdk";
 import { withoutCredentials } from "@conun/sdk/internal";
 import type { PasswordSource } from "@conun/sdk/node";
 import { changeConfig } from "../config/edit.ts";
+import { sharedFiles } from "../config/shared-home.ts";
 import { workerError } from "../errors.ts";
 import { type CommandContext, networkOf } from "./context.ts";
 import { type PriceFlags, pricesToKeep, withPrices } from "./init-prices.ts";
@@ -25,6 +26,8 @@ export async function initCommand(context: CommandContext, options: InitOptions)
   const { loaded, out } = context;
   const other = systemWorkerNote();
   if (other !== undefined) out.note(other);
+  const shared = sharedFiles(loaded);
+  if (shared !== undefined) out.note(`Warning: ${shared.problem} ${shared.fix}`);
   const settings = await pricesToKeep(context, options);
   const answers = { password: newPassword(context), settings };
   const { operator, configFile, madeConfig, madeKey } = await initialise(context, answers);

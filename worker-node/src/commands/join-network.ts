@@ -6,13 +6,14 @@ import { getUsage } from "@conun/sdk/members";
 import { createKeystore, filePassword } from "@conun/sdk/node";
 import { changeConfig } from "../config/edit.ts";
 import { type LoadedConfig, loadAgain } from "../config/load.ts";
+import { claimFiles } from "../config/shared-home.ts";
 import { allowsContainers } from "../strategy/container-policy.ts";
 import { requireNetworkPool, TRUSTS_INVITED } from "./containers.ts";
 import { type CommandContext, networkOf, reading } from "./context.ts";
 import { initialise } from "./initialise.ts";
 import { joinMachine, untilInPool } from "./join-machine.ts";
+import { joinAsService } from "./join-service.ts";
 import { hasOperator, operatorAddress } from "./operator.ts";
-import { serviceInstall } from "./service.ts";
 import { passwordBeside } from "./service-password.ts";
 import { scopesOf } from "./stake-allocation.ts";
 import { ensurePassword, QUICK_KEYSTORE, silent, stakeFromInvitation } from "./stake-wallet.ts";
@@ -27,9 +28,33 @@ export interface NetworkOptions {
   readonly service?: boolean;
 }
 
-/** Makes keys and configuration, draws gas and stake from an invitation, and runs the worker. Finished steps are skipped. */
+/** Sets up a worker with an invitation, and runs it. */
 export async function joinNetwork(given: CommandContext, invitation: string, options: NetworkOptions): Promise<void> {
+  if (options.service) {
+    const flags = [
+      ...(options.containers ? ["--containers"] : []),
+      ...(options.name === undefined ? [] : [`--name=${options.name}`]),
+    ];
+    const join = async (settings: Settings) => (await setUp(given, invitation, options, settings)).context;
+    return joinAsService(given, { invitation, flags, drainSeconds: DRAIN_SECONDS, join });
+  }
+  const { context, name } = await setUp(given, invitation, options);
+  if (name !== undefined && (await localState(context)).running) {
+    return given.out.result({ name }, "Its worker is already running. Restart it to apply a change.");
+  }
+  await startCommand(context, { drainSeconds: DRAIN_SECONDS });
+}
+
+/** Makes keys and configuration, and draws gas and stake from an invitation. Finished steps are skipped. */
+async function setUp(
+  given: CommandContext,
+  invitation: string,
+  options: NetworkOptions,
+  settings: Settings = {},
+): Promise<{ context: CommandContext; name: string | undefined }> {
   const { out } = given;
+  const warning = await claimFiles(given.loaded, Boolean(options.containers || options.service));
+  if (warning !== undefined) out.note(warning);
   const invited = withSettings(given, { network: invitation });
   const { user, stake, isForMachines } = await termsOf(invited);
   if (options.containers) await requireNetworkPool(invited);
@@ -38,6 +63,7 @@ export async function joinNetwork(given: CommandContext, invitation: string, opt
     ? await joinMachine(withSettings(invited, key), { invitation, user, name: options.name })
     : undefined;
   const context = await configure(invited, {
+    ...settings,
     ...key,
     network: machine?.invitation ?? invitation,
     "containers.invited": options.containers,
@@ -56,11 +82,7 @@ export async function joinNetwork(given: CommandContext, invitation: string, opt
   else if (machine !== undefined && !allowsContainers(config)) {
     out.note("Containers are off. To run those of all invited users: conun-worker containers allow --invited");
   }
-  if (options.service) return serviceInstall(context, { drainSeconds: DRAIN_SECONDS });
-  if (machine !== undefined && (await localState(context)).running) {
-    return out.result({ name: machine.name }, "Its worker is already running. Restart it to apply a change.");
-  }
-  await startCommand(context, { drainSeconds: DRAIN_SECONDS });
+  return { context, name: machine?.name };
 }
 
 const withSettings = (context: CommandContext, settings: Settings): CommandContext => ({
@@ -97,8 +119,8 @@ async function ensureOperator(loaded: LoadedConfig): Promise<Settings> {
   const named = loaded.config.key.password_file;
   const beside = passwordBeside(loaded);
   if (!hasOperator(loaded)) {
-    const isGenerated = named === undefined && !existsSync(beside);
-    const password = filePassword(named ?? (await ensurePassword(beside)));
+    const isGenerated = (named ?? beside) === beside && !existsSync(beside);
+    const password = filePassword(isGenerated ? await ensurePassword(beside) : (named ?? beside));
     await createKeystore(loaded.keyFile, [password], isGenerated ? QUICK_KEYSTORE : {});
   }
   return { "key.password_file": named ?? (existsSync(beside) ? beside : undefined) };

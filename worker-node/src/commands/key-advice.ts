@@ -1,14 +1,12 @@
 import { existsSync } from "node:fs";
 import { SYSTEM_VARIABLE } from "@conun/cli-kit";
 import type { LoadedConfig } from "../config/load.ts";
+import { CALLERS } from "../installation/service/caller.ts";
 import { leftOpen } from "../services/status/left-open.ts";
 import { readStatus } from "../services/status/status-file.ts";
 
-/** Of Debian's package, and of `service install --system`. */
-const CALLERS = ["/usr/sbin/conun-worker-service", "/usr/local/sbin/conun-worker-service"];
-
 /** That the system has a worker of its own, for whoever calls another; undefined if it has none. */
-export function systemWorkerNote(callers: readonly string[] = CALLERS): string | undefined {
+export function systemWorkerNote(callers: readonly string[] = Object.values(CALLERS)): string | undefined {
   if (process.env[SYSTEM_VARIABLE] || !callers.some((file) => existsSync(file))) return undefined;
   return "This system has a worker of its own, with its own key: call `sudo conun-worker-service` in place of `conun-worker`.";
 }

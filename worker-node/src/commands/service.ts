@@ -53,10 +53,18 @@ export async function serviceInstall(context: CommandContext, options: InstallOp
   await service.check();
   const environment = system ? SYSTEM.environment : await environmentWithPassword(context);
   await define(context, service, { program, environment, drainSeconds });
+  await startAndReport(context, service);
+}
+
+/** Starts an installed service if it can run, and prints the command's result. */
+export async function startAndReport(context: CommandContext, service: Service): Promise<void> {
   const obstacle = await startIfReady(context, service);
   const { running, detail } = await service.state();
   const head = `The worker is ${service.title}: ${startsBy(service)}. Now: ${obstacle ?? detail}.`;
-  out.result({ service: service.title, running, detail }, [head, "", ...nextSteps(service, running)].join("\n"));
+  context.out.result(
+    { service: service.title, running, detail },
+    [head, "", ...nextSteps(service, running)].join("\n"),
+  );
 }
 
 async function environmentWithPassword({ loaded }: CommandContext): Promise<Record<string, string>> {
@@ -66,18 +74,22 @@ async function environmentWithPassword({ loaded }: CommandContext): Promise<Reco
 }
 
 /** Writes a service's definition, unless it stands there already. */
-async function define(context: CommandContext, service: Service, definition: Definition): Promise<void> {
+export async function define(context: CommandContext, service: Service, definition: Definition): Promise<void> {
   const steps = service.install(definition);
   const isOurs = await isUntouched(service);
   if (isOurs && readNote(service)?.wanted === digestOf(steps)) return;
   if (!isOurs) await requireConsent(context, service);
-  if ((await service.state()).running) {
-    context.out.note("The worker is finishing its batches, and will restart...");
-    announceIntent(configurationOf(service).stateDir, "restart");
-    await stopService(service);
-  }
+  await stopForRestart(context, service);
   await perform(steps, service.env);
   await writeNote(service, definition);
+}
+
+/** Stops a worker that is running. It keeps its claims. */
+export async function stopForRestart({ out }: CommandContext, service: Service): Promise<void> {
+  if (!(await service.state()).running) return;
+  out.note("The worker is finishing its batches, and will restart...");
+  announceIntent(configurationOf(service).stateDir, "restart");
+  await stopService(service);
 }
 
 /** @returns Why it was not started; undefined if it runs. Throws SERVICE_FAILED if it ends at once. */

@@ -1,9 +1,18 @@
+import { existsSync } from "node:fs";
 import { join } from "node:path";
 import { conunPaths } from "@conun/sdk/node";
 
+/** If an administrator has created it, this folder holds the user's worker instead of a home that machines share. */
+export const localFolder = (): string => `/var/lib/conun-${process.getuid?.()}`;
+
 /** The platform's usual places for a user's configuration, keys and data. */
 export function defaultPaths(env: Readonly<Record<string, string | undefined>> = process.env) {
-  const { config, data, keystores } = conunPaths(env as NodeJS.ProcessEnv);
+  const local = process.platform === "linux" && existsSync(localFolder()) ? localFolder() : undefined;
+  const { config, data, keystores } = conunPaths({
+    ...env,
+    CONUN_CONFIG_DIR: env.CONUN_CONFIG_DIR || local,
+    CONUN_DATA_DIR: env.CONUN_DATA_DIR || local,
+  });
   return {
     config: join(config, "worker.toml"),
     fleet: join(config, "fleet.toml"),
@@ -11,7 +20,7 @@ export function defaultPaths(env: Readonly<Record<string, string | undefined>> =
     locks: join(data, "locks"),
     key: join(keystores, "operator.json"),
     /** The owner's wallet, as `conun wallet` keeps it. */
-    wallet: join(config, "wallet.json"),
+    wallet: join(conunPaths(env as NodeJS.ProcessEnv).config, "wallet.json"),
   };
 }
 

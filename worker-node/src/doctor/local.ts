@@ -4,6 +4,7 @@ import { requirePrivate } from "@conun/sdk/internal/node";
 import { insteadOfNewKey } from "../commands/key-advice.ts";
 import { hasOperator, operatorAddress, unlockOperatorKey } from "../commands/operator.ts";
 import type { LoadedConfig } from "../config/load.ts";
+import { sharedFiles } from "../config/shared-home.ts";
 import { leftOpen } from "../services/status/left-open.ts";
 import { readStatus } from "../services/status/status-file.ts";
 import { isLocked, lockHolder } from "../store/lock.ts";
@@ -16,6 +17,7 @@ export function localChecks(loaded: LoadedConfig, watch: boolean): readonly Chec
     { name: "config", run: async () => config(loaded) },
     { name: "key", run: () => key(loaded) },
     { name: "password", run: () => password(loaded) },
+    { name: "folders", run: async () => folders(loaded) },
     ...stateChecks(loaded),
     { name: "worker", run: () => running(loaded, watch) },
   ];
@@ -27,6 +29,11 @@ function config({ file, strangers }: LoadedConfig): CheckResult[] {
     warn("config", `${name} is set, but the worker has no such setting`, "Correct its name or unset it."),
   );
   return [ok("config", where), ...rest];
+}
+
+function folders(loaded: LoadedConfig): CheckResult[] {
+  const shared = sharedFiles(loaded);
+  return shared === undefined ? [] : [warn("folders", shared.problem, shared.fix)];
 }
 
 async function key(loaded: LoadedConfig): Promise<CheckResult[]> {

@@ -1,6 +1,12 @@
 import type { Program } from "../program.ts";
 import { SYSTEM } from "./systemd-unit.ts";
 
+/** Where the Debian package has `conun-worker-service`, and where `service install --system` writes it. */
+export const CALLERS = {
+  packaged: "/usr/sbin/conun-worker-service",
+  installed: "/usr/local/sbin/conun-worker-service",
+} as const;
+
 /** A word that a shell reads as it is. */
 const quoted = (word: string): string => `'${word.replaceAll("'", "'\\''")}'`;
 

@@ -1,4 +1,6 @@
+import { existsSync, readFileSync } from "node:fs";
 import { setTimeout as sleep } from "node:timers/promises";
+import { parseEnv } from "node:util";
 import { type LoadedConfig, loadConfig } from "../../config/load.ts";
 import { workerError } from "../../errors.ts";
 import { perform } from "../step.ts";
@@ -7,6 +9,10 @@ import { GRACE_SECONDS, type Kept, type Service } from "./service.ts";
 import { SYSTEM } from "./systemd-unit.ts";
 
 const LOOK_MS = 250;
+const DEBIAN_ENVIRONMENT = "/usr/lib/conun/environment";
+
+const systemEnvironment = (): NodeJS.Dict<string> =>
+  existsSync(DEBIAN_ENVIRONMENT) ? parseEnv(readFileSync(DEBIAN_ENVIRONMENT, "utf8")) : SYSTEM.environment;
 
 /** Lets a service's worker finish or give back what it holds, and waits until it has ended. */
 export async function stopService(service: Kept): Promise<void> {
@@ -29,7 +35,7 @@ export async function startService(service: Service): Promise<void> {
 
 /** The configuration with which a service's worker runs, whatever this command was called with. */
 export function configurationOf(service: Service): LoadedConfig {
-  const noted = readNote(service)?.environment ?? (service.ofSystem ? SYSTEM.environment : undefined);
+  const noted = readNote(service)?.environment ?? (service.ofSystem ? systemEnvironment() : undefined);
   if (noted === undefined) return loadConfig();
   const others = Object.entries(process.env).filter(([name]) => !name.startsWith("CONUN_") && !name.startsWith("XDG_"));
   return loadConfig({ env: { ...Object.fromEntries(others), ...noted } });

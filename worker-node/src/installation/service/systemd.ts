@@ -3,8 +3,9 @@ import { userInfo } from "node:os";
 import { dirname, join } from "node:path";
 import type { Words } from "../commands.ts";
 import type { Step } from "../step.ts";
-import { callerText } from "./caller.ts";
+import { CALLERS, callerText } from "./caller.ts";
 import type { Service } from "./service.ts";
+import { SESSION_SCRIPT } from "./session.ts";
 import { systemdUnit } from "./systemctl.ts";
 import { SYSTEM, unitOf } from "./systemd-unit.ts";
 
@@ -12,7 +13,7 @@ const NAME = "conun-worker";
 const HINTS = {
   noSession: "Log in as this user, not with su or sudo. On a server: sudo conun-worker service install --system.",
 };
-const CALLER = "/usr/local/sbin/conun-worker-service";
+const SESSION = "/usr/local/lib/conun/session";
 
 /** A unit of the user who asks: it runs as that user, who also sees whether somebody is at the desktop. */
 export function userUnit(home: string, notes: string): Service {
@@ -36,10 +37,18 @@ export function systemUnit(): Service {
     install: (definition) => [
       ...ownUser(),
       unit.write(unitOf(definition, true)),
-      { write: CALLER, text: callerText(definition.program), mode: 0o755 },
+      { write: CALLERS.installed, text: callerText(definition.program), mode: 0o755 },
+      { write: SESSION, text: SESSION_SCRIPT, mode: 0o755 },
+      { run: [SESSION, "add"] },
       ...unit.enable(),
     ],
-    uninstall: () => [...unit.remove(), { remove: CALLER }],
+    uninstall: () => [
+      ...unit.remove(),
+      // Older versions did not write it.
+      { run: [SESSION, "remove"], mayFail: true },
+      { remove: SESSION },
+      { remove: CALLERS.installed },
+    ],
   };
 }
 
