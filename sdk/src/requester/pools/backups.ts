@@ -12,6 +12,7 @@ import { isAllRevealed } from "../track/progress.ts";
 import type { WaitOptions } from "../track/waiting.ts";
 import type { JobView } from "../types/job-view.ts";
 import type { CheckOptions } from "../verify/options.ts";
+import { absentAmong } from "./absent.ts";
 import { type Backup, type Coverage, coverageOf, planBackups, reopenedBatches } from "./backup-plan.ts";
 import type { CheckJobs } from "./check-jobs.ts";
 import { ableWorkersFor } from "./fitness.ts";
@@ -105,7 +106,7 @@ export class Backups {
     const exclude = await this.#excluded(signal);
     const able = (await ableWorkersFor(this.#job, signal)).filter(({ owner }) => !exclude.includes(owner));
     const operators = able.map(({ operator }) => operator);
-    const away = await offlineAmong(this.#job, operators, signal);
+    const away = await absentAmong(this.#job, operators, signal);
     return able.filter(({ operator }) => !away.has(operator)).map(({ owner }) => owner);
   }
 

@@ -38,15 +38,18 @@ export async function stopAsAdministrator(
   { users }: Directory,
 ): Promise<void> {
   const { out, signal, dryRun } = context;
-  const requester = job.spec.requester.toLowerCase();
-  const user = users.find(({ accounts }) => accounts.some((account) => account === requester))?.name ?? requester;
+  const nameOf = (account: string): string | undefined =>
+    users.find(({ accounts }) => accounts.some((one) => one === account.toLowerCase()))?.name;
+  const user = nameOf(job.spec.requester) ?? job.spec.requester;
   const { folder } = await administer(context, {});
   if (dryRun) return out.result({ ok: true, dryRun, jobId: job.id }, "would be stopped; nothing was sent (--dry-run)");
   await confirmSpending(context, `Stop job ${job.id} of ${user}? The work of its running tasks is lost.`);
 
   const family = await familyOf(conun, job, signal);
   const runs = (await Promise.all(family.map((one) => one.longRun({ signal })))).filter((run) => run !== undefined);
-  const ids = [...runs.map(({ account }) => account.toLowerCase()), ...family.map(({ id }) => id)];
+  // A requester can name any account as that of its run, also another user's.
+  const accounts = runs.map(({ account }) => account.toLowerCase()).filter((account) => nameOf(account) === user);
+  const ids = [...accounts, ...family.map(({ id }) => id)];
   const lastClaimEnd = Math.max(...family.map(({ spec }) => spec.postingDeadline + spec.commitTimeout));
   const until = lastClaimEnd + (runs.length > 0 ? RUN_SECONDS : 0);
   while (ids.length > 0) await recordDecision(context, folder, { kind: "stop", ids: ids.splice(0, PER_RECORD), until });
