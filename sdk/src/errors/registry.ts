@@ -141,7 +141,7 @@ export const sdkErrors = {
     ],
     INVITATION_REFUSED: [
       "The network is closed, and the invitation is missing, unknown, expired or revoked.",
-      "Ask the network's administrator for an invitation, and give it as the network: --network INVITATION.",
+      "Ask the network's administrator for an invitation, and give it to `conun login` or `conun-worker join`.",
     ],
     QUOTA_EXCEEDED: [
       "The invitation's compute quota or its other terms do not allow this.",

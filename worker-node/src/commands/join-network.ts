@@ -96,7 +96,8 @@ async function termsOf(context: CommandContext): Promise<{ user: string; stake: 
   const { users, caller } = await getUsage([loaded.config.network, ...members.map(({ url }) => url)], { signal });
   const own = users.find(({ name }) => name === caller) ?? users[0];
   if (own?.stake == null) {
-    const hint = "Ask the network's administrator for one that does: conun network invite NAME --worker --machines N";
+    const hint =
+      "Use the invitation for machines, or have the administrator allow a worker: conun network quota NAME --worker";
     throw failure("QUOTA_EXCEEDED", "This invitation does not allow workers.", { hint });
   }
   return { user: own.name, stake: BigInt(own.stake), isForMachines: own.machines !== undefined };

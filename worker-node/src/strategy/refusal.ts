@@ -16,7 +16,7 @@ export const REFUSALS = {
   excluded: "The job asks this owner not to claim it, usually because it checks the owner's own results.",
   "containers-off":
     "It is a container job, and you have not allowed its pool and requester. If you trust them, run " +
-    "`conun-worker containers allow --pool NUMBER --requester ADDRESS`.",
+    "`conun-worker containers allow --pool NUMBER --requester ADDRESS`, or `--invited` for a closed network's users.",
   "containers-unavailable": "It is a container job, and this machine cannot run containers: see `conun-worker doctor`.",
   "not-deterministic": "Its program is not deterministic, so votes or disputes would punish correct results.",
   "resources-lacking": "A task needs another platform, or more threads, GPUs or disk than this worker offers.",

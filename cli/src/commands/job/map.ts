@@ -1,3 +1,4 @@
+import { poolNamesOf } from "@conun/sdk/internal/pools";
 import { createHash } from "node:crypto";
 import { roughCon, withoutCursor } from "@conun/cli-kit";
 import { describeError, type Job, type TaskResult } from "@conun/sdk";
@@ -161,7 +162,10 @@ export async function runCommand(context: Context, program: string, given: RunCo
     context.out.result({ ok, jobId: job.id, ...shown, guarantee, checked, spent, refunded }, "");
   } else {
     const bill = settled && `, spent ${roughCon(settled.spent)}, refunded ${roughCon(settled.refunded)}`;
-    const work = guarantee.kind === "pool" ? guaranteeText(guarantee, job.spec) : `${result.steps} steps`;
+    const work =
+      guarantee.kind === "pool"
+        ? guaranteeText(guarantee, job.spec, await poolNamesOf(job.client))
+        : `${result.steps} steps`;
     context.out.note(`${outcome(result)}, ${work}${bill ?? ""}`);
     if (checked.segments !== undefined) context.out.note(evidenceText(summary));
   }
@@ -213,6 +217,6 @@ export async function estimateCommand(
     const paid = "unknown" in prices ? prices : withoutCursor(prices);
     const value = { ok: true, ...withoutOutputs(estimate), prices: paid };
     const long = await longPlan(context, conun, estimate, estimate.spec.budget, options);
-    context.out.result(value, describeEstimate(estimate, conun.client, readerOf(context), prices, long));
+    context.out.result(value, await describeEstimate(estimate, conun.client, readerOf(context), prices, long));
   });
 }

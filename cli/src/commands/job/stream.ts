@@ -1,5 +1,6 @@
 /** `conun job map --stream`: a map for another program, which reads lines of JSON and holds our standard input. */
 
+import { poolNamesOf } from "@conun/sdk/internal/pools";
 import { getJob, guaranteeOf, type Job, type JobId, type Repost, type RunSummary, type TaskResult } from "@conun/sdk";
 import type { Conun } from "@conun/sdk/node";
 import { decodeExtension, ratesOf } from "@conun/sdk/protocol";
@@ -83,7 +84,11 @@ export async function streamCommand(given: Context, program: string, options: St
       throw postingFailed(context, conun, error);
     });
     if (job === undefined) return;
-    const guarantee = guaranteeText(guaranteeOf(job.spec, { ...loaded.traits, isPrivate: options.private }), job.spec);
+    const guarantee = guaranteeText(
+      guaranteeOf(job.spec, { ...loaded.traits, isPrivate: options.private }),
+      job.spec,
+      await poolNamesOf(job.client),
+    );
     // The reader may end this command as soon as it has the id.
     await updateRecord(job.id, { program: programName(program), imports }).finally(() =>
       tell(context, { event: "posted", jobId: job.id, guarantee, pool: decodeExtension(job.spec).pool }),

@@ -1,3 +1,4 @@
+import { poolNamesOf } from "@conun/sdk/internal/pools";
 import { roughCon } from "@conun/cli-kit";
 import type { Guarantee, PipelineStage, RunSummary } from "@conun/sdk";
 import type { Context } from "../../globals.ts";
@@ -44,7 +45,9 @@ export async function reportStep({ out, signal }: Context, place: number, stage:
   const without = leftOut === 0 ? "" : `; missing ${count(leftOut, "output")} of earlier steps, whose tasks failed`;
   const step = place + 1;
   out.note(`step ${step}: job ${job.id}, ${roughCon(spent)}${without}`);
-  out.note(`step ${step}: ${guarantee ? `${guaranteeText(guarantee, job.spec)}; ` : ""}checked: ${evidence}`);
+  out.note(
+    `step ${step}: ${guarantee ? `${guaranteeText(guarantee, job.spec, await poolNamesOf(job.client))}; ` : ""}checked: ${evidence}`,
+  );
   const counts = summary && { checked: summary.checked, verdicts: summary.verdicts, forgeries: summary.forgeries };
   return { step, jobId: job.id, spent, leftOut, guarantee, evidence, ...counts };
 }

@@ -70,12 +70,13 @@ export async function ableWorkersOf(client: Client, needs: Omit<Needs, "exclude"
   return workers.filter(({ profile }) => obstaclesOf(profile.containers, needs).length === 0);
 }
 
-const describeUnfit = (pool: number, { reasons }: Fitness): string =>
+const describeUnfit = (pool: string, { reasons }: Fitness): string =>
   `No worker of pool ${pool} can run this job: ${reasons}.`;
 
 /** @returns The number of members that can run the job. @throws ConunError `POOL_UNFIT` if there is none. */
 export async function requireAbleWorker(client: Client, needs: Needs): Promise<number> {
   const fitness = await fitnessOf(client, needs);
   if (fitness.owners.length > 0) return fitness.owners.length;
-  throw failure("POOL_UNFIT", describeUnfit(needs.pool, fitness), { details: { pool: needs.pool } });
+  const names = await (await import("../../pools/network-pool.ts")).poolNamesOf(client);
+  throw failure("POOL_UNFIT", describeUnfit(names.pool(needs.pool), fitness), { details: { pool: needs.pool } });
 }

@@ -1,3 +1,4 @@
+import { poolNamesOf } from "@conun/sdk/internal/pools";
 import {
   checkBalance,
   type Estimate,
@@ -135,7 +136,7 @@ export async function agreeOnBudget(
         const plan = { spec, measured, expected: cost.expected };
         const budget = spec.budget + runBudget;
         const usual = context.verbose ? pairs(timeRows(plan)) : short(plan, budget);
-        const trusted = poolPlan({ ...prepared, ...plan }, budget, ...money());
+        const trusted = poolPlan({ ...prepared, ...plan }, await poolNamesOf(client), budget, ...money());
         context.out.note(trusted ?? (await longPlan(context, conun, plan, budget, options)) ?? usual, "plan");
         if (!isQuorumAsked && trusted === undefined && spec.resolver === NOBODY) warn(QUORUM_WARNING);
         warnOfResults(measured);
@@ -152,13 +153,13 @@ export async function agreeOnBudget(
   // With a key the job may be posted, and paid, already.
   const require = options.prepaid ? requirePrepaid : checkBalance;
   if (options.key === undefined) await require(client, budget, signal);
-  const trusted = poolPlan(estimate, budget, ...money());
+  const trusted = poolPlan(estimate, await poolNamesOf(client), budget, ...money());
   if (trusted === undefined && estimate.spec.resolver === NOBODY) warn(QUORUM_WARNING);
   const shortfall = describeShortfall(estimate.spec, estimate, estimate.measured);
   const long = await longPlan(context, conun, estimate, budget, options);
   if (context.dryRun) {
     warn(shortfall);
-    const text = describeEstimate(estimate, client, readerOf(context), undefined, long);
+    const text = await describeEstimate(estimate, client, readerOf(context), undefined, long);
     const value = { ok: true, dryRun: true, budget, estimate: withoutOutputs(estimate) };
     context.out.result(value, `${text}\nnothing was sent (--dry-run)`);
     return undefined;

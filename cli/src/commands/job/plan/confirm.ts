@@ -1,3 +1,4 @@
+import { poolNamesOf } from "@conun/sdk/internal/pools";
 import {
   coinName,
   confirm,
@@ -56,15 +57,16 @@ export function warningsOf(
 const SOURCES = { named: "--step-price", median: "the network's median", reference: "the network's reference price" };
 
 /** The plan with all that is behind it. @param prices What the market paid of late, if that is to be told, too. */
-export function describeEstimate(
+export async function describeEstimate(
   estimate: Estimate,
   client: Client,
   reader: Reader,
   prices?: Prices,
   long?: string,
-): string {
+): Promise<string> {
   const { measured, spec, price } = estimate;
-  const trusted = poolPlan(estimate, spec.budget, price.rates, reader);
+  const names = await poolNamesOf(client);
+  const trusted = poolPlan(estimate, names, spec.budget, price.rates, reader);
   if (trusted !== undefined) return [trusted, ...warningsOf(estimate, client)].join("\n\n");
   const rows = pairs([
     ["tasks", `${estimate.tasks} in ${count(estimate.batches, "batch", "batches")}`],
@@ -76,7 +78,7 @@ export function describeEstimate(
       `${aboutCon(estimate.tiedUp)} while all batches run; ${aboutCon(estimate.worstCase)} for one batch`,
     ],
     ["suggested budget", aboutCon(estimate.suggestedBudget)],
-    ["guarantee", guaranteeText(estimate.guarantee, spec)],
+    ["guarantee", guaranteeText(estimate.guarantee, spec, names)],
     ["verified by", describeJudge(estimate)],
     ["a wrong result", describeOdds(estimate)],
     ["spot checks", estimate.spec.resolver === NOBODY ? undefined : describeChecking(estimate.spec)],

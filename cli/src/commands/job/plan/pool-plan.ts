@@ -1,3 +1,4 @@
+import { type PoolNames } from "@conun/sdk/internal/pools";
 import { batchCount, type Estimate } from "@conun/sdk";
 import { decodeExtension, type Rates } from "@conun/sdk/protocol";
 import { WASM_PAGE_BYTES } from "@conun/vm";
@@ -9,7 +10,13 @@ type Plan = Pick<Estimate, "spec" | "measured" | "expected" | "unknown" | "reade
   Partial<Pick<Estimate, "guarantee">>;
 
 /** The plan of a job that rests on trust in a pool; undefined for other jobs. @param budget Wei. */
-export function poolPlan(plan: Plan, budget: bigint, rates: Rates, reader: Reader): string | undefined {
+export function poolPlan(
+  plan: Plan,
+  names: PoolNames,
+  budget: bigint,
+  rates: Rates,
+  reader: Reader,
+): string | undefined {
   const { spec, measured, expected, guarantee, unknown, readers = [] } = plan;
   if (guarantee?.kind !== "pool") return undefined;
   const batches = count(Number(batchCount(spec)), "batch", "batches");
@@ -19,9 +26,9 @@ export function poolPlan(plan: Plan, budget: bigint, rates: Rates, reader: Reade
       ? ""
       : ` in ${batches}, ${measured.cut ? "at least" : "about"} ${taskTimeText(measured)} each${startUpText(measured)}`;
   const memory = mibText(Number(spec.limits.pages) * WASM_PAGE_BYTES);
-  const owners = [...new Set(readers.map(({ owner }) => owner))];
+  const owners = [...new Set(readers.map(({ owner }) => names.member(owner)))];
   return pairs([
-    ["tasks", `${spec.taskCount.toLocaleString("en")}${sizes}, for pool ${decodeExtension(spec).pool}`],
+    ["tasks", `${spec.taskCount.toLocaleString("en")}${sizes}, for pool ${names.pool(decodeExtension(spec).pool)}`],
     ["limits", `${memory} of memory and ${mibText(Number(spec.limits.outputBytes))} of output per task`],
     [
       "cost",

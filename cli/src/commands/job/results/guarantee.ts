@@ -1,4 +1,5 @@
 /** How a job's guarantee and the verdicts of its spot checks are shown. */
+import { type PoolNames } from "@conun/sdk/internal/pools";
 import type { Guarantee, JobSpec, RunSummary } from "@conun/sdk";
 import { decodeExtension } from "@conun/sdk/protocol";
 import { cliError } from "../../../errors.ts";
@@ -7,10 +8,19 @@ import { getCommandText } from "../job-id.ts";
 type Spec = Pick<JobSpec, "extension">;
 
 /** A guarantee in a few words, such as `trust in pool 3; private`. */
-export function guaranteeText({ kind, isPrivate }: Pick<Guarantee, "kind" | "isPrivate">, spec: Spec): string {
+export function guaranteeText(
+  { kind, isPrivate }: Pick<Guarantee, "kind" | "isPrivate">,
+  spec: Spec,
+  names?: PoolNames,
+): string {
   const { pool } = decodeExtension(spec);
-  const among = pool === 0 ? "" : `, in pool ${pool}`;
-  const words = { pool: `trust in pool ${pool}`, votes: `votes${among}`, "fraud-proof": `fraud proofs${among}` };
+  const name = names?.pool(pool) ?? pool;
+  const among = pool === 0 ? "" : `, in pool ${name}`;
+  const words = {
+    pool: `trust in pool ${name}`,
+    votes: `votes${among}`,
+    "fraud-proof": `fraud proofs${among}`,
+  };
   return `${words[kind]}; ${isPrivate ? "private" : "public"}`;
 }
 

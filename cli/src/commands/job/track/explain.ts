@@ -1,3 +1,4 @@
+import { poolNamesOf } from "@conun/sdk/internal/pools";
 import { roughCon } from "@conun/cli-kit";
 import { isSuspended } from "@conun/vm";
 import { connect } from "../../../connect.ts";
@@ -58,7 +59,7 @@ export async function explainCommand(
         : [`task ${task}: ${taskText(chain)}`, "", segmentsTable(chain), "", "Its first segment in the first job:"]),
       pairs([
         ["task", `${task}, in batch ${batch.batch} of ${count(batch.count, "task")}`],
-        ["guarantee", guarantee && guaranteeText(guarantee, job.spec)],
+        ["guarantee", guarantee && guaranteeText(guarantee, job.spec, await poolNamesOf(job.client))],
         ["stage", stopped ? "stopped" : stage],
         stopped ? ["because", whyStopped(waitsFor)] : ["waiting for", waitsFor],
         ...rows,
