@@ -1,22 +1,34 @@
 // Two gateways with real storage, on one development chain in place of geth and CometBFT.
 import { once } from "node:events";
-import { mkdtempSync, rmSync } from "node:fs";
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { createServer as createHttpServer } from "node:http";
 import { connect, createServer } from "node:net";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { checkBalance, con, createClient, createPool, getBalance, requireBalance, transfer } from "@conun/sdk";
-import { fetchLiveness, sendHeartbeat } from "@conun/sdk/internal/pools";
+import { deserialize, serialize } from "node:v8";
+import {
+  checkBalance,
+  con,
+  createClient,
+  createPool,
+  findPool,
+  getBalance,
+  isPoolMember,
+  requireBalance,
+  transfer,
+} from "@conun/sdk";
+import { fetchLiveness, joinStatement, sendHeartbeat } from "@conun/sdk/internal/pools";
 import { getUsage, useInvitation } from "@conun/sdk/members";
 import { developmentSigner } from "@conun/sdk/node";
 import { httpStorage } from "@conun/sdk/storage";
 import { createStorageService } from "@conun/storage-node";
 import { expect } from "chai";
-import { Wallet } from "ethers";
+import { toQuantity, Wallet } from "ethers";
 import WebSocket from "ws";
 import { usageCsv } from "../../cli/src/commands/network/access/usage.ts";
 import { close, post } from "../../sdk/src/client/actions/market/jobs.ts";
 import { approve } from "../../sdk/src/client/actions/token.ts";
+import { formerOwnersOf } from "../../sdk/src/pools/network-pool.ts";
 import { fundsOf } from "../../sdk/src/requester/plan/chain-view.ts";
 import { startAnvilAt } from "../../test/lib/anvil.ts";
 import { loadDeployed } from "../../test/lib/deployed.ts";
@@ -24,6 +36,7 @@ import { until } from "../../test/lib/until.ts";
 import { account, specOf, word } from "../../worker-node/test/lib/samples.ts";
 import { Access } from "../src/access/access.ts";
 import { newSecretPair, reportFor } from "../src/access/administration.ts";
+import { directoryOf } from "../src/access/directory.ts";
 import { periodOf, startOf } from "../src/access/periods.ts";
 import { MARKET } from "../src/access/read-ledger.ts";
 import { sendRecord } from "../src/access/records.ts";
@@ -414,6 +427,113 @@ describe("a closed network's gateways", function () {
       return restarts;
     };
     expect([await restartsAt(0), await restartsAt(299_999), await restartsAt(300_000)]).to.deep.equal([1, 1, 2]);
+  });
+
+  async function inviteMachines(name, machines) {
+    await decide({ kind: "pool", pool: "shared", manager: administrator.address.toLowerCase() });
+    return invite(name, { compute: "0", stake: String(con("5")), machines });
+  }
+  const call = async (url, method, param) =>
+    (await fetch(url, { method: "POST", body: JSON.stringify({ id: 1, method, params: [param] }) })).json();
+  const newMachine = () => ({ owner: Wallet.createRandom(), operator: Wallet.createRandom(), ...newSecretPair() });
+  const urlOf = ({ secret }) => `${validators[0].url}/invite/${secret}`;
+  /** @returns Its name, or why it was refused. */
+  async function joinAt(url, user, { owner, operator, hash }, changes = {}) {
+    const statement = joinStatement(deployment.chainId, { user, hash });
+    const signatures = {
+      ownerSignature: owner.signMessageSync(statement),
+      operatorSignature: operator.signMessageSync(statement),
+    };
+    const { result, error } = await call(url, "conun_join", {
+      name: user,
+      isNameChosen: false,
+      hash,
+      ...signatures,
+      ...changes,
+    });
+    return result?.name ?? error.message;
+  }
+  const untilMember = ({ owner }, wanted) =>
+    until(`membership is ${wanted}`, async () => {
+      const { pool } = await directoryOf(validators[0].access);
+      return pool && (await isPoolMember(administrator, { pool: pool.id, owner: owner.address })) === wanted;
+    });
+
+  it("give each place and name of an invitation for machines away once, and each machine one stake", async () => {
+    const urls = await inviteMachines("pc", 2);
+    const machines = [newMachine(), newMachine(), newMachine()];
+    const answers = await Promise.all(machines.map((one, at) => joinAt(urls[at % 2], "pc", one)));
+    expect(answers.toSorted().join()).to.match(/2 of 2 have joined.*--machines 3`.,pc,pc-2$/);
+    const [first, second] = ["pc", "pc-2"].map((name) => machines[answers.indexOf(name)]);
+    expect(await joinAt(urls[1], "pc", second)).to.equal("pc-2");
+    expect(await joinAt(urls[1], "pc", second, { isNameChosen: true })).to.contain("Another machine is named pc");
+    expect(await joinAt(urls[1], "pc", second, { ownerSignature: "0x12" })).to.equal("invalid signature");
+    expect(await joinAt(urlOf(first), "pc", newMachine())).to.contain("one machine's own secret");
+    expect(await joinAt((await invite("person"))[0], "person", newMachine())).to.contain("not one for machines");
+    const draw = (url) =>
+      call(url, "conun_allowance", {
+        account: Wallet.createRandom().address,
+        purpose: "stake",
+        amount: toQuantity(con("5")),
+      });
+    for (const machine of [first, second]) expect((await draw(urlOf(machine))).result).to.have.property("hash");
+    expect((await draw(urlOf(first))).error.message).to.contain("were sent already");
+    expect((await draw(urls[0])).error.message).to.contain("can only run workers");
+    const data = MARKET.encodeFunctionData("fund", [word(1), 0]);
+    for (const url of [urls[0], urlOf(first)]) {
+      expect((await sendRaw(url, first.owner, { to: deployment.market, data })).error.message).to.contain(
+        "can only run workers",
+      );
+    }
+  });
+
+  it("keep machines in the pool until they are removed, or their invitation expires or is revoked", async () => {
+    const [url] = await inviteMachines("desk", 1);
+    const first = newMachine();
+    await joinAt(url, "desk", first);
+    await untilMember(first, true);
+    await decide({ kind: "machine-removed", owner: first.owner.address.toLowerCase() });
+    const reader = await clientOf(`${(await invite("reader"))[0]}/rpc`);
+    const { id } = await findPool(reader, { pool: "shared" });
+    expect(await formerOwnersOf(reader, id)).to.deep.equal([first.owner.address.toLowerCase()]);
+    await untilMember(first, false);
+    expect((await fetch(`${urlOf(first)}/status`)).status).to.equal(401);
+    expect(await joinAt(url, "desk", first)).to.contain("was removed");
+
+    const second = newMachine();
+    expect(await joinAt(url, "desk", second)).to.equal("desk");
+    await untilMember(second, true);
+    const change = (terms) => decide({ kind: "user", name: "desk", terms });
+    await change({ hash: newSecretPair().hash, expires: Math.floor((Date.now() + DAY_MS) / 1000) });
+    expect((await fetch(`${urlOf(second)}/status`)).status, "after a replacement").to.equal(200);
+    ahead = 2 * DAY_MS;
+    await untilMember(second, false);
+    await change({ expires: null });
+    await untilMember(second, true);
+    await change({ hash: null });
+    await untilMember(second, false);
+    await change({ hash: newSecretPair().hash });
+    expect((await fetch(`${urlOf(second)}/status`)).status, "after a revocation").to.equal(401);
+  });
+
+  it("read the chain again after an older release has skipped records", async () => {
+    const [{ access }] = validators;
+    await access.sync();
+    await access.ledger.save();
+    const file = join(folders[0].path, "data", "access.bin");
+    const saved = deserialize(readFileSync(file));
+    const newest = async () => ({ head: saved.next - 1, deployment });
+    const reopen = () => new Access({ folder: folders[0], roster: { seats: [] }, ask: access.ask, newest });
+    expect(reopen().ledger.state.next).to.equal(saved.next);
+    const { machines, pool, stamp: _, ...old } = saved;
+    const downgraded = { ...saved, machines: new Map(), next: saved.next + 1 };
+    for (const state of [old, downgraded]) {
+      writeFileSync(file, serialize(state));
+      const upgraded = reopen();
+      expect(upgraded.isClosed).to.equal(true);
+      await upgraded.sync();
+      expect(upgraded.ledger.state).to.deep.include({ machines, pool, users: saved.users });
+    }
   });
 
   it("admit as consensus peers only validators and invited followers, and everybody once reopened", async () => {

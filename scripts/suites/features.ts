@@ -12,6 +12,7 @@ export const FEATURES: Readonly<Record<string, readonly string[]>> = {
   "start/first-job": [`geth:${scenario("defaults")}`],
   "start/first-worker": ["test/scenarios/commands.test.ts"],
   "start/install": [scenario("packages"), "scripts/test/release.heavy.test.ts"],
+  "start/lab": [scenario("lab")],
   "concepts/determinism": ["vm/test/browsers.test.ts"],
   "concepts/fraud-proofs": [`geth:${scenario("defaults")}`],
   "concepts/lifecycle": [`geth:${scenario("defaults")}`],

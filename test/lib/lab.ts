@@ -1,9 +1,10 @@
 // A lab as docs/start/lab.md sets it up: a real validator, desktops and users, each with a home folder of its own.
-import { mkdirSync, mkdtempSync, rmSync } from "node:fs";
+import { mkdirSync, mkdtempSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import { conunPaths } from "@conun/sdk/node";
 import { membersHere } from "../../network-node/test/lib/network.ts";
+import { at } from "../../scripts/lib/workspace.ts";
 import { type Program, start } from "./process.ts";
 import { until } from "./until.ts";
 
@@ -15,6 +16,12 @@ type Line = string | readonly string[];
 interface Given {
   readonly input?: string;
   readonly env?: Readonly<Record<string, string>>;
+}
+
+/** The commands in the page's code blocks. Tests install no services, so these run in the foreground. */
+export function documentedCommands(): string[] {
+  const blocks = readFileSync(at("docs/start/lab.md"), "utf8").matchAll(/^## \d.*\n+```sh\n([^`]+)\n```/gm);
+  return [...blocks].flatMap(([, lines = ""]) => lines.replaceAll(" --service", "").split("\n"));
 }
 
 export class Computer {

@@ -53,6 +53,23 @@ describe("the jobs of a pool", () => {
 });
 
 describe("a container job", () => {
+  it("trusts invited users only if the owner says so, in the network's pool, and while they are active", () => {
+    const reason = ({ invited = true, id = 3, state = "active", accounts = [account(1).toLowerCase()] }) => {
+      const directory = { pool: { id }, users: [{ state, accounts }] };
+      return judgeContainerJob(poolJob({}).spec, parseConfig({ containers: { invited } }), directory)?.reason;
+    };
+    expect(reason({})).to.equal(undefined);
+    for (const change of [
+      { invited: false },
+      { id: 4 },
+      { state: "revoked" },
+      { state: "expired" },
+      { accounts: [] },
+    ]) {
+      expect(reason(change)).to.equal("containers-off");
+    }
+  });
+
   it("needs a named pool, a named requester, one replica and no resolver", () => {
     const reason = (changes, config = ALLOWED) => judgeContainerJob(poolJob(changes).spec, parseConfig(config))?.reason;
     expect(reason({})).to.equal(undefined);

@@ -1,0 +1,82 @@
+// The commands of docs/start/lab.md on a real validator, with containers. lab-upkeep.heavy.test.ts has the slow cases.
+import { existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
+import { hostname } from "node:os";
+import { join } from "node:path";
+import { expect } from "chai";
+import { describeWithEngines } from "../../network-node/test/lib/network.ts";
+import { documentedCommands, startLab } from "../lib/lab.ts";
+import { testImage } from "../lib/podman.ts";
+
+describeWithEngines("a lab that follows its page of the manual", () => {
+  const [START, INVITE_MACHINES, INVITE_USER, JOIN, LOGIN, MAP] = documentedCommands();
+  const machine = hostname().split(".")[0];
+  let lab;
+  let laptop;
+  let worker;
+  let forMachines;
+  let forStudent;
+  let image;
+
+  /** The page's job, with a small image in place of Python's. */
+  async function countBytes(computer, flags = "") {
+    mkdirSync(join(computer.folder, "photos"));
+    writeFileSync(join(computer.folder, "photos", "cat"), "meow");
+    const line = MAP.replace("classify.py", "").replace("--native", `--image ${image} ${flags} --early -- wc -c`);
+    const { out, log } = await computer.run(line);
+    const results = join(computer.folder, /1 of 1 in (\S+)/.exec(out)[1]);
+    const file = readdirSync(results).find((name) => name.startsWith("cat"));
+    expect(readFileSync(join(results, file), "utf8").trim()).to.equal("4");
+    return log + out;
+  }
+
+  before(async () => {
+    lab = await startLab(START);
+    laptop = lab.computer("laptop");
+    image = await testImage(lab.computer("image").folder);
+  });
+  after(() => lab?.[Symbol.asyncDispose]());
+
+  it("gets a first result without an address, a wallet or a pool's number, for a user who is newer than the worker", async () => {
+    forMachines = (await lab.server.run(INVITE_MACHINES)).out;
+    worker = await lab.desktop("desktop", forMachines, { line: JOIN });
+    const joined = worker.log.replace(/^\{.*\n/gm, "");
+    expect(joined).to.contain(`joined the pool lab as ${machine}`).and.contain("every user whom");
+    forStudent = (await lab.server.run(INVITE_USER)).out;
+    const login = await laptop.run(LOGIN, { input: forStudent });
+    const job = await countBytes(laptop);
+    expect(job).to.contain("for pool lab").and.contain("trust in pool lab");
+    const shown = [lab.validator.out, joined, login.log, login.out, job].join("\n");
+    expect(shown).not.to.match(/\b(wallet|gas|stake|password|pool 1|0x[\da-f]{40})\b/i);
+  });
+
+  it("serves the administrator on the server without an invitation, and can be started again", async () => {
+    const again = await lab.server.run(START);
+    expect(again.out).to.contain("already running").and.not.contain("/invite/");
+    expect(await countBytes(lab.server, "--private")).to.contain(`you and the workers of ${machine}`);
+    const usage = await lab.server.run("conun network usage", { env: { CONUN_NETWORK: forStudent.trim() } });
+    expect(usage.out).to.match(/admin +active +1 .*desktops +active, for 10 machines.*student +active +1 /s);
+  });
+
+  it("keeps a user's key and login, and knows the pool by its name", async () => {
+    const key = () => readFileSync(join(laptop.env.CONUN_CONFIG_DIR, "wallet.json"), "utf8");
+    const before = key();
+    await laptop.run(LOGIN, { input: forStudent });
+    expect(await laptop.refused(LOGIN, { input: forMachines })).to.contain("is for machines");
+    expect(key()).to.equal(before);
+    expect((await laptop.run("conun network usage")).out)
+      .to.contain("student")
+      .and.not.contain("desktops");
+    expect(await laptop.refused(`conun pool remove lab ${machine}`)).to.contain("Only the network's administrator");
+  });
+
+  it("refuses one machine too many, but not a repeated join, and ends a machine that is removed", async () => {
+    await lab.server.run("conun network quota desktops --machines 1");
+    const spare = lab.computer("spare");
+    expect(await spare.refused(JOIN, { input: forMachines })).to.contain("1 of 1 have joined");
+    expect(existsSync(join(spare.env.CONUN_CONFIG_DIR, "worker.toml"))).to.equal(false);
+    expect((await lab.computer("desktop").run(JOIN, { input: forMachines })).out).to.contain("already running");
+    await lab.server.run(`conun pool remove lab ${machine}`);
+    await worker.ended;
+    expect(worker.log).to.contain("INVITATION_REFUSED");
+  });
+});
