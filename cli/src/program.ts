@@ -153,6 +153,13 @@ export function createProgram(
   for (const command of [run, map, estimate]) acceptImageCommand(command, "required");
   acceptImageCommand(retry, "optional");
   job
+    .command("logs")
+    .description("show the standard error of a container job's tasks, and the time and peak memory of each")
+    .argument("<job>", JOB)
+    .argument("[task]", "task number, from 0 (default: all)", whole(0, Number.MAX_SAFE_INTEGER))
+    .option("-f, --follow", "show new lines until the job ends")
+    .action(act(async () => (await import("./commands/job/logs/logs.ts")).logsCommand));
+  job
     .command("explain")
     .description("show why a task waits or where it runs, and its history with transactions and cost")
     .argument("<job>", JOB)

@@ -2,10 +2,11 @@ import { expect } from "chai";
 import { at } from "../../scripts/lib/workspace.ts";
 import { until } from "../../test/lib/until.ts";
 import { onContainerNetwork } from "./lib/containers.ts";
+import { endOf } from "./lib/network.ts";
 
 describe("container jobs in an honest pool", function () {
   this.timeout(600_000);
-  const { conun, read, folderOf, path, image } = onContainerNetwork(0);
+  const { conun, read, folderOf, path, image, network } = onContainerNetwork(0);
 
   it("has workers that offer containers as soon as the network has started", async () => {
     const { members } = JSON.parse((await conun("pool", "show", "lab", "--output", "json")).stdout);
@@ -45,24 +46,42 @@ describe("container jobs in an honest pool", function () {
     expect(first.stderr).to.contain(`job retry ${jobId.slice(0, 10)} --failed`);
     expect((await conun("job", "describe", jobId)).stdout).to.match(/^retry +0x\w{8}, 1 task$/m);
     expect(await read("filled", "index.csv")).to.match(/\nlarge,large,0,.*,trust in pool 1; public\nsmall,small,0,/);
+
+    const logs = await conun("job", "logs", jobId);
+    expect(logs.stdout, logs.stderr).to.match(
+      /^\[0] filling 100M\n.*^\[1] filling 1M\n.*^\[0.2 retry] filling 100M\n/ms,
+    );
+    expect(logs.stderr).to.match(/task 0 exceeded its memory limit after [\d.]+ s, peak memory 48 MiB/);
+    const { runs } = JSON.parse((await conun("job", "explain", jobId, "0", "--output", "json")).stdout);
+    expect(runs.map(({ purpose, exitCode }) => `${purpose} ${exitCode}`)).to.eql(["task undefined", "retry 0"]);
   });
 
-  it("ends an endless task with `job cancel --now`, and refunds the whole budget", async () => {
+  it("follows the log of an endless task, ends it with `job cancel --now`, and refunds the whole budget", async () => {
     const json = async (...args) => {
       const { stdout, stderr } = await conun("--output", "json", "--yes", "job", ...args);
       return JSON.parse(stdout || expect.fail(stderr));
     };
     const inputs = await folderOf("endless", { one: "1" });
     const options = ["--pool", "lab", "--budget", "5", "--no-wait"];
-    const { jobId } = await json("map", "--image", image(), ...options, inputs, "--", "sleep", "9999");
+    const script = String.raw`printf '\033[31mred\033[0m\n10%%\r20%%' >&2; exec sleep 9999`;
+    const { jobId } = await json("map", "--image", image(), ...options, inputs, "--", "sh", "-c", script);
+    const follower = network().start("src/main.ts", ["job", "logs", jobId, "0", "-f"]);
+    const followed = endOf(follower);
+    let shown = "";
+    follower.stdout.on("data", (text) => {
+      shown += text;
+    });
+    await until("its log shows", () => shown.includes("20%"));
     await until("it is claimed", async () => BigInt((await json("cancel", jobId, "--dry-run")).reserved) > 0n);
     expect((await conun("job", "explain", jobId, "0")).stdout).to.match(/claimed by +0x\w{8} \(busy\); deadline 20/);
     await until("it is reported", async () =>
       /busy +1\/1 +[\d./]+ GiB +- +1 of 0x/.test((await conun("status")).stdout),
     );
     expect(await json("cancel", jobId, "--now")).to.include({ running: 0, refunded: `${5n * 10n ** 18n}` });
+    expect(await followed).to.include({ code: 0, stdout: "red\n20%\n" });
 
     const proved = await json("map", at("examples", "primes", "primes.wasm"), inputs, "--no-wait");
     expect(await json("cancel", proved.jobId, "--now")).to.include({ unstopped: 0 });
+    expect((await conun("job", "logs", proved.jobId)).stderr).to.match(/WebAssembly.*explain 0x\w+ 0 --replay/s);
   });
 });

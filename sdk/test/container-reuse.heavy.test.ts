@@ -65,7 +65,8 @@ describe("a container that runs several tasks", function () {
     return async (stdin = "", { limits, ...task } = {}) => {
       const result = await loaded.run(shellTask("", { stdin, args: [], limits: { pages: PAGES, ...limits }, ...task }));
       const log = text(result.log);
-      return { ...readResult(result), log, container: /container (\d+)/.exec(log)?.[1], seconds: result.seconds };
+      const { seconds, peakMemoryBytes } = result;
+      return { ...readResult(result), log, container: /container (\d+)/.exec(log)?.[1], seconds, peakMemoryBytes };
     };
   }
   const outcome = ({ ending, stdout, files, folders }) => ({ ending, stdout, files, folders });
@@ -252,6 +253,22 @@ for one in free: print(one.random())`;
         except OSError: return
 import _thread; os.mkdir("a"); [open(f"a/{i}", "w").close() for i in range(200)]; _thread.start_new_thread(swap, ())`;
       expect(Object.keys((await run(code)).files)).to.have.length(200);
+    });
+
+    it("gives each task its own log and peak memory", async () => {
+      const run = await load(program);
+      const logged = async (code) => {
+        const chunks = [];
+        const result = await run(code, { onLog: (bytes) => chunks.push(bytes) });
+        return { ...result, live: () => text(Buffer.concat(chunks)) };
+      };
+      const large = await logged('a = b"x" * 80 * 2**20; os.system("echo one > /tmp/.conun-stderr; sleep 1"); del a');
+      const small = await logged('os.write(2, b"two")');
+      expect([large.live(), small.live()]).to.eql(
+        ["one\n", "two"].map((own) => `container ${large.container}\n${own}`),
+      );
+      expect(large.peakMemoryBytes / MIB).to.be.within(80, 115);
+      expect(small.peakMemoryBytes / MIB).to.be.within(1, 35);
     });
 
     it("returns the standard error that a crashed task had redirected, but follows no link", async () => {

@@ -9,7 +9,7 @@ import subprocess
 import sys
 import tempfile
 import threading
-from collections.abc import Callable, Iterator
+from collections.abc import Callable, Generator, Iterator
 from pathlib import Path
 from typing import IO, Any
 
@@ -21,16 +21,40 @@ from .receiving import error_of
 
 def ask(*arguments: str, group: str = "job") -> dict[str, Any]:
     """The JSON result of a command that has no events."""
-    words = [*find_command(), group, *arguments, "--output", "json", "--log-format", "json"]
-    ended = subprocess.run(words, stdin=subprocess.DEVNULL, capture_output=True)
+    ended = subprocess.run(json_command(group, *arguments), stdin=subprocess.DEVNULL, capture_output=True)
     if ended.returncode == 0:
         return dict(json.loads(ended.stdout))
-    for line in ended.stderr.splitlines():
+    raise failure_of(f"{group} {arguments[0]}", ended.stderr)
+
+
+def lines_of(*arguments: str) -> Generator[dict[str, Any], None, None]:
+    """The JSON lines of a command that only reads, as they come. Leaving the loop ends it."""
+    words = json_command("job", *arguments)
+    with (
+        tempfile.TemporaryFile() as notes,
+        subprocess.Popen(words, stdin=subprocess.DEVNULL, stdout=subprocess.PIPE, stderr=notes) as process,
+    ):
+        try:
+            assert process.stdout
+            yield from map(json.loads, process.stdout)
+            if process.wait() != 0:
+                notes.seek(0)
+                raise failure_of(f"job {arguments[0]}", notes.read())
+        finally:
+            process.terminate()
+
+
+def json_command(*arguments: str) -> list[str]:
+    return [*find_command(), *arguments, "--output", "json", "--log-format", "json"]
+
+
+def failure_of(command: str, stderr: bytes) -> ConunError:
+    for line in stderr.splitlines():
         with contextlib.suppress(ValueError):
             match json.loads(line):
                 case {"ok": False, "code": _} as failure:
-                    raise error_of(failure)
-    raise ConunError(f"`conun {group} {arguments[0]}` failed: {ended.stderr.decode(errors='replace')}")
+                    return error_of(failure)
+    return ConunError(f"`conun {command}` failed: {stderr.decode(errors='replace')}")
 
 
 class Command:

@@ -113,6 +113,11 @@ def answer_of(index: int, outcome: str, output: bytes, decoder: Decoder) -> tupl
         return UnreadableResult(index, f"Its result is here, but cannot be read ({why}). {advice}"), []
 
 
+def log_without(log: str, failure: TaskFailed) -> str:
+    """What a failed task's log adds to its exception. The log ends with the traceback."""
+    return "" if log.strip() in str(failure) else log.replace(failure.args[1].strip(), "").strip()
+
+
 def is_unreturnable(result: Any) -> bool:
     """Whether the function has ended well, but its value cannot be had."""
     is_refused = isinstance(result, TaskFailed) and not result.original and " cannot come back" in str(result)

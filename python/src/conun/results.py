@@ -8,7 +8,7 @@ from decimal import Decimal
 from typing import Any, Generic, TypeVar
 
 from .budget import con_text, wei_of
-from .command import ask
+from .command import ask, lines_of
 from .errors import ConunError
 from .generators import Seed
 from .run import Run
@@ -94,6 +94,14 @@ class Results(Generic[Result]):
     def top_up(self, amount: float | Decimal) -> None:
         """Adds CON to the job's budget. Long tasks that have used it up continue from their checkpoints."""
         ask("fund", self._posted(), con_text(wei_of(amount)), "--yes", *self._network)
+
+    def logs(self, index: int | None = None, *, follow: bool = False) -> Generator[dict[str, Any], None, None]:
+        """The standard error, time and peak memory of native tasks, as `conun job logs --output json` gives them.
+
+        index: only the task of this input. follow: goes on until the job ends.
+        """
+        task = [] if index is None else [str(index)]
+        return lines_of("logs", self._posted(), *task, *(["--follow"] if follow else []), *self._network)
 
     def _posted(self) -> str:
         if not self.job:

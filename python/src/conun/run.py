@@ -16,7 +16,7 @@ from .errors import Caller, ConunError, ResultReplaced, TaskFailed
 from .messages import Messenger
 from .modules import module_of, own_modules
 from .parcel import TRIAL_INPUTS, Parcel
-from .receiving import answer_of, as_text, error_of, is_unreturnable
+from .receiving import answer_of, as_text, error_of, is_unreturnable, log_without
 from .trial import Trial
 from .verdict import describe_difference, obstacle_in
 
@@ -178,8 +178,8 @@ class Run:
                     value = TaskFailed(index, f"{type(warning).__name__}: {warning}")
                     value.original = warning
                 log = self._logs.pop(index, "")
-                if isinstance(value, TaskFailed) and log.strip() not in str(value):
-                    value.add_note(f"Its standard error:\n{log}")
+                if isinstance(value, TaskFailed) and (rest := log_without(log, value)):
+                    value.add_note(f"Its standard error:\n{rest}")
                 if isinstance(value, TaskFailed):
                     self._display.count_failure()
                     if self._choices.raises:

@@ -146,7 +146,7 @@ export async function tellResults(
     options.repost?.onRepost?.(repost);
   };
   const summary = await waitFor(context, conun, job, { ours: true, bar }, (screen) =>
-    showRun(screen, conun, job, sink, { ...options, repost: { ...options.repost, onRepost } }),
+    showRun(screen, conun, job, { ...sink, showsLogs: true }, { ...options, repost: { ...options.repost, onRepost } }),
   );
   const { checked, forgeries, cost: spent } = summary;
   const most = await mostCost(job, summary, hasReposted, context.signal).catch(() => undefined);

@@ -38,6 +38,8 @@ class Stream(io.RawIOBase):
     """Standard error. It still reaches the task's log, which is all that a crash leaves."""
 
     log: Any = None
+    # Whether workers publish the log while the task runs.
+    is_live = False
     name = "<stderr>"
 
     def writable(self) -> bool:
@@ -48,6 +50,11 @@ class Stream(io.RawIOBase):
 
     def close(self) -> None:
         """The next task needs it."""
+
+    def show_live(self, text: str) -> None:
+        """For what the requester gets as a message of another kind."""
+        if self.is_live and self.log:
+            self.log.write(text)
 
     def write(self, data: Any) -> int:
         text = str(data, "utf-8", "replace")
@@ -110,4 +117,5 @@ def add_warning(message: Any, category: type, filename: str, lineno: int, file: 
     while frame and frame.f_code.co_filename != filename:
         frame = frame.f_back
     module = str(frame.f_globals.get("__name__")) if frame else filename
+    errors.show_live(f"{filename}:{lineno}: {category.__name__}: {message}\n")
     messages.add("warning", str(message), [name_of(one) for one in category.__mro__], filename, lineno, module)

@@ -3,7 +3,7 @@
 import sys
 from typing import Any
 
-from .capturing import MAX_CHARACTERS, messages
+from .capturing import MAX_CHARACTERS, errors, messages
 from .preferences import LOG_LEVELS
 
 # A statement would load it for every map.
@@ -35,6 +35,7 @@ def call_handlers(logger: Any, record: Any) -> None:
         text = logging.Formatter().format(record)
     except Exception as error:  # logging never fails its caller
         text = f"{record.msg!r} cannot be formatted: {error}"
+    errors.show_live(shown[0][1] if shown else f"{text}\n")
     fields = {name: getattr(record, name) for name in ("name", "levelno", "pathname", "lineno", "funcName")}
     extra = {
         name: one if type(one) in (bool, int, float) or one is None else str(one)[:MAX_EXTRA_CHARACTERS]

@@ -13,8 +13,9 @@ function read(...path: string[]): string {
 }
 
 /** The value after `key` in a file of counters, or the file's only value. NaN if there is none. */
-function counter(folder: string, file: string, key?: string): number {
-  const text = read(folder, file);
+const counter = (folder: string, file: string, key?: string): number => counterIn(read(folder, file), key);
+
+function counterIn(text: string, key?: string): number {
   return Number.parseInt(key === undefined ? text : (new RegExp(`^${key} (\\d+)`, "m").exec(text)?.[1] ?? ""), 10);
 }
 
@@ -87,6 +88,21 @@ export class Cgroup {
     return this.#isUnified
       ? counter(this.#cpu, "cpu.stat", "usage_usec") / 1e6
       : counter(this.#cpu, "cpuacct.usage") / 1e9;
+  }
+
+  /** The kernel's high-water mark of the group's memory. */
+  get peakFile(): string {
+    return join(this.#memory, this.#isUnified ? "memory.peak" : "memory.max_usage_in_bytes");
+  }
+
+  /** The memory of its processes and of /dev/shm, and its cache of files on disk. NaN once the group is gone. */
+  memory(): { readonly usedBytes: number; readonly cacheBytes: number } {
+    const text = read(this.#memory, "memory.stat");
+    const shared = counterIn(text, this.#isUnified ? "shmem" : "total_shmem");
+    return {
+      usedBytes: counterIn(text, this.#isUnified ? "anon" : "total_rss") + shared,
+      cacheBytes: counterIn(text, this.#isUnified ? "file" : "total_cache") - shared,
+    };
   }
 
   pids(): string[] {

@@ -18,6 +18,7 @@ import {
   restoreAccess,
   usedBytes,
 } from "./folders.ts";
+import { PeakMemory } from "./peak-memory.ts";
 import type { Podman } from "./podman.ts";
 import {
   type ContainerLimits,
@@ -27,7 +28,7 @@ import {
   runArguments,
 } from "./run-arguments.ts";
 import { Stopwatch } from "./stopwatch.ts";
-import { Streams, withRedirectedLog } from "./streams.ts";
+import { Streams } from "./streams.ts";
 import { Supervisor } from "./supervisor.ts";
 import { TaskChannel } from "./task-channel.ts";
 
@@ -40,6 +41,7 @@ export interface Finished {
   readonly log: Uint8Array;
   /** Running time, without start-up and pauses. */
   readonly seconds: number;
+  readonly peakMemoryBytes?: number | undefined;
   /** The folder with its files, to which no process can write. Undefined if it has none. */
   readonly out: string | undefined;
 }
@@ -73,6 +75,7 @@ export class Container {
   /** Whether a task has ended, and the next one has not begun. */
   #isIdle = false;
   #cgroup: Cgroup | undefined;
+  #peak: PeakMemory | undefined;
   #watchers: FSWatcher[] = [];
   /** Whether the cgroup could still be read after the task's end, and showed no killed process. */
   #hadNoKills = false;
@@ -115,6 +118,7 @@ export class Container {
         this.#channel = await TaskChannel.create(join(this.#folder, "channel"), (error) => this.stop(error));
       }
       this.#streams = await Streams.create(this.#folder, this.#spec.stdin, this.limits.outputBytes);
+      this.#streams.onLog = this.#spec.onLog;
     } catch (error) {
       this.#close();
       throw error;
@@ -139,7 +143,7 @@ export class Container {
   }
 
   /** Runs another task, which has no checkpoint yet. @throws As {@link run}. */
-  async runNext({ checkpoint, limits, reuse, stdin }: Omit<ContainerSpec, "devices">): Promise<Finished> {
+  async runNext({ checkpoint, limits, onLog, reuse, stdin }: Omit<ContainerSpec, "devices">): Promise<Finished> {
     if (!reuse || !this.#channel || !this.#streams || !this.#exit) throw new Error("The container runs only one task.");
     this.#isFrozen = false;
     await this.#process.settled();
@@ -148,7 +152,8 @@ export class Container {
     this.#observe();
     if (!this.canRun(limits)) return NOT_STARTED;
     this.limits = effectiveLimits(limits);
-    this.#streams.reset(limits.outputBytes);
+    this.#streams.reset(limits.outputBytes, onLog);
+    this.#peak?.restart();
     await this.#channel.send(reuse.request, stdin);
     this.#isIdle = false;
     this.#clock = new Stopwatch();
@@ -217,14 +222,13 @@ export class Container {
   async #finished(ending: Ending, stdout: Uint8Array, log: Uint8Array, out: string | undefined): Promise<Finished> {
     if (ending.kind === "exited" && out !== undefined) await Promise.all(Object.values(this.mounts).map(restoreAccess));
     const confirmed = ending.kind === "exited" ? await this.#confirm(ending) : ending;
-    const hasSucceeded = confirmed.kind === "exited" && confirmed.code === 0;
-    const wholeLog = hasSucceeded ? log : await withRedirectedLog(log, this.mounts["/tmp"]);
-    return { ending: confirmed, stdout, log: wholeLog, seconds: this.#clock.seconds, out };
+    return { ending: confirmed, stdout, log, seconds: this.#clock.seconds, peakMemoryBytes: this.#peak?.bytes, out };
   }
 
   #close(): void {
     this.#process.close();
     for (const watcher of this.#watchers) watcher.close();
+    this.#peak?.close();
     this.#streams?.destroy();
     this.#channel?.destroy();
   }
@@ -247,6 +251,11 @@ export class Container {
     if (this.#cgroup === undefined) {
       this.#cgroup = Cgroup.of(this.#process.pid);
       this.#watchers = this.#cgroup?.watch(() => this.#observe()) ?? [];
+      this.#peak = this.#cgroup && new PeakMemory(this.#cgroup);
+    }
+    if (!this.#isIdle) {
+      this.#peak?.sample();
+      this.#streams?.pollLog();
     }
     this.cpuSeconds = this.#cgroup?.cpuSeconds() || this.cpuSeconds;
     const exceeded = this.#cgroup?.exceeded();

@@ -1,5 +1,6 @@
 import { readFileSync } from "node:fs";
 import { isRoot } from "./host.ts";
+import type { LogSink } from "./log-file.ts";
 import { CHANNEL_FOLDER, type TaskRequest } from "./task-channel.ts";
 
 /** The OCI runtime itself needs this much to start a container. */
@@ -32,6 +33,7 @@ export interface ContainerSpec {
   readonly devices: readonly string[];
   /** A folder that outlives the container, to be its /checkpoint. */
   readonly checkpoint?: string | undefined;
+  readonly onLog?: LogSink | undefined;
   /** Set if the image can run several tasks in one container. */
   readonly reuse?: { readonly request: TaskRequest; readonly keepsState: boolean } | undefined;
 }

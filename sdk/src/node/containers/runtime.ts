@@ -38,6 +38,7 @@ const REMOVAL_RETRY_MS = { first: 500, last: 300_000 };
 const MAX_SIGNALS = 5;
 /** At a logout or shutdown no container can start, and this process is about to be stopped too. */
 const AFTER_SIGNAL_MS = 3000;
+const RESTART_NOTE = Buffer.from("\nconun: the task starts again in a new container.\n");
 
 export interface ContainerRuntimeOptions extends PodmanOptions {
   /** The most disk space that unpacked images keep. Default: 20 GiB. */
@@ -143,7 +144,7 @@ export class ContainerRuntime implements Runtime {
       try {
         spec = taskSpec(program, image, task);
       } catch (error) {
-        return unstartedResult((error as Error).message, task.limits.outputBytes);
+        return unstartedResult((error as Error).message, task);
       }
       const checkpoint =
         task.key === undefined ? undefined : join(this.#directory, "checkpoints", checkpointName(task.key, id));
@@ -219,6 +220,7 @@ export class ContainerRuntime implements Runtime {
         if (mayReuse) await this.#admission.enter({ ...resources, gpus: 0 }, task.signal);
         const idle = mayReuse ? this.#idle.take(scope, spec.limits) : undefined;
         const allocation = idle ?? (await this.#allocate({ ...spec, checkpoint }, resources, scope, task.signal));
+        if (!isFirst) task.onLog?.(RESTART_NOTE);
         const result = await this.#attempt(allocation, idle && { ...spec, checkpoint }, task);
         if (result === undefined) continue;
         if (result === "signalled") {
@@ -259,9 +261,10 @@ export class ContainerRuntime implements Runtime {
   async #attempt(
     allocation: Allocation,
     next: Omit<ContainerSpec, "devices"> | undefined,
-    { limits, signal }: Execution,
+    task: Execution,
   ): Promise<Executed | "signalled" | undefined> {
     const { container } = allocation;
+    const { signal } = task;
     const interrupt = (): void => container.stop(INTERRUPTED);
     this.#running.set(container, hasGpus(allocation));
     signal?.addEventListener("abort", interrupt);
@@ -273,7 +276,7 @@ export class ContainerRuntime implements Runtime {
       const { ending, ...run } = await (next ? container.runNext(next) : container.run());
       if (ending.kind === "interrupted" && ending.isFromOutside) return "signalled";
       if (ending.kind === "interrupted" || (next?.reuse?.keepsState && isCumulative(ending))) return undefined;
-      result = await taskResult({ ...run, ending }, container.limits, limits.steps);
+      result = await taskResult({ ...run, ending }, container.limits, task);
       if (result.kind === "trapped" || isSignalCode(result.code)) interrupt();
       if (container.canRun(container.limits)) await container.forgetTask().catch(interrupt);
       return result;

@@ -1,32 +1,14 @@
 import { closeSync, constants, fstatSync, openSync, readSync, type Stats } from "node:fs";
-import { open, rm, writeFile } from "node:fs/promises";
+import { rm, writeFile } from "node:fs/promises";
 import { Socket } from "node:net";
 import { join } from "node:path";
 import { execute } from "./host.ts";
+import { LogFile, type LogSink } from "./log-file.ts";
 
 const MAX_LOG_BYTES = 65_536;
 /** The most that an unprivileged process can make a pipe hold. */
 const MAX_PIPE_BYTES = 2 ** 20;
 const scratch = Buffer.allocUnsafe(MAX_PIPE_BYTES);
-
-/** The Python client's tasks redirect standard error to this file in /tmp, and delete it unless they are cut short. */
-const REDIRECTED_LOG = ".conun-stderr";
-
-/** A failed task's log, followed by the end of what it had redirected. */
-export async function withRedirectedLog(log: Uint8Array, tmp: string): Promise<Uint8Array> {
-  const flags = constants.O_RDONLY | constants.O_NOFOLLOW | constants.O_NONBLOCK;
-  const file = await open(join(tmp, REDIRECTED_LOG), flags).catch(() => undefined);
-  if (file === undefined) return log;
-  try {
-    const stats = await file.stat();
-    if (!stats.isFile()) return log;
-    const position = Math.max(0, stats.size - MAX_LOG_BYTES);
-    const { buffer, bytesRead } = await file.read({ buffer: Buffer.alloc(MAX_LOG_BYTES), position });
-    return Buffer.concat([log, buffer.subarray(0, bytesRead)]).subarray(-MAX_LOG_BYTES);
-  } finally {
-    await file.close();
-  }
-}
 
 /**
  * A container's standard streams. Input is a deleted file and the outputs are named pipes, because a program cannot
@@ -37,9 +19,12 @@ export class Streams {
   outputBytes = 0;
   /** The end of standard error. */
   log: Buffer = Buffer.alloc(0);
+  /** Gets the standard error of the running task. */
+  onLog: LogSink | undefined;
   readonly input: Stats;
   /** The container's ends, until {@link handOver}. */
   readonly descriptors: readonly [number, number, number];
+  readonly #logFile: LogFile;
   readonly #chunks: Buffer[] = [];
   readonly #readers: Socket[] = [];
   readonly #closed: Promise<unknown>[] = [];
@@ -49,6 +34,7 @@ export class Streams {
 
   private constructor(folder: string, maxOutputBytes: number) {
     this.#maxOutputBytes = maxOutputBytes;
+    this.#logFile = new LogFile(join(folder, "tmp"), (bytes, skipped) => this.#addToLog(bytes, skipped));
     const stdin = openSync(join(folder, "stdin"), "r");
     const stdout = this.#pipe(join(folder, "stdout"), (chunk) => {
       const room = this.#maxOutputBytes - this.outputBytes;
@@ -56,7 +42,8 @@ export class Streams {
       this.outputBytes += chunk.length;
     });
     const stderr = this.#pipe(join(folder, "stderr"), (chunk) => {
-      this.log = Buffer.concat([this.log, chunk]).subarray(-MAX_LOG_BYTES);
+      this.#logFile.read({ ifComplete: true });
+      this.#addToLog(chunk);
     });
     this.input = fstatSync(stdin);
     this.descriptors = [stdin, stdout, stderr];
@@ -70,6 +57,18 @@ export class Streams {
     const streams = new Streams(folder, maxOutputBytes);
     await rm(join(folder, "stdin"));
     return streams;
+  }
+
+  #addToLog(bytes: Uint8Array, skipped?: number): void {
+    this.log = Buffer.concat([this.log, bytes]).subarray(-MAX_LOG_BYTES);
+    this.onLog?.(bytes, skipped);
+  }
+
+  /** Passes on the standard error that has been written so far. */
+  pollLog(): void {
+    const [, drainStderr] = this.#drains;
+    drainStderr?.();
+    this.#logFile.read();
   }
 
   #pipe(path: string, onData: (chunk: Buffer) => void): number {
@@ -104,13 +103,17 @@ export class Streams {
   /** Standard output up to the limit, with all that has been written so far. */
   drain(): Buffer {
     for (const drain of this.#drains) drain();
+    this.#logFile.read();
     if (this.#error !== undefined) throw this.#error;
     return Buffer.concat(this.#chunks);
   }
 
   /** Discards what has been written so far. */
-  reset(maxOutputBytes: number): void {
+  reset(maxOutputBytes: number, onLog?: LogSink): void {
+    this.onLog = undefined;
     for (const drain of this.#drains) drain();
+    this.#logFile.remove();
+    this.onLog = onLog;
     this.#maxOutputBytes = maxOutputBytes;
     this.#chunks.length = 0;
     this.outputBytes = 0;

@@ -6,7 +6,7 @@ import {
   LOG_TRAILER_BYTES,
   withLog,
 } from "../../runtimes/container-result.ts";
-import type { Executed } from "../../runtimes/runtime.ts";
+import type { Executed, Execution } from "../../runtimes/runtime.ts";
 import type { Finished } from "./container.ts";
 import type { Ending } from "./ending.ts";
 import { appendFolder, type OutFolder } from "./out-archive.ts";
@@ -18,8 +18,11 @@ const RESERVED_LOG_BYTES = 4096;
 type Completed = Finished & { readonly ending: Exclude<Ending, { kind: "interrupted" }> };
 
 /** The result of a task that has ended, with its files, and with its log if it failed. */
-export async function taskResult(run: Completed, limits: ContainerLimits, maxSteps: bigint): Promise<Executed> {
+export async function taskResult(run: Completed, limits: ContainerLimits, task: Execution): Promise<Executed> {
+  const maxSteps = task.limits.steps;
   const { ending, stdout, seconds, out } = run;
+  const isAtLimit = ending.kind === "exceeded" && ending.limit === "memory";
+  const peakMemoryBytes = isAtLimit ? limits.memoryBytes : run.peakMemoryBytes;
   let files: OutFolder | undefined;
   if (ending.kind === "exited")
     files = out === undefined ? { output: stdout } : await appendFolder(stdout, out, limits.outputBytes);
@@ -27,11 +30,13 @@ export async function taskResult(run: Completed, limits: ContainerLimits, maxSte
   const steps = measured < maxSteps ? measured : maxSteps;
   const failed = (kind: Executed["kind"], code: number, note?: string): Executed => {
     const separator = run.log.length === 0 || run.log.at(-1) === 0x0a ? "" : "\n";
-    const log = note === undefined ? run.log : Buffer.concat([run.log, Buffer.from(`${separator}${note}\n`)]);
+    const added = Buffer.from(note === undefined ? "" : `${separator}${note}\n`);
+    task.onLog?.(added);
+    const log = Buffer.concat([run.log, added]);
     const room = Math.max(0, limits.outputBytes - LOG_TRAILER_BYTES - Math.min(log.length, RESERVED_LOG_BYTES));
     // An archive that is cut cannot be read, so it is dropped whole.
     const kept = files !== undefined && files.output.length <= room ? files.output : stdout.subarray(0, room);
-    return { kind, code, output: withLog(kept, log, limits.outputBytes), steps, log, seconds };
+    return { kind, code, output: withLog(kept, log, limits.outputBytes), steps, log, seconds, peakMemoryBytes };
   };
   if (ending.kind === "exceeded" || files === undefined) {
     const limit = ending.kind === "exceeded" ? ending.limit : "output";
@@ -44,16 +49,17 @@ export async function taskResult(run: Completed, limits: ContainerLimits, maxSte
     return failed("halted", ending.code || 1, note);
   }
   if (ending.code !== 0) return failed("halted", ending.code);
-  return { kind: "halted", code: 0, output: files.output, steps, log: run.log, seconds };
+  return { kind: "halted", code: 0, output: files.output, steps, log: run.log, seconds, peakMemoryBytes };
 }
 
 /** The result of a task that cannot be started on any machine. Shells use the same exit code. */
-export function unstartedResult(why: string, maxOutputBytes: number): Executed {
+export function unstartedResult(why: string, { limits, onLog }: Execution): Executed {
   const log = Buffer.from(`${why}\n`);
+  onLog?.(log);
   return {
     kind: "halted",
     code: 126,
-    output: withLog(new Uint8Array(0), log, maxOutputBytes),
+    output: withLog(new Uint8Array(0), log, limits.outputBytes),
     steps: 1n,
     log,
     seconds: 0,

@@ -22,7 +22,7 @@ export const commandOf = ({ command }: ContainerProgram, { settings }: HeldImage
 export function taskSpec(
   program: ContainerProgram,
   image: HeldImage,
-  { region, limits }: Execution,
+  { region, limits, onLog }: Execution,
 ): Omit<ContainerSpec, "devices"> {
   const { stdin, args, seed } = parseInputRegion(region);
   const { threads, processes, diskBytes } = program;
@@ -57,6 +57,7 @@ export function taskSpec(
     command,
     environment,
     stdin,
+    onLog,
     limits: { seconds, memoryBytes, outputBytes, diskBytes, processes, threads },
   };
 }

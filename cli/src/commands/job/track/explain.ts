@@ -6,6 +6,7 @@ import type { Context } from "../../../globals.ts";
 import { count, pairs, timeline } from "../../../output/output.ts";
 import { quoted } from "../../../output/words.ts";
 import { attachJob } from "../job-id.ts";
+import { finishedRuns } from "../logs/runs.ts";
 import { privateReader } from "../private-reader.ts";
 import { guaranteeText } from "../results/guarantee.ts";
 import { outcome } from "../results/results.ts";
@@ -41,6 +42,7 @@ export async function explainCommand(
   const chain = (await (await job.longRun(context))?.state(context))?.tasks[task];
   const ending = replayed && chain && isSuspended(replayed) ? "its first segment saved a checkpoint" : undefined;
   const guarantee = await job.guarantee(context).catch(() => undefined);
+  const finished = await finishedRuns(job, task, context.signal);
   const told = entries.map(({ told: _, ...entry }) => entry);
   context.out.result(
     {
@@ -50,6 +52,7 @@ export async function explainCommand(
       obstacles,
       ...whereabouts,
       timeline: told,
+      ...(finished.runs.length > 0 && { runs: finished.runs }),
       ...(replayed && { replay: ending ? { ...replayed, output: undefined, continues: true } : replayed }),
       ...(chain && { run: taskValue(chain) }),
     },
@@ -64,6 +67,7 @@ export async function explainCommand(
         stopped ? ["because", whyStopped(waitsFor)] : ["waiting for", waitsFor],
         ...rows,
         ...(stopped ? [] : obstacles).map((text, i) => [i === 0 ? "may deter workers" : "", text] as const),
+        ...finished.rows,
         ["paid", `${roughCon(paid)} for the batch`],
         ["local run", replayed && `${ending ?? outcome(replayed)}, ${replayed.steps} steps`],
       ]),

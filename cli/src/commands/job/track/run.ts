@@ -32,6 +32,8 @@ export interface ResultSink {
   complete?(): Promise<void>;
   /** Whether results are held back until their spot checks have passed, because printed ones cannot be replaced. */
   readonly waits?: boolean;
+  /** Whether it shows the logs of failed tasks itself. */
+  readonly showsLogs?: boolean;
   /** Spot checks in a pool have ended undecided. If the sink waits, the results concerned follow, marked `unverified`. */
   onDisputed?(): void;
   readonly retry?: RunPolicy["retry"];
@@ -70,7 +72,7 @@ export async function showRun(
   };
   const games = new Map<string, PlayedGame>();
   let hasUnchallenged = false;
-  let hasShownLog = false;
+  let hasShownLog = sink.showsLogs === true;
   const warn = runNotes(context, client);
   let mayTopUp = settle && !revealed && settings.hasTrial !== true;
   const write = async (result: TaskResult, source: Job): Promise<void> => {

@@ -1,0 +1,26 @@
+import { duration } from "@conun/cli-kit";
+import type { LogEntry } from "@conun/sdk";
+import { mibText } from "../../../output/output.ts";
+
+export type LogEnd = Extract<LogEntry, { kind: "end" }>;
+
+/** Tells the runs of a task apart, as in `3` and `3.2 check`. */
+export const labelOf = ({ task, run, purpose }: LogEntry): string =>
+  `${task}${run > 1 ? `.${run}` : ""}${purpose === "task" ? "" : ` ${purpose}`}`;
+
+function outcomeText({ exitCode, exceeded }: LogEnd): string {
+  if (exceeded !== undefined) return `exceeded its ${exceeded} limit`;
+  if (exitCode === undefined) return "was interrupted";
+  return exitCode === 0 ? "succeeded" : `failed with exit code ${exitCode}`;
+}
+
+const secondsText = (seconds: number): string =>
+  seconds < 1000 ? `${Number(seconds.toPrecision(3))} s` : duration(seconds);
+
+/** @param machines Names by operator, in lower case. */
+export function endText(end: LogEnd, machines: ReadonlyMap<string, string>): string {
+  const { operator, seconds, peakMemoryBytes } = end;
+  const time = seconds === undefined ? "" : ` after ${secondsText(seconds)}`;
+  const memory = peakMemoryBytes === undefined ? "" : `, peak memory ${mibText(peakMemoryBytes)}`;
+  return `${outcomeText(end)}${time}${memory}, on ${machines.get(operator.toLowerCase()) ?? operator.slice(0, 10)}`;
+}
