@@ -54,7 +54,7 @@ export async function* readLogs(
 /** Whether more logs are to be expected of a job. @param backups Undefined for a trial, check or backup. */
 function isActive(state: JobState, backups: Backup[] | undefined, offline: ReadonlySet<Address>, now: number): boolean {
   if (isDone(state, now)) return false;
-  if (backups !== undefined && planBackups(state, backups, offline).isComplete) return false;
+  if (backups !== undefined && planBackups(state, backups, { offline, owners: [] }).isComplete) return false;
   const awaitsWorkers = backups !== undefined && !isOver(state, now);
   return awaitsWorkers || holdersIn(state).some((operator) => !offline.has(operator));
 }
