@@ -22,7 +22,7 @@ export async function cancelCommand(context: Context, id: string, { now }: { rea
   // Anybody may have a closed job refunded, which stops nothing.
   if (directory?.closed && (now || !before.closed || (await job.longRun(context)) !== undefined)) {
     const { isAdministratorOf, stopAsAdministrator } = await import("../../network/access/stop-job.ts");
-    if (await isAdministratorOf(job)) return stopAsAdministrator(context, conun, job, directory);
+    if (await isAdministratorOf(job)) return await stopAsAdministrator(context, conun, job, directory);
     context.out.note("Another account posted this job. The network's administrator can stop it, on a validator.");
   }
   if (context.dryRun) {
