@@ -63,7 +63,7 @@ export const FEATURES: Readonly<Record<string, readonly string[]>> = {
     "test/released/validator.heavy.test.ts",
   ],
   "operate/phones": [browser("phones")],
-  "operate/private-network": [scenario("own-network")],
+  "operate/private-network": [scenario("own-network"), "cli/test/validator-service.heavy.test.ts"],
   "operate/storage": ["test/scenarios/storage-group.test.ts", "sdk/test/storage/kubo.heavy.test.ts"],
   "operate/worker": ["test/scenarios/commands.test.ts", "worker-node/test/installation/update.heavy.test.ts"],
   "payments/channels": ["cli/test/demo-pay.heavy.test.ts"],

@@ -3,12 +3,15 @@
  * `node systemctl.ts --user start conun-worker.service`. Nobody starts a worker again that has ended.
  */
 import { spawn } from "node:child_process";
+import { randomUUID } from "node:crypto";
 import { existsSync, mkdirSync, openSync, readFileSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
 
 const home = process.env.HOME ?? "";
-const unit = join(home, ".config/systemd/user/conun-worker.service");
+const name = process.argv.find((word) => word.endsWith(".service")) ?? "";
+const unit = join(home, ".config/systemd/user", name);
+const idFile = join(home, "systemctl", "invocation");
 const pidFile = join(home, "systemctl", "pid");
 const [verb = "", ...rest] = process.argv.slice(2).filter((word) => word !== "--user");
 
@@ -26,14 +29,15 @@ function runningPid(): number | undefined {
   return pid > 0 && existsSync(stat) && !/\) Z /.test(readFileSync(stat, "utf8")) ? pid : undefined;
 }
 
-if (verb === "start") {
+if (verb === "start" && runningPid() === undefined) {
   const [program = "", ...args] = words(valuesOf("ExecStart")[0] ?? "");
   const variables = valuesOf("Environment")
     .flatMap(words)
     .map((pair) => pair.split(/=(.*)/s).slice(0, 2));
   mkdirSync(dirname(pidFile), { recursive: true });
   const log = openSync(join(dirname(pidFile), "log"), "a");
-  const env = { ...process.env, ...Object.fromEntries(variables) };
+  const env = { ...process.env, ...Object.fromEntries(variables), INVOCATION_ID: randomUUID() };
+  writeFileSync(idFile, env.INVOCATION_ID);
   const child = spawn(program, args, { detached: true, stdio: ["ignore", log, log], env });
   writeFileSync(pidFile, String(child.pid));
   child.unref();
@@ -45,6 +49,7 @@ if (verb === "start") {
   const answers: Readonly<Record<string, string>> = {
     FragmentPath: existsSync(unit) ? unit : "",
     ActiveState: runningPid() === undefined ? "inactive" : "active",
+    InvocationID: runningPid() === undefined ? "" : readFileSync(idFile, "utf8"),
     UnitFileState: "enabled",
   };
   const property = rest.find((word) => word.startsWith("--property="))?.slice("--property=".length) ?? "";
