@@ -27,6 +27,7 @@ class Native(unittest.TestCase):
         self.assertEqual(
             job.flags, ["--pool=lab", "--native", "--gpus=1", "--gpu-memory=8000", "--tolerance=0", python]
         )
+        self.assertIn("--platform=linux/arm64", JobOptions.of(pool="lab", native=True, platform="linux/arm64").flags)
         self.assertEqual(job.trial_seconds, 0)
 
     def test_amounts_and_options_that_are_on_by_default_become_flags(self):

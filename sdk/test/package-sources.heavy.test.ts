@@ -35,7 +35,13 @@ const PUBLIC = release("public", "lab", "1.0");
 const PRIVATE = release("private", "lab", "1.0");
 const USER = release("public", "user", "1.0", { requires: "lab" });
 const STRICT = release("public", "strict", "1.0", { requires: "lab>=2" });
-const RELEASES = [STRICT, PUBLIC, PRIVATE, USER, release("public", "lab", "2.0", { year: 2025 })];
+const FOR_GPUS = [
+  release("public", "learn", "1.0", { requires: "nvidia-cuda-runtime-cu12" }),
+  release("public", "learn", "2.0", { requires: "nvidia-cuda-runtime" }),
+  release("public", "nvidia_cuda_runtime_cu12", "12.8"),
+  release("public", "nvidia_cuda_runtime", "13.2"),
+];
+const RELEASES = [...FOR_GPUS, STRICT, PUBLIC, PRIVATE, USER, release("public", "lab", "2.0", { year: 2025 })];
 
 describe("the sources of Python packages", function () {
   this.timeout(600_000);
@@ -51,7 +57,7 @@ describe("the sources of Python packages", function () {
     if (origin === "private" && headers.authorization !== `Basic ${btoa("me:hunter2")}`) {
       return response.writeHead(401).end();
     }
-    const found = RELEASES.filter((one) => one.origin === origin && one.name === name);
+    const found = RELEASES.filter((one) => one.origin === origin && one.name === name.replaceAll("-", "_"));
     if (found.length === 0) return response.writeHead(404).end();
     if (file) return response.end(found.find(({ filename }) => filename === file).bytes);
     const files = found.map(({ filename, year }) => ({
@@ -105,6 +111,14 @@ describe("the sources of Python packages", function () {
     `tool.uv.index = [{ name = "ours", url = "${secret()}", explicit = true }]`,
     'tool.uv.sources.lab.index = "ours"',
   ];
+
+  it("image: suit the CUDA version of the header, or else of the pool", async () => {
+    const built = (cuda, ...lines) =>
+      image(scriptOf(header('dependencies = ["learn"]', ...lines)), { gpus: 1, target: { cuda } });
+    expect(await built("12.8")).to.include("learn 1.0");
+    expect(await built("12.8", 'tool.conun.cuda = "13.0"')).to.include("learn 2.0");
+    expect(await refusal(built("11.8"))).to.include("packages for CUDA 11.8");
+  });
 
   for (const build of [image, sandbox]) {
     it(`${build.name}: follow the header's indexes, sources and settings`, async () => {

@@ -72,7 +72,7 @@ describe("jobs in a pool", function () {
       const gpus = [{ model: "dummy", memory: 8 * 2 ** 30 }];
       const profiles = [
         {},
-        { containers: { ...CAPACITY, gpus } },
+        { containers: { ...CAPACITY, gpus, nvidia: { driver: 550 } } },
         { containers: { ...CAPACITY, platform: "linux/arm64" } },
       ];
       for (const [at, profile] of profiles.entries()) await setWorkerProfile(scene.workers[at].operator, { profile });
@@ -83,13 +83,19 @@ describe("jobs in a pool", function () {
           { pool },
         );
         expect(price.perHour).to.equal(29n * con("0.324"));
-        const large = await containerProgram(scene.bench, { threads: 8, gpus: 1, gpuMemoryBytes: 16 * 2 ** 30 });
+        const large = await containerProgram(scene.bench, {
+          threads: 8,
+          gpus: 1,
+          gpuMemoryBytes: 16 * 2 ** 30,
+          environment: { CONUN_CUDA: "13.2" },
+        });
         const error = await refusal(scene.conun.map(large, ["1"], { pool, limits: { memoryBytes: 9 * 2 ** 30 } }));
         expect(error.code).to.equal("POOL_UNFIT");
         for (const reason of [
           "1 worker has containers off",
           "2 workers have fewer than 8 threads",
           "2 workers have less than 9 GiB of memory",
+          "1 worker has NVIDIA driver 550 (CUDA 13 needs 580)",
           "1 worker has no GPU of 16 GiB",
           "1 worker has a platform other than linux/amd64",
         ]) {

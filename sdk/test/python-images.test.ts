@@ -3,7 +3,7 @@ import { symlinkSync, utimesSync, writeFileSync } from "node:fs";
 import { createServer } from "node:http";
 import { join } from "node:path";
 import { buffer } from "node:stream/consumers";
-import { gunzipSync } from "node:zlib";
+import { constants, gunzipSync, zstdCompressSync } from "node:zlib";
 import { expect } from "chai";
 import { unpackTar } from "modern-tar";
 import { inspectBase } from "../src/node/images/base.ts";
@@ -11,8 +11,11 @@ import { pythonVersionOf, readEnvironment } from "../src/node/images/environment
 import { buildContainerProgram } from "../src/node/images/program.ts";
 import { buildPythonImage } from "../src/node/images/python.ts";
 import { configOf, readImage } from "../src/node/images/read.ts";
+import { targetOf } from "../src/node/images/target.ts";
 import { indexVariables } from "../src/node/images/uv.ts";
-import { decodeContainerProgram } from "../src/runtimes/container-program.ts";
+import { unzstd } from "../src/node/images/zstd.ts";
+import { bunzip2 } from "../src/node/packages/bzip2.ts";
+import { containerTraits, decodeContainerProgram } from "../src/runtimes/container-program.ts";
 import { httpStorage } from "../src/storage/http/http-storage.ts";
 import { Bench, noise } from "./storage/helpers.ts";
 import { fixturesOf, header, metadata, refusal } from "./support/images.ts";
@@ -92,7 +95,68 @@ describe("Python images: what a script declares", () => {
   });
 });
 
+describe("Python images: the target", () => {
+  it("follows the pool's machines that are large enough", () => {
+    const desktop = { platform: "linux/amd64", threads: 8, memory: 16, gpus: [] };
+    const spark = {
+      platform: "linux/arm64",
+      threads: 20,
+      memory: 128,
+      gpus: [{ memory: 128 }],
+      nvidia: { driver: 580 },
+    };
+    const older = { ...desktop, gpus: [{ memory: 8 }], nvidia: { driver: 550 } };
+    const target = (...given) =>
+      Object.values(targetOf(...given))
+        .join(" ")
+        .trim();
+    expect(target([spark], {})).to.equal("linux/arm64");
+    expect(target([spark, desktop], {})).to.equal("linux/amd64");
+    expect(target([spark, desktop], {}, 64)).to.equal("linux/arm64");
+    expect(target([spark, older], { gpus: 1 })).to.equal("linux/amd64 12.8");
+    expect(target([spark, older], { gpuMemory: 24 })).to.equal("linux/arm64 13.0");
+    expect(target([spark, older], { gpus: 1, platform: "linux/arm64" })).to.equal("linux/arm64 13.0");
+    expect(target([{ ...desktop, platform: "plan9/mips" }], {})).to.equal("");
+  });
+});
+
+describe("Python images: compressed data", () => {
+  it("reads every frame of zstd, wherever its chunks end", async () => {
+    const parts = [Buffer.from("short"), Buffer.alloc(0), Buffer.alloc(400_000), noise(140_000, 1), noise(300, 2)];
+    const frames = parts.map((part, at) =>
+      zstdCompressSync(part, { params: { [constants.ZSTD_c_checksumFlag]: at % 2 } }),
+    );
+    const skippable = Buffer.from("502a4d1802000000ffff", "hex");
+    const packed = Buffer.concat([...frames.toSpliced(1, 0, skippable), skippable]);
+    async function* chunks(bytes, size) {
+      for (let at = 0; at < bytes.length; at += size) yield bytes.subarray(at, at + size);
+    }
+    for (const size of [101, 2 ** 20]) {
+      expect((await buffer(unzstd(chunks(packed, size)))).equals(Buffer.concat(parts))).to.equal(true);
+    }
+    expect(await refusal(buffer(unzstd(chunks(packed.subarray(0, -50), 4096))))).to.include("not valid zstd");
+  });
+
+  it("reads bzip2 with several blocks and with runs", () => {
+    const packed = Buffer.from(
+      "QlpoMTFBWSZTWVoLN+QAQRcBADgAIAAwzAUppqpCB1UhA1UhA8xQVkmU1k7s+n7AAAAwYHAAD4BAGAAgAAIIABUMg0AFKoPRB5mBBLuEEshBLet/WvQ6ecDxdyRThQkI+lhjMA==",
+      "base64",
+    );
+    expect(String(bunzip2(packed))).to.equal(`${"abc".repeat(40_000)}${"x".repeat(1000)}yyyyend`);
+    expect(() => bunzip2(packed.subarray(0, 60))).to.throw("ends early");
+  });
+});
+
 describe("Python images: on a base image", () => {
+  it("needs the CUDA version of its packages, if it has a GPU", async () => {
+    const base = await baseOf({ "usr/local/bin/python3.11": "", ...metadata("torch", "2.9.0+cu130") });
+    const cudaWith = async (gpus) => {
+      const { bytes } = await buildContainerProgram(scriptOf("print(1)"), { base, gpus });
+      return containerTraits(decodeContainerProgram(bytes)).cuda;
+    };
+    expect([await cudaWith(1), await cudaWith(0)]).to.deep.equal(["13.0", undefined]);
+  });
+
   it("finds the first Python on the PATH, and the packages that no upper layer removed", async () => {
     const path = await baseOf(
       { "usr/bin/python3.13": "", ...metadata("other", "1", "usr/lib/python3.13/site-packages") },

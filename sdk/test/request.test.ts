@@ -31,7 +31,9 @@ describe("the job request", () => {
       const value = FIELDS[name].kind !== "optOut" && samples.map((one) => parseField(name, one)).find(Boolean);
       return json(toOptions({ [name]: value })) === json(toOptions({}));
     });
-    expect(dropped.join(" ")).to.equal("native image base python threads processes gpus gpuMemory disk compare");
+    expect(dropped.join(" ")).to.equal(
+      "native image base python platform threads processes gpus gpuMemory disk compare",
+    );
   });
 
   it("gives the JSON by which b15f5527 named an interrupted command's record", () => {

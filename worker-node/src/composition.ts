@@ -254,7 +254,7 @@ export function compose({
   const capacity = () => containers.capacity;
   const preparer = new Preparer({ ...shared, capacity, pace });
   const shares = new FairShares({ ...shared, capacity, preparer });
-  const reservations = new Reservations({ ...shared, capacity, preparer, shares });
+  const reservations = new Reservations({ ...shared, capacity: () => containers.available, preparer, shares });
   const phones = scheduler && works && config.phones.enabled ? new Crew({ ...shared, ...scheduler }) : undefined;
   const helpers = scheduler === undefined ? [] : [scheduler.isDoubtful];
   const doubts = new Doubts({ ...shared, sources: [...helpers, () => soundness.hold !== undefined] });
@@ -267,6 +267,7 @@ export function compose({
   const committer = new Committer({ ...shared, doubts, profit, publisher, retries });
   const jobs = new JobChoice({
     ...shared,
+    containers,
     preparer,
     profit,
     undelivered: () => duties.undelivered,

@@ -192,6 +192,38 @@ describe("a worker in a pool, with containers", function () {
     for (const jobId of [byStranger, costly]) expect((await results(jobId))[0].kind).to.equal("halted");
   });
 
+  it("offers no broken card, declines a newer CUDA, and claims nothing while another program has the card", async () => {
+    const folder = stage.folder();
+    await writeFile(join(folder, "nvidia.json"), JSON.stringify({ ...DUMMY_GPU, kind: "nvidia.com/gpu" }));
+    await writeFile(join(folder, "apps"), "GPU-aa, 1, 9000\n");
+    const nvidiaSmi = `#!/bin/sh
+      case $1 in
+        *total*) echo '0, GPU-aa, 1024, Described'; echo '1, GPU-bb, 512, Stale';;
+        *driver*) echo 550.54.14;;
+        *apps*) cat '${folder}/apps';;
+      esac`;
+    await writeFile(join(folder, "nvidia-smi"), nvidiaSmi, { mode: 0o755 });
+    const { PATH } = process.env;
+    process.env.PATH = `${folder}:${PATH}`;
+    try {
+      await worker.stop();
+      await start({ gpus: ["all"], cdi_dirs: [folder] });
+      const tooNew = await post(["true"], { gpus: 1, environment: { CONUN_CUDA: "13.0" } });
+      expect(await refused(tooNew, "resources-lacking")).to.include("NVIDIA driver 550 (CUDA 13 needs 580)");
+      const jobId = await post(["ls /dev/dummygpu"], { gpus: 1, environment: { CONUN_CUDA: "12.8" } });
+      expect(await refused(jobId, "resources-lacking")).to.equal(
+        "nvidia.com/gpu=0 is in use by another program, nvidia.com/gpu=1 does not work",
+      );
+      await until("its new profile", async () => (await profile()).containers?.nvidia?.driver === 550);
+      expect((await profile()).containers.gpus).to.deep.equal([{ model: "Described", memory: 1024 * MIB }]);
+      expect((await timeline(jobId)).map(({ name }) => name)).to.not.include("BatchClaimed");
+      await writeFile(join(folder, "apps"), "");
+      expect(await results(jobId)).to.deep.equal([{ kind: "halted", text: "/dev/dummygpu\n" }]);
+    } finally {
+      process.env.PATH = PATH;
+    }
+  });
+
   it("declines containers that cannot run, withdraws its offer, and notices its removal", async () => {
     await worker.stop();
     await start({ podman: join(dataDir, "no-podman") });

@@ -36,6 +36,7 @@ class Request(TypedDict, total=False):
     private: bool
     native: bool
     base: str | os.PathLike[str] | None
+    platform: str | None
     threads: int | None
     processes: int | None
     gpus: int | None
@@ -49,4 +50,4 @@ SWITCHES = ["votes", "sample_segments", "prepaid", "private", "native"]
 OPT_OUTS = ["relay", "checkpoints", "keeper"]
 AMOUNTS = ["task_fee", "step_price", "bond"]
 NEED_POOL = ["private", "native"]
-NEED_NATIVE = ["base", "threads", "processes", "gpus", "gpu_memory", "disk", "tolerance", "compare"]
+NEED_NATIVE = ["base", "platform", "threads", "processes", "gpus", "gpu_memory", "disk", "tolerance", "compare"]

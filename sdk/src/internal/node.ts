@@ -4,12 +4,15 @@ import type { readRecord } from "../requester/segments/record.ts";
 
 export { pinOfKey } from "../access/pinned-agent.ts";
 export { isTemporary, requirePrivate, temporaryBeside, writeAtomic, writePrivate } from "../node/atomic.ts";
+export type { GpuProblem } from "../node/containers/gpu-health.ts";
+export { nvidiaOf } from "../node/containers/nvidia.ts";
 export { firstLine } from "../node/first-line.ts";
 export { saveInvitation } from "../node/invitations.ts";
 export { readLogin, saveLogin } from "../node/login.ts";
 export { isInside, misencodedName } from "../node/upload/paths.ts";
 export { thisUser } from "../node/user.ts";
 export { checkedSections } from "../requester/verify/python-result.ts";
+export { cudaObstacle, type Nvidia } from "../runtimes/cuda.ts";
 
 /** Loaded on demand: commands that only handle files import this entry too. */
 export const readRunRecord: typeof readRecord = async (job, options) =>

@@ -89,14 +89,16 @@ export class Conun extends BrowserConun {
 
   /**
    * Makes a container program, as {@link buildContainerProgram} does. With `private`, its image is encrypted with keys that follow
-   * from a signature of the signer.
+   * from a signature of the signer. With `pool`, its platform and CUDA version default to those of the pool's machines.
    */
   async buildContainer(place: string | undefined, options: WithContainer<MapOptions> = {}): Promise<NamedProgram> {
-    const { buildContainerProgram } = await import("./images/program.ts");
+    const { buildForTarget } = await import("./images/program.ts");
+    const { poolTarget } = await import("./images/target.ts");
     const key = checkPrivateOption(options)
       ? await (await import("../private/index.ts")).stableAccountKeyOf(this.client)
       : undefined;
-    return buildContainerProgram(place, { ...options, blobKey: key && ((digest) => key.blobKey(digest)) });
+    const target = await poolTarget(this.client, options);
+    return buildForTarget(place, { ...options, target, blobKey: key && ((digest) => key.blobKey(digest)) });
   }
 
   override async estimate(

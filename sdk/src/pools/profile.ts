@@ -20,6 +20,8 @@ export interface ContainerCapacity {
   readonly memory: number;
   /** One entry per device, with its memory in bytes. */
   readonly gpus: readonly { readonly model: string; readonly memory: number }[];
+  /** With NVIDIA cards: the driver's major version, and the lowest compute capability among them. */
+  readonly nvidia?: { readonly driver: number; readonly capability?: number | undefined } | undefined;
 }
 
 const MAX_BYTES = 1024;
@@ -29,7 +31,8 @@ function parse(value: unknown) {
   const text = (length: number) => z.string().check(z.regex(/^[ -~]+$/), z.maxLength(length));
   const amount = z.int().check(z.nonnegative());
   const gpus = z.array(z.object({ model: text(128), memory: amount }));
-  const containers = z.object({ platform: text(64), threads: amount, memory: amount, gpus });
+  const nvidia = z.optional(z.object({ driver: amount, capability: z.optional(z.number()) }));
+  const containers = z.object({ platform: text(64), threads: amount, memory: amount, gpus, nvidia });
   return z.object({ publicKey: z.optional(text(128)), containers: z.optional(containers) }).safeParse(value);
 }
 

@@ -90,9 +90,23 @@ export function containerProgramId(bytes: Uint8Array): ProgramId {
 }
 
 /** The traits of a container program, such as the resources that its tasks need. */
-export function containerTraits({ threads, gpus, gpuMemoryBytes, platform }: ContainerProgram): ProgramTraits {
+export function containerTraits({
+  threads,
+  gpus,
+  gpuMemoryBytes,
+  platform,
+  environment,
+}: ContainerProgram): ProgramTraits {
   const resources = { threads, gpus, gpuMemoryBytes };
-  return { isDeterministic: false, stepsPerSecond: CONTAINER_STEPS_PER_SECOND, resources, platform };
+  // A variable, because released readers refuse unknown fields.
+  const cuda = gpus > 0 && environment.CONUN_CUDA;
+  return {
+    isDeterministic: false,
+    stepsPerSecond: CONTAINER_STEPS_PER_SECOND,
+    resources,
+    platform,
+    ...(cuda && { cuda }),
+  };
 }
 
 function checkSize({ length }: Uint8Array): void {

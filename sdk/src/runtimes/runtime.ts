@@ -18,6 +18,8 @@ export interface ProgramTraits {
   readonly resources: Resources;
   /** Set if it runs only on workers of this platform, such as `linux/amd64`. */
   readonly platform?: string | undefined;
+  /** The CUDA version that its GPUs and their driver must support, such as `12.8`. */
+  readonly cuda?: string | undefined;
 }
 
 /** One task to execute. */

@@ -7,7 +7,7 @@ import { type Check, type CheckResult, fail, ok, warn } from "./check.ts";
 const NAME = "containers";
 const ALLOW = "conun-worker containers allow --pool NUMBER --requester ADDRESS";
 
-/** Runs the self-test of containers if they are on. @param withGpus Runs it in any case, and tries each GPU. */
+/** Runs the self-test of containers if they are on, and tries the offered GPUs. @param withGpus Does both in any case. */
 export function containersCheck({ config, stateDir }: LoadedConfig, withGpus: boolean): Check {
   const run = async (): Promise<readonly CheckResult[]> => {
     const { pools, requesters, gpus } = config.containers;
@@ -28,7 +28,7 @@ export function containersCheck({ config, stateDir }: LoadedConfig, withGpus: bo
         const todo = "Install the NVIDIA driver and container toolkit, or list the cards in containers.gpus.";
         results.push(fail("gpu", "none was found", todo));
       }
-      for (const gpu of withGpus ? runtime.gpus : []) {
+      for (const gpu of runtime.gpus) {
         results.push(resultOf(`gpu ${gpu.device}`, await runtime.tryGpu(gpu)));
       }
       return results;

@@ -1,7 +1,13 @@
 import { join } from "node:path";
 import { batchRange, type ContainerCapacity, describeError, type JobSpec } from "@conun/sdk";
 import { type ContainerCheck, ContainerRuntime, findGpus, type Gpu, hostPlatform } from "@conun/sdk/node";
-import { decodeContainerProgram, type Executable, isContainerProgram, type LoadOptions } from "@conun/sdk/runtimes";
+import {
+  decodeContainerProgram,
+  type Executable,
+  isContainerProgram,
+  type LoadOptions,
+  type Resources,
+} from "@conun/sdk/runtimes";
 import type { Logger } from "pino";
 import { Component } from "../component.ts";
 import type { Config } from "../config/schema.ts";
@@ -14,6 +20,7 @@ import { type Refusal, refuse } from "../strategy/refusal.ts";
 import type { Capacity } from "../strategy/resources.ts";
 import type { JobView } from "../strategy/view.ts";
 import { taskKey } from "./execute.ts";
+import { GpuWatch } from "./gpu-watch.ts";
 import type { WorkerRuntime } from "./library.ts";
 
 const MIB = 2 ** 20;
@@ -25,7 +32,7 @@ type Failure = Extract<ContainerCheck, { readonly ok: false }>;
 /** Whether containers run, for `status`. */
 export type ContainerStatus =
   | { readonly state: "testing" }
-  | ({ readonly state: "ready" } & ContainerCapacity)
+  | ({ readonly state: "ready"; readonly gpuProblems?: readonly string[] } & ContainerCapacity)
   | ({ readonly state: "unavailable" } & Omit<Failure, "ok">);
 
 /** The GPUs that the owner offers. @throws ConunError `ARGUMENT_INVALID` */
@@ -78,6 +85,7 @@ interface ContainersParts {
 /** The container runtime behind the owner's settings: it takes a job only if that is allowed, fits, and the self-test passed. */
 export class Containers extends Component<ContainersParts> implements WorkerRuntime {
   #runtime: ContainerRuntime | undefined;
+  #gpus: GpuWatch | undefined;
   #failure: Failure | undefined;
   #testing: Promise<void> | undefined;
   #testedAt = Number.NEGATIVE_INFINITY;
@@ -90,12 +98,32 @@ export class Containers extends Component<ContainersParts> implements WorkerRunt
     return { threads: work.cores, memoryBytes: containers.memory_mib * MIB, gpuMemoryBytes };
   }
 
+  /** What new claims can count on: the capacity without GPUs that are broken or in use by other programs. */
+  get available(): Capacity {
+    return { ...this.capacity, gpuMemoryBytes: (this.#gpus?.available ?? []).map(({ memoryBytes }) => memoryBytes) };
+  }
+
+  /** Why tasks cannot get their GPUs now. */
+  gpuRefusalOf(resources: Resources): Refusal | undefined {
+    return this.#gpus?.refusalOf(resources);
+  }
+
   /** Undefined while containers are off. */
   get status(): ContainerStatus | undefined {
-    if (this.#runtime !== undefined) {
+    if (this.#gpus !== undefined) {
+      const { working, nvidia, problems } = this.#gpus;
       const { threads, memoryBytes: memory } = this.capacity;
-      const gpus = this.#runtime.gpus.map(({ model, memoryBytes }) => ({ model, memory: memoryBytes }));
-      return { state: "ready", platform: hostPlatform() ?? "unknown", threads, memory, gpus };
+      const gpus = working.map(({ model, memoryBytes }) => ({ model, memory: memoryBytes }));
+      const gpuProblems = problems.map(({ cause, fix = "" }) => `${cause} ${fix}`.trim());
+      return {
+        state: "ready",
+        platform: hostPlatform() ?? "unknown",
+        threads,
+        memory,
+        gpus,
+        ...(nvidia && { nvidia }),
+        ...(problems.length > 0 && { gpuProblems }),
+      };
     }
     if (this.#failure !== undefined)
       return { state: "unavailable", cause: this.#failure.cause, fix: this.#failure.fix };
@@ -114,6 +142,7 @@ export class Containers extends Component<ContainersParts> implements WorkerRunt
   async stop(): Promise<void> {
     this.#isStopped = true;
     await this.#testing;
+    await this.#gpus?.stop();
     await this.#runtime?.close();
   }
 
@@ -152,7 +181,7 @@ export class Containers extends Component<ContainersParts> implements WorkerRunt
     await this.#test();
     const { status } = this;
     if (status?.state === "ready") {
-      const machine = { ...this.capacity, platform: status.platform };
+      const machine = { ...this.capacity, platform: status.platform, nvidia: status.nvidia };
       return judgeContainerProgram(spec, decodeContainerProgram(program), machine, this.parts);
     }
     return refuse("containers-unavailable", this.#failure ? `${this.#failure.cause} ${this.#failure.fix}` : "stopping");
@@ -179,6 +208,9 @@ export class Containers extends Component<ContainersParts> implements WorkerRunt
     const { config, dataDir, log, wake } = this.parts;
     const opened = await openContainers(config, dataDir);
     if (opened.ok) {
+      const gpus = new GpuWatch({ runtime: opened.runtime, log, wake });
+      await gpus.start();
+      this.#gpus = gpus;
       this.#runtime = opened.runtime;
       if (this.#isPaused) this.pause();
       log.info(this.status, "containers are ready");

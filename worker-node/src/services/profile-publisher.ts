@@ -36,7 +36,13 @@ export class ProfilePublisher extends Component<ProfilePublisherParts> implement
     if (status?.state === "testing" || steadyNow() < this.#notBefore) return;
     const offer =
       status?.state === "ready"
-        ? { platform: status.platform, threads: status.threads, memory: status.memory, gpus: status.gpus }
+        ? {
+            platform: status.platform,
+            threads: status.threads,
+            memory: status.memory,
+            gpus: status.gpus,
+            ...(status.nvidia && { nvidia: status.nvidia }),
+          }
         : undefined;
     const wanted = { owner, containers: offer };
     if (isDeepStrictEqual(wanted, this.#published)) return;

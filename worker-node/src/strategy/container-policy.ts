@@ -1,5 +1,6 @@
 import { duration } from "@conun/cli-kit";
-import type { Address, JobSpec } from "@conun/sdk";
+import type { Address, ContainerCapacity, JobSpec } from "@conun/sdk";
+import { cudaObstacle } from "@conun/sdk/internal/node";
 import type { Directory } from "@conun/sdk/internal/pools";
 import { decodeExtension } from "@conun/sdk/protocol";
 import { CONTAINER_STEPS_PER_SECOND, type ContainerProgram, containerTraits } from "@conun/sdk/runtimes";
@@ -42,7 +43,7 @@ export function judgeContainerJob(
 export function judgeContainerProgram(
   spec: JobSpec,
   program: ContainerProgram,
-  machine: Capacity & { readonly platform: string },
+  machine: Capacity & Pick<ContainerCapacity, "platform" | "nvidia">,
   { config: { containers }, policy }: { readonly config: Pick<Config, "containers">; readonly policy: Policy },
 ): Refusal | undefined {
   const { platform, threads, diskBytes, gpus, gpuMemoryBytes } = program;
@@ -52,6 +53,8 @@ export function judgeContainerProgram(
   if (platform !== machine.platform) return lacks(`the image is for ${platform}, this machine is ${machine.platform}`);
   if (threads > machine.threads) return lacks(`${threads} threads, work.cores is ${machine.threads}`);
   if (gpus > fitting) return lacks(`${gpus} GPUs of ${gib(gpuMemoryBytes)} or more, containers.gpus has ${fitting}`);
+  const obstacle = cudaObstacle(containerTraits(program).cuda, machine.nvidia);
+  if (obstacle !== undefined) return lacks(`this machine has ${obstacle}`);
   if (diskBytes > containers.max_disk_gib * GIB) {
     return lacks(`${gib(diskBytes)} of disk, containers.max_disk_gib is ${containers.max_disk_gib}`);
   }

@@ -64,6 +64,7 @@ const HELP: Record<FieldName, readonly [description: string, placeholder?: strin
   ],
   base: ["with --native: saved image that has Python (default: Python from conda-forge)", "image"],
   python: ["with --native: Python version, such as 3.12", "version"],
+  platform: ["containers: platform of the image (default: that of the pool's machines)", "platform"],
   threads: ["containers: CPU threads per task (default: 1)", "n"],
   processes: ["containers: limit on a task's processes and threads (default: 256, plus 16 per thread)", "n"],
   gpus: ["containers: GPUs per task (default: 0, or 1 with --gpu-memory)", "n"],

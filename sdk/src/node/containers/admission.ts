@@ -1,3 +1,4 @@
+import { HostFailure } from "@conun/vm";
 import type { Resources } from "../../runtimes/runtime.ts";
 import { chooseGpus, type Gpu } from "./gpus.ts";
 
@@ -9,12 +10,16 @@ interface Waiter {
 
 /** Holds tasks back during a pause and until their GPUs are free. Each GPU goes to one task at a time. */
 export class Admission {
+  readonly #gpus: readonly Gpu[];
   readonly #free: Set<Gpu>;
   readonly #waiting = new Set<Waiter>();
+  readonly #released = new Set<Gpu>();
+  #withheld: readonly Gpu[] = [];
   #isPaused = false;
   #closed: Error | undefined;
 
   constructor(gpus: readonly Gpu[]) {
+    this.#gpus = gpus;
     this.#free = new Set(gpus);
   }
 
@@ -30,6 +35,23 @@ export class Admission {
   setPaused(isPaused: boolean): void {
     this.#isPaused = isPaused;
     this.#dispatch();
+  }
+
+  /** Gives these to no further task. A task for which the others do not suffice fails, because the wait could take days. */
+  withhold(gpus: readonly Gpu[]): void {
+    this.#withheld = gpus;
+    this.#dispatch();
+  }
+
+  withholdsAny(gpus: readonly Gpu[]): boolean {
+    return gpus.some((gpu) => this.#withheld.includes(gpu));
+  }
+
+  /** The GPUs that tasks have held at any time since the last call. */
+  takeUsed(): Gpu[] {
+    const used = this.#gpus.filter((gpu) => !this.#free.has(gpu) || this.#released.has(gpu));
+    this.#released.clear();
+    return used;
   }
 
   /** @returns The task's GPUs, to be given to {@link release}. */
@@ -51,7 +73,10 @@ export class Admission {
   }
 
   release(gpus: readonly Gpu[]): void {
-    for (const gpu of gpus) this.#free.add(gpu);
+    for (const gpu of gpus) {
+      this.#free.add(gpu);
+      this.#released.add(gpu);
+    }
     this.#dispatch();
   }
 
@@ -64,9 +89,15 @@ export class Admission {
   /** GPU tasks start in order, so that one that needs several is not overtaken for ever. */
   #dispatch(): void {
     if (this.#isPaused) return;
+    const isOffered = (gpu: Gpu): boolean => !this.#withheld.includes(gpu);
     let isBlocked = false;
     for (const waiter of this.#waiting) {
-      const gpus = chooseGpus(isBlocked ? [] : [...this.#free], waiter.resources);
+      if (chooseGpus(this.#gpus.filter(isOffered), waiter.resources) === undefined) {
+        this.#waiting.delete(waiter);
+        waiter.refuse(new HostFailure("host-broken", "The task's GPUs are broken, or in use by another program."));
+        continue;
+      }
+      const gpus = chooseGpus(isBlocked ? [] : [...this.#free].filter(isOffered), waiter.resources);
       if (gpus === undefined) isBlocked = true;
       else {
         for (const gpu of gpus) this.#free.delete(gpu);

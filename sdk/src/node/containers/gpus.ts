@@ -1,6 +1,6 @@
 import { failure } from "../../errors/failure.ts";
 import type { Resources } from "../../runtimes/runtime.ts";
-import { execute, findProgram } from "./host.ts";
+import { cardNamed, NVIDIA, nvidiaCards } from "./nvidia.ts";
 
 export interface Gpu {
   /** Its name in the Container Device Interface (CDI), such as `nvidia.com/gpu=0`. */
@@ -17,7 +17,6 @@ export interface GpuSetting {
 }
 
 const CDI_NAME = /^[a-z0-9][\w.-]*\/[a-z0-9][\w.-]*=[a-z0-9][\w.:-]*$/i;
-const NVIDIA = "nvidia.com/gpu=";
 
 /**
  * The GPUs that the owner names, or else all that nvidia-smi lists.
@@ -27,13 +26,13 @@ const NVIDIA = "nvidia.com/gpu=";
 export async function findGpus(settings?: readonly GpuSetting[]): Promise<Gpu[]> {
   if (settings?.length === 0) return [];
   const cards = await nvidiaCards();
-  if (settings === undefined) return cards.map(({ gpu }) => gpu);
+  if (settings === undefined) return cards.map(({ uuid: _, ...gpu }) => gpu);
   const seen = new Set<string>();
   return settings.map(({ device, ...given }) => {
     const invalid = (why: string): Error => failure("ARGUMENT_INVALID", `The GPU ${JSON.stringify(device)} ${why}.`);
     if (!CDI_NAME.test(device)) throw invalid(`is not a CDI name such as ${NVIDIA}0`);
     if (device.endsWith("=all")) throw invalid("is a group of devices: name each one");
-    const card = cards.find(({ gpu, uuid }) => device === gpu.device || device === NVIDIA + uuid)?.gpu;
+    const card = cardNamed(cards, device);
     if (seen.has(card?.device ?? device)) throw invalid("is named twice");
     seen.add(card?.device ?? device);
     const [model, memoryBytes] = [given.model ?? card?.model, given.memoryBytes ?? card?.memoryBytes];
@@ -41,18 +40,6 @@ export async function findGpus(settings?: readonly GpuSetting[]): Promise<Gpu[]>
       throw invalid("is not listed by nvidia-smi: set its model and memory");
     return { device, model, memoryBytes };
   });
-}
-
-async function nvidiaCards(): Promise<{ gpu: Gpu; uuid: string }[]> {
-  const program = findProgram("nvidia-smi");
-  if (program === undefined) return [];
-  const query = ["--query-gpu=index,uuid,memory.total,name", "--format=csv,noheader,nounits"];
-  // It fails if no driver is loaded.
-  const { stdout } = await execute(program, query, { timeout: 30_000 }).catch(() => ({ stdout: "" }));
-  return [...stdout.matchAll(/^(\d+), (\S+), (\d+), (.+)$/gm)].map(([, index, uuid = "", mebibytes, model = ""]) => ({
-    gpu: { device: NVIDIA + index, model, memoryBytes: Number(mebibytes) * 2 ** 20 },
-    uuid,
-  }));
 }
 
 /** The smallest of `gpus` that satisfy a task; undefined if there are too few. */

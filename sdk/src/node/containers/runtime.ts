@@ -18,6 +18,7 @@ import { Container, type Finished } from "./container.ts";
 import { checkpointName, createDirectory, fetchResuming, hasCheckpoint, sweep } from "./directory.ts";
 import { type Ending, INTERRUPTED, isSignalCode } from "./ending.ts";
 import { removeFolder } from "./folders.ts";
+import { GpuHealth, type GpuProblem } from "./gpu-health.ts";
 import { chooseGpus, type Gpu } from "./gpus.ts";
 import { hostPlatform } from "./host.ts";
 import { hostImage } from "./host-image.ts";
@@ -56,6 +57,7 @@ export class ContainerRuntime implements Runtime {
   readonly #podman: Podman;
   readonly #images: ImageStore;
   readonly #admission: Admission;
+  readonly #gpuHealth: GpuHealth;
   /** The containers of tasks, and whether each has a GPU. */
   readonly #running = new Map<Container, boolean>();
   readonly #idle = new IdleContainers((allocation) => this.#remove(allocation));
@@ -76,6 +78,7 @@ export class ContainerRuntime implements Runtime {
     );
     this.#maxMemoryBytes = options.maxMemoryBytes ?? 0;
     this.#admission = new Admission(this.gpus);
+    this.#gpuHealth = new GpuHealth(this.gpus, (gpu) => this.tryGpu(gpu));
     const renewAndSweep = () => Promise.all([...this.#checkpoints].map(touch)).then(() => sweep(directory, podman));
     this.#sweeper = setInterval(() => this.#track(renewAndSweep()), SWEEP_MS).unref();
   }
@@ -182,6 +185,14 @@ export class ContainerRuntime implements Runtime {
     return this.#track(tryGpu(gpu, this.#probe));
   }
 
+  /** Finds the GPUs that are broken or in use by other programs. No new task gets them until a later call finds them fit. */
+  async checkGpus(): Promise<readonly GpuProblem[]> {
+    const problems = await this.#track(this.#gpuHealth.check(() => this.#admission.takeUsed()));
+    this.#admission.withhold(problems.map(({ gpu }) => gpu));
+    await this.#idle.evict(({ gpus }) => this.#admission.withholdsAny(gpus));
+    return problems;
+  }
+
   /** Ends all tasks with a HostFailure and removes their containers. Their checkpoints stay. */
   async close(): Promise<void> {
     const reason = new HostFailure("host-killed", "The container runtime was closed.");
@@ -281,11 +292,13 @@ export class ContainerRuntime implements Runtime {
       if (container.canRun(container.limits)) await container.forgetTask().catch(interrupt);
       return result;
     } catch (error) {
+      this.#gpuHealth.doubt(allocation.gpus);
       throw asHostFailure(error);
     } finally {
       signal?.removeEventListener("abort", interrupt);
       this.#running.delete(container);
       if (hasGpus(allocation) && this.#admission.needsGpus) interrupt();
+      if (this.#admission.withholdsAny(allocation.gpus)) interrupt();
       if (result !== undefined && container.canRun(container.limits)) this.#idle.add(allocation);
       else if (result !== undefined && container.hasExited) void this.#remove(allocation);
       // The container may still be writing to its checkpoint.

@@ -98,7 +98,8 @@ export async function tryGpu({ device }: Gpu, probe: Probe): Promise<ContainerCh
     };
   }
   const fix =
-    "Describe the device in /etc/cdi. For NVIDIA: `sudo nvidia-ctk cdi generate --output=/etc/cdi/nvidia.yaml`.";
+    "Describe the device in /etc/cdi. For NVIDIA, also after each driver update: `sudo nvidia-ctk cdi generate --output=/etc/cdi/nvidia.yaml`. " +
+    "With Podman 4 and toolkit 1.19 or newer, add `--feature-flag=no-additional-gids-for-device-nodes`.";
   return { ok: false, cause, fix };
 }
 

@@ -36,6 +36,16 @@ const TARGETS: Readonly<Record<ImagePlatform, { readonly subdir: string; readonl
 
 export const machineOf = (platform: ImagePlatform): string => TARGETS[platform].machine;
 
+/**
+ * Where hosts keep a GPU's driver, besides /usr/lib64. It is mounted at the same path, and NVIDIA's toolkit before 1.18.1 does not
+ * tell this image's loader. The image itself has no libraries there.
+ */
+const driverFolders = (machine: string): string[] => [
+  `/usr/lib/${machine}-linux-gnu`,
+  `/usr/lib/${machine}-linux-gnu/nvidia/current`,
+  "/usr/lib",
+];
+
 async function create(prefix: string, args: readonly string[], env: NodeJS.ProcessEnv, following: Following) {
   const fixed = ["--yes", "--no-pyc", "--no-always-softlink", "--override-channels", "--channel=conda-forge"];
   const settings = { MAMBA_REGISTER_ENVS: "false", MAMBA_ADD_PIP_AS_PYTHON_DEPENDENCY: "false" };
@@ -95,8 +105,16 @@ export async function condaBase(
     const texts = await Promise.all(metadata.sort().map((path) => readFile(path, "utf8")));
     return { entries, facts: texts.flatMap(distributionOf) };
   };
-  const { layer, facts } = await cachedLayer({ key: [specs, cuda], name: "Python", build }, following);
-  const Env = [`PATH=${PREFIX}/bin:${DEFAULT_PATH}`, `CONDA_PREFIX=${PREFIX}`, "LANG=C.UTF-8"];
+  const { layer, facts } = await cachedLayer(
+    { key: [specs, conda.length > 0 ? cuda : ""], name: "Python", build },
+    following,
+  );
+  const Env = [
+    `PATH=${PREFIX}/bin:${DEFAULT_PATH}`,
+    `CONDA_PREFIX=${PREFIX}`,
+    "LANG=C.UTF-8",
+    `LD_LIBRARY_PATH=${driverFolders(machine).join(":")}`,
+  ];
   const image = await withLayers(emptyImage(platform), [{ ...layer, isPublic: true }], { Env });
   return { image, python: LAUNCHER, version, libc: manylinux(GLIBC), distributions: facts, libraries: [] };
 }

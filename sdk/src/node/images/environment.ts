@@ -46,7 +46,10 @@ const headerSchema = z.object({
 });
 
 /** @throws ConunError `IMAGE_BUILD_FAILED` for an invalid header, `REQUIREMENTS_UNMET` for an unreadable file. */
-export async function readEnvironment(declaration: Declaration | undefined): Promise<Environment> {
+export async function readEnvironment(
+  declaration: Declaration | undefined,
+  defaultCuda?: string,
+): Promise<Environment> {
   const { path, header } = declaration ?? {};
   const declared = parseHeader(path, header ?? "");
   return {
@@ -54,7 +57,7 @@ export async function readEnvironment(declaration: Declaration | undefined): Pro
     folder: path && dirname(path),
     requiresPython: declared["requires-python"],
     conda: declared.tool?.conun?.conda ?? [],
-    cuda: declared.tool?.conun?.cuda,
+    cuda: declared.tool?.conun?.cuda ?? defaultCuda,
   };
 }
 

@@ -27,6 +27,8 @@ export interface LocalImage {
 export type StoredImage = Pick<ContainerProgram, "platform" | "config" | "layers">;
 
 export const DEFAULT_PLATFORM: ImagePlatform = "linux/amd64";
+/** In the order of preference. */
+export const PLATFORMS: readonly ImagePlatform[] = [DEFAULT_PLATFORM, "linux/arm64"];
 /** The search path of an image that sets none. */
 export const DEFAULT_PATH = "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin";
 export const MAX_IMAGE_BYTES: number = 64 * 2 ** 30;

@@ -15,7 +15,7 @@ export interface ContainerOptions
   readonly base?: string | undefined;
   /** With `native`: the Python version, such as "3.13". Default: 3.12 if `requires-python` allows it. */
   readonly python?: string | undefined;
-  /** Default: that of the saved image, or else linux/amd64. */
+  /** Default: the only one of a saved image, or else linux/amd64 unless only arm64 machines of the pool fit the job. */
   readonly platform?: ImagePlatform | undefined;
   /** CPU threads of one task. Default 1. */
   readonly threads?: number | undefined;

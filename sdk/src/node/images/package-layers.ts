@@ -4,10 +4,17 @@ import { describeExcluded, describeIgnored, warn } from "../requirements/differe
 import { namedBy } from "../requirements/selection.ts";
 import type { PythonBase } from "./base.ts";
 import { libraryLayer } from "./conda.ts";
+import { cudaOfPackages } from "./cuda.ts";
 import { describeDifferences, type JobEnvironment } from "./installed.ts";
 import type { Layer } from "./layers.ts";
 import type { ContainerBuildOptions } from "./options.ts";
-import { pypiLayer } from "./pypi.ts";
+import { type PackageLayer, pypiLayer } from "./pypi.ts";
+
+export interface PackageLayers {
+  readonly layers: readonly Layer[];
+  /** The CUDA version that the image's packages were built for. */
+  readonly cuda: string | undefined;
+}
 
 /** @throws ConunError as `pypiLayer`. */
 export async function packageLayers(
@@ -15,7 +22,7 @@ export async function packageLayers(
   base: PythonBase,
   imports: readonly PythonImport[],
   options: ContainerBuildOptions,
-): Promise<Layer[]> {
+): Promise<PackageLayers> {
   warn(options, describeIgnored(environment));
   if (!options.gpus && takesTorchFromPypi(environment, base)) {
     warn(
@@ -29,8 +36,22 @@ export async function packageLayers(
   const imported = namedBy(imports, environment.listed);
   warn(options, describeExcluded(imported, [...versions.keys()], `Python ${base.version} on Linux`));
   warn(options, describeDifferences(environment.installed ?? [], versions));
-  if (packages === undefined) return [];
+  const cuda = cudaOfPackages(versions) ?? (environment.conda.length > 0 ? environment.cuda : undefined);
+  if (options.gpus && hasCpuTorch(environment, versions.get("torch"))) {
+    warn(options, "the image has PyTorch's build for CPUs, so it cannot use the GPUs that the job pays for");
+  }
+  return { layers: packages === undefined ? [] : await withLibraries(packages, base, options), cuda };
+}
 
+const hasCpuTorch = ({ conda, cuda }: JobEnvironment, version = ""): boolean =>
+  version.endsWith("+cpu") ||
+  conda.some((spec) => /^pytorch-cpu\b/.test(spec) || (cuda === undefined && /^pytorch(?![\w-])/.test(spec)));
+
+async function withLibraries(
+  packages: PackageLayer,
+  base: PythonBase,
+  options: ContainerBuildOptions,
+): Promise<Layer[]> {
   const missing = packages.libraries.filter((name) => !base.libraries.includes(name));
   if (missing.length === 0) return [packages.layer];
   if (options.base === undefined) return [await libraryLayer(base.image.platform, options), packages.layer];

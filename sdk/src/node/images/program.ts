@@ -10,7 +10,8 @@ import { dataLayer } from "./data-layer.ts";
 import type { LocalImage } from "./image.ts";
 import type { ContainerBuildOptions } from "./options.ts";
 import { describeImage, publishImage } from "./publish.ts";
-import { configOf, readImage } from "./read.ts";
+import { configOf } from "./read.ts";
+import { readTargetImage, type TargetedOptions } from "./target.ts";
 
 const invalid = (message: string, hint: string): Error => failure("ARGUMENT_INVALID", message, { hint });
 
@@ -30,6 +31,14 @@ export async function buildContainerProgram(
   place: string | undefined,
   options: ContainerBuildOptions = {},
 ): Promise<Required<NamedProgram>> {
+  return buildForTarget(place, options);
+}
+
+/** As {@link buildContainerProgram}, with defaults that suit a pool's machines. */
+export async function buildForTarget(
+  place: string | undefined,
+  options: TargetedOptions,
+): Promise<Required<NamedProgram>> {
   const { blobKey, command = [], image: saved, onProgress, signal } = options;
   const resources = resourcesOf(options);
   const path = pathOf(place, options);
@@ -37,7 +46,7 @@ export async function buildContainerProgram(
     ? await savedImage(path, options)
     : await (await import("./python.ts")).buildPythonImage(path, { ...options, gpus: resources.gpus });
   const stored = await describeImage(image, { blobKey, onProgress, signal });
-  const program = { kind: "conun/container", version: 1, ...stored, environment: {} } as const;
+  const program = { kind: "conun/container", version: 1, ...stored, environment: await cudaVariableOf(image) } as const;
   return {
     name: basename(resolve(path)),
     bytes: encodeContainerProgram({ ...program, command: [...command], ...resources }),
@@ -54,6 +63,13 @@ export async function buildContainerProgram(
   };
 }
 
+/** The program repeats the image's CUDA version, so that plans and workers can compare it without the image. */
+async function cudaVariableOf({ config }: LocalImage): Promise<Record<string, string>> {
+  const entry = (await configOf(config)).config?.Env?.findLast((one) => one.startsWith("CONUN_CUDA="));
+  const CONUN_CUDA = entry?.split("=")[1];
+  return CONUN_CUDA ? { CONUN_CUDA } : {};
+}
+
 function pathOf(place: string | undefined, { base, command = [], image, native }: ContainerBuildOptions): string {
   if (image && (native || base !== undefined || (image !== true && place !== undefined && place !== image))) {
     throw invalid(
@@ -67,9 +83,9 @@ function pathOf(place: string | undefined, { base, command = [], image, native }
   return path.startsWith("file:") ? fileURLToPath(path) : path;
 }
 
-async function savedImage(path: string, options: ContainerBuildOptions): Promise<LocalImage> {
+async function savedImage(path: string, options: TargetedOptions): Promise<LocalImage> {
   const { blobKey, command = [], files } = options;
-  const image = await readImage(path, options);
+  const image = await readTargetImage(path, options);
   const { config } = await configOf(image.config);
   if ([command, config?.Entrypoint ?? [], config?.Cmd ?? []].flat().length === 0) {
     throw invalid(`The image ${path} has no command.`, "Give one: after -- on the command line, or as `command`.");

@@ -6,10 +6,11 @@ import { normalized, type Requirement, withoutSecrets } from "../requirements/de
 import { checkLocalPaths } from "../requirements/differences.ts";
 import { withSources } from "../requirements/selection.ts";
 import { installWithUv, keyOf, LOCAL_FILES, type Site, type UvRequest } from "../requirements/uv-install.ts";
-import { readUvSettings } from "../requirements/uv-settings.ts";
+import { choosesTorch, readUvSettings } from "../requirements/uv-settings.ts";
 import type { PythonBase } from "./base.ts";
 import { compileBytecode } from "./bytecode.ts";
 import { hostPython, machineOf } from "./conda.ts";
+import { type Steering, steeringsFor } from "./cuda.ts";
 import { INSTALLED_FAILED, type JobEnvironment, reproduce, torchFlags } from "./installed.ts";
 import { cachedLayer } from "./layer-cache.ts";
 import { entriesBelow, type Layer, type LayerEntries, textEntry } from "./layers.ts";
@@ -25,6 +26,15 @@ const DECLARED_FAILED = {
   message: "uv cannot install the script's packages.",
   hint: "Check the connection, the names and the versions. Each package needs a wheel for Linux. Those that conda or the base image provides keep their versions.",
 };
+
+const failedFor = ({ cuda }: JobEnvironment): typeof DECLARED_FAILED => ({
+  message: `uv cannot install the script's packages for CUDA ${cuda}.`,
+  hint: `${DECLARED_FAILED.hint} To run only on machines with newer drivers, set cuda = "13.0" in [tool.conun].`,
+});
+
+/** A constraint would take `jax[cuda13]` back to a release that lacks this extra, and so to the CPU. */
+const namesBuild = ({ name, text }: Requirement): boolean =>
+  /cu(da)?\d\d/.test(text) || (name === "torch" && /[+@]/.test(text));
 
 export interface PackageLayer {
   readonly layer: Layer;
@@ -53,14 +63,16 @@ export async function pypiLayer(
   const settings = await readUvSettings(uv, cwd);
   const lineOf = ({ name = "", text, hashes }: Requirement): string =>
     [text, ...(provided.has(name) ? [] : hashes)].join(" --hash=");
-  const requestFor = (wanted: readonly Requirement[]): UvRequest => ({
+  const hasOwnChoice = installed || options.length > 0 || choosesTorch(settings) || listed.some(namesBuild);
+  const steerings = hasOwnChoice || provided.has("torch") ? [] : steeringsFor(environment.cuda, base.image.platform);
+  const requestFor = (wanted: readonly Requirement[], steering: Steering | undefined): UvRequest => ({
     lines: [...options, ...wanted.map(lineOf).sort()],
-    constraints: [],
+    constraints: steering?.constraints ?? [],
     provided: [...provided.values()],
     target: [
       `--python-version=${base.version}`,
       `--python-platform=${machineOf(base.image.platform)}-${base.libc}`,
-      ...(installed ? torchFlags(wanted) : []),
+      ...(installed ? torchFlags(wanted) : (steering?.flags ?? [])),
     ],
     settings,
     cwd,
@@ -71,13 +83,19 @@ export async function pypiLayer(
     const names = installed ? "the packages" : listed.map(({ name, text }) => name ?? withoutSecrets(text)).join(", ");
     following.onNotice?.(`installing ${names} with uv, once for this machine`);
     const python = await interpreterFor(base.version, following);
-    const failed = installed ? INSTALLED_FAILED : DECLARED_FAILED;
-    const install = async (wanted: readonly Requirement[]): Promise<Site> =>
-      installWithUv(requestFor(wanted), await mkdtemp(join(folder, "uv-")), {
+    const failed = installed ? INSTALLED_FAILED : steerings.length > 0 ? failedFor(environment) : DECLARED_FAILED;
+    const install = async (wanted: readonly Requirement[], [steering, ...others] = steerings): Promise<Site> =>
+      installWithUv(requestFor(wanted, steering), await mkdtemp(join(folder, "uv-")), {
         ...following,
         python,
         failed,
         overrides: installed !== undefined,
+      }).catch((error: unknown) => {
+        if (others.length === 0 || following.signal?.aborted) throw error;
+        following.onNotice?.(
+          `uv failed with PyTorch's own index; looking for releases for CUDA ${environment.cuda} without it`,
+        );
+        return install(wanted, others);
       });
     const site = await (installed ? reproduce(installed, listed, install) : install(listed));
     if (python !== undefined) await compileBytecode(python, site.path, SITE, following);
@@ -89,7 +107,7 @@ export async function pypiLayer(
     };
   }
 
-  const key = [await keyOf(requestFor(listed)), installed?.map(({ identity }) => identity)];
+  const key = [await keyOf(requestFor(listed, steerings[0])), installed?.map(({ identity }) => identity)];
   const recipe = { key, name: "the script's packages", build };
   let built = await cachedLayer(recipe, following);
   // An earlier job may have done without a package that this one needs.

@@ -18,21 +18,22 @@ import { DEFAULT_PATH, DEFAULT_PLATFORM, Digester, type LocalImage, MEDIA_TYPES,
 import { readInstalled } from "./installed.ts";
 import { launcherFor, reuseOf } from "./launcher/launcher.ts";
 import { gzipped, type Layer, type LayerEntries, packLayer, textEntry } from "./layers.ts";
-import type { ContainerBuildOptions } from "./options.ts";
 import { packageLayers } from "./package-layers.ts";
 import { SITE } from "./pypi.ts";
-import { configOf, readImage } from "./read.ts";
+import { configOf } from "./read.ts";
 import { STARTUP, STARTUP_FOLDER } from "./startup.ts";
+import { readTargetImage, type TargetedOptions } from "./target.ts";
 
 /** @throws ConunError as `buildContainerProgram`. */
-export async function buildPythonImage(path: string, options: ContainerBuildOptions): Promise<LocalImage> {
+export async function buildPythonImage(path: string, options: TargetedOptions): Promise<LocalImage> {
   const { blobKey, files, requirements } = options;
   const bytes = await readScript(path);
   const declared =
     requirements === false
       ? undefined
       : await reviewDeclaration(requirements ?? path, requirements ? undefined : decodeText(bytes), options);
-  const environment = (await readInstalled(declared, options)) ?? (await readEnvironment(declared));
+  const environment =
+    (await readInstalled(declared, options)) ?? (await readEnvironment(declared, options.target?.cuda));
   const reuse = await reuseOf(path, decodeText(bytes));
   const modules = await modulesBeside({ path, bytes, language: "python" }, undefined);
   if (modules.size > 0) options.onModules?.([...modules.keys()]);
@@ -51,8 +52,9 @@ export async function buildPythonImage(path: string, options: ContainerBuildOpti
   entries.set(`${STARTUP_FOLDER.slice(1)}/sitecustomize.py`, textEntry(STARTUP));
   const launcher = launcherFor(reuse, base.version);
   for (const [name, text] of launcher.files) entries.set(name.slice(1), textEntry(text));
-  return withLayers(base.image, [...packages, ...data, await memoryLayer(entries)], {
-    Env: variablesOf([...((await configOf(base.image.config)).config?.Env ?? []), ...launcher.variables]),
+  const cuda = packages.cuda === undefined ? [] : [`CONUN_CUDA=${packages.cuda}`];
+  return withLayers(base.image, [...packages.layers, ...data, await memoryLayer(entries)], {
+    Env: variablesOf([...((await configOf(base.image.config)).config?.Env ?? []), ...launcher.variables, ...cuda]),
     Entrypoint: [],
     Cmd: [base.python, ...launcher.arguments, script],
     WorkingDir: "/out",
@@ -73,10 +75,13 @@ async function readScript(path: string): Promise<Uint8Array> {
   });
 }
 
-async function baseOf(environment: Environment, options: ContainerBuildOptions): Promise<PythonBase> {
+async function baseOf(environment: Environment, options: TargetedOptions): Promise<PythonBase> {
   const { base: path, platform, python } = options;
   if (path === undefined) {
-    const target = { platform: platform ?? DEFAULT_PLATFORM, version: pythonVersionOf(environment, python) };
+    const target = {
+      platform: platform ?? options.target?.platform ?? DEFAULT_PLATFORM,
+      version: pythonVersionOf(environment, python),
+    };
     return condaBase(environment, target, options);
   }
   if (environment.conda.length > 0) {
@@ -84,7 +89,7 @@ async function baseOf(environment: Environment, options: ContainerBuildOptions):
       hint: "Leave out either --base or the list `conda` of [tool.conun].",
     });
   }
-  const base = await inspectBase(await readImage(path, options), options);
+  const base = await inspectBase(await readTargetImage(path, options), options);
   if (pythonVersionOf(environment, base.version) === (python ?? base.version)) return base;
   throw failure("IMAGE_BUILD_FAILED", `Python ${python} is needed, but ${path} has Python ${base.version}.`, {
     hint: `Use a base image with Python ${python}.`,

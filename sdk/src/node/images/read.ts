@@ -7,7 +7,6 @@ import { type Archive, type Member, openArchive } from "./archive.ts";
 import {
   blobPath,
   checkImageSize,
-  DEFAULT_PLATFORM,
   type Descriptor,
   type ImagePlatform,
   type LocalBlob,
@@ -16,6 +15,7 @@ import {
   MEDIA_TYPES,
   measure,
   memoryBlob,
+  PLATFORMS,
   verified,
 } from "./image.ts";
 
@@ -26,7 +26,6 @@ export interface ReadImageOptions {
 }
 
 const MAX_MANIFESTS = 256;
-const PLATFORMS: readonly string[] = [DEFAULT_PLATFORM, "linux/arm64"];
 const LAYER_TYPES: ReadonlyMap<string, string> = new Map([
   ...[MEDIA_TYPES.tar, MEDIA_TYPES.gzip, MEDIA_TYPES.zstd].map((type) => [type, type] as const),
   ["application/vnd.docker.image.rootfs.diff.tar", MEDIA_TYPES.tar],

@@ -1,3 +1,4 @@
+import { DRIVER_CHECK } from "./cuda.ts";
 import { SITE } from "./pypi.ts";
 
 export const STARTUP_FOLDER = "/opt/conun";
@@ -47,11 +48,16 @@ def before_writing(event, args):
                 replace_links(path, event == "os.mkdir" or not args[2] & os.O_TRUNC)
 
 
+${DRIVER_CHECK}
+
 site.addsitedir("${SITE}")
 has_links = os.path.isdir("/data") and len(os.listdir("/data")) <= MAX_LINKS
 # Processes that the script starts inherit this variable.
 if "CONUN_STARTED" not in os.environ:
     os.environ["CONUN_STARTED"] = "1"
+    cuda = os.environ.get("CONUN_CUDA", "").split(".")[0]
+    if cuda.isdecimal() and os.path.exists("/dev/nvidiactl"):
+        require_driver(int(cuda))
     import random
     random.seed(os.environ.get("CONUN_SEED"))
     if has_links:

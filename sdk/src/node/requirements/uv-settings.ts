@@ -82,6 +82,12 @@ export const hasDefaultIndex = (table: Table): boolean =>
 export const hasAmbientIndex = ({ ambient }: UvSettings): boolean =>
   ambient.some((table) => LOCATIONS.flatMap((key) => listOf(table[key])).some((one) => !tableOf(one).explicit));
 
+/** Whether these settings may say where PyTorch comes from. A mirror of PyPI in uv's own settings does not. */
+export const choosesTorch = ({ script, ambient }: UvSettings): boolean =>
+  script !== undefined ||
+  ambient.some((table) => ["torch-backend", "index", "extra-index-url", "find-links"].some((key) => key in table)) ||
+  stringsIn(ambient).some((one) => one.includes("torch"));
+
 /** All strings in the settings. Some are paths. */
 export function stringsIn(value: unknown): string[] {
   if (typeof value === "string") return [value];

@@ -5,6 +5,7 @@ import type { ContainerCapacity } from "../../pools/profile.ts";
 import { getPoolMembers } from "../../pools/read.ts";
 import { getPoolWorkers, type PoolWorker } from "../../pools/workers.ts";
 import type { Address } from "../../protocol/primitives.ts";
+import { cudaObstacle } from "../../runtimes/cuda.ts";
 import type { ProgramTraits } from "../../runtimes/runtime.ts";
 
 export interface Needs {
@@ -35,7 +36,8 @@ function obstaclesOf(offer: ContainerCapacity | undefined, { traits, memoryBytes
     offer.threads < threads && `fewer than ${threads} threads`,
     offer.memory < memoryBytes && `less than ${size(memoryBytes)} of memory`,
     fitting < gpus && (offer.gpus.length < gpus ? cards : `${cards} of ${size(gpuMemoryBytes)}`),
-  ].filter((reason) => reason !== false);
+    cudaObstacle(traits.cuda, offer.nvidia),
+  ].filter((reason) => typeof reason === "string");
 }
 
 /** @throws ConunError `POOL_UNKNOWN`, `CHAIN_UNAVAILABLE` */

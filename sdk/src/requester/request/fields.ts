@@ -58,6 +58,7 @@ export const FIELDS = {
   image: PATH,
   base: PATH,
   python: PYTHON_VERSION,
+  platform: oneOf("linux/amd64", "linux/arm64"),
   threads: integer(1, 1024),
   processes: integer(1, 65_536),
   gpus: integer(0, 16),

@@ -85,7 +85,7 @@ export const RULES: readonly Rule[] = [
     message: "applies only with {native}",
     hint: "Add {native}, or omit it.",
   },
-  { ...CONTAINERS_ONLY, options: ["threads", "processes", "gpus", "gpuMemory", "disk"] },
+  { ...CONTAINERS_ONLY, options: ["platform", "threads", "processes", "gpus", "gpuMemory", "disk"] },
   { ...CONTAINERS_ONLY, options: ["tolerance", "compare"], sdk: "warns" },
   {
     ...CONTAINERS_ONLY,

@@ -1,5 +1,6 @@
 import { canBeJoined, isProvable, keeperOf } from "@conun/sdk/protocol";
 import { Component } from "../../component.ts";
+import type { Containers } from "../../runtime/containers.ts";
 import { backupTurn, pickBatches } from "../../strategy/pick.ts";
 import { judgeJob, judgeMembership, judgeSample } from "../../strategy/policy.ts";
 import { netOf } from "../../strategy/reckoning.ts";
@@ -27,6 +28,7 @@ interface JobChoiceParts
     | "policy"
     | "refusals"
   > {
+  readonly containers: Pick<Containers, "gpuRefusalOf">;
   readonly preparer: Preparer;
   readonly profit: Profit;
   /** Why no result that can be challenged is to be taken on now; undefined if nothing is in the way. */
@@ -124,7 +126,7 @@ export class JobChoice extends Component<JobChoiceParts> {
 
   /** A job that has nothing for us is not fetched. */
   #prepared(job: JobView): PreparedJob | Refusal {
-    const { account, draws, drafts, preparer } = this.parts;
+    const { account, containers, draws, drafts, preparer } = this.parts;
     const self = account.for(job.spec)?.self as Self;
     const left = { busy: drafts.batches(job.id), aside: drafts.aside(job) };
     const options = { ...draws.prospects(job, self), ...left, want: 1, cursor: preparer.known(job)?.cursor ?? 0n };
@@ -135,7 +137,8 @@ export class JobChoice extends Component<JobChoiceParts> {
     if (picks.length === 0 && most !== undefined && job.batches.size > 0 && !job.batches.values().some(mayBackUp)) {
       return refuse(most[0] as RefusalReason, `${most[1]} batches`);
     }
-    return preparer.get(job);
+    const needs = preparer.known(job)?.needs;
+    return (needs && containers.gpuRefusalOf(needs)) ?? preparer.get(job);
   }
 }
 

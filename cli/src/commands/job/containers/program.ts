@@ -1,7 +1,8 @@
 import { findPool, type LoadedProgram } from "@conun/sdk";
 import { featuresOf, inBytes } from "@conun/sdk/internal/request";
 import type { BuildOptions, Conun } from "@conun/sdk/node";
-import { withResources } from "@conun/sdk/runtimes";
+import { decodeContainerProgram, withResources } from "@conun/sdk/runtimes";
+import { cliError } from "../../../errors.ts";
 import type { Context } from "../../../globals.ts";
 import { doing } from "../../../output/activity.ts";
 import { loadOnce } from "../../../resident.ts";
@@ -34,6 +35,11 @@ export async function jobProgram(
 
 /** The program of an earlier job, with the resources that the options name. Checked options name some only for a container. */
 export function withAskedResources(program: Uint8Array, options: ContainerOptions): Uint8Array {
+  if (options.platform !== undefined && options.platform !== decodeContainerProgram(program).platform) {
+    throw cliError("USAGE", `The job's image is not for ${options.platform}.`, {
+      hint: "Name the script with --native, or another image with --image.",
+    });
+  }
   const resources = resourcesOf(options);
   return Object.values(resources).every((one) => one === undefined) ? program : withResources(program, resources);
 }
@@ -61,6 +67,9 @@ async function buildContainer(
     conun.buildContainer(native ? place : undefined, {
       ...{ ...shown, native, image, command, base, python, files, requirements, ...resourcesOf(options) },
       private: options.private,
+      platform: options.platform,
+      pool: options.pool,
+      limits: { memoryBytes: inBytes(options.memory) },
       onModules: (paths) => {
         onModules?.(paths);
         context.out.note(modulesNote(place, paths), "status");

@@ -1,0 +1,49 @@
+// What an image is built for by default: the machines of the job's pool.
+import type { Client } from "../../client/client.ts";
+import type { ContainerCapacity } from "../../pools/profile.ts";
+import { getPoolWorkers } from "../../pools/workers.ts";
+import type { MapOptions } from "../../requester/options.ts";
+import { resourcesOf } from "../../runtimes/container-resources.ts";
+import { cudaFor } from "./cuda.ts";
+import { type ImagePlatform, type LocalImage, PLATFORMS } from "./image.ts";
+import type { ContainerBuildOptions, ContainerOptions } from "./options.ts";
+import { readImage } from "./read.ts";
+
+export interface Target {
+  readonly platform?: ImagePlatform | undefined;
+  /** The newest CUDA version that suits all its machines with enough GPUs. */
+  readonly cuda?: string | undefined;
+}
+
+export interface TargetedOptions extends ContainerBuildOptions {
+  readonly target?: Target | undefined;
+}
+
+/** Only machines that are large enough count. linux/amd64 has the most packages, so one such machine decides for it. */
+export function targetOf(offers: readonly ContainerCapacity[], options: ContainerOptions, memoryBytes = 0): Target {
+  const { threads, gpus, gpuMemoryBytes } = resourcesOf(options);
+  const able = offers
+    .filter((offer) => offer.threads >= threads && offer.memory >= memoryBytes)
+    .filter((offer) => offer.gpus.filter(({ memory }) => memory >= gpuMemoryBytes).length >= gpus);
+  const platformOf = (some: readonly ContainerCapacity[]): ImagePlatform | undefined =>
+    PLATFORMS.find((one) => some.some((offer) => offer.platform === one));
+  const platform = options.platform ?? platformOf(able) ?? platformOf(offers);
+  const drivers = able.filter((offer) => offer.platform === platform).flatMap(({ nvidia }) => nvidia ?? []);
+  return { platform, cuda: gpus > 0 ? cudaFor(drivers) : undefined };
+}
+
+/** @throws ConunError `POOL_UNKNOWN`, `POOLS_UNSUPPORTED`, `CHAIN_UNAVAILABLE` */
+export async function poolTarget(client: Client, options: ContainerOptions & MapOptions): Promise<Target> {
+  const { pool, limits, signal } = options;
+  if (pool === undefined) return {};
+  const workers = await getPoolWorkers(client, { pool, signal });
+  const offers = workers.flatMap(({ profile }) => profile.containers ?? []);
+  return targetOf(offers, options, limits?.memoryBytes);
+}
+
+/** Of an image for several platforms, the target's. An image that lacks it is read as it is, and the plan says who can run it. */
+export function readTargetImage(path: string, options: TargetedOptions): Promise<LocalImage> {
+  const platform = options.platform ?? options.target?.platform;
+  const reading = readImage(path, { ...options, platform });
+  return platform === options.platform ? reading : reading.catch(() => readImage(path, options));
+}

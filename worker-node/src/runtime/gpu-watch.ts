@@ -1,0 +1,88 @@
+import { setTimeout as sleep } from "node:timers/promises";
+import { type GpuProblem, type Nvidia, nvidiaOf } from "@conun/sdk/internal/node";
+import type { ContainerRuntime, Gpu } from "@conun/sdk/node";
+import type { Resources } from "@conun/sdk/runtimes";
+import type { Logger } from "pino";
+import { Component } from "../component.ts";
+import { type Refusal, refuse } from "../strategy/refusal.ts";
+
+const CHECK_MS = 10_000;
+
+interface GpuWatchParts {
+  readonly runtime: Pick<ContainerRuntime, "gpus" | "checkGpus">;
+  readonly log: Logger;
+  readonly wake: () => void;
+}
+
+/** Keeps track of which offered GPUs work and are not in use by other programs, so that nothing is claimed for the others. */
+export class GpuWatch extends Component<GpuWatchParts> {
+  readonly #stopping = new AbortController();
+  #watching: Promise<void> | undefined;
+  #problems: readonly GpuProblem[] = [];
+  #nvidia: Nvidia | undefined;
+
+  get problems(): readonly GpuProblem[] {
+    return this.#problems;
+  }
+
+  get nvidia(): Nvidia | undefined {
+    return this.#nvidia;
+  }
+
+  /** For the profile. A busy card stays in it, so that jobs wait for it. */
+  get working(): readonly Gpu[] {
+    return this.#without(this.#problems.filter(({ state }) => state === "broken"));
+  }
+
+  get available(): readonly Gpu[] {
+    return this.#without(this.#problems);
+  }
+
+  /** Resolves after the first check. */
+  async start(): Promise<void> {
+    if (this.parts.runtime.gpus.length === 0) return;
+    await this.#check();
+    this.#watching = this.#watch();
+  }
+
+  async stop(): Promise<void> {
+    this.#stopping.abort();
+    await this.#watching;
+  }
+
+  /** Why tasks that fit this machine cannot get their GPUs now. */
+  refusalOf({ gpus, gpuMemoryBytes }: Resources): Refusal | undefined {
+    if (this.available.filter(({ memoryBytes }) => memoryBytes >= gpuMemoryBytes).length >= gpus) return undefined;
+    const causes = this.#problems.map(
+      ({ gpu, state }) => `${gpu.device} ${state === "busy" ? "is in use by another program" : "does not work"}`,
+    );
+    return refuse("resources-lacking", causes.join(", "));
+  }
+
+  #without(problems: readonly GpuProblem[]): readonly Gpu[] {
+    return this.parts.runtime.gpus.filter((one) => !problems.some(({ gpu }) => gpu === one));
+  }
+
+  async #watch(): Promise<void> {
+    const { signal } = this.#stopping;
+    while (await sleep(CHECK_MS, true, { signal }).catch(() => false)) await this.#check();
+  }
+
+  async #check(): Promise<void> {
+    const { runtime, log, wake } = this.parts;
+    const before = this.#problems;
+    this.#problems = await runtime.checkGpus();
+    let hasChanged = false;
+    for (const gpu of runtime.gpus) {
+      const problem = this.#problems.find((one) => one.gpu === gpu);
+      if (problem?.state === before.find((one) => one.gpu === gpu)?.state) continue;
+      hasChanged = true;
+      const fields = { gpu: gpu.device, cause: problem?.cause, hint: problem?.fix };
+      if (problem?.state === "broken") log.warn(fields, "a GPU does not work, and is not offered");
+      else log.info(fields, problem ? "a GPU is left to another program" : "a GPU is available again");
+    }
+    if (hasChanged || this.#nvidia === undefined)
+      this.#nvidia = await nvidiaOf(this.working.map(({ device }) => device));
+    if (hasChanged) wake();
+  }
+}
