@@ -13,7 +13,7 @@ import type { JobRefusals } from "../work/refusal-book.ts";
 
 interface OwnReportParts
   extends Pick<Shared, "client" | "computer" | "directory" | "drafts" | "gate" | "market" | "refusals"> {
-  readonly containers: Pick<Containers, "capacity" | "status">;
+  readonly containers: Pick<Containers, "available" | "capacity" | "status">;
   readonly preparer: Pick<Preparer, "known">;
   readonly isDraining: () => boolean;
   /** Whether the whole network runs on this machine. */
@@ -60,10 +60,12 @@ export class OwnReport extends Component<OwnReportParts> {
     }
     const threads = { used: Math.min(used.threads, computer.cores), total: computer.cores };
     if (containers.status?.state !== "ready") return { threads };
+    const working = containers.status.gpus.length;
+    const usedByOthers = working - containers.available.gpuMemoryBytes.length;
     return {
       threads,
       memory: { used: used.memoryBytes, total: capacity.memoryBytes },
-      gpus: { used: used.gpus, total: capacity.gpuMemoryBytes.length },
+      gpus: { used: Math.min(working, used.gpus + usedByOthers), total: working },
     };
   }
 
