@@ -89,7 +89,7 @@ export class Conun extends BrowserConun {
 
   /**
    * Makes a container program, as {@link buildContainerProgram} does. With `private`, its image is encrypted with keys that follow
-   * from a signature of the signer. With `pool`, its platform and CUDA version default to those of the pool's machines.
+   * from a signature of the signer. Its platform and CUDA version default to those of the pool's machines.
    */
   async buildContainer(place: string | undefined, options: WithContainer<MapOptions> = {}): Promise<NamedProgram> {
     const { buildForTarget } = await import("./images/program.ts");

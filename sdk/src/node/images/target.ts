@@ -1,6 +1,7 @@
 // What an image is built for by default: the machines of the job's pool.
 import type { Client } from "../../client/client.ts";
 import type { ContainerCapacity } from "../../pools/profile.ts";
+import { networkPoolOf } from "../../pools/read.ts";
 import { getPoolWorkers } from "../../pools/workers.ts";
 import type { MapOptions } from "../../requester/options.ts";
 import { resourcesOf } from "../../runtimes/container-resources.ts";
@@ -34,7 +35,8 @@ export function targetOf(offers: readonly ContainerCapacity[], options: Containe
 
 /** @throws ConunError `POOL_UNKNOWN`, `POOLS_UNSUPPORTED`, `CHAIN_UNAVAILABLE` */
 export async function poolTarget(client: Client, options: ContainerOptions & MapOptions): Promise<Target> {
-  const { pool, limits, signal } = options;
+  const { limits, signal } = options;
+  const pool = options.pool ?? (await networkPoolOf(client, signal))?.id;
   if (pool === undefined) return {};
   const workers = await getPoolWorkers(client, { pool, signal });
   const offers = workers.flatMap(({ profile }) => profile.containers ?? []);
