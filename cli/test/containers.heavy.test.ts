@@ -37,6 +37,7 @@ describe("container jobs in an honest pool", function () {
     const { jobId, failed, written, guarantee } = JSON.parse(first.stdout || expect.fail(first.stderr));
     expect([first.code, written, guarantee.kind, guarantee.isPrivate]).to.eql([1, 2, "pool", false]);
     expect(failed.map(({ input, trap }) => [input, trap])).to.eql([["large", "memoryLimit"]]);
+    expect(first.stderr).to.include("spot checks are off");
     expect(first.stderr).to.match(/filling 100M.*memory limit.*--memory/s);
     expect(await read("filled", ".stderr", "0.txt")).to.include("filling 100M");
 

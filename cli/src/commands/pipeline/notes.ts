@@ -5,12 +5,14 @@ import { timeRows } from "../job/plan/plan-lines.ts";
 import { showPreparing } from "../job/plan/preparing.ts";
 import { describeEmptiness, describeSameness, QUORUM_WARNING } from "../job/plan/warnings.ts";
 import { describeRepost } from "../job/reposts.ts";
+import { verificationText } from "../job/results/guarantee.ts";
 import { workersText } from "../job/track/follow.ts";
 
 const STAYING = "the pipeline then continues. You do not need to wait: the same command resumes it";
 
 /** Says of each step of a pipeline what it waits for. */
 export class StepNotes implements Disposable {
+  readonly #check: number | undefined;
   readonly #out: Output;
   readonly #programs: readonly LoadedProgram[];
   readonly #askedForQuorum: readonly boolean[];
@@ -21,8 +23,9 @@ export class StepNotes implements Disposable {
    * @param programs Of all steps.
    * @param askedForQuorum For each step, whether it asks for a quorum job: the command has already warned about those.
    */
-  constructor(out: Output, programs: readonly LoadedProgram[], askedForQuorum: readonly boolean[]) {
+  constructor(out: Output, programs: readonly LoadedProgram[], askedForQuorum: readonly boolean[], check?: number) {
     this.#out = out;
+    this.#check = check;
     this.#programs = programs;
     this.#askedForQuorum = askedForQuorum;
   }
@@ -40,7 +43,8 @@ export class StepNotes implements Disposable {
         const every = duration(Math.max(1, measured.segments.seconds));
         this.#out.note(`${prefixOf(step)}its tasks save a checkpoint every ${every}, and run while the budget lasts`);
       }
-      if (guarantee?.kind === "pool") this.#out.note(`${prefixOf(step)}${guarantee.verification} ${guarantee.privacy}`);
+      if (guarantee?.kind === "pool")
+        this.#out.note(`${prefixOf(step)}${verificationText(guarantee, this.#check)} ${guarantee.privacy}`);
       else if (estimate.spec.resolver === NOBODY && !this.#askedForQuorum[step]) {
         this.#out.note(`warning: ${prefixOf(step)}${QUORUM_WARNING}`);
       }

@@ -129,7 +129,7 @@ async function runSteps(
   const { signal } = context;
   const programs = loaded.map(({ program }) => program);
   const askedForQuorum = steps.map(({ resolver }) => resolver === "votes");
-  using notes = new StepNotes(context.out, programs, askedForQuorum);
+  using notes = new StepNotes(context.out, programs, askedForQuorum, check);
   const stages = new Map<number, PipelineStage>();
   const progress = new StepsProgress(names);
   const bar = waitingBar(context.out, () => progress.isEndNamed);

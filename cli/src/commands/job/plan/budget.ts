@@ -1,4 +1,3 @@
-import { poolNamesOf } from "@conun/sdk/internal/pools";
 import {
   checkBalance,
   type Estimate,
@@ -11,13 +10,14 @@ import {
   requirePrepaid,
   type TaskInputs,
 } from "@conun/sdk";
+import { poolNamesOf } from "@conun/sdk/internal/pools";
 import type { Conun } from "@conun/sdk/node";
 import { ratesOf } from "@conun/sdk/protocol";
 import type { Context } from "../../../globals.ts";
 import { aboutCon } from "../../../output/money.ts";
 import { conText, count, pairs } from "../../../output/output.ts";
 import type { InputRows } from "../inputs/reading.ts";
-import { estimateOptions, type JobOptions } from "../options.ts";
+import { estimateOptions, type JobOptions, type WaitingOptions } from "../options.ts";
 import { originsOf } from "../results/origins.ts";
 import { topUpFailure } from "../submit/top-up.ts";
 import { describeShortfall } from "../track/short.ts";
@@ -83,7 +83,8 @@ export async function agreeOnBudget(
   conun: Conun,
   program: LoadedProgram,
   inputs: () => TaskInputs,
-  options: JobOptions & { readonly stream?: boolean; readonly native?: boolean | undefined },
+  options: JobOptions &
+    Pick<WaitingOptions, "check"> & { readonly stream?: boolean; readonly native?: boolean | undefined },
   { taskCount, rows, takeOwn, onWarning, mayPostEarly = false }: Known,
 ): Promise<Agreed | undefined> {
   const { client } = conun;
@@ -133,7 +134,7 @@ export async function agreeOnBudget(
       },
       onPlanned: async (prepared) => {
         const { spec, measured, cost, runBudget = 0n } = prepared;
-        const plan = { spec, measured, expected: cost.expected };
+        const plan = { spec, measured, expected: cost.expected, check: options.check };
         const budget = spec.budget + runBudget;
         const usual = context.verbose ? pairs(timeRows(plan)) : short(plan, budget);
         const trusted = poolPlan({ ...prepared, ...plan }, await poolNamesOf(client), budget, ...money());
@@ -153,19 +154,20 @@ export async function agreeOnBudget(
   // With a key the job may be posted, and paid, already.
   const require = options.prepaid ? requirePrepaid : checkBalance;
   if (options.key === undefined) await require(client, budget, signal);
-  const trusted = poolPlan(estimate, await poolNamesOf(client), budget, ...money());
+  const shown = { ...estimate, check: options.check };
+  const trusted = poolPlan(shown, await poolNamesOf(client), budget, ...money());
   if (trusted === undefined && estimate.spec.resolver === NOBODY) warn(QUORUM_WARNING);
   const shortfall = describeShortfall(estimate.spec, estimate, estimate.measured);
   const long = await longPlan(context, conun, estimate, budget, options);
   if (context.dryRun) {
     warn(shortfall);
-    const text = await describeEstimate(estimate, client, readerOf(context), undefined, long);
+    const text = await describeEstimate(shown, client, readerOf(context), undefined, long);
     const value = { ok: true, dryRun: true, budget, estimate: withoutOutputs(estimate) };
     context.out.result(value, `${text}\nnothing was sent (--dry-run)`);
     return undefined;
   }
   const warnings = warningsOf(estimate, client);
-  const plan = trusted ?? long ?? (context.verbose ? planLines(estimate, readerOf(context)) : short(estimate, budget));
+  const plan = trusted ?? long ?? (context.verbose ? planLines(shown, readerOf(context)) : short(shown, budget));
   context.out.note([plan, ...warnings].join("\n\n"), "plan");
   const failed = estimate.measured?.failures?.slice(0, 1).map(({ task }) => task) ?? [];
   for (const [task, origin] of rows ? await originsOf(rows, failed) : []) context.out.note(`task ${task} is ${origin}`);

@@ -1,4 +1,3 @@
-import { poolNamesOf } from "@conun/sdk/internal/pools";
 import {
   coinName,
   confirm,
@@ -19,13 +18,14 @@ import {
   type PastPrices,
   type Provenance,
 } from "@conun/sdk";
+import { poolNamesOf } from "@conun/sdk/internal/pools";
 import { firstSlots, ORDINARY_STEPS, speedOfPrice } from "@conun/sdk/protocol";
 import { cliError } from "../../../errors.ts";
 import type { Context } from "../../../globals.ts";
 import { aboutCon, type Reader } from "../../../output/money.ts";
 import { count, pairs, type Row } from "../../../output/output.ts";
 import { guaranteeText } from "../results/guarantee.ts";
-import { planLines } from "./plan-lines.ts";
+import { type Checking, planLines } from "./plan-lines.ts";
 import { poolPlan } from "./pool-plan.ts";
 import {
   describeEmptiness,
@@ -58,7 +58,7 @@ const SOURCES = { named: "--step-price", median: "the network's median", referen
 
 /** The plan with all that is behind it. @param prices What the market paid of late, if that is to be told, too. */
 export async function describeEstimate(
-  estimate: Estimate,
+  estimate: Estimate & Checking,
   client: Client,
   reader: Reader,
   prices?: Prices,
@@ -81,7 +81,10 @@ export async function describeEstimate(
     ["guarantee", guaranteeText(estimate.guarantee, spec, names)],
     ["verified by", describeJudge(estimate)],
     ["a wrong result", describeOdds(estimate)],
-    ["spot checks", estimate.spec.resolver === NOBODY ? undefined : describeChecking(estimate.spec)],
+    [
+      "spot checks",
+      estimate.spec.resolver === NOBODY || estimate.check === 0 ? undefined : describeChecking(estimate.spec),
+    ],
     ["worker's stake", `${aboutCon(estimate.spec.bond)} per batch`],
     [
       "paid",

@@ -8,7 +8,7 @@ import { COMMAND } from "../../../name.ts";
 import { aboutCon, describeRates, withWorth } from "../../../output/money.ts";
 import { mibText, pairs } from "../../../output/output.ts";
 import type { JobOptions } from "../options.ts";
-import { readerOf } from "./plan-lines.ts";
+import { type Checking, describeGuarantee, readerOf } from "./plan-lines.ts";
 
 const HOUR = 3_600;
 
@@ -18,7 +18,7 @@ export async function longPlan(
   conun: Conun,
   { spec, measured, expected }: Pick<Estimate, "spec" | "measured" | "expected">,
   budget: bigint,
-  { sampleSegments, relay: mayRelay }: Pick<JobOptions, "sampleSegments" | "relay">,
+  { sampleSegments, relay: mayRelay, check }: Pick<JobOptions, "sampleSegments" | "relay"> & Checking,
 ): Promise<string | undefined> {
   if (measured?.segments === undefined) return undefined;
   const { steps, seconds, checkpointBytes } = measured.segments;
@@ -69,6 +69,6 @@ export async function longPlan(
         : `not confirmed by a second owner${why}; while this machine is off, only audits check them`,
     ],
     ["relay", relay],
-    ["results", `spot-checked and open to fraud proofs; final up to ${duration(window)} after they arrive`],
+    ["results", `${describeGuarantee(spec, { check })}; final up to ${duration(window)} after they arrive`],
   ]);
 }

@@ -11,11 +11,13 @@ export const readerOf = ({ config }: Pick<Context, "config">): Reader => ({
   hasOwnRate: config.con_price !== undefined,
 });
 
+/** The option `--check`. */
+export type Checking = { readonly check?: number | undefined };
 type Plan = Pick<Estimate, "spec" | "measured">;
 
 /** The plan that is printed without `--verbose`. @param budget Wei that the job may cost at most. */
 export function shortPlan(
-  plan: Plan & Pick<Estimate, "expected">,
+  plan: Plan & Pick<Estimate, "expected"> & Checking,
   budget: bigint,
   rates: Rates,
   reader: Reader,
@@ -30,7 +32,7 @@ export function shortPlan(
     ["tasks", describeTasks(plan)],
     ["cost", `${cost}; ${describeRates(rates, reader)}`],
     ["budget", describeBudget(plan, budget)],
-    ["results", `${describeGuarantee(spec)}; ${final}`],
+    ["results", `${describeGuarantee(spec, plan)}; ${final}`],
   ]);
 }
 
@@ -76,8 +78,9 @@ function describeTasks({ spec, measured }: Plan): string {
   return `${tasks}, ${measured.cut ? "more than" : "about"} ${duration(seconds)} on one thread${startUpText(measured)}`;
 }
 
-function describeGuarantee({ resolver, replicas }: Plan["spec"]): string {
-  if (resolver !== NOBODY) return "spot-checked and open to fraud proofs";
+export function describeGuarantee({ resolver, replicas }: Plan["spec"], { check }: Checking): string {
+  if (resolver !== NOBODY)
+    return `${check === 0 ? "not spot-checked (--check 0), but" : "spot-checked and"} open to fraud proofs`;
   return replicas === 1 ? "a single worker is trusted" : `${replicas} workers must agree`;
 }
 
@@ -85,7 +88,7 @@ const costBound = (measured: Plan["measured"]): string =>
   measured === undefined ? "up to" : measured.cut ? "at least" : "about";
 
 /** What a person wants to know before a job, in four lines: its price, when results come and are final, what may go wrong. */
-export function planLines(estimate: Estimate, reader: Reader): string {
+export function planLines(estimate: Estimate & Checking, reader: Reader): string {
   return pairs([["price", describePrice(estimate, reader)], ...timeRows(estimate), ["risk", describeRisk(estimate)]]);
 }
 
@@ -121,10 +124,11 @@ function describeTime({ measured, spec }: Pick<Estimate, "spec" | "measured">): 
   return `${count(tasks, "task")}, ${timeOf(tasks)} on one thread${shared}; ${first} ${after}`;
 }
 
-function describeRisk({ spec, measured }: Estimate): string {
+function describeRisk({ spec, measured, check }: Estimate & Checking): string {
   const cap = spec.budget === 0n ? "its project pays" : `never more than the budget, ${aboutCon(spec.budget)}`;
   if (measured?.trial) return `the tasks still run locally, and the job is cancelled if they fail or never end; ${cap}`;
   if (measured?.cut) return `a task did not finish locally; it may reach its step limit and still be paid; ${cap}`;
+  if (spec.resolver !== NOBODY && check === 0) return `spot checks are off, so wrong results may go undetected; ${cap}`;
   if (spec.resolver !== NOBODY) return `results are spot-checked, so a rare wrong one may go undetected; ${cap}`;
   if (spec.replicas === 1) return `a single worker is trusted, and is paid even for a wrong result; ${cap}`;
   return `${spec.replicas} colluding workers can get a wrong result accepted; ${cap}`;

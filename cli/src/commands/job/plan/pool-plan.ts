@@ -1,13 +1,15 @@
-import { type PoolNames } from "@conun/sdk/internal/pools";
 import { batchCount, type Estimate } from "@conun/sdk";
+import { type PoolNames } from "@conun/sdk/internal/pools";
 import { decodeExtension, type Rates } from "@conun/sdk/protocol";
 import { WASM_PAGE_BYTES } from "@conun/vm";
 import { aboutCon, describeRates, type Reader, withWorth } from "../../../output/money.ts";
 import { count, mibText, pairs } from "../../../output/output.ts";
-import { startUpText, taskTimeText } from "./plan-lines.ts";
+import { verificationText } from "../results/guarantee.ts";
+import { type Checking, startUpText, taskTimeText } from "./plan-lines.ts";
 
 type Plan = Pick<Estimate, "spec" | "measured" | "expected" | "unknown" | "readers"> &
-  Partial<Pick<Estimate, "guarantee">>;
+  Partial<Pick<Estimate, "guarantee">> &
+  Checking;
 
 /** The plan of a job that rests on trust in a pool; undefined for other jobs. @param budget Wei. */
 export function poolPlan(
@@ -36,7 +38,7 @@ export function poolPlan(
     ],
     ["", unknown],
     ["budget", `at most ${aboutCon(budget)}; the unspent part is refunded`],
-    ["guarantee", guarantee.verification],
+    ["guarantee", verificationText(guarantee, plan.check)],
     ["data", guarantee.privacy],
     ["encrypted to", owners.length === 0 ? undefined : `you and the workers of ${owners.join(", ")}`],
   ]);

@@ -1,6 +1,7 @@
 /** How a job's guarantee and the verdicts of its spot checks are shown. */
-import { type PoolNames } from "@conun/sdk/internal/pools";
+
 import type { Guarantee, JobSpec, RunSummary } from "@conun/sdk";
+import { type PoolNames } from "@conun/sdk/internal/pools";
 import { decodeExtension } from "@conun/sdk/protocol";
 import { cliError } from "../../../errors.ts";
 import { getCommandText } from "../job-id.ts";
@@ -23,6 +24,12 @@ export function guaranteeText(
   };
   return `${words[kind]}; ${isPrivate ? "private" : "public"}`;
 }
+
+/** What a plan says of the results of a job that rests on trust in a pool. @param check The option `--check`. */
+export const verificationText = ({ verification }: Guarantee, check: number | undefined): string =>
+  check === 0
+    ? "Trust in the pool alone: spot checks are off (--check 0), and a wrong result is still paid."
+    : verification;
 
 /**
  * The error of a run whose spot checks disagree without a third opinion; undefined for other runs.
