@@ -51,6 +51,7 @@ describe("container jobs on the command line", () => {
     ["estimate a.py in --gpus 1", "--gpus applies only to containers"],
     ["map a.py in --platform linux/arm64", "--platform applies only to containers"],
     ["map a.py in --native --pool lab --platform arm", "linux/arm64"],
+    ["map a.py in --compare-ignore *.log", "--compare-ignore applies only to containers"],
     ["map a.py in --tolerance 0.1", "--tolerance applies only to containers"],
     ["map a.py in --memory 8192", "--memory is at most 4096 for WebAssembly"],
     ["map --image i --pool lab --base b in", "--base applies only with --native"],

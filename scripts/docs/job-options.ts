@@ -124,6 +124,6 @@ SWITCHES = ${ofKind("switch")}
 OPT_OUTS = ${ofKind("optOut")}
 AMOUNTS = ${ofKind("amount")}
 NEED_POOL = ${needing("pool")}
-NEED_NATIVE = ${needing("native", "container")}
+NEED_NATIVE = ${needing("native", "container")}  # noqa: E501  # fmt: skip
 `,
 };

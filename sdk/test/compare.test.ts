@@ -1,7 +1,10 @@
 import { expect } from "chai";
+import { differenceOf } from "../src/requester/pools/difference.ts";
 import { decodeRecord, encodeRecord, MOST_RANGES } from "../src/requester/pools/record.ts";
 import { DEFAULT_TOLERANCE, outputsAgree } from "../src/requester/verify/compare.ts";
+import { isIgnored } from "../src/requester/verify/ignored-files.ts";
 import { guaranteeOf } from "../src/runtimes/guarantee.ts";
+import { outputWith } from "./support/outputs.ts";
 
 const bytes = (value) => (typeof value === "string" ? Buffer.from(value) : value);
 const agree = (a, b, tolerance = DEFAULT_TOLERANCE) => {
@@ -176,5 +179,32 @@ describe("comparing results of Python tasks", () => {
     expect(agree("a,1\n", result("a,1\n", [], "b,999\n")), "rows added to another program's output").to.equal(false);
     expect(agree(result("[1]", [["12"]]), result("[1]", [["123"]]))).to.equal(false);
     expect(agree("conun-result ~3\n[1]", "conun-result ~3\n[2]")).to.equal(false);
+  });
+});
+
+describe("files that are left out of a comparison", () => {
+  const PATHS = ["a.log", "a.log.csv", "logs/b.txt", "run/a.log", "run/logs/c"];
+  for (const [patterns, ignored] of [
+    ["", ""],
+    ["*.log", "a.log run/a.log"],
+    ["logs/", "logs/b.txt run/logs/c"],
+    ["/out/a.log, run/*/c,", "a.log run/logs/c"],
+    ["a*g*g,a.log*.log,log,/", ""],
+  ]) {
+    it(`are "${ignored}" for "${patterns}"`, () => {
+      expect(PATHS.filter((path) => isIgnored(patterns, path)).join(" ")).to.equal(ignored);
+    });
+  }
+
+  it("may differ or be missing, unlike standard output and other files, which are named", async () => {
+    const result = async (...output) => ({ index: 4, kind: "halted", code: 0, output: await outputWith(...output) });
+    const one = await result("yes", { "a.log": "1", "b.log": "1", data: "1" });
+    expect(outputsAgree(one.output, await outputWith("yes", { "a.log": "2", data: "1" }), 0, "*.log")).to.equal(true);
+    const other = await result("no", { data: "2", "new\u202e": "" });
+    expect(outputsAgree(one.output, other.output, 0, "*")).to.equal(false);
+    expect(differenceOf([one, other], 0, "*.log").text).to.equal(
+      'The runs of task 4 differ in standard output, "/out/data", "/out/new".',
+    );
+    expect(differenceOf([one, { ...one, code: 3 }], 0, "").text).to.contain("another with exit code 3");
   });
 });

@@ -67,6 +67,7 @@ describe("the job request", () => {
       pool: true,
       steps: [1],
       tolerance: 1,
+      compareIgnore: "**/*.log",
       name: null,
     };
     for (const [name, value] of Object.entries(wrong)) expect(parseField(name, value), name).to.equal(undefined);

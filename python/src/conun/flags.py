@@ -19,6 +19,8 @@ def flag_of(name: str, value: Any) -> str | None:
         if not isinstance(value, bool):
             raise TypeError(f"{name}= must be True or False.")
         return None if value else f"--no-{flag}"
+    if name == "compare_ignore" and not isinstance(value, str):
+        value = ",".join(value)
     return f"--{flag}={con_text(wei_of(value)) if name in AMOUNTS else value}"
 
 

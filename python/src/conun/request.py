@@ -44,10 +44,11 @@ class Request(TypedDict, total=False):
     disk: int | None
     tolerance: float | None
     compare: str | os.PathLike[str] | None
+    compare_ignore: str | None
 
 
 SWITCHES = ["votes", "sample_segments", "prepaid", "private", "native"]
 OPT_OUTS = ["relay", "checkpoints", "keeper"]
 AMOUNTS = ["task_fee", "step_price", "bond"]
 NEED_POOL = ["private", "native"]
-NEED_NATIVE = ["base", "platform", "threads", "processes", "gpus", "gpu_memory", "disk", "tolerance", "compare"]
+NEED_NATIVE = ["base", "platform", "threads", "processes", "gpus", "gpu_memory", "disk", "tolerance", "compare", "compare_ignore"]  # noqa: E501  # fmt: skip

@@ -214,7 +214,7 @@ export class Conun {
   /** The job that the account has posted with a key; undefined if there is none. */
   async find(
     key: string,
-    options: Pick<MapOptions, "signal" | "tolerance" | "compare"> = {},
+    options: Pick<MapOptions, "signal" | "tolerance" | "compare" | "compareIgnore"> = {},
   ): Promise<Job | undefined> {
     const found = await (await onDemand()).findByKey(this.client, key, options.signal);
     return found && new Job(found.client, this.#storages, { ...found.posted, comparing: options });

@@ -50,7 +50,9 @@ import type { Verification, VerifyOptions } from "./verify/verify.ts";
 export type { Cancelled, GatherOptions, ResultsOptions, Settled, WaitOptions };
 
 type Posted = Omit<PostedJob, "log"> &
-  Partial<Pick<PostedJob, "log">> & { readonly comparing?: Pick<CheckOptions, "tolerance" | "compare"> | undefined };
+  Partial<Pick<PostedJob, "log">> & {
+    readonly comparing?: Pick<CheckOptions, "tolerance" | "compare" | "compareIgnore"> | undefined;
+  };
 
 /** Missing tasks that an error lists. */
 const LISTED = 100;

@@ -76,7 +76,7 @@ export interface CheckpointOptions {
 }
 
 /** How a job is to be run. */
-export interface JobOptions extends Pick<CheckOptions, "tolerance" | "compare"> {
+export interface JobOptions extends Pick<CheckOptions, "tolerance" | "compare" | "compareIgnore"> {
   /** Wei of CON that the job may cost at most, fees included. All of it is escrowed; what is not spent comes back. */
   readonly budget: bigint;
   /** Only members of this pool may claim: its number, `NUMBER@MANAGER`, or the name of one that the signer manages. */

@@ -82,9 +82,13 @@ const HELP: Record<FieldName, readonly [description: string, placeholder?: strin
     "containers: local script that gets the paths of two results, and exits with 0 if they agree and 1 if not",
     "script",
   ],
+  compareIgnore: [
+    "containers: files in /out that spot checks leave out, separated by commas, such as '*.log,times.txt'",
+    "patterns",
+  ],
 };
 
-const COMPARISON: readonly FieldName[] = ["tolerance", "compare"];
+const COMPARISON: readonly FieldName[] = ["tolerance", "compare", "compareIgnore"];
 
 /** Adds the flags of commands that post a program. */
 export function addJobOptions(command: Command): Command {
@@ -107,6 +111,7 @@ function addFlags(command: Command, names: readonly FieldName[]): Command {
     const type: ValueType<unknown> = FIELDS[name];
     const option = new Option(flagOf(name) + (placeholder === undefined ? "" : ` <${placeholder}>`), description);
     if (type.choices !== undefined) option.choices(type.choices);
+    else if (name === "compareIgnore") option.argParser(morePatterns);
     else if (placeholder !== undefined) option.argParser(parserOf(type));
     option.conflicts([...(CONFLICTS[name] ?? [])]);
     if (name === "image") option.conflicts(["lang", "requirements"]);
@@ -114,6 +119,9 @@ function addFlags(command: Command, names: readonly FieldName[]): Command {
   }
   return command;
 }
+
+const morePatterns = (text: string, before: string | undefined): string =>
+  parserOf(FIELDS.compareIgnore)(before === undefined ? text : `${before},${text}`);
 
 export function parserOf<T>({ parse, expected }: ValueType<T>): (text: string) => T {
   return (text) => {

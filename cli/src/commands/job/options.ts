@@ -64,8 +64,8 @@ export function addCheckOptions(command: Command): Command {
 
 /** The options as the SDK takes them; what was not given is left to its defaults. */
 export function estimateOptions(options: JobOptions): EstimateOptions {
-  // The tolerance goes to the run: with another one, an interrupted command still finds its job.
-  const chosen = toOptions({ ...options, tolerance: undefined });
+  // The comparison goes to the run: with another one, an interrupted command still finds its job.
+  const chosen = toOptions({ ...options, tolerance: undefined, compareIgnore: undefined });
   // A retry may have another program, so its speed is measured anew.
   return options.like === undefined ? chosen : { ...sameSettings(options.like, chosen), price: chosen.price };
 }

@@ -263,7 +263,8 @@ export class StepJobs {
       return options.onEvent?.(step, event);
     };
     const overrides = (options.check?.tolerance ?? options.check?.compare) !== undefined;
-    const check = { ...options.check, ...(!overrides && { tolerance, compare }), ...own.check };
+    const compareIgnore = options.check?.compareIgnore ?? this.#settings.compareIgnore;
+    const check = { ...options.check, compareIgnore, ...(!overrides && { tolerance, compare }), ...own.check };
     const policy = { challenge: options.challenge, repost: { repost: false, prepaid }, ...own, check };
     const store = await storeWithRetries(options.store, job, retries, signal);
     return runChecked(conun, job, storages, { policy, store, onEvent, signal });

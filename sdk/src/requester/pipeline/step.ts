@@ -13,7 +13,7 @@ export interface PipelineStep
       JobOptions,
       "resolver" | "replicas" | "retries" | "batchSize" | "name" | "mediaType" | "limits" | "price"
     >,
-    Pick<JobOptions, "timeouts" | "auditRate" | "bond" | "pool" | "tolerance" | "compare">,
+    Pick<JobOptions, "timeouts" | "auditRate" | "bond" | "pool" | "tolerance" | "compare" | "compareIgnore">,
     Pick<JobOptions, "private" | "prepaid" | "seed" | "seeding" | "onNoQuorum" | "keeper" | "trial"> {
   readonly program: Program;
   /**

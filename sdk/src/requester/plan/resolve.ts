@@ -6,7 +6,7 @@ import type { ProgramTraits } from "../../runtimes/runtime.ts";
 import type { EstimateOptions } from "../options.ts";
 import { acceptOptions } from "../request/accept.ts";
 import { usesNetworkPool } from "../request/check.ts";
-import { requireTolerance } from "../verify/compare.ts";
+import { requireComparison } from "../verify/compare.ts";
 import { viewChain } from "./chain-view.ts";
 import { planSpace } from "./plan.ts";
 import { intendedPool } from "./pool-identity.ts";
@@ -30,7 +30,7 @@ export async function resolveOptions(
   const container = !traits.isDeterministic;
   const trust = container || given.private === true ? ({ resolver: "votes", replicas: 1 } as const) : undefined;
   const chain = await viewChain(client, { ...given, ...trust });
-  requireTolerance(given.tolerance);
+  requireComparison(given);
   const reference = usesNetworkPool({ container, private: given.private === true, pool: given.pool !== undefined })
     ? (await networkPoolOf(client, signal))?.id
     : given.pool;

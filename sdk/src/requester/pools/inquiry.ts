@@ -39,6 +39,8 @@ export class Inquiry {
   readonly confirmed: Set<number> = new Set();
   /** Members whose tasks all ran out of time, although another member finished one. */
   readonly slow: Set<Address> = new Set();
+  /** Two results that disagree: of the task in doubt, or else of the last one on which runs differed. */
+  disagreement: readonly [TaskResult, TaskResult] | undefined;
   readonly #parts: Parts;
   /** By task: how many runs it had when they last agreed. */
   readonly #agreed = new Map<number, number>();
@@ -199,6 +201,8 @@ export class Inquiry {
         this.#agreed.set(task, key());
         return [];
       }
+      const [one, other] = await Promise.all([best[0]?.result(), others[0]?.[0]?.result()]);
+      this.disagreement = one && other && [one, other];
       if (stepsPerSecond === undefined)
         return membersOf(authorsOf(camps.filter((camp) => !authorsOf(camp).has(HERE)).flat()));
       const all = runs.of(task);

@@ -41,6 +41,7 @@ interface Parts {
   readonly members: readonly Address[];
   readonly mayRunHere: boolean;
   readonly comparison: Comparison;
+  readonly compareIgnore: string | undefined;
   readonly options: CheckOptions;
   readonly signal: AbortSignal | undefined;
 }
@@ -116,7 +117,7 @@ export class Opinions {
 
   /** @returns The tasks that no member has answered. */
   async #askMembers({ purpose, tasks, mayAnswer }: Question): Promise<readonly number[]> {
-    const { pool, jobs, runs, able, members, comparison: tolerance, options, signal } = this.#parts;
+    const { pool, jobs, runs, able, members, comparison: tolerance, compareIgnore, options, signal } = this.#parts;
     const isAllowed = (owner: Address): boolean => mayAnswer(owner) && !runs.ignored.has(owner);
     let open = tasks;
     while (jobs.canPost && open.length > 0 && this.#lostJobs < MOST_LOST_JOBS) {
@@ -129,7 +130,7 @@ export class Opinions {
       }
       const findings = purpose === "redo" && { liars: [...runs.ignored] as Address[], vouched: [...runs.vouched] };
       const check = await jobs.post(
-        { purpose, tasks: open, tolerance, ...findings },
+        { purpose, tasks: open, tolerance, compareIgnore, ...findings },
         members.filter((owner) => !isAllowed(owner)),
       );
       this.obstacle = check === undefined ? "budget" : "unanswered";

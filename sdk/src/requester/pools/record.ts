@@ -14,6 +14,7 @@ export interface CheckRecord {
   /** For each of its tasks, the number in the job that it belongs to. */
   readonly tasks: readonly number[];
   readonly tolerance?: Comparison | undefined;
+  readonly compareIgnore?: string | undefined;
   /** In a redo: the owners whose tasks it has. */
   readonly liars?: readonly Address[] | undefined;
   /** In a redo: the members that have agreed with the requester's own machine, whose runs are stored nowhere. */

@@ -11,13 +11,14 @@ import { connections } from "../children/connection.ts";
 import { isCutOff } from "../local/short-run.ts";
 import type { TaskResult } from "../track/outputs.ts";
 import type { ResultsOptions } from "../types/results-options.ts";
-import { areIdentical, DEFAULT_TOLERANCE, hasFailed, outputsAgree, requireTolerance } from "../verify/compare.ts";
+import { areIdentical, DEFAULT_TOLERANCE, hasFailed, outputsAgree, requireComparison } from "../verify/compare.ts";
 import type { CheckOptions, CheckProgress, PoolVerdict } from "../verify/options.ts";
 import { CHECKED_SHARE } from "../verify/sampling.ts";
 import type { Coverage } from "./backup-plan.ts";
 import { Backups } from "./backups.ts";
 import { CheckJobs } from "./check-jobs.ts";
 import { backedUpBatch, coveredResults } from "./covered-results.ts";
+import { differenceOf } from "./difference.ts";
 import { ableWorkersFor, fitnessFor } from "./fitness.ts";
 import { Inquiry } from "./inquiry.ts";
 import type { PoolJob } from "./job.ts";
@@ -77,7 +78,7 @@ class PoolChecks {
     const { share = CHECKED_SHARE, patience = 0 } = options;
     if (!(share >= 0 && share <= 1)) throw failure("ARGUMENT_INVALID", `check.share: ${share} is not from 0 to 1.`);
     if (!(patience >= 0)) throw failure("ARGUMENT_INVALID", `check.patience: ${patience} is not a number of seconds.`);
-    requireTolerance(options.tolerance);
+    requireComparison(options);
     const traits = await pool.job.traits({ signal });
     const published: PoolJob["published"] = async (...asked) =>
       (await pool.published(...asked))?.map((result) => withFailureDetails(result, traits));
@@ -121,12 +122,17 @@ class PoolChecks {
     const members = asksMembers ? await getPoolMembers(job.client, { pool: id, signal }) : [];
     const authors = [...coverage.authors.values(), ...[...coverage.backups.values()].map(({ author }) => author)];
     const isAlone = asksMembers && new Set([...able.map(({ owner }) => owner), ...authors]).size < 2;
-    const recorded = jobs.all.findLast(({ tolerance }) => tolerance !== undefined)?.tolerance;
+    const last = jobs.all.findLast(({ tolerance }) => tolerance !== undefined)?.tolerance;
+    // Naming files to leave out asks for the built-in comparison.
+    const recorded = last === "custom" && options.compareIgnore !== undefined ? undefined : last;
     const comparison = options.compare ? "custom" : (options.tolerance ?? recorded ?? DEFAULT_TOLERANCE);
+    const compareIgnore =
+      options.compareIgnore ?? jobs.all.findLast((one) => one.compareIgnore !== undefined)?.compareIgnore;
+    const ignored = comparison === "custom" || isDeterministic ? "" : (compareIgnore ?? "");
     const compare =
       comparison === "custom"
         ? options.compare
-        : (a: TaskResult, b: TaskResult) => outputsAgree(a.output, b.output, comparison);
+        : (a: TaskResult, b: TaskResult) => outputsAgree(a.output, b.output, comparison, ignored);
     const agree = isDeterministic
       ? areIdentical
       : compare &&
@@ -141,7 +147,18 @@ class PoolChecks {
     for (const owner of jobs.all.flatMap(({ vouched = [] }) => vouched)) runs.vouched.add(owner);
     // Nobody runs another account's container without asking for it.
     const mayRunHere = isDeterministic || jobs.canPost;
-    const opinions = new Opinions({ pool, jobs, runs, able, members, mayRunHere, comparison, options, signal });
+    const opinions = new Opinions({
+      pool,
+      jobs,
+      runs,
+      able,
+      members,
+      mayRunHere,
+      comparison,
+      compareIgnore,
+      options,
+      signal,
+    });
     for (const check of jobs.all.filter(({ purpose }) => purpose !== "backup")) await opinions.collect(check);
     const share = isAlone ? 0 : this.#share;
     const inquiry = new Inquiry({ runs, opinions, agree, share, stepsPerSecond });
@@ -163,6 +180,8 @@ class PoolChecks {
       ...{ pool: id, comparison, doubt: inquiry.doubt, refuted, redone: discarded.length - refuted },
       liars: [...runs.ignored] as Address[],
       violations: runs.violations,
+      ignored,
+      difference: inquiry.disagreement && differenceOf(inquiry.disagreement, isDeterministic ? 0 : comparison, ignored),
       obstacle: obstacles.find(([, holds]) => holds)?.[0] ?? opinions.obstacle ?? "unanswered",
       unchecked: unchecked.map(([member]) => member),
       slow: unchecked.map(([member]) => member).filter((member) => inquiry.slow.has(member)),

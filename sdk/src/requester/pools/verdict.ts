@@ -1,5 +1,7 @@
+import { plainLine } from "../../logs/lines.ts";
 import type { Address } from "../../protocol/primitives.ts";
 import type { PoolVerdict } from "../verify/options.ts";
+import type { Difference } from "./difference.ts";
 import type { Comparison } from "./record.ts";
 
 /** Why differing results could not be decided. */
@@ -30,6 +32,9 @@ export interface Findings {
   readonly doubt: Doubt | undefined;
   readonly obstacle: Obstacle;
   readonly comparison: Comparison;
+  /** The patterns of the files that were not compared. */
+  readonly ignored: string;
+  readonly difference: Difference | undefined;
   /** Members with results of which none was checked. */
   readonly unchecked: readonly Address[];
   /** Those of them whose tasks all ran out of time, although another member finished one. */
@@ -58,6 +63,9 @@ const DEEDS: Readonly<Record<Violation | "outvoted", string>> = {
   undecryptable: "published results that do not decrypt, or billed other steps than they contain",
 };
 
+const IGNORE_ADVICE =
+  "If such a file may differ, as a log does, leave it out with `conun job get JOB --compare-ignore NAME`.";
+
 /** What a member is called in messages. */
 type NameOf = (owner: Address) => string;
 
@@ -73,6 +81,7 @@ function describeDoubt(doubt: Doubt, comparison: Comparison, nameOf: NameOf): st
 
 export function verdictOf(findings: Findings, nameOf: NameOf): PoolVerdict {
   const { pool, liars, violations, doubt, obstacle, unchecked, slow, confirmed, redone, refuted } = findings;
+  const { difference, ignored } = findings;
   const skipped = unchecked.filter((owner) => !slow.includes(owner));
   const why = OBSTACLES[obstacle];
   const sentences = [
@@ -84,6 +93,8 @@ export function verdictOf(findings: Findings, nameOf: NameOf): PoolVerdict {
     refuted > 0 &&
       `${counted(refuted, "task")} could not be redone, and ${refuted === 1 ? "counts" : "count"} as failed: ${why}.`,
     doubt !== undefined && describeDoubt(doubt, findings.comparison, nameOf),
+    (doubt !== undefined || liars.length > 0) && difference !== undefined && difference.text,
+    doubt !== undefined && difference?.isInFiles === true && IGNORE_ADVICE,
     ...slow.map(
       (owner) =>
         `Member ${nameOf(owner)} exceeded the time limit in all its tasks, although another member finished one of them, so its results are unchecked.`,
@@ -95,7 +106,8 @@ export function verdictOf(findings: Findings, nameOf: NameOf): PoolVerdict {
   const isExpected = obstacle === "off" || obstacle === "alone";
   const isIncomplete = refuted > 0 || (unchecked.length > 0 && !isExpected);
   const clean = liars.length > 0 ? "corrected" : unchecked.length > 0 || confirmed === 0 ? "unchecked" : "passed";
-  const passed = `Spot checks confirmed ${counted(confirmed, "result")}, at least one from each member that took part.`;
+  const except = ignored === "" ? "" : ` Files that match ${plainLine(ignored)} were not compared.`;
+  const passed = `Spot checks confirmed ${counted(confirmed, "result")}, at least one from each member that took part.${except}`;
   return {
     outcome: doubt?.outcome ?? (isIncomplete ? "incomplete" : clean),
     liars,

@@ -22,6 +22,7 @@ const KNOWN: Record<DataOption, true | readonly string[]> = {
   callback: true,
   checkpoint: true,
   checkpoints: ["seconds", "steps", "sample", "relay"],
+  compareIgnore: true,
   description: true,
   exclude: true,
   keeper: true,

@@ -47,6 +47,7 @@ export function toOptions(request: JobRequest): MapOptions {
     ...(Object.values(segments).some((value) => value !== undefined) && { checkpoints: segments }),
     ...(request.checkpoints === false && { checkpoints: false as const }),
     ...(request.tolerance !== undefined && { tolerance: request.tolerance }),
+    ...(request.compareIgnore !== undefined && { compareIgnore: request.compareIgnore }),
   };
 }
 
@@ -68,6 +69,7 @@ export function requestOf(options: MapOptions): SdkRequest {
     exclude: options.exclude,
     callback: options.callback,
     tolerance: options.tolerance,
+    compareIgnore: options.compareIgnore,
     steps: limits?.steps,
     seconds: limits?.seconds,
     segmentSeconds: segments.seconds,

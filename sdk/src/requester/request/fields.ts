@@ -1,6 +1,7 @@
 /** The schema of a job request. The CLI's flags, pipeline keys, Python's options and the web app's settings derive from it. */
 import {
   AMOUNT,
+  FILE_PATTERNS,
   integer,
   OPT_OUT,
   oneOf,
@@ -67,6 +68,7 @@ export const FIELDS = {
   seed: SEED,
   tolerance: TOLERANCE,
   compare: PATH,
+  compareIgnore: FILE_PATTERNS,
 } as const satisfies Record<string, ValueType<unknown>>;
 
 export type FieldName = keyof typeof FIELDS;

@@ -50,7 +50,7 @@ export const CONFLICTS: Partial<Record<FieldName, readonly FieldName[]>> = {
   segmentSteps: ["segmentSeconds"],
   checkpoints: ["segmentSeconds", "segmentSteps", "sampleSegments"],
   image: ["native"],
-  compare: ["tolerance"],
+  compare: ["tolerance", "compareIgnore"],
 };
 
 const CONTAINERS_ONLY = {
@@ -86,7 +86,7 @@ export const RULES: readonly Rule[] = [
     hint: "Add {native}, or omit it.",
   },
   { ...CONTAINERS_ONLY, options: ["platform", "threads", "processes", "gpus", "gpuMemory", "disk"] },
-  { ...CONTAINERS_ONLY, options: ["tolerance", "compare"], sdk: "warns" },
+  { ...CONTAINERS_ONLY, options: ["tolerance", "compare", "compareIgnore"], sdk: "warns" },
   {
     ...CONTAINERS_ONLY,
     options: ["memory"],

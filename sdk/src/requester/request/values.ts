@@ -89,6 +89,12 @@ export const TOLERANCE: ValueType<number> = {
   parse: (text) => (Number(text) < 1 ? SHARE.parse(text) : undefined),
 };
 
+export const FILE_PATTERNS: ValueType<string> = {
+  kind: "text",
+  expected: "file names such as `*.log,times.txt`, in up to 500 characters and with a single `*` as the only wildcard",
+  parse: (text) => (text.length > 500 || /\*\*|[?[\]{}\p{C}]/u.test(text) ? undefined : text),
+};
+
 export const integer = (least: number, most: number): ValueType<number> => ({
   kind: "integer",
   expected: `a whole number from ${least} to ${most}`,

@@ -25,7 +25,7 @@ export interface Verifier {
 
 export interface VerifierParts extends Pick<ReaderParts, "job" | "data"> {
   /** The comparison that the job was posted with. */
-  readonly comparing: Pick<CheckOptions, "tolerance" | "compare"> | undefined;
+  readonly comparing: Pick<CheckOptions, "tolerance" | "compare" | "compareIgnore"> | undefined;
   /** Opens another job on the same market. */
   readonly open: (posted: PostedJob) => JobView;
   readonly readerOf: (job: JobView) => Promise<ResultReader>;
@@ -99,7 +99,8 @@ function poolVerifier({ job, data, comparing, open, readerOf }: VerifierParts, r
     results({ check = {}, ...options }) {
       const hasOwn = check && (check.tolerance ?? check.compare) !== undefined;
       const { tolerance, compare } = (hasOwn ? check : comparing) ?? {};
-      return poolResults(poolJob(), { ...options, check: check && { ...check, tolerance, compare } });
+      const compareIgnore = (check || undefined)?.compareIgnore ?? comparing?.compareIgnore;
+      return poolResults(poolJob(), { ...options, check: check && { ...check, tolerance, compare, compareIgnore } });
     },
     resultsOf: (batch, signal) => poolBatch(poolJob(), batch, signal),
   };

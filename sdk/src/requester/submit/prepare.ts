@@ -62,7 +62,7 @@ export interface PreparedJob {
   /** How those segments are checked. Pass it on to `submit`. */
   readonly checkpoints?: MapOptions["checkpoints"];
   /** How results are compared, if the options say so. Pass it on to `submit`. */
-  readonly comparing?: Pick<CheckOptions, "tolerance" | "compare"> | undefined;
+  readonly comparing?: Pick<CheckOptions, "tolerance" | "compare" | "compareIgnore"> | undefined;
   /** How the posting is paid, if the options say so. Pass it on to `submit`. */
   readonly payment?: Pick<MapOptions, "prepaid" | "maxFeePerGas"> | undefined;
 }
@@ -123,7 +123,7 @@ async function storeAndPlan(
   { program: given, inputs, measuring, encryption, chain, requester, salt }: Order,
   options: EstimateOptions,
 ): Promise<PreparedJob> {
-  const { signal, exclude = [], tolerance, compare, prepaid, maxFeePerGas } = options;
+  const { signal, exclude = [], tolerance, compare, compareIgnore, prepaid, maxFeePerGas } = options;
   const { blobs, traits } = given;
   const { first, all, sizes, readAhead } = await peekInputs(inputs, MEASURED_TASKS, given.name, jobSeedOf(options));
   if (first.length === 0) throw failure("ARGUMENT_INVALID", "inputs: there is no task.");
@@ -211,7 +211,7 @@ async function storeAndPlan(
     measured,
     cost,
     tried,
-    ...((tolerance ?? compare) !== undefined && { comparing: { tolerance, compare } }),
+    ...((tolerance ?? compare ?? compareIgnore) !== undefined && { comparing: { tolerance, compare, compareIgnore } }),
     ...((prepaid ?? maxFeePerGas) !== undefined && { payment: { prepaid, maxFeePerGas } }),
     ...(trial && { trial }),
     ...(isLong && { runBudget: rest, checkpoints: options.checkpoints }),

@@ -2,8 +2,11 @@
 import { equalBytes } from "@conun/vm";
 import { splitOutput } from "@conun/vm/pack";
 import { failure } from "../../errors/failure.ts";
+import { FILE_PATTERNS } from "../request/values.ts";
 import type { TaskResult } from "../track/outputs.ts";
 import { type FloatArray, readArrays } from "./arrays.ts";
+import { isIgnored } from "./ignored-files.ts";
+import type { CheckOptions } from "./options.ts";
 import { checkedSections } from "./python-result.ts";
 
 /** Different processors change float32 results by about 1e-6, and by 3e-5 after a hundred training steps. */
@@ -24,7 +27,13 @@ type Ended = Pick<TaskResult, "kind" | "code" | "output">;
 export const hasFailed = ({ kind, code }: Pick<Ended, "kind" | "code">): boolean => kind !== "halted" || code !== 0;
 
 /** @throws ConunError `ARGUMENT_INVALID` */
-export function requireTolerance(tolerance: number | undefined): void {
+export function requireComparison({
+  tolerance,
+  compareIgnore = "",
+}: Pick<CheckOptions, "tolerance" | "compareIgnore">): void {
+  if (typeof compareIgnore !== "string" || FILE_PATTERNS.parse(compareIgnore) === undefined) {
+    throw failure("ARGUMENT_INVALID", `compareIgnore: give a string of ${FILE_PATTERNS.expected}.`);
+  }
   if (tolerance === undefined || (tolerance >= 0 && tolerance < 1)) return;
   throw failure("ARGUMENT_INVALID", `tolerance: ${tolerance} is not a number from 0 to below 1.`);
 }
@@ -33,18 +42,28 @@ export function requireTolerance(tolerance: number | undefined): void {
 export const areIdentical = (a: TaskResult, b: TaskResult): boolean =>
   a.kind === b.kind && a.code === b.code && a.steps === b.steps && equalBytes(a.output, b.output);
 
-/** Whether standard output and all files agree. */
-export function outputsAgree(a: Uint8Array, b: Uint8Array, tolerance: number): boolean {
-  if (equalBytes(a, b)) return true;
-  const [one, other] = [splitOutput(a), splitOutput(b)];
-  if (one.files.size !== other.files.size || one.folders.join("\0") !== other.folders.join("\0")) return false;
-  return (
-    stdoutsAgree(one.stdout, other.stdout, tolerance) &&
-    [...one.files].every(([name, bytes]) => {
-      const theirs = other.files.get(name);
-      return theirs !== undefined && filesAgree(bytes, theirs, tolerance);
-    })
-  );
+/** In a list of differences, standard output. No file has this path. */
+export const STDOUT = "";
+
+/** Whether standard output and all files agree. @param ignored As the option `compareIgnore`. */
+export const outputsAgree = (a: Uint8Array, b: Uint8Array, tolerance: number, ignored = ""): boolean =>
+  differencesOf(a, b, tolerance, ignored).next().done === true;
+
+/** {@link STDOUT} if that differs, and the paths of the files and empty folders that differ or that only one output has. */
+export function* differencesOf(a: Uint8Array, b: Uint8Array, tolerance: number, ignored: string): Generator<string> {
+  if (equalBytes(a, b)) return;
+  const one = splitOutput(a);
+  const other = splitOutput(b);
+  if (!stdoutsAgree(one.stdout, other.stdout, tolerance)) yield STDOUT;
+  for (const path of new Set([...one.files.keys(), ...other.files.keys()])) {
+    if (isIgnored(ignored, path)) continue;
+    const own = one.files.get(path);
+    const theirs = other.files.get(path);
+    if (own === undefined || theirs === undefined || !filesAgree(own, theirs, tolerance)) yield path;
+  }
+  const unmatched = new Set(one.folders);
+  for (const path of other.folders) if (!unmatched.delete(path)) unmatched.add(path);
+  yield* [...unmatched].filter((path) => !isIgnored(ignored, path));
 }
 
 function stdoutsAgree(a: Uint8Array, b: Uint8Array, tolerance: number): boolean {

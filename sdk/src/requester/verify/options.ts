@@ -19,6 +19,11 @@ export interface CheckOptions {
    * checked with before, or 0.0001.
    */
   readonly tolerance?: number | undefined;
+  /**
+   * Containers: files in /out that the built-in comparison leaves out, and that are therefore unchecked, such as
+   * `"*.log,times.txt"`. By default what the job was checked with before.
+   */
+  readonly compareIgnore?: string | undefined;
   /** Containers: whether two successful runs of a task agree, in place of the built-in comparison. */
   readonly compare?: ((a: TaskResult, b: TaskResult, task: number) => boolean | Promise<boolean>) | undefined;
   /** Containers: seconds for which a check waits for a member to claim it; 300. Tasks that are redone wait 12 times as long. */

@@ -20,9 +20,13 @@ type Output = Pick<TaskResult, "output">;
 type Parts = ReturnType<typeof splitOutput>;
 
 /** Keeps the comparison that was asked for, if any, for later commands about the same job. */
-export async function rememberComparison(jobId: string, { tolerance, compare }: CompareOptions): Promise<void> {
-  if ((tolerance ?? compare) === undefined) return;
-  await updateRecord(jobId, { comparison: { tolerance, compare: compare && resolve(compare) } });
+export async function rememberComparison(jobId: string, options: CompareOptions): Promise<void> {
+  const { tolerance, compare, compareIgnore } = options;
+  if (compare !== undefined) return updateRecord(jobId, { comparison: { compare: resolve(compare) } });
+  if ((tolerance ?? compareIgnore) === undefined) return;
+  await updateRecord(jobId, ({ comparison: before }) => ({
+    comparison: { tolerance: tolerance ?? before?.tolerance, compareIgnore: compareIgnore ?? before?.compareIgnore },
+  }));
 }
 
 /** How a job's spot checks compare results: as the options say, or else as an earlier command was told. */
@@ -30,10 +34,10 @@ export async function comparisonOf(
   jobId: string,
   options: CompareOptions,
   signal: AbortSignal,
-): Promise<Pick<CheckOptions, "tolerance" | "compare">> {
+): Promise<Pick<CheckOptions, keyof CompareOptions>> {
   await rememberComparison(jobId, options);
-  const { tolerance, compare } = (await readRecord(jobId)).comparison ?? {};
-  return { tolerance, compare: compare === undefined ? undefined : await comparerOf(compare, signal) };
+  const { compare, ...builtIn } = (await readRecord(jobId)).comparison ?? {};
+  return { ...builtIn, compare: compare === undefined ? undefined : await comparerOf(compare, signal) };
 }
 
 /**

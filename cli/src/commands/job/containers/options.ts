@@ -6,7 +6,7 @@ export interface ContainerOptions extends JobRequest {
   readonly command?: readonly string[] | undefined;
 }
 
-export type CompareOptions = Pick<JobRequest, "tolerance" | "compare">;
+export type CompareOptions = Pick<JobRequest, "tolerance" | "compare" | "compareIgnore">;
 
 /**
  * Lets `--image PATH -- COMMAND` take the place of a command's program argument. Without `--image`, `--` only ends the

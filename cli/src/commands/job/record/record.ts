@@ -64,7 +64,7 @@ const schema = z
       digests: strings,
     }),
     budget: z.string().regex(/^\d+$/),
-    comparison: z.object({ tolerance: z.number(), compare: z.string() }).partial(),
+    comparison: z.object({ tolerance: z.number(), compare: z.string(), compareIgnore: z.string() }).partial(),
     evidence: z.string(),
     dishonest: strings,
     backups: z.array(z.int()),

@@ -182,6 +182,7 @@ function checkOf({ check = {} }: ResultsOptions): ResultsOptions["check"] {
       run: check.run,
       onWrong: check.onWrong,
       onRecompute: check.onRecompute,
+      compareIgnore: check.compareIgnore,
       ...{ tolerance: check.tolerance, compare: check.compare, patience: check.patience, post: check.post },
       ...{ maxFeePerGas: check.maxFeePerGas, onPosted: check.onPosted, onVerdict: check.onVerdict },
     }

@@ -1,0 +1,42 @@
+import { plainLine } from "../../logs/lines.ts";
+import type { TaskResult } from "../track/outputs.ts";
+import { differencesOf, hasFailed, STDOUT } from "../verify/compare.ts";
+import type { Comparison } from "./record.ts";
+
+const NAMED = 3;
+const MAX_NAME = 120;
+
+type Compared = Pick<TaskResult, "index" | "kind" | "code" | "trap" | "output">;
+
+/** Where two runs of a task differ. */
+export interface Difference {
+  /** One sentence. */
+  readonly text: string;
+  /** Whether leaving files out of the comparison would remove it. */
+  readonly isInFiles: boolean;
+}
+
+const endingOf = ({ kind, code, trap }: Compared): string => (kind === "halted" ? `exit code ${code}` : `trap ${trap}`);
+
+/** A worker has chosen the path. */
+const nameOf = (path: string): string =>
+  path === STDOUT ? "standard output" : JSON.stringify(`/out/${plainLine(path.slice(0, MAX_NAME))}`);
+
+/** With a custom comparison, it names what is not byte for byte the same. */
+export function differenceOf(
+  [a, b]: readonly [Compared, Compared],
+  comparison: Comparison,
+  ignored: string,
+): Difference | undefined {
+  if ((hasFailed(a) || hasFailed(b)) && endingOf(a) !== endingOf(b)) {
+    const text = `One run of task ${a.index} ended with ${endingOf(a)}, and another with ${endingOf(b)}.`;
+    return { text, isInFiles: false };
+  }
+  const paths = [...differencesOf(a.output, b.output, comparison === "custom" ? 0 : comparison, ignored)];
+  if (paths.length === 0) return undefined;
+  const more = paths.length > NAMED ? ` and ${paths.length - NAMED} more` : "";
+  return {
+    text: `The runs of task ${a.index} differ in ${paths.slice(0, NAMED).map(nameOf).join(", ")}${more}.`,
+    isInFiles: comparison !== "custom" && !paths.includes(STDOUT),
+  };
+}
