@@ -2,11 +2,13 @@
 
 import contextlib
 import io
+import itertools
 import logging
 import os
 import re
 import sys
 import time
+import traceback
 import unittest
 import warnings
 
@@ -36,6 +38,27 @@ class PoolResults(unittest.TestCase):
         large, crashed = conun.map(fail, [False, True], max_output=1, return_exceptions=True, **NATIVE)
         self.assertIn("raise max_output=", str(large))
         self.assertIn("last words", crashed.__notes__[0])
+
+    def test_logs_are_live_and_a_traceback_shows_once(self):
+        def talk(seconds):
+            os.write(2, b"library\n")
+            logging.warning("record")
+            time.sleep(seconds)
+            raise ValueError("the cause")
+
+        failed = conun.map(talk, [0], return_exceptions=True, compare_ignore=["*.log"], **NATIVE)
+        report = "".join(traceback.format_exception(*failed, chain=False))
+        self.assertEqual((self.shown.getvalue() + report).count("ValueError: the cause"), 1)
+        *lines, end = (one for one in failed.logs(0) if one["purpose"] == "task")
+        self.assertEqual([one["text"] for one in lines].count("library"), 1)
+        self.assertEqual((lines[-1]["text"], end["exitCode"]), ("ValueError: the cause", 1))
+        self.assertRaisesRegex(conun.ConunError, "not one of 1", list, failed.logs(1))
+
+        endless = conun.map(talk, [9999], private=True, **NATIVE)
+        endless.detach()
+        self.addCleanup(endless.cancel, now=True)
+        texts = [one["text"] for one in itertools.islice(endless.logs(follow=True), 2)]
+        self.assertCountEqual(texts, ["library", "WARNING:root:record"])
 
     def test_each_task_of_a_kept_process_has_its_own_messages(self):
         def talk(number):

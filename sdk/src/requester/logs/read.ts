@@ -1,11 +1,13 @@
 /** Reads or follows the logs of a job. Loaded on demand. */
 import { sleep } from "../../abort.ts";
+import type { Client } from "../../client/client.ts";
 import { blockAt } from "../../client/head.ts";
 import { chainTime } from "../../client/time.ts";
 import { ConunError } from "../../errors/error.ts";
 import { failure } from "../../errors/failure.ts";
 import type { Address } from "../../protocol/primitives.ts";
 import type { JobState } from "../../protocol/state.ts";
+import { readNames } from "../../status/names.ts";
 import { type Backup, planBackups } from "../pools/backup-plan.ts";
 import { holdersIn, watchOffline } from "../track/liveness.ts";
 import { isDone, isOver } from "../track/progress.ts";
@@ -38,7 +40,7 @@ export async function* readLogs(
   const signal = AbortSignal.any([left.signal, ...(options.signal === undefined ? [] : [options.signal])]);
   try {
     const family = await JobFamily.of(job, access, { ...options, signal });
-    const reader = new FamilyReader(family, signal);
+    const reader = new FamilyReader(job.client, family, signal);
     yield* reader.read(true);
     if (options.follow === true) yield* reader.follow();
     for (let polls = 0; polls < LAST_POLLS.most && (await reader.expectsEnds()); polls++) {
@@ -60,11 +62,13 @@ function isActive(state: JobState, backups: Backup[] | undefined, offline: Reado
 }
 
 class FamilyReader {
+  readonly #client: Client;
   readonly #family: JobFamily;
   readonly #signal: AbortSignal;
   readonly #offline = new Map<LogSource, ReturnType<typeof watchOffline>>();
 
-  constructor(family: JobFamily, signal: AbortSignal) {
+  constructor(client: Client, family: JobFamily, signal: AbortSignal) {
+    this.#client = client;
     this.#family = family;
     this.#signal = signal;
   }
@@ -96,24 +100,24 @@ class FamilyReader {
 
   /** Whether the logs of recent results may still be on their way. */
   async expectsEnds(): Promise<boolean> {
-    for (const { lacksEnds, parts, state } of this.#family.sources) {
+    for (const { lacksEnds, state } of this.#family.sources) {
       const revealed = state?.timeline.findLast(({ name }) => name === "ResultRevealed");
       if (!lacksEnds || revealed === undefined) continue;
-      const { client } = parts.job;
-      const block = await blockAt(client, revealed.log.blockNumber);
-      if ((await chainTime(client)) - (block?.timestamp ?? 0) < RECENT_SECONDS) return true;
+      const block = await blockAt(this.#client, revealed.log.blockNumber);
+      if ((await chainTime(this.#client)) - (block?.timestamp ?? 0) < RECENT_SECONDS) return true;
     }
     return false;
   }
 
   async #isActive(): Promise<boolean> {
+    const now = await chainTime(this.#client, this.#signal);
+    const names = await readNames(this.#client, this.#signal);
     for (const source of this.#family.sources) {
       const { parts, state } = source;
       if (state === undefined) return true;
       const offlineIn = this.#offline.get(source) ?? watchOffline(parts.job, this.#signal);
       this.#offline.set(source, offlineIn);
-      const now = await chainTime(parts.job.client);
-      if (isActive(state, this.#family.backupsOf(source), offlineIn(state), now)) return true;
+      if (isActive(names.withStop(state), this.#family.backupsOf(source), offlineIn(state), now)) return true;
     }
     return false;
   }

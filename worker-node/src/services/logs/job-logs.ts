@@ -28,7 +28,7 @@ export class JobLogs {
   }
 
   get isRunning(): boolean {
-    return this.#runs.keys().some(({ hasEnded }) => !hasEnded);
+    return [...this.#runs.keys()].some(({ hasEnded }) => !hasEnded);
   }
 
   begin(task: number, claimOf: ClaimOf): RunLog {

@@ -1,11 +1,11 @@
 import type { LogEntry } from "@conun/sdk";
+import { type Names, readNames } from "@conun/sdk/internal/status";
 import { connect } from "../../../connect.ts";
 import type { Context } from "../../../globals.ts";
 import { type Output, toJson } from "../../../output/output.ts";
 import { attachJob, shortId } from "../job-id.ts";
 import { privateReader } from "../private-reader.ts";
 import { readRecord } from "../record/record.ts";
-import { machineNames } from "./runs.ts";
 import { endText, labelOf } from "./text.ts";
 
 /** `conun job logs JOB [TASK]`: what the tasks of a container job write to standard error, and how each ended. */
@@ -21,7 +21,7 @@ export async function logsCommand(
   await using unlocked = await privateReader(context, conun, found);
   const job = unlocked === undefined ? found : await attachJob(context, unlocked, found.id);
   const { retries } = await readRecord(job.id);
-  const print = out.format === "json" ? jsonPrinter(out) : textPrinter(out, task, await machineNames(job, signal));
+  const print = out.format === "json" ? jsonPrinter(out) : textPrinter(out, task, await readNames(job.client, signal));
   let isEmpty = true;
   // As in `conun job logs JOB -f | head`.
   let isUnread = false;
@@ -47,11 +47,11 @@ function jsonPrinter(out: Output): Printer {
 }
 
 /** Only the tasks' own text goes to standard output. */
-function textPrinter(out: Output, task: number | undefined, machines: ReadonlyMap<string, string>): Printer {
+function textPrinter(out: Output, task: number | undefined, names: Names): Printer {
   const partials = new Map<string, string>();
   return async (entry) => {
     const label = labelOf(entry);
-    if (entry.kind === "end") return out.note(`task ${label} ${endText(entry, machines)}`);
+    if (entry.kind === "end") return out.note(`task ${label} ${endText(entry, names)}`);
     if (entry.kind === "gap") return out.note(`task ${label}: ${entry.bytes.toLocaleString("en")} bytes are left out`);
     const wasShown = partials.get(label) === entry.text;
     if (entry.isPartial) partials.set(label, entry.text);

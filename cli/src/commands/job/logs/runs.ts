@@ -1,14 +1,8 @@
 import { ConunError, type Job } from "@conun/sdk";
-import { getDirectory } from "@conun/sdk/internal/pools";
+import { readNames } from "@conun/sdk/internal/status";
 import type { Row } from "../../../output/output.ts";
 import { readRecord } from "../record/record.ts";
 import { endText, type LogEnd } from "./text.ts";
-
-/** Names by operator, in lower case. Only a closed network has them. */
-export async function machineNames({ client }: Job, signal: AbortSignal): Promise<Map<string, string>> {
-  const { machines = [], formerMachines = [] } = (await getDirectory(client, { signal }).catch(() => undefined)) ?? {};
-  return new Map([...formerMachines, ...machines].map(({ operator, name }) => [operator, name]));
-}
 
 /** How the runs of a task have ended. There are none if its logs cannot be read. */
 export async function finishedRuns(
@@ -25,6 +19,7 @@ export async function finishedRuns(
   } catch (error) {
     if (signal.aborted || !(error instanceof ConunError)) throw error;
   }
-  const machines = runs.length === 0 ? new Map() : await machineNames(job, signal);
-  return { runs, rows: runs.map((run) => [run.purpose === "task" ? "run" : run.purpose, endText(run, machines)]) };
+  if (runs.length === 0) return { runs, rows: [] };
+  const names = await readNames(job.client, signal);
+  return { runs, rows: runs.map((run) => [run.purpose === "task" ? "run" : run.purpose, endText(run, names)]) };
 }

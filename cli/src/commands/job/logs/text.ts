@@ -1,5 +1,6 @@
 import { duration } from "@conun/cli-kit";
 import type { LogEntry } from "@conun/sdk";
+import type { Names } from "@conun/sdk/internal/status";
 import { mibText } from "../../../output/output.ts";
 
 export type LogEnd = Extract<LogEntry, { kind: "end" }>;
@@ -17,10 +18,9 @@ function outcomeText({ exitCode, exceeded }: LogEnd): string {
 const secondsText = (seconds: number): string =>
   seconds < 1000 ? `${Number(seconds.toPrecision(3))} s` : duration(seconds);
 
-/** @param machines Names by operator, in lower case. */
-export function endText(end: LogEnd, machines: ReadonlyMap<string, string>): string {
+export function endText(end: LogEnd, names: Names): string {
   const { operator, seconds, peakMemoryBytes } = end;
   const time = seconds === undefined ? "" : ` after ${secondsText(seconds)}`;
   const memory = peakMemoryBytes === undefined ? "" : `, peak memory ${mibText(peakMemoryBytes)}`;
-  return `${outcomeText(end)}${time}${memory}, on ${machines.get(operator.toLowerCase()) ?? operator.slice(0, 10)}`;
+  return `${outcomeText(end)}${time}${memory}, on ${names.label(operator)}`;
 }

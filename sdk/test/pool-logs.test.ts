@@ -1,0 +1,116 @@
+import { parseInputRegion } from "@conun/vm";
+import { expect } from "chai";
+import { Wallet } from "ethers";
+import { until } from "../../test/lib/until.ts";
+import { encodePiece } from "../src/logs/chunk.ts";
+import { fetchLogPage, sendLogs } from "../src/logs/http.ts";
+import { isPrivate, PrivateJob } from "../src/private/index.ts";
+import { LogFeed } from "../src/requester/logs/feed.ts";
+import { CONTAINER_LIMITS } from "../src/runtimes/container-result.ts";
+import { createStorageService } from "../src/storage/index.ts";
+import { outputWith } from "./support/outputs.ts";
+import { encode, honest, poolScene, refusal } from "./support/pool-scene.ts";
+import { containerProgram, printed } from "./support/scripted-pool.ts";
+
+describe("the logs of a pool's job", function () {
+  this.timeout(60_000);
+  const relay = () => ({ rpc: scene.bench.anvil.url, deployment: scene.bench.deployment });
+  const scene = poolScene({ relay });
+  const { post, run, readAnew } = scene;
+
+  /** Uploads a whole run of a task as a worker that names its claim of a batch. */
+  async function write(job, operator, { task, batch = task, text, hint = job.hint, signer = operator.signer }) {
+    const cipher = isPrivate(job.spec) ? await PrivateJob.open(operator, job.spec, await job.manifest()) : undefined;
+    const data = await encodePiece(task, { offset: 0, bytes: encode(text), end: { exitCode: 0, seconds: 1 } }, cipher);
+    const claim = { chainId: operator.chainId, market: operator.deployment.market, batch, slot: 0 };
+    const chunks = [{ task, run: "0".repeat(16), index: 0, isEnd: true, data }];
+    await sendLogs({ id: job.id, hint }, { claim, chunks }, signer);
+  }
+
+  /** Has the holder of each task of each job log its input, which is the original task's number plus one. */
+  async function logInputs() {
+    for (const { id } of scene.lab.jobs) {
+      const job = await scene.conun.attach(id);
+      for (const { batch, firstTask, count, assignments } of (await job.state()).batches.values()) {
+        const { operator } = scene.workers.find((one) => one.operator.address === assignments[0].operator);
+        for (const { index, region } of await (await job.inputs()).tasks(
+          Number(firstTask),
+          Number(firstTask) + count,
+        )) {
+          const text = `input ${Buffer.from(parseInputRegion(region).stdin)}`;
+          await write(job, operator, { task: index, batch: Number(batch), text });
+        }
+      }
+    }
+  }
+  const linesOf = async (job, options) =>
+    (await Array.fromAsync(job.logs(options)))
+      .filter(({ kind }) => kind === "line")
+      .map(({ task, purpose, text }) => `${task} ${purpose}: ${text}`);
+
+  it("has a private job's checks under their tasks, for its requester alone", async () => {
+    const program = await containerProgram(scene.bench, {}, `0x${"1".repeat(64)}`);
+    const job = await post([honest, honest], 2, { private: true, program });
+    await run(job);
+    await logInputs();
+    const second = ["1 task: input 2", "1 check: input 2"];
+    expect(await linesOf(job)).to.have.members(["0 task: input 1", "0 check: input 1", ...second]);
+    expect(await linesOf(job, { task: 1, follow: true })).to.eql(second);
+    const { chunks } = await fetchLogPage(scene.bench.storage.url, job.id, { after: 0 });
+    expect(chunks.map(({ data }) => /input|seconds/.test(atob(data)))).to.eql([false, false]);
+    const stranger = await scene.bench.conun(1, { deployment: scene.bench.deployment });
+    expect((await refusal(linesOf(await stranger.attach(job.id)))).code).to.equal("JOB_PRIVATE");
+  });
+
+  it("takes a task's log only from its holder, and reads all services that are up", async () => {
+    const job = await post([honest, honest], 2);
+    await run(job, { check: { share: 0 } });
+    const [first, second] = scene.workers.map(({ operator }) => operator);
+    const { errors } = await refusal(write(job, first, { task: 0, text: "forged", signer: Wallet.createRandom() }));
+    expect(errors[0].code).to.equal("STORAGE_DENIED");
+    await write(job, second, { task: 0, batch: 1, text: "forged" });
+    await logInputs();
+    expect(await linesOf(job)).to.eql(["0 task: input 1", "1 task: input 2"]);
+
+    await using stack = new AsyncDisposableStack();
+    const services = [{ relay }, { relay }, {}, { relay }].map((options) =>
+      stack.adopt(createStorageService({ dataDir: null, ...options }), (one) => one.stop()),
+    );
+    for (const service of services) await service.start();
+    const hintOf = (...some) => [job.hint.split(" ")[0], ...some.map(({ url }) => url)].join(" ");
+    const feedOf = (hint) => new LogFeed({ id: job.id, hint }, { onlyEnds: false });
+    const feed = feedOf(hintOf(...services));
+    await services[3].stop();
+    await write(job, first, { task: 0, text: "a", hint: hintOf(services[0]) });
+    await write(job, second, { task: 1, text: "b", hint: hintOf(services[2], services[1]) });
+    const { signal } = new AbortController();
+    const read = [];
+    await until("both are read", async () => read.push(...(await feed.read(signal))) === 2);
+    expect(read.map(({ task }) => task)).to.have.members([0, 1]);
+    expect((await refusal(feedOf(hintOf(services[2])).read(signal))).message).to.contain("keeps no logs");
+  });
+
+  it("has a trial and a repost under their tasks", async () => {
+    const late = { ...printed("", 60), kind: "trapped", code: CONTAINER_LIMITS.time.code };
+    const slow = { run: (stdin, { spec }) => (stdin === "20" && spec.taskCount > 1n ? late : honest.run(stdin)) };
+    const job = await post([slow], 33);
+    await job.gather();
+    await logInputs();
+    expect(await linesOf(job)).to.include.members(["32 trial: input 33", "19 retry: input 20"]);
+    expect(await linesOf(job, { task: 19 })).to.eql(["19 task: input 20", "19 retry: input 20"]);
+  });
+
+  it("names a log file that fails the spot checks, and passes them without it, also for later readers", async () => {
+    const timed = {
+      run: async (stdin) => ({ ...printed(""), output: await outputWith(stdin, { "run.log": crypto.randomUUID() }) }),
+    };
+    const failed = await post([timed, timed], 1);
+    expect((await run(failed)).verdict.message).to.match(/differ in "\/out\/run.log"\..*--compare-ignore/);
+    expect((await run(failed, { check: { compareIgnore: "*.log" } })).verdict.outcome).to.equal("passed");
+    await scene.lab.stop();
+
+    const job = await post([timed, timed], 1, { compareIgnore: "*.log" });
+    expect((await run(job)).verdict.message).to.match(/confirmed 1 result.*\*\.log were not compared/);
+    expect((await readAnew(job)).map(({ check }) => check)).to.eql(["sampled"]);
+  });
+});
