@@ -1,7 +1,8 @@
 // What the other packages of this repository share with this one. Not for users: it can change in any release.
-export { tlsIdentityOf } from "./tls/identity.ts";
-export { movedWarning } from "./tls/moved.ts";
+
 export { directoriesFor } from "./access/administration.ts";
 export { askOwnStatus } from "./health/survey.ts";
 export { actAsFolder } from "./member/client.ts";
 export { requirePorts } from "./member/ports.ts";
+export { tlsIdentityOf } from "./tls/identity.ts";
+export { movedWarning } from "./tls/moved.ts";

@@ -62,12 +62,23 @@ describeWithEngines("a lab's default network and pool", () => {
     expect(await outputOf(await pythonWithRequirements(), ["-B", script], variables)).to.equal("3");
   });
 
+  it("stay after a login that is refused", async () => {
+    expect(await laptop.refused("conun login", { input: "hello" })).to.contain("not an invitation");
+    await laptop.refused("conun login", { input: await lab.invite("servers --machines 1") });
+    expect((await laptop.run("conun network usage")).out)
+      .to.contain("student")
+      .and.not.contain("servers");
+  });
+
   it("apply to the SDK", async () => {
     const script = `import { Conun } from "${at("sdk/src/node/index.ts")}";
       await using conun = await Conun.connect();
       const job = await conun.map("${at("examples/primes/primes.wasm")}", ["1000"], { private: true });
-      for await (const result of job.results()) console.log(result.text());`;
-    expect(await outputOf(process.execPath, ["--conditions=conun-source", write("mine.mjs", script)])).to.equal("168");
+      for await (const result of job.results()) console.log(result.text().trim());
+      console.log(Math.round((job.spec.postingDeadline - Date.now() / 1000) / 86400), "days");`;
+    expect(await outputOf(process.execPath, ["--conditions=conun-source", write("mine.mjs", script)])).to.equal(
+      "168\n7 days",
+    );
   });
 
   it("apply to a pipeline's steps", async () => {

@@ -46,7 +46,7 @@ describeWithEngines("a lab that follows its page of the manual", () => {
     const job = await countBytes(laptop);
     expect(job).to.contain("for pool lab").and.contain("trust in pool lab");
     const shown = [lab.validator.out, joined, login.log, login.out, job].join("\n");
-    expect(shown).not.to.match(/\b(wallet|gas|stake|password|pool 1|0x[\da-f]{40})\b/i);
+    expect(shown).not.to.match(/\b(wallet|gas|stake|password|USD|pool 1|0x[\da-f]{40})\b/i);
   });
 
   it("serves the administrator on the server without an invitation, and can be started again", async () => {
@@ -57,7 +57,7 @@ describeWithEngines("a lab that follows its page of the manual", () => {
     expect(usage.out).to.match(/admin +active +1 .*desktops +active, for 10 machines.*student +active +1 /s);
   });
 
-  it("keeps a user's key and login, and knows the pool by its name", async () => {
+  it("keeps a user's key, and knows the pool by its name", async () => {
     const key = () => readFileSync(join(laptop.env.CONUN_CONFIG_DIR, "wallet.json"), "utf8");
     const before = key();
     await laptop.run(LOGIN, { input: forStudent });

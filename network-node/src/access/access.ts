@@ -163,6 +163,7 @@ export class Access {
         jobs: Number(totalOf(user, "jobs", period)),
         ...{ uploadedBytes: bytes, storageQuota: storage, outputBytes, outputQuota: outputs, stake },
         ...(user.machines !== undefined && { machines: user.machines }),
+        ...(user.isAdministrator && { isAdministrator: true as const }),
         time: this.time.totalOf(name, period),
       };
     });

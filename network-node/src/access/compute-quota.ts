@@ -1,6 +1,6 @@
 import { payAddressesOf, X402_ADDRESSES } from "@conun/contracts";
 import { type Address, type Client, CON, formatCon, getBalance } from "@conun/sdk";
-import { min } from "@conun/sdk/internal";
+import { MAX_MACHINES, min } from "@conun/sdk/internal";
 import { JOIN_METHOD, MACHINE_GAS_CON } from "@conun/sdk/internal/pools";
 import { ALLOWANCE_METHOD, type AllowanceGrant } from "@conun/sdk/protocol";
 import { keccak256, Transaction, toQuantity } from "ethers";
@@ -13,7 +13,7 @@ import { totalOf, type User } from "./ledger.ts";
 import { joinMachine } from "./machine-join.ts";
 import { periodOf, renewalText } from "./periods.ts";
 import { MARKET, marketsOf } from "./read-ledger.ts";
-import { type AccessRecord, MAX_MACHINES, PEER_ID, sendRecord } from "./records.ts";
+import { type AccessRecord, PEER_ID, sendRecord } from "./records.ts";
 
 /** Wei for gas and challenge bonds: in one grant, in one period, and with the stake of a worker or of a machine. */
 const GAS = { grant: CON, period: 10n * CON, worker: 2n * CON, machine: BigInt(MACHINE_GAS_CON + 2) * CON } as const;

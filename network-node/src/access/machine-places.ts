@@ -1,5 +1,5 @@
+import { MAX_MACHINES } from "@conun/sdk/internal";
 import type { Ledger, Machine } from "./ledger.ts";
-import { MAX_MACHINES } from "./records.ts";
 
 type Known = Pick<Ledger["state"], "hashes" | "machines">;
 

@@ -2,6 +2,7 @@
 // calldata of a call to the token, which ignores it. The call's event makes the record easy to find.
 import { createHash } from "node:crypto";
 import type { Address, Client, Hex, TxReceipt } from "@conun/sdk";
+import { MAX_MACHINES } from "@conun/sdk/internal";
 import { MACHINE_NAME } from "@conun/sdk/internal/pools";
 import { concat, dataSlice, getAddress, hexlify, Interface, id, toUtf8Bytes, toUtf8String } from "ethers";
 import { z } from "zod";
@@ -22,8 +23,6 @@ const CALL_LENGTH = 2 + 2 * (4 + 64);
 /** Any script and spaces, but no control characters. */
 export const USER_NAME: RegExp = /^(?!\s)[^\p{C}\p{Zl}\p{Zp}]{1,64}(?<!\s)$/u;
 export const PEER_ID: RegExp = /^[\da-f]{40}$/;
-/** The most members that a pool can have. */
-export const MAX_MACHINES = 256;
 
 const account = z.string().regex(/^0x[\da-f]{40}$/);
 const name = z.string().regex(USER_NAME);

@@ -20,7 +20,7 @@ def require_network_pool(option: str, flags: list[str]) -> None:
     try:
         listed = ask("list", *choice, group="pool")
     except ConunError as error:
-        if error.code in ("INVITATION_REFUSED", "NETWORK_UNREACHABLE", "NETWORK_CHANGED"):
+        if error.code in ("INVITATION_REFUSED", "NETWORK_UNREACHABLE", "NETWORK_CHANGED", "CHAIN_UNAVAILABLE"):
             raise
         raise refusal from error
     if listed.get("default") is None:

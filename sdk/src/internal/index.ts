@@ -2,6 +2,7 @@
 // Everything here also runs in browsers; what needs Node is in node.ts.
 export { abortable, LONGEST_TIMER_MS, sleep } from "../abort.ts";
 export { usableWith } from "../access/invitations.ts";
+export { MAX_MACHINES } from "../access/limits.ts";
 export { fetchWithPin, isClearText, pinOf, pinPath } from "../access/pin.ts";
 export { bareAddress, clientNetwork } from "../client-network.ts";
 export { basicAuthorization, fetchWithCredentials, withoutCredentials } from "../credentials.ts";

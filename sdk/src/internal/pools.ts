@@ -9,6 +9,8 @@ export {
   fetchDirectory,
   getDirectory,
 } from "../access/directory.ts";
+export { joinAsMachine, joinStatement, MACHINE_GAS_CON, MACHINE_NAME } from "../access/machines.ts";
+export { JOIN_METHOD } from "../access/methods.ts";
 export { isStoppedByAdministrator } from "../access/stopped-jobs.ts";
 export { encodePiece, type LogChunk, type LogCipher, type LogPiece, type TaskEnd, taskEndOf } from "../logs/chunk.ts";
 export {
@@ -21,11 +23,9 @@ export {
   sendLogs,
   signerOfLogs,
 } from "../logs/http.ts";
+export { getNetworkPool } from "../pools/network-pool.ts";
 export { childrenOf } from "../requester/children/find.ts";
 export { tasksHeldAfterStop } from "../requester/children/stop.ts";
-export { joinAsMachine, joinStatement, MACHINE_GAS_CON, MACHINE_NAME } from "../access/machines.ts";
-export { JOIN_METHOD } from "../access/methods.ts";
-export { getNetworkPool, type PoolNames, poolNamesOf } from "../pools/network-pool.ts";
 export { formerManagerOf } from "../requester/plan/pool-identity.ts";
 export { type Metering, mayBePublicContainer, meteringOf } from "../runtimes/metering.ts";
 export { fetchLiveness, sendHeartbeat } from "../storage/http/heartbeats.ts";

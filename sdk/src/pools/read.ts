@@ -47,7 +47,7 @@ async function readPools(client: Client, first: number, count: number, options: 
 
 /** A closed network's own pool. Its reader is loaded on demand. */
 export const networkPoolOf: typeof getNetworkPool = async (client, signal) =>
-  (await import("./network-pool.ts")).getNetworkPool(client, signal);
+  client.deployment.members && (await import("./network-pool.ts")).getNetworkPool(client, signal);
 
 /** The number of a pool. A name is one of the manager's pools, or else the network's own; a plain number is not looked up. */
 export async function poolId(client: Client, parameters: PoolParameters): Promise<number> {

@@ -65,6 +65,8 @@ export interface UserUsage {
   readonly stake: string | null;
   /** For an invitation for machines: how many it admits. */
   readonly machines?: number | undefined;
+  /** For the user that `conun network start --closed` has created. */
+  readonly isAdministrator?: true;
   /** How long its finished tasks ran. Undefined from an older validator, and from one that is still counting. */
   readonly time?:
     | {

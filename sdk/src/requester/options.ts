@@ -46,7 +46,7 @@ export interface PriceOptions {
 
 /** Seconds that a stage may take. */
 export interface TimeoutOptions {
-  /** From posting until nothing is claimed any more; a day. */
+  /** From posting until nothing is claimed any more; a day, or a week on a network with its own pool. */
   readonly match?: number | undefined;
   /** From a claim to its commitment; by what was measured, five minutes at least. */
   readonly execute?: number | undefined;

@@ -46,6 +46,11 @@ export class Names {
     return this.machine(operator) ?? operator.slice(0, 10);
   }
 
+  /** The name of the network's pool, or another pool's number: what commands accept from every user. */
+  pool(id: number): string {
+    return this.directory?.pool?.id === id ? plainLine(this.directory.pool.name, MAX_NAME) : String(id);
+  }
+
   /** A pool's member by its machines, or else by its address. */
   member(owner: Address): string {
     const machines = this.#machines.filter((one) => sameAddress(one.owner, owner));

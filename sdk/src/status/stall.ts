@@ -16,7 +16,9 @@ export function waitingAdvice({ jobId, spec }: Job, reasons: readonly WaitingRea
   return [
     has("budget") && `\`conun job fund ${jobId} AMOUNT\` adds to the budget.`,
     (has("no-report") || has("declined")) && "`conun-worker why` on a machine says more.",
-    pool !== 0 && (has("not-allowed") || has("no-report")) && `A machine's owner allows containers with \`${allow}\`.`,
+    pool !== 0 &&
+      (has("not-allowed") || has("no-report")) &&
+      `A machine's owner allows containers with \`${allow}\`, or in a lab with \`--invited\`.`,
   ].filter((sentence) => sentence !== false);
 }
 

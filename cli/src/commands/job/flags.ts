@@ -44,7 +44,7 @@ const HELP: Record<FieldName, readonly [description: string, placeholder?: strin
     "keep the money of long tasks under your own key, and give the storage service none; they then advance only while this command or `job get` runs",
   ],
   checkpoints: ["run each task in one piece, of at most 2^40 steps, even if it is long and there is a --budget"],
-  matchTimeout: ["time after which workers can no longer claim batches (default: one day)", "seconds"],
+  matchTimeout: ["time after which workers can no longer claim batches (default: one day; a week in a lab)", "seconds"],
   executeTimeout: ["time allowed from a claim to its result (default: based on measurement)", "seconds"],
   key: ["idempotency key: the same key never posts twice", "text"],
   name: ["name of the job", "text"],

@@ -1,5 +1,5 @@
-import { poolNamesOf } from "@conun/sdk/internal/pools";
 import { type Job, sameAddress } from "@conun/sdk";
+import { readNames } from "@conun/sdk/internal/status";
 import type { Conun } from "@conun/sdk/node";
 import { decodeExtension } from "@conun/sdk/protocol";
 import type { Context } from "../../globals.ts";
@@ -14,7 +14,7 @@ export async function streamJob(given: Context, conun: Conun, job: Job, options:
   using reader = watchReader();
   const context = { ...given, signal: AbortSignal.any([given.signal, reader.gone]) };
   const { imports = [] } = await readRecord(job.id);
-  const guarantee = guaranteeText(await job.guarantee(context), job.spec, await poolNamesOf(job.client));
+  const guarantee = guaranteeText(await job.guarantee(context), job.spec, await readNames(job.client, context.signal));
   const { pool } = decodeExtension(job.spec);
   const own = conun.address ?? (await ownAddress(context).catch(() => undefined));
   const ours = sameAddress(own, job.spec.requester);

@@ -1,4 +1,3 @@
-import { poolNamesOf } from "@conun/sdk/internal/pools";
 import { describeSource, roughCon, withoutCursor } from "@conun/cli-kit";
 import type { Address, Conun, Guarantee } from "@conun/sdk";
 import { address, type PastJob, type PastJobs, type Provenance } from "@conun/sdk";
@@ -78,8 +77,7 @@ async function listed(
       const name = (await readRecord(job.id).catch(unknown))?.program;
       const posted = attached[index];
       const found = await posted?.guarantee({ signal }).catch(unknown);
-      const guarantee = posted &&
-        found && { ...found, summary: guaranteeText(found, posted.spec, await poolNamesOf(conun.client)) };
+      const guarantee = posted && found && { ...found, summary: guaranteeText(found, posted.spec, names) };
       const program = name ?? posted?.spec.programId.slice(0, 10);
       const standing = async (): Promise<Partial<ListedJob>> => {
         const run = name === undefined || job.batches === job.tasks ? await posted?.longRun({ signal }) : undefined;

@@ -1,9 +1,9 @@
-import { poolNamesOf } from "@conun/sdk/internal/pools";
 import { createHash } from "node:crypto";
 import { roughCon, withoutCursor } from "@conun/cli-kit";
 import { describeError, type Job, type TaskResult } from "@conun/sdk";
 import { withoutCredentials } from "@conun/sdk/internal";
 import { keyOf } from "@conun/sdk/internal/request";
+import { readNames } from "@conun/sdk/internal/status";
 import { secretsWarning } from "@conun/sdk/node";
 import { splitOutput } from "@conun/vm/pack";
 import { connect } from "../../connect.ts";
@@ -164,7 +164,7 @@ export async function runCommand(context: Context, program: string, given: RunCo
     const bill = settled && `, spent ${roughCon(settled.spent)}, refunded ${roughCon(settled.refunded)}`;
     const work =
       guarantee.kind === "pool"
-        ? guaranteeText(guarantee, job.spec, await poolNamesOf(job.client))
+        ? guaranteeText(guarantee, job.spec, await readNames(job.client, context.signal))
         : `${result.steps} steps`;
     context.out.note(`${outcome(result)}, ${work}${bill ?? ""}`);
     if (checked.segments !== undefined) context.out.note(evidenceText(summary));

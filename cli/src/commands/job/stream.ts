@@ -1,7 +1,7 @@
 /** `conun job map --stream`: a map for another program, which reads lines of JSON and holds our standard input. */
 
-import { poolNamesOf } from "@conun/sdk/internal/pools";
 import { getJob, guaranteeOf, type Job, type JobId, type Repost, type RunSummary, type TaskResult } from "@conun/sdk";
+import { readNames } from "@conun/sdk/internal/status";
 import type { Conun } from "@conun/sdk/node";
 import { decodeExtension, ratesOf } from "@conun/sdk/protocol";
 import { splitOutput } from "@conun/vm/pack";
@@ -87,7 +87,7 @@ export async function streamCommand(given: Context, program: string, options: St
     const guarantee = guaranteeText(
       guaranteeOf(job.spec, { ...loaded.traits, isPrivate: options.private }),
       job.spec,
-      await poolNamesOf(job.client),
+      await readNames(job.client, undefined),
     );
     // The reader may end this command as soon as it has the id.
     await updateRecord(job.id, { program: programName(program), imports }).finally(() =>

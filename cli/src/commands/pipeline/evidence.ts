@@ -1,6 +1,6 @@
-import { poolNamesOf } from "@conun/sdk/internal/pools";
 import { roughCon } from "@conun/cli-kit";
 import type { Guarantee, PipelineStage, RunSummary } from "@conun/sdk";
+import { readNames } from "@conun/sdk/internal/status";
 import type { Context } from "../../globals.ts";
 import { count } from "../../output/output.ts";
 import { readRecord, updateRecord } from "../job/record/record.ts";
@@ -46,7 +46,7 @@ export async function reportStep({ out, signal }: Context, place: number, stage:
   const step = place + 1;
   out.note(`step ${step}: job ${job.id}, ${roughCon(spent)}${without}`);
   out.note(
-    `step ${step}: ${guarantee ? `${guaranteeText(guarantee, job.spec, await poolNamesOf(job.client))}; ` : ""}checked: ${evidence}`,
+    `step ${step}: ${guarantee ? `${guaranteeText(guarantee, job.spec, await readNames(job.client, undefined))}; ` : ""}checked: ${evidence}`,
   );
   const counts = summary && { checked: summary.checked, verdicts: summary.verdicts, forgeries: summary.forgeries };
   return { step, jobId: job.id, spent, leftOut, guarantee, evidence, ...counts };

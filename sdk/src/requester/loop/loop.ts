@@ -1,6 +1,7 @@
 import { sleep } from "../../abort.ts";
 import type { WriteOptions } from "../../client/write.ts";
 import type { BatchState, JobState } from "../../protocol/state.ts";
+import { silenceLimitOf } from "../track/patience.ts";
 import type { Progress } from "../track/progress.ts";
 import { clock } from "../track/tracker.ts";
 import type { WaitTimeouts } from "../track/waiting.ts";
@@ -96,7 +97,7 @@ export class RunLoop {
     if (action === undefined) return to;
     const perform = (): Promise<RunState> => this.#perform(action).then(() => to);
     if (action === "reportComplete") return perform();
-    const silence = new Silence(timeouts?.chain, true);
+    const silence = new Silence(timeouts?.chain ?? (await silenceLimitOf(job.client)), true);
     try {
       while ((await silence.bear(perform(), clock)) === undefined) await sleep(job.client.pollingMs, write.signal);
       return to;

@@ -1,4 +1,5 @@
 /** Which workers of a pool can run a job, by the profiles that they have published. */
+import { sleep } from "../../abort.ts";
 import type { Client } from "../../client/client.ts";
 import { failure } from "../../errors/failure.ts";
 import type { ContainerCapacity } from "../../pools/profile.ts";
@@ -75,10 +76,21 @@ export async function ableWorkersOf(client: Client, needs: Omit<Needs, "exclude"
 const describeUnfit = (pool: string, { reasons }: Fitness): string =>
   `No worker of pool ${pool} can run this job: ${reasons}.`;
 
+const PROFILE_WAIT = { tries: 60, ms: 1_000 } as const;
+
+/** The first job of a new network may come while its machines still test their containers. */
+export async function untilFirstProfile(client: Client, pool: number, signal?: AbortSignal): Promise<void> {
+  if ((await getPoolMembers(client, { pool, signal })).length === 0) return;
+  for (let tries = 0; tries < PROFILE_WAIT.tries; tries++) {
+    if ((await getPoolWorkers(client, { pool, signal })).length > 0) return;
+    await sleep(PROFILE_WAIT.ms, signal);
+  }
+}
+
 /** @returns The number of members that can run the job. @throws ConunError `POOL_UNFIT` if there is none. */
 export async function requireAbleWorker(client: Client, needs: Needs): Promise<number> {
   const fitness = await fitnessOf(client, needs);
   if (fitness.owners.length > 0) return fitness.owners.length;
-  const names = await (await import("../../pools/network-pool.ts")).poolNamesOf(client);
+  const names = await (await import("../../status/names.ts")).readNames(client, needs.signal);
   throw failure("POOL_UNFIT", describeUnfit(names.pool(needs.pool), fitness), { details: { pool: needs.pool } });
 }

@@ -10,11 +10,13 @@ import { requireComparison } from "../verify/compare.ts";
 import { viewChain } from "./chain-view.ts";
 import { planSpace } from "./plan.ts";
 import { intendedPool } from "./pool-identity.ts";
-import { requireAbleWorker } from "./pool-workers.ts";
+import { requireAbleWorker, untilFirstProfile } from "./pool-workers.ts";
 import { leastBond } from "./timed.ts";
 
 /** The default memory of a native program, whose libraries count too. */
 const NATIVE_MEMORY_BYTES = 2 * 2 ** 30;
+/** On a network with its own pool, jobs queue behind other users' and wait for desktops that are in use or off. */
+const LAB_MATCH_SECONDS = 7 * 86_400;
 
 /**
  * Checks a job's options, and completes them with what its program, its privacy and its pool imply.
@@ -31,15 +33,17 @@ export async function resolveOptions(
   const trust = container || given.private === true ? ({ resolver: "votes", replicas: 1 } as const) : undefined;
   const chain = await viewChain(client, { ...given, ...trust });
   requireComparison(given);
-  const reference = usesNetworkPool({ container, private: given.private === true, pool: given.pool !== undefined })
-    ? (await networkPoolOf(client, signal))?.id
-    : given.pool;
+  const isDefault = usesNetworkPool({ container, private: given.private === true, pool: given.pool !== undefined });
+  const shared = await networkPoolOf(client, signal);
+  const reference = isDefault ? shared?.id : given.pool;
   acceptOptions({ ...given, pool: reference }, { container, quorum: chain.resolver === undefined });
-  if (reference === undefined) return { options: given, chain };
+  const patient = shared && { timeouts: { ...given.timeouts, match: given.timeouts?.match ?? LAB_MATCH_SECONDS } };
+  if (reference === undefined) return { options: { ...given, ...patient }, chain };
   const { id: pool } = await intendedPool(client, reference, signal);
   const memoryBytes = given.limits?.memoryBytes ?? (traits.platform === undefined ? undefined : NATIVE_MEMORY_BYTES);
   const options = {
     ...given,
+    ...patient,
     ...(trust && { ...trust, bond: given.bond ?? leastBond(chain) }),
     pool,
     exclude: given.exclude?.map((owner) => address(owner, "exclude")),
@@ -52,6 +56,7 @@ export async function resolveOptions(
     exclude: options.exclude,
     signal,
   };
+  if (trust && pool === shared?.id) await untilFirstProfile(client, pool, signal);
   const members = await requireAbleWorker(client, needs);
   return { options, chain: { ...chain, members } };
 }

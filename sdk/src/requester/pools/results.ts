@@ -176,8 +176,9 @@ class PoolChecks {
       ["reader", !jobs.canPost],
       ["alone", isAlone],
     ];
+    const names = await readNames(this.#pool.job.client, this.#signal);
     const findings: Findings = {
-      ...{ pool: id, comparison, doubt: inquiry.doubt, refuted, redone: discarded.length - refuted },
+      ...{ pool: names.pool(id), comparison, doubt: inquiry.doubt, refuted, redone: discarded.length - refuted },
       liars: [...runs.ignored] as Address[],
       violations: runs.violations,
       ignored,
@@ -187,7 +188,6 @@ class PoolChecks {
       slow: unchecked.map(([member]) => member).filter((member) => inquiry.slow.has(member)),
       confirmed: inquiry.confirmed.size,
     };
-    const names = await readNames(this.#pool.job.client, this.#signal);
     const verdict = verdictOf(findings, (owner) => names.member(owner));
     // Without the function that found a difference, its outcome is unknown.
     const isOpen =

@@ -25,7 +25,8 @@ export type Obstacle =
 export type Violation = "intrusion" | "undecryptable";
 
 export interface Findings {
-  readonly pool: number;
+  /** As commands take it. */
+  readonly pool: string;
   readonly liars: readonly Address[];
   /** By liar, unless it was outvoted. */
   readonly violations: ReadonlyMap<string, Violation>;
@@ -87,7 +88,7 @@ export function verdictOf(findings: Findings, nameOf: NameOf): PoolVerdict {
   const sentences = [
     ...liars.map((owner) => {
       const deed = DEEDS[violations.get(owner) ?? "outvoted"];
-      return `Member ${nameOf(owner)} ${deed}; \`conun pool remove ${pool} ${owner}\` removes it.`;
+      return `Member ${nameOf(owner)} ${deed}; \`conun pool remove ${pool} ${/^\d/.test(pool) ? owner : nameOf(owner)}\` removes it.`;
     }),
     redone > 0 && `${counted(redone, "task")} had to be redone.`,
     refuted > 0 &&

@@ -5,6 +5,7 @@ import type { WriteOptions } from "../../client/write.ts";
 import { keeperOf } from "../../protocol/keeper.ts";
 import type { JobState } from "../../protocol/state.ts";
 import type { Storages } from "../../storage/storages.ts";
+import { silenceLimitOf } from "../track/patience.ts";
 import { clock, type JobTracker } from "../track/tracker.ts";
 import type { WaitOptions } from "../track/waiting.ts";
 import { Silence } from "../track/waiting.ts";
@@ -31,7 +32,7 @@ export class Settlement {
   async finish({ timeouts, onAnswer, onClaim, ...write }: WaitOptions & ClaimOptions): Promise<JobState> {
     const settling = new Settling(this.#client, write);
     const claims = new Claims(this.#client, { ...write, onClaim });
-    const silence = new Silence(timeouts?.chain, true);
+    const silence = new Silence(timeouts?.chain ?? (await silenceLimitOf(this.#client)), true);
     const looks = this.#tracker.follow({ timeouts, onAnswer, signal: write.signal });
     for await (const { state, now, progress } of looks) {
       // At the end the payers' money goes first.
@@ -61,7 +62,7 @@ export class Settlement {
   async claimRewards(options: WaitOptions & ClaimOptions & { readonly wait?: boolean }): Promise<void> {
     const claims = new Claims(this.#client, options);
     if (options.wait !== true) return claims.moveOn(await this.#tracker.state(options));
-    const silence = new Silence(options.timeouts?.chain, true);
+    const silence = new Silence(options.timeouts?.chain ?? (await silenceLimitOf(this.#client)), true);
     for await (const { state } of this.#tracker.follow(options)) await silence.bear(claims.moveOn(state), clock);
   }
 

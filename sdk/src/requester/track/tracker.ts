@@ -13,6 +13,7 @@ import { nextLook, pollUntilFound, TOGETHER_MS } from "../../rpc/poll.ts";
 import { getJobState } from "./job-state.ts";
 import type { Candidate } from "./outputs.ts";
 import { candidatesOf, Places } from "./outputs.ts";
+import { silenceLimitOf } from "./patience.ts";
 import type { Progress } from "./progress.ts";
 import { progressOf } from "./progress.ts";
 import { Sponsoring } from "./sponsoring.ts";
@@ -108,7 +109,7 @@ export class JobTracker {
   async *follow(options: WaitOptions, goesOn = false): AsyncGenerator<Look, void, undefined> {
     const { signal, timeouts = {} } = options;
     const stalls = new StallTimeouts(timeouts, clock());
-    const silence = new Silence(timeouts.chain);
+    const silence = new Silence(timeouts.chain ?? (await silenceLimitOf(this.#client)));
     const end = clock() + (timeouts.total ?? Infinity);
     const began = clock();
     const pause = (): number => pollingPause(this.#client.pollingMs, this.#found?.progress, clock() - began);

@@ -15,7 +15,7 @@ export interface WaitTimeouts {
   readonly verify?: number | undefined;
   /** While outputs of a result are not served: the storage's error. 120 if left out. */
   readonly outputs?: number | undefined;
-  /** While the chain does not answer any more: `CHAIN_UNAVAILABLE`. 120 if left out. */
+  /** While the chain does not answer any more: `CHAIN_UNAVAILABLE`. 120 if left out, or 1,800 on a network with its own pool. */
   readonly chain?: number | undefined;
   /** In all: `TIMED_OUT`. */
   readonly total?: number | undefined;

@@ -10,7 +10,7 @@ import {
   requirePrepaid,
   type TaskInputs,
 } from "@conun/sdk";
-import { poolNamesOf } from "@conun/sdk/internal/pools";
+import { readNames } from "@conun/sdk/internal/status";
 import type { Conun } from "@conun/sdk/node";
 import { ratesOf } from "@conun/sdk/protocol";
 import type { Context } from "../../../globals.ts";
@@ -137,7 +137,7 @@ export async function agreeOnBudget(
         const plan = { spec, measured, expected: cost.expected, check: options.check };
         const budget = spec.budget + runBudget;
         const usual = context.verbose ? pairs(timeRows(plan)) : short(plan, budget);
-        const trusted = poolPlan({ ...prepared, ...plan }, await poolNamesOf(client), budget, ...money());
+        const trusted = poolPlan({ ...prepared, ...plan }, await readNames(client, context.signal), budget, ...money());
         context.out.note(trusted ?? (await longPlan(context, conun, plan, budget, options)) ?? usual, "plan");
         if (!isQuorumAsked && trusted === undefined && spec.resolver === NOBODY) warn(QUORUM_WARNING);
         warnOfResults(measured);
@@ -155,7 +155,7 @@ export async function agreeOnBudget(
   const require = options.prepaid ? requirePrepaid : checkBalance;
   if (options.key === undefined) await require(client, budget, signal);
   const shown = { ...estimate, check: options.check };
-  const trusted = poolPlan(shown, await poolNamesOf(client), budget, ...money());
+  const trusted = poolPlan(shown, await readNames(client, context.signal), budget, ...money());
   if (trusted === undefined && estimate.spec.resolver === NOBODY) warn(QUORUM_WARNING);
   const shortfall = describeShortfall(estimate.spec, estimate, estimate.measured);
   const long = await longPlan(context, conun, estimate, budget, options);

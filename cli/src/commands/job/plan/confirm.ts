@@ -18,7 +18,7 @@ import {
   type PastPrices,
   type Provenance,
 } from "@conun/sdk";
-import { poolNamesOf } from "@conun/sdk/internal/pools";
+import { readNames } from "@conun/sdk/internal/status";
 import { firstSlots, ORDINARY_STEPS, speedOfPrice } from "@conun/sdk/protocol";
 import { cliError } from "../../../errors.ts";
 import type { Context } from "../../../globals.ts";
@@ -65,7 +65,7 @@ export async function describeEstimate(
   long?: string,
 ): Promise<string> {
   const { measured, spec, price } = estimate;
-  const names = await poolNamesOf(client);
+  const names = await readNames(client, undefined);
   const trusted = poolPlan(estimate, names, spec.budget, price.rates, reader);
   if (trusted !== undefined) return [trusted, ...warningsOf(estimate, client)].join("\n\n");
   const rows = pairs([

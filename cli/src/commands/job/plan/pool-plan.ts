@@ -1,9 +1,9 @@
 import { batchCount, type Estimate } from "@conun/sdk";
-import { type PoolNames } from "@conun/sdk/internal/pools";
-import { decodeExtension, type Rates } from "@conun/sdk/protocol";
+import type { Names } from "@conun/sdk/internal/status";
+import { decodeExtension, pricePerHour, type Rates, referencePriceOf } from "@conun/sdk/protocol";
 import { WASM_PAGE_BYTES } from "@conun/vm";
 import { aboutCon, describeRates, type Reader, withWorth } from "../../../output/money.ts";
-import { count, mibText, pairs } from "../../../output/output.ts";
+import { count, mibText, pairs, type Row } from "../../../output/output.ts";
 import { verificationText } from "../results/guarantee.ts";
 import { type Checking, startUpText, taskTimeText } from "./plan-lines.ts";
 
@@ -11,14 +11,14 @@ type Plan = Pick<Estimate, "spec" | "measured" | "expected" | "unknown" | "reade
   Partial<Pick<Estimate, "guarantee">> &
   Checking;
 
+/** What an amount buys at the reference price. A GPU counts as several threads. */
+function threadHours(wei: bigint): string {
+  const hours = Number(wei) / Number(pricePerHour(referencePriceOf(undefined)));
+  return `${hours.toLocaleString("en", { maximumSignificantDigits: 2 })} thread-hours`;
+}
+
 /** The plan of a job that rests on trust in a pool; undefined for other jobs. @param budget Wei. */
-export function poolPlan(
-  plan: Plan,
-  names: PoolNames,
-  budget: bigint,
-  rates: Rates,
-  reader: Reader,
-): string | undefined {
+export function poolPlan(plan: Plan, names: Names, budget: bigint, rates: Rates, reader: Reader): string | undefined {
   const { spec, measured, expected, guarantee, unknown, readers = [] } = plan;
   if (guarantee?.kind !== "pool") return undefined;
   const batches = count(Number(batchCount(spec)), "batch", "batches");
@@ -29,17 +29,34 @@ export function poolPlan(
       : ` in ${batches}, ${measured.cut ? "at least" : "about"} ${taskTimeText(measured)} each${startUpText(measured)}`;
   const memory = mibText(Number(spec.limits.pages) * WASM_PAGE_BYTES);
   const owners = [...new Set(readers.map(({ owner }) => names.member(owner)))];
+  const { pool } = decodeExtension(spec);
+  const isLab = names.directory?.closed === true && names.directory.pool?.id === pool;
+  const bound = measured === undefined ? "up to" : "about";
+  const terms: Row[] = isLab
+    ? [
+        ["usage", `${bound} ${threadHours(expected)}; only the time used counts against your quota`],
+        ["", unknown?.replace(/^[^.]*\. /, "")],
+        ["reserved", `${threadHours(budget)} (${aboutCon(budget)}), until the job ends`],
+        [
+          "guarantee",
+          `The lab's machines are trusted, and results are ${plan.check === 0 ? "not checked" : "spot-checked"}.`,
+        ],
+        [
+          "data",
+          guarantee.isPrivate ? guarantee.privacy : "Other invited users can read it, unless the job is private.",
+        ],
+      ]
+    : [
+        ["cost", `${bound} ${withWorth(expected, rates, reader)}; ${describeRates(rates, reader)}`],
+        ["", unknown],
+        ["budget", `at most ${aboutCon(budget)}; the unspent part is refunded`],
+        ["guarantee", verificationText(guarantee, plan.check)],
+        ["data", guarantee.privacy],
+      ];
   return pairs([
-    ["tasks", `${spec.taskCount.toLocaleString("en")}${sizes}, for pool ${names.pool(decodeExtension(spec).pool)}`],
+    ["tasks", `${spec.taskCount.toLocaleString("en")}${sizes}, for pool ${names.pool(pool)}`],
     ["limits", `${memory} of memory and ${mibText(Number(spec.limits.outputBytes))} of output per task`],
-    [
-      "cost",
-      `${measured === undefined ? "up to" : "about"} ${withWorth(expected, rates, reader)}; ${describeRates(rates, reader)}`,
-    ],
-    ["", unknown],
-    ["budget", `at most ${aboutCon(budget)}; the unspent part is refunded`],
-    ["guarantee", verificationText(guarantee, plan.check)],
-    ["data", guarantee.privacy],
+    ...terms,
     ["encrypted to", owners.length === 0 ? undefined : `you and the workers of ${owners.join(", ")}`],
   ]);
 }

@@ -32,7 +32,7 @@ export function showPreparing(out: Output, program: LoadedProgram, prefix = "") 
           : "planning the job",
       ),
     storing: () => begin(`uploading the program${size} and the inputs to storage`),
-    posting: () => begin("posting the job: waiting for the chain", false),
+    posting: () => begin("posting the job: waiting for the network", false),
     [Symbol.dispose]: shown[Symbol.dispose],
   };
 }

@@ -1,4 +1,3 @@
-import { poolNamesOf } from "@conun/sdk/internal/pools";
 import { resolve } from "node:path";
 import { Farewell, withHint } from "@conun/cli-kit";
 import {
@@ -13,6 +12,7 @@ import {
   sameAddress,
   type TaskResult,
 } from "@conun/sdk";
+import { readNames } from "@conun/sdk/internal/status";
 import type { Conun } from "@conun/sdk/node";
 import { cliError } from "../../../errors.ts";
 import type { Context } from "../../../globals.ts";
@@ -91,7 +91,8 @@ export async function writeResults(
   const { names, dishonest = [] } = await readRecord(job.id);
   const guarantee = await job.guarantee(context).catch((error: unknown) => Promise.reject(left(error, job, ours)));
   const isTrusted = guarantee.kind === "pool";
-  const trust = isTrusted ? guaranteeText(guarantee, job.spec, await poolNamesOf(job.client)) : undefined;
+  const poolNames = await readNames(job.client, undefined);
+  const trust = isTrusted ? guaranteeText(guarantee, job.spec, poolNames) : undefined;
   let told: string | undefined;
   const writeLists = async ({ out: screen, signal, verbose }: Context, folder: ResultFolder): Promise<void> => {
     if (names !== undefined) await writeIndex(out, names, folder, await source.state({ signal }), trust);
@@ -164,7 +165,7 @@ export async function writeResults(
   const rows: Row[] = [
     ["results", `${written} of ${tasks} in ${out}${failures === 0 ? "" : `, ${failures} of them failed`}`],
     ...failed.slice(0, NAMED_TASKS).map(failureRow),
-    ["guarantee", guaranteeText(guarantee, job.spec, await poolNamesOf(job.client))],
+    ["guarantee", guaranteeText(guarantee, job.spec, poolNames)],
     ...(run === undefined ? [] : runRows(job.id, run, dishonest.length > 0)),
     ...(windowEnd === undefined ? [] : revealed ? windowRows(job, windowEnd) : [finalBy(windowEnd)]),
   ];

@@ -1,7 +1,7 @@
 /** How a job's guarantee and the verdicts of its spot checks are shown. */
 
 import type { Guarantee, JobSpec, RunSummary } from "@conun/sdk";
-import { type PoolNames } from "@conun/sdk/internal/pools";
+import type { Names } from "@conun/sdk/internal/status";
 import { decodeExtension } from "@conun/sdk/protocol";
 import { cliError } from "../../../errors.ts";
 import { getCommandText } from "../job-id.ts";
@@ -12,10 +12,10 @@ type Spec = Pick<JobSpec, "extension">;
 export function guaranteeText(
   { kind, isPrivate }: Pick<Guarantee, "kind" | "isPrivate">,
   spec: Spec,
-  names?: PoolNames,
+  names: Names,
 ): string {
   const { pool } = decodeExtension(spec);
-  const name = names?.pool(pool) ?? pool;
+  const name = names.pool(pool);
   const among = pool === 0 ? "" : `, in pool ${name}`;
   const words = {
     pool: `trust in pool ${name}`,

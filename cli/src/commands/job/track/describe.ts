@@ -93,7 +93,7 @@ function describeState(
       ],
       ["posted", `${timeText(postedTime)}, in block ${state.postedBlock}`],
       ["claimable until", timeText(spec.postingDeadline)],
-      ["guarantee", guarantee === undefined ? "unknown" : guaranteeText(guarantee, spec)],
+      ["guarantee", guarantee === undefined ? "unknown" : guaranteeText(guarantee, spec, names)],
       ["verified by", guarantee?.kind === "pool" ? guarantee.verification : judgeOf(spec)],
       [
         spec.resolver === NOBODY ? "paid after" : "challengeable until",

@@ -1,5 +1,5 @@
-import { poolNamesOf } from "@conun/sdk/internal/pools";
 import { roughCon } from "@conun/cli-kit";
+import { readNames } from "@conun/sdk/internal/status";
 import { isSuspended } from "@conun/vm";
 import { connect } from "../../../connect.ts";
 import type { Context } from "../../../globals.ts";
@@ -62,7 +62,7 @@ export async function explainCommand(
         : [`task ${task}: ${taskText(chain)}`, "", segmentsTable(chain), "", "Its first segment in the first job:"]),
       pairs([
         ["task", `${task}, in batch ${batch.batch} of ${count(batch.count, "task")}`],
-        ["guarantee", guarantee && guaranteeText(guarantee, job.spec, await poolNamesOf(job.client))],
+        ["guarantee", guarantee && guaranteeText(guarantee, job.spec, await readNames(job.client, context.signal))],
         ["stage", stopped ? "stopped" : stage],
         stopped ? ["because", whyStopped(waitsFor)] : ["waiting for", waitsFor],
         ...rows,

@@ -2,7 +2,7 @@
 const PATIENCE = 8;
 
 export const SILENT =
-  "The network is not responding. Retrying for two more minutes; the job and the results already written are safe.";
+  "The network is not responding. Retrying for two more minutes (30 in a lab); the job and the results already written are safe.";
 
 /**
  * Tells when the chain stops answering, and when it is back. After `pause`, no answer is expected until the next one.

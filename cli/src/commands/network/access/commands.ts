@@ -1,4 +1,5 @@
 import type { Actions } from "@conun/cli-kit";
+import { MAX_MACHINES } from "@conun/sdk/internal";
 import { type Command, InvalidArgumentError, Option } from "commander";
 import type { Context } from "../../../globals.ts";
 import { amount, whole } from "../../job/options.ts";
@@ -67,7 +68,7 @@ const withTerms = (command: Command, defaults: Readonly<Record<string, string>> 
     .option(
       "--machines <n>",
       "let this many machines join the network's pool; such an invitation cannot post jobs",
-      whole(1, 256),
+      whole(1, MAX_MACHINES),
     )
     .option(
       "--stake <con>",

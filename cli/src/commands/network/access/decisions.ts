@@ -18,9 +18,8 @@ import { logIn } from "../../login.ts";
 import { ensurePool } from "../closed/pool.ts";
 import type { MemberOption } from "../member-option.ts";
 import { connectAny } from "../votes/voter.ts";
-import { ADMINISTRATOR } from "./defaults.ts";
-import { type TermsOptions, termsOf, usualTerms } from "./terms.ts";
 import { addressWarnings, browserNote } from "./encryption-notes.ts";
+import { type TermsOptions, termsOf, usualTerms } from "./terms.ts";
 
 /** Any validator decides for the whole network, so of several folders the first will do. */
 export async function administer(context: Context, options: MemberOption, typed?: string) {
@@ -109,8 +108,7 @@ export async function inviteCommand(context: Context, typed: string, options: Te
   const invitation = `${urlOf(folder.settings)}/invite/${secret}`;
   await record(context, folder, { kind: "user", name, terms }, { name, invitation }, invitation);
   if (context.dryRun) return;
-  if (hasPool && name === ADMINISTRATOR && user !== undefined && !isForMachines)
-    await logIn(context, invitation, { folder: folder.path });
+  if (user?.isAdministrator) await logIn(context, invitation, { folder: folder.path });
   const use = usageHint({ isForMachines, isForWorker: (terms.stake ?? user?.stake ?? null) !== null, hasPool });
   context.out.note(`The invitation is a secret, and is shown only once. ${use}`);
   const forBrowsers = options.worker || isForMachines ? undefined : await browserNote(folder);

@@ -10,6 +10,3 @@ export const DEFAULT_TERMS = {
 
 /** In their place on a network with its own pool, whose jobs have images and several threads. */
 export const POOL_TERMS = { computeCon: 10_000, storageGb: 100 } as const;
-
-/** The user that `network start --closed` creates. */
-export const ADMINISTRATOR = "admin";

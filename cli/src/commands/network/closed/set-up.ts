@@ -1,11 +1,11 @@
 import { decide, type MemberFolder, newSecretPair, reportFor, urlOf } from "@conun/network-node";
 import { readLogin } from "@conun/sdk/internal/node";
+import type { UserUsage } from "@conun/sdk/protocol";
 import { cliError } from "../../../errors.ts";
 import type { Context } from "../../../globals.ts";
 import { COMMAND } from "../../../name.ts";
 import { pairs } from "../../../output/output.ts";
 import { logIn } from "../../login.ts";
-import { ADMINISTRATOR } from "../access/defaults.ts";
 import { browserNote } from "../access/encryption-notes.ts";
 import { usualTerms } from "../access/terms.ts";
 import { ensurePool } from "./pool.ts";
@@ -16,12 +16,17 @@ export interface ClosedSetup {
   readonly lines: readonly string[];
 }
 
-const NEW_LINK = `${COMMAND} network invite ${ADMINISTRATOR} --replace`;
+/** An older network may have an ordinary user of the usual name. */
+function freeName(users: readonly UserUsage[]): string {
+  let name = "admin";
+  for (let number = 2; users.some((user) => user.name === name); number++) name = `admin-${number}`;
+  return name;
+}
 
-async function createAdministrator(context: Context, folder: MemberFolder): Promise<string> {
+async function createAdministrator(context: Context, folder: MemberFolder, name: string): Promise<string> {
   const { secret, hash } = newSecretPair();
   const terms = { ...usualTerms({ hasPool: true }), isAdministrator: true, hash };
-  await decide(folder, { kind: "user", name: ADMINISTRATOR, terms }, context.signal);
+  await decide(folder, { kind: "user", name, terms }, context.signal);
   const invitation = `${urlOf(folder.settings)}/invite/${secret}`;
   await logIn(context, invitation, { folder: folder.path });
   return invitation;
@@ -37,8 +42,11 @@ export async function setUpClosed(context: Context, folder: MemberFolder): Promi
     });
   }
   const pool = await ensurePool(context, folder);
-  const isNew = !users.some((user) => user.name === ADMINISTRATOR);
-  const invitation = isNew ? await createAdministrator(context, folder) : undefined;
+  const known = users.find((user) => user.isAdministrator);
+  const isNew = known === undefined;
+  const administrator = known?.name ?? freeName(users);
+  const newLink = `${COMMAND} network invite ${administrator} --replace`;
+  const invitation = isNew ? await createAdministrator(context, folder, administrator) : undefined;
   const { host, port } = folder.settings;
   const isLoggedIn = readLogin()?.network === urlOf(folder.settings);
   const forBrowsers = isNew ? await browserNote(folder) : undefined;
@@ -46,8 +54,8 @@ export async function setUpClosed(context: Context, folder: MemberFolder): Promi
     pairs([
       ["network", `${name}, closed; other machines need TCP port ${port} of ${host}`],
       ["folder", folder.path],
-      ["you", isLoggedIn ? "logged in" : `not logged in; to log in as the administrator: ${NEW_LINK}`],
-      ["web app", invitation ?? `for a new link: ${NEW_LINK}`],
+      ["you", isLoggedIn ? "logged in" : `not logged in; to log in as the administrator: ${newLink}`],
+      ["web app", invitation ?? `for a new link: ${newLink}`],
       ["", invitation && "This link is the administrator's invitation: a secret, shown only once."],
     ]),
     ...(forBrowsers === undefined ? [] : [forBrowsers]),

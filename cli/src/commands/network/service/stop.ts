@@ -1,5 +1,5 @@
 import { existsSync, realpathSync } from "node:fs";
-import { findFolders, openFolder } from "@conun/network-node";
+import { findFolders, foldersNamed, openFolder } from "@conun/network-node";
 import { described, perform, workerError } from "@conun/worker-node/internal";
 import { cliError } from "../../../errors.ts";
 import type { Context } from "../../../globals.ts";
@@ -10,7 +10,8 @@ import { folderInUnit } from "./unit.ts";
 
 /** `conun network stop [FOLDER]`. A network's name will do, also after its folder was deleted. */
 export async function stopCommand({ out, dryRun }: Context, given: string | undefined): Promise<void> {
-  const folders = await Promise.all((await findFolders(given ?? ".")).map(openFolder));
+  const paths = given === undefined ? await foldersNamed().catch(() => []) : await findFolders(given);
+  const folders = await Promise.all(paths.map(openFolder));
   const [network = given, ...others] = new Set(folders.map(({ genesis }) => genesis.name));
   if (network === undefined || others.length > 0) {
     const found = network === undefined ? "There is no validator folder here." : "There are several networks here.";
