@@ -9,17 +9,17 @@ import { connectVoter } from "../../cli/src/commands/network/votes/voter.ts";
 import { describeWithEngines } from "../../network-node/test/lib/network.ts";
 import { at } from "../../scripts/lib/workspace.ts";
 import { scriptOf } from "../lib/command.ts";
-import { documentedCommands, startLab } from "../lib/lab.ts";
+import { type Computer, documentedCommands, type Lab, startLab } from "../lib/lab.ts";
 import { testImage } from "../lib/podman.ts";
-import { startCommand } from "../lib/process.ts";
+import { type Program, startCommand } from "../lib/process.ts";
 import { pythonWithRequirements } from "../lib/python-requirements.ts";
 import { until } from "../lib/until.ts";
 
 describeWithEngines("a lab's default network and pool", () => {
-  let lab;
-  let laptop;
-  let worker;
-  let image;
+  let lab: Lab;
+  let laptop: Computer;
+  let worker: Program;
+  let image: string;
 
   function write(name, text) {
     writeFileSync(join(laptop.folder, name), text, { mode: 0o700 });

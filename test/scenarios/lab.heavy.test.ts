@@ -4,18 +4,19 @@ import { hostname } from "node:os";
 import { join } from "node:path";
 import { expect } from "chai";
 import { describeWithEngines } from "../../network-node/test/lib/network.ts";
-import { documentedCommands, startLab } from "../lib/lab.ts";
+import { type Computer, documentedCommands, type Lab, startLab } from "../lib/lab.ts";
 import { testImage } from "../lib/podman.ts";
+import type { Program } from "../lib/process.ts";
 
 describeWithEngines("a lab that follows its page of the manual", () => {
   const [START, INVITE_MACHINES, INVITE_USER, JOIN, LOGIN, MAP] = documentedCommands();
   const machine = hostname().split(".")[0];
-  let lab;
-  let laptop;
-  let worker;
-  let forMachines;
-  let forStudent;
-  let image;
+  let lab: Lab;
+  let laptop: Computer;
+  let worker: Program;
+  let forMachines: string;
+  let forStudent: string;
+  let image: string;
 
   /** The page's job, with a small image in place of Python's. */
   async function countBytes(computer, flags = "") {

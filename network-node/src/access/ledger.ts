@@ -1,36 +1,13 @@
 import { readFileSync } from "node:fs";
 import { deserialize, serialize } from "node:v8";
 import { writePrivate } from "@conun/sdk/internal/node";
-import type { AllowancePurpose } from "@conun/sdk/protocol";
 import { dataPath, type MemberFolder } from "../folder/folder.ts";
+import type { Day, Machine, User } from "./entries.ts";
 import { whyNoPlace } from "./machine-places.ts";
 import { dayOf, type Period, within } from "./periods.ts";
-import { type AccessRecord, recordFormat, type Terms, termsSchema } from "./records.ts";
+import { type AccessRecord, recordFormat, termsSchema } from "./records.ts";
 
-/** Wei that a user has put into jobs on one day, less refunds, and wei that it was sent for each purpose. */
-type Day = Record<"compute" | AllowancePurpose, bigint> & { jobs: number };
-
-export interface User extends Terms {
-  readonly name: string;
-  /** The CometBFT node that may follow the chain with this invitation. */
-  follower?: string | undefined;
-  readonly days: Record<number, Day>;
-}
-
-/** A worker that has joined with an invitation for machines. */
-export interface Machine {
-  readonly name: string;
-  readonly user: User;
-  readonly owner: string;
-  readonly operator: string;
-  /** SHA-256 of its own secret, which it uses in place of the shared invitation. */
-  readonly hash: string;
-  /** Wei that it was sent as stake. */
-  staked: bigint;
-  isDraining?: boolean;
-  /** Once it is removed: the hash of the invitation at that time, with which it cannot join again. */
-  removedUnder?: string | null | undefined;
-}
+export type { Machine, User };
 
 interface State {
   /** The first block that was not read yet. */

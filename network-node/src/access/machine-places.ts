@@ -1,7 +1,10 @@
 import { MAX_MACHINES } from "@conun/sdk/internal";
-import type { Ledger, Machine } from "./ledger.ts";
+import type { Machine, User } from "./entries.ts";
 
-type Known = Pick<Ledger["state"], "hashes" | "machines">;
+interface Known {
+  readonly hashes: ReadonlyMap<string, User>;
+  readonly machines: ReadonlyMap<string, Machine>;
+}
 
 /** The machines that hold a place and a name, except one. */
 const othersThan = (owner: string, { machines }: Known): Machine[] =>

@@ -29,18 +29,7 @@ import { remember } from "./known.ts";
 import { startService } from "./service/install.ts";
 import { reportStage } from "./service/ready.ts";
 import { serviceLines } from "./service/summary.ts";
-
-export interface StartOptions {
-  readonly workers?: number;
-  readonly forgers: number;
-  /** False: it runs no index. */
-  readonly index: boolean;
-  readonly externalEngines?: boolean;
-  readonly service?: boolean;
-  readonly closed?: boolean;
-  readonly host?: string;
-  readonly port?: number;
-}
+import type { StartOptions } from "./start-options.ts";
 
 type Some<T> = readonly [T, ...T[]];
 

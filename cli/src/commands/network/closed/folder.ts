@@ -11,7 +11,7 @@ import { defaultHost } from "../default-host.ts";
 import { requireEngines } from "../engines.ts";
 import { randomChainId } from "../new.ts";
 import { requireServiceManager } from "../service/manager.ts";
-import type { StartOptions } from "../start.ts";
+import type { StartOptions } from "../start-options.ts";
 
 /** Images have gigabytes, so storage may take half of the free disk, within these bounds. */
 const STORAGE_GIB = { least: 20, most: 1000 } as const;

@@ -17,7 +17,7 @@ import { cliError } from "../../../errors.ts";
 import type { Context } from "../../../globals.ts";
 import { COMMAND } from "../../../name.ts";
 import { requireEngines } from "../engines.ts";
-import type { StartOptions } from "../start.ts";
+import type { StartOptions } from "../start-options.ts";
 import { validatorUnit } from "./manager.ts";
 import { stageOf, untilReady } from "./ready.ts";
 import { folderInUnit, unitText } from "./unit.ts";
