@@ -11,6 +11,7 @@ import { AbiCoder, ZeroAddress } from "ethers";
 import { PRIVATE_PROGRAM_PREFIX } from "../../sdk/src/private/spec.ts";
 import { encodeExtension } from "../../sdk/src/protocol/extension.ts";
 import { priceAtSpeed } from "../../sdk/src/protocol/speeds.ts";
+import { until } from "../../test/lib/until.ts";
 import { account, specOf, word } from "../../worker-node/test/lib/samples.ts";
 import { periodOf } from "../src/access/periods.ts";
 import { MARKET } from "../src/access/read-ledger.ts";
@@ -108,6 +109,16 @@ describe("usage in thread-hours", () => {
     reveal(post({ ...(await container(1, 0)), programId: word(7), maxStepPrice: con("0.18") }), CONTAINER_HOUR);
     reveal(post({ ...PRIVATE, maxStepPrice: con("1") }), CONTAINER_HOUR);
     expect(await total()).to.deep.equal([12, 0, 12, 1]);
+  });
+
+  it("falls back on the price if a program has expired, or stays out of reach", async () => {
+    const fields = { ...(await container(1, 1)), maxStepPrice: con("2.34") };
+    reveal(post(fields), CONTAINER_HOUR);
+    await service.stop();
+    await until("the count goes on", () => total().catch(() => false));
+    await startStorage();
+    reveal(post(fields), CONTAINER_HOUR);
+    expect(await total()).to.deep.equal([52, 0, 52, 0]);
   });
 
   it("reports nothing while it is behind, and counts nothing twice after an outage or a restart", async () => {

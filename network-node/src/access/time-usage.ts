@@ -25,6 +25,8 @@ interface OpenJob {
   readonly hint: string;
   /** Set at the job's first result; null if its time cannot be told. */
   metering?: Metering | null;
+  /** Failed attempts to read its program. */
+  failures?: number;
 }
 
 interface State {
@@ -45,6 +47,8 @@ const MAX_JOBS = 200_000;
 const GRACE_SECONDS = 7 * 86_400;
 /** A count that is further behind the ledger is not reported. */
 const MAX_LAG_BLOCKS = 60;
+/** After so many, a job is metered by its price: one program must not hold up the count for good. */
+const MAX_FAILURES = 20;
 const SAVE_BLOCKS = 600;
 
 /** Adds the steps of one batch's result to a day. */
@@ -147,9 +151,15 @@ export class TimeUsage {
     if (logs.length > 0) this.#forgetOldJobs(results.at(-1)?.ms ?? 0);
   }
 
-  async #meter({ spec, hint }: OpenJob): Promise<Metering | null> {
-    const traits = mayBePublicContainer(spec) ? await storedTraits(this.#storage, spec, hint) : undefined;
-    return meteringOf(spec, traits) ?? null;
+  async #meter(job: OpenJob): Promise<Metering | null> {
+    const { spec, hint, failures = 0 } = job;
+    const isReadable = mayBePublicContainer(spec) && failures < MAX_FAILURES;
+    try {
+      return meteringOf(spec, isReadable ? await storedTraits(this.#storage, spec, hint) : undefined) ?? null;
+    } catch (error) {
+      job.failures = failures + 1;
+      throw error;
+    }
   }
 
   #dayOf(user: string, ms: number): Day {

@@ -77,8 +77,11 @@ function threadHoursText({ time }: UserUsage): string {
 
 /** What each mark in the column of thread-hours means. */
 const MARKS: readonly (readonly [RegExp, string])[] = [
-  [/^~/, "~ Partly estimated: WebAssembly by its steps, and private jobs by their price, with a GPU as 25 threads."],
-  [/\+$/, "+ Without private jobs that set their own price."],
+  [
+    /^~/,
+    "~ Partly estimated: WebAssembly by its steps, private or expired programs by their price (a GPU as 25 threads, not as GPU-hours).",
+  ],
+  [/\+$/, "+ Without jobs that have a price of their own and a private or expired program."],
   [/^-$/, "- The validator is still counting hours, or runs an older release."],
 ];
 
@@ -102,9 +105,13 @@ function usageText({ closed, users }: UsageReport, month: string | undefined): s
   const notes = MARKS.filter(([mark]) => users.some((user) => mark.test(threadHoursText(user)))).map(
     ([, note]) => note,
   );
-  return [users.length === 0 ? "Nobody has been invited." : list, "", ...notes, `${state} Times are in UTC.`].join(
-    "\n",
-  );
+  return [
+    users.length === 0 ? "Nobody has been invited." : list,
+    "",
+    ...notes,
+    "Hours count finished tasks, not running or stopped ones.",
+    `${state} Times are in UTC.`,
+  ].join("\n");
 }
 
 /** `conun network usage` */
