@@ -49,6 +49,10 @@ const originsOf = (ids: readonly string[], signal: AbortSignal): Promise<readonl
     signal,
   );
 
+/** Whether a job is known to be WebAssembly from its specification. Any other job's steps may count microseconds. */
+export const isWebAssembly = async (id: string, signal: AbortSignal): Promise<boolean> =>
+  (await originsOf([id], signal)).some(isRecomputable);
+
 /** The accepted results that a browser can recompute, and those of them whose outputs the front page may show. */
 export function useRecomputable(results: readonly Result[]): Record<"all" | "showable", readonly Result[]> | undefined {
   const accepted = results.filter(({ state }) => state === "done");

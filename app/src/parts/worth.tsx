@@ -11,6 +11,8 @@ const ONE_CON = 10n ** 18n;
 interface Priced {
   /** Wei for 10^9 steps. A job that this browser remembers from an earlier version has none. */
   readonly stepPrice?: bigint;
+  /** Wei for an hour of one task of a container job, in place of `stepPrice`. */
+  readonly taskHour?: bigint;
   /** Wei that a job is expected to cost, or has cost so far. */
   readonly expected?: bigint | undefined;
   readonly spent?: bigint;
@@ -27,13 +29,20 @@ function worthText(wei: bigint): string {
 }
 
 /** A price by the job and by the hour in the reader's currency, and what that was reckoned with. */
-export function PriceWorth({ stepPrice = 0n, expected = 0n, spent = 0n, workersGas = 0n }: Priced): JSX.Element {
+export function PriceWorth({
+  stepPrice = 0n,
+  taskHour = 0n,
+  expected = 0n,
+  spent = 0n,
+  workersGas = 0n,
+}: Priced): JSX.Element {
   const rates = ownRates();
   const hour = pricePerHour(stepPrice);
   const sentences = [
     expected > 0n && t.job(worthText(expected)),
     spent > 0n && t.spent(worthText(spent)),
     hour > 0n && t.hour(shortCon(hour, language.value), worthText(hour)),
+    taskHour > 0n && t.taskHour(shortCon(taskHour, language.value), worthText(taskHour)),
     workersGas > 0n && t.gas(shortCon(workersGas, language.value)),
     (rates.assumed ? t.assumed : t.named)(worthText(ONE_CON)),
     rates.playMoney && t.playMoney,

@@ -31,9 +31,10 @@ export const frontWords = texts({
     resultCount: (n: number, text: string) => (n === 1 ? "1 result" : `${text} results`),
     perHour: "per core-hour",
     noPrice: "Nothing has been sold yet.",
-    chart: (price: string, work: string) => `Current price: ${price} CON an hour; ${work} computed in this period`,
+    chart: (price: string, work: string) =>
+      `Current price: ${price} CON an hour; ${work} of WebAssembly in this period`,
     chartPrice: "Price",
-    chartWork: "Work done",
+    chartWork: "WebAssembly work done",
     now: "now",
   },
   ko: {
@@ -65,9 +66,10 @@ export const frontWords = texts({
     resultCount: (_: number, text: string) => `결과 ${text}개`,
     perHour: "코어 하나를 한 시간 쓰는 값",
     noPrice: "아직 팔린 계산이 없습니다.",
-    chart: (price: string, work: string) => `현재 가격은 시간당 ${price} CON이고, 이 기간에 ${work} 계산했습니다`,
+    chart: (price: string, work: string) =>
+      `현재 가격은 시간당 ${price} CON이고, 이 기간에 WebAssembly를 ${work} 계산했습니다`,
     chartPrice: "가격",
-    chartWork: "계산한 양",
+    chartWork: "WebAssembly 계산량",
     now: "지금",
   },
 });

@@ -28,6 +28,7 @@ export { childrenOf } from "../requester/children/find.ts";
 export { tasksHeldAfterStop } from "../requester/children/stop.ts";
 export { formerManagerOf } from "../requester/plan/pool-identity.ts";
 export { type Metering, mayBePublicContainer, meteringOf } from "../runtimes/metering.ts";
+export { timedHourPrice } from "../runtimes/price.ts";
 export { fetchLiveness, sendHeartbeat } from "../storage/http/heartbeats.ts";
 export { hasStopRequest, signerOfStop } from "../storage/http/stops.ts";
 export {

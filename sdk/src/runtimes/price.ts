@@ -7,6 +7,10 @@ export const GPU_THREADS = 25;
 /** The last four digits of a step price can encode a speed: `priceAtSpeed`. */
 const ROUNDED_TO = 10_000n;
 
+/** Wei that one hour of a task costs, if its steps count time. */
+export const timedHourPrice = (stepPrice: bigint, stepsPerSecond: number): bigint =>
+  (stepPrice * BigInt(3_600 * stepsPerSecond)) / PRICED_STEPS;
+
 /**
  * Wei for 10^9 steps of a program whose steps count time.
  *

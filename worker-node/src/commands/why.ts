@@ -1,6 +1,7 @@
 import { duration, pairs, roughCon } from "@conun/cli-kit";
 import { batchRange, type Client, describeError, getGasTariff, getMarketEvents, type Hex } from "@conun/sdk";
-import { decodeExtension, isProvable, ordinarySteps, threadSeconds } from "@conun/sdk/protocol";
+import { meteringOf } from "@conun/sdk/internal/pools";
+import { decodeExtension, isProvable, speedOfPrice } from "@conun/sdk/protocol";
 import { Account } from "../chain/account.ts";
 import { MarketView } from "../chain/market-view.ts";
 import { type PoolFacts, readPoolFacts } from "../chain/pool-facts.ts";
@@ -143,9 +144,10 @@ async function summaryOf(
     const [reason] = Object.keys(skipped) as RefusalReason[];
     // At best: its tasks take all the steps that they may, on an ordinary core.
     const { spec } = job;
+    const metering = meteringOf(spec, undefined);
     const task = {
       steps: spec.limits.steps,
-      seconds: threadSeconds(ordinarySteps(spec.limits.steps, spec.maxStepPrice)),
+      seconds: Number(spec.limits.steps) / (metering?.stepsPerSecond ?? speedOfPrice(spec.maxStepPrice)),
     };
     const load = loadOf(batchRange(spec, 0n).count, task, spec.maxStepPrice);
     const best = reckonFewest({ spec, providerFee, claimsFirst: false }, load, basis, tariff);

@@ -5,6 +5,7 @@ import { countStates } from "../../core/cells.ts";
 import { duration, shortHex, wholeNumber } from "../../core/format.ts";
 import type { Market, Result } from "../../core/front/market.ts";
 import { coreSeconds } from "../../core/speed.ts";
+import { useQuery } from "../../data/query.ts";
 import { go } from "../../frame/place.ts";
 import { theme } from "../../frame/theme.ts";
 import { Con } from "../../parts/amount.tsx";
@@ -25,9 +26,13 @@ const HEIGHT = 264;
 /** What a square is, in a line: shown while it is pointed at. */
 function Details({ of, name }: { readonly of: Result; readonly name: string | undefined }): JSX.Element {
   const took = duration(coreSeconds(of.steps), language.value);
+  const isWasm = useQuery(`wasm ${of.job}`, async (signal) =>
+    (await import("../../data/showcase.ts")).isWebAssembly(of.job, signal),
+  ).known.value.data;
+  const by = shortHex(of.owner);
   return (
     <>
-      <b>{name || t.unnamed}</b> · {t.one(took, shortHex(of.owner))} · {cellWords[of.state]}
+      <b>{name || t.unnamed}</b> · {isWasm ? t.one(took, by) : by} · {cellWords[of.state]}
       {of.earned === 0n ? null : (
         <>
           {" "}

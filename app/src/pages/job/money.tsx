@@ -1,7 +1,9 @@
 import type { JobView } from "@conun/sdk/history";
+import { timedHourPrice } from "@conun/sdk/internal/pools";
 import type { JSX } from "preact";
 import { toNumber } from "../../core/format.ts";
 import { freeOf, isFinished, type Situation } from "../../core/job.ts";
+import { useMetering } from "../../data/job-metering.ts";
 import { Con } from "../../parts/amount.tsx";
 import { Section } from "../../parts/page.tsx";
 import { PriceWorth } from "../../parts/worth.tsx";
@@ -10,6 +12,10 @@ import { jobWords as t } from "../../text/job.ts";
 /** A job's money as one bar: what was paid, what is held, what is free, what went back. */
 export function Money({ job, situation }: { readonly job: JobView; readonly situation: Situation }): JSX.Element {
   const { budget } = job;
+  const metering = useMetering(job);
+  const price = metering?.isContainer
+    ? { taskHour: timedHourPrice(job.stepPrice, metering.stepsPerSecond) }
+    : metering && { stepPrice: job.stepPrice };
   const parts = [
     ["spent", t.spent, budget.spent],
     ["reserved", t.reserved, budget.reserved],
@@ -32,7 +38,7 @@ export function Money({ job, situation }: { readonly job: JobView; readonly situ
           </li>
         ))}
       </ul>
-      <PriceWorth stepPrice={job.stepPrice} spent={budget.spent} />
+      <PriceWorth {...price} spent={budget.spent} />
     </Section>
   );
 }

@@ -1,9 +1,11 @@
 import type { JobView } from "@conun/sdk/history";
+import { timedHourPrice } from "@conun/sdk/internal/pools";
 import type { JSX } from "preact";
 import type { CellState } from "../../core/cells.ts";
 import { duration, shortCon, shortNumber } from "../../core/format.ts";
 import type { Output } from "../../core/outputs.ts";
 import type { StoryStep } from "../../core/story.ts";
+import { useMetering } from "../../data/job-metering.ts";
 import { type TaskStory, useStory } from "../../data/job-story.ts";
 import { Account } from "../../parts/account.tsx";
 import { Con } from "../../parts/amount.tsx";
@@ -18,14 +20,27 @@ function sentenceOf({ event, amount = 0n }: StoryStep): string {
   return typeof text === "string" ? text : text(shortCon(amount, language.value));
 }
 
-function Cost({ story, output }: { readonly story: TaskStory; readonly output: Output }): JSX.Element {
+interface CostProps {
+  readonly job: JobView;
+  readonly story: TaskStory;
+  readonly output: Output;
+}
+
+function Cost({ job, story, output }: CostProps): JSX.Element {
   const cost = story.cost(output.steps);
   const { price = 0n } = story;
+  const metering = useMetering(job);
+  const why = metering?.isContainer
+    ? t.costsByTime(
+        duration(Number(output.steps) / metering.stepsPerSecond, language.value),
+        shortCon(timedHourPrice(price, metering.stepsPerSecond), language.value),
+      )
+    : metering && t.costsWhy(shortNumber(output.steps, language.value), shortCon(price, language.value));
   return (
     <p>
       {t.costs}: {cost === undefined ? t.costsLater : <Con wei={cost} />}
       <br />
-      <small>{t.costsWhy(shortNumber(output.steps, language.value), shortCon(price, language.value))}</small>
+      <small>{why}</small>
     </p>
   );
 }
@@ -61,7 +76,7 @@ export function Story({ job, task, state, output }: StoryProps): JSX.Element {
                 </li>
               ))}
             </ol>
-            {output === undefined ? null : <Cost story={known} output={output} />}
+            {output === undefined ? null : <Cost job={job} story={known} output={output} />}
             {known.together > 1 ? <p class="note">{t.together(known.together - 1)}</p> : null}
           </>
         )}

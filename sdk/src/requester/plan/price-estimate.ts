@@ -3,7 +3,7 @@ import type { JobSpec } from "../../protocol/market.ts";
 import { type Rates, ratesOf, worthIn } from "../../protocol/rates.ts";
 import { firstSlots } from "../../protocol/slots.ts";
 import { pricePerHour } from "../../protocol/speeds.ts";
-import { PRICED_STEPS } from "../../protocol/units.ts";
+import { timedHourPrice } from "../../runtimes/price.ts";
 import type { EstimateOptions } from "../options.ts";
 import { planPrices, type Quote } from "./prices.ts";
 
@@ -36,9 +36,7 @@ export function estimatePrice(
 ): PriceEstimate {
   const rates = ratesOf(chainId, money);
   const perHour =
-    stepsPerSecond === undefined
-      ? pricePerHour(spec.maxStepPrice)
-      : (spec.maxStepPrice * BigInt(3_600 * stepsPerSecond)) / PRICED_STEPS;
+    stepsPerSecond === undefined ? pricePerHour(spec.maxStepPrice) : timedHourPrice(spec.maxStepPrice, stepsPerSecond);
   const worth = (currency: string) => ({
     job: worthIn(expected, rates, currency),
     hour: worthIn(perHour, rates, currency),
