@@ -46,7 +46,8 @@ const hashes = {
 };
 
 /** What the front page loads on demand finds its parts by itself: lists of them would weigh on every visit. */
-const resolveDependencies = (file: string, parts: string[]): string[] => (/\/(game|samples)-/.test(file) ? [] : parts);
+const resolveDependencies = (file: string, parts: string[]): string[] =>
+  /\/(game|samples|status|directory|showcase)-/.test(file) ? [] : parts;
 
 export default defineConfig({
   plugins: [stylesInPage, engines, offline()],

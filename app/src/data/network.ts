@@ -24,6 +24,8 @@ export interface Network {
   readonly deployment: ClientDeployment;
   /** The validators of a private network, each with `account`, `name`, `country` and `url`. The app asks them for the current validators and uses those, nearest first, for `rpc`, `storage` and `subgraph`. */
   readonly members?: readonly NetworkMember[];
+  /** Set by the validators of a [closed network](../operate/closed-network.md). The app then opens on its machines, queue and usage. */
+  readonly closed?: boolean;
   /** The upgrades that a private network's validators have voted for, as the timelock recorded them. `deployment` stays as the network was created, and clients apply these to it. */
   readonly upgrades?: readonly string[];
   /** The block explorer's URL for a transaction. `{hash}` is replaced by the transaction hash. */
@@ -57,6 +59,11 @@ export type NetworksState =
 
 /** The networks that this app knows, and the one that is looked at. */
 export const networks = signal<NetworksState>({ state: "loading" });
+
+/** The names of a closed network's users and machines, by address in lower case. */
+export const accountNames = signal<ReadonlyMap<string, string>>(new Map());
+
+export const nameOf = (address: string): string | undefined => accountNames.value.get(address.toLowerCase());
 
 /** The network that is looked at; only pages ask, which are drawn once there is one. */
 export function network(): Network {

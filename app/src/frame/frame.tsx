@@ -4,7 +4,7 @@ import { useEffect } from "preact/hooks";
 import { relativeTime } from "../core/format.ts";
 import { OLD, source } from "../data/history.ts";
 import { chooseNetwork, networks } from "../data/network.ts";
-import { routes } from "../pages/routes.ts";
+import { closedRoutes, routes } from "../pages/routes.ts";
 import { Mark } from "../parts/account.tsx";
 import { now } from "../parts/now.ts";
 import { common as t } from "../text/common.ts";
@@ -15,13 +15,23 @@ import { href, place } from "./place.ts";
 import { Preferences } from "./preferences.tsx";
 import { Routes } from "./routes.tsx";
 
-const LINKS = [
-  ["/jobs", "jobs"],
-  ["/workers", "workers"],
-  ["/activity", "activity"],
-  ["/economy", "economy"],
-  ["/earn", "earn"],
-] as const;
+const LINKS = ["jobs", "workers", "activity", "economy", "earn"] as const;
+/** On a closed network, the market's pages move to the footer. */
+const CLOSED_LINKS = {
+  top: ["status", "jobs", "activity"],
+  bottom: ["workers", "economy", "earn", "pay", "me"],
+} as const;
+
+type LinkName = (typeof CLOSED_LINKS)["top" | "bottom"][number];
+
+function isClosed(): boolean | undefined {
+  const known = networks.value;
+  return known.state === "ready" ? known.chosen.closed : known.state === "missing" && known.isClosed;
+}
+
+const linkTo = (name: LinkName): JSX.Element => (
+  <Link key={name} path={name === "status" ? "/" : `/${name}`} label={t[name]} />
+);
 
 function Link({
   path,
@@ -63,7 +73,7 @@ function Header(): JSX.Element {
         <img src="./icon.svg" alt="" width="26" height="26" />
         CONUN
       </a>
-      <Link path="/earn" label={t.earn} kind="menu" />
+      {isClosed() ? <span class="menu grow" /> : <Link path="/earn" label={t.earn} kind="menu" />}
       <button
         type="button"
         class="plain menu"
@@ -76,13 +86,11 @@ function Header(): JSX.Element {
         {t.menu}
       </button>
       <nav id="pages" class={open.value ? "open" : ""} aria-label={t.menu}>
-        {LINKS.map(([path, name]) => (
-          <Link key={path} path={path} label={t[name]} />
-        ))}
+        {(isClosed() ? CLOSED_LINKS.top : LINKS).map(linkTo)}
         {known.state === "ready" && known.chosen.members ? <Link path="/members" label={t.members} /> : null}
         <span class="grow" />
-        <Link path="/pay" label={t.pay} />
-        <Link path="/me" label={<Me />} />
+        {isClosed() ? null : linkTo("pay")}
+        {isClosed() && account.value === undefined ? null : <Link path="/me" label={<Me />} />}
         <Link path="/new" label={t.post} kind="button small" />
       </nav>
     </header>
@@ -97,6 +105,7 @@ function Footer(): JSX.Element {
       {age < OLD ? null : <span>{t.asOf(relativeTime(time, now.value, language.value))}</span>}
       <a href={href("/about")}>{t.about}</a>
       <a href={href("/disputes")}>{t.disputes}</a>
+      {isClosed() ? CLOSED_LINKS.bottom.map(linkTo) : null}
       {known.state === "ready" ? (
         <label>
           {t.network}{" "}
@@ -116,7 +125,12 @@ function Footer(): JSX.Element {
 
 /** The whole app: what stands around every page, and the page. */
 export function Frame(): JSX.Element {
-  const { state } = networks.value;
+  const chosen = networks.value.state === "ready" ? networks.value.chosen : undefined;
+  useEffect(() => {
+    const over = new AbortController();
+    if (chosen?.closed) void import("../data/directory.ts").then(({ watchDirectory }) => watchDirectory(over.signal));
+    return () => over.abort();
+  }, [chosen]);
   return (
     <>
       <button type="button" class="skip" onClick={() => document.getElementById("main")?.focus()}>
@@ -124,7 +138,7 @@ export function Frame(): JSX.Element {
       </button>
       <Header />
       <main id="main" tabIndex={-1}>
-        {state === "ready" ? <Routes key={networks.value.chosen.id} routes={routes} /> : <MissingNetwork />}
+        {chosen ? <Routes key={chosen.id} routes={chosen.closed ? closedRoutes : routes} /> : <MissingNetwork />}
       </main>
       <Footer />
     </>

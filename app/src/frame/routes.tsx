@@ -9,13 +9,17 @@ import { useScrollMemory } from "./scroll-memory.ts";
 
 export type PageComponent = ComponentType<{ readonly of: PageParameters }>;
 /** A page and how to get its code, which is loaded when somebody goes there. */
-export type Route = readonly [pattern: string, load: () => Promise<{ readonly default: PageComponent }>];
+export type Route = readonly [
+  pattern: string,
+  load: () => Promise<{ readonly default: PageComponent }>,
+  folder?: string,
+];
 
 const routeTo = (routes: readonly Route[], path: string): Route | undefined =>
   routes.find(([pattern]) => match(pattern, path) !== undefined);
 
 /** The folder of a page, by which its style sheet knows it. */
-const folderOf = ([pattern]: Route): string => pattern.split("/")[1] || "front";
+const folderOf = ([pattern, , folder]: Route): string => folder ?? (pattern.split("/")[1] || "front");
 
 /** Has the code of the reader's page on its way while the networks are still asked for. */
 export function preload(routes: readonly Route[]): void {

@@ -27,3 +27,6 @@ export const routes: readonly Route[] = [
   ["/economy/votes", () => import("./economy/votes.tsx")],
   ["/economy/vote/:id", () => import("./economy/vote.tsx")],
 ];
+
+/** A closed network opens on its machines and its queue. */
+export const closedRoutes: readonly Route[] = [["/", () => import("./status/status.tsx"), "status"], ...routes];

@@ -1,6 +1,7 @@
 import type { JSX } from "preact";
 import { shortHex } from "../core/format.ts";
 import { markOf } from "../core/mark.ts";
+import { nameOf } from "../data/network.ts";
 import { href } from "../frame/place.ts";
 
 /** The picture of an address; it says nothing that the text beside it does not. */
@@ -14,12 +15,13 @@ export function Mark({ address }: { readonly address: string }): JSX.Element {
   );
 }
 
-/** An account: its picture and short address, leading to what it did on the market. `name` stands for the address. */
-export function Account({ address, name }: { readonly address: string; readonly name?: string }): JSX.Element {
+/** An account: its picture and its name or short address, leading to what it did on the market. */
+export function Account({ address }: { readonly address: string }): JSX.Element {
+  const name = nameOf(address);
   return (
     <a class="account" href={href(`/account/${address}`)} title={address}>
       <Mark address={address} />
-      {name === undefined ? <code>{shortHex(address)}</code> : <span>{name}</span>}
+      {name === undefined ? <code>{shortHex(address)}</code> : <bdi>{name}</bdi>}
     </a>
   );
 }

@@ -10,7 +10,12 @@ export interface Message {
 export function messageOf(error: unknown): Message {
   if (!navigator.onLine) return { message: t.offline, hint: t.offlineHint };
   const { code, name, message = String(error), hint = "" } = Object(error) as Readonly<Record<string, string>>;
-  if (code === "CHAIN_UNAVAILABLE" || name === "TypeError" || name === "TimeoutError") {
+  if (
+    code === "CHAIN_UNAVAILABLE" ||
+    code === "NETWORK_UNREACHABLE" ||
+    name === "TypeError" ||
+    name === "TimeoutError"
+  ) {
     return { message: t.unreachable, hint: t.unreachableHint };
   }
   return { message, hint };

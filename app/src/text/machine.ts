@@ -112,6 +112,9 @@ const HOLDS: Readonly<Record<HoldReason, string>> = {
 /** Why a job is not worked on. */
 const REFUSALS: Readonly<Record<RefusalReason, string>> = {
   "job-closed": "요청자가 작업을 마감했습니다.",
+  "job-stopped": "네트워크 관리자가 이 작업을 중지했습니다.",
+  draining: "네트워크 관리자가 이 컴퓨터에 새 일감을 주지 않도록 했습니다.",
+  reserved: "더 큰 일감을 위해 자원을 비워 두고 있습니다.",
   "posting-over": "일을 맡을 수 있는 시간이 지났습니다.",
   "spec-unknown": "이 버전이 모르는 작업입니다. 프로그램을 업데이트하세요.",
   "requester-refused": "거절하기로 한 요청자입니다.",

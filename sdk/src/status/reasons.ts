@@ -13,7 +13,6 @@ const WORDS: Readonly<Record<WaitingCause, string>> = {
   starting: "about to take a task",
   loading: "loading the image or program",
   busy: "busy",
-  "fair-share": "other jobs have their turn first",
   reserved: "keeping resources free for a larger task",
   "owner-present": "owner present",
   paused: "paused",
@@ -35,7 +34,6 @@ const REFUSALS: readonly (readonly [WaitingCause, readonly string[]])[] = [
   ["starting", ["others-first", "not-drawn", "set-aside", "slots-taken", "all-done"]],
   ["loading", ["preparing"]],
   ["busy", ["waiting", "replaying"]],
-  ["fair-share", ["fair-share"]],
   ["reserved", ["reserved"]],
   ["draining", ["draining"]],
   ["containers-broken", ["containers-unavailable"]],
@@ -45,7 +43,7 @@ const REFUSALS: readonly (readonly [WaitingCause, readonly string[]])[] = [
   ["excluded", ["excluded", "barred", "owner-in-batch"]],
 ];
 
-const ROUTINE: readonly WaitingCause[] = ["starting", "loading", "busy", "fair-share", "reserved"];
+const ROUTINE: readonly WaitingCause[] = ["starting", "loading", "busy", "reserved"];
 
 /** Whether a cause passes without anybody's help. */
 export const isRoutine = (cause: WaitingCause): boolean => ROUTINE.includes(cause);

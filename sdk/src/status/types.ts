@@ -53,7 +53,6 @@ export type WaitingCause =
   | "starting"
   | "loading"
   | "busy"
-  | "fair-share"
   | "reserved"
   | "owner-present"
   | "paused"

@@ -6,7 +6,7 @@ import { addressPage } from "../../core/explorer.ts";
 import { shortHex, wholeNumber } from "../../core/format.ts";
 import { type Periods, periodsOf } from "../../core/periods.ts";
 import { ask } from "../../data/history.ts";
-import { network } from "../../data/network.ts";
+import { nameOf, network } from "../../data/network.ts";
 import { useQuery } from "../../data/query.ts";
 import type { PageParameters } from "../../frame/match.ts";
 import { Account, Mark } from "../../parts/account.tsx";
@@ -97,7 +97,7 @@ export default function AccountPage({ of: { address = "" } }: { readonly of: Pag
     </span>
   );
   return (
-    <Page title={name === undefined ? shortHex(address) : capital(name)} lead={lead}>
+    <Page title={name === undefined ? (nameOf(id) ?? shortHex(address)) : capital(name)} lead={lead}>
       {part === undefined ? null : <p class="note">{t.contract}</p>}
       <Answer of={account} lines={8}>
         {(view) => <Known id={id} view={view} />}

@@ -9,13 +9,16 @@ import { useChecks } from "../../data/job-findings.ts";
 import { useGuarantee } from "../../data/job-guarantee.ts";
 import { useJobName } from "../../data/job-name.ts";
 import { matches } from "../../data/job-suspicions.ts";
+import { network } from "../../data/network.ts";
 import { go, place } from "../../frame/place.ts";
 import { Account } from "../../parts/account.tsx";
 import { GuaranteeLabel } from "../../parts/guarantee.tsx";
 import { now } from "../../parts/now.ts";
-import { Page } from "../../parts/page.tsx";
+import { Page, Section } from "../../parts/page.tsx";
+import { Logs } from "../../parts/status/logs.tsx";
 import { When } from "../../parts/time.tsx";
 import { jobWords as t } from "../../text/job.ts";
+import { logWords } from "../../text/logs.ts";
 import { ChecksPart } from "./checks.tsx";
 import { Details } from "./details.tsx";
 import { Money } from "./money.tsx";
@@ -28,6 +31,7 @@ import { SuspectsPart } from "./suspects.tsx";
 import { TaskDialog } from "./task.tsx";
 import { TimelinePart } from "./timeline.tsx";
 import { TrustPart } from "./trust.tsx";
+import { Waiting } from "./waiting.tsx";
 
 /** Letters of a name that stand above the page. */
 const LONGEST_TITLE = 80;
@@ -91,10 +95,16 @@ export function JobBody({ job, reload }: JobProps): JSX.Element {
       actions={<OwnerActions job={job} states={states} reload={reload} />}
     >
       <Progress job={job} states={states} situation={situation} lies={standing} suspects={suspects} open={open} />
+      {network().closed && states.includes("waiting") ? <Waiting id={job.id} /> : null}
       <SuspectsPart suspects={suspects} checks={checks} />
       {canRecompute ? <ChecksPart job={job} checks={checks} fates={fates} /> : null}
       {guarantee?.kind === "pool" ? <TrustPart id={job.id} isPrivate={guarantee.isPrivate} /> : null}
       <RepostPart job={job} checks={checks} />
+      {guarantee?.kind === "pool" ? (
+        <Section title={logWords.logs}>
+          <Logs id={job.id} />
+        </Section>
+      ) : null}
       <Money job={job} situation={situation} />
       {canRead ? (
         <Results job={job} findings={findings} suspects={suspects} states={states} situation={situation} open={open} />
@@ -115,6 +125,7 @@ export function JobBody({ job, reload }: JobProps): JSX.Element {
           task={task}
           canRead={canRead}
           canRecompute={canRecompute}
+          hasLogs={guarantee?.kind === "pool"}
           open={open}
           close={close}
         />

@@ -13,9 +13,11 @@ import { Loading } from "../../parts/answer.tsx";
 import { Cell } from "../../parts/cells.tsx";
 import { CheckResult } from "../../parts/check/check-result.tsx";
 import { save } from "../../parts/save.ts";
+import { Logs } from "../../parts/status/logs.tsx";
 import { cellWords } from "../../text/cells.ts";
 import { findingWords } from "../../text/findings.ts";
 import { jobWords as t } from "../../text/job.ts";
+import { logWords } from "../../text/logs.ts";
 import { repostWords } from "../../text/repost.ts";
 import { Large } from "./large.tsx";
 import { Story } from "./story.tsx";
@@ -31,13 +33,14 @@ export interface TaskProps {
   /** Whether this browser can read the outputs, and run the program. */
   readonly canRead: boolean;
   readonly canRecompute: boolean;
+  readonly hasLogs: boolean;
   readonly open: (task: number) => void;
   readonly close: () => void;
 }
 
 /** One task above the page: what it gave, as large as there is room, and how that came about. */
 export function TaskDialog(props: TaskProps): JSX.Element {
-  const { job, states, findings, lies, suspects, task, canRead, canRecompute, open, close } = props;
+  const { job, states, findings, lies, suspects, task, canRead, canRecompute, hasLogs, open, close } = props;
   const dialog = useRef<HTMLDialogElement>(null);
   const batch = Math.floor(task / job.batchSize);
   const state = states[batch] ?? "waiting";
@@ -93,6 +96,8 @@ export function TaskDialog(props: TaskProps): JSX.Element {
           ) : (
             <p class="note">{t.noResults}</p>
           )}
+          {hasLogs ? <h3>{logWords.logs}</h3> : null}
+          {hasLogs ? <Logs id={job.id} task={task} /> : null}
         </div>
         <div>
           <Story job={job} task={task} state={state} output={output} />

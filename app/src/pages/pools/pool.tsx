@@ -3,6 +3,7 @@ import { useSignal } from "@preact/signals";
 import type { JSX } from "preact";
 import { isAddress } from "../../core/events/filter.ts";
 import { shortHex } from "../../core/format.ts";
+import { nameOf } from "../../data/network.ts";
 import { type PoolDetails, poolNumber, readPool } from "../../data/pools.ts";
 import { useQuery } from "../../data/query.ts";
 import type { PageParameters } from "../../frame/match.ts";
@@ -64,7 +65,8 @@ function MemberRow({ pool, owner, done }: PoolProps & { readonly owner: Address 
           {workers.length === 0 ? t.noWorkers : null}
           {workers.map((worker) => (
             <div key={worker.operator}>
-              <code title={worker.operator}>{shortHex(worker.operator)}</code> {capabilitiesOf(worker)}
+              <code title={worker.operator}>{nameOf(worker.operator) ?? shortHex(worker.operator)}</code>{" "}
+              {capabilitiesOf(worker)}
             </div>
           ))}
         </div>

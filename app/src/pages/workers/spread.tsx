@@ -4,6 +4,7 @@ import { percent, shortHex, toNumber, wholeNumber } from "../../core/format.ts";
 import { markOf } from "../../core/mark.ts";
 import { type Slice, spreadOf, startsOf } from "../../core/spread.ts";
 import { halfOf, ordered } from "../../core/workers.ts";
+import { nameOf } from "../../data/network.ts";
 import { href } from "../../frame/place.ts";
 import { Mark } from "../../parts/account.tsx";
 import { Section } from "../../parts/page.tsx";
@@ -26,7 +27,7 @@ function Bar({ slices, whole }: { readonly slices: readonly Slice[]; readonly wh
         const { id, count, shares } = slice;
         const share = shares[whole] ?? 0;
         if (share === 0) return null;
-        const who = id === undefined ? t.others(wholeNumber(count, language.value)) : shortHex(id);
+        const who = id === undefined ? t.others(wholeNumber(count, language.value)) : (nameOf(id) ?? shortHex(id));
         const title = t.share(who, percent(share, language.value, 1));
         const style = { ...hue(slice), flexGrow: share };
         if (id === undefined)

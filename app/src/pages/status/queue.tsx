@@ -1,0 +1,117 @@
+import type { NetworkStatus, QueuedJob } from "@conun/sdk/internal/status";
+import { signal } from "@preact/signals";
+import type { JSX } from "preact";
+import { useEffect } from "preact/hooks";
+import { shortHex, wholeNumber } from "../../core/format.ts";
+import { useRecentJobs } from "../../data/status.ts";
+import { href } from "../../frame/place.ts";
+import { Answer } from "../../parts/answer.tsx";
+import { Section } from "../../parts/page.tsx";
+import { Logs } from "../../parts/status/logs.tsx";
+import { namesText, Reasons } from "../../parts/status/reasons.tsx";
+import { When } from "../../parts/time.tsx";
+import { language } from "../../text/language.ts";
+import { logWords } from "../../text/logs.ts";
+import { roleWords, statusWords as t } from "../../text/status.ts";
+
+/** The job whose logs are shown. They stay open when it moves from the queue to the finished jobs. */
+const logsOf = signal<string | undefined>(undefined);
+
+const number = (n: number): string => wholeNumber(n, language.value);
+const userText = (user: string): string => (/^0x[\da-f]{40}$/i.test(user) ? shortHex(user) : user);
+
+function progressText({ tasks: { total, done, running, waiting }, machines }: QueuedJob): string {
+  const stopped = total - done - running - waiting;
+  const parts = [
+    t.done(number(done), number(total)),
+    running > 0 && t.running(number(running), namesText(machines)),
+    waiting > 0 && t.waiting(number(waiting)),
+    stopped > 0 && t.stopped(number(stopped)),
+  ];
+  return parts.filter(Boolean).join(" · ");
+}
+
+function JobItem({ job, user }: { readonly job: QueuedJob; readonly user?: string }): JSX.Element {
+  const { jobId, name, role, pool, postedAt, tasks, waitingFor, children } = job;
+  const showsLogs = logsOf.value === jobId;
+  const toggle = (): void => {
+    logsOf.value = showsLogs ? undefined : jobId;
+  };
+  return (
+    <li>
+      <div class="queued-job">
+        <div>
+          <a href={href(`/job/${jobId}`)}>{role ? roleWords[role] : name || t.unnamed}</a>
+          <small>
+            {user === undefined ? null : <bdi>{userText(user)} · </bdi>}
+            <code>{jobId.slice(0, 10)}</code> · {t.posted} <When time={postedAt} />
+          </small>
+        </div>
+        <div class="queued-progress">
+          {progressText(job)}
+          <span class="status-bar" aria-hidden="true">
+            <i data-part="done" style={{ width: `${(100 * tasks.done) / tasks.total}%` }} />
+            <i data-part="running" style={{ width: `${(100 * tasks.running) / tasks.total}%` }} />
+          </span>
+        </div>
+        {pool === 0 || role === "check" || role === "backup" ? null : (
+          <button type="button" class="button quiet small" aria-expanded={showsLogs} onClick={toggle}>
+            {logWords.logs}
+          </button>
+        )}
+      </div>
+      <Reasons of={waitingFor} />
+      {showsLogs ? <Logs id={jobId} /> : null}
+      {children.length === 0 ? null : <JobList jobs={children} />}
+    </li>
+  );
+}
+
+function JobList({
+  jobs,
+  namesUsers = false,
+}: {
+  readonly jobs: readonly QueuedJob[];
+  readonly namesUsers?: boolean;
+}): JSX.Element {
+  return (
+    <ul class="queued-jobs">
+      {jobs.map((job) => (
+        <JobItem key={job.jobId} job={job} {...(namesUsers && { user: job.user })} />
+      ))}
+    </ul>
+  );
+}
+
+export function Queue({ queue, omittedJobs }: Pick<NetworkStatus, "queue" | "omittedJobs">): JSX.Element {
+  return (
+    <>
+      {queue.length + omittedJobs > 0 ? null : (
+        <p class="note">
+          {t.noJobs} <code>conun job map script.py inputs/ --native</code>
+        </p>
+      )}
+      {queue.map(({ user, jobs }) => (
+        <div key={user} class="user-queue">
+          <h3>{userText(user)}</h3>
+          <JobList jobs={jobs} />
+        </div>
+      ))}
+      {omittedJobs === 0 ? null : <p class="note">{t.omitted(number(omittedJobs))}</p>}
+    </>
+  );
+}
+
+export function Finished({ queue }: Pick<NetworkStatus, "queue">): JSX.Element | null {
+  const recent = useRecentJobs();
+  // A job that leaves the queue appears here at once.
+  const queued = queue.flatMap(({ jobs }) => jobs.map(({ jobId }) => jobId));
+  useEffect(recent.reload, [queued.join()]);
+  if (recent.known.value.data?.length === 0) return null;
+  return (
+    <Section title={t.finished} note={<small>{t.finishedNote}</small>}>
+      <Answer of={recent}>{(jobs) => <JobList jobs={jobs} namesUsers />}</Answer>
+      <a href={href("/jobs")}>{t.allJobs}</a>
+    </Section>
+  );
+}

@@ -1,0 +1,155 @@
+import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { expect } from "chai";
+import { describeWithEngines } from "../../../network-node/test/lib/network.ts";
+import { startLab } from "../../../test/lib/lab.ts";
+import { testImage } from "../../../test/lib/podman.ts";
+import { barriers } from "../lib/axe.ts";
+import { hasBrowser, visit } from "../lib/stage.ts";
+
+const EVE = "<u>eve</u>";
+const MARKUP = "<img src=x onerror=alert(1)>";
+const TRAINING = `printf '\\033[31m%s\\033[0m\\n' '${MARKUP}' >&2; n=0; while :; do n=$((n+1)); echo "epoch $n" >&2; sleep 3; done`;
+const BRIEF = "echo reading >&2; dd if=/dev/zero of=/dev/null bs=20M count=2 status=none; sleep 2; cat";
+
+describeWithEngines("the web app of a lab", () => {
+  const opened = new AsyncDisposableStack();
+  let lab;
+  let image;
+  let ada;
+  let elm;
+  let page;
+  let errors;
+  let evesInvitation;
+
+  async function open(invitation, look = {}) {
+    const visited = await visit(invitation, { ...look, context: { ignoreHTTPSErrors: true, serviceWorkers: "block" } });
+    opened.defer(() => visited.page.context().close());
+    return visited;
+  }
+  const map = (name, options, script) => [
+    ...`conun job map --image ${image} --yes ${options}`.split(" "),
+    ...["--name", name, "--", "sh", "-c", script],
+  ];
+  const row = (table, hasText, on = page) =>
+    on.getByRole("table", { name: table }).getByRole("row").filter({ hasText });
+  const job = (hasText) => page.locator(".queued-jobs > li").filter({ hasText }).first();
+  async function expectSound(on) {
+    expect(await barriers(on)).to.deep.equal([]);
+    expect(await on.evaluate(() => document.documentElement.scrollWidth - innerWidth)).to.be.at.most(0);
+    expect(await on.locator("main :is(img, u)").count()).to.equal(0);
+  }
+
+  before(async function () {
+    if (!hasBrowser) return this.skip();
+    lab = opened.use(await startLab());
+    image = await testImage(join(lab.server.folder, "image"));
+    ({ page, errors } = await open(await lab.invite("admin --replace")));
+  });
+  after(() => opened.disposeAsync());
+
+  it("opens on the empty lab, with the market's pages in the footer", async () => {
+    await page.getByText("No machine has joined yet").waitFor();
+    await row("Usage", "admin").waitFor();
+    const links = await page.locator("#pages a").allTextContents();
+    expect(links).to.deep.equal(["Status", "Jobs", "Activity", "Validators", "Post work"]);
+    await expectSound(page);
+    await page.locator("footer").getByRole("link", { name: "Economy" }).click();
+    await page.getByRole("heading", { name: "Where fees go" }).waitFor();
+    await page.getByRole("link", { name: "Status" }).click();
+  });
+
+  it("shows a finished job with its time, memory, hourly price and thread-hours", async () => {
+    const invitation = await lab.invite("desktops --worker --machines 2");
+    const desktop = (name) => lab.desktop(name, invitation, { env: { CONUN_WORK_CORES: "2" } });
+    [ada, elm] = await Promise.all([lab.user("ada"), desktop("elm"), desktop("oak")]);
+    await row("Machines", /oak.*Idle.*0 of 2/).waitFor();
+    mkdirSync(join(ada.folder, "reads"));
+    writeFileSync(join(ada.folder, "reads", "one"), "ACGT");
+    await ada.run(map("align reads", "reads --threads 2 --check 0 --out aligned", BRIEF));
+    const steps = readFileSync(join(ada.folder, "aligned", "index.csv"), "utf8")
+      .split("\n")[1]
+      .split(",")[3];
+    const [{ time }] = JSON.parse((await ada.run("conun network usage --output json")).out).users;
+    expect(time).to.deep.include({ threadHours: (2 * Number(steps)) / 1e6 / 3600, estimatedThreadHours: 0 });
+    await row("Usage", `ada${Number(time.threadHours.toPrecision(3))}`).waitFor();
+
+    await job(/align reads.*ada.*1 of 1 done/)
+      .getByRole("link")
+      .click();
+    await page.locator(".job-by").getByText("ada").waitFor();
+    await page.getByText(/(oak|elm) · succeeded · .*sec · peak memory \d+ MiB/).waitFor();
+    await page.getByText("One hour of a task: 0.648 CON").waitFor();
+    await expectSound(page);
+    await page.goto(`${page.url()}?task=0`);
+    await page.getByRole("dialog").getByText("at 0.648 CON per hour").waitFor();
+    await page.getByRole("dialog").getByRole("log").getByText("reading").waitFor();
+    await page.keyboard.press("Escape");
+    await page.getByRole("link", { name: "Status" }).click();
+  });
+
+  it("says how to read a private job's logs, and marks its hours as an estimate", async () => {
+    await ada.run(map("patients", "reads --private --out secret", BRIEF));
+    await job("Spot check").getByRole("button", { name: "Logs" }).click();
+    await page.getByText(/logs are encrypted.*conun job logs 0x/).waitFor();
+    await row("Usage", "ada~").waitFor();
+    expect((await ada.run("conun network usage")).out).to.match(/never +~0\.\d+ +0\n\n~ Partly estimated/);
+    await job("Spot check").getByRole("link").first().click();
+    await page.getByText("One hour of a task: 0.324 CON").waitFor();
+    await page.getByRole("link", { name: "Status" }).click();
+  });
+
+  it("shows who runs, why others wait, and live logs, with markup as text", async () => {
+    await elm.end();
+    evesInvitation = await lab.invite(EVE);
+    await lab.computer("eve").run("conun login", { input: evesInvitation });
+    await lab.computer("eve").run(map(`train ${MARKUP}`, "--lines - --no-wait", TRAINING), { input: "1\n2\n" });
+    await row("Machines", /oak.*Busy.*2 of 2/)
+      .getByText(`${EVE}: 2 tasks`)
+      .waitFor();
+    await ada.run(map("classify photos", "--lines - --no-wait", "cat"), { input: "1\n2\n3\n" });
+    await row("Machines", /elm.*Off/).waitFor();
+    for (const reason of [`oak: busy with jobs of ${EVE}`, "elm: off"])
+      await job("classify").getByText(reason).waitFor();
+
+    await job(`train ${MARKUP}`).getByRole("button", { name: "Logs" }).click();
+    const log = page.getByRole("log").first();
+    const lines = (await log.textContent()).split("\n");
+    expect(lines[0]).to.equal(MARKUP);
+    await log.getByText(`epoch ${lines.length + 1}`).waitFor();
+    await row("Usage", EVE).waitFor();
+    await expectSound(page);
+    await job("classify").getByRole("link").click();
+    await page.getByRole("heading", { name: "classify photos" }).waitFor();
+    await page.getByText("elm: off").waitFor();
+    await page.getByRole("link", { name: "Status" }).click();
+    expect(errors).to.deep.equal([]);
+  });
+
+  it("shows a user only their own usage, and nothing once they are revoked", async () => {
+    const phone = (await open(evesInvitation, { width: 360, dark: true, language: "ko" })).page;
+    await row("사용량", EVE, phone).waitFor();
+    expect(await row("사용량", "ada", phone).count()).to.equal(0);
+    await expectSound(phone);
+    const head = await phone.locator("thead").last().boundingBox();
+    expect(head.x + head.width, "column headings stay off a narrow screen").to.be.at.most(0);
+    await lab.server.run(`conun network revoke ${EVE}`);
+    await phone.getByText("The invitation was revoked.").waitFor();
+    expect(await phone.getByText("oak").count()).to.equal(0);
+    await row("Usage", `${EVE}revoked`).waitFor();
+    await job(/train.*2 without a result/)
+      .getByRole("link")
+      .click();
+    await page.getByText("No further task will run.").waitFor();
+    await page.getByRole("link", { name: "Status" }).click();
+  });
+
+  it("marks its data as old while the server is down, and recovers", async () => {
+    await lab.validator.end();
+    const notice = page.locator(".lab-status > .stale", { hasText: "The network is not responding" });
+    await notice.waitFor();
+    await row("Machines", "oak").waitFor();
+    lab.server.start("conun network start lab --no-index");
+    await notice.waitFor({ state: "detached" });
+  });
+});
