@@ -69,9 +69,10 @@ export async function startService(context: Context, folders: Folders, options: 
     const stage = await untilReady(unit, first, signal);
     return { unit: unit.name, log: unit.log, startsAtBoot, isReady: stage === "ready" };
   } catch (error) {
-    // A service that never worked must not be retried for ever.
-    if (before === undefined && !signal.aborted) {
-      await perform([...unit.stop(), ...unit.remove()], unit.env).catch(() => undefined);
+    // A definition that never worked must not be retried for ever.
+    if (before !== text && !signal.aborted) {
+      const undo = before === undefined ? unit.remove() : [unit.write(before), ...unit.enable(), ...unit.start()];
+      await perform([...unit.stop(), ...undo], unit.env).catch(() => undefined);
     }
     throw error;
   }

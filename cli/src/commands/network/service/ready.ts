@@ -12,6 +12,7 @@ export type Stage = "waiting" | "ready";
 const POLL_MS = 500;
 /** How long to wait for blocks that need validators on other machines. */
 const OTHERS_MS = 20_000;
+const READY_MINUTES = 15;
 
 const fileOf = ({ path }: MemberFolder): string => join(path, "data", "service-stage");
 
@@ -29,16 +30,23 @@ export async function stageOf(unit: SystemdUnit, folder: MemberFolder): Promise<
 /**
  * Waits until the validator is ready. One that needs other validators may still be waiting afterwards.
  *
- * @throws WorkerError `SERVICE_FAILED` with the validator's own error, if it ends.
+ * @throws WorkerError `SERVICE_FAILED` with the validator's own error, if it ends or takes too long.
  */
 export async function untilReady(unit: SystemdUnit, folder: MemberFolder, signal: AbortSignal): Promise<Stage> {
-  const until = performance.now() + OTHERS_MS;
+  const began = performance.now();
   while ((await unit.state()).running) {
     const stage = await stageOf(unit, folder);
-    if (stage === "ready" || (stage === "waiting" && performance.now() > until)) return stage;
+    if (stage === "ready" || (stage === "waiting" && performance.now() > began + OTHERS_MS)) return stage;
+    if (performance.now() > began + READY_MINUTES * 60_000) {
+      throw await failed(unit, `The validator was not ready after ${READY_MINUTES} minutes.`);
+    }
     await sleep(POLL_MS);
     signal.throwIfAborted();
   }
-  const lines = ["The validator ended soon after its start.", await unit.lastError()];
-  throw workerError("SERVICE_FAILED", lines.filter(Boolean).join("\n"), { hint: `Read its log: ${unit.log}` });
+  throw await failed(unit, "The validator ended soon after its start.");
+}
+
+async function failed(unit: SystemdUnit, message: string): Promise<Error> {
+  const lines = [message, await unit.lastError()];
+  return workerError("SERVICE_FAILED", lines.filter(Boolean).join("\n"), { hint: `Read its log: ${unit.log}` });
 }
