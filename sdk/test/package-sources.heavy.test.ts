@@ -272,4 +272,12 @@ describe("the sources of Python packages", function () {
       expect(await plan(conda, 1, "12.9")).to.equal("pytorch==2.9.0");
     });
   });
+
+  describe("last, because the fetched Python stays in use", () => {
+    it("sandbox: need no installed Python", async () => {
+      delete process.env.CONUN_PYTHON;
+      process.env.PATH = "/nowhere";
+      expect(await sandbox(declaring([]))).to.equal("public lab 2.0");
+    });
+  });
 });

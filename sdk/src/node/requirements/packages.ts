@@ -9,7 +9,7 @@ import { type Declaration, namesIn, normalized, type Requirement, type Requireme
 import { describeExcluded, describeFixedVersions, describeIgnored, describeMissingPaths, warn } from "./differences.ts";
 import { type Fetched, fetchPackages, isUnmet, NOTHING } from "./fetch.ts";
 import { requirementsOf } from "./header.ts";
-import { interpreter, standardModules } from "./pip.ts";
+import { fetchInterpreter, interpreter, standardModules } from "./pip.ts";
 import { chosenFor, isInEngine, isProvided, namedBy } from "./selection.ts";
 
 /** A conflicting pin of one of these is refused if the script imports it. The engine's other packages get a warning. */
@@ -45,7 +45,10 @@ export async function packagesFor(
   isBorrowed = false,
 ): Promise<PythonPackages | undefined> {
   const { path, header, isImplicit } = declaration;
-  const standard = await standardModules(following.signal);
+  let standard = await standardModules(following.signal);
+  if (standard === undefined && !imports.every(isInEngine) && (await fetchInterpreter(following))) {
+    standard = await standardModules(following.signal);
+  }
   if (standard === undefined) {
     warn(following, `the requirements in ${path} are ignored: ${interpreter()} is not Python 3.11 or newer with pip`);
     return undefined;

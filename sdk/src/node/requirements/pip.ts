@@ -6,6 +6,7 @@ import { promisify } from "node:util";
 import { failure } from "../../errors/failure.ts";
 import { ENGINES } from "../../scripts/engines.ts";
 import { withFolder } from "../packages/folders.ts";
+import type { Following } from "../packages/progress.ts";
 import { normalized, withoutSecrets } from "./declared.ts";
 import { writePlaceholders } from "./placeholders.ts";
 import { conflictHint, PROVIDED } from "./provided.ts";
@@ -52,8 +53,11 @@ markers.default_environment = target.copy
 runpy.run_module("pip", run_name="__main__", alter_sys=True)
 `;
 
+const FETCHED_VERSION = "3.12";
+let fetchedPython: string | undefined;
+
 export const interpreter = (): string =>
-  process.env.CONUN_PYTHON || (process.platform === "win32" ? "python" : "python3");
+  process.env.CONUN_PYTHON || fetchedPython || (process.platform === "win32" ? "python" : "python3");
 
 function python(code: string, args: readonly string[], options: { cwd?: string; signal: AbortSignal | undefined }) {
   const index = process.env.CONUN_PYPI_INDEX;
@@ -71,6 +75,16 @@ function python(code: string, args: readonly string[], options: { cwd?: string; 
 export async function standardModules(signal: AbortSignal | undefined): Promise<string[] | undefined> {
   const said = await python(LIST_STANDARD, [], { signal }).catch(() => signal?.throwIfAborted());
   return said ? JSON.parse(said.stdout) : undefined;
+}
+
+/** Makes conda-forge's Python the {@link interpreter}, unless the user has named one. @returns Whether that worked. */
+export async function fetchInterpreter(following: Following): Promise<boolean> {
+  if (process.env.CONUN_PYTHON) return false;
+  following.onNotice?.("there is no Python 3.11 or newer with pip here; using one from conda-forge");
+  const { hostPython } = await import("../images/conda.ts");
+  fetchedPython = await hostPython(FETCHED_VERSION, following).catch(() => undefined);
+  following.signal?.throwIfAborted();
+  return fetchedPython !== undefined;
 }
 
 export interface Resolution {
