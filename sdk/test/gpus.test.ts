@@ -62,6 +62,9 @@ describe("GPUs", () => {
     expect(await busy(`GPU-aa, 7, 120\nGPU-bb, ${ENDED_PID}, 9000`)).to.equal("RTX 4090 busy");
     expect(await busy("GPU-aa, 7, [N/A]")).to.equal("GTX 1080 Ti busy");
     expect(await busy(`GPU-bb, ${ENDED_PID}, 9000`, [gpus[1]])).to.equal("");
+    await health.check(() => gpus, 1_000_000);
+    const problems = await health.check(() => [], 1_010_000);
+    expect([1_060_000, 1_400_000].map((now) => health.lostAmong(problems, now))).to.deep.equal([[], [gpus[1]]]);
   });
 
   it("are tried again after a task's failure, after a change of the driver, and each minute while broken", async () => {
@@ -82,14 +85,16 @@ describe("GPUs", () => {
     expect(await stateAt(180)).to.equal("broken");
   });
 
-  it("that are withheld go to no task, and a task that needs them fails instead of waiting", async () => {
+  it("that are withheld go to no task, and a task that needs them waits until they are lost", async () => {
     const gpus = [1, 2].map((memoryBytes) => ({ memoryBytes }));
     const admission = new Admission(gpus);
     const enter = () => admission.enter({ gpus: 1, gpuMemoryBytes: 0 });
-    admission.withhold([gpus[0]]);
+    admission.withhold([gpus[0]], []);
     expect(await enter()).to.deep.equal([gpus[1]]);
     const waiting = enter();
-    admission.withhold(gpus);
+    admission.withhold(gpus, [gpus[0]]);
+    expect(admission.needsGpus).to.equal(true);
+    admission.withhold(gpus, gpus);
     await rejects(waiting, { code: "host-broken" });
     admission.release([gpus[1]]);
     expect([admission.takeUsed(), admission.takeUsed()]).to.deep.equal([[gpus[1]], []]);
@@ -109,7 +114,9 @@ describe("CUDA versions", () => {
     }
   });
 
-  it("default to the newest that all machines support", () => {
+  it("default to the newest that most machines support", () => {
+    expect([cudaFor([NEW, PASCAL]), cudaFor([NEW, PASCAL, PASCAL])]).to.deep.equal(["13.0", "12.6"]);
+    expect(cudaObstacle("12.6", NEW)).to.equal("a GPU that is too new for CUDA 12.6");
     const pools = [[NEW], [NEW, OLD_DRIVER], [OLD_DRIVER, PASCAL], [{ driver: 470 }], [NEW, { driver: 390 }], []];
     expect(pools.map(cudaFor)).to.deep.equal(["13.0", "12.8", "12.6", "11.8", "13.0", undefined]);
   });

@@ -17,5 +17,7 @@ export function cudaObstacle(cuda: string | undefined, nvidia: Nvidia | undefine
   const needs = `(CUDA ${least.major} needs`;
   if (nvidia.driver < least.driver) return `NVIDIA driver ${nvidia.driver} ${needs} ${least.driver})`;
   const { capability = least.capability } = nvidia;
+  // Blackwell cards cannot run the kernels of earlier versions.
+  if (capability >= 10 && /^(11|12\.[0-7])\b/.test(cuda ?? "")) return `a GPU that is too new for CUDA ${cuda}`;
   return capability < least.capability ? `compute capability ${capability} ${needs} ${least.capability})` : undefined;
 }

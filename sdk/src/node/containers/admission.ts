@@ -15,6 +15,7 @@ export class Admission {
   readonly #waiting = new Set<Waiter>();
   readonly #released = new Set<Gpu>();
   #withheld: readonly Gpu[] = [];
+  #lost: readonly Gpu[] = [];
   #isPaused = false;
   #closed: Error | undefined;
 
@@ -37,9 +38,14 @@ export class Admission {
     this.#dispatch();
   }
 
-  /** Gives these to no further task. A task for which the others do not suffice fails, because the wait could take days. */
-  withhold(gpus: readonly Gpu[]): void {
+  /**
+   * Gives these to no further task.
+   *
+   * @param lost Those of them that are not worth waiting for: a task that needs one fails.
+   */
+  withhold(gpus: readonly Gpu[], lost: readonly Gpu[]): void {
     this.#withheld = gpus;
+    this.#lost = lost;
     this.#dispatch();
   }
 
@@ -90,9 +96,10 @@ export class Admission {
   #dispatch(): void {
     if (this.#isPaused) return;
     const isOffered = (gpu: Gpu): boolean => !this.#withheld.includes(gpu);
+    const remaining = this.#gpus.filter((gpu) => !this.#lost.includes(gpu));
     let isBlocked = false;
     for (const waiter of this.#waiting) {
-      if (chooseGpus(this.#gpus.filter(isOffered), waiter.resources) === undefined) {
+      if (chooseGpus(remaining, waiter.resources) === undefined) {
         this.#waiting.delete(waiter);
         waiter.refuse(new HostFailure("host-broken", "The task's GPUs are broken, or in use by another program."));
         continue;

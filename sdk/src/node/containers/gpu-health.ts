@@ -20,6 +20,8 @@ interface Trial {
 }
 
 const RETRY_MS = 60_000;
+/** How long claimed tasks wait for a busy card. A machine that gives a batch back cannot claim it again. */
+const PATIENCE_MS = 300_000;
 /** Browsers and remote desktops also count as compute processes, and hold less than this. */
 const BUSY_BYTES = 512 * 2 ** 20;
 
@@ -28,6 +30,7 @@ export class GpuHealth {
   readonly #gpus: readonly Gpu[];
   readonly #try: (gpu: Gpu) => Promise<ContainerCheck>;
   readonly #trials = new Map<Gpu, Trial>();
+  readonly #fitAt = new Map<Gpu, number>();
 
   constructor(gpus: readonly Gpu[], tryGpu: (gpu: Gpu) => Promise<ContainerCheck>) {
     this.#gpus = gpus;
@@ -52,9 +55,16 @@ export class GpuHealth {
       if (!check.ok) problems.push({ gpu, state: "broken", cause: check.cause, fix: check.fix });
       else if (await hasOtherUser(onCard, used.includes(gpu))) {
         problems.push({ gpu, state: "busy", cause: `Another program is using ${gpu.device}.` });
-      }
+      } else this.#fitAt.set(gpu, now);
     }
     return problems;
+  }
+
+  /** The GPUs that are broken, or have been busy for too long to wait for. */
+  lostAmong(problems: readonly GpuProblem[], now: number = performance.now()): Gpu[] {
+    const isLost = ({ gpu, state }: GpuProblem): boolean =>
+      state === "broken" || now > (this.#fitAt.get(gpu) ?? 0) + PATIENCE_MS;
+    return problems.filter(isLost).map(({ gpu }) => gpu);
   }
 
   async #tried(gpu: Gpu, isListed: boolean, now: number): Promise<ContainerCheck> {

@@ -188,7 +188,10 @@ export class ContainerRuntime implements Runtime {
   /** Finds the GPUs that are broken or in use by other programs. No new task gets them until a later call finds them fit. */
   async checkGpus(): Promise<readonly GpuProblem[]> {
     const problems = await this.#track(this.#gpuHealth.check(() => this.#admission.takeUsed()));
-    this.#admission.withhold(problems.map(({ gpu }) => gpu));
+    this.#admission.withhold(
+      problems.map(({ gpu }) => gpu),
+      this.#gpuHealth.lostAmong(problems),
+    );
     await this.#idle.evict(({ gpus }) => this.#admission.withholdsAny(gpus));
     return problems;
   }

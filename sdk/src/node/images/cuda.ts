@@ -16,15 +16,13 @@ const RUNTIMES = ["nvidia-cuda-runtime", "nvidia-cuda-runtime-cu12", "nvidia-cud
 
 const majorOf = (cuda: string): number => Number.parseInt(cuda, 10);
 
-/** The newest version that all these machines support, leaving out those that support none. */
+/** The version that most of these machines support; of several, the newest. */
 export function cudaFor(machines: readonly Nvidia[]): string | undefined {
-  const newest = machines.map((nvidia) =>
-    TORCH_BUILDS.findIndex(
-      ({ cuda, leastCapability }) =>
-        cudaObstacle(cuda, nvidia) === undefined && (nvidia.capability ?? leastCapability) >= leastCapability,
-    ),
-  );
-  return TORCH_BUILDS[Math.max(-1, ...newest)]?.cuda;
+  const counts = TORCH_BUILDS.map(({ cuda, leastCapability }) => {
+    const supported = machines.filter((nvidia) => cudaObstacle(cuda, nvidia) === undefined);
+    return supported.filter(({ capability = leastCapability }) => capability >= leastCapability).length;
+  });
+  return TORCH_BUILDS[counts.indexOf(Math.max(1, ...counts))]?.cuda;
 }
 
 /** What is added to a call of uv. */

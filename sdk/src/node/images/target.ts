@@ -12,7 +12,7 @@ import { readImage } from "./read.ts";
 
 export interface Target {
   readonly platform?: ImagePlatform | undefined;
-  /** The newest CUDA version that suits all its machines with enough GPUs. */
+  /** The CUDA version that suits most of its machines with enough GPUs. */
   readonly cuda?: string | undefined;
 }
 
