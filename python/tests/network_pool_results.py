@@ -43,6 +43,7 @@ class PoolResults(unittest.TestCase):
         def talk(seconds):
             os.write(2, b"library\n")
             logging.warning("record")
+            print("epoch")
             time.sleep(seconds)
             raise ValueError("the cause")
 
@@ -57,8 +58,8 @@ class PoolResults(unittest.TestCase):
         endless = conun.map(talk, [9999], private=True, **NATIVE)
         endless.detach()
         self.addCleanup(endless.cancel, now=True)
-        texts = [one["text"] for one in itertools.islice(endless.logs(follow=True), 2)]
-        self.assertCountEqual(texts, ["library", "WARNING:root:record"])
+        texts = [one["text"] for one in itertools.islice(endless.logs(follow=True), 3)]
+        self.assertCountEqual(texts, ["library", "WARNING:root:record", "epoch"])
 
     def test_each_task_of_a_kept_process_has_its_own_messages(self):
         def talk(number):

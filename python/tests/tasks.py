@@ -20,6 +20,8 @@ def outputs_of(parcel, allow_pickle=False, has_sections=True):
         script, *_ = parcel.write(Path(folder), allow_pickle, has_sections)
         command = [sys.executable, script]
         tasks = [subprocess.run(command, input=one, capture_output=True, env=environment) for one in parcel.inputs]
+    # As a worker does after a native task.
+    Path("/tmp/.conun-stderr").unlink(missing_ok=True)
     return [(task.stderr.decode() if task.returncode else "ok", task.stdout) for task in tasks]
 
 

@@ -1,4 +1,5 @@
 import { isAbsolute, relative } from "node:path";
+import { plainLog } from "@conun/sdk/internal";
 import { toHex } from "@conun/vm";
 
 /** Characters of a program's words, or output, that are shown. */
@@ -21,7 +22,7 @@ export function quoted(log: Uint8Array): string {
 }
 
 /** As {@link quoted}, but keeps the end of a long log, where a program says why it failed. */
-export const quotedEnd = (log: Uint8Array): string => quoted(log.subarray(-SHOWN));
+export const quotedEnd = (log: Uint8Array): string => quoted(Buffer.from(plainLog(log).slice(-SHOWN)));
 
 /** The output as text if it is that, else as bytes; cut if it is long. */
 export function preview(output: Uint8Array): string {

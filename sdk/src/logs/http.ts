@@ -91,12 +91,18 @@ export async function sendLogs(
 }
 
 /** @throws StorageError, with `STORAGE_NOT_FOUND` if the service keeps no logs at all. */
-export function fetchLogPage(url: string, jobId: Hex, query: LogQuery, signal?: AbortSignal): Promise<LogPage> {
+export function fetchLogPage(
+  url: string,
+  jobId: Hex,
+  query: LogQuery,
+  { signal, onAnswer }: { readonly signal?: AbortSignal; readonly onAnswer?: () => void } = {},
+): Promise<LogPage> {
   const search = new URLSearchParams({ after: `${query.after}` });
   if (query.task !== undefined) search.set("task", `${query.task}`);
   if (query.onlyEnds) search.set("only", "ends");
   return within(url, TIMEOUT_MS, signal, async (limited, restart) => {
     const response = await send({ url }, { path: `v0/logs/${jobId}?${search}`, signal: limited });
+    onAnswer?.();
     const body = await readBytes(response, LOG_MESSAGE.bytes, restart);
     return pageSchema.parse(JSON.parse(new TextDecoder().decode(body)));
   });

@@ -59,3 +59,9 @@ export class LineReader {
     return plainLine(first);
   }
 }
+
+/** A whole log as plain text. */
+export function plainLog(log: Uint8Array): string {
+  const reader = new LineReader();
+  return [...reader.read(log), reader.partial].join("\n").trimEnd();
+}

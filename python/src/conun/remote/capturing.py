@@ -72,11 +72,25 @@ class Printed(io.StringIO):
         """The next task needs it."""
 
 
+class LivePrinted(Printed):
+    def write(self, text: str) -> int:
+        errors.show_live(text)
+        return super().write(text)
+
+
 messages = Messages()
 printed = Printed()
 errors = Stream()
 _stderr = io.TextIOWrapper(errors, "utf-8", "backslashreplace", write_through=True)
 _is_prepared = False
+
+
+def show_all_live() -> None:
+    """Only in a container: in the sandbox it would cost steps for each line."""
+    global printed
+    if not errors.is_live:
+        errors.is_live = True
+        printed = LivePrinted()
 
 
 def start() -> None:

@@ -9,7 +9,7 @@ import sys
 from collections.abc import Iterator
 
 from . import task
-from .capturing import errors, messages
+from .capturing import messages, show_all_live
 from .descriptors import Descriptors, flush
 from .loading import preload
 
@@ -49,7 +49,7 @@ def reserve_stdout() -> int:
 
 def main(script: str) -> None:
     """A kept process calls it for each task."""
-    errors.is_live = True
+    show_all_live()
     if notice := os.environ.get("CONUN_NOT_REUSED"):
         messages.add("notice", notice)
     try:

@@ -5,13 +5,15 @@ import type { JobView } from "../types/job-view.ts";
 
 /** Pages of one service that are held in memory. */
 const MAX_PAGES = 32;
-/** How long the other services are waited for once one has answered. Late answers count for the next read. */
+/** How long silent services are waited for once one has answered. Late answers count for the next read. */
 const PATIENCE_MS = { first: 3_000, later: 500 } as const;
 
 interface Service {
   readonly url: string;
   cursor: number;
   hasMore: boolean;
+  /** Whether it has begun to answer the current reading. It is then waited for, however much it has. */
+  isAnswering?: boolean;
   reading?: Promise<void> | undefined;
 }
 
@@ -52,15 +54,20 @@ export class LogFeed {
     const answered = new AbortController();
     await Promise.race([Promise.allSettled(readings), sleep(this.#patienceMs, answered.signal)]);
     answered.abort();
+    await Promise.allSettled(this.#services.map(({ isAnswering, reading }) => isAnswering && reading));
     this.#patienceMs = PATIENCE_MS.later;
     return this.#arrived.splice(0);
   }
 
   async #readFrom(service: Service, signal: AbortSignal): Promise<void> {
     service.hasMore = false;
+    service.isAnswering = false;
+    const onAnswer = (): void => {
+      service.isAnswering = true;
+    };
     for (let pages = 0; pages < MAX_PAGES; pages++) {
       const after = service.cursor;
-      const page = await fetchLogPage(service.url, this.#job.id, { ...this.#query, after }, signal);
+      const page = await fetchLogPage(service.url, this.#job.id, { ...this.#query, after }, { signal, onAnswer });
       for (const chunk of page.chunks) this.#arrived.push(chunk);
       service.cursor = page.cursor;
       if (!page.hasMore || page.cursor <= after) return;

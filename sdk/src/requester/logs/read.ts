@@ -6,6 +6,7 @@ import { chainTime } from "../../client/time.ts";
 import { ConunError } from "../../errors/error.ts";
 import { failure } from "../../errors/failure.ts";
 import type { Address } from "../../protocol/primitives.ts";
+import { batchCount } from "../../protocol/spec.ts";
 import type { JobState } from "../../protocol/state.ts";
 import { readNames } from "../../status/names.ts";
 import { type Backup, planBackups } from "../pools/backup-plan.ts";
@@ -23,6 +24,8 @@ const SEARCH_POLLS = 3;
 const LAST_POLLS = { least: 3, most: 8 } as const;
 /** The age of a result from which its log is no longer waited for. */
 const RECENT_SECONDS = 60;
+/** As long as a requester waits for a check. One whose requester has left may stay open for a day. */
+const CLAIM_SECONDS = 300;
 const OUTAGES = ["CHAIN_UNAVAILABLE", "JOB_UNKNOWN", "STORAGE_TIMEOUT", "STORAGE_UNREACHABLE"];
 
 /** As `Job.logs`. */
@@ -41,12 +44,7 @@ export async function* readLogs(
   try {
     const family = await JobFamily.of(job, access, { ...options, signal });
     const reader = new FamilyReader(job.client, family, signal);
-    yield* reader.read(true);
-    if (options.follow === true) yield* reader.follow();
-    for (let polls = 0; polls < LAST_POLLS.most && (await reader.expectsEnds()); polls++) {
-      await sleep(POLL_MS, signal);
-      yield* reader.read(false);
-    }
+    yield* options.follow === true ? reader.follow() : reader.readAll();
     for (const source of family.sources) yield* source.partials(Number.POSITIVE_INFINITY);
   } finally {
     left.abort();
@@ -73,8 +71,30 @@ class FamilyReader {
     this.#signal = signal;
   }
 
+  async *readAll(): AsyncGenerator<LogEntry, void, undefined> {
+    yield* this.#read(true);
+    yield* this.#readLateEnds();
+  }
+
+  /** Once it has read anything, it waits for the end of any outage. */
+  async *follow(): AsyncGenerator<LogEntry, void, undefined> {
+    const { sources } = this.#family;
+    for (let polls = 0, pollsLeft = 1; ; polls++) {
+      try {
+        yield* this.#read(polls % SEARCH_POLLS === 0 || pollsLeft < LAST_POLLS.least);
+        pollsLeft = (await this.#isActive()) ? LAST_POLLS.least : pollsLeft - 1;
+        if (pollsLeft <= 0) return yield* this.#readLateEnds();
+      } catch (error) {
+        const isOutage = error instanceof ConunError && OUTAGES.includes(error.code);
+        if (!isOutage || sources[0]?.state === undefined) throw error;
+      }
+      for (const source of sources) yield* source.partials(performance.now());
+      await sleep(POLL_MS, this.#signal);
+    }
+  }
+
   /** @param isThorough Also looks for new jobs of the family, and reads those that have ended. */
-  async *read(isThorough: boolean): AsyncGenerator<LogEntry, void, undefined> {
+  async *#read(isThorough: boolean): AsyncGenerator<LogEntry, void, undefined> {
     for (const source of this.#family.sources) {
       const { state } = source;
       if (!isThorough && state?.closed && holdersIn(state).length === 0 && !source.lacksEnds) continue;
@@ -84,22 +104,15 @@ class FamilyReader {
     }
   }
 
-  async *follow(): AsyncGenerator<LogEntry, void, undefined> {
-    let pollsLeft = (await this.#isActive()) ? LAST_POLLS.least : 0;
-    for (let polls = 1; pollsLeft > 0; polls++) {
+  async *#readLateEnds(): AsyncGenerator<LogEntry, void, undefined> {
+    for (let polls = 0; polls < LAST_POLLS.most && (await this.#expectsEnds()); polls++) {
       await sleep(POLL_MS, this.#signal);
-      try {
-        yield* this.read(polls % SEARCH_POLLS === 0 || pollsLeft < LAST_POLLS.least);
-        pollsLeft = (await this.#isActive()) ? LAST_POLLS.least : pollsLeft - 1;
-      } catch (error) {
-        if (!(error instanceof ConunError && OUTAGES.includes(error.code))) throw error;
-      }
-      for (const source of this.#family.sources) yield* source.partials(performance.now());
+      yield* this.#read(false);
     }
   }
 
   /** Whether the logs of recent results may still be on their way. */
-  async expectsEnds(): Promise<boolean> {
+  async #expectsEnds(): Promise<boolean> {
     for (const { lacksEnds, state } of this.#family.sources) {
       const revealed = state?.timeline.findLast(({ name }) => name === "ResultRevealed");
       if (!lacksEnds || revealed === undefined) continue;
@@ -107,6 +120,12 @@ class FamilyReader {
       if ((await chainTime(this.#client)) - (block?.timestamp ?? 0) < RECENT_SECONDS) return true;
     }
     return false;
+  }
+
+  /** Whether a check, a redo or a backup is young, and no worker has taken it yet. */
+  async #awaitsClaim(state: JobState, now: number): Promise<boolean> {
+    if (isOver(state, now) || state.batches.size >= batchCount(state.spec)) return false;
+    return now - ((await blockAt(this.#client, state.postedBlock))?.timestamp ?? 0) < CLAIM_SECONDS;
   }
 
   async #isActive(): Promise<boolean> {
@@ -118,6 +137,7 @@ class FamilyReader {
       const offlineIn = this.#offline.get(source) ?? watchOffline(parts.job, this.#signal);
       this.#offline.set(source, offlineIn);
       if (isActive(names.withStop(state), this.#family.backupsOf(source), offlineIn(state), now)) return true;
+      if (await this.#awaitsClaim(names.withStop(state), now)) return true;
     }
     return false;
   }

@@ -28,7 +28,7 @@ export interface LogOrigin {
 export type LogContent =
   /** Without control characters other than tabs. The run's next line replaces a partial one, such as a progress bar. */
   | { readonly kind: "line"; readonly text: string; readonly isPartial: boolean }
-  /** A part of the log that was dropped at a limit. */
+  /** A part of the log that was dropped at a limit, or that only an unreachable service has. */
   | { readonly kind: "gap"; readonly bytes: number }
   | ({ readonly kind: "end" } & TaskEnd);
 

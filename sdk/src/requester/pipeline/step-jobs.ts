@@ -255,7 +255,8 @@ export class StepJobs {
 
   async #check(job: Job, retries: readonly Job[], own: RunPolicy): Promise<CheckedJob> {
     const { conun, storages, options, signal } = this.#context;
-    const { tolerance, compare, prepaid } = this.#settings;
+    const { tolerance, prepaid } = this.#settings;
+    const compare = options.check?.compareIgnore === undefined ? this.#settings.compare : undefined;
     const step = this.#place;
     const onEvent = (event: RunEvent): unknown => {
       if (event.type === "progress") options.onProgress?.({ step, job, progress: event.progress });

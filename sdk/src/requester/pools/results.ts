@@ -181,6 +181,7 @@ class PoolChecks {
       ...{ pool: names.pool(id), comparison, doubt: inquiry.doubt, refuted, redone: discarded.length - refuted },
       liars: [...runs.ignored] as Address[],
       violations: runs.violations,
+      jobId: job.id,
       ignored,
       difference: inquiry.disagreement && differenceOf(inquiry.disagreement, isDeterministic ? 0 : comparison, ignored),
       obstacle: obstacles.find(([, holds]) => holds)?.[0] ?? opinions.obstacle ?? "unanswered",

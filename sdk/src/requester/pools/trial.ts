@@ -1,6 +1,7 @@
 import { getWorstCase } from "../../client/actions/market/jobs.ts";
 import type { Client } from "../../client/client.ts";
 import { failure } from "../../errors/failure.ts";
+import { plainLog } from "../../logs/lines.ts";
 import { max, min, sum } from "../../protocol/amounts.ts";
 import type { Address, Hex } from "../../protocol/primitives.ts";
 import { type Connection, connections } from "../children/connection.ts";
@@ -203,7 +204,6 @@ function trialFailed(results: readonly TaskResult[]): Error {
   const text = new TextDecoder().decode(log).slice(-LOG_SHOWN).trimEnd();
   const how = reason ?? (trap === undefined ? `It ended with exit code ${code}.` : `It was stopped: ${trap}.`);
   const message = `All ${results.length} trial tasks failed, so the job was not posted. Task ${task}: ${how}`;
-  // biome-ignore lint/suspicious/noControlCharactersInRegex: a member's text must not control the terminal
-  const shown = text.replace(/[\0-\x08\x0b-\x1f\x7f-\x9f]/g, "");
+  const shown = plainLog(log ?? new Uint8Array(0)).slice(-LOG_SHOWN);
   return failure("TRIAL_FAILED", shown === "" ? message : `${message}\n${shown}`, { details: { task, log: text } });
 }

@@ -27,6 +27,7 @@ export type Violation = "intrusion" | "undecryptable";
 export interface Findings {
   /** As commands take it. */
   readonly pool: string;
+  readonly jobId: string;
   readonly liars: readonly Address[];
   /** By liar, unless it was outvoted. */
   readonly violations: ReadonlyMap<string, Violation>;
@@ -64,8 +65,8 @@ const DEEDS: Readonly<Record<Violation | "outvoted", string>> = {
   undecryptable: "published results that do not decrypt, or billed other steps than they contain",
 };
 
-const IGNORE_ADVICE =
-  "If such a file may differ, as a log does, leave it out with `conun job get JOB --compare-ignore NAME`.";
+const ignoreAdvice = (jobId: string): string =>
+  `If such a file may differ, as a log does, leave it out with \`conun job get ${jobId.slice(0, 10)} --compare-ignore NAME\`.`;
 
 /** What a member is called in messages. */
 type NameOf = (owner: Address) => string;
@@ -95,7 +96,7 @@ export function verdictOf(findings: Findings, nameOf: NameOf): PoolVerdict {
       `${counted(refuted, "task")} could not be redone, and ${refuted === 1 ? "counts" : "count"} as failed: ${why}.`,
     doubt !== undefined && describeDoubt(doubt, findings.comparison, nameOf),
     (doubt !== undefined || liars.length > 0) && difference !== undefined && difference.text,
-    doubt !== undefined && difference?.isInFiles === true && IGNORE_ADVICE,
+    doubt !== undefined && difference?.isInFiles === true && ignoreAdvice(findings.jobId),
     ...slow.map(
       (owner) =>
         `Member ${nameOf(owner)} exceeded the time limit in all its tasks, although another member finished one of them, so its results are unchecked.`,
@@ -107,12 +108,13 @@ export function verdictOf(findings: Findings, nameOf: NameOf): PoolVerdict {
   const isExpected = obstacle === "off" || obstacle === "alone";
   const isIncomplete = refuted > 0 || (unchecked.length > 0 && !isExpected);
   const clean = liars.length > 0 ? "corrected" : unchecked.length > 0 || confirmed === 0 ? "unchecked" : "passed";
-  const except = ignored === "" ? "" : ` Files that match ${plainLine(ignored)} were not compared.`;
-  const passed = `Spot checks confirmed ${counted(confirmed, "result")}, at least one from each member that took part.${except}`;
+  const except = ignored === "" || confirmed === 0 ? "" : ` Files that match ${plainLine(ignored)} were not compared.`;
+  const passed = `Spot checks confirmed ${counted(confirmed, "result")}, at least one from each member that took part.`;
+  const message = sentences.join(" ") || (confirmed === 0 ? "There was no finished task to check." : passed);
   return {
     outcome: doubt?.outcome ?? (isIncomplete ? "incomplete" : clean),
     liars,
     suspects: doubt?.outcome === "disputed" ? doubt.suspects : [],
-    message: sentences.join(" ") || (confirmed === 0 ? "There was no finished task to check." : passed),
+    message: message + except,
   };
 }

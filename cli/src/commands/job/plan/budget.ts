@@ -34,6 +34,7 @@ import {
   describeFailures,
   describeHurry,
   describeNoCheckpoints,
+  describePoolFailures,
   describeRefusal,
   describeSameness,
   describeSlowness,
@@ -130,7 +131,7 @@ export async function agreeOnBudget(
       onMeasuring: showMeasuring(context, mayPostEarly, options),
       onMeasured: (measured) => {
         requireAble(measured, isUnseen);
-        warn(describeFailures(measured));
+        warn(program.traits.isDeterministic ? describeFailures(measured) : describePoolFailures(measured));
       },
       onPlanned: async (prepared) => {
         const { spec, measured, cost, runBudget = 0n } = prepared;

@@ -27,6 +27,14 @@ export function warnOnce({ out }: Pick<Context, "out">): (text: string) => void 
 
 const ENDLESS = "look for an infinite loop; if the task is just slow, omit --seconds and --steps";
 
+/** What went wrong in a pool's trial. It quotes no log: the task runs again in the job, whose result shows it. */
+export function describePoolFailures({ failures = [], tasks }: Measurement): string | undefined {
+  const [first] = failures;
+  if (first === undefined) return undefined;
+  const logs = `\`conun job logs JOB ${first.task}\` shows why`;
+  return `${failures.length} of ${tasks} trial tasks failed; task ${first.task} ended with ${outcome(first)}, and ${logs}`;
+}
+
 /**
  * What went wrong with tasks that were run here, with the words of the first one; undefined if all ended well.
  *
