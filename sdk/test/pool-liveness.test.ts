@@ -183,7 +183,12 @@ describe("a pool's job with offline workers", function () {
     expect((await running).verdict.outcome).to.equal("incomplete");
   });
 
-  it("says why a check waits, and gives it up when the other member's owner returns", async () => {
+  it("asks another member if one dies during a check", async () => {
+    const { verdict } = await run(await post([honest, dying(1, "check"), honest], 1));
+    expect([verdict.outcome, purposes()]).to.deep.equal(["passed", ["job", "check", "check"]]);
+  });
+
+  it("says why a check waits, and gives it up when the other member's owner stays", async () => {
     const { signer, address } = scene.workers[1].operator;
     const report = (state, jobs) =>
       sendHeartbeat(scene.bench.storage.url, signer, undefined, { report: JSON.stringify({ state, jobs }) });
@@ -195,11 +200,10 @@ describe("a pool's job with offline workers", function () {
     const { reason } = await until("the reason", () => events.find(({ type }) => type === "queued"));
     expect(reason).to.contain(`${address.slice(0, 10)}: busy with jobs of ${bystander.address}`);
     await report("owner-present", []);
+    // Less than the usual patience passes in all.
+    const clock = performance.now.bind(performance);
+    const began = clock();
+    performance.now = () => clock() + Math.min(120_000, 10 * (clock() - began));
     expect((await running).verdicts[0].outcome).to.equal("incomplete");
-  });
-
-  it("asks another member if one dies during a check", async () => {
-    const { verdict } = await run(await post([honest, dying(1, "check"), honest], 1));
-    expect([verdict.outcome, purposes()]).to.deep.equal(["passed", ["job", "check", "check"]]);
   });
 });

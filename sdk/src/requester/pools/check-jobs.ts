@@ -122,16 +122,23 @@ export class CheckJobs {
    *
    * @param patience Seconds without any member at work after which the rest is given up. With 0, nothing is waited for.
    * @param able Workers that could claim. Once all of them are offline or excluded, the rest is given up at once.
+   * @param absence Seconds after which it is given up if all of them report that they take no work.
    */
-  async answers({ job, exclude }: CheckJob, patience: number, able: readonly PoolWorker[] = []): Promise<Answers> {
+  async answers(
+    { job, exclude }: CheckJob,
+    patience: number,
+    able: readonly PoolWorker[] = [],
+    absence: number = patience,
+  ): Promise<Answers> {
     const signal = this.#signal;
     const isExcluded = (owner: Address): boolean => exclude.includes(owner);
     const worstCase = patience === 0 ? 0n : await getWorstCase(job.client, { spec: job.spec, batch: 0n, signal });
     const asked = able.filter(({ owner }) => !isExcluded(owner)).map(({ operator }) => operator);
-    const offlineIn = watchOffline(job, signal);
+    const offlineIn = watchOffline(job, signal, asked);
     const absentIn = watchOffline(job, signal, asked, absentAmong);
     let isStranded = false;
     let workedAt = performance.now();
+    let presentAt = workedAt;
     const isOver = (
       { waiting, closed, revealed, claimed, committed, funded, spent }: Progress,
       state: JobState,
@@ -148,7 +155,10 @@ export class CheckJobs {
         return false;
       }
       const isSpent = revealed === 0 && funded - spent < worstCase;
-      const isDeserted = asked.length > 0 && asked.every((operator) => absentIn(state).has(operator));
+      const areAllIn = (gone: ReadonlySet<Address>): boolean =>
+        asked.length > 0 && asked.every((operator) => gone.has(operator));
+      if (!areAllIn(absentIn(state))) presentAt = performance.now();
+      const isDeserted = areAllIn(offline) || performance.now() - Math.max(presentAt, workedAt) >= 1000 * absence;
       return waiting === 0 || closed || isSpent || isDeserted || performance.now() - workedAt >= 1000 * patience;
     };
     const write = { signal, maxFeePerGas: this.#maxFeePerGas };

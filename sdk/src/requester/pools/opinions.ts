@@ -9,9 +9,9 @@ import type { Executable } from "../../runtimes/runtime.ts";
 import { sameTasks } from "../children/same.ts";
 import { wasStopped } from "../children/stop.ts";
 import { runTask, runtimeOf } from "../local/runtime.ts";
+import { offlineAmong } from "../track/liveness.ts";
 import { taskResults } from "../track/outputs.ts";
 import type { CheckOptions, PostedCheck } from "../verify/options.ts";
-import { absentAmong } from "./absent.ts";
 import type { CheckJob, CheckJobs } from "./check-jobs.ts";
 import type { PoolJob } from "./job.ts";
 import { withFailureDetails } from "./logs.ts";
@@ -20,6 +20,8 @@ import { type Author, HERE, type Runs } from "./runs.ts";
 import type { Obstacle } from "./verdict.ts";
 
 const PATIENCE_SECONDS = 300;
+/** The default patience while all members report that they take no work. It outlasts a restart or a cooling pause. */
+const ABSENCE_SECONDS = 45;
 /** Tasks that must be redone wait this many times as long as a check. */
 const REDO_PATIENCE = 12;
 /** Jobs that one process loses to members that break the rules or go offline before it stops posting. */
@@ -75,7 +77,7 @@ export class Opinions {
     const { authors, intruders, isStranded } =
       check.purpose === "redo"
         ? await jobs.answers(check, patience * REDO_PATIENCE)
-        : await jobs.answers(check, patience, able);
+        : await jobs.answers(check, patience, able, options.patience ?? ABSENCE_SECONDS);
     for (const owner of intruders) runs.disqualify(owner, "intrusion");
     const answers = runs.addAnswers(check, authors);
     const unreadable = new Set<Author>();
@@ -124,7 +126,7 @@ export class Opinions {
       const asked = able.filter(({ owner }) => isAllowed(owner) && (purpose === "redo" || !this.#absent.has(owner)));
       if (asked.length === 0) break;
       const operators = asked.map(({ operator }) => operator);
-      if (purpose !== "redo" && (await absentAmong(pool.job, operators, signal)).size === operators.length) {
+      if (purpose !== "redo" && (await offlineAmong(pool.job, operators, signal)).size === operators.length) {
         this.obstacle = "offline";
         break;
       }

@@ -53,7 +53,7 @@ const OBSTACLES: Readonly<Record<Obstacle, string>> = {
   reader: "only the job's requester can pay for that",
   budget: "too little is left of the budget",
   unanswered: "no other member answered. `conun job get` tries again",
-  offline: "the other members are offline or take no work now. `conun job get` tries again",
+  offline: "the other members are offline. `conun job get` tries again",
   comparison: "the job was checked with a `compare` function, which was not given now",
   stopped: "the job was stopped. `conun job get --check 0.02` pays for checks",
   machine: "this machine could not run the tasks",
