@@ -52,9 +52,9 @@ describe("status", () => {
   it("warns only if no machine is on its way to the job", () => {
     const job = { jobId, spec: { requester: BOB, extension: encodeExtension({ pool: 3 }) } };
     const refuser = worker(refusing("containers-off"));
-    expect(stallWarning(job, reasonsOf(refuser), 10)).to.contain(`allow --pool 3 --requester ${BOB}`);
-    expect(stallWarning(job, reasonsOf(refuser, worker(refusing("preparing"))), 9_999)).to.equal(undefined);
-    expect(stallWarning(job, reasonsOf(refuser, worker(undefined)), 60)).to.equal(undefined);
+    expect(stallWarning(job, reasonsOf(refuser), 10, names)).to.contain(`allow --pool 3 --requester ${BOB}`);
+    expect(stallWarning(job, reasonsOf(refuser, worker(refusing("preparing"))), 9_999, names)).to.equal(undefined);
+    expect(stallWarning(job, reasonsOf(refuser, worker(undefined)), 60, names)).to.equal(undefined);
   });
 
   it("bounds a report, cleans its text, and ignores a malformed one", () => {

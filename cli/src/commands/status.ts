@@ -7,6 +7,7 @@ import {
   knowsAllWorkers,
   type Machine,
   type NetworkStatus,
+  plainLine,
   type QueuedJob,
   readNames,
   type StatusOptions,
@@ -18,6 +19,7 @@ import type { Context } from "../globals.ts";
 import { COMMAND } from "../name.ts";
 import { count, table } from "../output/output.ts";
 import { shortId } from "./job/job-id.ts";
+import { readRecord } from "./job/record/record.ts";
 import { ownAddress } from "./wallet.ts";
 
 /** Pools whose machines are listed without being asked for. */
@@ -31,7 +33,7 @@ export async function statusCommand(context: Context, pool: string | undefined):
   const status = await new StatusReader(conun.client, { ...scope, storage }).read(context.signal);
   const isOwn = pool === undefined && scope.only !== undefined;
   const note = `\n\nOn an open network this lists your jobs and your pools. \`${COMMAND} status POOL\` shows another pool.`;
-  context.out.result({ ok: true, ...status }, describeStatus(status) + (isOwn ? note : ""));
+  context.out.result({ ok: true, ...status }, (await describeStatus(status)) + (isOwn ? note : ""));
 }
 
 async function scopeOf(
@@ -56,8 +58,14 @@ async function scopeOf(
   return { pools: pools.map(({ id }) => id), only: isWhole ? undefined : { requester: manager } };
 }
 
-function describeStatus({ time, machines, queue, omittedJobs }: NetworkStatus): string {
-  const jobs = queue.flatMap((user) => user.jobs);
+/** A job without a name is called after its program, if it was posted from this machine. */
+async function withLocalName(job: QueuedJob): Promise<QueuedJob> {
+  const program = (await readRecord(job.jobId).catch(() => undefined))?.program;
+  return { ...job, name: job.name ?? (program && plainLine(program, 40)) };
+}
+
+async function describeStatus({ time, machines, queue, omittedJobs }: NetworkStatus): Promise<string> {
+  const jobs = await Promise.all(queue.flatMap((user) => user.jobs).map(withLocalName));
   return [
     machines.length === 0 ? "no machines" : describeMachines(machines),
     jobs.length === 0 ? "no job is waiting or running" : describeQueue(jobs, time),

@@ -5,7 +5,7 @@ import type { Client } from "../client/client.ts";
 import { failure } from "../errors/failure.ts";
 
 /** A network that was opened again serves a client whose invitation has ended, but not its directory. */
-const directoryIfInvited = (client: Client, signal?: AbortSignal): Promise<Directory | undefined> =>
+export const directoryIfInvited = (client: Client, signal?: AbortSignal): Promise<Directory | undefined> =>
   getDirectory(client, { signal }).catch((error: unknown) => {
     if (isInvitationRefused(error)) return undefined;
     signal?.throwIfAborted();

@@ -1,10 +1,10 @@
-import { getDirectory } from "../access/directory.ts";
 import { getChainParameters } from "../client/actions/market/rules.ts";
 import type { Client } from "../client/client.ts";
 import type { PostedJob } from "../client/events/jobs.ts";
 import { type BlockHead, newestBlock, requireBlock } from "../client/head.ts";
 import { mapAtOnce } from "../concurrent.ts";
 import { firstBlockSince } from "../history/first-block.ts";
+import { directoryIfInvited } from "../pools/network-pool.ts";
 import { decodeExtension } from "../protocol/extension.ts";
 import { type Address, type JobId, sameAddress } from "../protocol/primitives.ts";
 import type { JobState } from "../protocol/state.ts";
@@ -99,7 +99,7 @@ export class StatusReader {
   }
 
   async #look(signal: AbortSignal | undefined): Promise<Snapshot> {
-    const names = new Names(await getDirectory(this.#client, { signal }));
+    const names = new Names(await directoryIfInvited(this.#client, signal));
     const head = await newestBlock(this.#client, 0, signal);
     const now = head.timestamp;
     this.#jobs ??= new OpenJobs(this.#client, await this.#openSince(names, head, signal));
@@ -128,7 +128,9 @@ export class StatusReader {
     const { only, pools = [], storage } = this.#options;
     const ofNetwork = only === undefined ? [0, names.directory?.pool?.id ?? 0] : [];
     const ofJobs = jobs.map(({ spec }) => decodeExtension(spec).pool).filter((pool) => pool !== 0);
-    const workers: KnownWorker[] = [];
+    // The directory lacks workers that did not join with an invitation for machines.
+    const batches = only === undefined ? jobs.flatMap((job) => [...job.batches.values()]) : [];
+    const workers: KnownWorker[] = batches.flatMap(({ assignments }) => assignments);
     for (const pool of new Set([...ofNetwork, ...pools, ...ofJobs]))
       workers.push(...(await this.#roster.workersOf(pool, names, signal)));
     return hearWorkers(distinctWorkers(workers), names, storage, signal);
@@ -144,9 +146,9 @@ export class StatusReader {
     const workers = await this.#hear([], names, signal);
     const current = workers.filter((worker) => !isOff(worker)).flatMap(blockOf);
     const reported = current.length > 0 ? current : workers.flatMap(blockOf);
-    if (reported.length > 0) return Math.min(head.number, ...reported);
     const { maxPosting } = await getChainParameters(client, { signal });
-    return firstBlockSince(client, head.timestamp - maxPosting, head, signal);
+    const oldest = await firstBlockSince(client, head.timestamp - maxPosting, head, signal);
+    return reported.length === 0 ? oldest : Math.max(oldest, Math.min(head.number, ...reported));
   }
 
   async #byRoot<Job extends JobState | PostedJob>(

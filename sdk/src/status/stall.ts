@@ -1,6 +1,7 @@
 /** When a wait deserves a warning, and what to do about it. Pure. */
 import { decodeExtension } from "../protocol/extension.ts";
 import type { JobState } from "../protocol/state.ts";
+import type { Names } from "./names.ts";
 import { describeReason, isRoutine } from "./reasons.ts";
 import type { WaitingCause, WaitingReason } from "./types.ts";
 
@@ -9,10 +10,11 @@ const PATIENCE_SECONDS = { refused: 10, unexplained: 180 } as const;
 
 type Job = Pick<JobState, "jobId" | "spec">;
 
-export function waitingAdvice({ jobId, spec }: Job, reasons: readonly WaitingReason[]): string[] {
+export function waitingAdvice({ jobId, spec }: Job, reasons: readonly WaitingReason[], { directory }: Names): string[] {
   const { pool } = decodeExtension(spec);
   const has = (wanted: WaitingCause): boolean => reasons.some(({ cause }) => cause === wanted);
-  const allow = `conun-worker containers allow --pool ${pool} --requester ${spec.requester}`;
+  const whom = directory?.pool?.id === pool ? "--invited" : `--pool ${pool} --requester ${spec.requester}`;
+  const allow = `conun-worker containers allow ${whom}`;
   return [
     has("budget") && `\`conun job fund ${jobId} AMOUNT\` adds to the budget.`,
     (has("no-report") || has("declined")) && "`conun-worker why` on a machine says more.",
@@ -23,10 +25,19 @@ export function waitingAdvice({ jobId, spec }: Job, reasons: readonly WaitingRea
 }
 
 /** Undefined while any machine is on its way to the job. @param seconds For how long the causes have been the same. */
-export function stallWarning(job: Job, reasons: readonly WaitingReason[], seconds: number): string | undefined {
+export function stallWarning(
+  job: Job,
+  reasons: readonly WaitingReason[],
+  seconds: number,
+  names: Names,
+): string | undefined {
   if (reasons.length === 0 || reasons.some(({ cause }) => isRoutine(cause))) return undefined;
+  // Without a pool, a worker that the directory does not list may take it.
+  if (decodeExtension(job.spec).pool === 0) return undefined;
   const isExplained = reasons.every(({ cause }) => cause !== "no-report");
   if (seconds < PATIENCE_SECONDS[isExplained ? "refused" : "unexplained"]) return undefined;
   const why = reasons.map(describeReason).join("; ");
-  return [`No machine takes job ${job.jobId.slice(0, 10)} now: ${why}.`, ...waitingAdvice(job, reasons)].join(" ");
+  return [`No machine takes job ${job.jobId.slice(0, 10)} now: ${why}.`, ...waitingAdvice(job, reasons, names)].join(
+    " ",
+  );
 }

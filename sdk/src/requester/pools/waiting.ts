@@ -113,7 +113,7 @@ export class WaitingWatch {
     const causes = reasons.map(({ cause }) => cause).join();
     if (this.#stall?.causes !== causes) this.#stall = { causes, since: performance.now(), isReported: false };
     if (queued === undefined || this.#stall.isReported) return;
-    const warning = stallWarning(queued, reasons, (performance.now() - this.#stall.since) / 1000);
+    const warning = stallWarning(queued, reasons, (performance.now() - this.#stall.since) / 1000, this.#names);
     this.#stall.isReported = warning !== undefined;
     if (warning !== undefined) this.#listeners.onWarning(warning);
   }
@@ -148,10 +148,11 @@ export class WaitingWatch {
     this.#nextBlock = toBlock + 1;
   }
 
-  /** Empty if a worker computes tasks before it claims them. */
+  /** Empty if a worker computes tasks before it claims them, or the administrator has stopped the job. */
   async #reasonsOf(state: JobState): Promise<WaitingReason[]> {
     const { signal } = this.#over;
     const names = await readNames(this.#client, signal);
+    if (names.withStop(state).closed) return [];
     const known = await this.#roster.workersOf(decodeExtension(state.spec).pool, names, signal);
     const workers = await hearWorkers(known, names, parseManifestUri(state.hint).providers, signal);
     if (workers.some((worker) => stateOf(worker) === "busy" && reportedTasks(worker, state.jobId) > 0)) return [];

@@ -52,7 +52,7 @@ export async function whereaboutsOf(
     const reasons = await readWaitingReasons(client, state, { workers, names }, signal);
     const rows = [
       ...labelled("because", reasons.map(describeReason)),
-      ...labelled("what to do", waitingAdvice(state, reasons)),
+      ...labelled("what to do", waitingAdvice(state, reasons, names)),
     ];
     return { stopped: false, claims: [], reasons, rows };
   }

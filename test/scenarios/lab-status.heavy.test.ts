@@ -1,0 +1,49 @@
+import { writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { expect } from "chai";
+import { startLab } from "../lib/lab.ts";
+import { testImage } from "../lib/podman.ts";
+import { until } from "../lib/until.ts";
+
+describe("the status of a lab", function () {
+  this.timeout(600_000);
+
+  it("names machines, users and reasons, and shows a private job's check to another user", async () => {
+    await using lab = await startLab();
+    const invitation = await lab.invite("desktops --machines 2");
+    const env = { CONUN_WORK_CORES: "1", CONUN_RUN_MODE: "always" };
+    const [, pc2] = await Promise.all(["pc1", "pc2"].map((name) => lab.desktop(name, invitation, { env })));
+    const ada = await lab.user("ada");
+    const bob = await lab.user("bob");
+    const image = await testImage(join(ada.folder, "image"));
+    const lines = join(ada.folder, "lines");
+    writeFileSync(lines, "1\n");
+    const map = `conun job map --image ${image} --lines ${lines} --yes`;
+    const says = (program, text) => until(text, () => program.log.includes(text), { context: () => program.log });
+    const shown = async (computer, line) => (await computer.run(`conun ${line}`)).out;
+
+    await lab.computer("pc2").run("conun-worker pause");
+    const { jobId } = JSON.parse((await ada.run(`${map} --no-wait --output json -- sleep 9999`)).out);
+    const id = jobId.slice(0, 10);
+    await until("it runs", async () => /claimed by +pc1 \(busy\)/.test(await shown(bob, `job explain ${id} 0`)));
+    const waiting = bob.start(`${map} --private --out results -- cat`);
+    await says(waiting, "0/1 results in, waiting: pc1: busy with jobs of ada; pc2: paused");
+    expect(await shown(lab.server, "status")).to.match(
+      new RegExp(`pc1 +busy +1/1 +2/16 GiB +- +1 of ${id} \\(ada\\)\npc2 +paused +0/1 .*\nada +${id} .*\nbob `, "s"),
+    );
+
+    await lab.computer("pc2").run("conun-worker resume");
+    await says(waiting, "1/1 results in, waiting: pc1: busy with jobs of ada; pc2: excluded");
+    expect(await shown(ada, "status")).to.match(/^bob +0x.*\n +0x\w{8} +check /m);
+    await lab.server.run(`conun job cancel ${id} --yes`);
+    expect(await waiting.ended, waiting.log).to.equal(0);
+    expect(waiting.log).to.not.contain("No machine takes");
+    expect(await shown(ada, "job list --all")).to.match(/ by bob\n {2}0x\w{8} +check /);
+    expect(await shown(bob, `job describe ${id}`)).to.match(/requester +ada .*\n0 +stopped .* pc1 released/s);
+
+    await lab.server.run("conun network drain pc1");
+    await pc2.end();
+    expect(await shown(bob, "status")).to.match(/pc1 +draining .*\npc2 +off for .*\n\nno job is waiting or running/);
+    expect(await shown(bob, "pool show lab")).to.match(/\(pc2\)\n +status +off \(stopped/);
+  });
+});
