@@ -36,7 +36,10 @@ export async function bundleOf(entry: string, file: string, more: BuildOptions =
     format: "cjs",
     target: "node24",
     conditions: ["conun-source", "import"],
-    alias: { "pg-pool": requiredBy("pg-pool", requiredBy("pg", at("worker-node/package.json"))) },
+    alias: {
+      "pg-pool": requiredBy("pg-pool", requiredBy("pg", at("worker-node/package.json"))),
+      long: requiredBy("long", requiredBy("@homebridge/dbus-native", at("worker-node/package.json"))),
+    },
     // Names stay, for stack traces.
     minifyWhitespace: true,
     minifySyntax: true,

@@ -5,6 +5,7 @@ import { createRequire } from "node:module";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { expect } from "chai";
+import { bundleOf } from "../../../scripts/bundle/bundle.ts";
 import { Bus } from "../../src/idle/linux/bus.ts";
 import { LogindSource } from "../../src/idle/linux/logind.ts";
 import { MutterSource } from "../../src/idle/linux/mutter.ts";
@@ -81,9 +82,9 @@ describe("idle: people at displays of which the login manager knows", function (
     if (folder !== undefined) rmSync(folder, { recursive: true, force: true });
   });
 
-  async function read(sessions: readonly Session[], inhibited = "", but?: number) {
+  async function read(sessions: readonly Session[], inhibited = "", but?: number, bus = new Bus(address)) {
     const service = stand(address, sessions, inhibited);
-    const source = new LogindSource(new Bus(address));
+    const source = new LogindSource(bus);
     try {
       let answer = await source.read(but);
       while (answer === undefined) answer = await source.read(but);
@@ -103,6 +104,12 @@ describe("idle: people at displays of which the login manager knows", function (
     ];
     expect((await read([idle, ...others])).inputIdle).to.be.closeTo(AGO, 5);
     expect((await read([{ ...idle, IdleHint: false }], "", 1000)).inputIdle).to.equal(Number.POSITIVE_INFINITY);
+  });
+
+  it("reads their 64-bit times also in a bundle, as the released worker does", async () => {
+    const { file } = await bundleOf("worker-node/src/idle/linux/bus.ts", join(folder, "bus.cjs"));
+    const bundled = createRequire(import.meta.url)(file);
+    expect((await read([idle], "", undefined, new bundled.Bus(address))).inputIdle).to.be.closeTo(AGO, AGO / 2);
   });
 
   it("a program that keeps the screen awake fills it", async () => {
