@@ -1,6 +1,6 @@
 // Python scripts in real containers that stay for further tasks.
 import { rejects } from "node:assert/strict";
-import { mkdirSync, readdirSync, writeFileSync } from "node:fs";
+import { existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { decodeContainerProgram, encodeContainerProgram } from "@conun/sdk/runtimes";
 import { taskSeed } from "@conun/vm";
@@ -127,6 +127,27 @@ print(*map(os.listdir, ["/tmp", "/dev/shm", "/checkpoint"]), "sleep" in os.popen
       });
     });
   }
+
+  it("runs a task again that is interrupted, or that handles a signal to every Python process", async () => {
+    const run = await load(build(undefined, "import signal"));
+    const code = `signal.signal(signal.SIGTERM, lambda *_: sys.exit(0))
+signal.signal(signal.SIGINT, signal.default_int_handler)
+if not os.listdir("/checkpoint"): os.mkdir("/checkpoint/half"); os.mkdir("/tmp/" + sys.argv[1]); time.sleep(600)
+print("whole")`;
+    const work = join(containers.folder, "main", "work");
+    for (const signal of ["SIGTERM", "SIGINT"]) {
+      const running = run(code, { key: signal, args: [signal] });
+      const name = await until("the task sleeps", () =>
+        readdirSync(work).find((one) => existsSync(join(work, one, "tmp", signal))),
+      );
+      const launcher = Number(readFileSync(join(work, name, "pid"), "utf8"));
+      await until("the launcher waits", () => /^State:\tS/m.test(readFileSync(`/proc/${launcher}/status`, "utf8")));
+      if (signal === "SIGTERM") process.kill(launcher, signal);
+      const [task] = readFileSync(`/proc/${launcher}/task/${launcher}/children`, "utf8").match(/\d+/);
+      process.kill(Number(task), signal);
+      expect(await running, signal).to.include({ ending: 0, stdout: "whole\n" });
+    }
+  });
 
   it("imports packages once and the script's modules for each task, with new random numbers", async () => {
     const modules = { "own.py": "import numpy.random, os\nprocess = os.getpid()" };

@@ -120,7 +120,7 @@ class Script:
         except BaseException as error:
             error.__traceback__ = error.__traceback__.tb_next
             sys.excepthook(type(error), error, error.__traceback__)
-            return 1
+            return 130 if isinstance(error, KeyboardInterrupt) else 1
         return 0
 
     def flush(self):

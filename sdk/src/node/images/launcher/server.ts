@@ -10,6 +10,7 @@ CHANNEL = "${CHANNEL_FOLDER}"
 FOLDERS = ["/out", "/tmp", "/dev/shm"]
 # With this exit code, the worker runs the task again in a new container.
 RUN_AGAIN = ${KILLED}
+STOP_SIGNALS = {signal.SIGHUP, signal.SIGTERM}
 
 
 def main():
@@ -83,8 +84,14 @@ def serve(script, forks):
 
 
 def wait_for(child):
+    mask = signal.pthread_sigmask(signal.SIG_BLOCK, STOP_SIGNALS)
     while (ended := os.wait())[0] != child:
         pass
+    # A task may have handled a signal to every Python process. A sender outside the container has no id here.
+    while received := signal.sigtimedwait(STOP_SIGNALS, 0):
+        if received.si_pid == 0:
+            os._exit(RUN_AGAIN)
+    signal.pthread_sigmask(signal.SIG_SETMASK, mask)
     code = os.waitstatus_to_exitcode(ended[1])
     # It may have come from outside, as at a shutdown.
     if -code in (signal.SIGKILL, signal.SIGTERM):
