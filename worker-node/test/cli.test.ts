@@ -200,7 +200,7 @@ describe("conun-worker, the command", function () {
     expect((await run(allow("lab"))).err).to.include("takes a pool's number");
     expect(await json(...allow("3"))).to.deep.include({ pools: [3], requesters: [OWNER.toLowerCase()] });
     const { out } = await run(["doctor"], { CONUN_CONTAINERS_PODMAN: join(folder, "no-podman") });
-    expect(out).to.match(/^fail {2}containers: .*podman.*\n +-> \w/im);
+    expect(out).to.match(/^fail {2}containers: .*podman.*\n +-> Install Podman/im);
     expect(await json("containers", "off")).to.deep.include({ pools: [], requesters: [] });
   });
 

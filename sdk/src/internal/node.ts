@@ -1,4 +1,5 @@
 // Like index.ts, for code that needs Node.
+import type { failedCheck } from "../node/containers/self-test.ts";
 import type { checkedResults } from "../requester/segments/links.ts";
 import type { readRecord } from "../requester/segments/record.ts";
 
@@ -26,3 +27,7 @@ export const pipelines = (): Promise<typeof import("../requester/pipeline/pipeli
 
 /** Loaded on demand, because it needs ethers. */
 export const loginKeys = (): Promise<typeof import("../node/login-key.ts")> => import("../node/login-key.ts");
+
+/** Why the container runtime could not be opened, and the fix. Loaded on demand. */
+export const explainHostFailure = async (error: Error): Promise<ReturnType<typeof failedCheck>> =>
+  (await import("../node/containers/self-test.ts")).failedCheck(error);

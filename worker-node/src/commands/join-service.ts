@@ -92,6 +92,6 @@ async function setUpThrough(caller: string, { invitation, flags }: Joining, sign
   const [code] = await once(child, "exit");
   if (code === 0) return;
   throw workerError("SERVICE_FAILED", "The system's worker has not joined.", {
-    hint: "Correct the error above, and run this command again.",
+    hint: `Correct the error above, and run this command again. Variables such as NODE_EXTRA_CA_CERTS go in ${SYSTEM.variables}.`,
   });
 }

@@ -39,6 +39,7 @@ export function sharedFiles({ keyFile, stateDir }: Places): { problem: string; f
     problem: `${path} is on ${networkFileSystem(path)}, but each machine needs its own key and state, on a local disk.`,
     fix:
       `Run \`${create}\`: this machine's worker is then set up anew in that folder. ` +
+      "The system's worker (`sudo conun-worker join --service`) is local too. " +
       "Without root, set CONUN_CONFIG_DIR and CONUN_DATA_DIR to a local folder.",
   };
 }

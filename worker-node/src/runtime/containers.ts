@@ -1,5 +1,6 @@
 import { join } from "node:path";
 import { batchRange, type ContainerCapacity, describeError, type JobSpec } from "@conun/sdk";
+import { explainHostFailure } from "@conun/sdk/internal/node";
 import { type ContainerCheck, ContainerRuntime, findGpus, type Gpu, hostPlatform } from "@conun/sdk/node";
 import {
   decodeContainerProgram,
@@ -8,6 +9,7 @@ import {
   type LoadOptions,
   type Resources,
 } from "@conun/sdk/runtimes";
+import { HostFailure } from "@conun/vm";
 import type { Logger } from "pino";
 import { Component } from "../component.ts";
 import type { Config } from "../config/schema.ts";
@@ -68,6 +70,7 @@ export async function openContainers(
     await runtime.close();
     return check;
   } catch (error) {
+    if (error instanceof HostFailure) return explainHostFailure(error);
     const { message, hint } = describeError(error);
     return { ok: false, cause: message, fix: hint };
   }

@@ -13,7 +13,8 @@ const GRUB_OPTION = "systemd.unified_cgroup_hierarchy=1";
 const DELEGATION = "/etc/systemd/system/user@.service.d/delegate.conf";
 
 export const NEWER_PODMAN: string =
-  "Upgrade the distribution, or run `sudo micromamba create -y -p /opt/podman -c conda-forge podman` " +
+  "Upgrade the distribution. Or get micromamba from https://mamba.readthedocs.io, " +
+  "run `sudo $(which micromamba) create -y -p /opt/podman -c conda-forge podman`, " +
   'and set containers.podman to "/opt/podman/bin/podman".';
 
 /** What `podman info` says. */

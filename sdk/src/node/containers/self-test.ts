@@ -104,7 +104,7 @@ export async function tryGpu({ device }: Gpu, probe: Probe): Promise<ContainerCh
 }
 
 /** The check of a machine on which the runtime could not be opened. */
-export function failedCheck(error: Error): ContainerCheck {
+export function failedCheck(error: Error): Extract<ContainerCheck, { ok: false }> {
   if (error instanceof Unavailable) return { ok: false, cause: error.problem, fix: error.fix };
   const isFolder = /EACCES|EROFS|ENOTDIR|EEXIST/.test(error.message);
   return {

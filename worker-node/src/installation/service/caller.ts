@@ -25,6 +25,7 @@ exec systemd-run --quiet --collect --wait "$how" \\
   --property=User=${SYSTEM.user} \\
   --property=WorkingDirectory=${SYSTEM.folder} \\
   --property=LoadCredential=conun-worker:${SYSTEM.password} \\
+  --property=EnvironmentFile=-${SYSTEM.variables} \\
 ${variables.join("\n")}
   ${command.map(quoted).join(" ")} "$@"
 `;

@@ -7,6 +7,8 @@ export const SYSTEM = {
   user: "conun",
   folder: "/var/lib/conun",
   password: "/etc/conun/operator-password",
+  /** The administrator's own variables, such as a proxy. It need not exist. */
+  variables: "/etc/default/conun-worker",
   environment: { CONUN_CONFIG_DIR: "/var/lib/conun", CONUN_DATA_DIR: "/var/lib/conun", [SYSTEM_VARIABLE]: "1" },
 } as const;
 
@@ -44,6 +46,7 @@ const OWN_USER = [
   `User=${SYSTEM.user}`,
   `WorkingDirectory=${SYSTEM.folder}`,
   `LoadCredential=conun-worker:${SYSTEM.password}`,
+  `EnvironmentFile=-${SYSTEM.variables}`,
   "ProtectSystem=full",
   "PrivateTmp=yes",
 ];
