@@ -1,0 +1,33 @@
+// Runs in the emulated machine, in place of a worker: `driver.cjs [PROGRAM TASK...]`. Prints a line for each task, or
+// the self-test's result. A task is its standard input, which is also its key.
+import { readFile } from "node:fs/promises";
+import { inputRegion } from "@conun/vm";
+import { ContainerRuntime } from "../../../sdk/src/node/containers/runtime.ts";
+
+const LIMITS = { steps: 3_600_000_000n, pages: 4096, outputBytes: 2 ** 20 };
+
+async function runTasks(runtime, name, tasks) {
+  const storage = { get: (cid) => readFile(`/mnt/blocks/${cid}`) };
+  using program = await runtime.load(await readFile(`/mnt/${name}`), { storage });
+  for (const key of tasks) {
+    const region = inputRegion({ stdin: Buffer.from(key), args: ["task"] });
+    const { kind, code, output, log, peakMemoryBytes } = await program.run({ region, limits: LIMITS, key });
+    const text = (bytes) => Buffer.from(bytes).toString();
+    const { cpuSeconds } = runtime;
+    console.log(JSON.stringify({ kind, code, output: text(output), log: text(log), peakMemoryBytes, cpuSeconds }));
+  }
+}
+
+async function main(name, ...tasks) {
+  // A stopping worker also goes on for a while.
+  process.on("SIGTERM", () => undefined);
+  const runtime = await ContainerRuntime.open({ directory: "containers", maxMemoryBytes: 2 ** 30 });
+  try {
+    if (name === undefined) console.log(JSON.stringify(await runtime.selfTest()));
+    else await runTasks(runtime, name, tasks);
+  } finally {
+    await runtime.close();
+  }
+}
+
+void main(...process.argv.slice(2));
