@@ -160,6 +160,16 @@ describe("fair shares", () => {
     }
   }
 
+  it("start a task that needs all threads beside two jobs that each fit only once", async () => {
+    const machine = new Machine({ threads: 8, gpus: 1 });
+    machine.post("ann", { gpus: 1, seconds: 100 });
+    machine.post("bob", { gib: 9, seconds: 100 });
+    await machine.run(50);
+    const wide = machine.post("cat", { threads: 8, tasks: 1 });
+    await machine.run(153);
+    expect(wide.starts).to.have.length(1);
+  });
+
   it("start a task that needs both GPUs beside tasks that need one", async () => {
     const machine = new Machine({ gpus: 2 });
     machine.post("ann", { gpus: 1 });

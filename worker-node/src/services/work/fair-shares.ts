@@ -124,7 +124,11 @@ export class FairShares extends Component<FairSharesParts> implements Service {
   }
 
   #rebase(): void {
-    const waiting = this.#waitingEntries().filter(({ priority }) => priority !== "outbid");
+    // A job that has the GPUs to itself is held up by nobody, however few threads it gets.
+    const held = this.#heldThreads();
+    const isHeldUp = (entry: Entry): boolean =>
+      this.#areGpusContended || !needsGpu(entry) || !held.has(entry.prepared.job.id);
+    const waiting = this.#waitingEntries().filter((entry) => entry.priority !== "outbid" && isHeldUp(entry));
     rebase(this.#users, waiting, ({ user }) => user);
     const byUser = Map.groupBy(waiting, ({ user }) => user);
     for (const user of this.#jobs.keys()) if (!byUser.has(user)) this.#jobs.delete(user);

@@ -34,7 +34,8 @@ export class Reservations extends Component<ReservationsParts> {
   room(job: JobView, needs: Needs): { readonly fitting: number; readonly allowed: number } {
     const { drafts, shares } = this.parts;
     const capacity = this.parts.capacity();
-    const isLarger = (other: Needs): boolean => tasksThatFit(other, capacity) < tasksThatFit(needs, capacity);
+    const isLarger = (other: Needs): boolean =>
+      other.threads > needs.threads || other.memoryBytes > needs.memoryBytes || other.gpus > needs.gpus;
     const owed = shares.owedBefore(job, (other) => other.needs === undefined || isLarger(other.needs));
     // Short batches are about to leave their threads, unless their job is owed more.
     const stays = (draft: Draft): boolean => draft.isLong || owed.some((other) => other.job === draft.job);
