@@ -52,7 +52,7 @@ export const reopenedBatches = ({ batches }: JobState): BatchState[] =>
 
 /** Whoever hands a batch back may not claim it again. In a small pool, a reboot can leave nobody who may. */
 const isBarredForAll = (batch: BatchState | undefined, { owners }: Availability): boolean =>
-  batch !== undefined && owners.length > 0 && owners.every((owner) => isBarred(batch, owner));
+  batch !== undefined && owners.every((owner) => isBarred(batch, owner));
 
 export const tasksOf = ({ firstTask, count }: Pick<BatchState, "firstTask" | "count">): number[] =>
   Array.from({ length: count }, (_, at) => Number(firstTask) + at);
@@ -72,7 +72,7 @@ export function coverageOf(state: JobState, posted: readonly Backup[]): Coverage
   return { authors, backups };
 }
 
-/** For each task of a backup: whether a member has claimed it, and whether its result can still come. */
+/** For each task of a backup: whether a member has claimed it without handing it back, and whether its result can still come. */
 function attemptsOf(
   { state, tasks }: Backup,
   available: Availability,
@@ -83,7 +83,8 @@ function attemptsOf(
     const isOffered = !state.closed && holders.length === 0 && (batch?.status ?? "open") === "open";
     const isRunning = holders.some((operator) => !available.offline.has(operator));
     const isPending = isRunning || (isOffered && !isBarredForAll(batch, available));
-    return { task, isClaimed: batch !== undefined, isPending };
+    const isClaimed = batch?.assignments.some(({ status }) => status !== "released") === true;
+    return { task, isClaimed, isPending };
   });
 }
 
