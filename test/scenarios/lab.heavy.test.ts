@@ -7,6 +7,7 @@ import { describeWithEngines } from "../../network-node/test/lib/network.ts";
 import { type Computer, documentedCommands, type Lab, startLab } from "../lib/lab.ts";
 import { testImage } from "../lib/podman.ts";
 import type { Program } from "../lib/process.ts";
+import { until } from "../lib/until.ts";
 
 describeWithEngines("a lab that follows its page of the manual", () => {
   const [START, INVITE_MACHINES, INVITE_USER, JOIN, LOGIN, MAP] = documentedCommands();
@@ -68,6 +69,18 @@ describeWithEngines("a lab that follows its page of the manual", () => {
       .to.contain("student")
       .and.not.contain("desktops");
     expect(await laptop.refused(`conun pool remove lab ${machine}`)).to.contain("Only the network's administrator");
+  });
+
+  it("lets the administrator drain a machine and stop a user's job, whose command says so", async () => {
+    const waiting = laptop.start(`conun job map --image ${image} --lines - -- sleep 3000`, { input: "1" });
+    const job = await until("the job", () => /job (0x[\da-f]{64})/.exec(waiting.log)?.[1]);
+    await until("its claim", () => new RegExp(`${job}.*"claimed"`).test(worker.log));
+    await lab.server.run(`conun network drain ${machine}`);
+    const stopped = await lab.server.run(`conun job cancel ${job} --yes --output json`);
+    expect(JSON.parse(stopped.out)).to.include({ user: "student", unstopped: 0 });
+    expect(await waiting.ended).not.to.equal(0);
+    expect(waiting.log).to.contain("cancelled by the network's administrator");
+    expect((await laptop.run("conun status")).out).to.contain("draining");
   });
 
   it("refuses one machine too many, but not a repeated join, and ends a machine that is removed", async () => {

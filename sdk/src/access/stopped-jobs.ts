@@ -6,12 +6,12 @@ interface NamedJob {
   readonly spec: { readonly requester: string };
 }
 
-/** Whether the administrator has stopped a job or its user's invitation has ended. Only its requester can close it, so it may still be open. */
+/** Whether the administrator has stopped a job or revoked its user. Only its requester can close it, so it may still be open. */
 export function isStoppedByAdministrator(directory: Directory | undefined, { id, spec }: NamedJob): boolean {
   const requester = spec.requester.toLowerCase();
   if (directory?.stopped?.some((entry) => entry === id || entry === requester)) return true;
-  const former = directory?.closed ? directory.users.filter(({ state }) => state !== "active") : [];
-  return former.some(({ accounts }) => accounts.some((account) => account === requester));
+  const revoked = directory?.closed ? directory.users.filter(({ state }) => state === "revoked") : [];
+  return revoked.some(({ accounts }) => accounts.some((account) => account === requester));
 }
 
 /** Asks a validator. False if none answers. */

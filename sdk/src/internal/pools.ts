@@ -24,7 +24,6 @@ export {
   signerOfLogs,
 } from "../logs/http.ts";
 export { getNetworkPool } from "../pools/network-pool.ts";
-export { childrenOf } from "../requester/children/find.ts";
 export { tasksHeldAfterStop } from "../requester/children/stop.ts";
 export { formerManagerOf } from "../requester/plan/pool-identity.ts";
 export { type Metering, mayBePublicContainer, meteringOf } from "../runtimes/metering.ts";

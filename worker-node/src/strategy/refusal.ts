@@ -3,7 +3,7 @@ import type { Reckoning } from "./reckoning.ts";
 /** Why a job, or a batch of it, is not worked on; with what a person can do about it. */
 export const REFUSALS = {
   "job-closed": "The requester closed the job.",
-  "job-stopped": "The network's administrator has stopped the job, or its user's invitation has ended.",
+  "job-stopped": "The network's administrator has stopped the job, or revoked its user.",
   "posting-over": "The job's claim deadline has passed, or is too close for another batch.",
   "spec-unknown": "The job uses something that this version of the worker does not know. Update the worker.",
   "requester-refused": "The requester is on your list `refuse.requesters`.",

@@ -35,5 +35,8 @@ export async function cancelIfStopped(
   if (performance.now() >= watch.dueAt) void refresh(watch, client);
   if (watch.cancelled.has(id) || !isStoppedByAdministrator(watch.directory, job)) return;
   watch.cancelled.add(id);
-  await cancel();
+  await cancel().catch((error: unknown) => {
+    watch.cancelled.delete(id);
+    throw error;
+  });
 }

@@ -1,6 +1,7 @@
 import { canBeJoined, isProvable, keeperOf } from "@conun/sdk/protocol";
 import { Component } from "../../component.ts";
 import type { Containers } from "../../runtime/containers.ts";
+import { judgeContainerJob } from "../../strategy/container-policy.ts";
 import { backupTurn, pickBatches } from "../../strategy/pick.ts";
 import { judgeJob, judgeMembership, judgeSample } from "../../strategy/policy.ts";
 import { netOf } from "../../strategy/reckoning.ts";
@@ -126,7 +127,7 @@ export class JobChoice extends Component<JobChoiceParts> {
 
   /** A job that has nothing for us is not fetched. */
   #prepared(job: JobView): PreparedJob | Refusal {
-    const { account, containers, draws, drafts, preparer } = this.parts;
+    const { account, config, containers, directory, draws, drafts, preparer } = this.parts;
     const self = account.for(job.spec)?.self as Self;
     const left = { busy: drafts.batches(job.id), aside: drafts.aside(job) };
     const options = { ...draws.prospects(job, self), ...left, want: 1, cursor: preparer.known(job)?.cursor ?? 0n };
@@ -138,7 +139,11 @@ export class JobChoice extends Component<JobChoiceParts> {
       return refuse(most[0] as RefusalReason, `${most[1]} batches`);
     }
     const needs = preparer.known(job)?.needs;
-    return (needs && containers.gpuRefusalOf(needs)) ?? preparer.get(job);
+    if (needs === undefined) return preparer.get(job);
+    // Its user's invitation may have expired since it was prepared.
+    return (
+      judgeContainerJob(job.spec, config, directory.current) ?? containers.gpuRefusalOf(needs) ?? preparer.get(job)
+    );
   }
 }
 

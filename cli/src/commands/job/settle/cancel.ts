@@ -21,8 +21,10 @@ export async function cancelCommand(context: Context, id: string, { now }: { rea
   const directory = isOwn ? undefined : await getDirectory(conun.client, context);
   // Anybody may have a closed job refunded, which stops nothing.
   if (directory?.closed && (now || !before.closed || (await job.longRun(context)) !== undefined)) {
-    const { isAdministratorOf, stopAsAdministrator } = await import("../../network/access/stop-job.ts");
-    if (await isAdministratorOf(job)) return await stopAsAdministrator(context, conun, job, directory);
+    const { foldersHere } = await import("../../network/folders-here.ts");
+    const { stopAsAdministrator } = await import("../../network/access/stop-job.ts");
+    const [folder] = await foldersHere(conun.client);
+    if (folder !== undefined) return await stopAsAdministrator(context, conun, job, { ...directory, folder });
     context.out.note("Another account posted this job. The network's administrator can stop it, on a validator.");
   }
   if (context.dryRun) {
