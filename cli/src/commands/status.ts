@@ -7,11 +7,11 @@ import {
   knowsAllWorkers,
   type Machine,
   type NetworkStatus,
-  plainLine,
   type QueuedJob,
   readNames,
   type StatusOptions,
   StatusReader,
+  shortLine,
   someNames,
 } from "@conun/sdk/internal/status";
 import { connect, networkOf } from "../connect.ts";
@@ -61,7 +61,7 @@ async function scopeOf(
 /** A job without a name is called after its program, if it was posted from this machine. */
 async function withLocalName(job: QueuedJob): Promise<QueuedJob> {
   const program = (await readRecord(job.jobId).catch(() => undefined))?.program;
-  return { ...job, name: job.name ?? (program && plainLine(program, 40)) };
+  return { ...job, name: job.name ?? (program && shortLine(program, 40)) };
 }
 
 async function describeStatus({ time, machines, queue, omittedJobs }: NetworkStatus): Promise<string> {

@@ -13,5 +13,5 @@ export { encodeReport, type ReportedJob, reportedId, type WorkerReport } from ".
 export { type HeardWorker, hearWorkers, knowsAllWorkers, Roster } from "../status/roster.ts";
 export { waitingAdvice } from "../status/stall.ts";
 export { liveClaims, stageText, taskCounts } from "../status/tasks.ts";
-export { plainLine, someNames } from "../status/text.ts";
+export { shortLine, someNames } from "../status/text.ts";
 export type * from "../status/types.ts";

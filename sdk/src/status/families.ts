@@ -11,7 +11,7 @@ import { isHttpAddress, parseManifestUri } from "../storage/manifest-uri.ts";
 import { fetchJobManifest } from "../storage/read/objects.ts";
 import { findPosting, postingsIn } from "./postings.ts";
 import { type Posting, SaltLinks } from "./salt-links.ts";
-import { plainLine } from "./text.ts";
+import { shortLine } from "./text.ts";
 import type { JobRole } from "./types.ts";
 
 const MANIFEST_MS = { timeout: 4_000, retry: 60_000 } as const;
@@ -74,7 +74,7 @@ export class Families {
   }
 
   async nameOf(job: Posting): Promise<string | undefined> {
-    return plainLine((await this.#manifestOf(job))?.name ?? "", 80) || undefined;
+    return shortLine((await this.#manifestOf(job))?.name ?? "", 80) || undefined;
   }
 
   async kinshipOf(job: Posting, signal: AbortSignal | undefined): Promise<Kinship> {

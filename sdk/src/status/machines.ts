@@ -1,6 +1,6 @@
 import type { WorkerReport } from "./report.ts";
 import type { HeardWorker } from "./roster.ts";
-import { plainLine } from "./text.ts";
+import { shortLine } from "./text.ts";
 import type { Amount, HeldTasks, Machine, MachineState } from "./types.ts";
 
 export const isOff = ({ liveness, report }: HeardWorker): boolean =>
@@ -44,7 +44,7 @@ export function machineOf(worker: HeardWorker, running: readonly HeldTasks[] = [
     secondsSinceHeartbeat: liveness.status === "unknown" ? undefined : liveness.secondsSinceHeartbeat,
     threads: amountOf("threads", offer?.threads),
     memory: amountOf("memory", offer?.memory),
-    gpus: gpus && { ...gpus, models: offer?.gpus.map(({ model }) => plainLine(model, 64)) ?? [] },
+    gpus: gpus && { ...gpus, models: offer?.gpus.map(({ model }) => shortLine(model, 64)) ?? [] },
     running,
   };
 }

@@ -3,7 +3,7 @@ import { isStoppedByAdministrator } from "../access/stopped-jobs.ts";
 import type { Client } from "../client/client.ts";
 import { type Address, sameAddress } from "../protocol/primitives.ts";
 import type { JobState } from "../protocol/state.ts";
-import { plainLine, someNames } from "./text.ts";
+import { shortLine, someNames } from "./text.ts";
 
 const MAX_NAME = 80;
 
@@ -20,12 +20,12 @@ export class Names {
   /** The address itself if it has no name. */
   user(account: string): string {
     const user = this.directory?.users.find(({ accounts }) => accounts.some((one) => sameAddress(one, account)));
-    return plainLine(user?.name ?? account, MAX_NAME);
+    return shortLine(user?.name ?? account, MAX_NAME);
   }
 
   machine(operator: Address): string | undefined {
     const machine = this.#machines.find((one) => sameAddress(one.operator, operator));
-    return machine && plainLine(machine.name, MAX_NAME);
+    return machine && shortLine(machine.name, MAX_NAME);
   }
 
   isDraining(operator: Address): boolean {
@@ -48,13 +48,13 @@ export class Names {
 
   /** The name of the network's pool, or another pool's number: what commands accept from every user. */
   pool(id: number): string {
-    return this.directory?.pool?.id === id ? plainLine(this.directory.pool.name, MAX_NAME) : String(id);
+    return this.directory?.pool?.id === id ? shortLine(this.directory.pool.name, MAX_NAME) : String(id);
   }
 
   /** A pool's member by its machines, or else by its address. */
   member(owner: Address): string {
     const machines = this.#machines.filter((one) => sameAddress(one.owner, owner));
-    return someNames(machines.map(({ name }) => plainLine(name, MAX_NAME))) || owner;
+    return someNames(machines.map(({ name }) => shortLine(name, MAX_NAME))) || owner;
   }
 }
 

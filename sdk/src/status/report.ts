@@ -1,7 +1,7 @@
 /** What a worker says of itself with its heartbeats: `docs/reference/storage.md`, "Heartbeats". */
 import * as z from "zod/mini";
 import { MAX_REPORT_BYTES } from "../storage/service/heartbeat.ts";
-import { plainLine } from "./text.ts";
+import { shortLine } from "./text.ts";
 
 const MAX_TEXT = 200;
 
@@ -52,7 +52,7 @@ const schema = z.object({
 });
 
 const cleaned = (_key: string, value: unknown): unknown =>
-  typeof value === "string" ? plainLine(value, MAX_TEXT) : value;
+  typeof value === "string" ? shortLine(value, MAX_TEXT) : value;
 
 export const reportedId = (jobId: string): string => jobId.slice(2, 18);
 
