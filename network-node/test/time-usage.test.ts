@@ -16,6 +16,7 @@ import { account, specOf, word } from "../../worker-node/test/lib/samples.ts";
 import { periodOf } from "../src/access/periods.ts";
 import { MARKET } from "../src/access/read-ledger.ts";
 import { TimeUsage } from "../src/access/time-usage.ts";
+import type { MemberFolder } from "../src/folder/folder.ts";
 import { parseSettings, portsOf } from "../src/folder/settings.ts";
 import { membersHere } from "./lib/network.ts";
 
@@ -27,11 +28,11 @@ const IN_POOL = { resolver: ZeroAddress, extension: encodeExtension({ pool: 1 })
 const PRIVATE = { ...IN_POOL, programId: PRIVATE_PROGRAM_PREFIX.padEnd(66, "0") };
 
 describe("usage in thread-hours", () => {
-  let folder;
-  let service;
-  let ledger;
-  let logs;
-  let usage;
+  let folder: Pick<MemberFolder, "path" | "settings">;
+  let service: ReturnType<typeof createStorageService>;
+  let ledger: { state: { next: number; accounts: Map<string, object> } };
+  let logs: { blockNumber: number; blockTimestamp: number }[];
+  let usage: TimeUsage;
 
   const ask = async (_, { fromBlock, toBlock }) =>
     logs.filter(({ blockNumber }) => blockNumber >= Number(fromBlock) && blockNumber <= Number(toBlock));

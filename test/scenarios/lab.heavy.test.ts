@@ -3,6 +3,7 @@ import { existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 
 import { hostname } from "node:os";
 import { join } from "node:path";
 import { expect } from "chai";
+import { hasBrowser, launch } from "../../app/test/lib/chromium.ts";
 import { describeWithEngines } from "../../network-node/test/lib/network.ts";
 import { type Computer, documentedCommands, type Lab, startLab } from "../lib/lab.ts";
 import { testImage } from "../lib/podman.ts";
@@ -57,6 +58,18 @@ describeWithEngines("a lab that follows its page of the manual", () => {
     expect(await countBytes(lab.server, "--private")).to.contain(`you and the workers of ${machine}`);
     const usage = await lab.server.run("conun network usage", { env: { CONUN_NETWORK: forStudent.trim() } });
     expect(usage.out).to.match(/admin +active +1 .*desktops +active, for 10 machines.*student +active +1 /s);
+  });
+
+  it("shows the administrator machines, jobs, logs and thread-hours by name in the web app", async function () {
+    if (!hasBrowser) return this.skip();
+    await using browser = await launch();
+    const page = await browser.newPage({ ignoreHTTPSErrors: true, serviceWorkers: "block", locale: "en-US" });
+    page.setDefaultTimeout(300_000);
+    await page.goto(/https:\S+\/invite\/[\w-]+/.exec(lab.validator.out)?.[0] ?? "");
+    await page.getByRole("table", { name: "Machines" }).getByText(machine, { exact: true }).waitFor();
+    await page.getByRole("row", { name: /^student (< )?0\.\d+ / }).waitFor();
+    await page.getByRole("listitem").filter({ hasText: "student" }).getByRole("button", { name: "Logs" }).click();
+    await page.getByText(`${machine} · succeeded`).waitFor();
   });
 
   it("keeps a user's key, and knows the pool by its name", async () => {

@@ -1,9 +1,11 @@
 import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect } from "chai";
+import type { Page } from "playwright-core";
 import { describeWithEngines } from "../../../network-node/test/lib/network.ts";
-import { startLab } from "../../../test/lib/lab.ts";
+import { type Computer, type Lab, startLab } from "../../../test/lib/lab.ts";
 import { testImage } from "../../../test/lib/podman.ts";
+import type { Program } from "../../../test/lib/process.ts";
 import { barriers } from "../lib/axe.ts";
 import { hasBrowser, visit } from "../lib/stage.ts";
 
@@ -14,13 +16,13 @@ const BRIEF = "echo reading >&2; dd if=/dev/zero of=/dev/null bs=20M count=2 sta
 
 describeWithEngines("the web app of a lab", () => {
   const opened = new AsyncDisposableStack();
-  let lab;
-  let image;
-  let ada;
-  let elm;
-  let page;
-  let errors;
-  let evesInvitation;
+  let lab: Lab;
+  let image: string;
+  let ada: Computer;
+  let elm: Program;
+  let page: Page;
+  let errors: readonly string[];
+  let evesInvitation: string;
 
   async function open(invitation, look = {}) {
     const visited = await visit(invitation, { ...look, context: { ignoreHTTPSErrors: true, serviceWorkers: "block" } });
