@@ -18,6 +18,7 @@ const LAYERS: readonly string[] = [
   "plan",
   "children",
   "pools",
+  "logs",
   "submit",
   "segments",
   "posting",

@@ -1,6 +1,7 @@
 /** The types of a request's values, and how each is read from text. */
 import { con } from "../../protocol/amounts.ts";
 import { type Address, address, type Hex } from "../../protocol/primitives.ts";
+import { arePatterns, PATTERNS_EXPECTED } from "../verify/ignored-files.ts";
 
 export interface ValueType<T> {
   /** A `switch` is off by default, and an `optOut` is on. An `id` is a name or a number. */
@@ -91,8 +92,8 @@ export const TOLERANCE: ValueType<number> = {
 
 export const FILE_PATTERNS: ValueType<string> = {
   kind: "text",
-  expected: "file names such as `*.log,times.txt`, in up to 500 characters and with a single `*` as the only wildcard",
-  parse: (text) => (text.length > 500 || /\*\*|[?[\]{}\p{C}]/u.test(text) ? undefined : text),
+  expected: PATTERNS_EXPECTED,
+  parse: (text) => (arePatterns(text) ? text : undefined),
 };
 
 export const integer = (least: number, most: number): ValueType<number> => ({

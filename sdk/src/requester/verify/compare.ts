@@ -2,10 +2,9 @@
 import { equalBytes } from "@conun/vm";
 import { splitOutput } from "@conun/vm/pack";
 import { failure } from "../../errors/failure.ts";
-import { FILE_PATTERNS } from "../request/values.ts";
 import type { TaskResult } from "../track/outputs.ts";
 import { type FloatArray, readArrays } from "./arrays.ts";
-import { isIgnored } from "./ignored-files.ts";
+import { arePatterns, isIgnored, PATTERNS_EXPECTED } from "./ignored-files.ts";
 import type { CheckOptions } from "./options.ts";
 import { checkedSections } from "./python-result.ts";
 
@@ -31,8 +30,8 @@ export function requireComparison({
   tolerance,
   compareIgnore = "",
 }: Pick<CheckOptions, "tolerance" | "compareIgnore">): void {
-  if (typeof compareIgnore !== "string" || FILE_PATTERNS.parse(compareIgnore) === undefined) {
-    throw failure("ARGUMENT_INVALID", `compareIgnore: give a string of ${FILE_PATTERNS.expected}.`);
+  if (!arePatterns(compareIgnore)) {
+    throw failure("ARGUMENT_INVALID", `compareIgnore: give a string of ${PATTERNS_EXPECTED}.`);
   }
   if (tolerance === undefined || (tolerance >= 0 && tolerance < 1)) return;
   throw failure("ARGUMENT_INVALID", `tolerance: ${tolerance} is not a number from 0 to below 1.`);

@@ -1,5 +1,11 @@
 /** The files of a result that spot checks leave out: docs/reference/verification.md, "How results are compared". */
 
+export const PATTERNS_EXPECTED =
+  "file names such as `*.log,times.txt`, in up to 500 characters and with a single `*` as the only wildcard";
+
+export const arePatterns = (text: unknown): boolean =>
+  typeof text === "string" && text.length <= 500 && !/\*\*|[?[\]{}\p{C}]/u.test(text);
+
 /** Whether `*` can stand for parts of a name so that the pattern gives it. Names come from workers, so it never backtracks. */
 function matchesName(pattern: string, name: string): boolean {
   const [first = "", ...others] = pattern.split("*");
