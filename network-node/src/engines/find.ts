@@ -28,14 +28,17 @@ const COMETBFT_PLACEHOLDER = "0.39.0";
 /** How to get an engine on a system, in a line. */
 export function howToGet(name: EngineName, platform: NodeJS.Platform = process.platform): string {
   const { module, version } = ENGINES[name];
-  const withGo = `with Go \`go install ${module}@v${version}\``;
+  const ways: string[] = [];
   if (platform === "linux" && process.arch === "x64") {
-    return `To get ${name}: install CONUN's Debian package, or unpack ${SHIPPED_FOLDER} from its Linux archive next to \`conun\`, or ${withGo}.`;
+    ways.push(`install CONUN's Debian package, or unpack ${SHIPPED_FOLDER} from its Linux archive next to \`conun\``);
   }
-  // CometBFT's makers may not have published programs of this version.
-  if (name === "cometbft") return `To get ${name}: ${withGo}.`;
-  const download = "put the program from https://geth.ethereum.org/downloads on your PATH";
-  return `To get ${name}: ${platform === "darwin" ? "`brew install ethereum`" : download}, or ${withGo}.`;
+  // CometBFT's makers may not have published programs of its version.
+  if (name === "geth") {
+    const download = "put the program from https://geth.ethereum.org/downloads on your PATH";
+    ways.push(platform === "darwin" ? "`brew install ethereum`" : download);
+  }
+  ways.push(`with Go \`go install ${module}@v${version}\``);
+  return `To get ${name}: ${ways.join(", or ")}.`;
 }
 
 const fileOf = (name: EngineName): string => (process.platform === "win32" ? `${name}.exe` : name);
