@@ -17,9 +17,9 @@ const AS_USER = process.getuid?.() === 0 ? ["/usr/bin/unshare", "--user", "--map
 
 describe("conun network start --service", function () {
   this.timeout(600_000);
-  let home;
-  let port;
-  let unit;
+  let home: string;
+  let port: number;
+  let unit: string;
   const engines = [locate("geth"), locate("cometbft")];
   const script = (name, line) => writeFileSync(join(home, "bin", name), `#!/bin/sh\n${line}\n`, { mode: 0o755 });
   const pid = () => readFileSync(join(home, "systemctl/pid"), "utf8");

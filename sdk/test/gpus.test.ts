@@ -15,7 +15,7 @@ describe("GPUs", () => {
   const CARDS = "0, GPU-aa, 11264, GTX 1080 Ti\n1, GPU-bb, 24564, RTX 4090";
   /** Above Linux's largest. */
   const ENDED_PID = 2 ** 23;
-  let folder;
+  let folder: string;
   /** An nvidia-smi that answers the queries with these fields, and fails on others. */
   function answer(byField) {
     const cases = Object.entries(byField).map(([field, text]) => `*${field}*) echo '${text}';;`);
