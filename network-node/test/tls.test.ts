@@ -75,6 +75,7 @@ describe("a validator's certificate", () => {
     const hosts = (routed) => defaultHost(cards, `Iface\tDestination\neno1\t0000000A\t0\n${routed}\t00000000\t0\n`);
     expect(hosts("eno2")).to.deep.equal({ host: "10.1.0.5", others: ["10.0.0.5", "10.8.0.2"] });
     expect(hosts("tun0").host).to.equal("10.0.0.5");
+    expect(defaultHost({ ...cards, "br-lan": card("10.2.0.5") }, "br-lan\t00000000\t0").host).to.equal("10.2.0.5");
     expect(defaultHost({}, "").host).to.equal("127.0.0.1");
   });
 });

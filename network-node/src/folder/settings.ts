@@ -52,7 +52,7 @@ const MEANINGS: Readonly<Record<keyof SettingsInput, string>> = {
   country: "The country that it is in.",
   host: "The host at which other validators reach it.",
   url: "Its public URL, if that is not at host and port: behind a TLS proxy, for example.",
-  tls: "Serve HTTPS with a self-signed certificate that its URL pins, and refuse HTTP from other machines.",
+  tls: "Serve HTTPS with a self-signed certificate that its URL pins. Other machines, proxies too, must use HTTPS.",
   proxies: "Addresses of reverse proxies on other machines. Only they and this machine may set X-Forwarded-For.",
   port: `The first of ${PORTS.length} ports. Open it and the next two (TCP); the others stay on this machine.`,
   listen: "The interface that those three listen on.",

@@ -2,7 +2,7 @@ import { readFileSync } from "node:fs";
 import { networkInterfaces } from "node:os";
 
 /** Bridges of containers and virtual machines, and VPN tunnels. */
-const VIRTUAL = /^(docker|podman|cni|virbr|lx[cd]br|br-|vboxnet|vmnet|u?tun|tap|wg|tailscale|zt)/;
+const VIRTUAL = /^(docker|podman|cni|virbr|lx[cd]br|br-[\da-f]{12}|vboxnet|vmnet|u?tun|tap|wg|tailscale|zt)/;
 
 /** Linux's routing table; empty on other systems. */
 function readRoutes(): string {
