@@ -8,7 +8,7 @@ export { isTemporary, requirePrivate, temporaryBeside, writeAtomic, writePrivate
 export type { GpuProblem } from "../node/containers/gpu-health.ts";
 export { nvidiaOf } from "../node/containers/nvidia.ts";
 export { firstLine } from "../node/first-line.ts";
-export { saveInvitation } from "../node/invitations.ts";
+export { loadInvitations, saveInvitation } from "../node/invitations.ts";
 export { readLogin, saveLogin } from "../node/login.ts";
 export { isInside, misencodedName } from "../node/upload/paths.ts";
 export { thisUser } from "../node/user.ts";

@@ -1,5 +1,7 @@
 import { decide, type MemberFolder, newSecretPair, reportFor, urlOf } from "@conun/network-node";
-import { readLogin } from "@conun/sdk/internal/node";
+import { pinOf } from "@conun/sdk/internal";
+import { loadInvitations, readLogin } from "@conun/sdk/internal/node";
+import { secretFor } from "@conun/sdk/members";
 import type { UserUsage } from "@conun/sdk/protocol";
 import { cliError } from "../../../errors.ts";
 import type { Context } from "../../../globals.ts";
@@ -32,6 +34,15 @@ async function createAdministrator(context: Context, folder: MemberFolder, name:
   return invitation;
 }
 
+/** Moves the administrator's login to the validator's new address. The pin shows that it is the same validator. */
+async function followAddress(context: Context, { path, settings }: MemberFolder): Promise<void> {
+  const before = readLogin()?.network ?? "";
+  if (before === urlOf(settings) || settings.pin === undefined || pinOf(before) !== settings.pin) return;
+  await loadInvitations({});
+  const secret = secretFor(before);
+  if (secret !== undefined) await logIn(context, `${urlOf(settings)}/invite/${secret}`, { folder: path });
+}
+
 /** Gives a running closed network its pool and its administrator, unless it has them. */
 export async function setUpClosed(context: Context, folder: MemberFolder): Promise<ClosedSetup> {
   const { name } = folder.genesis;
@@ -47,6 +58,7 @@ export async function setUpClosed(context: Context, folder: MemberFolder): Promi
   const administrator = known?.name ?? freeName(users);
   const newLink = `${COMMAND} network invite ${administrator} --replace`;
   const invitation = isNew ? await createAdministrator(context, folder, administrator) : undefined;
+  await followAddress(context, folder);
   const { host, port } = folder.settings;
   const isLoggedIn = readLogin()?.network === urlOf(folder.settings);
   const forBrowsers = isNew ? await browserNote(folder) : undefined;
