@@ -8,12 +8,12 @@ import { at } from "../../scripts/lib/workspace.ts";
 import { type Program, start } from "./process.ts";
 import { until } from "./until.ts";
 
-const SOURCES = { conun: "cli/src/main.ts", "conun-worker": "worker-node/src/main.ts" } as const;
+export const SOURCES = { conun: "cli/src/main.ts", "conun-worker": "worker-node/src/main.ts" } as const;
 const START_SECONDS = 300;
 
 /** A command line that begins with `conun` or `conun-worker`, or its words if some contain spaces. */
 type Line = string | readonly string[];
-interface Given {
+export interface Given {
   readonly input?: string;
   readonly env?: Readonly<Record<string, string>>;
 }
