@@ -6,6 +6,8 @@ import { ContainerRuntime } from "../../../sdk/src/node/containers/runtime.ts";
 
 const LIMITS = { steps: 3_600_000_000n, pages: 4096, outputBytes: 2 ** 20 };
 
+const print = (value) => process.stdout.write(`${JSON.stringify(value)}\n`);
+
 async function runTasks(runtime, name, tasks) {
   const storage = { get: (cid) => readFile(`/mnt/blocks/${cid}`) };
   using program = await runtime.load(await readFile(`/mnt/${name}`), { storage });
@@ -14,7 +16,7 @@ async function runTasks(runtime, name, tasks) {
     const { kind, code, output, log, peakMemoryBytes } = await program.run({ region, limits: LIMITS, key });
     const text = (bytes) => Buffer.from(bytes).toString();
     const { cpuSeconds } = runtime;
-    console.log(JSON.stringify({ kind, code, output: text(output), log: text(log), peakMemoryBytes, cpuSeconds }));
+    print({ kind, code, output: text(output), log: text(log), peakMemoryBytes, cpuSeconds });
   }
 }
 
@@ -23,7 +25,7 @@ async function main(name, ...tasks) {
   process.on("SIGTERM", () => undefined);
   const runtime = await ContainerRuntime.open({ directory: "containers", maxMemoryBytes: 2 ** 30 });
   try {
-    if (name === undefined) console.log(JSON.stringify(await runtime.selfTest()));
+    if (name === undefined) print(await runtime.selfTest());
     else await runTasks(runtime, name, tasks);
   } finally {
     await runtime.close();

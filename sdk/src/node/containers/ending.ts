@@ -1,8 +1,8 @@
 // Why a container ended: docs/design/containers.md, "Results" and "Signals".
-import { constants } from "node:os";
 import { HostFailure } from "@conun/vm";
 import type { ContainerLimit } from "../../runtimes/container-result.ts";
 import type { Podman } from "./podman.ts";
+import { STOP_SIGNALS } from "./sentinel.ts";
 
 /** How a task ended. `interrupted` is no result: the task must run again. */
 export type Ending =
@@ -13,11 +13,7 @@ export type Ending =
 export const INTERRUPTED: Ending = { kind: "interrupted" };
 export const SIGNALLED: Ending = { kind: "interrupted", isFromOutside: true };
 
-const { SIGHUP, SIGINT, SIGQUIT, SIGKILL, SIGTERM } = constants.signals;
-/** The signals with which people and the system end processes. */
-export const STOP_SIGNALS: readonly number[] = [SIGHUP, SIGINT, SIGQUIT, SIGKILL, SIGTERM];
-
-/** Whether an exit code may mean that one process got such a signal. A task can also choose it. */
+/** Whether an exit code may mean that one process was signalled from outside. A task can also choose it. */
 export const isSignalCode = (code: number): boolean => STOP_SIGNALS.includes(code - 128);
 
 /** What runc, crun and Podman say when the image lacks the command or its working directory. */

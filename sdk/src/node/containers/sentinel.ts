@@ -2,8 +2,12 @@
 // that shell, the sentinel, shows a signal that was sent to the container's scope, the user or the whole machine.
 import { type ChildProcess, type SpawnOptions, spawn } from "node:child_process";
 import { readFileSync, writeFileSync } from "node:fs";
+import { constants } from "node:os";
 import { join } from "node:path";
-import { STOP_SIGNALS } from "./ending.ts";
+
+const { SIGHUP, SIGINT, SIGQUIT, SIGKILL, SIGTERM } = constants.signals;
+/** The signals with which people and the system end processes. */
+export const STOP_SIGNALS: readonly number[] = [SIGHUP, SIGINT, SIGQUIT, SIGKILL, SIGTERM];
 
 const SCRIPT = "conun-task.sh";
 
