@@ -479,7 +479,8 @@ describe("a closed network's gateways", function () {
     for (const machine of [first, second]) expect((await draw(urlOf(machine))).result).to.have.property("hash");
     expect((await draw(urlOf(first))).error.message).to.contain("were sent already");
     expect((await draw(urls[0])).error.message).to.contain("can only run workers");
-    const data = MARKET.encodeFunctionData("fund", [await specFor(administrator, "1"), 0]);
+    // Zeros decode as a payment of nothing, which any quota would allow.
+    const data = MARKET.getFunction("fund").selector + "00".repeat(2048);
     for (const url of [urls[0], urlOf(first)]) {
       expect((await sendRaw(url, first.owner, { to: deployment.market, data })).error.message).to.contain(
         "can only run workers",

@@ -82,7 +82,14 @@ describe("a container job", () => {
   it("is declined with the name of the setting that it exceeds", () => {
     const config = parseConfig(ALLOWED);
     const machine = { platform: "linux/amd64", threads: 4, memoryBytes: 4 * GIB, gpuMemoryBytes: [8 * GIB] };
-    const program = { platform: "linux/amd64", threads: 4, diskBytes: GIB, gpus: 1, gpuMemoryBytes: 8 * GIB };
+    const program = {
+      platform: "linux/amd64",
+      threads: 4,
+      diskBytes: GIB,
+      gpus: 1,
+      gpuMemoryBytes: 8 * GIB,
+      environment: {},
+    };
     const judge = (changes, more = {}) => {
       const { spec } = poolJob({ limits: { ...limits, ...more } });
       return judgeContainerProgram(spec, { ...program, ...changes }, machine, { config, policy: policyOf(config) });
