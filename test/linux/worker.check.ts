@@ -67,7 +67,7 @@ for (const [name, installation] of Object.entries(INSTALLATIONS)) {
     it("joins with one command", async () => {
       const invitation = await lab.invite("desktops --worker --machines 1");
       const said = await machine.as(user, `echo ${invitation} | ${worker} join --containers --service 2>&1`);
-      expect(said)
+      expect(said, said)
         .to.include("it starts with the system")
         .and.include("only while nobody uses")
         .and.not.include("Warning");

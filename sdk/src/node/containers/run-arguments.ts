@@ -60,6 +60,7 @@ export function runArguments(
 ): string[] {
   const { seconds, memoryBytes, diskBytes, processes, threads } = spec.limits;
   const lifetime = Math.ceil(seconds) + MAX_PAUSED_SECONDS + (channel === undefined ? 0 : REUSE_SECONDS);
+  const processIds = Number(readFileSync("/proc/sys/kernel/pid_max", "utf8"));
   return [
     `--pidfile=${files.pid}`,
     "--pull=never",
@@ -91,7 +92,8 @@ export function runArguments(
     // This also bounds files in /dev/shm. A file that reaches it is over the disk limit.
     `--ulimit=fsize=${Math.max(diskBytes, memoryBytes) + 2 ** 20}`,
     `--ulimit=nofile=${Math.min(ownLimit("open files") ?? MAX_OPEN_FILES, MAX_OPEN_FILES)}`,
-    `--ulimit=nproc=${ownLimit("processes") ?? -1}`,
+    // Podman 4.3 lowers its own limit to the number of process ids.
+    `--ulimit=nproc=${Math.min(ownLimit("processes") ?? processIds, processIds)}`,
     "--ulimit=core=0",
     "--http-proxy=false",
     "--unsetenv-all",
