@@ -6,8 +6,8 @@ import { expect } from "chai";
 import { launch } from "../../app/test/lib/chromium.ts";
 import { primesPath } from "../../cli/src/installed.ts";
 import { until } from "../../test/lib/until.ts";
-import { openFolder, restoreBackup, saveArchive, urlOf } from "../src/index.ts";
-import { describeWithEngines, membersHere, startNetwork } from "./lib/network.ts";
+import { type Member, openFolder, restoreBackup, saveArchive, urlOf } from "../src/index.ts";
+import { describeWithEngines, membersHere, startNetwork, type TestNetwork } from "./lib/network.ts";
 import { peopleOf } from "./lib/people.ts";
 import { startRelay } from "./lib/relay.ts";
 
@@ -15,12 +15,12 @@ describeWithEngines("a closed network with TLS, behind relays that record its tr
   const opened = new AsyncDisposableStack();
   const relays = [];
   const secrets = [];
-  let network;
-  let people;
-  let first;
-  let second;
-  let student;
-  let fingerprint;
+  let network: TestNetwork;
+  let people: Awaited<ReturnType<typeof peopleOf>>;
+  let first: Member;
+  let second: Member;
+  let student: string;
+  let fingerprint: string;
   const context = () => network.log.join("\n");
 
   /** Starts a validator that publishes a relay's port in place of its own. */
@@ -68,6 +68,7 @@ describeWithEngines("a closed network with TLS, behind relays that record its tr
     page.setDefaultTimeout(240_000);
     expect(String(await page.goto(student).catch(String))).to.contain("ERR_CERT_AUTHORITY_INVALID");
     await page.locator("#error-code").click();
+    // biome-ignore lint/performance/useDomNodeTextContent: only what the page displays counts
     const [pem] = /-----BEGIN[^-]+-----[^-]+-----END[^-]+-----/.exec(await page.locator("body").innerText());
     expect(createHash("sha256").update(new X509Certificate(pem).raw).digest("hex")).to.equal(fingerprint);
     await page.locator("#details-button").click();

@@ -81,10 +81,10 @@ describe("a validator's certificate", () => {
 });
 
 describe("a pinned URL", () => {
-  let stack;
-  let own;
-  let relay;
-  let url;
+  let stack: AsyncDisposableStack;
+  let own: Awaited<ReturnType<typeof startServer>>;
+  let relay: Awaited<ReturnType<typeof startRelay>>;
+  let url: string;
 
   async function startServer() {
     const folder = folderOf(newKeys());

@@ -5,7 +5,7 @@ import { join } from "node:path";
 import { buildContainerProgram } from "@conun/sdk/node";
 import { expect } from "chai";
 import { describeWithEngines } from "../../network-node/test/lib/network.ts";
-import { canMakeLan, openLan } from "../lib/lan.ts";
+import { canMakeLan, type Machine, openLan } from "../lib/lan.ts";
 import { until } from "../lib/until.ts";
 
 /** While it waits, its process has the job's name. */
@@ -24,13 +24,13 @@ describeWithEngines("a lab on separate machines", function () {
   this.timeout(600_000);
   this.bail(true);
   const opened = new AsyncDisposableStack();
-  let path;
-  let server;
-  let laptop;
-  let guest;
-  let desktops;
-  let forDesktops;
-  let forStudent;
+  let path: string;
+  let server: Machine;
+  let laptop: Machine;
+  let guest: Machine;
+  let desktops: Machine[];
+  let forDesktops: string;
+  let forStudent: string;
 
   const startServer = () => server.start("conun network start lab --closed --no-index").line(PATIENCE.seconds);
   const invite = async (args) => (await server.run(`conun network invite ${args}`)).out;
@@ -44,7 +44,7 @@ describeWithEngines("a lab on separate machines", function () {
       writeFileSync(join(machine.folder, name, `${number}`), `${name} ${seconds} ${number}\n`);
     const command = machine.start(`conun job map classify.py ${name}/ --native --out ${name}-results --yes`);
     const waiting = { ...PATIENCE, context: () => command.log };
-    let code;
+    let code: number | string | undefined;
     void command.ended.then((ending) => {
       code = ending;
     });

@@ -10,9 +10,6 @@ export const pinPath = (pin: string): string => `/tls-${pin}`;
 export const pinOf = (url: string): string | undefined =>
   URL.canParse(url) ? PINNED_PATH.exec(new URL(url).pathname)?.[1] : undefined;
 
-/** The code of the error for a server that does not hold the pinned key. */
-export const PIN_MISMATCH = "ERR_PIN_MISMATCH";
-
 /** Whether requests to a URL leave this machine unencrypted. */
 export const isClearText = (url: string): boolean =>
   /^(http|ws):\/\/(?!(localhost|127(\.\d+){3}|\[::1\])(:\d+)?(\/|$))/i.test(url);

@@ -2,7 +2,7 @@
 import type { Agent, RequestOptions } from "node:https";
 import type { Duplex } from "node:stream";
 import type { TLSSocket } from "node:tls";
-import { PIN_MISMATCH } from "./pin.ts";
+import { PIN_MISMATCH } from "./pin-mismatch.ts";
 
 /** Opens a connection to `HOST:PORT` through a proxy; undefined if it needs none. */
 type Tunnel = (authority: string, signal: AbortSignal) => Promise<Duplex | undefined>;

@@ -1,5 +1,5 @@
 import type { Deployment, Upgrade } from "@conun/contracts";
-import { PIN_MISMATCH } from "../access/pin.ts";
+import { PIN_MISMATCH } from "../access/pin-mismatch.ts";
 import { isInvitationRefused } from "../access/refusals.ts";
 import { failure } from "../errors/failure.ts";
 import type { NetworkMember } from "./list.ts";

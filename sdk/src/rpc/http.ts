@@ -1,4 +1,4 @@
-import { PIN_MISMATCH } from "../access/pin.ts";
+import { PIN_MISMATCH } from "../access/pin-mismatch.ts";
 import { refusalIn } from "../access/refusals.ts";
 import { meaningOfStatus } from "./answers.ts";
 import { type Posted, postJson } from "./post.ts";
