@@ -2,7 +2,7 @@ import { type ChildProcess, type StdioOptions, spawn } from "node:child_process"
 import { existsSync } from "node:fs";
 import { lstat, mkdir, readFile, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
-import { dirname, join } from "node:path";
+import { dirname, join, relative } from "node:path";
 import { HostFailure } from "@conun/vm";
 import { writeAtomic } from "../atomic.ts";
 import { digestOf } from "../packages/download.ts";
@@ -140,7 +140,9 @@ export class Podman {
   /** Imports an OCI layout. The files of layers that the store has may be missing. */
   async import(layout: string, name: string): Promise<void> {
     const policy = `--signature-policy=${join(this.#directory, "policy.json")}`;
-    await this.call(["pull", "--quiet", policy, `oci:${layout}:${name}`], IMPORT_TIMEOUT_MS, { TMPDIR: layout });
+    // Podman 4.3 names the image after this path, and refuses capitals and folders such as .local.
+    const source = `oci:${relative(this.#directory, layout)}:${name}`;
+    await this.call(["pull", "--quiet", policy, source], IMPORT_TIMEOUT_MS, { TMPDIR: layout });
   }
 
   /** Removes containers, also running and paused ones. */
