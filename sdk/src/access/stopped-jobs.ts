@@ -1,7 +1,7 @@
 import type { Client } from "../client/client.ts";
 import { type Directory, getDirectory } from "./directory.ts";
 
-interface NamedJob {
+export interface NamedJob {
   readonly id: string;
   readonly spec: { readonly requester: string };
 }

@@ -1,8 +1,7 @@
 import { type Directory, getDirectory } from "../../access/directory.ts";
-import { isStoppedByAdministrator } from "../../access/stopped-jobs.ts";
+import { isStoppedByAdministrator, type NamedJob } from "../../access/stopped-jobs.ts";
 import type { Client } from "../../client/client.ts";
 import { sameAddress } from "../../protocol/primitives.ts";
-import type { JobView } from "../types/job-view.ts";
 
 const POLL_MS = 3_000;
 
@@ -25,7 +24,7 @@ async function refresh(watch: Watch, client: Client): Promise<void> {
  * background, so that a slow validator holds nothing up.
  */
 export async function cancelIfStopped(
-  job: Pick<JobView, "id" | "spec" | "client">,
+  job: NamedJob & { readonly client: Client },
   cancel: () => Promise<unknown>,
 ): Promise<void> {
   const { client, id, spec } = job;
