@@ -1,17 +1,25 @@
-import { describeError, type MarketEvent } from "@conun/sdk";
+import { type Client, describeError, type MarketEvent } from "@conun/sdk";
 import { type Directory, type DirectoryMachine, type DirectoryUser, getDirectory } from "@conun/sdk/internal/pools";
+import type { Logger } from "pino";
+import type { Account } from "../chain/account.ts";
+import type { MarketView } from "../chain/market-view.ts";
 import { Component } from "../component.ts";
 import { steadyNow } from "../steady-time.ts";
-import type { Service, Shared } from "./service.ts";
 
 /** Milliseconds between two requests, while there are jobs and while there are none. */
 const REFRESH_MS = { busy: 3_000, idle: 15_000 } as const;
 
+interface DirectoryWatchParts {
+  readonly account: Pick<Account, "operator">;
+  readonly client: Client;
+  readonly log: Logger;
+  readonly market: Pick<MarketView, "jobs">;
+  readonly signal: AbortSignal;
+  readonly wake: () => void;
+}
+
 /** Follows a closed network's users, machines and pool. Without an invitation it sends no request. */
-export class DirectoryWatch
-  extends Component<Pick<Shared, "account" | "client" | "log" | "market" | "signal" | "wake">>
-  implements Service
-{
+export class DirectoryWatch extends Component<DirectoryWatchParts> {
   /** Undefined on a network without a directory, and until the first answer. It is kept while no validator answers. */
   current: Directory | undefined;
   #users = new Map<string, DirectoryUser>();
