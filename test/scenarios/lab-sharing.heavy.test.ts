@@ -86,4 +86,15 @@ describeWithEngines("a lab that several users share", () => {
     const next = map(bob, 1, "echo done", "--threads 2");
     expect(await next.ended, next.log).to.equal(0);
   });
+
+  it("ends a stopped job's command, and takes it off the queue, although its machine has lost power", async () => {
+    const { lab, bob, worker } = scene;
+    const waiting = map(bob, 1, "sleep 60");
+    const job = await runningJob();
+    await worker.end("SIGKILL");
+    expect(await json(lab.server, `conun job cancel ${job} --yes`)).to.include({ unstopped: 1 });
+    expect(await waiting.ended).not.to.equal(0);
+    expect(waiting.log).to.contain("cancelled by the network's administrator");
+    await whenStatus("an empty queue", ({ queue }) => queue.length === 0);
+  });
 });

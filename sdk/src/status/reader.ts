@@ -14,7 +14,7 @@ import { isOff, machineOf } from "./machines.ts";
 import { Names } from "./names.ts";
 import { OpenJobs, READS_AT_ONCE } from "./open-jobs.ts";
 import { distinctWorkers, type HeardWorker, hearWorkers, type KnownWorker, Roster } from "./roster.ts";
-import { isInQueue, taskCounts, tasksInHand } from "./tasks.ts";
+import { isInQueue, isLeftBehind, taskCounts, tasksInHand } from "./tasks.ts";
 import type { HeldTasks, NetworkStatus, QueuedJob } from "./types.ts";
 
 /** The newest postings among which finished jobs are looked for. */
@@ -112,7 +112,8 @@ export class StatusReader {
     const older = active.length === 0 ? [] : jobs.closedOlder.slice(-READS_AT_ONCE);
     await Promise.all(older.map((jobId) => this.#families.load(jobId, signal)));
     const workers = await this.#hear(active, names, signal);
-    this.#last = { now, names, jobs, workers, queued: await this.#byRoot(active, signal), omittedJobs: omitted };
+    const pending = active.filter((state) => !isLeftBehind(names.withStop(state), workers, now));
+    this.#last = { now, names, jobs, workers, queued: await this.#byRoot(pending, signal), omittedJobs: omitted };
     return this.#last;
   }
 

@@ -1,9 +1,11 @@
 /** Where a job's tasks are, by the chain and the workers' reports. Pure. */
+
 import { current } from "../protocol/batch.ts";
 import type { Address } from "../protocol/primitives.ts";
 import type { AssignmentState, BatchState, JobState } from "../protocol/state.ts";
+import { holdersIn } from "../requester/track/liveness.ts";
 import { isOver, progressOf, type Stage, stageOf } from "../requester/track/progress.ts";
-import { currentReport } from "./machines.ts";
+import { currentReport, isOff } from "./machines.ts";
 import { reportedId } from "./report.ts";
 import type { HeardWorker } from "./roster.ts";
 import type { QueuedJob } from "./types.ts";
@@ -44,6 +46,12 @@ export function taskCounts(state: JobState, now: number): QueuedJob["tasks"] {
     running: claimed + committed,
     done: revealed + settled,
   };
+}
+
+/** Whether a job is over but for the claims of machines that are off, as after its backups have finished. */
+export function isLeftBehind(state: JobState, workers: readonly HeardWorker[], now: number): boolean {
+  const off = workers.filter(isOff).map(({ operator }) => operator);
+  return isOver(state, now) && holdersIn(state).every((operator) => off.includes(operator));
 }
 
 export function isInQueue(state: JobState, now: number): boolean {

@@ -219,7 +219,13 @@ export function left(error: unknown, job: Job, ours: boolean): ConunError {
   const get = `\`${COMMAND} job get ${job.id} --out FOLDER\`${settles}`;
   const back = `Job ${job.id} is still running: resume with ${get}.`;
   const kept = `Job ${job.id} is not affected: fix the cause, then fetch its results with ${get}.`;
-  const hints: Record<string, string> = { DISK_FULL: kept, WRITE_FAILED: kept, UNEXPECTED: back, JOB_PRIVATE: hint };
+  const hints: Record<string, string> = {
+    DISK_FULL: kept,
+    WRITE_FAILED: kept,
+    UNEXPECTED: back,
+    JOB_PRIVATE: hint,
+    INVITATION_REFUSED: `${hint} With a valid one, fetch what has finished with ${get}.`,
+  };
   const details = { ...(error instanceof ConunError ? error.details : {}), jobId: job.id };
   return new ConunError({
     code,
