@@ -49,6 +49,9 @@ describe("conun-worker on a new machine", function () {
     expect(asTypedHere("conun-worker doctor, then conun-worker start.", env)).to.equal(
       "sudo conun-worker-service doctor, then sudo systemctl start conun-worker.",
     );
+    expect(asTypedHere("conun-worker containers off", { CONUN_WORKER_OF_SYSTEM: "1" })).to.equal(
+      "sudo conun-worker-service containers off",
+    );
     const elsewhere = "conun-worker stake authorise; conun-worker join CODE; sudo conun-worker-service why";
     expect(asTypedHere(elsewhere, env)).to.equal(elsewhere);
   });
