@@ -38,6 +38,14 @@ describe("rootless containers on stock Debian", function () {
     expect(result.cpuSeconds).to.be.above(0);
   });
 
+  it("still run after a restart of a service with private temporary folders", async () => {
+    const service = "systemd-run -q --wait --pipe -p User=ada -p WorkingDirectory=/home/ada -p PrivateTmp=yes";
+    await machine.as("ada", "true");
+    await machine.as("root", `${service} ${driver("shell")}`);
+    const [check] = resultsOf(await machine.as("root", `${service} ${driver()}`));
+    expect(check.ok, check.cause).to.equal(true);
+  });
+
   it("are reused for Python, and a task that handles a signal runs again", async () => {
     const handling = `signal.signal(signal.SIGTERM, lambda *_: sys.exit(0))
 print(1)

@@ -91,6 +91,8 @@ export class Podman {
       PATH,
       // A service account may have no home folder.
       HOME: directory,
+      // Rootless Podman keeps the mounts of its first caller, whose private /var/tmp is deleted when that service restarts.
+      TMPDIR: state,
       XDG_RUNTIME_DIR: session ?? state,
       DBUS_SESSION_BUS_ADDRESS: session && hasSystemd ? `unix:path=${join(session, "bus")}` : undefined,
       CONTAINERS_CONF: join(directory, "containers.conf"),
