@@ -158,7 +158,7 @@ export const configSchema = z
         /** The requesters whose containers run here. Anybody can post a job to a pool, so name only people you trust. */
         requesters: listOf(address).default([]).transform(lower),
         /** On a closed network, also run the containers that any user with a valid invitation posts to the network's pool. */
-        invited: flag.default(false),
+        invited: flag.optional(),
         /** Memory for all container tasks together. Default: half of the machine's. */
         memory_mib: count.default(Math.floor(totalmem() / MIB / 2)),
         /** Maximum disk limit of a container task. */
@@ -195,7 +195,7 @@ export const configSchema = z
     stake: z
       .strictObject({
         /** Move the stake to the new market after an upgrade, with the wallet that `join` has made. `join` sets this for a lab's machines. */
-        follow_upgrades: flag.default(false),
+        follow_upgrades: flag.optional(),
         /** Maximum CON reserved for one batch. */
         max_per_batch: limit,
         /**
