@@ -200,6 +200,10 @@ export function createProgram(
   addVmCommands(program, act);
 
   program.commandsGroup("Network:");
+  program
+    .command("login")
+    .description("make a closed network your default; asks for your invitation, or reads it from standard input")
+    .action(act(async () => (await import("./commands/login.ts")).loginCommand));
   const dev = program
     .command("dev")
     .description("run a local development network, until ctrl-C")
@@ -261,10 +265,6 @@ export function createProgram(
     .action(act(async () => (await import("./commands/storage.ts")).storageCommand));
 
   program.commandsGroup("Token:");
-  program
-    .command("login")
-    .description("make a closed network your default; asks for your invitation, or reads it from standard input")
-    .action(act(async () => (await import("./commands/login.ts")).loginCommand));
   const wallet = program.command("wallet").description("manage the requester's encrypted key and its funds");
   wallet
     .command("new")

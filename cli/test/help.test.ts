@@ -43,9 +43,9 @@ describe("conun --help", () => {
       .map((section) => [section.split("\n")[0], [...section.matchAll(/^ {2}([a-z-]+)/gm)].map(([, name]) => name)])
       .filter(([heading]) => /^\w+:$/.test(String(heading)) && heading !== "Options:" && heading !== "Examples:");
     expect(groups).to.deep.equal([
-      ["Jobs:", ["demo", "job", "pipeline", "audit-job", "dispute"]],
+      ["Jobs:", ["demo", "job", "status", "pipeline", "audit-job", "dispute"]],
       ["Programs:", ["validate", "program", "vm"]],
-      ["Network:", ["dev", "network", "pool", "storage"]],
+      ["Network:", ["login", "dev", "network", "pool", "storage"]],
       ["Token:", ["wallet", "prepaid", "sale", "vesting", "fees", "research", "treasury", "vote"]],
       ["Payments:", ["pay", "gateway"]],
       ["Help:", ["help"]],
