@@ -30,7 +30,7 @@ function requester(jobs: Readonly<Record<string, { done?: boolean; settled?: num
   return {
     asked,
     client,
-    load: async (program) => ({ id: program }) as never,
+    load: async (program) => ({ id: program, traits: { isDeterministic: true } }) as never,
     find: async (key) => {
       asked.push(key);
       const found = jobs[key];

@@ -260,7 +260,7 @@ describe("jobs in a pool", function () {
     await until("the reason", () => reason, { seconds: 3_600 });
     stop.abort();
     await running;
-    expect(reason).to.contain(`${scene.workers[0].operator.address.slice(0, 10)}: gives no reason.`);
+    expect(reason).to.contain(`${scene.workers[0].operator.address.slice(0, 10)}: has not reported on this job.`);
     expect(reason).to.contain(`containers allow --pool ${scene.lab.pool} --requester ${scene.conun.address}`);
   });
 });

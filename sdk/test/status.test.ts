@@ -42,8 +42,8 @@ describe("status", () => {
       [worker(BUSY, { isDraining: true }), "draining", "draining"],
       [worker({ state: "stopped" }), "off", "off"],
       [worker(BUSY, { liveness: { status: "silent" } }), "off", "off"],
-      [worker(undefined), "online", "gives no reason"],
-      [worker(undefined, { liveness: { status: "unknown" } }), "unknown", "gives no reason"],
+      [worker(undefined), "online", "has not reported on this job"],
+      [worker(undefined, { liveness: { status: "unknown" } }), "unknown", "has not reported on this job"],
     ]) {
       expect([machineOf(one).state, ...reasonsOf(one).map(describeReason)]).to.eql([state, `desk: ${reason}`]);
     }

@@ -17,6 +17,6 @@ export const isClearText = (url: string): boolean =>
 /** Like `fetch`, but in Node a pinned URL is verified by its pin. Browsers always apply their own trust. */
 export async function fetchWithPin(url: string, init: RequestInit = {}): Promise<Response> {
   const pin = pinOf(url);
-  if (pin === undefined || globalThis.process?.getBuiltinModule === undefined) return fetch(url, init);
+  if (pin === undefined) return fetch(url, init);
   return (await import("./pinned-fetch.ts")).pinnedFetch(url, pin, init);
 }

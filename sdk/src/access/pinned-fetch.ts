@@ -23,6 +23,8 @@ function agentFor(pin: string): Agent {
 
 /** `fetch` from the holder of a pinned key, with the same errors. It follows no redirect, and sends only text or bytes. */
 export async function pinnedFetch(url: string, pin: string, init: RequestInit): Promise<Response> {
+  // A browser applies its own trust.
+  if (globalThis.process?.getBuiltinModule === undefined) return fetch(url, init);
   const { signal } = init;
   const failed = (cause: unknown): unknown =>
     signal?.aborted ? signal.reason : new TypeError("fetch failed", { cause });
