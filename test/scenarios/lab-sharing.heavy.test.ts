@@ -1,4 +1,5 @@
 import { join } from "node:path";
+import { setTimeout as sleep } from "node:timers/promises";
 import { expect } from "chai";
 import { describeWithEngines } from "../../network-node/test/lib/network.ts";
 import { startLab } from "../lib/lab.ts";
@@ -85,6 +86,16 @@ describeWithEngines("a lab that several users share", () => {
     await lab.server.run("conun network revoke ann");
     const next = map(bob, 1, "echo done", "--threads 2");
     expect(await next.ended, next.log).to.equal(0);
+  });
+
+  it("finishes a job whose server goes down just after it was posted", async () => {
+    const { lab, bob } = scene;
+    const waiting = map(bob, 1, "echo restarted");
+    await until("the job is posted", () => /^job 0x/m.test(waiting.log));
+    await lab.validator.end("SIGKILL");
+    await sleep(10_000);
+    lab.server.start("conun network start lab --closed --no-index");
+    expect(await waiting.ended, waiting.log).to.equal(0);
   });
 
   it("ends a stopped job's command, and takes it off the queue, although its machine has lost power", async () => {

@@ -26,6 +26,7 @@ export {
 export { getNetworkPool } from "../pools/network-pool.ts";
 export { tasksHeldAfterStop } from "../requester/children/stop.ts";
 export { formerManagerOf } from "../requester/plan/pool-identity.ts";
+export { throughRestarts } from "../requester/track/restarts.ts";
 export { type Metering, mayBePublicContainer, meteringOf } from "../runtimes/metering.ts";
 export { timedHourPrice } from "../runtimes/price.ts";
 export { fetchLiveness, sendHeartbeat } from "../storage/http/heartbeats.ts";

@@ -24,7 +24,7 @@ const WORDS: Readonly<Record<WaitingCause, string>> = {
   resources: "lacks what a task needs",
   excluded: "excluded from these tasks",
   declined: "declines the job",
-  "no-report": "gives no reason",
+  "no-report": "has not reported on this job",
 };
 const ORDER = Object.keys(WORDS);
 

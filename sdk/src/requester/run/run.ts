@@ -3,6 +3,7 @@ import type { Job } from "../job.ts";
 import { isCutOff } from "../local/short-run.ts";
 import type { MapOptions, Repost } from "../options.ts";
 import { throughOutage } from "../track/outage.ts";
+import { throughRestarts } from "../track/restarts.ts";
 import { type JobOutcome, JobRun } from "./job-run.ts";
 import { summarise } from "./summary.ts";
 import type { RunConnection, RunNews, RunOptions, RunSummary } from "./types.ts";
@@ -32,12 +33,14 @@ export async function run(conun: RunConnection, original: Job, options: RunOptio
   const retriedBy = new Map<number, JobId>();
   let lastJob = original;
 
+  const resuming = <T>(action: () => Promise<T>): Promise<T> =>
+    throughRestarts(original.client, action, { signal, timeouts: policy.timeouts });
   const addPart = async (job: Job, reposting: MapOptions | undefined, tasks?: readonly number[]): Promise<Part> => {
     const onRepost = (news: Repost): void => {
       reposting?.onRepost?.(news);
       onEvent?.({ type: "repost", repost: news, job });
     };
-    lastJob = reposting === undefined ? job : await conun.withReposts(job, { ...reposting, onRepost });
+    lastJob = reposting === undefined ? job : await resuming(() => conun.withReposts(job, { ...reposting, onRepost }));
     for (const task of tasks ?? []) {
       retriedBy.set(task, job.id);
       [endings[task], steps[task]] = [MISSING, 0];
@@ -61,8 +64,8 @@ export async function run(conun: RunConnection, original: Job, options: RunOptio
     };
     // Only the last part is awaited to its end at first, so that no result waits for another job's challenge window.
     const own = isLast || until !== "final" ? policy : { ...policy, until: "checked" as const };
-    const running = new JobRun(conun, job, { ...options, policy: own, emit, dishonest, failed: () => count(FAILED) });
-    outcomes.set(job.id, await running.run());
+    const settings = { ...options, policy: own, emit, dishonest, failed: () => count(FAILED) };
+    outcomes.set(job.id, await resuming(() => new JobRun(conun, job, settings).run()));
   };
 
   await addPart(original, retry === undefined ? repost : NO_NEW_REPOSTS);

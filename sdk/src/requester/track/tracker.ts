@@ -109,7 +109,8 @@ export class JobTracker {
   async *follow(options: WaitOptions, goesOn = false): AsyncGenerator<Look, void, undefined> {
     const { signal, timeouts = {} } = options;
     const stalls = new StallTimeouts(timeouts, clock());
-    const silence = new Silence(timeouts.chain ?? (await silenceLimitOf(this.#client)));
+    const labLimit = await silenceLimitOf(this.#client);
+    const silence = new Silence(timeouts.chain ?? labLimit, labLimit !== undefined);
     const end = clock() + (timeouts.total ?? Infinity);
     const began = clock();
     const pause = (): number => pollingPause(this.#client.pollingMs, this.#found?.progress, clock() - began);

@@ -12,6 +12,7 @@ import {
   sameAddress,
   type TaskResult,
 } from "@conun/sdk";
+import { throughRestarts } from "@conun/sdk/internal/pools";
 import { readNames } from "@conun/sdk/internal/status";
 import type { Conun } from "@conun/sdk/node";
 import { cliError } from "../../../errors.ts";
@@ -89,7 +90,9 @@ export async function writeResults(
   const signs = options.settle !== false && !revealed;
   const ours = signs && sameAddress(conun.address, job.spec.requester);
   const { names, dishonest = [] } = await readRecord(job.id);
-  const guarantee = await job.guarantee(context).catch((error: unknown) => Promise.reject(left(error, job, ours)));
+  const guarantee = await throughRestarts(job.client, () => job.guarantee(context), context).catch((error: unknown) =>
+    Promise.reject(left(error, job, ours)),
+  );
   const isTrusted = guarantee.kind === "pool";
   const poolNames = await readNames(job.client, undefined);
   const trust = isTrusted ? guaranteeText(guarantee, job.spec, poolNames) : undefined;

@@ -1,8 +1,7 @@
 /** Seconds without an answer, beside two looks at the chain, before that is told. */
 const PATIENCE = 8;
 
-export const SILENT =
-  "The network is not responding. Retrying for two more minutes (30 in a lab); the job and the results already written are safe.";
+export const SILENT = "The network is not responding. Retrying; the job and the results already written are safe.";
 
 /**
  * Tells when the chain stops answering, and when it is back. After `pause`, no answer is expected until the next one.
