@@ -1,4 +1,5 @@
 /** Reads or follows the logs of a job. Loaded on demand. */
+
 import { sleep } from "../../abort.ts";
 import type { Client } from "../../client/client.ts";
 import { blockAt } from "../../client/head.ts";
@@ -11,6 +12,7 @@ import type { JobState } from "../../protocol/state.ts";
 import { readNames } from "../../status/names.ts";
 import { type Backup, planBackups } from "../pools/backup-plan.ts";
 import { holdersIn, watchOffline } from "../track/liveness.ts";
+import { isOutage } from "../track/outage.ts";
 import { isDone, isOver } from "../track/progress.ts";
 import type { JobView } from "../types/job-view.ts";
 import { JobFamily, type LogAccess } from "./family.ts";
@@ -26,7 +28,6 @@ const LAST_POLLS = { least: 3, most: 8 } as const;
 const RECENT_SECONDS = 60;
 /** As long as a requester waits for a check. One whose requester has left may stay open for a day. */
 const CLAIM_SECONDS = 300;
-const OUTAGES = ["CHAIN_UNAVAILABLE", "JOB_UNKNOWN", "STORAGE_TIMEOUT", "STORAGE_UNREACHABLE"];
 
 /** As `Job.logs`. */
 export async function* readLogs(
@@ -85,8 +86,8 @@ class FamilyReader {
         pollsLeft = (await this.#isActive()) ? LAST_POLLS.least : pollsLeft - 1;
         if (pollsLeft <= 0) return yield* this.#readLateEnds();
       } catch (error) {
-        const isOutage = error instanceof ConunError && OUTAGES.includes(error.code);
-        if (!isOutage || sources[0]?.state === undefined) throw error;
+        const isPassing = isOutage(error) || (error instanceof ConunError && error.code === "JOB_UNKNOWN");
+        if (!isPassing || sources[0]?.state === undefined) throw error;
       }
       for (const source of sources) yield* source.partials(performance.now());
       await sleep(POLL_MS, this.#signal);
