@@ -5,11 +5,17 @@ import { promisify } from "node:util";
 import { conunPaths } from "@conun/sdk/node";
 
 export const DASK_VERSION = "2026.11.0";
-const PACKAGES = [`dask[distributed]==${DASK_VERSION}`, "numpy==2.4.6", "scikit-learn==1.9.1", "tqdm==4.70.2"];
+const PACKAGES = [
+  `dask[distributed]==${DASK_VERSION}`,
+  "hyperqueue==0.27.0",
+  "numpy==2.4.6",
+  "scikit-learn==1.9.1",
+  "tqdm==4.70.2",
+];
 
 const execute = promisify(execFile);
 
-/** The path of the machine's `python3` in an environment with Dask and scikit-learn, which are installed the first time. */
+/** The path of the machine's `python3` in an environment with Dask, HyperQueue and scikit-learn, which are installed the first time. */
 export async function nativePython(signal: AbortSignal): Promise<string> {
   const venv = join(conunPaths().cache, "bench", "python");
   const [python, installed] = [join(venv, "bin", "python"), join(venv, "installed")];

@@ -111,6 +111,18 @@ export const JOBS: Benchmarks = {
       "honest_fined",
     ],
   },
+  lab: {
+    title: "A lab beside HyperQueue",
+    about:
+      "A closed network with one real validator and four workers of four threads, all on one machine, with Podman as root. Tasks are containers that wait 20 s. A job is timed from the start of `conun job map` to its end, with the first upload of a small image, the trial and the spot checks. HyperQueue 0.27 runs the same shell commands at the same time, without containers or checks. The kill comes 70 s after the submission. The share counts the tasks that start in the 100 s after the last of four jobs was posted, and the log is followed while those jobs fill the lab. Each figure is one run.",
+    labels: {
+      over_hyperqueue: "160 tasks: time, compared with HyperQueue",
+      over_hyperqueue_killed: "The same, with one worker killed in both",
+      fair_share: "Share of a user with one job, against a user with three",
+      log_delay_s: "Longest time from a line being written to `job logs -f`, of 30 lines",
+    },
+    defaults: ["over_hyperqueue", "over_hyperqueue_killed", "fair_share", "log_delay_s"],
+  },
   containers: {
     title: "Containers and private jobs",
     about:

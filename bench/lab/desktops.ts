@@ -1,0 +1,36 @@
+// A closed network with a real validator and four desktops, all on this machine.
+import { join } from "node:path";
+import { type Lab, startLab } from "../../test/lib/lab.ts";
+import { testImage } from "../../test/lib/podman.ts";
+import type { Program } from "../../test/lib/process.ts";
+
+export const CASE = { tasks: 160, seconds: 20, workers: 4, threads: 4 } as const;
+
+export interface StaffedLab {
+  readonly lab: Lab;
+  readonly workers: readonly Program[];
+  /** The command that runs a shell script for each line of its input. */
+  mapCommand(script: string, ...options: string[]): string[];
+}
+
+export const numberLines = (count: number): string => [...Array(count).keys()].join("\n");
+
+export async function withDesktops<T>(signal: AbortSignal, work: (staffed: StaffedLab) => Promise<T>): Promise<T> {
+  await using lab = await startLab();
+  signal.addEventListener("abort", () => void lab[Symbol.asyncDispose](), { once: true });
+  const invitation = await lab.invite(`desktops --worker --machines ${CASE.workers}`);
+  const env = { CONUN_WORK_CORES: `${CASE.threads}` };
+  const joining = Array.from({ length: CASE.workers }, (_, at) => lab.desktop(`desktop-${at}`, invitation, { env }));
+  const workers = await Promise.all(joining);
+  const image = await testImage(join(lab.server.folder, "image"), ["sh", "cat", "date", "sleep"]);
+  const command = ["conun", "job", "map", "--image", image, "--lines", "-", "--yes"];
+  const mapCommand = (script: string, ...options: string[]): string[] => [
+    ...command,
+    ...options,
+    "--",
+    "sh",
+    "-c",
+    script,
+  ];
+  return await work({ lab, workers, mapCommand });
+}
