@@ -114,7 +114,7 @@ export const JOBS: Benchmarks = {
   lab: {
     title: "A lab beside HyperQueue",
     about:
-      "A closed network with one real validator and four workers of four threads, all on one machine, with Podman as root. Tasks are containers that wait 20 s. A job is timed from the start of `conun job map` to its end, with the first upload of a small image, the trial and the spot checks. HyperQueue 0.27 runs the same shell commands at the same time, without containers or checks. The kill comes 70 s after the submission. The share counts the tasks that start in the 100 s after the last of four jobs was posted, and the log is followed while those jobs fill the lab. Each figure is one run.",
+      "A closed network with one real validator and four workers of four threads, all on one machine, with Podman as root. Tasks are containers that wait 20 s. A job is timed from the start of `conun job map` to its end, with the first upload of a small image, the trial and the spot checks. HyperQueue 0.27 runs the same shell commands at the same time, without containers or checks. The kill comes 70 s after the submission. The share counts the tasks that start in the 100 s after the last of four jobs was posted, and the log is followed while those jobs fill the lab. Each figure is one run; those two ran beside other load.\n\nThe trial before the job and the spot checks after it each take one task and about 10 s more. Starting containers and claiming add about 3 s to each of the ten rounds.",
     labels: {
       over_hyperqueue: "160 tasks: time, compared with HyperQueue",
       over_hyperqueue_killed: "The same, with one worker killed in both",
