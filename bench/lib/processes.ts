@@ -25,6 +25,9 @@ const sumOver = (pid: number, each: (pid: number) => number): number =>
 export const ownResidentBytes = (pid: number): number =>
   1024 * Number(/VmRSS:\s*(\d+)/.exec(read(`/proc/${pid}/status`))?.[1] ?? 0);
 
+export const residentByProcess = (pid: number): Map<number, number> =>
+  new Map(treeOf(pid).map((one) => [one, ownResidentBytes(one)]));
+
 /** What they share, as Node's own code, counts for each. */
 export const residentBytes = (pid: number): number => sumOver(pid, ownResidentBytes);
 

@@ -123,6 +123,21 @@ export const JOBS: Benchmarks = {
     },
     defaults: ["over_hyperqueue", "over_hyperqueue_killed", "fair_share", "log_delay_s"],
   },
+  data: {
+    title: "Large files, reruns and images",
+    about: [
+      "The transfer is one task on a closed network with one validator and one worker, timed from the start of `conun job map` to its end. Its data does not compress. The copy makes the same four hops over TLS with `curl` and nginx, runs the same command, and runs `sha256sum` before each upload and after each download, one step at a time.",
+      "Memory is the largest growth of any process of the requester, the validator or the worker, compared with a job of one byte. One job reads the large file and another writes it.",
+    ].join(" "),
+    labels: {
+      transfer_over_copy: "2 GB in and 2 GB out: time, compared with a plain copy",
+      data_rss_mib: "Extra memory of any process, for a file of 0.5 GB or 5 GB",
+      rerun_tasks: "Tasks posted after one of 200 inputs has changed, without checks",
+      image_origin_copies: "Copies of an image that storage sends to eight workers",
+      add_package_mb: "Upload after a small package is added to a PyTorch image",
+    },
+    defaults: ["transfer_over_copy"],
+  },
   containers: {
     title: "Containers and private jobs",
     about:

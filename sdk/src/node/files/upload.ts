@@ -16,6 +16,8 @@ export interface LocalFile {
 export interface OutputsJob {
   readonly jobId: Hex;
   readonly hint: string;
+  readonly requester?: Hex | undefined;
+  readonly storage?: Storage | undefined;
   /** Unix time in seconds until which the files are kept. */
   readonly until: number;
   /** The slot that the client's account holds. Without it, the client is the requester. */

@@ -1,0 +1,12 @@
+// Large files, reruns and images: `pnpm bench data [PART...]`.
+import { memoryRows } from "./data/memory.ts";
+import { transferRows } from "./data/transfer.ts";
+import { runParts } from "./lib/parts.ts";
+import type { Bench } from "./lib/report.ts";
+
+const PARTS = {
+  transfer: transferRows,
+  memory: memoryRows,
+};
+
+export const run: Bench = (context) => runParts(context.args, Object.entries(PARTS), context);
