@@ -23,7 +23,7 @@ const jobs = () => import("./commands/job/map.ts");
 const wallets = () => import("./commands/wallet.ts");
 const prepaying = () => import("./commands/prepaid.ts");
 
-const POSTED_PROGRAM = `${PROGRAM}; also an http(s) URL; required unless --image is given`;
+const POSTED_PROGRAM = `${PROGRAM}; also an http(s) URL; required unless --image or --env runs a command`;
 const FOLDER =
   "input folder (one task per file, including subfolders; results mirror its layout), or a .csv, .jsonl or .json file";
 

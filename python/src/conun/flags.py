@@ -29,7 +29,7 @@ def request_flags(request: Mapping[str, Any]) -> list[str]:
         raise TypeError(f"There is no option {min(unknown)}=.")
     given = {name: flag for name, value in request.items() if (flag := flag_of(name, value))}
     for name in given:
-        if name in NEED_NATIVE and "native" not in given:
+        if name in [*NEED_NATIVE, "env"] and "native" not in given:
             raise TypeError(f"{name}= applies only to containers: add native=True.")
     flags = list(given.values())
     if "native" in given and "base" not in given:

@@ -126,6 +126,7 @@ class JobOptions:
 
     def warn_of(self, parcel: Parcel, caller: Caller) -> None:
         """Also chooses the packages of a native job, which can add warnings or refuse it."""
+        parcel.has_env = any(one.partition("=")[0] == "--env" for one in self.flags)
         if self.is_native and (packages := packages_for(parcel.imports(), self.flags)):
             parcel.packages = packages
             parcel.warnings.extend(packages.warnings)

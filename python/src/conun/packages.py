@@ -76,7 +76,7 @@ class Selection:
 def packages_for(imports: Mapping[str, Need], flags: Sequence[str]) -> Selection | None:
     """None if the job declares its packages. flags: those of the command."""
     given = {flag.partition("=")[0] for flag in flags}
-    if given & {"--requirements", "--no-requirements"} or is_declared(project()):
+    if given & {"--env", "--requirements", "--no-requirements"} or is_declared(project()):
         return None
     return select(imports, installation(), has_base="--base" in given)
 

@@ -45,6 +45,8 @@ class Parcel:
     # Whether a container runs all its tasks in one process.
     keeps_process = False
 
+    # Whether an environment.yml takes the place of the requirements.
+    has_env = False
     # Of a native job that declares none.
     packages: Selection | None = None
 
@@ -123,8 +125,10 @@ class Parcel:
         (data / FUNCTION).write_bytes(b"" if self._is_inline else self._function)
         with inputs.open("w") as file:
             file.writelines(json.dumps({"stdinBase64": base64.b64encode(one).decode()}) + "\n" for one in self.inputs)
-        requirements = str(self.packages.write(folder) if self.packages else project())
-        return [str(program / SCRIPT), "--jsonl", str(inputs), "--files", str(data), "--requirements", requirements]
+        arguments = [str(program / SCRIPT), "--jsonl", str(inputs), "--files", str(data)]
+        if self.has_env:
+            return arguments
+        return [*arguments, "--requirements", str(self.packages.write(folder) if self.packages else project())]
 
     def _send_function(self) -> tuple[Sender, ModuleSettings]:
         """What the sender pickles next is appended, and refers to the same objects."""

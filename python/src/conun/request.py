@@ -35,6 +35,7 @@ class Request(TypedDict, total=False):
     pool: str | int | None
     private: bool
     native: bool
+    env: str | os.PathLike[str] | None
     base: str | os.PathLike[str] | None
     platform: str | None
     threads: int | None
@@ -50,5 +51,5 @@ class Request(TypedDict, total=False):
 SWITCHES = ["votes", "sample_segments", "prepaid", "private", "native"]
 OPT_OUTS = ["relay", "checkpoints", "keeper"]
 AMOUNTS = ["task_fee", "step_price", "bond"]
-NEED_POOL = ["private", "native"]
+NEED_POOL = ["private", "native", "env"]
 NEED_NATIVE = ["base", "platform", "threads", "processes", "gpus", "gpu_memory", "disk", "tolerance", "compare", "compare_ignore"]  # noqa: E501  # fmt: skip

@@ -118,7 +118,7 @@ export class Conun extends BrowserConun {
   }
 
   /**
-   * Also runs containers in a pool: a Python script with `native`, or a saved image with `image`.
+   * Also runs containers in a pool: a Python or R script with `native`, a conda environment with `env`, or an `image`.
    *
    * @example
    * const job = await conun.map("classify.py", photos, { pool: "lab", native: true, threads: 4 });
@@ -130,7 +130,7 @@ export class Conun extends BrowserConun {
   async #built(program: Program, options: WithContainer<EstimateOptions>): Promise<Program> {
     const [given] = containerOptionsIn(options);
     if (given === undefined) return program;
-    if (!options.native && !options.image) {
+    if (!options.native && !options.image && !options.env) {
       throw failure("ARGUMENT_INVALID", `${given}: this option needs \`native\` or \`image\`.`);
     }
     if (typeof program === "string" || program instanceof URL) return this.buildContainer(String(program), options);

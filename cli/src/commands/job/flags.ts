@@ -62,6 +62,7 @@ const HELP: Record<FieldName, readonly [description: string, placeholder?: strin
     "run this OCI image (folder or archive) instead of a program, with the command after --; results rest on trust in the pool",
     "path",
   ],
+  env: ["build the image from this conda environment.yml, for the command after -- or for a --native script", "file"],
   base: ["with --native: saved image that has Python (default: Python from conda-forge)", "image"],
   python: ["with --native: Python version, such as 3.12", "version"],
   platform: ["containers: platform of the image (default: that of the pool's machines)", "platform"],
@@ -114,7 +115,7 @@ function addFlags(command: Command, names: readonly FieldName[]): Command {
     else if (name === "compareIgnore") option.argParser(morePatterns);
     else if (placeholder !== undefined) option.argParser(parserOf(type));
     option.conflicts([...(CONFLICTS[name] ?? [])]);
-    if (name === "image") option.conflicts(["lang", "requirements"]);
+    if (name === "image" || name === "env") option.conflicts(["lang", "requirements"]);
     command.addOption(option);
   }
   return command;

@@ -40,6 +40,7 @@ export const stepSchema = z
       .optional(),
     program: z.string().optional(),
     image: fieldSchema("image").optional(),
+    env: fieldSchema("env").optional(),
     command: z.array(z.string(), "must be a list of strings").optional(),
     files: z.string().optional(),
     lang: z.enum(LANGUAGES).optional(),
@@ -55,16 +56,19 @@ export const stepSchema = z
     if (has("sample_segments") && !["checkpoints", "segment_seconds", "segment_steps"].some(has)) {
       refuse("sample_segments", "needs checkpoints = true");
     }
-    if (step.image === undefined) {
+    const source = step.env !== undefined && !has("native") ? "env" : "image";
+    if (source === "env" && !step.command?.length)
+      return refuse("env", "needs a command, or a program with native = true");
+    if (step[source] === undefined) {
       if (step.program === undefined) refuse("program", "is required, unless the step has an image");
-      if (step.command !== undefined) refuse("command", "needs an image");
+      if (step.command !== undefined) refuse("command", "needs an image, or env without native");
       return;
     }
     for (const key of ["program", "lang", "requirements", "snapshot"] as const) {
-      if (step[key] !== undefined) refuse(key, "cannot be used with image");
+      if (step[key] !== undefined) refuse(key, `cannot be used with ${source === "env" ? "command" : source}`);
     }
   })
-  .transform((step) => ({ ...step, program: step.program ?? (step.image as string) }));
+  .transform((step) => ({ ...step, program: step.program ?? step.image ?? (step.env as string) }));
 
 export type StepKeys = z.infer<typeof stepSchema>;
 

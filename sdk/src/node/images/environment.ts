@@ -12,10 +12,19 @@ export interface Environment extends Requirements {
   readonly folder: string | undefined;
   /** A version specifier of PEP 440. */
   readonly requiresPython: string | undefined;
-  /** Packages of conda-forge. */
+  /** Conda packages. */
   readonly conda: readonly string[];
   /** The CUDA version that the workers' drivers support. Without it, conda-forge's CPU builds are chosen. */
   readonly cuda: string | undefined;
+  /** If it comes from an environment.yml or an R script. */
+  readonly file?: {
+    readonly path: string;
+    readonly channels: readonly string[];
+    /** As NAME=VALUE. */
+    readonly variables: readonly string[];
+    /** The error if the conda packages cannot be installed. */
+    readonly failed: { readonly message: string; readonly hint: string };
+  };
 }
 
 /** In the order of preference. */

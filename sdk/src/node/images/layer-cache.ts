@@ -1,49 +1,94 @@
-// Layers of packages, which are built once for each machine.
+// Layers of packages, which are built once for each machine. Builds share the files of equal layers.
 
-import { readFile, rm, writeFile } from "node:fs/promises";
-import { dirname, join } from "node:path";
+import { existsSync } from "node:fs";
+import { mkdir, rename, rm, writeFile } from "node:fs/promises";
+import { join } from "node:path";
+import * as z from "zod/mini";
 import { touch, unusedIn } from "../last-use.ts";
-import { digestOf } from "../packages/download.ts";
-import { folderOnce, withFolder } from "../packages/folders.ts";
+import { withFolder } from "../packages/folders.ts";
 import type { Following } from "../packages/progress.ts";
+import { conunPaths } from "../paths.ts";
 import { Digester, fileStream, MEDIA_TYPES } from "./image.ts";
 import { gzipped, type Layer, type LayerEntries, packLayer } from "./layers.ts";
+import { findOrMake } from "./lock.ts";
+import { readRecord, writeRecord } from "./records.ts";
 
-/** Changes whenever the same key would give another layer. */
-const LAYER_FORMAT = 1;
-/** A layer that was not used for this long is removed when another one is built. */
+/** Changes whenever the same key would give other layers. */
+const LAYER_FORMAT = 2;
+/** What was not used for this long is removed when something new is cached. */
 const KEPT_MS = 30 * 86_400_000;
 
+const builtSchema = z.object({
+  layers: z.array(z.object({ digest: z.string(), size: z.int(), diffId: z.string(), isPublic: z.boolean() })),
+  facts: z.unknown(),
+});
+type Built = z.infer<typeof builtSchema>;
+
+export interface LayerContent {
+  readonly entries: LayerEntries;
+  readonly isPublic: boolean;
+}
+
 export interface LayerRecipe<T> {
-  /** Everything that the layer depends on, as JSON. */
+  /** Everything that the layers depend on, as JSON. */
   readonly key: unknown;
   /** For progress messages. */
   readonly name: string;
-  /** Installs into an empty folder. `facts` are kept with the layer, as JSON. */
-  build(folder: string): Promise<{ readonly entries: LayerEntries; readonly facts: T }>;
+  /** Installs into an empty folder. `facts` are kept with the layers, as JSON. */
+  build(folder: string): Promise<{ readonly contents: readonly LayerContent[]; readonly facts: T }>;
 }
 
+const layerFolder = (): string => join(conunPaths().cache, "images", "layers");
+const pathOf = (digest: string): string => join(layerFolder(), digest.replace(":", "-"));
+
 /** @throws ConunError `CACHE_UNWRITABLE`, and what `build` throws. */
-export async function cachedLayer<T>(
-  { key, name, build }: LayerRecipe<T>,
-  { onProgress, signal }: Following,
-): Promise<{ readonly layer: Layer; readonly facts: T }> {
-  let isNew = false;
-  const id = digestOf(JSON.stringify([LAYER_FORMAT, key])).slice(0, 32);
-  const folder = await folderOnce(join("images", "layers", id), (empty) =>
-    withFolder(async (staging) => {
-      const { entries, facts } = await build(staging);
-      const [plain, packed] = [new Digester(), new Digester()];
-      const tar = packLayer(entries, (share) => onProgress?.(`packing ${name}`, share));
-      await writeFile(join(empty, "layer"), packed.through(gzipped(plain.through(tar))), { signal, flush: true });
-      const record = { digest: packed.digest, size: packed.size, diffId: plain.digest, facts };
-      await writeFile(join(empty, "layer.json"), JSON.stringify(record), { flush: true });
-      isNew = true;
-    }),
-  );
-  await touch(folder);
-  for (const old of isNew ? await unusedIn(dirname(folder), KEPT_MS) : [])
-    await rm(old, { recursive: true, force: true });
-  const { facts, ...record } = JSON.parse(await readFile(join(folder, "layer.json"), "utf8"));
-  return { layer: { ...record, mediaType: MEDIA_TYPES.gzip, open: () => fileStream(join(folder, "layer")) }, facts };
+export async function cachedLayers<T>(
+  recipe: LayerRecipe<T>,
+  following: Following,
+): Promise<{ readonly layers: Layer[]; readonly facts: T }> {
+  const key = ["layers", LAYER_FORMAT, recipe.key];
+  const make = async (): Promise<Built> => {
+    const built = await withFolder((staging) => build(recipe, staging, following));
+    await writeRecord(key, built);
+    await removeUnused(layerFolder());
+    return built;
+  };
+  const built = await findOrMake(key, { find: () => find(key), make }, following);
+  const layers = built.layers.map((layer) => ({
+    ...layer,
+    mediaType: MEDIA_TYPES.gzip,
+    open: () => fileStream(pathOf(layer.digest)),
+  }));
+  return { layers, facts: built.facts as T };
+}
+
+export async function removeUnused(folder: string): Promise<void> {
+  for (const old of await unusedIn(folder, KEPT_MS)) await rm(old, { recursive: true, force: true });
+}
+
+async function find(key: unknown): Promise<Built | undefined> {
+  const built = await readRecord(key, builtSchema);
+  const paths = built?.layers.map(({ digest }) => pathOf(digest)) ?? [];
+  await Promise.all(paths.map(touch));
+  return paths.every(existsSync) ? built : undefined;
+}
+
+async function build<T>(recipe: LayerRecipe<T>, staging: string, { onProgress, signal }: Following): Promise<Built> {
+  const { contents, facts } = await recipe.build(staging);
+  await mkdir(layerFolder(), { recursive: true });
+  const file = join(staging, "layer");
+  const layers: Built["layers"] = [];
+  for (const [index, { entries, isPublic }] of contents.entries()) {
+    const plain = new Digester();
+    const packed = new Digester();
+    const tar = packLayer(entries, (share) =>
+      onProgress?.(`packing ${recipe.name}`, (index + share) / contents.length),
+    );
+    await writeFile(file, packed.through(gzipped(plain.through(tar))), { signal, flush: true });
+    // Windows cannot replace a file that another command is reading.
+    if (existsSync(pathOf(packed.digest))) await touch(pathOf(packed.digest));
+    else await rename(file, pathOf(packed.digest));
+    layers.push({ digest: packed.digest, size: packed.size, diffId: plain.digest, isPublic });
+  }
+  return { layers, facts };
 }

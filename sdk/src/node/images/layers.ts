@@ -2,14 +2,16 @@
 import { readdir, readFile, readlink, stat } from "node:fs/promises";
 import { join, posix } from "node:path";
 import { type Duplex, pipeline, Readable } from "node:stream";
+import { buffer } from "node:stream/consumers";
 import { createGzip } from "node:zlib";
 import { createTarPacker, type TarPackController } from "modern-tar";
-import { type ByteStream, fileStream, type LocalBlob } from "./image.ts";
+import { type ByteStream, Digester, fileStream, type LocalBlob, MEDIA_TYPES, memoryBlob } from "./image.ts";
 
 /** A file on this machine. */
 export interface SourceFile {
   readonly path: string;
   readonly size: number;
+  readonly isExecutable?: boolean;
 }
 
 export type LayerEntry = SourceFile | { readonly bytes: Uint8Array } | { readonly link: string };
@@ -38,7 +40,10 @@ export async function entriesBelow(root: string, skips: (name: string) => boolea
       if (skips(name)) continue;
       if (entry.isDirectory()) folders.push(name);
       else if (entry.isSymbolicLink()) entries.set(name, { link: (await readlink(path)).replaceAll("\\", "/") });
-      else entries.set(name, { path, size: (await stat(path)).size });
+      else {
+        const { mode, size } = await stat(path);
+        entries.set(name, { path, size, isExecutable: (mode & 0o100) !== 0 });
+      }
     }
   }
   return entries;
@@ -58,6 +63,12 @@ export async function* packLayer(entries: LayerEntries, onShare?: (share: number
     [parts, size] = [[], 0];
   }
   yield Buffer.concat(parts);
+}
+
+export async function memoryLayer(entries: LayerEntries): Promise<Layer> {
+  const plain = new Digester();
+  const packed = await buffer(gzipped(plain.through(packLayer(entries))));
+  return { ...memoryBlob(MEDIA_TYPES.gzip, packed), diffId: plain.digest };
 }
 
 /** The fastest level: it shrinks packages to a third, and higher ones take several times as long for a tenth less. */
@@ -85,7 +96,7 @@ async function addAll(tar: TarPackController, entries: LayerEntries, onShare?: (
       continue;
     }
     const open = (start: Uint8Array) =>
-      tar.add({ name, type: "file", size: sizeOf(entry), mode: modeOf(start), mtime }).getWriter();
+      tar.add({ name, type: "file", size: sizeOf(entry), mode: modeOf(entry, start), mtime }).getWriter();
     let writer: ReturnType<typeof open> | undefined;
     for await (const part of await partsOf(entry)) {
       writer ??= open(part);
@@ -98,7 +109,7 @@ async function addAll(tar: TarPackController, entries: LayerEntries, onShare?: (
   tar.finalize();
 }
 
-const sizeOf = (entry: LayerEntry): number =>
+export const sizeOf = (entry: LayerEntry): number =>
   "size" in entry ? entry.size : "bytes" in entry ? entry.bytes.length : 0;
 
 async function partsOf(entry: SourceFile | { readonly bytes: Uint8Array }): Promise<ByteStream | Uint8Array[]> {
@@ -106,6 +117,8 @@ async function partsOf(entry: SourceFile | { readonly bytes: Uint8Array }): Prom
   return entry.size <= CHUNK_BYTES ? [await readFile(entry.path)] : fileStream(entry.path);
 }
 
-/** Programs and scripts are recognized by their content, because Windows has no permission bits. */
-const modeOf = (start: Uint8Array): number =>
-  /^(2321|7f454c46)/.test(Buffer.from(start.subarray(0, 4)).toString("hex")) ? 0o755 : 0o644;
+/** Programs and scripts are also recognized by their content, because Windows has no permission bits. */
+const modeOf = (entry: LayerEntry, start: Uint8Array): number =>
+  ("path" in entry && entry.isExecutable) || /^(2321|7f454c46)/.test(Buffer.from(start.subarray(0, 4)).toString("hex"))
+    ? 0o755
+    : 0o644;

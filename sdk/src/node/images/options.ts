@@ -9,7 +9,12 @@ export interface ContainerOptions
   readonly native?: boolean | undefined;
   /** Runs a saved image: an OCI layout or a `docker save` archive. `true` says that the program's path is that image. */
   readonly image?: string | boolean | undefined;
-  /** With `image`: replaces the image's entry point and command. A task's arguments follow it. */
+  /**
+   * Builds the image from a conda environment.yml, for `command` or for a `native` script. `true` says that the program's path is
+   * that file.
+   */
+  readonly env?: string | boolean | undefined;
+  /** What runs in `env`, or in place of the entry point and command of `image`. A task's arguments follow it. */
   readonly command?: readonly string[] | undefined;
   /** With `native`: a saved image with Python, in place of the base from conda-forge. */
   readonly base?: string | undefined;
@@ -34,6 +39,7 @@ export interface ContainerBuildOptions extends ContainerOptions, PublishImageOpt
 const CONTAINER_OPTIONS = [
   "native",
   "image",
+  "env",
   "command",
   "base",
   "python",

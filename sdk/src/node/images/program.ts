@@ -11,15 +11,16 @@ import type { LocalImage } from "./image.ts";
 import type { ContainerBuildOptions } from "./options.ts";
 import { describeImage, publishImage } from "./publish.ts";
 import { configOf } from "./read.ts";
+import { ACTIVATED } from "./system-layers.ts";
 import { readTargetImage, type TargetedOptions } from "./target.ts";
 
 const invalid = (message: string, hint: string): Error => failure("ARGUMENT_INVALID", message, { hint });
 
 /**
- * Makes a container program of a Python script, or of a saved image. It needs no container engine and uploads nothing: the image
+ * Makes a container program of a script, a conda environment or an image. It needs no container engine and uploads nothing: the image
  * is stored when a job is prepared.
  *
- * @param place The script, or with `image: true` the image. Undefined if `image` is a path.
+ * @param place The script, or what `image: true` or `env: true` stands for. Undefined if those options name it themselves.
  * @throws ConunError `ARGUMENT_INVALID`, `PROGRAM_UNREADABLE`, `FILES_UNREADABLE`, `REQUIREMENTS_UNMET`, `PACKAGE_MISSING`,
  *   `IMAGE_BUILD_FAILED`, `IMAGE_INVALID`, `CACHE_UNWRITABLE`.
  *
@@ -39,17 +40,16 @@ export async function buildForTarget(
   place: string | undefined,
   options: TargetedOptions,
 ): Promise<Required<NamedProgram>> {
-  const { blobKey, command = [], image: saved, onProgress, signal } = options;
+  const { blobKey, command = [], env, onProgress, signal } = options;
   const resources = resourcesOf(options);
   const path = pathOf(place, options);
-  const image = saved
-    ? await savedImage(path, options)
-    : await (await import("./python.ts")).buildPythonImage(path, { ...options, gpus: resources.gpus });
+  const image = await imageOf(path, { ...options, gpus: resources.gpus });
+  const activation = env && command.length > 0 ? [ACTIVATED] : [];
   const stored = await describeImage(image, { blobKey, onProgress, signal });
   const program = { kind: "conun/container", version: 1, ...stored, environment: await cudaVariableOf(image) } as const;
   return {
     name: basename(resolve(path)),
-    bytes: encodeContainerProgram({ ...program, command: [...command], ...resources }),
+    bytes: encodeContainerProgram({ ...program, command: [...activation, ...command], ...resources }),
     async publish(storage, job = {}) {
       const { signal } = job;
       if (checkPrivateOption(job) && blobKey === undefined) {
@@ -70,15 +70,40 @@ async function cudaVariableOf({ config }: LocalImage): Promise<Record<string, st
   return CONUN_CUDA ? { CONUN_CUDA } : {};
 }
 
-function pathOf(place: string | undefined, { base, command = [], image, native }: ContainerBuildOptions): string {
+async function imageOf(path: string, options: TargetedOptions): Promise<LocalImage> {
+  if (options.image) return savedImage(path, options);
+  if (!options.command?.length) return (await import("./python.ts")).buildPythonImage(path, options);
+  const { readEnvironmentFile } = await import("./environment-file.ts");
+  const { buildEnvironmentImage } = await import("./environment-image.ts");
+  return buildEnvironmentImage(await readEnvironmentFile(path, options), options);
+}
+
+function checkEnvOptions(place: string | undefined, options: ContainerBuildOptions): void {
+  const { command = [], env, native } = options;
+  const other = (["image", "base", "requirements"] as const).find((name) => options[name]);
+  if (other !== undefined) throw invalid(`\`env\` cannot be used with \`${other}\`.`, "Omit one of them.");
+  const hasScript = env !== true && place !== undefined && place !== env;
+  if (command.length > 0 ? hasScript || native : !hasScript) {
+    const hint = "Give a command (after -- on the command line), or a script with --native.";
+    throw invalid("An environment runs either a command or a script.", hint);
+  }
+  if (!hasScript && options.python !== undefined) {
+    throw invalid("`python` applies only to a Python script.", "Put the version in the environment file.");
+  }
+}
+
+function pathOf(place: string | undefined, options: ContainerBuildOptions): string {
+  const { base, command = [], env, image, native } = options;
+  if (env) checkEnvOptions(place, options);
   if (image && (native || base !== undefined || (image !== true && place !== undefined && place !== image))) {
     throw invalid(
       "An image runs its own command, not a script.",
       "To run a Python script in it, use --native --base IMAGE.",
     );
   }
-  if (!image && command.length > 0) throw invalid("A command needs an image.", "Name one with --image.");
-  const path = typeof image === "string" ? image : place;
+  if (!image && !env && command.length > 0)
+    throw invalid("A command needs an image.", "Name one with --image, or build one with --env.");
+  const path = [image, place, env].find((one) => typeof one === "string");
   if (!path) throw invalid("There is neither a script nor an image.", "Name one of them.");
   return path.startsWith("file:") ? fileURLToPath(path) : path;
 }

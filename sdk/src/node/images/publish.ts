@@ -17,6 +17,7 @@ import {
   totalSize,
   verified,
 } from "./image.ts";
+import { findOrMake } from "./lock.ts";
 import { readRecord, writeRecord } from "./records.ts";
 
 export interface PublishImageOptions extends Following {
@@ -71,7 +72,7 @@ export function describeImage(image: LocalImage, options: PublishImageOptions = 
 
 async function transfer(
   { platform, config, layers }: LocalImage,
-  { blobKey, onProgress }: PublishImageOptions,
+  { blobKey, onProgress, signal }: PublishImageOptions,
   destination: Destination,
 ): Promise<StoredImage> {
   checkImageSize(layers);
@@ -91,11 +92,18 @@ async function transfer(
     const { mediaType, digest, size } = blob;
     const key = blob.isPublic ? undefined : await blobKey?.(digest);
     const record = ["stored", digest, size, key];
-    let stored = await readRecord(record, storedSchema);
-    if (stored === undefined || !(await destination.keeps(stored))) {
-      stored = await destination.put(() => (key === undefined ? read(blob) : encryptBlob({ key, size }, read(blob))));
-      await writeRecord(record, stored);
-    }
+    const find = async (): Promise<Stored | undefined> => {
+      const known = await readRecord(record, storedSchema);
+      return known !== undefined && (await destination.keeps(known)) ? known : undefined;
+    };
+    const put = async (): Promise<Stored> => {
+      const made = await destination.put(() =>
+        key === undefined ? read(blob) : encryptBlob({ key, size }, read(blob)),
+      );
+      await writeRecord(record, made);
+      return made;
+    };
+    const stored = await findOrMake(record, { find, make: put }, { onProgress, signal });
     done += size;
     return { mediaType, digest, size, stored: { cid: stored.cid, size: stored.size }, ...(key && { key }) };
   }

@@ -1,18 +1,21 @@
-// The layer of a script's PyPI packages.
+// The layers of a script's PyPI packages.
 import { mkdtemp, readFile } from "node:fs/promises";
 import { join } from "node:path";
+import { MAX_LAYERS } from "../../runtimes/container-program.ts";
 import type { Following } from "../packages/progress.ts";
 import { normalized, type Requirement, withoutSecrets } from "../requirements/declared.ts";
 import { checkLocalPaths } from "../requirements/differences.ts";
 import { withSources } from "../requirements/selection.ts";
 import { installWithUv, keyOf, LOCAL_FILES, type Site, type UvRequest } from "../requirements/uv-install.ts";
 import { choosesTorch, readUvSettings } from "../requirements/uv-settings.ts";
+import { isSpecifier, satisfies } from "../requirements/versions.ts";
 import type { PythonBase } from "./base.ts";
 import { compileBytecode } from "./bytecode.ts";
-import { hostPython, machineOf } from "./conda.ts";
+import { hostPython, TARGETS } from "./conda-install.ts";
 import { type Steering, steeringsFor } from "./cuda.ts";
 import { INSTALLED_FAILED, type JobEnvironment, reproduce, torchFlags } from "./installed.ts";
-import { cachedLayer } from "./layer-cache.ts";
+import { cachedLayers } from "./layer-cache.ts";
+import { byPackage, entriesOfGroup, groupPackages, MAX_PACKAGE_LAYERS } from "./layer-groups.ts";
 import { entriesBelow, type Layer, type LayerEntries, textEntry } from "./layers.ts";
 import { systemLibrariesOf } from "./system-libraries.ts";
 import { runTool } from "./tools.ts";
@@ -20,6 +23,8 @@ import { findUv } from "./uv.ts";
 
 export const SITE = "/opt/site";
 
+/** For system libraries, files, start-up code and the script. */
+const UPPER_LAYERS = 4;
 const PYTHON_SHEBANG = /^#!(\/bin\/sh\n'''exec' .*\n' '''|.*python.*)\n/;
 
 const DECLARED_FAILED = {
@@ -36,8 +41,14 @@ const failedFor = ({ cuda }: JobEnvironment): typeof DECLARED_FAILED => ({
 const namesBuild = ({ name, text }: Requirement): boolean =>
   /cu(da)?\d\d/.test(text) || (name === "torch" && /[+@]/.test(text));
 
-export interface PackageLayer {
-  readonly layer: Layer;
+/** The pip section of an environment file replaces a conda package that does not satisfy it, as with conda. */
+function excludes({ text }: Requirement, version: string | undefined): boolean {
+  const specifier = text.replace(/^[\w.-]+\s*(\[.*?\])?|;.*/g, "").trim();
+  return version !== undefined && specifier !== "" && !(isSpecifier(specifier) && satisfies(version, specifier));
+}
+
+export interface PypiLayers {
+  readonly layers: Layer[];
   /** By name, with those of the base that they need. */
   readonly versions: Readonly<Record<string, string>>;
   /** The libraries that the wheels expect the system to have. */
@@ -49,15 +60,16 @@ export interface PackageLayer {
  *
  * @throws ConunError `IMAGE_BUILD_FAILED`, `REQUIREMENTS_UNMET`, `PACKAGE_MISSING`, `CACHE_UNWRITABLE`.
  */
-export async function pypiLayer(
+export async function pypiLayers(
   environment: JobEnvironment,
   base: PythonBase,
   following: Following,
-): Promise<PackageLayer | undefined> {
+): Promise<PypiLayers | undefined> {
   const { folder: cwd = process.cwd(), installed, listed, options, uv } = environment;
   const provided = new Map(base.distributions.toReversed().map((one) => [one.name, one]));
-  // These must not come from the base. The layer is before it on the import path.
-  const replaced = (installed ? listed : withSources(environment)).map(({ name = "" }) => name);
+  const overriding = environment.file && listed.filter((one) => excludes(one, provided.get(one.name ?? "")?.version));
+  // These must not come from the base. The layers are before it on the import path.
+  const replaced = (installed ? listed : (overriding ?? withSources(environment))).map(({ name = "" }) => name);
   for (const name of replaced) provided.delete(name);
   if (listed.every(({ text }) => provided.has(normalized(text)))) return undefined;
   const settings = await readUvSettings(uv, cwd);
@@ -71,12 +83,14 @@ export async function pypiLayer(
     provided: [...provided.values()],
     target: [
       `--python-version=${base.version}`,
-      `--python-platform=${machineOf(base.image.platform)}-${base.libc}`,
+      `--python-platform=${TARGETS[base.image.platform].machine}-${base.libc}`,
       ...(installed ? torchFlags(wanted) : (steering?.flags ?? [])),
     ],
     settings,
     cwd,
   });
+
+  const maxLayers = Math.min(MAX_PACKAGE_LAYERS, MAX_LAYERS - UPPER_LAYERS - base.image.layers.length);
 
   async function build(folder: string) {
     checkLocalPaths(listed, "IMAGE_BUILD_FAILED");
@@ -101,25 +115,27 @@ export async function pypiLayer(
     if (python !== undefined) await compileBytecode(python, site.path, SITE, following);
     const entries = await entriesOf(site.path, provided);
     const versions = Object.fromEntries([...site.distributions].map(([name, { version }]) => [name, version]));
+    const groups = groupPackages(byPackage(entries, await ownersIn(site)), maxLayers);
     return {
-      entries,
+      contents: groups.map((group) => ({ entries: entriesOfGroup(group), isPublic: false })),
       facts: { versions, libraries: await systemLibrariesOf(entries), lacksBytecode: python === undefined },
     };
   }
 
-  const key = [await keyOf(requestFor(listed, steerings[0])), installed?.map(({ identity }) => identity)];
-  const recipe = { key, name: "the script's packages", build };
-  let built = await cachedLayer(recipe, following);
+  const key = [await keyOf(requestFor(listed, steerings[0])), installed?.map(({ identity }) => identity), maxLayers];
+  const recipe = { key, name: "the PyPI packages", build };
+  let built = await cachedLayers(recipe, following);
   // An earlier job may have done without a package that this one needs.
   const { versions } = built.facts;
   const lacking = installed?.filter(({ name, isRequired }) => isRequired && replaced.includes(name) && !versions[name]);
-  if (lacking?.length) built = await cachedLayer({ ...recipe, key: [key, lacking.map(({ name }) => name)] }, following);
+  if (lacking?.length)
+    built = await cachedLayers({ ...recipe, key: [key, lacking.map(({ name }) => name)] }, following);
   if (built.facts.lacksBytecode) {
     following.onNotice?.(
       `warning: tasks start slowly, because there was no Python ${base.version} here to compile the packages. Install it, and delete the folder images of the cache`,
     );
   }
-  return { layer: built.layer, ...built.facts };
+  return { layers: built.layers, ...built.facts };
 }
 
 /** With a base image, conda-forge may be out of reach. */
@@ -129,6 +145,16 @@ async function interpreterFor(version: string, following: Following): Promise<st
   const args = ["python", "find", "--no-project", `cpython@${version}`];
   const finding = runTool(await findUv(following), args, { failed: { message: "" } });
   return (await finding.catch(() => undefined))?.trim();
+}
+
+/** The distributions' names, by the paths of their files in the image. */
+async function ownersIn({ distributions }: Site): Promise<Map<string, string>> {
+  const owners = new Map<string, string>();
+  for (const [name, { metadata }] of distributions) {
+    const record = await readFile(join(metadata, "RECORD"), "utf8").catch(() => "");
+    for (const [, path] of record.matchAll(/^"?(.+?)"?,[^,\n]*,\d*$/gm)) owners.set(`${SITE}/${path}`.slice(1), name);
+  }
+  return owners;
 }
 
 async function entriesOf(site: string, provided: ReadonlyMap<string, unknown>): Promise<LayerEntries> {

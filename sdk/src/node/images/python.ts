@@ -1,7 +1,6 @@
 // The image of a Python script: a base, its PyPI packages, its files, and the script with its modules.
 import { readFile } from "node:fs/promises";
 import { basename, dirname } from "node:path";
-import { buffer } from "node:stream/consumers";
 import { failure } from "../../errors/failure.ts";
 import { languageOf } from "../../scripts/program.ts";
 import { foreignImports } from "../../scripts/python-needs.ts";
@@ -14,26 +13,20 @@ import { withLayers } from "./compose.ts";
 import { condaBase } from "./conda.ts";
 import { dataLayer } from "./data-layer.ts";
 import { type Environment, pythonVersionOf, readEnvironment } from "./environment.ts";
-import { DEFAULT_PATH, DEFAULT_PLATFORM, Digester, type LocalImage, MEDIA_TYPES, memoryBlob } from "./image.ts";
-import { readInstalled } from "./installed.ts";
+import { readEnvironmentFile } from "./environment-file.ts";
+import type { LocalImage } from "./image.ts";
+import { type JobEnvironment, readInstalled } from "./installed.ts";
 import { launcherFor, reuseOf } from "./launcher/launcher.ts";
-import { gzipped, type Layer, type LayerEntries, packLayer, textEntry } from "./layers.ts";
+import { type LayerEntries, memoryLayer, textEntry } from "./layers.ts";
 import { packageLayers } from "./package-layers.ts";
-import { SITE } from "./pypi.ts";
-import { configOf } from "./read.ts";
-import { STARTUP, STARTUP_FOLDER } from "./startup.ts";
-import { readTargetImage, type TargetedOptions } from "./target.ts";
+import { SITE_CUSTOMIZE, STARTUP, variablesOf } from "./startup.ts";
+import { platformFor, readTargetImage, type TargetedOptions } from "./target.ts";
 
 /** @throws ConunError as `buildContainerProgram`. */
 export async function buildPythonImage(path: string, options: TargetedOptions): Promise<LocalImage> {
-  const { blobKey, files, requirements } = options;
+  const { blobKey, files } = options;
   const bytes = await readScript(path);
-  const declared =
-    requirements === false
-      ? undefined
-      : await reviewDeclaration(requirements ?? path, requirements ? undefined : decodeText(bytes), options);
-  const environment =
-    (await readInstalled(declared, options)) ?? (await readEnvironment(declared, options.target?.cuda));
+  const environment = await environmentOf(path, decodeText(bytes), options);
   const reuse = await reuseOf(path, decodeText(bytes));
   const modules = await modulesBeside({ path, bytes, language: "python" }, undefined);
   if (modules.size > 0) options.onModules?.([...modules.keys()]);
@@ -49,16 +42,25 @@ export async function buildPythonImage(path: string, options: TargetedOptions): 
   );
   const sent = withoutHeaderSecrets(bytes);
   entries.set(script.slice(1), encodingOf(sent) === "utf-8" ? { bytes: sent } : textEntry(decodeText(sent)));
-  entries.set(`${STARTUP_FOLDER.slice(1)}/sitecustomize.py`, textEntry(STARTUP));
+  entries.set(SITE_CUSTOMIZE, textEntry(STARTUP));
   const launcher = launcherFor(reuse, base.version);
   for (const [name, text] of launcher.files) entries.set(name.slice(1), textEntry(text));
-  const cuda = packages.cuda === undefined ? [] : [`CONUN_CUDA=${packages.cuda}`];
   return withLayers(base.image, [...packages.layers, ...data, await memoryLayer(entries)], {
-    Env: variablesOf([...((await configOf(base.image.config)).config?.Env ?? []), ...launcher.variables, ...cuda]),
+    Env: await variablesOf(base.image, [...launcher.variables, ...packages.variables]),
     Entrypoint: [],
     Cmd: [base.python, ...launcher.arguments, script],
     WorkingDir: "/out",
   });
+}
+
+async function environmentOf(path: string, script: string, options: TargetedOptions): Promise<JobEnvironment> {
+  const { env, requirements } = options;
+  if (typeof env === "string") return readEnvironmentFile(env, options);
+  const declared =
+    requirements === false
+      ? undefined
+      : await reviewDeclaration(requirements ?? path, requirements ? undefined : script, options);
+  return (await readInstalled(declared, options)) ?? readEnvironment(declared, options.target?.cuda);
 }
 
 async function readScript(path: string): Promise<Uint8Array> {
@@ -76,14 +78,8 @@ async function readScript(path: string): Promise<Uint8Array> {
 }
 
 async function baseOf(environment: Environment, options: TargetedOptions): Promise<PythonBase> {
-  const { base: path, platform, python } = options;
-  if (path === undefined) {
-    const target = {
-      platform: platform ?? options.target?.platform ?? DEFAULT_PLATFORM,
-      version: pythonVersionOf(environment, python),
-    };
-    return condaBase(environment, target, options);
-  }
+  const { base: path, python } = options;
+  if (path === undefined) return baseWithPython(environment, options);
   if (environment.conda.length > 0) {
     throw failure("IMAGE_BUILD_FAILED", "Packages of conda-forge cannot be added to a base image.", {
       hint: "Leave out either --base or the list `conda` of [tool.conun].",
@@ -96,23 +92,21 @@ async function baseOf(environment: Environment, options: TargetedOptions): Promi
   });
 }
 
-async function memoryLayer(entries: LayerEntries): Promise<Layer> {
-  const plain = new Digester();
-  const packed = await buffer(gzipped(plain.through(packLayer(entries))));
-  return { ...memoryBlob(MEDIA_TYPES.gzip, packed), diffId: plain.digest };
-}
-
-/** The base's variables, and those that the upper layers need. */
-function variablesOf(inherited: readonly string[]): string[] {
-  const given = Object.fromEntries(inherited.map((one) => one.split(/=(.*)/s, 2)));
-  const variables = {
-    USER: "nobody",
-    PYTHONUTF8: "1",
-    // Sets of strings must iterate in the same order in a task and in its spot check.
-    PYTHONHASHSEED: "0",
-    ...given,
-    PATH: `${SITE}/bin:${given.PATH ?? DEFAULT_PATH}`,
-    PYTHONPATH: [STARTUP_FOLDER, SITE, given.PYTHONPATH].filter(Boolean).join(":"),
-  };
-  return Object.entries(variables).map((pair) => pair.join("="));
+async function baseWithPython(environment: Environment, options: TargetedOptions): Promise<PythonBase> {
+  const { file, requiresPython = "" } = environment;
+  const { python } = options;
+  const platform = platformFor(options);
+  if (file === undefined) {
+    // Other scripts share the layers unless a patch release matters.
+    const release = /\d\.\d+\.\d/.test(requiresPython) ? [`python ${requiresPython.replaceAll(" ", "")}`] : [];
+    const interpreter = [`python=${pythonVersionOf(environment, python)}`, ...release];
+    return condaBase(environment, { platform, interpreter }, options);
+  }
+  const wanted = python ?? "3";
+  const isPinned = environment.conda.some((spec) => /^(.*::)?python ?[=\d]/.test(spec));
+  const base = await condaBase(environment, { platform, interpreter: isPinned ? [] : [`python=${wanted}`] }, options);
+  if (`${base.version}.`.startsWith(`${wanted}.`)) return base;
+  throw failure("IMAGE_BUILD_FAILED", `Python ${wanted} is needed, but ${file.path} has Python ${base.version}.`, {
+    hint: `Put python=${wanted} in the file. A function needs the version of the Python that sends it.`,
+  });
 }

@@ -1,7 +1,27 @@
 import { DRIVER_CHECK } from "./cuda.ts";
+import { DEFAULT_PATH, type LocalImage } from "./image.ts";
 import { SITE } from "./pypi.ts";
+import { configOf } from "./read.ts";
 
 export const STARTUP_FOLDER = "/opt/conun";
+/** As an entry of a layer. */
+export const SITE_CUSTOMIZE: string = `${STARTUP_FOLDER.slice(1)}/sitecustomize.py`;
+
+/** The base's variables, and those that the upper layers need. */
+export async function variablesOf(base: LocalImage, added: readonly string[]): Promise<string[]> {
+  const inherited = (await configOf(base.config)).config?.Env ?? [];
+  const given = Object.fromEntries([...inherited, ...added].map((one) => one.split(/=(.*)/s, 2)));
+  const variables = {
+    USER: "nobody",
+    PYTHONUTF8: "1",
+    // Sets of strings must iterate in the same order in a task and in its spot check.
+    PYTHONHASHSEED: "0",
+    ...given,
+    PATH: `${SITE}/bin:${given.PATH ?? DEFAULT_PATH}`,
+    PYTHONPATH: [STARTUP_FOLDER, SITE, given.PYTHONPATH].filter(Boolean).join(":"),
+  };
+  return Object.entries(variables).map((pair) => pair.join("="));
+}
 
 /**
  * The image's `sitecustomize`, which Python runs before the script. It gives the script what it has in WebAssembly: a seeded

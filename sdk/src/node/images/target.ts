@@ -6,7 +6,7 @@ import { getPoolWorkers } from "../../pools/workers.ts";
 import type { MapOptions } from "../../requester/options.ts";
 import { resourcesOf } from "../../runtimes/container-resources.ts";
 import { cudaFor } from "./cuda.ts";
-import { type ImagePlatform, type LocalImage, PLATFORMS } from "./image.ts";
+import { DEFAULT_PLATFORM, type ImagePlatform, type LocalImage, PLATFORMS } from "./image.ts";
 import type { ContainerBuildOptions, ContainerOptions } from "./options.ts";
 import { readImage } from "./read.ts";
 
@@ -19,6 +19,9 @@ export interface Target {
 export interface TargetedOptions extends ContainerBuildOptions {
   readonly target?: Target | undefined;
 }
+
+export const platformFor = ({ platform, target }: TargetedOptions): ImagePlatform =>
+  platform ?? target?.platform ?? DEFAULT_PLATFORM;
 
 /** Only machines that are large enough count. linux/amd64 has the most packages, so one such machine decides for it. */
 export function targetOf(offers: readonly ContainerCapacity[], options: ContainerOptions, memoryBytes = 0): Target {

@@ -107,14 +107,25 @@ export function requirementOf(line: string): Requirement {
 /** Reads a requirements file and those that it includes. Editable projects are left out: they have no wheel. */
 export async function readRequirements(path: string, depth = 0): Promise<Requirements> {
   if (depth > MAX_NESTING) throw failure("REQUIREMENTS_UNMET", `${path} includes itself.`, { hint: "Fix the file." });
+  const text = await textAt(path);
+  if (/^(channels|dependencies):/m.test(text)) {
+    throw failure("REQUIREMENTS_UNMET", `${path} is a conda environment, not a list of requirements for pip.`, {
+      hint: "Give it with --env, and run the script with --native.",
+    });
+  }
+  return parseRequirements(text, dirname(path), depth);
+}
+
+/** As {@link readRequirements}. @param folder Where the paths of included files start. */
+export async function parseRequirements(content: string, folder: string, depth = 0): Promise<Requirements> {
   const listed: Requirement[] = [];
   const options: string[] = [];
   const ignored: string[] = [];
   const constraints: Requirement[] = [];
-  const text = (await textAt(path)).replace(/(^|\s)#.*/gm, "").replace(/\\\r?\n/g, " ");
+  const text = content.replace(/(^|\s)#.*/gm, "").replace(/\\\r?\n/g, " ");
   for (const line of text.split("\n").map((one) => one.trim())) {
     const [, option = "", value = ""] = /^(--[\w-]+|-\w)[ =]*["']?(.*?)["']?$/.exec(line) ?? [];
-    const file = /^https?:/.test(value) ? undefined : resolve(dirname(path), value);
+    const file = /^https?:/.test(value) ? undefined : resolve(folder, value);
     // The project's own modules are sent with the script.
     if (["-e", "--editable"].includes(option) && !/^\.\/?(\[.*)?$/.test(value)) ignored.push(line);
     if (line === "" || ["-e", "--editable", "--no-binary", "--require-hashes"].includes(option)) continue;

@@ -32,7 +32,7 @@ export interface Refusal {
 }
 
 export function featuresOf(request: SdkRequest, known: Partial<Features> = {}): Features {
-  const container = known.container ?? (request.native === true || request.image !== undefined);
+  const container = known.container ?? (request.native === true || (request.image ?? request.env) !== undefined);
   return {
     pool: request.pool !== undefined,
     private: request.private === true,

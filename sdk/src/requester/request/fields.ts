@@ -57,6 +57,7 @@ export const FIELDS = {
   private: SWITCH,
   native: SWITCH,
   image: PATH,
+  env: PATH,
   base: PATH,
   python: PYTHON_VERSION,
   platform: oneOf("linux/amd64", "linux/arm64"),

@@ -50,6 +50,7 @@ export const CONFLICTS: Partial<Record<FieldName, readonly FieldName[]>> = {
   segmentSteps: ["segmentSeconds"],
   checkpoints: ["segmentSeconds", "segmentSteps", "sampleSegments"],
   image: ["native"],
+  env: ["image", "base"],
   compare: ["tolerance", "compareIgnore"],
 };
 
@@ -74,7 +75,7 @@ function withoutProofs(excludes: "container" | "private"): Rule[] {
 
 export const RULES: readonly Rule[] = [
   {
-    options: ["native", "image", "private", "exclude"],
+    options: ["native", "image", "env", "private", "exclude"],
     needs: "pool",
     message: "needs a pool of workers that you trust",
     hint: "Name one with {pool}. `conun pool create NAME` creates one.",

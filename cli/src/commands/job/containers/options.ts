@@ -2,15 +2,15 @@ import type { JobRequest } from "@conun/sdk/internal/request";
 import type { Command } from "commander";
 
 export interface ContainerOptions extends JobRequest {
-  /** The words after `--`, with `--image`. */
+  /** The words after `--`, with `--image` or `--env`. */
   readonly command?: readonly string[] | undefined;
 }
 
 export type CompareOptions = Pick<JobRequest, "tolerance" | "compare" | "compareIgnore">;
 
 /**
- * Lets `--image PATH -- COMMAND` take the place of a command's program argument. Without `--image`, `--` only ends the
- * options. Call it after the arguments are added.
+ * Lets `--image PATH -- COMMAND` or `--env FILE -- COMMAND` take the place of a command's program argument. Otherwise, `--` only
+ * ends the options. Call it after the arguments are added.
  *
  * @param program Whether the command needs either.
  */
@@ -18,18 +18,24 @@ export function acceptImageCommand(command: Command, program: "required" | "opti
   const names = command.registeredArguments.map((argument) => argument.name());
   const at = names.indexOf("program");
   return command.allowExcessArguments().hook("preAction", () => {
-    const { image } = command.opts<ContainerOptions>();
-    const words = image === undefined ? [] : wordsAfterDashes(command);
+    const { env, image, native } = command.opts<ContainerOptions>();
+    const source = image ?? (native ? undefined : env);
+    const words = source === undefined ? [] : wordsAfterDashes(command);
     const given = command.args.slice(0, command.args.length - words.length);
-    if (image !== undefined) {
+    if (source !== undefined) {
+      if (image === undefined && words.length === 0)
+        command.error("error: with --env, put a command after --, or add --native for a script");
       if (given.length < at) command.error(`error: missing required argument '${names[given.length]}'`);
       if (given.length >= names.length)
-        command.error(`error: with --image, put the command after --; unexpected '${given[names.length - 1]}'`);
+        command.error(
+          `error: with ${image === undefined ? "--env" : "--image"}, put the command after --; unexpected '${given[names.length - 1]}'`,
+        );
       command.setOptionValue("command", words);
-      command.processedArgs = names.map((_, i) => given.toSpliced(at, 0, image)[i]);
+      command.processedArgs = names.map((_, i) => given.toSpliced(at, 0, source)[i]);
     } else if (given.length > names.length) {
       const expected = `${names.length} argument${names.length === 1 ? "" : "s"}`;
-      const hint = wordsAfterDashes(command).length === 0 ? "" : " A command after -- needs --image.";
+      const hint =
+        wordsAfterDashes(command).length === 0 ? "" : " A command after -- needs --image, or --env without --native.";
       command.error(
         `error: too many arguments for '${command.name()}'. Expected ${expected} but got ${given.length}.${hint}`,
       );

@@ -61,11 +61,11 @@ async function buildContainer(
   options: Options,
   onModules: BuildOptions["onModules"],
 ): ReturnType<Conun["buildContainer"]> {
-  const { native, image, command, base, python, files, requirements } = options;
+  const { native, image, env, command, base, python, files, requirements } = options;
   using shown = following(context);
-  const built = await doing(context.out, native ? "building the image" : "reading the image", false, () =>
+  const built = await doing(context.out, image === undefined ? "building the image" : "reading the image", false, () =>
     conun.buildContainer(native ? place : undefined, {
-      ...{ ...shown, native, image, command, base, python, files, requirements, ...resourcesOf(options) },
+      ...{ ...shown, native, image, env, command, base, python, files, requirements, ...resourcesOf(options) },
       private: options.private,
       platform: options.platform,
       pool: options.pool,

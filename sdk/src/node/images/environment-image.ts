@@ -1,0 +1,32 @@
+// The image of a conda environment, for any command.
+import { withLayers } from "./compose.ts";
+import { condaBase } from "./conda.ts";
+import { dataLayer } from "./data-layer.ts";
+import type { Environment } from "./environment.ts";
+import { unlessListed } from "./environment-file.ts";
+import type { LocalImage } from "./image.ts";
+import { memoryLayer, textEntry } from "./layers.ts";
+import { packageLayers } from "./package-layers.ts";
+import { SITE } from "./pypi.ts";
+import { SITE_CUSTOMIZE, variablesOf } from "./startup.ts";
+import { ACTIVATED } from "./system-layers.ts";
+import { platformFor, type TargetedOptions } from "./target.ts";
+
+/** The import path alone would not make Python read the wheels' .pth files. */
+const ADD_SITE = `import site\nsite.addsitedir("${SITE}")\n`;
+
+/** @throws ConunError as `buildContainerProgram`. */
+export async function buildEnvironmentImage(environment: Environment, options: TargetedOptions): Promise<LocalImage> {
+  const { blobKey, files } = options;
+  const data = files === undefined ? [] : [await dataLayer(files, blobKey === undefined, options)];
+  const hasWheels = environment.listed.length > 0;
+  const interpreter = hasWheels ? unlessListed(environment, "python") : [];
+  const base = await condaBase(environment, { platform: platformFor(options), interpreter }, options);
+  const packages = await packageLayers(environment, base, [], options);
+  const startup = hasWheels ? [await memoryLayer(new Map([[SITE_CUSTOMIZE, textEntry(ADD_SITE)]]))] : [];
+  return withLayers(base.image, [...packages.layers, ...startup, ...data], {
+    Env: await variablesOf(base.image, packages.variables),
+    Entrypoint: [ACTIVATED],
+    WorkingDir: "/out",
+  });
+}
