@@ -56,6 +56,7 @@ export const EXAMPLES: Readonly<Record<string, string>> = {
   "containers.max_disk_gib": "2.5",
   "containers.max_task_hours": "0.5",
   "containers.image_cache_gib": "5",
+  "containers.input_cache_gib": "5",
   "containers.gpus": "nvidia.com/gpu=0",
   "containers.cdi_dirs": "/etc/conun/cdi",
   "containers.podman": "/opt/podman/bin/podman",

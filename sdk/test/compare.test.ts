@@ -1,10 +1,10 @@
 import { expect } from "chai";
 import { differenceOf } from "../src/requester/pools/difference.ts";
 import { decodeRecord, encodeRecord, MOST_RANGES } from "../src/requester/pools/record.ts";
-import { DEFAULT_TOLERANCE, outputsAgree } from "../src/requester/verify/compare.ts";
+import { DEFAULT_TOLERANCE } from "../src/requester/verify/compare.ts";
 import { isIgnored } from "../src/requester/verify/ignored-files.ts";
 import { guaranteeOf } from "../src/runtimes/guarantee.ts";
-import { outputWith } from "./support/outputs.ts";
+import { outputsAgree, outputWith } from "./support/outputs.ts";
 
 const bytes = (value) => (typeof value === "string" ? Buffer.from(value) : value);
 const agree = (a, b, tolerance = DEFAULT_TOLERANCE) => {
@@ -202,9 +202,9 @@ describe("files that are left out of a comparison", () => {
     expect(outputsAgree(one.output, await outputWith("yes", { "a.log": "2", data: "1" }), 0, "*.log")).to.equal(true);
     const other = await result("no", { data: "2", "new\u202e": "" });
     expect(outputsAgree(one.output, other.output, 0, "*")).to.equal(false);
-    expect(differenceOf([one, other], 0, "*.log").text).to.equal(
+    expect((await differenceOf([one, other], 0, "*.log")).text).to.equal(
       'The runs of task 4 differ in standard output, "/out/data", "/out/new".',
     );
-    expect(differenceOf([one, { ...one, code: 3 }], 0, "").text).to.contain("another with exit code 3");
+    expect((await differenceOf([one, { ...one, code: 3 }], 0, "")).text).to.contain("another with exit code 3");
   });
 });

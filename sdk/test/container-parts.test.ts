@@ -5,11 +5,12 @@ import { dirname, join } from "node:path";
 import { exceededLimit, splitLog, withLog } from "@conun/sdk/runtimes";
 import { taskFiles } from "@conun/vm/pack";
 import { expect } from "chai";
+import { archiveBytes } from "../src/files/archive.ts";
 import { Admission } from "../src/node/containers/admission.ts";
 import { Cgroup } from "../src/node/containers/cgroup.ts";
 import { findGpus } from "../src/node/containers/gpus.ts";
 import { fixFor, installPodman } from "../src/node/containers/host-fixes.ts";
-import { appendFolder } from "../src/node/containers/out-archive.ts";
+import { appendFolder, listOutFolder } from "../src/node/containers/out-folder.ts";
 
 describe("parts of the container runtime", () => {
   let folder: string;
@@ -39,10 +40,10 @@ describe("parts of the container runtime", () => {
 
   it("counts an archive's size exactly", async () => {
     write("a/b", "content");
-    const { output } = await appendFolder(Buffer.from("printed"), folder, 1000);
+    const listed = await listOutFolder(folder);
+    const output = await appendFolder(Buffer.from("printed"), listed);
     expect([...taskFiles(output).files.keys()]).to.deep.equal(["a/b"]);
-    expect(await appendFolder(Buffer.from("printed"), folder, output.length)).to.not.equal(undefined);
-    expect(await appendFolder(Buffer.from("printed"), folder, output.length - 1)).to.equal(undefined);
+    expect(output).to.have.length("printed".length + archiveBytes(listed.entries));
   });
 
   it("reads the counters of cgroup v2, where crun nests a container in its scope", () => {

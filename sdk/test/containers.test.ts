@@ -20,6 +20,8 @@ import { taskSeed } from "@conun/vm";
 import { expect } from "chai";
 import { unzipSync } from "fflate";
 import { until } from "../../test/lib/until.ts";
+import { decodeFileList, filesArgument } from "../src/files/file-list.ts";
+import { hasStoredOutput, OPEN_OUTPUT_LIMIT } from "../src/files/stored-output.ts";
 import { Cgroup } from "../src/node/containers/cgroup.ts";
 import { encryptedBlobSize } from "../src/private/blobs.ts";
 import { containerBench, layerOf, MIB, processesOf, readResult, shellTask, text } from "./support/containers.ts";
@@ -69,6 +71,50 @@ describe("the container runtime", function () {
   });
   afterEach(() => runtime.resume());
   after(() => bench.close());
+
+  describe("with files", () => {
+    const stored = (content) => bench.storage.put(Buffer.from(content));
+    const storeFiles = (paths) => Promise.all(paths.map((path) => stored(readFileSync(path))));
+    const open = { storeFiles, limits: { outputBytes: OPEN_OUTPUT_LIMIT } };
+    let withFiles: Executable;
+
+    before(async () => {
+      withFiles = await bench.load(runtime, { inputBytes: 20 * MIB, diskBytes: 24 * MIB });
+    });
+    after(() => withFiles[Symbol.dispose]());
+
+    it("gives a task named files that it cannot change, and stores an output that is too large for a result", async () => {
+      const large = await stored(randomBytes(11 * MIB));
+      const small = await stored("small");
+      const name = filesArgument({ stream: large, files: [["a b/é", small]], folders: ["empty"] });
+      const script = `cat; [ -d /in/empty ] && ! echo >> "/in/a b/é" && ! mkdir /in/new && mkdir /out/x /out/y && cat /in/a*/* > /out/x/1:2`;
+      const result = await withFiles.run(shellTask(script, { ...open, name }));
+      expect(hasStoredOutput(result), text(result.log)).to.equal(true);
+      const named = ({ cid, size }) => ({ cid, size });
+      expect(decodeFileList(text(result.output))).to.deep.equal({
+        stream: named(large),
+        files: [["x/1:2", named(small)]],
+        folders: ["y"],
+      });
+    });
+
+    it("limits standard output and files together by the disk, and keeps a failed task's exit code", async () => {
+      const zeros = (mib) => `head -c ${mib * MIB} /dev/zero`;
+      expect((await run("cat /dev/zero", open, withFiles)).ending).to.equal("diskLimit");
+      expect((await run(`${zeros(13)}; ${zeros(13)} > /tmp/a`, open, withFiles)).ending).to.equal("diskLimit");
+      expect((await run(`${zeros(11)}; exit 3`, open, withFiles)).ending).to.equal(3);
+      const chosen = { storeFiles, limits: { outputBytes: 10 * MIB } };
+      expect((await run(zeros(11), chosen, withFiles)).ending).to.equal("outputLimit");
+    });
+
+    it("starts no task whose file would leave /in, and gives no result if a file is missing", async () => {
+      const file = await stored("small");
+      const outside = filesArgument({ files: [["../out/a", file]], folders: [] });
+      expect((await run("true", { name: outside }, withFiles)).ending).to.equal(126);
+      const name = filesArgument({ files: [["a", { ...file, size: 6 }]], folders: [] });
+      await rejects(run("true", { name }, withFiles), /An input file cannot be downloaded/);
+    });
+  });
 
   describe("a task", () => {
     it("gets its input, arguments and seed, and returns its output and files", async () => {

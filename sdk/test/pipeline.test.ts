@@ -3,7 +3,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { expect } from "chai";
 import { unpackTar } from "modern-tar";
-import { appendFolder } from "../src/node/containers/out-archive.ts";
+import { appendFolder, listOutFolder } from "../src/node/containers/out-folder.ts";
 import { con } from "../src/protocol/amounts.ts";
 import { NOBODY } from "../src/protocol/primitives.ts";
 import type { Job } from "../src/requester/job.ts";
@@ -138,7 +138,7 @@ describe("the files that a step reads", () => {
     const folder = await mkdtemp(join(tmpdir(), "conun-reads-"));
     for (const name of ["deep", "empty"]) await mkdir(join(folder, name));
     await writeFile(join(folder, NAME), "file;");
-    const { output } = await appendFolder(Buffer.from("printed;"), folder, 10_000);
+    const output = await appendFolder(Buffer.from("printed;"), await listOutFolder(folder));
     outputs = [4, 5].map((task) => [task, output]);
     await rm(folder, { recursive: true });
   });

@@ -3,7 +3,8 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { expect } from "chai";
 import { at } from "../../scripts/lib/workspace.ts";
-import { DEFAULT_TOLERANCE, outputsAgree } from "../../sdk/src/requester/verify/compare.ts";
+import { DEFAULT_TOLERANCE } from "../../sdk/src/requester/verify/compare.ts";
+import { outputsAgree } from "../../sdk/test/support/outputs.ts";
 import { usePythonPool } from "../lib/python-pool.ts";
 
 describe("results of Python tasks in a pool", function () {

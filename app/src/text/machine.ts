@@ -162,6 +162,7 @@ const REFUSALS: Readonly<Record<RefusalReason, string>> = {
   "resources-lacking": "플랫폼이 다르거나 스레드, GPU 또는 디스크가 모자랍니다.",
   "content-wrong": "저장소의 내용이 작업과 맞지 않습니다.",
   "program-invalid": "실행할 수 없는 프로그램입니다.",
+  "disk-full": "이 컴퓨터의 디스크에 일감을 실행할 공간이 부족합니다.",
   "host-failure": "이 컴퓨터에서 일감이 실패했습니다.",
   "gas-low": "수수료로 낼 코인이 모자랍니다.",
   "defence-short": "결과를 지키는 데 필요한 코인이 모자랍니다.",

@@ -1,23 +1,40 @@
 // Like index.ts, for code that needs Node.
 import type { failedCheck } from "../node/containers/self-test.ts";
+import type { describeFile as describe } from "../node/files/describe.ts";
+import type { downloadFile as download } from "../node/files/download.ts";
+import type { stageFiles as stage } from "../node/files/stage.ts";
+import type { uploadOutputs as upload } from "../node/files/upload.ts";
 import type { checkedResults } from "../requester/segments/links.ts";
 import type { readRecord } from "../requester/segments/record.ts";
 
 export { pinOfKey } from "../access/pinned-agent.ts";
+export { mapAtOnce } from "../concurrent.ts";
+export type { StoredFile } from "../files/stored-file.ts";
+export { isLost, OPEN_OUTPUT_LIMIT, type StoredOutput } from "../files/stored-output.ts";
 export { isTemporary, requirePrivate, temporaryBeside, writeAtomic, writePrivate } from "../node/atomic.ts";
 export type { GpuProblem } from "../node/containers/gpu-health.ts";
 export { nvidiaOf } from "../node/containers/nvidia.ts";
 export { firstLine } from "../node/first-line.ts";
 export { loadInvitations, saveInvitation } from "../node/invitations.ts";
 export { readLogin, saveLogin } from "../node/login.ts";
+export { megabytes } from "../node/packages/progress.ts";
 export { isInside, misencodedName } from "../node/upload/paths.ts";
 export { thisUser } from "../node/user.ts";
+export type { FileTask } from "../requester/plan/inputs.ts";
 export { checkedSections } from "../requester/verify/python-result.ts";
 export { cudaObstacle, type Nvidia } from "../runtimes/cuda.ts";
 
 /** Loaded on demand: commands that only handle files import this entry too. */
 export const readRunRecord: typeof readRecord = async (job, options) =>
   (await import("../requester/segments/record.ts")).readRecord(job, options);
+export const describeFile: typeof describe = async (...asked) =>
+  (await import("../node/files/describe.ts")).describeFile(...asked);
+export const downloadFile: typeof download = async (...asked) =>
+  (await import("../node/files/download.ts")).downloadFile(...asked);
+export const uploadOutputs: typeof upload = async (...asked) =>
+  (await import("../node/files/upload.ts")).uploadOutputs(...asked);
+export const stageFiles: typeof stage = async (...asked) =>
+  (await import("../node/files/stage.ts")).stageFiles(...asked);
 export const readCheckedResults: typeof checkedResults = async (...asked) =>
   (await import("../requester/segments/links.ts")).checkedResults(...asked);
 

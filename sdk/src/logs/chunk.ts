@@ -2,6 +2,7 @@
 import { concat } from "@conun/vm";
 import { base64 } from "@scure/base";
 import * as z from "zod/mini";
+import { hasStoredOutput } from "../files/stored-output.ts";
 import { CONTAINER_LIMITS, type ContainerLimit, limitOf } from "../runtimes/container-result.ts";
 import type { Executed } from "../runtimes/runtime.ts";
 
@@ -16,7 +17,8 @@ export interface TaskEnd {
 }
 
 export function taskEndOf(result: Executed): TaskEnd {
-  const { kind, code, seconds, peakMemoryBytes } = result;
+  const { seconds, peakMemoryBytes } = result;
+  const { kind, code } = hasStoredOutput(result) ? { kind: "halted", code: 0 } : result;
   const ending = kind === "halted" ? { exitCode: code } : { exceeded: limitOf(result) };
   return { ...ending, seconds: seconds && Number(seconds.toFixed(3)), peakMemoryBytes };
 }

@@ -10,7 +10,8 @@ import type { Job } from "../requester/job.ts";
 import { chosenRuntimes, nativeRuntimes } from "../requester/local/chosen-runtime.ts";
 import type { EstimateOptions, MapOptions } from "../requester/options.ts";
 import type { Estimate } from "../requester/plan/estimate.ts";
-import type { TaskInputs } from "../requester/plan/inputs.ts";
+import type { FileTask, TaskInput, TaskInputs } from "../requester/plan/inputs.ts";
+import { namesLocalFiles } from "../requester/plan/inputs.ts";
 import type { NamedProgram, Program, ProgramLoader } from "../requester/plan/program.ts";
 import type { PreparedJob } from "../requester/submit/prepare.ts";
 import { takeTurnsBy } from "../requester/submit/turns.ts";
@@ -39,6 +40,7 @@ export interface NetworkConnectOptions extends Omit<RpcOptions, "rpc" | "deploym
   readonly rpc?: RpcOptions["rpc"] | undefined;
 }
 
+type NodeInputs = TaskInputs | readonly (TaskInput | FileTask)[];
 type WithContainer<T> = T & ContainerOptions;
 
 /** How to connect from Node. */
@@ -50,7 +52,7 @@ export const fileLoader: ProgramLoader = async (place, signal) => (await buildPr
 /** The requester's way in, with files, named networks, and a funded account on the local chain. */
 export class Conun extends BrowserConun {
   readonly #runtime = new LocalRuntime();
-  readonly #containers = new LocalContainers();
+  readonly #containers = new LocalContainers(this.client);
 
   /**
    * Connects to a network. Without `network` and `rpc`, it uses the network and the key of `conun login`.
@@ -103,18 +105,18 @@ export class Conun extends BrowserConun {
 
   override async estimate(
     program: Program,
-    inputs: TaskInputs,
+    inputs: NodeInputs,
     options: WithContainer<EstimateOptions> = {},
   ): Promise<Estimate> {
-    return super.estimate(await this.#built(program, options), inputs, withoutContainerOptions(options));
+    return super.estimate(...(await this.#staged(program, inputs, options)), withoutContainerOptions(options));
   }
 
   override async prepare(
     program: Program,
-    inputs: TaskInputs,
+    inputs: NodeInputs,
     options: WithContainer<MapOptions> = {},
   ): Promise<PreparedJob> {
-    return super.prepare(await this.#built(program, options), inputs, withoutContainerOptions(options));
+    return super.prepare(...(await this.#staged(program, inputs, options)), withoutContainerOptions(options));
   }
 
   /**
@@ -123,8 +125,22 @@ export class Conun extends BrowserConun {
    * @example
    * const job = await conun.map("classify.py", photos, { pool: "lab", native: true, threads: 4 });
    */
-  override async map(program: Program, inputs: TaskInputs, options: WithContainer<MapOptions> = {}): Promise<Job> {
-    return super.map(await this.#built(program, options), inputs, withoutContainerOptions(options));
+  override async map(program: Program, inputs: NodeInputs, options: WithContainer<MapOptions> = {}): Promise<Job> {
+    return super.map(...(await this.#staged(program, inputs, options)), withoutContainerOptions(options));
+  }
+
+  async #staged(
+    given: Program,
+    inputs: NodeInputs,
+    options: WithContainer<EstimateOptions>,
+  ): Promise<[Program, TaskInputs]> {
+    const program = await this.#built(given, options);
+    if (!Array.isArray(inputs) || !inputs.some(namesLocalFiles)) return [program, inputs];
+    const { stageFiles } = await import("./files/stage.ts");
+    const staged = await stageFiles(this, await this.load(program, options.signal), () => inputs, options);
+    const tasks: TaskInput[] = [];
+    for await (const task of staged.read()) tasks.push(task);
+    return [staged.program, tasks];
   }
 
   async #built(program: Program, options: WithContainer<EstimateOptions>): Promise<Program> {

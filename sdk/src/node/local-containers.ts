@@ -1,13 +1,19 @@
 import { join } from "node:path";
+import type { Client } from "../client/client.ts";
 import { failure } from "../errors/failure.ts";
 import { isContainerProgram } from "../runtimes/container-program.ts";
-import type { Executable, LoadOptions, Runtime } from "../runtimes/runtime.ts";
+import type { Executable, Execution, LoadOptions, Runtime } from "../runtimes/runtime.ts";
 import type { ContainerRuntime } from "./containers/runtime.ts";
 import { conunPaths } from "./paths.ts";
 
 /** The requester's own Podman, if it has one. Nothing is loaded or started until a task has to run here. */
 export class LocalContainers implements Runtime {
   #runtime: Promise<ContainerRuntime> | undefined;
+  readonly #client: Client;
+
+  constructor(client: Client) {
+    this.#client = client;
+  }
 
   accepts(program: Uint8Array): boolean {
     return isContainerProgram(program);
@@ -16,7 +22,13 @@ export class LocalContainers implements Runtime {
   /** @throws ConunError `RUNTIME_MISSING`, and as `ContainerRuntime.load`. */
   async load(program: Uint8Array, options: LoadOptions): Promise<Executable> {
     this.#runtime ??= open();
-    return (await this.#runtime).load(program, options);
+    const executable = await (await this.#runtime).load(program, options);
+    const { job } = options;
+    if (job === undefined) return executable;
+    const place = { ...job, storage: options.storage };
+    const storeFiles: Execution["storeFiles"] = async (paths, upload) =>
+      (await import("./files/upload.ts")).uploadOutputs(this.#client, place, paths, upload);
+    return { ...executable, run: (task) => executable.run({ ...task, storeFiles }) };
   }
 
   async close(): Promise<void> {

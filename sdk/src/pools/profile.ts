@@ -18,6 +18,10 @@ export interface ContainerCapacity {
   readonly threads: number;
   /** Bytes. */
   readonly memory: number;
+  /** The highest disk limit of a task, in bytes. Earlier releases publish neither this nor `inputs`. */
+  readonly disk?: number | undefined;
+  /** The most bytes of one task's input files. */
+  readonly inputs?: number | undefined;
   /** One entry per device, with its memory in bytes. */
   readonly gpus: readonly { readonly model: string; readonly memory: number }[];
   /** With NVIDIA cards: the driver's major version, and the lowest compute capability among them. */
@@ -32,7 +36,15 @@ function parse(value: unknown) {
   const amount = z.int().check(z.nonnegative());
   const gpus = z.array(z.object({ model: text(128), memory: amount }));
   const nvidia = z.optional(z.object({ driver: amount, capability: z.optional(z.number()) }));
-  const containers = z.object({ platform: text(64), threads: amount, memory: amount, gpus, nvidia });
+  const containers = z.object({
+    platform: text(64),
+    threads: amount,
+    memory: amount,
+    gpus,
+    nvidia,
+    disk: z.optional(amount),
+    inputs: z.optional(amount),
+  });
   return z.object({ publicKey: z.optional(text(128)), containers: z.optional(containers) }).safeParse(value);
 }
 

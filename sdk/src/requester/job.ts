@@ -214,11 +214,11 @@ export class Job {
    */
   async resultsOf(
     batch: bigint,
-    options: { signal?: AbortSignal | undefined } = {},
+    options: Pick<GatherOptions, "signal" | "stream"> = {},
   ): Promise<readonly TaskResult[] | undefined> {
     this.#requireTask(Number(batch) * this.spec.batchSize);
     this.#data.storages();
-    return (await this.#engine()).resultsOf(batch, options.signal);
+    return (await this.#engine()).resultsOf(batch, options);
   }
 
   /**

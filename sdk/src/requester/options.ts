@@ -20,7 +20,7 @@ export interface LimitOptions {
   readonly steps?: bigint | undefined;
   /** Bytes of linear memory; 512 MiB. For a container, all of its memory; 2 GiB. */
   readonly memoryBytes?: number | undefined;
-  /** Bytes of output; 10 MiB. */
+  /** Bytes of output; 10 MiB. For a container, the default is as much as its disk holds. */
   readonly outputBytes?: number | undefined;
   /**
    * Time on a machine of 200 million steps a second, after which tasks are cut off, here and at workers. If left out, a task

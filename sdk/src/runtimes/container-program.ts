@@ -11,6 +11,7 @@ export const MAX_CONTAINER_PROGRAM_BYTES = 262_144;
 /** The largest number of layers in an image. */
 export const MAX_LAYERS = 127;
 
+export const DEFAULT_DISK_BYTES: number = 2 ** 30;
 const PREFIX = new TextEncoder().encode('{"kind":"conun/container"');
 
 /** The least and the most that a task can ask for. */
@@ -40,7 +41,7 @@ const blob = z.strictObject({
 
 const schema = z.strictObject({
   kind: z.literal("conun/container"),
-  version: z.literal(1),
+  version: z.literal([1, 2]),
   platform: z.enum(["linux/amd64", "linux/arm64"]),
   config: blob,
   layers: z.array(blob).check(z.maxLength(MAX_LAYERS)),
@@ -52,10 +53,15 @@ const schema = z.strictObject({
   diskBytes: between(...RESOURCE_RANGES.diskBytes),
   gpus: between(...RESOURCE_RANGES.gpus),
   gpuMemoryBytes: between(...RESOURCE_RANGES.gpuMemoryBytes),
+  /** Set if tasks have input files: the most bytes of one task's. */
+  inputBytes: z.optional(z.int().check(z.nonnegative())),
 });
 
 /** An OCI image by the digests of its parts, a command, and resources. Memory, time and output are limits of the job. */
-export type ContainerProgram = z.infer<typeof schema>;
+export type ContainerProgram = Omit<z.infer<typeof schema>, "version"> & {
+  /** Typed as in earlier releases, so that their callers compile. The value is 2 if an optional key is present. */
+  version: 1;
+};
 export type ImageBlob = z.infer<typeof blob>;
 
 /** Whether a program's bytes begin as those of a container program. */
@@ -67,7 +73,8 @@ export const isContainerProgram = (bytes: Uint8Array): boolean => PREFIX.every((
  * @throws ConunError `PROGRAM_REFUSED`
  */
 export function encodeContainerProgram(program: ContainerProgram): Uint8Array {
-  const bytes = new TextEncoder().encode(JSON.stringify(checked(program)));
+  const version = program.inputBytes === undefined ? 1 : 2;
+  const bytes = new TextEncoder().encode(JSON.stringify({ ...checked(program), version }));
   checkSize(bytes);
   return bytes;
 }
@@ -96,6 +103,8 @@ export function containerTraits({
   gpuMemoryBytes,
   platform,
   environment,
+  diskBytes,
+  inputBytes,
 }: ContainerProgram): ProgramTraits {
   const resources = { threads, gpus, gpuMemoryBytes };
   // A variable, because released readers refuse unknown fields.
@@ -106,6 +115,8 @@ export function containerTraits({
     resources,
     platform,
     ...(cuda && { cuda }),
+    ...(diskBytes > DEFAULT_DISK_BYTES && { diskBytes }),
+    ...(inputBytes !== undefined && { inputBytes }),
   };
 }
 
@@ -119,6 +130,6 @@ function checkSize({ length }: Uint8Array): void {
 
 function checked(value: unknown): ContainerProgram {
   const parsed = schema.safeParse(value);
-  if (parsed.success) return parsed.data;
+  if (parsed.success) return parsed.data as ContainerProgram;
   throw failure("PROGRAM_REFUSED", `Not a valid container program: ${z.prettifyError(parsed.error).slice(0, 500)}`);
 }

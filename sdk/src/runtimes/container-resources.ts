@@ -2,12 +2,11 @@
 import { failure } from "../errors/failure.ts";
 import {
   type ContainerProgram,
+  DEFAULT_DISK_BYTES,
   decodeContainerProgram,
   encodeContainerProgram,
   RESOURCE_RANGES,
 } from "./container-program.ts";
-
-const DEFAULT_DISK_BYTES = 2 ** 30;
 
 /** Threads count as processes, and libraries start several pools of them. */
 const defaultProcesses = (threads: number): number => 256 + 16 * threads;

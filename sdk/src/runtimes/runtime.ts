@@ -1,5 +1,7 @@
-import type { ProgramId, TaskLimits, TaskResult } from "@conun/vm";
-import type { Storage } from "../storage/storage.ts";
+import type { Hex, ProgramId, TaskLimits, TaskResult } from "@conun/vm";
+import type { StoredFile } from "../files/stored-file.ts";
+import type { JobId } from "../protocol/primitives.ts";
+import type { AbortOptions, Storage } from "../storage/storage.ts";
 
 /** What one task occupies while it runs, besides the memory of its job's limits. */
 export interface Resources {
@@ -20,6 +22,10 @@ export interface ProgramTraits {
   readonly platform?: string | undefined;
   /** The CUDA version that its GPUs and their driver must support, such as `12.8`. */
   readonly cuda?: string | undefined;
+  /** The disk limit of a container task, if it is above the default of 1 GiB. */
+  readonly diskBytes?: number | undefined;
+  /** Set if tasks have input files: the most bytes of one task's. */
+  readonly inputBytes?: number | undefined;
 }
 
 /** One task to execute. */
@@ -33,6 +39,16 @@ export interface Execution {
   readonly key?: string | undefined;
   /** Gets a container's standard error as it is written, and how many bytes before these were skipped. It must not throw. */
   readonly onLog?: ((bytes: Uint8Array, skipped?: number) => void) | undefined;
+  /** Uploads the files of an output that is too large for a result. Without it, such a task exceeds its output limit. */
+  readonly storeFiles?:
+    | ((
+        paths: readonly string[],
+        options: AbortOptions & {
+          readonly keyOf: ((cid: string) => Promise<Hex>) | undefined;
+          readonly onBytes: (bytes: number) => void;
+        },
+      ) => Promise<readonly StoredFile[]>)
+    | undefined;
   readonly signal?: AbortSignal | undefined;
 }
 
@@ -53,6 +69,8 @@ export interface LoadOptions {
   readonly providers?: readonly string[] | undefined;
   /** Whose tasks it runs. Loads of one program for one requester may share containers; without it, no loads do. */
   readonly requester?: string | undefined;
+  /** On its requester's machine, the job with which large outputs are stored. */
+  readonly job?: { readonly jobId: JobId; readonly hint: string; readonly until: number } | undefined;
   /** Called before and after a container image is downloaded and unpacked, with the size of its layers. Not for a cached image. */
   readonly onImage?: ((stage: "loading" | "loaded", bytes: number) => void) | undefined;
   readonly signal?: AbortSignal | undefined;

@@ -20,8 +20,8 @@ export const layerOf = (name, data) =>
   memoryBlob(MEDIA_TYPES.tar, createTar([{ name, data }], { attrs: { mode: "755", uid: 0, gid: 0, mtime: 0 } }));
 
 /** A task whose only argument is a shell script, for a program whose command is `sh -c`. */
-export function shellTask(script, { stdin = "", args = [script], seed, limits, ...rest } = {}) {
-  const region = inputRegion({ stdin: Buffer.from(stdin), args: ["name", ...args], seed });
+export function shellTask(script, { stdin = "", name = "name", args = [script], seed, limits, ...rest } = {}) {
+  const region = inputRegion({ stdin: Buffer.from(stdin), args: [name, ...args], seed });
   return { region, limits: { steps: 600_000_000n, pages: 1024, outputBytes: MIB, ...limits }, ...rest };
 }
 

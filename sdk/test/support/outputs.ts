@@ -1,7 +1,8 @@
 import { mkdir, mkdtemp, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
-import { appendFolder } from "../../src/node/containers/out-archive.ts";
+import { appendFolder, listOutFolder } from "../../src/node/containers/out-folder.ts";
+import { differencesOf } from "../../src/requester/verify/compare.ts";
 
 /** The output of a container task that has printed a text and written files. */
 export async function outputWith(stdout: string, files: Record<string, string>): Promise<Uint8Array> {
@@ -11,8 +12,10 @@ export async function outputWith(stdout: string, files: Record<string, string>):
       await mkdir(dirname(join(folder, path)), { recursive: true });
       await writeFile(join(folder, path), text);
     }
-    return (await appendFolder(Buffer.from(stdout), folder, 2 ** 20)).output;
+    return await appendFolder(Buffer.from(stdout), await listOutFolder(folder));
   } finally {
     await rm(folder, { recursive: true });
   }
 }
+
+export const outputsAgree = (a, b, tolerance, ignored = "") => differencesOf(a, b, tolerance, ignored).next().done;

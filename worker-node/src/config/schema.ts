@@ -167,6 +167,8 @@ export const configSchema = z
         max_task_hours: positive.default(24),
         /** Disk space for cached images. */
         image_cache_gib: positive.default(20),
+        /** Disk space for the input files of tasks, and so the most that one task can have. Default: 50. */
+        input_cache_gib: positive.optional(),
         /**
          * GPUs for container tasks: `all` (NVIDIA), CDI names such as `nvidia.com/gpu=0`, or tables with `device`, `model`
          * and `memory_mib` for other cards. Default: none.

@@ -63,6 +63,7 @@ export async function openContainers(
     const runtime = await ContainerRuntime.open({
       ...{ directory: join(stateDir, "containers"), podman: containers.podman, gpus: await offeredGpus(config) },
       ...{ maxImageBytes: containers.image_cache_gib * 1024 * MIB, cdiDirectories: containers.cdi_dirs },
+      maxInputBytes: containers.input_cache_gib && Math.floor(containers.input_cache_gib * 1024 * MIB),
       maxMemoryBytes: containers.memory_mib * MIB,
     });
     const check = await runtime.selfTest();
@@ -123,6 +124,8 @@ export class Containers extends Component<ContainersParts> implements WorkerRunt
         platform: hostPlatform() ?? "unknown",
         threads,
         memory,
+        disk: Math.floor(this.parts.config.containers.max_disk_gib * 1024 * MIB),
+        inputs: this.#runtime?.maxInputBytes,
         gpus,
         ...(nvidia && { nvidia }),
         ...(problems.length > 0 && { gpuProblems }),
@@ -184,7 +187,13 @@ export class Containers extends Component<ContainersParts> implements WorkerRunt
     await this.#test();
     const { status } = this;
     if (status?.state === "ready") {
-      const machine = { ...this.capacity, platform: status.platform, nvidia: status.nvidia };
+      const machine = {
+        ...this.capacity,
+        platform: status.platform,
+        nvidia: status.nvidia,
+        inputs: status.inputs,
+        freeBytes: await this.#runtime?.availableBytes(),
+      };
       return judgeContainerProgram(spec, decodeContainerProgram(program), machine, this.parts);
     }
     return refuse("containers-unavailable", this.#failure ? `${this.#failure.cause} ${this.#failure.fix}` : "stopping");

@@ -40,6 +40,8 @@ export class ProfilePublisher extends Component<ProfilePublisherParts> implement
             platform: status.platform,
             threads: status.threads,
             memory: status.memory,
+            disk: status.disk,
+            inputs: status.inputs,
             gpus: status.gpus,
             ...(status.nvidia && { nvidia: status.nvidia }),
           }

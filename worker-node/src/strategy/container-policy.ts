@@ -43,10 +43,11 @@ export function judgeContainerJob(
 export function judgeContainerProgram(
   spec: JobSpec,
   program: ContainerProgram,
-  machine: Capacity & Pick<ContainerCapacity, "platform" | "nvidia">,
+  machine: Capacity &
+    Pick<ContainerCapacity, "platform" | "nvidia" | "inputs"> & { readonly freeBytes?: number | undefined },
   { config: { containers }, policy }: { readonly config: Pick<Config, "containers">; readonly policy: Policy },
 ): Refusal | undefined {
-  const { platform, threads, diskBytes, gpus, gpuMemoryBytes } = program;
+  const { platform, threads, diskBytes, inputBytes, gpus, gpuMemoryBytes } = program;
   const seconds = Number(spec.limits.steps) / CONTAINER_STEPS_PER_SECOND;
   const fitting = machine.gpuMemoryBytes.filter((bytes) => bytes >= gpuMemoryBytes).length;
   const lacks = (detail: string): Refusal => refuse("resources-lacking", detail);
@@ -57,6 +58,13 @@ export function judgeContainerProgram(
   if (obstacle !== undefined) return lacks(`this machine has ${obstacle}`);
   if (diskBytes > containers.max_disk_gib * GIB) {
     return lacks(`${gib(diskBytes)} of disk, containers.max_disk_gib is ${containers.max_disk_gib}`);
+  }
+  const { inputs = 0, freeBytes = Number.POSITIVE_INFINITY } = machine;
+  if (inputBytes !== undefined && inputBytes > inputs)
+    return lacks(`${gib(inputBytes)} of input files, containers.input_cache_gib is ${gib(inputs)}`);
+  // Tasks without input files rarely use their disk limit.
+  if (freeBytes < (inputBytes === undefined ? 0 : inputBytes + diskBytes)) {
+    return refuse("disk-full", `a task needs up to ${gib((inputBytes ?? 0) + diskBytes)}`);
   }
   if (seconds > containers.max_task_hours * 3600) {
     const detail = `a time limit of ${duration(seconds)}, containers.max_task_hours is ${containers.max_task_hours}`;

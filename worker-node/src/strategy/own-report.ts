@@ -23,6 +23,7 @@ export const HOLD_STATES: Readonly<Record<HoldReason, Pick<WorkerReport, "state"
 export const DETAILED_REFUSALS: readonly RefusalReason[] = [
   "memory-too-large",
   "resources-lacking",
+  "disk-full",
   "task-too-long",
   "output-too-large",
   "too-slow",

@@ -70,6 +70,7 @@ export const REFUSALS = {
   "envelope-invalid": "The job is private, but its keys belong to another job, or it names a resolver or no pool.",
   "content-wrong": "What storage served is not what the job names on chain.",
   "program-invalid": "The machine refuses the program, or it is not the one the job names.",
+  "disk-full": "This machine's disk has too little free space for a task.",
   "host-failure": "This machine could not run a task of it (memory, time, a killed process).",
   "gas-low":
     "The operator's balance for gas is below `gas.min_balance`. Send it native tokens; where CON pays for gas, use `conun-worker stake gas`.",

@@ -30,7 +30,7 @@ const HELP: Record<FieldName, readonly [description: string, placeholder?: strin
   ],
   steps: ["step limit per task (default: based on measurement)", "n"],
   memory: ["memory limit per task, in MiB (default: 512, at most 4096; for containers 2048)", "mib"],
-  maxOutput: ["output limit per task, in MiB (default: 10)", "mib"],
+  maxOutput: ["output limit per task, in MiB (default: 10; for containers, the disk limit)", "mib"],
   seconds: [
     "limit each task to the steps that a slow machine runs in this time (default: tasks run to completion); for containers, the time limit",
     "n",
@@ -70,7 +70,7 @@ const HELP: Record<FieldName, readonly [description: string, placeholder?: strin
   processes: ["containers: limit on a task's processes and threads (default: 256, plus 16 per thread)", "n"],
   gpus: ["containers: GPUs per task (default: 0, or 1 with --gpu-memory)", "n"],
   gpuMemory: ["containers: least memory of each GPU, in MiB", "mib"],
-  disk: ["containers: disk limit per task, in MiB (default: 1024)", "mib"],
+  disk: ["containers: disk limit per task, in MiB (default: 1024, plus four times the input files)", "mib"],
   seed: [
     "seed for the tasks' random numbers: the same seed repeats a run, and another one draws a new sample; `index` seeds each task with its index (default: 0)",
     "n",

@@ -11,6 +11,7 @@ import { readInput } from "../../files.ts";
 import type { Context } from "../../globals.ts";
 import { COMMAND } from "../../name.ts";
 import { count } from "../../output/output.ts";
+import { following } from "../program/following.ts";
 import type { SourceOptions } from "../program/source.ts";
 import { rememberComparison } from "./containers/compare.ts";
 import type { ContainerOptions } from "./containers/options.ts";
@@ -34,6 +35,7 @@ import { collect, postingFailed, settleOne } from "./results/collect.ts";
 import { disputedFailure, guaranteeText } from "./results/guarantee.ts";
 import { rememberTable } from "./results/joined.ts";
 import { outcome, requireAllOk } from "./results/results.ts";
+import { writeStored } from "./results/stored-files.ts";
 import { evidenceText } from "./results/summary.ts";
 import { writeFiles } from "./results/task-files.ts";
 import { streamCommand } from "./stream.ts";
@@ -157,7 +159,7 @@ export async function runCommand(context: Context, program: string, given: RunCo
   const disputed = disputedFailure(job.id, { verdicts }, out);
   const { spent, refunded } = settled ?? {};
   if (isJson) {
-    const { text: _text, ...shown } = result;
+    const { text: _text, stored: _stored, ...shown } = result;
     const ok = outcome(result) === "ok" && disputed === undefined;
     context.out.result({ ok, jobId: job.id, ...shown, guarantee, checked, spent, refunded }, "");
   } else {
@@ -183,13 +185,20 @@ function singleInput(input: { readonly stdin: Uint8Array; readonly args?: string
 }
 
 /** Prints what a task wrote, and puts the files that it left into a folder. JSON has both in its result. */
-async function showOutput({ out }: Context, { output }: Pick<TaskResult, "output">, folder: string): Promise<void> {
+async function showOutput(
+  context: Context,
+  { output, stored }: Pick<TaskResult, "output" | "stored">,
+  folder: string,
+): Promise<void> {
+  const { out, signal } = context;
   if (out.format === "json") return;
   const { stdout, ...left } = splitOutput(output);
-  await out.raw(stdout);
-  if (left.files.size === 0) return;
-  await writeFiles(folder, left);
-  out.note(`${count(left.files.size, "file")} in ${folder}`);
+  for await (const piece of stored?.read(stored.stdout, signal) ?? [stdout]) await out.raw(piece);
+  const { size } = (stored ?? left).files;
+  if (size === 0) return;
+  using shown = following(context);
+  await (stored === undefined ? writeFiles(folder, left) : writeStored(folder, stored.files, stored, shown));
+  out.note(`${count(size, "file")} in ${folder}`);
 }
 
 /** `conun job estimate PROGRAM [FOLDER]`: what a map would cost; nothing is posted or stored. */

@@ -18,6 +18,9 @@ import {
   restoreAccess,
   usedBytes,
 } from "./folders.ts";
+import type { InputFolder } from "./input-folder.ts";
+import { fillInputFolder } from "./input-folder.ts";
+import { OutputSpool } from "./output-spool.ts";
 import { PeakMemory } from "./peak-memory.ts";
 import type { Podman } from "./podman.ts";
 import {
@@ -37,7 +40,7 @@ const NO_CGROUP_SECONDS = 5;
 
 export interface Finished {
   readonly ending: Ending;
-  readonly stdout: Uint8Array;
+  readonly stdout: OutputSpool;
   readonly log: Uint8Array;
   /** Running time, without start-up and pauses. */
   readonly seconds: number;
@@ -48,7 +51,7 @@ export interface Finished {
 
 const NOT_STARTED: Finished = {
   ending: INTERRUPTED,
-  stdout: new Uint8Array(0),
+  stdout: new OutputSpool("", { outputBytes: 0 }),
   log: new Uint8Array(0),
   seconds: 0,
   out: undefined,
@@ -107,17 +110,18 @@ export class Container {
   }
 
   get outputBytes(): number {
-    return this.#streams?.outputBytes ?? 0;
+    return this.#streams?.stdout.bytes ?? 0;
   }
 
   /** Runs the first task. @throws HostFailure; what was given to {@link stop}. */
   async run(): Promise<Finished> {
     try {
       await Promise.all(Object.values(this.mounts).map(createMountFolder));
+      await this.#setInputs(this.#spec.inputs);
       if (this.#spec.reuse) {
         this.#channel = await TaskChannel.create(join(this.#folder, "channel"), (error) => this.stop(error));
       }
-      this.#streams = await Streams.create(this.#folder, this.#spec.stdin, this.limits.outputBytes);
+      this.#streams = await Streams.create(this.#folder, this.#spec.stdin, this.limits);
       this.#streams.onLog = this.#spec.onLog;
     } catch (error) {
       this.#close();
@@ -135,24 +139,34 @@ export class Container {
     return effectiveLimits(limits).memoryBytes === first.memoryBytes && limits.seconds <= secondsLeft;
   }
 
-  /** Deletes the output and the checkpoint of the task that has ended. The container deletes its other files. */
+  /** Deletes the input, the output and the checkpoint of the task that has ended. The container deletes its other files. */
   async forgetTask(): Promise<void> {
-    this.#streams?.reset(0);
+    this.#streams?.reset({ outputBytes: 0 });
+    await this.#channel?.forgetTask();
+    await this.#setInputs({ files: [], folders: [] });
     await this.#moveCheckpoint(join(this.#folder, "checkpoint"));
     if (this.#isFrozen) await emptyFolder(this.mounts["/checkpoint"]);
   }
 
   /** Runs another task, which has no checkpoint yet. @throws As {@link run}. */
-  async runNext({ checkpoint, limits, onLog, reuse, stdin }: Omit<ContainerSpec, "devices">): Promise<Finished> {
+  async runNext({
+    checkpoint,
+    inputs,
+    limits,
+    onLog,
+    reuse,
+    stdin,
+  }: Omit<ContainerSpec, "devices">): Promise<Finished> {
     if (!reuse || !this.#channel || !this.#streams || !this.#exit) throw new Error("The container runs only one task.");
     this.#isFrozen = false;
     await this.#process.settled();
     if (checkpoint !== undefined) await this.#moveCheckpoint(checkpoint);
+    await this.#setInputs(inputs);
     // Whatever has ended the container so far is not this task's doing.
     this.#observe();
     if (!this.canRun(limits)) return NOT_STARTED;
     this.limits = effectiveLimits(limits);
-    this.#streams.reset(limits.outputBytes, onLog);
+    this.#streams.reset(limits, onLog);
     this.#peak?.restart();
     await this.#channel.send(reuse.request, stdin);
     this.#isIdle = false;
@@ -184,6 +198,10 @@ export class Container {
     await this.#exit?.catch(() => undefined);
     await this.#podman.remove(this.#name);
     await removeFolder(this.#folder);
+  }
+
+  async #setInputs(inputs: InputFolder | undefined): Promise<void> {
+    if (inputs && this.#spec.inputs) await fillInputFolder(join(this.#folder, "in"), inputs);
   }
 
   /** The mount follows its folder, so a task's checkpoint is in place also if this process is killed. */
@@ -219,7 +237,7 @@ export class Container {
     return this.#finished({ kind: "exited", code }, stdout, streams.log, hasFiles ? this.mounts["/out"] : undefined);
   }
 
-  async #finished(ending: Ending, stdout: Uint8Array, log: Uint8Array, out: string | undefined): Promise<Finished> {
+  async #finished(ending: Ending, stdout: OutputSpool, log: Uint8Array, out: string | undefined): Promise<Finished> {
     if (ending.kind === "exited" && out !== undefined) await Promise.all(Object.values(this.mounts).map(restoreAccess));
     const confirmed = ending.kind === "exited" ? await this.#confirm(ending) : ending;
     return { ending: confirmed, stdout, log, seconds: this.#clock.seconds, peakMemoryBytes: this.#peak?.bytes, out };
@@ -235,7 +253,11 @@ export class Container {
 
   #start(streams: Streams): ChildProcess {
     try {
-      const files = { pid: join(this.#folder, "pid"), environment: join(this.#folder, "environment") };
+      const files = {
+        pid: join(this.#folder, "pid"),
+        environment: join(this.#folder, "environment"),
+        inputs: join(this.#folder, "in"),
+      };
       const { file, visible } = splitEnvironment(this.#spec.environment);
       writeFileSync(files.environment, file);
       const args = runArguments({ ...this.#spec, environment: visible }, this.mounts, files, this.#channel?.folder);
@@ -262,7 +284,7 @@ export class Container {
     if (exceeded === "host")
       this.stop(new HostFailure("host-memory", "The machine ran out of memory and killed a task."));
     else if (exceeded !== undefined) this.#exceed(exceeded);
-    if (this.outputBytes > this.limits.outputBytes) this.#exceed("output");
+    if (this.#exceededByOutput !== undefined) this.#exceed(this.#exceededByOutput);
     if (!this.#process.isAlive) {
       this.#clock.stop();
       this.#hadNoKills ||= this.#cgroup?.oomKills() === 0;
@@ -277,6 +299,12 @@ export class Container {
     );
   }
 
+  get #exceededByOutput(): ContainerLimit | undefined {
+    const { outputBytes, storedBytes } = this.limits;
+    if (this.outputBytes <= Math.max(outputBytes, storedBytes ?? 0)) return undefined;
+    return storedBytes === undefined ? "output" : "disk";
+  }
+
   #exceed(limit: ContainerLimit): void {
     this.stop({ kind: "exceeded", limit });
   }
@@ -284,7 +312,8 @@ export class Container {
   async #isOverDiskLimit(): Promise<boolean> {
     // In this order, a file that is deleted meanwhile is not counted twice.
     const deleted = this.#streams ? await deletedBytes(this.#cgroup?.pids() ?? [], this.#streams.input) : 0;
-    return deleted + (await usedBytes(Object.values(this.mounts))) > this.limits.diskBytes;
+    const spooled = this.#streams?.stdout.fileBytes ?? 0;
+    return deleted + spooled + (await usedBytes(Object.values(this.mounts))) > this.limits.diskBytes;
   }
 
   #startClock(): void {
@@ -298,7 +327,7 @@ export class Container {
 
   /** Checks the limits that a task can exceed between the last poll and its end. */
   async #confirm(ending: Ending & { kind: "exited" }): Promise<Ending> {
-    if (this.outputBytes > this.limits.outputBytes) return { kind: "exceeded", limit: "output" };
+    if (this.#exceededByOutput !== undefined) return { kind: "exceeded", limit: this.#exceededByOutput };
     return (await this.#disk.measure()) ? { kind: "exceeded", limit: "disk" } : ending;
   }
 }

@@ -11,13 +11,13 @@ import { isAbandoned } from "./owned-names.ts";
 import type { Podman } from "./podman.ts";
 
 const DAY_MS = 86_400_000;
-const KEPT_MS = { checkpoints: 7 * DAY_MS, downloads: DAY_MS };
+const KEPT_MS = { checkpoints: 7 * DAY_MS, downloads: DAY_MS, inputs: 7 * DAY_MS };
 
 /** Creates the runtime's directory: docs/design/containers.md, "Files". Returns its absolute path. */
 export async function createDirectory(path: string): Promise<string> {
   const directory = resolve(path);
   await mkdir(directory, { recursive: true, mode: 0o700 });
-  for (const name of ["store", "images", "leases", "work", "checkpoints", "downloads"]) {
+  for (const name of ["store", "images", "leases", "work", "checkpoints", "downloads", "inputs"]) {
     await mkdir(join(directory, name), { recursive: true });
     await chmod(join(directory, name), 0o700);
   }

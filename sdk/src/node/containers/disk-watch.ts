@@ -5,7 +5,7 @@ const POLL_MS = 500;
 /** Measuring a task's files starts a process, so it waits until the disk has lost so much free space, or for so long. */
 const REMEASURE = { bytes: 2 ** 20, ms: 5000 };
 /** Below this much free space, a task's failure may be the machine's. */
-const MIN_FREE_BYTES = 128 * 2 ** 20;
+export const MIN_FREE_BYTES: number = 128 * 2 ** 20;
 
 /** Decides when a container's files are measured, and tells its disk limit from a full disk. */
 export class DiskWatch {

@@ -1,5 +1,7 @@
 import { readFileSync } from "node:fs";
 import { isRoot } from "./host.ts";
+import type { InputFolder } from "./input-folder.ts";
+import { INPUT_FOLDER } from "./input-folder.ts";
 import type { LogSink } from "./log-file.ts";
 import { CHANNEL_FOLDER, type TaskRequest } from "./task-channel.ts";
 
@@ -16,6 +18,8 @@ export interface ContainerLimits {
   readonly seconds: number;
   readonly memoryBytes: number;
   readonly outputBytes: number;
+  /** Set if an output above `outputBytes` is stored as files: the most bytes of them. */
+  readonly storedBytes?: number | undefined;
   readonly diskBytes: number;
   readonly processes: number;
   readonly threads: number;
@@ -27,7 +31,9 @@ export interface ContainerSpec {
   readonly command: readonly string[];
   /** Entries of the form NAME=VALUE; a later one replaces an earlier one. */
   readonly environment: readonly string[];
-  readonly stdin: Uint8Array;
+  /** The bytes, or the path of a file on the same disk. */
+  readonly stdin: Uint8Array | string;
+  readonly inputs?: InputFolder | undefined;
   readonly limits: ContainerLimits;
   /** CDI names. */
   readonly devices: readonly string[];
@@ -49,13 +55,13 @@ export const effectiveLimits = (limits: ContainerLimits): ContainerLimits => ({
  * The arguments of `podman run`: all of a task's isolation.
  *
  * @param mounts Folders of the host by their path in the container.
- * @param files Where Podman writes the id of the first process, and where it reads further variables.
+ * @param files Where Podman writes the id of the first process, where it reads further variables, and the input folder.
  * @param channel The folder of its task channel, if it has one.
  */
 export function runArguments(
   spec: ContainerSpec,
   mounts: Readonly<Record<string, string>>,
-  files: { readonly pid: string; readonly environment: string },
+  files: { readonly pid: string; readonly environment: string; readonly inputs: string },
   channel?: string,
 ): string[] {
   const { seconds, memoryBytes, diskBytes, processes, threads } = spec.limits;
@@ -83,6 +89,7 @@ export function runArguments(
     `--tmpfs=/dev/shm:rw,nosuid,nodev,mode=1777,size=${memoryBytes}`,
     ...Object.entries(mounts).map(([target, source]) => `--volume=${source}:${target}:rw,nosuid,nodev`),
     ...(channel === undefined ? [] : [`--volume=${channel}:${CHANNEL_FOLDER}:ro,nosuid,nodev`]),
+    ...(spec.inputs === undefined ? [] : [`--volume=${files.inputs}:${INPUT_FOLDER}:ro,nosuid,nodev`]),
     ...spec.devices.map((device) => `--device=${device}`),
     `--memory=${memoryBytes}`,
     `--memory-swap=${memoryBytes}`,

@@ -16,6 +16,7 @@ import { touch } from "../last-use.ts";
 import { Admission } from "./admission.ts";
 import { Container, type Finished } from "./container.ts";
 import { checkpointName, createDirectory, fetchResuming, hasCheckpoint, sweep } from "./directory.ts";
+import { MIN_FREE_BYTES } from "./disk-watch.ts";
 import { type Ending, INTERRUPTED, isSignalCode } from "./ending.ts";
 import { removeFolder } from "./folders.ts";
 import { GpuHealth, type GpuProblem } from "./gpu-health.ts";
@@ -24,15 +25,20 @@ import { hostPlatform } from "./host.ts";
 import { hostImage } from "./host-image.ts";
 import { type Allocation, IdleContainers, reservedBytes } from "./idle-containers.ts";
 import { ImageStore } from "./image-store.ts";
+import { InputCache } from "./input-cache.ts";
 import { ownedName } from "./owned-names.ts";
 import { Podman, type PodmanOptions } from "./podman.ts";
 import type { ContainerSpec } from "./run-arguments.ts";
 import { type ContainerCheck, failedCheck, type Probe, selfTest, tryGpu } from "./self-test.ts";
 import { KILLED } from "./task-channel.ts";
 import { taskResult, unstartedResult } from "./task-result.ts";
+import type { TaskSpec } from "./task-spec.ts";
 import { commandOf, taskSpec } from "./task-spec.ts";
+import type { TransferringTask } from "./task-transfers.ts";
+import { fetchInputs } from "./task-transfers.ts";
 
 const DEFAULT_IMAGE_BYTES = 20 * 2 ** 30;
+const DEFAULT_INPUT_BYTES = 50 * 2 ** 30;
 const SWEEP_MS = 3_600_000;
 const REMOVAL_RETRY_MS = { first: 500, last: 300_000 };
 /** A task that is ended from outside so often is left to another machine. */
@@ -44,6 +50,8 @@ const RESTART_NOTE = Buffer.from("\nconun: the task starts again in a new contai
 export interface ContainerRuntimeOptions extends PodmanOptions {
   /** The most disk space that unpacked images keep. Default: 20 GiB. */
   readonly maxImageBytes?: number | undefined;
+  /** The most disk space that input files keep, and so the most that one task can have. Default: 50 GiB. */
+  readonly maxInputBytes?: number | undefined;
   /** The GPUs that tasks may use, from `findGpus`. Default: none. */
   readonly gpus?: readonly Gpu[] | undefined;
   /** A new container evicts idle ones until the memory limits of all fit in this. Default: 0, which evicts them all. */
@@ -56,6 +64,7 @@ export class ContainerRuntime implements Runtime {
   readonly #directory: string;
   readonly #podman: Podman;
   readonly #images: ImageStore;
+  readonly #inputs: InputCache;
   readonly #admission: Admission;
   readonly #gpuHealth: GpuHealth;
   /** The containers of tasks, and whether each has a GPU. */
@@ -76,6 +85,7 @@ export class ContainerRuntime implements Runtime {
     this.#images = new ImageStore(podman, directory, options.maxImageBytes ?? DEFAULT_IMAGE_BYTES, () =>
       this.#idle.evict(),
     );
+    this.#inputs = new InputCache(join(directory, "inputs"), options.maxInputBytes ?? DEFAULT_INPUT_BYTES);
     this.#maxMemoryBytes = options.maxMemoryBytes ?? 0;
     this.#admission = new Admission(this.gpus);
     this.#gpuHealth = new GpuHealth(this.gpus, (gpu) => this.tryGpu(gpu));
@@ -99,6 +109,15 @@ export class ContainerRuntime implements Runtime {
   get cpuSeconds(): number {
     const containers = [...this.#running.keys(), ...this.#idle.containers];
     return containers.reduce((sum, { cpuSeconds }) => sum + cpuSeconds, this.#endedCpuSeconds);
+  }
+
+  get maxInputBytes(): number {
+    return this.#inputs.maxBytes;
+  }
+
+  /** The disk space that a task and its input files could have now. */
+  async availableBytes(): Promise<number> {
+    return (await this.#inputs.availableBytes()) - MIN_FREE_BYTES;
   }
 
   /** Whether the task with this key has saved anything in /checkpoint. */
@@ -142,8 +161,8 @@ export class ContainerRuntime implements Runtime {
       throw failure("PROGRAM_REFUSED", "The image has no command.", { hint: "Give the job a command." });
     }
     const scope = `${id} ${options.requester ?? randomUUID()}`;
-    const run = async (task: Execution): Promise<Executed> => {
-      let spec: Omit<ContainerSpec, "devices">;
+    const execute = async (task: Execution): Promise<Executed> => {
+      let spec: TaskSpec;
       try {
         spec = taskSpec(program, image, task);
       } catch (error) {
@@ -151,8 +170,17 @@ export class ContainerRuntime implements Runtime {
       }
       const checkpoint =
         task.key === undefined ? undefined : join(this.#directory, "checkpoints", checkpointName(task.key, id));
-      return this.#track(this.#run({ ...spec, checkpoint }, traits.resources, scope, task));
+      const { storage, providers, requester = "" } = options;
+      const { diskBytes, config } = program;
+      const signal = AbortSignal.any([this.#closing.signal, ...(task.signal ? [task.signal] : [])]);
+      const request = { storage, providers, requester, diskBytes, signal };
+      if (spec.files === undefined) await this.#inputs.makeRoom(diskBytes);
+      using inputs = spec.files && (await fetchInputs(this.#inputs, spec.files, request, task));
+      const transferring = { ...task, signal, secret: config.key };
+      return await this.#run({ ...spec, ...inputs?.spec, checkpoint }, traits.resources, scope, transferring);
     };
+    const run = (task: Execution): Promise<Executed> =>
+      this.#track(execute(task)).catch((error) => Promise.reject(asHostFailure(error)));
     const dispose = (): void => {
       if (options.requester === undefined) void this.#idle.evict((one) => one.scope === scope);
       void this.#track(image.release());
@@ -219,7 +247,7 @@ export class ContainerRuntime implements Runtime {
     spec: Omit<ContainerSpec, "devices">,
     resources: Resources,
     scope: string,
-    task: Execution,
+    task: TransferringTask,
   ): Promise<Executed> {
     // If a task runs twice at once, the second run gets a checkpoint folder that is not kept.
     const checkpoint = spec.checkpoint && !this.#checkpoints.has(spec.checkpoint) ? spec.checkpoint : undefined;
@@ -275,7 +303,7 @@ export class ContainerRuntime implements Runtime {
   async #attempt(
     allocation: Allocation,
     next: Omit<ContainerSpec, "devices"> | undefined,
-    task: Execution,
+    task: TransferringTask,
   ): Promise<Executed | "signalled" | undefined> {
     const { container } = allocation;
     const { signal } = task;

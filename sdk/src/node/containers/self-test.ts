@@ -44,7 +44,7 @@ export async function selfTest(podman: Podman, probe: Probe): Promise<ContainerC
 async function firstProblem(probe: Probe): Promise<string | undefined> {
   const memory = await probe({ programs: PROGRAMS, script: MEMORY_SCRIPT, stdin: INPUT, limits: LIMITS });
   if (!hasExceeded(memory, "memory")) return `The memory limit is not enforced (${outcome(memory)}).`;
-  if (Buffer.from(memory.stdout).toString() !== INPUT) return "A container cannot use its standard input or output.";
+  if (memory.stdout.start.toString() !== INPUT) return "A container cannot use its standard input or output.";
   let hasPaused = false;
   const during = async (container: Container): Promise<void> => {
     while (container.outputBytes === 0 && !container.hasExited) await sleep(20);
@@ -61,7 +61,7 @@ async function firstProblem(probe: Probe): Promise<string | undefined> {
   const run = await probe({ programs: PROGRAMS, script: PROCESS_SCRIPT, limits: LIMITS, during });
   if (!hasPaused) return `A container could not be paused (${outcome(run)}).`;
   if (!hasExceeded(run, "process")) return `The process limit is not enforced (${outcome(run)}).`;
-  const [namespace = "", _header, ...routes] = Buffer.from(run.stdout).toString().trim().split("\n");
+  const [namespace = "", _header, ...routes] = run.stdout.start.toString().trim().split("\n");
   const isOwn = namespace.startsWith("net:") && namespace !== (await readlink("/proc/self/ns/net"));
   return isOwn && routes.length === 0 ? undefined : "A container can reach a network.";
 }

@@ -1,9 +1,12 @@
 import { closeSync, constants, fstatSync, openSync, readSync, type Stats } from "node:fs";
-import { rm, writeFile } from "node:fs/promises";
+import { rm } from "node:fs/promises";
 import { Socket } from "node:net";
 import { join } from "node:path";
 import { execute } from "./host.ts";
+import { writeStdin } from "./input-folder.ts";
 import { LogFile, type LogSink } from "./log-file.ts";
+import type { OutputLimits } from "./output-spool.ts";
+import { OutputSpool } from "./output-spool.ts";
 
 const MAX_LOG_BYTES = 65_536;
 /** The most that an unprivileged process can make a pipe hold. */
@@ -15,8 +18,8 @@ const scratch = Buffer.allocUnsafe(MAX_PIPE_BYTES);
  * open /dev/stdin or /dev/stdout if they are sockets, as Node's pipes are.
  */
 export class Streams {
-  /** Bytes written to standard output so far. */
-  outputBytes = 0;
+  /** That of the running task. */
+  stdout: OutputSpool;
   /** The end of standard error. */
   log: Buffer = Buffer.alloc(0);
   /** Gets the standard error of the running task. */
@@ -25,21 +28,23 @@ export class Streams {
   /** The container's ends, until {@link handOver}. */
   readonly descriptors: readonly [number, number, number];
   readonly #logFile: LogFile;
-  readonly #chunks: Buffer[] = [];
   readonly #readers: Socket[] = [];
   readonly #closed: Promise<unknown>[] = [];
   readonly #drains: (() => void)[] = [];
-  #maxOutputBytes: number;
+  readonly #spoolPath: string;
   #error: Error | undefined;
 
-  private constructor(folder: string, maxOutputBytes: number) {
-    this.#maxOutputBytes = maxOutputBytes;
+  private constructor(folder: string, limits: OutputLimits) {
+    this.#spoolPath = join(folder, "spool");
+    this.stdout = new OutputSpool(this.#spoolPath, limits);
     this.#logFile = new LogFile(join(folder, "tmp"), (bytes, skipped) => this.#addToLog(bytes, skipped));
     const stdin = openSync(join(folder, "stdin"), "r");
     const stdout = this.#pipe(join(folder, "stdout"), (chunk) => {
-      const room = this.#maxOutputBytes - this.outputBytes;
-      if (room > 0) this.#chunks.push(chunk.subarray(0, room));
-      this.outputBytes += chunk.length;
+      try {
+        this.stdout.write(chunk);
+      } catch (error) {
+        this.#error = error as Error;
+      }
     });
     const stderr = this.#pipe(join(folder, "stderr"), (chunk) => {
       this.#logFile.read({ ifComplete: true });
@@ -49,12 +54,12 @@ export class Streams {
     this.descriptors = [stdin, stdout, stderr];
   }
 
-  static async create(folder: string, stdin: Uint8Array, maxOutputBytes: number): Promise<Streams> {
+  static async create(folder: string, stdin: Uint8Array | string, limits: OutputLimits): Promise<Streams> {
     await Promise.all([
-      writeFile(join(folder, "stdin"), stdin, { mode: 0o444 }),
+      writeStdin(join(folder, "stdin"), stdin),
       execute("mkfifo", ["-m", "622", "stdout", "stderr"], { cwd: folder }),
     ]);
-    const streams = new Streams(folder, maxOutputBytes);
+    const streams = new Streams(folder, limits);
     await rm(join(folder, "stdin"));
     return streams;
   }
@@ -94,33 +99,34 @@ export class Streams {
     for (const descriptor of this.descriptors) closeSync(descriptor);
   }
 
-  /** Standard output up to the limit, once every writer has closed both outputs. */
-  async finish(): Promise<Buffer> {
+  /** Standard output, once every writer has closed both outputs. */
+  async finish(): Promise<OutputSpool> {
     await Promise.all(this.#closed);
     return this.drain();
   }
 
-  /** Standard output up to the limit, with all that has been written so far. */
-  drain(): Buffer {
+  /** Ends standard output with all that has been written so far. */
+  drain(): OutputSpool {
     for (const drain of this.#drains) drain();
     this.#logFile.read();
     if (this.#error !== undefined) throw this.#error;
-    return Buffer.concat(this.#chunks);
+    this.stdout.close();
+    return this.stdout;
   }
 
   /** Discards what has been written so far. */
-  reset(maxOutputBytes: number, onLog?: LogSink): void {
+  reset(limits: OutputLimits, onLog?: LogSink): void {
     this.onLog = undefined;
     for (const drain of this.#drains) drain();
     this.#logFile.remove();
     this.onLog = onLog;
-    this.#maxOutputBytes = maxOutputBytes;
-    this.#chunks.length = 0;
-    this.outputBytes = 0;
+    this.stdout.remove();
+    this.stdout = new OutputSpool(this.#spoolPath, limits);
     this.log = Buffer.alloc(0);
   }
 
   destroy(): void {
     for (const reader of this.#readers) reader.destroy();
+    this.stdout.close();
   }
 }

@@ -1,9 +1,10 @@
 // How a running container gets further tasks: docs/design/containers.md, "Reuse".
 import { constants, openSync } from "node:fs";
-import { chmod, mkdir, rm, writeFile } from "node:fs/promises";
+import { chmod, mkdir, rm } from "node:fs/promises";
 import { Socket } from "node:net";
 import { join } from "node:path";
 import { execute } from "./host.ts";
+import { writeStdin } from "./input-folder.ts";
 
 /** An image that sets this variable can use the channel. With the value `process`, tasks leave state behind. */
 export const REUSE_VARIABLE = "CONUN_REUSE";
@@ -43,12 +44,13 @@ export class TaskChannel {
     return this.#requests.writableLength > 0;
   }
 
-  async send(request: TaskRequest, stdin: Uint8Array): Promise<void> {
-    const file = join(this.folder, "stdin");
-    await rm(file, { force: true });
-    await writeFile(file, stdin);
-    await chmod(file, 0o444);
+  async send(request: TaskRequest, stdin: Uint8Array | string): Promise<void> {
+    await writeStdin(join(this.folder, "stdin"), stdin);
     this.#requests.write(`${JSON.stringify(request)}\n`);
+  }
+
+  async forgetTask(): Promise<void> {
+    await rm(join(this.folder, "stdin"), { force: true });
   }
 
   /** The exit code of the running task. It never comes if the container ends with the task. */

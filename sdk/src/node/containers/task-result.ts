@@ -1,3 +1,6 @@
+import { archiveBytes } from "../../files/archive.ts";
+import { bytesIn } from "../../files/file-list.ts";
+import { STORED_OUTPUT_CODE } from "../../files/stored-output.ts";
 import { CONTAINER_STEPS_PER_SECOND } from "../../runtimes/container-program.ts";
 import {
   CONTAINER_LIMITS,
@@ -9,23 +12,27 @@ import {
 import type { Executed, Execution } from "../../runtimes/runtime.ts";
 import type { Finished } from "./container.ts";
 import type { Ending } from "./ending.ts";
-import { appendFolder, type OutFolder } from "./out-archive.ts";
+import { appendFolder, listOutFolder } from "./out-folder.ts";
 import type { ContainerLimits } from "./run-arguments.ts";
+import type { TransferringTask } from "./task-transfers.ts";
+import { misnamedIn, storeOutput } from "./task-transfers.ts";
 
 /** So much of a failed task's log is returned even if its output must be cut for it. */
 const RESERVED_LOG_BYTES = 4096;
 
+const TOO_MANY_FILES = "/out has more than 65,535 entries, or their list exceeds 10 MiB. Pack them into an archive.";
+
 type Completed = Finished & { readonly ending: Exclude<Ending, { kind: "interrupted" }> };
 
 /** The result of a task that has ended, with its files, and with its log if it failed. */
-export async function taskResult(run: Completed, limits: ContainerLimits, task: Execution): Promise<Executed> {
+export async function taskResult(run: Completed, limits: ContainerLimits, task: TransferringTask): Promise<Executed> {
   const maxSteps = task.limits.steps;
   const { ending, stdout, seconds, out } = run;
   const isAtLimit = ending.kind === "exceeded" && ending.limit === "memory";
   const peakMemoryBytes = isAtLimit ? limits.memoryBytes : run.peakMemoryBytes;
-  let files: OutFolder | undefined;
-  if (ending.kind === "exited")
-    files = out === undefined ? { output: stdout } : await appendFolder(stdout, out, limits.outputBytes);
+  const folder = ending.kind === "exited" && out !== undefined ? await listOutFolder(out) : { entries: [] };
+  const fits = folder !== undefined && stdout.bytes + archiveBytes(folder.entries) <= limits.outputBytes;
+  const output = fits ? await appendFolder(stdout.start, folder) : undefined;
   const measured = BigInt(Math.max(1, Math.round(seconds * CONTAINER_STEPS_PER_SECOND)));
   const steps = measured < maxSteps ? measured : maxSteps;
   const failed = (kind: Executed["kind"], code: number, note?: string): Executed => {
@@ -35,21 +42,40 @@ export async function taskResult(run: Completed, limits: ContainerLimits, task: 
     const log = Buffer.concat([run.log, added]);
     const room = Math.max(0, limits.outputBytes - LOG_TRAILER_BYTES - Math.min(log.length, RESERVED_LOG_BYTES));
     // An archive that is cut cannot be read, so it is dropped whole.
-    const kept = files !== undefined && files.output.length <= room ? files.output : stdout.subarray(0, room);
+    const kept = output !== undefined && output.length <= room ? output : stdout.start.subarray(0, room);
     return { kind, code, output: withLog(kept, log, limits.outputBytes), steps, log, seconds, peakMemoryBytes };
   };
-  if (ending.kind === "exceeded" || files === undefined) {
-    const limit = ending.kind === "exceeded" ? ending.limit : "output";
+  const exceeded = (limit: ContainerLimit): Executed => {
     const { code } = CONTAINER_LIMITS[limit];
     return failed("trapped", code, exceededLimit({ kind: "trapped", code }, describe(limit, limits)));
-  }
-  if (files.omitted !== undefined) {
-    const name = JSON.stringify(`/out/${files.omitted.slice(0, 200)}`);
-    const note = `${name} cannot be returned: it is a link or a special file, or its path is too long.`;
+  };
+  const unreturnable = (path: string, why: string): string =>
+    `${JSON.stringify(`/out/${path.slice(0, 200)}`)} cannot be returned: ${why}.`;
+
+  const { storedBytes } = limits;
+  if (ending.kind === "exceeded") return exceeded(ending.limit);
+  if (output === undefined && storedBytes === undefined) return exceeded("output");
+  if (folder === undefined) return failed("halted", ending.code || 1, TOO_MANY_FILES);
+  if (folder.omitted !== undefined) {
+    const note = unreturnable(folder.omitted, "it is a link or a special file, or its path is too long");
     return failed("halted", ending.code || 1, note);
   }
   if (ending.code !== 0) return failed("halted", ending.code);
-  return { kind: "halted", code: 0, output: files.output, steps, log: run.log, seconds, peakMemoryBytes };
+  const ended = { steps, log: run.log, seconds, peakMemoryBytes };
+  if (output !== undefined) return { kind: "halted", code: 0, output, ...ended };
+
+  // Sparse files and hard links are larger than the space that they occupy.
+  if (stdout.bytes + bytesIn(folder.entries) > (storedBytes ?? 0)) return exceeded("disk");
+  const misnamed = misnamedIn(folder);
+  if (misnamed !== undefined)
+    return failed(
+      "halted",
+      1,
+      unreturnable(misnamed, "its name is not UTF-8, or has a backslash or a control character"),
+    );
+  const list = await storeOutput(stdout, folder, task);
+  if (list.length > limits.outputBytes) return failed("halted", 1, TOO_MANY_FILES);
+  return { kind: "trapped", code: STORED_OUTPUT_CODE, output: list, ...ended };
 }
 
 /** The result of a task that cannot be started on any machine. Shells use the same exit code. */

@@ -1,4 +1,6 @@
 import { parseInputRegion, toHex, WASM_PAGE_BYTES } from "@conun/vm";
+import { type FileList, inputFilesOf } from "../../files/file-list.ts";
+import { OPEN_OUTPUT_LIMIT } from "../../files/stored-output.ts";
 import { CONTAINER_STEPS_PER_SECOND, type ContainerProgram } from "../../runtimes/container-program.ts";
 import type { Execution } from "../../runtimes/runtime.ts";
 import { DEFAULT_PATH } from "../images/image.ts";
@@ -18,12 +20,17 @@ const THREAD_VARIABLES = ["OMP", "MKL", "OPENBLAS", "NUMEXPR", "NUMBA", "RAYON"]
 export const commandOf = ({ command }: ContainerProgram, { settings }: HeldImage): readonly string[] =>
   command.length > 0 ? command : [...(settings.Entrypoint ?? []), ...(settings.Cmd ?? [])];
 
+export interface TaskSpec extends Omit<ContainerSpec, "devices"> {
+  /** The input files to fetch first. */
+  readonly files: FileList | undefined;
+}
+
 /** The container of one task. @throws Error if no machine could start it. */
 export function taskSpec(
   program: ContainerProgram,
   image: HeldImage,
-  { region, limits, onLog }: Execution,
-): Omit<ContainerSpec, "devices"> {
+  { region, limits, onLog, storeFiles }: Execution,
+): TaskSpec {
   const { stdin, args, seed } = parseInputRegion(region);
   const { threads, processes, diskBytes } = program;
   // The first argument is the program's name.
@@ -48,7 +55,9 @@ export function taskSpec(
   const [memoryBytes, outputBytes] = [limits.pages * WASM_PAGE_BYTES, Math.min(limits.outputBytes, MAX_OUTPUT_BYTES)];
   const reuse = image.settings.Env?.find((entry) => entry.startsWith(`${REUSE_VARIABLE}=`));
   const request = { args: args.slice(1), seed: toHex(seed) };
+  const storedBytes = storeFiles !== undefined && outputBytes === OPEN_OUTPUT_LIMIT ? diskBytes : undefined;
   return {
+    files: program.inputBytes === undefined ? undefined : (inputFilesOf(args) ?? { files: [], folders: [] }),
     reuse:
       reuse !== undefined && program.command.length === 0
         ? { request, keepsState: reuse.endsWith("=process") }
@@ -58,6 +67,6 @@ export function taskSpec(
     environment,
     stdin,
     onLog,
-    limits: { seconds, memoryBytes, outputBytes, diskBytes, processes, threads },
+    limits: { seconds, memoryBytes, outputBytes, storedBytes, diskBytes, processes, threads },
   };
 }

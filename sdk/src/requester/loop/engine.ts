@@ -1,6 +1,8 @@
+import { mapAtOnce } from "../../concurrent.ts";
 import type { Storages } from "../../storage/storages.ts";
 import { billOf, settleChildren, withChecks } from "../children/bill.ts";
 import { checkingJobsOf } from "../children/find.ts";
+import { loadOutput } from "../pools/stored-results.ts";
 import { runEnded } from "../results/long-results.ts";
 import type { ReaderParts } from "../results/reader.ts";
 import { ResultReader } from "../results/reader.ts";
@@ -47,8 +49,14 @@ export class JobEngine {
     return onlyReads ? verifier.results(options, false) : this.#run.results(verifier, options, check);
   }
 
-  async resultsOf(batch: bigint, signal: AbortSignal | undefined): Promise<readonly TaskResult[] | undefined> {
-    return (await this.#verifier(signal)).resultsOf(batch, signal);
+  async resultsOf(
+    batch: bigint,
+    { signal, stream }: Pick<ResultsOptions, "signal" | "stream">,
+  ): Promise<readonly TaskResult[] | undefined> {
+    const results = await (await this.#verifier(signal)).resultsOf(batch, signal);
+    return stream || !results?.some(({ stored }) => stored)
+      ? results
+      : mapAtOnce(1, results, (one) => loadOutput(one, signal));
   }
 
   /** Without `checks`, the caller runs the loop: `runJob`, or the job that this one is a child of. */

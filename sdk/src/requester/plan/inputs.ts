@@ -1,5 +1,6 @@
 import type { TaskInput as Task } from "@conun/vm";
 import { failure } from "../../errors/failure.ts";
+import { bytesIn, filesOf, inputFilesOf } from "../../files/file-list.ts";
 import type { Hex } from "../../protocol/primitives.ts";
 import type { PublishedTask } from "../../storage/publish/regions.ts";
 import { deriveSeed } from "../../storage/publish/seeds.ts";
@@ -21,6 +22,21 @@ export type TaskInput =
       readonly seed?: Hex | Uint8Array | undefined;
     };
 
+/** A container task that gets files or folders of this machine, of any size. */
+export type FileTask = Exclude<TaskInput, Stdin> & {
+  /** Local paths, by the name under which the task finds them in /in. */
+  readonly files?: Readonly<Record<string, string>> | undefined;
+  /** In place of `stdin`: the path of a local file. */
+  readonly stdinFile?: string | undefined;
+};
+
+export const namesLocalFiles = (
+  input: TaskInput | FileTask,
+): input is FileTask & ({ files: object } | { stdinFile: string }) =>
+  ((input as FileTask).files ?? (input as FileTask).stdinFile) !== undefined;
+
+export const argsOf = (input: TaskInput): readonly string[] => (isStdin(input) ? [] : (input.args ?? []));
+
 /** The inputs of a job's tasks; large jobs come as a generator and are never held in memory as a whole. */
 export type TaskInputs = Iterable<TaskInput> | AsyncIterable<TaskInput>;
 
@@ -33,6 +49,11 @@ const NOTHING = new Uint8Array(0);
  * @param program What a task without arguments has as its first one; left as it is if there is none.
  */
 export function toTask(input: TaskInput, program?: string): PublishedTask {
+  if (namesLocalFiles(input)) {
+    throw failure("ARGUMENT_INVALID", "inputs: a task names local files, which are not read here.", {
+      hint: "Give the tasks as an array to `map` of @conun/sdk/node.",
+    });
+  }
   const { stdin = NOTHING, args = [], seed } = isStdin(input) ? { stdin: input } : input;
   const named = args.length === 0 && program !== undefined ? [program] : args;
   const rest = { ...(named.length === 0 ? {} : { args: named }), ...(seed === undefined ? {} : { seed }) };
@@ -144,11 +165,12 @@ export async function peekInputs(
   };
 }
 
-/** Bytes of an input and its arguments; of text, its characters. */
+/** Bytes of an input, its arguments and its files; of text, its characters. */
 function sizeOf(input: TaskInput): number {
   const { stdin = NOTHING, args = [] } = isStdin(input) ? { stdin: input } : input;
   const size = typeof stdin === "string" || stdin instanceof Uint8Array ? stdin.length : stdin.size;
-  return args.reduce((sum, { length }) => sum + length, size);
+  const list = inputFilesOf(args);
+  return args.reduce((sum, { length }) => sum + length, size + (list === undefined ? 0 : bytesIn(filesOf(list))));
 }
 
 function* restSync(

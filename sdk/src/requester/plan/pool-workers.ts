@@ -27,9 +27,15 @@ export interface Fitness {
 export const size = (bytes: number): string =>
   bytes < 2 ** 30 ? `${Math.ceil(bytes / 2 ** 20)} MiB` : `${Number((bytes / 2 ** 30).toFixed(1))} GiB`;
 
+function inputObstacle(bytes: number, { inputs }: ContainerCapacity): string | false {
+  if (inputs === undefined) return "an older release, which takes no input files";
+  return inputs < bytes && `no room for a task's ${size(bytes)} of input files (containers.input_cache_gib)`;
+}
+
 function obstaclesOf(offer: ContainerCapacity | undefined, { traits, memoryBytes }: Needs): string[] {
   if (offer === undefined) return ["containers off"];
   const { threads, gpus, gpuMemoryBytes } = traits.resources;
+  const { diskBytes = 0, inputBytes } = traits;
   const fitting = offer.gpus.filter(({ memory }) => memory >= gpuMemoryBytes).length;
   const cards = gpus === 1 ? "no GPU" : `fewer than ${gpus} GPUs`;
   return [
@@ -37,6 +43,9 @@ function obstaclesOf(offer: ContainerCapacity | undefined, { traits, memoryBytes
     offer.threads < threads && `fewer than ${threads} threads`,
     offer.memory < memoryBytes && `less than ${size(memoryBytes)} of memory`,
     fitting < gpus && (offer.gpus.length < gpus ? cards : `${cards} of ${size(gpuMemoryBytes)}`),
+    (offer.disk ?? diskBytes) < diskBytes &&
+      `less than ${size(diskBytes)} of disk for a task (containers.max_disk_gib)`,
+    inputBytes !== undefined && inputObstacle(inputBytes, offer),
     cudaObstacle(traits.cuda, offer.nvidia),
   ].filter((reason) => typeof reason === "string");
 }

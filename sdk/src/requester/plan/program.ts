@@ -1,6 +1,7 @@
 import { type PinnedProgram, ProgramRefused } from "@conun/vm";
 import { fetchWithCredentials, withoutCredentials } from "../../credentials.ts";
 import { failure } from "../../errors/failure.ts";
+import type { StoredFile } from "../../files/stored-file.ts";
 import { pinAnew } from "../../pinning.ts";
 import type { ProgramId } from "../../protocol/primitives.ts";
 import { describeProgram, type ProgramDescription } from "../../runtimes/describe.ts";
@@ -29,6 +30,8 @@ export interface LoadedProgram extends ProgramDescription, Pick<NamedProgram, "p
   /** Only a deterministic program has one; reading it of another throws. */
   readonly pinned: PinnedProgram;
   readonly id: ProgramId;
+  /** Set if tasks have input files on this machine: uploads those that a job needs. */
+  readonly uploadFiles?: (storage: Storage, files: readonly StoredFile[], signal?: AbortSignal) => Promise<void>;
   /** What it finds as its first argument where a task has none: the name of its file. */
   readonly name: string;
 }

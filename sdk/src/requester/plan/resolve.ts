@@ -1,5 +1,6 @@
 import { WASM_PAGE_BYTES } from "@conun/vm";
 import type { Client } from "../../client/client.ts";
+import { OPEN_OUTPUT_LIMIT } from "../../files/stored-output.ts";
 import { networkPoolOf } from "../../pools/read.ts";
 import { address } from "../../protocol/primitives.ts";
 import type { ProgramTraits } from "../../runtimes/runtime.ts";
@@ -44,13 +45,14 @@ export async function resolveOptions(
   if (reference === undefined) return { options: { ...given, ...patient }, chain };
   const { id: pool } = await intendedPool(client, reference, signal);
   const memoryBytes = given.limits?.memoryBytes ?? (traits.platform === undefined ? undefined : NATIVE_MEMORY_BYTES);
+  const outputBytes = given.limits?.outputBytes ?? (container ? OPEN_OUTPUT_LIMIT : undefined);
   const options = {
     ...given,
     ...patient,
     ...(trust && { ...trust, bond: given.bond ?? leastBond(chain) }),
     pool,
     exclude: given.exclude?.map((owner) => address(owner, "exclude")),
-    limits: { ...given.limits, memoryBytes },
+    limits: { ...given.limits, memoryBytes, outputBytes },
   };
   const needs = {
     pool,

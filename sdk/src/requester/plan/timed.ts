@@ -5,8 +5,9 @@ import type { JobSpec } from "../../protocol/market.ts";
 import { REFERENCE_PRICE } from "../../protocol/network-prices.ts";
 import { PROVABLE_STEPS } from "../../protocol/slots.ts";
 import { batchCount } from "../../protocol/spec.ts";
+import { DEFAULT_DISK_BYTES } from "../../runtimes/container-program.ts";
 import { timedStepPrice } from "../../runtimes/price.ts";
-import type { Resources } from "../../runtimes/runtime.ts";
+import type { ProgramTraits, Resources } from "../../runtimes/runtime.ts";
 import type { Measurement } from "../local/measure.ts";
 import type { EstimateOptions } from "../options.ts";
 import { LEAST_BATCHES, LEAST_WORKERS } from "./batching.ts";
@@ -27,7 +28,11 @@ const BATCH_OUTPUT_BYTES = 64 * 2 ** 20;
 /** Workers claim a batch only if its time limits, one after another, fit into the deadline with this much room. */
 const DEADLINE = { factor: 1.5, seconds: 300 } as const;
 
-interface TimedProgram {
+/** The deadline has room to move a task's files at this many bytes a second: many workers may share one link. */
+const TRANSFER_RATE = 2 * 2 ** 20;
+const MOST_TRANSFER_SECONDS = 86_400;
+
+interface TimedProgram extends Pick<ProgramTraits, "diskBytes" | "inputBytes"> {
   readonly stepsPerSecond: number;
   readonly resources: Resources;
 }
@@ -40,7 +45,7 @@ export const tasksAtLimit = (taskCount: number): bigint => BigInt(Math.min(taskC
 /** The options with price, time limit, batch size, deadline and bond filled in. @throws ConunError `ARGUMENT_INVALID` */
 export function timedOptions(
   options: EstimateOptions,
-  { stepsPerSecond, resources }: TimedProgram,
+  { stepsPerSecond, resources, diskBytes = 0, inputBytes = 0 }: TimedProgram,
   work: Pick<WorkView, "taskCount" | "measured">,
   chain: ChainView,
 ): EstimateOptions {
@@ -54,9 +59,11 @@ export function timedOptions(
   const seconds = Number(steps) / stepsPerSecond;
   const held =
     available === undefined ? undefined : available / max(1n, BATCHES_AT_ONCE.proofs * worstCaseOf(1n, steps, cost));
-  const batchSize = options.batchSize ?? planBatchSize(work, stepsPerSecond, seconds, chain, held);
+  const transferSeconds = (inputBytes + Math.max(0, diskBytes - DEFAULT_DISK_BYTES)) / TRANSFER_RATE;
+  const batchSize = options.batchSize ?? planBatchSize(work, stepsPerSecond, seconds + transferSeconds, chain, held);
   const deadline = Math.ceil(DEADLINE.factor * batchSize * seconds) + DEADLINE.seconds;
-  const { execute = deadline } = options.timeouts ?? {};
+  const transfers = Math.min(MOST_TRANSFER_SECONDS, Math.ceil(batchSize * transferSeconds));
+  const { execute = deadline + transfers } = options.timeouts ?? {};
   if (execute < deadline) {
     const batch = `batches of ${batchSize} with a time limit of ${seconds} s a task`;
     throw failure("ARGUMENT_INVALID", `timeouts.execute: workers need ${deadline} s for ${batch}, not ${execute} s.`, {

@@ -93,10 +93,10 @@ export async function planWork(
 /** The pure part of {@link planWork}. */
 export function planWithCost(options: EstimateOptions, exact: Work, chain: ChainView, identity: Identity): Plan {
   const work = { ...exact, measured: billedMeasurement(options, exact.measured) };
-  const { stepsPerSecond, resources } = work.traits;
+  const { stepsPerSecond } = work.traits;
   const { funds } = chain;
   if (stepsPerSecond !== undefined) {
-    const plan = planJob(timedOptions(options, { stepsPerSecond, resources }, work, chain), work, chain, identity);
+    const plan = planJob(timedOptions(options, { ...work.traits, stepsPerSecond }, work, chain), work, chain, identity);
     const cost = timedCost(plan, estimateCost(plan, work.measured, chain.terms), work.measured, funds);
     return { spec: { ...plan, budget: options.budget ?? cost.suggestedBudget }, cost };
   }

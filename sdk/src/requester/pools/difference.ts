@@ -1,12 +1,13 @@
 import { plainLine } from "../../logs/lines.ts";
 import type { TaskResult } from "../track/outputs.ts";
-import { differencesOf, hasFailed, STDOUT } from "../verify/compare.ts";
+import { hasFailed, STDOUT } from "../verify/compare.ts";
+import { resultDifferences } from "../verify/compare-stored.ts";
 import type { Comparison } from "./record.ts";
 
 const NAMED = 3;
 const MAX_NAME = 120;
 
-type Compared = Pick<TaskResult, "index" | "kind" | "code" | "trap" | "output">;
+type Compared = Pick<TaskResult, "index" | "kind" | "code" | "trap" | "output" | "stored">;
 
 /** Where two runs of a task differ. */
 export interface Difference {
@@ -23,16 +24,19 @@ const nameOf = (path: string): string =>
   path === STDOUT ? "standard output" : JSON.stringify(`/out/${plainLine(path.slice(0, MAX_NAME))}`);
 
 /** With a custom comparison, it names what is not byte for byte the same. */
-export function differenceOf(
+export async function differenceOf(
   [a, b]: readonly [Compared, Compared],
   comparison: Comparison,
   ignored: string,
-): Difference | undefined {
+  signal?: AbortSignal,
+): Promise<Difference | undefined> {
   if ((hasFailed(a) || hasFailed(b)) && endingOf(a) !== endingOf(b)) {
     const text = `One run of task ${a.index} ended with ${endingOf(a)}, and another with ${endingOf(b)}.`;
     return { text, isInFiles: false };
   }
-  const paths = [...differencesOf(a.output, b.output, comparison === "custom" ? 0 : comparison, ignored)];
+  const paths: string[] = [];
+  const tolerance = comparison === "custom" ? 0 : comparison;
+  for await (const path of resultDifferences(a, b, tolerance, ignored, signal)) paths.push(path);
   if (paths.length === 0) return undefined;
   const more = paths.length > NAMED ? ` and ${paths.length - NAMED} more` : "";
   return {

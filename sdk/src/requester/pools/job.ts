@@ -1,5 +1,6 @@
 import type { PostedJob } from "../../client/events/jobs.ts";
 import type { DisputeSource } from "../../dispute/source.ts";
+import type { FileSource } from "../../files/stored-file.ts";
 import type { Executable } from "../../runtimes/runtime.ts";
 import type { TaskResult } from "../track/outputs.ts";
 import type { JobView } from "../types/job-view.ts";
@@ -9,6 +10,8 @@ import type { ResultsOptions } from "../types/results-options.ts";
 export interface PoolJob {
   readonly job: JobView;
   readonly source: DisputeSource;
+  /** Where the files of large outputs are. */
+  readonly files: FileSource;
   readonly open: (posted: PostedJob) => JobView;
   /** The results of this job's batch or of a related job's, as their member has published them. */
   readonly published: (

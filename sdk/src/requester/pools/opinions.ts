@@ -13,8 +13,8 @@ import { offlineAmong } from "../track/liveness.ts";
 import { taskResults } from "../track/outputs.ts";
 import type { CheckOptions, PostedCheck } from "../verify/options.ts";
 import type { CheckJob, CheckJobs } from "./check-jobs.ts";
+import { withDetails } from "./details.ts";
 import type { PoolJob } from "./job.ts";
-import { withFailureDetails } from "./logs.ts";
 import { type Comparison, inParts } from "./record.ts";
 import { type Author, HERE, type Runs } from "./runs.ts";
 import type { Obstacle } from "./verdict.ts";
@@ -177,7 +177,7 @@ export class Opinions {
           root: ZERO_HASH as ResultRoot,
           final: true,
         };
-        const [result] = taskResults(place, [ended]).map((one) => withFailureDetails(one, executable.traits));
+        const [result] = taskResults(place, [ended]).map((one) => withDetails(one, executable.traits, pool.files));
         runs.add(index, { author: HERE, source: "here", result: async () => result });
         this.ranHere++;
       }

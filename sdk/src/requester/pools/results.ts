@@ -1,7 +1,8 @@
 /** The checked results of a job that rests on trust in a pool. Loaded on demand. */
 import { failure } from "../../errors/failure.ts";
+import { OPEN_OUTPUT_LIMIT } from "../../files/stored-output.ts";
 import { getPoolMembers } from "../../pools/read.ts";
-import { isPrivate, UNDECRYPTABLE } from "../../private/spec.ts";
+import { isPrivate, taskLimitsOf, UNDECRYPTABLE } from "../../private/spec.ts";
 import { decodeExtension } from "../../protocol/extension.ts";
 import { type Address, address, type ResultRoot, sameAddress, ZERO_HASH } from "../../protocol/primitives.ts";
 import { batchOf } from "../../protocol/spec.ts";
@@ -11,18 +12,19 @@ import { connections } from "../children/connection.ts";
 import { isCutOff } from "../local/short-run.ts";
 import type { TaskResult } from "../track/outputs.ts";
 import type { ResultsOptions } from "../types/results-options.ts";
-import { areIdentical, DEFAULT_TOLERANCE, hasFailed, outputsAgree, requireComparison } from "../verify/compare.ts";
+import { areIdentical, DEFAULT_TOLERANCE, hasFailed, requireComparison } from "../verify/compare.ts";
+import { resultDifferences } from "../verify/compare-stored.ts";
 import type { CheckOptions, CheckProgress, PoolVerdict } from "../verify/options.ts";
 import { CHECKED_SHARE } from "../verify/sampling.ts";
 import type { Coverage } from "./backup-plan.ts";
 import { Backups } from "./backups.ts";
 import { CheckJobs } from "./check-jobs.ts";
 import { backedUpBatch, coveredResults } from "./covered-results.ts";
+import { withDetails } from "./details.ts";
 import { differenceOf } from "./difference.ts";
 import { ableWorkersFor, fitnessFor } from "./fitness.ts";
 import { Inquiry } from "./inquiry.ts";
 import type { PoolJob } from "./job.ts";
-import { withFailureDetails } from "./logs.ts";
 import { Opinions } from "./opinions.ts";
 import { OUTPUTS_SECONDS, Runs } from "./runs.ts";
 import { type Findings, type Obstacle, verdictOf } from "./verdict.ts";
@@ -81,7 +83,7 @@ class PoolChecks {
     requireComparison(options);
     const traits = await pool.job.traits({ signal });
     const published: PoolJob["published"] = async (...asked) =>
-      (await pool.published(...asked))?.map((result) => withFailureDetails(result, traits));
+      (await pool.published(...asked))?.map((result) => withDetails(result, traits, pool.files));
     const checks = new PoolChecks({ ...pool, published }, traits, options, signal);
     if (!traits.isDeterministic) await checks.#jobs.findTrials();
     await checks.#jobs.findChecks();
@@ -99,7 +101,7 @@ class PoolChecks {
   }
 
   /** A result as its member has published it, with the details of a failure. */
-  readonly detailed = (result: TaskResult): TaskResult => withFailureDetails(result, this.#traits);
+  readonly detailed = (result: TaskResult): TaskResult => withDetails(result, this.#traits, this.#pool.files);
 
   /** Whether any check is expected. */
   async willCheck(): Promise<boolean> {
@@ -132,7 +134,8 @@ class PoolChecks {
     const compare =
       comparison === "custom"
         ? options.compare
-        : (a: TaskResult, b: TaskResult) => outputsAgree(a.output, b.output, comparison, ignored);
+        : async (a: TaskResult, b: TaskResult) =>
+            (await resultDifferences(a, b, comparison, ignored, signal).next()).done === true;
     const agree = isDeterministic
       ? areIdentical
       : compare &&
@@ -161,7 +164,8 @@ class PoolChecks {
     });
     for (const check of jobs.all.filter(({ purpose }) => purpose !== "backup")) await opinions.collect(check);
     const share = isAlone ? 0 : this.#share;
-    const inquiry = new Inquiry({ runs, opinions, agree, share, stepsPerSecond });
+    const storesOutputs = Number(taskLimitsOf(job.spec).outputBytes) === OPEN_OUTPUT_LIMIT;
+    const inquiry = new Inquiry({ runs, opinions, agree, share, stepsPerSecond, storesOutputs });
     await inquiry.run().finally(() => opinions.close());
 
     const contributions = await inquiry.contributions();
@@ -183,7 +187,9 @@ class PoolChecks {
       violations: runs.violations,
       jobId: job.id,
       ignored,
-      difference: inquiry.disagreement && differenceOf(inquiry.disagreement, isDeterministic ? 0 : comparison, ignored),
+      difference:
+        inquiry.disagreement &&
+        (await differenceOf(inquiry.disagreement, isDeterministic ? 0 : comparison, ignored, signal)),
       obstacle: obstacles.find(([, holds]) => holds)?.[0] ?? opinions.obstacle ?? "unanswered",
       unchecked: unchecked.map(([member]) => member),
       slow: unchecked.map(([member]) => member).filter((member) => inquiry.slow.has(member)),

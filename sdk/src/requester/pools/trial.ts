@@ -156,7 +156,7 @@ export class PoolTrial {
       throw await job.unsolved(missing, { signal });
     }
     const results: TaskResult[] = [];
-    const revealed = job.results({ final: false, untilRevealed: true, check: false, signal });
+    const revealed = job.results({ final: false, untilRevealed: true, check: false, stream: true, signal });
     for await (const result of authors.length === 0 ? [] : revealed) {
       // The reader would wait for offline workers.
       if (results.push(result) === authors.length) break;
@@ -181,7 +181,8 @@ export class PoolTrial {
   #measurementOf(results: readonly TaskResult[], isFailure: (result: TaskResult) => boolean): Measurement {
     const log = (result: TaskResult): Uint8Array => result.log ?? new Uint8Array(0);
     const ended = results.filter((result) => isFailure(result) || !isOutOfTime(result));
-    for (const result of ended) this.#options.onTried?.(result.index, { ...result, log: log(result) });
+    const delivered = ended.filter(({ stored }) => stored === undefined);
+    for (const result of delivered) this.#options.onTried?.(result.index, { ...result, log: log(result) });
     // A task that fails at once says nothing about the time of the others.
     const steps = results.filter((result) => !isFailure(result)).map((result) => result.steps);
     const meanSteps = sum(steps) / BigInt(steps.length);
@@ -194,7 +195,7 @@ export class PoolTrial {
       failures: results
         .filter(isFailure)
         .map((one) => ({ task: one.index, kind: one.kind, code: one.code, trap: one.trap, log: log(one) })),
-      results: ended.map(({ index, kind, code, steps, output }) => ({ task: index, kind, code, steps, output })),
+      results: delivered.map(({ index, kind, code, steps, output }) => ({ task: index, kind, code, steps, output })),
     };
   }
 }

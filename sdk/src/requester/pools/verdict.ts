@@ -99,7 +99,7 @@ export function verdictOf(findings: Findings, nameOf: NameOf): PoolVerdict {
     doubt !== undefined && difference?.isInFiles === true && ignoreAdvice(findings.jobId),
     ...slow.map(
       (owner) =>
-        `Member ${nameOf(owner)} exceeded the time limit in all its tasks, although another member finished one of them, so its results are unchecked.`,
+        `Member ${nameOf(owner)} exceeded the time limit or its output limit in all its tasks, although another member finished one of them, so its results are unchecked.`,
     ),
     doubt === undefined &&
       skipped.length > 0 &&

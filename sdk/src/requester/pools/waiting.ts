@@ -9,6 +9,7 @@ import { stateOf } from "../../status/machines.ts";
 import { type Names, readNames } from "../../status/names.ts";
 import { postingsIn } from "../../status/postings.ts";
 import { describeReason } from "../../status/reasons.ts";
+import { reportedId } from "../../status/report.ts";
 import { hearWorkers, Roster } from "../../status/roster.ts";
 import { SaltLinks } from "../../status/salt-links.ts";
 import { stallWarning } from "../../status/stall.ts";
@@ -22,6 +23,9 @@ import type { JobView } from "../types/job-view.ts";
 
 /** The newest checks, backups, reposts and segments of a job that are looked at. */
 const MAX_CHILDREN = 4;
+
+/** How often the reports of workers that hold tasks are read. */
+const STORAGE_POLL_MS = 10_000;
 
 interface Listeners {
   /** Why none of the job's tasks runs, whenever that changes; undefined once one does. */
@@ -46,6 +50,7 @@ export class WaitingWatch {
   #queuedId: JobId | undefined;
   #line: string | undefined;
   #stall: { readonly causes: string; readonly since: number; isReported: boolean } | undefined;
+  #storage = { askedAt: performance.now(), isFull: false };
   #timer: NodeJS.Timeout | undefined;
 
   constructor(job: Pick<JobView, "client" | "hint">, listeners: Listeners) {
@@ -104,6 +109,7 @@ export class WaitingWatch {
     const own = this.#state as JobState;
     if (this.#names?.directory === undefined) this.#names = await readNames(this.#client, signal);
     if (decodeExtension(own.spec).pool === 0 && this.#names.directory?.closed !== true) return;
+    await this.#warnOfFullStorage(own, this.#names);
     const queued = await this.#findQueued(own);
     const reasons = queued === undefined ? [] : await this.#reasonsOf(queued);
     signal.throwIfAborted();
@@ -116,6 +122,26 @@ export class WaitingWatch {
     const warning = stallWarning(queued, reasons, (performance.now() - this.#stall.since) / 1000, this.#names);
     this.#stall.isReported = warning !== undefined;
     if (warning !== undefined) this.#listeners.onWarning(warning);
+  }
+
+  async #warnOfFullStorage(own: JobState, names: Names): Promise<void> {
+    if (performance.now() - this.#storage.askedAt < STORAGE_POLL_MS || decodeExtension(own.spec).pool === 0) return;
+    const ids = [own.jobId, ...this.#children.keys()].map(reportedId);
+    const isFull = (await this.#hear(own, names)).some(({ report }) =>
+      report?.jobs.some(({ id, refusal }) => refusal === "storage-full" && ids.includes(id)),
+    );
+    if (isFull && !this.#storage.isFull) {
+      this.#listeners.onWarning(
+        "Storage is full, so finished outputs wait on their machines. The job continues once there is room: free some with `conun job storage`, or ask the administrator.",
+      );
+    }
+    this.#storage = { askedAt: performance.now(), isFull };
+  }
+
+  async #hear({ spec, hint }: JobState, names: Names): ReturnType<typeof hearWorkers> {
+    const { signal } = this.#over;
+    const known = await this.#roster.workersOf(decodeExtension(spec).pool, names, signal);
+    return hearWorkers(known, names, parseManifestUri(hint).providers, signal);
   }
 
   /** The job or child whose tasks wait while none of them is claimed. */
@@ -153,8 +179,7 @@ export class WaitingWatch {
     const { signal } = this.#over;
     const names = await readNames(this.#client, signal);
     if (names.withStop(state).closed) return [];
-    const known = await this.#roster.workersOf(decodeExtension(state.spec).pool, names, signal);
-    const workers = await hearWorkers(known, names, parseManifestUri(state.hint).providers, signal);
+    const workers = await this.#hear(state, names);
     if (workers.some((worker) => stateOf(worker) === "busy" && reportedTasks(worker, state.jobId) > 0)) return [];
     return readWaitingReasons(this.#client, state, { workers, names }, signal);
   }

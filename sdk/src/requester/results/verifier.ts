@@ -4,8 +4,9 @@ import { loadHere } from "../local/runtime.ts";
 import { taskContinues } from "../plan/segment-errors.ts";
 import type { PoolJob } from "../pools/job.ts";
 import { poolBatch, poolResults } from "../pools/results.ts";
+import { loadOutput } from "../pools/stored-results.ts";
 import type { TaskResult } from "../track/outputs.ts";
-import { mayHaveSegments } from "../track/outputs.ts";
+import { mayHaveSegments, OUTPUTS_KEPT_SECONDS } from "../track/outputs.ts";
 import type { JobView } from "../types/job-view.ts";
 import type { LongRun } from "../types/long-run.ts";
 import type { ResultsOptions } from "../types/results-options.ts";
@@ -86,21 +87,27 @@ function segmentVerifier(run: LongRun, reader: ResultReader, isRequester: boolea
 
 /** Other members of the pool, or this machine, repeat a sample and outvote a dishonest member. */
 function poolVerifier({ job, data, comparing, open, readerOf }: VerifierParts, reader: ResultReader): Verifier {
+  const keeping = { jobId: job.id, hint: job.hint, until: job.spec.postingDeadline + OUTPUTS_KEPT_SECONDS };
   // Made for each use, so that the program is not kept in memory.
   const poolJob = (): PoolJob => ({
     job,
     source: data.source(),
+    files: data.inputStorages(),
     open,
     published: async (other, batch, signal) => (await readerOf(other)).batch(batch, signal),
     unchecked: (options) => reader.read({ ...options, check: false, outputs: true }),
-    load: (program, signal) => loadHere(job.client, program, { ...data.inputStorages(), signal }),
+    load: (program, signal) => loadHere(job.client, program, { ...data.inputStorages(), job: keeping, signal }),
   });
   return {
-    results({ check = {}, ...options }) {
+    async *results({ check = {}, ...options }) {
+      const load = async (result: TaskResult): Promise<TaskResult> =>
+        options.stream ? result : loadOutput(result, options.signal);
       const hasOwn = check && (check.tolerance ?? check.compare) !== undefined;
-      const { tolerance, compare } = (hasOwn ? check : comparing) ?? {};
+      const { tolerance, compare: given } = (hasOwn ? check : comparing) ?? {};
+      const compare: typeof given = given && (async (a, b, task) => given(await load(a), await load(b), task));
       const compareIgnore = (check || undefined)?.compareIgnore ?? comparing?.compareIgnore;
-      return poolResults(poolJob(), { ...options, check: check && { ...check, tolerance, compare, compareIgnore } });
+      const checking = check && { ...check, tolerance, compare, compareIgnore };
+      for await (const result of poolResults(poolJob(), { ...options, check: checking })) yield await load(result);
     },
     resultsOf: (batch, signal) => poolBatch(poolJob(), batch, signal),
   };

@@ -76,7 +76,15 @@ export class Delivery implements Collected {
       this.segments = { state, isRelayed: relayed };
       emit({ type: "segments", ...this.segments });
     };
-    const reading = { ...waiting, final: false, outputs: policy.outputs, untilRevealed, check, onSegments };
+    const reading = {
+      ...waiting,
+      final: false,
+      outputs: policy.outputs,
+      stream: policy.stream,
+      untilRevealed,
+      check,
+      onSegments,
+    };
     for await (const result of this.#job.results(reading)) {
       const { index, batch, root, repost } = result;
       if (repost !== undefined) this.reposts.add(repost);

@@ -1,3 +1,4 @@
+import { isLost, undelivered } from "../../files/stored-output.ts";
 import type { Address, JobId } from "../../protocol/primitives.ts";
 import type { Job } from "../job.ts";
 import { isCutOff } from "../local/short-run.ts";
@@ -60,7 +61,12 @@ export async function run(conun: RunConnection, original: Job, options: RunOptio
       if (isCutOff(result)) cutOff.add(index);
       else cutOff.delete(index);
       steps[index] = Number(result.steps);
-      return onEvent?.({ type: "result", result: { ...result, index }, job });
+      const taken = onEvent?.({ type: "result", result: { ...result, index }, job });
+      if (result.stored === undefined) return taken;
+      // Only the listener's download shows whether the files exist.
+      return Promise.resolve(taken).catch((error: unknown) =>
+        isLost(error) ? emit({ type: "result", result: undelivered(result) }) : Promise.reject(error),
+      );
     };
     // Only the last part is awaited to its end at first, so that no result waits for another job's challenge window.
     const own = isLast || until !== "final" ? policy : { ...policy, until: "checked" as const };

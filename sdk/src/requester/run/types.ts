@@ -47,6 +47,8 @@ export interface RunPolicy {
     | undefined;
   /** With `false`, outputs are not downloaded, as in `Job.results`. */
   readonly outputs?: boolean | undefined;
+  /** Leaves large outputs in storage, as in `Job.results`. */
+  readonly stream?: boolean | undefined;
   readonly challenge?: ChallengePolicy | false | undefined;
   /** Options for reposting tasks that run out of steps, as `withReposts` takes them. Without it, the job runs as given. */
   readonly repost?: MapOptions | undefined;

@@ -4,6 +4,7 @@ import { getGameParameters } from "../../dispute/actions/resolver.ts";
 import { ROUNDS } from "../../dispute/game/rounds.ts";
 import { lastStored } from "../../dispute/source.ts";
 import { failure } from "../../errors/failure.ts";
+import { holdFiles } from "../../files/holds.ts";
 import type { JobReader, PrivatePosting, ProgramCode } from "../../private/posting.ts";
 import { min } from "../../protocol/amounts.ts";
 import type { JobSpec } from "../../protocol/market.ts";
@@ -36,6 +37,8 @@ import { warn } from "../request/accept.ts";
 import { OUTPUTS_KEPT_SECONDS } from "../track/outputs.ts";
 import type { CheckOptions } from "../verify/options.ts";
 import { type PreparedTrial, prepareTrial } from "./early.ts";
+import type { InputsWithFiles } from "./input-files.ts";
+import { collectFiles } from "./input-files.ts";
 import { requireBalance, requirePrepaid } from "./pay.ts";
 import { beginEncryption, checkpointOf } from "./privacy.ts";
 
@@ -96,7 +99,7 @@ export async function prepareJob(
         ? undefined
         : measuringFor(client, program, options, chain, requireKey);
   try {
-    const order = { program, inputs, measuring, encryption, chain, requester, salt };
+    const order = { program, ...(await collectFiles(program, inputs)), measuring, encryption, chain, requester, salt };
     return await storeAndPlan(client, storage, order, options);
   } catch (error) {
     measuring?.stop();
@@ -104,9 +107,8 @@ export async function prepareJob(
   }
 }
 
-interface Order {
+interface Order extends InputsWithFiles {
   readonly program: LoadedProgram;
-  readonly inputs: TaskInputs;
   readonly measuring: ReturnType<typeof measuringFor> | undefined;
   readonly encryption: PrivatePosting | undefined;
   readonly chain: ChainView;
@@ -120,7 +122,7 @@ const requireFunds = (client: Client, amount: bigint, { prepaid, signal }: MapOp
 async function storeAndPlan(
   client: Client,
   storage: Storage,
-  { program: given, inputs, measuring, encryption, chain, requester, salt }: Order,
+  { program: given, inputs, files, upload, measuring, encryption, chain, requester, salt }: Order,
   options: EstimateOptions,
 ): Promise<PreparedJob> {
   const { signal, exclude = [], tolerance, compare, compareIgnore, prepaid, maxFeePerGas } = options;
@@ -148,6 +150,8 @@ async function storeAndPlan(
   const count = options.taskCount ?? (Array.isArray(inputs) ? inputs.length : first.length);
   const draft = { programId: given.id, tasksRoot: ZERO_HASH, manifestDigest: ZERO_HASH, taskCount: count, traits };
   const isPlannedFirst = mayBeTooSmall(options, { ...draft, measured: soFar }, chain, identity) && (await readAhead());
+  // A trial is paid, so it must not begin before storage has taken all files.
+  await upload(storage, signal);
   const known = isPlannedFirst ? await measureAll() : soFar;
   if (isPlannedFirst) await plan({ ...draft, taskCount: sizes().count, measured: known });
   await given.publish?.(storage, options);
@@ -200,6 +204,7 @@ async function storeAndPlan(
     const playing = await gameSeconds(client, spec, signal);
     await storage.expectOutputs(expectedOf(client, spec, manifest.cid, playing), { signal });
   }
+  if (files().length > 0) await holdFiles(client, storage, expectedOf(client, spec, manifest.cid, 0), files(), signal);
   const tried = (measured ?? options.measured)?.results?.filter(({ steps }) => steps <= spec.limits.steps) ?? [];
   const costOf = (ended: Measurement): bigint => estimateCost(spec, ended, chain.terms).expected;
   const trial = measured?.trial && prepareTrial(measured.trial, isLong ? 0n : rest, costOf, options);

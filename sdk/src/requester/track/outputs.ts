@@ -1,4 +1,5 @@
 import { MAX_CHECKPOINT_BYTES, trapName } from "@conun/vm";
+import type { StoredOutput } from "../../files/stored-output.ts";
 import { current } from "../../protocol/batch.ts";
 import type { MarketEvent } from "../../protocol/events.ts";
 import { keeperOf } from "../../protocol/keeper.ts";
@@ -21,6 +22,8 @@ export interface TaskResult {
   readonly index: number;
   /** What the program wrote to standard output; what it had written so far if it trapped. */
   readonly output: Uint8Array;
+  /** With `stream`, an output of more than 10 MiB of a container task, in place of `output`. */
+  readonly stored?: StoredOutput;
   /** `halted`: the program ended; `trapped`: the machine stopped it. */
   readonly kind: "halted" | "trapped";
   /** Exit code, or number of the trap. */
@@ -95,7 +98,10 @@ export const keptOf = (state: JobState): JobState | undefined =>
 
 /** Bytes of memory that results take, roughly. */
 export const bytesOf = (results: readonly TaskResult[]): number =>
-  results.reduce((bytes, { output }) => bytes + RESULT_BYTES + output.length, 0);
+  results.reduce(
+    (bytes, { output, stored }) => bytes + RESULT_BYTES * (1 + (stored?.files.size ?? 0)) + output.length,
+    0,
+  );
 
 function leadingRoot(spec: JobSpec, batch: BatchState): ResultRoot | undefined {
   const revealed = current(batch).filter(({ status }) => status === "revealed");

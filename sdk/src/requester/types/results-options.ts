@@ -6,6 +6,11 @@ import type { LongRun, LongRunState } from "./long-run.ts";
 export interface GatherOptions extends WaitOptions {
   /** How results are checked on this machine; with false they are only compared with the chain. */
   readonly check?: CheckOptions | false | undefined;
+  /**
+   * Leaves a container task's output of more than 10 MiB in storage: the result has `stored`, and an empty `output`. Otherwise up
+   * to 256 MiB are read into `output`, and a task with more counts as failed.
+   */
+  readonly stream?: boolean | undefined;
 }
 
 /** Which results. */

@@ -15,6 +15,20 @@ export interface ArrayFile {
   readonly arrays: readonly (FloatArray | Uint8Array)[];
 }
 
+/** Where an array is, counted from the end of its file's header. */
+interface ArrayRange {
+  readonly from: number;
+  readonly to: number;
+  readonly dtype: unknown;
+  readonly isLittle?: boolean;
+}
+
+export interface ArrayIndex extends Omit<ArrayFile, "arrays"> {
+  /** Bytes of the header. */
+  readonly start: number;
+  readonly ranges: readonly ArrayRange[];
+}
+
 interface FloatType {
   readonly bytes: number;
   readonly epsilon: number;
@@ -44,8 +58,8 @@ const FLOAT_TYPES: ReadonlyMap<unknown, FloatType> = new Map<string, FloatType>(
 const viewOf = (bytes: Uint8Array): DataView => new DataView(bytes.buffer, bytes.byteOffset, bytes.byteLength);
 const decode = (bytes: Uint8Array): string => new TextDecoder().decode(bytes);
 
-function arrayOf(data: Uint8Array, typeName: unknown, isLittle = true): FloatArray | Uint8Array {
-  const type = FLOAT_TYPES.get(typeName);
+export function arrayOf(data: Uint8Array, { dtype, isLittle = true }: ArrayRange): FloatArray | Uint8Array {
+  const type = FLOAT_TYPES.get(dtype);
   if (type === undefined || data.length % type.bytes !== 0) return data;
   const view = viewOf(data);
   return {
@@ -56,23 +70,33 @@ function arrayOf(data: Uint8Array, typeName: unknown, isLittle = true): FloatArr
 }
 
 /** Undefined unless the bytes are a well-formed file of either format. */
-export const readArrays = (bytes: Uint8Array): ArrayFile | undefined =>
-  bytes.length < 12 ? undefined : (readNpy(bytes) ?? readSafetensors(bytes));
+export function readArrays(bytes: Uint8Array): ArrayFile | undefined {
+  const index = indexArrays(bytes, bytes.length);
+  const data = bytes.subarray(index?.start);
+  return (
+    index && { ...index, arrays: index.ranges.map((range) => arrayOf(data.subarray(range.from, range.to), range)) }
+  );
+}
 
-function readNpy(bytes: Uint8Array): ArrayFile | undefined {
+/** @param head The start of a file, with all of its header. */
+export const indexArrays = (head: Uint8Array, fileBytes: number): ArrayIndex | undefined =>
+  head.length < 12 ? undefined : (readNpy(head, fileBytes) ?? readSafetensors(head, fileBytes));
+
+function readNpy(bytes: Uint8Array, fileBytes: number): ArrayIndex | undefined {
   if (bytes[0] !== 0x93 || decode(bytes.subarray(1, 6)) !== "NUMPY") return undefined;
   const view = viewOf(bytes);
   const [from, length] = bytes[6] === 1 ? [10, view.getUint16(8, true)] : [12, view.getUint32(8, true)];
   if (from + length > bytes.length) return undefined;
   const header = decode(bytes.subarray(from, from + length)).trimEnd();
-  const data = bytes.subarray(from + length);
+  const start = from + length;
   const [, order, kind, size] = /^\{'descr': '([<>])([fc])(\d+)'/.exec(header) ?? [];
   // A complex number is two floats.
   const type = `F${Number(size) * (kind === "c" ? 4 : 8)}`;
-  return { layout: `${header} ${data.length}`, metadata: "", arrays: [arrayOf(data, type, order === "<")] };
+  const range = { from: 0, to: fileBytes - start, dtype: type, isLittle: order === "<" };
+  return { layout: `${header} ${range.to}`, metadata: "", start, ranges: [range] };
 }
 
-function readSafetensors(bytes: Uint8Array): ArrayFile | undefined {
+function readSafetensors(bytes: Uint8Array, fileBytes: number): ArrayIndex | undefined {
   const start = 8 + Number(viewOf(bytes).getBigUint64(0, true));
   if (start > bytes.length || bytes[8] !== "{".charCodeAt(0)) return undefined;
   const byName = <T>(object: Record<string, T>): [string, T][] =>
@@ -88,11 +112,12 @@ function readSafetensors(bytes: Uint8Array): ArrayFile | undefined {
       if (from !== end || !Number.isInteger(to) || to < from) return undefined;
       end = to;
     }
-    if (start + end !== bytes.length) return undefined;
+    if (start + end !== fileBytes) return undefined;
     return {
       layout: JSON.stringify(tensors.map(({ name, dtype, shape, from, to }) => [name, dtype, shape, to - from])),
       metadata: JSON.stringify(byName(metadata ?? {})),
-      arrays: tensors.map(({ dtype, from, to }) => arrayOf(bytes.subarray(start + from, start + to), dtype)),
+      start,
+      ranges: tensors,
     };
   } catch {
     return undefined;

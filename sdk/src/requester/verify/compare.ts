@@ -44,10 +44,6 @@ export const areIdentical = (a: TaskResult, b: TaskResult): boolean =>
 /** In a list of differences, standard output. No file has this path. */
 export const STDOUT = "";
 
-/** Whether standard output and all files agree. @param ignored As the option `compareIgnore`. */
-export const outputsAgree = (a: Uint8Array, b: Uint8Array, tolerance: number, ignored = ""): boolean =>
-  differencesOf(a, b, tolerance, ignored).next().done === true;
-
 /** {@link STDOUT} if that differs, and the paths of the files and empty folders that differ or that only one output has. */
 export function* differencesOf(a: Uint8Array, b: Uint8Array, tolerance: number, ignored: string): Generator<string> {
   if (equalBytes(a, b)) return;
@@ -60,12 +56,16 @@ export function* differencesOf(a: Uint8Array, b: Uint8Array, tolerance: number, 
     const theirs = other.files.get(path);
     if (own === undefined || theirs === undefined || !filesAgree(own, theirs, tolerance)) yield path;
   }
-  const unmatched = new Set(one.folders);
-  for (const path of other.folders) if (!unmatched.delete(path)) unmatched.add(path);
-  yield* [...unmatched].filter((path) => !isIgnored(ignored, path));
+  yield* unmatchedFolders(one.folders, other.folders, ignored);
 }
 
-function stdoutsAgree(a: Uint8Array, b: Uint8Array, tolerance: number): boolean {
+export function unmatchedFolders(a: readonly string[], b: readonly string[], ignored: string): string[] {
+  const unmatched = new Set(a);
+  for (const path of b) if (!unmatched.delete(path)) unmatched.add(path);
+  return [...unmatched].filter((path) => !isIgnored(ignored, path));
+}
+
+export function stdoutsAgree(a: Uint8Array, b: Uint8Array, tolerance: number): boolean {
   const one = checkedSections(a);
   const other = checkedSections(b);
   // Otherwise a member could add unchecked text to the output of any program.
@@ -104,7 +104,7 @@ function typicalAcross(answer: Uint8Array, sections: readonly (Uint8Array | numb
 }
 
 /** @param scale The typical magnitude of the whole result, whose rounding noise is ignored. */
-function filesAgree(a: Uint8Array, b: Uint8Array, tolerance: number, scale = 0): boolean {
+export function filesAgree(a: Uint8Array, b: Uint8Array, tolerance: number, scale = 0): boolean {
   if (equalBytes(a, b)) return true;
   if (tolerance === 0) return false;
   const [one, other] = [readArrays(a), readArrays(b)];
@@ -144,7 +144,7 @@ function isClose(a: number, b: number, tolerance: number, typical: number): bool
   return Math.abs(a - b) <= tolerance * Math.max(Math.abs(a), Math.abs(b), typical);
 }
 
-function arraysAgree(
+export function arraysAgree(
   a: FloatArray | Uint8Array,
   b: FloatArray | Uint8Array,
   tolerance: number,
@@ -165,7 +165,7 @@ function decimalsIn(parts: readonly string[]): Pick<FloatArray, "length" | "at">
 }
 
 /** Words and integers must be equal. Spaces beside a number do not count, because tables pad for its sign. */
-function textsAgree(a: string, b: string, tolerance: number, scale = 0): boolean {
+export function textsAgree(a: string, b: string, tolerance: number, scale = 0): boolean {
   const [one, other] = [a.split(NUMBER), b.split(NUMBER)];
   if (one.length !== other.length) return false;
   // Text mixes quantities, so large ones must not hide errors in small ones.

@@ -1,16 +1,15 @@
 import { setTimeout as sleep } from "node:timers/promises";
-import { keeperOf, windowSeconds } from "@conun/sdk/protocol";
+import { keeperOf } from "@conun/sdk/protocol";
 import PQueue from "p-queue";
 import { Component } from "../../component.ts";
 import { unaskedHint } from "../../runtime/storage.ts";
 import type { Commitment } from "../../store/journal.ts";
+import { outputsKeptUntil } from "../../strategy/output-retention.ts";
 import type { JobView } from "../../strategy/view.ts";
 import type { Shared } from "../service.ts";
 import type { BatchRunner } from "../work/batch-runner.ts";
 
 const UPLOADS_AT_ONCE = 4;
-/** Seconds that outputs are kept after the window is over. */
-const RETENTION = 30 * 86_400;
 /** Milliseconds that the places of a job with a keeper have to say where outputs will be. */
 const PLACING_MS = 1_000;
 
@@ -42,7 +41,7 @@ export class Publisher extends Component<
     const { client, clock, journal, signal, storages } = this.parts;
     await this.#uploads.add(async () => {
       const bytes = await this.outputs(job, entry);
-      const until = Math.max(clock.now(), job.spec.postingDeadline) + windowSeconds(job.spec) + RETENTION;
+      const until = outputsKeptUntil(job.spec, clock.now());
       const { chainId, deployment, signer } = client;
       const { slot, turn } = entry;
       const assignment = { chainId, market: deployment.market, jobId: job.id, batch: Number(entry.batch), slot, turn };

@@ -78,7 +78,9 @@ export class OwnReport extends Component<OwnReportParts> {
       const verdict = verdicts.get(job.id);
       if (tasks === 0 && (verdict === undefined || verdict.reason === "not-in-pool" || job.closed)) return [];
       const running = tasks === 0 ? undefined : { tasks, requester: job.spec.requester };
-      return [{ id: reportedId(job.id), running, ...(verdict && refusalOf(job, verdict)) }];
+      const isStuck = drafts.all.some((draft) => draft.job === job && draft.waitsForStorage);
+      const why = isStuck ? { refusal: "storage-full" } : verdict && refusalOf(job, verdict);
+      return [{ id: reportedId(job.id), running, ...why }];
     });
     return reported.sort((a, b) => Number(b.running !== undefined) - Number(a.running !== undefined));
   }

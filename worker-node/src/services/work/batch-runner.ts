@@ -15,6 +15,7 @@ import type { TaskLogs } from "../logs/task-logs.ts";
 import type { Shared } from "../service.ts";
 import type { Doubts } from "./doubts.ts";
 import type { Draft, DraftResult } from "./draft.ts";
+import { withOutputFiles } from "./output-files.ts";
 import { isDeterministic, type PreparedJob, type Preparer } from "./preparer.ts";
 
 /** Milliseconds between two tries on a full disk; where each try computes a batch anew they grow up to the second. */
@@ -22,7 +23,7 @@ const ROOM_MS = { first: 2_000, computing: 300_000 } as const;
 
 /** Brings drafts to their results. */
 export class BatchRunner extends Component<
-  Pick<Shared, "bundles" | "clock" | "config" | "journal" | "log" | "signal" | "wake"> & {
+  Pick<Shared, "bundles" | "client" | "clock" | "config" | "journal" | "log" | "signal" | "wake"> & {
     readonly computer: Pick<Computes, "run" | "sampled">;
     readonly preparer: Preparer;
     readonly taskLogs: Pick<TaskLogs, "attach">;
@@ -134,7 +135,9 @@ export class BatchRunner extends Component<
     const tasks = await preparer.tasks(prepared, batch, abort.signal);
     const unknown = tasks.filter(({ index }) => !known.has(index));
     // A replay gives the log of a deterministic task.
-    const fresh = isDeterministic(prepared) ? unknown : taskLogs.attach(unknown, draft, material);
+    const fresh = isDeterministic(prepared)
+      ? unknown
+      : taskLogs.attach(unknown, draft, material).map((task) => withOutputFiles(task, draft, this.parts));
     draft.started = tasks.length - fresh.length;
     draft.done = draft.started;
     const onStart = () => draft.taskStarted();

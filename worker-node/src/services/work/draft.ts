@@ -89,6 +89,8 @@ export class Draft {
   lastStartedAt = 0;
   /** Whether a claim is on its way that was sent after its tasks had started. Its commitment waits for that. */
   awaitsClaim = false;
+  /** Whether an output waits for room in storage. */
+  waitsForStorage = false;
   /** Commitments that others were faster than. */
   misses = 0;
   /** Block of the batch's last event when a slot was chosen last. */

@@ -4,19 +4,20 @@ import { access, constants, mkdtemp, readFile, rm, writeFile } from "node:fs/pro
 import { tmpdir } from "node:os";
 import { extname, join, resolve } from "node:path";
 import type { CheckOptions, TaskResult } from "@conun/sdk";
-import { checkedSections } from "@conun/sdk/internal/node";
+import { checkedSections, isLost } from "@conun/sdk/internal/node";
 import { splitOutput } from "@conun/vm/pack";
 import { cliError } from "../../../errors.ts";
 import { quoted } from "../../../output/words.ts";
 import { readRecord, updateRecord } from "../record/record.ts";
-import { writeFiles } from "../results/task-files.ts";
+import { writeStored } from "../results/stored-files.ts";
+import { layoutOf, writeFiles } from "../results/task-files.ts";
 import type { CompareOptions } from "./options.ts";
 
 const TIMEOUT_SECONDS = 600;
 const PYTHON = process.platform === "win32" ? "python" : "python3";
 const INTERPRETERS: Readonly<Record<string, string>> = { ".py": PYTHON, ".js": "node", ".mjs": "node", ".sh": "sh" };
 
-type Output = Pick<TaskResult, "output">;
+type Output = Pick<TaskResult, "output" | "stored">;
 type Parts = ReturnType<typeof splitOutput>;
 
 /** Keeps the comparison that was asked for, if any, for later commands about the same job. */
@@ -59,7 +60,17 @@ export async function comparerOf(
     const folder = await mkdtemp(join(tmpdir(), "conun-compare-"));
     try {
       const outputs = withoutMessages([a, b].map(({ output }) => splitOutput(output)));
-      const paths = await Promise.all(outputs.map((one, i) => write(join(folder, String(i + 1)), one)));
+      const paths = [join(folder, "1"), join(folder, "2")];
+      const lost: unknown[] = [];
+      for (const [i, { stored }] of [a, b].entries()) {
+        const path = paths[i] as string;
+        const writing = stored
+          ? writeStored(path, layoutOf(stored), stored, { signal })
+          : write(path, outputs[i] as Parts);
+        await writing.catch((error: unknown) => (isLost(error) ? lost.push(error) : Promise.reject(error)));
+      }
+      if (lost.length === 2) throw lost[0];
+      if (lost.length === 1) return false;
       const args = interpreter === undefined ? paths : [path, ...paths];
       return await new Promise((answer, fail) => {
         const options = { signal, timeout: TIMEOUT_SECONDS * 1000, encoding: "buffer" } as const;
@@ -92,7 +103,6 @@ function withoutMessages(outputs: readonly Parts[]): readonly Parts[] {
   return answers.length === outputs.length ? answers : outputs;
 }
 
-async function write(path: string, { stdout, ...left }: Parts): Promise<string> {
+async function write(path: string, { stdout, ...left }: Parts): Promise<void> {
   await (left.files.size + left.folders.length > 0 ? writeFiles(path, left, stdout) : writeFile(path, stdout));
-  return path;
 }

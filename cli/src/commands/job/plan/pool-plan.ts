@@ -1,5 +1,7 @@
 import { batchCount, type Estimate } from "@conun/sdk";
+import { OPEN_OUTPUT_LIMIT } from "@conun/sdk/internal/node";
 import type { Names } from "@conun/sdk/internal/status";
+import { taskLimitsOf } from "@conun/sdk/private";
 import { decodeExtension, pricePerHour, type Rates, referencePriceOf } from "@conun/sdk/protocol";
 import { WASM_PAGE_BYTES } from "@conun/vm";
 import { aboutCon, describeRates, type Reader, withWorth } from "../../../output/money.ts";
@@ -28,6 +30,9 @@ export function poolPlan(plan: Plan, names: Names, budget: bigint, rates: Rates,
       ? ""
       : ` in ${batches}, ${measured.cut ? "at least" : "about"} ${taskTimeText(measured)} each${startUpText(measured)}`;
   const memory = mibText(Number(spec.limits.pages) * WASM_PAGE_BYTES);
+  const outputBytes = Number(taskLimitsOf(spec).outputBytes);
+  const output =
+    outputBytes === OPEN_OUTPUT_LIMIT ? "output up to the disk limit" : `${mibText(outputBytes)} of output`;
   const owners = [...new Set(readers.map(({ owner }) => names.member(owner)))];
   const { pool } = decodeExtension(spec);
   const isLab = names.directory?.closed === true && names.directory.pool?.id === pool;
@@ -55,7 +60,7 @@ export function poolPlan(plan: Plan, names: Names, budget: bigint, rates: Rates,
       ];
   return pairs([
     ["tasks", `${spec.taskCount.toLocaleString("en")}${sizes}, for pool ${names.pool(pool)}`],
-    ["limits", `${memory} of memory and ${mibText(Number(spec.limits.outputBytes))} of output per task`],
+    ["limits", `${memory} of memory and ${output} per task`],
     ...terms,
     ["encrypted to", owners.length === 0 ? undefined : `you and the workers of ${owners.join(", ")}`],
   ]);

@@ -110,9 +110,11 @@ export async function writeResults(
   const { folder, summary, screen } = await waitFor(context, conun, job, { ours, out }, async (screen) => {
     if (names !== undefined) await requireOwnIndex(out);
     const folder = await ResultFolder.open(out, tasks, names);
+    folder.downloads = { signal, onProgress: screen.transferring };
     // Unchecked results never replace a file.
     const files = revealed ? undefined : await NotFinalFolder.open(job, out, folder, screen, isTrusted);
     const sink: ResultSink = {
+      streams: true,
       write: (result, from) => {
         if (from.id === job.id) source = from;
         return files === undefined ? folder.write(result) : files.write(result, from);
@@ -121,7 +123,7 @@ export async function writeResults(
       retry: retry && { ...retry, post: (tasks) => screen.alone(() => retry.post(tasks, folder)) },
     };
     if (options.summary !== undefined) {
-      for await (const result of job.results({ check: false, signal })) await sink.write(result, job);
+      for await (const result of job.results({ check: false, stream: true, signal })) await sink.write(result, job);
     }
     const summary = options.summary ?? (await showRun(screen, conun, job, sink, options));
     if (isTrusted ? !disputedFailure(job.id, summary) : summary.windowEnd === undefined) await files?.end();
@@ -201,7 +203,7 @@ export async function settleOne(
       isShown = true;
       await screen.alone(() => show(screen.context, result));
     };
-    return showRun(screen, conun, job, { write, waits: true }, options);
+    return showRun(screen, conun, job, { write, waits: true, streams: context.out.format !== "json" }, options);
   });
   await forgetJob(job.id);
   const forgeries = forgeriesText(received.forgeries);

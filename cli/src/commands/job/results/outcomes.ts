@@ -9,14 +9,17 @@ export interface Outcome extends Pick<TaskResult, "index" | "kind" | "code" | "t
 }
 
 /** What is written of a result, whoever has computed it. */
-export type Computed = Pick<TaskResult, "index" | "kind" | "code" | "steps" | "output" | "log" | "reason" | "doubt">;
+export type Computed = Pick<
+  TaskResult,
+  "index" | "kind" | "code" | "steps" | "output" | "stored" | "log" | "reason" | "doubt"
+>;
 
-/** How the tasks of a job ended, in 17 bytes for each. */
+/** How the tasks of a job ended, in 21 bytes for each. */
 export class Outcomes {
   readonly #kinds: Uint8Array;
   readonly #codes: Uint32Array;
   readonly #steps: BigUint64Array;
-  readonly #bytes: Uint32Array;
+  readonly #bytes: Float64Array;
   /** Tasks that have a result. */
   count = 0;
   /** Tasks that ended with a trap or with another exit code than 0. */
@@ -26,15 +29,15 @@ export class Outcomes {
     this.#kinds = new Uint8Array(tasks);
     this.#codes = new Uint32Array(tasks);
     this.#steps = new BigUint64Array(tasks);
-    this.#bytes = new Uint32Array(tasks);
+    this.#bytes = new Float64Array(tasks);
   }
 
-  set({ index, kind, code, steps, output }: Computed): void {
+  set({ index, kind, code, steps, output, stored }: Computed): void {
     this.delete(index);
     this.#kinds[index] = kind === "halted" ? HALTED : TRAPPED;
     this.#codes[index] = code;
     this.#steps[index] = steps;
-    this.#bytes[index] = output.length;
+    this.#bytes[index] = stored?.size ?? output.length;
     this.count++;
     if (this.#hasFailed(index)) this.failed++;
   }

@@ -3,12 +3,14 @@ import { access, constants, mkdir, readdir, readFile, rm } from "node:fs/promise
 import { dirname, join, resolve, sep } from "node:path";
 import { writeFailure } from "@conun/cli-kit";
 import { describeError, type TaskResult } from "@conun/sdk";
+import type { Following } from "@conun/sdk/node";
 import { splitOutput } from "@conun/vm/pack";
 import { cliError } from "../../../errors.ts";
 import { replaceFile, writeNew, writing } from "../../../files.ts";
 import type { Row } from "../../../output/output.ts";
 import { type Computed, type Outcome, Outcomes } from "./outcomes.ts";
-import { whyUnreadable, writeFiles } from "./task-files.ts";
+import { writeStored } from "./stored-files.ts";
+import { layoutOf, whyUnreadable, writeFiles } from "./task-files.ts";
 
 /** What a result of a container job comes with. */
 interface Remarks {
@@ -68,6 +70,8 @@ export class ResultFolder {
   readonly outcomes: Outcomes;
   /** Why files of a task are in one piece with what it printed; of the first one where that is so. */
   unreadable: string | undefined;
+  /** Shows and interrupts the downloads of large outputs. */
+  downloads: Following = {};
 
   private constructor(folder: string, tasks: number, names: readonly string[] | undefined) {
     this.#folder = folder;
@@ -145,8 +149,9 @@ export class ResultFolder {
     return { input, output, path: output && join(this.#folder, output) };
   }
 
-  async #writeFile(path: string, { index, output }: Computed): Promise<void> {
+  async #writeFile(path: string, { index, output, stored }: Computed): Promise<void> {
     if (this.#names !== undefined) await writing(path, mkdir(dirname(path), { recursive: true }));
+    if (stored !== undefined) return writeStored(path, layoutOf(stored), stored, this.downloads);
     const { stdout, ...left } = splitOutput(output);
     if (left.files.size + left.folders.length > 0) {
       await writeFiles(path, left, stdout);

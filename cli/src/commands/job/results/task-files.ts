@@ -1,6 +1,6 @@
 import { mkdir, readdir, rename, rm, stat } from "node:fs/promises";
 import { dirname, join, relative } from "node:path";
-import { temporaryBeside, writeAtomic } from "@conun/sdk/internal/node";
+import { type StoredFile, temporaryBeside, writeAtomic } from "@conun/sdk/internal/node";
 import { FormatError } from "@conun/vm";
 import { type TaskFiles, taskFiles } from "@conun/vm/pack";
 import { cliError } from "../../../errors.ts";
@@ -29,6 +29,27 @@ export function whyUnreadable(output: Uint8Array): string | undefined {
   }
 }
 
+interface Parts<File> {
+  readonly files: ReadonlyMap<string, File>;
+  readonly folders: readonly string[];
+}
+
+function withStdout<File>({ files, folders }: Parts<File>, stdout: File | undefined): ReadonlyMap<string, File> {
+  const taken = new Set([...files.keys(), ...folders].map((path) => path.split("/")[0]));
+  let name = STDOUT;
+  while (taken.has(name)) name = `_${name}`;
+  return stdout === undefined ? files : new Map([...files, [name, stdout]]);
+}
+
+/** The files of an output by their name in its folder. One without a folder has one file, with the empty name. */
+export function layoutOf<File extends Uint8Array | StoredFile>(
+  parts: Parts<File> & { readonly stdout: File },
+): ReadonlyMap<string, File> {
+  const { stdout, files, folders } = parts;
+  if (files.size + folders.length === 0) return new Map([["", stdout]]);
+  return withStdout(parts, ("cid" in stdout ? stdout.size : stdout.length) > 0 ? stdout : undefined);
+}
+
 /**
  * Writes a task's files into a folder, with what it printed beside them. A new folder appears only when it is complete.
  *
@@ -39,10 +60,7 @@ export async function writeFiles(
   { files, folders }: Pick<TaskFiles, "files" | "folders">,
   stdout: Uint8Array = new Uint8Array(0),
 ): Promise<void> {
-  const all = new Map(files);
-  let name = STDOUT;
-  while (all.has(name)) name = `_${name}`;
-  if (stdout.length > 0) all.set(name, stdout);
+  const all = withStdout({ files, folders }, stdout.length > 0 ? stdout : undefined);
   const fill = async (root: string, write: (path: string, content: Uint8Array) => Promise<unknown>): Promise<void> => {
     for (const path of folders) await mkdir(join(root, path), { recursive: true });
     for (const [path, content] of all) {

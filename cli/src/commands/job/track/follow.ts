@@ -18,6 +18,7 @@ const UNCLAIMED_MS = 28_000;
 
 /** Milliseconds of silence after which a log without `--verbose` repeats its last line. */
 const REMINDER_MS = 60_000;
+const TRANSFER_LINE_MS = 10_000;
 
 /** What a requester sees while it waits: a bar in a terminal, a few lines otherwise, and notes in between. */
 export class JobScreen implements Disposable {
@@ -43,6 +44,7 @@ export class JobScreen implements Disposable {
   /** Only workers' results: those of the local trial say nothing about the workers' rate. */
   #arrivals: Arrival[] = [];
   #tenth = -1;
+  #transferShownAt = Number.NEGATIVE_INFINITY;
   /** Why no task runs, by the workers' reports. */
   #queued: string | undefined;
   readonly #loggedReasons = new Set<string | undefined>();
@@ -69,6 +71,14 @@ export class JobScreen implements Disposable {
     if (this.#held !== undefined) this.#held.push(line);
     else this.#out.note(line, kind);
   }
+
+  /** Shows a download in place of the job's progress. A log gets a line every ten seconds. */
+  readonly transferring = (text: string, share: number): void => {
+    if (!this.#out.live && performance.now() - this.#transferShownAt < TRANSFER_LINE_MS) return;
+    this.#transferShownAt = performance.now();
+    if (share >= 1) this.#draw();
+    else if (this.#held === undefined) this.#bar.tell(share, text);
+  };
 
   /** A note that only `--verbose` prints. */
   detail(line: string): void {

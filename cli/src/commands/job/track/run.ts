@@ -32,6 +32,8 @@ export interface ResultSink {
   complete?(): Promise<void>;
   /** Whether results are held back until their spot checks have passed, because printed ones cannot be replaced. */
   readonly waits?: boolean;
+  /** Whether it downloads large outputs itself. */
+  readonly streams?: boolean;
   /** Whether it shows the logs of failed tasks itself. */
   readonly showsLogs?: boolean;
   /** Spot checks in a pool have ended undecided. If the sink waits, the results concerned follow, marked `unverified`. */
@@ -66,6 +68,7 @@ export async function showRun(
     settle,
     check: { share: settings.check, wait: sink.waits, ...(await comparisonOf(job.id, settings, context.signal)) },
     challenge: settle && challengePolicy(context, client, maxCoins, (ask) => screen.alone(ask)),
+    stream: sink.streams,
     repost,
     retry: sink.retry,
     timeouts: { total: settings.timeout },

@@ -48,6 +48,11 @@ class Script:
         sys.argv = self._arguments = Arguments(sys.argv)
         self.generators = Generators()
         self.obstacle = None
+        if mode != "imports" and os.path.isdir("/in"):
+            # Compiled libraries open files without an event.
+            for constant in setup.co_consts:
+                self._reads_file("open", [constant])
+            sys.addaudithook(self._reads_file)
         with self._without_streams(), self.generators.watching():
             with observed(type(os.environ), "__getitem__", self._reads_variable):
                 if mode == "imports":
@@ -59,6 +64,10 @@ class Script:
         if mode == "imports":
             sys.argv = list(sys.argv)
         self._streams = sys.stdout, sys.stderr
+
+    def _reads_file(self, event, arguments):
+        if event in ("open", "os.listdir", "os.scandir") and f"{arguments[0]}/".startswith("/in/"):
+            self.obstacle = "uses the task's files in /in"
 
     def _reads_variable(self, _value, _environment, name):
         if name == "CONUN_SEED":

@@ -1,0 +1,80 @@
+// The named files that a task gets or returns: docs/design/formats.md, "Files of container tasks".
+import * as z from "zod/mini";
+import type { StoredFile } from "./stored-file.ts";
+
+/** Files and empty folders of one list. */
+export const MAX_FILES = 65_535;
+export const MAX_PATH_BYTES = 2048;
+const MAX_NAME_BYTES = 255;
+/** A container never sees a task's first argument, which therefore carries its list behind this prefix. */
+const ARGUMENT_PREFIX = "conun/files:";
+
+export interface FileList {
+  /** Standard input or standard output. */
+  readonly stream?: StoredFile | undefined;
+  readonly files: readonly (readonly [path: string, file: StoredFile])[];
+  /** The empty ones. */
+  readonly folders: readonly string[];
+}
+
+const utf8 = new TextEncoder();
+const isName = (name: string): boolean => !/^\.{0,2}$/.test(name) && utf8.encode(name).length <= MAX_NAME_BYTES;
+
+/** Whether a path stays inside its folder, and can be created and shown. */
+export const isFilePath = (path: string): boolean =>
+  !/[\\\p{Cc}\p{Cs}]/u.test(path) && utf8.encode(path).length <= MAX_PATH_BYTES && path.split("/").every(isName);
+
+/** A path that occurs twice, or also as the folder of another. */
+export function clashIn(paths: readonly string[]): string | undefined {
+  const sorted = paths.map((path) => `${path}/`).sort();
+  return sorted.find((path, at) => sorted[at + 1]?.startsWith(path))?.slice(0, -1);
+}
+
+/** Reads a list of untrusted origin. Undefined if it is invalid. */
+export function decodeFileList(text: string): FileList | undefined {
+  const path = z.string().check(z.refine(isFilePath));
+  const file = z.strictObject({
+    cid: z.string().check(z.regex(/^b[a-z2-7]{58}$/)),
+    size: z.int().check(z.nonnegative()),
+    key: z.optional(z.templateLiteral(["0x", z.string().check(z.regex(/^[0-9a-f]{64}$/))])),
+  });
+  try {
+    const value = JSON.parse(text);
+    if (!(value.files.length + value.folders.length <= MAX_FILES)) return undefined;
+    const list = z
+      .strictObject({ stream: z.optional(file), files: z.array(z.tuple([path, file])), folders: z.array(path) })
+      .parse(value);
+    return clashIn([...list.files.map(([name]) => name), ...list.folders]) === undefined ? list : undefined;
+  } catch {
+    return undefined;
+  }
+}
+
+/** Equal lists give equal texts. */
+export function encodeFileList({ stream, files, folders }: FileList): string {
+  const fields = ({ cid, size, key }: StoredFile): StoredFile => ({ cid, size, key });
+  return JSON.stringify({
+    stream: stream && fields(stream),
+    files: files.toSorted(([a], [b]) => (a < b ? -1 : 1)).map(([path, file]) => [path, fields(file)]),
+    folders: folders.toSorted(),
+  });
+}
+
+export const filesOf = ({ stream, files }: FileList): StoredFile[] => [
+  ...(stream === undefined ? [] : [stream]),
+  ...files.map(([, file]) => file),
+];
+
+export const bytesIn = (files: readonly Pick<StoredFile, "size">[]): number =>
+  files.reduce((sum, { size }) => sum + size, 0);
+
+/** The first argument of a task with these input files. */
+export const filesArgument = (list: FileList): string => ARGUMENT_PREFIX + encodeFileList(list);
+
+/** The input files of a task with these arguments; undefined if it has none. @throws Error if its list is invalid. */
+export function inputFilesOf([first]: readonly string[] = []): FileList | undefined {
+  if (!first?.startsWith(ARGUMENT_PREFIX)) return undefined;
+  const list = decodeFileList(first.slice(ARGUMENT_PREFIX.length));
+  if (list === undefined) throw new Error("The task's list of input files is invalid.");
+  return list;
+}

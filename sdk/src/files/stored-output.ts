@@ -1,0 +1,45 @@
+// Outputs that are too large for a task's result: docs/design/formats.md, "Files of container tasks".
+import type { TaskResult } from "@conun/vm";
+import { StorageError } from "../storage/errors.ts";
+import type { FileSource, StoredFile } from "./stored-file.ts";
+
+/**
+ * The default output limit of a container job: 10 MiB and an odd remainder. Exactly this value tells a worker to store a larger
+ * output as files. The market has no field for that, and a field of the program would shut out workers of earlier releases.
+ */
+export const OPEN_OUTPUT_LIMIT: number = 10 * 2 ** 20 + 1519;
+
+/** The trap number of a success whose output is a list of files. Readers that do not know it see a failure, not wrong data. */
+export const STORED_OUTPUT_CODE = 253;
+
+/** The largest stored output that is read into memory. */
+export const MAX_LOADED_BYTES: number = 256 * 2 ** 20;
+
+export const hasStoredOutput = ({ kind, code }: Pick<TaskResult, "kind" | "code">): boolean =>
+  kind === "trapped" && code === STORED_OUTPUT_CODE;
+
+/** A container task's output of more than 10 MiB. */
+export interface StoredOutput {
+  /** Bytes of all of it. */
+  readonly size: number;
+  readonly stdout: StoredFile;
+  /** By their path in /out. */
+  readonly files: ReadonlyMap<string, StoredFile>;
+  /** The empty ones. */
+  readonly folders: readonly string[];
+  readonly source: FileSource;
+  /** Streams one of its files, which is complete only if the stream ends without an error. Throws StorageError. */
+  read(file: StoredFile, signal?: AbortSignal): AsyncIterable<Uint8Array>;
+}
+
+/** Whether a failed read shows that a file is not what its list says, as opposed to an outage. */
+export const isLost = (error: unknown): boolean =>
+  error instanceof StorageError && /_(NOT_FOUND|CORRUPT|TOO_LARGE|BAD_INPUT)$/.test(error.code);
+
+/** A result whose files cannot be had, as a failed task. */
+export function undelivered<Result extends { readonly stored?: StoredOutput }>(
+  { stored: _, ...result }: Result,
+  reason = "Its output files are not in storage: they have expired or were freed, or its worker never stored them.",
+): Omit<Result, "stored"> {
+  return { ...result, kind: "trapped", code: STORED_OUTPUT_CODE, trap: "undelivered", reason };
+}

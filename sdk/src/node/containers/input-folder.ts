@@ -1,0 +1,42 @@
+import { chmod, cp, link, mkdir, writeFile } from "node:fs/promises";
+import { dirname, join } from "node:path";
+import { emptyFolder, isEmpty } from "./folders.ts";
+
+/** Where a task finds its input files, read-only. */
+export const INPUT_FOLDER = "/in";
+
+export interface InputFolder {
+  /** Each file's path in the folder, and that of its content on the same disk. */
+  readonly files: readonly (readonly [path: string, content: string])[];
+  readonly folders: readonly string[];
+}
+
+/** A hard link, or a copy where the file system allows no further one. */
+const linkOrCopy = (from: string, to: string): Promise<void> =>
+  link(from, to).catch(() => cp(from, to, { preserveTimestamps: true }));
+
+/** Replaces what a folder holds. The container may be running, because it cannot write there. */
+export async function fillInputFolder(root: string, { files, folders }: InputFolder): Promise<void> {
+  const created = new Set<string>();
+  const create = async (path: string): Promise<void> => {
+    if (created.has(path)) return;
+    if (path !== root) await create(dirname(path));
+    created.add(path);
+    await mkdir(path, { recursive: true });
+    await chmod(path, 0o755);
+  };
+  await create(root);
+  if (!isEmpty(root)) await emptyFolder(root);
+  for (const path of folders) await create(join(root, path));
+  for (const [path, content] of files) {
+    await create(dirname(join(root, path)));
+    await linkOrCopy(content, join(root, path));
+  }
+}
+
+/** Creates the file from which a task reads standard input. @param stdin Its bytes, or the path of a cached file. */
+export async function writeStdin(path: string, stdin: Uint8Array | string): Promise<void> {
+  if (typeof stdin === "string") return linkOrCopy(stdin, path);
+  await writeFile(path, stdin);
+  await chmod(path, 0o444);
+}

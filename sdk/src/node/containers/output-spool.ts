@@ -1,0 +1,63 @@
+import { appendFileSync, closeSync, openSync, rmSync } from "node:fs";
+import type { ContainerLimits } from "./run-arguments.ts";
+
+export type OutputLimits = Pick<ContainerLimits, "outputBytes" | "storedBytes">;
+
+/** A task's standard output: its start in memory, and all of it in a file once it is too large for a result. */
+export class OutputSpool {
+  /** Bytes that the task has written, also beyond its limits. */
+  bytes = 0;
+  /** Bytes in the file. */
+  fileBytes = 0;
+  readonly #path: string;
+  readonly #limits: OutputLimits;
+  readonly #chunks: Buffer[] = [];
+  #descriptor: number | undefined;
+  #isClosed = false;
+
+  constructor(path: string, limits: OutputLimits) {
+    this.#path = path;
+    this.#limits = limits;
+  }
+
+  /** As much as fits in a result. */
+  get start(): Buffer {
+    return Buffer.concat(this.#chunks);
+  }
+
+  /** Writing blocks, so that a task waits for a slow disk instead of filling the memory. */
+  write(chunk: Buffer): void {
+    if (this.#isClosed) return;
+    const { outputBytes, storedBytes = 0 } = this.#limits;
+    const room = outputBytes - this.bytes;
+    this.bytes += chunk.length;
+    if (this.bytes > outputBytes && this.bytes <= storedBytes) {
+      appendFileSync(this.#descriptor ?? this.#open(), chunk);
+      this.fileBytes = this.bytes;
+    }
+    if (room > 0) this.#chunks.push(chunk.subarray(0, room));
+  }
+
+  /** The path of a file with all of it, once it is closed. */
+  toFile(): string {
+    if (this.#descriptor === undefined) closeSync(this.#open());
+    return this.#path;
+  }
+
+  /** Later writes are dropped. */
+  close(): void {
+    if (!this.#isClosed && this.#descriptor !== undefined) closeSync(this.#descriptor);
+    this.#isClosed = true;
+  }
+
+  remove(): void {
+    this.close();
+    if (this.#descriptor !== undefined) rmSync(this.#path, { force: true });
+  }
+
+  #open(): number {
+    this.#descriptor = openSync(this.#path, "w");
+    appendFileSync(this.#descriptor, this.start);
+    return this.#descriptor;
+  }
+}

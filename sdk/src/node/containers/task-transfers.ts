@@ -1,0 +1,91 @@
+// Moves a task's files between storage and this machine. The time is neither billed nor limited.
+import { isUtf8 } from "node:buffer";
+import { type Hex, HostFailure, toBytes, toHex } from "@conun/vm";
+import { bytesIn, encodeFileList, type FileList, filesOf, isFilePath } from "../../files/file-list.ts";
+import type { StoredFile } from "../../files/stored-file.ts";
+import { deriveKey } from "../../private/cipher.ts";
+import type { Execution } from "../../runtimes/runtime.ts";
+import { StorageError } from "../../storage/errors.ts";
+import { megabytes } from "../packages/progress.ts";
+import type { InputCache, InputRequest } from "./input-cache.ts";
+import type { OutFolder } from "./out-folder.ts";
+import type { OutputSpool } from "./output-spool.ts";
+import type { ContainerSpec } from "./run-arguments.ts";
+
+const PROGRESS_MS = 10_000;
+
+export interface TransferringTask extends Execution {
+  /** The key of a private program's image configuration. */
+  readonly secret?: string | undefined;
+}
+
+/** Shows a long transfer in the task's log. */
+function progressLog(what: string, { onLog }: Execution): (done: number, total: number) => void {
+  let shownAt = performance.now();
+  return (done, total) => {
+    if (performance.now() - shownAt < PROGRESS_MS) return;
+    shownAt = performance.now();
+    onLog?.(Buffer.from(`conun: ${what}: ${megabytes(Math.min(done, total))} of ${megabytes(total)}\n`));
+  };
+}
+
+const asHostFailure =
+  (what: string) =>
+  (cause: unknown): never => {
+    throw cause instanceof StorageError
+      ? new HostFailure("host-broken", `${what}: ${cause.message}`, { cause })
+      : cause;
+  };
+
+/** @throws HostFailure; the signal's reason. */
+export async function fetchInputs(
+  cache: InputCache,
+  list: FileList,
+  request: InputRequest,
+  task: Execution,
+): Promise<Disposable & { readonly spec: Partial<Pick<ContainerSpec, "inputs" | "stdin">> }> {
+  const held = await cache
+    .acquire(filesOf(list), { ...request, onProgress: progressLog("downloading input files", task) })
+    .catch(asHostFailure("An input file cannot be downloaded"));
+  const files = list.files.map(([path, file]) => [path, held.pathOf(file)] as const);
+  return {
+    spec: { inputs: { files, folders: list.folders }, ...(list.stream && { stdin: held.pathOf(list.stream) }) },
+    [Symbol.dispose]: () => held[Symbol.dispose](),
+  };
+}
+
+/** The first entry whose name a list of files cannot hold. */
+export const misnamedIn = ({ entries }: OutFolder): string | undefined =>
+  entries.find(({ name }) => !isUtf8(name) || !isFilePath(String(name).replace(/\/$/, "")))?.name.toString();
+
+/** @returns The list of the stored files. @throws HostFailure; the signal's reason. */
+export async function storeOutput(
+  stdout: OutputSpool,
+  { entries }: OutFolder,
+  task: TransferringTask,
+): Promise<Buffer> {
+  const { secret, signal, storeFiles } = task;
+  if (storeFiles === undefined) throw new TypeError("The task has no place for its files.");
+  const files = entries.filter(({ path }) => path !== undefined);
+  const names = entries.map(({ name }) => String(name));
+  const folders = names.filter((name, at) => name.endsWith("/") && !names[at + 1]?.startsWith(name));
+  const total = stdout.bytes + bytesIn(files);
+  const show = progressLog("uploading the output", task);
+  let done = 0;
+  const onBytes = (bytes: number): void => {
+    done += bytes;
+    show(done, total);
+  };
+  // Equal outputs of a job and of its checks get equal hashes, and the image's key alone opens none of them.
+  const keyOf = async (cid: string): Promise<Hex> => toHex(await deriveKey(toBytes(secret as Hex), `output/${cid}`));
+  const paths = [stdout.toFile(), ...files.map(({ path }) => String(path))];
+  const [stream, ...stored] = await storeFiles(paths, { keyOf: secret ? keyOf : undefined, onBytes, signal }).catch(
+    asHostFailure("The output cannot be stored"),
+  );
+  const list: FileList = {
+    stream,
+    files: files.map(({ name }, at) => [String(name), stored[at] as StoredFile]),
+    folders: folders.map((name) => name.slice(0, -1)),
+  };
+  return Buffer.from(encodeFileList(list));
+}

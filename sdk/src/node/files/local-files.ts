@@ -1,0 +1,50 @@
+import { readdir, realpath, stat } from "node:fs/promises";
+import { join } from "node:path";
+import { failure } from "../../errors/failure.ts";
+import { MAX_FILES } from "../../files/file-list.ts";
+import { isInside, misencodedName } from "../upload/paths.ts";
+
+/** A file or an empty folder. */
+export interface LocalEntry {
+  /** Its path below the listed one, with a slash before each name. Empty for the listed path itself. */
+  readonly suffix: string;
+  readonly path: string;
+  /** Undefined for a folder. */
+  readonly size: number | undefined;
+}
+
+const unreadable = (message: string, hint: string, cause?: unknown): Error =>
+  failure("FILES_UNREADABLE", message, { hint, cause });
+
+/**
+ * A file, or all that a folder holds. Links are followed.
+ *
+ * @param onOutside Called for each link in a folder that leads out of it.
+ * @throws ConunError `FILES_UNREADABLE`
+ */
+export async function listLocal(
+  root: string,
+  onOutside: (link: string, target: string) => void,
+): Promise<LocalEntry[]> {
+  const entries: LocalEntry[] = [];
+  const visit = async (path: string, suffix: string, parents: readonly string[]): Promise<void> => {
+    const failed = (cause: unknown): never => {
+      throw unreadable(`The input ${path} cannot be read.`, "Check its path and permissions.", cause);
+    };
+    if (entries.length >= MAX_FILES)
+      throw unreadable(`${root} has more than ${MAX_FILES} files, the limit of a task.`, "Pack them into an archive.");
+    const stats = await stat(path).catch(failed);
+    const real = await realpath(path).catch(failed);
+    if (parents.length > 0 && !parents.some((parent) => isInside(parent, real))) onOutside(path, real);
+    if (stats.isFile()) return void entries.push({ suffix, path, size: stats.size });
+    if (!stats.isDirectory()) throw unreadable(`The input ${path} is not a file or a folder.`, "Save it as a file.");
+    if (parents.includes(real)) throw unreadable(`${path} is a link to a folder that contains it.`, "Remove the link.");
+    const children = await readdir(path, { withFileTypes: true }).catch(failed);
+    const misencoded = await misencodedName(path, children);
+    if (misencoded !== undefined) throw unreadable(misencoded.message, misencoded.hint);
+    if (children.length === 0) entries.push({ suffix, path, size: undefined });
+    for (const { name } of children) await visit(join(path, name), `${suffix}/${name}`, [...parents, real]);
+  };
+  await visit(root, "", []);
+  return entries;
+}

@@ -1,0 +1,25 @@
+import type { FileSource } from "../../files/stored-file.ts";
+import { hasStoredOutput } from "../../files/stored-output.ts";
+import { exceededLimit, splitLog } from "../../runtimes/container-result.ts";
+import type { ProgramTraits } from "../../runtimes/runtime.ts";
+import type { TaskResult } from "../track/outputs.ts";
+import { hasFailed } from "../verify/compare.ts";
+import { withStoredOutput } from "./stored-results.ts";
+
+/**
+ * A result with its stored files, or with its standard error and the limit that it exceeded. A deterministic program publishes
+ * no log, because a replay gives it.
+ */
+export function withDetails(result: TaskResult, traits: ProgramTraits, source: FileSource): TaskResult {
+  if (traits.isDeterministic || !hasFailed(result)) return result;
+  if (hasStoredOutput(result)) return withStoredOutput(result, traits, source);
+  const { output, log } = splitLog(result);
+  const reason = exceededLimit(result);
+  return {
+    ...result,
+    output,
+    log,
+    ...(reason !== undefined && { reason }),
+    text: () => new TextDecoder().decode(output),
+  };
+}

@@ -1,0 +1,69 @@
+/** Results of container tasks whose output is stored as files. */
+import { concat, TrapReason, trapName } from "@conun/vm";
+import { mapAtOnce } from "../../concurrent.ts";
+import { type ArchiveEntry, withArchive } from "../../files/archive.ts";
+import { bytesIn, decodeFileList, filesOf } from "../../files/file-list.ts";
+import { type FileSource, readStoredFile, type StoredFile } from "../../files/stored-file.ts";
+import { isLost, MAX_LOADED_BYTES, type StoredOutput, undelivered } from "../../files/stored-output.ts";
+import { DEFAULT_DISK_BYTES } from "../../runtimes/container-program.ts";
+import type { ProgramTraits } from "../../runtimes/runtime.ts";
+import { size } from "../plan/pool-workers.ts";
+import type { TaskResult } from "../track/outputs.ts";
+
+const READ_AT_ONCE = 8;
+
+const withOutput = (result: TaskResult, output: Uint8Array): TaskResult => ({
+  ...result,
+  output,
+  text: () => new TextDecoder().decode(output),
+});
+
+/** The success that a worker's list of files stands for. Nothing is downloaded. */
+export function withStoredOutput(
+  published: TaskResult,
+  { diskBytes = DEFAULT_DISK_BYTES }: ProgramTraits,
+  source: FileSource,
+): TaskResult {
+  const list = decodeFileList(new TextDecoder().decode(published.output));
+  const result = withOutput(published, new Uint8Array(0));
+  if (list?.stream === undefined || bytesIn(filesOf(list)) > diskBytes)
+    return undelivered(result, "Its worker published an invalid list of output files.");
+  const stored: StoredOutput = {
+    size: bytesIn(filesOf(list)),
+    stdout: list.stream,
+    files: new Map(list.files),
+    folders: list.folders,
+    source,
+    read: (file, signal) => readStoredFile(file, { ...source, signal }),
+  };
+  return { ...result, kind: "halted", code: 0, trap: undefined, stored };
+}
+
+/** A result with its stored files in `output`, as a small one has them. One that is too large for that counts as failed. */
+export async function loadOutput(result: TaskResult, signal: AbortSignal | undefined): Promise<TaskResult> {
+  const { stored, ...rest } = result;
+  if (stored === undefined) return result;
+  if (stored.size > MAX_LOADED_BYTES) {
+    const reason = `The task succeeded, but its output of ${size(stored.size)} exceeds the ${size(MAX_LOADED_BYTES)} that are read into memory. \`conun job get\` saves it.`;
+    const code = TrapReason.outputLimit;
+    return { ...result, kind: "trapped", code, trap: trapName(code), reason };
+  }
+  const utf8 = new TextEncoder();
+  const load = async (file: StoredFile): Promise<Uint8Array> => {
+    const pieces: Uint8Array[] = [];
+    for await (const piece of stored.read(file, signal)) pieces.push(piece);
+    return concat(pieces);
+  };
+  const entryOf = async ([path, file]: [string, StoredFile]): Promise<ArchiveEntry> => ({
+    name: utf8.encode(path),
+    content: await load(file),
+  });
+  const folders = stored.folders.map((path) => ({ name: utf8.encode(`${path}/`), content: new Uint8Array(0) }));
+  try {
+    const files = await mapAtOnce(READ_AT_ONCE, stored.files, entryOf);
+    return withOutput(rest, withArchive(await load(stored.stdout), [...files, ...folders]));
+  } catch (error) {
+    if (!isLost(error)) throw error;
+    return undelivered(result);
+  }
+}
