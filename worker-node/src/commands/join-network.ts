@@ -127,10 +127,14 @@ async function ensureOperator(loaded: LoadedConfig): Promise<Settings> {
   return { "key.password_file": named ?? (existsSync(beside) ? beside : undefined) };
 }
 
+/** A lab's tasks write large files. The worker also looks at its free space before it takes a job. */
+const LAB_DISK_GIB = 200;
+
 /** The file is written only now, so that a machine that was refused keeps no invitation. */
 async function configure(given: CommandContext, settings: Settings): Promise<CommandContext> {
   const context = withSettings(given, { network: settings.network });
-  const { configFile, madeConfig } = await initialise(context, { password: [], settings });
+  const disk = { "containers.max_disk_gib": settings["containers.invited"] ? LAB_DISK_GIB : undefined };
+  const { configFile, madeConfig } = await initialise(context, { password: [], settings: { ...disk, ...settings } });
   if (!madeConfig) await changeConfig(configFile, settings);
   return withSettings(context, {});
 }
