@@ -164,9 +164,9 @@ export type {
 } from "./requester/run/types.ts";
 export type { ClaimedReward, ClaimOptions } from "./requester/settle/claims.ts";
 export { type JobReceipt, type ReceiptBatch, receiptOf } from "./requester/settle/receipt.ts";
-export { wasPrepaid } from "./requester/settle/settling.ts";
 export { type MarketSolvency, type Solvency, solvency } from "./requester/settle/solvency.ts";
 export { taskCost } from "./requester/settle/task-cost.ts";
+export { wasPrepaid } from "./requester/settle/was-prepaid.ts";
 export { approveAndStake, checkBalance, requireBalance, requirePrepaid } from "./requester/submit/pay.ts";
 export type { PreparedJob } from "./requester/submit/prepare.ts";
 export type { PreparedRepost } from "./requester/submit/prepare-repost.ts";

@@ -7,7 +7,7 @@ import { isProvable } from "../../protocol/slots.ts";
 import type { JobState } from "../../protocol/state.ts";
 import type { ClaimOptions } from "../settle/claims.ts";
 import type { JobReceipt } from "../settle/receipt.ts";
-import { wasPrepaid } from "../settle/settling.ts";
+import { wasPrepaid } from "../settle/was-prepaid.ts";
 import { isWorkedOn } from "../track/progress.ts";
 import type { WaitOptions } from "../track/waiting.ts";
 import type { Settled } from "../types/bill.ts";

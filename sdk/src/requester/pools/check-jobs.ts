@@ -19,7 +19,7 @@ import { LEAST_BATCHES } from "../plan/batching.ts";
 import { fundsOf } from "../plan/chain-view.ts";
 import type { CostEstimate } from "../plan/cost.ts";
 import type { LoadedProgram } from "../plan/program.ts";
-import { wasPrepaid } from "../settle/settling.ts";
+import { wasPrepaid } from "../settle/was-prepaid.ts";
 import { strandedBatches, watchOffline } from "../track/liveness.ts";
 import { isWorkedOn, type Progress } from "../track/progress.ts";
 import type { JobView } from "../types/job-view.ts";

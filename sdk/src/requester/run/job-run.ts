@@ -15,7 +15,7 @@ import type { RunGoal } from "../loop/states.ts";
 import { closesJob, heldBatches } from "../loop/states.ts";
 import { WaitingWatch } from "../pools/waiting.ts";
 import type { ClaimOptions } from "../settle/claims.ts";
-import { wasPrepaid } from "../settle/settling.ts";
+import { wasPrepaid } from "../settle/was-prepaid.ts";
 import type { Progress } from "../track/progress.ts";
 import type { Settled } from "../types/bill.ts";
 import type { JobView } from "../types/job-view.ts";

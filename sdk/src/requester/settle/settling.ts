@@ -3,7 +3,6 @@ import { getAssignment } from "../../client/actions/market/batches.ts";
 import { close, closePrepaid, getJob, getRefundable, refund } from "../../client/actions/market/jobs.ts";
 import { expire, settle } from "../../client/actions/market/work.ts";
 import type { Client } from "../../client/client.ts";
-import { getMarketEvents } from "../../client/events/get.ts";
 import { encodeCall } from "../../client/read.ts";
 import { signing, type WriteOptions } from "../../client/write.ts";
 import { mapAtOnce } from "../../concurrent.ts";
@@ -22,6 +21,7 @@ import { isLeft, isOver } from "../track/progress.ts";
 import { Standstill } from "../track/standstill.ts";
 import { Patience } from "./patience.ts";
 import { Refusals } from "./refusals.ts";
+import { wasPrepaid } from "./was-prepaid.ts";
 
 /** Batches in one transaction. */
 const SETTLED_AT_ONCE = 20;
@@ -177,17 +177,6 @@ export async function closeOnce(client: Client, state: JobState, options: WriteO
     send: () => close(client, { spec, ...options }),
     isDone: async () => (await getJob(client, { jobId: state.jobId, signal: options.signal })).seed === 0,
   });
-}
-
-/** Whether a job's budget came out of its requester's prepaid balance: that it changed is told right behind the posting. */
-export async function wasPrepaid(client: Client, state: JobState, signal?: AbortSignal): Promise<boolean> {
-  const posted = state.timeline.find(({ name }) => name === "JobPosted")?.log;
-  if (posted === undefined) return false;
-  const span = { fromBlock: posted.blockNumber, toBlock: posted.blockNumber, signal };
-  for await (const { events } of getMarketEvents(client, { names: ["PrepaidChanged"], ...span })) {
-    if (events.some(({ log }) => log.logIndex === posted.logIndex + 1)) return true;
-  }
-  return false;
 }
 
 /** Pays every payer of a closed job what it can get back now. Returns as {@link closeOnce}. */
