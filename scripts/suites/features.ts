@@ -19,6 +19,7 @@ export const FEATURES: Readonly<Record<string, readonly string[]>> = {
   "concepts/trust-model": ["test/scenarios/dispute-processes.test.ts"],
   "guides/app": [browser("journeys")],
   "guides/compiled": ["cli/test/journeys.heavy.test.ts", "test/differential/c.heavy.test.ts"],
+  "guides/data": ["cli/test/containers.heavy.test.ts"],
   "guides/containers": ["cli/test/containers.heavy.test.ts", "sdk/test/container-reuse.heavy.test.ts"],
   "guides/disputes": ["cli/test/dispute.test.ts"],
   "guides/failures": [...["workers", "outages", "users"].map(guarantees), "cli/test/journeys.heavy.test.ts"],

@@ -1,4 +1,4 @@
-import { spawnSync } from "node:child_process";
+import { execFileSync, spawnSync } from "node:child_process";
 import { mkdirSync, rmSync, statfsSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 
@@ -16,9 +16,9 @@ export class Disk {
   }
 
   /** Undefined where nothing can be mounted. */
-  static mount(folder: string): Disk | undefined {
+  static mount(folder: string, sizeMib = SIZE_MIB): Disk | undefined {
     mkdirSync(folder, { recursive: true });
-    const { status } = spawnSync("mount", ["-t", "tmpfs", "-o", `size=${SIZE_MIB}m,mode=700`, "tmpfs", folder]);
+    const { status } = spawnSync("mount", ["-t", "tmpfs", "-o", `size=${sizeMib}m,mode=700`, "tmpfs", folder]);
     return status === 0 ? new Disk(folder) : undefined;
   }
 
@@ -30,6 +30,12 @@ export class Disk {
     } catch (error) {
       if ((error as NodeJS.ErrnoException).code !== "ENOSPC") throw error;
     }
+  }
+
+  /** Changes its size so that this much is free. */
+  leave(mib: number): void {
+    const { blocks, bavail, bsize } = statfsSync(this.#folder);
+    execFileSync("mount", ["-o", `remount,size=${(blocks - bavail) * bsize + mib * MIB}`, this.#folder]);
   }
 
   free(): void {
