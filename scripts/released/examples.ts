@@ -58,6 +58,7 @@ export const EXAMPLES: Readonly<Record<string, string>> = {
   "containers.image_cache_gib": "5",
   "containers.input_cache_gib": "5",
   "containers.gpus": "nvidia.com/gpu=0",
+  "containers.mounts": "genomes=/nfs/genomes",
   "containers.cdi_dirs": "/etc/conun/cdi",
   "containers.podman": "/opt/podman/bin/podman",
   "price.per_gpu_hour": "2.5",

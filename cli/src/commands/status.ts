@@ -96,6 +96,7 @@ function describeMachines(machines: readonly Machine[]): string {
     threads: ({ threads }) => amountText(threads),
     memory: ({ memory }) => amountText(memory, 2 ** 30, "GiB"),
     GPUs: ({ gpus }) => amountText(gpus, 1, someNames([...new Set(gpus?.models)])),
+    ...(machines.some(({ mounts }) => mounts) && { mounts: ({ mounts = [] }: Machine) => mounts.join(", ") }),
     tasks: ({ running }) =>
       someNames(running.map((one) => `${one.tasks} of ${shortId(one.jobId)} (${userText(one.user)})`)),
   });

@@ -43,6 +43,7 @@ class Request(TypedDict, total=False):
     gpus: int | None
     gpu_memory: int | None
     disk: int | None
+    mount: str | None
     tolerance: float | None
     compare: str | os.PathLike[str] | None
     compare_ignore: str | None
@@ -52,4 +53,4 @@ SWITCHES = ["votes", "sample_segments", "prepaid", "private", "native"]
 OPT_OUTS = ["relay", "checkpoints", "keeper"]
 AMOUNTS = ["task_fee", "step_price", "bond"]
 NEED_POOL = ["private", "native", "env"]
-NEED_NATIVE = ["base", "platform", "threads", "processes", "gpus", "gpu_memory", "disk", "tolerance", "compare", "compare_ignore"]  # noqa: E501  # fmt: skip
+NEED_NATIVE = ["base", "platform", "threads", "processes", "gpus", "gpu_memory", "disk", "mount", "tolerance", "compare", "compare_ignore"]  # noqa: E501  # fmt: skip

@@ -10,4 +10,5 @@ export { plainLog } from "../logs/lines.ts";
 export { max, min, sum } from "../protocol/amounts.ts";
 export { spreadsheetText } from "../requester/cell.ts";
 export { isConfirmable } from "../requester/segments/confirmable.ts";
+export { MOUNT_NAME } from "../runtimes/mount-name.ts";
 export { decodeText, encodingOf } from "../scripts/text.ts";

@@ -26,6 +26,8 @@ export interface ContainerCapacity {
   readonly gpus: readonly { readonly model: string; readonly memory: number }[];
   /** With NVIDIA cards: the driver's major version, and the lowest compute capability among them. */
   readonly nvidia?: { readonly driver: number; readonly capability?: number | undefined } | undefined;
+  /** The names of the read-only folders that tasks can ask for. */
+  readonly mounts?: readonly string[] | undefined;
 }
 
 const MAX_BYTES = 1024;
@@ -44,6 +46,7 @@ function parse(value: unknown) {
     nvidia,
     disk: z.optional(amount),
     inputs: z.optional(amount),
+    mounts: z.optional(z.array(text(32))),
   });
   return z.object({ publicKey: z.optional(text(128)), containers: z.optional(containers) }).safeParse(value);
 }

@@ -2,6 +2,7 @@
 import { keccak, type ProgramId, tag, toHex } from "@conun/vm";
 import * as z from "zod/mini";
 import { failure } from "../errors/failure.ts";
+import { MOUNT_NAME } from "./mount-name.ts";
 import type { ProgramTraits } from "./runtime.ts";
 
 /** A step of a container is a microsecond of the time that it runs. */
@@ -55,6 +56,8 @@ const schema = z.strictObject({
   gpuMemoryBytes: between(...RESOURCE_RANGES.gpuMemoryBytes),
   /** Set if tasks have input files: the most bytes of one task's. */
   inputBytes: z.optional(z.int().check(z.nonnegative())),
+  /** The workers' folders that tasks read below /mnt. */
+  mounts: z.optional(z.array(z.string().check(z.regex(MOUNT_NAME))).check(z.minLength(1), z.maxLength(64))),
 });
 
 /** An OCI image by the digests of its parts, a command, and resources. Memory, time and output are limits of the job. */
@@ -73,7 +76,7 @@ export const isContainerProgram = (bytes: Uint8Array): boolean => PREFIX.every((
  * @throws ConunError `PROGRAM_REFUSED`
  */
 export function encodeContainerProgram(program: ContainerProgram): Uint8Array {
-  const version = program.inputBytes === undefined ? 1 : 2;
+  const version = (program.inputBytes ?? program.mounts) === undefined ? 1 : 2;
   const bytes = new TextEncoder().encode(JSON.stringify({ ...checked(program), version }));
   checkSize(bytes);
   return bytes;
@@ -105,6 +108,7 @@ export function containerTraits({
   environment,
   diskBytes,
   inputBytes,
+  mounts,
 }: ContainerProgram): ProgramTraits {
   const resources = { threads, gpus, gpuMemoryBytes };
   // A variable, because released readers refuse unknown fields.
@@ -117,6 +121,7 @@ export function containerTraits({
     ...(cuda && { cuda }),
     ...(diskBytes > DEFAULT_DISK_BYTES && { diskBytes }),
     ...(inputBytes !== undefined && { inputBytes }),
+    ...(mounts && { mounts }),
   };
 }
 

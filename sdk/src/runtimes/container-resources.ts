@@ -7,6 +7,7 @@ import {
   encodeContainerProgram,
   RESOURCE_RANGES,
 } from "./container-program.ts";
+import { MOUNT_NAME } from "./mount-name.ts";
 
 /** Threads count as processes, and libraries start several pools of them. */
 const defaultProcesses = (threads: number): number => 256 + 16 * threads;
@@ -14,12 +15,12 @@ const defaultProcesses = (threads: number): number => 256 + 16 * threads;
 /** `gpuMemory` and `disk` are in bytes. */
 type ResourceOptions = {
   readonly [Name in "threads" | "processes" | "gpus" | "gpuMemory" | "disk"]?: number | undefined;
-};
+} & { readonly mounts?: readonly string[] | undefined };
 
 /** @throws ConunError `ARGUMENT_INVALID` */
 export function resourcesOf(
   options: ResourceOptions,
-): Pick<ContainerProgram, "threads" | "processes" | "diskBytes" | "gpus" | "gpuMemoryBytes"> {
+): Pick<ContainerProgram, "threads" | "processes" | "diskBytes" | "gpus" | "gpuMemoryBytes" | "mounts"> {
   const { threads = 1, gpuMemory = 0, gpus = gpuMemory > 0 ? 1 : 0, disk = DEFAULT_DISK_BYTES } = options;
   const { processes = defaultProcesses(threads) } = options;
   for (const [name, value, [least, most]] of [
@@ -33,12 +34,22 @@ export function resourcesOf(
     const message = `${name}: ${value} is not a whole number from ${least} to ${most}.`;
     throw failure("ARGUMENT_INVALID", message, { hint: "Correct it." });
   }
-  return { threads, processes, diskBytes: disk, gpus, gpuMemoryBytes: gpuMemory };
+  const { mounts = [] } = options;
+  if (!Array.isArray(mounts) || !mounts.every((name) => MOUNT_NAME.test(name)))
+    throw failure("ARGUMENT_INVALID", `mounts: ${JSON.stringify(mounts)} is not a list of names such as ["genomes"].`);
+  return {
+    threads,
+    processes,
+    diskBytes: disk,
+    gpus,
+    gpuMemoryBytes: gpuMemory,
+    ...(mounts.length > 0 && { mounts: [...new Set(mounts)].sort() }),
+  };
 }
 
 /**
  * A container program with the same image and command, and other resources. Those that are not given stay, except that a default
- * process limit follows `threads`, `gpuMemory` implies a GPU, and `gpus: 0` drops the GPU memory.
+ * process limit follows `threads`, `gpuMemory` implies a GPU, and `gpus: 0` drops the GPU memory. Mounts are added.
  *
  * @throws ConunError `ARGUMENT_INVALID`, `PROGRAM_REFUSED`.
  */
@@ -50,6 +61,7 @@ export function withResources(bytes: Uint8Array, changes: ResourceOptions): Uint
     gpus: changes.gpus ?? (old.gpus || undefined),
     gpuMemory: changes.gpuMemory ?? (changes.gpus === 0 ? 0 : old.gpuMemoryBytes),
     disk: changes.disk ?? old.diskBytes,
+    mounts: [...(old.mounts ?? []), ...(changes.mounts ?? [])],
   });
   return encodeContainerProgram({ ...old, ...resources });
 }

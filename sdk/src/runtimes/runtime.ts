@@ -26,6 +26,8 @@ export interface ProgramTraits {
   readonly diskBytes?: number | undefined;
   /** Set if tasks have input files: the most bytes of one task's. */
   readonly inputBytes?: number | undefined;
+  /** Set if tasks read folders of their workers. A result then depends on more than its program and input. */
+  readonly mounts?: readonly string[] | undefined;
 }
 
 /** One task to execute. */

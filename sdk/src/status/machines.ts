@@ -45,6 +45,7 @@ export function machineOf(worker: HeardWorker, running: readonly HeldTasks[] = [
     threads: amountOf("threads", offer?.threads),
     memory: amountOf("memory", offer?.memory),
     gpus: gpus && { ...gpus, models: offer?.gpus.map(({ model }) => shortLine(model, 64)) ?? [] },
+    ...(offer?.mounts && { mounts: offer.mounts }),
     running,
   };
 }

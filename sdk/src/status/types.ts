@@ -43,6 +43,8 @@ export interface Machine {
   /** Bytes for containers. */
   readonly memory: Amount | undefined;
   readonly gpus: (Amount & { readonly models: readonly string[] }) | undefined;
+  /** The names of the folders that it offers, if any. */
+  readonly mounts?: readonly string[];
   readonly running: readonly HeldTasks[];
 }
 

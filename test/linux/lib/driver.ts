@@ -1,5 +1,6 @@
 // Runs in the emulated machine, in place of a worker: `driver.cjs [PROGRAM TASK...]`. Prints a line for each task, or
-// the self-test's result. A task is its standard input, which is also its key.
+// the result of the self-test, or with `share` of that mount's check.
+// A task is its standard input, which is also its key.
 import { readFile } from "node:fs/promises";
 import { inputRegion } from "@conun/vm";
 import { ContainerRuntime } from "../../../sdk/src/node/containers/runtime.ts";
@@ -23,9 +24,14 @@ async function runTasks(runtime, name, tasks) {
 async function main(name, ...tasks) {
   // A stopping worker also goes on for a while.
   process.on("SIGTERM", () => undefined);
-  const runtime = await ContainerRuntime.open({ directory: "containers", maxMemoryBytes: 2 ** 30 });
+  const runtime = await ContainerRuntime.open({
+    directory: "containers",
+    maxMemoryBytes: 2 ** 30,
+    mounts: { share: "/srv/share" },
+  });
   try {
     if (name === undefined) print(await runtime.selfTest());
+    else if (name === "share") print(await runtime.tryMount(name));
     else await runTasks(runtime, name, tasks);
   } finally {
     await runtime.close();

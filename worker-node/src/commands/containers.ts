@@ -2,9 +2,11 @@ import type { Settings } from "@conun/cli-kit";
 import { getNetworkPool } from "@conun/sdk/internal/pools";
 import { changeConfig } from "../config/edit.ts";
 import { loadAgain } from "../config/load.ts";
+import { splitMount } from "../config/mounts.ts";
 import { workerError } from "../errors.ts";
 import { allowsContainers } from "../strategy/container-policy.ts";
 import { type CommandContext, reading } from "./context.ts";
+import { withMounts } from "./mount-entries.ts";
 
 const RESTART = "Restart the worker to apply this.";
 export const TRUSTS_INVITED: string =
@@ -68,6 +70,29 @@ export async function containersOff(context: CommandContext): Promise<void> {
     : "CONUN_CONTAINERS_POOLS and CONUN_CONTAINERS_REQUESTERS keep";
   const text = isOverridden ? `The file is changed, but ${cause} containers on.` : `Containers are off. ${RESTART}`;
   context.out.result({ pools, requesters, gpus, invited }, text);
+}
+
+export async function containersMount(context: CommandContext, mount: string): Promise<void> {
+  await setMounts(context, await withMounts(context.loaded, [mount]));
+}
+
+export async function containersUnmount(context: CommandContext, name: string): Promise<void> {
+  const { mounts = [] } = context.loaded.config.containers;
+  const others = mounts.filter((entry) => splitMount(entry)[0] !== name);
+  if (others.length === mounts.length)
+    throw workerError("USAGE", `There is no mount ${name}.`, { hint: mountsText(mounts) });
+  await setMounts(context, others);
+}
+
+async function setMounts(context: CommandContext, entries: readonly string[]): Promise<void> {
+  const { mounts = [] } = await change(context, { "containers.mounts": entries });
+  context.out.result({ mounts }, `${mountsText(mounts)}\n${RESTART}`);
+}
+
+export function mountsText(entries: readonly string[]): string {
+  const mounts = entries.map(splitMount).map(([name, folder]) => `${folder} as /mnt/${name}`);
+  if (mounts.length === 0) return "This machine offers no folders.";
+  return `Everybody whose containers run here can read ${mounts.join(", ")}.`;
 }
 
 async function change({ loaded }: CommandContext, settings: Settings) {

@@ -9,6 +9,8 @@ export const EXAMPLES = [
   "stake unbond 50",
   "stake withdraw 0",
   "containers allow --pool 1 --requester 0x70997970C51812dc3A010C7d01b50e0d17dc79C8",
+  "containers mount genomes=/nfs/genomes",
+  "containers unmount genomes",
   "containers off",
   "doctor",
   "doctor --gpu",

@@ -8,11 +8,12 @@ import { changeConfig } from "../config/edit.ts";
 import { type LoadedConfig, loadAgain } from "../config/load.ts";
 import { claimFiles } from "../config/shared-home.ts";
 import { allowsContainers } from "../strategy/container-policy.ts";
-import { requireNetworkPool, TRUSTS_INVITED } from "./containers.ts";
+import { mountsText, requireNetworkPool, TRUSTS_INVITED } from "./containers.ts";
 import { type CommandContext, networkOf, reading } from "./context.ts";
 import { initialise } from "./initialise.ts";
 import { joinMachine, untilInPool } from "./join-machine.ts";
 import { joinAsService } from "./join-service.ts";
+import { mountEntry, withMounts } from "./mount-entries.ts";
 import { hasOperator, operatorAddress } from "./operator.ts";
 import { passwordBeside } from "./service-password.ts";
 import { scopesOf } from "./stake-allocation.ts";
@@ -25,6 +26,7 @@ const DRAIN_SECONDS = 30;
 export interface NetworkOptions {
   readonly name?: string;
   readonly containers?: boolean;
+  readonly mount?: readonly string[];
   readonly service?: boolean;
 }
 
@@ -33,6 +35,7 @@ export async function joinNetwork(given: CommandContext, invitation: string, opt
   if (options.service) {
     const flags = [
       ...(options.containers ? ["--containers"] : []),
+      ...(options.mount ?? []).map((one) => `--mount=${mountEntry(one)}`),
       ...(options.name === undefined ? [] : [`--name=${options.name}`]),
     ];
     const join = async (settings: Settings) => (await setUp(given, invitation, options, settings)).context;
@@ -53,6 +56,7 @@ async function setUp(
   settings: Settings = {},
 ): Promise<{ context: CommandContext; name: string | undefined }> {
   const { out } = given;
+  const mounts = options.mount && (await withMounts(given.loaded, options.mount));
   const warning = await claimFiles(given.loaded, Boolean(options.containers || options.service));
   if (warning !== undefined) out.note(warning);
   const invited = withSettings(given, { network: invitation });
@@ -67,6 +71,7 @@ async function setUp(
     ...key,
     network: machine?.invitation ?? invitation,
     "containers.invited": options.containers,
+    "containers.mounts": mounts,
     "stake.follow_upgrades": machine && true,
   });
   if (!(await isFunded(context))) {
@@ -82,6 +87,7 @@ async function setUp(
   else if (machine !== undefined && !allowsContainers(config)) {
     out.note("Containers are off. To run those of all invited users: conun-worker containers allow --invited");
   }
+  if (mounts !== undefined) out.note(mountsText(mounts));
   return { context, name: machine?.name };
 }
 

@@ -23,6 +23,7 @@ export async function joinCommand(
       "--containers and --service need an invitation to a network; this is a fleet's join code.",
     );
   }
+  if (options.mount !== undefined && !options.containers) throw workerError("USAGE", "--mount needs --containers.");
   if (code !== undefined) return joinFleet(context, code, options);
   await (await import("./join-network.ts")).joinNetwork(context, given.trim(), options);
 }

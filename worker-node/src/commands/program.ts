@@ -37,7 +37,10 @@ export function createProgram(signal: AbortSignal, exit: (code: number) => void)
     .option("--valid-days <n>", "days until the operator's signed consent expires", whole(1, MAX_REPORT_DAYS), 7)
     .action(act(async () => (await import("./init.ts")).initCommand));
   addStake(program.command("stake").description("manage stake, operators and unbonding as the owner"), act);
-  addContainers(program.command("containers").description("turn container jobs on or off"), act);
+  addContainers(
+    program.command("containers").description("turn container jobs on or off, and offer them folders"),
+    act,
+  );
   program
     .command("doctor")
     .description("check configuration, keys, chain, storage, sandbox, clock, gas and stake")
@@ -127,6 +130,7 @@ export function createProgram(signal: AbortSignal, exit: (code: number) => void)
     .option("--group <name>", "group in fleet.toml that sets when this machine may compute")
     .option("--name <name>", "display name of this machine; default: its host name")
     .option("--containers", "with an invitation: run the containers of all invited users")
+    .option("--mount <name=folder>", "with --containers: let tasks read this folder as /mnt/NAME (repeatable)", collect)
     .option("--service", "with an invitation: run the worker as a service that starts at boot")
     .option("--log-level <level>", "trace, debug, info, warn, error or silent")
     .action(act(async () => (await import("./join.ts")).joinCommand));
@@ -170,6 +174,16 @@ function addContainers(containers: Command, act: Actions<CommandContext>): void 
     .option("--requester <address>", "a requester (repeatable)", collect)
     .option("--gpu <device>", "offer a GPU by its CDI name, or all NVIDIA cards with `all` (repeatable)", collect)
     .action(act(async () => (await import("./containers.ts")).containersAllow));
+  containers
+    .command("mount")
+    .description("let container tasks read a folder of this machine as /mnt/NAME")
+    .argument("<name=folder>", "the name that jobs ask for, and the folder")
+    .action(act(async () => (await import("./containers.ts")).containersMount));
+  containers
+    .command("unmount")
+    .description("stop offering a folder to container tasks")
+    .argument("<name>", "the mount's name")
+    .action(act(async () => (await import("./containers.ts")).containersUnmount));
   containers
     .command("off")
     .description("run no container jobs")

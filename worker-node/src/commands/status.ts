@@ -77,8 +77,12 @@ function containersText(status: ContainerStatus): string {
   if (status.state === "unavailable") return `declined. ${status.cause} ${status.fix}`;
   const gib = (bytes: number): string => `${(bytes / 2 ** 30).toFixed(1)} GiB`;
   const gpus = status.gpus.map(({ model, memory }) => `${model} (${gib(memory)})`);
-  const offer = [`on: ${status.platform}`, `${status.threads} threads`, gib(status.memory), ...gpus].join(", ");
-  return status.gpuProblems ? `${offer}. ${status.gpuProblems.join(" ")}` : offer;
+  const mounts = (status.mounts ?? []).map((name) => `/mnt/${name}`);
+  const offer = [`on: ${status.platform}`, `${status.threads} threads`, gib(status.memory), ...gpus, ...mounts].join(
+    ", ",
+  );
+  const problems = [...(status.gpuProblems ?? []), ...(status.mountProblems ?? [])];
+  return problems.length > 0 ? `${offer}. ${problems.join(" ")}` : offer;
 }
 
 function statusText({ running, pid, operator, status, stuck, active }: LocalState): string {

@@ -4,6 +4,7 @@ import { con } from "@conun/sdk";
 import { BOND_RISK, GAS_RESERVE } from "@conun/sdk/protocol";
 import { z } from "zod";
 import { parseHours } from "../idle/hours.ts";
+import { mountsProblem } from "./mounts.ts";
 
 const MIB = 2 ** 20;
 const UNLIMITED = "unlimited";
@@ -47,6 +48,10 @@ const hours = z.preprocess(
 const address = z.string().regex(/^0x[0-9a-fA-F]{40}$/, "must be an address: 0x and 40 hex digits");
 const digest = z.string().regex(/^0x[0-9a-fA-F]{64}$/, "must be a program id: 0x and 64 hex digits");
 const pool = count.max(2 ** 32 - 1);
+const mounts = listOf(z.string()).superRefine((entries, context) => {
+  const problem = mountsProblem(entries);
+  if (problem !== undefined) context.addIssue(problem);
+});
 const gpu = z.union([
   z.string().regex(/^(all|[^\s/]+\/[^\s=]+=\S+)$/, "must be `all` or a CDI name such as nvidia.com/gpu=0"),
   z.strictObject({ device: z.string().min(1), model: z.string().min(1), memory_mib: count }),
@@ -174,6 +179,8 @@ export const configSchema = z
          * and `memory_mib` for other cards. Default: none.
          */
         gpus: listOf(gpu).default([]),
+        /** Folders that tasks may ask for and read below /mnt, as `NAME=FOLDER`, such as `genomes=/nfs/genomes`. Default: none. */
+        mounts: mounts.optional(),
         /** Directories with CDI specifications. Default: Podman's own. */
         cdi_dirs: listOf(z.string().min(1)).optional(),
         /** Path of Podman. Default: the one on the search path. */

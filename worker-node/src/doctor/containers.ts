@@ -1,5 +1,6 @@
 import type { ContainerCheck } from "@conun/sdk/node";
 import type { LoadedConfig } from "../config/load.ts";
+import { mountedFolders } from "../config/mounts.ts";
 import { openContainers } from "../runtime/containers.ts";
 import { allowsContainers } from "../strategy/container-policy.ts";
 import { type Check, type CheckResult, fail, ok, warn } from "./check.ts";
@@ -7,7 +8,7 @@ import { type Check, type CheckResult, fail, ok, warn } from "./check.ts";
 const NAME = "containers";
 const ALLOW = "conun-worker containers allow --pool NUMBER --requester ADDRESS";
 
-/** Runs the self-test of containers if they are on, and tries the offered GPUs. @param withGpus Does both in any case. */
+/** Runs the self-test of containers if they are on, and tries the offered GPUs and mounts. @param withGpus Does both in any case. */
 export function containersCheck({ config, stateDir }: LoadedConfig, withGpus: boolean): Check {
   const run = async (): Promise<readonly CheckResult[]> => {
     const { pools, requesters, gpus } = config.containers;
@@ -30,6 +31,9 @@ export function containersCheck({ config, stateDir }: LoadedConfig, withGpus: bo
       }
       for (const gpu of runtime.gpus) {
         results.push(resultOf(`gpu ${gpu.device}`, await runtime.tryGpu(gpu)));
+      }
+      for (const name of Object.keys(mountedFolders(config.containers.mounts))) {
+        results.push(resultOf(`mount ${name}`, await runtime.tryMount(name)));
       }
       return results;
     } finally {

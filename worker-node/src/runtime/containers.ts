@@ -12,6 +12,7 @@ import {
 import { HostFailure } from "@conun/vm";
 import type { Logger } from "pino";
 import { Component } from "../component.ts";
+import { mountedFolders } from "../config/mounts.ts";
 import type { Config } from "../config/schema.ts";
 import { workerError } from "../errors.ts";
 import type { DirectoryWatch } from "../services/directory-watch.ts";
@@ -24,6 +25,7 @@ import type { JobView } from "../strategy/view.ts";
 import { taskKey } from "./execute.ts";
 import { GpuWatch } from "./gpu-watch.ts";
 import type { WorkerRuntime } from "./library.ts";
+import { MountWatch } from "./mount-watch.ts";
 
 const MIB = 2 ** 20;
 /** A failed self-test is repeated for a container job after this time: the owner may have applied the fix. */
@@ -34,7 +36,11 @@ type Failure = Extract<ContainerCheck, { readonly ok: false }>;
 /** Whether containers run, for `status`. */
 export type ContainerStatus =
   | { readonly state: "testing" }
-  | ({ readonly state: "ready"; readonly gpuProblems?: readonly string[] } & ContainerCapacity)
+  | ({
+      readonly state: "ready";
+      readonly gpuProblems?: readonly string[];
+      readonly mountProblems?: readonly string[];
+    } & ContainerCapacity)
   | ({ readonly state: "unavailable" } & Omit<Failure, "ok">);
 
 /** The GPUs that the owner offers. @throws ConunError `ARGUMENT_INVALID` */
@@ -65,6 +71,7 @@ export async function openContainers(
       ...{ maxImageBytes: containers.image_cache_gib * 1024 * MIB, cdiDirectories: containers.cdi_dirs },
       maxInputBytes: containers.input_cache_gib && Math.floor(containers.input_cache_gib * 1024 * MIB),
       maxMemoryBytes: containers.memory_mib * MIB,
+      mounts: mountedFolders(containers.mounts),
     });
     const check = await runtime.selfTest();
     if (check.ok) return { ...check, runtime };
@@ -90,6 +97,7 @@ interface ContainersParts {
 export class Containers extends Component<ContainersParts> implements WorkerRuntime {
   #runtime: ContainerRuntime | undefined;
   #gpus: GpuWatch | undefined;
+  #mounts: MountWatch | undefined;
   #failure: Failure | undefined;
   #testing: Promise<void> | undefined;
   #testedAt = Number.NEGATIVE_INFINITY;
@@ -112,6 +120,11 @@ export class Containers extends Component<ContainersParts> implements WorkerRunt
     return this.#gpus?.refusalOf(resources);
   }
 
+  /** Why tasks cannot get their mounts now. */
+  mountRefusalOf(mounts: readonly string[] | undefined): Refusal | undefined {
+    return this.#mounts?.refusalOf(mounts);
+  }
+
   /** Undefined while containers are off. */
   get status(): ContainerStatus | undefined {
     if (this.#gpus !== undefined) {
@@ -119,6 +132,7 @@ export class Containers extends Component<ContainersParts> implements WorkerRunt
       const { threads, memoryBytes: memory } = this.capacity;
       const gpus = working.map(({ model, memoryBytes }) => ({ model, memory: memoryBytes }));
       const gpuProblems = problems.map(({ cause, fix = "" }) => `${cause} ${fix}`.trim());
+      const { working: mounts = [], problems: mountProblems = [] } = this.#mounts ?? {};
       return {
         state: "ready",
         platform: hostPlatform() ?? "unknown",
@@ -129,6 +143,8 @@ export class Containers extends Component<ContainersParts> implements WorkerRunt
         gpus,
         ...(nvidia && { nvidia }),
         ...(problems.length > 0 && { gpuProblems }),
+        ...(mounts.length > 0 && { mounts }),
+        ...(mountProblems.length > 0 && { mountProblems }),
       };
     }
     if (this.#failure !== undefined)
@@ -149,6 +165,7 @@ export class Containers extends Component<ContainersParts> implements WorkerRunt
     this.#isStopped = true;
     await this.#testing;
     await this.#gpus?.stop();
+    await this.#mounts?.stop();
     await this.#runtime?.close();
   }
 
@@ -194,7 +211,8 @@ export class Containers extends Component<ContainersParts> implements WorkerRunt
         inputs: status.inputs,
         freeBytes: await this.#runtime?.availableBytes(),
       };
-      return judgeContainerProgram(spec, decodeContainerProgram(program), machine, this.parts);
+      const decoded = decodeContainerProgram(program);
+      return judgeContainerProgram(spec, decoded, machine, this.parts) ?? this.mountRefusalOf(decoded.mounts);
     }
     return refuse("containers-unavailable", this.#failure ? `${this.#failure.cause} ${this.#failure.fix}` : "stopping");
   }
@@ -222,6 +240,9 @@ export class Containers extends Component<ContainersParts> implements WorkerRunt
     if (opened.ok) {
       const gpus = new GpuWatch({ runtime: opened.runtime, log, wake });
       await gpus.start();
+      const names = Object.keys(mountedFolders(config.containers.mounts));
+      this.#mounts = new MountWatch({ runtime: opened.runtime, names, log, wake });
+      await this.#mounts.start();
       this.#gpus = gpus;
       this.#runtime = opened.runtime;
       if (this.#isPaused) this.pause();

@@ -44,6 +44,7 @@ export class ProfilePublisher extends Component<ProfilePublisherParts> implement
             inputs: status.inputs,
             gpus: status.gpus,
             ...(status.nvidia && { nvidia: status.nvidia }),
+            ...(status.mounts && { mounts: status.mounts }),
           }
         : undefined;
     const wanted = { owner, containers: offer };

@@ -35,6 +35,7 @@ function capabilitiesOf({ profile: { publicKey, containers } }: PoolWorker): str
       ? t.noContainers
       : t.containers(containers.platform, containers.threads, gib(containers.memory)),
     ...(containers?.gpus ?? []).map(({ model, memory }) => `GPU: ${model}, ${gib(memory)} GiB`),
+    ...(containers?.mounts ?? []).map((name) => `/mnt/${name}`),
     ...(publicKey === undefined ? [] : [t.privateJobs]),
   ].join(" · ");
 }

@@ -14,7 +14,7 @@ function amountOf(amount: Amount | undefined, text: (value: number) => string = 
 }
 
 function Row({ machine, hasGpus }: { readonly machine: Machine; readonly hasGpus: boolean }): JSX.Element {
-  const { name, state, detail, secondsSinceHeartbeat, threads, memory, gpus, running } = machine;
+  const { name, state, detail, secondsSinceHeartbeat, threads, memory, gpus, mounts, running } = machine;
   return (
     <tr>
       <td class="row-name">{name}</td>
@@ -29,6 +29,7 @@ function Row({ machine, hasGpus }: { readonly machine: Machine; readonly hasGpus
             </small>
           ) : null}
           {detail === undefined ? null : <small lang="en">{detail}</small>}
+          {mounts === undefined ? null : <small>{mounts.map((mount) => `/mnt/${mount}`).join(", ")}</small>}
         </div>
       </td>
       <td data-name={t.threads}>{amountOf(threads)}</td>

@@ -71,6 +71,10 @@ const HELP: Record<FieldName, readonly [description: string, placeholder?: strin
   gpus: ["containers: GPUs per task (default: 0, or 1 with --gpu-memory)", "n"],
   gpuMemory: ["containers: least memory of each GPU, in MiB", "mib"],
   disk: ["containers: disk limit per task, in MiB (default: 1024, plus four times the input files)", "mib"],
+  mount: [
+    "containers: folders that workers offer, to read below /mnt, separated by commas (with --env, a path below /mnt is enough)",
+    "names",
+  ],
   seed: [
     "seed for the tasks' random numbers: the same seed repeats a run, and another one draws a new sample; `index` seeds each task with its index (default: 0)",
     "n",
@@ -112,7 +116,7 @@ function addFlags(command: Command, names: readonly FieldName[]): Command {
     const type: ValueType<unknown> = FIELDS[name];
     const option = new Option(flagOf(name) + (placeholder === undefined ? "" : ` <${placeholder}>`), description);
     if (type.choices !== undefined) option.choices(type.choices);
-    else if (name === "compareIgnore") option.argParser(morePatterns);
+    else if (name === "compareIgnore" || name === "mount") option.argParser(listParserOf(FIELDS[name]));
     else if (placeholder !== undefined) option.argParser(parserOf(type));
     option.conflicts([...(CONFLICTS[name] ?? [])]);
     if (name === "image" || name === "env") option.conflicts(["lang", "requirements"]);
@@ -121,8 +125,10 @@ function addFlags(command: Command, names: readonly FieldName[]): Command {
   return command;
 }
 
-const morePatterns = (text: string, before: string | undefined): string =>
-  parserOf(FIELDS.compareIgnore)(before === undefined ? text : `${before},${text}`);
+const listParserOf =
+  (type: ValueType<string>) =>
+  (text: string, before: string | undefined): string =>
+    parserOf(type)(before === undefined ? text : `${before},${text}`);
 
 export function parserOf<T>({ parse, expected }: ValueType<T>): (text: string) => T {
   return (text) => {

@@ -109,6 +109,7 @@ function describeWorker(worker: PoolWorker & HeardWorker, names: Names): string[
         : `${containers.platform}, ${count(containers.threads, "thread")}, ${mibText(containers.memory)}`,
     ],
     ["GPUs", gpus === "" ? "none" : gpus],
+    ["mounts", containers?.mounts?.join(", ")],
   ]);
   return [
     `  worker ${withName(names.machine(operator), operator)}`,

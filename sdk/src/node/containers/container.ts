@@ -20,6 +20,7 @@ import {
 } from "./folders.ts";
 import type { InputFolder } from "./input-folder.ts";
 import { fillInputFolder } from "./input-folder.ts";
+import { overlayArguments } from "./mounts.ts";
 import { OutputSpool } from "./output-spool.ts";
 import { PeakMemory } from "./peak-memory.ts";
 import type { Podman } from "./podman.ts";
@@ -261,7 +262,8 @@ export class Container {
       const { file, visible } = splitEnvironment(this.#spec.environment);
       writeFileSync(files.environment, file);
       const args = runArguments({ ...this.#spec, environment: visible }, this.mounts, files, this.#channel?.folder);
-      return this.#podman.start(this.#name, args, this.#folder, [...streams.descriptors]);
+      const overlays = overlayArguments(this.#spec.mounted ?? [], join(this.#folder, "mnt"));
+      return this.#podman.start(this.#name, [...overlays, ...args], this.#folder, [...streams.descriptors]);
     } finally {
       streams.handOver();
     }

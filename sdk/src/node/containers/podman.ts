@@ -186,7 +186,14 @@ export class Unavailable extends HostFailure {
   }
 }
 
-const removal = (names: readonly string[]): string[] => ["rm", "--force", "--time=0", "--ignore", ...names];
+const removal = (names: readonly string[]): string[] => [
+  "rm",
+  "--force",
+  "--time=0",
+  "--ignore",
+  "--volumes",
+  ...names,
+];
 
 const exists = (path: string | undefined): boolean => path !== undefined && existsSync(path);
 

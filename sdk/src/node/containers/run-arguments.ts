@@ -3,6 +3,7 @@ import { isRoot } from "./host.ts";
 import type { InputFolder } from "./input-folder.ts";
 import { INPUT_FOLDER } from "./input-folder.ts";
 import type { LogSink } from "./log-file.ts";
+import type { MountedFolder } from "./mounts.ts";
 import { CHANNEL_FOLDER, type TaskRequest } from "./task-channel.ts";
 
 /** The OCI runtime itself needs this much to start a container. */
@@ -37,6 +38,8 @@ export interface ContainerSpec {
   readonly limits: ContainerLimits;
   /** CDI names. */
   readonly devices: readonly string[];
+  /** What it reads below /mnt. */
+  readonly mounted?: readonly MountedFolder[] | undefined;
   /** A folder that outlives the container, to be its /checkpoint. */
   readonly checkpoint?: string | undefined;
   readonly onLog?: LogSink | undefined;

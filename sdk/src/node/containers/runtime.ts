@@ -26,10 +26,11 @@ import { hostImage } from "./host-image.ts";
 import { type Allocation, IdleContainers, reservedBytes } from "./idle-containers.ts";
 import { ImageStore } from "./image-store.ts";
 import { InputCache } from "./input-cache.ts";
+import { Mounts } from "./mounts.ts";
 import { ownedName } from "./owned-names.ts";
 import { Podman, type PodmanOptions } from "./podman.ts";
 import type { ContainerSpec } from "./run-arguments.ts";
-import { type ContainerCheck, failedCheck, type Probe, selfTest, tryGpu } from "./self-test.ts";
+import { type ContainerCheck, failedCheck, type Probe, requireReadable, selfTest, tryGpu } from "./self-test.ts";
 import { KILLED } from "./task-channel.ts";
 import { taskResult, unstartedResult } from "./task-result.ts";
 import type { TaskSpec } from "./task-spec.ts";
@@ -54,6 +55,8 @@ export interface ContainerRuntimeOptions extends PodmanOptions {
   readonly maxInputBytes?: number | undefined;
   /** The GPUs that tasks may use, from `findGpus`. Default: none. */
   readonly gpus?: readonly Gpu[] | undefined;
+  /** The folders that tasks may read below /mnt, by name. Default: none. */
+  readonly mounts?: Readonly<Record<string, string>> | undefined;
   /** A new container evicts idle ones until the memory limits of all fit in this. Default: 0, which evicts them all. */
   readonly maxMemoryBytes?: number | undefined;
 }
@@ -67,6 +70,7 @@ export class ContainerRuntime implements Runtime {
   readonly #inputs: InputCache;
   readonly #admission: Admission;
   readonly #gpuHealth: GpuHealth;
+  readonly #mounts: Mounts;
   /** The containers of tasks, and whether each has a GPU. */
   readonly #running = new Map<Container, boolean>();
   readonly #idle = new IdleContainers((allocation) => this.#remove(allocation));
@@ -89,6 +93,9 @@ export class ContainerRuntime implements Runtime {
     this.#maxMemoryBytes = options.maxMemoryBytes ?? 0;
     this.#admission = new Admission(this.gpus);
     this.#gpuHealth = new GpuHealth(this.gpus, (gpu) => this.tryGpu(gpu));
+    this.#mounts = new Mounts(options.mounts ?? {}, directory, (name, mounted) =>
+      requireReadable(name, mounted, this.#probe),
+    );
     const renewAndSweep = () => Promise.all([...this.#checkpoints].map(touch)).then(() => sweep(directory, podman));
     this.#sweeper = setInterval(() => this.#track(renewAndSweep()), SWEEP_MS).unref();
   }
@@ -143,6 +150,8 @@ export class ContainerRuntime implements Runtime {
       const memory = `${Math.ceil(program.gpuMemoryBytes / 2 ** 20)} MiB`;
       throw new HostFailure("host-broken", `This machine does not offer ${program.gpus} GPU(s) of at least ${memory}.`);
     }
+    const { mounts = [] } = program;
+    await this.#track(this.#mounts.find(mounts));
     const signal = AbortSignal.any([this.#closing.signal, ...(options.signal ? [options.signal] : [])]);
     signal.throwIfAborted();
     const fetching = { ...options, signal };
@@ -160,7 +169,9 @@ export class ContainerRuntime implements Runtime {
       await image.release();
       throw failure("PROGRAM_REFUSED", "The image has no command.", { hint: "Give the job a command." });
     }
-    const scope = `${id} ${options.requester ?? randomUUID()}`;
+    // A container may remember mounted data, which can change between jobs.
+    const sharedWith = mounts.length === 0 ? options.requester : undefined;
+    const scope = `${id} ${sharedWith ?? randomUUID()}`;
     const execute = async (task: Execution): Promise<Executed> => {
       let spec: TaskSpec;
       try {
@@ -177,12 +188,14 @@ export class ContainerRuntime implements Runtime {
       if (spec.files === undefined) await this.#inputs.makeRoom(diskBytes);
       using inputs = spec.files && (await fetchInputs(this.#inputs, spec.files, request, task));
       const transferring = { ...task, signal, secret: config.key };
-      return await this.#run({ ...spec, ...inputs?.spec, checkpoint }, traits.resources, scope, transferring);
+      return await this.#mounts.during(mounts, (mounted, state) =>
+        this.#run({ ...spec, ...inputs?.spec, checkpoint, mounted }, traits.resources, scope + state, transferring),
+      );
     };
     const run = (task: Execution): Promise<Executed> =>
       this.#track(execute(task)).catch((error) => Promise.reject(asHostFailure(error)));
     const dispose = (): void => {
-      if (options.requester === undefined) void this.#idle.evict((one) => one.scope === scope);
+      if (sharedWith === undefined) void this.#idle.evict((one) => one.scope.startsWith(scope));
       void this.#track(image.release());
     };
     return { id, traits, run, [Symbol.dispose]: dispose };
@@ -211,6 +224,11 @@ export class ContainerRuntime implements Runtime {
   /** Starts a container with a GPU, even while a task has it. */
   tryGpu(gpu: Gpu): Promise<ContainerCheck> {
     return this.#track(tryGpu(gpu, this.#probe));
+  }
+
+  /** Whether an offered folder has its data, and tasks can read it. */
+  tryMount(name: string): Promise<ContainerCheck> {
+    return this.#track(this.#mounts.check(name));
   }
 
   /** Finds the GPUs that are broken or in use by other programs. No new task gets them until a later call finds them fit. */
@@ -362,6 +380,7 @@ export class ContainerRuntime implements Runtime {
     stdin = "",
     limits,
     devices = [],
+    mounted,
     during,
   }): Promise<Finished> => {
     const source = await hostImage(programs);
@@ -374,6 +393,7 @@ export class ContainerRuntime implements Runtime {
       stdin: Buffer.from(stdin),
       limits,
       devices,
+      mounted,
     });
     try {
       const watching = during?.(container).catch((error) => container.stop(asHostFailure(error) as Error));

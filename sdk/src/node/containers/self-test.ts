@@ -6,6 +6,7 @@ import type { Container, Finished } from "./container.ts";
 import type { Gpu } from "./gpus.ts";
 import { findProgram } from "./host.ts";
 import { fixFor } from "./host-fixes.ts";
+import type { MountedFolder } from "./mounts.ts";
 import { type Podman, Unavailable } from "./podman.ts";
 import type { ContainerLimits } from "./run-arguments.ts";
 
@@ -20,6 +21,7 @@ export type Probe = (trial: {
   readonly stdin?: string;
   readonly limits: ContainerLimits;
   readonly devices?: readonly string[];
+  readonly mounted?: readonly MountedFolder[];
   readonly during?: (container: Container) => Promise<void>;
 }) => Promise<Finished>;
 
@@ -101,6 +103,19 @@ export async function tryGpu({ device }: Gpu, probe: Probe): Promise<ContainerCh
     "Describe the device in /etc/cdi. For NVIDIA, also after each driver update: `sudo nvidia-ctk cdi generate --output=/etc/cdi/nvidia.yaml`. " +
     "With Podman 4 and toolkit 1.19 or newer, add `--feature-flag=no-additional-gids-for-device-nodes`.";
   return { ok: false, cause, fix };
+}
+
+/** @throws Error unless a task can list the mount. */
+export async function requireReadable(name: string, mounted: readonly MountedFolder[], probe: Probe): Promise<void> {
+  const run = await probe({
+    programs: PROGRAMS,
+    script: `exec <"/mnt/$(cat)/."`,
+    stdin: name,
+    limits: LIMITS,
+    mounted,
+  });
+  if (run.ending.kind !== "exited" || run.ending.code !== 0)
+    throw new Error(`Tasks cannot read the mount ${name}: ${outcome(run)}.`);
 }
 
 /** The check of a machine on which the runtime could not be opened. */

@@ -32,6 +32,8 @@ export interface ContainerOptions
   readonly gpuMemory?: number | undefined;
   /** Bytes of scratch space of one task. Default 1 GiB. */
   readonly disk?: number | undefined;
+  /** Names of folders that workers offer. Tasks read them below /mnt, and run only on workers that have them all. */
+  readonly mounts?: readonly string[] | undefined;
 }
 
 export interface ContainerBuildOptions extends ContainerOptions, PublishImageOptions {}
@@ -49,6 +51,7 @@ const CONTAINER_OPTIONS = [
   "gpus",
   "gpuMemory",
   "disk",
+  "mounts",
   "files",
   "requirements",
 ] as const;

@@ -28,6 +28,7 @@ export function targetOf(offers: readonly ContainerCapacity[], options: Containe
   const { threads, gpus, gpuMemoryBytes } = resourcesOf(options);
   const able = offers
     .filter((offer) => offer.threads >= threads && offer.memory >= memoryBytes)
+    .filter((offer) => (options.mounts ?? []).every((name) => offer.mounts?.includes(name)))
     .filter((offer) => offer.gpus.filter(({ memory }) => memory >= gpuMemoryBytes).length >= gpus);
   const platformOf = (some: readonly ContainerCapacity[]): ImagePlatform | undefined =>
     PLATFORMS.find((one) => some.some((offer) => offer.platform === one));

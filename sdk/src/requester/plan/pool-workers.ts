@@ -47,6 +47,7 @@ function obstaclesOf(offer: ContainerCapacity | undefined, { traits, memoryBytes
       `less than ${size(diskBytes)} of disk for a task (containers.max_disk_gib)`,
     inputBytes !== undefined && inputObstacle(inputBytes, offer),
     cudaObstacle(traits.cuda, offer.nvidia),
+    ...(traits.mounts ?? []).map((name) => !offer.mounts?.includes(name) && `no mount ${name}`),
   ].filter((reason) => typeof reason === "string");
 }
 

@@ -1,6 +1,7 @@
 /** The types of a request's values, and how each is read from text. */
 import { con } from "../../protocol/amounts.ts";
 import { type Address, address, type Hex } from "../../protocol/primitives.ts";
+import { MOUNT_NAME } from "../../runtimes/mount-name.ts";
 import { arePatterns, PATTERNS_EXPECTED } from "../verify/ignored-files.ts";
 
 export interface ValueType<T> {
@@ -94,6 +95,12 @@ export const FILE_PATTERNS: ValueType<string> = {
   kind: "text",
   expected: PATTERNS_EXPECTED,
   parse: (text) => (arePatterns(text) ? text : undefined),
+};
+
+export const MOUNTS: ValueType<string> = {
+  kind: "text",
+  expected: "names such as genomes,models",
+  parse: (text) => (text.split(",").every((name) => MOUNT_NAME.test(name)) ? text : undefined),
 };
 
 export const integer = (least: number, most: number): ValueType<number> => ({

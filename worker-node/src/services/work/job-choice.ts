@@ -29,7 +29,7 @@ interface JobChoiceParts
     | "policy"
     | "refusals"
   > {
-  readonly containers: Pick<Containers, "gpuRefusalOf">;
+  readonly containers: Pick<Containers, "gpuRefusalOf" | "mountRefusalOf">;
   readonly preparer: Preparer;
   readonly profit: Profit;
   /** Why no result that can be challenged is to be taken on now; undefined if nothing is in the way. */
@@ -138,11 +138,14 @@ export class JobChoice extends Component<JobChoiceParts> {
     if (picks.length === 0 && most !== undefined && job.batches.size > 0 && !job.batches.values().some(mayBackUp)) {
       return refuse(most[0] as RefusalReason, `${most[1]} batches`);
     }
-    const needs = preparer.known(job)?.needs;
+    const { needs, material } = preparer.known(job) ?? {};
     if (needs === undefined) return preparer.get(job);
     // Its user's invitation may have expired since it was prepared.
     return (
-      judgeContainerJob(job.spec, config, directory.current) ?? containers.gpuRefusalOf(needs) ?? preparer.get(job)
+      judgeContainerJob(job.spec, config, directory.current) ??
+      containers.gpuRefusalOf(needs) ??
+      containers.mountRefusalOf(material?.executable.traits.mounts) ??
+      preparer.get(job)
     );
   }
 }

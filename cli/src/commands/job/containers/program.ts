@@ -9,6 +9,7 @@ import { loadOnce } from "../../../resident.ts";
 import { following } from "../../program/following.ts";
 import { modulesNote, programAt, type SourceOptions } from "../../program/source.ts";
 import type { JobOptions } from "../options.ts";
+import { mountsOf } from "../placeholders/command.ts";
 import { loadTold } from "../plan/preparing.ts";
 import type { ContainerOptions } from "./options.ts";
 
@@ -44,14 +45,17 @@ export function withAskedResources(program: Uint8Array, options: ContainerOption
   return Object.values(resources).every((one) => one === undefined) ? program : withResources(program, resources);
 }
 
-function resourcesOf({
-  threads,
-  processes,
-  gpus,
-  gpuMemory,
-  disk,
-}: ContainerOptions): Parameters<typeof withResources>[1] {
-  return { threads, processes, gpus, gpuMemory: inBytes(gpuMemory), disk: inBytes(disk) };
+function resourcesOf(options: ContainerOptions): Parameters<typeof withResources>[1] {
+  const { threads, processes, gpus, gpuMemory, disk } = options;
+  const mounts = mountsOf(options);
+  return {
+    threads,
+    processes,
+    gpus,
+    gpuMemory: inBytes(gpuMemory),
+    disk: inBytes(disk),
+    ...(mounts.length > 0 && { mounts }),
+  };
 }
 
 async function buildContainer(

@@ -1,0 +1,29 @@
+/** When a container's command is searched for placeholders and mounts. */
+import type { ContainerOptions } from "../containers/options.ts";
+
+export interface CommandOptions extends ContainerOptions {
+  readonly arg?: readonly string[] | undefined;
+  readonly placeholders?: boolean | undefined;
+}
+
+/** A variable of a program whose command continues in its tasks' arguments, so that no other command fits those tasks. */
+export const PARTIAL_COMMAND = "CONUN_PLACEHOLDERS";
+
+const MOUNTED_PATH = /(?:^|[\s=,:@<("']|(?:^|\s)-[A-Za-z])\/mnt\/([A-Za-z0-9][\w.-]*)(?![\w.{$*?[-])/g;
+
+export const wordsIn = ({ command = [], arg = [] }: CommandOptions): readonly string[] => [...command, ...arg];
+
+/** Releases have passed braces on unchanged, but none had `--env`. */
+export const usesPlaceholders = ({ placeholders, env }: CommandOptions): boolean => placeholders ?? env !== undefined;
+
+/** Whether a path below /mnt asks for a mount. A saved image may have files of its own there. */
+export const detectsMounts = ({ placeholders, env, base }: CommandOptions): boolean =>
+  env !== undefined && base === undefined && placeholders !== false;
+
+export const mountsIn = (text: string): string[] => [...text.matchAll(MOUNTED_PATH)].map(([, name = ""]) => name);
+
+/** The mounts that the options and the command ask for. */
+export const mountsOf = (options: CommandOptions): string[] => [
+  ...(options.mount?.split(",") ?? []),
+  ...(detectsMounts(options) ? wordsIn(options).flatMap(mountsIn) : []),
+];
