@@ -152,6 +152,14 @@ export function createProgram(
     .action(act(async () => (await import("./commands/job/retry.ts")).retryCommand));
   for (const command of [run, map, estimate]) acceptImageCommand(command, "required");
   acceptImageCommand(retry, "optional");
+  for (const command of [run, map, estimate]) {
+    command
+      .option(
+        "--placeholders",
+        "containers: fill in {}, {COLUMN} and the like in the command and --arg, and send the files that they name (default with --env)",
+      )
+      .option("--no-placeholders", "take braces and paths below /mnt in the command literally");
+  }
   job
     .command("logs")
     .description("show the standard error of a container job's tasks, and the time and peak memory of each")

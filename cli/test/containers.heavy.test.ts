@@ -57,6 +57,21 @@ describe("container jobs in an honest pool", function () {
     expect(runs.map(({ purpose, exitCode }) => `${purpose} ${exitCode}`)).to.eql(["task undefined", "retry 0"]);
   });
 
+  it("fills in a table's cells, sends the files that they name, and refuses a mount that nobody offers", async () => {
+    const table = 'id,reads\n"a; b",one.fq\n$HOME,two words.fq\n';
+    await folderOf("samples", { "table.csv": table, "one.fq": "1\n", "two words.fq": "2\n" });
+    const options = ["--image", image(), "--pool", "lab", "--check", "0", "--placeholders", "--yes"];
+    const script = "echo {id} {reads}; cat {reads}";
+    const map = (...more) =>
+      conun("job", "map", path("samples", "table.csv"), ...options, ...more, "--", "sh", "-c", script);
+    const { code, stderr } = await map("--out", path("cells"));
+    expect(code, stderr).to.equal(0);
+    expect(stderr).to.match(/2 input files to send, 1 MiB: .*one.fq, .*two words.fq/);
+    expect(await read("cells", "0.out")).to.equal("a; b /in/one.fq\n1\n");
+    expect(await read("cells", "1.out")).to.equal("$HOME /in/two words.fq\n2\n");
+    expect((await map("--mount", "genomes")).stderr).to.include("2 workers have no mount genomes");
+  });
+
   it("follows the log of an endless task, ends it with `job cancel --now`, and refunds the whole budget", async () => {
     const json = async (...args) => {
       const { stdout, stderr } = await conun("--output", "json", "--yes", "job", ...args);

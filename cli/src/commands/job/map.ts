@@ -1,13 +1,9 @@
-import { createHash } from "node:crypto";
 import { roughCon, withoutCursor } from "@conun/cli-kit";
 import { describeError, type Job, type TaskResult } from "@conun/sdk";
-import { withoutCredentials } from "@conun/sdk/internal";
 import { keyOf } from "@conun/sdk/internal/request";
 import { readNames } from "@conun/sdk/internal/status";
-import { secretsWarning } from "@conun/sdk/node";
 import { splitOutput } from "@conun/vm/pack";
 import { connect } from "../../connect.ts";
-import { readInput } from "../../files.ts";
 import type { Context } from "../../globals.ts";
 import { COMMAND } from "../../name.ts";
 import { count } from "../../output/output.ts";
@@ -18,6 +14,8 @@ import type { ContainerOptions } from "./containers/options.ts";
 import { jobProgram } from "./containers/program.ts";
 import { checkedOptions } from "./containers/settings.ts";
 import type { InputSource } from "./inputs/inputs.ts";
+import { singleInput } from "./inputs/single.ts";
+import { stageInputs } from "./inputs/stage.ts";
 import { withInputs } from "./inputs/with-inputs.ts";
 import { estimateOptions, type JobOptions, type WaitingOptions } from "./options.ts";
 import { estimateTold, withoutOutputs } from "./plan/budget.ts";
@@ -41,7 +39,6 @@ import { writeFiles } from "./results/task-files.ts";
 import { streamCommand } from "./stream.ts";
 import { forgetCheckpoint } from "./submit/checkpoint.ts";
 import { inputsBar } from "./submit/inputs-bar.ts";
-import type { JobOrder } from "./submit/post.ts";
 import { postJob } from "./submit/post.ts";
 import { forgetJob } from "./submit/unfinished.ts";
 
@@ -82,10 +79,10 @@ export async function mapCommand(
     const post = async (): Promise<Formed & { readonly job: Job | undefined }> => {
       const loaded = await load(conun);
       const formed = await findRowForm(context, conun, loaded, opened, options);
-      const { inputs } = formed;
+      const { program, inputs } = await stageInputs(context, conun, loaded, formed.inputs, options);
       const out = options.wait ? options.out : undefined;
       const takeOwn = (results: readonly OwnResult[]) => writeOwn(context, results, inputs, options);
-      const order = { program: loaded, inputs, rows: inputs.rows, options, out, table: options.join, takeOwn };
+      const order = { program, inputs, rows: inputs.rows, options, out, table: options.join, takeOwn };
       return { ...formed, job: await postJob(context, conun, { ...order, mayPostEarly: options.wait, onTrial }, bar) };
     };
     const { job, inputs, form } = await post().catch((error: unknown) => {
@@ -125,11 +122,9 @@ export interface RunCommandOptions extends JobOptions, WaitingOptions, SourceOpt
 
 /** `conun job run PROGRAM`: runs a program once and prints what it wrote. */
 export async function runCommand(context: Context, program: string, given: RunCommandOptions): Promise<void> {
-  const { input: file, arg, out, ...options } = await checkedOptions(context, program, given);
-  const args = arg === undefined ? {} : { args: [withoutCredentials(program), ...arg] };
-  const input = { stdin: await readInput(context.signal, file), ...args };
-  const secrets = secretsWarning([[file === undefined || file === "-" ? "standard input" : file, input.stdin]]);
-  if (secrets !== undefined) context.out.note(secrets);
+  const { out, ...options } = await checkedOptions(context, program, given);
+  const single = await singleInput(program, options, context.signal);
+  for (const note of single.notes) context.out.note(note);
   const load = await jobProgram(context, program, options);
   await using conun = await connect(context, { signer: "required" });
   const isJson = context.out.format === "json";
@@ -142,8 +137,7 @@ export async function runCommand(context: Context, program: string, given: RunCo
     requireAllOk(results);
   };
   const post = async (): Promise<Job | undefined> => {
-    const loaded = await load(conun);
-    const inputs = singleInput(input);
+    const { program: loaded, inputs } = await stageInputs(context, conun, await load(conun), single, options);
     const order = { program: loaded, inputs, options, out: undefined, takeOwn };
     return postJob(context, conun, order, inputsBar(context)).finally(() => forgetCheckpoint(inputs, loaded.name));
   };
@@ -173,15 +167,6 @@ export async function runCommand(context: Context, program: string, given: RunCo
   }
   if (disputed !== undefined) throw disputed;
   requireAllOk([result], { jobId: job.id });
-}
-
-/** The input of `job run`. Its content identifies it, because it may come from a pipe. */
-function singleInput(input: { readonly stdin: Uint8Array; readonly args?: string[] }): JobOrder["inputs"] {
-  const digest = createHash("sha256")
-    .update(JSON.stringify(input.args ?? []))
-    .update(input.stdin)
-    .digest("hex");
-  return { read: () => [input], count: 1, chunkTasks: 1, place: `run ${digest}`, stamp: () => digest };
 }
 
 /** Prints what a task wrote, and puts the files that it left into a folder. JSON has both in its result. */
@@ -216,9 +201,10 @@ export async function estimateCommand(
     await using conun = await connect(context, { signer: needsSigner ? "required" : "optional" });
     const { signal } = context;
     const loaded = await load(conun);
-    const { inputs } = await findRowForm(context, conun, loaded, opened, options);
+    const formed = await findRowForm(context, conun, loaded, opened, options);
+    const { program: staged, inputs } = await stageInputs(context, conun, loaded, formed.inputs, options);
     const chosen = { ...estimateOptions(options), taskCount: inputs.count, onWarning: warnOnce(context) };
-    const estimate = await estimateTold(context, conun, loaded, inputs.read(), chosen);
+    const estimate = await estimateTold(context, conun, staged, inputs.read(), chosen);
     const prices = await conun.history.prices({ signal }).catch((error: unknown) => {
       signal.throwIfAborted();
       return { unknown: describeError(error).message };

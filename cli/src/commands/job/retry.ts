@@ -15,9 +15,11 @@ import type { SourceOptions } from "../program/source.ts";
 import type { ContainerOptions } from "./containers/options.ts";
 import { jobProgram, withAskedResources } from "./containers/program.ts";
 import { checkedOptions } from "./containers/settings.ts";
+import { fitToTasks } from "./inputs/stage.ts";
 import { attachJob } from "./job-id.ts";
 import { folderOf } from "./map.ts";
 import type { JobOptions, WaitingOptions } from "./options.ts";
+import { requireWholeCommands } from "./placeholders/retry.ts";
 import { loadTold } from "./plan/preparing.ts";
 import { programName } from "./record/program-name.ts";
 import { readRecord, updateRecord } from "./record/record.ts";
@@ -62,10 +64,10 @@ export async function retryCommand(
     context.out.note(`posting ${tasks.length} of ${count(Number(job.spec.taskCount), "task")} again${which}`);
     const original = async (): Promise<Uint8Array> =>
       withAskedResources(withoutCheckpoints(await job.program({ signal })), options);
-    const program =
-      (await load?.(conun)) ??
-      (await loadTold(context, conun, await doing(context.out, "fetching the program", false, original)));
     const inputs = await inputsOf(job, tasks, signal);
+    const program =
+      (load && (await fitToTasks(context, conun, await load(conun), inputs.read, options)).program) ??
+      (await loadTold(context, conun, await doing(context.out, "fetching the program", false, original)));
     const order = { program, inputs, options: posting, out: undefined, retryOf: await job.state({ signal }) };
     const again = await postJob(context, conun, order, inputsBar(context));
     if (again === undefined) return undefined;
@@ -101,7 +103,7 @@ export async function retryCommand(
   if (failure !== undefined) throw failure;
 }
 
-/** The options of a retry: it stays in the job's pool, and private if the job is. Throws as {@link checkedOptions}. */
+/** The options of a retry: it stays in the job's pool, keeps its mounts, and is private if the job is. Throws as {@link checkedOptions}. */
 async function inheritedOptions(
   context: Context,
   job: Job,
@@ -109,14 +111,17 @@ async function inheritedOptions(
   asked: RetryOptions,
 ): Promise<RetryOptions> {
   const { isPrivate } = await job.guarantee(context);
-  const isContainer = !(await job.traits(context)).isDeterministic;
+  const { isDeterministic, mounts } = await job.traits(context);
+  const isContainer = !isDeterministic;
   if (isContainer && mended !== undefined && !featuresOf(asked).container) {
     const hint = "Add --native, or give an image with --image.";
     throw cliError("USAGE", `The job ran in containers, and ${mended} would run as WebAssembly.`, { hint });
   }
+  if (isContainer && mended !== undefined) requireWholeCommands(await job.program(context), asked);
+  const mount = mounts ? [...mounts, asked.mount ?? []].flat().join(",") : asked.mount;
   const pool = asked.pool ?? (decodeExtension(job.spec).pool || undefined);
   const kept = mended === undefined ? { container: isContainer } : {};
-  return checkedOptions(context, mended, { ...asked, pool, ...(isPrivate && { private: true }) }, kept);
+  return checkedOptions(context, mended, { ...asked, pool, mount, ...(isPrivate && { private: true }) }, kept);
 }
 
 /** Some tasks of a job as the inputs of a map. */

@@ -14,6 +14,7 @@ import type { SourceOptions } from "../program/source.ts";
 import type { ContainerOptions } from "./containers/options.ts";
 import { jobProgram } from "./containers/program.ts";
 import type { InputSource } from "./inputs/inputs.ts";
+import { stageInputs } from "./inputs/stage.ts";
 import { withInputs } from "./inputs/with-inputs.ts";
 import { getCommandText } from "./job-id.ts";
 import type { JobOptions, WaitingOptions } from "./options.ts";
@@ -56,7 +57,8 @@ export async function streamCommand(given: Context, program: string, options: St
     const imports: string[] = [];
     const load = await jobProgram(context, program, options, (paths) => imports.push(...paths));
     const loaded = await load(conun);
-    const { inputs } = await findRowForm(context, conun, loaded, opened, options);
+    const formed = await findRowForm(context, conun, loaded, opened, options);
+    const { program: staged, inputs } = await stageInputs(context, conun, loaded, formed.inputs, options);
     const warnOfFiles = fileWarning(context);
     const review: JobOrder["review"] = async ({ tried = [], trial }) => {
       for (const one of tried) warnOfFiles(one);
@@ -71,7 +73,7 @@ export async function streamCommand(given: Context, program: string, options: St
     };
     const mayPostEarly = options.review !== true || options.postEarly === true;
     const order = {
-      program: loaded,
+      program: staged,
       inputs,
       options,
       out: undefined,

@@ -1,11 +1,12 @@
 /** Finds what the inputs of a job would publish unintentionally. */
-import { open } from "node:fs/promises";
-import { dirname, join } from "node:path";
+import { open, realpath } from "node:fs/promises";
+import { dirname, join, relative } from "node:path";
+import { isInside } from "@conun/sdk/internal/node";
 import { SCANNED_BYTES, SecretScan, secretsWarning } from "@conun/sdk/node";
 import { cliError } from "../../../errors.ts";
 import type { Listing } from "./listing.ts";
 import { placeOf, unreadable } from "./place.ts";
-import { LISTED, listed } from "./reading.ts";
+import { excerpt, LISTED, listed } from "./reading.ts";
 
 /** Files of a folder whose content is searched for secrets, apart from links out of it. All names are checked. */
 const SEARCHED_FILES = 10_000;
@@ -49,6 +50,36 @@ function linksWarning(folder: string, outside: Listing["outside"]): string {
   const others = new Set([...outside.values()].slice(LISTED).map((target) => dirname(target)));
   const where = others.size === 0 ? "" : `, which lead into ${listed([...others])}`;
   return `warning: files outside ${folder} are uploaded through links: ${links}${where}`;
+}
+
+/**
+ * Warnings about the files that a table or a list names. It may be a stranger's.
+ *
+ * @throws CliError USAGE for a likely secret in a folder such as .ssh, or outside both `folder` and the current one.
+ */
+export async function namedFileWarnings(
+  paths: readonly string[],
+  folder: string,
+  signal?: AbortSignal,
+): Promise<readonly string[]> {
+  const roots = await Promise.all([folder, "."].map((root) => realpath(root)));
+  const scan = new SecretScan();
+  const outside = new Set<string>();
+  for (const [index, path] of paths.entries()) {
+    signal?.throwIfAborted();
+    const target = await realpath(path);
+    const root = roots.find((one) => isInside(one, target));
+    if (root === undefined) outside.add(dirname(target));
+    const head = index < SEARCHED_FILES || root === undefined ? await headOf(path) : undefined;
+    const kind = scan.check(root === undefined ? target : relative(root, target), head);
+    if (kind === "credentials folder" || (root === undefined && kind !== undefined && kind !== "version history")) {
+      throw cliError("USAGE", `The inputs name a possible secret: ${excerpt(target)} (${kind}).`, {
+        hint: "Inputs are public, or with --private readable by the pool. If you mean to send the file, name a copy in the current folder.",
+      });
+    }
+  }
+  const elsewhere = `warning: the inputs name files in other folders, which are uploaded: ${listed([...outside])}`;
+  return [...(outside.size === 0 ? [] : [elsewhere]), ...[scan.warning ?? []].flat()];
 }
 
 /** The warning about a likely secret in a file of inputs, if there is one. @param name What the user calls it. */

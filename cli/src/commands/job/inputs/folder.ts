@@ -2,10 +2,20 @@ import { createHash } from "node:crypto";
 import { readFile, stat } from "node:fs/promises";
 import { join } from "node:path";
 import type { LazyBytes } from "@conun/sdk";
+import type { FileTask } from "@conun/sdk/internal/node";
+import { MAX_REGION_BYTES } from "@conun/sdk/storage";
 import { placeOf, unreadable } from "./place.ts";
 
 /** Files that are looked at together. */
 const LOOKED_AT_ONCE = 256;
+
+/** An input's region also holds its arguments. Smaller files stay in it, so that workers of earlier releases can run the job. */
+const MAX_INLINE_BYTES = MAX_REGION_BYTES - 2 ** 20;
+/** The same limit once a job has stored files anyway. */
+const SMALL_BYTES = 2 ** 20;
+
+/** Whether a container's standard input is stored as a file of its own. */
+export const isLargeInput = (bytes: number): boolean => bytes > MAX_INLINE_BYTES;
 
 /** Files of a folder as they were when they were looked at. */
 export class FolderFiles {
@@ -50,9 +60,12 @@ export class FolderFiles {
   }
 
   /** The files, each read when its turn comes. */
-  *read(): Generator<LazyBytes> {
+  *read(allowsFiles: boolean): Generator<LazyBytes | FileTask> {
+    const storesFiles = allowsFiles && this.#sizes.some(isLargeInput);
     for (const [index, name] of this.#names.entries()) {
-      yield { size: this.#sizes[index] as number, arrayBuffer: () => contentOf(join(this.#place, name)) };
+      const size = this.#sizes[index] as number;
+      const path = join(this.#place, name);
+      yield storesFiles && size > SMALL_BYTES ? { stdinFile: path } : { size, arrayBuffer: () => contentOf(path) };
     }
   }
 }

@@ -4,7 +4,7 @@ import type { TaskInput, TaskInputs } from "@conun/sdk";
 import { ChunkPlan, MAX_REGION_BYTES, regionBytes } from "@conun/sdk/storage";
 import { cliError } from "../../../errors.ts";
 import { COMMAND } from "../../../name.ts";
-import { withArguments } from "./common-arguments.ts";
+import { taskOf, withArguments } from "./common-arguments.ts";
 import { type RowForm, readTable, type TableOptions } from "./csv.ts";
 import { requireEncoding } from "./encoding.ts";
 import { fileWarnings, folderWarnings } from "./exposure.ts";
@@ -38,6 +38,8 @@ export interface InputSource extends InputPlace, TableOptions {
   readonly arg?: readonly string[] | undefined;
 }
 
+type TextKind = "lines" | "csv" | "jsonl";
+
 /** The inputs of a map. They are read anew each time, one at a time, and never held. */
 export interface MapInputs {
   readonly read: () => TaskInputs;
@@ -48,6 +50,8 @@ export interface MapInputs {
   readonly files?: readonly string[] | undefined;
   /** As a table of results shows them. */
   readonly rows: InputRows;
+  /** What the rows are, and the folder in which their relative paths begin. */
+  readonly origin: { readonly kind: TextKind | "files" | "stdin"; readonly folder: string };
   /** What a person has to know of how they were read. */
   readonly notes: readonly string[];
   /** Where they come from: the same whenever the same source is named. */
@@ -66,6 +70,8 @@ export interface OpenInputsOptions {
   readonly out?: string | undefined;
   /** Where the table of results will be written: no input either. */
   readonly join?: string | undefined;
+  /** Whether tasks may name local files, for `stageInputs`. Only containers can read those. */
+  readonly allowsFiles?: boolean | undefined;
   readonly signal?: AbortSignal | undefined;
   /** Called with the number of inputs that were looked at, now and then. */
   readonly onRead?: ((count: number) => void) | undefined;
@@ -113,6 +119,16 @@ async function survey(opened: Opened, options: OpenInputsOptions): Promise<MapIn
   const plan = new ChunkPlan();
   let count = 0;
   for await (const input of opened.read()) {
+    const { files, stdinFile } = taskOf(input);
+    if (!options.allowsFiles && (files ?? stdinFile) !== undefined) {
+      throw cliError(
+        "USAGE",
+        `${opened.nameOf(count)} has "files" or "stdinFile", which only a container job can read.`,
+        {
+          hint: `Use \`${COMMAND} job map\` with --native, --env or --image.`,
+        },
+      );
+    }
     const bytes = sizeOf(input, name);
     if (bytes > MAX_REGION_BYTES) throw tooLarge(opened.nameOf(count), bytes);
     plan.add(bytes);
@@ -134,7 +150,8 @@ async function byEnding(source: InputSource): Promise<InputSource> {
   return found?.isDirectory() === true ? source : { ...rest, [kind]: path };
 }
 
-async function open(source: InputSource, { program, out, join, signal }: OpenInputsOptions): Promise<Opened> {
+async function open(source: InputSource, options: OpenInputsOptions): Promise<Opened> {
+  const { program, out, join, allowsFiles = false, signal } = options;
   await requireFitting(source);
   const folder = source.folder ?? source.inputs;
   if (folder !== undefined) {
@@ -145,7 +162,8 @@ async function open(source: InputSource, { program, out, join, signal }: OpenInp
     const files = await FolderFiles.open(folder, names, signal);
     const place = `${mirrored ? "folder" : "inputs"} ${await placeOf(folder)}`;
     return {
-      read: () => files.read(),
+      read: () => files.read(allowsFiles),
+      origin: { kind: "files", folder: await placeOf(folder) },
       ...(mirrored ? { files: names } : {}),
       rows: { columns: ["input"], read: () => names.map((name) => [name]) },
       notes: () => [...listing.notes, ...warnings],
@@ -160,10 +178,11 @@ async function open(source: InputSource, { program, out, join, signal }: OpenInp
   const file = await openText(name, signal);
   const lines = () => textLines(file.path, { name, encoding, signal });
   const readBy = async (reader: ReaderOf): Promise<Opened> => {
-    const { variant, ...reading } = await reader({ name: textName(name), lines });
+    const { variant, ...reading } = await reader({ name: textName(name), folder: file.folder, lines });
     const warnings = await fileWarnings(name === "-" ? "standard input" : name, file.path);
     return {
       ...reading,
+      origin: { kind, folder: file.folder },
       notes: () => [...reading.notes(), ...warnings],
       place: `${kind} ${file.place}`,
       nameOf: (task) => `Input ${task} of ${name === "-" ? "standard input" : name}`,
@@ -182,7 +201,7 @@ async function open(source: InputSource, { program, out, join, signal }: OpenInp
 
 type ReaderOf = (text: Text) => Reading | Promise<Reading>;
 
-function textOf(source: InputSource, program: string): readonly [string, string, ReaderOf] {
+function textOf(source: InputSource, program: string): readonly [TextKind, string, ReaderOf] {
   const { lines, csv, jsonl } = source;
   if (lines !== undefined) return ["lines", lines, readLines];
   if (csv !== undefined) return ["csv", csv, (text) => readTable(text, source)];
@@ -224,9 +243,8 @@ export function requireOneSource({ folder, inputs, lines, jsonl, csv }: InputSou
 }
 
 /** Bytes of a task's input region. @param name Bytes of what it has as its first argument where it has none. */
-function sizeOf(input: TaskInput, name: number): number {
-  const { stdin = "", args = [] } =
-    typeof input === "string" || input instanceof Uint8Array || "arrayBuffer" in input ? { stdin: input } : input;
+export function sizeOf(input: TaskInput, name: number): number {
+  const { stdin = "", args = [] } = taskOf(input);
   const bytes = typeof stdin === "string" ? Buffer.byteLength(stdin) : "size" in stdin ? stdin.size : stdin.length;
   const given = args.reduce((sum, arg) => sum + Buffer.byteLength(arg) + 1, 0);
   return regionBytes(bytes, args.length === 0 ? name : given);

@@ -1,5 +1,6 @@
-import { basename } from "node:path";
+import { basename, resolve } from "node:path";
 import type { TaskInput } from "@conun/sdk";
+import type { FileTask } from "@conun/sdk/internal/node";
 import { z } from "zod";
 import { cliError } from "../../../errors.ts";
 import { isNameOf, sharedName } from "./arguments.ts";
@@ -25,6 +26,13 @@ const jsonTask = z.strictObject({
     .union([z.int(SEED).min(0, SEED), z.string().regex(/^(0x[0-9a-fA-F]{1,64}|\d{1,77})$/, SEED)], SEED)
     .transform((seed) => `0x${BigInt(seed).toString(16).padStart(64, "0")}` as const)
     .optional(),
+});
+
+/** Released files may have plain values with these keys, so they alone do not make a task. */
+const jsonFileTask = jsonTask.extend({
+  /** Local files and folders, by their names below /in. */
+  files: z.record(z.string(), z.string().min(1)).optional(),
+  stdinFile: z.string().min(1).optional(),
 });
 
 /**
@@ -74,12 +82,15 @@ async function readTasks(text: Text, program: string): Promise<Omit<Reading, "ro
     completed ??= args;
     return [name, ...args];
   };
-  const read = async function* (): AsyncGenerator<TaskInput> {
+  const read = async function* (): AsyncGenerator<FileTask> {
     for await (const value of jsonValues(text)) {
-      const { stdin = "", stdinBase64, args: given, argv, seed } = parseTask(value);
+      const { stdin = "", stdinBase64, stdinFile, files = {}, args: given, argv, seed } = parseTask(value);
       const args = argv ?? withName(given);
+      const local = Object.entries(files).map(([inTask, path]) => [inTask, resolve(text.folder, path)]);
+      const bytes = stdinBase64 === undefined ? stdin : Buffer.from(stdinBase64, "base64");
       yield {
-        stdin: stdinBase64 === undefined ? stdin : Buffer.from(stdinBase64, "base64"),
+        ...(stdinFile === undefined ? { stdin: bytes } : { stdinFile: resolve(text.folder, stdinFile) }),
+        ...(local.length === 0 ? {} : { files: Object.fromEntries(local) }),
         ...(args === undefined ? {} : { args }),
         ...(seed === undefined ? {} : { seed }),
       };
@@ -94,8 +105,8 @@ async function readTasks(text: Text, program: string): Promise<Omit<Reading, "ro
   return { read, notes, variant: () => (completed === undefined ? [] : [name]) };
 }
 
-function parseTask({ value, where }: JsonValue): z.infer<typeof jsonTask> {
-  const result = jsonTask.safeParse(value);
+function parseTask({ value, where }: JsonValue): z.infer<typeof jsonFileTask> {
+  const result = jsonFileTask.safeParse(value);
   if (!result.success) {
     const problems = result.error.issues.map(({ path, message }) => `${path.join(".")} ${message}`.trim());
     throw cliError("USAGE", `${where}: ${excerpt(problems.join("; "))}.`, {
@@ -104,6 +115,8 @@ function parseTask({ value, where }: JsonValue): z.infer<typeof jsonTask> {
   }
   for (const [one, other] of [
     ["stdin", "stdinBase64"],
+    ["stdin", "stdinFile"],
+    ["stdinBase64", "stdinFile"],
     ["args", "argv"],
   ] as const) {
     if (one in result.data && other in result.data) throw cliError("USAGE", `${where} has both ${one} and ${other}.`);

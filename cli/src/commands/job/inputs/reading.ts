@@ -5,6 +5,8 @@ import { wordsOf } from "../../../output/words.ts";
 export interface Text {
   /** What messages call it. */
   readonly name: string;
+  /** Where relative paths in it begin. */
+  readonly folder: string;
   /** Its lines, anew each time. */
   readonly lines: () => AsyncIterable<string>;
 }

@@ -2,7 +2,7 @@ import { createHash } from "node:crypto";
 import { createReadStream, createWriteStream } from "node:fs";
 import { mkdtemp, realpath, rm, stat } from "node:fs/promises";
 import { tmpdir } from "node:os";
-import { join } from "node:path";
+import { dirname, join, resolve } from "node:path";
 import { Transform } from "node:stream";
 import { pipeline } from "node:stream/promises";
 import { writeFailure } from "@conun/cli-kit";
@@ -14,6 +14,8 @@ export interface TextFile {
   readonly path: string;
   /** Where it comes from: the same whenever the same is named. */
   readonly place: string;
+  /** Where relative paths in it begin. */
+  readonly folder: string;
   /** Changes with the text. */
   readonly stamp: string;
   close(): Promise<void>;
@@ -31,7 +33,15 @@ export async function openText(name: string, signal: AbortSignal | undefined): P
     throw unreadable("file", name, cause);
   });
   if (!found.isFile() && !found.isDirectory()) return spool(createReadStream(path), path, signal);
-  return { path, place: await realpath(path), stamp: `${found.size} ${found.mtimeMs}`, close: async () => undefined };
+  // /dev/stdin can be a redirected file.
+  const folder = path.startsWith("/dev/") && !path.startsWith("/dev/shm/") ? process.cwd() : resolve(dirname(path));
+  return {
+    path,
+    folder,
+    place: await realpath(path),
+    stamp: `${found.size} ${found.mtimeMs}`,
+    close: async () => undefined,
+  };
 }
 
 async function spool(source: NodeJS.ReadableStream, place: string, signal: AbortSignal | undefined): Promise<TextFile> {
@@ -57,5 +67,5 @@ async function spool(source: NodeJS.ReadableStream, place: string, signal: Abort
     const isOurs = (error as NodeJS.ErrnoException).syscall === "write";
     throw isOurs ? writeFailure(`The temporary copy of the inputs, ${path},`, error) : unreadable("file", place, error);
   }
-  return { path, place, stamp: hash.digest("base64url"), close };
+  return { path, folder: process.cwd(), place, stamp: hash.digest("base64url"), close };
 }

@@ -1,5 +1,6 @@
 import { withoutCredentials } from "@conun/sdk/internal";
 import { isInside } from "@conun/sdk/internal/node";
+import { featuresOf, type JobRequest } from "@conun/sdk/internal/request";
 import type { Context } from "../../../globals.ts";
 import { formlessNotes } from "../plan/row-form.ts";
 import { inputsBar } from "../submit/inputs-bar.ts";
@@ -9,7 +10,8 @@ import { type InputSource, type MapInputs, openInputs } from "./inputs.ts";
 export async function withInputs(
   context: Context,
   program: string,
-  options: InputSource & { readonly out?: string; readonly join?: string; readonly files?: string | undefined },
+  options: InputSource &
+    JobRequest & { readonly out?: string; readonly join?: string; readonly files?: string | undefined },
   use: (inputs: MapInputs, bar: ReturnType<typeof inputsBar>) => Promise<void>,
 ): Promise<void> {
   const bar = inputsBar(context);
@@ -18,6 +20,7 @@ export async function withInputs(
     program: withoutCredentials(program),
     out,
     join,
+    allowsFiles: featuresOf(options).container,
     signal: context.signal,
     onRead: bar.reading,
   });

@@ -43,13 +43,8 @@ export async function findRowForm(
 ): Promise<Formed> {
   const { out, signal } = context;
   const { inForm } = inputs;
-  if (inForm === undefined) return { inputs };
-  if (!program.traits.isDeterministic) {
-    // A container cannot be tried here.
-    const note = cellsNote(inputs.rows.columns);
-    if (inputs.notes.includes(note)) out.note(note);
-    return { inputs };
-  }
+  // A container cannot be tried here.
+  if (inForm === undefined || !program.traits.isDeterministic) return { inputs };
   const { limits } = estimateOptions(options);
   /** The first form with which a row has failed, by the program's words. */
   const failed = new Map<string, RowForm>();

@@ -44,7 +44,7 @@ export async function recallOrigins(
 ): Promise<ReadonlyMap<number, string> | undefined> {
   const { source, stamp } = (await readRecord(jobId)).inputs ?? {};
   if (source === undefined || tasks.length === 0) return undefined;
-  const inputs = await openInputs(source, { ...source, signal }).catch(() => undefined);
+  const inputs = await openInputs(source, { ...source, allowsFiles: true, signal }).catch(() => undefined);
   try {
     return inputs !== undefined && inputs.stamp(0, inputs.count) === stamp
       ? await originsOf(inputs.rows, tasks)
@@ -81,7 +81,7 @@ export async function joinLater(jobId: string, path: string, signal: AbortSignal
       },
     );
   }
-  const inputs = await openInputs(source, { ...source, signal });
+  const inputs = await openInputs(source, { ...source, allowsFiles: true, signal });
   try {
     if (inputs.stamp(0, inputs.count) !== stamp) {
       throw cliError("USAGE", "--join needs the job's inputs, but they have changed since it was posted.", { hint });

@@ -22,7 +22,7 @@ export interface JobOrder
     Pick<PostingHooks, "review">,
     Pick<EstimateOptions, "retryOf"> {
   readonly program: LoadedProgram;
-  readonly inputs: Omit<MapInputs, "rows" | "notes" | "close">;
+  readonly inputs: Omit<MapInputs, "rows" | "origin" | "notes" | "close">;
   readonly options: JobOptions;
   /** Folder that takes the results; undefined if it is named after the job, or nobody waits for them. */
   readonly out: string | undefined;

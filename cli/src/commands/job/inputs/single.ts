@@ -1,0 +1,42 @@
+/** The input of `job run`. */
+import { createHash } from "node:crypto";
+import { stat } from "node:fs/promises";
+import { basename, dirname, resolve } from "node:path";
+import { withoutCredentials } from "@conun/sdk/internal";
+import { featuresOf } from "@conun/sdk/internal/request";
+import { secretsWarning } from "@conun/sdk/node";
+import { readInput } from "../../../files.ts";
+import type { CommandOptions } from "../placeholders/command.ts";
+import { fileWarnings } from "./exposure.ts";
+import { isLargeInput } from "./folder.ts";
+import type { MapInputs } from "./inputs.ts";
+
+/** Its content identifies it, because it may come from a pipe. That of a large file is hashed when it is staged. */
+export async function singleInput(
+  program: string,
+  options: CommandOptions & { readonly input?: string },
+  signal: AbortSignal,
+): Promise<MapInputs> {
+  const { input: file = "-", arg } = options;
+  const args = arg && [withoutCredentials(program), ...arg];
+  const found = file === "-" ? undefined : await stat(file).catch(() => undefined);
+  const isStored = featuresOf(options).container && isLargeInput(found?.size ?? 0);
+  const stdin = isStored ? undefined : await readInput(signal, options.input);
+  const task = { ...(stdin ? { stdin } : { stdinFile: file }), ...(args && { args }) };
+  const digest = createHash("sha256")
+    .update(JSON.stringify(args ?? []))
+    .update(stdin ?? resolve(file))
+    .digest("hex");
+  const name = file === "-" ? "standard input" : file;
+  return {
+    read: () => [task],
+    count: 1,
+    chunkTasks: 1,
+    rows: { columns: ["input"], read: () => [[basename(file)]] },
+    origin: { kind: found?.isFile() ? "files" : "stdin", folder: dirname(file) },
+    notes: stdin ? [secretsWarning([[name, stdin]]) ?? []].flat() : await fileWarnings(name, file),
+    place: `run ${digest}`,
+    stamp: () => digest,
+    close: async () => undefined,
+  };
+}

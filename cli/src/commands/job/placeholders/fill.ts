@@ -1,0 +1,191 @@
+/** Makes a task of each input, from a command with placeholders. */
+import { resolve } from "node:path";
+import type { FileTask } from "@conun/sdk/internal/node";
+import { cliError } from "../../../errors.ts";
+import { argumentText } from "../../../output/words.ts";
+import { taskOf } from "../inputs/common-arguments.ts";
+import type { MapInputs } from "../inputs/inputs.ts";
+import { excerpt } from "../inputs/reading.ts";
+import { type CommandOptions, detectsMounts, mountsIn, mountsOf, usesPlaceholders, wordsIn } from "./command.ts";
+import { ColumnSurvey, isPathLike, localPath, namesInTask } from "./local-files.ts";
+import { withSafeScripts } from "./scripts.ts";
+import {
+  type Columns,
+  fillWord,
+  hasOwnBraces,
+  isPlaceholder,
+  LITERAL_HINT,
+  parseWord,
+  textOf,
+  unknownColumn,
+  type Values,
+  type Word,
+} from "./template.ts";
+
+/** Linux refuses an argument of 128 KiB. */
+const MAX_ARGUMENT_BYTES = 128_000;
+
+type Inputs = Pick<MapInputs, "read" | "rows" | "origin">;
+
+export interface FillOptions extends CommandOptions {
+  /** The program's name. */
+  readonly name: string;
+  /** Whether a row is the task's standard input, also if the command has its cells. */
+  readonly keepsRows: boolean;
+  readonly note: (text: string) => void;
+  readonly signal?: AbortSignal;
+}
+
+export interface Filled {
+  /** The start of the command, which all tasks share. The rest is among their arguments. */
+  readonly command: readonly string[];
+  /** Those that cells ask for. */
+  readonly mounts: readonly string[];
+  readonly read: () => AsyncIterable<FileTask>;
+}
+
+/** @returns Undefined if the command stays as it is. @throws CliError USAGE, INPUTS_UNREADABLE */
+export async function fillPlaceholders(inputs: Inputs, options: FillOptions): Promise<Filled | undefined> {
+  const words = templateOf(inputs, options);
+  if (words === undefined) return undefined;
+  const safe = withSafeScripts(words);
+  const firstFilled = safe.findIndex((word) => word.some(isPlaceholder));
+  const shared = Math.min(options.command?.length ?? 0, firstFilled < 0 ? safe.length : firstFilled);
+  const { mounts, pathsOf } = await findFiles(inputs, words, options);
+  const hasCells = words.flat().some((part) => isPlaceholder(part) && part.column !== undefined);
+  let isShown = false;
+  const read = async function* (): AsyncGenerator<FileTask> {
+    let number = 0;
+    for await (const { input, cells } of withCells(inputs)) {
+      const local = pathsOf(cells);
+      const names = namesInTask([...local.values()]);
+      const paths = new Map([...local].map(([column, path]) => [column, `/in/${names.get(path)}`]));
+      const values = { number: ++number, cells, paths };
+      const args = safe.slice(shared).map((word) => checked(fillWord(word, values), number));
+      const keepsStdin = inputs.origin.kind === "files" ? local.size === 0 : options.keepsRows || !hasCells;
+      if (!isShown) showFirstTask(words, values, keepsStdin, options);
+      isShown = true;
+      const files = Object.fromEntries([...names].map(([path, name]) => [name, path]));
+      yield { ...(keepsStdin && input), args: [options.name, ...args], ...(names.size > 0 && { files }) };
+    }
+  };
+  return { command: safe.slice(0, shared).map(textOf), mounts, read };
+}
+
+const columnsOf = ({ origin, rows }: Inputs): Columns => (origin.kind === "csv" ? rows.columns : undefined);
+
+function templateOf(inputs: Inputs, options: FillOptions): readonly Word[] | undefined {
+  const { placeholders, command = [], note } = options;
+  if (placeholders === false) return undefined;
+  const given = wordsIn(options);
+  const columns = columnsOf(inputs);
+  const unknown: string[] = [];
+  const words = given.map((word) => parseWord(word, columns, (text) => unknown.push(text)));
+  const used = words
+    .flat()
+    .filter(isPlaceholder)
+    .map(({ text }) => excerpt(text));
+  const isAmbiguous = placeholders === undefined && used.includes("{}") && hasOwnBraces(given);
+  const hasValues = inputs.origin.kind !== "jsonl" && inputs.origin.kind !== "stdin";
+  if (!hasValues && placeholders) {
+    const hint = 'Give JSON tasks their own "args" and "files".';
+    throw cliError("USAGE", "--placeholders needs a folder, lines, a table or a file as --input.", { hint });
+  }
+  if (!hasValues || !usesPlaceholders(options)) {
+    const forgotten = [...used, ...(usesPlaceholders(options) ? unknown : [])].find(
+      (text) => !isAmbiguous || text !== "{}",
+    );
+    const advice = hasValues ? "add --placeholders to fill it in" : "placeholders need files, lines or a table";
+    if (forgotten !== undefined)
+      note(`warning: ${forgotten} is passed unchanged; ${advice} (--no-placeholders hides this)`);
+    return undefined;
+  }
+  if (isAmbiguous) {
+    throw cliError("USAGE", "{} could stand for the task's input, or belong to find or xargs.", {
+      hint: `For the input, add --placeholders. ${LITERAL_HINT}`,
+    });
+  }
+  for (const text of new Set(unknown)) {
+    if (columns !== undefined) throw unknownColumn(text, columns);
+    note(`warning: ${excerpt(text)} is passed unchanged: only a table has columns, and {} is this task's input`);
+  }
+  if (command.length > 0 && words[0]?.some(isPlaceholder))
+    throw cliError("USAGE", "A placeholder cannot name the command.", { hint: "Put the program before it." });
+  return used.length > 0 || words.some((word, at) => textOf(word) !== given[at]) ? words : undefined;
+}
+
+interface Files {
+  readonly mounts: readonly string[];
+  /** The local files of a row, by column. */
+  readonly pathsOf: (cells: readonly string[]) => ReadonlyMap<number, string>;
+}
+
+async function findFiles(inputs: Inputs, words: readonly Word[], options: FillOptions): Promise<Files> {
+  const { kind, folder } = inputs.origin;
+  const wanted = words.flat().flatMap((part) => (isPlaceholder(part) && part.takesFile ? (part.column ?? []) : []));
+  if (kind === "files")
+    return { mounts: [], pathsOf: ([name = ""]) => new Map(wanted.map((column) => [column, resolve(folder, name)])) };
+  const mounts = new Set(mountsOf(options));
+  const mountOf = (cell: string): string | undefined => (cell.startsWith("/mnt/") ? mountsIn(cell)[0] : undefined);
+  const isMounted = (cell: string): boolean => mounts.has(mountOf(cell) ?? "");
+  const surveys = new Map(
+    wanted.map((column) => [column, new ColumnSurvey(folder, columnsOf(inputs)?.[column] ?? "")]),
+  );
+  let where = "";
+  const onLine = (line: number): void => {
+    where = `Line ${line}`;
+  };
+  for await (const cells of inputs.rows.read(onLine)) {
+    options.signal?.throwIfAborted();
+    for (const [column, survey] of surveys) {
+      const cell = cells[column] ?? "";
+      const mount = detectsMounts(options) ? mountOf(cell) : undefined;
+      // A local disk below /mnt need not hold the same data as a mount of its name.
+      if (mount !== undefined && localPath("/mnt", mount) === undefined) mounts.add(mount);
+      if (!isMounted(cell)) survey.add(cell, where);
+    }
+  }
+  const warn = (text: string): void => options.note(`warning: ${text}`);
+  const columns = [...surveys].flatMap(([column, survey]) => (survey.holdsFiles(warn) ? column : []));
+  const pathsOf: Files["pathsOf"] = (cells) => {
+    const named = columns
+      .map((column) => [column, cells[column] ?? ""] as const)
+      .filter(([, cell]) => !isMounted(cell));
+    return new Map(named.map(([column, cell]) => [column, localPath(folder, cell) ?? resolve(folder, cell)]));
+  };
+  return { mounts: [...mounts], pathsOf };
+}
+
+async function* withCells({ read, rows }: Inputs): AsyncGenerator<{ input: FileTask; cells: readonly string[] }> {
+  const table = (async function* () {
+    yield* rows.read();
+  })();
+  try {
+    for await (const input of read()) yield { input: taskOf(input), cells: (await table.next()).value ?? [] };
+  } finally {
+    await table.return();
+  }
+}
+
+function checked(argument: string, number: number): string {
+  if (!argument.includes("\0") && Buffer.byteLength(argument) <= MAX_ARGUMENT_BYTES) return argument;
+  throw cliError(
+    "USAGE",
+    `Input ${number} makes an argument with a zero byte, or of more than ${MAX_ARGUMENT_BYTES} bytes.`,
+    {
+      hint: "Put such data into a file, and name that.",
+    },
+  );
+}
+
+function showFirstTask(words: readonly Word[], values: Values, keepsStdin: boolean, options: FillOptions): void {
+  const { command = [], name, note } = options;
+  const filled = words.map((word) => fillWord(word, values));
+  const line = [...(command.length === 0 ? [name] : []), ...filled].map((word) => excerpt(argumentText(word)));
+  note(`the first task runs${keepsStdin ? "" : ", with empty standard input"}: ${line.join(" ")}`);
+  const isLocal = (word: string): boolean =>
+    !word.startsWith("/") && isPathLike(word) && localPath(".", word) !== undefined;
+  const unsent = filled.find((word, at) => words[at]?.some((part) => !isPlaceholder(part)) && isLocal(word));
+  if (unsent !== undefined)
+    note(`warning: ${excerpt(unsent)} is not sent; name it in a column, or put it in --files and read it below /data`);
+}

@@ -1,0 +1,107 @@
+/** The syntax of placeholders, after GNU parallel: docs/guides/data.md. */
+import { posix } from "node:path";
+import { cliError } from "../../../errors.ts";
+import { excerpt, listed } from "../inputs/reading.ts";
+
+const withoutExtension = (path: string): string => path.replace(/(?<=[^/])\.[^/.]*$/, "");
+
+const MODIFIERS = {
+  "": (value: string): string => value,
+  ":text": (value: string): string => value,
+  ".": withoutExtension,
+  "/": (value: string): string => posix.basename(value),
+  "//": (value: string): string => posix.dirname(value),
+  "/.": (value: string): string => withoutExtension(posix.basename(value)),
+};
+type Modifier = keyof typeof MODIFIERS;
+
+export interface Placeholder {
+  /** As the user wrote it. */
+  readonly text: string;
+  /** Undefined for the task's number. */
+  readonly column: number | undefined;
+  readonly modifier: Modifier;
+  /** Whether a local file that the cell names is sent, and its path in the task is used. */
+  readonly takesFile: boolean;
+}
+
+/** One argument, as literal text and placeholders. */
+export type Word = readonly (string | Placeholder)[];
+
+/** The names of a table's columns. Undefined for files and lines, which have one value and no names. */
+export type Columns = readonly string[] | undefined;
+
+export const LITERAL_HINT = "To keep braces as they are, double them, as in {{}}, or add --no-placeholders.";
+
+const BRACES = /(?<!\$)(?:\{\{([^{}]*)\}\}|\{([^{}]*)\})/g;
+const MODIFIED = /^(.*?)(:text|\/\/|\/\.|\/|\.|)$/s;
+const NAME = /^[\p{L}\p{N}_]+([.-][\p{L}\p{N}_]+)*$/u;
+/** What precedes the start of a path: nothing, a separator or a short option. `/out/{}` continues another path. */
+const BEFORE_PATH = /(^|[\s=,:@<(|;&]|(^|\s)-[A-Za-z])["']?$/;
+const OWN_BRACES = /\s-(exec|execdir|ok)\s.*(?<!\{)\{\}|\bxargs\s.*(-I\s*["']?\{\}|-i\s.*(?<!\{)\{\})/s;
+
+export const isPlaceholder = (part: Word[number]): part is Placeholder => typeof part !== "string";
+
+export const textOf = (word: Word): string => word.map((part) => (isPlaceholder(part) ? part.text : part)).join("");
+
+/** Whether `{}` probably belongs to `find` or `xargs`. */
+export const hasOwnBraces = (words: readonly string[]): boolean => OWN_BRACES.test(words.join(" "));
+
+/** @param onUnknown Gets braces that look like a placeholder but name no single column. They stay as they are. */
+export function parseWord(word: string, columns: Columns, onUnknown: (text: string) => void): Word {
+  const parts: Word[number][] = [];
+  let end = 0;
+  for (const { 0: text, 1: doubled, 2: single = "", index } of word.matchAll(BRACES)) {
+    const meaning = meaningOf(doubled ?? single, columns);
+    if (meaning === undefined) continue;
+    parts.push(word.slice(end, index));
+    end = index + text.length;
+    if (doubled !== undefined) parts.push(`{${doubled}}`);
+    else if (meaning === "unknown") {
+      // awk's shortest program is no misspelt column.
+      if (text !== "{print}") onUnknown(text);
+      parts.push(text);
+    } else {
+      const isPath = meaning.column !== undefined && ["", ".", "//"].includes(meaning.modifier);
+      parts.push({ ...meaning, text, takesFile: isPath && BEFORE_PATH.test(word.slice(0, index)) });
+    }
+  }
+  return [...parts, word.slice(end)].filter((part) => part !== "");
+}
+
+function meaningOf(inner: string, columns: Columns): Pick<Placeholder, "column" | "modifier"> | "unknown" | undefined {
+  if (inner === "#") return { column: undefined, modifier: "" };
+  const names = columns?.map((name) => name.trim().normalize()) ?? [""];
+  const whole = inner.normalize();
+  const suffix = names.includes(whole) ? "" : (MODIFIED.exec(whole)?.[2] ?? "");
+  const name = whole.slice(0, whole.length - suffix.length);
+  const modifier = suffix as Modifier;
+  if (name === "") return names.length === 1 ? { column: 0, modifier } : "unknown";
+  const column = names.indexOf(name);
+  if (column >= 0) return names.lastIndexOf(name) === column ? { column, modifier } : "unknown";
+  if (/^[1-9]\d*$/.test(name) && Number(name) <= names.length) return { column: Number(name) - 1, modifier };
+  const hasSpaces = names.some((one) => one.includes(" "));
+  return name === "%" || NAME.test(hasSpaces ? name.replaceAll(" ", "-") : name) ? "unknown" : undefined;
+}
+
+export function unknownColumn(text: string, columns: readonly string[]): Error {
+  const message = `${excerpt(text)} does not name one column of the table, which has: ${listed(columns)}.`;
+  return cliError("USAGE", message, { hint: `Give a column's name, or its number as in {1}. ${LITERAL_HINT}` });
+}
+
+export interface Values {
+  /** From 1. */
+  readonly number: number;
+  readonly cells: readonly string[];
+  /** Where the task finds its files, by column. */
+  readonly paths: ReadonlyMap<number, string>;
+}
+
+/** Values are never searched for placeholders. */
+export function fillWord(word: Word, { number, cells, paths }: Values): string {
+  const fill = ({ column, modifier, takesFile }: Placeholder): string => {
+    if (column === undefined) return String(number);
+    return MODIFIERS[modifier]((takesFile ? paths.get(column) : undefined) ?? cells[column] ?? "");
+  };
+  return word.map((part) => (isPlaceholder(part) ? fill(part) : part)).join("");
+}
