@@ -28,8 +28,11 @@ import WebSocket from "ws";
 import { usageCsv } from "../../cli/src/commands/network/access/usage.ts";
 import { close, post } from "../../sdk/src/client/actions/market/jobs.ts";
 import { approve } from "../../sdk/src/client/actions/token.ts";
+import { uploadInputs } from "../../sdk/src/node/files/upload.ts";
 import { formerOwnersOf } from "../../sdk/src/pools/network-pool.ts";
 import { fundsOf } from "../../sdk/src/requester/plan/chain-view.ts";
+import { failsWith } from "../../sdk/test/storage/helpers.ts";
+import { accountClient, localFiles } from "../../storage-node/test/local-files.ts";
 import { startAnvilAt } from "../../test/lib/anvil.ts";
 import { loadDeployed } from "../../test/lib/deployed.ts";
 import { until } from "../../test/lib/until.ts";
@@ -329,6 +332,17 @@ describe("a closed network's gateways", function () {
     expect(outputs).to.match(/^"'007",.*,0,0,month,5000,,(0\.000000,){3}0$/);
     ahead = 32 * DAY_MS;
     expect((await upload(second, 1000)).status).to.equal(201);
+  });
+
+  it("refuse files beyond the storage quota before their upload, and count a file once", async () => {
+    const [url] = await invite("sequencer", { storage: 3_000_000 });
+    const storage = httpStorage({ url: useInvitation(`${url}/storage`) });
+    const client = accountClient();
+    const [fitting, tooLarge] = await localFiles(folders[0].path, [2_000_000, 1_500_000]);
+    const refusal = await failsWith("STORAGE_DENIED", uploadInputs(client, storage, [fitting, tooLarge]));
+    expect(refusal.message).to.contain("3000000 of the storage quota of 3000000 bytes");
+    for (const _ of [1, 2]) await uploadInputs(client, storage, [fitting]);
+    expect((await usageOf(url))[0].uploadedBytes).to.be.within(2_000_000, 2_001_000);
   });
 
   it("pass heartbeats on outside the storage quota", async () => {

@@ -1,6 +1,7 @@
 import type { Dirent } from "node:fs";
-import { opendir, rm, stat, statfs } from "node:fs/promises";
+import { opendir, readFile, rm, stat, statfs } from "node:fs/promises";
 import { join } from "node:path";
+import { sizeText } from "@conun/sdk/internal/pools";
 import { checkBlock, StorageError, storageError } from "@conun/sdk/storage/parts";
 import type { Blockstore } from "interface-blockstore";
 import { base32upper } from "multiformats/bases/base32";
@@ -21,6 +22,9 @@ export const cidOf = (hash: string): CID => CID.createV1(raw.code, Digest.decode
 const FILE_BYTES = 4096;
 const SPARE_BLOCKS = 256;
 
+/** Files of jobs leave this much of the quota and of the disk to results, the database and a validator's chain. */
+const reserveOf = (bytes: number): number => Math.min(bytes / 20, 2 ** 30);
+
 /** Ending of the files of `blockstore-fs`, whose names are multihashes in base 32. */
 const EXTENSION = ".data";
 
@@ -32,6 +36,12 @@ export function hashOfFile(name: string): string | undefined {
   } catch {
     return undefined;
   }
+}
+
+/** Where `blockstore-fs` keeps a block. Its own reader takes 64 KiB at a time, and does not tell sizes. */
+function pathOf(folder: string, cid: CID): string {
+  const name = base32upper.encode(cid.multihash.bytes);
+  return join(folder, name.slice(-2), name + EXTENSION);
 }
 
 /**
@@ -94,7 +104,8 @@ export class BlockFiles {
     if (!this.#ledger.hasBlock(hash)) throw missing("");
     let bytes: Uint8Array | undefined;
     try {
-      bytes = await wholeBlock(this.#store.get(cid));
+      const { folder } = this.#settings;
+      bytes = await (folder === null ? wholeBlock(this.#store.get(cid)) : readFile(pathOf(folder, cid)));
       await checkBlock(cid, bytes);
       return bytes;
     } catch (error) {
@@ -104,6 +115,15 @@ export class BlockFiles {
       await this.delete(cid);
       throw missing(": its file was damaged and has been removed", error);
     }
+  }
+
+  /** Undefined if a block is not here. One whose file has another size, as after a power cut, is removed. */
+  async sizeOf(cid: CID): Promise<number | undefined> {
+    const { folder } = this.#settings;
+    const size = this.#ledger.blockSize(hashOf(cid));
+    if (size === undefined || folder === null) return size;
+    if ((await stat(pathOf(folder, cid)).catch(() => undefined))?.size === size) return size;
+    return (await this.read(cid).catch(() => undefined))?.length;
   }
 
   async delete(cid: CID): Promise<void> {
@@ -162,20 +182,38 @@ export class BlockFiles {
     }
   }
 
+  /** Throws StorageError `STORAGE_FULL` unless files of this size leave the reserves of the quota and of the disk. */
+  async requireSpare(bytes: number): Promise<void> {
+    const { quotaBytes, makeRoom } = this.#settings;
+    const lack = async (): Promise<string | undefined> => {
+      const ofQuota = quotaBytes - reserveOf(quotaBytes) - this.#ledger.bytes;
+      const disk = await this.#disk();
+      const ofDisk = disk === undefined ? ofQuota : disk.free - reserveOf(disk.size);
+      const spare = Math.max(0, Math.min(ofQuota, ofDisk) - this.#reserved);
+      const limit = ofDisk < ofQuota ? "disk" : `quota of ${sizeText(quotaBytes)}`;
+      return bytes <= spare ? undefined : `${limit} has room for ${sizeText(spare)}`;
+    };
+    if ((await lack()) === undefined) return;
+    await makeRoom();
+    const reason = await lack();
+    if (reason === undefined) return;
+    throw storageError("STORAGE_FULL", `The files need ${sizeText(bytes)} more, but the storage service's ${reason}.`);
+  }
+
   async #write(cid: CID, bytes: Uint8Array): Promise<void> {
     try {
       await this.#store.put(cid, bytes);
     } catch (error) {
-      const free = await this.#freeBytes();
+      const free = (await this.#disk())?.free;
       if (free !== undefined && free < 2 * bytes.length) throw storageError("STORAGE_FULL", "The disk is full.", error);
       throw error;
     }
   }
 
-  async #freeBytes(): Promise<number | undefined> {
+  async #disk(): Promise<{ readonly free: number; readonly size: number } | undefined> {
     if (this.#settings.folder === null) return undefined;
-    const { bavail, bsize } = await statfs(this.#settings.folder);
-    return bavail * bsize;
+    const { bavail, blocks, bsize } = await statfs(this.#settings.folder);
+    return { free: bavail * bsize, size: blocks * bsize };
   }
 
   /** Writes and removals of one block run one after another. */

@@ -30,6 +30,7 @@ export class Collector {
     const seconds = Math.floor(now() / 1000);
     const pins = this.#ledger.dropExpired(seconds);
     this.#ledger.jobs.dropExpired(seconds);
+    this.#ledger.holds.dropExpired(seconds);
     const hashes = this.#ledger.dropUnpinned(now() - (retention.unpinnedSeconds ?? UNPINNED_SECONDS) * 1000);
     await this.#files.removeFiles(hashes);
     if (pins + hashes.length > 0) logger.info("collected", { pins, blocks: hashes.length });

@@ -1,4 +1,4 @@
-import { decodeFileNode, type GetBlock, MAX_DEPTH, parseCid, storageError } from "@conun/sdk/storage/parts";
+import { DAG_PB, decodeFileNode, type GetBlock, MAX_DEPTH, parseCid, storageError } from "@conun/sdk/storage/parts";
 import type { CID } from "multiformats/cid";
 import { hashOf } from "./block-files.ts";
 
@@ -6,6 +6,8 @@ export interface WalkOptions {
   /** Most bytes that the file may declare, and that its blocks may have together. */
   readonly maxBytes: number;
   readonly signal?: AbortSignal | undefined;
+  /** Gives the size of a raw leaf, which is then not read. */
+  readonly leafSize?: ((cid: CID, declared: number) => Promise<number>) | undefined;
 }
 
 export interface WalkedFile {
@@ -26,7 +28,8 @@ const BYTES_PER_BLOCK = 128 * 1024;
  *
  * @throws StorageError `STORAGE_CORRUPT` if it is no file, `STORAGE_TOO_LARGE`, and whatever `getBlock` throws.
  */
-export async function walkFile(root: CID, getBlock: GetBlock, { maxBytes, signal }: WalkOptions): Promise<WalkedFile> {
+export async function walkFile(root: CID, getBlock: GetBlock, options: WalkOptions): Promise<WalkedFile> {
+  const { maxBytes, signal, leafSize } = options;
   const corrupt = (why: string): Error => storageError("STORAGE_CORRUPT", `File ${root} ${why}.`);
   /** The size that each block's parents declare for it. Keys are text: a CID object would keep its parent block in memory. */
   const sizes = new Map<string, number>();
@@ -35,11 +38,12 @@ export async function walkFile(root: CID, getBlock: GetBlock, { maxBytes, signal
   const visit = async (text: string, next: string[]): Promise<void> => {
     signal?.throwIfAborted();
     const cid = parseCid(text);
-    const block = await getBlock(cid, signal);
-    const node = await decodeFileNode(cid, block);
+    const known = cid.code === DAG_PB ? undefined : await leafSize?.(cid, sizes.get(text) ?? 0);
+    const block = known === undefined ? await getBlock(cid, signal) : undefined;
+    const node = block === undefined ? { size: known ?? 0, children: [] } : await decodeFileNode(cid, block);
     if (hashes.push(hashOf(cid)) === 1) size = node.size;
     else if (node.size !== sizes.get(text)) throw corrupt("does not have the size that it claims");
-    bytes += block.length;
+    bytes += block?.length ?? node.size;
     if (Math.max(size, bytes) > maxBytes) {
       throw storageError("STORAGE_TOO_LARGE", `${root} is larger than ${maxBytes} bytes.`);
     }

@@ -29,6 +29,7 @@ import {
 import type { CID } from "multiformats/cid";
 import { BlockFiles, hashOf } from "./block-files.ts";
 import { Collector } from "./collector.ts";
+import { JobFiles } from "./files/job-files.ts";
 import type { JobBook } from "./job-book.ts";
 import { Ledger } from "./ledger.ts";
 import { ledgerDatastore, type PeerNode, peerIdOf, startPeerNode } from "./libp2p.ts";
@@ -51,6 +52,7 @@ interface NodeParts extends Opened {
   readonly peerNode: PeerNode | undefined;
   readonly fetcher: BlockFetcher;
   readonly collector: Collector;
+  readonly jobFiles: JobFiles;
 }
 
 /** @internal What a group is to the node of a member. */
@@ -103,7 +105,8 @@ export class HeliaStorage implements StorageNode {
       } else fetcher = (named, signal) => storing(files, (cid) => group.block(cid, named, signal));
       const pins = new Pins({ ledger, files, fetcher }, settings);
       const collector = new Collector(ledger, files, settings);
-      this.#running = { ledger, files, peerId, peerNode, fetcher, pins, collector };
+      const jobFiles = new JobFiles({ ledger, files, pins, fetcher }, settings);
+      this.#running = { ledger, files, peerId, peerNode, fetcher, pins, collector, jobFiles };
       group?.opened(this.#running);
     } catch (error) {
       ledger.close();
@@ -198,6 +201,11 @@ export class HeliaStorage implements StorageNode {
   /** Jobs whose outputs are taken from their workers. */
   get jobs(): JobBook {
     return this.#started().ledger.jobs;
+  }
+
+  /** @internal */
+  get jobFiles(): JobFiles {
+    return this.#started().jobFiles;
   }
 
   /** Bundles that were signed for. */

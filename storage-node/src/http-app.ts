@@ -2,6 +2,16 @@ import { timingSafeEqual } from "node:crypto";
 import { SIGNATURE_HEADER, StorageError, type StorageErrorCode, storageError } from "@conun/sdk/storage/parts";
 import { type Context, Hono, type MiddlewareHandler } from "hono";
 import type { ContentfulStatusCode } from "hono/utils/http-status";
+import {
+  checkRoom,
+  findMissing,
+  freeHolds,
+  isByClaim,
+  listHolds,
+  requireClaim,
+  takeBlocks,
+  takeHold,
+} from "./files/routes.ts";
 import { BusyError } from "./gate.ts";
 import { answerMember, sendOwnBlock } from "./group/routes.ts";
 import { describeHeartbeats, takeHeartbeat } from "./heartbeat-routes.ts";
@@ -36,12 +46,14 @@ const STATUS_OF_CODE: Readonly<Record<StorageErrorCode, ContentfulStatusCode>> =
   STORAGE_TIMEOUT: 504,
   STORAGE_FULL: 507,
 };
+const SQLITE_FULL = 13;
 const LOCAL_ORIGIN = /^https?:\/\/(localhost|127\.0\.0\.1|\[::1\])(:\d+)?$/;
 const ROUTES_HINT = "See docs/reference/storage.md for the requests of a storage service.";
 
 /** What a storage service answers: `docs/reference/storage.md`. */
 export function createApp(): Hono<Env> {
   const [blocks, files, group] = [admit(REQUESTS.blocks), admit(REQUESTS.files), admit(REQUESTS.group)];
+  const holds = admit(REQUESTS.holds);
   const holders = new Holders();
   const stops = new StopRequests();
   const logs = new LogRoutes();
@@ -54,6 +66,12 @@ export function createApp(): Hono<Env> {
     .get("/v0/objects/:rest{.*}", noHead, files, describeObject)
     .put("/v0/pins/:rest{.*}", writer, member, files, pinObject)
     .delete("/v0/pins/:rest{.*}", writer, member, blocks, unpinObject)
+    .post("/v0/files/missing", files, findMissing)
+    .post("/v0/files/room", blocks, checkRoom)
+    .post("/v0/files/free", holds, freeHolds)
+    .post("/v0/uploads", writerOrWorker, member, admit(REQUESTS.uploads), takeBlocks)
+    .post("/v0/holds", writerOrWorker, member, holds, takeHold)
+    .get("/v0/holds", noHead, holds, listHolds)
     .get("/v0/outputs/:rest{.*}", noHead, writer, member, files, describeOutputs)
     .post("/v0/inputs", writer, member, admit(REQUESTS.joins), joinOutputs)
     .post("/v0/checkpoints", writer, member, admit(REQUESTS.checkpoints), resumeOutput)
@@ -123,13 +141,18 @@ const writer: MiddlewareHandler<Env> = (c, next) => {
   throw storageError("STORAGE_DENIED", `Pages of ${origin} may not store here.`, undefined, hint);
 };
 
+const writerOrWorker: MiddlewareHandler<Env> = (c, next) =>
+  isByClaim(c) ? requireClaim(c).then(next) : writer(c, next);
+
 /** A service that its group has left behind takes nothing. */
 const member: MiddlewareHandler<Env> = ({ env }, next) => {
   env.group?.requireMember();
   return next();
 };
 
-function failure(error: Error, c: Context<Env>): Response {
+function failure(thrown: Error, c: Context<Env>): Response {
+  const isFull = "errcode" in thrown && thrown.errcode === SQLITE_FULL;
+  const error = isFull ? storageError("STORAGE_FULL", "The disk is full.", thrown) : thrown;
   const { incoming, logger, signal } = c.env;
   const isKnown = error instanceof StorageError;
   if (!isKnown && !signal.aborted) logger.warn("request failed", { method: incoming.method, url: incoming.url, error });

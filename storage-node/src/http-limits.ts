@@ -12,6 +12,8 @@ import type { Env } from "./http-call.ts";
 export const REQUESTS = {
   blocks: { client: 32, total: 128 },
   files: { client: 16, total: 64 },
+  uploads: { client: 4, total: 12 },
+  holds: { client: 4, total: 8 },
   receipts: { client: 32, total: 128 },
   peers: { client: 32, total: 128 },
   joins: { client: 1, total: 4 },

@@ -88,6 +88,14 @@ export async function unpinObject(c: Call): Promise<Response> {
     const hint = "It is removed when it expires. Only a service with a token can remove it earlier.";
     throw storageError("STORAGE_DENIED", `A receipt was signed for ${rest}.`, undefined, hint);
   }
+  if (options.node.jobFiles.isHold(parseCid(rest).toString())) {
+    throw storageError(
+      "STORAGE_DENIED",
+      `${rest} keeps the files of a job.`,
+      undefined,
+      "Only its owner can free them.",
+    );
+  }
   await options.node.unpin(rest);
   return c.body(null, 204);
 }

@@ -2,6 +2,7 @@ import { chmodSync, mkdirSync } from "node:fs";
 import { dirname } from "node:path";
 import type { DatabaseSync, StatementSync } from "node:sqlite";
 import { type LedgerTotals, type Pin, storageError } from "@conun/sdk/storage/parts";
+import { HOLD_TABLES, HoldTable } from "./files/hold-table.ts";
 import { INVENTORY_TABLES } from "./group/tables.ts";
 import { JOB_TABLES, JobBook } from "./job-book.ts";
 import { RECEIPT_TABLES, ReceiptBook } from "./receipt-book.ts";
@@ -22,6 +23,7 @@ const SCHEMA: readonly string[] = [
   CREATE INDEX blocks_added ON blocks (added);
   ${INVENTORY_TABLES}`,
   "CREATE TABLE surcharges (cid TEXT PRIMARY KEY, bytes INTEGER NOT NULL) WITHOUT ROWID;",
+  HOLD_TABLES,
 ];
 
 /** About what the database needs to record that a pin holds a block. */
@@ -83,6 +85,7 @@ export class Ledger {
   readonly jobs: JobBook;
   /** Bundles that were signed for. */
   readonly receipts: ReceiptBook;
+  readonly holds: HoldTable = new HoldTable(this);
   readonly #db: DatabaseSync;
   readonly #statements = new Map<string, StatementSync>();
   /** Counted along: counting a million rows takes too long for each status. */
@@ -138,7 +141,11 @@ export class Ledger {
   }
 
   hasBlock(hash: string): boolean {
-    return this.statement("SELECT 1 FROM blocks WHERE hash = ?").get(hash) !== undefined;
+    return this.blockSize(hash) !== undefined;
+  }
+
+  blockSize(hash: string): number | undefined {
+    return this.statement("SELECT size FROM blocks WHERE hash = ?").get(hash)?.size as number | undefined;
   }
 
   /** Strikes out a block, even a pinned one (its file turned out to be damaged). */
@@ -167,8 +174,7 @@ export class Ledger {
 
   /** Strikes out those of these blocks that no pin holds; their files are to be removed. */
   dropLoose(hashes: Iterable<string>): string[] {
-    const loose = this.statement("SELECT 1 FROM pinned WHERE hash = ? LIMIT 1");
-    const dropped = [...new Set(hashes)].filter((hash) => loose.get(hash) === undefined);
+    const dropped = [...new Set(hashes)].filter((hash) => !this.holds.isKept(hash));
     for (const hash of dropped) this.dropBlock(hash);
     return dropped;
   }
@@ -179,18 +185,18 @@ export class Ledger {
    */
   surcharge({ cid, size }: Pin, hashes: ReadonlySet<string>): number {
     if (hashes.size < 2 || this.getPin(cid) !== null) return 0;
-    const block = this.statement("SELECT size FROM blocks WHERE hash = ?");
     let repeated = size;
-    for (const hash of hashes) repeated -= Number(block.get(hash)?.size ?? 0);
+    for (const hash of hashes) repeated -= this.blockSize(hash) ?? 0;
     return Math.max(0, repeated) + PINNED_ROW_BYTES * hashes.size;
   }
 
   /**
    * Pins content, or prolongs its pin: null (until unpinned) outlasts every time.
    *
+   * @param record Runs in the same transaction.
    * @returns The pin, or null if a block is no longer there.
    */
-  pin(pin: Pin, hashes: Iterable<string>, surcharge = 0): Pin | null {
+  pin(pin: Pin, hashes: Iterable<string>, surcharge = 0, record?: () => void): Pin | null {
     const isNew = this.getPin(pin.cid) === null;
     const pinned = this.transaction(() => {
       const unique = new Set(hashes);
@@ -202,6 +208,7 @@ export class Ledger {
       const insert = this.statement("INSERT OR IGNORE INTO pinned VALUES (?, ?)");
       for (const hash of unique) insert.run(pin.cid, hash);
       if (isNew && surcharge > 0) this.statement("INSERT INTO surcharges VALUES (?, ?)").run(pin.cid, surcharge);
+      record?.();
       return this.getPin(pin.cid);
     });
     if (isNew && pinned !== null) {
@@ -285,7 +292,7 @@ export class Ledger {
     const ofPins = `WHERE cid IN (SELECT cid FROM pins WHERE ${which})`;
     const [refund, dropped] = this.transaction((): [number, number] => {
       const surcharges = this.statement(`SELECT total(bytes) AS bytes FROM surcharges ${ofPins}`).get(value);
-      for (const table of ["pinned", "receipts", "surcharges"])
+      for (const table of ["pinned", "receipts", "surcharges", "holds"])
         this.statement(`DELETE FROM ${table} ${ofPins}`).run(value);
       return [Number(surcharges?.bytes), Number(this.statement(`DELETE FROM pins WHERE ${which}`).run(value).changes)];
     });

@@ -30,6 +30,10 @@ export interface OutputUploadsOptions {
   readonly now: () => number;
 }
 
+type Slot = Pick<OutputsPush, "jobId" | "batch" | "slot">;
+
+/** How long a claim admits files before the chain is asked again. */
+const ADMITTED_MS = 60_000;
 /** Questions to the chain at once: strangers cause them. */
 const QUESTIONS_AT_ONCE = 8;
 /** The job book holds one job for each `QUOTA_PER_JOB` bytes of the quota, and `SPARE_JOBS` more. */
@@ -46,6 +50,7 @@ export class OutputUploads {
   readonly #options: OutputUploadsOptions;
   readonly #questions = pLimit(QUESTIONS_AT_ONCE);
   readonly #busy = new Set<string>();
+  #admitted = { endsAt: 0, claims: new Set<string>() };
 
   constructor(node: HeliaStorage, options: OutputUploadsOptions) {
     this.#node = node;
@@ -129,10 +134,36 @@ export class OutputUploads {
     }
   }
 
+  /**
+   * Admits output files from the operator who holds a slot of a kept container job. They come before its commitment, and only
+   * the quota limits their size: such a job's workers are a pool that the requester trusts.
+   *
+   * @throws StorageError `STORAGE_DENIED`, `STORAGE_UNREACHABLE` if the chain does not answer.
+   */
+  async admitFiles(slot: Slot, signer: Hex | undefined, signal: AbortSignal): Promise<void> {
+    const key = `${slot.jobId}/${slot.batch}/${slot.slot}/${signer}`;
+    const now = this.#options.now();
+    if (now >= this.#admitted.endsAt) this.#admitted = { endsAt: now + ADMITTED_MS, claims: new Set() };
+    if (this.#admitted.claims.has(key)) return;
+    const hint = "Without the token, only the workers of a kept container job store files.";
+    const job = await this.find(slot.jobId);
+    if (job === undefined || (await this.#manifest(job.manifest)).blobs === undefined) {
+      throw denied(`The files of job ${slot.jobId} are not kept here.`, hint);
+    }
+    if (signer === undefined || (await this.#holder(slot, job, signal))?.operator.toLowerCase() !== signer) {
+      throw denied(`The files are not from the holder of slot ${slot.slot} of batch ${slot.batch}.`, hint);
+    }
+    this.#admitted.claims.add(key);
+  }
+
+  async #manifest(cid: string): Promise<ReturnType<typeof decodeJobManifest>> {
+    return decodeJobManifest(await this.#node.get(cid, { maxBytes: MAX_MANIFEST_BYTES }));
+  }
+
   async #keep(job: ExpectedJob): Promise<ExpectedJob> {
     const material = await this.#materialOf(job.manifest);
     const entered = this.#node.jobs.enter(job);
-    for (const cid of [...material, ...this.#node.jobs.outputs(job.jobId)]) {
+    for (const cid of [...material, ...this.#node.jobs.outputs(job.jobId), ...this.#node.jobFiles.pinsOf(job.jobId)]) {
       if (await this.#node.has(cid)) await this.#node.keep(cid, entered.until);
     }
     return entered;
@@ -140,7 +171,7 @@ export class OutputUploads {
 
   /** CIDs of all that a job consists of, as far as it is here. */
   async #materialOf(manifest: string): Promise<string[]> {
-    const decoded = decodeJobManifest(await this.#node.get(manifest, { maxBytes: MAX_MANIFEST_BYTES }));
+    const decoded = await this.#manifest(manifest);
     const { inputs } = decoded;
     const all = [manifest, ...manifestObjects(decoded)];
     if (!this.#options.isMember && !(await this.#node.has(inputs.cid))) return all;
@@ -148,19 +179,23 @@ export class OutputUploads {
     return [...all, ...chunks.map(({ cid }) => cid)];
   }
 
-  async #checkHolder(push: OutputsPush, job: ExpectedJob, signer: Hex, signal: AbortSignal): Promise<void> {
+  async #holder({ jobId, batch, slot }: Slot, job: ExpectedJob, signal: AbortSignal): ReturnType<AssignmentLookup> {
     const { lookup } = this.#options;
     if (lookup === undefined) {
       const hint = "Start the storage service with a way to the chain, or use its token.";
       throw denied("This service cannot ask the chain whose outputs these are.", hint);
     }
     const { chainId, market } = job;
-    const { jobId, batch, slot, turn } = push;
-    const held = await this.#questions(() => lookup({ chainId, market, jobId, batch, slot }, signal)).catch((error) => {
+    return this.#questions(() => lookup({ chainId, market, jobId, batch, slot }, signal)).catch((error) => {
       if (error instanceof StorageError) throw error;
       const hint = "Try again; if it keeps failing, contact the operator of the storage service.";
       throw storageError("STORAGE_UNREACHABLE", `The chain does not answer: ${reasonOf(error)}.`, error, hint);
     });
+  }
+
+  async #checkHolder(push: OutputsPush, job: ExpectedJob, signer: Hex, signal: AbortSignal): Promise<void> {
+    const { batch, slot, turn } = push;
+    const held = await this.#holder(push, job, signal);
     if (held === undefined || held.turn !== turn || held.operator.toLowerCase() !== signer.toLowerCase()) {
       throw denied(`${signer} does not hold attempt ${turn} at slot ${slot} of batch ${batch}.`);
     }

@@ -121,6 +121,7 @@ class Service implements StorageService {
         service: "conun-storage",
         version: 1,
         writes,
+        holdsFiles: true,
         keeper: this.keeper,
         relay: relay !== undefined,
         ...(relay && { relayConfirms: true }),

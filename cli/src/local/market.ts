@@ -14,6 +14,9 @@ import { cliError } from "../errors.ts";
 import { type Chain, startChain } from "./anvil.ts";
 import { temporaryFolder } from "./folder.ts";
 
+/** So much that the disk is the limit. */
+const DISK_QUOTA_BYTES = 1000 * 2 ** 30;
+
 /** A market on this machine: chain, contracts, storage. */
 export interface LocalMarket {
   readonly chain: Chain;
@@ -73,6 +76,7 @@ export async function startMarketOn(chain: Chain, options: Omit<LocalMarketOptio
   const storage = createStorageService({
     dataDir: folder?.path ?? null,
     httpPort: options.storagePort ?? 0,
+    quotaBytes: folder && DISK_QUOTA_BYTES,
     keeper: true,
     compress: false,
     relay: () => ({ rpc: chain.rpc, deployment }),

@@ -10,7 +10,9 @@ import { periodOf, renewalText } from "./periods.ts";
 
 const MAX_RUN_BYTES = 16_384;
 /** These add no content: validators pin only what they or other validators already have, and logs have their own limits. */
-const FREE_ROUTES = ["receipts", "peers", "pins", "heartbeats", "stops", "logs"];
+const FREE_ROUTES = ["receipts", "peers", "pins", "heartbeats", "stops", "logs", "files"];
+/** Asks whether an upload of `bytes` would be admitted. */
+const ROOM_PATH = "/storage/v0/files/room";
 /** A worker cannot claim beyond its output quota, and may upload this multiple of it for the batches that it holds. */
 const OUTPUT_MARGIN = 2;
 
@@ -39,15 +41,17 @@ export class StorageQuota {
   async admit(
     request: IncomingMessage,
     response: ServerResponse,
-    { path, user, usage }: { readonly path: string; readonly user: User; readonly usage: Usage },
+    { place, user, usage }: { readonly place: URL; readonly user: User; readonly usage: Usage },
   ): Promise<{ readonly body?: Buffer | undefined } | undefined> {
     if (request.method !== "PUT" && request.method !== "POST") return {};
+    const path = place.pathname;
+    const isQuestion = path === ROOM_PATH;
     // The storage service decodes paths before it routes them.
     const route = path.includes("%") ? undefined : /^\/storage\/v0\/(\w+)/.exec(path)?.[1];
     const refuse = (status: number, code: string, message: string, hint?: string): undefined =>
       void refuseStorage(response, status, { code, message, hint });
     if (route === undefined) return refuse(400, "STORAGE_BAD_INPUT", "There is no such route.");
-    if (FREE_ROUTES.includes(route)) return {};
+    if (FREE_ROUTES.includes(route) && !isQuestion) return {};
     if (route === "runs") {
       const body = await readBody(request, MAX_RUN_BYTES, usage);
       const account = body && runAccountIn(body);
@@ -61,7 +65,7 @@ export class StorageQuota {
     if (request.headers["transfer-encoding"] !== undefined) {
       return refuse(411, "STORAGE_BAD_INPUT", "An upload to a closed network needs a Content-Length header.");
     }
-    const bytes = Number(request.headers["content-length"] ?? 0);
+    const bytes = Number((isQuestion ? place.searchParams.get("bytes") : request.headers["content-length"]) ?? 0);
     const { uploads, now } = this.#access;
     const [{ name, per }, period] = [user, periodOf(user.per, now())];
     const { kind, most, title, option } = limitOf(user, request);
@@ -71,6 +75,7 @@ export class StorageQuota {
       const message = `This upload has ${bytes} bytes, but ${left} of the ${title} of ${most} bytes per ${per} are left.`;
       if (bytes > left) return refuse(403, "STORAGE_DENIED", `${message} ${renewalText(period)}`, raising(option));
     }
+    if (isQuestion) return {};
     const hold = (change: number) => this.#open.set(key, (this.#open.get(key) ?? 0) + change);
     if (response.closed) return undefined;
     hold(bytes);

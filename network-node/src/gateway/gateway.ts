@@ -113,11 +113,13 @@ export async function startGateway(options: GatewayOptions): Promise<Serving> {
     usage.hold(LIMITS.streamOverhead);
     if (path === "/rpc") refuse(response.setHeader("allow", "POST"), 405, CODES.request, "JSON-RPC is sent by POST");
     else if (isStorage) {
-      const admitted = user === undefined ? {} : await storageQuota?.admit(request, response, { path, user, usage });
+      const admitted = user === undefined ? {} : await storageQuota?.admit(request, response, { place, user, usage });
       // A caching proxy must not hand a closed network's content to others.
       if (admitted && access?.isClosed) response.setHeader("cache-control", "private, no-cache");
       const to = new URL(`http://127.0.0.1:${ports.storage}${path.slice(8)}${search}`);
-      if (admitted) forward(request, response, to, usage, admitted.body);
+      const speedup = access?.isClosed ? LIMITS.closedStorageSpeedup : 1;
+      const payer = { client: usage.client, transfer: (bytes: number) => usage.transfer(bytes / speedup) };
+      if (admitted) forward(request, response, to, payer, admitted.body);
     } else if (path === "/status") sendJson(response, 200, JSON.stringify(options.status()));
     else if (path === "/genesis.json") await sendGenesis(response, folder, spend);
     else if (path.startsWith(KEEPER_PATH)) {

@@ -1,5 +1,9 @@
 // A task's input or output file in storage: docs/design/formats.md, "Files of container tasks".
 import type { Hex } from "@conun/vm";
+import { eitherSignal } from "../abort.ts";
+import { throughOutage } from "../requester/track/outage.ts";
+import { LEAF_BYTES } from "../storage/cid.ts";
+import { StorageError, storageError } from "../storage/errors.ts";
 import { streamObject } from "../storage/read/stream.ts";
 import type { GetOptions, Storage } from "../storage/storage.ts";
 
@@ -16,9 +20,40 @@ export interface FileSource extends Pick<GetOptions, "providers" | "signal"> {
   readonly storage: Storage;
 }
 
+/** How long a transfer waits for a storage service that is down. */
+export const RESTART_MS = 300_000;
+
+/** Says what a missing block means. Other errors are returned as they are. */
+export function explainIfGone(error: unknown): unknown {
+  if (!(error instanceof StorageError) || error.code !== "STORAGE_NOT_FOUND") return error;
+  const message = "A file of this job is not in storage: it was freed, has expired, or never arrived.";
+  return storageError(error.code, message, error, "Run the job's original command again.");
+}
+
 /** Streams a file's verified content. It is complete only if the stream ends without an error. @throws StorageError */
-export async function* readStoredFile({ cid, size, key }: StoredFile, source: FileSource): AsyncGenerator<Uint8Array> {
-  if (key === undefined) return yield* streamObject({ cid, size }, source.storage, source);
-  const { decryptBlob, encryptedBlobSize } = await import("../private/blobs.ts");
-  yield* decryptBlob({ key, size }, streamObject({ cid, size: encryptedBlobSize(size) }, source.storage, source));
+export async function* readStoredFile(
+  { cid, size, key }: StoredFile,
+  { storage, providers, signal: given }: FileSource,
+  offset = 0,
+): AsyncGenerator<Uint8Array> {
+  const ended = new AbortController();
+  const signal = eitherSignal(ended, given);
+  const get: Storage["get"] = (block, options) => throughOutage(() => storage.get(block, options), signal, RESTART_MS);
+  const read = (stored: number, from: number): AsyncGenerator<Uint8Array> =>
+    streamObject({ cid, size: stored }, { get }, { providers, signal, offset: from });
+  try {
+    if (key === undefined) return yield* read(size, offset);
+    const { CHUNK_BYTES, decryptBlob, encryptedBlobSize } = await import("../private/blobs.ts");
+    const chunk = Math.floor(offset / CHUNK_BYTES);
+    let skipped = offset % CHUNK_BYTES;
+    for await (const part of decryptBlob({ key, size }, read(encryptedBlobSize(size), chunk * LEAF_BYTES), chunk)) {
+      yield part.subarray(skipped);
+      skipped = 0;
+    }
+  } catch (error) {
+    throw explainIfGone(error);
+  } finally {
+    // Blocks are fetched ahead.
+    ended.abort();
+  }
 }

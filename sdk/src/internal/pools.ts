@@ -12,6 +12,19 @@ export {
 export { joinAsMachine, joinStatement, MACHINE_GAS_CON, MACHINE_NAME } from "../access/machines.ts";
 export { JOIN_METHOD } from "../access/methods.ts";
 export { isStoppedByAdministrator } from "../access/stopped-jobs.ts";
+export { mapAtOnce } from "../concurrent.ts";
+export {
+  claimMessage,
+  decodeBlocks,
+  FILE_REQUEST,
+  type FileOwner,
+  freeMessage,
+  type HeldJob,
+  type HeldStorage,
+  NO_JOB,
+  signerOfMessage,
+} from "../files/protocol.ts";
+export { FileService } from "../files/service.ts";
 export { encodePiece, type LogChunk, type LogCipher, type LogPiece, type TaskEnd, taskEndOf } from "../logs/chunk.ts";
 export {
   LOG_MESSAGE,
@@ -29,6 +42,8 @@ export { formerManagerOf } from "../requester/plan/pool-identity.ts";
 export { throughRestarts } from "../requester/track/restarts.ts";
 export { type Metering, mayBePublicContainer, meteringOf } from "../runtimes/metering.ts";
 export { timedHourPrice } from "../runtimes/price.ts";
+export { sizeText } from "../size-text.ts";
+export { rawCid } from "../storage/cid.ts";
 export { fetchLiveness, sendHeartbeat } from "../storage/http/heartbeats.ts";
 export { hasStopRequest, signerOfStop } from "../storage/http/stops.ts";
 export {

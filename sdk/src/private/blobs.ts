@@ -5,7 +5,7 @@ import { storageError } from "../storage/errors.ts";
 import { CIPHER_OVERHEAD_BYTES, Cipher, paddedLength } from "./cipher.ts";
 
 /** Plaintext of one chunk. Encrypted, it fills one block of storage. */
-const CHUNK_BYTES = LEAF_BYTES - CIPHER_OVERHEAD_BYTES;
+export const CHUNK_BYTES: number = LEAF_BYTES - CIPHER_OVERHEAD_BYTES;
 
 type Source = Iterable<Uint8Array> | AsyncIterable<Uint8Array>;
 
@@ -42,13 +42,14 @@ export async function* encryptBlob({ key, size }: BlobKey, source: Source): Asyn
 /**
  * Decrypts a blob. Each piece is authentic, but the blob is complete only if the stream ends without an error.
  *
+ * @param first The chunk with which the source begins.
  * @throws StorageError `STORAGE_CORRUPT` for another key, and for changed, reordered, missing or additional bytes.
  */
-export async function* decryptBlob({ key, size }: BlobKey, source: Source): AsyncGenerator<Uint8Array> {
+export async function* decryptBlob({ key, size }: BlobKey, source: Source, first = 0): AsyncGenerator<Uint8Array> {
   const cipher = await Cipher.of(toBytes(key));
   const corrupt = (): Error => storageError("STORAGE_CORRUPT", "An encrypted blob does not match its key and size.");
-  let index = 0;
-  for await (const chunk of chunksOf(source, LEAF_BYTES, encryptedBlobSize(size), corrupt)) {
+  let index = first;
+  for await (const chunk of chunksOf(source, LEAF_BYTES, encryptedBlobSize(size) - first * LEAF_BYTES, corrupt)) {
     const plain = await cipher.decrypt({ purpose: "blob", index }, chunk);
     if (plain === undefined) throw corrupt();
     const left = size - index++ * CHUNK_BYTES;

@@ -14,7 +14,7 @@ export const storageErrors = {
     ],
     STORAGE_FULL: [
       "The quota of the storage service, or its disk, is used up.",
-      "Free disk space, or raise the quota: `conun storage start --quota`, or `storage_gib` in a validator's member.toml.",
+      "Free files with `conun job storage --free`, free disk space, or raise the quota: `conun storage start --quota`, or `storage_gib` in a validator's member.toml.",
     ],
     STORAGE_UNREACHABLE: [
       "A provider is unreachable, or its service failed.",

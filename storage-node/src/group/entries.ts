@@ -23,6 +23,7 @@ const pinEntry = z.object({
   size: whole,
   until: z.nullable(whole),
   receipt: z.optional(z.object({ root: hex(64), until: whole })),
+  isHold: z.optional(z.boolean()),
 });
 const jobEntry = z.object({
   kind: z.literal("job"),
@@ -52,6 +53,8 @@ export interface PinEntry {
   readonly until: number | null;
   /** Where it is a bundle that was signed for. */
   readonly receipt?: Omit<SignedBundle, "cid"> | undefined;
+  /** It keeps files of a job, whose blocks other holds may have brought already. */
+  readonly isHold?: boolean | undefined;
 }
 
 /** What members keep for each other: a pin with its content, a job, or the bundle that was taken for an assignment. */
@@ -74,7 +77,8 @@ export function shardOf(id: string): number {
 
 /** 40 bits by which two versions of an entry differ: millions of them can be added up. */
 export function markOf(entry: Entry): number {
-  const fields = [...Object.keys(entry).sort(), "root"];
+  // Older services do not know `isHold`.
+  const fields = [...Object.keys(entry).sort(), "root"].filter((field) => field !== "isHold");
   return scoreOf(JSON.stringify(entry, fields)) % 2 ** 40;
 }
 
@@ -85,7 +89,8 @@ export function readEntry(ledger: Ledger, id: string): Entry | undefined {
     const pin = ledger.getPin(key);
     if (pin === null || !ledger.isWhole(key)) return undefined;
     const signed = ledger.receipts.find("cid", key);
-    return { kind, ...pin, receipt: signed && { root: signed.root, until: signed.until } };
+    const hold = ledger.holds.has(key) && { isHold: true };
+    return { kind, ...pin, ...hold, receipt: signed && { root: signed.root, until: signed.until } };
   }
   if (kind === "job") {
     const job = ledger.jobs.find(key as Hex);

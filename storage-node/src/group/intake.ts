@@ -40,7 +40,7 @@ export class Intake {
   readonly #parts: IntakeParts;
   readonly #taking = new Map<string, Promise<boolean>>();
   /** Apart, so that no manifest waits for gigabytes. */
-  readonly #lanes = { small: pLimit(8), large: pLimit(2) };
+  readonly #lanes = { small: pLimit(8), large: pLimit(2), holds: pLimit(2) };
   /** Bytes that are on their way. */
   #promised = 0;
   #fullUntil = 0;
@@ -80,18 +80,21 @@ export class Intake {
     if (this.#taking.has(id) || this.#taking.size >= MAX_TAKING) return true;
     // It goes when its job does, so that has to come first.
     if (entry.kind === "output" && ledger.jobs.find(entry.jobId) === undefined) return true;
-    const bytes = entry.kind === "pin" && inventory.find(id) === undefined ? entry.size : 0;
+    const size = entry.kind === "pin" && inventory.find(id) === undefined ? entry.size : 0;
+    // A hold asks for room itself, for the blocks that it lacks.
+    const isHold = entry.kind === "pin" && entry.isHold === true;
+    const bytes = isHold ? 0 : size;
     const isFull = performance.now() < this.#fullUntil || ledger.bytes + this.#promised + bytes > quotaBytes;
     if (bytes > 0 && isFull) return false;
     this.#promised += bytes;
-    const taking = this.#lanes[bytes > LEAF_BYTES ? "large" : "small"](async () => {
+    const taking = this.#lanes[isHold ? "holds" : size > LEAF_BYTES ? "large" : "small"](async () => {
       try {
         signal.throwIfAborted();
         await this.#take(entry, from);
         inventory.taken(entry, roster.placement.wanted(shardOf(id)));
         return true;
       } catch (error) {
-        if (error instanceof StorageError && error.code === "STORAGE_FULL")
+        if (!isHold && error instanceof StorageError && error.code === "STORAGE_FULL")
           this.#fullUntil = performance.now() + FULL_MS;
         if (!signal.aborted) logger.warn("could not take a copy", { id, from: from.account, error });
         return false;
@@ -114,6 +117,7 @@ export class Intake {
 
   async #takePin({ cid, until, receipt }: PinEntry, from: GroupMember): Promise<void> {
     const { ledger, node, pins, signal } = this.#parts;
+    if (await node.jobFiles.copy(cid, until, from.url, signal)) return;
     await pins.pin(cid, until, { providers: [from.url], timeout: FETCH_MS, signal });
     if (receipt === undefined) return;
     const root = ledger.receipts.find("cid", cid)?.root ?? (await bundleRoot(node, cid));

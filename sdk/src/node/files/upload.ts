@@ -1,12 +1,30 @@
 import type { Hex } from "@conun/vm";
 import type { Client } from "../../client/client.ts";
-import type { StoredFile } from "../../files/stored-file.ts";
+import { signing } from "../../client/write.ts";
+import { mapAtOnce } from "../../concurrent.ts";
+import { type Claim, claimMessage, NO_JOB } from "../../files/protocol.ts";
+import { atFileService, type FileService, objectsOf, type Writer } from "../../files/service.ts";
+import { RESTART_MS, type StoredFile } from "../../files/stored-file.ts";
 import { logServicesOf } from "../../logs/http.ts";
-import { storageError } from "../../storage/errors.ts";
+import { throughOutage } from "../../requester/track/outage.ts";
+import { sizeText } from "../../size-text.ts";
+import { LEAF_BYTES } from "../../storage/cid.ts";
+import { StorageError, storageError } from "../../storage/errors.ts";
+import { anyMember } from "../../storage/http/group.ts";
 import { httpStorage } from "../../storage/http/http-storage.ts";
 import { putMissing } from "../../storage/publish/objects.ts";
-import type { AbortOptions, PutOptions, Storage } from "../../storage/storage.ts";
-import { type DescribeOptions, describeFile, storedContent } from "./describe.ts";
+import type { AbortOptions, Storage } from "../../storage/storage.ts";
+import { totalSize } from "../images/image.ts";
+import { BlockBatches } from "./batches.ts";
+import {
+  changedError,
+  cutFile,
+  type DescribeOptions,
+  hashFile,
+  storedContent,
+  type TransferOptions,
+} from "./describe.ts";
+import { asIncrements } from "./progress.ts";
 
 export interface LocalFile {
   readonly path: string;
@@ -16,60 +34,180 @@ export interface LocalFile {
 export interface OutputsJob {
   readonly jobId: Hex;
   readonly hint: string;
+  /** Who can free the files. Default: the client's account. */
   readonly requester?: Hex | undefined;
+  /** Default: the services that `hint` names, without a token. */
   readonly storage?: Storage | undefined;
   /** Unix time in seconds until which the files are kept. */
   readonly until: number;
   /** The slot that the client's account holds. Without it, the client is the requester. */
-  readonly claim?: { readonly batch: number; readonly slot: number } | undefined;
+  readonly claim?: Claim | undefined;
 }
 
-/** Refuses files that cannot fit. @throws StorageError `STORAGE_FULL` */
+export interface UploadOptions extends AbortOptions {
+  /** Called with bytes. Those that storage already has count as done. */
+  readonly onProgress?: ((done: number, total: number) => void) | undefined;
+}
+
+/** From this size on, a service keeps count of what has arrived of a file. */
+const LARGE_BYTES = 8 * LEAF_BYTES;
+/** About what a block adds in lengths, links and the list of a hold. */
+const BLOCK_OVERHEAD_BYTES = 100;
+const FILES_AT_ONCE = 4;
+
+/**
+ * Refuses files of which storage lacks more than fits.
+ *
+ * @throws StorageError `STORAGE_FULL` for the service's space, `STORAGE_DENIED` for the user's quota.
+ */
 export async function requireRoom(
   _client: Client,
   storage: Storage,
   files: readonly StoredFile[],
   signal?: AbortSignal,
 ): Promise<void> {
-  const bytes = files.reduce((sum, { size }) => sum + size, 0);
-  if (bytes <= ((await storage.limits?.({ signal }))?.quotaBytes ?? bytes)) return;
-  throw storageError("STORAGE_FULL", `The files have ${bytes} bytes, more than the storage service's quota.`);
+  const check = async (service: FileService, others: readonly FileService[]): Promise<void> =>
+    void (await planUpload(service, others, files));
+  if (await atFileService(storage, { signal, patienceMs: 0 }, check)) return;
+  const bytes = totalSize(objectsOf(files));
+  const quota = (await storage.limits?.({ signal }))?.quotaBytes ?? bytes;
+  if (bytes <= quota) return;
+  const message = `The files have ${sizeText(bytes)}, more than the storage service's whole quota of ${sizeText(quota)}.`;
+  throw storageError("STORAGE_FULL", message);
 }
 
-/** Stores the input files of a job that is about to be posted. */
+/** Stores the input files of a job that is about to be posted. Throws as {@link requireRoom}, and if a file has changed. */
 export async function uploadInputs(
-  _client: Client,
+  client: Client,
   storage: Storage,
   files: readonly LocalFile[],
-  options: AbortOptions & { readonly onProgress?: ((done: number, total: number) => void) | undefined } = {},
+  options: UploadOptions = {},
 ): Promise<void> {
-  const total = files.reduce((sum, { file }) => sum + file.size, 0);
-  let done = 0;
-  for (const local of files) {
-    await upload(local, storage, { signal: options.signal });
-    done += local.file.size;
-    options.onProgress?.(done, total);
-  }
+  const writer = { owner: signing(client).address.toLowerCase(), job: NO_JOB };
+  const send = (service: FileService, others: readonly FileService[]): Promise<void> =>
+    sendMissing(service, others, writer, files, options);
+  if (!(await atFileService(storage, options, send))) await putEach(storage, files, undefined, options);
 }
 
-/** Stores a task's output files at the job's storage service. */
+/** Stores a task's output files, and holds them for its job. Throws as {@link uploadInputs}. */
 export async function uploadOutputs(
-  _client: Client,
+  client: Client,
   job: OutputsJob,
   paths: readonly string[],
-  options: DescribeOptions = {},
+  { keyOf, signal, onBytes }: DescribeOptions = {},
 ): Promise<StoredFile[]> {
-  const storage = httpStorage({ url: logServicesOf(job)[0] ?? "", outputs: job.claim !== undefined });
-  const files: StoredFile[] = [];
-  for (const path of paths) {
-    const file = await describeFile(path, options);
-    await upload({ path, file }, storage, { until: job.until, signal: options.signal });
-    files.push(file);
-  }
+  const describe = async (path: string): Promise<LocalFile> => ({
+    path,
+    file: await hashFile(path, { keyOf, signal }),
+  });
+  const local = await mapAtOnce(FILES_AT_ONCE, paths, describe);
+  const files = local.map(({ file }) => file);
+  const writer = await writerOf(client, job);
+  const storage = job.storage ?? storageOf(job);
+  const options = { signal, onProgress: asIncrements(onBytes), outputs: job.claim !== undefined };
+  const send = async (service: FileService): Promise<void> => {
+    await sendMissing(service, [], writer, local, options);
+    await service.hold(writer, objectsOf(files), job.until);
+  };
+  const isHeld = await atFileService(storage, options, (service) =>
+    send(service).catch((error: unknown) => {
+      // Blocks that were there for another job have been freed meanwhile.
+      if (error instanceof StorageError && error.code === "STORAGE_NOT_FOUND") return send(service);
+      throw error;
+    }),
+  );
+  if (isHeld) return files;
+  const endpoint = storage.endpoint?.();
+  await putEach(endpoint ? httpStorage({ ...endpoint, outputs: options.outputs }) : storage, local, job.until, options);
   return files;
 }
 
-async function upload({ path, file }: LocalFile, storage: Storage, options: PutOptions): Promise<void> {
-  const { cid } = await putMissing(() => storedContent(path, file), storage, options);
-  if (cid !== file.cid) throw storageError("STORAGE_BAD_INPUT", `${path} has changed since it was first read.`);
+function storageOf(job: OutputsJob): Storage {
+  const [first, ...others] = logServicesOf(job);
+  if (first !== undefined) return anyMember(first, others);
+  throw storageError("STORAGE_BAD_INPUT", "The job's manifest URI names no HTTP storage service for its output files.");
+}
+
+async function writerOf(client: Client, { jobId, requester, claim }: OutputsJob): Promise<Writer> {
+  const { address, signer } = signing(client);
+  const owner = { owner: (requester ?? address).toLowerCase(), job: jobId };
+  return { ...owner, claim: claim && { ...claim, signature: await signer.signMessage(claimMessage(owner, claim)) } };
+}
+
+/** The CIDs of the files that have to be sent, if there is room for them. */
+async function planUpload(
+  service: FileService,
+  others: readonly FileService[],
+  files: readonly StoredFile[],
+): Promise<Set<string>> {
+  const objects = objectsOf(files);
+  const lacking = await service.missing(objects);
+  let missing = objects.filter(({ cid }) => lacking.has(cid));
+  // A hold fetches what another service of the group has.
+  for (const other of others) {
+    const there = await other.missing(missing).catch(() => lacking);
+    missing = missing.filter(({ cid }) => there.has(cid));
+  }
+  const withOverhead = (bytes = 0): number => bytes + BLOCK_OVERHEAD_BYTES * Math.ceil((bytes + 1) / LEAF_BYTES);
+  const bytes = missing.reduce((sum, { cid }) => sum + withOverhead(lacking.get(cid)), 0);
+  if (bytes > 0) await service.requireRoom(bytes);
+  return new Set(missing.map(({ cid }) => cid));
+}
+
+async function sendMissing(
+  service: FileService,
+  others: readonly FileService[],
+  writer: Writer,
+  files: readonly LocalFile[],
+  options: UploadOptions,
+): Promise<void> {
+  const missing = await planUpload(
+    service,
+    others,
+    files.map(({ file }) => file),
+  );
+  const batches = new BlockBatches((file, blocks) => service.upload(writer, file, blocks));
+  try {
+    await sendEach(files, options, async ({ path, file }, reading) => {
+      if (!missing.delete(file.cid)) return file.cid;
+      const label = file.size >= LARGE_BYTES ? file.cid : "";
+      return cutFile(path, file, reading, (cid, block) => batches.add(label, cid, block));
+    });
+    await batches.finish();
+  } finally {
+    await batches.settled();
+  }
+}
+
+/** For adapters and older services, which have only plain pins. */
+function putEach(
+  storage: Storage,
+  files: readonly LocalFile[],
+  until: number | undefined,
+  options: UploadOptions,
+): Promise<void> {
+  const { signal } = options;
+  return sendEach(files, options, async ({ path, file }, reading) => {
+    const put = () => putMissing(() => storedContent(path, file, reading), storage, { until, signal, cid: file.cid });
+    return (await throughOutage(put, signal, RESTART_MS)).cid;
+  });
+}
+
+/** Reports progress, and checks the CID that `send` returns for each file. */
+async function sendEach(
+  files: readonly LocalFile[],
+  { signal, onProgress }: UploadOptions,
+  send: (file: LocalFile, reading: TransferOptions) => Promise<string>,
+): Promise<void> {
+  const total = totalSize(files.map(({ file }) => file));
+  let done = 0;
+  for (const local of files) {
+    const end = done + local.file.size;
+    const onBytes = (bytes: number): void => {
+      done = Math.min(end, done + bytes);
+      onProgress?.(done, total);
+    };
+    if ((await send(local, { signal, onBytes })) !== local.file.cid) throw changedError(local.path);
+    onBytes(end - done);
+  }
 }

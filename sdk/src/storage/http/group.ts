@@ -72,6 +72,7 @@ export function anyMember(first: string, others: readonly string[]): Storage {
       await ask((one) => one.addresses(options), options);
       return current.storage.put(content, options);
     },
+    endpoint: () => current.storage.endpoint(),
     has: (cid, options) => ask((one) => one.has(cid, options), options),
     pin: (cid, options) => ask((one) => one.pin(cid, options), options),
     unpin: (cid, options) => ask((one) => one.unpin(cid, options), options),

@@ -123,6 +123,10 @@ class HttpStorage implements ServiceClient {
     this.#book = options.book ?? new ProviderBook();
   }
 
+  endpoint(): HttpEndpoint {
+    return this.#endpoint;
+  }
+
   async put(content: Content, { until, signal, onlyMissing, cid: known }: PutOptions = {}): Promise<Stored> {
     const query = until === undefined ? "" : `&until=${until}`;
     if (content instanceof Uint8Array && content.length <= LEAF_BYTES) {

@@ -1,6 +1,7 @@
 import { findFolders, foldersNamed, openFolder, reportFor } from "@conun/network-node";
 import { formatCon } from "@conun/sdk";
 import { spreadsheetText } from "@conun/sdk/internal";
+import { sizeText } from "@conun/sdk/internal/pools";
 import { getUsage } from "@conun/sdk/members";
 import { isMemberAddress } from "@conun/sdk/node";
 import type { UsageReport, UserUsage } from "@conun/sdk/protocol";
@@ -36,11 +37,6 @@ async function reportOf(context: Context, { member, month }: UsageOptions): Prom
 
 const conOf = (wei: string | null): string => (wei === null ? "" : formatCon(BigInt(wei)));
 const rounded = (value: number): string => String(Number(value.toPrecision(4)));
-
-function sizeText(bytes: number): string {
-  const power = Math.min(4, Math.floor(Math.log10(Math.max(bytes, 1)) / 3));
-  return `${rounded(bytes / 1000 ** power)} ${["B", "kB", "MB", "GB", "TB"][power]}`;
-}
 
 /** Spreadsheets would turn a name such as 007, 1e5 or 3-4 into a number or a date, and run one that is a formula. */
 const nameCell = (name: string): string =>

@@ -1,0 +1,91 @@
+// The requests of docs/reference/storage.md, "Files of jobs".
+import {
+  claimMessage,
+  decodeBlocks,
+  FILE_REQUEST,
+  type FileOwner,
+  freeMessage,
+  NO_JOB,
+  signerOfMessage,
+} from "@conun/sdk/internal/pools";
+import { listOf, parseCid, SIGNATURE_HEADER, storageError } from "@conun/sdk/storage/parts";
+import * as z from "zod/mini";
+import { type Call, parseBody, readBody } from "../http-call.ts";
+import { jobOf, whole } from "../job-routes.ts";
+
+const MAX_LIST_BYTES = 256 * 1024;
+/** How far the time of a request to free may be from the service's. */
+const CLOCK_SECONDS = 600;
+
+const count = z.int().check(z.nonnegative());
+const limitedList = <T>(item: z.ZodMiniType<T>): z.ZodMiniType<T[]> =>
+  listOf(item).check(z.refine(({ length }) => length <= FILE_REQUEST.items, "too many items"));
+const filesRequest = z.object({ files: limitedList(z.object({ cid: z.string(), size: count })) });
+const holdRequest = z.extend(filesRequest, { until: count });
+const freeRequest = z.object({ jobs: limitedList(z.string()), time: count });
+
+function accountOf({ req }: Call): string {
+  const owner = req.query("owner") ?? "";
+  if (/^0x[0-9a-f]{40}$/.test(owner)) return owner;
+  throw storageError("STORAGE_BAD_INPUT", `"${owner.slice(0, 80)}" is not an account in lower case.`);
+}
+
+const jobOrNone = (text = ""): string => (text === NO_JOB ? text : jobOf(text));
+const ownerOf = (c: Call): FileOwner => ({ owner: accountOf(c), job: jobOrNone(c.req.query("job")) });
+
+/** In place of the token, a worker shows that it has claimed a batch of the job. */
+export async function requireClaim(c: Call): Promise<void> {
+  const owner = ownerOf(c);
+  const claim = { batch: whole(c.req.query("batch"), "batch"), slot: whole(c.req.query("slot"), "slot") };
+  const signer = signerOfMessage(claimMessage(owner, claim), c.req.header(SIGNATURE_HEADER) ?? "");
+  await c.env.uploads.admitFiles({ ...claim, jobId: jobOf(owner.job) }, signer, c.env.signal);
+}
+
+export async function findMissing(c: Call): Promise<Response> {
+  const { files } = parseBody(await readBody(c, MAX_LIST_BYTES), filesRequest, "list of files");
+  const missing: (number | null)[] = [];
+  for (const file of files) missing.push(await c.env.node.jobFiles.missingBytes(file, c.env.signal));
+  return c.json({ missing });
+}
+
+export async function checkRoom(c: Call): Promise<Response> {
+  await c.env.node.jobFiles.requireRoom(whole(c.req.query("bytes"), "byte"));
+  return c.json({});
+}
+
+export async function takeBlocks(c: Call): Promise<Response> {
+  const owner = ownerOf(c);
+  const named = c.req.query("file");
+  const file = named ? parseCid(named).toString() : "";
+  await c.env.node.jobFiles.upload(owner, file, decodeBlocks(await readBody(c, FILE_REQUEST.bytes)));
+  return c.json({}, 201);
+}
+
+export async function takeHold(c: Call): Promise<Response> {
+  const owner = { owner: accountOf(c), job: jobOf(c.req.query("job") ?? "") };
+  const { files, until } = parseBody(await readBody(c, MAX_LIST_BYTES), holdRequest, "hold");
+  // With a token, the job's registration decides how long a worker's files stay.
+  const wanted = isByClaim(c) ? 0 : until;
+  return c.json({ isComplete: await c.env.node.jobFiles.hold(owner, files, wanted, c.env.signal) });
+}
+
+export const isByClaim = ({ env, req }: Call): boolean => env.token !== undefined && req.query("batch") !== undefined;
+
+export function listHolds(c: Call): Response {
+  return c.json(c.env.node.jobFiles.list(accountOf(c)), 200, { "cache-control": "no-store" });
+}
+
+export async function freeHolds(c: Call): Promise<Response> {
+  const owner = accountOf(c);
+  const { jobs, time } = parseBody(await readBody(c, MAX_LIST_BYTES), freeRequest, "request");
+  if (signerOfMessage(freeMessage(jobs.map(jobOrNone), time), c.req.header(SIGNATURE_HEADER) ?? "") !== owner) {
+    throw storageError("STORAGE_DENIED", `Only ${owner} can free its files.`, undefined, "Sign with that account.");
+  }
+  if (Math.abs(time - Date.now() / 1000) > CLOCK_SECONDS) {
+    const message = `The request's time is more than ${CLOCK_SECONDS} s from the storage service's.`;
+    throw storageError("STORAGE_DENIED", message, undefined, "Set the clocks of both machines.");
+  }
+  let bytes = 0;
+  for (const job of jobs) bytes += await c.env.node.jobFiles.free({ owner, job });
+  return c.json({ bytes });
+}
