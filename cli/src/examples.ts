@@ -11,6 +11,7 @@ export const EXAMPLES = [
   "job map --image ffmpeg.oci --pool lab clips -- ffmpeg -i - -f mp3 -",
   "job estimate mean.py inputs",
   "job list --limit 10",
+  "job storage 0x1a2b3c4d --free",
   "job describe 0x1a2b3c4d",
   "job get 0x1a2b3c4d --out results",
   "job retry 0x1a2b3c4d --failed",

@@ -123,6 +123,12 @@ export function createProgram(
     .option("--limit <n>", "maximum number of jobs to list", whole(1, 1000), 100)
     .action(act(async () => (await import("./commands/job/list.ts")).listCommand));
   job
+    .command("storage")
+    .description("show or free the storage that your jobs' files take")
+    .argument("[jobs...]", 'job ids or their prefixes, or "uploads" (default: all)')
+    .option("--free", "delete the files of these jobs, or of all that have ended")
+    .action(act(async () => (await import("./commands/job/storage/storage.ts")).jobStorageCommand));
+  job
     .command("describe")
     .description("show the status of a job")
     .argument("<job>", JOB)

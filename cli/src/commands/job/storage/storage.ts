@@ -1,0 +1,74 @@
+import { address, describeError } from "@conun/sdk";
+import { sizeText } from "@conun/sdk/internal/pools";
+import { shortLine } from "@conun/sdk/internal/status";
+import type { Signer } from "ethers";
+import { connect, networkOf } from "../../../connect.ts";
+import type { Context } from "../../../globals.ts";
+import { COMMAND } from "../../../name.ts";
+import { type Columns, table, timeText } from "../../../output/output.ts";
+import { isDryRun } from "../../pay/shown.ts";
+import { ownAddress } from "../../wallet.ts";
+import { shortId } from "../job-id.ts";
+import { confirmSpending } from "../plan/confirm.ts";
+import { type Holder, holdersOf, holdersToFree, namedHolders } from "./holders.ts";
+import { StorageServices } from "./services.ts";
+
+const COLUMNS: Columns<Holder> = {
+  job: ({ job }) => shortId(job),
+  state: ({ state }) => state,
+  files: ({ bytes }) => sizeText(bytes),
+  "kept until": ({ until }) => timeText(until),
+  role: ({ job, root, role = "" }) => (job === root ? role : `${role} of ${shortId(root)}`),
+};
+
+/** `conun job storage [JOB...] [--free]` */
+export async function jobStorageCommand(
+  context: Context,
+  names: readonly string[],
+  { free }: { readonly free?: boolean },
+): Promise<void> {
+  const { out, signal } = context;
+  await using conun = await connect(context, { signer: free ? "required" : "none" });
+  const owner = address(await ownAddress(context), "requester");
+  const { storage = [] } = await networkOf(context);
+  const services = new StorageServices(storage, owner, signal);
+  const held = await services.list();
+  const markets = [conun, ...(await conun.earlier())].map(({ client }) => client);
+  const holders = namedHolders(await holdersOf(markets, held.jobs, { owner, storage, signal }), names);
+  if (free) return freeFiles(context, services, holders, names.length > 0, conun.client.signer as Signer);
+  const total = `All your jobs hold ${sizeText(held.bytes)}, with shared files counted once.`;
+  const advice = `\`${COMMAND} job storage --free\` deletes the files of those that have ended.`;
+  out.result(
+    { ok: true, bytes: held.bytes, jobs: holders, skipped: noteFailures(context, services) },
+    holders.length === 0 ? "Your jobs hold no files." : `${table(holders, COLUMNS)}\n\n${total}\n${advice}`,
+  );
+}
+
+async function freeFiles(
+  context: Context,
+  services: StorageServices,
+  holders: readonly Holder[],
+  areNamed: boolean,
+  signer: Signer,
+): Promise<void> {
+  const chosen = holdersToFree(holders, areNamed);
+  const jobs = chosen.map(({ job }) => job);
+  if (chosen.length > 0) context.out.note(table(chosen, COLUMNS));
+  if (isDryRun(context, "free these files", { jobs: chosen })) return;
+  const question = "Delete these files from storage, with any results that you have not downloaded?";
+  if (chosen.length > 0) await confirmSpending(context, question, false);
+  const freedBytes = await services.free(jobs, signer);
+  const kept = holders.filter((one) => !chosen.includes(one));
+  const rest =
+    kept.length === 0 ? "" : ` These stay; name those that are not posted to free them:\n${table(kept, COLUMNS)}`;
+  const skipped = noteFailures(context, services);
+  context.out.result({ ok: true, freedBytes, jobs: chosen, skipped }, `Freed ${sizeText(freedBytes)}.${rest}`);
+}
+
+/** @returns The URLs of the services that were left out. */
+function noteFailures({ out }: Context, { failures }: StorageServices): string[] {
+  for (const error of failures.values()) {
+    out.note(`A storage service was left out and keeps its copies. ${shortLine(describeError(error).message, 300)}`);
+  }
+  return [...failures.keys()];
+}
