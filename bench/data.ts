@@ -1,5 +1,6 @@
 // Large files, reruns and images: `pnpm bench data [PART...]`.
 import { memoryRows } from "./data/memory.ts";
+import { spreadRows } from "./data/spread.ts";
 import { transferRows } from "./data/transfer.ts";
 import { runParts } from "./lib/parts.ts";
 import type { Bench } from "./lib/report.ts";
@@ -7,6 +8,7 @@ import type { Bench } from "./lib/report.ts";
 const PARTS = {
   transfer: transferRows,
   memory: memoryRows,
+  spread: spreadRows,
 };
 
 export const run: Bench = (context) => runParts(context.args, Object.entries(PARTS), context);

@@ -49,6 +49,8 @@ export const EXAMPLES: Readonly<Record<string, string>> = {
   "work.max_events_per_second": "8",
   "storage.share": "false",
   "storage.share_mbit": "20",
+  "storage.share_port": "8559",
+  "storage.share_gib": "5",
   "containers.pools": "1,3",
   "containers.requesters": ADDRESS,
   "containers.invited": "true",

@@ -109,6 +109,7 @@ import { StandDown } from "./services/work/stand-down.ts";
 import { StopWatch } from "./services/work/stop-watch.ts";
 import { WindDown } from "./services/work/wind-down.ts";
 import { EngineBlocks } from "./store/engine-blocks.ts";
+import { ImageBlocks } from "./store/image-blocks.ts";
 import type { Keeper } from "./store/keeper.ts";
 import { OwnResults } from "./store/own-results.ts";
 import { SpareJournals } from "./store/spare-journals.ts";
@@ -167,11 +168,12 @@ export function compose({
   const { computer } = computing;
   const storages = new StorageClients(config.storage.publish, network.storage);
   const programBlocks = new EngineBlocks(cacheDir);
+  const images = new ImageBlocks(dataDir, config);
   const library = new JobLibrary({
     ...stores,
     blocks: programBlocks,
     client,
-    sharing: new ProgramSharing({ blocks: programBlocks, config: config.storage, storages, signal }),
+    sharing: new ProgramSharing({ blocks: programBlocks, images, config: config.storage, storages, log, signal }),
     log,
     storages,
     pool: programs,

@@ -45,6 +45,7 @@ export { timedHourPrice } from "../runtimes/price.ts";
 export { sizeText } from "../size-text.ts";
 export { rawCid } from "../storage/cid.ts";
 export { fetchLiveness, sendHeartbeat } from "../storage/http/heartbeats.ts";
+export { announce, peerKeySchema } from "../storage/http/holders.ts";
 export { hasStopRequest, signerOfStop } from "../storage/http/stops.ts";
 export {
   HEARTBEAT_SECONDS,

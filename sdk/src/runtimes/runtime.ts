@@ -73,6 +73,10 @@ export interface LoadOptions {
   readonly requester?: string | undefined;
   /** On its requester's machine, the job with which large outputs are stored. */
   readonly job?: { readonly jobId: JobId; readonly hint: string; readonly until: number } | undefined;
+  /** Gets a verified block of the image's blob `file` from a cache or a peer, or else with `fetch`. */
+  readonly getImageBlock?:
+    | ((cid: string, fetch: () => Promise<Uint8Array>, file: string) => Promise<Uint8Array>)
+    | undefined;
   /** Called before and after a container image is downloaded and unpacked, with the size of its layers. Not for a cached image. */
   readonly onImage?: ((stage: "loading" | "loaded", bytes: number) => void) | undefined;
   readonly signal?: AbortSignal | undefined;

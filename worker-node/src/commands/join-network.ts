@@ -22,6 +22,8 @@ import { startCommand } from "./start.ts";
 import { localState } from "./status.ts";
 
 const DRAIN_SECONDS = 30;
+/** A lab's desktops send each other images of gigabytes over a local network. */
+const LAB_SHARE_MBIT = 1000;
 
 export interface NetworkOptions {
   readonly name?: string;
@@ -139,8 +141,9 @@ const LAB_DISK_GIB = 200;
 /** The file is written only now, so that a machine that was refused keeps no invitation. */
 async function configure(given: CommandContext, settings: Settings): Promise<CommandContext> {
   const context = withSettings(given, { network: settings.network });
-  const disk = { "containers.max_disk_gib": settings["containers.invited"] ? LAB_DISK_GIB : undefined };
-  const { configFile, madeConfig } = await initialise(context, { password: [], settings: { ...disk, ...settings } });
+  const lab = { "containers.max_disk_gib": LAB_DISK_GIB, "storage.share_mbit": LAB_SHARE_MBIT };
+  const initial = settings["containers.invited"] ? { ...lab, ...settings } : settings;
+  const { configFile, madeConfig } = await initialise(context, { password: [], settings: initial });
   if (!madeConfig) await changeConfig(configFile, settings);
   return withSettings(context, {});
 }

@@ -418,12 +418,16 @@ export const configSchema = z
         /** Additional storage providers for outputs, besides those that the job names. */
         publish: listOf(z.string().min(1)).default([]),
         /**
-         * Exchange the blocks of programs of 4 MiB or more with other workers. The worker listens on a random port during such
-         * a download and for ten minutes after it.
+         * Exchange the blocks of programs and images of 4 MiB or more with other workers. The worker listens on a port during
+         * such a download, for ten minutes after it, and while it offers an image.
          */
         share: flag.default(true),
         /** Maximum upload rate to other workers, in Mbit/s. */
         share_mbit: positive.default(100),
+        /** The TCP port for other workers, from 1024. By default, the system chooses one. */
+        share_port: z.coerce.number().int().min(1024).max(65_535).optional(),
+        /** Disk space for the copies of images that other workers fetch. The default is half of `containers.image_cache_gib`. */
+        share_gib: positive.optional(),
       })
       .prefault({}),
     monitor: z

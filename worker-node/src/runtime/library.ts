@@ -2,7 +2,7 @@ import { type Address, batchRange, type Client, describeError, isPrivate, type J
 import { LONGEST_TIMER_MS } from "@conun/sdk/internal";
 import { PrivateJob } from "@conun/sdk/private";
 import { isProvable } from "@conun/sdk/protocol";
-import type { Executable, Runtime } from "@conun/sdk/runtimes";
+import { decodeContainerProgram, type Executable, isContainerProgram, type Runtime } from "@conun/sdk/runtimes";
 import {
   fetchJobManifest,
   fetchProgram,
@@ -205,7 +205,7 @@ export class JobLibrary {
   }
 
   async #load(job: MaterialJob, program: Uint8Array, { providers }: Parts, signal: AbortSignal): Promise<Executable> {
-    const { log, runtimes = [], storages } = this.#parts;
+    const { log, runtimes = [], sharing, storages } = this.#parts;
     const runtime: WorkerRuntime = runtimes.find((one) => one.accepts(program)) ?? this.#wasm;
     const refusal = await runtime.refusalOf?.(job.spec, program);
     if (refusal !== undefined) throw new MaterialError(refusal, undefined);
@@ -216,7 +216,11 @@ export class JobLibrary {
     };
     const options: WorkerLoadOptions = { storage: storages.reader(providers), providers, signal, onLongPin, onImage };
     using _hold = this.hold(job.spec.programId);
-    return await runtime.load(program, { ...options, requester: job.spec.requester });
+    const load = (getImageBlock?: WorkerLoadOptions["getImageBlock"]): Promise<Executable> =>
+      runtime.load(program, { ...options, requester: job.spec.requester, getImageBlock });
+    if (sharing === undefined || !isContainerProgram(program)) return await load();
+    const layers = decodeContainerProgram(program).layers.map(({ stored }) => stored);
+    return await sharing.loadImage(layers, providers, signal, load);
   }
 
   /** Keeps a WebAssembly program from being unloaded: see {@link PoolRuntime.hold}. */

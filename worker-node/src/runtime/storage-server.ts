@@ -1,17 +1,23 @@
+import { randomBytes } from "node:crypto";
 import { once } from "node:events";
 import { createServer, type IncomingMessage, type Server, type ServerResponse } from "node:http";
+import { createServer as createTlsServer } from "node:https";
 import type { AddressInfo } from "node:net";
 import { setTimeout as sleep } from "node:timers/promises";
 import { promisify } from "node:util";
 import { gzip } from "node:zlib";
 import { steadyNow } from "../steady-time.ts";
+import { digestIn } from "../store/image-blocks.ts";
 import { scopeOf } from "./storage-peers.ts";
+import { serverOptionsFor } from "./storage-tls.ts";
 
-/** Milliseconds after the last offer at which the port is closed. */
+/** Milliseconds after the last offer or announcement at which the port is closed. */
 const IDLE_MS = 600_000;
 /** Times that one block is sent for each offer. */
 const COPIES = 8;
-const MAX_CONNECTIONS = 64;
+/** Beyond this number, the oldest offers are withdrawn. */
+const MAX_OFFERS = 65_536;
+const MAX_CONNECTIONS = 128;
 /** Milliseconds of the upload rate that may be promised ahead; further requests are refused. */
 const BACKLOG_MS = 10_000;
 /** Milliseconds that a connection may be silent. */
@@ -22,6 +28,12 @@ const PIECE_BYTES = 64 * 1024;
 export interface BlockServerOptions {
   /** Address to listen on; all of them if undefined. */
   readonly host: string | undefined;
+  /** By default, the system chooses one. */
+  readonly port?: number | undefined;
+  /** Whether it serves only those who have its {@link BlockServer.key}, over TLS. */
+  readonly hasKey?: boolean | undefined;
+  /** Called the first time that it cannot listen. */
+  readonly onListenError?: ((error: Error) => void) | undefined;
   /** A block that was fetched, unless it has been deleted since. */
   readonly read: (cid: string) => Promise<Uint8Array | undefined>;
   readonly upload: UploadLimit;
@@ -54,31 +66,42 @@ interface Offer {
 
 /** Serves the offered blocks, and nothing else, as a trustless gateway does. It listens only while there are offers. */
 export class BlockServer {
+  readonly key: string | undefined;
   readonly #options: BlockServerOptions;
   readonly #offers = new Map<string, Offer>();
   #listening: Promise<Server> | undefined;
   #idle: NodeJS.Timeout | undefined;
+  #hasFailed = false;
 
   constructor(options: BlockServerOptions) {
     this.#options = options;
+    this.key = options.hasKey ? randomBytes(32).toString("hex") : undefined;
   }
 
-  /** Offers a block that is being fetched and verified. Whoever asks for it early waits. */
-  offer(cid: string, pending: Promise<Uint8Array>): void {
-    clearTimeout(this.#idle);
-    this.#idle = setTimeout(() => this.close(), IDLE_MS).unref();
-    if (this.#offers.get(cid)?.pending !== undefined) return;
+  /** Offers a block that is cached, or one that is being fetched and verified. Whoever asks for it early waits. */
+  offer(cid: string, pending?: Promise<Uint8Array>): void {
+    this.#stayOpen();
+    const digest = digestIn(cid);
+    if (this.#offers.get(digest)?.pending !== undefined) return;
     const offer: Offer = { pending, copies: COPIES };
-    this.#offers.set(cid, offer);
-    pending.then(
+    this.#offers.delete(digest);
+    this.#offers.set(digest, offer);
+    if (this.#offers.size > MAX_OFFERS) this.#offers.delete(this.#offers.keys().next().value as string);
+    pending?.then(
       () => Object.assign(offer, { pending: undefined }),
-      () => this.#offers.delete(cid),
+      () => this.#offers.delete(digest),
     );
   }
 
-  /** The port, which the system chooses. Starts listening; throws if that fails. */
+  /** Starts listening; throws if that fails. */
   async port(): Promise<number> {
-    this.#listening ??= this.#listen();
+    this.#stayOpen();
+    this.#listening ??= this.#listen().catch((error: Error) => {
+      if (!this.#hasFailed) this.#options.onListenError?.(error);
+      this.#hasFailed = true;
+      this.#listening = undefined;
+      throw error;
+    });
     return ((await this.#listening).address() as AddressInfo).port;
   }
 
@@ -89,13 +112,22 @@ export class BlockServer {
     this.#listening = undefined;
   }
 
+  #stayOpen(): void {
+    clearTimeout(this.#idle);
+    this.#idle = setTimeout(() => this.close(), IDLE_MS).unref();
+  }
+
   async #listen(): Promise<Server> {
-    const server = createServer({ requestTimeout: SILENT_MS }, (request, response) => {
+    const { host, port = 0 } = this.#options;
+    const times = { requestTimeout: SILENT_MS, handshakeTimeout: SILENT_MS };
+    const server: Server =
+      this.key === undefined ? createServer(times) : createTlsServer({ ...times, ...serverOptionsFor(this.key) });
+    server.on("request", (request, response) => {
       this.#serve(request, response).catch(() => response.destroy());
     });
     server.maxConnections = MAX_CONNECTIONS;
     server.setTimeout(SILENT_MS).unref();
-    await once(server.listen({ port: 0, host: this.#options.host }), "listening");
+    await once(server.listen({ port, host }), "listening");
     // A connection that could not be accepted concerns only its peer.
     return server.on("error", () => undefined);
   }
@@ -103,7 +135,7 @@ export class BlockServer {
   async #serve({ method, url = "", headers, socket }: IncomingMessage, response: ServerResponse): Promise<void> {
     const { read, upload } = this.#options;
     const [, cid = ""] = /^\/ipfs\/(\w+)\?format=raw$/.exec(url) ?? [];
-    const offer = this.#offers.get(cid);
+    const offer = cid === "" ? undefined : this.#offers.get(digestIn(cid));
     if (method !== "GET" || offer === undefined || offer.copies === 0 || upload.reserve(0) === undefined) {
       response.writeHead(404).end();
       return;

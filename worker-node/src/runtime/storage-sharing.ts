@@ -1,62 +1,48 @@
-import type { GetOptions } from "@conun/sdk/storage";
-import {
-  announceBlock,
-  type BlockSource,
-  fetchBlock,
-  httpBlockSource,
-  isHttpAddress,
-  MAX_BLOCK_BYTES,
-  ProviderBook,
-  parseCid,
-  readBytes,
-  send,
-  within,
-} from "@conun/sdk/storage/parts";
+import { accessHeaders } from "@conun/sdk/members";
+import type { LoadOptions } from "@conun/sdk/runtimes";
+import type { GetOptions, Stored } from "@conun/sdk/storage";
+import { isHttpAddress, LEAF_BYTES, ProviderBook } from "@conun/sdk/storage/parts";
+import type { Logger } from "pino";
 import type { Config } from "../config/schema.ts";
-import type { EngineBlocks } from "../store/engine-blocks.ts";
+import { type EngineBlocks, LEAST_SHARED_BYTES } from "../store/engine-blocks.ts";
+import type { ImageBlocks } from "../store/image-blocks.ts";
 import type { StorageClients } from "./storage.ts";
-import { peerUrl, type Scope, scopeOfService } from "./storage-peers.ts";
+import { Download, type Swarm } from "./storage-download.ts";
+import { type Scope, scopeOfService } from "./storage-peers.ts";
 import { BlockServer, UploadLimit } from "./storage-server.ts";
 
-/** Milliseconds for an announcement, for a peer to begin its answer, and for its whole block. */
-const TIMEOUT_MS = { announce: 10_000, reach: 3_000, block: 30_000 } as const;
-/** Peers that are tried for one block. */
-const PEERS_TRIED = 2;
-/** A download stops asking peers after this many failures. Each block from a peer forgives half a failure. */
-const PEER_FAILURES = 8;
+/** The most recently used layers are announced again and again, because a service forgets after five minutes. */
+const SEEDING = { layers: 128, everyMs: 240_000 } as const;
 
 export interface SharingParts {
   readonly blocks: Pick<EngineBlocks, "read">;
-  readonly config: Pick<Config["storage"], "share" | "share_mbit">;
-  readonly storages: Pick<StorageClients, "isConfigured">;
+  readonly images: ImageBlocks;
+  readonly config: Pick<Config["storage"], "share" | "share_mbit" | "share_port">;
+  readonly storages: Pick<StorageClients, "isConfigured" | "spares">;
+  readonly log?: Logger | undefined;
   readonly signal: AbortSignal;
 }
 
 type KeepBlock = NonNullable<GetOptions["keepBlock"]>;
 
-/** The storage service that introduces the workers of a download to one another. */
-interface Tracker {
-  readonly url: string;
-  readonly scope: Scope;
-  readonly server: BlockServer;
-}
+const needsInvitation = (url: string): boolean => accessHeaders(url).authorization !== undefined;
 
-/** Fetches the blocks of large programs from other workers and from all mirrors, and serves them to other workers. */
+/** Fetches the blocks of large programs and images from other workers and from all mirrors, and serves them to other workers. */
 export class ProgramSharing {
   readonly #parts: SharingParts;
   readonly #book = new ProviderBook();
-  /** Peers of a service on this machine are on this machine too, and need no open port. */
-  readonly #servers: Readonly<Record<"loopback" | "open", BlockServer>>;
+  readonly #upload: UploadLimit;
+  readonly #servers = new Map<string, BlockServer>();
+  /** By a layer's CID, least recently used first: what announces it. */
+  readonly #seeded = new Map<string, Download>();
 
   constructor(parts: SharingParts) {
     this.#parts = parts;
-    const serving = { read: (cid: string) => parts.blocks.read(cid), upload: new UploadLimit(parts.config.share_mbit) };
-    this.#servers = {
-      loopback: new BlockServer({ ...serving, host: "127.0.0.1" }),
-      open: new BlockServer({ ...serving, host: undefined }),
-    };
+    this.#upload = new UploadLimit(parts.config.share_mbit);
+    const renewing = setInterval(() => void this.#renew(), SEEDING.everyMs).unref();
     parts.signal.addEventListener("abort", () => {
-      for (const server of Object.values(this.#servers)) server.close();
+      clearInterval(renewing);
+      for (const server of this.#servers.values()) server.close();
     });
   }
 
@@ -66,89 +52,93 @@ export class ProgramSharing {
    * @param keep Caches its blocks, from where they are served.
    */
   optionsFor(providers: readonly string[], keep: KeepBlock, stop: AbortSignal): GetOptions {
+    return { startsAnywhere: true, keepBlock: this.#fetcher(providers, keep, stop) };
+  }
+
+  /** Loads an image with the help of other workers. Afterwards they can get its layers here, also if it was cached. */
+  async loadImage<T>(
+    layers: readonly Stored[],
+    providers: readonly string[],
+    stop: AbortSignal,
+    load: (getImageBlock: LoadOptions["getImageBlock"]) => Promise<T>,
+  ): Promise<T> {
+    const { images } = this.#parts;
+    const swarm = this.#swarmAt(providers);
+    const bytes = layers.reduce((sum, { size }) => sum + size, 0);
+    if (swarm === undefined || bytes < LEAST_SHARED_BYTES) return load(undefined);
+    const hasRoom = await images.hasRoomFor(bytes);
+    const keep: KeepBlock = (cid, fetch) => (hasRoom ? images.keep(cid, fetch) : fetch());
+    const loaded = await load(this.#fetcher(providers, keep, stop));
+    void this.#seed(layers, swarm);
+    return loaded;
+  }
+
+  #fetcher(providers: readonly string[], keep: KeepBlock, stop: AbortSignal) {
     const signal = AbortSignal.any([stop, this.#parts.signal]);
-    const mirrors = providers.filter(isHttpAddress);
-    const tracker = this.#trackerAt(mirrors[0]);
-    const download = new Download(mirrors, tracker, this.#book, signal);
-    return {
-      startsAnywhere: true,
-      keepBlock: (cid, fetch) => {
-        // The usual way also asks the network's other services, and says best what went wrong.
-        const block = keep(cid, () => download.block(cid).catch(fetch));
-        if (!signal.aborted) tracker?.server.offer(cid, block);
-        return block;
-      },
+    const swarm = this.#swarmAt(providers);
+    const download = new Download(providers.filter(isHttpAddress), swarm, this.#book, signal);
+    return (cid: string, fetch: () => Promise<Uint8Array>, file?: string): Promise<Uint8Array> => {
+      // The usual way also asks the network's other services, and says best what went wrong.
+      const block = keep(cid, () => download.block(cid, file).catch(fetch));
+      if (!signal.aborted) swarm?.server.offer(cid, block);
+      return block;
     };
   }
 
-  #trackerAt(url: string | undefined): Tracker | undefined {
+  async #seed(layers: readonly Stored[], swarm: Swarm): Promise<void> {
+    const { images, signal } = this.#parts;
+    const announcer = new Download([], swarm, this.#book, signal);
+    for (const layer of layers.filter(({ size }) => size > LEAF_BYTES)) {
+      const blocks = await images.blocksOf(layer).catch(() => []);
+      if (blocks.length === 0 || signal.aborted) continue;
+      for (const cid of blocks) swarm.server.offer(cid);
+      this.#seeded.delete(layer.cid);
+      this.#seeded.set(layer.cid, announcer);
+      if (this.#seeded.size > SEEDING.layers) this.#seeded.delete(this.#seeded.keys().next().value as string);
+      await announcer.announce(layer.cid);
+    }
+  }
+
+  async #renew(): Promise<void> {
+    for (const [cid, announcer] of [...this.#seeded]) {
+      if (await this.#parts.images.has(cid)) await announcer.announce(cid);
+      else this.#seeded.delete(cid);
+    }
+  }
+
+  #swarmAt(providers: readonly string[]): Swarm | undefined {
     const { config, storages } = this.#parts;
-    if (url === undefined || !config.share) return undefined;
-    const scope = scopeOfService(url, storages.isConfigured(url));
-    return { url, scope, server: this.#servers[scope === "loopback" ? scope : "open"] };
-  }
-}
-
-/** The download of one program. Every block is verified against its CID, whoever sends it. */
-class Download {
-  readonly #mirrors: readonly BlockSource[];
-  readonly #book: ProviderBook;
-  readonly #signal: AbortSignal;
-  #tracker: Tracker | undefined;
-  #failures = 0;
-  #turn: number;
-
-  constructor(mirrors: readonly string[], tracker: Tracker | undefined, book: ProviderBook, signal: AbortSignal) {
-    this.#mirrors = mirrors.map((url) => httpBlockSource({ url }));
-    this.#turn = Math.floor(Math.random() * mirrors.length);
-    this.#tracker = tracker;
-    this.#book = book;
-    this.#signal = signal;
+    const mirrors = providers.filter(isHttpAddress);
+    // Any block may come from the network's own services, so no other one may learn the key.
+    const isClosed = [...mirrors, ...storages.spares].some(needsInvitation);
+    const services = isClosed ? mirrors.filter(needsInvitation) : mirrors;
+    if (services[0] === undefined || !config.share) return undefined;
+    const scopeAt = (url: string): Scope => {
+      const scope = scopeOfService(url, storages.isConfigured(url));
+      // A lab's server may have a public address while its desktops have private ones.
+      return isClosed && scope === "public" ? "private" : scope;
+    };
+    const scope = scopeAt(services[0]);
+    return { trackers: services.filter((url) => scopeAt(url) === scope), scope, server: this.#server(scope, isClosed) };
   }
 
-  async block(text: string): Promise<Uint8Array> {
-    const cid = parseCid(text);
-    const fetching = { book: this.#book, signal: this.#signal };
-    for (const peer of await this.#peersFor(text)) {
-      const block = await fetchBlock(cid, [peer], { ...fetching, timeout: TIMEOUT_MS.block }).catch(() => undefined);
-      this.#failures = Math.max(0, this.#failures + (block === undefined ? 1 : -0.5));
-      if (block !== undefined) return block;
-    }
-    const first = this.#turn++ % this.#mirrors.length;
-    const mirrors = [...this.#mirrors.slice(first), ...this.#mirrors.slice(0, first)];
-    return fetchBlock(cid, mirrors, { ...fetching, allowsSlow: true });
+  #server(scope: Scope, hasKey: boolean): BlockServer {
+    const { blocks, images, config, log } = this.#parts;
+    // Peers of a service on this machine are on this machine too, and need no open port.
+    const host = scope === "loopback" ? "127.0.0.1" : undefined;
+    const name = `${host} ${hasKey}`;
+    const server =
+      this.#servers.get(name) ??
+      new BlockServer({
+        host,
+        port: config.share_port,
+        hasKey,
+        upload: this.#upload,
+        read: async (cid) => (await images.read(cid)) ?? blocks.read(cid),
+        onListenError: ({ message }) =>
+          log?.warn({ cause: message, hint: "Set storage.share_port to a free port." }, "downloads are not shared"),
+      });
+    this.#servers.set(name, server);
+    return server;
   }
-
-  async #peersFor(cid: string): Promise<readonly BlockSource[]> {
-    const tracker = this.#tracker;
-    if (tracker === undefined || this.#failures >= PEER_FAILURES) return [];
-    try {
-      const holders = await within(tracker.url, TIMEOUT_MS.announce, this.#signal, async (signal) =>
-        announceBlock(tracker.url, cid, await tracker.server.port(), signal),
-      );
-      const urls = holders.flatMap((holder) => peerUrl(holder, tracker.scope) ?? []);
-      return urls
-        .filter((url) => !this.#book.isBad(url))
-        .slice(0, PEERS_TRIED)
-        .map(peerSource);
-    } catch {
-      // An older service, a plain gateway, or no port to listen on.
-      this.#tracker = undefined;
-      return [];
-    }
-  }
-}
-
-/** No redirect of a peer is followed. It must begin its answer soon: most unreachable ones drop packets silently. */
-function peerSource(url: string): BlockSource {
-  return {
-    name: url,
-    async get(cid, signal) {
-      const request = { path: `ipfs/${cid}?format=raw`, headers: { accept: "application/vnd.ipld.raw" } };
-      const response = await within(url, TIMEOUT_MS.reach, signal, (soon) =>
-        send({ url }, { ...request, signal: soon }),
-      );
-      return readBytes(response, MAX_BLOCK_BYTES);
-    },
-  };
 }

@@ -2,8 +2,8 @@ import { createHash } from "node:crypto";
 import type { GetOptions } from "@conun/sdk/storage";
 import { DiskCache } from "@conun/vm/pool";
 
-/** Programs from which on blocks are kept, and shared with other workers. */
-const LEAST_BYTES = 4 * 2 ** 20;
+/** Programs and images from which on blocks are kept, and shared with other workers. */
+export const LEAST_SHARED_BYTES: number = 4 * 2 ** 20;
 /** Nearly all of a program of this size is an engine, which other jobs have too. */
 const ENGINE_BYTES = 64 * 2 ** 20;
 const MOST_BYTES = 512 * 2 ** 20;
@@ -28,7 +28,7 @@ export class EngineBlocks {
    * @param onMissing Called once, when it turns out that more than a script's own blocks are not here.
    */
   optionsFor(programBytes: number, onMissing: () => void): Pick<GetOptions, "keepBlock"> {
-    if (programBytes < LEAST_BYTES) return {};
+    if (programBytes < LEAST_SHARED_BYTES) return {};
     let missing = 0;
     return {
       keepBlock: (cid, fetch) =>

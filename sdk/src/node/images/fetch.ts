@@ -7,7 +7,7 @@ import type { ImageBlob } from "../../runtimes/container-program.ts";
 import type { LoadOptions } from "../../runtimes/runtime.ts";
 import { StorageError } from "../../storage/errors.ts";
 import { streamObject } from "../../storage/read/stream.ts";
-import type { Stored } from "../../storage/storage.ts";
+import type { Storage, Stored } from "../../storage/storage.ts";
 import { temporaryBeside } from "../atomic.ts";
 import { fileStream, measure, verified } from "./image.ts";
 
@@ -50,11 +50,13 @@ export async function fetchImageBlob(blob: ImageBlob, file: string, options: Loa
 }
 
 /** Appends what a file lacks of an object. After a broken connection it tries again, as long as attempts make progress. */
-async function download(stored: Stored, path: string, { storage, providers, signal }: LoadOptions): Promise<void> {
+async function download(stored: Stored, path: string, options: LoadOptions): Promise<void> {
+  const { storage, providers, signal, getImageBlock = (_, fetch) => fetch() } = options;
+  const get: Storage["get"] = (cid, given) => getImageBlock(cid, () => storage.get(cid, given), stored.cid);
   for (;;) {
     const offset = await sizeOf(path);
     try {
-      const rest = streamObject(stored, storage, { offset, providers, signal });
+      const rest = streamObject(stored, { get }, { offset, providers, signal });
       return await writeFile(path, rest, { flag: "a", flush: true });
     } catch (error) {
       const isBroken = error instanceof StorageError && /_(UNREACHABLE|TIMEOUT)$/.test(error.code);
