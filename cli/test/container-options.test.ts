@@ -36,6 +36,8 @@ describe("container jobs on the command line", () => {
     expect(parsed(`map --image f.oci --pool lab clips/ -- ${ffmpeg.join(" ")}`)).to.eql(["f.oci", "clips/", ffmpeg]);
     expect(parsed("map --image i --lines l -- a -- --yes")).to.eql(["i", undefined, ["a", "--", "--yes"]]);
     expect(parsed("map --image i --arg -- in -- a")).to.eql(["i", "in", ["a"]]);
+    expect(parsed("map in --env e.yml -- a -b")).to.eql(["e.yml", "in", ["a", "-b"]]);
+    expect(parsed("map a.R in --env e.yml --native")).to.eql(["a.R", "in", undefined]);
     expect(parsed("run --image i")).to.eql(["i", []]);
     expect(parsed("retry 0x12 --image i -- a")).to.eql(["0x12", "i", ["a"]]);
     expect(parsed("map --yes -- -odd.py in")).to.eql(["-odd.py", "in", undefined]);
@@ -46,6 +48,9 @@ describe("container jobs on the command line", () => {
     ["map a.py in -- tool", "A command after -- needs --image"],
     ["map --image i --pool lab in tool", "put the command after --; unexpected 'tool'"],
     ["map --image i --pool lab --native in", "cannot be used with option '--native'"],
+    ["map a.R in --env e.yml", "put a command after --, or add --native"],
+    ["map in --env e.yml --image i -- a", "cannot be used with option '--image"],
+    ["map in --env e.yml -- a", "--env needs a pool"],
     ["map a.py in --native", "--native needs a pool"],
     ["run a.py --private", "--private needs a pool"],
     ["estimate a.py in --gpus 1", "--gpus applies only to containers"],

@@ -20,7 +20,11 @@ export const FEATURES: Readonly<Record<string, readonly string[]>> = {
   "guides/app": [browser("journeys")],
   "guides/compiled": ["cli/test/journeys.heavy.test.ts", "test/differential/c.heavy.test.ts"],
   "guides/data": ["cli/test/containers.heavy.test.ts"],
-  "guides/containers": ["cli/test/containers.heavy.test.ts", "sdk/test/container-reuse.heavy.test.ts"],
+  "guides/containers": [
+    "cli/test/containers.heavy.test.ts",
+    "sdk/test/container-reuse.heavy.test.ts",
+    "sdk/test/environment-images.heavy.test.ts",
+  ],
   "guides/disputes": ["cli/test/dispute.test.ts"],
   "guides/failures": [...["workers", "outages", "users"].map(guarantees), "cli/test/journeys.heavy.test.ts"],
   "guides/governance": ["cli/test/economy.test.ts"],

@@ -30,7 +30,12 @@ export interface DevNetwork {
 export async function startDev(workers: number, liars = 0, more: readonly string[] = []): Promise<DevNetwork> {
   const folder = await mkdtemp(join(tmpdir(), "conun-cli-dev-"));
   const path = (...parts: string[]) => join(folder, ...parts);
-  const env = { CONUN_CONFIG_DIR: path("config"), CONUN_DATA_DIR: path("data"), TMPDIR: folder };
+  const env = {
+    CONUN_CONFIG_DIR: path("config"),
+    CONUN_DATA_DIR: path("data"),
+    DOCKER_CONFIG: path("docker"),
+    TMPDIR: folder,
+  };
   const options: SpawnOptions = { env: { ...process.env, ...env }, stdio: ["ignore", "pipe", "pipe"] };
   const start = (script: string, args: readonly string[], nodeOptions: readonly string[] = []) =>
     spawn(process.execPath, ["--conditions=conun-source", ...nodeOptions, scriptOf(`cli/${script}`), ...args], options);

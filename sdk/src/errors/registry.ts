@@ -246,8 +246,8 @@ export const sdkErrors = {
       "Save it again with `podman save --format oci-archive -o FILE IMAGE`, or `skopeo copy docker://IMAGE oci:FOLDER`.",
     ],
     IMAGE_BUILD_FAILED: [
-      "The image of a Python script cannot be built.",
-      "Check the names and versions of the script's packages. PyPI packages need a wheel for Linux.",
+      "The image of a script or an environment cannot be built.",
+      "Check the names and versions of the packages. PyPI packages need a wheel for Linux.",
     ],
     FILES_UNREADABLE: ["A folder bundled with the program cannot be packed.", "Name a folder of ordinary files."],
     TASK_TOO_LONG: [

@@ -1,5 +1,6 @@
 /** The keys of a `[[step]]`: its own, and those of a job request. */
 import type { PipelineStep } from "@conun/sdk";
+import { resolveImage } from "@conun/sdk/internal/node";
 import {
   FIELD_NAMES,
   FIELDS,
@@ -76,7 +77,8 @@ export type StepKeys = z.infer<typeof stepSchema>;
 export function requestOf(step: StepKeys, at: (path: string) => string): JobRequest {
   const entries = FIELD_NAMES.map((name) => {
     const value: unknown = Reflect.get(step, keyOf(name));
-    return [name, FIELDS[name].kind === "path" && typeof value === "string" ? at(value) : value];
+    if (FIELDS[name].kind !== "path" || typeof value !== "string") return [name, value];
+    return [name, name === "image" || name === "base" ? resolveImage(value, at) : at(value)];
   });
   return Object.fromEntries(entries);
 }

@@ -1,5 +1,6 @@
 import { access } from "node:fs/promises";
 import { ConunError, type NamedProgram } from "@conun/sdk";
+import { isRScript } from "@conun/sdk/internal/node";
 import { type BuildOptions, buildProgram } from "@conun/sdk/node";
 import { languageOf } from "@conun/sdk/scripts";
 import { type Command, Option } from "commander";
@@ -63,6 +64,11 @@ export async function readProgram(
   { files, lang, snapshot, requirements }: SourceOptions = {},
   onModules?: BuildOptions["onModules"],
 ): Promise<NamedProgram> {
+  if (lang === undefined && isRScript(place)) {
+    throw cliError("USAGE", `${place} is an R script, and R runs only in containers.`, {
+      hint: "Post it with `conun job map --native`: see docs/guides/containers.md.",
+    });
+  }
   if (lang === undefined && SOURCES.test(place)) {
     const hint = "docs/guides/compiled.md has the command for each language.";
     throw cliError("USAGE", `${place} is source code: compile it to WebAssembly first, and give the .wasm file.`, {

@@ -8,8 +8,8 @@ import { touch, unusedIn } from "../last-use.ts";
 import { withFolder } from "../packages/folders.ts";
 import type { Following } from "../packages/progress.ts";
 import { conunPaths } from "../paths.ts";
-import { Digester, fileStream, MEDIA_TYPES } from "./image.ts";
-import { gzipped, type Layer, type LayerEntries, packLayer } from "./layers.ts";
+import { Digester, fileStream, MEDIA_TYPES, measure } from "./image.ts";
+import { gzipped, type Layer, type LayerEntries, packLayer, sizeOf } from "./layers.ts";
 import { findOrMake } from "./lock.ts";
 import { readRecord, writeRecord } from "./records.ts";
 
@@ -18,8 +18,9 @@ const LAYER_FORMAT = 2;
 /** What was not used for this long is removed when something new is cached. */
 const KEPT_MS = 30 * 86_400_000;
 
+const packedSchema = z.object({ digest: z.string(), size: z.int(), diffId: z.string() });
 const builtSchema = z.object({
-  layers: z.array(z.object({ digest: z.string(), size: z.int(), diffId: z.string(), isPublic: z.boolean() })),
+  layers: z.array(z.extend(packedSchema, { isPublic: z.boolean() })),
   facts: z.unknown(),
 });
 type Built = z.infer<typeof builtSchema>;
@@ -76,19 +77,37 @@ async function find(key: unknown): Promise<Built | undefined> {
 async function build<T>(recipe: LayerRecipe<T>, staging: string, { onProgress, signal }: Following): Promise<Built> {
   const { contents, facts } = await recipe.build(staging);
   await mkdir(layerFolder(), { recursive: true });
-  const file = join(staging, "layer");
   const layers: Built["layers"] = [];
   for (const [index, { entries, isPublic }] of contents.entries()) {
-    const plain = new Digester();
-    const packed = new Digester();
-    const tar = packLayer(entries, (share) =>
-      onProgress?.(`packing ${recipe.name}`, (index + share) / contents.length),
-    );
-    await writeFile(file, packed.through(gzipped(plain.through(tar))), { signal, flush: true });
-    // Windows cannot replace a file that another command is reading.
-    if (existsSync(pathOf(packed.digest))) await touch(pathOf(packed.digest));
-    else await rename(file, pathOf(packed.digest));
-    layers.push({ digest: packed.digest, size: packed.size, diffId: plain.digest, isPublic });
+    const onShare = (share: number): void => onProgress?.(`packing ${recipe.name}`, (index + share) / contents.length);
+    const packed = await pack(entries, join(staging, "layer"), onShare, signal);
+    await touch(pathOf(packed.digest));
+    layers.push({ ...packed, isPublic });
   }
   return { layers, facts };
+}
+
+/** Puts a layer into the cache. Hashing is much faster than compressing, so an earlier layer that looks the same is compared first. */
+async function pack(
+  entries: LayerEntries,
+  temporary: string,
+  onShare: (share: number) => void,
+  signal: AbortSignal | undefined,
+): Promise<z.infer<typeof packedSchema>> {
+  const listing = ["packed", [...entries].map(([name, entry]) => `${name} ${sizeOf(entry)}`).sort()];
+  const earlier = await readRecord(listing, packedSchema);
+  if (earlier !== undefined && existsSync(pathOf(earlier.digest))) {
+    if ((await measure(packLayer(entries, onShare), signal)).digest === earlier.diffId) return earlier;
+  }
+  const plain = new Digester();
+  const packed = new Digester();
+  await writeFile(temporary, packed.through(gzipped(plain.through(packLayer(entries, onShare)))), {
+    signal,
+    flush: true,
+  });
+  // Windows cannot replace a file that another command is reading.
+  if (!existsSync(pathOf(packed.digest))) await rename(temporary, pathOf(packed.digest));
+  const layer = { digest: packed.digest, size: packed.size, diffId: plain.digest };
+  await writeRecord(listing, layer);
+  return layer;
 }

@@ -5,9 +5,9 @@ import type { PublishImageOptions } from "./publish.ts";
 /** What makes a program a container program, and what its tasks get. Memory, time and output are limits of the job. */
 export interface ContainerOptions
   extends Pick<BuildOptions, "files" | "requirements" | "onModules" | "onNotice" | "onProgress"> {
-  /** Builds an image from a Python script and its requirements. */
+  /** Builds an image from a Python or R script and its requirements. */
   readonly native?: boolean | undefined;
-  /** Runs a saved image: an OCI layout or a `docker save` archive. `true` says that the program's path is that image. */
+  /** Runs an OCI layout, a `docker save` archive or a registry's `NAME:TAG`. `true` says that the program's path is that image. */
   readonly image?: string | boolean | undefined;
   /**
    * Builds the image from a conda environment.yml, for `command` or for a `native` script. `true` says that the program's path is
@@ -16,7 +16,7 @@ export interface ContainerOptions
   readonly env?: string | boolean | undefined;
   /** What runs in `env`, or in place of the entry point and command of `image`. A task's arguments follow it. */
   readonly command?: readonly string[] | undefined;
-  /** With `native`: a saved image with Python, in place of the base from conda-forge. */
+  /** With `native`: an image with Python, in place of the base from conda-forge. */
   readonly base?: string | undefined;
   /** With `native`: the Python version, such as "3.13". Default: 3.12 if `requires-python` allows it. */
   readonly python?: string | undefined;

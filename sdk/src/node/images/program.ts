@@ -11,6 +11,7 @@ import type { LocalImage } from "./image.ts";
 import type { ContainerBuildOptions } from "./options.ts";
 import { describeImage, publishImage } from "./publish.ts";
 import { configOf } from "./read.ts";
+import { isRScript } from "./script.ts";
 import { ACTIVATED } from "./system-layers.ts";
 import { readTargetImage, type TargetedOptions } from "./target.ts";
 
@@ -72,6 +73,7 @@ async function cudaVariableOf({ config }: LocalImage): Promise<Record<string, st
 
 async function imageOf(path: string, options: TargetedOptions): Promise<LocalImage> {
   if (options.image) return savedImage(path, options);
+  if (isRScript(path)) return (await import("./r.ts")).buildRImage(path, options);
   if (!options.command?.length) return (await import("./python.ts")).buildPythonImage(path, options);
   const { readEnvironmentFile } = await import("./environment-file.ts");
   const { buildEnvironmentImage } = await import("./environment-image.ts");

@@ -1,8 +1,6 @@
 // The image of a Python script: a base, its PyPI packages, its files, and the script with its modules.
-import { readFile } from "node:fs/promises";
 import { basename, dirname } from "node:path";
 import { failure } from "../../errors/failure.ts";
-import { languageOf } from "../../scripts/program.ts";
 import { foreignImports } from "../../scripts/python-needs.ts";
 import { decodeText, encodingOf } from "../../scripts/text.ts";
 import { reviewDeclaration, withoutHeaderSecrets, withoutModuleSecrets } from "../requirements/declared.ts";
@@ -19,6 +17,7 @@ import { type JobEnvironment, readInstalled } from "./installed.ts";
 import { launcherFor, reuseOf } from "./launcher/launcher.ts";
 import { type LayerEntries, memoryLayer, textEntry } from "./layers.ts";
 import { packageLayers } from "./package-layers.ts";
+import { readScript } from "./script.ts";
 import { SITE_CUSTOMIZE, STARTUP, variablesOf } from "./startup.ts";
 import { platformFor, readTargetImage, type TargetedOptions } from "./target.ts";
 
@@ -61,20 +60,6 @@ async function environmentOf(path: string, script: string, options: TargetedOpti
       ? undefined
       : await reviewDeclaration(requirements ?? path, requirements ? undefined : script, options);
   return (await readInstalled(declared, options)) ?? readEnvironment(declared, options.target?.cuda);
-}
-
-async function readScript(path: string): Promise<Uint8Array> {
-  if (languageOf(path) !== "python") {
-    throw failure("ARGUMENT_INVALID", `${path} is not a Python script, and only those can be built into an image.`, {
-      hint: "Run other programs from a saved image, with --image.",
-    });
-  }
-  return readFile(path).catch((cause: unknown) => {
-    throw failure("PROGRAM_UNREADABLE", `The program at ${path} cannot be read.`, {
-      cause,
-      hint: "Name an existing file.",
-    });
-  });
 }
 
 async function baseOf(environment: Environment, options: TargetedOptions): Promise<PythonBase> {

@@ -82,7 +82,7 @@ export async function readImage(path: string, options: ReadImageOptions = {}): P
     if (cause instanceof ConunError) throw cause;
     const isAbsent = (cause as NodeJS.ErrnoException).code === "ENOENT";
     const why = isAbsent
-      ? "there is no such file or folder, and registries are not contacted"
+      ? "there is no such file or folder. For an image in a registry, write NAME:TAG or docker://NAME"
       : (cause as Error).message;
     throw failure("IMAGE_INVALID", `The image ${path} cannot be read: ${why}.`, { cause });
   }

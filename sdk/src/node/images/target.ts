@@ -9,6 +9,8 @@ import { cudaFor } from "./cuda.ts";
 import { DEFAULT_PLATFORM, type ImagePlatform, type LocalImage, PLATFORMS } from "./image.ts";
 import type { ContainerBuildOptions, ContainerOptions } from "./options.ts";
 import { readImage } from "./read.ts";
+import { referenceOf } from "./reference.ts";
+import { pullImage } from "./registry.ts";
 
 export interface Target {
   readonly platform?: ImagePlatform | undefined;
@@ -48,7 +50,9 @@ export async function poolTarget(client: Client, options: ContainerOptions & Map
 }
 
 /** Of an image for several platforms, the target's. An image that lacks it is read as it is, and the plan says who can run it. */
-export function readTargetImage(path: string, options: TargetedOptions): Promise<LocalImage> {
+export async function readTargetImage(place: string, options: TargetedOptions): Promise<LocalImage> {
+  const reference = referenceOf(place);
+  const path = reference === undefined ? place : await pullImage(reference, platformFor(options), options);
   const platform = options.platform ?? options.target?.platform;
   const reading = readImage(path, { ...options, platform });
   return platform === options.platform ? reading : reading.catch(() => readImage(path, options));

@@ -11,7 +11,11 @@ export interface ToolOptions {
   readonly signal?: AbortSignal | undefined;
   readonly onOutput?: ((text: string) => void) | undefined;
   /** The first sentence and the hint of the error if the tool fails. */
-  readonly failed: { readonly message: string; readonly hint?: string; readonly code?: "REQUIREMENTS_UNMET" };
+  readonly failed: {
+    readonly message: string;
+    readonly hint?: string;
+    readonly code?: "IMAGE_INVALID" | "REQUIREMENTS_UNMET";
+  };
 }
 
 const KEPT_CHARACTERS = 4_000;

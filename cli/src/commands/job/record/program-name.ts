@@ -1,11 +1,12 @@
 import { existsSync } from "node:fs";
 import { basename, resolve } from "node:path";
+import { referenceOf } from "@conun/sdk/internal/node";
 import { recipes } from "@conun/sdk/node";
 
 /** What a program is called in lists of jobs. @param given As it was typed. */
 export function programName(given: string): string {
   if (existsSync(given)) return basename(resolve(given));
-  if (recipes().some(({ name }) => name === given)) return given;
+  if (recipes().some(({ name }) => name === given) || referenceOf(given) !== undefined) return given;
   const url = /^https?:\/\//.test(given) ? URL.parse(given) : null;
   return url === null ? "script as text" : basename(url.pathname) || url.host;
 }

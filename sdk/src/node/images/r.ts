@@ -1,0 +1,134 @@
+// The image of an R script: its conda environment, its files, and the script with the files that it sources.
+import { existsSync } from "node:fs";
+import { readFile } from "node:fs/promises";
+import { basename, dirname, isAbsolute, join, posix } from "node:path";
+import { failure } from "../../errors/failure.ts";
+import { decodeText } from "../../scripts/text.ts";
+import { warn } from "../requirements/differences.ts";
+import { reviewSources } from "../upload/sources.ts";
+import { withLayers } from "./compose.ts";
+import { CONDA_FORGE } from "./conda-install.ts";
+import { type Environment, readEnvironment } from "./environment.ts";
+import { readEnvironmentFile, unlessListed } from "./environment-file.ts";
+import { buildEnvironmentImage } from "./environment-image.ts";
+import type { LocalImage } from "./image.ts";
+import { type LayerEntries, memoryLayer, textEntry } from "./layers.ts";
+import { needsOf, type RNeeds } from "./r-source.ts";
+import { configOf } from "./read.ts";
+import { readScript } from "./script.ts";
+import { STARTUP_FOLDER } from "./startup.ts";
+import type { TargetedOptions } from "./target.ts";
+
+const ENVIRONMENT_FILES = ["environment.yml", "environment.yaml"];
+const PROFILE_PATH = `${STARTUP_FOLDER}/Rprofile`;
+/**
+ * Runs before the script, but not in the R processes that it starts. `set.seed` takes only 31 bits, with which two tasks of a large
+ * job would draw the same numbers, so all of the seed is mixed into the generator's state. Links in the working folder stand for
+ * the sourced files and for those of /data.
+ */
+const PROFILE = `if (Sys.getenv("CONUN_R_STARTED") == "") local({
+  Sys.setenv(CONUN_R_STARTED = "1")
+  state <- 0
+  for (start in 3 + 7 * 0:9) {
+    set.seed(strtoi(substr(Sys.getenv("CONUN_SEED"), start, start + 6), 16L))
+    state <- (7 * state + sample.int(2^32 - 1, 624, replace = TRUE)) %% (2^32 - 1)
+  }
+  assign(".Random.seed", c(.Random.seed[1], 624L, as.integer(state - (2^31 - 1))), globalenv())
+
+  link <- function(folders, target) {
+    for (name in unique(list.files(folders, all.files = TRUE, no.. = TRUE))) {
+      found <- Filter(file.exists, file.path(folders, name))
+      place <- file.path(target, name)
+      if (sum(dir.exists(found)) > 1 && dir.create(place)) link(found, place) else file.symlink(found[1], place)
+    }
+  }
+  link(c("/app", if (length(list.files("/data")) <= 4096) "/data"), "/out")
+  if (dir.exists("/data") && !file.exists("/out/data")) file.symlink("/data", "/out/data")
+  invisible()
+})
+`;
+
+interface Source extends RNeeds {
+  readonly bytes: Uint8Array;
+}
+
+/** R cannot parse the byte order mark that some editors write. */
+function sourceOf(bytes: Uint8Array): Source {
+  const text = decodeText(bytes);
+  const hasMark = /^(efbbbf|fffe|feff)/.test(Buffer.from(bytes.subarray(0, 3)).toString("hex"));
+  return { ...needsOf(text), bytes: hasMark ? Buffer.from(text) : bytes };
+}
+
+/** @throws ConunError as `buildContainerProgram`. */
+export async function buildRImage(path: string, options: TargetedOptions): Promise<LocalImage> {
+  const refused = (["base", "python", "requirements"] as const).find((name) => options[name]);
+  if (refused !== undefined) {
+    throw failure("ARGUMENT_INVALID", `--${refused} applies only to Python scripts.`, {
+      hint: "Give the packages of an R script with --env environment.yml.",
+    });
+  }
+  const sources = await sourcesOf(path, options);
+  const names = [...sources.keys()];
+  if (names.length > 1) options.onModules?.(names.slice(1));
+  if (options.blobKey === undefined) await reviewSources(dirname(path), names, options);
+  const declared = await environmentOf(path, [...sources.values()], options);
+  const conda = [...declared.conda, ...unlessListed(declared, "r-base")];
+  const image = await buildEnvironmentImage({ ...declared, conda }, options);
+
+  const entries: LayerEntries = new Map([...sources].map(([name, { bytes }]) => [`app/${name}`, { bytes }]));
+  entries.set(PROFILE_PATH.slice(1), textEntry(PROFILE));
+  return withLayers(image, [await memoryLayer(entries)], {
+    Env: [...((await configOf(image.config)).config?.Env ?? []), `R_PROFILE_USER=${PROFILE_PATH}`],
+    Cmd: ["Rscript", `/app/${basename(path)}`],
+  });
+}
+
+/** By their paths from the script's folder. The script is the first. */
+async function sourcesOf(path: string, options: TargetedOptions): Promise<Map<string, Source>> {
+  const found = new Map([[basename(path), sourceOf(await readScript(path))]]);
+  const add = async (name: string): Promise<boolean> => {
+    if (name.split(/[/\\]/).includes("..")) return false;
+    const bytes = await readFile(join(dirname(path), name)).catch(() => undefined);
+    if (bytes !== undefined && !found.has(name)) found.set(name, sourceOf(bytes));
+    return bytes !== undefined;
+  };
+  for (const [name, { computesSource, sources }] of found) {
+    const missing = computesSource ? ["a computed path"] : [];
+    for (const source of sources.filter((one) => !/^\/(data|in|mnt)\//.test(one))) {
+      // With `chdir = TRUE`, paths start from the sourcing file.
+      const folders = isAbsolute(source) ? [] : [".", posix.dirname(name)];
+      const added = await Promise.all(folders.map((folder) => add(posix.join(folder, source))));
+      if (!added.includes(true)) missing.push(source);
+    }
+    if (missing.length === 0 || options.files !== undefined) continue;
+    warn(
+      options,
+      `${name} sources ${missing.join(", ")}, which tasks will lack. Use a literal path below the script's folder, relative to it, or --files`,
+    );
+  }
+  return found;
+}
+
+async function environmentOf(path: string, sources: readonly RNeeds[], options: TargetedOptions): Promise<Environment> {
+  if (typeof options.env === "string") return readEnvironmentFile(options.env, options);
+  const beside = ENVIRONMENT_FILES.map((name) => join(dirname(path), name)).find(existsSync);
+  if (beside !== undefined && options.requirements !== false) {
+    options.onNotice?.(`the packages are those of ${beside}`);
+    return readEnvironmentFile(beside, options);
+  }
+  if (sources.some(({ computesPackage }) => computesPackage)) {
+    warn(
+      options,
+      `${path} computes the names of packages, so tasks may lack them. List them in an environment.yml next to it`,
+    );
+  }
+  const failed = {
+    message: `micromamba cannot install the packages that ${path} uses from conda-forge.`,
+    hint: "Check the connection and the names. For other channels, such as bioconda for Bioconductor, put an environment.yml next to the script.",
+  };
+  return {
+    ...(await readEnvironment(undefined, options.target?.cuda)),
+    conda: sources.flatMap(({ packages }) => packages).map((name) => `r-${name.toLowerCase()}`),
+    file: { path, channels: [CONDA_FORGE], variables: [], failed },
+  };
+}

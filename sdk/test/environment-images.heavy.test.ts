@@ -1,0 +1,137 @@
+// Builds with the real micromamba from a channel in a folder, and fetches with the real crane from a registry on loopback.
+import { writeFile } from "node:fs/promises";
+import { join } from "node:path";
+import { expect } from "chai";
+import { writeChannel } from "../../test/lib/conda-channel.ts";
+import { startRegistry } from "../../test/lib/image-registry.ts";
+import { buildContainerProgram, buildForTarget } from "../src/node/images/program.ts";
+import { decodeContainerProgram } from "../src/runtimes/container-program.ts";
+import { Bench } from "./storage/helpers.ts";
+import { containerBench, MIB, readResult, shellTask } from "./support/containers.ts";
+import { Layout, refusal, sha256 } from "./support/images.ts";
+
+const bench = new Bench();
+after(() => bench.clean());
+const layersOf = ({ bytes }) => decodeContainerProgram(bytes).layers;
+const digestsOf = (program) => layersOf(program).map(({ digest }) => digest);
+
+describe("the image of an environment.yml", function () {
+  this.timeout(600_000);
+  const tool = (version, word = version) => ({
+    name: "tool",
+    version,
+    files: {
+      "bin/tool": `#!/usr/bin/env bash\necho ${word} "$ACTIVE" "$DECLARED"`,
+      "etc/conda/activate.d/tool.sh": "echo noise; cat; export ACTIVE=$CONDA_PREFIX",
+      "etc/conda/env_vars.d/tool.json": '{"DECLARED": "yes"}',
+    },
+  });
+  const OTHERS = [
+    tool("2.0"),
+    { name: "large", files: { "share/large": Buffer.alloc(17 * MIB) } },
+    { name: "chatty", files: { "bin/.chatty-post-link.sh": "echo thanks" } },
+    { name: "genome", files: { "bin/.genome-post-link.sh": "installBiocDataPackage.sh genome" } },
+  ];
+  let folder: string;
+  let containers: Awaited<ReturnType<typeof containerBench>>;
+  let runtime: Awaited<ReturnType<typeof containers.open>>;
+  before(async () => {
+    folder = bench.folder();
+    await writeChannel(join(folder, "own"), [tool("1.0"), ...OTHERS]);
+    containers = await containerBench();
+    runtime = await containers.open("main");
+  });
+  after(() => containers.close());
+
+  async function build(packages, options = {}) {
+    const env = join(folder, `${crypto.randomUUID()}.yml`);
+    const variables = `variables: { OMP_NUM_THREADS: 7, TEXT: "it's $(text)" }`;
+    await writeFile(env, `channels: [./own, nodefaults]\ndependencies: [${packages}]\n${variables}`);
+    return buildContainerProgram(undefined, { env, command: ["sh", "-c"], ...options });
+  }
+  async function run(program, script) {
+    await program.publish(containers.storage);
+    const loaded = await runtime.load(program.bytes, { storage: containers.storage });
+    return readResult(await loaded.run(shellTask(script, { stdin: "in\n" })));
+  }
+
+  it("is built once for 50 callers, and runs a command with activation, variables and the usual tools", async () => {
+    const notices = [];
+    const onNotice = (text) => notices.push(text);
+    const programs = await Promise.all(Array.from({ length: 50 }, () => build("large, tool=1, tool", { onNotice })));
+    expect(new Set(programs.map(({ bytes }) => sha256(bytes))).size).to.equal(1);
+    expect(notices.filter((text) => text.startsWith("installing the packages"))).to.have.length(1);
+    const script =
+      'tool; echo "$OMP_NUM_THREADS $TEXT"; which tool; gzip | zcat | grep i | sed s/i/o/ | awk 1 > result';
+    expect(await run(programs[0], script)).to.deep.include({
+      stdout: "1.0 /opt/conda yes\n7 it's $(text)\n/opt/conda/bin/tool\n",
+      files: { result: "on\n" },
+    });
+  });
+
+  it("follows a rebuilt package, and changes only its small layer", async () => {
+    const before = digestsOf(await build("large, ./own::tool=1"));
+    await writeChannel(join(folder, "own"), [tool("1.0", "new"), ...OTHERS]);
+    const after = await build("large, ./own::tool=1");
+    expect(digestsOf(after).map((digest) => before.includes(digest))).to.eql([true, true, false, true]);
+    expect((await run(after, "tool")).stdout).to.equal("new /opt/conda yes\n");
+  });
+
+  it("encrypts what is not from conda-forge", async () => {
+    const program = await build("large, ./own::tool=1", { blobKey: (digest) => digest.replace("sha256:", "0x") });
+    expect(layersOf(program).map(({ key }) => key !== undefined)).to.eql([false, true, true, true]);
+  });
+
+  it("can be empty", async () => {
+    expect((await run(await build(""), "cat")).stdout).to.equal("in\n");
+  });
+
+  it("names missing packages and those with post-link scripts", async () => {
+    expect(await refusal(build("tool=3"))).to.match(/^IMAGE_BUILD_FAILED: micromamba.*\.yml.*tool/s);
+    expect(await refusal(build("chatty, genome"))).to.include("would lack the content of genome:");
+    const notices = [];
+    await build("chatty", { onNotice: (text) => notices.push(text) });
+    expect(notices.join()).to.include("warning: the post-link scripts of chatty were not run");
+  });
+});
+
+describe("an image in a registry", function () {
+  this.timeout(600_000);
+  const { DOCKER_CONFIG } = process.env;
+  let registry: Awaited<ReturnType<typeof startRegistry>>;
+  after(async () => {
+    delete process.env.DOCKER_CONFIG;
+    Object.assign(process.env, DOCKER_CONFIG && { DOCKER_CONFIG });
+    await registry?.stop();
+  });
+
+  it("is fetched with the user's login for the pool's platform, pinned, and cached by digest", async () => {
+    const login = bench.folder();
+    registry = await startRegistry(login);
+    const tag = `${registry.host}/lab/tools:1`;
+    const layerOf = (release, architecture) => Buffer.from(`${login} ${release} ${architecture}`);
+    const push = (release) => {
+      const layout = new Layout(bench);
+      const images = ["amd64", "arm64"].map((architecture) => ({
+        ...layout.image([layerOf(release, architecture)], architecture),
+        platform: { os: "linux", architecture },
+      }));
+      return registry.crane("push", "--index", layout.index(...images), tag);
+    };
+    const notices = [];
+    const options = { command: ["ls"], target: { platform: "linux/arm64" }, onNotice: (text) => notices.push(text) };
+    const build = (image) => buildForTarget(undefined, { ...options, image });
+    const pinned = await push("old");
+
+    process.env.DOCKER_CONFIG = bench.folder();
+    expect(await refusal(build(tag))).to.match(/^IMAGE_INVALID.*UNAUTHORIZED/s);
+    process.env.DOCKER_CONFIG = login;
+    expect(await refusal(build(`${tag}0`))).to.match(/^IMAGE_INVALID.*MANIFEST_UNKNOWN/s);
+    expect(digestsOf(await build(tag))).to.eql([sha256(layerOf("old", "arm64"))]);
+    expect(notices).to.include(`${tag} is pinned to ${pinned}`);
+    await push("new");
+    expect(digestsOf(await build(tag))).to.eql([sha256(layerOf("new", "arm64"))]);
+    await registry.stop();
+    expect(digestsOf(await build(pinned))).to.eql([sha256(layerOf("old", "arm64"))]);
+  });
+});

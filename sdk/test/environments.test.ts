@@ -1,0 +1,163 @@
+import { join } from "node:path";
+import { pathToFileURL } from "node:url";
+import { expect } from "chai";
+import { readEnvironmentFile } from "../src/node/images/environment-file.ts";
+import { byPackage, groupPackages } from "../src/node/images/layer-groups.ts";
+import { installsContent } from "../src/node/images/link-scripts.ts";
+import { buildContainerProgram } from "../src/node/images/program.ts";
+import { needsOf } from "../src/node/images/r-source.ts";
+import { referenceOf } from "../src/node/images/reference.ts";
+import { Bench } from "./storage/helpers.ts";
+import { fixturesOf, refusal } from "./support/images.ts";
+
+const bench = new Bench();
+const { folderOf, scriptOf } = fixturesOf(bench);
+after(() => bench.clean());
+const fileOf = (text, beside = {}) => join(folderOf({ "e.yml": text, ...beside }), "e.yml");
+const read = (text, beside) => readEnvironmentFile(fileOf(text, beside), {});
+
+describe("environment.yml", () => {
+  it("is read as conda exports it, also through PowerShell", async () => {
+    const text = `\uFEFFname: lab
+channels:
+  - bioconda
+  - ./own
+dependencies:
+  - _openmp_mutex=4.5=2_gnu
+  - sysroot_linux-64=2.34=h087de78_3
+  - own::tool >=1
+  - pip:
+      - six==1.16.0
+      - -r more.txt
+      - -e .
+variables:
+  LEVEL: 1.10
+  PATH: /mine
+chanels:
+prefix: C:\\envs\\lab`;
+    const beside = { "own/noarch/repodata.json": "{}", "more.txt": "idna" };
+    const found = await read(Buffer.from(text.replaceAll("\n", "\r\n"), "utf16le"), beside);
+    const own = pathToFileURL(join(found.folder, "own")).href;
+    expect(found.conda).to.eql(["_openmp_mutex=4.5=2_gnu", `${own}::tool >=1`]);
+    expect(found.listed.map(({ text }) => text)).to.eql(["six==1.16.0", "idna"]);
+    expect(found.file).to.deep.include({ channels: ["bioconda", own, "conda-forge"], variables: ["LEVEL=1.10"] });
+    expect(found.ignored.join()).to.match(/-e \..*chanels.*PATH/);
+    expect((await read("channels: [a, nodefaults]\ndependencies: [b]")).file.channels).to.eql(["a"]);
+    expect((await read("channels:\ndependencies:\n- pip:\n")).file.channels).to.eql(["conda-forge"]);
+  });
+
+  it("is refused with the reason", async () => {
+    for (const [text, words] of [
+      ["numpy==2", "a list `dependencies`"],
+      ["name: a", "not a list of packages"],
+      ["dependencies: [a", "line 1"],
+      ["dependencies: [--offline]", "dependencies[0]"],
+      ["dependencies:\n- pip: six", "`pip:` with a list"],
+      ["channels: [./absent]\ndependencies: [a]", "has no noarch/repodata.json"],
+      ["channels: [$CONUN_ABSENT]\ndependencies: [a]", "CONUN_ABSENT, which is not set"],
+      ["dependencies: [a]\nvariables: [A=1]", "NAME: value"],
+    ]) {
+      expect(await refusal(read(text)))
+        .to.match(/^IMAGE_BUILD_FAILED/)
+        .and.include(words);
+    }
+    expect(await refusal(readEnvironmentFile("TOKEN=abc", {}))).to.include("TOKEN=... cannot be read");
+  });
+
+  it("does not go with options that contradict it", async () => {
+    const env = fileOf("dependencies: [a]");
+    for (const [place, options, words] of [
+      [scriptOf(""), { requirements: env }, "is a conda environment"],
+      [undefined, { env }, "either a command or a script"],
+      ["a.py", { env, command: ["ls"] }, "either a command or a script"],
+      ["a.py", { env, base: "b" }, "cannot be used with `base`"],
+      ["a.R", { requirements: env }, "only to Python scripts"],
+    ]) {
+      expect(await refusal(buildContainerProgram(place, options))).to.include(words);
+    }
+  });
+
+  it("tells a post-link script that downloads from one that talks about it", () => {
+    const downloading = ['installBiocDataPackage.sh "go.db-3.18"', 'echo "wait" && curl -L $URL > $TARBALL'];
+    const talking = ['echo "a;\npip install b"', "cat << EOF >> m\nwget it\nEOF", "# curl\nfc-cache"];
+    expect([...downloading, ...talking].filter(installsContent)).to.eql(downloading);
+  });
+});
+
+describe("the layers of packages", () => {
+  const packageOf = (name, mib) => ({ name, size: mib * 2 ** 20 });
+  const small = Array.from({ length: 100 }, (_, i) => packageOf(`p${i}`, 1 + (i % 3)));
+  const packages = [...small, packageOf("numpy", 30), packageOf("torch", 900)];
+  const layersOf = (some, max = 40) => groupPackages(some, max).map((group) => group.map(({ name }) => name).join());
+
+  it("begin with the large packages, and only one changes when a package is added", () => {
+    const before = layersOf(packages);
+    expect(before.slice(0, 2)).to.eql(["torch", "numpy"]);
+    expect(layersOf(packages.toReversed())).to.eql(before);
+    for (const name of "abcdefgh") {
+      const after = layersOf([packageOf(name, 5), ...packages]);
+      expect(before.filter((layer) => !after.includes(layer))).to.have.length(1);
+    }
+  });
+
+  it("keep every package within any limit", () => {
+    for (const max of [1, 2, 5]) {
+      expect(layersOf(packages, max).length).to.be.within(1, max);
+      expect(layersOf(packages, max).join().split(",")).to.have.members(packages.map(({ name }) => name));
+    }
+  });
+
+  it("have bytecode with its source", () => {
+    const entries = new Map(["a/b.py", "a/__pycache__/b.cpython-312.pyc", "c"].map((path) => [path, { size: 1 }]));
+    expect(byPackage(entries, new Map([["a/b.py", "a"]])).map(({ name, size }) => name + size)).to.eql(["a2", "1"]);
+  });
+});
+
+describe("an R script's needs", () => {
+  it("are in its code, not in comments or strings", () => {
+    const script = `suppressMessages(library(data.table)); require("MASS", quietly = TRUE) # library(no), isn't it
+      x <- "# library(no) \\" no::no"; y <- r"(" no::no)"; jsonlite::toJSON(stats::sd(1:2)); my.library(no)
+      pacman::p_load(a1, b2); source('R/a.R'); source(file = file.path("R", "b.R"))`;
+    expect(needsOf(script)).to.eql({
+      packages: ["data.table", "MASS", "a1", "b2", "jsonlite", "pacman"],
+      sources: ["R/a.R", "R/b.R"],
+      computesPackage: false,
+      computesSource: false,
+    });
+  });
+
+  it("are marked if it computes them", () => {
+    for (const script of ["library(p, character.only = TRUE)", "requireNamespace(p)", "lapply(p, library, x)"]) {
+      expect(needsOf(script)).to.deep.include({ packages: [], computesPackage: true });
+    }
+    expect(needsOf('source(file.path(folder, "a.R"))')).to.deep.include({ sources: [], computesSource: true });
+  });
+});
+
+describe("a registry reference", () => {
+  it("is never an existing or a mistyped path", () => {
+    const folder = folderOf({ "saved:1": "", "images/a": "" });
+    const references = [
+      "ubuntu:24.04",
+      "a.example:5000/b/c:1.2--h5_0",
+      `a@sha256:${"0".repeat(64)}`,
+      "docker://images/a",
+    ];
+    const paths = [
+      "tools",
+      "imgs/tools",
+      "a.oci",
+      "a:1.tar",
+      "a.oci:1",
+      "./a:1",
+      "/a:1",
+      "c:a",
+      "saved:1",
+      "images/b:1",
+      "-a:1",
+    ];
+    expect([...references, ...paths].filter((one) => referenceOf(one, (path) => join(folder, path)))).to.eql(
+      references,
+    );
+  });
+});
