@@ -1,5 +1,6 @@
 // Large files, reruns and images: `pnpm bench data [PART...]`.
 import { memoryRows } from "./data/memory.ts";
+import { rerunRows } from "./data/rerun.ts";
 import { spreadRows } from "./data/spread.ts";
 import { transferRows } from "./data/transfer.ts";
 import { runParts } from "./lib/parts.ts";
@@ -9,6 +10,7 @@ const PARTS = {
   transfer: transferRows,
   memory: memoryRows,
   spread: spreadRows,
+  rerun: rerunRows,
 };
 
 export const run: Bench = (context) => runParts(context.args, Object.entries(PARTS), context);

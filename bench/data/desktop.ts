@@ -15,6 +15,8 @@ export interface OneDesktop {
   readonly worker: Program;
   /** Starts a job that runs a shell script on each file of the folder `inputs`, with its results in `INPUTS-out`. */
   map(inputs: string, script: string, ...options: string[]): Program;
+  /** The tasks of all the user's jobs on the chain, including trials and checks. */
+  postedTasks(): Promise<number>;
 }
 
 /** Runs a script that must succeed, and returns its output. */
@@ -39,5 +41,9 @@ export async function withDesktop<T>(signal: AbortSignal, work: (desktop: OneDes
   const command = ["conun", "job", "map", "--image", image, "--yes"];
   const map = (inputs: string, script: string, ...options: string[]): Program =>
     user.start([...command, inputs, "--out", `${inputs}-out`, ...options, "--", "sh", "-c", script]);
-  return await work({ folder: user.folder, validator: lab.validator, worker, map });
+  const postedTasks = async (): Promise<number> => {
+    const { jobs } = JSON.parse((await user.run("conun job list --output json")).out) as { jobs: { tasks: number }[] };
+    return jobs.reduce((sum, { tasks }) => sum + tasks, 0);
+  };
+  return await work({ folder: user.folder, validator: lab.validator, worker, map, postedTasks });
 }

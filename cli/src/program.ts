@@ -88,14 +88,18 @@ export function createProgram(
     .description("run a program on many inputs")
     .argument("[program]", POSTED_PROGRAM)
     .argument("[folder]", FOLDER)
-    .option("--out <folder>", "folder for the results")
+    .option(
+      "--out <folder>",
+      "folder for the results; repeating the command runs only the tasks that changed or failed",
+    )
+    .option("--reuse-mounted", "reuse the results in --out although the job reads mounted data, which may have changed")
     .option("--join <file>", "also write a CSV file with each input next to its result")
     .option("--no-wait", "post the job and exit without waiting for results")
     .addOption(
       new Option(
         "--stream",
         "for scripts: print results as JSON lines, and cancel when standard input closes; test tokens need no --yes",
-      ).conflicts(["out", "join", "wait", "key"]),
+      ).conflicts(["out", "join", "wait", "key", "reuseMounted"]),
     )
     .addOption(
       new Option(

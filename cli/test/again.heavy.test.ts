@@ -34,7 +34,7 @@ describe("work that is run again", function () {
     expect(await run(PRIMES)).to.match(/^step 1: all results are in, and final by \d\d:\d\d.*then continues$/m);
     expect(await run("picky.wasm")).to.contain(`earlier run are now in ${path("piped", "earlier-1")}`);
     await run("picky.wasm");
-    expect(await readdir(path("piped"))).to.have.members(["0.out", "index.csv", "earlier-1"]);
+    expect(await readdir(path("piped"))).to.have.members([".conun-results", "0.out", "index.csv", "earlier-1"]);
     expect([await text("piped", "0.out"), await text("piped", "earlier-1", "0.out")]).to.deep.equal(["10", "4\n"]);
   });
 

@@ -55,6 +55,12 @@ describe("container jobs in an honest pool", function () {
     expect(logs.stderr).to.match(/task 0 exceeded its memory limit after [\d.]+ s, peak memory 48 MiB/);
     const { runs } = JSON.parse((await conun("job", "explain", jobId, "0", "--output", "json")).stdout);
     expect(runs.map(({ purpose, exitCode }) => `${purpose} ${exitCode}`)).to.eql(["task undefined", "retry 0"]);
+
+    await folderOf("sizes", { small: "2M\n" });
+    const rerun = await conun("job", "map", "--image", image(), ...options, "--disk", "64", sizes, "--", ...command);
+    expect(rerun.stdout, rerun.stderr).to.match(/^1 task in .*^reused +1 of 2 results/ms);
+    const partial = /^job (0x\w+)/m.exec(rerun.stderr)[1];
+    expect((await conun("job", "logs", partial, "1")).stdout).to.match(/^filling 2M/);
   });
 
   it("fills in a table's cells, sends the files that they name, and refuses a mount that nobody offers", async () => {

@@ -76,7 +76,9 @@ describe("the files that commands upload and write", function () {
     const [first, second] = [await text("first.log"), await text("second.log")];
     expect(stdout, stderr + first + second).to.equal(`exit ${exitCode.storage}\nexit 0\n`);
     expect(first).to.match(/DISK_FULL: disk\/out\/[ab] could not be written: the disk is full/);
-    const partial = (await readdir(network.path("partial"))).filter((name) => !name.startsWith("NOT-FINAL"));
+    const partial = (await readdir(network.path("partial"))).filter(
+      (name) => !/^(NOT-FINAL|\.conun-results$)/.test(name),
+    );
     expect(partial).to.have.length(1);
     expect(await readFile(network.path("partial", partial[0]))).to.have.length(TILE_BYTES);
     expect(second).to.contain(/^job 0x\w+$/m.exec(first)[0]);

@@ -30,7 +30,7 @@ describe("what a job's inputs include and skip", () => {
     return { contents, notes };
   };
   const failureOf = (source) => opened(source).catch((error) => error);
-  const index = (folder) => writeIndex(path(folder), [], undefined, undefined);
+  const index = (folder) => writeIndex(path(folder), [], { reused: new Map() }, undefined);
 
   for (const kind of ["inputs", "folder"]) {
     describe(`with ${kind === "inputs" ? "--inputs" : "a folder"}`, () => {

@@ -178,7 +178,8 @@ describe("job commands on a local network", function () {
     expect(stderr).to.match(/task 2 ended with exit code 3 locally; it wrote to standard error:[\s\S]*no x, please/);
     expect(stderr).to.match(/Task 2 \(file10\.txt\) ended with exit code 3/);
     const written = (await readdir(path("mirror"), { recursive: true })).sort();
-    expect(written).to.deep.equal(["=1+1.txt", "file2.txt", "index.csv", "sub", "sub/서울.txt"]);
+    const record = [".conun-results", ".conun-results/record.jsonl"];
+    expect(written).to.deep.equal([...record, "=1+1.txt", "file2.txt", "index.csv", "sub", "sub/서울.txt"]);
     expect(await readFile(path("mirror", "sub", "서울.txt"), "utf8")).to.equal("sub/서울.txt");
     const index = await readFile(path("mirror", "index.csv"), "utf8");
     expect(index).to.match(
@@ -195,10 +196,20 @@ describe("job commands on a local network", function () {
     const again = await json("job", "get", value.jobId, "--out", path("mirror-again"));
     expect((await readdir(path("mirror-again"), { recursive: true })).sort()).to.deep.equal(written);
     expect(again.stderr).to.include("file10.txt");
+    await writeFile(path("mirror", "file10.txt"), "made by hand");
     const full = await command("job", "map", path("picky.wasm"), ...options);
     expect(full.stderr).to.match(/OUTPUT_EXISTS/);
     const explained = await command("job", "explain", value.jobId, "2", "--replay");
     expect(explained.stdout).to.match(/local run +exit code 3[\s\S]*no x, please/);
+
+    await rm(path("mirror", "file10.txt"));
+    await writeFile(path("in", "file10.txt"), "mended");
+    await writeFile(path("in", "file2.txt"), "changed");
+    const rerun = await json("job", "map", path("picky.wasm"), ...options, "--early");
+    expect(rerun.value, rerun.stderr).to.include({ ok: true, tasks: 4, written: 4, reused: 2 });
+    expect(await readFile(path("mirror", "file2.txt"), "utf8")).to.equal("changed");
+    const same = await json("job", "map", path("picky.wasm"), ...options, "--early");
+    expect(same.value, same.stderr).to.include({ ok: true, posted: false, reused: 4 });
   });
 
   it("a program that fails on its first input here: said by --dry-run, asked about, and warned of with --yes", async () => {
@@ -265,7 +276,7 @@ describe("job commands on a local network", function () {
     const options = ["--inputs", path("numbered"), "--budget", "1", "--yes", "--out", path("out")];
     const { code, value } = await json("job", "map", PRIMES, ...options);
     expect(code).to.equal(0);
-    expect((await readdir(path("out"))).sort()).to.deep.equal(["0.out", "1.out"]);
+    expect((await readdir(path("out"))).sort()).to.deep.equal([".conun-results", "0.out", "1.out"]);
     expect(value).to.include({ ok: true, tasks: 2, written: 2, missing: 0 });
     expect(BigInt(value.spent as string) + BigInt(value.refunded as string)).to.equal(con("1"));
     expect(await readFile(path("out", "0.out"), "utf8")).to.equal("4\n");

@@ -39,7 +39,7 @@ export function longTaskUser(stage: () => Stage) {
     return path(name);
   };
   function onlyOutput(folder: string): Buffer {
-    const names = readdirSync(path(folder)).filter((name) => name !== "index.csv");
+    const names = readdirSync(path(folder)).filter((name) => name !== "index.csv" && name !== ".conun-results");
     expect(names).to.have.length(1);
     return readFileSync(path(`${folder}/${names[0]}`));
   }

@@ -1,5 +1,6 @@
 // Like pools.ts: the job request and the posting path that all front ends share.
 
+export { toTask } from "../requester/plan/inputs.ts";
 export {
   Posting,
   type PostingHooks,

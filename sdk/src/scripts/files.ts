@@ -1,5 +1,5 @@
 /** What systems leave behind in folders. */
-const JUNK = /^(\.DS_Store|Thumbs\.db|desktop\.ini|\._.*|__pycache__)$/i;
+const JUNK = /^(\.DS_Store|Thumbs\.db|desktop\.ini|\._.*|__pycache__|\.conun-results)$/i;
 
 /** Whether a file or folder of this name does not belong to what people mean to pack. */
 export const isJunk = (name: string): boolean => JUNK.test(name);

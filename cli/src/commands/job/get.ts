@@ -5,8 +5,13 @@ import { attachJob } from "./job-id.ts";
 import { folderOf } from "./map.ts";
 import type { WaitingOptions } from "./options.ts";
 import { privateReader } from "./private-reader.ts";
+import { readFolderState } from "./record/folder-record.ts";
+import { latestRun, runIndex } from "./record/folder-state.ts";
+import { readRecord } from "./record/record.ts";
 import { joinLater } from "./record/source.ts";
 import { collect } from "./results/collect.ts";
+import { checkFolder } from "./results/results.ts";
+import { refreshReused } from "./reuse/earlier-jobs.ts";
 import { signerFor } from "./settle/get-signer.ts";
 
 export interface GetOptions extends WaitingOptions {
@@ -31,6 +36,15 @@ export async function getCommand(context: Context, id: string, options: GetOptio
   const job = unlocked === undefined ? found : await attachJob(context, unlocked, id);
   const settings = { ...options, settle: signer !== undefined, repost: { repost: false } };
   if (options.stream === true) return await streamJob(context, conun, job, settings);
-  if (options.join !== undefined) await joinLater(job.id, options.join, context.signal);
-  await collect(context, conun, job, options.out ?? folderOf(job.id), settings);
+  const { part, folder, postedFor } = await readRecord(job.id);
+  // The results of a partial job belong beside those that it reused.
+  const out = options.out ?? (part && (folder ?? postedFor)) ?? folderOf(job.id);
+  await checkFolder(out, true);
+  if (options.join !== undefined) {
+    const state = await readFolderState(out, context.signal);
+    const isShared = state !== undefined && runIndex(state, job.id) >= 0;
+    await joinLater(isShared ? latestRun(state).id : job.id, options.join, context.signal, state?.tables);
+  }
+  const earlier = await refreshReused(context, conun, out, settings, job.id);
+  await collect(context, conun, job, out, { ...settings, earlier });
 }

@@ -1,32 +1,35 @@
 import { roughCon, withoutCursor } from "@conun/cli-kit";
-import { describeError, type Job, type TaskResult } from "@conun/sdk";
+import { describeError, type Job, type LoadedProgram, type TaskResult } from "@conun/sdk";
 import { keyOf } from "@conun/sdk/internal/request";
 import { readNames } from "@conun/sdk/internal/status";
+import type { Conun } from "@conun/sdk/node";
 import { splitOutput } from "@conun/vm/pack";
 import { connect } from "../../connect.ts";
 import type { Context } from "../../globals.ts";
 import { COMMAND } from "../../name.ts";
 import { count } from "../../output/output.ts";
+import { argumentText } from "../../output/words.ts";
 import { following } from "../program/following.ts";
 import type { SourceOptions } from "../program/source.ts";
 import { rememberComparison } from "./containers/compare.ts";
 import type { ContainerOptions } from "./containers/options.ts";
 import { jobProgram } from "./containers/program.ts";
 import { checkedOptions } from "./containers/settings.ts";
-import type { InputSource } from "./inputs/inputs.ts";
+import type { InputSource, MapInputs } from "./inputs/inputs.ts";
 import { singleInput } from "./inputs/single.ts";
 import { stageInputs } from "./inputs/stage.ts";
 import { withInputs } from "./inputs/with-inputs.ts";
 import { estimateOptions, type JobOptions, type WaitingOptions } from "./options.ts";
 import { estimateTold, withoutOutputs } from "./plan/budget.ts";
 import { describeEstimate } from "./plan/confirm.ts";
-import { NOT_POSTED, type OwnResult, ownName, writeOwn } from "./plan/done-here.ts";
+import { NOT_POSTED, type OwnResult, ownName } from "./plan/done-here.ts";
 import { longPlan } from "./plan/long-plan.ts";
 import { readerOf } from "./plan/plan-lines.ts";
 import { type Formed, findRowForm } from "./plan/row-form.ts";
 import { warnOnce } from "./plan/warnings.ts";
+import { hasRecord } from "./record/folder-record.ts";
 import { programName } from "./record/program-name.ts";
-import { updateRecord } from "./record/record.ts";
+import { readRecord, updateRecord } from "./record/record.ts";
 import { describeInputs } from "./record/source.ts";
 import { repostOptions } from "./reposts.ts";
 import { collect, postingFailed, settleOne } from "./results/collect.ts";
@@ -36,18 +39,17 @@ import { outcome, requireAllOk } from "./results/results.ts";
 import { writeStored } from "./results/stored-files.ts";
 import { evidenceText } from "./results/summary.ts";
 import { writeFiles } from "./results/task-files.ts";
+import { writeUnposted } from "./results/unposted.ts";
+import { Assignment } from "./reuse/assignment.ts";
+import { postedInputs } from "./reuse/posted-inputs.ts";
+import { planRerun, type RerunOptions, type RerunPlan } from "./reuse/rerun.ts";
 import { streamCommand } from "./stream.ts";
 import { forgetCheckpoint } from "./submit/checkpoint.ts";
 import { inputsBar } from "./submit/inputs-bar.ts";
-import { postJob } from "./submit/post.ts";
+import { type JobOrder, postJob } from "./submit/post.ts";
 import { forgetJob } from "./submit/unfinished.ts";
 
-export interface MapCommandOptions extends JobOptions, InputSource, WaitingOptions, SourceOptions, ContainerOptions {
-  readonly out?: string;
-  /** File that takes inputs and results as one table. */
-  readonly join?: string;
-  /** False: post and return at once. */
-  readonly wait: boolean;
+export interface MapCommandOptions extends RerunOptions, SourceOptions, ContainerOptions {
   readonly stream?: boolean;
 }
 
@@ -64,7 +66,7 @@ export async function mapCommand(
   const started = performance.now();
   if (options.stream === true) return streamCommand(context, program, options);
   for (const name of options.wait ? [] : WAITING_ONLY) {
-    if (options[name] !== undefined)
+    if (options[name] !== undefined && !(name === "out" && hasRecord(options.out as string)))
       context.out.note(
         `warning: --${keyOf(name).replace("_", "-")} has no effect with --no-wait; give it to \`${COMMAND} job get\``,
       );
@@ -76,37 +78,70 @@ export async function mapCommand(
     const onTrial = (): void => {
       hasTrial = true;
     };
-    const post = async (): Promise<Formed & { readonly job: Job | undefined }> => {
-      const loaded = await load(conun);
-      const formed = await findRowForm(context, conun, loaded, opened, options);
-      const { program, inputs } = await stageInputs(context, conun, loaded, formed.inputs, options);
-      const out = options.wait ? options.out : undefined;
-      const takeOwn = (results: readonly OwnResult[]) => writeOwn(context, results, inputs, options);
-      const order = { program, inputs, rows: inputs.rows, options, out, table: options.join, takeOwn };
-      return { ...formed, job: await postJob(context, conun, { ...order, mayPostEarly: options.wait, onTrial }, bar) };
-    };
-    const { job, inputs, form } = await post().catch((error: unknown) => {
+    const failed = (error: unknown): never => {
       throw postingFailed(context, conun, error);
-    });
+    };
+    const prepare = async (): Promise<PreparedMap> => prepareMap(context, conun, await load(conun), opened, options);
+    const { inputs, form, plan, posted } = await prepare().catch(failed);
+    const remember = async (id: string): Promise<void> => {
+      const source = await describeInputs({ ...options, program, rows: form ?? options.rows }, inputs);
+      const names = plan === undefined && { names: inputs.files };
+      await updateRecord(id, { program: programName(program), inputs: source, ...names });
+      if (options.join !== undefined) await rememberTable(id, options.join, inputs.rows);
+    };
+    const takeOwn = (results: readonly OwnResult[]): Promise<void> =>
+      writeUnposted(context, conun.client, results, { plan, inputs, options, remember });
+    if (posted.inputs.count === 0) return await takeOwn([]);
+
+    await using assignment = new Assignment(plan, context.signal);
+    const onSending = (id: string): Promise<void> => assignment.assign(id);
+    const order = { ...posted, options, table: options.join, takeOwn, mayPostEarly: options.wait, onTrial, onSending };
+    const job = await postJob(context, conun, order, bar).catch(failed);
     if (job === undefined) return;
     context.out.note(`job ${job.id}`);
     // Without --yes, the time before the posting includes the wait for an answer.
     const since = context.yes ? started : performance.now();
-    const source = await describeInputs({ ...options, program, rows: form ?? options.rows }, inputs);
-    await updateRecord(job.id, { program: programName(program), names: inputs.files, inputs: source });
-    if (options.join !== undefined) await rememberTable(job.id, options.join, inputs.rows);
+    await assignment.assign(job.id);
+    await remember(job.id);
     await forgetCheckpoint(inputs, program);
     if (options.wait) {
       const repost = repostOptions(context, options);
-      await collect(context, conun, job, options.out ?? folderOf(job.id), { ...options, repost, since, hasTrial });
+      const settings = { ...options, repost, since, hasTrial, earlier: plan?.earlier, keepsEdits: true };
+      await collect(context, conun, job, options.out ?? folderOf(job.id), settings);
       return;
     }
     await rememberComparison(job.id, options);
     const guarantee = await job.guarantee(context).catch(() => undefined);
-    const text = `posted ${job.id}\nfetch results with: ${COMMAND} job get ${job.id}`;
-    context.out.result({ ok: true, jobId: job.id, detached: true, guarantee }, text);
-    await forgetJob(job.id);
+    const into = plan?.out === undefined ? "" : ` --out ${argumentText(plan.out)}`;
+    const text = `posted ${job.id}\nfetch results with: ${COMMAND} job get ${job.id}${into}`;
+    context.out.result({ ok: true, jobId: job.id, detached: true, guarantee, reused: posted.reused }, text);
+    // A folder waits for the job, so the same command resumes it.
+    if (plan?.out === undefined) await forgetJob(job.id);
   });
+}
+
+interface PreparedMap extends Formed {
+  readonly plan: RerunPlan | undefined;
+  /** The tasks that have to run. */
+  readonly posted: Pick<JobOrder, "program" | "inputs" | "rows" | "out" | "reused">;
+}
+
+async function prepareMap(
+  context: Context,
+  conun: Conun,
+  loaded: LoadedProgram,
+  opened: MapInputs,
+  options: MapCommandOptions,
+): Promise<PreparedMap> {
+  const formed = await findRowForm(context, conun, loaded, opened, options);
+  const { program, inputs: all } = await stageInputs(context, conun, loaded, formed.inputs, options);
+  const plan = await planRerun(context, conun, program, all, options);
+  const inputs = plan === undefined ? all : await postedInputs(all, plan.tasks, program.name, options.seed);
+  // An interrupted posting is stored under the path that the folder had then.
+  const { postedFor = plan?.out } = plan?.resumed === undefined ? {} : await readRecord(plan.resumed);
+  const out = postedFor ?? (options.wait ? options.out : undefined);
+  const reused = plan?.state && all.count - inputs.count;
+  return { ...formed, plan, posted: { program, inputs, rows: inputs.rows, out, reused } };
 }
 
 /** Where results go unless the user says where. */

@@ -25,7 +25,10 @@ import { programName } from "./record/program-name.ts";
 import { readRecord, updateRecord } from "./record/record.ts";
 import { repostOptions } from "./reposts.ts";
 import { postingFailed, writeResults } from "./results/collect.ts";
+import { replacedTasks } from "./results/coverage.ts";
 import type { ResultFolder } from "./results/results.ts";
+import { refreshReused } from "./reuse/earlier-jobs.ts";
+import { programIdentity } from "./reuse/identity.ts";
 import { forgetCheckpoint } from "./submit/checkpoint.ts";
 import { inputsBar } from "./submit/inputs-bar.ts";
 import { type JobOrder, postJob } from "./submit/post.ts";
@@ -56,10 +59,13 @@ export async function retryCommand(
   const options = await inheritedOptions(context, job, mended, asked);
   const load = mended === undefined ? undefined : await jobProgram(context, mended, options);
   const record = await readRecord(job.id);
-  const out = options.out ?? record.folder ?? folderOf(job.id);
+  const out = options.out ?? record.folder ?? record.postedFor ?? folderOf(job.id);
   const posting = { ...options, like: job.spec };
 
   const post = async (tasks: readonly number[], folder: ResultFolder): Promise<Job | undefined> => {
+    const indexes = tasks.flatMap((task) => folder.indexOf(task) ?? []);
+    if (indexes.length < tasks.length) throw replacedTasks(out);
+    await folder.requireRemovable(indexes);
     const which = load === undefined ? ", with the original program; to use a fixed one, give it after the job id" : "";
     context.out.note(`posting ${tasks.length} of ${count(Number(job.spec.taskCount), "task")} again${which}`);
     const original = async (): Promise<Uint8Array> =>
@@ -72,9 +78,13 @@ export async function retryCommand(
     const again = await postJob(context, conun, order, inputsBar(context));
     if (again === undefined) return undefined;
     context.out.note(`job ${again.id}`);
-    await updateRecord(again.id, { program: mended === undefined ? record.program : programName(mended) });
+    await updateRecord(again.id, {
+      program: mended === undefined ? record.program : programName(mended),
+      programIdentity:
+        mended === undefined && asked.mount === undefined ? record.command?.program : programIdentity(program, options),
+    });
     await updateRecord(job.id, { folder: resolve(out) });
-    for (const task of tasks) await folder.remove(task);
+    for (const index of indexes) await folder.remove(index);
     await forgetCheckpoint(inputs, program.name);
     return again;
   };
@@ -82,6 +92,8 @@ export async function retryCommand(
   const { value, text, failure, folder } = await writeResults(context, conun, job, out, {
     ...options,
     ...(context.dryRun && { early: true, settle: false }),
+    keepsEdits: true,
+    earlier: await refreshReused(context, conun, out, options, job.id),
     repost: repostOptions(context, posting),
     retry: {
       failed: options.failed,

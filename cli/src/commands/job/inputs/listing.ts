@@ -1,10 +1,12 @@
 /** Decides which entries of a folder are inputs, and reports every other one. */
+
 import type { Dirent } from "node:fs";
 import { readdir, realpath, stat } from "node:fs/promises";
 import { join, resolve } from "node:path";
 import { isInside, isTemporary, misencodedName } from "@conun/sdk/internal/node";
 import { isJunk } from "junk";
 import { cliError } from "../../../errors.ts";
+import { RECORD_FOLDER } from "../record/folder-record.ts";
 import { hasOwnIndex } from "../results/index-file.ts";
 import { isMark } from "../results/not-final.ts";
 import { INDEX } from "../results/results.ts";
@@ -133,6 +135,7 @@ class Walk {
     const entries: Dirent[] = [];
     for (const entry of all.sort((a, b) => byName(a.name, b.name))) {
       const { name } = entry;
+      if (name === RECORD_FOLDER) continue;
       if (isJunk(name) || LOCK.test(name) || isTemporary(name)) this.#note("junk", `${below}${name}`);
       else entries.push(entry);
     }

@@ -6,6 +6,7 @@ import { type Output, toJson } from "../../../output/output.ts";
 import { attachJob, shortId } from "../job-id.ts";
 import { privateReader } from "../private-reader.ts";
 import { readRecord } from "../record/record.ts";
+import { inputIndex, taskInJob } from "../record/task-numbers.ts";
 import { endText, labelOf } from "./text.ts";
 
 /** `conun job logs JOB [TASK]`: what the tasks of a container job write to standard error, and how each ended. */
@@ -20,7 +21,8 @@ export async function logsCommand(
   const found = await attachJob(context, conun, id);
   await using unlocked = await privateReader(context, conun, found);
   const job = unlocked === undefined ? found : await attachJob(context, unlocked, found.id);
-  const { retries } = await readRecord(job.id);
+  const record = await readRecord(job.id);
+  const asked = task === undefined ? undefined : taskInJob(record, task);
   const print = out.format === "json" ? jsonPrinter(out) : textPrinter(out, task, await readNames(job.client, signal));
   let isEmpty = true;
   // As in `conun job logs JOB -f | head`.
@@ -28,9 +30,9 @@ export async function logsCommand(
   process.stdout.once("error", () => {
     isUnread = true;
   });
-  for await (const entry of job.logs({ task, follow, retries, signal })) {
+  for await (const entry of job.logs({ task: asked, follow, retries: record.retries, signal })) {
     isEmpty = false;
-    await print(entry);
+    await print({ ...entry, task: inputIndex(record, entry.task) });
     if (isUnread) break;
   }
   if (!isEmpty) return;

@@ -67,6 +67,8 @@ export interface Agreed
 /** What a command knows of its job beside the inputs. */
 export interface Known extends Pick<EstimateOptions, "onWarning"> {
   readonly taskCount?: number;
+  /** Further tasks, whose results are reused. Undefined unless the results folder has a record. */
+  readonly reused?: number | undefined;
   readonly rows?: InputRows | undefined;
   /** Whether the command stays with the job, which may then be posted while trial tasks still run. */
   readonly mayPostEarly?: boolean | undefined;
@@ -86,7 +88,7 @@ export async function agreeOnBudget(
   inputs: () => TaskInputs,
   options: JobOptions &
     Pick<WaitingOptions, "check"> & { readonly stream?: boolean; readonly native?: boolean | undefined },
-  { taskCount, rows, takeOwn, onWarning, mayPostEarly = false }: Known,
+  { taskCount, reused, rows, takeOwn, onWarning, mayPostEarly = false }: Known,
 ): Promise<Agreed | undefined> {
   const { client } = conun;
   const warn = (text: string | undefined) => text !== undefined && context.out.note(`warning: ${text}`);
@@ -163,7 +165,7 @@ export async function agreeOnBudget(
   if (context.dryRun) {
     warn(shortfall);
     const text = await describeEstimate(shown, client, readerOf(context), undefined, long);
-    const value = { ok: true, dryRun: true, budget, estimate: withoutOutputs(estimate) };
+    const value = { ok: true, dryRun: true, budget, reused, estimate: withoutOutputs(estimate) };
     context.out.result(value, `${text}\nnothing was sent (--dry-run)`);
     return undefined;
   }

@@ -2,12 +2,7 @@
 import { randomBytes } from "node:crypto";
 import { duration } from "@conun/cli-kit";
 import type { Estimate } from "@conun/sdk";
-import type { Context } from "../../../globals.ts";
-import { pairs } from "../../../output/output.ts";
-import type { MapInputs } from "../inputs/inputs.ts";
-import { rememberTable, writeTable } from "../results/joined.ts";
 import { type Computed, type Outcome, trapOf } from "../results/outcomes.ts";
-import { failureRow, ResultFolder, requireAllOk } from "../results/results.ts";
 import { LONG_STEPS } from "./measuring.ts";
 
 export type OwnResult = Computed & Pick<Outcome, "trap">;
@@ -36,30 +31,4 @@ export function doneHereText({ tasks, measured }: Pick<Estimate, "tasks" | "meas
   const took = duration(Math.max(1, (measured?.seconds ?? 0) * tasks));
   const choice = isAsked ? `answer no to keep ${it} at no cost` : "workers will be paid to compute the same";
   return `${what} already computed locally in ${took} to estimate the price: ${choice}.`;
-}
-
-/**
- * Writes such results of a map as those of a job are written, but for the index, which lists costs.
- *
- * @throws CliError TASKS_FAILED, and as {@link ResultFolder}.
- */
-export async function writeOwn(
-  context: Context,
-  results: readonly OwnResult[],
-  inputs: MapInputs,
-  to: { readonly out?: string; readonly join?: string },
-): Promise<void> {
-  const name = ownName();
-  const out = to.out ?? `conun-${name}`;
-  const folder = await ResultFolder.open(out, results.length, inputs.files);
-  for (const result of results) await folder.write(result);
-  if (to.join !== undefined) await rememberTable(name, to.join, inputs.rows);
-  const table = await writeTable(name, folder);
-  if (table !== undefined) context.out.note(table);
-  const failed = folder.failures();
-  context.out.result(
-    { ok: failed.length === 0, posted: false, out, tasks: results.length, written: results.length, failed },
-    pairs([["results", `${results.length} in ${out}, ${NOT_POSTED}`], ...failed.map(failureRow)]),
-  );
-  requireAllOk(results.map((result) => ({ ...result, input: inputs.files?.[result.index] })));
 }

@@ -1,4 +1,5 @@
 /** All that this machine knows about a job beyond the chain, in one file per job. */
+
 import { mkdir, readFile, rm, stat } from "node:fs/promises";
 import { dirname, join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
@@ -10,6 +11,7 @@ import { cliError } from "../../../errors.ts";
 import { writing } from "../../../files.ts";
 import type { CompareOptions } from "../containers/options.ts";
 import type { InputSource, OpenInputsOptions } from "../inputs/inputs.ts";
+import { type CommandIdentity, commandIdentity } from "./folder-state.ts";
 
 const VERSION = 1;
 /** A lock of this age was left by a process that died. */
@@ -35,6 +37,24 @@ export interface JobRecord extends RunRecord {
   readonly comparison?: CompareOptions | undefined;
   /** What the checks of a pipeline's step found, in words. */
   readonly evidence?: string | undefined;
+  /** The `job map` command that posted it, and the key of each task. */
+  readonly command?: CommandIdentity | undefined;
+  readonly keys?: readonly string[] | undefined;
+  /** That command's results folder, which may have been moved since. */
+  readonly postedFor?: string | undefined;
+  readonly part?: JobPart | undefined;
+  /** Of a retry. */
+  readonly programIdentity?: string | undefined;
+}
+
+/** The place of a job that runs only some inputs of its command. */
+export interface JobPart {
+  /** The number of all inputs, and their files. */
+  readonly total: number;
+  readonly names?: readonly string[] | undefined;
+  /** For each task of the job, its index among all inputs, and that from which its seed was derived. */
+  readonly indexes: readonly number[];
+  readonly seedIndexes: readonly number[];
 }
 
 /** A table of inputs and results that was requested with `--join`. */
@@ -66,6 +86,16 @@ const schema = z
     budget: z.string().regex(/^\d+$/),
     comparison: z.object({ tolerance: z.number(), compare: z.string(), compareIgnore: z.string() }).partial(),
     evidence: z.string(),
+    command: commandIdentity,
+    keys: strings,
+    postedFor: z.string(),
+    part: z.object({
+      total: z.int(),
+      names: strings.optional(),
+      indexes: z.array(z.int()),
+      seedIndexes: z.array(z.int()),
+    }),
+    programIdentity: z.string(),
     dishonest: strings,
     backups: z.array(z.int()),
     retries: z.array(z.object({ jobId: z.string(), tasks: z.array(z.int()) })),

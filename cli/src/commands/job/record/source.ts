@@ -10,6 +10,7 @@ import { type InputSource, type MapInputs, type OpenInputsOptions, openInputs } 
 import { shortId } from "../job-id.ts";
 import { checkTable, rememberTable } from "../results/joined.ts";
 import { originsOf } from "../results/origins.ts";
+import { isEditedTable } from "../results/table-file.ts";
 import { type JobRecord, readRecord } from "./record.ts";
 
 type Source = InputSource & Pick<OpenInputsOptions, "program" | "out" | "join">;
@@ -65,11 +66,17 @@ export async function joinHint(jobId: string, out: string): Promise<string | und
 /**
  * Has a table written of a job that is posted already: its inputs are read again.
  *
+ * @param digests Of tables that may be replaced.
  * @throws CliError USAGE if they are not what they were; as {@link checkTable} and {@link openInputs}.
  */
-export async function joinLater(jobId: string, path: string, signal: AbortSignal): Promise<void> {
+export async function joinLater(
+  jobId: string,
+  path: string,
+  signal: AbortSignal,
+  digests: readonly string[] = [],
+): Promise<void> {
   if ((await readRecord(jobId)).table?.path === resolve(path)) return;
-  await checkTable(path, false);
+  await checkTable(path, !(await isEditedTable(path, digests)));
   const { source, stamp } = (await readRecord(jobId)).inputs ?? {};
   const hint = "Omit --join: each result is written to its own file.";
   if (source === undefined) {

@@ -28,11 +28,14 @@ import { clockText, settledBy } from "../settle/leaving.ts";
 import { forgetJob } from "../submit/unfinished.ts";
 import { JobScreen } from "../track/follow.ts";
 import { endsEarly, type ResultSink, type RunSettings, showRun } from "../track/run.ts";
+import { coverageOf, missingOthers } from "./coverage.ts";
 import { disputedFailure, guaranteeText } from "./guarantee.ts";
-import { requireOwnIndex, writeIndex } from "./index-file.ts";
+import { costIn, requireOwnIndex, writeIndex } from "./index-file.ts";
 import { writeTable } from "./joined.ts";
 import { NotFinalFolder } from "./not-final.ts";
+import { openRecorder } from "./open-recorder.ts";
 import { NAMED_TASKS } from "./origins.ts";
+import type { RecorderOptions } from "./recorder.ts";
 import { failureRow, ResultFolder, tasksFailed } from "./results.ts";
 import { disputesText, forgeriesText, runRows, speedOf, speedText, windowRows } from "./summary.ts";
 
@@ -43,11 +46,15 @@ export interface Collected {
   /** The rows of that text. */
   readonly rows: readonly Row[];
   readonly folder: ResultFolder;
+  /** Unix seconds at which the last challenge window ends; undefined if the results are final. */
+  readonly windowEnd: number | undefined;
   /** Undefined if all tasks have a result, and none failed. */
   readonly failure: Error | undefined;
 }
 
-export interface Receiving extends RunSettings {
+export interface Receiving extends RunSettings, Pick<RecorderOptions, "keepsEdits" | "earlier"> {
+  /** Whether the results are only fetched to be reused, by a command that writes the index and the table itself. */
+  readonly isEarlier?: boolean;
   /** `performance.now()` at the start of the command that posted the job. */
   readonly since?: number;
   /** Of a run that has already checked and settled the job. Its results are then only downloaded. */
@@ -85,38 +92,53 @@ export async function writeResults(
   out: string,
   options: Receiving,
 ): Promise<Collected> {
-  const tasks = Number(job.spec.taskCount);
-  const { revealed = false, retry } = options;
+  const posted = Number(job.spec.taskCount);
+  const { revealed = false, retry, keepsEdits, earlier, isEarlier = false } = options;
   const signs = options.settle !== false && !revealed;
   const ours = signs && sameAddress(conun.address, job.spec.requester);
-  const { names, dishonest = [] } = await readRecord(job.id);
+  const { names: postedNames, dishonest = [] } = await readRecord(job.id);
   const guarantee = await throughRestarts(job.client, () => job.guarantee(context), context).catch((error: unknown) =>
     Promise.reject(left(error, job, ours)),
   );
   const isTrusted = guarantee.kind === "pool";
   const poolNames = await readNames(job.client, undefined);
   const trust = isTrusted ? guaranteeText(guarantee, job.spec, poolNames) : undefined;
-  let told: string | undefined;
-  const writeLists = async ({ out: screen, signal, verbose }: Context, folder: ResultFolder): Promise<void> => {
-    if (names !== undefined) await writeIndex(out, names, folder, await source.state({ signal }), trust);
-    const mayJoin = verbose && names === undefined && tasks > 1;
-    const table = (await writeTable(job.id, folder)) ?? (mayJoin ? await joinHint(job.id, out) : undefined);
-    if (table !== undefined && table !== told) screen.note(table);
-    told = table;
-  };
   const { signal } = context;
+  await using recorder = await openRecorder(out, job.id, posted, { keepsEdits, earlier, signal }).catch(
+    (error: unknown) => Promise.reject(left(error, job, ours)),
+  );
+  const { latest, own, elsewhere, warning } = coverageOf(out, job.id, posted, recorder);
+  if (warning !== undefined && !isEarlier) context.out.note(`warning: ${warning}`);
+  const told = new Set<string | undefined>();
+  const writeLists = async ({ out: screen, verbose }: Context, folder: ResultFolder): Promise<void> => {
+    if (isEarlier) return;
+    const { names, tasks } = folder;
+    const notes = [names && (await writeIndex(out, names, folder, await source.state({ signal }), trust))];
+    const mayJoin = verbose && names === undefined && tasks > 1;
+    if (elsewhere === 0)
+      notes.push((await writeTable(latest, folder)) ?? (mayJoin ? await joinHint(job.id, out) : undefined));
+    for (const note of notes) {
+      if (note !== undefined && !told.has(note)) screen.note(note);
+      told.add(note);
+    }
+  };
   /** The job as the runner follows it: its state is already read. */
   let source = job;
   const { folder, summary, screen } = await waitFor(context, conun, job, { ours, out }, async (screen) => {
-    if (names !== undefined) await requireOwnIndex(out);
-    const folder = await ResultFolder.open(out, tasks, names);
+    if (postedNames !== undefined) await requireOwnIndex(out);
+    const folder = await ResultFolder.open(out, posted, postedNames, recorder);
     folder.downloads = { signal, onProgress: screen.transferring };
     // Unchecked results never replace a file.
     const files = revealed ? undefined : await NotFinalFolder.open(job, out, folder, screen, isTrusted);
     const sink: ResultSink = {
       streams: true,
-      write: (result, from) => {
+      indexOf: (task) => folder.indexOf(task),
+      write: async (delivered, from) => {
         if (from.id === job.id) source = from;
+        const index = folder.indexOf(delivered.index);
+        if (index === undefined) return;
+        const result = { ...delivered, index };
+        await recorder?.noteSource(result, from.id);
         return files === undefined ? folder.write(result) : files.write(result, from);
       },
       complete: async () => (files?.isMarked === true ? writeLists(screen.context, folder) : undefined),
@@ -126,10 +148,19 @@ export async function writeResults(
       for await (const result of job.results({ check: false, stream: true, signal })) await sink.write(result, job);
     }
     const summary = options.summary ?? (await showRun(screen, conun, job, sink, options));
-    if (isTrusted ? !disputedFailure(job.id, summary) : summary.windowEnd === undefined) await files?.end();
+    const isDisputed = disputedFailure(job.id, summary) !== undefined;
+    const isFinal = isTrusted ? !isDisputed : summary.windowEnd === undefined;
+    if (isFinal) await files?.end();
+    if (recorder !== undefined && !revealed) {
+      const state = await throughRestarts(job.client, () => source.state({ signal }), context);
+      const status = isFinal ? "final" : "checked";
+      await recorder.end(isDisputed ? undefined : status, trust, (task, steps) => costIn(state, task, steps));
+    }
     return { folder, summary, screen };
   });
-  const { windowEnd } = summary;
+  const windowEnd = Math.max(summary.windowEnd ?? 0, earlier?.windowEnd ?? 0) || undefined;
+  const { names, tasks } = folder;
+  const reused = folder.reused.size;
   const run = revealed ? undefined : summary;
   await updateRecord(job.id, { folder: resolve(out) });
   await writeLists(context, folder);
@@ -138,9 +169,11 @@ export async function writeResults(
   const { count: written, failed: failures } = folder.outcomes;
   const listed = folder.failures();
   const unnamed = names === undefined ? listed.map(({ index }) => index) : [];
-  const origins = await recallOrigins(job.id, unnamed, context.signal);
+  const origins = await recallOrigins(latest, unnamed, context.signal);
   const failed = listed.map((one) => ({ ...one, origin: origins?.get(one.index) }));
-  const missing = tasks - written;
+  const computed = written - reused;
+  // An earlier job does not answer for the tasks of later ones.
+  const missing = latest === job.id && !revealed ? tasks - elsewhere - written : own - computed;
   const { spent, refunded } = run?.settled ?? {};
   const { since } = options;
   const secondsUntil = (time: number | undefined): number | undefined =>
@@ -155,6 +188,7 @@ export async function writeResults(
     out,
     tasks,
     written,
+    reused,
     missing,
     failed,
     spent,
@@ -169,6 +203,7 @@ export async function writeResults(
   const finalBy = (end: number): Row => ["final by", clockText(settledBy(conun.client, end))];
   const rows: Row[] = [
     ["results", `${written} of ${tasks} in ${out}${failures === 0 ? "" : `, ${failures} of them failed`}`],
+    ["reused", reused === 0 ? undefined : `${reused} of ${tasks} results`],
     ...failed.slice(0, NAMED_TASKS).map(failureRow),
     ["guarantee", guaranteeText(guarantee, job.spec, poolNames)],
     ...(run === undefined ? [] : runRows(job.id, run, dishonest.length > 0)),
@@ -176,10 +211,11 @@ export async function writeResults(
   ];
   const [first] = failed;
   const notOk = first && tasksFailed(first, failures, written, { jobId: job.id });
-  const failure = missing > 0 ? await summary.lastJob.unsolved(missing, { signal }) : (disputed ?? notOk);
-  const headline = speed && speedText(written, speed) + disputesText(speed, secondsUntil(screen.disputedUntil));
-  const text = headline === undefined || written === 0 ? pairs(rows) : `${headline}\n${pairs(rows)}`;
-  return { value, text, rows, folder, failure };
+  const unsolved = computed < own ? await summary.lastJob.unsolved(own - computed, { signal }) : undefined;
+  const failure = unsolved ?? (missing > 0 ? missingOthers(out, missing) : (disputed ?? notOk));
+  const headline = speed && speedText(computed, speed) + disputesText(speed, secondsUntil(screen.disputedUntil));
+  const text = headline === undefined || computed === 0 ? pairs(rows) : `${headline}\n${pairs(rows)}`;
+  return { value, text, rows, folder, windowEnd, failure };
 }
 
 /**

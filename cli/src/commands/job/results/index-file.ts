@@ -6,6 +6,7 @@ import Papa from "papaparse";
 import { cliError } from "../../../errors.ts";
 import { replaceFile } from "../../../files.ts";
 import { INDEX, outcome, type ResultFolder } from "./results.ts";
+import { replaceTable } from "./table-file.ts";
 
 const COLUMNS = ["input", "output", "exit code", "steps", "cost"];
 /** Spreadsheets know the encoding by this mark. */
@@ -37,23 +38,40 @@ export async function requireOwnIndex(folder: string): Promise<void> {
   throw cliError("OUTPUT_EXISTS", `${join(folder, INDEX)} exists and is not an index of results.`);
 }
 
-/** Writes which output belongs to which input, how each task ended, and what it cost in CON, as far as that is known. @param trust The guarantee of a job that rests on trust in a pool. */
+/** Wei that a task of a job has cost; undefined until its batch is settled. */
+export const costIn = ({ spec, batches }: JobState, task: number, steps: bigint): bigint | undefined =>
+  taskCost(spec, batches.get(batchOf(spec, task)), steps);
+
+/**
+ * Writes which output belongs to which input, how each task ended, and what it cost in CON, as far as that is known.
+ *
+ * @param state Undefined if no job was posted.
+ * @param ownTrust The guarantee of a job that rests on trust in a pool.
+ * @returns A warning if the user has edited the index, which then stays.
+ */
 export async function writeIndex(
   folder: string,
   names: readonly string[],
   results: ResultFolder,
-  state: JobState,
-  trust?: string,
-): Promise<void> {
+  state: JobState | undefined,
+  ownTrust?: string,
+): Promise<string | undefined> {
+  const { recorder, reused } = results;
+  const trust = ownTrust ?? reused.values().find((one) => one.trust !== undefined)?.trust;
+  const costOf = (index: number, steps: bigint): bigint | undefined => {
+    if (reused.has(index)) return reused.get(index)?.cost;
+    return state === undefined ? 0n : costIn(state, recorder?.state.entries[index]?.task ?? index, steps);
+  };
   const rowOf = (name: string, task: number): readonly unknown[] => {
     const result = results.written(task);
     if (result === undefined) return [name, "", "no result", "", ""];
     const { output = "", kind, code, steps } = result;
-    const cost = taskCost(state.spec, state.batches.get(batchOf(state.spec, task)), steps);
+    const cost = costOf(task, steps);
     return [name, output, kind === "halted" ? code : outcome(result), steps, cost === undefined ? "" : formatCon(cost)];
   };
   const cellsOf = (name: string, task: number): readonly unknown[] => {
-    const guarantee = trust === undefined ? [] : [results.written(task)?.unverified ? "unverified" : trust];
+    const own = results.written(task)?.unverified ? "unverified" : (reused.get(task)?.trust ?? trust);
+    const guarantee = trust === undefined ? [] : [own];
     return [...rowOf(name, task), ...guarantee].map(textOf);
   };
   const blocks = function* (): Generator<string> {
@@ -63,5 +81,7 @@ export async function writeIndex(
       yield `${Papa.unparse(rows, { newline: "\n" })}\n`;
     }
   };
+  if (recorder?.tables !== undefined) return replaceTable(join(folder, INDEX), blocks(), recorder.tables);
   await replaceFile(join(folder, INDEX), blocks());
+  return undefined;
 }

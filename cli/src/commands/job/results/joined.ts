@@ -1,5 +1,4 @@
 import { isUtf8 } from "node:buffer";
-import { createHash } from "node:crypto";
 import { createReadStream } from "node:fs";
 import { mkdir, readFile, stat } from "node:fs/promises";
 import { dirname, resolve } from "node:path";
@@ -8,11 +7,12 @@ import { spreadsheetText } from "@conun/sdk/internal";
 import { writePrivate } from "@conun/sdk/internal/node";
 import Papa from "papaparse";
 import { cliError } from "../../../errors.ts";
-import { replaceFile, writing } from "../../../files.ts";
+import { writing } from "../../../files.ts";
 import type { InputRows } from "../inputs/reading.ts";
 import { attachment, readRecord, rowsName, type TableRecord, updateRecord } from "../record/record.ts";
 import { ResultColumns } from "./result-columns.ts";
 import { checkFolder, outcome, type ResultFolder } from "./results.ts";
+import { replaceTable } from "./table-file.ts";
 import { printedIn } from "./task-files.ts";
 
 /** Bytes of an output that stand in a cell; spreadsheets take 32,767 characters. */
@@ -56,27 +56,20 @@ export async function rememberTable(jobId: string, path: string, rows: InputRows
  *
  * @returns What to tell of it. A table that somebody has changed since it was written is left alone.
  */
-export async function writeTable(jobId: string, results: Pick<ResultFolder, "written">): Promise<string | undefined> {
+export async function writeTable(jobId: string, results: ResultFolder): Promise<string | undefined> {
   const { table: wanted } = await readRecord(jobId);
   if (wanted === undefined) return undefined;
   const { path } = wanted;
-  const there = await digestOf(path).catch(() => undefined);
-  if (there !== undefined && !wanted.digests.includes(there)) {
-    return `warning: ${path} was changed or written by another program and was not overwritten; move it away to get a new one`;
-  }
-  const blocks = async function* (): AsyncGenerator<string> {
-    const hash = createHash("sha256");
-    for await (const block of inBlocks(linesOf(wanted, results))) {
-      hash.update(block);
-      yield block;
-    }
-    // Both versions count as ours: the command may die before the new table replaces the old one.
-    const digests = [hash.digest("hex"), there ?? []].flat();
+  const shared = results.recorder?.tables;
+  const add = async (digest: string): Promise<void> => {
+    const digests = [...new Set([digest, ...wanted.digests])];
     await updateRecord(jobId, ({ table = wanted }) => ({ table: { ...table, digests } }));
+    await shared?.add(digest);
   };
   await writing(path, mkdir(dirname(path), { recursive: true }));
-  await replaceFile(path, blocks());
-  return `inputs and results in one table: ${path}`;
+  const digests = [...wanted.digests, ...(shared?.digests ?? [])];
+  const warning = await replaceTable(path, inBlocks(linesOf(wanted, results)), { digests, add });
+  return warning ?? `inputs and results in one table: ${path}`;
 }
 
 async function* linesOf(
@@ -117,12 +110,6 @@ async function outputAt(path: string): Promise<{ readonly output?: string; reado
   const bytes = found.isFile() && found.size <= CELL_BYTES ? await readFile(path) : undefined;
   const isText = bytes !== undefined && isUtf8(bytes) && !bytes.includes(0);
   return isText ? { output: bytes.toString().replaceAll("\r\n", "\n").trimEnd() } : { status: `ok, in ${path}` };
-}
-
-async function digestOf(path: string): Promise<string> {
-  const hash = createHash("sha256");
-  for await (const chunk of createReadStream(path)) hash.update(chunk as Buffer);
-  return hash.digest("hex");
 }
 
 async function* inBlocks(lines: AsyncIterable<string>): AsyncGenerator<string> {

@@ -73,8 +73,7 @@ export class NotFinalFolder {
     const mayWarn = isLeftOver && !this.#told.has(batch) && result.check !== "corrected";
     // The earlier command may have corrected the files already.
     const before = mayWarn ? await this.#folder.digest(index) : undefined;
-    if (isLeftOver || this.#folder.written(index) !== undefined) await this.#folder.remove(index);
-    await this.#folder.write(result);
+    await this.#folder.write(result, isLeftOver || this.#folder.written(index) !== undefined);
     if (before === undefined || before === (await this.#folder.digest(index))) return;
     this.#told.add(batch);
     this.#notes.note(`warning: batch ${batch} has a new result; rewriting its files`);

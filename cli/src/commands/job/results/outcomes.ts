@@ -12,7 +12,8 @@ export interface Outcome extends Pick<TaskResult, "index" | "kind" | "code" | "t
 export type Computed = Pick<
   TaskResult,
   "index" | "kind" | "code" | "steps" | "output" | "stored" | "log" | "reason" | "doubt"
->;
+> &
+  Partial<Pick<TaskResult, "trap">>;
 
 /** How the tasks of a job ended, in 21 bytes for each. */
 export class Outcomes {

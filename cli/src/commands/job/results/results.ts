@@ -1,5 +1,5 @@
 import { createHash } from "node:crypto";
-import { access, constants, mkdir, readdir, readFile, rm } from "node:fs/promises";
+import { access, constants, mkdir, readdir, rm } from "node:fs/promises";
 import { dirname, join, resolve, sep } from "node:path";
 import { writeFailure } from "@conun/cli-kit";
 import { describeError, type TaskResult } from "@conun/sdk";
@@ -9,7 +9,10 @@ import { cliError } from "../../../errors.ts";
 import { replaceFile, writeNew, writing } from "../../../files.ts";
 import type { Row } from "../../../output/output.ts";
 import { type Computed, type Outcome, Outcomes } from "./outcomes.ts";
-import { writeStored } from "./stored-files.ts";
+import { refuseEdited, removeLog } from "./own-files.ts";
+import type { Recorder } from "./recorder.ts";
+import { hasContent, writeStored } from "./stored-files.ts";
+import { fileDigest } from "./table-file.ts";
 import { layoutOf, whyUnreadable, writeFiles } from "./task-files.ts";
 
 /** What a result of a container job comes with. */
@@ -56,6 +59,20 @@ export function outputName(input: string): string {
   return input.toLowerCase() === INDEX ? `${input}.out` : input;
 }
 
+/** The name of a task's file or folder. @param input Its input file, if results are named after those. */
+export function resultName(index: number, tasks: number, input: string | undefined): string {
+  const digits = String(Math.max(0, tasks - 1)).length;
+  return input === undefined ? `${String(index).padStart(digits, "0")}.out` : outputName(input);
+}
+
+export const logPath = (folder: string, index: number): string => join(folder, LOGS, `${index}.txt`);
+
+/** What the index says of a result from an earlier job. */
+interface Reused {
+  readonly cost: bigint | undefined;
+  readonly trust: string | undefined;
+}
+
 /**
  * Writes results into a folder: one file `<index>.out` a task, unless it failed without output, or, where inputs
  * have names, one of the same name for each task that ended well. A task that left files has a folder there instead. A file
@@ -63,8 +80,11 @@ export function outputName(input: string): string {
  */
 export class ResultFolder {
   readonly #folder: string;
-  readonly #digits: number;
+  readonly tasks: number;
   readonly #names: readonly string[] | undefined;
+  readonly recorder: Recorder | undefined;
+  /** The results that earlier jobs have left, by index. */
+  readonly reused = new Map<number, Reused>();
   readonly #remarks = new Map<number, Remarks>();
   /** How the tasks ended whose results were written, each once. */
   readonly outcomes: Outcomes;
@@ -73,36 +93,69 @@ export class ResultFolder {
   /** Shows and interrupts the downloads of large outputs. */
   downloads: Following = {};
 
-  private constructor(folder: string, tasks: number, names: readonly string[] | undefined) {
+  private constructor(folder: string, tasks: number, names: readonly string[] | undefined, recorder?: Recorder) {
+    const entries = recorder?.state.entries;
+    const inputs = entries?.flatMap(({ input }) => input ?? []) ?? names;
     this.#folder = folder;
-    this.#names = names;
-    this.outcomes = new Outcomes(tasks);
-    this.#digits = String(Math.max(0, tasks - 1)).length;
+    this.#names = inputs?.length ? inputs : undefined;
+    this.tasks = entries?.length ?? tasks;
+    this.recorder = recorder;
+    this.outcomes = new Outcomes(this.tasks);
+    for (const [index, { kind, code, steps, cost, unverified }, trust] of recorder?.others() ?? []) {
+      this.outcomes.set({ index, kind, code, steps: BigInt(steps), output: new Uint8Array(0) });
+      this.reused.set(index, { cost: cost === undefined ? undefined : BigInt(cost), trust });
+      if (unverified) this.#remarks.set(index, { unverified });
+    }
   }
 
   /**
    * @param names Files that were the inputs, in the order of the tasks.
+   * @param recorder With it, the folder has the tasks and names of its record.
    * @throws CliError USAGE if it cannot be made.
    */
-  static async open(folder: string, tasks: number, names?: readonly string[]): Promise<ResultFolder> {
+  static async open(
+    folder: string,
+    tasks: number,
+    names?: readonly string[],
+    recorder?: Recorder,
+  ): Promise<ResultFolder> {
     try {
       await mkdir(folder, { recursive: true });
       await access(folder, constants.W_OK);
     } catch (cause) {
       throw notWritable(folder, cause);
     }
-    return new ResultFolder(folder, tasks, names);
+    return new ResultFolder(folder, tasks, names, recorder);
   }
 
-  /** @throws CliError OUTPUT_EXISTS if another file is in the way. */
-  async write(result: Computed): Promise<void> {
+  get names(): readonly string[] | undefined {
+    return this.#names;
+  }
+
+  /** The index of a job's task among all inputs; undefined if a later command has replaced the task. */
+  indexOf(task: number): number | undefined {
+    return this.recorder === undefined ? task : this.recorder.indexes.get(task);
+  }
+
+  /**
+   * @param replaces Whether an earlier result of the task gives way.
+   * @throws CliError OUTPUT_EXISTS if another file is in the way.
+   */
+  async write(result: Computed, replaces = false): Promise<void> {
     const { path } = this.#placeOf({ ...result, bytes: result.output.length });
-    if (path !== undefined) await this.#writeFile(path, result);
     const { index, reason, log, doubt } = result;
-    const stderr = log?.length ? this.#logPath(index) : undefined;
+    const save = path === undefined ? undefined : () => this.#writeFile(path, result);
+    if (this.recorder === undefined) {
+      if (replaces && !(await this.#hasStored(path, result))) await this.remove(index);
+      await save?.();
+    } else {
+      await this.#removeRemarks(index);
+      await this.recorder.write(result, save, replaces);
+    }
+    const stderr = log?.length ? logPath(this.#folder, index) : undefined;
     if (stderr !== undefined) {
       await writing(stderr, mkdir(dirname(stderr), { recursive: true }));
-      await replaceFile(stderr, log as Uint8Array);
+      await (this.recorder === undefined ? replaceFile : writeNew)(stderr, log as Uint8Array);
     }
     const unverified = doubt === "unverified" || undefined;
     if ((reason ?? stderr ?? unverified) !== undefined) this.#remarks.set(index, { reason, stderr, unverified });
@@ -112,13 +165,20 @@ export class ResultFolder {
   /** Makes room for another result of a task, however the one before had ended. */
   async remove(index: number): Promise<void> {
     const { path } = this.#placeOf({ index, kind: "halted", code: 0, bytes: 0 });
-    if (path !== undefined) await rm(path, { recursive: true, force: true });
-    if (this.#remarks.delete(index)) await rm(this.#logPath(index), { force: true });
+    await this.#removeRemarks(index);
+    if (this.recorder !== undefined) await this.recorder.remove(index);
+    else if (path !== undefined) await rm(path, { recursive: true, force: true });
     this.outcomes.delete(index);
+  }
+
+  /** @throws CliError OUTPUT_EXISTS if {@link remove} would refuse one of these. */
+  async requireRemovable(indexes: readonly number[]): Promise<void> {
+    for (const index of indexes) refuseEdited((await this.recorder?.inspect(index))?.edited ?? []);
   }
 
   /** A hash of the file or folder that is at a task's place; undefined if there is none, or it cannot be read. */
   async digest(index: number): Promise<string | undefined> {
+    if (this.recorder !== undefined) return this.recorder.resultAt(index)?.digest;
     const { path } = this.#placeOf({ index, kind: "halted", code: 0, bytes: 0 });
     return path && digestOf(path).catch(() => undefined);
   }
@@ -134,8 +194,20 @@ export class ResultFolder {
     return [...this.outcomes.failures().take(LISTED)].flatMap(({ index }) => this.written(index) ?? []);
   }
 
-  #logPath(index: number): string {
-    return join(this.#folder, LOGS, `${index}.txt`);
+  /** Whether a large output is in place, so that it need not be fetched again. */
+  async #hasStored(path: string | undefined, { index, stored }: Computed): Promise<boolean> {
+    if (path === undefined || stored === undefined || this.written(index) !== undefined) return false;
+    for (const [name, file] of layoutOf(stored)) {
+      if (!(await hasContent(join(path, name), file, this.downloads.signal))) return false;
+    }
+    return true;
+  }
+
+  async #removeRemarks(index: number): Promise<void> {
+    const path = logPath(this.#folder, index);
+    if (this.recorder !== undefined) await removeLog(path, this.recorder.resultAt(index)?.log);
+    else if (this.#remarks.has(index)) await rm(path, { force: true });
+    this.#remarks.delete(index);
   }
 
   #placeOf(
@@ -143,9 +215,8 @@ export class ResultFolder {
   ): Pick<WrittenResult, "input" | "output" | "path"> {
     const { index } = result;
     const input = this.#names?.[index];
-    const numbered = `${String(index).padStart(this.#digits, "0")}.out`;
     const hasFile = outcome(result) === "ok" || (input === undefined && result.bytes > 0);
-    const output = hasFile ? (input === undefined ? numbered : outputName(input)) : undefined;
+    const output = hasFile ? resultName(index, this.tasks, input) : undefined;
     return { input, output, path: output && join(this.#folder, output) };
   }
 
@@ -187,11 +258,19 @@ export async function checkFolder(folder: string, repeated: boolean, names?: rea
   throw cliError("OUTPUT_EXISTS", `${join(folder, there)} exists: ${folder} holds the results of an earlier job.`);
 }
 
-async function digestOf(path: string): Promise<string> {
+/** Whether a folder can take results, and holds none. */
+export function isUnused(folder: string, names: readonly string[] | undefined): Promise<boolean> {
+  return checkFolder(folder, false, names).then(
+    () => true,
+    () => false,
+  );
+}
+
+async function digestOf(path: string): Promise<string | undefined> {
   const hash = createHash("sha256");
   const names = await readdir(path).catch(() => undefined);
-  if (names === undefined) hash.update(await readFile(path));
-  for (const name of names?.sort() ?? []) hash.update(`${name}/${await digestOf(join(path, name))}`);
+  if (names === undefined) return fileDigest(path);
+  for (const name of names.sort()) hash.update(`${name}/${await digestOf(join(path, name))}`);
   return hash.digest("hex");
 }
 

@@ -18,7 +18,7 @@ import type { InputsBar } from "./inputs-bar.ts";
 import { postingStore } from "./unfinished.ts";
 
 export interface JobOrder
-  extends Pick<Known, "rows" | "takeOwn" | "mayPostEarly">,
+  extends Pick<Known, "rows" | "reused" | "takeOwn" | "mayPostEarly">,
     Pick<PostingHooks, "review">,
     Pick<EstimateOptions, "retryOf"> {
   readonly program: LoadedProgram;
@@ -28,6 +28,8 @@ export interface JobOrder
   readonly out: string | undefined;
   /** File that takes inputs and results as one table. */
   readonly table?: string | undefined;
+  /** Awaited just before the job is paid. */
+  readonly onSending?: (jobId: string) => Promise<void>;
   /** Interrupts the posting's transaction, in place of the command's signal. */
   readonly sending?: AbortSignal;
   /** Called if the job is posted with a starter budget, which the trial of this process tops up. */
@@ -58,9 +60,9 @@ export async function postJob(
   if (resumed !== undefined) context.out.note(describeResumed(resumed));
   if (resumed !== undefined && "job" in resumed) return resumed.job;
 
-  // The folder may hold results of the job that is replaced.
+  // The folder may hold results of the job that is replaced, or such as were compared with its record.
   const replaced = resumed?.kind === "changed" ? undefined : resumed?.jobId;
-  const isRepeated = (options.key ?? replaced) !== undefined;
+  const isRepeated = (options.key ?? replaced ?? order.reused) !== undefined;
   if (out !== undefined && !context.dryRun) await checkFolder(out, isRepeated, inputs.files);
   if (order.table !== undefined) await checkTable(order.table, isRepeated);
   const agreed = await agreeOnBudget(context, conun, program, inputs.read, options, { ...order, ...known });
@@ -88,6 +90,7 @@ export async function postJob(
       if (replaced !== undefined && out !== undefined) await unmark(out, replaced);
     },
     onSending: async (jobId, { spec, trial }) => {
+      await order.onSending?.(jobId);
       if (trial === undefined || trial.topUp === 0n) return;
       await updateRecord(jobId, { budget: String(spec.budget + trial.topUp) });
       order.onTrial?.();

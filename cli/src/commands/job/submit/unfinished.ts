@@ -36,11 +36,19 @@ export function postingStore({ chainId, deployment, address }: Conun["client"], 
 
 /** Forgets a job that is finished or given up: the command that posted it posts another one when it is run again. */
 export async function forgetJob(jobId: string): Promise<void> {
+  for (const path of await postingsOf(jobId)) await rm(path, { force: true });
+}
+
+export const isUnfinished = async (jobId: string): Promise<boolean> => (await postingsOf(jobId)).length > 0;
+
+async function postingsOf(jobId: string): Promise<string[]> {
   const names = await readdir(folder()).catch(() => []);
+  const found: string[] = [];
   for (const name of names.filter((each) => each.endsWith(".json"))) {
     const path = join(folder(), name);
-    if ((await readJob(path))?.jobId === jobId) await rm(path, { force: true });
+    if ((await readJob(path))?.jobId === jobId) found.push(path);
   }
+  return found;
 }
 
 async function readJob(path: string): Promise<StoredPosting | undefined> {

@@ -8,6 +8,8 @@ import { quoted } from "../../../output/words.ts";
 import { attachJob } from "../job-id.ts";
 import { finishedRuns } from "../logs/runs.ts";
 import { privateReader } from "../private-reader.ts";
+import { readRecord } from "../record/record.ts";
+import { taskInJob } from "../record/task-numbers.ts";
 import { guaranteeText } from "../results/guarantee.ts";
 import { outcome } from "../results/results.ts";
 import { obstaclesOf } from "./obstacles.ts";
@@ -26,13 +28,14 @@ const whyStopped = (waitsFor: string): string =>
 export async function explainCommand(
   context: Context,
   id: string,
-  task: number,
+  index: number,
   { replay = false }: { readonly replay?: boolean },
 ): Promise<void> {
   await using conun = await connect(context, { signer: "optional" });
   const found = await attachJob(context, conun, id);
   await using unlocked = replay ? await privateReader(context, conun, found) : undefined;
   const job = unlocked === undefined ? found : await attachJob(context, unlocked, id);
+  const task = taskInJob(await readRecord(job.id), index);
   const explanation = await job.explain(task, { signal: context.signal });
   const { batch, stage, waitsFor, timeline: entries, paid } = explanation;
   const replayed = replay ? await job.replay(task, { signal: context.signal }) : undefined;
@@ -59,9 +62,12 @@ export async function explainCommand(
     [
       ...(chain === undefined
         ? []
-        : [`task ${task}: ${taskText(chain)}`, "", segmentsTable(chain), "", "Its first segment in the first job:"]),
+        : [`task ${index}: ${taskText(chain)}`, "", segmentsTable(chain), "", "Its first segment in the first job:"]),
       pairs([
-        ["task", `${task}, in batch ${batch.batch} of ${count(batch.count, "task")}`],
+        [
+          "task",
+          `${index}${task === index ? "" : ` (${task} on the chain)`}, in batch ${batch.batch} of ${count(batch.count, "task")}`,
+        ],
         ["guarantee", guarantee && guaranteeText(guarantee, job.spec, await readNames(job.client, context.signal))],
         ["stage", stopped ? "stopped" : stage],
         stopped ? ["because", whyStopped(waitsFor)] : ["waiting for", waitsFor],

@@ -28,6 +28,8 @@ import { challengePolicy, runNotes } from "./run-notes.ts";
 export interface ResultSink {
   /** Called again for a task whose result has changed. @param source The job or retry that it comes from. */
   write(result: TaskResult, source: Job): Promise<void>;
+  /** The number by which the user knows a task, if it is another. */
+  indexOf?(task: number): number | undefined;
   /** Every task has a checked result; challenge windows may still run. */
   complete?(): Promise<void>;
   /** Whether results are held back until their spot checks have passed, because printed ones cannot be replaced. */
@@ -82,7 +84,7 @@ export async function showRun(
     await sink.write(result, source);
     if (!hasShownLog && result.log?.length) {
       hasShownLog = true;
-      screen.note(`task ${result.index} failed; ${quotedEnd(result.log)}`);
+      screen.note(`task ${sink.indexOf?.(result.index) ?? result.index} failed; ${quotedEnd(result.log)}`);
     }
     if (!mayTopUp || result.kind !== "halted" || result.code !== 0) return;
     mayTopUp = false;

@@ -1,0 +1,83 @@
+/** Ends a map that posts nothing, because each result is reused or was computed on this machine. */
+import type { Client } from "@conun/sdk";
+import type { Context } from "../../../globals.ts";
+import { pairs } from "../../../output/output.ts";
+import type { MapInputs } from "../inputs/inputs.ts";
+import { NOT_POSTED, type OwnResult, ownName } from "../plan/done-here.ts";
+import { latestRun, type Run } from "../record/folder-state.ts";
+import { Assignment } from "../reuse/assignment.ts";
+import type { RerunOptions, RerunPlan } from "../reuse/rerun.ts";
+import { clockText, settledBy } from "../settle/leaving.ts";
+import { missingOthers } from "./coverage.ts";
+import { writeIndex } from "./index-file.ts";
+import { writeTable } from "./joined.ts";
+import { openRecorder } from "./open-recorder.ts";
+import { failureRow, ResultFolder, tasksFailed } from "./results.ts";
+
+export interface Unposted {
+  readonly plan: RerunPlan | undefined;
+  readonly inputs: MapInputs;
+  readonly options: RerunOptions;
+  /** Saves the inputs' source and rows under a job's id. */
+  readonly remember: (id: string) => Promise<void>;
+}
+
+/** @throws CliError TASKS_FAILED, and as {@link ResultFolder}. */
+export async function writeUnposted(
+  context: Context,
+  client: Client,
+  results: readonly OwnResult[],
+  { plan, inputs, options, remember }: Unposted,
+): Promise<void> {
+  const { signal } = context;
+  const { state, earlier } = plan ?? {};
+  const tasks = inputs.count;
+  if (context.dryRun) {
+    const value = { ok: true, dryRun: true, tasks, reused: tasks };
+    return context.out.result(value, "no task has to run\nnothing was sent (--dry-run)");
+  }
+  const id = (results.length === 0 ? unchangedRun(plan)?.id : undefined) ?? ownName();
+  const out = options.out ?? `conun-${id}`;
+  await using assignment = new Assignment(plan, signal);
+  await assignment.assign(id);
+  await remember(id);
+  await using recorder = await openRecorder(out, id, results.length, {
+    earlier,
+    reusesAll: results.length === 0,
+    signal,
+  });
+  const folder = await ResultFolder.open(out, tasks, inputs.files, recorder);
+  for (const result of results) await folder.write({ ...result, index: folder.indexOf(result.index) as number });
+  if (results.length > 0) await recorder?.end("final");
+  // The index lists costs, so only a folder with earlier results has one.
+  const indexNote = state && inputs.files && (await writeIndex(out, inputs.files, folder, undefined));
+  const tableNote = options.join && (await writeTable(id, folder));
+  for (const note of [indexNote, tableNote]) if (note) context.out.note(note);
+
+  const failed = folder.failures();
+  const written = folder.outcomes.count;
+  const missing = tasks - written;
+  const reused = folder.reused.size;
+  const windowEnd = earlier?.windowEnd;
+  const jobId = state?.runs.findLast(
+    (run, index) => run.id.startsWith("0x") && plan?.tasks.some((task) => task.reused?.run === index),
+  )?.id;
+  const ok = failed.length + missing === 0;
+  context.out.result(
+    { ok, posted: false, jobId, out, tasks, written, reused, missing, failed, windowEnd },
+    pairs([
+      ["results", `${written} in ${out}${results.length === 0 ? "; nothing was posted or spent" : `, ${NOT_POSTED}`}`],
+      ["reused", reused === 0 ? undefined : `${reused} of ${tasks} results`],
+      ...failed.map(failureRow),
+      ["final by", windowEnd === undefined ? undefined : clockText(settledBy(client, windowEnd))],
+    ]),
+  );
+  if (missing > 0) throw missingOthers(out, missing);
+  if (failed[0] !== undefined) throw tasksFailed(failed[0], failed.length, written, {});
+}
+
+/** The folder's latest run, if it was for the same tasks. */
+function unchangedRun(plan: RerunPlan | undefined): Run | undefined {
+  const latest = plan?.state && latestRun(plan.state);
+  return latest?.command?.work === plan?.command.work ? latest : undefined;
+}

@@ -1,0 +1,204 @@
+/** Compares a `job map` command with its results folder, so that only what changed is posted. */
+import { basename, join, resolve } from "node:path";
+import type { LoadedProgram } from "@conun/sdk";
+import type { Conun } from "@conun/sdk/node";
+import { cliError } from "../../../errors.ts";
+import type { Context } from "../../../globals.ts";
+import { doing } from "../../../output/activity.ts";
+import { count } from "../../../output/output.ts";
+import type { InputSource, MapInputs } from "../inputs/inputs.ts";
+import { listed } from "../inputs/reading.ts";
+import { estimateOptions, type JobOptions, type WaitingOptions } from "../options.ts";
+import { hasRecord, holdsResults, readFolderState, requireNoWriter } from "../record/folder-record.ts";
+import {
+  allEntries,
+  type CommandIdentity,
+  type Entry,
+  type FolderState,
+  hasSucceeded,
+  isConfirmed,
+  latestRun,
+  MAX_RECORDED_TASKS,
+  type Refreshed,
+  runIndex,
+} from "../record/folder-state.ts";
+import { inspect, refuseEdited } from "../results/own-files.ts";
+import { checkFolder, INDEX, isUnused, resultName } from "../results/results.ts";
+import { isEditedTable } from "../results/table-file.ts";
+import { isUnfinished } from "../submit/unfinished.ts";
+import { refreshEarlier, refreshReused } from "./earlier-jobs.ts";
+import { digestOf, programIdentity, readTask, taskKey } from "./identity.ts";
+import { planClearance } from "./rearrange.ts";
+import { postedOf, type SelectedTask, selectTasks, type WantedTask } from "./select.ts";
+
+export interface RerunOptions extends JobOptions, InputSource, WaitingOptions {
+  readonly out?: string;
+  /** File that takes inputs and results as one table. */
+  readonly join?: string;
+  /** False: post and return at once. */
+  readonly wait: boolean;
+  readonly reuseMounted?: boolean;
+}
+
+export interface RerunPlan {
+  readonly command: CommandIdentity;
+  readonly tasks: readonly SelectedTask[];
+  /** The folder whose record gets the job when it is posted. */
+  readonly out?: string | undefined;
+  /** What that record held, if there was one. */
+  readonly state?: FolderState | undefined;
+  readonly earlier?: Refreshed;
+  /** The job that the same command, or the same key, has posted already. */
+  readonly resumed?: string;
+}
+
+/** A command, and the folder that holds earlier results. */
+interface Comparison {
+  readonly out: string;
+  readonly options: RerunOptions;
+  readonly command: CommandIdentity;
+  readonly wanted: readonly WantedTask[];
+}
+
+/**
+ * @returns Undefined if the job is too large for a record.
+ * @throws CliError OUTPUT_EXISTS if the command would destroy edited files or unrelated results.
+ */
+export async function planRerun(
+  context: Context,
+  conun: Conun,
+  program: LoadedProgram,
+  inputs: MapInputs,
+  options: RerunOptions,
+): Promise<RerunPlan | undefined> {
+  if (inputs.count > MAX_RECORDED_TASKS) return undefined;
+  const { signal } = context;
+  const { out, wait } = options;
+  const wanted = await doing(context.out, "hashing the inputs", false, () => wantedTasks(inputs, options, signal));
+  const command = identify(program, wanted, options);
+  const whole = { command, tasks: wanted.map((task, seedIndex) => ({ ...task, seedIndex })) };
+  if (out === undefined) return whole;
+  if (hasRecord(out)) await checkFolder(out, true);
+  const state = await readFolderState(out, signal);
+  if (state === undefined) return wait && (await isUnused(out, inputs.files)) ? { ...whole, out } : whole;
+  if (latestRun(state).command === undefined && holdsResults(out, state)) return whole;
+
+  const waiting = wait ? options : { ...options, early: true };
+  const keyed = options.key === undefined ? undefined : await conun.find(options.key, { signal });
+  const resumed = await resumedJob(state, command, keyed?.id);
+  if (resumed !== undefined) {
+    const earlier = await refreshReused(context, conun, out, waiting, resumed);
+    return { command, out, state, earlier, resumed, tasks: recordedSelection(state, resumed) };
+  }
+  // Posting compares the key's job with all inputs. If it is an earlier job of this folder, its results come back.
+  if (keyed !== undefined) return runIndex(state, keyed.id) < 0 ? whole : { ...whole, out, state };
+  await requireNoWriter(out);
+  const mayReuse = program.traits.mounts === undefined || options.reuseMounted === true;
+  if (!mayReuse) context.out.note("all tasks run again, because mounted data may have changed; see --reuse-mounted");
+  return planChanges(context, conun, { out, options: waiting, command, wanted }, mayReuse);
+}
+
+async function wantedTasks(inputs: MapInputs, { seed }: JobOptions, signal: AbortSignal): Promise<WantedTask[]> {
+  const tasks: WantedTask[] = [];
+  for await (const task of inputs.read()) {
+    signal.throwIfAborted();
+    const input = inputs.files?.[tasks.length];
+    tasks.push({
+      name: resultName(tasks.length, inputs.count, input),
+      input,
+      key: taskKey(await readTask(task), seed),
+    });
+  }
+  return tasks;
+}
+
+function identify(loaded: LoadedProgram, wanted: readonly WantedTask[], options: RerunOptions): CommandIdentity {
+  const { folder, inputs, lines, csv, jsonl } = options;
+  const program = programIdentity(loaded, options);
+  return {
+    program,
+    source: digestOf(basename(resolve(folder ?? inputs ?? lines ?? csv ?? jsonl ?? ""))),
+    work: digestOf([program, wanted, options.seed !== undefined]),
+    options: digestOf([loaded.id, estimateOptions(options), options.reuseMounted]),
+  };
+}
+
+async function resumedJob(
+  state: FolderState,
+  { work, options }: CommandIdentity,
+  keyed: string | undefined,
+): Promise<string | undefined> {
+  const { id, command } = latestRun(state);
+  if (command?.work !== work) return undefined;
+  const isSame = keyed === undefined ? command.options === options && (await isUnfinished(id)) : keyed === id;
+  return isSame ? id : undefined;
+}
+
+function recordedSelection(state: FolderState, jobId: string): SelectedTask[] {
+  const own = runIndex(state, jobId);
+  return state.entries.map((entry) => {
+    const { name, input, key = "", seedIndex, run } = entry;
+    return { name, input, key, seedIndex, reused: run === own ? undefined : entry };
+  });
+}
+
+async function planChanges(
+  context: Context,
+  conun: Conun,
+  comparison: Comparison,
+  mayReuse: boolean,
+): Promise<RerunPlan> {
+  const { signal } = context;
+  const { out, options, command, wanted } = comparison;
+  const keys = new Set<string | undefined>(mayReuse ? wanted.map(({ key }) => key) : []);
+  const isWanted = ({ key, run = -1, result }: Entry, { runs }: FolderState): boolean =>
+    keys.has(key) && (result ?? runs[run]?.command)?.program === command.program;
+  const earlier = await refreshEarlier(context, conun, out, options, isWanted);
+  const state = (await readFolderState(out, signal)) as FolderState;
+  const edits = new Map<Entry, readonly string[]>();
+  await doing(context.out, "checking the earlier results", false, async () => {
+    for (const entry of allEntries(state)) {
+      if (!isWanted(entry, state) || !hasSucceeded(entry) || !isConfirmed(entry, earlier)) continue;
+      const { isComplete, edited } = await inspect(join(out, entry.name), entry.result?.files, signal);
+      if (isComplete) edits.set(entry, edited);
+    }
+  });
+  const tasks = selectTasks(wanted, [...edits.keys()], options.seed !== undefined);
+  await reviewChanges(context, comparison, state, tasks);
+  const kept = tasks.flatMap(({ reused }) => (reused && edits.get(reused)) ?? []);
+  if (kept.length > 0) context.out.note(`warning: keeping files that were edited or added: ${listed(kept)}`);
+  return { command, tasks, out, state, earlier };
+}
+
+/** Refuses what would destroy the user's files, and says what will happen. */
+async function reviewChanges(
+  context: Context,
+  { out, options, command, wanted }: Comparison,
+  state: FolderState,
+  tasks: readonly SelectedTask[],
+): Promise<void> {
+  const known = new Set(allEntries(state).map(({ key }) => key));
+  const isNamed = wanted[0]?.input !== undefined;
+  const isRelated = latestRun(state).command?.source === command.source || wanted.some(({ key }) => known.has(key));
+  const isSameLayout = isNamed === (state.entries[0]?.input !== undefined);
+  const inputFolder = options.folder ?? options.inputs;
+  const readsResults = inputFolder !== undefined && resolve(inputFolder) === resolve(out);
+  if ((!isRelated || !isSameLayout || readsResults) && holdsResults(out, state)) {
+    const hint = "Choose another folder with --out, or move the files away.";
+    throw cliError("OUTPUT_EXISTS", `${out} holds the results of an earlier job with other inputs.`, { hint });
+  }
+  const { outdated, leftovers } = await planClearance(out, state, tasks, context.signal);
+  const conflicts = outdated.flatMap(({ edited }) => edited);
+  for (const table of [isNamed ? join(out, INDEX) : undefined, options.join]) {
+    if (table !== undefined && (await isEditedTable(table, state.tables))) conflicts.push(table);
+  }
+  refuseEdited(conflicts);
+
+  const posted = postedOf(tasks).length;
+  const removed = outdated.filter(({ own }) => own.length > 0).length;
+  const removal = removed === 0 ? "" : `, ${count(removed, "outdated result")} to remove`;
+  const reuse = `reusing ${tasks.length - posted} of ${count(tasks.length, "result")} in ${out}`;
+  context.out.note(`${reuse}; ${count(posted, "task")} to run${removal}`);
+  const orphans = leftovers.map(({ name }) => join(out, name));
+  if (orphans.length > 0) context.out.note(`warning: keeping results whose inputs are gone: ${listed(orphans)}`);
+}

@@ -1,0 +1,139 @@
+import { spawnSync } from "node:child_process";
+import { appendFile, mkdir, readdir, readFile, rename, rm, symlink, writeFile } from "node:fs/promises";
+import { contentCid, deriveSeed } from "@conun/sdk/storage";
+import { expect } from "chai";
+import fc from "fast-check";
+import {
+  appendChange,
+  beginWriting,
+  readFolderState,
+  saveFolderState,
+  withFolderState,
+  writersOf,
+} from "../src/commands/job/record/folder-record.ts";
+import { applyChange } from "../src/commands/job/record/folder-state.ts";
+import { inspect, removeResults } from "../src/commands/job/results/own-files.ts";
+import { Recorder } from "../src/commands/job/results/recorder.ts";
+import { ResultFolder } from "../src/commands/job/results/results.ts";
+import { readTask, taskKey } from "../src/commands/job/reuse/identity.ts";
+import { postedInputs } from "../src/commands/job/reuse/posted-inputs.ts";
+import { postedOf, selectTasks } from "../src/commands/job/reuse/select.ts";
+import { temporaryFolder } from "./lib/cli.ts";
+
+const { signal } = new AbortController();
+const codeOf = (promise) => promise.catch(({ code }) => code);
+/** The first argument stands for staged files, on which the seed does not depend. */
+const taskOf = (text) => ({ stdin: Buffer.from(text[0]), args: [text] });
+const rows = (texts) => [...texts].map((text, index) => ({ name: `${index}.out`, key: taskKey(taskOf(text)) }));
+
+describe("the tasks that a repeated map runs", () => {
+  const posted = (before, after, isExact = false) =>
+    postedOf(selectTasks(rows(after), selectTasks(rows(before), [], isExact), isExact));
+
+  it("are the new rows, and with exact seeds also those that moved", () => {
+    expect(posted("abc", "xabc")).to.eql([0]);
+    expect(posted("abc", "ca")).to.eql([]);
+    expect(posted("aa", "aaa")).to.eql([2]);
+    expect(posted("abc", "axbc", true)).to.eql([1, 2, 3]);
+    expect(posted("abc", "axc", true)).to.eql([1]);
+  });
+
+  it("never share a seed or a result, whatever the history", () => {
+    const inputs = fc.array(fc.constantFrom("a1", "a2", "b1"), { maxLength: 6 });
+    const property = fc.property(fc.array(fc.tuple(inputs, fc.boolean())), (history) => {
+      let tasks = [];
+      for (const [texts, isExact] of history) {
+        tasks = selectTasks(rows(texts), tasks, isExact);
+        const seeds = tasks.map(({ seedIndex }, index) => deriveSeed(taskOf(texts[index]), seedIndex));
+        expect(new Set(seeds).size).to.equal(texts.length);
+        for (const { key, reused } of tasks) expect(reused?.key ?? key).to.equal(key);
+        if (isExact) expect(tasks.map(({ seedIndex }) => seedIndex)).to.eql([...texts.keys()]);
+      }
+    });
+    fc.assert(property);
+  });
+
+  it("are not uploaded if a file has changed since it was hashed", async () => {
+    const tasks = [{ key: taskKey(await readTask("old")), seedIndex: 0 }];
+    const inputs = await postedInputs({ read: () => [new Blob(["new"])] }, tasks, "program", undefined);
+    const [input] = await Array.fromAsync(inputs.read());
+    expect(await codeOf(readTask(input))).to.equal("INPUTS_UNREADABLE");
+  });
+});
+
+describe("the record of a results folder", () => {
+  const { path } = temporaryFolder();
+  const hidden = (name) => path(".conun-results", name);
+  const stateOf = (...names) => ({
+    runs: [{ id: "0x1" }],
+    entries: names.map((name, task) => ({ name, seedIndex: task, run: 0, task })),
+    leftovers: [],
+    tables: [],
+  });
+  const save = (state) => withFolderState(path(), signal, () => saveFolderState(path(), state));
+  const read = () => readFolderState(path(), signal);
+  const result = (index, text) => ({ index, kind: "halted", code: 0, steps: 1n, output: Buffer.from(text) });
+  const open = (state) => ResultFolder.open(path(), 0, undefined, new Recorder(path(), state, "0x1", { signal }));
+
+  it("survives a cut line and an interrupted renumbering", async () => {
+    await save(stateOf("0.out"));
+    await writeFile(hidden("moving.0-0"), "result");
+    await appendFile(hidden("record.jsonl"), '\n{"type":"ta');
+    await appendChange(path(), { type: "table", digest: "later" });
+    expect((await read()).tables).to.eql(["later"]);
+    expect(await readFile(path("0.out"), "utf8")).to.equal("result");
+  });
+
+  it("is refused if it is newer, damaged, or leads out of the folder", async () => {
+    await save(stateOf("../other"));
+    expect(await codeOf(read())).to.equal("JOB_RECORD_UNREADABLE");
+    for (const text of ["", "null", JSON.stringify({ ...stateOf(), version: 2 })]) {
+      await writeFile(hidden("record.jsonl"), text);
+      expect(await codeOf(read())).to.equal("JOB_RECORD_UNREADABLE");
+    }
+  });
+
+  it("is changed by one command at a time, and a dead one holds nothing up", async () => {
+    await save(stateOf());
+    const add = (state) => saveFolderState(path(), { ...state, tables: [...state.tables, "one"] });
+    await Promise.all([1, 2, 3].map(() => withFolderState(path(), signal, add)));
+    expect((await read()).tables).to.have.length(3);
+    await using _ = await beginWriting(path());
+    const [own] = await writersOf(path());
+    await rename(own, own.replace(`.${process.pid}.`, `.${spawnSync(process.execPath, ["-v"]).pid}.`));
+    expect(await writersOf(path())).to.eql([]);
+  });
+
+  it("keeps an edit of a refuted result, and no longer counts it or a missing one as checked", async () => {
+    const state = stateOf("0.out", "1.out", "2.out");
+    const first = await open(state);
+    for (const index of [0, 1, 2]) await first.write(result(index, "a lie"));
+    await first.recorder.end("checked");
+    await writeFile(path("0.out"), "mine");
+    const second = await open(state);
+    expect(await codeOf(second.write(result(0, "right"), true))).to.equal("OUTPUT_EXISTS");
+    expect(await readFile(path("0.out"), "utf8")).to.equal("mine");
+    expect(state.entries[0].result.status).to.equal(undefined);
+    await second.write(result(1, "right"), true);
+    await second.recorder.end("checked");
+    applyChange(state, { type: "accepted", run: 0 });
+    expect(state.entries.map((entry) => entry.result.status)).to.eql([undefined, "final", undefined]);
+  });
+
+  it("tells edited, added and lost files in a task's folder", async () => {
+    const cid = await contentCid(Buffer.from("ours"));
+    const files = ["same", "edited", "emptied", "linked"].map((name) => [name, cid]);
+    await mkdir(path("task"));
+    for (const [name, text] of Object.entries({ same: "ours", edited: "mine", emptied: "", added: "" }))
+      await writeFile(path("task", name), text);
+    await symlink("same", path("task", "linked"));
+    const found = await inspect(path("task"), files);
+    expect(found.edited).to.have.members(["edited", "added", "linked"].map((name) => path("task", name)));
+    expect(found.isComplete).to.equal(false);
+    expect(await codeOf(removeResults([found]))).to.equal("OUTPUT_EXISTS");
+    expect(await readdir(path("task"))).to.have.length(5);
+    for (const one of found.edited) await rm(one);
+    await removeResults([await inspect(path("task"), files)]);
+    expect(await readdir(path())).to.eql([]);
+  });
+});
