@@ -1,5 +1,9 @@
+import { randomBytes } from "node:crypto";
+import { readFile, writeFile } from "node:fs/promises";
+import { Conun, loadNetwork } from "@conun/sdk/node";
 import { expect } from "chai";
 import { at } from "../../scripts/lib/workspace.ts";
+import { blocksOf } from "../../test/lib/documents.ts";
 import { until } from "../../test/lib/until.ts";
 import { onContainerNetwork } from "./lib/containers.ts";
 import { endOf } from "./lib/network.ts";
@@ -76,6 +80,24 @@ describe("container jobs in an honest pool", function () {
     expect(await read("cells", "0.out")).to.equal("a; b /in/one.fq\n1\n");
     expect(await read("cells", "1.out")).to.equal("$HOME /in/two words.fq\n2\n");
     expect((await map("--mount", "genomes")).stderr).to.include("2 workers have no mount genomes");
+  });
+
+  it("runs the guide's SDK example on a large file, whose checked output `job get` also saves", async () => {
+    const content = randomBytes(11 * 2 ** 20);
+    await writeFile(path("reads.fq"), content);
+    await using sdk = await Conun.connect({
+      network: await loadNetwork("local", { path: path("data", "local-network.json") }),
+    });
+    const { code } = blocksOf("docs/guides/data.md").find(({ info }) => info === "ts files");
+    const given = { conun: sdk, image: image(), reads: path("reads.fq"), copy: path("copy.fq"), writeFile };
+    const job = await new Function(...Object.keys(given), `return (async () => { ${code}; return job; })()`)(
+      ...Object.values(given),
+    );
+    expect(content.equals(await readFile(path("copy.fq")))).to.equal(true);
+    expect(content.equals((await job.gather())[0].output)).to.equal(true);
+    const { stdout, stderr } = await conun("job", "get", job.id, "--out", path("large"));
+    expect(stdout, stderr).to.match(/checked +passed/);
+    expect(content.equals(await readFile(path("large", "0.out")))).to.equal(true);
   });
 
   it("follows the log of an endless task, ends it with `job cancel --now`, and refunds the whole budget", async () => {

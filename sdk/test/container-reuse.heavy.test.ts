@@ -7,6 +7,7 @@ import { taskSeed } from "@conun/vm";
 import { expect } from "chai";
 import { blocksOf } from "../../test/lib/documents.ts";
 import { until } from "../../test/lib/until.ts";
+import { filesArgument } from "../src/files/file-list.ts";
 import { buildContainerProgram } from "../src/node/images/program.ts";
 import { buildPythonImage } from "../src/node/images/python.ts";
 import { configOf } from "../src/node/images/read.ts";
@@ -70,6 +71,27 @@ describe("a container that runs several tasks", function () {
     };
   }
   const outcome = ({ ending, stdout, files, folders }) => ({ ending, stdout, files, folders });
+
+  it("gives each task its own input files, also if the setup reads them", async () => {
+    const stored = (content) => containers.storage.put(Buffer.from(content));
+    for (const [setup, word, count] of [
+      ["", 'open("/in/word").read()', 1],
+      ['word = open("/in/word").read()', "word", 2],
+    ]) {
+      const run = await load(
+        encodeContainerProgram({ ...decodeContainerProgram(await build("setup", setup)), inputBytes: MIB }),
+      );
+      const stream = await stored(`print(${word}, *sorted(os.listdir("/in")))`);
+      const used = new Set();
+      for (const own of ["a", "b"]) {
+        const name = filesArgument({ stream, files: [["word", await stored(own)]], folders: [own] });
+        const { stdout, container, log } = await run("", { name });
+        expect(stdout, log).to.equal(`${own} ${own} word\n`);
+        used.add(container);
+      }
+      expect(used.size).to.equal(count);
+    }
+  });
 
   for (const reuse of [undefined, "setup", "process"]) {
     describe(`with reuse = ${reuse ?? "imports, the default"}`, () => {

@@ -6,12 +6,13 @@ import { WASM_TRAITS } from "@conun/sdk/runtimes";
 import { HeliaStorage } from "@conun/storage-node";
 import { taskFiles } from "@conun/vm/pack";
 import { expect } from "chai";
-import { decodeFileList, encodeFileList } from "../src/files/file-list.ts";
+import { decodeFileList, encodeFileList, filesArgument } from "../src/files/file-list.ts";
 import { InputCache } from "../src/node/containers/input-cache.ts";
 import { TaskFiles } from "../src/node/files/task-files.ts";
 import { loadOutput, withStoredOutput } from "../src/requester/pools/stored-results.ts";
 import { resultDifferences } from "../src/requester/verify/compare-stored.ts";
 import { contentCid } from "../src/storage/blocks/write-file.ts";
+import { deriveSeed } from "../src/storage/publish/seeds.ts";
 
 describe("the files of container tasks", function () {
   this.timeout(120_000);
@@ -40,6 +41,15 @@ describe("the files of container tasks", function () {
       expect(decoded(path), path).to.equal(undefined);
     expect(decoded("a", "a")).to.equal(undefined);
     expect(decoded("a", "a.b", "a/b")).to.equal(undefined);
+  });
+
+  it("gives tasks over different files different seeds", async () => {
+    const seedOf = async (text) =>
+      deriveSeed(
+        { stdin: Buffer.alloc(0), args: [filesArgument({ stream: await absent(text), files: [], folders: [] })] },
+        0,
+      );
+    expect(await seedOf("a")).not.to.equal(await seedOf("b"));
   });
 
   it("lists a local folder through its links, reports those that lead out, and refuses a loop", async () => {

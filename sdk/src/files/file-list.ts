@@ -71,9 +71,11 @@ export const bytesIn = (files: readonly Pick<StoredFile, "size">[]): number =>
 /** The first argument of a task with these input files. */
 export const filesArgument = (list: FileList): string => ARGUMENT_PREFIX + encodeFileList(list);
 
+export const isFilesArgument = (argument = ""): boolean => argument.startsWith(ARGUMENT_PREFIX);
+
 /** The input files of a task with these arguments; undefined if it has none. @throws Error if its list is invalid. */
-export function inputFilesOf([first]: readonly string[] = []): FileList | undefined {
-  if (!first?.startsWith(ARGUMENT_PREFIX)) return undefined;
+export function inputFilesOf([first = ""]: readonly string[] = []): FileList | undefined {
+  if (!isFilesArgument(first)) return undefined;
   const list = decodeFileList(first.slice(ARGUMENT_PREFIX.length));
   if (list === undefined) throw new Error("The task's list of input files is invalid.");
   return list;

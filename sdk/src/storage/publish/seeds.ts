@@ -1,12 +1,14 @@
 import { concat, type TaskInput, taskSeed, toHex } from "@conun/vm";
 import { sha256 } from "ethers";
+import { isFilesArgument } from "../../files/file-list.ts";
 import type { Hex } from "../../protocol/primitives.ts";
 
 const utf8 = new TextEncoder();
 
 /**
  * The seed of a task that names none. It depends on the task's index and input, so that neither two tasks of a job nor two
- * jobs over other inputs share a random stream. The program's name, the first argument, does not count.
+ * jobs over other inputs share a random stream. The program's name, the first argument, does not count; a list of input
+ * files in its place does.
  *
  * @param jobSeed Below 2^256. Another one gives every task a new stream. With `index`, the seed is the index alone.
  */
@@ -16,6 +18,6 @@ export function deriveSeed(
   jobSeed: bigint | number | "index" = 0,
 ): Hex {
   if (jobSeed === "index") return toHex(taskSeed(index));
-  const own = utf8.encode(JSON.stringify(args.slice(1)));
+  const own = utf8.encode(JSON.stringify(isFilesArgument(args[0]) ? args : args.slice(1)));
   return sha256(concat([taskSeed(jobSeed), taskSeed(index), own, stdin])) as Hex;
 }
