@@ -209,6 +209,7 @@ export class Containers extends Component<ContainersParts> implements WorkerRunt
         platform: status.platform,
         nvidia: status.nvidia,
         inputs: status.inputs,
+        hasRunOutOfDisk: this.#runtime?.hasRunOutOfDisk,
         freeBytes: await this.#runtime?.availableBytes(),
       };
       const decoded = decodeContainerProgram(program);

@@ -44,7 +44,10 @@ export function judgeContainerProgram(
   spec: JobSpec,
   program: ContainerProgram,
   machine: Capacity &
-    Pick<ContainerCapacity, "platform" | "nvidia" | "inputs"> & { readonly freeBytes?: number | undefined },
+    Pick<ContainerCapacity, "platform" | "nvidia" | "inputs"> & {
+      readonly freeBytes?: number | undefined;
+      readonly hasRunOutOfDisk?: boolean | undefined;
+    },
   { config: { containers }, policy }: { readonly config: Pick<Config, "containers">; readonly policy: Policy },
 ): Refusal | undefined {
   const { platform, threads, diskBytes, inputBytes, gpus, gpuMemoryBytes } = program;
@@ -62,10 +65,10 @@ export function judgeContainerProgram(
   const { inputs = 0, freeBytes = Number.POSITIVE_INFINITY } = machine;
   if (inputBytes !== undefined && inputBytes > inputs)
     return lacks(`${gib(inputBytes)} of input files, containers.input_cache_gib is ${gib(inputs)}`);
+  const mostBytes = (inputBytes ?? 0) + diskBytes;
   // Tasks without input files rarely use their disk limit.
-  if (freeBytes < (inputBytes === undefined ? 0 : inputBytes + diskBytes)) {
-    return refuse("disk-full", `a task needs up to ${gib((inputBytes ?? 0) + diskBytes)}`);
-  }
+  const neededBytes = inputBytes !== undefined || machine.hasRunOutOfDisk ? mostBytes : 0;
+  if (freeBytes < neededBytes) return refuse("disk-full", `a task needs up to ${gib(mostBytes)}`);
   if (seconds > containers.max_task_hours * 3600) {
     const detail = `a time limit of ${duration(seconds)}, containers.max_task_hours is ${containers.max_task_hours}`;
     return refuse("task-too-long", detail);

@@ -7,6 +7,8 @@ const REMEASURE = { bytes: 2 ** 20, ms: 5000 };
 /** Below this much free space, a task's failure may be the machine's. */
 export const MIN_FREE_BYTES: number = 128 * 2 ** 20;
 
+export class DiskFull extends HostFailure {}
+
 /** Decides when a container's files are measured, and tells its disk limit from a full disk. */
 export class DiskWatch {
   readonly #folder: string;
@@ -23,7 +25,7 @@ export class DiskWatch {
   async measure(): Promise<boolean> {
     if (await this.#isOverLimit()) return true;
     if ((await freeBytes(this.#folder)) >= MIN_FREE_BYTES) return false;
-    throw new HostFailure("host-broken", `The disk of ${this.#folder} is almost full.`);
+    throw new DiskFull("host-broken", `The disk of ${this.#folder} is almost full.`);
   }
 
   /** As {@link measure}, but false while no measurement is due. */

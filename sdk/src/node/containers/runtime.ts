@@ -4,7 +4,9 @@ import { writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { HostFailure } from "@conun/vm";
 import { sleep } from "../../abort.ts";
+import { describeError } from "../../errors/describe.ts";
 import { failure } from "../../errors/failure.ts";
+import { hasStoredOutput } from "../../files/stored-output.ts";
 import {
   containerProgramId,
   containerTraits,
@@ -16,7 +18,7 @@ import { touch } from "../last-use.ts";
 import { Admission } from "./admission.ts";
 import { Container, type Finished } from "./container.ts";
 import { checkpointName, createDirectory, fetchResuming, hasCheckpoint, sweep } from "./directory.ts";
-import { MIN_FREE_BYTES } from "./disk-watch.ts";
+import { DiskFull, MIN_FREE_BYTES } from "./disk-watch.ts";
 import { type Ending, INTERRUPTED, isSignalCode } from "./ending.ts";
 import { removeFolder } from "./folders.ts";
 import { GpuHealth, type GpuProblem } from "./gpu-health.ts";
@@ -64,6 +66,8 @@ export interface ContainerRuntimeOptions extends PodmanOptions {
 /** Runs container programs with Podman: docs/design/containers.md. The caller schedules threads and memory. */
 export class ContainerRuntime implements Runtime {
   readonly gpus: readonly Gpu[];
+  /** Whether the latest task to end found the machine's disk full. */
+  hasRunOutOfDisk = false;
   readonly #directory: string;
   readonly #podman: Podman;
   readonly #images: ImageStore;
@@ -337,10 +341,12 @@ export class ContainerRuntime implements Runtime {
       if (ending.kind === "interrupted" && ending.isFromOutside) return "signalled";
       if (ending.kind === "interrupted" || (next?.reuse?.keepsState && isCumulative(ending))) return undefined;
       result = await taskResult({ ...run, ending }, container.limits, task);
-      if (result.kind === "trapped" || isSignalCode(result.code)) interrupt();
+      this.hasRunOutOfDisk = false;
+      if ((result.kind === "trapped" && !hasStoredOutput(result)) || isSignalCode(result.code)) interrupt();
       if (container.canRun(container.limits)) await container.forgetTask().catch(interrupt);
       return result;
     } catch (error) {
+      this.hasRunOutOfDisk = error instanceof DiskFull || describeError(error).code === "DISK_FULL";
       this.#gpuHealth.doubt(allocation.gpus);
       throw asHostFailure(error);
     } finally {

@@ -20,6 +20,7 @@ import { getJobState } from "../track/job-state.ts";
 import { holdersIn, LIVENESS_POLL_MS, watchOffline } from "../track/liveness.ts";
 import { isDone } from "../track/progress.ts";
 import type { JobView } from "../types/job-view.ts";
+import { reopenedBatches } from "./backup-plan.ts";
 
 /** The newest checks, backups, reposts and segments of a job that are looked at. */
 const MAX_CHILDREN = 4;
@@ -152,15 +153,18 @@ export class WaitingWatch {
       const { waiting, running } = taskCounts(state, now);
       return waiting > 0 && running === 0;
     };
-    if (isQueued(own)) return own;
+    // Whoever has handed a batch back may not take it again, so only its backup shows the cause.
+    if (isQueued(own) && reopenedBatches(own).length === 0) return own;
     await this.#findChildren(own, head);
-    for (const [jobId, from] of [...this.#children]) {
+    let isChildRunning = false;
+    for (const [jobId, from] of [...this.#children].reverse()) {
       if (from !== undefined && isDone(from, now)) continue;
       const state = await getJobState(this.#client, { jobId, from, fromBlock: own.postedBlock, signal });
       if (this.#children.has(jobId)) this.#children.set(jobId, state);
       if (isQueued(state)) return state;
+      isChildRunning ||= taskCounts(state, now).running > 0;
     }
-    return undefined;
+    return isQueued(own) && !isChildRunning ? own : undefined;
   }
 
   async #findChildren(own: JobState, toBlock: number): Promise<void> {
