@@ -9,7 +9,7 @@ import { expect } from "chai";
 import { decodeFileList, encodeFileList, filesArgument } from "../src/files/file-list.ts";
 import { InputCache } from "../src/node/containers/input-cache.ts";
 import { TaskFiles } from "../src/node/files/task-files.ts";
-import { loadOutput, withStoredOutput } from "../src/requester/pools/stored-results.ts";
+import { loadingComparer, loadOutput, withStoredOutput } from "../src/requester/pools/stored-results.ts";
 import { resultDifferences } from "../src/requester/verify/compare-stored.ts";
 import { contentCid } from "../src/storage/blocks/write-file.ts";
 import { deriveSeed } from "../src/storage/publish/seeds.ts";
@@ -89,6 +89,15 @@ describe("the files of container tasks", function () {
       expect(await agree(`${table("0.5")}1.5`, `${table("0.4999999")}1.6`)).to.equal(false);
       expect(await agree(table("0.5"), `${table("0.5")}more\n`)).to.equal(false);
       expect(await agree(table("0.5"), "")).to.equal(false);
+    });
+
+    it("never gives a user's comparison empty outputs in place of stored ones", async () => {
+      const compare = loadingComparer((a, b) => a.text().toLowerCase() === b.text().toLowerCase());
+      const one = resultOf(await store("a"));
+      expect(await compare(one, resultOf(await store("A")))).to.equal(true);
+      expect(await compare(one, resultOf(await store("b")))).to.equal(false);
+      const huge = { ...(await absent("huge")), size: 2 ** 29 };
+      expect(await compare(resultOf(await store("a"), { huge }), resultOf(await store("b"), { huge }))).to.equal(false);
     });
 
     it("applies it to long arrays", async () => {

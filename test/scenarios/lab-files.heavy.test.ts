@@ -84,7 +84,7 @@ describeWithEngines("large files in a lab", () => {
     expect(await laptop.refused(line)).to.contain("STORAGE_FULL");
     disks.storage.leave(42);
     const command = laptop.start(line);
-    await says(command, /Storage is full, so finished outputs wait/);
+    await says(command, /Storage or a quota is full, so finished outputs wait/);
     disks.storage.leave(ROOMY_MIB);
     expect(await command.ended, command.log).to.equal(0);
     expect(result().subarray(1).equals(content)).to.equal(true);

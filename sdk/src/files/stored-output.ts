@@ -43,3 +43,6 @@ export function undelivered<Result extends { readonly stored?: StoredOutput }>(
 ): Omit<Result, "stored"> {
   return { ...result, kind: "trapped", code: STORED_OUTPUT_CODE, trap: "undelivered", reason };
 }
+
+/** The comparison functions that read `stored` themselves. */
+export const streamingComparers: WeakSet<object> = new WeakSet();

@@ -31,6 +31,9 @@ const MIB = 2 ** 20;
 /** A failed self-test is repeated for a container job after this time: the owner may have applied the fix. */
 const RETEST_MS = 60_000;
 
+/** Free space is published in such steps, rounded up, and at most so often: each change costs a transaction. */
+const ROOM = { stepBytes: 5 * 2 ** 30, ms: 300_000 } as const;
+
 type Failure = Extract<ContainerCheck, { readonly ok: false }>;
 
 /** Whether containers run, for `status`. */
@@ -101,6 +104,7 @@ export class Containers extends Component<ContainersParts> implements WorkerRunt
   #failure: Failure | undefined;
   #testing: Promise<void> | undefined;
   #testedAt = Number.NEGATIVE_INFINITY;
+  #room: { readonly bytes: number; readonly at: number } | undefined;
   #isPaused = false;
   #isStopped = false;
 
@@ -139,7 +143,7 @@ export class Containers extends Component<ContainersParts> implements WorkerRunt
         threads,
         memory,
         disk: Math.floor(this.parts.config.containers.max_disk_gib * 1024 * MIB),
-        inputs: this.#runtime?.maxInputBytes,
+        inputs: this.#runtime && this.#roomForInputs(this.#runtime),
         gpus,
         ...(nvidia && { nvidia }),
         ...(problems.length > 0 && { gpuProblems }),
@@ -208,9 +212,9 @@ export class Containers extends Component<ContainersParts> implements WorkerRunt
         ...this.capacity,
         platform: status.platform,
         nvidia: status.nvidia,
-        inputs: status.inputs,
+        inputs: this.#runtime?.maxInputBytes,
         hasRunOutOfDisk: this.#runtime?.hasRunOutOfDisk,
-        freeBytes: await this.#runtime?.availableBytes(),
+        freeBytes: this.#runtime?.availableBytes(),
       };
       const decoded = decodeContainerProgram(program);
       return judgeContainerProgram(spec, decoded, machine, this.parts) ?? this.mountRefusalOf(decoded.mounts);
@@ -221,6 +225,14 @@ export class Containers extends Component<ContainersParts> implements WorkerRunt
   async load(program: Uint8Array, options: LoadOptions): Promise<Executable> {
     if (this.#runtime === undefined) throw workerError("HOST_FAILURE", "Containers are not available.");
     return this.#runtime.load(program, options);
+  }
+
+  #roomForInputs(runtime: ContainerRuntime): number {
+    if (this.#room === undefined || steadyNow() >= this.#room.at + ROOM.ms) {
+      const steps = Math.max(1, Math.ceil(runtime.availableBytes() / ROOM.stepBytes));
+      this.#room = { bytes: Math.min(runtime.maxInputBytes, steps * ROOM.stepBytes), at: steadyNow() };
+    }
+    return this.#room.bytes;
   }
 
   #judge(spec: JobSpec): Refusal | undefined {

@@ -66,8 +66,8 @@ export function judgeContainerProgram(
   if (inputBytes !== undefined && inputBytes > inputs)
     return lacks(`${gib(inputBytes)} of input files, containers.input_cache_gib is ${gib(inputs)}`);
   const mostBytes = (inputBytes ?? 0) + diskBytes;
-  // Tasks without input files rarely use their disk limit.
-  const neededBytes = inputBytes !== undefined || machine.hasRunOutOfDisk ? mostBytes : 0;
+  // Tasks rarely use their disk limit.
+  const neededBytes = machine.hasRunOutOfDisk ? mostBytes : (inputBytes ?? 0);
   if (freeBytes < neededBytes) return refuse("disk-full", `a task needs up to ${gib(mostBytes)}`);
   if (seconds > containers.max_task_hours * 3600) {
     const detail = `a time limit of ${duration(seconds)}, containers.max_task_hours is ${containers.max_task_hours}`;

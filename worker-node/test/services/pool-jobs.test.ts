@@ -90,15 +90,25 @@ describe("a container job", () => {
       gpuMemoryBytes: 8 * GIB,
       environment: {},
     };
-    const judge = (changes, more = {}) => {
+    const judge = (changes, more = {}, disk = {}) => {
       const { spec } = poolJob({ limits: { ...limits, ...more } });
-      return judgeContainerProgram(spec, { ...program, ...changes }, machine, { config, policy: policyOf(config) });
+      return judgeContainerProgram(
+        spec,
+        { ...program, ...changes },
+        { ...machine, ...disk },
+        { config, policy: policyOf(config) },
+      );
     };
     expect(judge({})).to.equal(undefined);
     expect(judge({ platform: "linux/arm64" }).detail).to.include("linux/arm64");
     expect(judge({ threads: 5 }).detail).to.include("work.cores");
     expect(judge({ gpuMemoryBytes: 9 * GIB }).detail).to.include("containers.gpus has 0");
     expect(judge({ diskBytes: 11 * GIB }).detail).to.include("containers.max_disk_gib");
+    const disk = { inputs: 8 * GIB, freeBytes: 4 * GIB };
+    expect(judge({ inputBytes: 9 * GIB }, {}, disk).detail).to.include("containers.input_cache_gib");
+    expect(judge({ inputBytes: 5 * GIB }, {}, disk).reason).to.equal("disk-full");
+    expect(judge({ inputBytes: 4 * GIB }, {}, disk)).to.equal(undefined);
+    expect(judge({ inputBytes: 4 * GIB }, {}, { ...disk, hasRunOutOfDisk: true }).reason).to.equal("disk-full");
     expect(judge({}, { steps: 25n * limits.steps }).detail).to.include("containers.max_task_hours");
     expect(judge({}, { pages: 3n * limits.pages }).reason).to.equal("memory-too-large");
   });

@@ -1,4 +1,4 @@
-import { existsSync, readdirSync, statSync } from "node:fs";
+import { existsSync, readdirSync, statfsSync, statSync } from "node:fs";
 import { chmod, mkdir, rename, rm, utimes } from "node:fs/promises";
 import { join } from "node:path";
 import { HostFailure } from "@conun/vm";
@@ -13,6 +13,8 @@ import { megabytes } from "../packages/progress.ts";
 import { MIN_FREE_BYTES } from "./disk-watch.ts";
 import { freeBytes } from "./folders.ts";
 
+/** Smaller entries are assumed to be complete, because there may be very many. */
+const CHECKED_BYTES = 16 * 2 ** 20;
 const DOWNLOADS_AT_ONCE = 4;
 /** Unused files are evicted to keep this much of the disk free for its owner. */
 const SPARE_BYTES = 2 * 2 ** 30;
@@ -65,9 +67,12 @@ export class InputCache {
   }
 
   /** The disk's free bytes if the cache were empty. */
-  async availableBytes(): Promise<number> {
-    const complete = [...this.#entries.values()].filter((entry) => existsSync(contentOf(entry)));
-    return (await freeBytes(this.#folder)) + bytesIn(complete);
+  availableBytes(): number {
+    const complete = [...this.#entries.values()].filter(
+      (entry) => entry.size < CHECKED_BYTES || existsSync(contentOf(entry)),
+    );
+    const { bavail, bsize } = statfsSync(this.#folder);
+    return bavail * bsize + bytesIn(complete);
   }
 
   /** Downloads what is missing. It waits while other tasks' files leave no room. @throws HostFailure; StorageError. */

@@ -127,8 +127,8 @@ export class ContainerRuntime implements Runtime {
   }
 
   /** The disk space that a task and its input files could have now. */
-  async availableBytes(): Promise<number> {
-    return (await this.#inputs.availableBytes()) - MIN_FREE_BYTES;
+  availableBytes(): number {
+    return this.#inputs.availableBytes() - MIN_FREE_BYTES;
   }
 
   /** Whether the task with this key has saved anything in /checkpoint. */

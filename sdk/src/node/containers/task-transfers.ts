@@ -29,12 +29,14 @@ function progressLog(what: string, { onLog }: Execution): (done: number, total: 
   };
 }
 
+/** The requester finds the cause in the task's log. */
 const asHostFailure =
-  (what: string) =>
+  (what: string, { onLog }: Execution) =>
   (cause: unknown): never => {
-    throw cause instanceof StorageError
-      ? new HostFailure("host-broken", `${what}: ${cause.message}`, { cause })
-      : cause;
+    if (!(cause instanceof StorageError)) throw cause;
+    const message = `${what}: ${cause.message}`;
+    onLog?.(Buffer.from(`conun: ${message}\n`));
+    throw new HostFailure("host-broken", message, { cause });
   };
 
 /** @throws HostFailure; the signal's reason. */
@@ -46,7 +48,7 @@ export async function fetchInputs(
 ): Promise<Disposable & { readonly spec: Partial<Pick<ContainerSpec, "inputs" | "stdin">> }> {
   const held = await cache
     .acquire(filesOf(list), { ...request, onProgress: progressLog("downloading input files", task) })
-    .catch(asHostFailure("An input file cannot be downloaded"));
+    .catch(asHostFailure("An input file cannot be downloaded", task));
   const files = list.files.map(([path, file]) => [path, held.pathOf(file)] as const);
   return {
     spec: { inputs: { files, folders: list.folders }, ...(list.stream && { stdin: held.pathOf(list.stream) }) },
@@ -80,7 +82,7 @@ export async function storeOutput(
   const keyOf = async (cid: string): Promise<Hex> => toHex(await deriveKey(toBytes(secret as Hex), `output/${cid}`));
   const paths = [stdout.toFile(), ...files.map(({ path }) => String(path))];
   const [stream, ...stored] = await storeFiles(paths, { keyOf: secret ? keyOf : undefined, onBytes, signal }).catch(
-    asHostFailure("The output cannot be stored"),
+    asHostFailure("The output cannot be stored", task),
   );
   const list: FileList = {
     stream,

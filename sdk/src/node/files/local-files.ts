@@ -17,7 +17,7 @@ const unreadable = (message: string, hint: string, cause?: unknown): Error =>
   failure("FILES_UNREADABLE", message, { hint, cause });
 
 /**
- * A file, or all that a folder holds. Links are followed.
+ * A file, or all that a folder holds. Links are followed. The records and partial downloads of a results folder are left out.
  *
  * @param onOutside Called for each link in a folder that leads out of it.
  * @throws ConunError `FILES_UNREADABLE`
@@ -39,7 +39,9 @@ export async function listLocal(
     if (stats.isFile()) return void entries.push({ suffix, path, size: stats.size });
     if (!stats.isDirectory()) throw unreadable(`The input ${path} is not a file or a folder.`, "Save it as a file.");
     if (parents.includes(real)) throw unreadable(`${path} is a link to a folder that contains it.`, "Remove the link.");
-    const children = await readdir(path, { withFileTypes: true }).catch(failed);
+    const children = (await readdir(path, { withFileTypes: true }).catch(failed)).filter(
+      ({ name }) => !name.startsWith(".conun-"),
+    );
     const misencoded = await misencodedName(path, children);
     if (misencoded !== undefined) throw unreadable(misencoded.message, misencoded.hint);
     if (children.length === 0) entries.push({ suffix, path, size: undefined });

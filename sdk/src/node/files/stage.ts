@@ -29,6 +29,8 @@ import { requireRoom, uploadInputs } from "./upload.ts";
 
 /** The default disk has room for this multiple of a task's inputs, which are often compressed. */
 const DISK_PER_INPUT = 4;
+/** The lists of all tasks are held in memory. */
+const MAX_LISTED = 500_000;
 const HASHED_AT_ONCE = 4;
 
 type FileTasks = Iterable<TaskInput | FileTask> | AsyncIterable<TaskInput | FileTask>;
@@ -60,13 +62,21 @@ export async function stageFiles(
   const { client } = conun;
   const local = new TaskFiles(warnOfFirstLink(options));
   const { sizes } = local;
+  let listed = 0;
   let inputBytes: number | undefined;
   for await (const task of read()) {
     options.signal?.throwIfAborted();
     const list = namesLocalFiles(task)
       ? await local.listOf(task, (_, size) => ({ cid: "", size }))
       : inputFilesOf(argsOf(task));
-    if (list !== undefined) inputBytes = Math.max(inputBytes ?? 0, bytesIn(filesOf(list)));
+    if (list === undefined) continue;
+    inputBytes = Math.max(inputBytes ?? 0, bytesIn(filesOf(list)));
+    listed += filesOf(list).length + list.folders.length;
+    if (listed > MAX_LISTED) {
+      throw failure("ARGUMENT_INVALID", `The tasks list more than ${MAX_LISTED} input files together.`, {
+        hint: "Give a folder that all tasks read with --files or as a mount, or split the job.",
+      });
+    }
   }
   if (inputBytes === undefined) return { program: given, read, sizes };
 
@@ -115,7 +125,9 @@ async function fitProgram(
   const offered = (await ableWorkersOf(conun.client, needs)).map(({ profile }) => profile.containers?.disk ?? 1);
   const program = decodeContainerProgram(bytes);
   const isDefault = disk === undefined && program.diskBytes === DEFAULT_DISK_BYTES;
-  const roomy = Math.min(DEFAULT_DISK_BYTES + DISK_PER_INPUT * inputBytes, Math.max(1, ...offered));
+  // Checks and backups need a second machine.
+  const largest = offered.sort((a, b) => b - a).slice(0, 2);
+  const roomy = Math.min(DEFAULT_DISK_BYTES + DISK_PER_INPUT * inputBytes, Math.min(...largest));
   const fitted = encodeContainerProgram({ ...program, inputBytes, diskBytes: isDefault ? roomy : program.diskBytes });
   return conun.load({ bytes: fitted, name, ...(publish && { publish }) }, signal);
 }

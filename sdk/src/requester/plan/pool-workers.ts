@@ -29,7 +29,9 @@ export const size = (bytes: number): string =>
 
 function inputObstacle(bytes: number, { inputs }: ContainerCapacity): string | false {
   if (inputs === undefined) return "an older release, which takes no input files";
-  return inputs < bytes && `no room for a task's ${size(bytes)} of input files (containers.input_cache_gib)`;
+  return (
+    inputs < bytes && `no room for a task's ${size(bytes)} of input files (free space, or containers.input_cache_gib)`
+  );
 }
 
 function obstaclesOf(offer: ContainerCapacity | undefined, { traits, memoryBytes }: Needs): string[] {

@@ -13,7 +13,7 @@ import { isCutOff } from "../local/short-run.ts";
 import type { TaskResult } from "../track/outputs.ts";
 import type { ResultsOptions } from "../types/results-options.ts";
 import { areIdentical, DEFAULT_TOLERANCE, hasFailed, requireComparison } from "../verify/compare.ts";
-import { resultDifferences } from "../verify/compare-stored.ts";
+import { resultsAgree } from "../verify/compare-stored.ts";
 import type { CheckOptions, CheckProgress, PoolVerdict } from "../verify/options.ts";
 import { CHECKED_SHARE } from "../verify/sampling.ts";
 import type { Coverage } from "./backup-plan.ts";
@@ -27,6 +27,7 @@ import { Inquiry } from "./inquiry.ts";
 import type { PoolJob } from "./job.ts";
 import { Opinions } from "./opinions.ts";
 import { OUTPUTS_SECONDS, Runs } from "./runs.ts";
+import { loadingComparer } from "./stored-results.ts";
 import { type Findings, type Obstacle, verdictOf } from "./verdict.ts";
 
 /** Reads what earlier checks have found, and waits for nothing. */
@@ -133,9 +134,8 @@ class PoolChecks {
     const ignored = comparison === "custom" || isDeterministic ? "" : (compareIgnore ?? "");
     const compare =
       comparison === "custom"
-        ? options.compare
-        : async (a: TaskResult, b: TaskResult) =>
-            (await resultDifferences(a, b, comparison, ignored, signal).next()).done === true;
+        ? options.compare && loadingComparer(options.compare, signal)
+        : (a: TaskResult, b: TaskResult) => resultsAgree(a, b, comparison, ignored, signal);
     const agree = isDeterministic
       ? areIdentical
       : compare &&

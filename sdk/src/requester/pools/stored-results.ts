@@ -4,11 +4,20 @@ import { mapAtOnce } from "../../concurrent.ts";
 import { type ArchiveEntry, withArchive } from "../../files/archive.ts";
 import { bytesIn, decodeFileList, filesOf } from "../../files/file-list.ts";
 import { type FileSource, readStoredFile, type StoredFile } from "../../files/stored-file.ts";
-import { isLost, MAX_LOADED_BYTES, type StoredOutput, undelivered } from "../../files/stored-output.ts";
+import {
+  isLost,
+  MAX_LOADED_BYTES,
+  type StoredOutput,
+  streamingComparers,
+  undelivered,
+} from "../../files/stored-output.ts";
 import { DEFAULT_DISK_BYTES } from "../../runtimes/container-program.ts";
 import type { ProgramTraits } from "../../runtimes/runtime.ts";
 import { size } from "../plan/pool-workers.ts";
 import type { TaskResult } from "../track/outputs.ts";
+import { DEFAULT_TOLERANCE, hasFailed } from "../verify/compare.ts";
+import { resultsAgree } from "../verify/compare-stored.ts";
+import type { CheckOptions } from "../verify/options.ts";
 
 const READ_AT_ONCE = 8;
 
@@ -66,4 +75,17 @@ export async function loadOutput(result: TaskResult, signal: AbortSignal | undef
     if (!isLost(error)) throw error;
     return undelivered(result);
   }
+}
+
+type Comparer = NonNullable<CheckOptions["compare"]>;
+
+/** Gives a user's comparison whole outputs. Those that cannot be loaded get the built-in one, never two empty outputs. */
+export function loadingComparer(compare: Comparer, signal: AbortSignal | undefined): Comparer {
+  if (streamingComparers.has(compare)) return compare;
+  return async (a, b, task) => {
+    const one = await loadOutput(a, signal);
+    const other = await loadOutput(b, signal);
+    if (!hasFailed(one) && !hasFailed(other)) return compare(one, other, task);
+    return resultsAgree(a, b, DEFAULT_TOLERANCE, "", signal);
+  };
 }

@@ -133,7 +133,7 @@ export class WaitingWatch {
     );
     if (isFull && !this.#storage.isFull) {
       this.#listeners.onWarning(
-        "Storage is full, so finished outputs wait on their machines. The job continues once there is room: free some with `conun job storage`, or ask the administrator.",
+        "Storage or a quota is full, so finished outputs wait on their machines. The job continues once there is room: free some with `conun job storage`, or ask the administrator.",
       );
     }
     this.#storage = { askedAt: performance.now(), isFull };

@@ -100,14 +100,12 @@ function poolVerifier({ job, data, comparing, open, readerOf }: VerifierParts, r
   });
   return {
     async *results({ check = {}, ...options }) {
-      const load = async (result: TaskResult): Promise<TaskResult> =>
-        options.stream ? result : loadOutput(result, options.signal);
       const hasOwn = check && (check.tolerance ?? check.compare) !== undefined;
-      const { tolerance, compare: given } = (hasOwn ? check : comparing) ?? {};
-      const compare: typeof given = given && (async (a, b, task) => given(await load(a), await load(b), task));
+      const { tolerance, compare } = (hasOwn ? check : comparing) ?? {};
       const compareIgnore = (check || undefined)?.compareIgnore ?? comparing?.compareIgnore;
       const checking = check && { ...check, tolerance, compare, compareIgnore };
-      for await (const result of poolResults(poolJob(), { ...options, check: checking })) yield await load(result);
+      for await (const result of poolResults(poolJob(), { ...options, check: checking }))
+        yield options.stream ? result : await loadOutput(result, options.signal);
     },
     resultsOf: (batch, signal) => poolBatch(poolJob(), batch, signal),
   };

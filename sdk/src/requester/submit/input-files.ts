@@ -17,6 +17,7 @@ export interface InputsWithFiles {
 export async function collectFiles(
   { traits, uploadFiles }: LoadedProgram,
   given: TaskInputs,
+  isPrivate: boolean,
 ): Promise<InputsWithFiles> {
   const found = new Map<string, StoredFile>();
   const files = (): StoredFile[] => [...found.values()];
@@ -32,6 +33,10 @@ export async function collectFiles(
           hint: "Use that job's program, or name the local files again.",
         },
       );
+    }
+    if (filesOf(list).some(({ key }) => (key !== undefined) !== isPrivate)) {
+      const message = `The input files were stored for a ${isPrivate ? "public" : "private"} job, and this one is not.`;
+      throw failure("ARGUMENT_INVALID", message, { hint: "Post a new job from the local files." });
     }
     for (const file of filesOf(list)) found.set(file.cid, file);
     return input;

@@ -99,7 +99,15 @@ export async function prepareJob(
         ? undefined
         : measuringFor(client, program, options, chain, requireKey);
   try {
-    const order = { program, ...(await collectFiles(program, inputs)), measuring, encryption, chain, requester, salt };
+    const order = {
+      program,
+      ...(await collectFiles(program, inputs, encryption !== undefined)),
+      measuring,
+      encryption,
+      chain,
+      requester,
+      salt,
+    };
     return await storeAndPlan(client, storage, order, options);
   } catch (error) {
     measuring?.stop();

@@ -52,6 +52,9 @@ export async function* resultDifferences(
   yield* unmatchedFolders(one.folders, other.folders, ignored);
 }
 
+export const resultsAgree = async (...asked: Parameters<typeof resultDifferences>): Promise<boolean> =>
+  (await resultDifferences(...asked).next()).done === true;
+
 function contentsOf(
   { output, stored }: Compared,
   signal: AbortSignal | undefined,

@@ -37,8 +37,8 @@ export function withOutputFiles(task: Task, draft: Draft, parts: Pick<Shared, "c
         return files;
       } catch (cause) {
         const error = describeError(cause);
-        if (!/^STORAGE_(FULL|UNREACHABLE|TIMEOUT)$/.test(error.code) || clock.now() >= deadline) throw cause;
-        draft.waitsForStorage = error.code === "STORAGE_FULL";
+        if (!/^STORAGE_(FULL|DENIED|UNREACHABLE|TIMEOUT)$/.test(error.code) || clock.now() >= deadline) throw cause;
+        draft.waitsForStorage = /FULL|DENIED/.test(error.code);
         if (isFirst) log.warn({ job: job.id, error }, "a task's output is waiting for storage");
         const pauseMs = draft.waitsForStorage ? RETRY_FACTOR * (performance.now() - began) : 0;
         await sleep(Math.max(RETRY_MS, pauseMs), options.signal);

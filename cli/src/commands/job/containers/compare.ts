@@ -1,10 +1,11 @@
 /** `--compare SCRIPT`: the user's own test of whether two runs of a task agree. */
 import { execFile } from "node:child_process";
-import { access, constants, mkdtemp, readFile, rm, writeFile } from "node:fs/promises";
+import { access, constants, mkdir, mkdtemp, readFile, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { extname, join, resolve } from "node:path";
 import type { CheckOptions, TaskResult } from "@conun/sdk";
-import { checkedSections, isLost } from "@conun/sdk/internal/node";
+import { checkedSections, isLost, streamingComparers } from "@conun/sdk/internal/node";
+import { conunPaths } from "@conun/sdk/node";
 import { splitOutput } from "@conun/vm/pack";
 import { cliError } from "../../../errors.ts";
 import { quoted } from "../../../output/words.ts";
@@ -56,8 +57,11 @@ export async function comparerOf(
     const hint = "Give --compare a .py, .js or .sh file, or an executable.";
     throw cliError("USAGE", `The comparison script ${script} cannot be run.`, { cause, hint });
   });
-  return async (a, b, task) => {
-    const folder = await mkdtemp(join(tmpdir(), "conun-compare-"));
+  const compare = async (a: Output, b: Output, task: number): Promise<boolean> => {
+    // The temporary folder may be in memory.
+    const parent = (a.stored ?? b.stored) === undefined ? tmpdir() : conunPaths().cache;
+    await mkdir(parent, { recursive: true });
+    const folder = await mkdtemp(join(parent, "conun-compare-"));
     try {
       const outputs = withoutMessages([a, b].map(({ output }) => splitOutput(output)));
       const paths = [join(folder, "1"), join(folder, "2")];
@@ -85,6 +89,8 @@ export async function comparerOf(
       await rm(folder, { recursive: true, force: true });
     }
   };
+  streamingComparers.add(compare);
+  return compare;
 }
 
 /** Whether a file is executable and begins with `#!`. */

@@ -32,6 +32,14 @@ for ordinary in "append clear copy count extend index insert pop remove".split()
 Arguments.__radd__ = lambda self, other: other + self.copy()
 
 
+def constants_of(value):
+    if isinstance(value, (types.CodeType, tuple, frozenset)):
+        for part in getattr(value, "co_consts", value):
+            yield from constants_of(part)
+    elif isinstance(value, str):
+        yield value
+
+
 class Script:
     def __init__(self, path, mode):
         """Runs the setup."""
@@ -50,7 +58,7 @@ class Script:
         self.obstacle = None
         if mode != "imports" and os.path.isdir("/in"):
             # Compiled libraries open files without an event.
-            for constant in setup.co_consts:
+            for constant in constants_of(setup):
                 self._reads_file("open", [constant])
             sys.addaudithook(self._reads_file)
         with self._without_streams(), self.generators.watching():
@@ -67,7 +75,7 @@ class Script:
 
     def _reads_file(self, event, arguments):
         if event in ("open", "os.listdir", "os.scandir") and f"{arguments[0]}/".startswith("/in/"):
-            self.obstacle = "uses the task's files in /in"
+            self.obstacle = "names the task's files in /in"
 
     def _reads_variable(self, _value, _environment, name):
         if name == "CONUN_SEED":
