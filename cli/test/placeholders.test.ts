@@ -1,9 +1,10 @@
 import { rejects } from "node:assert/strict";
 import { execFileSync } from "node:child_process";
-import { mkdirSync, writeFileSync } from "node:fs";
+import { mkdirSync, symlinkSync, writeFileSync } from "node:fs";
 import { dirname } from "node:path";
 import { expect } from "chai";
 import Papa from "papaparse";
+import { namedFileWarnings } from "../src/commands/job/inputs/exposure.ts";
 import { openInputs } from "../src/commands/job/inputs/inputs.ts";
 import { mountsOf } from "../src/commands/job/placeholders/command.ts";
 import { fillPlaceholders } from "../src/commands/job/placeholders/fill.ts";
@@ -49,6 +50,7 @@ describe("placeholders", () => {
   it("has GNU parallel's forms for files and lines, also in --arg", async () => {
     touch("in/sub/-a.tar.gz");
     const folder = { folder: path("in") };
+    expect((await fill(folder, "gzip {} -o {.}.bz2")).notes).to.include("/in, which is read-only");
     const forms = "x {} {.} {/} {//} {/.} {#} {1} /out/{.}";
     expect((await fill(folder, forms)).lines).to.eql([
       "x /in/-a.tar.gz /in/-a.tar -a.tar.gz /in -a.tar 1 /in/-a.tar.gz /out/sub/-a.tar",
@@ -89,6 +91,15 @@ describe("placeholders", () => {
     expect((await fill(table("split\ntest"), "fit {split}")).notes).to.match(/warning: every value.*are sent/);
   });
 
+  it("names files outside the table's folder, and refuses likely secrets among them", async () => {
+    const [own, other, key, config] = touch("sheet/.env other/a.fq other/id_rsa sheet/.ssh/config");
+    const warnings = (...paths) => namedFileWarnings(paths, path("sheet"));
+    expect((await warnings(own, other)).join("\n")).to.match(/other folders.*other\n.*possible secrets: .env/);
+    symlinkSync(key, path("sheet/reads.fq"));
+    for (const secret of [key, config, path("sheet/reads.fq")])
+      await rejects(warnings(secret), /name a possible secret/);
+  });
+
   it("passes any value as one argument", async () => {
     expect((await fill(oddTable(), "echo {x}")).commands).to.eql(ODD.map((value) => ["echo", value]));
   });
@@ -107,12 +118,19 @@ describe("placeholders", () => {
     const scripts = [
       "echo '{x}'",
       "eval echo {x}",
+      'awk "/{x}/" a | cut -f 1',
+      'echo "$(awk "/{x}/" a)"',
+      "echo tool {x} | sh",
+      "printf %s $' \\' {x}'",
       "echo $(({x}+1))",
       'sh -c "echo {x}"',
       "echo `echo {x}`",
       'python -c "f({x})"',
     ];
     const others = [
+      ["python", "-cf({x})"],
+      ["node", "--eval={x}"],
+      ["parallel", "echo", "{x}", ":::", "1"],
       ["python3", "-uc", "f({x})"],
       ["Rscript", "-e", "1", "-e", "f({x})"],
       ["awk", "-F", ",", "$1>{x}"],
@@ -121,6 +139,8 @@ describe("placeholders", () => {
       await rejects(fill(table("x\n1"), command), { message: /\{x\} is inside a script/, hint: / \{x\}/ });
     for (const command of ["python fit.py -c {x}", "awk -v n={x} {print} {x}", "bash run.sh -c {x}"])
       expect((await fill(table("x\n1"), command)).lines).to.eql([command.replaceAll("{x}", "1")]);
+    for (const script of ["python -V; grep -c {x} a", "sort -t$'\\t' {x} | sha1sum", "cat a | bash run.sh {x}"])
+      expect((await fill(table("x\n1"), ["bash", "-c", script])).commands[0].at(-1)).to.equal("1");
   });
 
   it("keeps other braces", async () => {
@@ -128,6 +148,7 @@ describe("placeholders", () => {
     const { commands } = await fill(table("x\n1"), ["echo", "{{x}}", "{{}}", "{{y}}", ...kept]);
     expect(commands).to.eql([["echo", "{x}", "{}", "{y}", ...kept]]);
     await rejects(fill(table("x\n1"), "find . -exec wc {} +"), /belong to find or xargs/);
+    await rejects(fill(table("x,y\n1,2"), "grep -E A{2} {x}"), /\{2\} could stand/);
     expect(await fill(table("x\n1"), "jq {x}", { placeholders: false })).to.include({ filled: undefined, notes: "" });
   });
 

@@ -13,6 +13,7 @@ import { withDefaultPool } from "../job/containers/default-pool.ts";
 import { jobProgram } from "../job/containers/program.ts";
 import { checkedOptions } from "../job/containers/settings.ts";
 import { type MapInputs, openInputs } from "../job/inputs/inputs.ts";
+import { placeholderIn } from "../job/placeholders/command.ts";
 import { nameOf, sourcesOf } from "./sources.ts";
 import { fieldSchema, MISPLACED, requestOf, type StepKeys, settingsOf, stepSchema } from "./step-keys.ts";
 
@@ -136,6 +137,8 @@ async function readStep(
     snapshot,
     requirements: requirements && at(requirements),
   });
+  const braces = placeholderIn(options);
+  if (braces !== undefined) context.out.note(`warning: ${braces} is passed unchanged: pipelines have no placeholders`);
   const compare = options.compare === undefined ? undefined : await comparerOf(options.compare, context.signal);
   return { step: { ...settingsOf(keys, options), from, compare }, load: await jobProgram(context, place, options) };
 }

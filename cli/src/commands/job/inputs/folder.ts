@@ -11,8 +11,6 @@ const LOOKED_AT_ONCE = 256;
 
 /** An input's region also holds its arguments. Smaller files stay in it, so that workers of earlier releases can run the job. */
 const MAX_INLINE_BYTES = MAX_REGION_BYTES - 2 ** 20;
-/** The same limit once a job has stored files anyway. */
-const SMALL_BYTES = 2 ** 20;
 
 /** Whether a container's standard input is stored as a file of its own. */
 export const isLargeInput = (bytes: number): boolean => bytes > MAX_INLINE_BYTES;
@@ -61,11 +59,10 @@ export class FolderFiles {
 
   /** The files, each read when its turn comes. */
   *read(allowsFiles: boolean): Generator<LazyBytes | FileTask> {
-    const storesFiles = allowsFiles && this.#sizes.some(isLargeInput);
     for (const [index, name] of this.#names.entries()) {
       const size = this.#sizes[index] as number;
       const path = join(this.#place, name);
-      yield storesFiles && size > SMALL_BYTES ? { stdinFile: path } : { size, arrayBuffer: () => contentOf(path) };
+      yield allowsFiles && isLargeInput(size) ? { stdinFile: path } : { size, arrayBuffer: () => contentOf(path) };
     }
   }
 }

@@ -1,5 +1,6 @@
 /** When a container's command is searched for placeholders and mounts. */
 import type { ContainerOptions } from "../containers/options.ts";
+import { isPlaceholder, parseWord } from "./template.ts";
 
 export interface CommandOptions extends ContainerOptions {
   readonly arg?: readonly string[] | undefined;
@@ -15,6 +16,14 @@ export const wordsIn = ({ command = [], arg = [] }: CommandOptions): readonly st
 
 /** Releases have passed braces on unchanged, but none had `--env`. */
 export const usesPlaceholders = ({ placeholders, env }: CommandOptions): boolean => placeholders ?? env !== undefined;
+
+/** The first braces that a map would take for a placeholder, with some kind of input. */
+export function placeholderIn(options: CommandOptions): string | undefined {
+  if (!usesPlaceholders(options)) return undefined;
+  const named: string[] = [];
+  const parts = wordsIn(options).flatMap((word) => parseWord(word, undefined, (text) => named.push(text)));
+  return parts.find(isPlaceholder)?.text ?? named[0];
+}
 
 /** Whether a path below /mnt asks for a mount. A saved image may have files of its own there. */
 export const detectsMounts = ({ placeholders, env, base }: CommandOptions): boolean =>

@@ -10,9 +10,9 @@ import { type CommandOptions, detectsMounts, mountsIn, mountsOf, usesPlaceholder
 import { ColumnSurvey, isPathLike, localPath, namesInTask } from "./local-files.ts";
 import { withSafeScripts } from "./scripts.ts";
 import {
+  ambiguousIn,
   type Columns,
   fillWord,
-  hasOwnBraces,
   isPlaceholder,
   LITERAL_HINT,
   parseWord,
@@ -24,6 +24,7 @@ import {
 
 /** Linux refuses an argument of 128 KiB. */
 const MAX_ARGUMENT_BYTES = 128_000;
+const WRITES_TO_INPUTS = /(>|\s(-o|--out[\w-]*))[\s="]*\/in\//;
 
 type Inputs = Pick<MapInputs, "read" | "rows" | "origin">;
 
@@ -85,7 +86,7 @@ function templateOf(inputs: Inputs, options: FillOptions): readonly Word[] | und
     .flat()
     .filter(isPlaceholder)
     .map(({ text }) => excerpt(text));
-  const isAmbiguous = placeholders === undefined && used.includes("{}") && hasOwnBraces(given);
+  const ambiguous = placeholders ? [] : ambiguousIn(given).filter((text) => used.includes(text));
   const hasValues = inputs.origin.kind !== "jsonl" && inputs.origin.kind !== "stdin";
   if (!hasValues && placeholders) {
     const hint = 'Give JSON tasks their own "args" and "files".';
@@ -93,17 +94,21 @@ function templateOf(inputs: Inputs, options: FillOptions): readonly Word[] | und
   }
   if (!hasValues || !usesPlaceholders(options)) {
     const forgotten = [...used, ...(usesPlaceholders(options) ? unknown : [])].find(
-      (text) => !isAmbiguous || text !== "{}",
+      (text) => !ambiguous.includes(text),
     );
     const advice = hasValues ? "add --placeholders to fill it in" : "placeholders need files, lines or a table";
     if (forgotten !== undefined)
       note(`warning: ${forgotten} is passed unchanged; ${advice} (--no-placeholders hides this)`);
     return undefined;
   }
-  if (isAmbiguous) {
-    throw cliError("USAGE", "{} could stand for the task's input, or belong to find or xargs.", {
-      hint: `For the input, add --placeholders. ${LITERAL_HINT}`,
-    });
+  if (ambiguous.length > 0) {
+    throw cliError(
+      "USAGE",
+      `${ambiguous[0]} could stand for the task's input, or belong to find or xargs, or to a pattern.`,
+      {
+        hint: `For the input, add --placeholders. ${LITERAL_HINT}`,
+      },
+    );
   }
   for (const text of new Set(unknown)) {
     if (columns !== undefined) throw unknownColumn(text, columns);
@@ -183,6 +188,8 @@ function showFirstTask(words: readonly Word[], values: Values, keepsStdin: boole
   const filled = words.map((word) => fillWord(word, values));
   const line = [...(command.length === 0 ? [name] : []), ...filled].map((word) => excerpt(argumentText(word)));
   note(`the first task runs${keepsStdin ? "" : ", with empty standard input"}: ${line.join(" ")}`);
+  if (WRITES_TO_INPUTS.test(filled.join(" ")))
+    note("warning: the command seems to write to /in, which is read-only; name outputs like /out/{/.}.txt");
   const isLocal = (word: string): boolean =>
     !word.startsWith("/") && isPathLike(word) && localPath(".", word) !== undefined;
   const unsent = filled.find((word, at) => words[at]?.some((part) => !isPlaceholder(part)) && isLocal(word));

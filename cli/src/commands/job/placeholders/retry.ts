@@ -1,8 +1,7 @@
 import { decodeContainerProgram } from "@conun/sdk/runtimes";
 import { cliError } from "../../../errors.ts";
 import { COMMAND } from "../../../name.ts";
-import { type CommandOptions, PARTIAL_COMMAND, usesPlaceholders, wordsIn } from "./command.ts";
-import { isPlaceholder, parseWord } from "./template.ts";
+import { type CommandOptions, PARTIAL_COMMAND, placeholderIn } from "./command.ts";
 
 /**
  * A retry has the job's finished tasks, and not the values that were filled into them.
@@ -10,10 +9,8 @@ import { isPlaceholder, parseWord } from "./template.ts";
  * @throws CliError USAGE if the job's command or the new one has placeholders.
  */
 export function requireWholeCommands(original: Uint8Array, options: CommandOptions): void {
-  const parts = usesPlaceholders(options)
-    ? wordsIn(options).flatMap((word) => parseWord(word, undefined, () => undefined))
-    : [];
-  if (!(PARTIAL_COMMAND in decodeContainerProgram(original).environment) && !parts.some(isPlaceholder)) return;
+  if (!(PARTIAL_COMMAND in decodeContainerProgram(original).environment) && placeholderIn(options) === undefined)
+    return;
   throw cliError("USAGE", "A retry with another program cannot fill in placeholders.", {
     hint: `Repeat \`${COMMAND} job map\` with the new program, or retry without one.`,
   });

@@ -5,16 +5,21 @@ import { excerpt } from "../inputs/reading.ts";
 import { isPlaceholder, LITERAL_HINT, type Placeholder, textOf, type Word } from "./template.ts";
 
 const SHELL = /^(a|ba|da|k|mk|z)?sh$/;
-/** Other programs that run an argument as code, and the option before that argument. */
+/** Other programs that run an argument as code, and the option that precedes or begins that argument. */
 const INTERPRETERS: readonly (readonly [name: RegExp, option: RegExp])[] = [
-  [/^(python[\d.]*|t?csh|fish|su|flock|script)$/, /^(-[A-Za-z]*c|--command)$/],
-  [/^(perl|ruby|node|R|Rscript|julia|lua|octave)$/, /^(-[A-Za-z]*[eE]|--eval)$/],
-  [/^env$/, /^(-S|--split-string)$/],
+  [/^(python[\d.]*|t?csh|fish|su|flock|script)$/, /^(-[A-Za-z]*?c|--command)/],
+  [/^(perl|ruby|R|Rscript|julia|lua|octave)$/, /^(-[A-Za-z]*?[eE]|--eval)/],
+  [/^node$/, /^(-pe|-[ep]|--eval|--print)/],
+  [/^env$/, /^(-S|--split-string)/],
 ];
+/** These join all their arguments into a shell script. */
+const JOINING = /^(parallel|watch)$/;
 const AWK = /^[gmn]?awk$/;
 /** Shell syntax that evaluates a variable's value, or whose quoting {@link quoteAfter} does not follow. */
 const UNCLEAR =
-  /`|<<|\(\(|\[\[|\$[['"](?!\s|$)|\$\{(?!\w+\})|\w\[\{|(^|[\s;&|(])(eval|case|let|trap|declare|typeset|parallel|watch)\s/;
+  /`|<<|\(\(|\[\[|\$\[|\$'[^']*\\'|\|\s*[\w/]*\b(ba|da|z)?sh\s*($|[;&|)\n-])|\$\{[^}]*[{"'()\s]|\w\[\{|(^|[\s;&|(])(eval|case|let|trap|declare|typeset)\s/;
+const SIMPLE_COMMAND = /(?:"(?:\\.|[^"\\])*"|'[^']*'|\\.|[^\n"'\\;&|()])+/gs;
+const SHELL_WORD = /(?:"(?:\\.|[^"\\])*"|'[^']*'|\\.|[^\s"'\\])+/gs;
 
 /** @throws CliError USAGE if a value would become code. */
 export function withSafeScripts(words: readonly Word[]): readonly Word[] {
@@ -48,11 +53,15 @@ function scriptsIn(words: readonly string[]): { readonly at: number; readonly is
       const at = operandAfter(/^([-+][A-Za-z]*[oO]|--rcfile|--init-file)$/);
       return at > 0 && rest.slice(0, at).some((one) => /^-[A-Za-z]*c/.test(one)) ? [script(at)] : [];
     }
+    if (JOINING.test(name) && !words[index - 1]?.startsWith("--")) return rest.map((_, at) => script(at));
     if (AWK.test(name)) return rest.includes("-f") ? [] : [script(operandAfter(/^-[vF]$/))];
     const [, option] = INTERPRETERS.find(([pattern]) => pattern.test(name)) ?? [];
     // Options after a script's file or a module are not the interpreter's.
     const end = rest.findIndex((one) => /^(-m|\S+\.(py|pl|rb|m?js|R|r|jl|lua))$/.test(one));
-    return rest.slice(0, end < 0 ? undefined : end).flatMap((one, at) => (option?.test(one) ? [script(at + 1)] : []));
+    return rest.slice(0, end < 0 ? undefined : end).flatMap((one, at) => {
+      const flag = option?.exec(one)?.[0];
+      return flag === undefined ? [] : [script(flag === one ? at + 1 : at)];
+    });
   });
 }
 
@@ -79,8 +88,12 @@ function withVariables(script: Word): string {
 /** Whether a shell script hands a placeholder to another interpreter as code. */
 function nestsPlaceholder(script: Word): boolean {
   const marked = script.map((part) => (isPlaceholder(part) ? "\0" : part)).join("");
-  const words = marked.match(/(?:"(?:\\.|[^"\\])*"|'[^']*'|\\.|[^\s"'\\;&|()])+/gs) ?? [];
-  return scriptsIn(words).some(({ at }) => words[at]?.includes("\0"));
+  // A substitution in double quotes has commands too.
+  const commands = [marked, ...marked.split("$(").slice(1)].flatMap((code) => code.match(SIMPLE_COMMAND) ?? []);
+  return commands.some((command) => {
+    const words = command.replaceAll("\\\n", "").match(SHELL_WORD) ?? [];
+    return scriptsIn(words).some(({ at }) => words[at]?.includes("\0"));
+  });
 }
 
 /** The innermost quote, parenthesis, comment or backslash that is open at the end of some shell code. */

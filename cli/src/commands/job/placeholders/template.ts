@@ -37,15 +37,19 @@ const BRACES = /(?<!\$)(?:\{\{([^{}]*)\}\}|\{([^{}]*)\})/g;
 const MODIFIED = /^(.*?)(:text|\/\/|\/\.|\/|\.|)$/s;
 const NAME = /^[\p{L}\p{N}_]+([.-][\p{L}\p{N}_]+)*$/u;
 /** What precedes the start of a path: nothing, a separator or a short option. `/out/{}` continues another path. */
-const BEFORE_PATH = /(^|[\s=,:@<(|;&]|(^|\s)-[A-Za-z])["']?$/;
+const BEFORE_PATH = /(^|[\s=,:@<(|;&]|file:\/\/|(^|\s)-[A-Za-z])["']?$/;
+const REPETITION = /(?<=(?<!\s-)[A-Za-z\]).])\{\d+\}/g;
 const OWN_BRACES = /\s-(exec|execdir|ok)\s.*(?<!\{)\{\}|\bxargs\s.*(-I\s*["']?\{\}|-i\s.*(?<!\{)\{\})/s;
 
 export const isPlaceholder = (part: Word[number]): part is Placeholder => typeof part !== "string";
 
 export const textOf = (word: Word): string => word.map((part) => (isPlaceholder(part) ? part.text : part)).join("");
 
-/** Whether `{}` probably belongs to `find` or `xargs`. */
-export const hasOwnBraces = (words: readonly string[]): boolean => OWN_BRACES.test(words.join(" "));
+/** The braces that may well belong to `find`, `xargs` or a regular expression. */
+export function ambiguousIn(words: readonly string[]): string[] {
+  const line = words.join(" ");
+  return [...(OWN_BRACES.test(line) ? ["{}"] : []), ...(line.match(REPETITION) ?? [])];
+}
 
 /** @param onUnknown Gets braces that look like a placeholder but name no single column. They stay as they are. */
 export function parseWord(word: string, columns: Columns, onUnknown: (text: string) => void): Word {
