@@ -46,6 +46,18 @@ describe("rootless containers on stock Debian", function () {
     expect(check.ok, check.cause).to.equal(true);
   });
 
+  it("can read an NFS share, and notice that it is not mounted", async () => {
+    const check = async () => resultsOf(await machine.as(USER, driver("share")))[0];
+    await machine.as("root", "mkdir /srv/data /srv/share; echo ACGT >/srv/data/ref; systemctl start nfs-server");
+    expect((await check()).cause).to.include("is empty");
+    await machine.as(
+      "root",
+      `exportfs -o rw,no_subtree_check 127.0.0.1:/srv/data
+      mount -t nfs -o vers=3,nolock 127.0.0.1:/srv/data /srv/share`,
+    );
+    expect(await check()).to.include({ ok: true });
+  });
+
   it("are reused for Python, and a task that handles a signal runs again", async () => {
     const handling = `signal.signal(signal.SIGTERM, lambda *_: sys.exit(0))
 print(1)

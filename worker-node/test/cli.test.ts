@@ -204,6 +204,18 @@ describe("conun-worker, the command", function () {
     expect(await json("containers", "off")).to.deep.include({ pools: [], requesters: [] });
   });
 
+  it("offers a folder and withdraws it, but none that is missing or holds the key", async () => {
+    const data = import.meta.dirname;
+    expect(await json("containers", "mount", `genomes=${data}`)).to.deep.include({ mounts: [`genomes=${data}`] });
+    for (const [mount, message] of [
+      [`../x=${data}`, "must be like genomes="],
+      [`x=${join(folder, "absent")}`, "There is no folder"],
+      [`x=${folder}`, "holds the worker's own"],
+    ])
+      expect((await run(["containers", "mount", mount])).err).to.include(message);
+    expect(await json("containers", "unmount", "genomes")).to.deep.include({ mounts: [] });
+  });
+
   it("refuses a key that others can read", async function () {
     if (process.platform === "win32") this.skip();
     chmodSync(join(folder, "password"), 0o644);

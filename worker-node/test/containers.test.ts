@@ -1,5 +1,5 @@
 import { globSync } from "node:fs";
-import { writeFile } from "node:fs/promises";
+import { rm, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import {
   addPoolMember,
@@ -222,6 +222,21 @@ describe("a worker in a pool, with containers", function () {
     } finally {
       process.env.PATH = PATH;
     }
+  });
+
+  it("offers a mount, and claims its jobs, only while the folder has data", async () => {
+    const share = stage.folder();
+    await writeFile(join(share, "ref"), "ACGT", { mode: 0o644 });
+    await worker.stop();
+    await start({ mounts: [`genomes=${share}`] });
+    const offered = async () => (await profile()).containers.mounts;
+    expect(await until("its offer", offered)).to.eql(["genomes"]);
+    const read = (name) => post([`cat /mnt/${name}/ref`], { mounts: [name] });
+    expect(await results(await read("genomes"))).to.eql([{ kind: "halted", text: "ACGT" }]);
+    expect(await refused(await read("models"), "resources-lacking")).to.include("containers.mounts");
+    await rm(join(share, "ref"));
+    await until("its withdrawal", async () => (await offered()) === undefined || undefined);
+    expect(await refused(await read("genomes"), "resources-lacking")).to.include("unusable now");
   });
 
   it("declines containers that cannot run, withdraws its offer, and notices its removal", async () => {

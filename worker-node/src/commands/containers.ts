@@ -11,7 +11,7 @@ import { withMounts } from "./mount-entries.ts";
 const RESTART = "Restart the worker to apply this.";
 export const TRUSTS_INVITED: string =
   "Containers are on for every user whom the network's administrator invites, now or later, until that invitation ends.\n" +
-  "They get no network and none of your files, but share this machine's kernel. To end this: conun-worker containers off";
+  "They get no network and only the folders that you offer, but share this machine's kernel. To end this: conun-worker containers off";
 
 export interface AllowOptions {
   readonly invited?: boolean;

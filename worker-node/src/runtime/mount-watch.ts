@@ -42,9 +42,8 @@ export class MountWatch extends Component<MountWatchParts> {
   refusalOf(mounts: readonly string[] = []): Refusal | undefined {
     const lacking = mounts.find((name) => !this.working.includes(name));
     if (lacking === undefined) return undefined;
-    // Unlike a lack of resources, this is judged again.
-    if (this.#problems.has(lacking)) return refuse("containers-unavailable", `The mount ${lacking} is unusable now.`);
-    return refuse("resources-lacking", `the mount ${lacking}, which is not in containers.mounts`);
+    const why = this.#problems.has(lacking) ? "unusable now" : "not in containers.mounts";
+    return refuse("resources-lacking", `the mount ${lacking}, which is ${why}`);
   }
 
   async #watch(): Promise<void> {

@@ -78,7 +78,7 @@ function describeDoubt(doubt: Doubt, comparison: Comparison, nameOf: NameOf): st
   if (doubt.outcome === "unreproducible") {
     return `Task ${doubt.task} gives different outputs from run to run, so the results are unverified. To have them checked, seed the program from CONUN_SEED, print no times or host names, or ${cure}.`;
   }
-  return `${doubt.suspects.map(nameOf).join(" and ")} disagree about task ${doubt.task}, and no further run could decide it, so the results are unverified. Add a member or install Podman here, and fetch the results again; if honest runs can differ, ${cure}.`;
+  return `${doubt.suspects.map(nameOf).join(" and ")} disagree about task ${doubt.task}, and no further run could decide it, so the results are unverified. Add a member or install Podman here (unless tasks read mounts), and fetch the results again; if honest runs can differ, ${cure}.`;
 }
 
 export function verdictOf(findings: Findings, nameOf: NameOf): PoolVerdict {
