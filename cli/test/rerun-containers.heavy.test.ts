@@ -2,14 +2,14 @@ import { randomBytes } from "node:crypto";
 import { mkdir, readFile, rm, stat, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { expect } from "chai";
-import { startLab } from "../../test/lib/lab.ts";
+import { type Computer, type Lab, startLab } from "../../test/lib/lab.ts";
 import { testImage } from "../../test/lib/podman.ts";
 
 describe("a container map that is repeated into its results folder", function () {
   this.timeout(900_000);
-  let lab;
-  let user;
-  let image;
+  let lab: Lab;
+  let user: Computer;
+  let image: string;
   const path = (...parts) => join(user.folder, ...parts);
   const read = (name) => readFile(path(name), "utf8");
   const line = (options, script) => [
@@ -22,6 +22,7 @@ describe("a container map that is repeated into its results folder", function ()
     lab = await startLab();
     user = await lab.user("student");
     await mkdir(path("share"));
+    await writeFile(path("share/data"), "");
     const joining = `conun-worker join --containers --name desktop --mount share=${path("share")}`;
     await lab.desktop("desktop", await lab.invite("desktops --worker --machines 1"), { line: joining });
     image = await testImage(path("image"), ["sh", "cat"]);

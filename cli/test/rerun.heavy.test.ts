@@ -1,3 +1,4 @@
+import { once } from "node:events";
 import { existsSync } from "node:fs";
 import { appendFile, mkdir, readdir, readFile, rename, rm, writeFile } from "node:fs/promises";
 import { expect } from "chai";
@@ -110,6 +111,44 @@ describe("a map that is repeated into its results folder", function () {
     expect(await results("rolls")).to.eql(["i", "Z"]);
     await rm(path("rolls/.conun-results"), { recursive: true });
     await refused(() => map("picky", "iZ", "rolls"), /OUTPUT_EXISTS/);
+  });
+
+  it("loses nothing to a mistyped command, and posts known failures again", async () => {
+    const table = ["--join", path("typo.csv")];
+    has(await map("picky", "ab", "typo", ...table));
+    await mkdir(path("february"));
+    await writeFile(path("february/rows"), "c");
+    await refused(() => map("picky", "ab", "typo", "--lines", path("february/rows")), /other inputs/);
+    const { jobId } = has(await map("picky", "xb", "typo", "--no-wait", ...table), { reused: 1 });
+    expect([await results("typo"), existsSync(path("typo.csv"))]).to.eql([["b"], false]);
+    has(await job("get", jobId), { code: 1 });
+    has(await map("picky", "ab", "typo"), { posted: false });
+    expect(await results("typo")).to.eql(["a", "b"]);
+    has(await map("picky", "cb", "typo"), { reused: 1 });
+    expect(await readdir(path("typo/.conun-results"))).to.eql(["record.jsonl"]);
+  });
+
+  it("posts one job for two equal commands at once, and reuses what an interrupted one has left", async () => {
+    has(await map("picky", "ab", "twins"));
+    const before = await jobs();
+    await writeFile(path("rows"), "Z\na\nb");
+    const twins = [1, 2].map(() => dev.start("job", ...argsOf("picky", "twins"), "--window", "3600", "--yes"));
+    const said = ["", ""];
+    const ended = twins.map((child, index) => {
+      child.stderr.on("data", (text) => {
+        said[index] += text;
+      });
+      return once(child, "close");
+    });
+    try {
+      const areChecked = () => said.every((text) => text.includes("you can exit"));
+      await until("both have the result", areChecked, { seconds: 300, context: () => said.join("\n") });
+    } finally {
+      for (const child of twins) child.kill("SIGKILL");
+      await Promise.all(ended);
+    }
+    has(await map("picky", "bZ", "twins", "--early"), { posted: false, reused: 2 });
+    expect([await jobs(), await results("twins")]).to.eql([before + 1, ["b", "Z"]]);
   });
 
   it("reuses results that are not final, resumes after kill -9, and keeps a second command out", async () => {

@@ -93,7 +93,9 @@ export async function agreeOnBudget(
   const { client } = conun;
   const warn = (text: string | undefined) => text !== undefined && context.out.note(`warning: ${text}`);
   warn(describeHurry(options.matchTimeout));
-  const isUnseen = context.yes && options.allowFailures !== true;
+  // Reused results show that the program works, and the tasks that remain may be just those that always fail.
+  const mayFail = options.allowFailures ?? ((reused ?? 0) > 0 || undefined);
+  const isUnseen = context.yes && !mayFail;
   const warnOfResults = (measured: Measurement | undefined): void => {
     for (const text of [describeEmptiness(measured), describeSameness(measured), ...(measured?.warnings ?? [])])
       warn(text);
@@ -102,7 +104,7 @@ export async function agreeOnBudget(
     postEarly: mayPostEarly && !context.dryRun && (options.budget === undefined ? "starter" : "whole"),
     // Python's executor always allows failures. Without a trial, each of its calls would be a batch.
     trial: options.allowFailures !== true || (options.stream === true && options.native === true),
-    trialMayFail: options.allowFailures,
+    trialMayFail: mayFail,
     onTrial: ({ jobId, tasks, waiting }) =>
       waiting === undefined
         ? context.out.note(`first trying ${count(tasks, "task")} in the pool, as job ${jobId}`, "status")

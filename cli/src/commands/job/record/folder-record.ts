@@ -1,7 +1,7 @@
 /** Stores the record of a results folder: its state in the first line, and a change in each further one. */
 import { existsSync } from "node:fs";
 import { appendFile, mkdir, readdir, readFile, rename } from "node:fs/promises";
-import { join } from "node:path";
+import { dirname, join } from "node:path";
 import { cliError } from "../../../errors.ts";
 import { replaceFile, writing } from "../../../files.ts";
 import {
@@ -25,9 +25,18 @@ const pathOf = (out: string): string => join(homeOf(out), "record.jsonl");
 
 export const hasRecord = (out: string): boolean => existsSync(pathOf(out));
 
+const OUTDATED = `${RECORD_FOLDER}/outdated.`;
+
+/** An outdated result stays hidden until a new one succeeds, so that a mistyped command loses nothing. */
+export const setAside = (entry: Entry): Entry => ({ ...entry, name: OUTDATED + entryId(entry) });
+
+export const isSetAside = ({ name }: Entry): boolean => name.startsWith(OUTDATED);
+
 /** Whether any of the recorded results is still there. */
 export const holdsResults = (out: string, state: FolderState | undefined): boolean =>
-  allEntries(state).some(({ name, result }) => result !== undefined && existsSync(join(out, name)));
+  allEntries(state).some(
+    (entry) => entry.result !== undefined && !isSetAside(entry) && existsSync(join(out, entry.name)),
+  );
 
 /** Runs an action on the current state, while no other command opens or rearranges the folder. */
 export async function withFolderState<T>(
@@ -89,6 +98,7 @@ async function finishMoves(out: string, state: FolderState | undefined): Promise
     const path = join(out, entry.name);
     if (existsSync(path))
       throw cliError("OUTPUT_EXISTS", `${path} is in the way of a result.`, { hint: "Move it away." });
+    await writing(path, mkdir(dirname(path), { recursive: true }));
     await writing(path, rename(join(homeOf(out), name), path));
   }
 }

@@ -45,8 +45,8 @@ const entry = z.object({
 /** Hashes that describe a `job map` command. */
 export const commandIdentity = z.object({
   program: z.string(),
-  /** The name of the inputs' file or folder. */
-  source: z.string(),
+  /** Where the inputs came from, in several forms. */
+  sources: z.array(z.string()),
   /** The program and all tasks. */
   work: z.string(),
   options: z.string(),
@@ -62,7 +62,7 @@ export const folderState = z.object({
   runs: z.array(run).min(1),
   /** One for each input, in order. */
   entries: z.array(entry),
-  /** Results whose input files are gone. */
+  /** Results whose input files are gone, and outdated ones that are set aside. */
   leftovers: z.array(entry),
   /** SHA-256 of each index and joined table that was written, and may therefore be replaced. */
   tables: z.array(z.string()),

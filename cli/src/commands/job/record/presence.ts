@@ -7,7 +7,7 @@ import { setTimeout as sleep } from "node:timers/promises";
 import { writing } from "../../../files.ts";
 
 const HEARTBEAT_MS = 10_000;
-/** A command on another machine counts as dead after this time without a heartbeat. */
+/** A lock, or a command on another machine, counts as dead after this time without a heartbeat. */
 const SILENCE_MS = 120_000;
 const HOST = createHash("sha256").update(hostname()).digest("hex").slice(0, 8);
 
@@ -34,7 +34,9 @@ export async function present(folder: string, role: Role): Promise<string[]> {
     if (kind !== role) continue;
     const path = join(folder, name);
     const age = Date.now() - ((await stat(path).catch(() => undefined))?.mtimeMs ?? 0);
-    const isAlive = host === HOST ? age < uptime() * 1000 && isRunning(Number(pid)) : age < SILENCE_MS;
+    // A suspended writer has no heartbeat. Locks are waited for, so they must expire even if their process id is reused.
+    const maxAge = host === HOST && role === "writer" ? uptime() * 1000 : SILENCE_MS;
+    const isAlive = age < maxAge && (host !== HOST || isRunning(Number(pid)));
     if (isAlive) found.push(path);
     else await rm(path, { force: true });
   }

@@ -1,4 +1,5 @@
 /** Finds a job's place in a results folder. */
+
 import {
   beginWriting,
   hasRecord,
@@ -9,6 +10,7 @@ import {
 } from "../record/folder-record.ts";
 import { type Entry, type FolderState, latestRun, MAX_RECORDED_TASKS, runIndex } from "../record/folder-state.ts";
 import { type JobRecord, readRecord } from "../record/record.ts";
+import { isUnfinished } from "../submit/unfinished.ts";
 import { Recorder, type RecorderOptions } from "./recorder.ts";
 import { checkFolder, isUnused, resultName } from "./results.ts";
 
@@ -21,11 +23,12 @@ export async function openRecorder(
   out: string,
   jobId: string,
   tasks: number,
-  options: Omit<RecorderOptions, "writing">,
+  given: Omit<RecorderOptions, "writing" | "programOfRetry">,
 ): Promise<Recorder | undefined> {
   if (tasks > MAX_RECORDED_TASKS) return undefined;
   await checkFolder(out, true);
   const record = await readRecord(jobId);
+  const options = { ...given, programOfRetry };
   const unsaved = (): Recorder => new Recorder(out, firstState(jobId, tasks, record), jobId, options);
   // Another command may begin to write while the folder is listed.
   const mayRecord = hasRecord(out) || (await isUnused(out, record.names)) || hasRecord(out);
@@ -41,8 +44,10 @@ export async function openRecorder(
   });
 }
 
+const programOfRetry = async (jobId: string): Promise<string | undefined> => (await readRecord(jobId)).programIdentity;
+
 async function isAbandoned(out: string, state: FolderState): Promise<boolean> {
-  return !holdsResults(out, state) && (await writersOf(out)).length === 0;
+  return !holdsResults(out, state) && (await writersOf(out)).length === 0 && !(await isUnfinished(latestRun(state).id));
 }
 
 function firstState(id: string, tasks: number, { command, keys, names, part }: JobRecord): FolderState {

@@ -79,7 +79,10 @@ export async function removeResults(results: readonly Inspection[]): Promise<voi
 
 /** Removes a task's saved standard error, unless it was edited. */
 export async function removeLog(path: string, cid: string | undefined): Promise<void> {
-  if (cid === undefined) return;
-  const found = await inspect(path, [["", cid]]);
+  if (cid !== undefined) await removeUnedited(path, [["", cid]]);
+}
+
+export async function removeUnedited(path: string, files: ResultFiles | undefined): Promise<void> {
+  const found = await inspect(path, files);
   if (found.edited.length === 0) await removeResults([found]);
 }

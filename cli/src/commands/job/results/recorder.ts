@@ -4,7 +4,7 @@ import { join } from "node:path";
 import type { TaskResult } from "@conun/sdk";
 import { contentCid } from "@conun/sdk/storage";
 import { splitOutput } from "@conun/vm/pack";
-import { appendChange } from "../record/folder-record.ts";
+import { appendChange, isSetAside } from "../record/folder-record.ts";
 import {
   applyChange,
   type Entry,
@@ -17,10 +17,9 @@ import {
   type Roots,
   runIndex,
 } from "../record/folder-state.ts";
-import { readRecord } from "../record/record.ts";
 import { digestOf } from "../reuse/identity.ts";
 import type { Computed } from "./outcomes.ts";
-import { fileCid, type Inspection, inspect, removeResults } from "./own-files.ts";
+import { fileCid, type Inspection, inspect, removeResults, removeUnedited } from "./own-files.ts";
 import type { TableVersions } from "./table-file.ts";
 import { layoutOf } from "./task-files.ts";
 
@@ -35,6 +34,7 @@ export interface RecorderOptions {
   /** Whether nothing is fetched, so that the results of the job itself count as reused. */
   readonly reusesAll?: boolean;
   readonly earlier?: Refreshed | undefined;
+  readonly programOfRetry: (jobId: string) => Promise<string | undefined>;
   readonly signal: AbortSignal;
 }
 
@@ -46,6 +46,8 @@ export class Recorder implements AsyncDisposable {
   readonly #out: string;
   readonly #run: number;
   readonly #options: RecorderOptions;
+  /** What this job has set aside. */
+  readonly #outdated: Entry[];
   readonly #delivered = new Set<number>();
   /** The identity of the program, by job or retry. */
   readonly #programs = new Map<string, string | undefined>();
@@ -58,6 +60,7 @@ export class Recorder implements AsyncDisposable {
     this.#out = out;
     this.#run = options.reusesAll ? -1 : runIndex(state, jobId);
     this.#options = options;
+    this.#outdated = this.#run === state.runs.length - 1 ? state.leftovers.filter(isSetAside) : [];
     this.#programs.set(jobId, state.runs[this.#run]?.command?.program);
     for (const [index, { run, task = 0 }] of state.entries.entries()) {
       if (run === this.#run) this.indexes.set(task, index);
@@ -84,7 +87,7 @@ export class Recorder implements AsyncDisposable {
 
   /** Notes what a result rests on, before it is written. @param source The job or retry that has delivered it. */
   async noteSource({ index, batch, root, repost, check, segments }: TaskResult, source: string): Promise<void> {
-    if (!this.#programs.has(source)) this.#programs.set(source, (await readRecord(source)).programIdentity);
+    if (!this.#programs.has(source)) this.#programs.set(source, await this.#options.programOfRetry(source));
     this.#sources.set(index, source);
     const jobId = repost ?? source;
     if (segments !== undefined) this.#roots = undefined;
@@ -114,6 +117,7 @@ export class Recorder implements AsyncDisposable {
       this.#delivered.delete(index);
       return;
     }
+    if (computed.kind === "halted" && computed.code === 0) await this.#removeOutdated();
     let result = await this.#describe(computed, writeFiles !== undefined);
     if (before?.digest === result.digest) {
       const { isComplete, edited } = await this.inspect(index);
@@ -157,6 +161,12 @@ export class Recorder implements AsyncDisposable {
 
   async [Symbol.asyncDispose](): Promise<void> {
     await this.#options.writing?.[Symbol.asyncDispose]();
+  }
+
+  async #removeOutdated(): Promise<void> {
+    for (const { name, result } of this.#outdated.splice(0)) {
+      await removeUnedited(join(this.#out, name), result?.files);
+    }
   }
 
   async #describe(computed: Computed, hasFiles: boolean): Promise<RecordedResult> {

@@ -76,8 +76,9 @@ export async function writeUnposted(
   if (failed[0] !== undefined) throw tasksFailed(failed[0], failed.length, written, {});
 }
 
-/** The folder's latest run, if it was for the same tasks. */
+/** The folder's latest run, if it was for the same tasks and all their results are in place. */
 function unchangedRun(plan: RerunPlan | undefined): Run | undefined {
   const latest = plan?.state && latestRun(plan.state);
-  return latest?.command?.work === plan?.command.work ? latest : undefined;
+  const isInPlace = plan?.tasks.every(({ name, reused }) => name === reused?.name);
+  return isInPlace && latest?.command?.work === plan?.command.work ? latest : undefined;
 }

@@ -23,7 +23,7 @@ export class Assignment implements AsyncDisposable {
   async assign(id: string): Promise<void> {
     const plan = this.#plan;
     if (plan === undefined || id === this.#id) return;
-    const { out, command, tasks } = plan;
+    const { out, command } = plan;
     await updateRecord(id, ({ postedFor = out && resolve(out) }) => ({ ...jobRecordOf(plan), postedFor }));
     this.#id = id;
     if (out === undefined) return;
@@ -36,7 +36,7 @@ export class Assignment implements AsyncDisposable {
           throw cliError("OUTPUT_EXISTS", `Another command has changed ${out} meanwhile.`, { hint });
         }
         await requireNoWriter(out);
-        await rearrange(out, state, tasks, { id, command }, this.#signal);
+        await rearrange(out, state, plan, { id, command }, this.#signal);
       }
       this.#writing = await beginWriting(out);
     });

@@ -1,6 +1,8 @@
 /** Compares a `job map` command with its results folder, so that only what changed is posted. */
-import { basename, join, resolve } from "node:path";
+
+import { join, relative, resolve } from "node:path";
 import type { LoadedProgram } from "@conun/sdk";
+import { mapAtOnce } from "@conun/sdk/internal/node";
 import type { Conun } from "@conun/sdk/node";
 import { cliError } from "../../../errors.ts";
 import type { Context } from "../../../globals.ts";
@@ -9,7 +11,7 @@ import { count } from "../../../output/output.ts";
 import type { InputSource, MapInputs } from "../inputs/inputs.ts";
 import { listed } from "../inputs/reading.ts";
 import { estimateOptions, type JobOptions, type WaitingOptions } from "../options.ts";
-import { hasRecord, holdsResults, readFolderState, requireNoWriter } from "../record/folder-record.ts";
+import { hasRecord, holdsResults, isSetAside, readFolderState, requireNoWriter } from "../record/folder-record.ts";
 import {
   allEntries,
   type CommandIdentity,
@@ -31,6 +33,8 @@ import { digestOf, programIdentity, readTask, taskKey } from "./identity.ts";
 import { planClearance } from "./rearrange.ts";
 import { postedOf, type SelectedTask, selectTasks, type WantedTask } from "./select.ts";
 
+const INSPECTED_AT_ONCE = 8;
+
 export interface RerunOptions extends JobOptions, InputSource, WaitingOptions {
   readonly out?: string;
   /** File that takes inputs and results as one table. */
@@ -45,6 +49,8 @@ export interface RerunPlan {
   readonly tasks: readonly SelectedTask[];
   /** The folder whose record gets the job when it is posted. */
   readonly out?: string | undefined;
+  /** The table of `--join`, which is outdated from then on. */
+  readonly table?: string | undefined;
   /** What that record held, if there was one. */
   readonly state?: FolderState | undefined;
   readonly earlier?: Refreshed;
@@ -75,7 +81,7 @@ export async function planRerun(
   const { signal } = context;
   const { out, wait } = options;
   const wanted = await doing(context.out, "hashing the inputs", false, () => wantedTasks(inputs, options, signal));
-  const command = identify(program, wanted, options);
+  const command = identify(program, inputs, wanted, options);
   const whole = { command, tasks: wanted.map((task, seedIndex) => ({ ...task, seedIndex })) };
   if (out === undefined) return whole;
   if (hasRecord(out)) await checkFolder(out, true);
@@ -112,12 +118,22 @@ async function wantedTasks(inputs: MapInputs, { seed }: JobOptions, signal: Abor
   return tasks;
 }
 
-function identify(loaded: LoadedProgram, wanted: readonly WantedTask[], options: RerunOptions): CommandIdentity {
+function identify(
+  loaded: LoadedProgram,
+  all: MapInputs,
+  wanted: readonly WantedTask[],
+  options: RerunOptions,
+): CommandIdentity {
   const { folder, inputs, lines, csv, jsonl } = options;
   const program = programIdentity(loaded, options);
+  const source = folder ?? inputs ?? lines ?? csv ?? jsonl ?? "";
+  // The results may move with their inputs, or alone. A pipe is known only by its content.
+  const sources = /^(-$|\/dev\/(fd\/|stdin)|\/proc\/)/.test(source)
+    ? [all.stamp(0, all.count)]
+    : [resolve(source), relative(options.out ?? "conun", source)];
   return {
     program,
-    source: digestOf(basename(resolve(folder ?? inputs ?? lines ?? csv ?? jsonl ?? ""))),
+    sources: sources.map((one) => digestOf(one)),
     work: digestOf([program, wanted, options.seed !== undefined]),
     options: digestOf([loaded.id, estimateOptions(options), options.reuseMounted]),
   };
@@ -155,19 +171,20 @@ async function planChanges(
     keys.has(key) && (result ?? runs[run]?.command)?.program === command.program;
   const earlier = await refreshEarlier(context, conun, out, options, isWanted);
   const state = (await readFolderState(out, signal)) as FolderState;
-  const edits = new Map<Entry, readonly string[]>();
-  await doing(context.out, "checking the earlier results", false, async () => {
-    for (const entry of allEntries(state)) {
-      if (!isWanted(entry, state) || !hasSucceeded(entry) || !isConfirmed(entry, earlier)) continue;
-      const { isComplete, edited } = await inspect(join(out, entry.name), entry.result?.files, signal);
-      if (isComplete) edits.set(entry, edited);
-    }
-  });
+  const candidates = allEntries(state).filter(
+    (entry) => isWanted(entry, state) && hasSucceeded(entry) && isConfirmed(entry, earlier),
+  );
+  const inspected = await doing(context.out, "checking the earlier results", false, () =>
+    mapAtOnce(INSPECTED_AT_ONCE, candidates, async (entry) => {
+      return { entry, ...(await inspect(join(out, entry.name), entry.result?.files, signal)) };
+    }),
+  );
+  const edits = new Map(inspected.filter(({ isComplete }) => isComplete).map(({ entry, edited }) => [entry, edited]));
   const tasks = selectTasks(wanted, [...edits.keys()], options.seed !== undefined);
   await reviewChanges(context, comparison, state, tasks);
   const kept = tasks.flatMap(({ reused }) => (reused && edits.get(reused)) ?? []);
   if (kept.length > 0) context.out.note(`warning: keeping files that were edited or added: ${listed(kept)}`);
-  return { command, tasks, out, state, earlier };
+  return { command, tasks, out, table: options.join, state, earlier };
 }
 
 /** Refuses what would destroy the user's files, and says what will happen. */
@@ -179,7 +196,8 @@ async function reviewChanges(
 ): Promise<void> {
   const known = new Set(allEntries(state).map(({ key }) => key));
   const isNamed = wanted[0]?.input !== undefined;
-  const isRelated = latestRun(state).command?.source === command.source || wanted.some(({ key }) => known.has(key));
+  const isSameSource = latestRun(state).command?.sources.some((one) => command.sources.includes(one));
+  const isRelated = isSameSource || wanted.some(({ key }) => known.has(key));
   const isSameLayout = isNamed === (state.entries[0]?.input !== undefined);
   const inputFolder = options.folder ?? options.inputs;
   const readsResults = inputFolder !== undefined && resolve(inputFolder) === resolve(out);
@@ -187,7 +205,7 @@ async function reviewChanges(
     const hint = "Choose another folder with --out, or move the files away.";
     throw cliError("OUTPUT_EXISTS", `${out} holds the results of an earlier job with other inputs.`, { hint });
   }
-  const { outdated, leftovers } = await planClearance(out, state, tasks, context.signal);
+  const { intact, outdated, leftovers } = await planClearance(out, state, tasks, context.signal);
   const conflicts = outdated.flatMap(({ edited }) => edited);
   for (const table of [isNamed ? join(out, INDEX) : undefined, options.join]) {
     if (table !== undefined && (await isEditedTable(table, state.tables))) conflicts.push(table);
@@ -195,10 +213,10 @@ async function reviewChanges(
   refuseEdited(conflicts);
 
   const posted = postedOf(tasks).length;
-  const removed = outdated.filter(({ own }) => own.length > 0).length;
+  const removed = intact.length + outdated.filter(({ own }) => own.length > 0).length;
   const removal = removed === 0 ? "" : `, ${count(removed, "outdated result")} to remove`;
   const reuse = `reusing ${tasks.length - posted} of ${count(tasks.length, "result")} in ${out}`;
   context.out.note(`${reuse}; ${count(posted, "task")} to run${removal}`);
-  const orphans = leftovers.map(({ name }) => join(out, name));
+  const orphans = leftovers.filter((entry) => !isSetAside(entry)).map(({ name }) => join(out, name));
   if (orphans.length > 0) context.out.note(`warning: keeping results whose inputs are gone: ${listed(orphans)}`);
 }
