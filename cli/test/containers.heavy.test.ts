@@ -67,6 +67,15 @@ describe("container jobs in an honest pool", function () {
     expect((await conun("job", "logs", partial, "1")).stdout).to.match(/^filling 2M/);
   });
 
+  it("passes large outputs through a pipeline", async () => {
+    const step = (script) => `[[step]]\nimage = '${image()}'\npool = "lab"\ncommand = ["sh", "-c", '${script}']\n`;
+    const steps = `${step("head -c $(cat) /dev/zero")}${step("cat > /out/all; wc -c < /out/all")}group = "all"`;
+    await folderOf("stages", { sizes: "11000000\n1\n", "pipeline.toml": `lines = "sizes"\nout = "out"\n${steps}` });
+    const { code, stderr } = await conun("pipeline", "run", path("stages", "pipeline.toml"), "--check", "0", "--yes");
+    expect(code, stderr).to.equal(0);
+    expect((await read("stages", "out", "0.out", "all")).length).to.equal(11_000_001);
+  });
+
   it("fills in a table's cells, sends the files that they name, and refuses a mount that nobody offers", async () => {
     const table = 'id,reads\n"a; b",one.fq\n$HOME,two words.fq\n';
     await folderOf("samples", { "table.csv": table, "one.fq": "1\n", "two words.fq": "2\n" });

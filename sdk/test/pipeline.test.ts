@@ -1,3 +1,4 @@
+import { rejects } from "node:assert/strict";
 import { mkdir, mkdtemp, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
@@ -7,11 +8,13 @@ import { appendFolder, listOutFolder } from "../src/node/containers/out-folder.t
 import { con } from "../src/protocol/amounts.ts";
 import { NOBODY } from "../src/protocol/primitives.ts";
 import type { Job } from "../src/requester/job.ts";
+import { loadedOutputs } from "../src/requester/pipeline/large-outputs.ts";
 import type { Finder } from "../src/requester/pipeline/options.ts";
 import { Purse } from "../src/requester/pipeline/purse.ts";
 import { inputOf } from "../src/requester/pipeline/reads.ts";
 import type { PipelineStep } from "../src/requester/pipeline/step.ts";
 import { placeSteps } from "../src/requester/pipeline/steps.ts";
+import { storageError } from "../src/storage/errors.ts";
 
 const LIMITS = { steps: 1000n, pages: 16n, outputBytes: 100n };
 
@@ -201,5 +204,27 @@ describe("a pipeline option in a place where it would not apply", () => {
     expect(await refusal({ budget: 0n }, {})).to.contain("give it to the pipeline");
     expect(await refusal({}, { private: true })).to.contain("give it to each step");
     expect(await refusal({ reads: "/out" }, {})).to.contain("reads the pipeline's inputs");
+  });
+});
+
+describe("an output that is stored as files", () => {
+  const sizes = { small: 5, huge: 2 ** 30, lost: 1 };
+  const stored = {
+    stdout: { cid: "printed", size: 7 },
+    files: new Map(Object.entries(sizes).map(([cid, size]) => [cid, { cid, size }])),
+    folders: [],
+    async *read({ cid, size }) {
+      if (cid.length !== size) throw storageError("STORAGE_NOT_FOUND", "It is gone.");
+      yield Buffer.from(cid);
+    },
+  };
+  const group = [[0, { jobId: "0x12", output: new Uint8Array(0), stored }]];
+  const read = async (reads) => Buffer.from(await inputOf(await loadedOutputs(group, reads), reads, 1)).toString();
+
+  it("is downloaded only as far as a step reads it, and stops a step that cannot have it", async () => {
+    expect([await read("stdout"), await read("/out/small")]).to.deep.equal(["printed", "small"]);
+    for (const reads of ["/out", "/out/huge"]) await rejects(read(reads), /1 GiB of job 0x12.*at most 256 MiB/);
+    await rejects(read("/out/lost"), { code: "PIPELINE_STOPPED", message: /not in storage/ });
+    await rejects(read("/out/typo"), /include "small", "huge"/);
   });
 });

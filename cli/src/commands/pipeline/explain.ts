@@ -72,7 +72,7 @@ async function standingOf(job: Job, signal: AbortSignal): Promise<{ settled: num
 
 async function failuresOf(job: Job, signal: AbortSignal): Promise<Step["failed"][number][]> {
   const failed: { task: number; why: string }[] = [];
-  for await (const result of job.results({ check: false, drive: false, signal })) {
+  for await (const result of job.results({ check: false, drive: false, stream: true, signal })) {
     const why = outcome(result);
     if (why !== "ok") failed.push({ task: result.index, why });
   }

@@ -51,7 +51,7 @@ export async function runChecked(
     options.policy?.check?.onConfirmed?.(tasks);
   };
   for (const { jobId, tasks } of (await options.store?.read(job.id))?.retries ?? []) await addRetry(jobId, tasks);
-  const policy = { ...options.policy, outputs: false, check: { ...options.policy?.check, onConfirmed } };
+  const policy = { ...options.policy, outputs: false, stream: true, check: { ...options.policy?.check, onConfirmed } };
   const summary = await runJob(conun, job, { ...options, policy, onEvent });
   const refusal = refusalOf(job, summary, trouble);
   const isAllAccepted = await delivered.finish(options.signal);

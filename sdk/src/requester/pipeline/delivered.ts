@@ -1,6 +1,7 @@
 import type { JobId } from "../../protocol/primitives.ts";
 import type { Job, ResultsOptions } from "../job.ts";
 import { isCutOff } from "../local/short-run.ts";
+import { loadOutput } from "../pools/stored-results.ts";
 import type { Retry } from "../run/types.ts";
 import type { TaskResult } from "../track/outputs.ts";
 
@@ -34,12 +35,13 @@ export class DeliveredResults {
   }
 
   add(job: Job, result: TaskResult): void {
-    const { index, batch, root, check, doubt, output } = result;
+    const { index, batch, root, check, doubt, output, stored } = result;
     const isLocal = check === "recomputed";
     if (isLocal) this.#keptBytes += output.length;
     const isElsewhere = check === "corrected" || result.repost !== undefined || doubt === "refuted";
     // An empty output may just not have been downloaded.
-    const keeps = isElsewhere || (isLocal && output.length > 0 && this.#keptBytes <= KEPT_BYTES);
+    const isKeepable = stored !== undefined || (output.length > 0 && this.#keptBytes <= KEPT_BYTES);
+    const keeps = isElsewhere || (isLocal && isKeepable);
     this.#entries.set(index, {
       job,
       batch,
@@ -87,7 +89,7 @@ export class DeliveredResults {
     const stored = new Map<Job, Set<number>>();
     for (const [index, { job, kept }] of this.#entries) {
       if (kept === undefined) stored.set(job, (stored.get(job) ?? new Set<number>()).add(index));
-      else yield { ...kept, final: true };
+      else yield { ...(options.stream ? kept : await loadOutput(kept, options.signal)), final: true };
     }
     for (const [job, open] of stored) {
       for await (const result of job.results({ ...options, final: true })) {

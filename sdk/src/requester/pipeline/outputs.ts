@@ -1,8 +1,8 @@
 import type { ConunError } from "../../errors/error.ts";
 import { failure } from "../../errors/failure.ts";
 import type { Job } from "../job.ts";
-import type { TaskResult } from "../track/outputs.ts";
 import type { TaskSpan } from "./groups.ts";
+import { loadedOutputs, type SourceResult } from "./large-outputs.ts";
 import { inputOf, type Reads } from "./reads.ts";
 
 /** How outputs of jobs become inputs of another one. */
@@ -31,7 +31,7 @@ export async function* joinOutputs(
   const tasks = jobs.reduce((sum, { spec }) => sum + Number(spec.taskCount), 0);
   const groups = Math.ceil(tasks / group);
   const sizeOf = (at: number): number => Math.min(group, tasks - at * group);
-  const open = new Map<number, Map<number, Uint8Array>>();
+  const open = new Map<number, Map<number, SourceResult>>();
   const failed = new Set<number>();
   let [next, given] = [0, 0];
   /** The groups whose turn has come. After the last result, incomplete ones are left out. */
@@ -42,16 +42,16 @@ export async function* joinOutputs(
         open.delete(next);
         given++;
         const ordered = [...outputs].sort(([a], [b]) => a - b);
-        yield await inputOf(ordered, reads, group);
+        yield await inputOf(await loadedOutputs(ordered, reads, signal), reads, group);
       } else if (isLast || failed.has(next)) onLeftOut?.({ first: next * group, count });
       else return;
     }
   };
-  for await (const { index, output, kind, code } of resultsOf(jobs, signal)) {
+  for await (const [index, result] of resultsOf(jobs, signal)) {
     const at = Math.floor(index / group);
-    if (kind !== "halted" || code !== 0) failed.add(at);
+    if (result.kind !== "halted" || result.code !== 0) failed.add(at);
     if (failed.has(at)) open.delete(at);
-    else open.set(at, (open.get(at) ?? new Map()).set(index, output));
+    else open.set(at, (open.get(at) ?? new Map()).set(index, result));
     yield* due(false);
   }
   yield* due(true);
@@ -77,12 +77,12 @@ export function nothingLeft(jobs: readonly Job[]): ConunError {
 async function* resultsOf(
   jobs: readonly Job[],
   signal: AbortSignal | undefined,
-): AsyncGenerator<Pick<TaskResult, "index" | "output" | "kind" | "code">, void, undefined> {
+): AsyncGenerator<readonly [task: number, result: SourceResult], void, undefined> {
   let first = 0;
   for (const job of jobs) {
     // They were checked before, and another sample could give a step other inputs each time.
-    for await (const { index, output, kind, code } of job.results({ check: false, signal })) {
-      yield { index: first + index, output, kind, code };
+    for await (const result of job.results({ check: false, stream: true, signal })) {
+      yield [first + result.index, { ...result, jobId: job.id }];
     }
     first += Number(job.spec.taskCount);
   }

@@ -8,7 +8,7 @@ import { checkJoined, joinedOutputs } from "../../storage/outputs/join.ts";
 export type Reads = "stdout" | "/out" | `/out/${string}`;
 
 /** Outputs in the order of their tasks, which are counted through all the jobs that are read. */
-type Outputs = readonly (readonly [task: number, output: Uint8Array])[];
+export type Outputs = readonly (readonly [task: number, output: Uint8Array])[];
 
 /** File names that an error lists. */
 const LISTED = 5;

@@ -1,5 +1,6 @@
 import type { ResultLeaf } from "@conun/vm";
 import { mapAtOnce } from "../../concurrent.ts";
+import { hasStoredOutput } from "../../files/stored-output.ts";
 import { StorageError } from "../../storage/errors.ts";
 import type { Storage } from "../../storage/storage.ts";
 import type { Job } from "../job.ts";
@@ -27,9 +28,11 @@ export interface StoredBatch {
   readonly sizes: Float64Array;
   /** Its tasks that ran out of steps, by their numbers in their job. */
   readonly cut: readonly number[];
+  /** Whether an output is stored as files, which the bundle only lists. */
+  readonly hasFiles: boolean;
 }
 
-type Described = Pick<StoredBatch, "cid" | "sizes" | "cut">;
+type Described = Pick<StoredBatch, "cid" | "sizes" | "cut" | "hasFiles">;
 
 /**
  * The settled batches of jobs, in the order of their tasks. What the storage says of their outputs is checked against the
@@ -70,7 +73,8 @@ async function describe(
   signal: AbortSignal | undefined,
 ): Promise<Described> {
   const { cid, leaves } = await fetchLeaves(candidate, hints, joiner, signal);
-  return { cid, sizes: sizesOf(leaves), cut: leaves.filter(isOutOfSteps).map(({ taskIndex }) => taskIndex) };
+  const cut = leaves.filter(isOutOfSteps).map(({ taskIndex }) => taskIndex);
+  return { cid, sizes: sizesOf(leaves), cut, hasFiles: leaves.some(hasStoredOutput) };
 }
 
 const sizesOf = (leaves: readonly ResultLeaf[]): Float64Array =>

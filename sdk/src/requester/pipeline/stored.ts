@@ -49,7 +49,7 @@ export class StoredOutputs {
    * Finds the outputs of jobs.
    *
    * @param size Outputs that one input is made of.
-   * @returns Undefined where the storage joins no outputs, or does not have all of them; and where tasks ran out of steps,
+   * @returns Undefined where the storage joins no outputs, or does not have all of them in bundles; and where tasks ran out of steps,
    * whose outputs another job may have.
    */
   static async find(
@@ -59,7 +59,7 @@ export class StoredOutputs {
     signal?: AbortSignal,
   ): Promise<StoredOutputs | undefined> {
     const batches = await findBatches(jobs, storages.storage, signal);
-    if (batches === undefined || batches.some(({ cut }) => cut.length > 0)) return undefined;
+    if (batches === undefined || batches.some(({ cut, hasFiles }) => cut.length > 0 || hasFiles)) return undefined;
     const tasks = jobs.reduce((sum, { spec }) => sum + Number(spec.taskCount), 0);
     return new StoredOutputs(storages, storages.storage as Joiner, batches, tasks, size);
   }

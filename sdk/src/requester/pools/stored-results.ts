@@ -57,20 +57,8 @@ export async function loadOutput(result: TaskResult, signal: AbortSignal | undef
     const code = TrapReason.outputLimit;
     return { ...result, kind: "trapped", code, trap: trapName(code), reason };
   }
-  const utf8 = new TextEncoder();
-  const load = async (file: StoredFile): Promise<Uint8Array> => {
-    const pieces: Uint8Array[] = [];
-    for await (const piece of stored.read(file, signal)) pieces.push(piece);
-    return concat(pieces);
-  };
-  const entryOf = async ([path, file]: [string, StoredFile]): Promise<ArchiveEntry> => ({
-    name: utf8.encode(path),
-    content: await load(file),
-  });
-  const folders = stored.folders.map((path) => ({ name: utf8.encode(`${path}/`), content: new Uint8Array(0) }));
   try {
-    const files = await mapAtOnce(READ_AT_ONCE, stored.files, entryOf);
-    return withOutput(rest, withArchive(await load(stored.stdout), [...files, ...folders]));
+    return withOutput(rest, await readOutput(stored, signal));
   } catch (error) {
     if (!isLost(error)) throw error;
     return undelivered(result);
@@ -88,4 +76,25 @@ export function loadingComparer(compare: Comparer, signal: AbortSignal | undefin
     if (!hasFailed(one) && !hasFailed(other)) return compare(one, other, task);
     return resultsAgree(a, b, DEFAULT_TOLERANCE, "", signal);
   };
+}
+
+/** A stored output in one piece. @param isWanted Gets a file's path, or none for standard output. The others stay empty. */
+export async function readOutput(
+  stored: StoredOutput,
+  signal: AbortSignal | undefined,
+  isWanted: (path?: string) => boolean = () => true,
+): Promise<Uint8Array> {
+  const utf8 = new TextEncoder();
+  const load = async (file: StoredFile, path?: string): Promise<Uint8Array> => {
+    const pieces: Uint8Array[] = [];
+    if (isWanted(path)) for await (const piece of stored.read(file, signal)) pieces.push(piece);
+    return concat(pieces);
+  };
+  const entryOf = async ([path, file]: [string, StoredFile]): Promise<ArchiveEntry> => ({
+    name: utf8.encode(path),
+    content: await load(file, path),
+  });
+  const folders = stored.folders.map((path) => ({ name: utf8.encode(`${path}/`), content: new Uint8Array(0) }));
+  const files = await mapAtOnce(READ_AT_ONCE, stored.files, entryOf);
+  return withArchive(await load(stored.stdout), [...files, ...folders]);
 }

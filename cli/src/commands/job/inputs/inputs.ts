@@ -123,7 +123,7 @@ async function survey(opened: Opened, options: OpenInputsOptions): Promise<MapIn
     if (!options.allowsFiles && (files ?? stdinFile) !== undefined) {
       throw cliError(
         "USAGE",
-        `${opened.nameOf(count)} has "files" or "stdinFile", which only a container job can read.`,
+        `${opened.nameOf(count)} has "files" or "stdinFile", which only a container job can read, and no pipeline.`,
         {
           hint: `Use \`${COMMAND} job map\` with --native, --env or --image.`,
         },
@@ -253,5 +253,7 @@ export function sizeOf(input: TaskInput, name: number): number {
 function tooLarge(what: string, bytes: number): Error {
   const mib = (size: number) => Math.ceil(size / 2 ** 20);
   const message = `${what} is ${mib(bytes)} MiB; the limit for one input is ${mib(MAX_REGION_BYTES)} MiB.`;
-  return cliError("USAGE", message, { hint: "Split it into several inputs." });
+  return cliError("USAGE", message, {
+    hint: `Split it into several inputs. With a container, \`${COMMAND} job map\` takes a folder of larger files.`,
+  });
 }

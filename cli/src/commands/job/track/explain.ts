@@ -1,5 +1,7 @@
 import { roughCon } from "@conun/cli-kit";
+import { OPEN_OUTPUT_LIMIT } from "@conun/sdk/internal/node";
 import { readNames } from "@conun/sdk/internal/status";
+import { taskLimitsOf } from "@conun/sdk/private";
 import { isSuspended } from "@conun/vm";
 import { connect } from "../../../connect.ts";
 import type { Context } from "../../../globals.ts";
@@ -44,6 +46,7 @@ export async function explainCommand(
   const { stopped } = whereabouts;
   const chain = (await (await job.longRun(context))?.state(context))?.tasks[task];
   const ending = replayed && chain && isSuspended(replayed) ? "its first segment saved a checkpoint" : undefined;
+  const isCut = replayed?.trap === "outputLimit" && Number(taskLimitsOf(job.spec).outputBytes) === OPEN_OUTPUT_LIMIT;
   const guarantee = await job.guarantee(context).catch(() => undefined);
   const finished = await finishedRuns(job, task, context.signal);
   const told = entries.map(({ told: _, ...entry }) => entry);
@@ -76,6 +79,7 @@ export async function explainCommand(
         ...finished.rows,
         ["paid", `${roughCon(paid)} for the batch`],
         ["local run", replayed && `${ending ?? outcome(replayed)}, ${replayed.steps} steps`],
+        ["note", isCut ? "only a local run is limited to 10 MiB of output; workers store a larger one" : undefined],
       ]),
       ...(replayed === undefined ? [] : ["", quoted(replayed.log) || "it wrote nothing to standard error"]),
       "",
