@@ -1,10 +1,16 @@
 import type { TaskResult } from "@conun/sdk";
+import { inputFilesOf } from "@conun/sdk/internal/status";
 import { parseInputRegion } from "@conun/vm";
 import { splitOutput } from "@conun/vm/pack";
+import { bytes as sizeText } from "./format.ts";
 import { readTable, type Table } from "./table.ts";
 
 /** What some bytes are to somebody who looks at them. */
-export type Content = { readonly bytes: Uint8Array } & (
+export type Content = {
+  readonly bytes: Uint8Array;
+  /** The size of a file that stays in storage. `bytes` is then empty. */
+  readonly storedBytes?: number;
+} & (
   | { readonly kind: "picture"; readonly type: string }
   | { readonly kind: "table"; readonly table: Table; readonly text: string; readonly isCut: boolean }
   | { readonly kind: "text"; readonly text: string; readonly isCut: boolean }
@@ -33,10 +39,12 @@ export interface Output {
   readonly files: readonly NamedContent[];
   /** All that it gave, as it came. */
   readonly bytes: Uint8Array;
+  /** Whether it is too large for a page, which knows only names and sizes. */
+  readonly isStored?: boolean;
 }
 
 /** What is known of a task that ended, wherever it ran. */
-export type Ended = Pick<TaskResult, "index" | "kind" | "code" | "trap" | "steps" | "output" | "final">;
+export type Ended = Pick<TaskResult, "index" | "kind" | "code" | "trap" | "steps" | "output" | "stored" | "final">;
 
 /** Bytes of a text that are shown: nobody reads more in a page, and browsers grow slow. */
 const MOST_SHOWN = 200_000;
@@ -81,20 +89,38 @@ function textOf(bytes: Uint8Array): string | undefined {
 /** Letters of a question that are shown. */
 const MOST_ASKED = 2_000;
 
-/** What a task was asked: its input as text, or else its arguments. */
+/** A container task's input files with their sizes; undefined if its arguments list none. */
+function inputFilesText(args: readonly string[]): string | undefined {
+  try {
+    const list = inputFilesOf(args);
+    if (list === undefined) return undefined;
+    const files = [...(list.stream ? [["stdin", list.stream] as const] : []), ...list.files];
+    return [...files.map(([path, { size }]) => `${path} (${sizeText(size, "en")})`), ...list.folders].join(", ");
+  } catch {
+    return undefined;
+  }
+}
+
+/** What a task was asked: its files, and its input as text or else its arguments. */
 export function inputOf(region: Uint8Array): string | undefined {
   const { stdin, args } = parseInputRegion(region);
-  return (stdin.length === 0 ? args.join(" ") : textOf(stdin))?.trim();
+  const files = inputFilesText(args);
+  const asked = (stdin.length === 0 ? args.slice(files === undefined ? 0 : 1).join(" ") : textOf(stdin))?.trim();
+  return files && asked ? `${files}; ${asked}` : files || asked;
 }
+
+const shown = (file: Uint8Array | { readonly size: number }): Content =>
+  "size" in file ? { kind: "data", bytes: new Uint8Array(0), storedBytes: file.size } : contentOf(file);
 
 export function outputOf(result: Ended, region?: Uint8Array): Output {
   const { index: task, kind, code, trap, steps, final: isFinal, output: bytes } = result;
-  const { stdout, files } = splitOutput(bytes);
+  const { stdout, files } = result.stored ?? splitOutput(bytes);
   return {
     ...{ task, code, trap, steps, isFinal, bytes },
     asked: (region && inputOf(region)?.slice(0, MOST_ASKED)) || undefined,
     ending: kind === "trapped" ? "trap" : code === 0 ? "well" : "code",
-    printed: stdout.length === 0 ? undefined : contentOf(stdout),
-    files: [...files].map(([path, content]) => ({ path, content: contentOf(content) })),
+    ...(result.stored && { isStored: true }),
+    printed: ("size" in stdout ? stdout.size : stdout.length) === 0 ? undefined : shown(stdout),
+    files: [...files].map(([path, content]) => ({ path, content: shown(content) })),
   };
 }

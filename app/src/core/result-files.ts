@@ -27,6 +27,12 @@ const padded = (task: number, tasks: number): string => String(task).padStart(St
 export const fileNameOf = (task: number, tasks: number, bytes: Uint8Array, path?: string): string =>
   path ?? `${padded(task, tasks)}.${endingFor(bytes)}`;
 
+/** The note that takes the place of a result which stays in storage. */
+export const noteOf = (task: number, tasks: number, text: string): [string, Uint8Array] => [
+  `${padded(task, tasks)}.NOT-INCLUDED.txt`,
+  new TextEncoder().encode(`${text}\n`),
+];
+
 /**
  * What a task gave, as files: one, or a folder where it left files. What a task wrote before it failed is not taken for a
  * result: its name says so, as does that of a suspect result.

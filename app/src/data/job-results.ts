@@ -95,7 +95,7 @@ export async function resultsOf(
 ): Promise<readonly TaskResult[] | undefined> {
   const handle = await jobHandle(job.id, job.postedBlock);
   if (batchCount(job) <= MOST_WHOLE) await readWhole(handle);
-  return handle.resultsOf(BigInt(batch), { signal });
+  return handle.resultsOf(BigInt(batch), { stream: true, signal });
 }
 
 async function load(job: Followed, batch: number, signal: AbortSignal): Promise<readonly Output[]> {

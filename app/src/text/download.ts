@@ -13,6 +13,8 @@ export const downloadWords = texts({
     noPieces: "None of the results is an image that this browser can display.",
     tooLarge: (width: number, height: number) => `An image of ${width} by ${height} pixels is too large for a browser.`,
     takeAll: "“Download all files” saves each result as a separate file.",
+    stored: (job: string) =>
+      `This result is too large for the browser. To save it, run: conun job get ${job.slice(0, 10)}`,
     input: "input",
     result: "result",
     remark: "remark",
@@ -29,6 +31,8 @@ export const downloadWords = texts({
     noPieces: "결과 중에 이 브라우저가 그릴 수 있는 그림이 없습니다.",
     tooLarge: (width: number, height: number) => `${width}×${height} 픽셀 그림은 브라우저가 다루기에 너무 큽니다.`,
     takeAll: "‘파일 모두 내려받기’로 결과를 하나씩 받을 수 있습니다.",
+    stored: (job: string) =>
+      `이 결과는 브라우저로 받기에 너무 큽니다. 저장하려면 다음을 실행하세요: conun job get ${job.slice(0, 10)}`,
     input: "입력",
     result: "결과",
     remark: "비고",

@@ -1,6 +1,7 @@
 import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect } from "chai";
+import { unzipSync } from "fflate";
 import type { Page } from "playwright-core";
 import { describeWithEngines } from "../../../network-node/test/lib/network.ts";
 import { type Computer, type Lab, startLab } from "../../../test/lib/lab.ts";
@@ -98,6 +99,31 @@ describeWithEngines("the web app of a lab", () => {
     expect((await ada.run("conun network usage")).out).to.match(/never +~0\.\d+ +0\n\n~ Partly estimated/);
     await job("Spot check").getByRole("link").first().click();
     await page.getByText("One hour of a task: 0.324 CON").waitFor();
+    await page.getByRole("link", { name: "Status" }).click();
+  });
+
+  it("lists a task's input files and its large output, and names the command that saves it", async () => {
+    writeFileSync(join(ada.folder, "tasks"), JSON.stringify({ args: [], files: { "<u>a.fq": "reads/one" } }));
+    const script = "head -c 11000000 /dev/zero > '/out/<u>a.bam'";
+    await ada.run(map("sort", "--jsonl tasks --check 0 --out sorted", script));
+    let largest = 0;
+    page.on("response", async (response) => {
+      if (response.url().includes("/ipfs/"))
+        largest = Math.max(largest, (await response.body().catch(() => "")).length);
+    });
+    await job(/sort.*1 of 1 done/)
+      .getByRole("link")
+      .click();
+    const saving = page.waitForEvent("download");
+    await page.getByRole("button", { name: "Download all files" }).click();
+    expect(unzipSync(readFileSync(await (await saving).path()))).to.have.keys("0.NOT-INCLUDED.txt");
+    await page.goto(`${page.url()}?task=0`);
+    const dialog = page.getByRole("dialog");
+    for (const text of ["<u>a.fq (4 byte", "<u>a.bam 11 MB", "run: conun job get 0x", "succeeded"])
+      await dialog.getByText(text).waitFor();
+    expect(await dialog.innerText()).not.to.match(/stopped|conun\/files|Download/);
+    expect(largest).to.be.within(1, 100_000);
+    await page.keyboard.press("Escape");
     await page.getByRole("link", { name: "Status" }).click();
   });
 

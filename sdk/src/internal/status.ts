@@ -1,6 +1,7 @@
 // Like index.ts, for the machines and the queue of a network. It runs in browsers.
 
 export { chainTime } from "../client/time.ts";
+export { inputFilesOf } from "../files/file-list.ts";
 export { TRIAL_BLOCKS } from "../requester/children/keys.ts";
 export { Families } from "../status/families.ts";
 export { readWaitingReasons } from "../status/job-waiting.ts";

@@ -1,5 +1,6 @@
 import { Zip, ZipDeflate } from "fflate";
-import { filesOf } from "../../core/result-files.ts";
+import { filesOf, noteOf } from "../../core/result-files.ts";
+import { downloadWords as t } from "../../text/download.ts";
 import { recallPosted } from "../posted.ts";
 import { type Download, walk } from "./walk.ts";
 
@@ -56,7 +57,11 @@ export async function write(download: Download): Promise<void> {
   let archive = new Archive();
   let number = 1;
   for await (const [, results] of walk(download)) {
-    const files = results.flatMap((one) => filesOf(one, job.tasks, paths?.[one.index], suspect.has(one.index)));
+    const files = results.flatMap((one) =>
+      one.stored
+        ? [noteOf(one.index, job.tasks, t.stored(job.id))]
+        : filesOf(one, job.tasks, paths?.[one.index], suspect.has(one.index)),
+    );
     for (const [name, content] of files) {
       if (archive.isFull) {
         take(archive.end(), number++);

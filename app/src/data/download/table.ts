@@ -13,7 +13,8 @@ import { type Download, walk } from "./walk.ts";
 export async function write(download: Download): Promise<void> {
   const { job, take, suspect, signal } = download;
   const { input, result, remark, missing, elsewhere } = t;
-  const words = { input, result, remark, missing, elsewhere, ending: endingOf };
+  const ending = (output: Output): string | undefined => (output.isStored ? t.stored(job.id) : endingOf(output));
+  const words = { input, result, remark, missing, elsewhere, ending };
   const table = new ResultTable((await recallPosted(job.id)) ?? {}, words);
   let next = 0;
   const add = async (outputs: readonly Output[]): Promise<void> => {

@@ -10,6 +10,7 @@ const TRAPS = [
   "timeLimit",
   "processLimit",
   "diskLimit",
+  "undelivered",
   "fault",
 ] as const;
 

@@ -5,6 +5,7 @@ import type { Table } from "../../core/table.ts";
 import type { Delay } from "../../data/job-results.ts";
 import { jobWords as t } from "../../text/job.ts";
 import { endingOf } from "./ending.ts";
+import { sizeOf } from "./large.tsx";
 import { faceOf, Picture } from "./picture.tsx";
 import { Sheet } from "./sheet.tsx";
 import { SuspectMark } from "./suspects.tsx";
@@ -108,7 +109,7 @@ function summaryOf(output: Output): string {
   }
   const { printed } = output;
   if (printed === undefined) return t.noOutput;
-  return printed.kind === "text" || printed.kind === "table" ? firstLine(printed.text) : t.data("");
+  return printed.kind === "text" || printed.kind === "table" ? firstLine(printed.text) : t.data(sizeOf(printed));
 }
 
 function Lines({ slots, open }: GalleryProps): JSX.Element {

@@ -8,10 +8,13 @@ import { endingOf } from "./ending.ts";
 import { Picture } from "./picture.tsx";
 import { Sheet } from "./sheet.tsx";
 
+export const sizeOf = ({ bytes, storedBytes }: Content): string =>
+  sizeText(storedBytes ?? bytes.length, language.value);
+
 /** One thing that a task gave, as large as there is room. */
 function Shown({ content, task, label }: { readonly content: Content; readonly task: number; readonly label: string }) {
   if (content.kind === "picture") return <Picture bytes={content.bytes} type={content.type} label={label} />;
-  if (content.kind === "data") return <p class="note">{t.data(sizeText(content.bytes.length, language.value))}</p>;
+  if (content.kind === "data") return <p class="note">{t.data(sizeOf(content))}</p>;
   return (
     <>
       {content.kind === "table" ? (
@@ -38,16 +41,18 @@ export function Large({ output, suffix = "" }: { readonly output: Output; readon
       {files.map(({ path, content }, at) => (
         <details key={path} open={at === 0}>
           <summary>
-            {path} <small>{sizeText(content.bytes.length, language.value)}</small>
+            {path} <small>{sizeOf(content)}</small>
           </summary>
           <Shown content={content} task={task} label={path} />
-          <button
-            type="button"
-            class="plain"
-            onClick={() => save([content.bytes], path.slice(path.lastIndexOf("/") + 1) + suffix)}
-          >
-            {t.download}
-          </button>
+          {output.isStored ? null : (
+            <button
+              type="button"
+              class="plain"
+              onClick={() => save([content.bytes], path.slice(path.lastIndexOf("/") + 1) + suffix)}
+            >
+              {t.download}
+            </button>
+          )}
         </details>
       ))}
     </div>

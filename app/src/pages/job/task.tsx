@@ -15,6 +15,7 @@ import { CheckResult } from "../../parts/check/check-result.tsx";
 import { save } from "../../parts/save.ts";
 import { Logs } from "../../parts/status/logs.tsx";
 import { cellWords } from "../../text/cells.ts";
+import { downloadWords } from "../../text/download.ts";
 import { findingWords } from "../../text/findings.ts";
 import { jobWords as t } from "../../text/job.ts";
 import { logWords } from "../../text/logs.ts";
@@ -140,9 +141,13 @@ function Given({ job, output, findings, delay, isSuspect, canRecompute }: GivenP
       {isReposted ? <p class="note">{repostWords.fromThere}</p> : null}
       <Large output={output} suffix={suffix} />
       <p>
-        <button type="button" class="plain" onClick={() => void saveOutput(job, output, suffix)}>
-          {t.download}
-        </button>{" "}
+        {output.isStored ? (
+          downloadWords.stored(job.id)
+        ) : (
+          <button type="button" class="plain" onClick={() => void saveOutput(job, output, suffix)}>
+            {t.download}
+          </button>
+        )}{" "}
         {isReplaced || isSuspect || !canRecompute ? null : (
           <small>{findingWords[findings.confirmed.has(output.task) ? "confirmed" : "unconfirmed"]}</small>
         )}
