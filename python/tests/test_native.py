@@ -1,10 +1,14 @@
 """Options and tasks of jobs in containers."""
 
+import json
 import os
 import sys
+import tempfile
 import unittest
+from pathlib import Path
 
 import numpy
+from captures import Calls
 from tasks import outputs_of, results_of
 
 import conun
@@ -52,3 +56,25 @@ class Native(unittest.TestCase):
         expected = numpy.arange(3, dtype="float32").reshape(1, -1) / 3
         numpy.testing.assert_array_equal(array, expected, strict=True)
         self.assertEqual((type(scalar), scalar), (numpy.float64, 0.5))
+
+    def test_a_task_gets_its_own_files_and_those_of_the_function(self):
+        here = Path(__file__).parent
+        common, own, initial = (conun.File(here / name) for name in ("tasks.py", "jobs.py", "programs"))
+
+        def names(parcel):
+            with tempfile.TemporaryDirectory() as folder:
+                lines = Path(parcel.write(Path(folder))[2]).read_text().splitlines()
+            return [[Path(name).name for name in json.loads(line)["files"]] for line in lines]
+
+        def are_siblings(paths):
+            return [one.parent == common.parent and one.is_relative_to("/in") for one in paths]
+
+        parcel = Parcel(are_siblings, [([],), ([own],)], is_native=True)
+        self.assertEqual(names(parcel), [["tasks.py"], ["jobs.py", "tasks.py"]])
+        self.assertEqual(results_of(parcel), [[], [True]])
+        calls = Calls(print, initial, pool="lab", native=True)
+        calls.submit(are_siblings, [own])
+        calls.submit(abs, 1)
+        self.assertEqual(names(calls.parcel()), [["jobs.py", "programs", "tasks.py"], ["programs"]])
+        self.assertRaisesRegex(conun.CannotTravel, "needs native=True", conun.map, str, [own])
+        self.assertRaises(FileNotFoundError, conun.File, here / "missing")

@@ -13,6 +13,11 @@ describe("a native map that declares no packages", function () {
     expect(stderr).to.not.include("results may differ");
   });
 
+  it("runs the guide's example with a large file", async () => {
+    const [{ stdout }] = await python.examples("python files");
+    expect(stdout).to.equal("[3000000]\n");
+  });
+
   it("runs the guide's example with an initializer and returned models", async () => {
     const [{ stdout }] = await python.examples("python models");
     expect(stdout).to.equal("[6, 38, 100]\n");

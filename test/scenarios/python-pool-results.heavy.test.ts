@@ -13,6 +13,8 @@ describe("results of Python tasks in a pool", function () {
 
   it("returns large results, messages and pickled objects", () => tests("network_pool_results.py"));
 
+  it("reads local files", () => tests("network_pool_files.py"));
+
   it("accepts fitted models that differ by rounding, and no others", async () => {
     async function fitted(noise: string) {
       const folder = await mkdtemp(join(tmpdir(), "conun-models-"));

@@ -5,11 +5,13 @@ from .executor import Executor
 from .joblib_hook import register_backend
 from .mapping import attach, map
 from .results import Results
+from .task_file import File
 
 __all__ = [
     "CannotTravel",
     "ConunError",
     "Executor",
+    "File",
     "ResultMayDiffer",
     "ResultReplaced",
     "Results",

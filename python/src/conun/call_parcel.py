@@ -89,6 +89,12 @@ class CallParcel(Parcel):
             for task in tasks.values()
         ]
         seeds = [task_seed(options.seed, number, b"") for number in tasks]
+        self._common_files = initial.context.task_files if initial else set()
+        self._own_files = {
+            index: files
+            for index, task in enumerate(tasks.values())
+            if (files := {path for one in task for path in one.task_files | one.context.task_files})
+        }
         self._complete(seeds, pickles, [context.settings for context in contexts])
         self.seed_warning = describe_seeded(generators, self._names, self._sources)
         if initial:

@@ -26,11 +26,12 @@ MAX_LIVE_CONTEXTS = 16
 
 @dataclasses.dataclass(frozen=True, slots=True)
 class Captured:
-    """generators: the random generators that the call holds outside its context."""
+    """generators, task_files: the random generators and the files that the call holds outside its context."""
 
     context: Context
     chunks: Chunks
     generators: list[Any]
+    task_files: set[str]
 
 
 class CallSender(ChunkSender):
@@ -101,9 +102,9 @@ class Capturer:
             return self.capture(call)
         self._remember(sender, objects)
         if not aliases:
-            return Captured(live.context, chunks, sender.generators)
+            return Captured(live.context, chunks, sender.generators, sender.task_files)
         second = ReferringSender(self._needs(), self._store, self._scopes, aliases | sender.numbers)
-        return Captured(live.context, second.chunks(*call, what="The call"), second.generators)
+        return Captured(live.context, second.chunks(*call, what="The call"), second.generators, sender.task_files)
 
     def _find_modules(self) -> None:
         state = len(sys.modules), tuple(sys.path)
@@ -181,7 +182,8 @@ class Capturer:
         sources = imported_sources(statements(), self._modules)
         self.edition += any(self._sources.get(one.path, one.content) != one.content for one in sources)
         self._sources |= {one.path: one.content for one in sources}
-        return LiveContext(Context(chunks, needs, settings, sources), roots, sender, store, self._initialized)
+        context = Context(chunks, needs, settings, sources, sender.task_files)
+        return LiveContext(context, roots, sender, store, self._initialized)
 
 
 def aliases_in(live: LiveContext, objects: dict[int, Any]) -> list[int]:

@@ -24,6 +24,7 @@ class Context:
     needs: Needs
     settings: ModuleSettings
     sources: list[Source]
+    task_files: set[str]
 
 
 class ChunkSender(Sender):

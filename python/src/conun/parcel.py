@@ -28,6 +28,7 @@ from .packages import Selection, project
 from .remote.loading import FUNCTION, HELPERS, SEED_BYTES, is_generator
 from .sending import READS_HINTS, InputSender, Needs, Sender
 from .settings import ModuleSettings, interpreter_settings
+from .task_file import name_in_task
 
 SCRIPT = "conun_map.py"
 # The second one shows whether a call depends on the one before.
@@ -63,6 +64,7 @@ class Parcel:
         needs = self._needs = Needs({"__main__", *self._modules})
         # Inputs that may be pickled again: each with its objects, and as it was first pickled.
         self._kept: dict[int, tuple[Call, dict[int, Any], bytes]] = {}
+        self._own_files: dict[int, set[str]] = {}
         pickles = [self._input(index, call) for index, call in enumerate(calls)]
         sender, settings = self._send_function()
         if settings.names & READS_HINTS:
@@ -75,12 +77,15 @@ class Parcel:
         self.generators = list(needs.generators.values())
         self._function = sender.pickled(self.generators, "A random generator")
         self._sources = self._imported()
+        self._common_files = sender.task_files
         self._complete([task_seed(seed, index, one) for index, one in enumerate(pickles)], pickles, [settings])
         # For maps without `seed=`.
         self.seed_warning = describe_seeded(self.generators, self._names, self._sources)
 
     def _complete(self, seeds: list[bytes], pickles: list[bytes], settings: list[ModuleSettings]) -> None:
         """Makes the inputs and warnings, once everything is pickled. settings: the first tasks' come first."""
+        if (self._common_files or self._own_files) and not self._is_native:
+            raise CannotTravel("conun.File needs native=True. In the sandbox, pass the file's content, or use files=.")
         needs, size = self._needs, len(self._function)
         is_small = size <= INLINE_FUNCTION_BYTES and size * len(pickles) <= INLINE_TOTAL_BYTES
         self._is_inline = is_small and not self.keeps_process
@@ -124,11 +129,17 @@ class Parcel:
             raise CannotTravel(f"The name {FUNCTION} is reserved: rename that file in {self.files}.")
         (data / FUNCTION).write_bytes(b"" if self._is_inline else self._function)
         with inputs.open("w") as file:
-            file.writelines(json.dumps({"stdinBase64": base64.b64encode(one).decode()}) + "\n" for one in self.inputs)
+            file.writelines(json.dumps(self._task(index)) + "\n" for index in range(len(self.inputs)))
         arguments = [str(program / SCRIPT), "--jsonl", str(inputs), "--files", str(data)]
         if self.has_env:
             return arguments
         return [*arguments, "--requirements", str(self.packages.write(folder) if self.packages else project())]
+
+    def _task(self, index: int) -> dict[str, Any]:
+        task: dict[str, Any] = {"stdinBase64": base64.b64encode(self.inputs[index]).decode()}
+        if paths := self._common_files.union(self._own_files.get(index, ())):
+            task["files"] = {name_in_task(path): path for path in sorted(paths)}
+        return task
 
     def _send_function(self) -> tuple[Sender, ModuleSettings]:
         """What the sender pickles next is appended, and refers to the same objects."""
@@ -140,6 +151,8 @@ class Parcel:
     def _input(self, index: int, call: Call) -> bytes:
         sender = InputSender(self._needs)
         pickled = sender.pickled(call, f"Input {index}")
+        if sender.task_files:
+            self._own_files[index] = sender.task_files
         if sender.objects or index < TRIAL_INPUTS:
             self._kept[index] = call, sender.objects, pickled
         return pickled

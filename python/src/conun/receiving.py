@@ -31,7 +31,8 @@ MISSING = {
     "module": "Workers have the standard library and the packages of docs/guides/python-packages.md. "
     "Another one is sent along if it is pure Python, and is next to your script or in its requirements. "
     'For compiled packages, such as torch, run in containers: native=True, pool="NAME".',
-    "file": 'Name the folder that it reads with files="folder": it finds those files below /data.',
+    "file": 'Name the folder that it reads with files="folder": it finds those files below /data. '
+    "With native=True, you can also pass a file as conun.File(path).",
     "writable": "Return what it would write.",
     "network": "Tasks have no network: fetch what they need locally, and pass it as input.",
 }
