@@ -141,7 +141,7 @@ async function hashAll(
     ? await (await import("../../private/index.ts")).stableAccountKeyOf(client)
     : undefined;
   const keyOf = account && ((cid: string) => account.blobKey(cid));
-  const total = sizes.values().reduce((sum, size) => sum + size, 0);
+  const total = [...sizes.values()].reduce((sum, size) => sum + size, 0);
   const show = progressOf("reading", options);
   let done = 0;
   const onBytes = (bytes: number): void => {
