@@ -78,3 +78,11 @@ class Native(unittest.TestCase):
         self.assertEqual(names(calls.parcel()), [["jobs.py", "programs", "tasks.py"], ["programs"]])
         self.assertRaisesRegex(conun.CannotTravel, "needs native=True", conun.map, str, [own])
         self.assertRaises(FileNotFoundError, conun.File, here / "missing")
+
+    def test_a_file_that_is_rewritten_between_calls_is_refused(self):
+        path = Path(self.enterContext(tempfile.TemporaryDirectory())) / "scratch"
+        calls = Calls(pool="lab", native=True)
+        for text in "1", "22":
+            path.write_text(text)
+            calls.submit(str, conun.File(path))
+        self.assertRaisesRegex(conun.CannotTravel, "scratch has changed", calls.parcel)

@@ -93,7 +93,7 @@ class CallParcel(Parcel):
         self._own_files = {
             index: files
             for index, task in enumerate(tasks.values())
-            if (files := {path for one in task for path in one.task_files | one.context.task_files})
+            if (files := {file for one in task for file in one.task_files | one.context.task_files})
         }
         self._complete(seeds, pickles, [context.settings for context in contexts])
         self.seed_warning = describe_seeded(generators, self._names, self._sources)

@@ -16,6 +16,7 @@ from .remote.restoring import Variable
 from .sending import READS_HINTS, Needs, needs_identity
 from .settings import ModuleSettings
 from .snapshot import Snapshot
+from .task_file import SentFile
 
 # An argument of this size that consecutive calls have moves to their context.
 LARGE_BYTES = 2**14
@@ -31,7 +32,7 @@ class Captured:
     context: Context
     chunks: Chunks
     generators: list[Any]
-    task_files: set[str]
+    task_files: set[SentFile]
 
 
 class CallSender(ChunkSender):

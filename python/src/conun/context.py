@@ -11,6 +11,7 @@ from .remote.captured import ObjectId
 from .sending import Needs, Sender
 from .settings import ModuleSettings
 from .snapshot import Snapshot
+from .task_file import SentFile
 
 # The dicts that stand for the global variables of functions, by the id of the real ones.
 Scopes = dict[int, dict[str, Any]]
@@ -24,7 +25,7 @@ class Context:
     needs: Needs
     settings: ModuleSettings
     sources: list[Source]
-    task_files: set[str]
+    task_files: set[SentFile]
 
 
 class ChunkSender(Sender):

@@ -28,7 +28,7 @@ from .packages import Selection, project
 from .remote.loading import FUNCTION, HELPERS, SEED_BYTES, is_generator
 from .sending import READS_HINTS, InputSender, Needs, Sender
 from .settings import ModuleSettings, interpreter_settings
-from .task_file import name_in_task
+from .task_file import SentFile
 
 SCRIPT = "conun_map.py"
 # The second one shows whether a call depends on the one before.
@@ -64,7 +64,7 @@ class Parcel:
         needs = self._needs = Needs({"__main__", *self._modules})
         # Inputs that may be pickled again: each with its objects, and as it was first pickled.
         self._kept: dict[int, tuple[Call, dict[int, Any], bytes]] = {}
-        self._own_files: dict[int, set[str]] = {}
+        self._own_files: dict[int, set[SentFile]] = {}
         pickles = [self._input(index, call) for index, call in enumerate(calls)]
         sender, settings = self._send_function()
         if settings.names & READS_HINTS:
@@ -86,6 +86,7 @@ class Parcel:
         """Makes the inputs and warnings, once everything is pickled. settings: the first tasks' come first."""
         if (self._common_files or self._own_files) and not self._is_native:
             raise CannotTravel("conun.File needs native=True. In the sandbox, pass the file's content, or use files=.")
+        self.require_same_files()
         needs, size = self._needs, len(self._function)
         is_small = size <= INLINE_FUNCTION_BYTES and size * len(pickles) <= INLINE_TOTAL_BYTES
         self._is_inline = is_small and not self.keeps_process
@@ -100,6 +101,11 @@ class Parcel:
         others = filter(None, [environment, *map(describe_edit, self._sources)])
         of_settings = dict.fromkeys(text for one in settings for text in one.warnings)
         self.warnings = [*of_settings, *sorted(needs.warnings), *others]
+
+    def require_same_files(self) -> None:
+        """The command reads them some time after their calls were made."""
+        for file in self._common_files.union(*self._own_files.values()):
+            file.require_unchanged()
 
     def live_calls(self) -> list[Call] | None:
         """The first inputs themselves, if they and the function are as they were sent, and a fork has its own copy."""
@@ -137,8 +143,8 @@ class Parcel:
 
     def _task(self, index: int) -> dict[str, Any]:
         task: dict[str, Any] = {"stdinBase64": base64.b64encode(self.inputs[index]).decode()}
-        if paths := self._common_files.union(self._own_files.get(index, ())):
-            task["files"] = {name_in_task(path): path for path in sorted(paths)}
+        if files := self._common_files.union(self._own_files.get(index, ())):
+            task["files"] = {file.name: file.path for file in sorted(files)}
         return task
 
     def _send_function(self) -> tuple[Sender, ModuleSettings]:

@@ -275,6 +275,8 @@ class Run:
                     self.cost = Cost.of(event)
                 case {"event": "posted", "jobId": job}:
                     self.job = job
+                    if isinstance(self._work, Parcel) and not self._is_stopped:
+                        self._work.require_same_files()
                     self._trust(bool(event.get("pool")))
                     self._display.posted(self._progress, job)
                 case {"event": "progress", "text": text}:

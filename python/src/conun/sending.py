@@ -30,7 +30,7 @@ from .remote import making, restoring
 from .remote.code import compiled
 from .remote.loading import is_generator
 from .remote.objects import attributes_of, is_plain_own, library_parts
-from .task_file import File, name_in_task
+from .task_file import File, SentFile
 
 READS_HINTS = {"fields", "__dataclass_fields__", "__annotations__", "get_annotations", "get_type_hints", "signature"}
 WITHOUT_IDENTITY = str, bytes, int, float, complex, tuple, frozenset, types.NoneType, types.CodeType, types.ModuleType
@@ -106,8 +106,7 @@ class Sender(cloudpickle.Pickler):  # type: ignore[misc]
     def __init__(self, needs: Needs, output: Any = None) -> None:
         """output: takes the place of `file`."""
         self.needs, self.file = needs, io.BytesIO()
-        # The local paths of the `File` objects that it has pickled.
-        self.task_files: set[str] = set()
+        self.task_files: set[SentFile] = set()
         super().__init__(output or self.file, protocol=5)
 
     def pickled(self, value: Any, what: str) -> bytes:
@@ -137,8 +136,9 @@ class Sender(cloudpickle.Pickler):  # type: ignore[misc]
         if isinstance(value, Reference):
             return value.function, value.arguments
         if isinstance(value, File):
-            self.task_files.add(os.fspath(value))
-            return pathlib.Path, (f"/in/{name_in_task(os.fspath(value))}",)
+            sent = SentFile.of(os.fspath(value))
+            self.task_files.add(sent)
+            return pathlib.Path, (f"/in/{sent.name}",)
         if isinstance(value, (type, types.FunctionType)):
             return self._definition(value)
         if isinstance(value, types.CodeType):
