@@ -25,8 +25,8 @@ describe("images on a closed network", function () {
   const KEY = "1".repeat(64);
   const stop = new AbortController();
   const { signal } = stop;
-  let bench;
-  let origin;
+  let bench: Awaited<ReturnType<typeof containerBench>>;
+  let origin: Awaited<ReturnType<typeof countedService>>;
 
   async function openOrigin() {
     origin = await countedService();
