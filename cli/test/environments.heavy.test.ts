@@ -62,10 +62,8 @@ describe("conda environments, R and registries", function () {
 [[step]]\npool = "lab"\nimage = "${tag}"\ncommand = ["tr", "a", "c"]
 [[step]]\npool = "lab"\nenv = "e.yml"\ncommand = ["tabulate", "-f", "tsv"]`,
       });
-      console.log(
-        await succeed("pipeline", "run", path("flow", "p.toml")),
-        (await import("node:fs")).readdirSync(path("flow"), { recursive: true }),
-      );
+      await succeed("pipeline", "run", path("flow", "p.toml"));
+      expect(await read("flow", "out", "0.out")).to.equal("c\tb\n");
     } finally {
       await registry.stop();
     }

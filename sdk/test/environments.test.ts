@@ -1,6 +1,7 @@
 import { join } from "node:path";
 import { pathToFileURL } from "node:url";
 import { expect } from "chai";
+import { needsCompiler } from "../src/node/images/conda-prefix.ts";
 import { readEnvironmentFile } from "../src/node/images/environment-file.ts";
 import { byPackage, groupPackages } from "../src/node/images/layer-groups.ts";
 import { installsContent } from "../src/node/images/link-scripts.ts";
@@ -105,6 +106,16 @@ describe("the layers of packages", () => {
       expect(layersOf(packages, max).length).to.be.within(1, max);
       expect(layersOf(packages, max).join().split(",")).to.have.members(packages.map(({ name }) => name));
     }
+  });
+
+  it("have compilers only if something other than R asks for one", () => {
+    const r = [
+      { name: "r-base", depends: ["gcc_linux-64 >=14"] },
+      { name: "gcc_linux-64", depends: ["gcc_impl_linux-64"] },
+    ];
+    expect(needsCompiler(["r-base", "rust-bio-tools"], r)).to.equal(false);
+    expect(needsCompiler(["gxx_linux-64=14"], r)).to.equal(true);
+    expect(needsCompiler(["pytensor"], [{ name: "pytensor", depends: ["gxx"] }])).to.equal(true);
   });
 
   it("have bytecode with its source", () => {

@@ -10,9 +10,9 @@ import { SYSTEM_LIBRARIES } from "./system-layers.ts";
 
 /** Records of this machine, manuals and translations. */
 const UNUSED = /^(conda-meta|man|share\/(doc|gtk-doc|info|locale|man|terminfo)|[^/]+\/sysroot\/usr\/\w+\/locale)$/;
-const FOR_COMPILING = /^(include|lib\/[^/]+\.a|lib(exec)?\/gcc|(bin\/)?[^/]+-conda-linux-gnu[^/]*)$/;
-/** Without `gcc_impl` and the like, of which R brings 700 MB only to install further packages. */
-const COMPILER = /^(gcc|gxx|gfortran|clang|clangxx|rust)(_linux-\w+)?$/;
+const FOR_COMPILING =
+  /^(include|lib\/[^/]+\.a|lib(exec)?\/gcc|(bin\/)?[^/]+-conda-linux-gnu[^/]*|etc\/conda\/.*activate-\w+_linux-\w+\.sh)$/;
+const COMPILER = /^(.*::)?(gcc|gxx|gfortran|clang|clangxx|rust)(_impl)?(_linux-\w+)?(?![\w.-])/;
 const FROM_CONDA_FORGE = /^https?:.*\/conda-forge\/[^/]+\/[^/]+$/;
 
 /** A record of conda-meta. */
@@ -20,6 +20,7 @@ export interface CondaPackage {
   readonly name: string;
   readonly version: string;
   readonly url: string;
+  readonly depends?: readonly string[];
   readonly files?: readonly string[] | null;
 }
 
@@ -45,11 +46,20 @@ export const pythonOf = (packages: readonly CondaPackage[]): string | undefined 
 
 const sitePackages = (packages: readonly CondaPackage[]): string => `lib/python${pythonOf(packages)}/site-packages`;
 
-export async function contentsOf(prefix: string, packages: readonly CondaPackage[]): Promise<LayerContent[]> {
+/** R depends on 700 MB of compilers only to install further packages, which tasks cannot do. */
+export function needsCompiler(specs: readonly string[], packages: readonly CondaPackage[]): boolean {
+  const users = packages.filter(({ name }) => name !== "r-base" && !COMPILER.test(name));
+  return [...specs, ...users.flatMap(({ depends = [] }) => depends)].some((spec) => COMPILER.test(spec));
+}
+
+export async function contentsOf(
+  prefix: string,
+  packages: readonly CondaPackage[],
+  canCompile: boolean,
+): Promise<LayerContent[]> {
   const site = sitePackages(packages);
   // micromamba for Windows puts pure-Python packages where a Windows interpreter has them.
   const inImage = (name: string): string => `${PREFIX}/${name.replace(/^lib\/site-packages/i, site)}`.slice(1);
-  const canCompile = packages.some(({ name }) => COMPILER.test(name));
   const found = await entriesBelow(prefix, (name) => UNUSED.test(name) || (!canCompile && FOR_COMPILING.test(name)));
   const entries: LayerEntries = new Map([...found].map(([name, entry]) => [inImage(name), entry]));
   // A process loads a library once, so wheels must get the version that the environment's packages need.

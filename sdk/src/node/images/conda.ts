@@ -9,7 +9,7 @@ import { compileBytecode } from "./bytecode.ts";
 import { emptyImage, withLayers } from "./compose.ts";
 import { localChannelState } from "./conda-channels.ts";
 import { CONDA_FORGE, hostPython, installForImage, PREFIX, TARGETS } from "./conda-install.ts";
-import { contentsOf, distributionsIn, packagesIn, pythonOf, variablesIn } from "./conda-prefix.ts";
+import { contentsOf, distributionsIn, needsCompiler, packagesIn, pythonOf, variablesIn } from "./conda-prefix.ts";
 import type { Environment } from "./environment.ts";
 import { DEFAULT_PATH, type ImagePlatform } from "./image.ts";
 import { cachedLayers } from "./layer-cache.ts";
@@ -57,7 +57,7 @@ export async function condaBase(
     if (version !== "" && satisfies(version, ">=3.8")) {
       await compileBytecode(await hostPython(version, following), join(prefix, "lib"), `${PREFIX}/lib`, following);
     }
-    const contents = await contentsOf(prefix, packages);
+    const contents = await contentsOf(prefix, packages, needsCompiler(specs, packages));
     const facts = {
       version,
       distributions: await distributionsIn(contents, packages),
@@ -72,7 +72,7 @@ export async function condaBase(
     channels: channels.map(withoutSecrets),
     cuda: conda.length > 0 ? cuda : undefined,
     local: await localChannelState([...channels, ...specs], subdir),
-    isComplete: file !== undefined,
+    isFromFile: file !== undefined,
   };
   const { layers, facts } = await cachedLayers({ key, name: "the conda packages", build }, following);
   warn(following, facts.warning);

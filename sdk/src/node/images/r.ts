@@ -20,6 +20,8 @@ import { STARTUP_FOLDER } from "./startup.ts";
 import type { TargetedOptions } from "./target.ts";
 
 const ENVIRONMENT_FILES = ["environment.yml", "environment.yaml"];
+/** Workers accept links in /out only if they lead into /data. */
+const SCRIPT_FOLDER = "/data/.script";
 const PROFILE_PATH = `${STARTUP_FOLDER}/Rprofile`;
 /**
  * Runs before the script, but not in the R processes that it starts. `set.seed` takes only 31 bits, with which two tasks of a large
@@ -35,15 +37,17 @@ const PROFILE = `if (Sys.getenv("CONUN_R_STARTED") == "") local({
   }
   assign(".Random.seed", c(.Random.seed[1], 624L, as.integer(state - (2^31 - 1))), globalenv())
 
+  entries <- function(folders) setdiff(list.files(folders, all.files = TRUE, no.. = TRUE), basename("${SCRIPT_FOLDER}"))
   link <- function(folders, target) {
-    for (name in unique(list.files(folders, all.files = TRUE, no.. = TRUE))) {
+    for (name in entries(folders)) {
       found <- Filter(file.exists, file.path(folders, name))
       place <- file.path(target, name)
       if (sum(dir.exists(found)) > 1 && dir.create(place)) link(found, place) else file.symlink(found[1], place)
     }
   }
-  link(c("/app", if (length(list.files("/data")) <= 4096) "/data"), "/out")
-  if (dir.exists("/data") && !file.exists("/out/data")) file.symlink("/data", "/out/data")
+  count <- length(entries("/data"))
+  link(c("${SCRIPT_FOLDER}", if (count <= 4096) "/data"), "/out")
+  if (count > 0 && !file.exists("/out/data")) file.symlink("/data", "/out/data")
   invisible()
 })
 `;
@@ -75,11 +79,13 @@ export async function buildRImage(path: string, options: TargetedOptions): Promi
   const conda = [...declared.conda, ...unlessListed(declared, "r-base")];
   const image = await buildEnvironmentImage({ ...declared, conda }, options);
 
-  const entries: LayerEntries = new Map([...sources].map(([name, { bytes }]) => [`app/${name}`, { bytes }]));
+  const entries: LayerEntries = new Map(
+    [...sources].map(([name, { bytes }]) => [`${SCRIPT_FOLDER.slice(1)}/${name}`, { bytes }]),
+  );
   entries.set(PROFILE_PATH.slice(1), textEntry(PROFILE));
   return withLayers(image, [await memoryLayer(entries)], {
     Env: [...((await configOf(image.config)).config?.Env ?? []), `R_PROFILE_USER=${PROFILE_PATH}`],
-    Cmd: ["Rscript", `/app/${basename(path)}`],
+    Cmd: ["Rscript", `${SCRIPT_FOLDER}/${basename(path)}`],
   });
 }
 
