@@ -28,10 +28,10 @@ describe("conda environments, R and registries", function () {
     expect(a[1]).not.to.equal(b[1]);
   });
 
-  it("takes an R script's packages from the environment.yml next to it", async () => {
+  it("adds an R script's packages to an environment.yml next to it that has no R", async () => {
     await folderOf("beside", {
-      "a.R": 'cat(Sys.getenv("WORD"), commandArgs(TRUE))',
-      "environment.yml": "dependencies: [r-jsonlite]\nvariables: { WORD: hello }",
+      "a.R": 'library(jsonlite); cat(Sys.getenv("WORD"), commandArgs(TRUE))',
+      "environment.yml": "dependencies: []\nvariables: { WORD: hello }",
     });
     expect((await run(path("beside", "a.R"), "--native", "--arg", "you")).stdout).to.equal("hello you");
   });

@@ -19,6 +19,7 @@ import { readScript } from "./script.ts";
 import { STARTUP_FOLDER } from "./startup.ts";
 import type { TargetedOptions } from "./target.ts";
 
+const R_PACKAGE = /^(.*::)?(r|bioconductor)\b/;
 const ENVIRONMENT_FILES = ["environment.yml", "environment.yaml"];
 /** Workers accept links in /out only if they lead into /data. */
 const SCRIPT_FOLDER = "/data/.script";
@@ -38,16 +39,24 @@ const PROFILE = `if (Sys.getenv("CONUN_R_STARTED") == "") local({
   assign(".Random.seed", c(.Random.seed[1], 624L, as.integer(state - (2^31 - 1))), globalenv())
 
   entries <- function(folders) setdiff(list.files(folders, all.files = TRUE, no.. = TRUE), basename("${SCRIPT_FOLDER}"))
+  merged <- character()
   link <- function(folders, target) {
     for (name in entries(folders)) {
       found <- Filter(file.exists, file.path(folders, name))
       place <- file.path(target, name)
-      if (sum(dir.exists(found)) > 1 && dir.create(place)) link(found, place) else file.symlink(found[1], place)
+      if (sum(dir.exists(found)) > 1 && dir.create(place)) {
+        link(found, place)
+        merged <<- c(merged, place)
+      } else file.symlink(found[1], place)
     }
   }
   count <- length(entries("/data"))
   link(c("${SCRIPT_FOLDER}", if (count <= 4096) "/data"), "/out")
   if (count > 0 && !file.exists("/out/data")) file.symlink("/data", "/out/data")
+  # A folder with nothing but links is no result.
+  reg.finalizer(globalenv(), onexit = TRUE, function(...) for (place in merged) {
+    if (all(nzchar(Sys.readlink(file.path(place, entries(place)))))) unlink(place, recursive = TRUE)
+  })
   invisible()
 })
 `;
@@ -75,8 +84,12 @@ export async function buildRImage(path: string, options: TargetedOptions): Promi
   const names = [...sources.keys()];
   if (names.length > 1) options.onModules?.(names.slice(1));
   if (options.blobKey === undefined) await reviewSources(dirname(path), names, options);
-  const declared = await environmentOf(path, [...sources.values()], options);
-  const conda = [...declared.conda, ...unlessListed(declared, "r-base")];
+  const declared = await environmentOf(path, options);
+  // The file may be meant for the folder's other tools.
+  const used = declared.conda.some((spec) => R_PACKAGE.test(spec))
+    ? []
+    : packagesOf(path, [...sources.values()], options);
+  const conda = [...declared.conda, ...used, ...unlessListed(declared, "r-base")];
   const image = await buildEnvironmentImage({ ...declared, conda }, options);
 
   const entries: LayerEntries = new Map(
@@ -115,26 +128,29 @@ async function sourcesOf(path: string, options: TargetedOptions): Promise<Map<st
   return found;
 }
 
-async function environmentOf(path: string, sources: readonly RNeeds[], options: TargetedOptions): Promise<Environment> {
-  if (typeof options.env === "string") return readEnvironmentFile(options.env, options);
-  const beside = ENVIRONMENT_FILES.map((name) => join(dirname(path), name)).find(existsSync);
-  if (beside !== undefined && options.requirements !== false) {
-    options.onNotice?.(`the packages are those of ${beside}`);
-    return readEnvironmentFile(beside, options);
-  }
+function packagesOf(path: string, sources: readonly RNeeds[], options: TargetedOptions): string[] {
   if (sources.some(({ computesPackage }) => computesPackage)) {
     warn(
       options,
       `${path} computes the names of packages, so tasks may lack them. List them in an environment.yml next to it`,
     );
   }
+  return sources.flatMap(({ packages }) => packages).map((name) => `r-${name.toLowerCase()}`);
+}
+
+async function environmentOf(path: string, options: TargetedOptions): Promise<Environment> {
+  if (typeof options.env === "string") return readEnvironmentFile(options.env, options);
+  const beside = ENVIRONMENT_FILES.map((name) => join(dirname(path), name)).find(existsSync);
+  if (beside !== undefined && options.requirements !== false) {
+    options.onNotice?.(`using the environment ${beside}`);
+    return readEnvironmentFile(beside, options);
+  }
   const failed = {
     message: `micromamba cannot install the packages that ${path} uses from conda-forge.`,
-    hint: "Check the connection and the names. For other channels, such as bioconda for Bioconductor, put an environment.yml next to the script.",
+    hint: "Check the connection and the names. To leave out an optional package, or to use another channel such as bioconda, list the packages in an environment.yml next to the script.",
   };
   return {
     ...(await readEnvironment(undefined, options.target?.cuda)),
-    conda: sources.flatMap(({ packages }) => packages).map((name) => `r-${name.toLowerCase()}`),
     file: { path, channels: [CONDA_FORGE], variables: [], failed },
   };
 }
