@@ -1,0 +1,36 @@
+"""Runs in a task: `run CALL PREFIX SUFFIX` for a `run:` block, and `benchmark FILE REPEATS COMMAND...`."""
+
+import os
+import pickle
+import subprocess
+import sys
+
+
+def run(call: str, prefix: str, suffix: str) -> None:
+    from snakemake.shell import shell
+
+    shell._process_prefix = prefix
+    shell._process_suffix = suffix
+    with open(call, "rb") as file:
+        function, variables, arguments = pickle.load(file)
+    function.__globals__.update(variables)
+    function(**arguments)
+
+
+def benchmark(path: str, repeats: str, *command: str) -> None:
+    from snakemake.benchmark import benchmarked, write_benchmark_records
+
+    records = []
+    for _ in range(int(repeats)):
+        with subprocess.Popen(command) as process, benchmarked(process.pid) as record:
+            code = process.wait()
+        if code != 0:
+            sys.exit(code if code > 0 else 128 - code)
+        records.append(record)
+    write_benchmark_records(records, path, False)
+
+
+if __name__ == "__main__":
+    sys.path.insert(0, os.path.join(os.path.dirname(__file__), "library.zip"))
+    action = run if sys.argv[1] == "run" else benchmark
+    action(*sys.argv[2:])

@@ -1,0 +1,61 @@
+"""Sends a `run:` block together with the Snakefile's values that it uses."""
+
+import io
+import re
+import sys
+from pathlib import Path
+from types import CodeType, FunctionType
+from typing import Any
+
+import cloudpickle
+from snakemake_interface_common.exceptions import WorkflowError
+
+from conun.modules import is_library
+
+
+class Pickler(cloudpickle.Pickler):  # type: ignore[misc]
+    def reducer_override(self, value: Any) -> Any:
+        if isinstance(value, FunctionType | type) and value.__module__ is None:
+            # The Snakefile defines it. It would be sent as a name in `snakemake.workflow`.
+            value.__module__ = "__main__"
+        kind = type(value)
+        if str(kind.__module__).startswith("snakemake."):
+            # A file's name refers to its rule.
+            if isinstance(value, str):
+                return str, (str(value),)
+            if kind.__name__ in ("Workflow", "Rule", "Rules", "CheckpointsProxy"):
+                raise TypeError("`workflow`, `rules` and `checkpoints` exist only on this machine")
+        return super().reducer_override(value)
+
+
+def formatted_names(code: CodeType) -> set[str]:
+    """The global names that only strings may mention, as in `shell("tool {OPTIONS}")`."""
+    names: set[str] = set()
+    for constant in code.co_consts:
+        if isinstance(constant, CodeType):
+            names |= formatted_names(constant)
+        elif isinstance(constant, str):
+            names.update(re.findall(r"\{(\w+)", constant))
+    return names - {*code.co_varnames, *code.co_cellvars}
+
+
+def send_own_modules_by_value(folders: list[Path]) -> None:
+    prefixes = tuple(f"{folder}/" for folder in folders)
+    for name, module in list(sys.modules.items()):
+        file = str(getattr(module, "__dict__", {}).get("__file__"))
+        if file.startswith(prefixes) and module.__name__ == name and not is_library(Path(file).parent):
+            cloudpickle.register_pickle_by_value(module)
+
+
+def pickled_call(rule: Any, arguments: dict[str, Any]) -> bytes:
+    """For `run` in in_task.py."""
+    function = rule.run_func
+    names = sorted(formatted_names(function.__code__) & function.__globals__.keys())
+    send_own_modules_by_value([Path.cwd(), Path(rule.workflow.basedir)])
+    file = io.BytesIO()
+    try:
+        Pickler(file).dump((function, {name: function.__globals__[name] for name in names}, arguments))
+    except Exception as error:
+        advice = "Pass what it needs as `params:`, or add `localrule: True`."
+        raise WorkflowError(f"The `run:` block of rule {rule.name} cannot be sent: {error}. {advice}") from error
+    return file.getvalue()

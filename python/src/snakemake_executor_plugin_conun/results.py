@@ -1,0 +1,76 @@
+"""Moves a task's files into the workflow. The job alone decides where they go, never the worker."""
+
+import os
+import re
+import shutil
+from pathlib import Path
+from typing import Any, NamedTuple
+
+from snakemake.io import is_flagged
+from snakemake_interface_common.exceptions import WorkflowError
+
+from .paths import files_in
+
+
+class Declared(NamedTuple):
+    """A job's files by their names in the result. A folder comes before the files in it."""
+
+    outputs: dict[str, Any]
+    # With benchmarks. Spot checks leave these out, and failed jobs return them too.
+    logs: dict[str, Any]
+
+
+def members_of(job: Any) -> list[Any]:
+    """In an order in which they can run one by one."""
+    return list(job) if job.is_group() else [job]
+
+
+def named(folder: str, paths: list[Any]) -> dict[str, Any]:
+    return {
+        f"{folder}/{number}-{re.sub(r'[^A-Za-z0-9.]', '_', Path(path).name[-100:])}": path
+        for number, path in enumerate(sorted(set(paths), key=os.path.abspath))
+    }
+
+
+def declared_by(job: Any) -> Declared:
+    jobs = members_of(job)
+    consumed = {path for one in jobs for path in one.input}
+    internal = {path for one in jobs for path in one.output if is_flagged(path, "pipe")}
+    if not job.dag.workflow.storage_settings.notemp:
+        internal |= consumed.intersection(job.dag.get_unneeded_temp_files(job))
+    return Declared(
+        named("outputs", [path for one in jobs for path in one.output if path not in internal]),
+        named("logs", [path for one in jobs for path in [*one.log, one.benchmark] if path]),
+    )
+
+
+def move(source: Path, target: Path) -> None:
+    if target.is_dir():
+        raise WorkflowError(f"The folder {target} is in the way of the job's output.")
+    target.parent.mkdir(parents=True, exist_ok=True)
+    shutil.move(source, target)
+
+
+def mark_programs(path: Path) -> None:
+    """Results have no permissions. As in images, ELF files and scripts are executable."""
+    for file in files_in(path):
+        with file.open("rb") as content:
+            if content.read(4).startswith((b"\x7fELF", b"#!/", b"#! /")):
+                file.chmod(file.stat().st_mode | 0o100)
+
+
+def take_outputs(result: Path, declared: Declared) -> None:
+    for name, path in declared.outputs.items():
+        is_folder = is_flagged(path, "directory")
+        if not ((result / name).is_dir() if is_folder else (result / name).is_file()):
+            kind = "a folder" if is_folder else "a file (a folder needs directory())"
+            raise WorkflowError(f"The job did not return {path} as {kind}.")
+    for name, path in declared.outputs.items():
+        mark_programs(result / name)
+        move(result / name, Path(path))
+
+
+def take_logs(result: Path, declared: Declared) -> None:
+    for name, path in declared.logs.items():
+        if (result / name).is_file():
+            move(result / name, Path(path))

@@ -1,0 +1,3 @@
+from snakemake.shell import shell
+
+shell("sort -r {snakemake.input} > {snakemake.output}")
