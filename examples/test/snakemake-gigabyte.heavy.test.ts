@@ -1,0 +1,3 @@
+import { describeExample } from "./lib/snakemake.ts";
+
+describeExample({ megabytes: 1000, samples: 4 });
