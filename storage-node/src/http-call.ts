@@ -1,5 +1,6 @@
 import type { IncomingMessage } from "node:http";
 import { ReadableStream as NodeStream } from "node:stream/web";
+import { noteStreamed } from "@conun/sdk/internal/node";
 import {
   type AssignmentLookup,
   checkJsonSize,
@@ -68,6 +69,7 @@ export function limited(request: IncomingMessage, maxBytes: number): AsyncIterab
     for await (const part of request as AsyncIterable<Buffer>) {
       size += part.length;
       if (size > maxBytes) throw tooLarge(maxBytes);
+      noteStreamed(part.length);
       yield part;
     }
   })();
@@ -106,6 +108,7 @@ export function streamed({ env }: Call, parts: Iterable<Uint8Array> | AsyncItera
   async function* pieces(): AsyncGenerator<Uint8Array> {
     try {
       for await (const part of parts) {
+        noteStreamed(part.length);
         for (let at = 0; at < part.length; at += WRITE_BYTES) yield part.subarray(at, at + WRITE_BYTES);
       }
     } catch (error) {

@@ -1,5 +1,6 @@
 import { Agent, type IncomingMessage, type ServerResponse, request as send } from "node:http";
 import { pipeline, Transform } from "node:stream";
+import { noteStreamed } from "@conun/sdk/internal/node";
 import type { Usage } from "./usage.ts";
 
 /** Connections to the parts of this member. One that rests is closed before geth would close it. */
@@ -11,6 +12,7 @@ type Payer = Pick<Usage, "client" | "transfer">;
 function paced({ transfer }: Payer): Transform {
   return new Transform({
     transform(part: Buffer, _, done) {
+      noteStreamed(part.length);
       const seconds = transfer(part.length);
       if (seconds > 0) setTimeout(done, seconds * 1000, null, part).unref();
       else done(null, part);

@@ -78,7 +78,7 @@ function bodyOf(message: IncomingMessage, failed: (cause: unknown) => unknown): 
       async pull(controller): Promise<void> {
         const { done, value } = await parts.next().catch((error: unknown) => Promise.reject(failed(error)));
         if (done) controller.close();
-        else controller.enqueue(new Uint8Array(value));
+        else controller.enqueue(new Uint8Array(value.buffer, value.byteOffset, value.length));
       },
       cancel: () => void message.destroy(),
     },

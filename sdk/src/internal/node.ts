@@ -15,6 +15,7 @@ export { isTemporary, requirePrivate, temporaryBeside, writeAtomic, writePrivate
 export type { GpuProblem } from "../node/containers/gpu-health.ts";
 export { nvidiaOf } from "../node/containers/nvidia.ts";
 export { firstLine } from "../node/first-line.ts";
+export { collectGarbage, noteStreamed } from "../node/garbage.ts";
 export { loadInvitations, saveInvitation } from "../node/invitations.ts";
 export { readLogin, saveLogin } from "../node/login.ts";
 export { megabytes } from "../node/packages/progress.ts";

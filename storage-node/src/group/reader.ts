@@ -1,3 +1,4 @@
+import { noteStreamed } from "@conun/sdk/internal/node";
 import {
   checkBlock,
   firstOf,
@@ -54,6 +55,7 @@ export class Reader {
       const response = await send({ url }, { path: `v0/group/blocks/${cid}`, signal: limited });
       const bytes = await readBytes(response, MAX_BLOCK_BYTES);
       await checkBlock(cid, bytes);
+      noteStreamed(bytes.length);
       this.#last = url;
       return bytes;
     });

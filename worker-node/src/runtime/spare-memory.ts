@@ -1,5 +1,4 @@
-import { setFlagsFromString } from "node:v8";
-import { runInNewContext } from "node:vm";
+import { collectGarbage } from "@conun/sdk/internal/node";
 
 /** Milliseconds without work after which memory goes back to the system: a process that runs programs, or garbage. */
 export const IDLE_MS = 5_000;
@@ -10,11 +9,7 @@ const GROWTH = 1.06;
 
 /** Collects all garbage and shrinks the heap, as the engine does by itself only when the system has no memory left. */
 function collectAll(): void {
-  setFlagsFromString("--expose-gc");
-  const collect = runInNewContext("gc") as NodeJS.GCFunction;
-  // Compiled code that is kept on disk fits only the flags with which it was made.
-  setFlagsFromString("--no-expose-gc");
-  collect({ type: "major", execution: "sync", flavor: "last-resort" });
+  collectGarbage({ type: "major", execution: "sync", flavor: "last-resort" });
 }
 
 /**

@@ -9,6 +9,7 @@ import { type PutBlock, writeFile } from "../../storage/blocks/write-file.ts";
 import { LEAF_BYTES } from "../../storage/cid.ts";
 import { storageError } from "../../storage/errors.ts";
 import type { AbortOptions } from "../../storage/storage.ts";
+import { noteStreamed } from "../garbage.ts";
 import { readRecord, writeRecord } from "../images/records.ts";
 
 export interface TransferOptions extends AbortOptions {
@@ -49,6 +50,7 @@ export function storedContent(
       left -= part.length;
       if (left < 0) break;
       yield part;
+      noteStreamed(part.length);
       onBytes?.(part.length);
     }
     if (left !== 0) throw changedError(path);

@@ -2,7 +2,8 @@ import { createHash } from "node:crypto";
 import { constants, open, rename, rm } from "node:fs/promises";
 import { basename, dirname, join } from "node:path";
 import { type FileSource, readStoredFile, type StoredFile } from "../../files/stored-file.ts";
-import { StorageError } from "../../storage/errors.ts";
+import { isLost } from "../../files/stored-output.ts";
+import { noteStreamed } from "../garbage.ts";
 import { cutFile, type TransferOptions } from "./describe.ts";
 import { asIncrements } from "./progress.ts";
 
@@ -35,8 +36,7 @@ export async function downloadFile(file: StoredFile, path: string, options: Down
       await complete(file, partial, options, reached);
     }
   } catch (error) {
-    const isHopeless = error instanceof StorageError && /_(NOT_FOUND|CORRUPT|TOO_LARGE|BAD_INPUT)$/.test(error.code);
-    if (isHopeless) await rm(partial, { force: true });
+    if (isLost(error)) await rm(partial, { force: true });
     throw error;
   }
   await rename(partial, path);
@@ -56,6 +56,7 @@ async function complete(
     let synced = { position, done: Promise.resolve() };
     reached(position);
     for await (let part of readStoredFile(file, source, position)) {
+      noteStreamed(part.length);
       // By position, so that two downloads of one file write the same bytes to the same places.
       while (part.length > 0) {
         const { bytesWritten } = await handle.write(part, 0, part.length, position);
