@@ -107,6 +107,16 @@ describe("container jobs in an honest pool", function () {
     const { stdout, stderr } = await conun("job", "get", job.id, "--out", path("large"));
     expect(stdout, stderr).to.match(/checked +passed/);
     expect(content.equals(await readFile(path("large", "0.out")))).to.equal(true);
+
+    const endless = { image: true, command: ["sleep", "9999"], pool: "lab" };
+    const running = await sdk.map(image(), [{ files: { same: path("reads.fq") } }], endless);
+    const free = (id) => conun("job", "storage", id.slice(0, 10), "--free", "--yes");
+    const untilFreed = (id) =>
+      until("the job has settled", async () => /^Freed .*/m.exec((await free(id)).stdout)?.[0]);
+    expect((await free(running.id)).stderr).to.include("A running job needs the files");
+    expect(await untilFreed(job.id), "the other job holds the same content").to.match(/^Freed [\d.]+ k?B/);
+    await conun("job", "cancel", running.id, "--now", "--yes");
+    expect(await untilFreed(running.id)).to.match(/^Freed 11.5\d MB/);
   });
 
   it("follows the log of an endless task, ends it with `job cancel --now`, and refunds the whole budget", async () => {

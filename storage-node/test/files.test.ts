@@ -17,7 +17,7 @@ import { freeMessage, NO_JOB } from "../../sdk/src/files/protocol.ts";
 import { FileService } from "../../sdk/src/files/service.ts";
 import { describeFile, hashFile } from "../../sdk/src/node/files/describe.ts";
 import { downloadFile } from "../../sdk/src/node/files/download.ts";
-import { requireRoom, uploadInputs, uploadOutputs } from "../../sdk/src/node/files/upload.ts";
+import { uploadInputs, uploadOutputs } from "../../sdk/src/node/files/upload.ts";
 import { jobManifest } from "../../sdk/src/storage/codec/manifest.ts";
 import { httpStorage } from "../../sdk/src/storage/http/http-storage.ts";
 import { publishInputs } from "../../sdk/src/storage/publish/inputs.ts";
@@ -116,7 +116,7 @@ describe("files of jobs", () => {
     await site.pass(6);
     expect((await list(site.url, alice)).jobs[0]).to.include({ job: NO_JOB, bytes: 4 * MIB });
     const other = await localFiles(bench.folder(), [8 * MIB]);
-    const refusal = await failsWith("STORAGE_FULL", requireRoom(alice, site.storage, stored(other)));
+    const refusal = await failsWith("STORAGE_FULL", uploadInputs(alice, site.storage, other));
     expect(refusal.message).to.match(/need 8.39 MB more, but .* quota of 12.58 MB has room for 7.759 MB/);
     // As a power cut leaves it.
     truncateSync(blockFiles(site.dataDir)[0]);

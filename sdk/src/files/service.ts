@@ -164,10 +164,10 @@ export class FileService {
  */
 export async function atFileService(
   storage: Storage,
-  options: ServiceOptions,
+  options: Omit<ServiceOptions, "patienceMs">,
   work: (service: FileService, others: readonly FileService[]) => Promise<void>,
 ): Promise<boolean> {
-  const { signal, patienceMs = RESTART_MS } = options;
+  const { signal } = options;
   const find = async () => {
     // A group's client moves on to a service that answers.
     await storage.limits?.({ signal });
@@ -175,11 +175,11 @@ export async function atFileService(
     return endpoint && { endpoint, ...(await new FileService(endpoint, { signal }).status()) };
   };
   for (let attempt = 0; ; attempt++) {
-    const found = await throughOutage(find, signal, patienceMs);
+    const found = await throughOutage(find, signal, RESTART_MS);
     if (!found?.holdsFiles) return false;
     const others = found.others.filter(({ away }) => !away).map(({ url }) => new FileService({ url }, { signal }));
     const isLast = attempt >= others.length;
-    const waiting = { ...options, patienceMs: isLast ? patienceMs : Math.min(patienceMs, FAILOVER_MS) };
+    const waiting = { ...options, patienceMs: isLast ? RESTART_MS : FAILOVER_MS };
     try {
       await work(new FileService(found.endpoint, waiting), others);
       return true;

@@ -29,6 +29,9 @@ const BLOCKS_AT_ONCE = 4;
 /** How long a hold fetches from the group before it answers. */
 const STEP_MS = 30_000;
 
+const freedError = ({ job }: FileOwner): Error =>
+  storageError("STORAGE_NOT_FOUND", `The files of job ${job} were freed.`);
+
 /** The input and output files of container tasks: docs/reference/storage.md, "Files of jobs". */
 export class JobFiles {
   readonly #parts: Parts;
@@ -94,6 +97,7 @@ export class JobFiles {
     const get = this.#parts.fetcher([from], signal);
     const owner = root.code === DAG_PB ? await ownerOfHold(root, await get(root, signal)) : undefined;
     if (owner === undefined) return false;
+    if (this.#parts.ledger.holds.isFreed(owner)) throw freedError(owner);
     while (!(await this.#step({ root, owner, until }, get, signal)));
     return true;
   }
@@ -133,7 +137,7 @@ export class JobFiles {
     const { size, hashes, missing } = await this.#survey(root, get, signal);
     if (ledger.holds.isFreed(owner)) {
       await files.removeFiles(ledger.dropLoose(hashes));
-      throw storageError("STORAGE_NOT_FOUND", `The files of job ${owner.job} were freed.`);
+      throw freedError(owner);
     }
     const [first, ...others] = missing.keys();
     if (first !== undefined) {

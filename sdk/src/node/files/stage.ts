@@ -25,7 +25,7 @@ import {
 import { type Following, megabytes } from "../packages/progress.ts";
 import { describeFile } from "./describe.ts";
 import { TaskFiles } from "./task-files.ts";
-import { requireRoom, uploadInputs } from "./upload.ts";
+import { uploadInputs } from "./upload.ts";
 
 /** The default disk has room for this multiple of a task's inputs, which are often compressed. */
 const DISK_PER_INPUT = 4;
@@ -92,7 +92,6 @@ export async function stageFiles(
   };
   const uploadFiles: LoadedProgram["uploadFiles"] = async (storage, wanted, signal) => {
     const files = wanted.filter(({ cid }) => paths.has(cid));
-    await requireRoom(client, storage, files, signal);
     const sources = files.map((file) => ({ path: paths.get(file.cid) as string, file }));
     await uploadInputs(client, storage, sources, { signal, onProgress: progressOf("uploading", options) });
   };

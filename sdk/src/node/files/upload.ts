@@ -56,37 +56,29 @@ const BLOCK_OVERHEAD_BYTES = 100;
 const FILES_AT_ONCE = 4;
 
 /**
- * Refuses files of which storage lacks more than fits.
+ * Stores the input files of a job that is about to be posted. It sends nothing unless all that storage lacks fits.
  *
- * @throws StorageError `STORAGE_FULL` for the service's space, `STORAGE_DENIED` for the user's quota.
+ * @throws StorageError `STORAGE_FULL` for the service's space, `STORAGE_DENIED` for the user's quota, `STORAGE_BAD_INPUT` if a
+ *   file has changed.
  */
-export async function requireRoom(
-  _client: Client,
-  storage: Storage,
-  files: readonly StoredFile[],
-  signal?: AbortSignal,
-): Promise<void> {
-  const check = async (service: FileService, others: readonly FileService[]): Promise<void> =>
-    void (await planUpload(service, others, files));
-  if (await atFileService(storage, { signal, patienceMs: 0 }, check)) return;
-  const bytes = totalSize(objectsOf(files));
-  const quota = (await storage.limits?.({ signal }))?.quotaBytes ?? bytes;
-  if (bytes <= quota) return;
-  const message = `The files have ${sizeText(bytes)}, more than the storage service's whole quota of ${sizeText(quota)}.`;
-  throw storageError("STORAGE_FULL", message);
-}
-
-/** Stores the input files of a job that is about to be posted. Throws as {@link requireRoom}, and if a file has changed. */
 export async function uploadInputs(
   client: Client,
   storage: Storage,
   files: readonly LocalFile[],
   options: UploadOptions = {},
 ): Promise<void> {
+  // Before anything has begun, a service that is down is reported at once.
+  const quota = (await storage.limits?.(options))?.quotaBytes;
   const writer = { owner: signing(client).address.toLowerCase(), job: NO_JOB };
   const send = (service: FileService, others: readonly FileService[]): Promise<void> =>
     sendMissing(service, others, writer, files, options);
-  if (!(await atFileService(storage, options, send))) await putEach(storage, files, undefined, options);
+  if (await atFileService(storage, options, send)) return;
+  const bytes = totalSize(objectsOf(files.map(({ file }) => file)));
+  if (quota !== undefined && bytes > quota) {
+    const message = `The files have ${sizeText(bytes)}, more than the storage service's whole quota of ${sizeText(quota)}.`;
+    throw storageError("STORAGE_FULL", message);
+  }
+  await putEach(storage, files, undefined, options);
 }
 
 /** Stores a task's output files, and holds them for its job. Throws as {@link uploadInputs}. */

@@ -5,6 +5,7 @@ import { ROUNDS } from "../../dispute/game/rounds.ts";
 import { lastStored } from "../../dispute/source.ts";
 import { failure } from "../../errors/failure.ts";
 import { holdFiles } from "../../files/holds.ts";
+import { isLost } from "../../files/stored-output.ts";
 import type { JobReader, PrivatePosting, ProgramCode } from "../../private/posting.ts";
 import { min } from "../../protocol/amounts.ts";
 import type { JobSpec } from "../../protocol/market.ts";
@@ -212,7 +213,10 @@ async function storeAndPlan(
     const playing = await gameSeconds(client, spec, signal);
     await storage.expectOutputs(expectedOf(client, spec, manifest.cid, playing), { signal });
   }
-  if (files().length > 0) await holdFiles(client, storage, expectedOf(client, spec, manifest.cid, 0), files(), signal);
+  const hold = (): Promise<void> =>
+    holdFiles(client, storage, expectedOf(client, spec, manifest.cid, 0), files(), signal);
+  // Files that were in storage for another job may have been freed meanwhile.
+  await hold().catch((error: unknown) => (isLost(error) ? upload(storage, signal).then(hold) : Promise.reject(error)));
   const tried = (measured ?? options.measured)?.results?.filter(({ steps }) => steps <= spec.limits.steps) ?? [];
   const costOf = (ended: Measurement): bigint => estimateCost(spec, ended, chain.terms).expected;
   const trial = measured?.trial && prepareTrial(measured.trial, isLong ? 0n : rest, costOf, options);

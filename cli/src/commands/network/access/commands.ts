@@ -89,7 +89,7 @@ export function addAccessCommands(group: Command, act: Actions<Context>): void {
   withTerms(memberCommand(group, "invite"), {
     compute: `${DEFAULT_TERMS.computeCon}, or ${POOL_TERMS.computeCon} on a network with its own pool`,
     storage: `${DEFAULT_TERMS.storageGb}GB, or ${POOL_TERMS.storageGb}GB on a network with its own pool`,
-    outputs: `${DEFAULT_TERMS.outputsGb}GB, or none with --machines`,
+    outputs: `${DEFAULT_TERMS.outputsGb}GB, ${POOL_TERMS.outputsGb}GB on a network with its own pool, or none with --machines`,
     per: DEFAULT_TERMS.per,
     expires: DEFAULT_TERMS.expires ?? "none",
   })

@@ -9,4 +9,4 @@ export const DEFAULT_TERMS = {
 } as const;
 
 /** In their place on a network with its own pool, whose jobs have images and several threads. */
-export const POOL_TERMS = { computeCon: 10_000, storageGb: 100 } as const;
+export const POOL_TERMS = { computeCon: 10_000, storageGb: 100, outputsGb: 1000 } as const;

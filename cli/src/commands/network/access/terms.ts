@@ -30,11 +30,11 @@ export function usualTerms({
   hasPool: boolean;
   isForMachines?: boolean;
 }): Omit<Terms, "hash"> {
-  const { computeCon, storageGb } = hasPool ? POOL_TERMS : DEFAULT_TERMS;
+  const { computeCon, storageGb, outputsGb } = hasPool ? POOL_TERMS : DEFAULT_TERMS;
   return {
     compute: isForMachines ? "0" : String(con(computeCon)),
     storage: storageGb * 1e9,
-    outputs: isForMachines ? null : DEFAULT_TERMS.outputsGb * 1e9,
+    outputs: isForMachines ? null : outputsGb * 1e9,
     per: DEFAULT_TERMS.per,
     expires: DEFAULT_TERMS.expires,
     stake: null,
