@@ -1,5 +1,6 @@
 // Large files, reruns and images: `pnpm bench data [PART...]`.
 import { memoryRows } from "./data/memory.ts";
+import { packageRows } from "./data/packages.ts";
 import { rerunRows } from "./data/rerun.ts";
 import { spreadRows } from "./data/spread.ts";
 import { transferRows } from "./data/transfer.ts";
@@ -9,6 +10,7 @@ import type { Bench } from "./lib/report.ts";
 const PARTS = {
   transfer: transferRows,
   memory: memoryRows,
+  packages: packageRows,
   spread: spreadRows,
   rerun: rerunRows,
 };

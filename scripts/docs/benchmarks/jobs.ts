@@ -128,6 +128,7 @@ export const JOBS: Benchmarks = {
     about: [
       "The transfer is one task on a closed network with one validator and one worker, timed from the start of `conun job map` to its end. Its data does not compress. The copy makes the same four hops over TLS with `curl` and nginx, runs the same command, and runs `sha256sum` before each upload and after each download, one step at a time.",
       "Memory is the largest growth of any process of the requester, the validator or the worker, compared with a job of one byte. One job reads the large file and another writes it.",
+      "The image has conda-forge's PyTorch for CPUs, and timm and transformers from PyPI. The added package is `tabulate`, and the upload is the size of the image's objects that the image without it lacks.",
       "The eight workers have a lab's default options, and see a job with a new image of eight layers at the same moment. Everything that the validator sends until all have loaded the image is counted.",
     ].join(" "),
     labels: {
