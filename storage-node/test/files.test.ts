@@ -238,7 +238,7 @@ describe("files of jobs", () => {
   });
 
   it("are copied in a group, are not sent to it twice, and do not return once they are freed", async () => {
-    const group = new TestGroup({ quotaBytes: 3 * MIB });
+    const group = new TestGroup({ quotaBytes: 3 * MIB, group: { compareSeconds: 0.5 } });
     try {
       const [first, second] = await group.add(2);
       const files = await localFiles(bench.folder(), [2 * MIB]);
