@@ -20,6 +20,16 @@ function paced({ transfer }: Payer): Transform {
   });
 }
 
+/** Pipes what arrives in one turn of the event loop together. Otherwise each TLS record would cost a system call. */
+function gathered(from: IncomingMessage, to: Transform): Transform {
+  from.on("data", () => {
+    if (to.writableCorked > 0) return;
+    to.cork();
+    setImmediate(() => to.uncork());
+  });
+  return from.pipe(to);
+}
+
 /** Streams a backend's response to the client, no faster than the client reads it. */
 export function passOn(answer: IncomingMessage, response: ServerResponse, payer: Payer): void {
   const { "keep-alive": _, ...headers } = answer.headers;
@@ -45,7 +55,7 @@ export function forward(
   const onward = send(to, { method: request.method, headers, agent }, (answer) => passOn(answer, response, payer));
   onward.on("error", () => (response.headersSent ? response.destroy() : response.writeHead(503).end()));
   response.once("close", () => response.writableFinished || onward.destroy());
-  if (body === undefined) request.pipe(paced(payer)).pipe(onward);
+  if (body === undefined) gathered(request, paced(payer)).pipe(onward);
   else onward.end(body);
 }
 
