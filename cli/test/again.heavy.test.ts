@@ -1,4 +1,4 @@
-import { cp, readdir, readFile, writeFile } from "node:fs/promises";
+import { cp, readdir, readFile, rm, writeFile } from "node:fs/promises";
 import { exitCode } from "@conun/sdk";
 import { expect } from "chai";
 import { args, picky } from "../../test/lib/programs.ts";
@@ -61,6 +61,8 @@ describe("work that is run again", function () {
     } finally {
       await earlier.stop();
     }
+    // As a release leaves it. With a record, a file that no command wrote counts as the user's.
+    await rm(path("anew", ".conun-results"), { recursive: true });
     await writeFile(path("anew", "0.out"), "1");
     const { code, stderr } = await command(...map);
     expect(code, stderr).to.equal(exitCode.ok);
