@@ -15,6 +15,16 @@ describe("results of Python tasks in a pool", function () {
 
   it("reads local files", () => tests("network_pool_files.py"));
 
+  it("runs a function in a conda environment", async () => {
+    const { stdout } = await python(
+      "-c",
+      `import conun, os, pathlib
+pathlib.Path("e.yml").write_text("dependencies: [python>=3.9]\\nvariables: {WORD: hello}")
+print(*conun.map(os.getenv, ["WORD"], pool="lab", native=True, env="e.yml"))`,
+    );
+    expect(stdout).to.equal("hello\n");
+  });
+
   it("accepts fitted models that differ by rounding, and no others", async () => {
     async function fitted(noise: string) {
       const folder = await mkdtemp(join(tmpdir(), "conun-models-"));
