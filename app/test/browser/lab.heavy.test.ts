@@ -121,7 +121,7 @@ describeWithEngines("the web app of a lab", () => {
     const dialog = page.getByRole("dialog");
     for (const text of ["<u>a.fq (4 byte", "<u>a.bam 11 MB", "run: conun job get 0x", "succeeded"])
       await dialog.getByText(text).waitFor();
-    expect(await dialog.innerText()).not.to.match(/stopped|conun\/files|Download/);
+    expect(await dialog.textContent()).not.to.match(/stopped|conun\/files|Download/);
     expect(largest).to.be.within(1, 100_000);
     await page.keyboard.press("Escape");
     await page.getByRole("link", { name: "Status" }).click();
