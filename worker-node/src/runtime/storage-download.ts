@@ -12,6 +12,7 @@ import {
   send,
   within,
 } from "@conun/sdk/storage/parts";
+import PQueue from "p-queue";
 import { steadyNow } from "../steady-time.ts";
 import { PeerPace } from "./storage-pace.ts";
 import { peerUrl, type Scope } from "./storage-peers.ts";
@@ -22,6 +23,8 @@ import { fetchWithKey } from "./storage-tls.ts";
 const TIMEOUT_MS = { announce: 15_000, reach: 3_000, block: 30_000 } as const;
 /** On a congested network, a peer has this multiple of the announcement's time to begin its answer. */
 const REACH_FACTOR = 4;
+/** Of all layers together. With more, blocks on a slow link take so long that good peers time out. */
+const BLOCKS_AT_ONCE = 4;
 /** Peers that are tried for one block. */
 const PEERS_TRIED = 2;
 
@@ -41,6 +44,7 @@ export class Download {
   readonly #signal: AbortSignal;
   readonly #peers = new PeerPace();
   readonly #trackers = new PeerPace();
+  readonly #queue = new PQueue({ concurrency: BLOCKS_AT_ONCE });
   #turn: number;
 
   constructor(mirrors: readonly string[], swarm: Swarm | undefined, book: ProviderBook, signal: AbortSignal) {
@@ -52,7 +56,11 @@ export class Download {
   }
 
   /** @param file The CID of the layer that contains the block. */
-  async block(cid: string, file?: string): Promise<Uint8Array> {
+  block(cid: string, file?: string): Promise<Uint8Array> {
+    return this.#queue.add(() => this.#fetch(cid, file));
+  }
+
+  async #fetch(cid: string, file: string | undefined): Promise<Uint8Array> {
     const named = (await this.announce(cid, file)).filter(({ name }) => !this.#book.isBad(name));
     for (const peer of this.#peers.choose(named, steadyNow()).slice(0, PEERS_TRIED)) {
       const block = await this.#ask(peer, cid);
