@@ -358,7 +358,9 @@ const addFollowing = (command: Command): Command => addCompareOptions(addWaiting
 function hintingAtArg(error: string, write: (text: string) => void): void {
   const [, option] = /unknown option '(.*)'/.exec(error) ?? [];
   write(
-    option ? `${error}To pass it to the program, write --arg=${option}, and another --arg for its value.\n` : error,
+    option
+      ? `${error}To pass it to the program, write --arg=${option}, and another --arg for its value.\nWith --env or --image, put -- before the command.\n`
+      : error,
   );
 }
 

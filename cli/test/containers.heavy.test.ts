@@ -85,7 +85,7 @@ describe("container jobs in an honest pool", function () {
       conun("job", "map", path("samples", "table.csv"), ...options, ...more, "--", "sh", "-c", script);
     const { code, stderr } = await map("--out", path("cells"));
     expect(code, stderr).to.equal(0);
-    expect(stderr).to.match(/2 input files to send, 1 MiB: .*one.fq, .*two words.fq/);
+    expect(stderr).to.match(/2 input files, 4 \w+, sent unless already stored: .*one.fq, .*two words.fq/);
     expect(await read("cells", "0.out")).to.equal("a; b /in/one.fq\n1\n");
     expect(await read("cells", "1.out")).to.equal("$HOME /in/two words.fq\n2\n");
     expect((await map("--mount", "genomes")).stderr).to.include("2 workers have no mount genomes");

@@ -47,7 +47,7 @@ export const sdkErrors = {
     ],
     POOL_UNFIT: [
       "No worker of the pool can run the job, so nothing was paid.",
-      "Lower the job's threads, memory or GPUs, add members, or have an owner turn containers on. `conun pool list` shows the pools.",
+      "Ask for less, add members, or have an owner turn containers on. `conun status` and `conun pool show` list what the workers offer, such as memory and mounts.",
     ],
     TRIAL_FAILED: [
       "All tasks of a container job's trial failed, so the job was not posted. Only the trial was paid.",

@@ -2,13 +2,14 @@
 import { createHash } from "node:crypto";
 import type { LoadedProgram, TaskInputs } from "@conun/sdk";
 import { stageFiles } from "@conun/sdk/internal/node";
+import { sizeText } from "@conun/sdk/internal/pools";
 import { inBytes } from "@conun/sdk/internal/request";
 import type { Conun } from "@conun/sdk/node";
 import { decodeContainerProgram, encodeContainerProgram, withResources } from "@conun/sdk/runtimes";
 import { ChunkPlan } from "@conun/sdk/storage";
 import { cliError } from "../../../errors.ts";
 import type { Context } from "../../../globals.ts";
-import { count, mibText } from "../../../output/output.ts";
+import { count } from "../../../output/output.ts";
 import { pathText } from "../../../output/words.ts";
 import { following } from "../../program/following.ts";
 import { type CommandOptions, mountsIn, PARTIAL_COMMAND, wordsIn } from "../placeholders/command.ts";
@@ -57,7 +58,9 @@ export async function stageInputs(
     // A folder of inputs was searched when it was opened.
     const warnings = inputs.origin.kind === "files" ? [] : await namedFileWarnings(paths, inputs.origin.folder, signal);
     const bytes = sizes.values().reduce((sum, size) => sum + size);
-    note(`${count(sizes.size, "input file")} to send, ${mibText(bytes)}: ${listed(paths.map(pathText))}`);
+    note(
+      `${count(sizes.size, "input file")}, ${sizeText(bytes)}, sent unless already stored: ${listed(paths.map(pathText))}`,
+    );
     warnings.forEach(note);
   }
   return { program, inputs: await withTasks(inputs, read, loaded.name) };

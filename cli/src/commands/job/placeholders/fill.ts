@@ -115,7 +115,9 @@ function templateOf(inputs: Inputs, options: FillOptions): readonly Word[] | und
     note(`warning: ${excerpt(text)} is passed unchanged: only a table has columns, and {} is this task's input`);
   }
   if (command.length > 0 && words[0]?.some(isPlaceholder))
-    throw cliError("USAGE", "A placeholder cannot name the command.", { hint: "Put the program before it." });
+    throw cliError("USAGE", "A placeholder cannot name the command.", {
+      hint: "Put the program before it. For a pipe, write: -- sh -c 'cat {} | sort'",
+    });
   return used.length > 0 || words.some((word, at) => textOf(word) !== given[at]) ? words : undefined;
 }
 

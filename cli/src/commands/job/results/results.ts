@@ -46,7 +46,7 @@ const OUT_OF_STEPS =
   "It needs more steps than the job allows: `conun job retry JOB --failed` measures it locally and reposts it with a higher limit.";
 
 const CONTAINER_FAILED =
-  "`conun job logs JOB TASK` shows a task's log. `conun job retry JOB --failed` reposts the failed tasks, with other limits if you give some, or with a fixed script and --native.";
+  "`conun job logs JOB TASK` shows a task's log. `conun job retry JOB --failed` reposts the failed tasks, with other limits if you give some. If you fix the script, command or environment, repeat `job map` with the same --out.";
 
 /** Folder with the standard error of failed container tasks. It is hidden, so that it never becomes an input. */
 const LOGS = ".stderr";
