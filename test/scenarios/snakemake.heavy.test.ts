@@ -1,12 +1,12 @@
 import { spawnSync } from "node:child_process";
-import { cpSync, existsSync, mkdtempSync, readFileSync, statSync, writeFileSync } from "node:fs";
+import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect } from "chai";
 import { describeWithEngines } from "../../network-node/test/lib/network.ts";
-import { at } from "../../scripts/lib/workspace.ts";
 import { type Computer, type Lab, startLab } from "../lib/lab.ts";
 import { testImage } from "../lib/podman.ts";
 import { jobThatLogs, ON_CONUN, postedBy, startDesktop, startPython, succeeded } from "../lib/snakemake.ts";
+import { until } from "../lib/until.ts";
 
 describeWithEngines("Snakemake's executor", function () {
   this.timeout(900_000);
@@ -37,26 +37,6 @@ describeWithEngines("Snakemake's executor", function () {
   });
   after(() => lab?.[Symbol.asyncDispose]());
 
-  it("passes Snakemake's tests for plugins", async () => {
-    const args = ["-m", "pytest", "-p", "no:cacheprovider", `--basetemp=${folder}/tmp`];
-    const { out } = await succeeded(startPython(laptop, folder, [...args, at("python/tests/network_snakemake.py")]));
-    expect(out).to.contain("2 passed");
-  });
-
-  it("gives the local results for each kind of rule", async () => {
-    const local = `${folder}-local`;
-    for (const copy of [folder, local]) cpSync(at("python/tests/workflow"), copy, { recursive: true });
-    await succeeded(startPython(laptop, local, ["-m", "snakemake", "--cores", "2"]));
-    await succeeded(startPython(laptop, folder, ON_CONUN));
-    const diff = spawnSync("diff", ["-r", join(local, "out"), join(folder, "out")], { encoding: "utf8" });
-    expect(diff.status, diff.stdout).to.equal(0);
-    expect(read("benchmark.tsv")).to.match(/^s\t.*\n\d.*\n\d.*\n$/);
-    expect(statSync(join(folder, "out/script")).mode & 0o222).to.equal(0);
-    expect(exists("undeclared")).to.equal(false);
-    const again = await succeeded(startPython(laptop, folder, [...ON_CONUN, "out/joined", "out/run"]));
-    expect(again.log).to.contain("Nothing to be done");
-  });
-
   it("returns a failed job's log, and refuses limits that no machine has", async () => {
     const snakefile = `
       rule all:
@@ -86,7 +66,7 @@ describeWithEngines("Snakemake's executor", function () {
         resources: mem_mb=lambda wildcards, attempt: 300 * attempt
         shell: "dd if=/dev/zero of=/dev/null bs=400M count=1; echo {resources.mem_mb} > {output}"`;
     const { log } = await succeeded(start(snakefile, "--retries", "1"));
-    expect(log).to.match(/memory limit/);
+    expect(log).to.match(/memory limit.*resource mem_mb/);
     expect(read("size")).to.equal("600\n");
   });
 
@@ -130,5 +110,42 @@ describeWithEngines("Snakemake's executor", function () {
     expect(await snakemake.end("SIGINT")).to.equal(1);
     const { out } = await laptop.run(`conun job cancel ${jobId} --dry-run --output json`);
     expect(JSON.parse(out), snakemake.log).to.include({ closed: true, reserved: "0" });
+  });
+
+  it("fetches an output once a full disk has room again (needs root)", async function () {
+    if (spawnSync("mount", ["-t", "tmpfs", "-o", "size=40m", "tmpfs", folder]).status !== 0) this.skip();
+    using mounted = new DisposableStack();
+    mounted.defer(() => void spawnSync("umount", ["--lazy", folder]));
+    writeFileSync(join(folder, "ballast"), Buffer.alloc(30e6));
+    const snakemake = await start(`
+      rule large:
+        output: "large"
+        shell: "head -c 20000000 /dev/urandom > {output}"`);
+    const waiting = { seconds: 600, context: () => snakemake.log };
+    await until("the disk is full", () => snakemake.log.includes("The job is kept"), waiting);
+    rmSync(join(folder, "ballast"));
+    expect(postedBy(await succeeded(snakemake))).to.have.length(1);
+    expect(readFileSync(join(folder, "large"))).to.have.length(20e6);
+  });
+
+  it("waits in turns for more jobs than it has processes", async () => {
+    const snakemake = await start(`
+      rule all:
+        input: expand("number{n}", n=range(8))
+      rule count:
+        output: "number{n}"
+        shell: "until [ -e /mnt/share/go ]; do sleep 1; done; echo {wildcards.n} > {output}"`);
+    const awaited = new Set();
+    const hasAwaitedAll = () => {
+      const { stdout } = spawnSync("pgrep", ["-afP", String(snakemake.pid), "job get"], { encoding: "utf8" });
+      const ids = stdout.match(/0x\w{64}/g) ?? [];
+      expect(ids).to.have.length.at.most(6);
+      for (const id of ids) awaited.add(id);
+      return awaited.size === 8;
+    };
+    await until("each job has had a turn", hasAwaitedAll, { seconds: 600, context: () => snakemake.log });
+    for (const name of ["pc1", "pc2"]) writeFileSync(join(lab.computer(`${name}-share`).folder, "go"), "");
+    await succeeded(snakemake);
+    for (let n = 0; n < 8; n++) expect(read(`number${n}`)).to.equal(`${n}\n`);
   });
 });

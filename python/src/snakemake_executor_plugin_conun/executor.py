@@ -18,6 +18,7 @@ from conun.errors import ConunError
 from .commands import RESULT, Commands
 from .pickling import pickled_call
 from .refusals import require_runnable, require_usable_settings
+from .resources import with_resource_names
 from .results import Declared, declared_by, members_of, take_logs, take_outputs
 from .settings import ExecutorSettings
 from .task import write_task
@@ -80,7 +81,7 @@ class Executor(RemoteExecutor):  # type: ignore[misc]
                 await self._finish(info.job, info.aux["declared"])
             except Exception as error:
                 # Snakemake drops the message of a group's error.
-                self.logger.error(f"Job {info.job.jobid} ({info.job.name}) failed: {error}")
+                self.logger.error(f"Job {info.job.jobid} ({info.job.name}) failed: {with_resource_names(str(error))}")
                 self.report_job_error(info)
             else:
                 self.report_job_success(info)

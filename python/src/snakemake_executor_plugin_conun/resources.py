@@ -11,6 +11,14 @@ DEFAULT_MIB = 2048
 DISK_PER_INPUT = 4
 # What `--default-resources` assumes for a job without inputs. It is more than many workers allow.
 SNAKEMAKE_DISK_MB = 50_000
+RESOURCES = {"--memory": "mem_mb", "--disk": "disk_mb", "--seconds": "runtime"}
+
+
+def with_resource_names(message: str) -> str:
+    """The command's advice names its own flags."""
+    for flag, name in RESOURCES.items():
+        message = message.replace(f"Raise it with {flag}", f"Raise the rule's resource {name}")
+    return message
 
 
 def amount(job: Any, name: str, default: int = 0) -> int:
