@@ -16,7 +16,7 @@ const reading = (bytes: number): Case => ({ inputBytes: bytes, script: "cksum", 
 const writing = (bytes: number): Case => ({
   inputBytes: 1,
   script: `seq ${bytes} | head -c ${bytes}`,
-  options: ["--disk", "6GiB"],
+  options: ["--disk", "6144"],
 });
 
 /** The peak of each process during a job, in bytes, by its role and its place below that role's command. */

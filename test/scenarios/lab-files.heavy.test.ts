@@ -116,4 +116,22 @@ describeWithEngines("large files in a lab", () => {
     expect(blocks.length).to.be.above(48);
     expect(blocks.filter((path) => readFileSync(path).includes(content.subarray(0, 32)))).to.eql([]);
   });
+
+  it("computes again what was freed before it was checked and downloaded", async () => {
+    const { content, line, result } = jobOf("freed", "cat /in/data | cat");
+    disks.results.leave(12);
+    expect(await laptop.refused(line))
+      .to.contain("DISK_FULL")
+      .and.contain("bash -o pipefail");
+    disks.results.leave(ROOMY_MIB);
+    await until(
+      "all jobs have ended",
+      async () => !/These stay/.test((await laptop.run("conun job storage --free --yes")).out),
+    );
+    expect(await laptop.refused(line))
+      .to.contain("trap: undelivered")
+      .and.contain("original command again");
+    await laptop.run(line);
+    expect(result().equals(content)).to.equal(true);
+  });
 });

@@ -12,6 +12,9 @@ export const OPEN_OUTPUT_LIMIT: number = 10 * 2 ** 20 + 1519;
 /** The trap number of a success whose output is a list of files. Readers that do not know it see a failure, not wrong data. */
 export const STORED_OUTPUT_CODE = 253;
 
+/** The name of that trap if the files cannot be had. */
+export const UNDELIVERED = "undelivered";
+
 /** The largest stored output that is read into memory. */
 export const MAX_LOADED_BYTES: number = 256 * 2 ** 20;
 
@@ -41,7 +44,7 @@ export function undelivered<Result extends { readonly stored?: StoredOutput }>(
   { stored: _, ...result }: Result,
   reason = "Its output files are not in storage: they have expired or were freed, or its worker never stored them.",
 ): Omit<Result, "stored"> {
-  return { ...result, kind: "trapped", code: STORED_OUTPUT_CODE, trap: "undelivered", reason };
+  return { ...result, kind: "trapped", code: STORED_OUTPUT_CODE, trap: UNDELIVERED, reason };
 }
 
 /** The comparison functions that read `stored` themselves. */

@@ -10,7 +10,14 @@ import type { readRecord } from "../requester/segments/record.ts";
 export { pinOfKey } from "../access/pinned-agent.ts";
 export { mapAtOnce } from "../concurrent.ts";
 export type { StoredFile } from "../files/stored-file.ts";
-export { isLost, OPEN_OUTPUT_LIMIT, type StoredOutput, streamingComparers } from "../files/stored-output.ts";
+export {
+  hasStoredOutput,
+  isLost,
+  OPEN_OUTPUT_LIMIT,
+  type StoredOutput,
+  streamingComparers,
+  UNDELIVERED,
+} from "../files/stored-output.ts";
 export { isTemporary, requirePrivate, temporaryBeside, writeAtomic, writePrivate } from "../node/atomic.ts";
 export type { GpuProblem } from "../node/containers/gpu-health.ts";
 export { nvidiaOf } from "../node/containers/nvidia.ts";

@@ -6,6 +6,7 @@ import { isPrivate, UNDECRYPTABLE } from "../../private/spec.ts";
 import { type Address, type ResultRoot, ZERO_HASH } from "../../protocol/primitives.ts";
 import { batchOf } from "../../protocol/spec.ts";
 import type { Executable } from "../../runtimes/runtime.ts";
+import { StorageError } from "../../storage/errors.ts";
 import { sameTasks } from "../children/same.ts";
 import { wasStopped } from "../children/stop.ts";
 import { runTask, runtimeOf } from "../local/runtime.ts";
@@ -54,6 +55,11 @@ const MESSAGES: Readonly<Record<PostedCheck["purpose"], (tasks: string) => strin
   redo: (tasks) => `Other members redo ${tasks} of a member whose results were discarded.`,
 };
 
+function asFreed(error: unknown): "freed" {
+  if (error instanceof StorageError && error.code === "STORAGE_NOT_FOUND") return "freed";
+  throw error;
+}
+
 export class Opinions {
   /** Why the last question to the members went unanswered. */
   obstacle: Obstacle | undefined;
@@ -100,7 +106,11 @@ export class Opinions {
     const parts = await Promise.all(inParts(question.tasks).map((tasks) => this.#askMembers({ ...question, tasks })));
     const open = parts.flat();
     const ranHere =
-      open.length > 0 && question.mayAnswer(HERE) && !(await this.#isStopped()) && (await this.#runHere(open));
+      open.length > 0 &&
+      this.obstacle !== "freed" &&
+      question.mayAnswer(HERE) &&
+      !(await this.#isStopped()) &&
+      (await this.#runHere(open));
     return ranHere || open.length < question.tasks.length || violations.size > known;
   }
 
@@ -131,10 +141,16 @@ export class Opinions {
         break;
       }
       const findings = purpose === "redo" && { liars: [...runs.ignored] as Address[], vouched: [...runs.vouched] };
-      const check = await jobs.post(
-        { purpose, tasks: open, tolerance, compareIgnore, ...findings },
-        members.filter((owner) => !isAllowed(owner)),
-      );
+      const check = await jobs
+        .post(
+          { purpose, tasks: open, tolerance, compareIgnore, ...findings },
+          members.filter((owner) => !isAllowed(owner)),
+        )
+        .catch(asFreed);
+      if (check === "freed") {
+        this.obstacle = check;
+        break;
+      }
       this.obstacle = check === undefined ? "budget" : "unanswered";
       if (check === undefined) break;
       const message = MESSAGES[purpose](`${open.length} task${open.length === 1 ? "" : "s"}`);

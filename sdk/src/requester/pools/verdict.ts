@@ -15,6 +15,7 @@ export type Obstacle =
   | "alone"
   | "reader"
   | "budget"
+  | "freed"
   | "unanswered"
   | "offline"
   | "comparison"
@@ -52,6 +53,7 @@ const OBSTACLES: Readonly<Record<Obstacle, string>> = {
   alone: "no other member of the pool can run the job",
   reader: "only the job's requester can pay for that",
   budget: "too little is left of the budget",
+  freed: "the job's inputs are no longer in storage",
   unanswered: "no other member answered. `conun job get` tries again",
   offline: "the other members are offline. `conun job get` tries again",
   comparison: "the job was checked with a `compare` function, which was not given now",

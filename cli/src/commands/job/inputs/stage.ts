@@ -14,6 +14,7 @@ import { pathText } from "../../../output/words.ts";
 import { following } from "../../program/following.ts";
 import { type CommandOptions, mountsIn, PARTIAL_COMMAND, wordsIn } from "../placeholders/command.ts";
 import { type Filled, fillPlaceholders } from "../placeholders/fill.ts";
+import { hidesFailures, PIPE_WARNING } from "../placeholders/pipes.ts";
 import { warnOnce } from "../plan/warnings.ts";
 import { taskOf } from "./common-arguments.ts";
 import { cellsNote, type TableOptions } from "./csv.ts";
@@ -50,6 +51,7 @@ export async function stageInputs(
   if (filled === undefined && inputs.notes.includes(asCells)) note(asCells);
   const given = filled ? await conun.load({ ...loaded, bytes: programFor(filled, loaded, options) }, signal) : loaded;
   mountNotes(given, options).forEach(note);
+  if (hidesFailures(options.command)) note(PIPE_WARNING);
 
   const { program, read, sizes } = await fitToTasks(context, conun, given, (filled ?? inputs).read, options);
   if (read === inputs.read) return { program, inputs };

@@ -116,7 +116,7 @@ function templateOf(inputs: Inputs, options: FillOptions): readonly Word[] | und
   }
   if (command.length > 0 && words[0]?.some(isPlaceholder))
     throw cliError("USAGE", "A placeholder cannot name the command.", {
-      hint: "Put the program before it. For a pipe, write: -- sh -c 'cat {} | sort'",
+      hint: "Put the program before it. For a pipe, write: -- bash -o pipefail -c 'cat {} | sort'",
     });
   return used.length > 0 || words.some((word, at) => textOf(word) !== given[at]) ? words : undefined;
 }

@@ -1,4 +1,5 @@
 import type { TaskResult } from "@conun/sdk";
+import { hasStoredOutput, UNDELIVERED } from "@conun/sdk/internal/node";
 import { trapName } from "@conun/vm";
 
 const [MISSING, HALTED, TRAPPED] = [0, 1, 2];
@@ -67,4 +68,4 @@ export class Outcomes {
 
 /** The name of the trap with which a task has ended, if any. */
 export const trapOf = ({ kind, code }: Pick<TaskResult, "kind" | "code">): string | undefined =>
-  kind === "trapped" ? trapName(code) : undefined;
+  hasStoredOutput({ kind, code }) ? UNDELIVERED : kind === "trapped" ? trapName(code) : undefined;

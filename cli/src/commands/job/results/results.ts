@@ -3,6 +3,7 @@ import { access, constants, mkdir, readdir, rm } from "node:fs/promises";
 import { dirname, join, resolve, sep } from "node:path";
 import { writeFailure } from "@conun/cli-kit";
 import { describeError, type TaskResult } from "@conun/sdk";
+import { UNDELIVERED } from "@conun/sdk/internal/node";
 import type { Following } from "@conun/sdk/node";
 import { splitOutput } from "@conun/vm/pack";
 import { cliError } from "../../../errors.ts";
@@ -328,7 +329,8 @@ export function requireAllOk(results: readonly Ended[], details: Record<string, 
 /** The error for tasks that did not end well. @param first One of them. */
 export function tasksFailed(first: Ended, failed: number, tasks: number, details: Record<string, unknown>): Error {
   const isContainer = (first.reason ?? first.stderr ?? first.log) !== undefined;
-  const hint = isContainer ? CONTAINER_FAILED : first.trap === "outOfSteps" ? OUT_OF_STEPS : undefined;
+  const usual = isContainer ? CONTAINER_FAILED : first.trap === "outOfSteps" ? OUT_OF_STEPS : undefined;
+  const hint = first.trap === UNDELIVERED ? "Run the job's original command again to compute them anew." : usual;
   const more = { details, ...(hint !== undefined && { hint }) };
   const how = `${outcome(first)}.${first.reason === undefined ? "" : ` ${first.reason}`}`;
   if (failed === 1) {

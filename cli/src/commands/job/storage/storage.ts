@@ -6,18 +6,21 @@ import { connect, networkOf } from "../../../connect.ts";
 import type { Context } from "../../../globals.ts";
 import { COMMAND } from "../../../name.ts";
 import { type Columns, table, timeText } from "../../../output/output.ts";
+import { pathText } from "../../../output/words.ts";
 import { isDryRun } from "../../pay/shown.ts";
 import { ownAddress } from "../../wallet.ts";
 import { shortId } from "../job-id.ts";
 import { confirmSpending } from "../plan/confirm.ts";
+import { readRecord } from "../record/record.ts";
 import { type Holder, holdersOf, holdersToFree, namedHolders } from "./holders.ts";
 import { StorageServices } from "./services.ts";
 
-const COLUMNS: Columns<Holder> = {
+const COLUMNS: Columns<Holder & { readonly folder?: string | undefined }> = {
   job: ({ job }) => shortId(job),
   state: ({ state }) => state,
   files: ({ bytes }) => sizeText(bytes),
   "kept until": ({ until }) => timeText(until),
+  "results saved in": ({ folder }) => (folder === undefined ? "-" : pathText(folder)),
   role: ({ job, root, role = "" }) => (job === root ? role : `${role} of ${shortId(root)}`),
 };
 
@@ -34,7 +37,10 @@ export async function jobStorageCommand(
   const services = new StorageServices(storage, owner, signal);
   const held = await services.list();
   const markets = [conun, ...(await conun.earlier())].map(({ client }) => client);
-  const holders = namedHolders(await holdersOf(markets, held.jobs, { owner, storage, signal }), names);
+  const named = namedHolders(await holdersOf(markets, held.jobs, { owner, storage, signal }), names);
+  const holders = await Promise.all(
+    named.map(async (one) => ({ ...one, folder: (await readRecord(one.root)).folder })),
+  );
   if (free) return freeFiles(context, services, holders, names.length > 0, conun.client.signer as Signer);
   const total = `All your jobs hold ${sizeText(held.bytes)}, with shared files counted once.`;
   const advice = `\`${COMMAND} job storage --free\` deletes the files of those that have ended.`;
