@@ -1,4 +1,4 @@
-import { readdirSync, readFileSync } from "node:fs";
+import { type Dirent, readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 
 /** The forms in which a private key could stand in a file. */
@@ -20,6 +20,18 @@ function readIfThere(path: string): Buffer {
   }
 }
 
+/** Running processes may remove a folder meanwhile. */
+function entriesBelow(folder: string): Dirent[] {
+  try {
+    return readdirSync(folder, { withFileTypes: true }).flatMap((entry) =>
+      entry.isDirectory() ? entriesBelow(join(folder, entry.name)) : [entry],
+    );
+  } catch (error) {
+    if ((error as NodeJS.ErrnoException).code === "ENOENT") return [];
+    throw error;
+  }
+}
+
 /**
  * Files below a folder in which a secret stands: private keys in any usual form, passwords as they are.
  *
@@ -31,9 +43,7 @@ export function filesWithSecrets(
   except: readonly string[],
 ): { readonly read: number; readonly found: readonly string[] } {
   const needles = [...secrets.keys.flatMap(formsOf), ...secrets.passwords.map((text) => Buffer.from(text))];
-  const files = readdirSync(folder, { recursive: true, withFileTypes: true }).filter(
-    (entry) => entry.isFile() && !except.includes(entry.name),
-  );
+  const files = entriesBelow(folder).filter((entry) => entry.isFile() && !except.includes(entry.name));
   const found = files
     .map((entry) => join(entry.parentPath, entry.name))
     .filter((path) => {
