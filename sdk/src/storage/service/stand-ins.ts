@@ -106,6 +106,10 @@ export class HeliaStorage implements StorageNode {
   get jobs(): JobBook {
     return this.#node.jobs;
   }
+  /** @internal */
+  get jobFiles(): unknown {
+    return this.#node.jobFiles;
+  }
   get receipts(): ReceiptBook {
     return this.#node.receipts;
   }
