@@ -70,6 +70,14 @@ export const OPERATIONS: Benchmarks = {
       fleet_10000_cpu: "CPU time with 10,000 machines",
     },
   },
+  open: {
+    title: "Open networks",
+    about: "Public fleets among cheating nodes, the storage of a long task, and gas on a public chain.",
+    labels: {
+      checkpoints_kept: "Most checkpoints that a storage group holds of one task of 200 segments",
+      base_gas_share: "Gas for 100,000 tasks of 10 s, planned with Base's parameters",
+    },
+  },
   network: {
     title: "Private networks",
     about: "A private network of four validators, all on one machine.",

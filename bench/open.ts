@@ -1,0 +1,7 @@
+// An open network of strangers' PCs: `pnpm bench open [PART...]`.
+import { runParts } from "./lib/parts.ts";
+import type { Bench, BenchContext, Row } from "./lib/report.ts";
+
+const PARTS: Record<string, (context: BenchContext) => Promise<Row[]>> = {};
+
+export const run: Bench = (context) => runParts(context.args, Object.entries(PARTS), context);
