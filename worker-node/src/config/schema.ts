@@ -347,6 +347,22 @@ export const configSchema = z
         file: z.string().min(1).optional(),
       })
       .prefault({}),
+    public: z
+      .strictObject({
+        /** Accept anybody's machine as a node, and pay it. Same as `start --public`. */
+        enabled: flag.default(false),
+        /** The HTTPS URL at which nodes reach this coordinator. */
+        url: z.url({ protocol: /^https?$/ }).optional(),
+        /** Address to listen on for public nodes. */
+        host: z.string().min(1).default("127.0.0.1"),
+        /** Port to listen on for public nodes. */
+        port: z.coerce.number().int().min(0).max(65_535).default(8560),
+        /** The percentage of its nodes' pay that the coordinator keeps. Nodes see it when they join. */
+        share_percent: z.coerce.number().int().min(0).max(99).default(15),
+        /** The most CON that wrong answers of public nodes can ever cost. At 0, every answer is recomputed. */
+        max_loss: amount.default(con("1000")),
+      })
+      .optional(),
     store: z
       .strictObject({
         /**
@@ -496,6 +512,6 @@ function keysOf(schema: z.ZodObject, prefix: readonly string[] = []): (readonly 
 }
 
 function unwrap(type: z.ZodType): z.ZodType {
-  if (type instanceof z.ZodPrefault) return unwrap(type.unwrap() as z.ZodType);
+  if (type instanceof z.ZodPrefault || type instanceof z.ZodOptional) return unwrap(type.unwrap() as z.ZodType);
   return type;
 }
