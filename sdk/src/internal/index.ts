@@ -7,6 +7,7 @@ export { fetchWithPin, isClearText, pinOf, pinPath } from "../access/pin.ts";
 export { bareAddress, clientNetwork } from "../client-network.ts";
 export { basicAuthorization, fetchWithCredentials, withoutCredentials } from "../credentials.ts";
 export { plainLog } from "../logs/lines.ts";
+export { plainText } from "../members/list.ts";
 export { max, min, sum } from "../protocol/amounts.ts";
 export { spreadsheetText } from "../requester/cell.ts";
 export { isConfirmable } from "../requester/segments/confirmable.ts";

@@ -2,8 +2,6 @@ import { z } from "zod";
 import type { RunRules } from "../idle/rules.ts";
 import type { HubPlace } from "./join-code.ts";
 
-// A message is one of the following as JSON after its `u32 length`, then bytes: a program, an input, an output.
-
 const text = z.string().max(200);
 const count = z.number().int().nonnegative();
 
@@ -78,19 +76,4 @@ export type HubSays =
 export interface HubNews {
   readonly type: "hubs";
   readonly hubs: readonly HubPlace[];
-}
-
-const HEAD_BYTES = 4;
-
-export function encodeMessage(said: SeatSays | HubSays | HubNews, payload: Uint8Array = new Uint8Array(0)): Buffer {
-  const json = Buffer.from(JSON.stringify(said));
-  const head = Buffer.alloc(HEAD_BYTES);
-  head.writeUInt32LE(json.length);
-  return Buffer.concat([head, json, payload]);
-}
-
-/** The parts of a message; what was said is not checked yet. */
-export function decodeMessage(bytes: Buffer): { readonly said: unknown; readonly payload: Buffer } {
-  const end = HEAD_BYTES + bytes.readUInt32LE(0);
-  return { said: JSON.parse(bytes.toString("utf8", HEAD_BYTES, end)), payload: bytes.subarray(end) };
 }

@@ -4,16 +4,9 @@ import { workerError } from "../errors.ts";
 import type { Task } from "../runtime/execute.ts";
 import { HandedBack, type Place, type Timed } from "./dispatcher.ts";
 import { FragmentSender } from "./fragment-sender.ts";
+import { encodeMessage } from "./framing.ts";
 import type { HubPlace } from "./join-code.ts";
-import {
-  encodeMessage,
-  type Hello,
-  type HubNews,
-  type HubSays,
-  type SeatHold,
-  type SeatPolicy,
-  type SeatSays,
-} from "./messages.ts";
+import type { Hello, HubNews, HubSays, SeatHold, SeatPolicy, SeatSays } from "./messages.ts";
 
 interface Waiting {
   readonly resolve: (timed: Timed) => void;

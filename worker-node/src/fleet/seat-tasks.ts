@@ -68,7 +68,7 @@ export class SeatTasks {
     this.#parts = parts;
   }
 
-  hear(said: HubSays, payload: Buffer): void {
+  hear(said: HubSays, payload: Uint8Array): void {
     if (said.type === "policy") {
       this.#programs.clear();
       this.#changing = this.#changing.then(() => this.#apply(said.policy));
@@ -124,7 +124,7 @@ export class SeatTasks {
     }
   }
 
-  #load(id: string, program: Buffer): void {
+  #load(id: string, program: Uint8Array): void {
     const loaded = this.#changing.then(async () => (await (this.#pool as SeatPool).load(program)).programId);
     loaded.catch(() => {}); // Tasks of it tell.
     this.#programs.set(id, loaded);
@@ -135,13 +135,13 @@ export class SeatTasks {
     this.#pool?.unload(id as ProgramId);
   }
 
-  #take(asked: Asked, input: Buffer): void {
+  #take(asked: Asked, input: Uint8Array): void {
     const running = new AbortController();
     this.#running.set(asked.task, running);
     void this.#queue.add(() => this.#run(asked, input, running));
   }
 
-  async #run({ task, program, limits, seconds }: Asked, input: Buffer, running: AbortController): Promise<void> {
+  async #run({ task, program, limits, seconds }: Asked, input: Uint8Array, running: AbortController): Promise<void> {
     const { say } = this.#parts;
     try {
       running.signal.throwIfAborted();

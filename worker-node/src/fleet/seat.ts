@@ -3,8 +3,9 @@ import { availableParallelism } from "node:os";
 import { setTimeout as sleep } from "node:timers/promises";
 import { describeError } from "@conun/sdk";
 import { WebSocket } from "ws";
+import { decodeMessage, encodeMessage } from "./framing.ts";
 import { type HubPlace, type JoinCode, writePlace } from "./join-code.ts";
-import { decodeMessage, encodeMessage, type HubNews, type HubSays, type SeatSays } from "./messages.ts";
+import type { HubNews, HubSays, SeatSays } from "./messages.ts";
 import { SeatTasks, type Surroundings } from "./seat-tasks.ts";
 import { seatSecurity } from "./secure.ts";
 

@@ -2,9 +2,9 @@ import { once } from "node:events";
 import { expect } from "chai";
 import { WebSocket } from "ws";
 import { Dispatcher } from "../../src/fleet/dispatcher.ts";
+import { encodeMessage } from "../../src/fleet/framing.ts";
 import { Hub } from "../../src/fleet/hub.ts";
 import { newFleetKey } from "../../src/fleet/join-code.ts";
-import { encodeMessage } from "../../src/fleet/messages.ts";
 import { seatSecurity } from "../../src/fleet/secure.ts";
 import { until } from "../lib/wait.ts";
 
