@@ -150,4 +150,39 @@ export const MIGRATIONS: readonly string[] = [
   DROP TABLE phone;
   DROP TABLE phone_share;
   `,
+  `
+  CREATE TABLE node_account (
+    node          TEXT PRIMARY KEY,
+    checks_passed INTEGER NOT NULL,
+    tasks         INTEGER NOT NULL,
+    held          TEXT NOT NULL,
+    due           TEXT NOT NULL,
+    paid          TEXT NOT NULL,
+    seen_at       INTEGER NOT NULL,
+    earns_since   INTEGER,
+    paid_at       INTEGER,
+    excluded_at   INTEGER,
+    excluded_for  TEXT
+  ) STRICT;
+
+  CREATE TABLE node_batch (
+    job           TEXT NOT NULL,
+    batch         TEXT NOT NULL,
+    spec          TEXT NOT NULL,
+    share_percent REAL NOT NULL,
+    shares        TEXT NOT NULL,
+    recorded_at   INTEGER NOT NULL,
+    PRIMARY KEY (job, batch)
+  ) STRICT;
+
+  CREATE TABLE node_payout (
+    id           INTEGER PRIMARY KEY CHECK (id = 1),
+    payer        TEXT NOT NULL,
+    number       INTEGER NOT NULL,
+    remainder_at INTEGER NOT NULL,
+    gas_funds    TEXT,
+    list         TEXT,
+    payments     TEXT NOT NULL
+  ) STRICT;
+  `,
 ];

@@ -8,6 +8,8 @@ export interface Fields<T> {
   /** Integers of any size, as decimal text. */
   readonly bigints: readonly (keyof T & string)[];
   readonly flags?: readonly (keyof T & string)[];
+  /** Arrays, as JSON. They may contain bigints. */
+  readonly lists?: readonly (keyof T & string)[];
 }
 
 /** Records in a table that has a column for each field, in snake case. Undefined is stored as null. */
@@ -17,7 +19,7 @@ export class Table<T extends object> {
   /** Column, field, and what makes the field's value of the column's. */
   readonly #columns: readonly (readonly [column: string, field: keyof T & string, read: (value: unknown) => unknown])[];
 
-  constructor(database: DatabaseSync, name: string, { plain, bigints, flags = [] }: Fields<T>) {
+  constructor(database: DatabaseSync, name: string, { plain, bigints, flags = [], lists = [] }: Fields<T>) {
     const of = (fields: typeof plain, read: (value: unknown) => unknown) =>
       fields.map((field) => [field.replace(/[A-Z]/g, (letter) => `_${letter.toLowerCase()}`), field, read] as const);
     this.#database = database;
@@ -26,6 +28,7 @@ export class Table<T extends object> {
       ...of(plain, (value) => value),
       ...of(bigints, (value) => BigInt(value as string)),
       ...of(flags, (value) => value === 1),
+      ...of(lists, (value) => JSON.parse(value as string, (_, item) => (item?.bigint ? BigInt(item.bigint) : item))),
     ];
   }
 
@@ -41,6 +44,12 @@ export class Table<T extends object> {
     const places = columns.map(() => "?").join(", ");
     const sql = `INSERT INTO ${this.#name} (${columns.join(", ")}) VALUES (${places}) ${conflict}`;
     this.#database.prepare(sql).run(...values);
+  }
+
+  /** Stores a record in place of the one with its key. */
+  replace(record: T, more: Readonly<Record<string, number>> = {}): void {
+    const updates = this.#columns.map(([column]) => `${column} = excluded.${column}`);
+    this.insert(record, `ON CONFLICT DO UPDATE SET ${updates.join(", ")}`, more);
   }
 
   /** Records of the table. @param rest What follows the table's name in SQL. */
@@ -61,5 +70,7 @@ export class Table<T extends object> {
 function stored(value: unknown): SQLInputValue {
   if (typeof value === "bigint") return String(value);
   if (typeof value === "boolean") return Number(value);
+  if (Array.isArray(value))
+    return JSON.stringify(value, (_, item) => (typeof item === "bigint" ? { bigint: String(item) } : item));
   return (value ?? null) as SQLInputValue;
 }

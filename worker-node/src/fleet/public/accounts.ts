@@ -1,0 +1,182 @@
+import type { DatabaseSync } from "node:sqlite";
+import { type Address, encodeJobSpec, type Hex } from "@conun/sdk";
+import { max } from "@conun/sdk/internal";
+import { lastAttempt } from "@conun/sdk/protocol";
+import { Component } from "../../component.ts";
+import { relaxed } from "../../store/database.ts";
+import { KEEP_SECONDS } from "../../store/retention.ts";
+import { batchKey, type JobView } from "../../strategy/view.ts";
+import { credited, DAY_MS, lessShare, type NodeAccount, owedTo, paidOut, released, totalOf } from "./pay/balance.ts";
+import { AccountStore, type NextPayout, type NodeShare, type Payment } from "./pay/store.ts";
+
+/** Excluded nodes without an account that are remembered, in memory only. */
+const MAX_UNKNOWN = 10_000;
+
+interface Parts {
+  readonly database: DatabaseSync;
+  readonly sharePercent: number;
+  /** When a node gave the oldest unchecked answer that can still be refuted. Unix milliseconds. */
+  readonly oldestUnchecked: (node: Address) => number | undefined;
+  readonly now?: (() => number) | undefined;
+}
+
+export interface Standing {
+  /** Wei that stay held back until an answer given now is final. */
+  readonly collateral: bigint;
+  readonly checksPassed: number;
+  readonly isExcluded: boolean;
+}
+
+/** What a node is told. Wei of CON, less the coordinator's share. */
+export interface Statement {
+  readonly tasks: number;
+  /** An estimate for results that the market has not paid yet. */
+  readonly pending: bigint;
+  /** The sum of the next three. */
+  readonly earned: bigint;
+  readonly heldBack: bigint;
+  readonly due: bigint;
+  readonly paid: bigint;
+  /** The reason. */
+  readonly excluded: string | undefined;
+  /** Whether the coordinator cannot pay at present. */
+  readonly isPayoutBlocked: boolean;
+}
+
+type RecordedJob = Pick<JobView, "id" | "spec" | "batches" | "mine">;
+
+/** What public nodes have earned and were paid, by checksummed address. Each method is one transaction. */
+export class NodeAccounts extends Component<Parts> {
+  readonly store = new AccountStore(this.parts.database);
+  readonly now = this.parts.now ?? (() => Date.now());
+  readonly #excludedUnknown = new Map<Address, string>();
+  isPayoutBlocked = false;
+  /** Wei that are worth a payout at the last known price of gas. */
+  minPayout = 0n;
+
+  standing(node: Address): Standing {
+    const { held, checksPassed } = this.#account(node);
+    const now = this.now();
+    const collateral = totalOf(held.filter(({ until }) => until > now));
+    return { collateral, checksPassed, isExcluded: this.#exclusion(node) !== undefined };
+  }
+
+  statement(node: Address): Statement {
+    const account = this.#account(node);
+    const pending = this.store.pending.get(node);
+    return {
+      tasks: account.tasks + (pending?.tasks ?? 0),
+      pending: pending?.amount ?? 0n,
+      earned: owedTo(account) + account.paid,
+      heldBack: totalOf(account.held),
+      due: account.due,
+      paid: account.paid,
+      excluded: this.#exclusion(node),
+      isPayoutBlocked: this.isPayoutBlocked,
+    };
+  }
+
+  passedCheck(node: Address): void {
+    if (this.#exclusion(node) !== undefined) return;
+    const account = this.#account(node);
+    this.#applyRelaxed({ accounts: [{ ...account, checksPassed: account.checksPassed + 1, seenAt: this.now() }] });
+  }
+
+  /** @returns The wei that it forfeits, without pending pay, which the market may never make. */
+  exclude(node: Address, reason: string): bigint {
+    if (this.#exclusion(node) !== undefined) return 0n;
+    const { store } = this;
+    if (!store.accounts.has(node) && !store.pending.has(node)) {
+      const [oldest = node] = this.#excludedUnknown.keys();
+      if (this.#excludedUnknown.size >= MAX_UNKNOWN) this.#excludedUnknown.delete(oldest);
+      this.#excludedUnknown.set(node, reason);
+      return 0n;
+    }
+    const account = this.#account(node);
+    const batches = [...store.batches.values()]
+      .filter(({ shares }) => shares.some((share) => share.node === node))
+      .map((record) => ({ ...record, shares: record.shares.filter((share) => share.node !== node) }));
+    const excluded = { ...account, checksPassed: 0, held: [], due: 0n, excludedAt: this.now(), excludedFor: reason };
+    store.apply({ accounts: [excluded], batches });
+    const alreadySent = totalOf(store.payout?.payments.filter(({ to }) => to === node) ?? []);
+    return max(0n, owedTo(account) - alreadySent);
+  }
+
+  /** It starts again as a newcomer. */
+  admit(node: Address): void {
+    this.store.apply({ accounts: [{ ...this.#account(node), excludedAt: undefined, excludedFor: undefined }] });
+  }
+
+  /** Notes who computed a batch, with one share for each node. Once it is committed, computing it again changes nothing. */
+  record(job: RecordedJob, batch: bigint, all: readonly NodeShare[]): void {
+    const shares = all
+      .filter(({ node }) => this.#exclusion(node) === undefined)
+      .map(({ node, tasks, steps, pay }) => ({ node, tasks, steps, pay }));
+    if (shares.length === 0 && !this.store.batches.has(batchKey(job.id, batch))) return;
+    if (isCommittedOrEnded(job, batch)) return;
+    const { sharePercent } = this.parts;
+    const spec = encodeJobSpec(job.spec);
+    this.#applyRelaxed({ batches: [{ job: job.id, batch, spec, sharePercent, shares, recordedAt: this.now() }] });
+  }
+
+  /** Credits a batch that the market has paid, once. @param payOf What it paid for a share. */
+  credit(job: Hex, batch: bigint, payOf: (share: NodeShare) => bigint): void {
+    const record = this.store.batches.get(batchKey(job, batch));
+    if (record === undefined) return;
+    const accounts = record.shares.map((share) =>
+      credited(this.#account(share.node), lessShare(payOf(share), record.sharePercent), share.tasks, this.now()),
+    );
+    this.#applyRelaxed({ accounts, batches: [{ ...record, shares: [] }] });
+  }
+
+  /** Forgets a batch that the market will not pay. */
+  discard(job: Hex, batch: bigint): void {
+    const record = this.store.batches.get(batchKey(job, batch));
+    if (record !== undefined) this.#applyRelaxed({ batches: [{ ...record, shares: [] }] });
+  }
+
+  /** Books the rows of a payout list, and moves on to the next list. */
+  bookPayout({ payer, number, remainderAt }: NextPayout, payments: readonly Payment[]): void {
+    const accounts = payments.map(({ to, amount }) => paidOut(this.#account(to), amount, this.now()));
+    this.store.apply({ accounts, payout: { payer, number: number + 1, remainderAt, payments: [] } });
+  }
+
+  /** Releases what was held back long enough, and forgets absent nodes to which nothing is owed. */
+  age(): void {
+    const now = this.now();
+    const accounts: NodeAccount[] = [];
+    const removedAccounts: Address[] = [];
+    for (const account of this.store.accounts.values()) {
+      const { node, held, paid, seenAt, paidAt = 0, excludedAt = 0 } = account;
+      if (held.some(({ until }) => until <= now)) {
+        const after = released(account, Math.min(now, this.parts.oldestUnchecked(node) ?? now));
+        if (after.held.length < held.length) accounts.push(after);
+      } else if (now > Math.max(seenAt, paidAt, excludedAt) + (paid > 0n ? KEEP_SECONDS * 1000 : 7 * DAY_MS)) {
+        if (owedTo(account) === 0n && !this.store.pending.has(node)) removedAccounts.push(node);
+      }
+    }
+    if (accounts.length + removedAccounts.length > 0) this.#applyRelaxed({ accounts, removedAccounts });
+  }
+
+  #account(node: Address): NodeAccount {
+    const stored = this.store.accounts.get(node);
+    return stored ?? { node, checksPassed: 0, tasks: 0, held: [], due: 0n, paid: 0n, seenAt: this.now() };
+  }
+
+  #exclusion(node: Address): string | undefined {
+    return this.store.accounts.get(node)?.excludedFor ?? this.#excludedUnknown.get(node);
+  }
+
+  /** A commitment or payout that depends on the change is written later, and brings all earlier writes to disk. */
+  #applyRelaxed(change: Parameters<AccountStore["apply"]>[0]): void {
+    relaxed(this.parts.database, () => this.store.apply(change));
+  }
+}
+
+function isCommittedOrEnded({ batches, mine }: RecordedJob, index: bigint): boolean {
+  const batch = batches.get(index);
+  if (batch === undefined) return false;
+  const slot = mine.get(index);
+  const own = slot === undefined ? undefined : lastAttempt(batch, slot)?.status;
+  return own === "committed" || own === "revealed" || batch.status === "settled" || batch.status === "refunded";
+}

@@ -1,0 +1,64 @@
+// How a node's money moves. Amounts are wei of CON, and times are Unix milliseconds.
+import type { Address } from "@conun/sdk";
+import { min, sum } from "@conun/sdk/internal";
+import { shareOf } from "@conun/sdk/protocol";
+
+export const DAY_MS = 86_400_000;
+export const HOLD_BACK = { percent: 50, days: 14 } as const;
+
+/** What is held back of one day's earnings. */
+interface Held {
+  readonly until: number;
+  readonly amount: bigint;
+}
+
+export interface NodeAccount {
+  readonly node: Address;
+  readonly checksPassed: number;
+  /** In batches that the market has paid. */
+  readonly tasks: number;
+  readonly held: readonly Held[];
+  readonly due: bigint;
+  readonly paid: bigint;
+  /** When it last passed a check or earned something. */
+  readonly seenAt: number;
+  readonly earnsSince?: number | undefined;
+  readonly paidAt?: number | undefined;
+  readonly excludedAt?: number | undefined;
+  readonly excludedFor?: string | undefined;
+}
+
+export const totalOf = (items: readonly { readonly amount: bigint }[]): bigint =>
+  sum(items.map(({ amount }) => amount));
+
+export const owedTo = ({ due, held }: NodeAccount): bigint => due + totalOf(held);
+
+export const lessShare = (amount: bigint, percent: number): bigint => amount - shareOf(amount, percent / 100);
+
+export const nextMidnight = (time: number): number => Math.ceil(time / DAY_MS) * DAY_MS;
+
+export function credited(account: NodeAccount, amount: bigint, tasks: number, now: number): NodeAccount {
+  const until = nextMidnight(now + HOLD_BACK.days * DAY_MS);
+  const kept = (amount * BigInt(HOLD_BACK.percent)) / 100n;
+  const today = { until, amount: kept + totalOf(account.held.filter((day) => day.until === until)) };
+  return {
+    ...account,
+    tasks: account.tasks + tasks,
+    held: [...account.held.filter((day) => day.until !== until), today],
+    due: account.due + amount - kept,
+    seenAt: now,
+    earnsSince: account.earnsSince ?? now,
+  };
+}
+
+/** Makes due what was held back until a time. */
+export function released(account: NodeAccount, time: number): NodeAccount {
+  const ended = account.held.filter(({ until }) => until <= time);
+  return { ...account, held: account.held.filter(({ until }) => until > time), due: account.due + totalOf(ended) };
+}
+
+/** A payout exceeds what is due after an exclusion, or if the journal is a backup. Future work does not repay that. */
+export function paidOut(account: NodeAccount, amount: bigint, now: number): NodeAccount {
+  const before = amount > account.due ? released(account, now) : account;
+  return { ...before, due: before.due - min(before.due, amount), paid: before.paid + amount, paidAt: now };
+}
