@@ -16,6 +16,9 @@ import { OwnClock } from "./chain/own-clock.ts";
 import { PollingSchedule } from "./chain/polling-schedule.ts";
 import { resolversOf } from "./chain/resolvers.ts";
 import { policyOf } from "./config/policy.ts";
+import { ChainResults } from "./fleet/public/chain-results.ts";
+import { ExposureReview } from "./fleet/public/exposure-review.ts";
+import { OwnWorkLimit } from "./fleet/public/own-work-limit.ts";
 import { FreeHours } from "./idle/free-hours.ts";
 import type { Metrics } from "./monitor/metrics.ts";
 import { Takings } from "./monitor/takings.ts";
@@ -89,7 +92,7 @@ import { ClaimCheck } from "./services/work/claim-check.ts";
 import { ClaimOrder } from "./services/work/claim-order.ts";
 import { Committer } from "./services/work/committer.ts";
 import { DoubtCheck } from "./services/work/doubt-check.ts";
-import { Doubts } from "./services/work/doubts.ts";
+import { Doubts, type IsDoubtful } from "./services/work/doubts.ts";
 import { Drafts } from "./services/work/drafts.ts";
 import { FairShares } from "./services/work/fair-shares.ts";
 import { JobChoice } from "./services/work/job-choice.ts";
@@ -159,7 +162,7 @@ export function compose({
   const stores = openStores(database, dataDir);
   const { counts } = metrics;
   const policy = policyOf(config, resolvers);
-  const { containers, fleet, ownGate, programs, scheduler, soundness, ...computing } = openComputing({
+  const { containers, fleet, ownGate, programs, publicFleet, scheduler, soundness, ...computing } = openComputing({
     ...{ ...stores, cacheDir, config, counts, database, dataDir, idleMs, keeper, log, modules, signal, works },
     policy,
     directory: () => shared.directory,
@@ -259,7 +262,16 @@ export function compose({
   const reservations = new Reservations({ ...shared, capacity: () => containers.available, preparer, shares });
   const phones = scheduler && works && config.phones.enabled ? new Crew({ ...shared, ...scheduler }) : undefined;
   const helpers = scheduler === undefined ? [] : [scheduler.isDoubtful];
-  const doubts = new Doubts({ ...shared, sources: [...helpers, () => soundness.hold !== undefined] });
+  const isUnverified: IsDoubtful = (job, batch) => review?.isDoubtful(job, batch) === true;
+  const doubts = new Doubts({ ...shared, sources: [...helpers, isUnverified, () => soundness.hold !== undefined] });
+  const review: ExposureReview | undefined =
+    publicFleet &&
+    new ExposureReview({
+      ...shared,
+      ...publicFleet,
+      operator,
+      results: new ChainResults({ ...shared, doubts, preparer }),
+    });
   const taskLogs = new TaskLogs(shared);
   const runner = new BatchRunner({ ...shared, doubts, preparer, taskLogs });
   const doubtCheck = new DoubtCheck({ ...shared, doubts, preparer, runner, soundness });
@@ -282,6 +294,7 @@ export function compose({
   const order = new ClaimOrder({ ...shared, pace, preparer });
   const batches = new BatchChoice({
     ...{ ...shared, order, preparer, profit, blocks, lotteries, replays, reservations, helped },
+    ownWork: publicFleet && new OwnWorkLimit({ ...shared, ...publicFleet, preparer }),
     turns: new SegmentTurns({ ...shared, preparer }),
   });
   const windDown = new WindDown({ ...shared, containers, preparer });
@@ -374,6 +387,8 @@ export function compose({
       heartbeats,
       new LivenessWatch(shared),
       new StopWatch({ ...shared, preparer }),
+      // Before a refuted batch is taken again, or its job is forgotten.
+      ...(publicFleet && review ? [publicFleet.computer, review] : []),
       ...[
         refutations,
         pace,
@@ -407,6 +422,7 @@ export function compose({
     ...shared,
     phones,
     fleet,
+    publicFleet,
     ...{ containers, ownGate, loop, rounds, soundness },
     outlooks: new Outlooks({ ...shared, preparer }),
     producer,

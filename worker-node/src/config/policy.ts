@@ -31,3 +31,6 @@ export function policyOf(config: Config, resolvers: readonly Address[] = []): Po
     refusePrograms: refuse.programs,
   };
 }
+
+/** Whether other machines compute for the worker, in a private or a public fleet. */
+export const isCoordinator = (config: Config): boolean => config.fleet.enabled || config.public?.enabled === true;

@@ -11,6 +11,8 @@ export interface BatchWork {
   readonly program: Uint8Array;
   /** Phones get none of its tasks. */
   readonly isPrivate?: boolean;
+  /** Whether public nodes may compute the job. */
+  readonly isDelegable?: boolean;
   /** Wei that a task of so many steps brings. */
   readonly pay: (steps: bigint) => bigint;
   /** Whether it was claimed before it ran: not finishing it costs stake. */

@@ -4,6 +4,7 @@ import { createPool, TracePool } from "@conun/vm/pool";
 import type { Logger } from "pino";
 import type { Config } from "../config/schema.ts";
 import { type Fleet, openFleet } from "../fleet/open-fleet.ts";
+import { openPublicFleet } from "../fleet/public/open.ts";
 import { openScheduler, type Scheduler } from "../fleet/scheduler.ts";
 import { RunGate, type Runner } from "../idle/gate.ts";
 import { thisMachine } from "../idle/machine.ts";
@@ -120,7 +121,11 @@ export function openComputing({ cacheDir, config, counts, dataDir, modules, sign
     wake();
   };
   const tested = new TestedComputer({ soundness, computer: scheduler?.computer ?? own });
-  const computer = new MeteredComputer({ counts, computer: tested });
+  const isClosed = (): boolean => directory().current?.closed === true;
+  const publicFleet = config.public?.enabled
+    ? openPublicFleet({ ...given, settings: config.public, computer: tested, isClosed, signal })
+    : undefined;
+  const computer = new MeteredComputer({ counts, computer: publicFleet?.computer ?? tested });
   const gate = soundness.before(fleet?.standstill ?? ownGate);
   return {
     computer,
@@ -131,6 +136,7 @@ export function openComputing({ cacheDir, config, counts, dataDir, modules, sign
     ownGate,
     pool,
     programs: fleet?.programs ?? pool,
+    publicFleet,
     replay,
     scheduler,
     soundness,

@@ -13,6 +13,7 @@ import { HostFailure } from "@conun/vm";
 import type { Logger } from "pino";
 import { Component } from "../component.ts";
 import { mountedFolders } from "../config/mounts.ts";
+import { isCoordinator } from "../config/policy.ts";
 import type { Config } from "../config/schema.ts";
 import { workerError } from "../errors.ts";
 import type { DirectoryWatch } from "../services/directory-watch.ts";
@@ -63,9 +64,9 @@ export async function openContainers(
   config: Config,
   stateDir: string,
 ): Promise<Failure | { readonly ok: true; readonly detail: string; readonly runtime: ContainerRuntime }> {
-  const { containers, fleet, phones } = config;
-  if (fleet.enabled || phones.enabled) {
-    const fix = "Run containers on a worker of their own, without --fleet and --phones.";
+  const { containers, phones } = config;
+  if (isCoordinator(config) || phones.enabled) {
+    const fix = "Run containers on a worker of their own, without --fleet, --public and --phones.";
     return { ok: false, cause: "A worker that has a fleet or phones runs no containers.", fix };
   }
   try {

@@ -184,5 +184,17 @@ export const MIGRATIONS: readonly string[] = [
     list         TEXT,
     payments     TEXT NOT NULL
   ) STRICT;
+
+  CREATE TABLE exposed_batch (
+    job         TEXT NOT NULL,
+    batch       TEXT NOT NULL,
+    turn        INTEGER NOT NULL,
+    stake       TEXT NOT NULL,
+    since       INTEGER NOT NULL,
+    answers     TEXT NOT NULL,
+    is_disputed INTEGER NOT NULL,
+    wrong_task  INTEGER,
+    PRIMARY KEY (job, batch)
+  ) STRICT;
   `,
 ];

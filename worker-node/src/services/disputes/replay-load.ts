@@ -3,6 +3,7 @@ import type { Address } from "@conun/sdk";
 import { isProvable, lastAttempt } from "@conun/sdk/protocol";
 import { loweringSeconds } from "@conun/vm/pool";
 import { Component } from "../../component.ts";
+import { isCoordinator } from "../../config/policy.ts";
 import { type Refusal, refuse } from "../../strategy/refusal.ts";
 import { type DefenceTime, type Exposure, replaysOf, shortfallOf } from "../../strategy/replays.ts";
 import type { JobView } from "../../strategy/view.ts";
@@ -29,7 +30,7 @@ export class ReplayLoad extends Component<ReplayLoadParts> {
   /** How many more batches of a job could be defended, at most `want`. */
   room(job: JobView, want: number): { readonly count: number } | Refusal {
     const { config, traces } = this.parts;
-    if (traces.busy >= traces.size && !config.fleet.enabled) return refuse("replaying", "no core is free");
+    if (traces.busy >= traces.size && !isCoordinator(config)) return refuse("replaying", "no core is free");
     const own = this.#exposureOf(job);
     if (own === undefined) return { count: want };
     const others = this.#exposures(job);

@@ -2,6 +2,7 @@ import { batchRange, getBatch, getJob, type JobId, toUnits, UNIT } from "@conun/
 import { auditEnd, backupDelayOf, canBeJoined, fillEnd, firstSlots } from "@conun/sdk/protocol";
 import type { Allocation } from "../../chain/account.ts";
 import { Component } from "../../component.ts";
+import { isCoordinator } from "../../config/policy.ts";
 import { steadyNow } from "../../steady-time.ts";
 import { room } from "../../strategy/capacity.ts";
 import { riskLimit } from "../../strategy/exposure.ts";
@@ -66,6 +67,8 @@ export class BatchChoice extends Component<
     readonly replays: Pick<ReplayLoad, "room">;
     readonly reservations: Reservations;
     readonly lotteries: LotteryOpener;
+    /** Given to a public coordinator. */
+    readonly ownWork?: { batches(prepared: PreparedJob): number } | undefined;
     /** Seconds of a core that others take over. */
     readonly helped?: ((taskSeconds: number) => number) | undefined;
   }
@@ -107,7 +110,7 @@ export class BatchChoice extends Component<
     const plan = needs
       ? this.#planReserved(prepared, needs, least, scope)
       : this.#plan(prepared, least, hasLateAudit, exchange?.draft);
-    const limit = "reason" in plan ? plan : this.#room(job, held, plan.batches);
+    const limit = "reason" in plan ? plan : this.#room(prepared, held, plan.batches);
     if ("reason" in plan || "reason" in limit) {
       refusals.refused(job.id, limit as Refusal);
       return [];
@@ -169,7 +172,7 @@ export class BatchChoice extends Component<
     if (backupDelayOf(job.spec) === 0) return undefined;
     const idle = this.#freeCores(job, () => true);
     if (idle <= 0) return undefined;
-    const limit = this.#room(job, held, Math.min(AT_ONCE, Math.ceil(idle / job.spec.batchSize)));
+    const limit = this.#room(prepared, held, Math.min(AT_ONCE, Math.ceil(idle / job.spec.batchSize)));
     if ("reason" in limit) return undefined;
     const due = order.backups(prepared, held.self, await this.#search(prepared, held, limit.count));
     const slots = due.length === 0 ? due : await profit.paying(prepared, due);
@@ -260,7 +263,7 @@ export class BatchChoice extends Component<
     const slower = batchSeconds(batchRange(spec, 0n).count, taskSeconds, cores) - seconds;
     // A fleet's machines come and go, and are reached over a network: its queue is as long as configured.
     const own =
-      config.fleet.enabled && pace.mode === "claim-first"
+      isCoordinator(config) && pace.mode === "claim-first"
         ? work.lookahead_seconds
         : lookaheadFor(pace.mode, work.lookahead_seconds, taskSeconds, preparer.longSeconds);
     const lookahead = timing === "unknown" ? 0 : own + (helped?.(taskSeconds) ?? 0) / cores;
@@ -317,8 +320,12 @@ export class BatchChoice extends Component<
   }
 
   /** How many of the batches the stake is enough for, and this machine could defend. */
-  #room(job: JobView, { self, units, reservedUnits }: Allocation, want: number): ReturnType<typeof room> {
-    const { account, config, replays } = this.parts;
+  #room(prepared: PreparedJob, { self, units, reservedUnits }: Allocation, wanted: number): ReturnType<typeof room> {
+    const { account, config, ownWork, replays } = this.parts;
+    const { job } = prepared;
+    const limit = ownWork?.batches(prepared);
+    if (limit === 0) return refuse("waiting", "public nodes cannot run it, and the coordinator's own cores are busy");
+    const want = Math.min(wanted, limit ?? wanted);
     const planned = this.#planned;
     const rivals = planned.filter((one) => account.for(one.job.spec)?.self.allotmentId === self.allotmentId);
     const staked = room({

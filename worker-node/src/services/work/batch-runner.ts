@@ -2,6 +2,7 @@ import { setTimeout as sleep } from "node:timers/promises";
 import { batchRange, ContractError, describeError, isContractError } from "@conun/sdk";
 import { Component } from "../../component.ts";
 import { isOwnFailure, workerError } from "../../errors.ts";
+import { isDelegableJob } from "../../fleet/public/delegation.ts";
 import { type Computes, checkOutputBytes } from "../../runtime/computer.ts";
 import type { Outcome } from "../../runtime/execute.ts";
 import { MaterialError } from "../../runtime/library.ts";
@@ -151,7 +152,8 @@ export class BatchRunner extends Component<
     const pay = (steps: bigint) => taskPay(job.spec, stepPrice, steps, providerFee);
     const samples = tasks.flatMap(({ index }) => known.get(index) ?? []);
     const { program, isPrivate } = material;
-    const work = { job, batch, program, isPrivate, pay, samples, isClaimed: draft.mode === "claim-first" };
+    const isDelegable = isDelegableJob(job.spec, material);
+    const work = { job, batch, program, isPrivate, isDelegable, pay, samples, isClaimed: draft.mode === "claim-first" };
     if (fresh.length === 0) computer.sampled?.(work);
     const maxOutputBytes = config.work.maxBatchOutputBytes;
     const run = { tasks: fresh, ...taskSeconds, needs, signal: abort.signal, onStart, onDone, maxOutputBytes, work };

@@ -1,0 +1,64 @@
+import { type Address, batchRange, type Hex, isContractError, type JobId } from "@conun/sdk";
+import { challenge, concedeGame } from "@conun/sdk/dispute";
+import { lastAttempt } from "@conun/sdk/protocol";
+import { Component } from "../../component.ts";
+import type { Task } from "../../runtime/execute.ts";
+import type { Shared } from "../../services/service.ts";
+import type { Doubts } from "../../services/work/doubts.ts";
+import type { Preparer } from "../../services/work/preparer.ts";
+import type { JobView } from "../../strategy/view.ts";
+
+interface ChainResultsParts extends Pick<Shared, "drafts" | "journal" | "library" | "outbox" | "results" | "signal"> {
+  readonly doubts: Pick<Doubts, "note">;
+  readonly preparer: Pick<Preparer, "tasks">;
+}
+
+export interface WrongAttempt {
+  readonly batch: bigint;
+  readonly turn: number;
+  readonly task: number;
+}
+
+/** The challenger of a retraction where the owner is the operator, who cannot be both sides of a dispute. */
+const STAND_IN: Address = "0x000000000000000000000000000000000000dEaD";
+
+/** The worker's results, as the review of unchecked answers needs them. */
+export class ChainResults extends Component<ChainResultsParts> {
+  /** Whether a batch has a draft, or a commitment in the journal. */
+  isInHand(job: Hex, batch: bigint): boolean {
+    const { drafts, journal } = this.parts;
+    return drafts.find(job, batch) !== undefined || journal.newest(job, batch) !== undefined;
+  }
+
+  /** Keeps a batch's program loaded while its tasks are in use. */
+  async withTasks(job: JobView, batch: bigint, use: (tasks: readonly Task[]) => Promise<unknown>): Promise<void> {
+    const { library, preparer, signal } = this.parts;
+    using material = await library.material(job, signal);
+    await use(await preparer.tasks({ job, material, timing: "unknown" }, batch, signal));
+  }
+
+  /**
+   * Keeps a result that is known to be wrong from becoming final: unless somebody has challenged it, the coordinator does, and
+   * concedes. It can be called again at any point.
+   */
+  async retract(job: JobView, { batch, task, turn }: WrongAttempt): Promise<void> {
+    const { doubts, outbox, results } = this.parts;
+    const place = { jobId: job.id as JobId, batch, slot: 0, turn };
+    const entry = results.commitment(place);
+    if (entry !== undefined) doubts.note(entry.bundle, "wrong");
+    const view = job.batches.get(batch);
+    const attempt = view && lastAttempt(view, 0);
+    if (attempt?.turn !== turn || attempt.status !== "revealed") return;
+    const { spec } = job;
+    const position = BigInt(task) - batchRange(spec, batch).firstTask;
+    const game = { ...place, position, challenger: attempt.owner === attempt.operator ? STAND_IN : attempt.owner };
+    const facts = { job: job.id, batch: `${batch}` };
+    try {
+      if (attempt.contests === 0)
+        await outbox.send(challenge, { ...game, spec }, "challenged our own wrong result", facts);
+      await outbox.send(concedeGame, { game, spec }, "retracted a wrong result", facts, "warn");
+    } catch (error) {
+      if (!isContractError(error, "GameUnknown", "GameStateWrong", "WindowOver")) throw error;
+    }
+  }
+}

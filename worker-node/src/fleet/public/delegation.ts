@@ -1,0 +1,30 @@
+// Which work public nodes may have.
+import { type JobSpec, mayHaveSegments } from "@conun/sdk";
+import { decodeExtension, firstSlots, isProvable, lastAttempt } from "@conun/sdk/protocol";
+import { WASM_PAGE_BYTES } from "@conun/vm";
+import type { Material } from "../../runtime/library.ts";
+import type { JobView } from "../../strategy/view.ts";
+import type { PublicNode } from "./node.ts";
+
+/** Public WebAssembly with fraud proofs, unless the job exists to verify other results. */
+export function isDelegableJob(
+  spec: JobSpec,
+  { executable, isPrivate, manifest }: Pick<Material, "executable" | "isPrivate" | "manifest">,
+): boolean {
+  if (isPrivate || decodeExtension(spec).pool !== 0 || !executable.traits.isDeterministic) return false;
+  // A confirmation excludes the workers that it checks.
+  const mayConfirm = mayHaveSegments(spec) && (manifest.exclude?.length ?? 0) > 0;
+  return isProvable(spec) && firstSlots(spec) === 1 && !mayConfirm;
+}
+
+/** Whether this worker's result would verify another's. The same machine may have computed that one in another fleet. */
+export function isAudit({ batches, mine }: Pick<JobView, "batches" | "mine">, batch: bigint): boolean {
+  const slot = mine.get(batch);
+  if (slot !== undefined) return slot > 0;
+  const view = batches.get(batch);
+  const status = view && lastAttempt(view, 0)?.status;
+  return status === "committed" || status === "revealed";
+}
+
+export const hasMemoryFor = (node: PublicNode, { limits }: JobSpec): boolean =>
+  Number(limits.pages) * WASM_PAGE_BYTES <= node.memoryBytes;

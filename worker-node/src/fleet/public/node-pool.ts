@@ -1,0 +1,151 @@
+import type { JobSpec } from "@conun/sdk";
+import { Component } from "../../component.ts";
+import type { NodeAccounts } from "./accounts.ts";
+import { Backoff } from "./backoff.ts";
+import { hasMemoryFor } from "./delegation.ts";
+import type { NodeRegistry, PublicNode } from "./node.ts";
+
+interface NodePoolParts {
+  readonly accounts: Pick<NodeAccounts, "standing">;
+  /** The machines that check answers. */
+  readonly own: { readonly cores: number };
+  readonly onChange: () => void;
+}
+
+/** What a job's tasks need of a node. */
+export interface Demand {
+  readonly spec: JobSpec;
+  /** The chance that a node's answer is checked. */
+  checkRate(node: PublicNode): number;
+}
+
+/** One core of a node, for one task. */
+export interface Lease {
+  readonly node: PublicNode;
+  release(): void;
+}
+
+/** The most tasks that one node has at a time. */
+const MAX_CORES = 64;
+/** Nodes with a higher check rate are newcomers. Together they get half of the cores that check. */
+const NEWCOMER_RATE = 0.5;
+
+/** The cores that the checks of running tasks will keep busy. */
+class CheckLoad {
+  all = 0;
+  #newcomers = 0;
+
+  allows(rate: number, cores: number): boolean {
+    return this.all < cores && (rate <= NEWCOMER_RATE || this.#newcomers < cores / 2);
+  }
+
+  add(rate: number, sign: 1 | -1 = 1): void {
+    // Multiples of a power of two add up without rounding errors.
+    const load = (sign * Math.ceil(rate * 1024)) / 1024;
+    this.all += load;
+    if (rate > NEWCOMER_RATE) this.#newcomers += load;
+  }
+}
+
+/** The connected public nodes. They get tasks in turn, and no more than the coordinator can check. */
+export class NodePool extends Component<NodePoolParts> implements NodeRegistry {
+  /** The tasks that each has. The node that has waited longest comes first. */
+  readonly #nodes = new Map<PublicNode, number>();
+  readonly #load = new CheckLoad();
+  readonly #backoff = new Backoff();
+  #running = 0;
+
+  /** Connected nodes. */
+  get size(): number {
+    return this.#nodes.size;
+  }
+
+  get running(): number {
+    return this.#running;
+  }
+
+  /** Own cores that checks leave for other tasks. */
+  get spareCores(): number {
+    return this.#spare(this.#load);
+  }
+
+  changed(node: PublicNode): void {
+    if (!this.#nodes.has(node)) this.#nodes.set(node, 0);
+    this.parts.onChange();
+  }
+
+  left(node: PublicNode): void {
+    this.#nodes.delete(node);
+    this.parts.onChange();
+  }
+
+  /** Whether a node could take a task of a job, now or after its current ones. */
+  serves(spec: JobSpec): boolean {
+    for (const node of this.#nodes.keys()) if (hasMemoryFor(node, spec) && this.#coresOf(node) > 0) return true;
+    return false;
+  }
+
+  /** Tasks that nodes and spare own cores can run at a time. */
+  capacity(checkRate: Demand["checkRate"]): number {
+    const { cores } = this.parts.own;
+    const load = new CheckLoad();
+    let tasks = 0;
+    for (const node of this.#nodes.keys()) {
+      const rate = checkRate(node);
+      for (let free = this.#coresOf(node); free > 0 && load.allows(rate, cores); free--) {
+        load.add(rate);
+        tasks++;
+      }
+    }
+    return tasks + Math.max(0, Math.ceil(this.#spare(load) - load.all));
+  }
+
+  /** Fills one node before the next: one check then vouches for more answers. */
+  lease(demand: Demand): Lease | undefined {
+    const { cores } = this.parts.own;
+    for (const [node, taken] of this.#nodes) {
+      if (taken >= node.cores || !hasMemoryFor(node, demand.spec) || taken >= this.#coresOf(node)) continue;
+      const rate = demand.checkRate(node);
+      if (!this.#load.allows(rate, cores)) continue;
+      this.#nodes.set(node, taken + 1);
+      this.#load.add(rate);
+      this.#running++;
+      return { node, release: () => this.#release(node, rate) };
+    }
+    return undefined;
+  }
+
+  /** A node has failed a task, so it gets none for a while. @param wastedMs How long the task waited for it in vain. */
+  failed(node: PublicNode, wastedMs?: number): void {
+    this.#backoff.failed(this.#backoffKey(node), wastedMs);
+  }
+
+  succeeded(node: PublicNode): void {
+    this.#backoff.succeeded(this.#backoffKey(node));
+  }
+
+  #release(node: PublicNode, rate: number): void {
+    const taken = this.#nodes.get(node);
+    this.#nodes.delete(node);
+    if (taken !== undefined) this.#nodes.set(node, taken - 1);
+    this.#load.add(rate, -1);
+    this.#running--;
+  }
+
+  #coresOf(node: PublicNode): number {
+    const { checksPassed, isExcluded } = this.parts.accounts.standing(node.address);
+    if (isExcluded || this.#backoff.isPaused(this.#backoffKey(node))) return 0;
+    return Math.min(node.cores, MAX_CORES, 1 + checksPassed);
+  }
+
+  /** A node with nothing to lose can change its key, so the pause applies to all such nodes at its IP address. */
+  #backoffKey({ address, client }: PublicNode): string {
+    return this.parts.accounts.standing(address).collateral > 0n ? address : client;
+  }
+
+  /** Checks come in bursts, so as many cores as they need on average stay free for them, up to half of all. */
+  #spare({ all }: CheckLoad): number {
+    const { cores } = this.parts.own;
+    return cores - Math.min(all, cores / 2);
+  }
+}

@@ -1,0 +1,29 @@
+import { batchRange } from "@conun/sdk";
+import { Component } from "../../component.ts";
+import type { Shared } from "../../services/service.ts";
+import type { PreparedJob, Preparer } from "../../services/work/preparer.ts";
+import { isDelegableJob } from "./delegation.ts";
+import type { PublicComputer } from "./public-computer.ts";
+
+interface OwnWorkLimitParts extends Pick<Shared, "drafts"> {
+  readonly computer: Pick<PublicComputer, "cores" | "own" | "serves">;
+  readonly preparer: Pick<Preparer, "known">;
+}
+
+/** Keeps a coordinator from counting its public nodes' cores for work that they cannot have. */
+export class OwnWorkLimit extends Component<OwnWorkLimitParts> {
+  /** How many more batches of a job may be taken. */
+  batches(prepared: PreparedJob): number {
+    const { computer, drafts, preparer } = this.parts;
+    const { cores } = computer.own;
+    if (computer.cores <= cores || !this.#isOwn(prepared)) return Number.POSITIVE_INFINITY;
+    const inHand = drafts.unfinished(({ job }) => this.#isOwn(preparer.known(job)));
+    return Math.max(0, Math.ceil((cores - inHand) / batchRange(prepared.job.spec, 0n).count));
+  }
+
+  #isOwn(prepared: PreparedJob | undefined): boolean {
+    if (prepared === undefined) return false;
+    const { spec } = prepared.job;
+    return !isDelegableJob(spec, prepared.material) || !this.parts.computer.serves(spec);
+  }
+}

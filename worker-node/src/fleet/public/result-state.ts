@@ -1,0 +1,21 @@
+import { type Address, type AssignmentState, currentAssignments, sameAddress } from "@conun/sdk";
+import type { BatchView } from "../../strategy/view.ts";
+
+/** `lost`: it has ended without pay. */
+export type ResultState = "uncommitted" | "open" | "disputed" | "paid" | "lost";
+
+/** An operator's first commitment to a batch from an attempt on. */
+export function attemptOf(batch: BatchView | undefined, operator: Address, turn: number): AssignmentState | undefined {
+  return batch?.assignments.find(
+    (one) => one.slot === 0 && one.turn >= turn && one.commitment !== undefined && sameAddress(one.operator, operator),
+  );
+}
+
+export function resultState(batch: BatchView | undefined, own: AssignmentState | undefined): ResultState {
+  if (batch === undefined || own === undefined) return "uncommitted";
+  if (own.status === "paid") return "paid";
+  if (own.status === "committed") return "open";
+  if (own.status !== "revealed") return "lost";
+  const differs = currentAssignments(batch).some(({ resultRoot = own.resultRoot }) => resultRoot !== own.resultRoot);
+  return own.contests > 0 || differs ? "disputed" : "open";
+}
