@@ -1,6 +1,7 @@
 import { deepEqual, equal, match, ok, throws } from "node:assert/strict";
 import { once } from "node:events";
 import { connect } from "node:net";
+import { RateLimit } from "@conun/sdk/internal/node";
 import { Hono } from "hono";
 import { until } from "../../test/lib/until.ts";
 import { Bodies } from "../src/gateway/body.ts";
@@ -8,7 +9,6 @@ import { networkOf, TrustedProxies } from "../src/http/address.ts";
 import { callerOf } from "../src/http/admission.ts";
 import { SERVER_LIMITS } from "../src/http/limits.ts";
 import { type Listening, listen } from "../src/http/listen.ts";
-import { RateLimit } from "../src/http/quota.ts";
 import type { Problem } from "../src/problem.ts";
 import { forwardedFor, requestFrom, statusFrom } from "./lib/http.ts";
 

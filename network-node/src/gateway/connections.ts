@@ -1,6 +1,6 @@
 import type { IncomingMessage, Server, ServerResponse } from "node:http";
 import type { Socket } from "node:net";
-import { isProxy } from "./client-address.ts";
+import { isProxy } from "@conun/sdk/internal/node";
 import { LIMITS } from "./limits.ts";
 import { Quota } from "./quota.ts";
 

@@ -1,6 +1,7 @@
 import { createServer, type IncomingMessage, type ServerResponse } from "node:http";
 import { join } from "node:path";
 import type { Duplex } from "node:stream";
+import { clientOf } from "@conun/sdk/internal/node";
 import { ACCESS_HEADER } from "@conun/sdk/protocol";
 import { appFiles, cloneRelease, listen, placeOf, readApp, type Serving } from "@conun/worker-node/cli";
 import type { Access, Standing } from "../access/access.ts";
@@ -20,7 +21,6 @@ import type { Upgrades } from "../member/upgrades.ts";
 import { tlsIdentityOf } from "../tls/identity.ts";
 import { serveTls, stripPin } from "../tls/listener.ts";
 import { CODES } from "./calls.ts";
-import { clientOf } from "./client-address.ts";
 import { inTurn, limitConnections } from "./connections.ts";
 import { descriptionOf } from "./description.ts";
 import { DiskBudget } from "./disk-budget.ts";

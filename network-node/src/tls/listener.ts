@@ -2,7 +2,7 @@ import type { IncomingMessage, Server } from "node:http";
 import type { Socket } from "node:net";
 import { createServer } from "node:tls";
 import { pinPath } from "@conun/sdk/internal";
-import { isThisMachine } from "../gateway/client-address.ts";
+import { isThisMachine } from "@conun/sdk/internal/node";
 import { LIMITS } from "../gateway/limits.ts";
 import type { TlsIdentity } from "./identity.ts";
 

@@ -1,6 +1,6 @@
+import { Quota } from "@conun/sdk/internal/node";
 import type { Caller } from "../http/admission.ts";
 import { POINTS, QUOTAS } from "../http/limits.ts";
-import { Quota } from "../http/quota.ts";
 import { comeBack, Problem } from "../problem.ts";
 import { LIMITS } from "./limits.ts";
 

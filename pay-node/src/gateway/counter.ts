@@ -1,8 +1,8 @@
 import { ConunError, formatCon } from "@conun/sdk";
+import { Quota } from "@conun/sdk/internal/node";
 import { payNodeError } from "../errors.ts";
 import type { Caller } from "../http/admission.ts";
 import { POINTS, QUOTAS } from "../http/limits.ts";
-import { Quota } from "../http/quota.ts";
 import { comeBack, Problem } from "../problem.ts";
 import type { Allowance } from "../seller/allowance.ts";
 import { InFlight, idempotencyKeyOf } from "../seller/idempotency.ts";

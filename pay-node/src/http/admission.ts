@@ -1,10 +1,10 @@
 import type { IncomingMessage, ServerResponse } from "node:http";
 import type { Socket } from "node:net";
+import { type ClientKey, Quota, RateLimit } from "@conun/sdk/internal/node";
 import type { Context } from "hono";
 import { comeBack, Problem } from "../problem.ts";
 import { networkOf, type TrustedProxies } from "./address.ts";
 import { POINTS, type ServerLimits } from "./limits.ts";
-import { type ClientKey, Quota, RateLimit } from "./quota.ts";
 
 /** The client of a request that was admitted. */
 export interface Caller {

@@ -1,11 +1,11 @@
 import { ConunError } from "@conun/sdk";
+import { Quota } from "@conun/sdk/internal/node";
 import { payError } from "@conun/sdk/pay";
 import { hubRefusals, type Path, ROUTES, toWire } from "@conun/sdk/pay/parts";
 import { type Context, Hono } from "hono";
 import { bodyLimit } from "hono/body-limit";
 import { callerOf } from "../http/admission.ts";
 import { POINTS, QUOTAS } from "../http/limits.ts";
-import { Quota } from "../http/quota.ts";
 import { isDisconnect, type Problem } from "../problem.ts";
 import { isDevice } from "./access.ts";
 import { ownerRoutes } from "./owner.ts";

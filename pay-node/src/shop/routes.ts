@@ -1,10 +1,10 @@
+import { Quota } from "@conun/sdk/internal/node";
 import { formatAmount, ticketKeyOf } from "@conun/sdk/pay";
 import { type Context, Hono } from "hono";
 import { bodyLimit } from "hono/body-limit";
 import { getCookie } from "hono/cookie";
 import { callerOf } from "../http/admission.ts";
 import { POINTS, QUOTAS } from "../http/limits.ts";
-import { Quota } from "../http/quota.ts";
 import { comeBack, isDisconnect, Problem } from "../problem.ts";
 import { refundRoute } from "../seller/refund-route.ts";
 import { type Item, showable } from "./catalogue.ts";

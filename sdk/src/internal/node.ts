@@ -19,6 +19,8 @@ export {
   UNDELIVERED,
 } from "../files/stored-output.ts";
 export { isTemporary, requirePrivate, temporaryBeside, writeAtomic, writePrivate } from "../node/atomic.ts";
+export { clientOf, isProxy, isThisMachine } from "../node/client-address.ts";
+export { type ClientKey, Quota, RateLimit } from "../node/client-limits.ts";
 export type { GpuProblem } from "../node/containers/gpu-health.ts";
 export { nvidiaOf } from "../node/containers/nvidia.ts";
 export { firstLine } from "../node/first-line.ts";

@@ -15,10 +15,10 @@ export class FragmentSender {
     this.#onProgress = onProgress;
   }
 
-  send(head: Uint8Array, payload: Uint8Array = new Uint8Array(0)): void {
+  /** Resolves when the connection has taken the message, or has failed. */
+  send(head: Uint8Array, payload: Uint8Array = new Uint8Array(0)): Promise<void> {
     if (this.#queued === 0 && payload.length <= FRAGMENT_BYTES) {
-      this.#socket.send(Buffer.concat([head, payload]));
-      return;
+      return new Promise((resolve) => this.#socket.send(Buffer.concat([head, payload]), () => resolve()));
     }
     this.#queued++;
     this.#last = this.#last.then(async () => {
@@ -31,5 +31,6 @@ export class FragmentSender {
       }
       this.#queued--;
     });
+    return this.#last;
   }
 }

@@ -2,16 +2,12 @@ import type { ProgramId } from "@conun/vm";
 import type { WebSocket } from "ws";
 import { workerError } from "../errors.ts";
 import type { Task } from "../runtime/execute.ts";
-import { HandedBack, type Place, type Timed } from "./dispatcher.ts";
+import type { Place, Timed } from "./dispatcher.ts";
 import { FragmentSender } from "./fragment-sender.ts";
 import { encodeMessage } from "./framing.ts";
 import type { HubPlace } from "./join-code.ts";
-import type { Hello, HubNews, HubSays, SeatHold, SeatPolicy, SeatSays } from "./messages.ts";
-
-interface Waiting {
-  readonly resolve: (timed: Timed) => void;
-  readonly reject: (error: Error) => void;
-}
+import type { Hello, HubNews, HubSays, SeatHold, SeatPolicy } from "./messages.ts";
+import { type Answer, RemoteTasks } from "./remote-tasks.ts";
 
 /** Programs as their authors wrote them, by id. */
 export interface Programs {
@@ -25,8 +21,7 @@ export class SeatLink implements Place {
   readonly #programs: Programs;
   readonly #outgoing: FragmentSender;
   readonly #sent = new Set<ProgramId>();
-  readonly #waiting = new Map<number, Waiting>();
-  #next = 0;
+  readonly #tasks: RemoteTasks;
   #cores = 0;
   #isOut = false;
   /** Why it does not compute; undefined while it does. */
@@ -39,6 +34,7 @@ export class SeatLink implements Place {
     this.#socket = socket;
     this.#outgoing = new FragmentSender(socket, onProgress);
     this.#programs = programs;
+    this.#tasks = new RemoteTasks(hello.name, (said, input) => this.#say(said, input));
   }
 
   get who(): Place["who"] {
@@ -60,7 +56,7 @@ export class SeatLink implements Place {
 
   /** Tasks that it has in hand. */
   get running(): number {
-    return this.#waiting.size;
+    return this.#tasks.size;
   }
 
   apply(policy: SeatPolicy): void {
@@ -70,38 +66,13 @@ export class SeatLink implements Place {
   }
 
   async run(task: Task, signal: AbortSignal): Promise<Timed> {
-    const { programId, limits, input, timeoutSeconds } = task;
-    this.#provide(programId);
-    const number = this.#next++;
-    const { promise, resolve, reject } = Promise.withResolvers<Timed>();
-    const onAbort = () => {
-      this.#say({ type: "drop", task: number });
-      reject(signal.reason);
-    };
-    this.#waiting.set(number, { resolve, reject });
-    signal.addEventListener("abort", onAbort, { once: true });
-    const { steps, pages, outputBytes } = limits;
-    const asked = { steps: `${steps}`, pages: `${pages}`, outputBytes: `${outputBytes}` };
-    this.#say({ type: "task", task: number, program: programId, limits: asked, seconds: timeoutSeconds }, input);
-    try {
-      return await promise;
-    } finally {
-      signal.removeEventListener("abort", onAbort);
-      this.#waiting.delete(number);
-    }
+    this.#provide(task.programId);
+    return await this.#tasks.run(task, signal);
   }
 
   /** Takes in what the seat said of its tasks. */
-  hear(said: Exclude<SeatSays, { type: "hello" | "state" }>, output: Uint8Array): void {
-    const waiting = this.#waiting.get(said.task);
-    if (waiting === undefined) return;
-    if (said.type === "back") waiting.reject(new HandedBack("the fleet node is in use"));
-    else if (said.type === "failure")
-      waiting.reject(workerError("HOST_FAILURE", `${this.hello.name}: ${said.message}`));
-    else {
-      const { kind, code, steps, seconds } = said;
-      waiting.resolve({ outcome: { kind, code, steps: BigInt(steps), output }, seconds });
-    }
+  hear(said: Answer, output: Uint8Array): void {
+    this.#tasks.hear(said, output);
   }
 
   rest(rests: boolean): void {
@@ -113,10 +84,7 @@ export class SeatLink implements Place {
     if (isOut === this.#isOut) return;
     this.#isOut = isOut;
     this.#say({ type: "out", isOut });
-    for (const [task, { reject }] of this.#waiting) {
-      this.#say({ type: "drop", task });
-      reject(new HandedBack("the fleet node is excluded"));
-    }
+    this.#tasks.withdraw("the fleet node is excluded");
   }
 
   unload(id: ProgramId): void {
@@ -131,8 +99,8 @@ export class SeatLink implements Place {
   /** The seat is gone: others take over what it had. */
   close(): void {
     this.hold = { reason: "gone", text: "It is not connected" };
-    for (const { reject } of this.#waiting.values()) reject(new HandedBack("the fleet node left"));
     this.#socket.terminate();
+    this.#tasks.withdraw("the fleet node left");
   }
 
   #provide(id: ProgramId): void {
@@ -144,6 +112,6 @@ export class SeatLink implements Place {
   }
 
   #say(said: HubSays | HubNews, payload?: Uint8Array): void {
-    this.#outgoing.send(encodeMessage(said), payload);
+    void this.#outgoing.send(encodeMessage(said), payload);
   }
 }

@@ -32,8 +32,8 @@ export type SeatPool = Pick<
 >;
 
 interface Parts extends Surroundings {
-  /** Its group in the hub's `fleet.toml`. */
-  readonly group: string;
+  /** Its group in the hub's `fleet.toml`. A public node has none. */
+  readonly group?: string;
   readonly say: (said: SeatSays, payload?: Uint8Array) => void;
 }
 
@@ -52,7 +52,7 @@ const OUT: Hold = {
 /** What a seat does for its hub: holds programs, runs tasks, and stops when its user comes back. */
 export class SeatTasks {
   readonly #parts: Parts;
-  readonly #programs = new Map<string, Promise<ProgramId>>();
+  readonly #programs = new Map<string, { readonly bytes: Uint8Array; loaded?: Promise<ProgramId> }>();
   readonly #running = new Map<number, AbortController>();
   /** What is in hand beyond the cores waits, so that it is known how long a task takes. */
   readonly #queue = new PQueue({ concurrency: 1 });
@@ -72,9 +72,9 @@ export class SeatTasks {
     if (said.type === "policy") {
       this.#programs.clear();
       this.#changing = this.#changing.then(() => this.#apply(said.policy));
-    } else if (said.type === "program") this.#load(said.id, payload);
+    } else if (said.type === "program") this.#programs.set(said.id, { bytes: payload });
     else if (said.type === "unload") this.#unload(said.id);
-    else if (said.type === "task") this.#take(said, payload);
+    else if (said.type === "task") void this.take(said, payload);
     else if (said.type === "rest") this.#rests = said.rests;
     else if (said.type === "out") this.#isOut = said.isOut;
     else this.#running.get(said.task)?.abort(new Error("not needed any more"));
@@ -111,7 +111,7 @@ export class SeatTasks {
     const hold = this.#gate?.hold;
     const { reason = "", text = "", until } = hold ?? {};
     say({ type: "state", ...(hold && { hold: { reason, text, ...(until !== undefined && { until }) } }) });
-    const todo = reason === "unknown" ? ` ${unseenTodo(group)}` : "";
+    const todo = reason === "unknown" && group !== undefined ? ` ${unseenTodo(group)}` : "";
     onState?.(hold === undefined ? "It is computing." : `It is paused: ${text}.${todo}`, hold?.reason ?? "computes");
     clearTimeout(this.#patience);
     if (hold !== undefined) this.#patience = setTimeout(() => this.#handBack(), PATIENCE_MS);
@@ -124,10 +124,14 @@ export class SeatTasks {
     }
   }
 
-  #load(id: string, program: Uint8Array): void {
-    const loaded = this.#changing.then(async () => (await (this.#pool as SeatPool).load(program)).programId);
-    loaded.catch(() => {}); // Tasks of it tell.
-    this.#programs.set(id, loaded);
+  /** A program's first task loads it, so that no more programs load at a time than there are cores. */
+  async #load(id: string, program: Uint8Array): Promise<ProgramId> {
+    await this.#changing;
+    const pool = this.#pool as SeatPool;
+    const { programId } = await pool.load(program);
+    if (programId === id && this.#programs.has(id)) return programId;
+    pool.unload(programId);
+    throw new Error("the program was withdrawn, or has another id here: check that both sides run the same version");
   }
 
   #unload(id: string): void {
@@ -135,17 +139,20 @@ export class SeatTasks {
     this.#pool?.unload(id as ProgramId);
   }
 
-  #take(asked: Asked, input: Uint8Array): void {
+  /** Resolves when the task is no longer held. */
+  take(asked: Asked, input: Uint8Array): Promise<void> {
     const running = new AbortController();
     this.#running.set(asked.task, running);
-    void this.#queue.add(() => this.#run(asked, input, running));
+    return this.#queue.add(() => this.#run(asked, input, running));
   }
 
   async #run({ task, program, limits, seconds }: Asked, input: Uint8Array, running: AbortController): Promise<void> {
     const { say } = this.#parts;
     try {
       running.signal.throwIfAborted();
-      const programId = await this.#programs.get(program);
+      const held = this.#programs.get(program);
+      if (held !== undefined) held.loaded ??= this.#load(program, held.bytes);
+      const programId = await held?.loaded;
       if (programId === undefined || this.#execute === undefined) throw new Error("the program is not here");
       const began = this.#gate?.workingMs() ?? 0;
       const { steps, pages, outputBytes } = limits;

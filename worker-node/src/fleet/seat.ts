@@ -1,11 +1,10 @@
-import { once } from "node:events";
 import { availableParallelism } from "node:os";
-import { setTimeout as sleep } from "node:timers/promises";
 import { describeError } from "@conun/sdk";
 import { WebSocket } from "ws";
 import { decodeMessage, encodeMessage } from "./framing.ts";
 import { type HubPlace, type JoinCode, writePlace } from "./join-code.ts";
 import type { HubNews, HubSays, SeatSays } from "./messages.ts";
+import { keepConnecting, untilClosed } from "./reconnect.ts";
 import { SeatTasks, type Surroundings } from "./seat-tasks.ts";
 import { seatSecurity } from "./secure.ts";
 
@@ -17,8 +16,6 @@ export interface SeatOptions extends Surroundings {
   readonly version: string;
 }
 
-/** Time between two tries to reach the hub. */
-const PAUSE_MS = { first: 1000, most: 30_000 } as const;
 /** A hub that says nothing for so long is gone. */
 const SILENCE_MS = 15_000;
 /** Largest program or input. */
@@ -49,20 +46,15 @@ export class Seat {
   /** Computes until the signal fires; when the hub is away it goes on to the next, or comes back by itself. */
   async run(signal: AbortSignal): Promise<void> {
     const { log, onState } = this.#options;
-    let pauseMs: number = PAUSE_MS.first;
-    for (let tries = 1; !signal.aborted; tries++) {
-      const began = Date.now();
+    const connect = async (): Promise<void> => {
       const hub = writePlace(this.#hubs[0] as HubPlace);
       const why = await this.#serve(signal).catch((error: unknown) => whyAbsent(error));
       if (signal.aborted) return;
       log.warn({ hub, why }, "the coordinator is unreachable; trying again");
       onState?.(`${hub}: ${why} Trying again.`, why === WRONG_CODE ? "wrong-code" : "no-hub");
       this.#hubs = [...this.#hubs.slice(1), ...this.#hubs.slice(0, 1)];
-      if (Date.now() - began > PAUSE_MS.most) pauseMs = PAUSE_MS.first;
-      else if (tries % this.#hubs.length === 0) pauseMs = Math.min(PAUSE_MS.most, pauseMs * 2);
-      // Fifty machines that lost their hub at once do not come back at once.
-      await sleep(pauseMs * (0.5 + Math.random() / 2), undefined, { signal }).catch(() => undefined);
-    }
+    };
+    await keepConnecting(connect, signal, () => this.#hubs.length);
   }
 
   /** One connection, from hello to its end. Returns why it ended. */
@@ -71,17 +63,11 @@ export class Seat {
     const hub = this.#hubs[0] as HubPlace;
     const options = { ...seatSecurity(code.key), handshakeTimeout: SILENCE_MS, maxPayload: MAX_BYTES };
     const socket = new WebSocket(`wss://${writePlace(hub)}/`, options);
-    const end = () => socket.close(1000, "the fleet node is stopping");
-    signal.addEventListener("abort", end, { once: true });
     const say = (said: SeatSays, payload?: Uint8Array) => {
       if (socket.readyState === WebSocket.OPEN) socket.send(encodeMessage(said, payload));
     };
     const tasks = new SeatTasks({ ...this.#options, say });
-    let silence = setTimeout(() => socket.terminate(), SILENCE_MS);
-    socket.on("ping", () => {
-      clearTimeout(silence);
-      silence = setTimeout(() => socket.terminate(), SILENCE_MS);
-    });
+    socket.once("open", () => say({ type: "hello", version, seat: id, name, group, cores: availableParallelism() }));
     socket.on("message", (bytes: Buffer) => {
       const message = decodeMessage(bytes);
       const said = message.said as HubSays | HubNews;
@@ -89,13 +75,8 @@ export class Seat {
       else tasks.hear(said, message.payload);
     });
     try {
-      await once(socket, "open", { signal });
-      say({ type: "hello", version, seat: id, name, group, cores: availableParallelism() });
-      const [status, reason] = await once(socket, "close");
-      return String(reason) || `The connection ended with ${status}.`;
+      return await untilClosed(socket, SILENCE_MS, signal);
     } finally {
-      signal.removeEventListener("abort", end);
-      clearTimeout(silence);
       await tasks.stop();
     }
   }

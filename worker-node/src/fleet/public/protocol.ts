@@ -28,6 +28,13 @@ export const WIRE_LIMITS = {
   silenceMs: 45_000,
 } as const;
 
+/** For `ws`, on both sides. */
+export const SOCKET_OPTIONS = {
+  maxPayload: WIRE_LIMITS.payloadBytes + 2 * WIRE_LIMITS.jsonBytes,
+  perMessageDeflate: false,
+  closeTimeout: 1000,
+} as const;
+
 /** WebSocket close codes. Each comes with a sentence. */
 export const CLOSE = { invalid: 4001, excluded: 4003, replaced: 4004, busy: 4005 } as const;
 
@@ -46,7 +53,7 @@ export const termsSchema = z.object({
   sharePercent: percent,
   holdBackPercent: percent,
   holdBackDays: count,
-  /** A node is paid once this many wei are due, at most once in `payoutSeconds`. */
+  /** A node is paid once this many wei are due, within `payoutSeconds`. */
   minPayout: wei,
   payoutSeconds: count,
   /** Where it pays. `url` is a validator's; a public chain has none. */
@@ -62,6 +69,8 @@ export const statementSchema = z.object({
   heldBack: wei,
   due: wei,
   paid: wei,
+  /** The coordinator cannot pay at present. */
+  isPayoutBlocked: z.optional(z.boolean()),
   /** Why it gets no more tasks. */
   excluded: z.optional(text),
 });

@@ -1,11 +1,11 @@
 import type { IncomingMessage } from "node:http";
 import type { Socket } from "node:net";
-import { clientNetwork } from "@conun/sdk/internal";
+import { clientNetwork } from "../client-network.ts";
 
 export const isThisMachine = ({ remoteAddress: peer = "", localAddress }: Socket): boolean =>
   peer === "127.0.0.1" || peer === localAddress;
 
-/** Whether a connection comes from this machine, or from a reverse proxy that member.toml lists. */
+/** Whether a connection comes from this machine, or from a reverse proxy that the configuration lists. */
 export const isProxy = (socket: Socket, proxies: readonly string[] = []): boolean =>
   isThisMachine(socket) || proxies.includes(socket.remoteAddress ?? "");
 

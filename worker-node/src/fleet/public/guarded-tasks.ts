@@ -1,0 +1,93 @@
+import { WASM_PAGE_BYTES } from "@conun/vm";
+import type { Config } from "../../config/schema.ts";
+import { rulesOf } from "../../idle/rules.ts";
+import type { SeatSays } from "../messages.ts";
+import { SeatTasks, type Surroundings } from "../seat-tasks.ts";
+import type { Order, Orders, Say } from "./client.ts";
+import { WIRE_LIMITS } from "./protocol.ts";
+
+type TaskOrder = Extract<Order, { type: "task" }>;
+
+/** Tasks that a node holds, running or waiting. */
+const HELD = { tasksPerCore: 16, inputBytes: 2 ** 30 } as const;
+/** Why a machine is paused is its owner's business, and so are the paths in its errors. */
+const PAUSED = { reason: "paused", text: "" } as const;
+const FAILED = "the task failed on this node";
+
+interface Parts extends Surroundings {
+  readonly config: Pick<Config, "run" | "work">;
+  readonly say: Say;
+}
+
+/** Runs a stranger's orders within the rules and limits of this machine's owner. */
+export class GuardedTasks implements Orders {
+  readonly #parts: Parts;
+  readonly #tasks: SeatTasks;
+  readonly #programBytes = new Map<string, number>();
+  readonly #held = { tasks: 0, inputBytes: 0 };
+  #lastTask = -1;
+  #isPaused = true;
+
+  constructor(parts: Parts) {
+    const { run, work } = parts.config;
+    this.#parts = parts;
+    this.#tasks = new SeatTasks({ ...parts, say: (said, payload) => this.#say(said, payload) });
+    const policy = { rules: rulesOf(run), cores: work.cores, memoryMiB: work.max_memory_mib };
+    this.#tasks.hear({ type: "policy", policy }, new Uint8Array(0));
+  }
+
+  hear(order: Order, payload: Uint8Array): void {
+    if (order.type === "task") return this.#take(order, payload);
+    if (order.type === "program") this.#countProgram(order.id, payload.length);
+    if (order.type === "unload") this.#programBytes.delete(order.id);
+    this.#tasks.hear(order, payload);
+  }
+
+  stop(): Promise<void> {
+    return this.#tasks.stop();
+  }
+
+  #countProgram(id: string, bytes: number): void {
+    const held = this.#programBytes;
+    const total = [...held.values()].reduce((sum, one) => sum + one, bytes);
+    if (held.has(id) || held.size >= WIRE_LIMITS.programs || total > WIRE_LIMITS.programBytes) {
+      throw new RangeError("too many programs");
+    }
+    held.set(id, bytes);
+  }
+
+  #take(order: TaskOrder, input: Uint8Array): void {
+    const { config, say } = this.#parts;
+    const { work } = config;
+    const { task } = order;
+    const held = this.#held;
+    if (task <= this.#lastTask) throw new RangeError("a task number is repeated");
+    this.#lastTask = task;
+    if (!isAllowed(order, work)) return say({ type: "failure", task, message: "the task exceeds this node's limits" });
+    const isFull = held.tasks >= HELD.tasksPerCore * work.cores || held.inputBytes + input.length > HELD.inputBytes;
+    if (this.#isPaused || isFull) return say({ type: "back", task });
+    held.tasks++;
+    held.inputBytes += input.length;
+    const seconds = Math.min(order.seconds, Math.max(work.max_task_seconds, work.max_segment_seconds));
+    void this.#tasks.take({ ...order, seconds }, input).then(() => {
+      held.tasks--;
+      held.inputBytes -= input.length;
+    });
+  }
+
+  #say(said: SeatSays, payload?: Uint8Array): void {
+    const { log, say } = this.#parts;
+    if (said.type === "state") {
+      this.#isPaused = said.hold !== undefined;
+      say({ type: "state", ...(this.#isPaused && { hold: PAUSED }) });
+    } else if (said.type === "failure") {
+      log.debug({ why: said.message }, FAILED);
+      say({ ...said, message: FAILED });
+    } else say(said, payload);
+  }
+}
+
+function isAllowed({ limits }: TaskOrder, work: Config["work"]): boolean {
+  const maxOutputBytes = Math.max(work.maxOutputBytes, work.maxCheckpointBytes);
+  return Number(limits.pages) * WASM_PAGE_BYTES <= work.maxMemoryBytes && Number(limits.outputBytes) <= maxOutputBytes;
+}

@@ -1,0 +1,173 @@
+import { createServer, type IncomingMessage, type Server, type ServerResponse } from "node:http";
+import type { Duplex } from "node:stream";
+import { type Address, describeError } from "@conun/sdk";
+import { clientOf, isProxy, Quota, RateLimit } from "@conun/sdk/internal/node";
+import { getAddress } from "ethers";
+import type { Logger } from "pino";
+import { WebSocketServer } from "ws";
+import { workerError } from "../../errors.ts";
+import { isOwn } from "../../phones/address.ts";
+import { listen, type Serving } from "../../serving.ts";
+import { readApp } from "../../web/app-files.ts";
+import { appFiles, placeOf } from "../../web/serve-app.ts";
+import { Admission, type AdmissionParts } from "./admission.ts";
+import { PORT_LIMITS, type PortLimits } from "./limits.ts";
+import { Peer } from "./peer.ts";
+import { PATHS, SOCKET_OPTIONS, type Terms, WIRE_LIMITS } from "./protocol.ts";
+
+export interface PortOptions extends AdmissionParts {
+  readonly config: { readonly host: string; readonly port: number; readonly proxies?: readonly string[] | undefined };
+  readonly terms: () => Terms;
+  /** The web app's `networks.json`. */
+  readonly networks: unknown;
+  readonly log: Logger;
+  readonly limits?: PortLimits;
+}
+
+const STATEMENT = new RegExp(`^${PATHS.statement}(0x[0-9a-f]{40})$`);
+
+/** Where anybody reaches a public coordinator, through a reverse proxy: nodes, its terms, and the web app. */
+export class PublicPort {
+  readonly #options: PortOptions;
+  readonly #limits: PortLimits;
+  readonly #admission: Admission;
+  readonly #rate: RateLimit;
+  readonly #requests: Quota;
+  readonly #sockets = new WebSocketServer({ noServer: true, ...SOCKET_OPTIONS });
+  /** What has happened since the last line in the log. */
+  readonly #events = new Map<string, number>();
+  #timers: readonly NodeJS.Timeout[] = [];
+  #serving: Promise<Serving> | undefined;
+
+  constructor(options: PortOptions) {
+    this.#options = options;
+    this.#limits = options.limits ?? PORT_LIMITS;
+    this.#admission = new Admission(options, this.#limits);
+    this.#rate = new RateLimit(this.#limits.rate);
+    this.#requests = new Quota(this.#limits.requests);
+  }
+
+  /** @throws WorkerError `FLEET_UNREACHABLE`. */
+  async start(): Promise<void> {
+    const { host, port } = this.#options.config;
+    this.#timers = [
+      // What arrived while this process was busy is read first.
+      setInterval(() => setImmediate(() => this.#guard(() => this.#admission.beat())), WIRE_LIMITS.beatMs),
+      setInterval(() => this.#summarise(), this.#limits.logMs),
+    ];
+    this.#serving = this.#createServer().then((server) => listen(server, port, host));
+    await this.#serving.catch(async (cause: Error) => {
+      await this.stop();
+      throw workerError("FLEET_UNREACHABLE", `Cannot listen on ${host}, port ${port}: ${cause.message}.`, {
+        cause,
+        hint: "Set public.host to an address of this machine, or public.port to a free port.",
+      });
+    });
+  }
+
+  async stop(): Promise<void> {
+    for (const timer of this.#timers) clearInterval(timer);
+    const serving = await this.#serving?.catch(() => undefined);
+    this.#admission.stop();
+    for (const socket of this.#sockets.clients) socket.terminate();
+    await serving?.stop();
+  }
+
+  async #createServer(): Promise<Server> {
+    const { connections, helloMs } = this.#limits;
+    const sendFile = appFiles(await readApp(), () => this.#options.networks, []);
+    const server = createServer({
+      headersTimeout: helloMs,
+      requestTimeout: helloMs,
+      connectionsCheckingInterval: Math.ceil(helloMs / 2),
+    });
+    server.maxConnections = connections;
+    server.maxRequestsPerSocket = 1;
+    server.timeout = WIRE_LIMITS.silenceMs;
+    server.on("connection", (socket) => {
+      // Anybody else would be speaking plain HTTP over a network.
+      if (!isOwn(socket.remoteAddress ?? "") && !isProxy(socket, this.#options.config.proxies)) socket.destroy();
+    });
+    server.on("request", (request, response) => this.#guard(() => this.#answer(request, response, sendFile)));
+    server.on("upgrade", (request, socket, head) => this.#upgrade(request, socket, head));
+    return server;
+  }
+
+  #answer(request: IncomingMessage, response: ServerResponse, sendFile: ReturnType<typeof appFiles>): void {
+    const { config, statement, terms } = this.#options;
+    const client = clientOf(request, config.proxies);
+    if (!this.#requests.hasRoom(client) || !this.#spend(client, "request")) return void response.writeHead(429).end();
+    request.socket.once("close", this.#requests.take(client));
+    const place = this.#placeOf(request);
+    if (place === undefined || request.method !== "GET") return void response.writeHead(400).end();
+    const node = STATEMENT.exec(place.pathname.toLowerCase())?.[1];
+    if (node !== undefined) sendJson(response, statement(getAddress(node) as Address));
+    else if (place.pathname === PATHS.terms) sendJson(response, terms());
+    else sendFile(request, response, place);
+  }
+
+  #upgrade(request: IncomingMessage, connection: Duplex, head: Buffer): void {
+    connection.on("error", () => undefined); // it is closed then
+    const refuse = (status: string): void =>
+      void connection.end(`HTTP/1.1 ${status}\r\nconnection: close\r\n\r\n`, () => connection.destroy());
+    const client = clientOf(request, this.#options.config.proxies);
+    if (!this.#spend(client, "connection")) return refuse("429 Too Many Requests");
+    if (this.#placeOf(request)?.pathname !== PATHS.socket) return refuse("404 Not Found");
+    this.#sockets.handleUpgrade(request, connection, head, (socket) => {
+      const peer = new Peer(socket, connection, client, this.#limits);
+      this.#count("connected");
+      peer.once("end", (cause) => {
+        this.#count(cause ?? "left");
+        if (cause === "invalid") this.#spend(client, "violation");
+      });
+      this.#admission.challenge(peer, this.#options.terms());
+    });
+  }
+
+  /** A proxy may or may not remove the path of the coordinator's URL, such as the pin of its certificate. */
+  #placeOf(request: IncomingMessage): URL | undefined {
+    const place = placeOf(request);
+    const base = new URL(`${this.#options.terms().url}/`).pathname;
+    if (place?.pathname.startsWith(base)) place.pathname = place.pathname.slice(base.length - 1);
+    return place;
+  }
+
+  /** @returns False if the client has no points left. */
+  #spend(client: string, on: keyof PortLimits["points"]): boolean {
+    const isAllowed = this.#rate.wait(client) === 0;
+    if (isAllowed) this.#rate.charge(client, this.#limits.points[on]);
+    else this.#count("limited");
+    return isAllowed;
+  }
+
+  /** An account that cannot be read must not end a process that has stake to defend. */
+  #guard(act: () => void): void {
+    try {
+      act();
+    } catch (error) {
+      if (!this.#events.has("failed"))
+        this.#options.log.error({ error: describeError(error) }, "the public port failed");
+      this.#count("failed");
+    }
+  }
+
+  #count(event: string): void {
+    this.#events.set(event, (this.#events.get(event) ?? 0) + 1);
+  }
+
+  #summarise(): void {
+    if (this.#events.size === 0) return;
+    const facts = { nodes: this.#admission.size, ...Object.fromEntries(this.#events) };
+    this.#events.clear();
+    this.#options.log.info(facts, "connections of public nodes");
+  }
+}
+
+function sendJson(response: ServerResponse, value: unknown): void {
+  const headers = {
+    "content-type": "application/json",
+    "access-control-allow-origin": "*",
+    "cache-control": "no-store",
+  };
+  response.writeHead(200, headers).end(JSON.stringify(value));
+}
