@@ -1,5 +1,5 @@
 import { fileURLToPath } from "node:url";
-import { defineConfig, type Plugin } from "vite";
+import { defineConfig, type Plugin, type ResolveModulePreloadDependenciesFn } from "vite";
 import { engines } from "./scripts/engines.ts";
 import { pageStyles } from "./scripts/page-styles.ts";
 import { offline } from "./src/offline/plugin.ts";
@@ -45,9 +45,14 @@ const hashes = {
   test: /vm[\\/]src[\\/](formats[\\/](ids|input)|trees[\\/](region|results|tasks)|machine[\\/]encoding)\.ts$/,
 };
 
-/** What the front page loads on demand finds its parts by itself: lists of them would weigh on every visit. */
-const resolveDependencies = (file: string, parts: string[]): string[] =>
-  /\/(game|samples|status|directory|showcase)-/.test(file) ? [] : parts;
+/**
+ * Lists of files to preload weigh on every visit. So the entry has them only for the first page and the pages that it leads
+ * to, and the front page has none for what it loads on demand. Other code finds its parts by itself.
+ */
+const resolveDependencies: ResolveModulePreloadDependenciesFn = (file, parts, { hostId }) => {
+  if (/\/index-/.test(hostId)) return /\/(chain|client|front|jobs?|new|earn)-/.test(file) ? parts : [];
+  return /\/(game|samples|status|directory|showcase)-/.test(file) ? [] : parts;
+};
 
 export default defineConfig({
   plugins: [stylesInPage, engines, offline()],
