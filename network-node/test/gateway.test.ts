@@ -7,6 +7,7 @@ import { id, Wallet } from "ethers";
 import WebSocket from "ws";
 import { until } from "../../test/lib/until.ts";
 import { dataPath } from "../src/folder/folder.ts";
+import { parseSettings } from "../src/folder/settings.ts";
 import { admit } from "../src/gateway/calls.ts";
 import { descriptionOf } from "../src/gateway/description.ts";
 import { type GatewayOptions, startGateway } from "../src/gateway/gateway.ts";
@@ -160,6 +161,29 @@ describeWithEngines("a member's gateway", () => {
     });
     const stored = await store(gateway.url).finally(gateway.stop);
     expect([stored.ok, stored.headers.get("access-control-allow-origin")]).to.deep.equal([true, "*"]);
+  });
+
+  it("names its coordinators, and stores for their pages", async () => {
+    if (process.platform === "darwin") return; // it has only one loopback address
+    const { folder, roster, chain } = member;
+    const coordinators = ["https://fleet.example"];
+    const listing = (urls) => parseSettings({ ...folder.settings, listen: "127.0.0.3", coordinators: urls }, Error);
+    for (const url of ["http://fleet.example", "fleet.example", "javascript:alert(1)"]) {
+      expect(() => listing([url]), url).to.throw("coordinators");
+    }
+    await using stack = new AsyncDisposableStack();
+    const gateway = await startGateway({
+      folder: { ...folder, settings: listing(coordinators) },
+      roster,
+      chain,
+      status: () => member.health.status(),
+    });
+    stack.defer(gateway.stop);
+    const { networks } = await (await fetch(`${gateway.url}networks.json`)).json();
+    expect(networks[0].coordinators).to.deep.equal(coordinators);
+    const store = (origin) => post("text", { url: `${gateway.url}storage/v0/objects`, headers: { origin } });
+    expect((await store("https://fleet.example")).ok).to.equal(true);
+    expect((await store("https://fleet.example.org")).status).to.equal(401);
   });
 
   it("tells its network, without members whose address is none", async () => {

@@ -1,5 +1,6 @@
 import { problemsOf, readToml } from "@conun/cli-kit";
 import { isClearText, pinPath } from "@conun/sdk/internal";
+import { memberUrl } from "@conun/sdk/members";
 import { z } from "zod";
 import { networkError } from "../errors.ts";
 
@@ -21,6 +22,8 @@ export const USUAL_PORT = 8600;
 
 export type Ports = Readonly<Record<(typeof PORTS)[number], number>>;
 
+const isSecureUrl = (url: string): boolean => memberUrl(url) !== undefined && !isClearText(url);
+
 const schema = z.strictObject({
   name: z.string().regex(/^[a-z0-9][a-z0-9-]{0,31}$/, "up to 32 small letters, digits and hyphens"),
   country: z.string().regex(/^[A-Z]{2}$/, "two capital letters, such as KR"),
@@ -31,6 +34,7 @@ const schema = z.strictObject({
     .optional(),
   tls: z.boolean().optional(),
   proxies: z.array(z.ipv4()).max(32).optional(),
+  coordinators: z.array(z.string().refine(isSecureUrl, "a URL such as https://fleet.example.org")).max(32).optional(),
   port: z
     .int()
     .min(1024)
@@ -54,6 +58,7 @@ const MEANINGS: Readonly<Record<keyof SettingsInput, string>> = {
   url: "Its public URL, if that is not at host and port: behind a TLS proxy, for example.",
   tls: "Serve HTTPS with a self-signed certificate that its URL pins. Other machines, proxies too, must use HTTPS.",
   proxies: "Addresses of reverse proxies on other machines. Only they and this machine may set X-Forwarded-For.",
+  coordinators: "URLs of public coordinators. The Earn page offers them, and their web apps may upload jobs here.",
   port: `The first of ${PORTS.length} ports. Open it and the next two (TCP); the others stay on this machine.`,
   listen: "The interface that those three listen on.",
   storage_gib: "Disk for programs, inputs and outputs.",
@@ -87,7 +92,12 @@ export function readSettings(path: string): Settings {
 
 /** The text of member.toml. */
 export function settingsText(settings: Settings): string {
-  const examples: Record<string, string> = { url: `"https://${settings.host}"`, tls: "true", proxies: '["10.0.0.5"]' };
+  const examples: Record<string, string> = {
+    url: `"https://${settings.host}"`,
+    tls: "true",
+    proxies: '["10.0.0.5"]',
+    coordinators: '["https://fleet.example.org"]',
+  };
   const lines = Object.entries(MEANINGS).map(([key, meaning]) => {
     const value = settings[key as keyof Settings];
     const line = value === undefined ? `# ${key} = ${examples[key]}` : `${key} = ${JSON.stringify(value)}`;

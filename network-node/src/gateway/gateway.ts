@@ -78,6 +78,7 @@ export async function startGateway(options: GatewayOptions): Promise<Serving> {
   const storageQuota = access && quota && new StorageQuota(access, quota);
   const described = () =>
     descriptionOf(folder, roster.seats, index?.() !== undefined, options.upgrades?.all, access?.isClosed);
+  const knownApps = (): string[] => [...roster.seats.map(({ url }) => url), ...(settings.coordinators ?? [])];
   const sendFile = appFiles(await readApp(), described, [join(folder.path, "release"), cloneRelease()]);
 
   const route = async (request: IncomingMessage, response: ServerResponse, usage: Usage): Promise<void> => {
@@ -92,8 +93,8 @@ export async function startGateway(options: GatewayOptions): Promise<Serving> {
     if (place === undefined) return void response.writeHead(400).end();
     const { pathname: path, search } = place;
     const isStorage = path.startsWith("/storage/");
-    // The storage service lets strangers' pages only read; those of members store too, and any with an invitation.
-    if (!isStorage || access?.isClosed || isMembersPage(request, roster)) {
+    // The storage service lets strangers' pages only read; known ones store too, and any with an invitation.
+    if (!isStorage || access?.isClosed || isKnownPage(request, knownApps())) {
       if (allowPages(request, response, isStorage ? "GET, HEAD, PUT, POST, DELETE" : "GET, POST")) return;
       if (isStorage) delete request.headers.origin;
     }
@@ -187,9 +188,9 @@ function isForHeads(request: IncomingMessage): boolean {
   return request.headers.upgrade?.toLowerCase() === "websocket" && (path === "/rpc" || path === "/");
 }
 
-/** Whether a browser asks for the web app of a member, or for this one's by whatever name. */
-function isMembersPage({ headers: { origin, host } }: IncomingMessage, { seats }: Pick<Roster, "seats">): boolean {
+/** Whether a browser asks for one of these web apps, or for this member's by whatever name. */
+function isKnownPage({ headers: { origin, host } }: IncomingMessage, apps: readonly string[]): boolean {
   if (origin === undefined) return false;
   const isIts = (url: string): boolean => /^https?:/.test(url) && URL.canParse(url) && new URL(url).origin === origin;
-  return origin === `http://${host}` || origin === `https://${host}` || seats.some(({ url }) => isIts(url));
+  return origin === `http://${host}` || origin === `https://${host}` || apps.some(isIts);
 }

@@ -10,7 +10,7 @@ import { until } from "../../../test/lib/until.ts";
 
 const NGINX = "/usr/sbin/nginx";
 /** The servers of the shipped file, in its order, with the ports that it forwards to. */
-const SERVERS = { node: 8600, storage: 8550, run: 8402, hub: 8403, shop: 8404 };
+const SERVERS = { node: 8600, fleet: 8560, storage: 8550, run: 8402, hub: 8403, shop: 8404 };
 type Name = keyof typeof SERVERS;
 
 export const itWithNginx = existsSync(NGINX) ? it : it.skip;
