@@ -102,6 +102,7 @@ export const EXAMPLES: Readonly<Record<string, string>> = {
   "public.url": "https://fleet.example",
   "public.host": "10.0.0.2",
   "public.port": "9003",
+  "public.proxies": "10.0.0.5",
   "public.share_percent": "20",
   "public.max_loss": "250",
   "store.postgres": "postgres://conun@db.example/conun",

@@ -11,6 +11,8 @@ import { withCoinRate } from "./config/coin-rate.ts";
 import { costBasisOf } from "./config/cost-basis.ts";
 import { parseConfig } from "./config/load.ts";
 import { pinnedCodeIn } from "./config/paths.ts";
+import { openPublicPort, publicUrlOf } from "./fleet/public/open-port.ts";
+import type { PublicPort } from "./fleet/public/port.ts";
 import { createLog } from "./log.ts";
 import { Metrics } from "./monitor/metrics.ts";
 import { Monitor } from "./monitor/monitor.ts";
@@ -44,6 +46,7 @@ const KILLED = "It continues with its open obligations. If nobody stopped it, ch
 export async function createWorker(options: WorkerOptions, modules: WorkerModules = {}): Promise<Worker> {
   const { dataDir, cacheDir = pinnedCodeIn(dataDir), idleMs, works = true } = options;
   const config = parseConfig(options.config ?? {});
+  if (config.public?.enabled) publicUrlOf(config.public);
   const log = options.log ?? createLog(config.log.level);
   const operator = (await options.operator.getAddress()) as Address;
   const lock = lockOperator(options.lockDir, operator);
@@ -65,6 +68,7 @@ export async function createWorker(options: WorkerOptions, modules: WorkerModule
   const startedAt = Date.now();
   let parts: Parts | undefined;
   let ended: Promise<void> | undefined;
+  let publicPort: PublicPort | undefined;
   let joinCode: string | undefined;
 
   const superseded = new AbortController();
@@ -101,6 +105,10 @@ export async function createWorker(options: WorkerOptions, modules: WorkerModule
     const basis = costBasisOf(config, client, await knownSpeed(dataDir));
     parts = compose({ ...given, basis, config: rated, cacheDir, idleMs, network: options, onLeft, log, signal });
     const { account, budget, disputes, fleet, follower, loop, notes, ownGate, pool, reporter, rounds } = parts;
+    if (works && parts.publicFleet && config.public) {
+      const port = { ...parts.publicFleet, client, log, network: options, settings: config.public };
+      publicPort = await openPublicPort(port, until);
+    }
     monitor.watched = { status: () => reporter.status(), touch: () => notes.set("touched", startedAt) };
     await Promise.all([pool.start(), follower.start(until), keeper.isNew || parts.sweep(), ownGate.start()]);
     parts.soundness.start();
@@ -118,6 +126,7 @@ export async function createWorker(options: WorkerOptions, modules: WorkerModule
     rounds.takeUp();
     await answered(() => disputes.start());
     joinCode = await fleet?.start();
+    if (!signal.aborted) await publicPort?.start();
     reporter.state = "working";
     loop.start();
     const { owner } = account.state;
@@ -131,6 +140,7 @@ export async function createWorker(options: WorkerOptions, modules: WorkerModule
     for (const draft of drafts.all) draft.abort.abort(signal.reason);
     await loop.stop();
     await fleet?.hub.stop();
+    await publicPort?.stop();
     await disputes.stop();
     await follower.stop();
     await Promise.all([pool.stop(), traces.stop(), stopped.containers.stop()]);

@@ -52,6 +52,8 @@ export function contextOf(command: Command, signal: AbortSignal): CommandContext
     "cost.con_price": options.conPrice,
     "fleet.enabled": options.fleet === undefined ? undefined : true,
     "fleet.host": typeof options.fleet === "string" ? options.fleet : undefined,
+    "public.enabled": options.public === undefined ? undefined : true,
+    "public.url": options.public,
     "phones.enabled": options.phones === undefined ? undefined : true,
     "phones.host": typeof options.phones === "string" ? options.phones : undefined,
   };

@@ -4,10 +4,12 @@ import { getRewards, type Rewards } from "@conun/sdk/economy";
 import { recentText } from "../earnings/describe.ts";
 import { readOwnWork, type Whose } from "../earnings/own-work.ts";
 import { type RecentEarnings, recentOf, startOfDays } from "../earnings/recent.ts";
+import { fetchStatement, type NodeRecord, readNodeRecord } from "../fleet/public/node-record.ts";
 import { readStatus } from "../services/status/status-file.ts";
 import { type Prices, pricesOf } from "../simulate/costs.ts";
 import { knownSpeed } from "../simulate/speed.ts";
 import { type CommandContext, reading } from "./context.ts";
+import { nodeText } from "./node-shown.ts";
 import { hasOperator, keyMissing, operatorAddress, requireOwner } from "./operator.ts";
 import { withheldRows } from "./withheld-rows.ts";
 
@@ -17,6 +19,8 @@ export async function earningsCommand(
   options: { readonly owner?: string; readonly fromBlock?: number },
 ): Promise<void> {
   const { loaded, out, signal } = context;
+  const node = options.owner === undefined && !hasOperator(loaded) ? await nodeEarnings(context) : undefined;
+  if (node !== undefined) return out.result({ node }, nodeText(node));
   await reading(context, async (client) => {
     if (options.owner === undefined && !hasOperator(loaded)) throw keyMissing(loaded, "name an owner with --owner");
     const operator = options.owner === undefined ? await operatorAddress(loaded) : undefined;
@@ -34,6 +38,19 @@ export async function earningsCommand(
       `${lately.text}\n\n${text(told, describePrices(prices), rewards, keepers)}\n\nFrom ${describeSource(told)}`,
     );
   });
+}
+
+/** A public node's account as its coordinator has it now, or else as it was last saved. */
+async function nodeEarnings({ loaded, out, signal }: CommandContext): Promise<NodeRecord | undefined> {
+  const saved = readNodeRecord(loaded.stateDir);
+  if (saved === undefined) return undefined;
+  try {
+    return { ...saved, statement: await fetchStatement(saved.terms.url, saved.address, signal), at: Date.now() };
+  } catch (error) {
+    signal.throwIfAborted();
+    out.note(`${describeError(error).message} These are its last figures.`);
+    return saved;
+  }
 }
 
 /** What somebody earned in the last days. Only the chain tells when somebody was paid: where it cannot be read, all else is still told. */

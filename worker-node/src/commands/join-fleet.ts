@@ -5,6 +5,7 @@ import { seatId } from "../fleet/identity.ts";
 import type { JoinCode } from "../fleet/join-code.ts";
 import { Seat } from "../fleet/seat.ts";
 import { SeatNote } from "../fleet/seat-note.ts";
+import type { Surroundings } from "../fleet/seat-tasks.ts";
 import { thisMachine } from "../idle/machine.ts";
 import { createLog } from "../log.ts";
 import { IDLE_MS, spareMemory } from "../runtime/spare-memory.ts";
@@ -16,17 +17,30 @@ export interface FleetOptions {
   readonly name?: string;
 }
 
+export function surroundingsOf({ loaded, out }: CommandContext): Surroundings {
+  return {
+    machine: thisMachine,
+    stateDir: loaded.stateDir,
+    log: createLog(out.format === "json" ? loaded.config.log.level : "silent"),
+    openPool: (options) => createPool({ ...options, idleMs: IDLE_MS }),
+  };
+}
+
 /** Computes for a hub, until ctrl-C. */
 export async function joinFleet(
-  { loaded, out, signal }: CommandContext,
+  context: CommandContext,
   code: JoinCode,
   { group = DEFAULT_GROUP, name = hostname() }: FleetOptions = {},
 ): Promise<void> {
+  const { loaded, out, signal } = context;
   const note = new SeatNote(loaded.stateDir, code.host);
   const seat = new Seat({
-    ...{ code, group, name, id: seatId(name), version: VERSION, machine: thisMachine },
-    ...{ stateDir: loaded.stateDir, log: createLog(out.format === "json" ? loaded.config.log.level : "silent") },
-    openPool: (options) => createPool({ ...options, idleMs: IDLE_MS }),
+    ...surroundingsOf(context),
+    code,
+    group,
+    name,
+    id: seatId(name),
+    version: VERSION,
     onState: (text, state) => {
       out.note(text);
       note.tell(text, state);

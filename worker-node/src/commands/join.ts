@@ -1,20 +1,29 @@
 import { isInvitation } from "@conun/sdk/members";
+import { isMemberAddress } from "@conun/sdk/node";
 import { workerError } from "../errors.ts";
 import { joinLine, readJoinCode } from "../fleet/join-code.ts";
 import type { CommandContext } from "./context.ts";
 import { givenCode } from "./given-code.ts";
 import { type FleetOptions, joinFleet } from "./join-fleet.ts";
 import type { NetworkOptions } from "./join-network.ts";
+import type { PublicOptions } from "./join-public.ts";
 
 const SEEN = `Warning: other users of this machine can see the code in the process list. Use this instead: ${joinLine("CODE")}`;
 
-/** Computes for a hub, or for the network that an invitation names, until ctrl-C. */
+/** Computes for a private or public coordinator, or for the network that an invitation names, until ctrl-C. */
 export async function joinCommand(
   context: CommandContext,
   argument: string | undefined,
-  options: FleetOptions & NetworkOptions & { readonly codeFile?: string },
+  options: FleetOptions & NetworkOptions & PublicOptions & { readonly codeFile?: string },
 ): Promise<void> {
   const given = argument ?? (await givenCode(options.codeFile, context.signal));
+  // Even a damaged invitation holds a secret, which must not be printed as a URL.
+  if (isMemberAddress(given.trim()) && !/\/invite\//i.test(given)) {
+    const unused = (["containers", "mount", "group", "name"] as const).find((flag) => options[flag] !== undefined);
+    if (unused !== undefined) throw workerError("USAGE", `--${unused} does not apply to a public coordinator's URL.`);
+    return (await import("./join-public.ts")).joinPublic(context, given, options);
+  }
+  if (options.always) throw workerError("USAGE", "--always needs a public coordinator's URL.");
   const code = isInvitation(given) ? undefined : readJoinCode(given);
   if (argument !== undefined) context.out.note(SEEN);
   if (code !== undefined && (options.containers || options.service)) {

@@ -74,6 +74,10 @@ export function createProgram(signal: AbortSignal, exit: (code: number) => void)
       "--fleet [address]",
       "act as a fleet coordinator for your other machines; give this machine's local network address",
     )
+    .option(
+      "--public <url>",
+      "accept anybody's machine as a node, and pay it; give the HTTPS URL of your reverse proxy",
+    )
     .action(act(async () => (await runs()).startCommand));
   program
     .command("watch")
@@ -120,18 +124,19 @@ export function createProgram(signal: AbortSignal, exit: (code: number) => void)
   program
     .command("join")
     .description(
-      "with a join code, run as a fleet node; with an invitation, set up and run a worker on a closed network",
+      "with a URL, earn as a node of a public fleet; with a join code, run as a fleet node; with an invitation, set up and run a worker on a closed network",
     )
     .argument(
       "[code]",
-      "join code from `conun-worker fleet --code`, or an invitation; safer on standard input or in CONUN_JOIN_CODE",
+      "a public coordinator's URL; or a join code from `conun-worker fleet --code` or an invitation, which are safer on standard input or in CONUN_JOIN_CODE",
     )
     .option("--code-file <file>", "file that contains the join code")
     .option("--group <name>", "group in fleet.toml that sets when this machine may compute")
     .option("--name <name>", "display name of this machine; default: its host name")
     .option("--containers", "with an invitation: run the containers of all invited users")
     .option("--mount <name=folder>", "with --containers: let tasks read this folder as /mnt/NAME (repeatable)", collect)
-    .option("--service", "with an invitation: run the worker as a service that starts at boot")
+    .option("--always", "with a URL: compute even while this machine is in use, or cannot detect its users")
+    .option("--service", "with a URL or an invitation: run as a service that starts at boot")
     .option("--log-level <level>", "trace, debug, info, warn, error or silent")
     .action(act(async () => (await import("./join.ts")).joinCommand));
   program

@@ -1,7 +1,7 @@
 import { homedir } from "node:os";
 import { untilAborted } from "@conun/cli-kit";
 import { ConunError } from "@conun/sdk";
-import { type NetworkDefinition, rememberMembers } from "@conun/sdk/node";
+import { isMemberAddress, type NetworkDefinition, rememberMembers } from "@conun/sdk/node";
 import type { Signer } from "ethers";
 import type { Logger } from "pino";
 import { resolversOf } from "../chain/resolvers.ts";
@@ -44,8 +44,9 @@ const HANG_UP_SECONDS = 4;
 export async function startCommand(context: CommandContext, options: StartOptions): Promise<void> {
   using _rotation = process.platform === "darwin" ? rotateLog(launchdLog(homedir())) : undefined;
   if (isSavedSeat(context.loaded)) {
-    const code = readJoinCode(await givenCode(savedCodeFile(), context.signal));
-    return (await import("./join-fleet.ts")).joinFleet(context, code);
+    const saved = await givenCode(savedCodeFile(), context.signal);
+    if (isMemberAddress(saved)) return (await import("./join-public.ts")).runPublicNode(context, saved);
+    return (await import("./join-fleet.ts")).joinFleet(context, readJoinCode(saved));
   }
   if (!hasOperator(context.loaded) && context.out.live) await showNewcomer(context);
   const role = { works: true, watches: options.watch === true, drainSeconds: options.drainSeconds };
@@ -144,6 +145,9 @@ async function serve(
     `The ${works ? "worker" : "watcher"} ${worker.operator} runs.`,
     // What a service prints ends in a log.
     ...(joinCode === undefined ? [] : [process.stdout.isTTY ? joinText(joinCode) : CODE_HINT]),
+    ...(works && loaded.config.public?.enabled
+      ? [`Anybody can join: conun-worker join ${loaded.config.public.url}`]
+      : []),
     ...(phones?.address === undefined ? [] : [invitation(phones.address)]),
   ];
   if (isFirst)

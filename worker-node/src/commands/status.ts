@@ -1,6 +1,7 @@
 import { duration, pairs, roughCon } from "@conun/cli-kit";
 import { fromUnits } from "@conun/sdk";
 import { exposureText } from "../cli/exposure.ts";
+import { readNodeRecord } from "../fleet/public/node-record.ts";
 import { readSeatNote, type SeatState } from "../fleet/seat-note.ts";
 import { phonesText } from "../phones/describe.ts";
 import type { ContainerStatus } from "../runtime/containers.ts";
@@ -15,6 +16,7 @@ import { readMembership } from "../store/shared/membership.ts";
 import { mapExposure } from "../strategy/exposure.ts";
 import type { CommandContext } from "./context.ts";
 import { disputeRows, lateRows, refutedRows, replayRows, watchRows } from "./dispute-rows.ts";
+import { nodeText } from "./node-shown.ts";
 import { hasOperator, keyMissing, operatorAddress } from "./operator.ts";
 import { seatText } from "./seat-shown.ts";
 import { withheldRows } from "./withheld-rows.ts";
@@ -62,14 +64,17 @@ export async function statusCommand(context: CommandContext): Promise<void> {
   const { loaded, out } = context;
   const state = await localState(context);
   const { operator, seat } = state;
-  if (operator === undefined && seat === undefined) throw keyMissing(loaded);
+  const node = readNodeRecord(loaded.stateDir);
+  if (operator === undefined && seat === undefined && node === undefined) throw keyMissing(loaded);
   const absence = operator === undefined ? undefined : absenceOf(state);
   const parts = [
     ...(absence === undefined ? [] : [`${absence.what}\n  -> ${absence.todo}`]),
     ...(seat === undefined ? [] : [seatText(seat, loaded.stateDir)]),
     ...(operator === undefined ? [] : [statusText(state)]),
+    ...(node && !seat ? [`The public node is not running. Start it with: conun-worker join ${node.terms.url}`] : []),
+    ...(node === undefined ? [] : [nodeText(node)]),
   ];
-  out.result({ ...state, absence }, parts.join("\n\n"));
+  out.result({ ...state, absence, node }, parts.join("\n\n"));
 }
 
 function containersText(status: ContainerStatus): string {

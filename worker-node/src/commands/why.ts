@@ -1,6 +1,7 @@
 import { duration, pairs, roughCon } from "@conun/cli-kit";
 import { batchRange, type Client, describeError, getGasTariff, getMarketEvents, type Hex } from "@conun/sdk";
 import { meteringOf } from "@conun/sdk/internal/pools";
+import { isMemberAddress } from "@conun/sdk/node";
 import { decodeExtension, isProvable, speedOfPrice } from "@conun/sdk/protocol";
 import { Account } from "../chain/account.ts";
 import { MarketView } from "../chain/market-view.ts";
@@ -75,7 +76,9 @@ export function obstaclesOf(state: LocalState, context: CommandContext): Obstacl
     found.push({
       code: "seat",
       what: seatText(seat, context.loaded.stateDir),
-      todo: "The fleet coordinator gets the work and the pay: run conun-worker why there.",
+      todo: isMemberAddress(seat.hub)
+        ? "Its coordinator hands out the tasks. For the pay so far: conun-worker earnings"
+        : "The fleet coordinator gets the work and the pay: run conun-worker why there.",
     });
   } else if (operator === undefined) {
     const todo = insteadOfNewKey(context.loaded) ?? "conun-worker init";

@@ -357,6 +357,8 @@ export const configSchema = z
         host: z.string().min(1).default("127.0.0.1"),
         /** Port to listen on for public nodes. */
         port: z.coerce.number().int().min(0).max(65_535).default(8560),
+        /** Addresses of reverse proxies on other machines. Only they and this machine may connect. Default: none. */
+        proxies: listOf(z.union([z.ipv4(), z.ipv6()])).optional(),
         /** The percentage of its nodes' pay that the coordinator keeps. Nodes see it when they join. */
         share_percent: z.coerce.number().int().min(0).max(99).default(15),
         /** The most CON that wrong answers of public nodes can ever cost. At 0, every answer is recomputed. */

@@ -47,7 +47,7 @@ export function readSeatNote(stateDir: string): SeatState | undefined {
 }
 
 /** A seat computes all the same where it cannot write, or where another one has noted itself. */
-function attempt<T>(act: () => T): T | undefined {
+export function attempt<T>(act: () => T): T | undefined {
   try {
     return act();
   } catch {

@@ -174,7 +174,7 @@ describe("the port of a public coordinator", () => {
   });
 
   it("limits each client's rate, believes only a proxy about the client, and logs only totals", async () => {
-    await open({ rate: only(2), logMs: 100 });
+    await open({ rate: only(2), points: { ...PORT_LIMITS.points, request: 1 }, logMs: 100 });
     for (const status of [200, 200, 429]) expect((await get(PATHS.terms)).status).to.equal(status);
     await rejects(dial("192.0.2.7, 192.0.2.1"), /429/);
     await until("both are logged", () => lines.reduce((sum, { limited }) => sum + limited, 0) === 2);

@@ -8,14 +8,14 @@ export const PORT_LIMITS = {
   nodes: { client: 64, total: 2000 },
   /** Connections that have not signed yet. The oldest gives way. */
   unsigned: 512,
-  requests: { client: 64, total: 512 },
+  requests: { client: 256, total: 1024 },
   /** For a request's headers, and again for `hello`. */
   helloMs: 10_000,
   /** Of an unfinished message, beyond the largest output limit of the node's tasks. */
   messageBytes: 8 * KIB,
   /** Points of one client. */
   rate: { burst: 600, perSecond: 5 },
-  points: { request: 1, connection: 5, violation: 100 },
+  points: { request: 0.1, responseMiB: 1, connection: 5, violation: 100 },
   /** Signatures of nodes without a record, from all clients together. */
   newcomers: { burst: 200, perSecond: 20 },
   /** Messages of one node that answer no task. */

@@ -9,6 +9,7 @@ import { workerError } from "../../errors.ts";
 import { isOwn } from "../../phones/address.ts";
 import { listen, type Serving } from "../../serving.ts";
 import { readApp } from "../../web/app-files.ts";
+import { cloneRelease } from "../../web/release-files.ts";
 import { appFiles, placeOf } from "../../web/serve-app.ts";
 import { Admission, type AdmissionParts } from "./admission.ts";
 import { PORT_LIMITS, type PortLimits } from "./limits.ts";
@@ -75,7 +76,7 @@ export class PublicPort {
 
   async #createServer(): Promise<Server> {
     const { connections, helloMs } = this.#limits;
-    const sendFile = appFiles(await readApp(), () => this.#options.networks, []);
+    const sendFile = appFiles(await readApp(), () => this.#options.networks, [cloneRelease()]);
     const server = createServer({
       headersTimeout: helloMs,
       requestTimeout: helloMs,
@@ -97,7 +98,12 @@ export class PublicPort {
     const { config, statement, terms } = this.#options;
     const client = clientOf(request, config.proxies);
     if (!this.#requests.hasRoom(client) || !this.#spend(client, "request")) return void response.writeHead(429).end();
-    request.socket.once("close", this.#requests.take(client));
+    const { socket } = request;
+    const release = this.#requests.take(client);
+    socket.once("close", () => {
+      release();
+      this.#rate.charge(client, (this.#limits.points.responseMiB * socket.bytesWritten) / 2 ** 20);
+    });
     const place = this.#placeOf(request);
     if (place === undefined || request.method !== "GET") return void response.writeHead(400).end();
     const node = STATEMENT.exec(place.pathname.toLowerCase())?.[1];

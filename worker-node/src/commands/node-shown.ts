@@ -1,0 +1,44 @@
+import { pairs, roughCon, SYSTEM_VARIABLE, timeText } from "@conun/cli-kit";
+import type { NodeRecord } from "../fleet/public/node-record.ts";
+import type { Statement, Terms } from "../fleet/public/protocol.ts";
+import { typed } from "../installation/commands.ts";
+
+const amount = (wei: string): string => roughCon(BigInt(wei));
+
+export const shareText = ({ sharePercent, holdBackPercent, holdBackDays }: Terms): string =>
+  `The coordinator keeps ${sharePercent} % of the pay, and holds ${holdBackPercent} % of your part back for ${holdBackDays} days.`;
+
+export const TRUST = "You trust it for what is unpaid. CON pays for computing, and cannot be cashed out.";
+
+export function warningOf({ excluded, isPayoutBlocked }: Statement): string | undefined {
+  if (excluded !== undefined) return `The coordinator has excluded this node: ${excluded}`;
+  return isPayoutBlocked ? "The coordinator cannot pay at present." : undefined;
+}
+
+export const earnedText = ({ earned, heldBack, paid }: Statement): string =>
+  `Earned ${amount(earned)}, held back ${amount(heldBack)}, paid ${amount(paid)}.`;
+
+/** Flags, so that the user's own wallet and network stay as they are. */
+export function spendText({ terms: { network }, wallet }: NodeRecord): string {
+  const command = typed(["conun", "job", "run", "PROGRAM", "--network", network.url ?? "NAME", "--wallet", wallet]);
+  const where = network.url === undefined ? `, on the network with chain id ${network.chainId}` : "";
+  return `To spend what was paid${where}:\n  ${process.env[SYSTEM_VARIABLE] ? "sudo " : ""}${command}`;
+}
+
+/** A public node's account, for `status` and `earnings`. */
+export function nodeText(record: NodeRecord): string {
+  const { address, at, statement, terms } = record;
+  const rule = `paid within ${Math.ceil(terms.payoutSeconds / 3600)} h of reaching ${amount(terms.minPayout)}`;
+  const table = pairs([
+    ["node", address],
+    ["coordinator", `${terms.url}, which keeps ${terms.sharePercent} %; its figures of ${timeText(at / 1000)}`],
+    ["warning", warningOf(statement)],
+    ["tasks", `${statement.tasks}`],
+    ["pending", `${amount(statement.pending)}, until the results are final`],
+    ["earned", amount(statement.earned)],
+    ["  held back", `${amount(statement.heldBack)}, for ${terms.holdBackDays} days`],
+    ["  due", `${amount(statement.due)}, ${rule}`],
+    ["  paid", amount(statement.paid)],
+  ]);
+  return `${table}\n\n${spendText(record)}`;
+}
