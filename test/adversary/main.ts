@@ -1,14 +1,16 @@
 // Searches for call sequences by which a coalition profits without honest work, or causes honest players a loss: `pnpm
-// test:adversary [--minutes N] [--seed S] [--jobs N] [--commit C] [--world pay] [--broken RULE]`. Each job is a process
+// test:adversary [--minutes N] [--seed S] [--jobs N] [--commit C] [--world W] [--broken RULE]`. Each job is a process
 // with the next seed. Each seed's progress is saved in cache/adversary, so a later run resumes as long as the contracts
 // are unchanged. `--minutes 0` only reports the findings of all runs. `--commit` searches the market of that commit,
-// `--world pay` searches the payment contracts, and `--broken` removes one of their rules.
+// `--world pay` searches the payment contracts, `--world fleet` public fleets, and `--broken` removes one of their rules.
 import { fork } from "node:child_process";
 import { once } from "node:events";
 import { inspect, parseArgs } from "node:util";
 import { main } from "../../scripts/lib/main.ts";
 import { codeOf } from "./chain/code.ts";
 import type { Worlds } from "./episode.ts";
+import { BROKEN_RULES } from "./fleet/episode.ts";
+import { searchFleet } from "./fleet/search.ts";
 import { knownAs } from "./known.ts";
 import { payWorlds } from "./pay/world.ts";
 import { Judge } from "./search/judge.ts";
@@ -17,7 +19,8 @@ import { type Find, signatureOf, step } from "./search/search.ts";
 import { type Kept, Store } from "./search/store.ts";
 import { marketWorlds } from "./world/market.ts";
 
-const USAGE = "pnpm test:adversary [--minutes N] [--seed S] [--jobs N] [--commit C | --world pay [--broken RULE]]";
+const USAGE =
+  "pnpm test:adversary [--minutes N] [--seed S] [--jobs N] [--commit C | --world pay|fleet [--broken RULE]]";
 /** Sequences after which a search is saved. */
 const SAVED_EVERY = 200;
 
@@ -38,7 +41,9 @@ async function worldsOf({
 }: Partial<Record<"world" | "commit" | "broken", string>>): Promise<Worlds> {
   if (world === "market" && broken === undefined) return marketWorlds(await codeOf(commit));
   if (world === "pay" && commit === undefined) return payWorlds(broken);
-  throw new Error(`The worlds are "market", also of a commit, and "pay", also with a broken rule. Usage: ${USAGE}`);
+  throw new Error(
+    `The worlds are "market", also of a commit, and "pay" and "fleet", also with a broken rule. Usage: ${USAGE}`,
+  );
 }
 
 function cpuSeconds(): number {
@@ -91,6 +96,22 @@ function report(worlds: Worlds): boolean {
   return failures.length > 0 || [...finds.values()].some((find) => knownAs(find) === undefined);
 }
 
+/** @returns Whether anything was found. */
+async function searchFleets(seed: number, minutes: number, broken: string | undefined): Promise<boolean> {
+  if (broken !== undefined && !BROKEN_RULES.includes(broken))
+    throw new Error(`The rules are ${BROKEN_RULES.join(", ")}.`);
+  const end = Date.now() + minutes * 60_000;
+  let tried = 0;
+  let finds = 0;
+  for await (const { finding, gain, strategy } of searchFleet({ seed, broken })) {
+    tried++;
+    if (finding !== undefined) say(`${++finds}. ${finding}; it gains the pay of ${gain} tasks: ${inspect(strategy)}`);
+    if (Date.now() >= end) break;
+  }
+  say(`fleet: ${tried} strategies from seed ${seed}, ${finds} finds.`);
+  return finds > 0;
+}
+
 await main(async () => {
   const text = (otherwise: string) => ({ type: "string", default: otherwise }) as const;
   const named = { type: "string" } as const;
@@ -98,6 +119,10 @@ await main(async () => {
   const { values } = parseArgs({ options: { minutes: text("10"), seed: text("1"), jobs: text("1"), ...what } });
   const minutes = numberOf("minutes", values.minutes, 0);
   const [seed, jobs] = [numberOf("seed", values.seed, 0), numberOf("jobs", values.jobs, 1)];
+  if (values.world === "fleet" && values.commit === undefined) {
+    if (jobs > 1) throw new Error("The fleet search runs in one process. Start another with a different --seed.");
+    return (await searchFleets(seed, minutes, values.broken)) ? 1 : 0;
+  }
   const worlds = await worldsOf(values);
   if (process.send !== undefined) return search(worlds, seed, minutes);
   if (minutes > 0) {

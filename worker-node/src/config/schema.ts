@@ -362,7 +362,7 @@ export const configSchema = z
         /** The percentage of its nodes' pay that the coordinator keeps. Nodes see it when they join. */
         share_percent: z.coerce.number().int().min(0).max(99).default(15),
         /** The most CON that wrong answers of public nodes can ever cost. At 0, every answer is recomputed. */
-        max_loss: amount.default(con("1000")),
+        max_loss: amount.default(con("5000")),
       })
       .optional(),
     store: z
