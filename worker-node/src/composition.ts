@@ -270,7 +270,7 @@ export function compose({
       ...shared,
       ...publicFleet,
       operator,
-      results: new ChainResults({ ...shared, doubts, preparer }),
+      results: new ChainResults({ ...shared, doubts, preparer, defended: () => disputes.defended }),
     });
   const taskLogs = new TaskLogs(shared);
   const runner = new BatchRunner({ ...shared, doubts, preparer, taskLogs });

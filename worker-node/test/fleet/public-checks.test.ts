@@ -168,6 +168,16 @@ describe("a public coordinator", function () {
     }
   });
 
+  it("lets instant forgeries queue only a few checks", async () => {
+    const fleet = new SimulatedFleet();
+    let answers = 0;
+    for (let i = 0; i < 100; i++) fleet.join({ run: async (task) => ++answers && { outcome: forgeryOf(task) } });
+    const results = fleet.reveal(publicJob(), 10);
+    for (let second = 0; second < 9; second++) await clock.advance(1_000);
+    expect(answers).to.be.within(1, 7);
+    expect(wrongOf(await run(results))).to.equal(0);
+  });
+
   it("keeps established nodes busy in a flood of newcomers", async () => {
     const fleet = new SimulatedFleet();
     const flood = Array.from({ length: 200 }, () => fleet.join({ cores: 4096 }));

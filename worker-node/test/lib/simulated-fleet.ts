@@ -43,6 +43,15 @@ const tasksOf = ({ id, spec: { batchSize, limits } }, batch) =>
     return { jobId: id, index, limits, input: new Uint8Array(0), timeoutSeconds: 600 };
   });
 
+/** Credits a node with so many tasks of the last days. */
+export function giveHistory(accounts, address, history) {
+  const past = publicJob();
+  accounts.record(past, 0n, [{ node: address, tasks: history, steps: 1n, pay: TASK_PAY * BigInt(history) }]);
+  accounts.credit(past.id, 0n, ({ pay }) => pay);
+  const { store } = accounts;
+  store.apply({ accounts: [{ ...store.accounts.get(address), checksPassed: Math.ceil(history / 10) }] });
+}
+
 export class SimulatedFleet {
   /** Tasks that the coordinator's own cores have run. */
   ownRuns = 0;
@@ -100,13 +109,7 @@ export class SimulatedFleet {
       return { outcome: await node.answer(task), seconds: 0 };
     };
     const node = { address, client: address, cores, memoryBytes: 2 ** 30, tasks: 0, answer, run, ...more };
-    if (history > 0) {
-      const past = publicJob();
-      this.accounts.record(past, 0n, [{ node: address, tasks: history, steps: 1n, pay: TASK_PAY * BigInt(history) }]);
-      this.accounts.credit(past.id, 0n, ({ pay }) => pay);
-      const { store } = this.accounts;
-      store.apply({ accounts: [{ ...store.accounts.get(address), checksPassed: Math.ceil(history / 10) }] });
-    }
+    if (history > 0) giveHistory(this.accounts, address, history);
     this.registry.changed(node);
     return node;
   }

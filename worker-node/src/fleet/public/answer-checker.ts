@@ -22,6 +22,7 @@ interface AnswerCheckerParts {
   readonly own: Pick<OwnMachines, "verify">;
   readonly accounts: Pick<NodeAccounts, "passedCheck">;
   readonly onWrong: (answer: NodeAnswer) => void;
+  readonly onChecked: () => void;
   /** The worker's. A check outlasts its batch, or a forger could escape it by having the batch dropped. */
   readonly signal: AbortSignal;
 }
@@ -42,10 +43,21 @@ export class AnswerChecker extends Component<AnswerCheckerParts> {
   readonly #backlogs = new Map<Address, Backlog>();
   /** Whether the running checks of a node all pass. */
   readonly #running = new Map<Address, Promise<boolean>>();
+  readonly #unfinished = new Set<NodeAnswer>();
+
+  /** Checks that run or wait: of one node, or of all. */
+  unfinished(node?: Address): number {
+    if (node === undefined) return this.#unfinished.size;
+    return this.#running.has(node) ? [...this.#unfinished].filter((answer) => answer.node.address === node).length : 0;
+  }
 
   check(answer: NodeAnswer): Promise<Finding> {
     const { address } = answer.node;
-    const finding = this.#verify(answer);
+    this.#unfinished.add(answer);
+    const finding = this.#verify(answer).finally(() => {
+      this.#unfinished.delete(answer);
+      this.parts.onChecked();
+    });
     const passes = finding.then(
       ({ status }) => status === "right",
       () => false,

@@ -1,5 +1,5 @@
 import { type Address, batchRange, type Hex, isContractError, type JobId } from "@conun/sdk";
-import { challenge, concedeGame } from "@conun/sdk/dispute";
+import { challenge, concedeGame, type PlayedGame } from "@conun/sdk/dispute";
 import { lastAttempt } from "@conun/sdk/protocol";
 import { Component } from "../../component.ts";
 import type { Task } from "../../runtime/execute.ts";
@@ -9,6 +9,7 @@ import type { Preparer } from "../../services/work/preparer.ts";
 import type { JobView } from "../../strategy/view.ts";
 
 interface ChainResultsParts extends Pick<Shared, "drafts" | "journal" | "library" | "outbox" | "results" | "signal"> {
+  readonly defended: () => readonly PlayedGame[];
   readonly doubts: Pick<Doubts, "note">;
   readonly preparer: Pick<Preparer, "tasks">;
 }
@@ -38,11 +39,11 @@ export class ChainResults extends Component<ChainResultsParts> {
   }
 
   /**
-   * Keeps a result that is known to be wrong from becoming final: unless somebody has challenged it, the coordinator does, and
-   * concedes. It can be called again at any point.
+   * Keeps a result that is known to be wrong from becoming final, or from holding up its job until a dispute times out: the
+   * coordinator concedes a challenge, and makes one itself if there is none. It can be called again at any point.
    */
   async retract(job: JobView, { batch, task, turn }: WrongAttempt): Promise<void> {
-    const { doubts, outbox, results } = this.parts;
+    const { defended, doubts, outbox, results } = this.parts;
     const place = { jobId: job.id as JobId, batch, slot: 0, turn };
     const entry = results.commitment(place);
     if (entry !== undefined) doubts.note(entry.bundle, "wrong");
@@ -51,14 +52,22 @@ export class ChainResults extends Component<ChainResultsParts> {
     if (attempt?.turn !== turn || attempt.status !== "revealed") return;
     const { spec } = job;
     const position = BigInt(task) - batchRange(spec, batch).firstTask;
-    const game = { ...place, position, challenger: attempt.owner === attempt.operator ? STAND_IN : attempt.owner };
+    const own = { ...place, position, challenger: attempt.owner === attempt.operator ? STAND_IN : attempt.owner };
+    const unanswered = defended().find(
+      ({ clock, game }) => clock.state === "challenged" && results.idOf(game) === results.idOf(place),
+    );
     const facts = { job: job.id, batch: `${batch}` };
     try {
-      if (attempt.contests === 0)
-        await outbox.send(challenge, { ...game, spec }, "challenged our own wrong result", facts);
-      await outbox.send(concedeGame, { game, spec }, "retracted a wrong result", facts, "warn");
+      if (unanswered === undefined) await outbox.send(challenge, { ...own, spec }, "challenged our own result", facts);
+      await outbox.send(
+        concedeGame,
+        { game: unanswered?.game ?? own, spec },
+        "retracted a wrong result",
+        facts,
+        "warn",
+      );
     } catch (error) {
-      if (!isContractError(error, "GameUnknown", "GameStateWrong", "WindowOver")) throw error;
+      if (!isContractError(error, "AssignmentNotRevealed", "GamePlayed", "GameStateWrong", "WindowOver")) throw error;
     }
   }
 }

@@ -1,12 +1,14 @@
 import type { JobSpec } from "@conun/sdk";
 import { Component } from "../../component.ts";
 import type { NodeAccounts } from "./accounts.ts";
+import type { AnswerChecker } from "./answer-checker.ts";
 import { Backoff } from "./backoff.ts";
 import { hasMemoryFor } from "./delegation.ts";
 import type { NodeRegistry, PublicNode } from "./node.ts";
 
 interface NodePoolParts {
   readonly accounts: Pick<NodeAccounts, "standing">;
+  readonly checker: Pick<AnswerChecker, "unfinished">;
   /** The machines that check answers. */
   readonly own: { readonly cores: number };
   readonly onChange: () => void;
@@ -29,6 +31,8 @@ export interface Lease {
 const MAX_CORES = 64;
 /** Nodes with a higher check rate are newcomers. Together they get half of the cores that check. */
 const NEWCOMER_RATE = 0.5;
+/** Unfinished checks beyond which no node gets a task. */
+const MAX_CHECKS_PER_CORE = 3;
 
 /** The cores that the checks of running tasks will keep busy. */
 class CheckLoad {
@@ -106,7 +110,7 @@ export class NodePool extends Component<NodePoolParts> implements NodeRegistry {
     for (const [node, taken] of this.#nodes) {
       if (taken >= node.cores || !hasMemoryFor(node, demand.spec) || taken >= this.#coresOf(node)) continue;
       const rate = demand.checkRate(node);
-      if (!this.#load.allows(rate, cores)) continue;
+      if (!this.#load.allows(rate, cores) || this.#awaitsChecks(node, rate)) continue;
       this.#nodes.set(node, taken + 1);
       this.#load.add(rate);
       this.#running++;
@@ -130,6 +134,13 @@ export class NodePool extends Component<NodePoolParts> implements NodeRegistry {
     if (taken !== undefined) this.#nodes.set(node, taken - 1);
     this.#load.add(rate, -1);
     this.#running--;
+  }
+
+  /** Made-up answers take no time, so nodes could otherwise queue checks without limit. */
+  #awaitsChecks({ address, cores }: PublicNode, rate: number): boolean {
+    const { accounts, checker, own } = this.parts;
+    if (checker.unfinished() > own.cores * (rate > NEWCOMER_RATE ? 1 : MAX_CHECKS_PER_CORE)) return true;
+    return checker.unfinished(address) > Math.min(cores, accounts.standing(address).checksPassed);
   }
 
   #coresOf(node: PublicNode): number {

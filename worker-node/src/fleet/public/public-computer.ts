@@ -31,16 +31,22 @@ export interface PublicComputerParts {
 /** Runs on public nodes the batches that they may have, and everything else on the coordinator's own machines. */
 export class PublicComputer extends Component<PublicComputerParts> implements Computes, Service {
   readonly own: OwnMachines = new OwnMachines(this.parts);
-  readonly nodes: NodePool = new NodePool({ ...this.parts, own: this.own, onChange: () => this.round() });
-  readonly #queue = new TaskQueue({ nodes: this.nodes, own: this.own });
-  readonly #checker = new AnswerChecker({
+  readonly #checker: AnswerChecker = new AnswerChecker({
     ...this.parts,
     own: this.own,
+    onChecked: () => this.#queue.pump(),
     onWrong: ({ node, task }) => {
       this.exclude(node.address, task);
       this.nodes.failed(node);
     },
   });
+  readonly nodes: NodePool = new NodePool({
+    ...this.parts,
+    checker: this.#checker,
+    own: this.own,
+    onChange: () => this.round(),
+  });
+  readonly #queue: TaskQueue = new TaskQueue({ nodes: this.nodes, own: this.own });
   /** Of the latest batch. */
   #stake = 0n;
   /** Until the next round. */

@@ -151,6 +151,11 @@ export class Disputes extends Component<DisputesParts> implements Service {
     return players.length === 0 || this.parts.answerer.isAsked(result) || players.some((one) => one.isOpen(result));
   }
 
+  /** The running disputes in which this worker is the defender. */
+  get defended(): readonly PlayedGame[] {
+    return this.#games("defender");
+  }
+
   get running(): boolean {
     return [...this.#players.values()].some(({ open }) => open > 0);
   }
