@@ -19,6 +19,7 @@ import { policyOf } from "./config/policy.ts";
 import { ChainResults } from "./fleet/public/chain-results.ts";
 import { ExposureReview } from "./fleet/public/exposure-review.ts";
 import { OwnWorkLimit } from "./fleet/public/own-work-limit.ts";
+import { openNodePay } from "./fleet/public/pay/open.ts";
 import { FreeHours } from "./idle/free-hours.ts";
 import type { Metrics } from "./monitor/metrics.ts";
 import { Takings } from "./monitor/takings.ts";
@@ -360,7 +361,9 @@ export function compose({
     ...{ claims, commitments, defence, disputes, pledges },
   });
   const stopCost = new StopCost({ ...shared, preparer, windDown });
+  const nodePay = openNodePay(shared, database, publicFleet);
   const reporter = new Reporter({
+    nodePay,
     ...{ ...shared, upgrade, containers, crew: phones, fleet, metrics },
     ...{ disputes, doubtCheck, duties, refutations, replays, stopCost, unopened, watcher, windDown },
   });
@@ -383,6 +386,7 @@ export function compose({
       new JobUsers(shared),
       new MemberWatch({ client, log, polling, storages, members: network.members, onMembers: network.onMembers }),
       ...[accountKeeper, pools, new ProfilePublisher({ ...shared, containers, pools }), new Silence(playing)],
+      ...(nodePay === undefined ? [] : [nodePay]),
       new RunOwnerWatch(shared),
       heartbeats,
       new LivenessWatch(shared),
@@ -424,6 +428,7 @@ export function compose({
     fleet,
     publicFleet,
     ...{ containers, ownGate, loop, rounds, soundness },
+    nodePay,
     outlooks: new Outlooks({ ...shared, preparer }),
     producer,
     windDown,

@@ -123,6 +123,7 @@ export async function createWorker(options: WorkerOptions, modules: WorkerModule
     if (left.length > 0) parts.producer.wait(known());
     const answered = <T>(ask: () => Promise<T>) => untilAnswered(ask, log, until);
     await answered(() => Promise.all([account.refresh(until), budget.refresh(until)]));
+    await answered(async () => parts?.nodePay?.start());
     rounds.takeUp();
     await answered(() => disputes.start());
     joinCode = await fleet?.start();

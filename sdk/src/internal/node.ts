@@ -52,6 +52,9 @@ export const readCheckedResults: typeof checkedResults = async (...asked) =>
 export const pipelines = (): Promise<typeof import("../requester/pipeline/pipeline.ts")> =>
   import("../requester/pipeline/pipeline.ts");
 
+/** Loaded on demand: only the coordinator of a public fleet pays lists. */
+export const directLists = (): Promise<typeof import("../pay/lists/direct.ts")> => import("../pay/lists/direct.ts");
+
 /** Loaded on demand, because it needs ethers. */
 export const loginKeys = (): Promise<typeof import("../node/login-key.ts")> => import("../node/login-key.ts");
 

@@ -1,5 +1,6 @@
 import { count, roughAmount } from "@conun/cli-kit";
 import { outText, outTodo } from "../fleet/out.ts";
+import { stillOwedText } from "../fleet/public/pay/report.ts";
 import { leftOpen, ranOut } from "../services/status/left-open.ts";
 import { obstaclesIn } from "../services/status/obstacles.ts";
 import type { WorkerStatus } from "../services/status/worker-status.ts";
@@ -50,6 +51,10 @@ export function mattersOf(status: WorkerStatus, minGas: bigint): readonly Matter
     const text = `At its start ${DAMAGED.what}: ${status.damagedJournal}. ${DAMAGED.todo}`;
     found.push({ key: `journal:${status.damagedJournal}`, text, over: undefined, patienceMs: 0 });
   }
+  if (status.public?.problem !== undefined) {
+    const { what, todo } = status.public.problem;
+    found.push({ key: "payouts", text: `${what} ${todo}`, over: "Public nodes can be paid again.", patienceMs: 0 });
+  }
   const gas = BigInt(status.account.gas);
   if (status.account.paysInCon && gas < lowGas(minGas)) {
     const text = `The operator's gas runs low: ${roughAmount(gas)} CON are left. ${refillText(status.operator)}`;
@@ -80,7 +85,7 @@ export function mattersOf(status: WorkerStatus, minGas: bigint): readonly Matter
 
 /** A worker that stops needs its owner where something can be lost, or others compute for it. */
 export function stopMatter(status: WorkerStatus, why: string | undefined): Matter | undefined {
-  const open = leftOpen(status);
+  const open = leftOpen(status).concat(stillOwedText(status.public) ?? []);
   if (open.length === 0 && status.fleet === undefined && why === undefined) return undefined;
   const what = `The ${status.fleet === undefined ? "worker" : "fleet coordinator"} stopped${why === undefined ? "" : `: ${why}`}`;
   const text = [what, ...open].map((sentence) => sentence.replace(/\.?$/, ".")).join(" ");

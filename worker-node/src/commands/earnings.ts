@@ -5,6 +5,8 @@ import { recentText } from "../earnings/describe.ts";
 import { readOwnWork, type Whose } from "../earnings/own-work.ts";
 import { type RecentEarnings, recentOf, startOfDays } from "../earnings/recent.ts";
 import { fetchStatement, type NodeRecord, readNodeRecord } from "../fleet/public/node-record.ts";
+import { totalOf } from "../fleet/public/pay/balance.ts";
+import { readNodeHours } from "../fleet/public/pay/store.ts";
 import { readStatus } from "../services/status/status-file.ts";
 import { type Prices, pricesOf } from "../simulate/costs.ts";
 import { knownSpeed } from "../simulate/speed.ts";
@@ -33,9 +35,16 @@ export async function earningsCommand(
     const rewards = client.deployment.rewards === undefined ? undefined : await getRewards(client, { owner, signal });
     const lately = await recentEarnings(context, client, { owner, operator });
     const keepers = withheldRows(operator && readStatus(loaded.stateDir));
+    const toNodes = (operator && totalOf(readNodeHours(loaded.databaseFile, from))) || undefined;
     out.result(
-      { ...withoutCursor(told), rewards, prices: withoutCursor(prices), recent: lately.recent },
-      `${lately.text}\n\n${text(told, describePrices(prices), rewards, keepers)}\n\nFrom ${describeSource(told)}`,
+      {
+        ...withoutCursor(told),
+        ...(toNodes && { toNodes }),
+        rewards,
+        prices: withoutCursor(prices),
+        recent: lately.recent,
+      },
+      `${lately.text}\n\n${text(told, describePrices(prices), rewards, keepers, toNodes)}\n\nFrom ${describeSource(told)}`,
     );
   });
 }
@@ -65,7 +74,9 @@ export async function recentEarnings(
   try {
     const now = (await client.provider.getBlock("latest"))?.timestamp ?? Date.now() / 1000;
     const events = await readOwnWork(client, whose, startOfDays(now), signal);
-    const recent = recentOf(events, now, prices, speed && speed.stepsPerSecond * speed.cores);
+    const hours = whose.operator === undefined ? [] : readNodeHours(loaded.databaseFile, startOfDays(now));
+    const toNodes = hours.map(({ hour, amount }) => ({ at: hour, earned: -amount, coins: 0n, steps: 0n }));
+    const recent = recentOf([...events, ...toNodes], now, prices, speed && speed.stepsPerSecond * speed.cores);
     return { recent: { ...recent, costPrices: prices }, text: recentText(recent, prices, who) };
   } catch (error) {
     signal.throwIfAborted();
@@ -86,11 +97,18 @@ function text(
   prices: string,
   rewards: Rewards | undefined,
   keepers: readonly Row[],
+  toNodes: bigint | undefined,
 ): string {
   const head = pairs([
     ["owner", owner],
     ["operator", operator ?? "all"],
     ["earned", `${roughCon(total.earned)} with ${total.batches} batches`],
+    [
+      "public nodes",
+      toNodes === undefined
+        ? undefined
+        : `${roughCon(toNodes)} of that; ${roughCon(total.earned - toNodes)} are the owner's`,
+    ],
     ["slashed", `${roughCon(total.slashed)} for ${total.refuted} batches that were outvoted or proven wrong`],
     ["penalties", `${roughCon(total.penalties)} for ${total.late} batches released or late`],
     ["paid directly", direct === undefined ? undefined : `${roughCon(direct)} with settlements, all operators`],

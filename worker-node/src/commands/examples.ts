@@ -6,6 +6,7 @@ export const EXAMPLES = [
   "stake setup 100",
   "stake show",
   "stake add 50",
+  "stake payouts 1000",
   "stake unbond 50",
   "stake withdraw 0",
   "containers allow --pool 1 --requester 0x70997970C51812dc3A010C7d01b50e0d17dc79C8",

@@ -1,7 +1,9 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import { exitCode } from "@conun/sdk";
+import { stillOwedText } from "../fleet/public/pay/report.ts";
 import { announceIntent, intentSince } from "../idle/intent.ts";
 import { atRisk } from "../services/status/left-open.ts";
+import { readStatus } from "../services/status/status-file.ts";
 import { SAFE_TO_SWITCH_OFF, switchOffText } from "../services/status/switch-off.ts";
 import type { WorkerStatus } from "../services/status/worker-status.ts";
 import type { CommandContext } from "./context.ts";
@@ -18,7 +20,8 @@ const ASKED =
 export async function finishCommand(context: CommandContext): Promise<number> {
   const { loaded, out, signal } = context;
   const end = (safe: boolean, text: string): number => {
-    out.result({ safe, text }, sentence(text));
+    const owed = stillOwedText(readStatus(loaded.stateDir)?.public);
+    out.result({ safe, text, ...(owed && { owed }) }, [sentence(text)].concat(owed ?? []).join("\n"));
     return safe ? exitCode.ok : exitCode.unexpected;
   };
   let isAsked = false;

@@ -1,7 +1,9 @@
 import { workerError } from "../errors.ts";
 import { SeatBooks } from "../fleet/books.ts";
 import { KEY } from "../fleet/open-fleet.ts";
-import { admittedOf, writeAdmitted } from "../fleet/out.ts";
+import { admittedOf, type OutSeat, writeAdmitted } from "../fleet/out.ts";
+import { exclusionsOf, listedNodes, publicText, totalsOf } from "../fleet/public/pay/report.ts";
+import { AccountStore } from "../fleet/public/pay/store.ts";
 import { lastDays, reportSeats, type SeatReport } from "../fleet/report.ts";
 import { readDatabase } from "../store/database.ts";
 import { Notes } from "../store/notes.ts";
@@ -34,21 +36,38 @@ export async function fleetCommand(
   try {
     const books = database && new SeatBooks(database);
     const seats = reportSeats(running ? status : undefined, books, from);
-    if (admit !== undefined) return await admitSeat(context, seats, admit);
+    const store = database && new AccountStore(database);
+    if (admit !== undefined) return await admitSeat(context, seats, store ? exclusionsOf(store) : [], admit);
+    const nodes = store ? listedNodes(store) : [];
+    const stored = store && nodes.length > 0 ? totalsOf(store) : undefined;
+    const totals = running ? status?.public : stored;
+    const hasPrivate = totals === undefined || status?.fleet !== undefined;
     const isAlone = running && status !== undefined && status.fleet === undefined;
     const shown = { days, joinCode: code ? joinCode : undefined, problem: status?.fleet?.problem, isAlone };
     out.result(
-      { running, joinCode, seats: seats.map(({ byDay, ...seat }) => ({ ...seat, days: Object.fromEntries(byDay) })) },
-      fleetText(seats, shown),
+      {
+        running,
+        joinCode,
+        seats: seats.map(({ byDay, ...seat }) => ({ ...seat, days: Object.fromEntries(byDay) })),
+        ...(totals && { public: { ...totals, nodes } }),
+      },
+      [...(hasPrivate ? [fleetText(seats, shown)] : []), ...(totals ? [publicText(totals, nodes)] : [])].join("\n\n"),
     );
   } finally {
     database?.close();
   }
 }
 
-async function admitSeat({ loaded, out }: CommandContext, seats: readonly SeatReport[], word: string): Promise<void> {
+async function admitSeat(
+  { loaded, out }: CommandContext,
+  seats: readonly SeatReport[],
+  publicNodes: readonly OutSeat[],
+  word: string,
+): Promise<void> {
   const all = seats.flatMap((seat) => seat.out ?? []);
-  const [one, ...more] = all.filter(({ seat, name }) => word === seat || word === name);
+  const byAddress = publicNodes.filter(({ seat }) => seat.toLowerCase() === word.toLowerCase());
+  const [one, ...more] =
+    byAddress.length > 0 ? byAddress : all.filter(({ seat, name }) => word === seat || word === name);
   if (one === undefined || more.length > 0) {
     const names = all.map(({ seat, name }) => `${name} (id ${seat})`).join(", ");
     const what =
@@ -57,7 +76,7 @@ async function admitSeat({ loaded, out }: CommandContext, seats: readonly SeatRe
         : `Several excluded fleet nodes are named "${word}": give the id instead.`;
     throw workerError("SEAT_NOT_OUT", all.length === 0 ? what : `${what} Excluded nodes: ${names}.`);
   }
-  await writeAdmitted(loaded.stateDir, [...admittedOf(loaded.stateDir, all), one]);
+  await writeAdmitted(loaded.stateDir, [...admittedOf(loaded.stateDir, [...all, ...publicNodes]), one]);
   out.result({ admitted: one.seat }, `${one.name} gets tasks again. At first all its answers are checked.`);
 }
 

@@ -144,7 +144,7 @@ export function createProgram(signal: AbortSignal, exit: (code: number) => void)
     .description("list the fleet's nodes with their state and earnings")
     .option("--days <n>", "number of days of earnings to include", whole(1, 3650), 7)
     .option("--code", "print the join command for a new node; keep it secret")
-    .option("--admit <seat>", "readmit a fleet node that was excluded for a wrong result, by name or id")
+    .option("--admit <seat>", "readmit a fleet node that was excluded for a wrong result, by name, id or address")
     .option("--new-code", "replace the join code; the worker must be stopped")
     .action(act(async () => (await import("./fleet.ts")).fleetCommand));
   program
@@ -228,6 +228,11 @@ function addStake(stake: Command, act: Actions<CommandContext>): void {
     .argument("[con]", "amount; default: 1")
     .option("--operator <address>", "default: this machine's")
     .action(act(async () => (await import("./stake-gas.ts")).stakeGas));
+  owner(stake.command("payouts"))
+    .description("let a coordinator pay its public nodes from the owner's wallet")
+    .argument("<con>", "the most that it may take from now on; 0 ends the allowance")
+    .option("--operator <address>", "default: this machine's")
+    .action(act(async () => (await import("./stake-payouts.ts")).stakePayouts));
   owner(stake.command("add"))
     .description("stake CON")
     .argument("<con>", "amount")

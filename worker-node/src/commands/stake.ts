@@ -3,6 +3,7 @@ import { earlierDeployments } from "@conun/contracts";
 import {
   type AllotmentId,
   address,
+  approve,
   authorise,
   type Client,
   con,
@@ -11,6 +12,7 @@ import {
   getAccount,
   getAllotment,
   getAllotmentOf,
+  getAllowance,
   getDefender,
   type Hex,
   NOBODY,
@@ -125,13 +127,18 @@ export function stakeAllocate(
 
 /** Ends an operator's authorisation, for one purpose or for all, also in markets that an upgrade has replaced. */
 export function stakeRevoke(context: CommandContext, operator: string, options: ScopeOptions): Promise<void> {
-  return asOwner(context, options, async ({ client, signal, agree }) => {
+  return asOwner(context, options, async ({ client, owner, signal, agree }) => {
     const { deployment } = client;
     const scopes = [deployment, ...earlierDeployments(deployment)].flatMap((one) =>
       options.for === undefined ? scopesOf(one) : [scopeNamed(one, options.for)],
     );
     const held = new Set(await allocationsOf(client, operator, scopes, options.for));
     await agree(`Revoke the authorisation of ${operator}? Work that it has started will be completed.`);
+    const spender = address(operator, "operator");
+    if (options.for === undefined && (await getAllowance(client, { owner, spender, signal })) > 0n) {
+      await approve(client, { spender, amount: 0n, signal });
+      context.out.note("Its payout allowance has ended too: it can no longer pay public nodes.");
+    }
     for (const allotmentId of held) await revoke(client, { allotmentId, signal });
   });
 }

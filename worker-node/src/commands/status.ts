@@ -2,6 +2,7 @@ import { duration, pairs, roughCon } from "@conun/cli-kit";
 import { fromUnits } from "@conun/sdk";
 import { exposureText } from "../cli/exposure.ts";
 import { readNodeRecord } from "../fleet/public/node-record.ts";
+import { publicRows } from "../fleet/public/pay/report.ts";
 import { readSeatNote, type SeatState } from "../fleet/seat-note.ts";
 import { phonesText } from "../phones/describe.ts";
 import type { ContainerStatus } from "../runtime/containers.ts";
@@ -138,6 +139,7 @@ function statusText({ running, pid, operator, status, stuck, active }: LocalStat
     ...withheldRows(status),
     ["transactions", `${status.pendingTransactions} pending`],
     ["phones", status.phones && phonesText(status.phones.crew)],
+    ...publicRows(status.public),
     ...wrongRows(status),
     ...refutedRows(refuted),
     ...lateRows(status),

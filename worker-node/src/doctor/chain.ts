@@ -27,6 +27,7 @@ import { DisputeBudget, type DisputeFunds } from "../services/disputes/dispute-b
 import { lowGas, refillText } from "../strategy/gas-supply.ts";
 import { type Check, type CheckResult, fail, ok, warn } from "./check.ts";
 import { endpointCheck, membersCheck } from "./endpoint.ts";
+import { owedToNodes, payouts } from "./payouts.ts";
 import { prices } from "./prices.ts";
 import { requests } from "./requests.ts";
 
@@ -40,6 +41,7 @@ export function chainChecks(
     name,
     run: () => withOperator(loaded, network, signal, check),
   });
+  const owed = owedToNodes(loaded);
   const endpoints = network.rpc.map((url) => endpointCheck(url, network.deployment, signal));
   return [
     ...(network.members === undefined ? endpoints : [membersCheck(endpoints)]),
@@ -48,6 +50,7 @@ export function chainChecks(
     { name: "requests", run: async () => [requests(network.deployment)] },
     withOwn("gas", (client, operator) => gas(loaded, client, operator)),
     ...(watch ? [] : [withOwn("stake", stake), { name: "prices", run: async () => [prices(loaded.config, network)] }]),
+    ...(owed === undefined ? [] : [withOwn("payouts", (client, operator) => payouts(client, operator, owed, signal))]),
     withOwn("disputes", (client, operator) => disputes(loaded, client, operator, { watch, signal })),
   ];
 }

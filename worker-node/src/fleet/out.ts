@@ -32,7 +32,7 @@ export function outTodo({ seat, name }: OutSeat): string {
 }
 
 /** Those of the seats that the owner has let in again. The hub hears of it here, whether it runs now or is started later. */
-export function admittedOf(stateDir: string, out: readonly OutSeat[]): readonly OutSeat[] {
+export function admittedOf<T extends OutSeat>(stateDir: string, out: readonly T[]): readonly T[] {
   if (out.length === 0) return [];
   try {
     const times = JSON.parse(readFileSync(join(stateDir, FILE), "utf8")) as Readonly<Record<string, number>>;

@@ -7,6 +7,7 @@ import { Counts } from "./counts.ts";
 import { DISPUTES } from "./dispute-readings.ts";
 import { FLEET } from "./fleet-readings.ts";
 import { type Reading, show } from "./gauges.ts";
+import { PUBLIC } from "./public-readings.ts";
 import { CHAIN, MONEY, WORKER } from "./worker-readings.ts";
 
 const con = (units: string): number => toNumber(fromUnits(BigInt(units)));
@@ -50,6 +51,7 @@ export class Metrics {
     show(this.#registry, known, [...MONEY, ...CHAIN, ...DISPUTES]);
     show(this.#registry, () => known()?.account, means(gas.min_balance));
     show(this.#registry, () => this.#status?.fleet, FLEET);
+    show(this.#registry, () => known()?.public, PUBLIC);
   }
 
   /** @param status Undefined before there is one: then it holds only what was counted. */

@@ -175,6 +175,11 @@ export const MIGRATIONS: readonly string[] = [
     PRIMARY KEY (job, batch)
   ) STRICT;
 
+  CREATE TABLE node_hour (
+    hour   INTEGER PRIMARY KEY,
+    amount TEXT NOT NULL
+  ) STRICT;
+
   CREATE TABLE node_payout (
     id           INTEGER PRIMARY KEY CHECK (id = 1),
     payer        TEXT NOT NULL,

@@ -63,8 +63,9 @@ export async function listUnder(
   client: Client,
   { payer, key }: Pick<ListTerms, "payer" | "key">,
   signal?: AbortSignal,
+  block?: number,
 ): Promise<Hex | undefined> {
-  const [id] = await listsContract(client).read("listOf", [payer, key], { signal });
+  const [id] = await listsContract(client).read("listOf", [payer, key], { block, signal });
   return id === ZERO_HASH ? undefined : id;
 }
 

@@ -46,6 +46,9 @@ export interface ListPlan {
 const digest = (text: string): Hex => toHex(sha256(utf8ToBytes(text)));
 const compare = <T>(a: T, b: T): number => (a < b ? -1 : a > b ? 1 : 0);
 
+/** A key as the contract has it. */
+export const listKey = (key: string): Hex => digest(`key ${key}`);
+
 export const tooManyRows = (): Error =>
   payError("LIST_ROWS_INVALID", `A list has at most ${MAX_ROWS.toLocaleString("en")} rows.`, {
     hint: "Cut it into several.",
@@ -69,7 +72,7 @@ export async function planList(client: Client, options: ListOptions): Promise<Li
   rows.sort((a, b) => compare(a.to, b.to) || compare(a.amount, b.amount));
   // Without the messages: it is public, and would confirm a guess. A table that was sorted or reworded is the same one.
   const table = digest([token.address.toLowerCase(), ...rows.map(({ to, amount }) => `${to} ${amount}`)].join("\n"));
-  const key = options.key === undefined ? table : digest(`key ${options.key}`);
+  const key = options.key === undefined ? table : listKey(options.key);
   const [paid, [balance]] = await Promise.all([
     listUnder(client, { payer, key }, signal),
     tokenContract(client, token.address).read("balanceOf", [payer], { signal }),

@@ -41,14 +41,19 @@ async function allow(client: Client, token: PayToken, value: bigint, signal: Abo
   return "0x";
 }
 
+/** Provides for gas, and lets the contract take a list's total. @returns The permit to post it with. */
+export async function preparePost(client: Client, token: PayToken, total: bigint, signal?: AbortSignal): Promise<Hex> {
+  await signing(client).tx.topUp?.(sameAddress(token.address, client.deployment.token) ? total : 0n, signal);
+  return allow(client, token, total, signal);
+}
+
 /** Pays a list's total into the contract. @throws ConunError `LIST_TOKEN_UNFIT`, `PAY_REVERTED`. */
 export async function postList(
   client: Client,
   { terms, token, locator }: { readonly terms: ListTerms; readonly token: PayToken; readonly locator: string },
   signal?: AbortSignal,
 ): Promise<TxReceipt> {
-  await signing(client).tx.topUp?.(sameAddress(token.address, client.deployment.token) ? terms.total : 0n, signal);
-  const permit = await allow(client, token, terms.total, signal);
+  const permit = await preparePost(client, token, terms.total, signal);
   try {
     return await listsContract(client).write("post", [terms, toUtf8Bytes(locator), permit], { signal });
   } catch (cause) {

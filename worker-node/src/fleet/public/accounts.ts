@@ -1,13 +1,13 @@
 import type { DatabaseSync } from "node:sqlite";
 import { type Address, encodeJobSpec, type Hex } from "@conun/sdk";
-import { max } from "@conun/sdk/internal";
+import { max, sum } from "@conun/sdk/internal";
 import { lastAttempt } from "@conun/sdk/protocol";
 import { Component } from "../../component.ts";
 import { relaxed } from "../../store/database.ts";
 import { KEEP_SECONDS } from "../../store/retention.ts";
 import { batchKey, type JobView } from "../../strategy/view.ts";
 import { credited, DAY_MS, lessShare, type NodeAccount, owedTo, paidOut, released, totalOf } from "./pay/balance.ts";
-import { AccountStore, type NextPayout, type NodeShare, type Payment } from "./pay/store.ts";
+import { AccountStore, type NextPayout, type NodeHour, type NodeShare, type Payment } from "./pay/store.ts";
 
 /** Excluded nodes without an account that are remembered, in memory only. */
 const MAX_UNKNOWN = 10_000;
@@ -21,7 +21,7 @@ interface Parts {
 }
 
 export interface Standing {
-  /** Wei that stay held back until an answer given now is final. */
+  /** Wei whose hold-back has not ended. An unchecked answer given now keeps them held until it is final. */
   readonly collateral: bigint;
   readonly checksPassed: number;
   readonly isExcluded: boolean;
@@ -53,6 +53,11 @@ export class NodeAccounts extends Component<Parts> {
   isPayoutBlocked = false;
   /** Wei that are worth a payout at the last known price of gas. */
   minPayout = 0n;
+
+  /** Wei that are due or held back, for all nodes. */
+  get owed(): bigint {
+    return sum([...this.store.accounts.values()].map(owedTo));
+  }
 
   standing(node: Address): Standing {
     const { held, checksPassed } = this.#account(node);
@@ -97,9 +102,10 @@ export class NodeAccounts extends Component<Parts> {
       .filter(({ shares }) => shares.some((share) => share.node === node))
       .map((record) => ({ ...record, shares: record.shares.filter((share) => share.node !== node) }));
     const excluded = { ...account, checksPassed: 0, held: [], due: 0n, excludedAt: this.now(), excludedFor: reason };
-    store.apply({ accounts: [excluded], batches });
     const alreadySent = totalOf(store.payout?.payments.filter(({ to }) => to === node) ?? []);
-    return max(0n, owedTo(account) - alreadySent);
+    const forfeited = max(0n, owedTo(account) - alreadySent);
+    store.apply({ accounts: [excluded], batches, earned: this.#thisHour(-forfeited) });
+    return forfeited;
   }
 
   /** It starts again as a newcomer. */
@@ -123,10 +129,13 @@ export class NodeAccounts extends Component<Parts> {
   credit(job: Hex, batch: bigint, payOf: (share: NodeShare) => bigint): void {
     const record = this.store.batches.get(batchKey(job, batch));
     if (record === undefined) return;
+    const { recordedAt, sharePercent } = record;
+    const netOf = (share: NodeShare): bigint => lessShare(payOf(share), sharePercent);
+    const earned = this.#thisHour(sum(record.shares.map(netOf)));
     const accounts = record.shares.map((share) =>
-      credited(this.#account(share.node), lessShare(payOf(share), record.sharePercent), share.tasks, this.now()),
+      credited(this.#account(share.node), { amount: netOf(share), tasks: share.tasks, recordedAt }, this.now()),
     );
-    this.#applyRelaxed({ accounts, batches: [{ ...record, shares: [] }] });
+    this.#applyRelaxed({ accounts, earned, batches: [{ ...record, shares: [] }] });
   }
 
   /** Forgets a batch that the market will not pay. */
@@ -161,6 +170,10 @@ export class NodeAccounts extends Component<Parts> {
   #account(node: Address): NodeAccount {
     const stored = this.store.accounts.get(node);
     return stored ?? { node, checksPassed: 0, tasks: 0, held: [], due: 0n, paid: 0n, seenAt: this.now() };
+  }
+
+  #thisHour(amount: bigint): NodeHour {
+    return { hour: Math.floor(this.now() / 3_600_000) * 3600, amount };
   }
 
   #exclusion(node: Address): string | undefined {

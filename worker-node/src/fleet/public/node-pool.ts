@@ -64,6 +64,11 @@ export class NodePool extends Component<NodePoolParts> implements NodeRegistry {
     return this.#nodes.size;
   }
 
+  /** Their cores that may take tasks: what a node claims counts only as far as its record allows. */
+  get cores(): number {
+    return [...this.#nodes.keys()].reduce((sum, node) => sum + this.#coresOf(node), 0);
+  }
+
   get running(): number {
     return this.#running;
   }

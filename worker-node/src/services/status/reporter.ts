@@ -1,6 +1,7 @@
 import { fromUnits, type RpcPool } from "@conun/sdk";
 import { Component } from "../../component.ts";
 import type { Fleet } from "../../fleet/open-fleet.ts";
+import type { NodePay } from "../../fleet/public/pay/node-pay.ts";
 import type { Metrics } from "../../monitor/metrics.ts";
 import type { Crew } from "../../phones/crew.ts";
 import type { Containers } from "../../runtime/containers.ts";
@@ -47,6 +48,7 @@ export class Reporter
       readonly containers: Pick<Containers, "status">;
       readonly crew?: Crew | undefined;
       readonly fleet?: Pick<Fleet, "status"> | undefined;
+      readonly nodePay: Pick<NodePay, "status"> | undefined;
       readonly disputes: Disputes;
       readonly doubtCheck: Pick<DoubtCheck, "wrong">;
       readonly duties: Duties;
@@ -158,6 +160,7 @@ export class Reporter
       replays: replays.status(),
       watch: watcher.status(),
       fleet: fleet?.status(),
+      public: this.parts.nodePay?.status(),
       phones: crew && { address: crew.address, crew: crew.status() },
     };
   }

@@ -1,4 +1,5 @@
 import type { ChainState } from "../../chain/follower.ts";
+import type { PublicStatus } from "../../fleet/public/pay/report.ts";
 import type { FleetStatus } from "../../fleet/status.ts";
 import type { HoldReason } from "../../idle/rules.ts";
 import type { PhoneStatus } from "../../phones/messages.ts";
@@ -113,6 +114,8 @@ export interface WorkerStatus {
   readonly watch: WatchStatus;
   /** Other machines that compute for it; undefined if it takes none. */
   readonly fleet?: FleetStatus | undefined;
+  /** Public nodes; undefined if it accepts none and has no accounts for any. */
+  readonly public?: PublicStatus | undefined;
   /** Phones that compute for it; undefined if it takes none. */
   readonly phones?:
     | {

@@ -37,14 +37,21 @@ export const lessShare = (amount: bigint, percent: number): bigint => amount - s
 
 export const nextMidnight = (time: number): number => Math.ceil(time / DAY_MS) * DAY_MS;
 
-export function credited(account: NodeAccount, amount: bigint, tasks: number, now: number): NodeAccount {
-  const until = nextMidnight(now + HOLD_BACK.days * DAY_MS);
+interface Earning {
+  readonly amount: bigint;
+  readonly tasks: number;
+  /** The hold-back counts from the work, so a restored journal releases it on the same day as the lost one did. */
+  readonly recordedAt: number;
+}
+
+export function credited(account: NodeAccount, { amount, tasks, recordedAt }: Earning, now: number): NodeAccount {
+  const until = nextMidnight(recordedAt + HOLD_BACK.days * DAY_MS);
   const kept = (amount * BigInt(HOLD_BACK.percent)) / 100n;
-  const today = { until, amount: kept + totalOf(account.held.filter((day) => day.until === until)) };
+  const thatDay = { until, amount: kept + totalOf(account.held.filter((day) => day.until === until)) };
   return {
     ...account,
     tasks: account.tasks + tasks,
-    held: [...account.held.filter((day) => day.until !== until), today],
+    held: [...account.held.filter((day) => day.until !== until), thatDay],
     due: account.due + amount - kept,
     seenAt: now,
     earnsSince: account.earnsSince ?? now,

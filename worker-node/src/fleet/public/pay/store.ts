@@ -1,9 +1,10 @@
 import type { DatabaseSync } from "node:sqlite";
 import type { Address, Hex } from "@conun/sdk";
+import { readDatabase } from "../../../store/database.ts";
 import { query } from "../../../store/queries.ts";
 import { Table } from "../../../store/table.ts";
 import { batchKey } from "../../../strategy/view.ts";
-import { lessShare, type NodeAccount } from "./balance.ts";
+import { lessShare, type NodeAccount, totalOf } from "./balance.ts";
 
 /** What a node computed of a batch. */
 export interface NodeShare {
@@ -45,7 +46,29 @@ export interface NextPayout {
   readonly payments: readonly Payment[];
 }
 
+/** Wei that all nodes earned in an hour, less what they forfeited. */
+export interface NodeHour {
+  /** Unix seconds of its start. */
+  readonly hour: number;
+  readonly amount: bigint;
+}
+
+const hourTable = (database: DatabaseSync): Table<NodeHour> =>
+  new Table(database, "node_hour", { plain: ["hour"], bigints: ["amount"] });
+
+/** A command may read a journal that an older worker wrote. */
+const hasTables = (database: DatabaseSync): boolean =>
+  database.prepare("SELECT 1 FROM sqlite_schema WHERE name = 'node_account'").get() !== undefined;
+
+/** The part of the market's pay that was not the owner's. @param since Unix seconds. */
+export function readNodeHours(databaseFile: string, since = 0): readonly NodeHour[] {
+  using database = readDatabase(databaseFile);
+  return database && hasTables(database) ? hourTable(database).select("WHERE hour > ?", since - 3600) : [];
+}
+
 interface Change {
+  /** Is added to that hour's sum. */
+  readonly earned?: NodeHour;
   readonly accounts?: readonly NodeAccount[];
   readonly removedAccounts?: readonly Address[];
   /** One without shares is removed. */
@@ -82,8 +105,7 @@ export class AccountStore {
       bigints: ["gasFunds"],
       lists: ["payments"],
     });
-    // A command may read a journal that an older worker wrote.
-    if (database.prepare("SELECT 1 FROM sqlite_schema WHERE name = 'node_account'").get() === undefined) return;
+    if (!hasTables(database)) return;
     this.#remember({ accounts: this.#accountTable.select(""), batches: this.#batchTable.select("") });
     this.payout = this.#payoutTable.select("")[0];
   }
@@ -101,13 +123,17 @@ export class AccountStore {
     this.#remember(change);
   }
 
-  #write({ accounts = [], removedAccounts = [], batches = [], payout }: Change): void {
+  #write({ accounts = [], removedAccounts = [], batches = [], earned, payout }: Change): void {
     for (const account of accounts) this.#accountTable.replace(account);
     for (const node of removedAccounts) query(this.#database, "DELETE FROM node_account WHERE node = ?").run(node);
     for (const record of batches) {
       if (record.shares.length > 0) this.#batchTable.replace(record);
       else
         query(this.#database, "DELETE FROM node_batch WHERE job = ? AND batch = ?").run(record.job, `${record.batch}`);
+    }
+    if (earned !== undefined) {
+      const hours = hourTable(this.#database);
+      hours.replace({ ...earned, amount: earned.amount + totalOf(hours.select("WHERE hour = ?", earned.hour)) });
     }
     if (payout !== undefined) this.#payoutTable.replace(payout, { id: 1 });
   }

@@ -1,0 +1,94 @@
+// What a coordinator's operator sees of its public nodes. Amounts in a status are wei of CON, as decimal text.
+import { type Columns, pairs, type Row, roughCon, table } from "@conun/cli-kit";
+import type { Address } from "@conun/sdk";
+import { sum } from "@conun/sdk/internal";
+import type { OutSeat } from "../../out.ts";
+import { type NodeAccount, owedTo, totalOf } from "./balance.ts";
+import type { PayoutProblem } from "./funds.ts";
+import type { AccountStore } from "./store.ts";
+
+/** Nodes that `fleet` lists: so many of the top earners, and so many of the last excluded. */
+const LISTED = 20;
+
+export interface LiveFigures {
+  readonly connected: number;
+  /** Of those nodes, that can take tasks now. */
+  readonly threads: number;
+  /** Stake behind unchecked answers. With `loss`, it stays within `maxLoss`. */
+  readonly atRisk: string;
+  readonly loss: string;
+  readonly maxLoss: string;
+}
+
+export interface PublicStatus {
+  readonly accounts: number;
+  readonly excluded: number;
+  readonly pending: string;
+  readonly heldBack: string;
+  readonly due: string;
+  /** Undefined unless the worker accepts public nodes. */
+  readonly live?: LiveFigures | undefined;
+  readonly problem?: PayoutProblem | undefined;
+}
+
+export function totalsOf(store: AccountStore): PublicStatus {
+  const accounts = [...store.accounts.values()];
+  return {
+    accounts: accounts.length,
+    excluded: accounts.filter(({ excludedAt }) => excludedAt !== undefined).length,
+    pending: String(totalOf([...store.pending.values()])),
+    heldBack: String(sum(accounts.map(({ held }) => totalOf(held)))),
+    due: String(sum(accounts.map(({ due }) => due))),
+  };
+}
+
+export function exclusionsOf(store: AccountStore): (OutSeat & { readonly seat: Address })[] {
+  return [...store.accounts.values()].flatMap(({ node, excludedAt: at, excludedFor: task = "" }) =>
+    at === undefined ? [] : [{ seat: node, name: node, group: "public", at, task }],
+  );
+}
+
+export function listedNodes(store: AccountStore): NodeAccount[] {
+  const all = [...store.accounts.values()];
+  const active = all.filter(({ excludedAt }) => excludedAt === undefined);
+  const excluded = all.filter(({ excludedAt }) => excludedAt !== undefined);
+  active.sort((a, b) => Number(b.paid + owedTo(b) - a.paid - owedTo(a)));
+  excluded.sort((a, b) => Number(b.excludedAt) - Number(a.excludedAt));
+  return [...active.slice(0, LISTED), ...excluded.slice(0, LISTED)];
+}
+
+export const owedIn = ({ due, heldBack }: PublicStatus): bigint => BigInt(due) + BigInt(heldBack);
+
+const shown = (wei: string): string => roughCon(BigInt(wei));
+
+export function publicRows(status: PublicStatus | undefined): Row[] {
+  if (status === undefined) return [];
+  const { accounts, excluded, pending, heldBack, due, live, problem } = status;
+  return [
+    ["public nodes", `${live?.connected ?? 0} connected, ${accounts} with an account, ${excluded} excluded`],
+    ["owed to nodes", `${shown(due)} due, ${shown(heldBack)} held back, about ${shown(pending)} pending`],
+    ["loss bound", live && `${shown(live.atRisk)} at risk and ${shown(live.loss)} lost, of ${shown(live.maxLoss)}`],
+    ["payouts", problem && `${problem.what} ${problem.todo}`],
+  ];
+}
+
+const COLUMNS: Columns<NodeAccount> = {
+  node: ({ node }) => node,
+  tasks: ({ tasks }) => `${tasks}`,
+  owed: (account) => roughCon(owedTo(account)),
+  paid: ({ paid }) => roughCon(paid),
+  record: ({ checksPassed, excludedFor }) =>
+    excludedFor === undefined ? `${checksPassed} checks passed` : `excluded: ${excludedFor}`,
+};
+
+export function publicText(status: PublicStatus, nodes: readonly NodeAccount[]): string {
+  const more = status.accounts > nodes.length ? `\nand ${status.accounts - nodes.length} more` : "";
+  return [pairs(publicRows(status)), ...(nodes.length === 0 ? [] : [table(nodes, COLUMNS) + more])].join("\n\n");
+}
+
+/** For whoever stops a coordinator; undefined if it owes nothing. */
+export function stillOwedText(status: PublicStatus | undefined): string | undefined {
+  const owed = status === undefined ? 0n : owedIn(status) + BigInt(status.pending);
+  if (owed === 0n) return undefined;
+  return `Public nodes are still owed ${roughCon(owed)}. They are paid only while this worker runs, with or without --public.`;
+}
