@@ -8,7 +8,7 @@ import { NodeAccounts } from "../../src/fleet/public/accounts.ts";
 import { DAY_MS, totalOf } from "../../src/fleet/public/pay/balance.ts";
 import { dividePay } from "../../src/fleet/public/pay/batch-pay.ts";
 import { listedNodes } from "../../src/fleet/public/pay/report.ts";
-import { PAYOUT_GAS, pauseMs, planPayout } from "../../src/fleet/public/pay/schedule.ts";
+import { minPayout, PAYOUT_GAS, pauseMs, planPayout } from "../../src/fleet/public/pay/schedule.ts";
 import { Recorder, rebuild } from "../../src/store/shared/image.ts";
 import { journal } from "../lib/phones.ts";
 
@@ -24,10 +24,10 @@ const PAYOUT = { payer: NODE, number: 0, remainderAt: 0, payments: [] };
 const BASE_GAS_PRICE = con("0.0000005");
 
 describe("the accounts of public nodes", () => {
-  let database;
-  let accounts;
-  let now;
-  let unchecked;
+  let database: ReturnType<typeof journal>;
+  let accounts: NodeAccounts;
+  let now: number;
+  let unchecked: number | undefined;
   const open = (sharePercent = 20) =>
     new NodeAccounts({ database, sharePercent, oldestUnchecked: () => unchecked, now: () => now });
   const record = (node, pay, batch = 0n, job = JOB) =>
@@ -194,6 +194,11 @@ describe("the accounts of public nodes", () => {
     expect(plan(0n).payments[0].to).to.equal(NODE);
     expect((32 * DAY_MS) / pauseMs(32)).to.equal(28_800);
     expect(listedNodes(accounts.store)).to.have.length(20);
+  });
+
+  it("pay a lone node that has the published minimum", () => {
+    earn(NODE, (minPayout(BASE_GAS_PRICE) * 5n) / 2n);
+    expect(plan(BASE_GAS_PRICE).payments).to.eql([{ to: NODE, amount: con("7.5") }]);
   });
 
   it("wait until gas is 4 %, but for one list of old remainders a day", () => {

@@ -5,6 +5,7 @@ import { payAddressesOf } from "@conun/contracts";
 import { payCode } from "@conun/contracts/deploy";
 import {
   approve,
+  type Client,
   claimAndCommit,
   con,
   createClient,
@@ -53,12 +54,12 @@ const { signal } = new AbortController();
 
 describe("paying public nodes", function () {
   this.timeout(120_000);
-  let stage;
-  let owner;
-  let client;
-  let rival;
-  let account;
-  let paidJob;
+  let stage: Stage;
+  let owner: Client;
+  let client: Client;
+  let rival: Client;
+  let account: Account;
+  let paidJob: Awaited<ReturnType<typeof revealed>> & { earned?: bigint };
   let now = Date.now();
   let nodes = 0;
   const newNode = () => getAddress(toBeHex(0xabc000 + nodes++, 20));
@@ -186,6 +187,21 @@ describe("paying public nodes", function () {
       ]);
     }
     expect(crashes).to.equal(9);
+  });
+
+  it("pays once if a replaced coordinator's list arrives just before its successor's", async () => {
+    const replaced = await coordinator();
+    const send = async (call, options) => {
+      if (call.kind === "payout") await replaced.run();
+      return client.tx.send(call, options);
+    };
+    const successor = await coordinator(journal(), { client: { ...client, tx: { send, pending: () => [] } } });
+    const node = successor.record(paidJob, replaced.record(paidJob));
+    expect((await successor.run().catch((error) => error)).code).to.equal("CONTRACT_REVERTED");
+    await successor.run();
+    const paid = dueOf(paidJob.earned);
+    expect(successor.accounts.statement(node)).to.include({ due: 0n, paid });
+    expect(await balanceOf(node)).to.equal(paid);
   });
 
   it("pays nothing twice from a restored backup, and leaves the node no debt", async () => {

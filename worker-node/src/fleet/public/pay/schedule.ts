@@ -18,8 +18,8 @@ export interface PayoutPlan {
   readonly isRemainder: boolean;
 }
 
-/** @param gasPrice Wei of CON for a unit. */
-export const minPayout = (gasPrice: bigint): bigint => PAYOUT_GAS.row * gasPrice * GAS_PARTS;
+/** What is worth a list, even if no other node is waiting. @param gasPrice Wei of CON for a unit. */
+export const minPayout = (gasPrice: bigint): bigint => PAYOUT_GAS.list * gasPrice * GAS_PARTS;
 
 /** The pause after a list. However many nodes there are, the chain gets at most 28,800 rows a day. */
 export const pauseMs = (rows: number): number => Math.max(10_000, rows * 3_000);
@@ -41,8 +41,8 @@ export function planPayout(
   waiting.sort((a, b) => turnOf(a) - turnOf(b));
   const listOf = (some: readonly NodeAccount[]): Payment[] =>
     some.slice(0, MAX_ROWS).map(({ node, due }) => ({ to: node, amount: due }));
-  const payments = listOf(waiting.filter(({ due }) => due >= minPayout(gasPrice)));
-  if (totalOf(payments) >= PAYOUT_GAS.list * gasPrice * GAS_PARTS) return { payments, isRemainder: false };
+  const payments = listOf(waiting.filter(({ due }) => due >= PAYOUT_GAS.row * gasPrice * GAS_PARTS));
+  if (totalOf(payments) >= minPayout(gasPrice)) return { payments, isRemainder: false };
   // Identities are free, so payouts that are not worth their gas need a limit of their own.
   const overdue = now < remainderAt + DAY_MS ? [] : waiting.filter((account) => now >= turnOf(account) + REMAINDER_MS);
   return { payments: listOf(overdue), isRemainder: true };
