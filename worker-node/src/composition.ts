@@ -361,7 +361,7 @@ export function compose({
     ...{ claims, commitments, defence, disputes, pledges },
   });
   const stopCost = new StopCost({ ...shared, preparer, windDown });
-  const nodePay = openNodePay(shared, database, publicFleet);
+  const nodePay = publicFleet && openNodePay(shared, publicFleet);
   const reporter = new Reporter({
     nodePay,
     ...{ ...shared, upgrade, containers, crew: phones, fleet, metrics },

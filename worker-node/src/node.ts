@@ -105,7 +105,7 @@ export async function createWorker(options: WorkerOptions, modules: WorkerModule
     const basis = costBasisOf(config, client, await knownSpeed(dataDir));
     parts = compose({ ...given, basis, config: rated, cacheDir, idleMs, network: options, onLeft, log, signal });
     const { account, budget, disputes, fleet, follower, loop, notes, ownGate, pool, reporter, rounds } = parts;
-    if (works && parts.publicFleet && config.public) {
+    if (works && parts.publicFleet && config.public?.enabled) {
       const port = { ...parts.publicFleet, client, log, network: options, settings: config.public };
       publicPort = await openPublicPort(port, until);
     }

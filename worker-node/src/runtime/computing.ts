@@ -122,9 +122,8 @@ export function openComputing({ cacheDir, config, counts, dataDir, modules, sign
   };
   const tested = new TestedComputer({ soundness, computer: scheduler?.computer ?? own });
   const isClosed = (): boolean => directory().current?.closed === true;
-  const publicFleet = config.public?.enabled
-    ? openPublicFleet({ ...given, settings: config.public, computer: tested, isClosed, signal })
-    : undefined;
+  const settings = works && config.public?.enabled ? config.public : undefined;
+  const publicFleet = openPublicFleet({ ...given, settings, computer: tested, isClosed, signal });
   const computer = new MeteredComputer({ counts, computer: publicFleet?.computer ?? tested });
   const gate = soundness.before(fleet?.standstill ?? ownGate);
   return {

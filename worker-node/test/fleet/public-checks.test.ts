@@ -139,7 +139,7 @@ describe("a public coordinator", function () {
       drafts.add({ job, batch, tasks: 4, mode: "claim-first" });
     }
     expect([limit.batches(known(job)), limit.batches(known(publicJob()))]).to.deep.equal([0, Infinity]);
-    expect(fleet.computer.fallbackCores).to.equal(8);
+    expect(fleet.computer.fallbackCores).to.equal(4);
   });
 
   it("computes a result again before it serves as an audit", async () => {
@@ -186,6 +186,25 @@ describe("a public coordinator", function () {
     await run(fleet.reveal(publicJob(), 45));
     expect(node.tasks).to.be.above(130);
     expect(flood.filter(({ tasks }) => tasks === 1).length).to.be.above(10);
+  });
+
+  it("lets some newcomers of a crowd build collateral, and tries the others too", async () => {
+    const fleet = new SimulatedFleet();
+    const job = publicJob();
+    const crowd = Array.from({ length: 200 }, () => fleet.join());
+    for (let round = 0; round < 10; round++) {
+      await run(fleet.reveal(job, 5));
+      fleet.settle(job);
+    }
+    expect(Math.max(...crowd.map(({ tasks }) => tasks))).to.be.above(25);
+    expect(crowd.filter(({ tasks }) => tasks > 0).length).to.be.above(15);
+  });
+
+  it("lets a PC of a third of its speed finish a segment", async () => {
+    const fleet = new SimulatedFleet(UNLUCKY);
+    const node = fleet.join({ ...ESTABLISHED, answer: (task) => wait(350).then(() => truthOf(task)) });
+    await run(fleet.compute(publicJob({ ...SEGMENT, commitTimeout: 780 }), 0n, { taskSeconds: 120 }));
+    expect([fleet.ownRuns, fleet.accounts.statement(node.address).tasks]).to.deep.equal([0, 100_001]);
   });
 
   const disputes = {

@@ -2,7 +2,7 @@
 // test plays the market.
 import { DatabaseSync } from "node:sqlite";
 import { con } from "@conun/sdk";
-import { MAX_CHECKPOINT_BYTES } from "@conun/vm";
+import { MAX_CHECKPOINT_BYTES, SegmentExit } from "@conun/vm";
 import { Random } from "../../../vm/test/fuzz/random.ts";
 import { isDelegableJob } from "../../src/fleet/public/delegation.ts";
 import { ExposureReview } from "../../src/fleet/public/exposure-review.ts";
@@ -19,7 +19,12 @@ const STEPS = 1_000n;
 export const LIMITS = { steps: 4n * STEPS, pages: 16n, outputBytes: 1024n };
 export const SEGMENT = { batchSize: 1, limits: { ...LIMITS, outputBytes: BigInt(MAX_CHECKPOINT_BYTES) } };
 
-export const truthOf = ({ index }) => ({ kind: "halted", code: 0, steps: STEPS, output: Buffer.from(`${index}`) });
+export const truthOf = ({ index, limits = LIMITS }) => ({
+  kind: "halted",
+  code: limits === SEGMENT.limits ? SegmentExit.suspended : 0,
+  steps: STEPS,
+  output: Buffer.from(`${index}`),
+});
 /** The same on all machines. */
 export const forgeryOf = (task) => ({ ...truthOf(task), output: Buffer.from("forged") });
 export const isForged = ({ output }) => `${output}` === "forged";

@@ -1,6 +1,6 @@
 import { steadyNow } from "../../steady-time.ts";
 
-const PAUSE_MS = { first: 5_000, most: 3_600_000 } as const;
+const PAUSE_MS = { first: 5_000, most: 900_000 } as const;
 /** The keys that are remembered: those that failed last. */
 const MAX_KEYS = 20_000;
 

@@ -3,6 +3,7 @@ import { mayHaveSegments } from "@conun/sdk";
 import { isSuspended } from "@conun/vm";
 import type { BatchWork, Run } from "../../runtime/computer.ts";
 import type { Outcome, Task } from "../../runtime/execute.ts";
+import type { Timed } from "../dispatcher.ts";
 import { checkedShare } from "../trust.ts";
 
 /** A batch that public nodes compute. */
@@ -11,7 +12,7 @@ export type PublicRun = Run & { readonly work: BatchWork };
 /** Passed checks after which a node's record allows half of its answers to go unchecked. */
 const HALF_RECORD = 20;
 /** A node has a fixed time for a task, plus a multiple of the usual time, plus the time of a slow download. */
-const DEADLINE = { seconds: 30, factor: 4, bytesPerSecond: 250_000, shareOfClaim: 0.25 } as const;
+const DEADLINE = { seconds: 30, factor: 4, bytesPerSecond: 250_000, shareOfClaim: 0.5 } as const;
 /** An unchecked answer waits for a random check of a later one: for the time of a few tasks. */
 const WAIT = { leastSeconds: 1, tasks: 3, shareOfClaim: 0.1 } as const;
 
@@ -26,11 +27,15 @@ export function checkRate(
   return Math.max(checkedShare(stake, collateral), HALF_RECORD / (HALF_RECORD + checksPassed));
 }
 
+const isCheckpoint = (outcome: Outcome, { work }: PublicRun): boolean =>
+  isSuspended(outcome) && mayHaveSegments(work.job.spec);
+
 /** Whether an answer is a success within the job's limits. Any other could fail a task or its whole batch, and is always checked. */
-export function isOrdinary({ kind, code, output, steps }: Outcome, { limits }: Task, run: Run): boolean {
+export function isOrdinary(outcome: Outcome, { limits }: Task, run: PublicRun): boolean {
+  const { kind, code, output, steps } = outcome;
   const { maxOutputBytes = Number.POSITIVE_INFINITY, tasks } = run;
   const mostBytes = Math.min(Number(limits.outputBytes), maxOutputBytes / tasks.length);
-  const isSuccess = (kind === "halted" && code === 0) || isSuspended({ kind, code });
+  const isSuccess = (kind === "halted" && code === 0) || isCheckpoint(outcome, run);
   return isSuccess && steps > 0n && steps <= limits.steps && output.length <= mostBytes;
 }
 
@@ -43,12 +48,11 @@ export function deadlineMs({ input, timeoutSeconds }: Task, { taskSeconds, work 
 }
 
 /**
- * Milliseconds for which an unchecked answer waits for a later check of its node, before one is forced. Undefined for a segment,
- * which waits for none: a second owner recomputes it.
+ * Milliseconds for which an unchecked answer waits for a later check of its node, before one is forced. Undefined for a
+ * checkpoint, which waits for none: by default a second owner recomputes it.
  */
-export function checkWaitMs({ taskSeconds, work }: PublicRun, tookSeconds: number): number | undefined {
-  const { spec } = work.job;
-  if (mayHaveSegments(spec)) return undefined;
-  const seconds = Math.max(WAIT.leastSeconds, WAIT.tasks * (taskSeconds ?? tookSeconds));
-  return 1000 * Math.min(seconds, WAIT.shareOfClaim * spec.commitTimeout);
+export function checkWaitMs(answer: Timed, run: PublicRun): number | undefined {
+  if (isCheckpoint(answer.outcome, run)) return undefined;
+  const seconds = Math.max(WAIT.leastSeconds, WAIT.tasks * (run.taskSeconds ?? answer.seconds));
+  return 1000 * Math.min(seconds, WAIT.shareOfClaim * run.work.job.spec.commitTimeout);
 }

@@ -74,10 +74,10 @@ export class ExposureReview extends Component<ExposureReviewParts> implements Se
     const key = batchKey(job.id, batch);
     this.#notBefore.set(key, Number.POSITIVE_INFINITY);
     try {
-      const task = await this.#recompute(job, exposed);
-      if (task === undefined) return;
-      await results.retract(job, { batch, turn, task });
-      if (isLost) exposure.lose(exposed);
+      const { wrongTask: task } = exposed;
+      if (task !== undefined) await results.retract(job, { batch, turn, task });
+      await this.#recompute(job, exposed, turn);
+      if (isLost && exposure.find(job.id, batch)?.wrongTask !== undefined) exposure.lose(exposed);
     } catch (error) {
       if (signal.aborted) return;
       const facts = { job: job.id, batch: `${batch}`, error: describeError(error) };
@@ -89,26 +89,37 @@ export class ExposureReview extends Component<ExposureReviewParts> implements Se
     }
   }
 
-  /** @returns A task whose answer is wrong. */
-  async #recompute(job: JobView, exposed: ExposedBatch): Promise<number | undefined> {
-    const { computer, exposure, results, signal } = this.parts;
-    const suspects = new Set(this.#suspects(exposed));
-    let { wrongTask } = exposed;
-    if (suspects.size === 0) return wrongTask;
+  /** Retracts the result at its first wrong answer: its window may be about to close. */
+  async #recompute(job: JobView, exposed: ExposedBatch, turn: number): Promise<void> {
+    const { exposure, results } = this.parts;
+    const { batch } = exposed;
+    const suspects = this.#suspects(exposed);
+    if (suspects.length === 0) return;
+    const verified = new Set<UncheckedAnswer>();
     const verify = async (answer: UncheckedAnswer, task: Task): Promise<void> => {
-      const matches = (truth: Outcome): boolean => outcomeDigest(truth) === answer.digest;
-      if ((await computer.own.verify({ ...task, urgent: true }, matches, signal)).isRight) return;
-      computer.exclude(answer.node, task);
-      wrongTask = answer.task;
+      const isRight = await this.#verify(answer, task);
+      const latest = exposure.find(job.id, batch);
+      if (!isRight && latest !== undefined && latest.wrongTask === undefined) {
+        exposure.put({ ...latest, wrongTask: answer.task });
+        await results.retract(job, { batch, turn, task: answer.task });
+      }
+      verified.add(answer);
     };
-    const first = Number(batchRange(job.spec, exposed.batch).firstTask);
-    await results.withTasks(job, exposed.batch, (tasks) =>
-      Promise.all([...suspects].map((answer) => verify(answer, tasks[answer.task - first] as Task))),
-    );
-    const latest = exposure.find(job.id, exposed.batch);
-    if (latest !== undefined) {
-      exposure.put({ ...latest, answers: latest.answers.filter((answer) => !suspects.has(answer)), wrongTask });
-    }
-    return wrongTask;
+    const first = Number(batchRange(job.spec, batch).firstTask);
+    await results.withTasks(job, batch, async (tasks) => {
+      const ends = await Promise.allSettled(suspects.map((one) => verify(one, tasks[one.task - first] as Task)));
+      const latest = exposure.find(job.id, batch);
+      if (latest) exposure.put({ ...latest, answers: latest.answers.filter((answer) => !verified.has(answer)) });
+      for (const end of ends) if (end.status === "rejected") throw end.reason;
+    });
+  }
+
+  async #verify({ digest, node }: UncheckedAnswer, task: Task): Promise<boolean> {
+    const { accounts, computer, signal } = this.parts;
+    const matches = (truth: Outcome): boolean => outcomeDigest(truth) === digest;
+    if (accounts.standing(node).isExcluded) return matches((await computer.own.compute(task, signal)).outcome);
+    const { isRight } = await computer.own.verify(task, matches, signal);
+    if (!isRight) computer.exclude(node, task);
+    return isRight;
   }
 }

@@ -33,15 +33,12 @@ export interface ExposedBatch {
   readonly wrongTask: number | undefined;
 }
 
-type Row = Omit<ExposedBatch, "answers"> & { readonly answers: string };
-
-const FIELDS: Fields<Row> = {
-  plain: ["job", "turn", "since", "answers", "wrongTask"],
+const FIELDS: Fields<ExposedBatch> = {
+  plain: ["job", "turn", "since", "wrongTask"],
+  lists: ["answers"],
   bigints: ["batch", "stake"],
   flags: ["isDisputed"],
 };
-const REPLACE = `ON CONFLICT (job, batch) DO UPDATE SET turn = excluded.turn, stake = excluded.stake, since = excluded.since,
-  answers = excluded.answers, is_disputed = excluded.is_disputed, wrong_task = excluded.wrong_task`;
 const BALANCE = "public-loss";
 
 export const outcomeDigest = ({ kind, code, steps, output }: Outcome): string =>
@@ -52,10 +49,12 @@ export class Exposure {
   readonly maxLoss: bigint;
   readonly #database: DatabaseSync;
   readonly #notes: Notes;
-  readonly #table: Table<Row>;
+  readonly #table: Table<ExposedBatch>;
   readonly #batches = new Map<string, ExposedBatch>();
   /** Batches that are still being computed. */
   readonly #reserved = new Map<object, Pick<ExposedBatch, "since" | "stake">>();
+  /** Jobs with a refuted result. Their other results stay open for hours, and must leave room for other jobs. */
+  readonly #onHold = new Set<Hex>();
   #atRisk = 0n;
   /** Wei lost, less wei forfeited. */
   #balance: bigint;
@@ -66,7 +65,7 @@ export class Exposure {
     this.#notes = new Notes(database);
     this.#table = new Table(database, "exposed_batch", FIELDS);
     this.#balance = BigInt(this.#notes.get<string>(BALANCE)?.value ?? 0);
-    for (const row of this.#table.select("")) this.#keep({ ...row, answers: JSON.parse(row.answers) });
+    for (const row of this.#table.select("")) this.#keep(row);
   }
 
   /** Wei behind unchecked answers. */
@@ -94,9 +93,14 @@ export class Exposure {
     return times.length === 0 ? undefined : times.reduce((a, b) => Math.min(a, b));
   }
 
-  /** Whether a batch may have unchecked answers. @param holder Identifies a running batch. */
-  hasRoom(stake: bigint, holder?: object): boolean {
-    return (holder !== undefined && this.#reserved.has(holder)) || this.loss + this.#atRisk + stake <= this.maxLoss;
+  /** Whether one more batch may have unchecked answers. */
+  hasRoom(stake: bigint, job?: Hex): boolean {
+    const limit = job !== undefined && this.#onHold.has(job) ? this.maxLoss / 2n : this.maxLoss;
+    return this.loss + this.#atRisk + stake <= limit;
+  }
+
+  isReserved(holder: object): boolean {
+    return this.#reserved.has(holder);
   }
 
   /** Counts a running batch until {@link release}. */
@@ -113,8 +117,7 @@ export class Exposure {
 
   /** The commitment that follows makes this write durable. */
   put(exposed: ExposedBatch): void {
-    const row = { ...exposed, answers: JSON.stringify(exposed.answers) };
-    relaxed(this.#database, () => this.#table.insert(row, REPLACE));
+    relaxed(this.#database, () => this.#table.replace(exposed));
     this.#keep(exposed);
   }
 
@@ -130,6 +133,7 @@ export class Exposure {
 
   /** A result has cost its stake. A crash between the two writes counts the loss twice, which errs towards more checks. */
   lose({ job, batch, stake }: ExposedBatch): void {
+    this.#onHold.add(job);
     this.#book(stake);
     this.close(job, batch);
   }

@@ -27,12 +27,22 @@ export interface Lease {
   release(): void;
 }
 
+interface Candidate {
+  readonly node: PublicNode;
+  readonly rate: number;
+}
+
 /** The most tasks that one node has at a time. */
 const MAX_CORES = 64;
 /** Nodes with a higher check rate are newcomers. Together they get half of the cores that check. */
 const NEWCOMER_RATE = 0.5;
 /** Unfinished checks beyond which no node gets a task. */
 const MAX_CHECKS_PER_CORE = 3;
+/** The share of own cores in use from which checks are scarce. One turn in so many then still goes in order. */
+const SCARCE_LOAD = 0.75;
+const IN_ORDER_EVERY = 4;
+/** Passed checks from which a node's failures are its own. */
+const KNOWN_CHECKS = 10;
 
 /** The cores that the checks of running tasks will keep busy. */
 class CheckLoad {
@@ -57,6 +67,7 @@ export class NodePool extends Component<NodePoolParts> implements NodeRegistry {
   readonly #nodes = new Map<PublicNode, number>();
   readonly #load = new CheckLoad();
   readonly #backoff = new Backoff();
+  readonly #turns = { newcomers: 0, established: 0 };
   #running = 0;
 
   /** Connected nodes. */
@@ -109,19 +120,14 @@ export class NodePool extends Component<NodePoolParts> implements NodeRegistry {
     return tasks + Math.max(0, Math.ceil(this.#spare(load) - load.all));
   }
 
-  /** Fills one node before the next: one check then vouches for more answers. */
   lease(demand: Demand): Lease | undefined {
-    const { cores } = this.parts.own;
-    for (const [node, taken] of this.#nodes) {
-      if (taken >= node.cores || !hasMemoryFor(node, demand.spec) || taken >= this.#coresOf(node)) continue;
-      const rate = demand.checkRate(node);
-      if (!this.#load.allows(rate, cores) || this.#awaitsChecks(node, rate)) continue;
-      this.#nodes.set(node, taken + 1);
-      this.#load.add(rate);
-      this.#running++;
-      return { node, release: () => this.#release(node, rate) };
-    }
-    return undefined;
+    const chosen = this.#choose(demand);
+    if (chosen === undefined) return undefined;
+    const { node, rate } = chosen;
+    this.#nodes.set(node, (this.#nodes.get(node) ?? 0) + 1);
+    this.#load.add(rate);
+    this.#running++;
+    return { node, release: () => this.#release(node, rate) };
   }
 
   /** A node has failed a task, so it gets none for a while. @param wastedMs How long the task waited for it in vain. */
@@ -131,6 +137,35 @@ export class NodePool extends Component<NodePoolParts> implements NodeRegistry {
 
   succeeded(node: PublicNode): void {
     this.#backoff.succeeded(this.#backoffKey(node));
+  }
+
+  /**
+   * Fills one node before the next, so that one check vouches for more answers. Where checks are scarce, most turns go to the
+   * node that needs the fewest: spread evenly over a crowd, the work would build collateral for nobody.
+   */
+  #choose(demand: Demand): Candidate | undefined {
+    const candidates = this.#candidates(demand);
+    const { value: first } = candidates.next();
+    if (first === undefined) return undefined;
+    const isNewcomer = first.rate > NEWCOMER_RATE;
+    if (!isNewcomer && this.#load.all < SCARCE_LOAD * this.parts.own.cores) return first;
+    if (this.#turns[isNewcomer ? "newcomers" : "established"]++ % IN_ORDER_EVERY === 0) return first;
+    let best = first;
+    for (const other of candidates)
+      if (other.rate < best.rate && other.rate > NEWCOMER_RATE === isNewcomer) best = other;
+    return best;
+  }
+
+  *#candidates(demand: Demand): Generator<Candidate, undefined> {
+    const { cores } = this.parts.own;
+    if (!this.#load.allows(0, cores)) return;
+    for (const [node, taken] of this.#nodes) {
+      if (taken >= node.cores || !hasMemoryFor(node, demand.spec)) continue;
+      const rate = demand.checkRate(node);
+      if (this.#load.allows(rate, cores) && taken < this.#coresOf(node) && !this.#awaitsChecks(node, rate)) {
+        yield { node, rate };
+      }
+    }
   }
 
   #release(node: PublicNode, rate: number): void {
@@ -154,9 +189,9 @@ export class NodePool extends Component<NodePoolParts> implements NodeRegistry {
     return Math.min(node.cores, MAX_CORES, 1 + checksPassed);
   }
 
-  /** A node with nothing to lose can change its key, so the pause applies to all such nodes at its IP address. */
+  /** A node without a record can change its key, so the pause applies to all such nodes at its IP address. */
   #backoffKey({ address, client }: PublicNode): string {
-    return this.parts.accounts.standing(address).collateral > 0n ? address : client;
+    return this.parts.accounts.standing(address).checksPassed >= KNOWN_CHECKS ? address : client;
   }
 
   /** Checks come in bursts, so as many cores as they need on average stay free for them, up to half of all. */

@@ -54,8 +54,9 @@ export class PublicBatch extends Component<PublicBatchParts> implements Demand {
   #outputBytes = 0;
 
   checkRate({ address }: PublicNode): number {
-    const { accounts, exposure } = this.parts;
-    return exposure.hasRoom(this.#stake, this) ? checkRate(this.#stake, accounts.standing(address)) : 1;
+    const { accounts, exposure, run } = this.parts;
+    const hasRoom = exposure.isReserved(this) || exposure.hasRoom(this.#stake, run.work.job.id);
+    return hasRoom ? checkRate(this.#stake, accounts.standing(address)) : 1;
   }
 
   async compute(): Promise<Computed> {
@@ -104,25 +105,26 @@ export class PublicBatch extends Component<PublicBatchParts> implements Demand {
     const compute = (signal: AbortSignal): Promise<Timed> => node.run(task, run.work.program, signal);
     const timed = await within(limitMs, this.#signal, compute).catch(() => undefined);
     const tookMs = steadyNow() - began;
-    if (timed === undefined && !this.#signal.aborted) nodes.failed(node, tookMs);
+    const isLate = tookMs >= limitMs / 2;
+    if (timed === undefined && !this.#signal.aborted) nodes.failed(node, isLate ? tookMs : 0);
     lease.release();
     // After the answer's check has been queued, which goes before new tasks.
     setImmediate(() => queue.pump());
     if (timed !== undefined) return { node, outcome: timed.outcome, seconds: tookMs / 1000 };
     this.#signal.throwIfAborted();
-    const mayRetry = attempt < MAX_ATTEMPTS && tookMs < limitMs / 2;
+    const mayRetry = attempt < MAX_ATTEMPTS && !isLate;
     return mayRetry ? this.#answer(task, attempt + 1, limitMs - tookMs) : own.compute(task, this.#signal);
   }
 
   async #accept(task: Task, answered: Answered): Promise<Accepted> {
     const { checker, draw, exposure, nodes, run } = this.parts;
-    const { node, outcome, seconds } = answered;
+    const { node, outcome } = answered;
     if (node === undefined) return { ...answered, task, isChecked: true };
     const answer = { node, task, outcome };
     // Drawn only now, so that nothing can give it away before the node has answered.
     const isDrawn = !isOrdinary(outcome, task, run) || draw() < this.checkRate(node);
     if (!isDrawn) exposure.reserve(this, this.#stake);
-    const finding = await (isDrawn ? checker.check(answer) : checker.skip(answer, checkWaitMs(run, seconds)));
+    const finding = await (isDrawn ? checker.check(answer) : checker.skip(answer, checkWaitMs(answered, run)));
     if (finding.status === "void") return this.#redo(task);
     if (finding.status === "wrong") return { ...finding.truth, task, isChecked: true };
     nodes.succeeded(node);

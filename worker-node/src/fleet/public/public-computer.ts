@@ -70,9 +70,9 @@ export class PublicComputer extends Component<PublicComputerParts> implements Co
     return Math.max(this.#cores, this.own.cores);
   }
 
-  /** All public nodes may belong to one person, and stop at once. */
+  /** All public nodes may belong to one person, and stall for half of a claim's time. */
   get fallbackCores(): number {
-    return this.own.fallbackCores ?? this.own.cores;
+    return Math.ceil((this.own.fallbackCores ?? this.own.cores) / 2);
   }
 
   /** Pauses end, and collateral changes, without an event. */

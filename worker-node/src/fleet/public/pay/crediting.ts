@@ -54,6 +54,8 @@ export class Crediting extends Component<Parts> {
     NodeBatch,
     { readonly at: number; readonly waitMs: number; readonly seen: number | undefined }
   >();
+  /** Records from before this start. They are read once, whatever the events say so far. */
+  readonly #restored = new WeakSet(this.parts.accounts.store.batches.values());
   readonly #allotments = new Set(this.parts.notes.get<string[]>(ALLOTMENTS)?.value);
 
   /** The registry no longer names an operator's allotment once the owner has revoked it. */
@@ -69,22 +71,30 @@ export class Crediting extends Component<Parts> {
     const { accounts, finalBlock, market, signal } = this.parts;
     const due = [...accounts.store.batches.values()].filter((record) => this.#isDue(record));
     const jobs = new Map<string, Promise<JobFacts>>();
+    const failures: unknown[] = [];
     while (due.length > 0) {
       const block = await finalBlock();
       await each(due.splice(0, AT_ONE_BLOCK), signal, async (record) => {
         const seen = market.job(record.job)?.batches.get(record.batch)?.block;
-        const job = await remembered(jobs, record.job, () => this.#readJob(record));
-        await this.#read(record, job, block, tariff);
+        try {
+          const job = await remembered(jobs, record.job, () => this.#readJob(record));
+          await this.#read(record, job, block, tariff);
+        } catch (error) {
+          failures.push(error);
+          return;
+        }
         const last = this.#reads.get(record);
         const waitMs = last && last.seen === seen ? Math.min(WAIT_MS.most, 2 * last.waitMs) : WAIT_MS.least;
         this.#reads.set(record, { at: accounts.now(), waitMs, seen });
       });
     }
+    if (failures.length > 0) throw failures[0];
   }
 
   #isDue(record: NodeBatch): boolean {
     const { accounts, market } = this.parts;
     const last = this.#reads.get(record);
+    if (last === undefined && this.#restored.has(record)) return true;
     const job = market.job(record.job);
     const batch = job?.batches.get(record.batch);
     const isFollowed = job !== undefined && (batch !== undefined || job.sample === undefined);
@@ -126,7 +136,7 @@ export class Crediting extends Component<Parts> {
       if (age > KEEP_SECONDS * 1000) accounts.discard(record.job, record.batch);
     } else {
       const stepPrice = isAuditSlot(spec, paid.slot) ? spec.maxStepPrice : stepPriceAt(spec, postedAt, firstClaimedAt);
-      const gas = tariff ? gasInCon(haulGas(spec, { batches: 1, claimsFirst: false }, tariff.wordGas), tariff) : 0n;
+      const gas = tariff ? gasInCon(haulGas(spec, { batches: 1, claimsFirst: true }, tariff.wordGas), tariff) : 0n;
       const result = {
         spec,
         tasks: batchRange(spec, record.batch).count,

@@ -90,8 +90,10 @@ export class NodePay extends Component<Parts> implements Service {
       for (const { seat } of admittedOf(dataDir, exclusionsOf(accounts.store))) accounts.admit(seat);
       if (steadyNow() >= this.#upkeepAt) await this.#upkeep();
       // In this order: a restored journal must have its credits before the payouts that were made for them.
-      await this.#crediting.run(this.#tariff);
-      await this.#payouts.run(this.#gasPrice);
+      const [credits] = await Promise.allSettled([this.#crediting.run(this.#tariff)]);
+      signal.throwIfAborted();
+      await this.#payouts.run(this.#gasPrice, credits.status === "fulfilled");
+      if (credits.status === "rejected") throw credits.reason;
       this.#tryingSince = Number.POSITIVE_INFINITY;
       this.#error = undefined;
       this.#runAt = steadyNow() + RUN_MS;

@@ -38,15 +38,18 @@ export class Payouts extends Component<Parts> {
     await (payout === undefined ? this.#beginNumbering() : this.#listOf(payout.payer, payout.number));
   }
 
-  /** @param gasPrice Wei of CON for a unit. */
-  async run(gasPrice: bigint): Promise<void> {
+  /**
+   * @param gasPrice Wei of CON for a unit.
+   * @param isCredited Whether all paid batches are credited. Until then, no list is booked that the journal lacks.
+   */
+  async run(gasPrice: bigint, isCredited = true): Promise<void> {
     const { accounts, client, signal } = this.parts;
     if (accounts.now() < this.#sendAt) return;
     const isIdle = !this.isBlocked && this.#next.list === undefined && this.#plan(gasPrice).payments.length === 0;
     if (isIdle && accounts.now() < this.#readAt) return;
     // An earlier run may have left them.
     while (client.tx?.pending().some(({ kind }) => KINDS.has(kind))) await sleep(client.pollingMs, signal);
-    const rows = (await this.#bookPosted()) ? await this.#payNext(gasPrice) : 0;
+    const rows = (await this.#bookPosted(isCredited)) ? await this.#payNext(gasPrice) : 0;
     this.#sendAt = accounts.now() + pauseMs(rows);
   }
 
@@ -73,7 +76,7 @@ export class Payouts extends Component<Parts> {
     accounts.store.apply({ payout: { ...this.#next, gasFunds, list: undefined, payments: plan.payments } });
     if (funds !== undefined && !isFunded) await this.#take(funds, missing);
     await this.#send(plan);
-    await this.#bookPosted();
+    await this.#bookPosted(false);
     return plan.payments.length;
   }
 
@@ -106,8 +109,8 @@ export class Payouts extends Component<Parts> {
     log.info({ nodes: payments.length, amount: formatCon(totalOf(payments)), tx: hash }, "paid public nodes");
   }
 
-  /** Books the lists that the chain has. False if the last one may still be undone. */
-  async #bookPosted(): Promise<boolean> {
+  /** Books the lists that the chain has. False if the last one may still be undone, or must wait for credits. */
+  async #bookPosted(isCredited: boolean): Promise<boolean> {
     const { accounts, client, finalBlock, log, signal } = this.parts;
     for (;;) {
       const next = this.#next;
@@ -116,6 +119,7 @@ export class Payouts extends Component<Parts> {
       if (list === undefined) return false;
       let { payments } = next;
       if (list !== next.list) {
+        if (!isCredited) return false;
         log.warn({ list }, "the journal lacks a payout that the chain has: reading it from there");
         const [oldest = client] = await earlierClients(client);
         const { block } = oldest.deployment;
