@@ -65,6 +65,7 @@ const APP: Product = {
   sources: [
     "app/{src,public,scripts}/**/*",
     "app/{index.html,package.json,vite.config.ts}",
+    "worker-node/src/fleet/{framing,public/protocol}.ts",
     "{contracts,vm,sdk}/src/**/*.{ts,json}",
   ],
   result: "app/app.tar.gz",

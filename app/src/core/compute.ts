@@ -49,6 +49,13 @@ export interface Seed {
 
 /** So many are drawn; the oldest leave at the rim. */
 export const SEEDS = 360;
+
+/** The seeds after one more task. */
+export function withSeed(seeds: readonly Seed[], job: string, seconds: number): readonly Seed[] {
+  const number = (seeds.at(-1)?.number ?? 0) + 1;
+  return [...seeds.slice(-SEEDS), { number, job, seconds }];
+}
+
 /** Turn from one seed to the next, as sunflowers have it: no two ever stand in a line. */
 const TURN = Math.PI * (3 - Math.sqrt(5));
 

@@ -20,6 +20,7 @@ export const routes: readonly Route[] = [
   ["/new", () => import("./new/new.tsx")],
   ["/earn", () => import("./earn/earn.tsx")],
   ["/compute", () => import("./compute/compute.tsx")],
+  ["/compute/public", () => import("./compute/public/public.tsx")],
   ["/economy", () => import("./economy/economy.tsx")],
   ["/economy/sale", () => import("./economy/sale.tsx")],
   ["/economy/research", () => import("./economy/research.tsx")],

@@ -31,7 +31,7 @@ export const computeWords = texts({
     goesOff:
       "This browser lets the screen turn off, which pauses computing. Turn off auto-lock in the device's settings.",
     flower: (count: string, jobs: string) => `${count} tasks from ${jobs} jobs completed since you opened this page`,
-    flowerNote: "Each dot is a task that this device completed. Each job has its own colour.",
+    flowerNote: "Each dot is a task that this device completed. Colours tell kinds of work apart.",
   },
   ko: {
     title: "이 기기가 계산합니다",
@@ -60,6 +60,6 @@ export const computeWords = texts({
     staysOn: "계산하는 동안 화면이 켜져 있습니다.",
     goesOff: "이 브라우저에서는 화면이 꺼질 수 있고, 꺼지면 계산도 쉽니다. 설정에서 자동 잠금을 끄세요.",
     flower: (count: string, jobs: string) => `이 페이지를 연 뒤 작업 ${jobs}개의 일감 ${count}개를 끝냈습니다`,
-    flowerNote: "점 하나가 이 기기가 끝낸 일감 하나입니다. 색은 작업을 나타냅니다.",
+    flowerNote: "점 하나가 이 기기가 끝낸 일감 하나입니다. 색은 일의 종류를 나타냅니다.",
   },
 });

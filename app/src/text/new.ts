@@ -103,6 +103,7 @@ export const newWords = texts({
     refused: "This program cannot run here.",
     invalid: "The script cannot be read.",
     storage: "Your data could not be stored.",
+    storageDenied: "If the storage refuses this site, open the network's own web app and restore your wallet there.",
     budgetTooSmall: "This budget is too small for the job. Leave it empty to have it calculated for you.",
     cannot: "Something went wrong.",
 
@@ -277,6 +278,7 @@ export const newWords = texts({
     refused: "이 프로그램은 여기서 실행할 수 없습니다.",
     invalid: "스크립트를 읽을 수 없습니다.",
     storage: "데이터를 저장하지 못했습니다.",
+    storageDenied: "저장소가 이 사이트를 받지 않는다면, 네트워크의 웹 앱을 열고 거기서 주머니를 되찾으세요.",
     budgetTooSmall: "이 작업에는 예산이 부족합니다. 비워 두면 알맞은 예산이 정해집니다.",
     cannot: "처리하지 못했습니다.",
 

@@ -4,6 +4,9 @@ import { texts } from "./language.ts";
 export const pocketWords = texts({
   en: {
     name: "Pocket wallet",
+    nodeName: "This device's earnings",
+    noPassphrase:
+      "The key has no passphrase. Anyone who uses this browser, and this site's operator, could spend its CON.",
     make: "Create a pocket wallet",
     makeNote: "An account stored in this browser, for small amounts",
     makeLead:
@@ -55,6 +58,9 @@ export const pocketWords = texts({
   },
   ko: {
     name: "주머니",
+    nodeName: "이 기기의 수익",
+    noPassphrase:
+      "이 열쇠에는 암호가 없습니다. 이 브라우저를 쓰는 사람과 이 사이트의 운영자는 그 CON을 쓸 수 있습니다.",
     make: "주머니 만들기",
     makeNote: "적은 금액을 위한, 이 브라우저 안의 계정",
     makeLead:

@@ -7,7 +7,7 @@ import type { Pocket } from "./pocket.ts";
 const hand = ({ address, keystore }: Pocket): void =>
   save([new Blob([keystore])], `conun-pocket-${address.slice(2, 10).toLowerCase()}.json`);
 
-/** The two ways in which a pocket comes back: words on paper, and a file. */
+/** The two ways in which a pocket comes back: words on paper, and a file if a passphrase protects it. */
 export function Backup({ words, pocket }: { readonly words: readonly string[]; readonly pocket: Pocket }): JSX.Element {
   return (
     <>
@@ -26,12 +26,14 @@ export function Backup({ words, pocket }: { readonly words: readonly string[]; r
           </p>
         </>
       )}
-      <p class="note">
-        <button type="button" class="plain" onClick={() => hand(pocket)}>
-          {t.saveFile}
-        </button>{" "}
-        {t.fileNote}
-      </p>
+      {pocket.node ? null : (
+        <p class="note">
+          <button type="button" class="plain" onClick={() => hand(pocket)}>
+            {t.saveFile}
+          </button>{" "}
+          {t.fileNote}
+        </p>
+      )}
     </>
   );
 }

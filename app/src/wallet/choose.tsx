@@ -15,6 +15,7 @@ import { inWords } from "./failure.ts";
 import { MakePocket } from "./make-pocket.tsx";
 import { ask, HEADING, type ModalProps } from "./modal.tsx";
 import { listPockets, type Pocket } from "./pocket.ts";
+import { accountOf } from "./pocket-account.ts";
 import { RestorePocket } from "./restore-pocket.tsx";
 import { useTrial } from "./trial.ts";
 
@@ -68,8 +69,8 @@ function Ways({ answer, close, why }: ModalProps<Pick> & { readonly why: unknown
       busy.value = undefined;
     }
   };
-  const usePocket = ({ address }: Pocket): void => {
-    use({ address, kind: "pocket", name: pocketWords.name });
+  const usePocket = (pocket: Pocket): void => {
+    use(accountOf(pocket));
     answer("account");
   };
   return (
@@ -85,7 +86,7 @@ function Ways({ answer, close, why }: ModalProps<Pick> & { readonly why: unknown
         })}
         {pockets.value.map((pocket) => {
           const picture = <Mark address={pocket.address} />;
-          const name = `${pocketWords.name} ${shortHex(pocket.address)}`;
+          const name = `${accountOf(pocket).name} ${shortHex(pocket.address)}`;
           return <Way key={pocket.address} name={name} picture={picture} pick={() => usePocket(pocket)} />;
         })}
         {network().faucet !== undefined ? (

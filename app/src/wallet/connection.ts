@@ -18,6 +18,8 @@ export interface Connection extends Account {
   readonly wallet?: string;
   /** Made by one click to try things, without passphrase and backup: of use on test networks alone. */
   readonly trial?: boolean;
+  /** The key with which this browser earns. It has no passphrase. */
+  readonly node?: boolean;
 }
 
 /** The reader closed a dialog: there is nothing to tell. */

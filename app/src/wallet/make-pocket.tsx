@@ -9,6 +9,7 @@ import { Form } from "./form.tsx";
 import type { ModalProps } from "./modal.tsx";
 import { useNewPassphrase } from "./new-passphrase.tsx";
 import { keep, newKey, type Pocket, seal } from "./pocket.ts";
+import { accountOf } from "./pocket-account.ts";
 
 interface Made {
   readonly key: HDNodeWallet;
@@ -51,7 +52,7 @@ export function MakePocket({ answer, close }: ModalProps<void>): JSX.Element {
   }
   const finish = async (): Promise<void> => {
     await keep(pocket, key);
-    use({ address: pocket.address, kind: "pocket", name: t.name });
+    use(accountOf(pocket));
     answer();
   };
   return <CheckWords key="check" words={words} finish={finish} close={close} />;

@@ -5,13 +5,13 @@ import { Backup } from "./backup.tsx";
 import { leave } from "./connected.ts";
 import { Form } from "./form.tsx";
 import { ask, HEADING, type ModalProps } from "./modal.tsx";
-import { findPocket, removePocket } from "./pocket.ts";
+import { findPocket, removePocket, unlock } from "./pocket.ts";
 import { askPassphrase } from "./unlock-pocket.tsx";
 
-/** Shows a pocket's backup again, to whoever knows its passphrase. Throws Closed in the end. */
+/** Shows a pocket's backup again, to whoever knows its passphrase if it has one. Throws Closed in the end. */
 export async function showBackup(address: string): Promise<void> {
-  const key = await askPassphrase(address);
   const pocket = await findPocket(address);
+  const key = await (pocket.node ? unlock(pocket, "") : askPassphrase(address));
   const words = ("mnemonic" in key ? key.mnemonic?.phrase.split(" ") : undefined) ?? [];
   await ask<void>(function Again({ close }: ModalProps<void>): JSX.Element {
     return (

@@ -11,6 +11,8 @@ export interface Pocket {
   readonly keystore: string;
   /** Made by one click to try things, without passphrase. */
   readonly trial?: boolean;
+  /** This browser's key as a node of public fleets. It has no passphrase, because the node signs unattended. */
+  readonly node?: boolean;
 }
 
 export type Key = HDNodeWallet | Wallet;
@@ -51,7 +53,7 @@ export async function openKey(address: Address): Promise<Key | undefined> {
   const known = open.value.get(address);
   if (known !== undefined) return known;
   const pocket = await findPocket(address);
-  return pocket.trial === true ? unlock(pocket, "") : undefined;
+  return pocket.trial === true || pocket.node === true ? unlock(pocket, "") : undefined;
 }
 
 /** Opens a pocket for as long as the page is open. Throws if the passphrase is another one. */
@@ -97,12 +99,13 @@ export async function keep(pocket: Pocket, key: Key): Promise<void> {
   setOpen(pocket.address, key);
 }
 
-/** The account to try things with, made at the first call. */
-export async function trialPocket(): Promise<Pocket> {
-  const known = (await listPockets()).find(({ trial }) => trial);
+/** The pocket without passphrase for a purpose, made at the first call. */
+export async function pocketFor(purpose: "trial" | "node"): Promise<Pocket> {
+  const known = (await listPockets()).find((pocket) => pocket[purpose]);
   if (known !== undefined) return known;
   const key = await newKey();
-  const pocket = await seal(key, "");
+  const { address, keystore } = await seal(key, "");
+  const pocket = { address, keystore, [purpose]: true };
   await keep(pocket, key);
   return pocket;
 }

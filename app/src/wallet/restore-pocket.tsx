@@ -8,6 +8,7 @@ import { Form } from "./form.tsx";
 import type { ModalProps } from "./modal.tsx";
 import { useNewPassphrase } from "./new-passphrase.tsx";
 import { type Key, keep, keyOfWords, readKeystore, seal } from "./pocket.ts";
+import { accountOf } from "./pocket-account.ts";
 
 /** Bytes of a backup file at most; such files have less than one thousand. */
 const MOST = 100_000;
@@ -44,7 +45,7 @@ export function RestorePocket({ answer, close }: ModalProps<void>): JSX.Element 
     if (key === undefined || secret === undefined) return;
     const pocket = await seal(key, secret);
     await keep(pocket, key);
-    use({ address: pocket.address, kind: "pocket", name: t.name });
+    use(accountOf(pocket));
     answer();
   };
   return (

@@ -1,17 +1,25 @@
-import { readFileSync } from "node:fs";
+import { mkdtempDisposableSync, readFileSync } from "node:fs";
+import { pino } from "pino";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
-import { Conun, con, type Hex } from "@conun/sdk";
-import type { WorkerModules } from "@conun/worker-node";
+import { deployLocalPay } from "@conun/contracts/deploy";
+import { approve, Conun, con, type Hex, toUnits } from "@conun/sdk";
+import { createWorker, type WorkerModules } from "@conun/worker-node";
+import { deposit, employ } from "@conun/worker-node/cli";
 import { expect } from "chai";
+import { Wallet } from "ethers";
 import type { Page } from "playwright-core";
 import { hireCrew } from "../../../cli/src/local/crew.ts";
 import { startLocalMarket } from "../../../cli/src/local/market.ts";
 import { until } from "../../../test/lib/until.ts";
 import type { Crew } from "../../../worker-node/src/phones/crew.ts";
 import { servePhones } from "../../../worker-node/src/phones/serve.ts";
+import { publicSection } from "../../../worker-node/test/lib/public-nodes.ts";
 import { computeWords as t } from "../../src/text/compute.ts";
 import { language } from "../../src/text/language.ts";
 import { barriers } from "../lib/axe.ts";
+import { inState, paidOn } from "../lib/public-node.ts";
 import { hasBrowser, visit } from "../lib/stage.ts";
 
 const PRIMES = readFileSync(new URL("../../../examples/primes/primes.wasm", import.meta.url));
@@ -26,18 +34,21 @@ describe("phones of a worker", function () {
   this.timeout(240_000);
   const stage = new AsyncDisposableStack();
 
-  before(function () {
+  let market;
+
+  before(async function () {
     if (!hasBrowser) this.skip();
+    market = await startLocalMarket({ signal: new AbortController().signal });
+    stage.defer(() => market.stop());
+    await market.give(market.account(1).address, con("10000"));
   });
   after(() => stage.disposeAsync());
 
   it("scan its code, compute in real browsers, and earn CON, one in each language", async () => {
     const { signal } = new AbortController();
-    const market = await startLocalMarket({ signal });
-    stage.defer(() => market.stop());
+    await using paired = new AsyncDisposableStack();
     const { chain, deployment, storage } = market;
     const requester = market.account(1);
-    await market.give(requester.address, con("10000"));
     const modules: WorkerModules = {
       execute: (honest) => async (task, over) => {
         await sleep(SLOWER_MS);
@@ -48,12 +59,12 @@ describe("phones of a worker", function () {
       logLevel: "warn",
       signal,
     });
-    stage.defer(() => hired.stop());
+    paired.defer(() => hired.stop());
     const crew = hired.workers[0]?.phones as Crew;
     const network = { name: "local", rpc: [chain.rpc], storage: [storage.url], deployment };
     const open = { enabled: true, host: "127.0.0.1", port: 0, risk: 0n, url: undefined };
     const served = await servePhones(crew, open, network);
-    stage.defer(() => served.stop());
+    paired.defer(() => served.stop());
 
     const phones = await Promise.all(
       LANGUAGES.map(async (code) => ({
@@ -61,6 +72,7 @@ describe("phones of a worker", function () {
         ...(await visit(crew.address as string, { width: 360, language: code })),
       })),
     );
+    for (const { page } of phones) paired.defer(() => page.context().close());
     const eachPhone = async (see: (page: Page) => Promise<unknown>): Promise<void> => {
       for (const { code, page } of phones) {
         language.value = code; // that of the words
@@ -75,7 +87,7 @@ describe("phones of a worker", function () {
     });
 
     const conun = await Conun.connect({ rpc: chain.rpc, storage: [storage.url], deployment, signer: requester });
-    stage.defer(() => conun.close());
+    paired.defer(() => conun.close());
     const inputs = Array.from({ length: TASKS }, (_, i) => String(UP_TO + i));
     const job = await conun.map(PRIMES, inputs, { budget: con("100"), batchSize: TASKS, resolver: "votes" });
     await eachPhone((page) => page.getByText(t.computing).waitFor());
@@ -94,5 +106,80 @@ describe("phones of a worker", function () {
         .waitFor(),
     );
     for (const { errors } of phones) expect(errors).to.deep.equal([]);
+  });
+
+  it("join a public coordinator with one tap, keep their key in every window, and are paid", async () => {
+    const { signal } = new AbortController();
+    const { chain, deployment, storage } = market;
+    const network = { rpc: chain.rpc, storage: [storage.url], deployment };
+    const operator = market.account(12);
+    await market.give(market.account(11).address, con("20000"));
+    await deployLocalPay(chain.rpc);
+    await using owner = await Conun.connect({ ...network, signer: market.account(11) });
+    await deposit(owner.client, con("10000"), signal);
+    await employ(owner.client, operator, { market: deployment.disputeGame, units: toUnits(con("10000")) }, signal);
+    await approve(owner.client, { spender: operator.address, amount: con("1000") });
+    const { path } = stage.use(mkdtempDisposableSync(join(tmpdir(), "conun-public-")));
+    const config = { public: await publicSection(), work: { cores: 1 }, pay: { direct: true } };
+    const coordinator = await createWorker(
+      { ...network, operator, config, log: pino({ level: "warn" }), dataDir: path, lockDir: join(path, "locks") },
+      { isLocal: true },
+    );
+    stage.defer(() => coordinator.stop());
+    await coordinator.start(signal);
+
+    // A link cannot choose a coordinator that the site does not list.
+    const { url } = config.public;
+    const look = { width: 360, context: { serviceWorkers: "block" } } as const;
+    const { page, errors } = await visit(`${url}/#/compute/public?coordinator=${url}/other`, look);
+    stage.defer(() => page.context().close());
+    await page.getByRole("button", { name: "Start earning" }).click();
+    await inState(page, "waiting");
+    expect(await page.locator("main").textContent()).to.match(/keeps 15%.*trust the coordinator.*no cash-out/);
+    await page.getByRole("button", { name: "Back up the key" }).click();
+    await page.locator(".words").waitFor();
+    const { address } = Wallet.fromPhrase((await page.locator(".words li").allTextContents()).join(" "));
+    await page.reload();
+    await inState(page, "waiting");
+
+    const second = await page.context().newPage();
+    second.setDefaultTimeout(0);
+    await second.goto(page.url());
+    await inState(page, "elsewhere");
+    await second.getByRole("button", { name: t.stop }).click();
+    await second.evaluate(() => {
+      Object.defineProperty(document, "hidden", { value: true });
+      document.dispatchEvent(new Event("visibilitychange"));
+    });
+    await inState(page, "off");
+    await page.getByRole("button", { name: t.start, exact: true }).click();
+    await inState(page, "waiting");
+
+    // A device that wakes up does not wait for its old connection.
+    const reconnected = page.waitForEvent("websocket");
+    await page.evaluate(() => {
+      let now = Date.now();
+      const real = Date.now;
+      Date.now = () => (now += 3_600_000);
+      new MutationObserver(() => Object.assign(Date, { now: real })).observe(document.querySelector(".now"), {
+        attributes: true,
+      });
+    });
+    await reconnected;
+    await inState(page, "waiting");
+
+    await using requester = await Conun.connect({ ...network, signer: market.account(1) });
+    const inputs = ["1000000", "2000000", "3000000", "4000000"];
+    const job = await requester.map(PRIMES, inputs, {
+      price: { stepPrice: con("0.01") },
+      batchSize: inputs.length,
+      budget: con("100"),
+    });
+    await job.settle();
+    const { earned, heldBack, due, paid } = await paidOn(page);
+    expect(heldBack + due + paid).to.be.closeTo(earned, 1e-9);
+    expect(heldBack).to.be.closeTo(earned / 2, 1e-9);
+    expect(Number(await owner.balance(address)) / 1e18).to.be.closeTo(paid, 1e-9);
+    expect(errors).to.deep.equal([]);
   });
 });

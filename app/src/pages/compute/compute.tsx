@@ -2,8 +2,7 @@ import type { JSX } from "preact";
 import { useEffect } from "preact/hooks";
 import { remembered } from "../../data/remembered.ts";
 import { go, place } from "../../frame/place.ts";
-import "./compute.css";
-import { Device } from "./device.tsx";
+import { Paired } from "./paired/paired.tsx";
 
 /** With a worker's code this device computes for it; without one people are led on to "Earn". */
 export default function Compute(): JSX.Element | null {
@@ -12,5 +11,5 @@ export default function Compute(): JSX.Element | null {
     if (token) remembered.set("join", token);
     else go("/earn", {}, true);
   }, [token]);
-  return token ? <Device key={token} token={token} /> : null;
+  return token ? <Paired key={token} token={token} /> : null;
 }

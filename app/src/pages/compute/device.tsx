@@ -1,75 +1,49 @@
 import { useSignal } from "@preact/signals";
-import type { JSX } from "preact";
-import { useEffect, useMemo } from "preact/hooks";
-import { percent, shortHex, wholeNumber } from "../../core/format.ts";
-import { remembered } from "../../data/remembered.ts";
-import { go, href } from "../../frame/place.ts";
-import { Mark } from "../../parts/account.tsx";
+import type { ComponentChildren, JSX } from "preact";
+import { percent, wholeNumber } from "../../core/format.ts";
 import { Con } from "../../parts/amount.tsx";
-import { Facts, Page } from "../../parts/page.tsx";
+import { Facts } from "../../parts/page.tsx";
 import { computeWords as t } from "../../text/compute.ts";
 import { language } from "../../text/language.ts";
+import "./compute.css";
 import { Done } from "./done.tsx";
-import { Helper } from "./helper.ts";
-import { Night } from "./night.tsx";
-import { allowBattery, battery, canStayOn, hold, onBattery } from "./power.ts";
+import { Night, type Tally } from "./night.tsx";
+import { allowBattery, battery, canStayOn, onBattery } from "./power.ts";
 
-/** What goes on, in a line. */
-function Now({ of: { state, task, refusal } }: { readonly of: Helper }): JSX.Element | string {
-  const job = task.value?.job;
-  switch (state.value) {
-    case "computing":
-      if (job === undefined) return t.waiting;
-      return (
-        <>
-          {t.computing}{" "}
-          <a class="account" href={href(`/job/${job}`)}>
-            <Mark address={job} />
-            <code>{shortHex(job)}</code>
-          </a>
-        </>
-      );
-    case "held":
-      return t[hold.value ?? "waiting"];
-    case "refused":
-      return refusal.value === 401 ? t.code : refusal.value === 410 ? t.dropped : t.nobody;
-    default:
-      return t[state.value];
-  }
+interface DeviceProps extends Tally {
+  readonly state: string;
+  /** The state in words. */
+  readonly now: ComponentChildren;
+  readonly runs: boolean;
+  readonly toggle: () => void;
+  /** Leads to other ways to earn, once this one is closed. */
+  readonly leave: (() => void) | undefined;
+  /** Further amounts beside `earned`. */
+  readonly amounts: readonly (readonly [name: string, wei: string | undefined])[];
+  /** How it is paid. */
+  readonly note: string;
 }
 
-/** This device at work for the worker whose code was scanned. */
-export function Device({ token }: { readonly token: string }): JSX.Element {
-  const helper = useMemo(() => new Helper(token), [token]);
+/** A figure that has not arrived yet must not read as zero. */
+const UNKNOWN = "–";
+const amount = (wei: string | undefined): JSX.Element | string =>
+  wei === undefined ? UNKNOWN : <Con wei={BigInt(wei)} />;
+
+/** This device at work, with its owner's controls. */
+export function Device(props: DeviceProps): JSX.Element {
+  const { state, now, runs, toggle, leave, seeds, tasks, earned, amounts, note } = props;
   const night = useSignal(false);
-  useEffect(() => {
-    // Whoever started it once finds it at work after the page was loaded again.
-    if (remembered.get("computes") === token) helper.start();
-    return () => helper.stop();
-  }, [helper]);
-  const toggle = (): void => {
-    remembered.set("computes", runs ? "" : token);
-    if (runs) helper.stop();
-    else helper.start();
-  };
-  const forget = (): void => {
-    remembered.set("join", "");
-    go("/earn", {}, true);
-  };
-  const { seeds, standing, state } = helper;
-  const runs = state.value !== "off" && state.value !== "refused";
-  const { tasks = 0, earned = "0", awaited = "0" } = standing.value ?? {};
   const charge = battery.value;
   return (
-    <Page title={t.title} lead={t.lead}>
+    <>
       <div class="device">
         <figure>
-          <Done seeds={seeds.value} />
+          <Done seeds={seeds} />
           <figcaption class="note">{t.flowerNote}</figcaption>
         </figure>
         <div>
-          <p class="now" role="status" data-state={state.value}>
-            <Now of={helper} />
+          <p class="now" role="status" data-state={state}>
+            {now}
           </p>
           <div class="actions">
             <button type="button" class="button" onClick={toggle}>
@@ -86,20 +60,20 @@ export function Device({ token }: { readonly token: string }): JSX.Element {
                 {t.night}
               </button>
             ) : null}
-            {state.value === "refused" ? (
-              <button type="button" class="button quiet" onClick={forget}>
+            {leave ? (
+              <button type="button" class="button quiet" onClick={leave}>
                 {t.others}
               </button>
             ) : null}
           </div>
           <Facts
             of={[
-              [t.tasks, wholeNumber(tasks, language.value)],
-              [t.earned, <Con key="earned" wei={BigInt(earned)} />],
-              [t.awaited, <Con key="awaited" wei={BigInt(awaited)} />],
+              [t.tasks, tasks === undefined ? UNKNOWN : wholeNumber(tasks, language.value)],
+              [t.earned, amount(earned)],
+              ...amounts.map(([name, wei]) => [name, amount(wei)] as const),
             ]}
           />
-          <p class="note">{t.earnedNote}</p>
+          <p class="note">{note}</p>
           <label class="choice">
             <input
               type="checkbox"
@@ -114,12 +88,12 @@ export function Device({ token }: { readonly token: string }): JSX.Element {
       </div>
       {night.value ? (
         <Night
-          helper={helper}
+          of={props}
           leave={() => {
             night.value = false;
           }}
         />
       ) : null}
-    </Page>
+    </>
   );
 }

@@ -7,7 +7,7 @@ interface Battery extends EventTarget {
   readonly level: number;
 }
 
-const visible = signal(!document.hidden);
+export const visible = signal(!document.hidden);
 document.addEventListener("visibilitychange", () => {
   visible.value = !document.hidden;
 });

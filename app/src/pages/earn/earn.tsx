@@ -1,10 +1,12 @@
 import type { JSX } from "preact";
 import { systemOf } from "../../core/earn/files.ts";
+import { coordinators } from "../../data/coordinators.ts";
 import { remembered } from "../../data/remembered.ts";
 import { href } from "../../frame/place.ts";
 import { Page } from "../../parts/page.tsx";
 import { earnWords as t } from "../../text/earn.ts";
 import "./earn.css";
+import { Join } from "./join.tsx";
 import { Steps } from "./steps.tsx";
 import { Browsers, FromSource } from "./ways.tsx";
 import { Yield } from "./yield.tsx";
@@ -13,14 +15,17 @@ import { Yield } from "./yield.tsx";
 export default function Earn(): JSX.Element {
   const system = systemOf(navigator);
   const isComputer = system !== undefined;
+  const offered = coordinators();
+  const isOpen = offered.length > 0;
+  const stepsTitle = isOpen ? t.stakedTitle : t.stepsTitle;
   const steps = (
     <div>
-      <Steps own={system} />
+      <Steps title={stepsTitle} own={system} />
       <FromSource />
     </div>
   );
   return (
-    <Page title={t.title} lead={isComputer ? t.lead : t.phoneLead}>
+    <Page title={t.title} lead={isComputer || isOpen ? t.lead : t.phoneLead}>
       {remembered.get("join") ? (
         <p>
           <a class="button" href={href("/compute")}>
@@ -28,13 +33,14 @@ export default function Earn(): JSX.Element {
           </a>
         </p>
       ) : null}
+      {isOpen ? <Join coordinators={offered} system={system} /> : null}
       <div class="halves">
         <Yield isComputer={isComputer} />
         {isComputer ? (
           steps
         ) : (
           <details>
-            <summary>{t.stepsTitle}</summary>
+            <summary>{stepsTitle}</summary>
             {steps}
           </details>
         )}

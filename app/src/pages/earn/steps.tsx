@@ -31,14 +31,14 @@ function addressOf(id: string): string {
 }
 
 /** From a computer that has nothing of CONUN to its first CON, without a terminal. @param own The reader's system. */
-export function Steps({ own }: { readonly own: System | undefined }): JSX.Element {
+export function Steps({ title, own }: { readonly title: string; readonly own: System | undefined }): JSX.Element {
   const chosen = useSignal(own ?? "win-x64");
   const system = chosen.value;
   const isOwn = isOwnNetwork(network());
   const { playMoney } = ratesOf(network().chainId, moneyOf(network()));
   return (
     <section class="begin">
-      <h2>{t.stepsTitle}</h2>
+      <h2>{title}</h2>
       <ol>
         <Step title={t.getTitle}>
           <Download system={system} />

@@ -4,6 +4,7 @@ import { SEEDS } from "../../core/compute.ts";
 import { wholeNumber } from "../../core/format.ts";
 import type { Result } from "../../core/front/market.ts";
 import { coreSeconds } from "../../core/speed.ts";
+import { coordinators } from "../../data/coordinators.ts";
 import { market } from "../../data/front.ts";
 import { network } from "../../data/network.ts";
 import { useQuery } from "../../data/query.ts";
@@ -52,7 +53,7 @@ export function Browsers(): JSX.Element {
           <h2>{t.guestsTitle}</h2>
           <p>{t.guestsText}</p>
           <CheckOne results={recomputable} />
-          <p class="note">{t.guestsNote}</p>
+          {coordinators().length > 0 ? null : <p class="note">{t.guestsNote}</p>}
         </section>
       </div>
       {results.length === 0 ? null : <Everybody results={results} />}

@@ -74,7 +74,7 @@ export default function Me(): JSX.Element {
             <Jobs of={of.jobs} />
             <Deposit of={of.deposit} reload={reload} />
             <Say key={`${of.free} ${of.deposit.whole}`} address={address} reload={reload} />
-            {used.kind === "pocket" && used.trial !== true ? <Pocket address={address} free={of.free} /> : null}
+            {used.kind === "pocket" && used.trial !== true ? <Pocket of={used} free={of.free} /> : null}
           </>
         )}
       </Answer>

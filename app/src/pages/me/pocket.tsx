@@ -1,4 +1,3 @@
-import type { Address } from "@conun/sdk";
 import type { JSX } from "preact";
 import { toNumber } from "../../core/format.ts";
 import { isMuch } from "../../core/holdings.ts";
@@ -6,19 +5,22 @@ import { network } from "../../data/network.ts";
 import { Act } from "../../parts/act.tsx";
 import { Section } from "../../parts/page.tsx";
 import { pocketWords as t } from "../../text/wallet-pocket.ts";
+import type { Connection } from "../../wallet/connection.ts";
 import { isOpen } from "../../wallet/pocket.ts";
 
 const care = () => import("../../wallet/pocket-care.tsx");
 
 /** What keeps a pocket safe; and a word of warning where there is more in it than a browser should hold. */
-export function Pocket({ address, free }: { readonly address: Address; readonly free: bigint }): JSX.Element {
+export function Pocket({ of, free }: { readonly of: Connection; readonly free: bigint }): JSX.Element {
+  const { address, node } = of;
+  const lockState = isOpen(address) ? t.isOpen : t.isLocked;
   const lock = async (): Promise<void> => (await import("../../wallet/connected.ts")).lock();
   return (
     <Section title={t.name} note={t.care}>
       {isMuch(toNumber(free), network().price) ? <p class="notice stale">{t.much}</p> : null}
-      <p>{isOpen(address) ? t.isOpen : t.isLocked}</p>
+      <p>{node ? t.noPassphrase : lockState}</p>
       <p class="actions">
-        {isOpen(address) ? <Act kind="button quiet small" label={t.lock} run={lock} /> : null}
+        {isOpen(address) && !node ? <Act kind="button quiet small" label={t.lock} run={lock} /> : null}
         <Act kind="button quiet small" label={t.backup} run={async () => (await care()).showBackup(address)} />
         <Act kind="button quiet small" label={t.remove} run={async () => (await care()).forget(address)} />
       </p>

@@ -29,6 +29,7 @@ function sdkWords({ code, message, hint }: Extract<Problem, { problem: "sdk" }>)
     return { message: t.endless(shortNumber(PROVABLE_STEPS, language.value)), hint: t.endlessHint };
   }
   if (code === "BUDGET_TOO_SMALL") return { message: t.budgetTooSmall };
+  if (code === "STORAGE_DENIED") return { message: t.storage, hint: t.storageDenied, details };
   return { message: code.startsWith("STORAGE") ? t.storage : t.cannot, details };
 }
 

@@ -3,6 +3,7 @@ import { useEffect, useRef } from "preact/hooks";
 import { isTold } from "../../core/objection.ts";
 import { networks } from "../../data/network.ts";
 import { objections } from "../../data/objections.ts";
+import { inOneWindow } from "../../data/one-window.ts";
 import { objectionWords as t } from "../../text/objection.ts";
 import { account, signer } from "../../wallet/account.ts";
 import { now } from "../now.ts";
@@ -10,7 +11,6 @@ import { hand, wanted } from "./hand.ts";
 import { Many } from "./many.tsx";
 import { openOnes, playOn } from "./play.ts";
 import { tendRewards } from "./reward.ts";
-import { inOneWindow } from "./turn.ts";
 import { isUnlocked } from "./unlocked.ts";
 
 /** Plays what there is, where the account lets it and no other window does. */
@@ -24,7 +24,7 @@ async function begin(isWanted: boolean, over: AbortSignal): Promise<void> {
     hand.value = "elsewhere";
   };
   const isReady = await isUnlocked().catch(() => false);
-  if (isReady) await inOneWindow(isWanted, play, wait, over).catch(() => undefined);
+  if (isReady) await inOneWindow("conun objections", isWanted, play, wait, over).catch(() => undefined);
   if (!over.aborted) hand.value = openOnes().length > 0 ? "locked" : "none";
 }
 

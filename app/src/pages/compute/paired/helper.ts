@@ -1,9 +1,9 @@
 import { effect, signal } from "@preact/signals";
-import { Computer, ComputerError } from "../../compute/computer.ts";
-import { deviceName, memoryFor, SEEDS, type Seed } from "../../core/compute.ts";
-import { remembered } from "../../data/remembered.ts";
+import { Computer, ComputerError } from "../../../compute/computer.ts";
+import { deviceName, memoryFor, type Seed, withSeed } from "../../../core/compute.ts";
+import { remembered } from "../../../data/remembered.ts";
+import { hold, stayOn } from "../power.ts";
 import { Crew, type CrewTask, type Pile, Refused, type Report, type Standing } from "./crew.ts";
-import { hold, stayOn } from "./power.ts";
 
 /**
  * - `off`: not started.
@@ -126,9 +126,7 @@ export class Helper {
         if (!computer.has(one.program)) await computer.load(await this.#crew.program(one.program, signal), signal);
         const result = await computer.run(one.program, one.input, one.limits, signal);
         this.#report = { ...this.#report, answers: [...this.#report.answers, { task, result }] };
-        const { length } = this.seeds.value;
-        const number = (this.seeds.value[length - 1]?.number ?? 0) + 1;
-        this.seeds.value = [...this.seeds.value.slice(-SEEDS), { number, job: one.job, seconds: result.seconds }];
+        this.seeds.value = withSeed(this.seeds.value, one.job, result.seconds);
         bytes += result.output.length;
       } catch (error) {
         // A program that is not needed any more, or a task that does not fit: the worker has the rest back.

@@ -1,5 +1,5 @@
 import type { TaskLimits } from "@conun/vm";
-import type { Computed } from "../../compute/computer.ts";
+import type { Computed } from "../../../compute/computer.ts";
 
 /** A task that the worker asks for. */
 export interface CrewTask {
