@@ -2,14 +2,14 @@ import type { Dirent } from "node:fs";
 import { opendir, readFile, rm, stat, statfs } from "node:fs/promises";
 import { join } from "node:path";
 import { sizeText } from "@conun/sdk/internal/pools";
-import { checkBlock, StorageError, storageError } from "@conun/sdk/storage/parts";
+import { checkBlock, MAX_BLOCK_BYTES, StorageError, storageError } from "@conun/sdk/storage/parts";
 import type { Blockstore } from "interface-blockstore";
 import { base32upper } from "multiformats/bases/base32";
 import { CID } from "multiformats/cid";
 import * as raw from "multiformats/codecs/raw";
 import * as Digest from "multiformats/hashes/digest";
 import type { Ledger } from "./ledger.ts";
-import { QuotaShares } from "./quota-shares.ts";
+import { QuotaShares, storingClient } from "./quota-shares.ts";
 import type { NodeSettings } from "./settings.ts";
 
 /** Key of a block in the ledger: blocks of the same bytes are one, whatever their codec. */
@@ -19,7 +19,7 @@ export const hashOf = (cid: CID): string => Buffer.from(cid.multihash.bytes).toS
 export const cidOf = (hash: string): CID => CID.createV1(raw.code, Digest.decode(Buffer.from(hash, "base64url")));
 
 /** The least that a file takes on disk. The quota allows one block for each of these, and `SPARE_BLOCKS` more. */
-const FILE_BYTES = 4096;
+export const FILE_BYTES = 4096;
 const SPARE_BLOCKS = 256;
 
 /** Files of jobs leave this much of the quota and of the disk to results, the database and a validator's chain. */
@@ -44,11 +44,20 @@ function pathOf(folder: string, cid: CID): string {
   return join(folder, name.slice(-2), name + EXTENSION);
 }
 
+/** How an open network's validator makes room at the expense of unfunded content. */
+export interface Eviction {
+  readonly hasAllowances: boolean;
+  /** About how many bytes it can make room for. */
+  readonly uploadBytes: number;
+  makeRoom(): Promise<void>;
+}
+
 /**
  * Blocks as files, counted by the ledger and kept within a quota. What is read is checked: a file that the disk
  * damaged is struck out and counts as missing, so that storing or fetching it again repairs it.
  */
 export class BlockFiles {
+  eviction: Eviction | undefined;
   readonly #ledger: Ledger;
   readonly #settings: NodeSettings;
   readonly #store: Blockstore;
@@ -78,8 +87,11 @@ export class BlockFiles {
 
   async put(cid: CID, bytes: Uint8Array): Promise<void> {
     const hash = hashOf(cid);
+    const client = this.eviction?.hasAllowances ? storingClient() : undefined;
+    // Before the block's turn, which the eviction may need.
+    await this.eviction?.makeRoom();
     await this.#alone(hash, async () => {
-      const enter = (): void => this.#ledger.addBlock(hash, bytes.length, this.#settings.now());
+      const enter = (): void => this.#ledger.addBlock(hash, bytes.length, this.#settings.now(), client);
       if (this.#ledger.hasBlock(hash)) enter();
       else await this.withRoom(bytes.length, () => this.#write(cid, bytes).then(enter));
     });
@@ -163,7 +175,9 @@ export class BlockFiles {
   /** Runs work that adds `bytes` to the quota. Throws StorageError `STORAGE_FULL` if they do not fit. */
   async withRoom<T>(bytes: number, work: () => Promise<T> | T): Promise<T> {
     const { quotaBytes, makeRoom } = this.#settings;
-    const freeBytes = (): number => quotaBytes - this.#ledger.bytes - this.#reserved;
+    // A pin that repeats blocks takes its space at once, and must leave some for uploads until it is evicted.
+    const reserve = this.eviction?.hasAllowances && bytes > MAX_BLOCK_BYTES ? reserveOf(quotaBytes) : 0;
+    const freeBytes = (): number => quotaBytes - reserve - this.#ledger.bytes - this.#reserved;
     const freeFiles = (): number => SPARE_BLOCKS + Math.floor(quotaBytes / FILE_BYTES) - this.#ledger.totals().blocks;
     if (freeBytes() < bytes || freeFiles() < 1) await makeRoom();
     if (freeBytes() < bytes || freeFiles() < 1) {
@@ -173,7 +187,9 @@ export class BlockFiles {
         `No room for ${bytes} bytes: the quota of ${quotaBytes} bytes is used up${how}.`,
       );
     }
-    this.#shares.spend(Math.max(bytes, FILE_BYTES), Math.min(freeBytes(), freeFiles() * FILE_BYTES));
+    if (!this.eviction?.hasAllowances) {
+      this.#shares.spend(Math.max(bytes, FILE_BYTES), Math.min(freeBytes(), freeFiles() * FILE_BYTES));
+    }
     this.#reserved += bytes;
     try {
       return await work();
@@ -186,7 +202,8 @@ export class BlockFiles {
   async requireSpare(bytes: number): Promise<void> {
     const { quotaBytes, makeRoom } = this.#settings;
     const lack = async (): Promise<string | undefined> => {
-      const ofQuota = quotaBytes - reserveOf(quotaBytes) - this.#ledger.bytes;
+      const unused = quotaBytes - reserveOf(quotaBytes) - this.#ledger.bytes;
+      const ofQuota = Math.max(unused, this.eviction?.uploadBytes ?? unused);
       const disk = await this.#disk();
       const ofDisk = disk === undefined ? ofQuota : disk.free - reserveOf(disk.size);
       const spare = Math.max(0, Math.min(ofQuota, ofDisk) - this.#reserved);

@@ -8,6 +8,7 @@ import {
   freeHolds,
   isByClaim,
   listHolds,
+  listReleases,
   requireClaim,
   takeBlocks,
   takeHold,
@@ -91,6 +92,7 @@ export function createApp(): Hono<Env> {
     .get("/v0/results/:rest{.*}", noHead, blocks, findOutputs)
     .get("/v0/group/blocks/:rest{.*}", noHead, group, sendOwnBlock)
     .get("/v0/group/results/:rest{.*}", noHead, findOwnOutputs)
+    .get("/v0/group/releases", noHead, group, listReleases)
     .post("/v0/group/:rest{.*}", group, answerMember);
   for (const path of new Set(app.routes.map((route) => route.path))) app.all(path, wrongMethod);
   const nothingAt = ({ req }: Context): Error =>

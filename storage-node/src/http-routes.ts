@@ -69,7 +69,9 @@ export async function describeObject(c: Call): Promise<Response> {
 
 export async function pinObject(c: Call): Promise<Response> {
   const { timeout = DEFAULT_TIMEOUT, until, providers } = parseBody(await readBody(c), pinRequest, "pin");
-  return c.json(await c.env.node.pin(c.req.param("rest"), { until, providers, timeout, signal: c.env.signal }));
+  const pin = await c.env.node.pin(c.req.param("rest"), { until, providers, timeout, signal: c.env.signal });
+  c.env.group?.funding?.renew(pin.cid);
+  return c.json(pin);
 }
 
 export async function unpinObject(c: Call): Promise<Response> {

@@ -3,6 +3,7 @@ import { dirname } from "node:path";
 import type { DatabaseSync, StatementSync } from "node:sqlite";
 import { type LedgerTotals, type Pin, storageError } from "@conun/sdk/storage/parts";
 import { HOLD_TABLES, HoldTable } from "./files/hold-table.ts";
+import { FUNDING_TABLES } from "./funding/tables.ts";
 import { INVENTORY_TABLES } from "./group/tables.ts";
 import { JOB_TABLES, JobBook } from "./job-book.ts";
 import { RECEIPT_TABLES, ReceiptBook } from "./receipt-book.ts";
@@ -24,6 +25,7 @@ const SCHEMA: readonly string[] = [
   ${INVENTORY_TABLES}`,
   "CREATE TABLE surcharges (cid TEXT PRIMARY KEY, bytes INTEGER NOT NULL) WITHOUT ROWID;",
   HOLD_TABLES,
+  FUNDING_TABLES,
 ];
 
 /** About what the database needs to record that a pin holds a block. */
@@ -129,15 +131,23 @@ export class Ledger {
   }
 
   /** Enters a block that was written, or notes that it was stored again. */
-  addBlock(hash: string, size: number, now: number): void {
+  addBlock(hash: string, size: number, now: number, client = ""): void {
     const known = this.hasBlock(hash);
-    this.statement("INSERT INTO blocks VALUES (?, ?, ?) ON CONFLICT (hash) DO UPDATE SET added = excluded.added").run(
-      hash,
-      size,
-      now,
-    );
+    this.statement(
+      "INSERT INTO blocks VALUES (?, ?, ?, ?) ON CONFLICT (hash) DO UPDATE SET added = excluded.added",
+    ).run(hash, size, now, client);
     this.#collected = Math.min(this.#collected, now);
     if (!known) this.#count(1, size);
+  }
+
+  /** Notes that all blocks of a pin were stored again. */
+  touch(cid: string, now: number): void {
+    this.statement("UPDATE blocks SET added = ? WHERE hash IN (SELECT hash FROM pinned WHERE cid = ?)").run(now, cid);
+  }
+
+  /** When a block was last stored, in milliseconds; 0 if it is not here. */
+  addedAt(hash: string): number {
+    return Number(this.statement("SELECT added FROM blocks WHERE hash = ?").get(hash)?.added ?? 0);
   }
 
   hasBlock(hash: string): boolean {

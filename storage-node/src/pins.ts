@@ -62,6 +62,7 @@ export class Pins {
   /** Pins a file whose blocks are here; null if one no longer is. Throws StorageError `STORAGE_FULL`. */
   async enter(pin: Pin, blocks: readonly string[]): Promise<Pin | null> {
     const { ledger, files } = this.#parts;
+    await files.eviction?.makeRoom();
     const hashes = new Set(blocks);
     const surcharge = ledger.surcharge(pin, hashes);
     const enter = (): Pin | null => ledger.pin(pin, hashes, surcharge);

@@ -13,6 +13,8 @@ const storing = new AsyncLocalStorage<string>();
 /** Runs work whose writes count against an anonymous client's share. */
 export const storeAs = <T>(client: string, work: () => T): T => storing.run(client, work);
 
+export const storingClient = (): string | undefined => storing.getStore();
+
 /** Keeps one anonymous client from taking the end of the quota: there, each may have stored only as much as is still free. */
 export class QuotaShares {
   readonly #quotaBytes: number;

@@ -24,7 +24,7 @@ export interface RelayOptions {
   readonly dataDir: string | null;
   /** The service itself, over HTTP. */
   readonly storage: () => Storage;
-  /** Unpins content; undefined in a group, where it expires. */
+  /** Unpins content; undefined in a group, where the run key signs releases. */
   readonly release: ((cid: string) => Promise<void>) | undefined;
   /** URLs of the other services of its group. */
   readonly others: () => readonly string[];
@@ -198,7 +198,7 @@ export class Relay {
       const release = async (cid: string): Promise<void> => (isAlone() ? this.#options.release?.(cid) : undefined);
       do {
         hosted.isRenewed = false;
-        await opened.drive({ signal, onTrouble, release });
+        await opened.drive({ signal, onTrouble, release: this.#options.release && release });
       } while (hosted.isRenewed);
     }
     this.#hosted.delete(jobId);

@@ -98,6 +98,7 @@ class Service implements StorageService {
 
   async collect(): Promise<void> {
     await this.#late?.look();
+    await this.#group?.funding?.round();
     await this.#node.collect();
   }
 
@@ -114,7 +115,8 @@ class Service implements StorageService {
       const isKeeper = this.#options.keeper === true;
       if (member !== undefined) this.#key = member.keeperKey(isKeeper);
       else if (isKeeper) this.#key ??= openKeeperKey(dataDir);
-      const group = await member?.join({ node: this.#node, uploads, now }, this.#options);
+      this.#chain = this.#options.relay && new NetworkLookup(this.#options.relay);
+      const group = await member?.join({ node: this.#node, uploads, chain: this.#chain, now }, this.#options);
       const signing = { book: this.#node.receipts, uploads: token === undefined ? undefined : uploads, ...keeping };
       const relay = this.#createRelay();
       const offered = {
@@ -125,6 +127,7 @@ class Service implements StorageService {
         keeper: this.keeper,
         relay: relay !== undefined,
         ...(relay && { relayConfirms: true }),
+        ...(group?.funding && { takesReleases: true }),
       };
       this.#heartbeats = new HeartbeatBook({ dataDir, logger: this.#logger, now });
       await this.#heartbeats.load();
@@ -148,6 +151,7 @@ class Service implements StorageService {
           manifestVersion: MANIFEST_VERSION,
           url: this.url,
           group: group?.status(),
+          room: group?.funding?.room,
         }),
       });
       this.#group = group;
@@ -184,10 +188,9 @@ class Service implements StorageService {
   }
 
   #openLogs(): HttpServerOptions["logs"] {
-    const { assignments, dataDir, now = Date.now, quotaBytes = DEFAULT_QUOTA, relay } = this.#options;
+    const { assignments, dataDir, now = Date.now, quotaBytes = DEFAULT_QUOTA } = this.#options;
     const totalBytes = Math.min(LOG_LIMITS.totalBytes, LOG_SHARE * quotaBytes);
     this.#logs = new LogBook(dataDir, { ...LOG_LIMITS, totalBytes }, now);
-    this.#chain = relay && new NetworkLookup(relay);
     const lookup = assignments ?? this.#chain?.lookup;
     return lookup && { book: this.#logs, lookup };
   }

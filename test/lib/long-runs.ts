@@ -5,8 +5,10 @@ import { leavesOf } from "@conun/sdk/storage";
 import { compileProgram, inputRegion, MAX_CHECKPOINT_BYTES, pin, Runner, resumable, toHex } from "@conun/vm";
 import { expect } from "chai";
 import { localRun } from "../../sdk/src/dispute/recompute.ts";
+import type { JobMaterial } from "../../sdk/src/dispute/source.ts";
 import { say } from "./dispute/hand.ts";
 import { forProofs } from "./dispute/stage.ts";
+import type { Story } from "./dispute/story.ts";
 import type { Market } from "./market.ts";
 import { mixer, mixerInput } from "./programs.ts";
 import { StorageProcess } from "./storage.ts";
@@ -41,13 +43,16 @@ export const inputOf = (segments: number): Uint8Array => mixerInput(Math.ceil(se
 /** In the shape that the plan gives to long tasks. Workers that are driven by hand bring no receipts. */
 export const LONG = { ...JOB, keeper: false, limits: { ...JOB.limits, outputBytes: MAX_CHECKPOINT_BYTES } };
 
-export const endAtOnce = (result) => ({ ...result, code: 0, output: new Uint8Array(8) });
+type Computed = Awaited<ReturnType<ReturnType<typeof localRun>>>;
+
+export const endAtOnce = (result: Computed): Computed => ({ ...result, code: 0, output: new Uint8Array(8) });
 
 /** The true result of a job's only task, changed. */
-export async function forged(job: Job, change) {
+export async function forged(job: Job, change: (result: Computed) => Computed) {
   const [input] = await (await job.inputs()).tasks(0, 1);
-  const result = change(await localRun()({ spec: job.spec, program: PROGRAM }, input, {}));
-  return say([{ result, leaf: leavesOf({ firstTask: 0, results: [result] })[0] }]);
+  if (input === undefined) throw new Error("the job has no task");
+  const result = change(await localRun()({ spec: job.spec, program: PROGRAM } as JobMaterial, input, {}));
+  return say(leavesOf({ firstTask: 0, results: [result] }).map((leaf) => ({ result, leaf }) as unknown as Story));
 }
 
 export async function followed(run: LongRun, options: Parameters<LongRun["follow"]>[0] = {}): Promise<LongRunState> {
@@ -60,7 +65,7 @@ export async function expectResults(run: LongRun, inputs: readonly Uint8Array[])
   for (const [task, input] of inputs.entries()) {
     const result = await run.result(task);
     expect(result).to.include({ index: task, kind: "halted", code: 0, final: true });
-    expect(toHex(result.output)).to.equal(toHex(runHere(mixer, input).output));
+    expect(result && toHex(result.output)).to.equal(toHex(runHere(mixer, input).output));
   }
 }
 

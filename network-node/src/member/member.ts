@@ -115,7 +115,9 @@ export async function startMember(options: MemberOptions): Promise<Member> {
   // On a closed network, the segments that the relay posts pass the gateway's quotas.
   const relayRpc = () => (access.isClosed ? `${ownGatewayOf(folder)}/rpc` : ownRpcOf(folder));
   const network = () => ({ rpc: relayRpc(), deployment: upgrades.deployment });
-  const startOwnStorage = (signal: AbortSignal) => startStorage(folder, roster, { network, guard, logger, signal });
+  const isOpen = () => access.wasRead && !access.isClosed;
+  const startOwnStorage = (signal: AbortSignal) =>
+    startStorage(folder, roster, { network, isOpen, guard, logger, signal });
   const storage = await supervise("storage", startOwnStorage, { logger, signal });
   started.defer(() => storage.stop());
   const founded = async (signal: AbortSignal): Promise<void> => {

@@ -39,6 +39,7 @@ export type ToStorage =
   | { readonly kind: "start"; readonly settings: StorageSettings }
   | { readonly kind: "members"; readonly members: readonly GroupMember[] }
   | { readonly kind: "network"; readonly network: RelayNetwork }
+  | { readonly kind: "access"; readonly isOpen: boolean }
   | { readonly kind: "collect" };
 
 export type FromStorage =

@@ -20,6 +20,7 @@ const log =
 
 let members: readonly GroupMember[] = [];
 let network: RelayNetwork | undefined;
+let isOpen = false;
 let own: StorageSettings | undefined;
 
 /** Validators of a closed network serve this process only as one of them. */
@@ -38,7 +39,8 @@ async function start({ group, gatewayUrl: _, ...settings }: StorageSettings): Pr
     await (await import("@conun/sdk/node")).useProxy({ onProblem: logger.warn });
   }
   const relay = network && (() => network as RelayNetwork);
-  const service = createStorageService({ ...settings, group: { ...group, members: () => members }, relay, logger });
+  const membership = { ...group, members: () => members, isOpenNetwork: () => isOpen };
+  const service = createStorageService({ ...settings, group: membership, relay, logger });
   await service.start();
   const report = (): void => send({ kind: "status", group: service.group });
   report();
@@ -55,6 +57,7 @@ async function serve(): Promise<void> {
       members = message.members;
       authenticate();
     } else if (message.kind === "network") network = message.network;
+    else if (message.kind === "access") isOpen = message.isOpen;
     else if (message.kind === "start") {
       own = message.settings;
       authenticate();

@@ -17,6 +17,8 @@ export interface StorageProcessOptions {
   readonly members: () => readonly GroupMember[];
   /** How its relay reaches the chain. The deployment changes with an upgrade. */
   readonly network?: (() => RelayNetwork) | undefined;
+  /** Whether the network is known to be open, so that storage allowances apply. */
+  readonly isOpen?: (() => boolean) | undefined;
   readonly guard?: Guard | undefined;
   readonly logger: Logger;
   /** Ends the start. */
@@ -39,7 +41,7 @@ const STOP_MS = 10_000;
 /** Starts the process, and resolves when it listens. Throws StorageError with the reason if it does not. */
 export async function startStorageProcess(
   settings: StorageSettings,
-  { members, network, guard, logger, signal }: StorageProcessOptions,
+  { members, network, isOpen, guard, logger, signal }: StorageProcessOptions,
 ): Promise<StorageProcess> {
   signal.throwIfAborted();
   // A group of its own: the terminal's ctrl-C is for the validator.
@@ -89,6 +91,7 @@ export async function startStorageProcess(
   const tick = (): void => {
     sendChange({ kind: "members", members: members() });
     if (network !== undefined) sendChange({ kind: "network", network: network() });
+    sendChange({ kind: "access", isOpen: isOpen?.() === true });
     if (group === undefined || ++silence < SILENT_TICKS) return;
     failure = storageError("STORAGE_TIMEOUT", "The storage process has stopped answering.");
     child.kill("SIGKILL");

@@ -4,6 +4,7 @@ import { isOutage, throughOutage } from "../requester/track/outage.ts";
 import { storageError } from "../storage/errors.ts";
 import { type HttpEndpoint, type HttpRequest, readJson, send } from "../storage/http/requests.ts";
 import { SIGNATURE_HEADER } from "../storage/outputs/push.ts";
+import type { Room } from "../storage/service/room.ts";
 import { within } from "../storage/signals.ts";
 import type { AbortOptions, Storage, Stored } from "../storage/storage.ts";
 import { type Claim, encodeBlocks, FILE_REQUEST, type FileOwner, type HeldStorage } from "./protocol.ts";
@@ -21,6 +22,13 @@ export interface ServiceOptions extends AbortOptions {
   readonly outputs?: boolean | undefined;
 }
 
+interface ServiceStatus {
+  readonly holdsFiles: boolean;
+  readonly takesReleases?: boolean | undefined;
+  readonly room?: Room | undefined;
+  readonly others: { url: string; away: boolean }[];
+}
+
 const REQUEST_MS = 300_000;
 const STATUS_MS = 15_000;
 /** After this, another service of the group takes over, and gets the unfinished files again. */
@@ -33,6 +41,8 @@ const count = z.int().check(z.nonnegative());
 const nothing = z.object({});
 const statusSchema = z.object({
   holdsFiles: z.optional(z.boolean()),
+  takesReleases: z.optional(z.boolean()),
+  room: z.optional(z.object({ capacityBytes: count.check(z.gte(1)), reservedBytes: count, isEvicting: z.boolean() })),
   group: z.optional(
     z.object({
       self: z.string(),
@@ -86,13 +96,13 @@ export class FileService {
   }
 
   /** Whether it takes the other requests, and the rest of its group. */
-  async status(): Promise<{ holdsFiles: boolean; others: { url: string; away: boolean }[] }> {
-    const { holdsFiles = false, group } = await this.#ask(
-      { method: "GET", path: "v0/status" },
-      statusSchema,
-      STATUS_MS,
-    );
-    return { holdsFiles, others: group?.members.filter(({ account }) => account !== group.self) ?? [] };
+  async status(): Promise<ServiceStatus> {
+    const {
+      holdsFiles = false,
+      group,
+      ...rest
+    } = await this.#ask({ method: "GET", path: "v0/status" }, statusSchema, STATUS_MS);
+    return { ...rest, holdsFiles, others: group?.members.filter(({ account }) => account !== group.self) ?? [] };
   }
 
   /** The objects that are not complete there, with the bytes that each lacks. */

@@ -14,6 +14,7 @@ export { JOIN_METHOD } from "../access/methods.ts";
 export { isStoppedByAdministrator } from "../access/stopped-jobs.ts";
 export { mapAtOnce } from "../concurrent.ts";
 export {
+  type Claim,
   claimMessage,
   decodeBlocks,
   FILE_REQUEST,
@@ -47,6 +48,7 @@ export { rawCid } from "../storage/cid.ts";
 export { fetchLiveness, sendHeartbeat } from "../storage/http/heartbeats.ts";
 export { announce, peerKeySchema } from "../storage/http/holders.ts";
 export { hasStopRequest, signerOfStop } from "../storage/http/stops.ts";
+export type { EscrowEvent, EscrowRange } from "../storage/service/escrows.ts";
 export {
   HEARTBEAT_SECONDS,
   type HeartbeatReport,
@@ -55,4 +57,5 @@ export {
   MAX_REPORT_BYTES,
   signerOfHeartbeat,
 } from "../storage/service/heartbeat.ts";
-export { NetworkLookup } from "../storage/service/network-lookup.ts";
+export { loadEscrows, NetworkLookup } from "../storage/service/network-lookup.ts";
+export { escrowFor, type Room } from "../storage/service/room.ts";

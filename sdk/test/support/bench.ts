@@ -49,10 +49,10 @@ export class TestWorker {
   readonly owner: Client;
   readonly operator: Client;
   readonly allotmentId: AllotmentId;
-  readonly #storage: StorageService;
+  readonly #storage: Pick<StorageService, "storage">;
   readonly #openings = new Map<string, Parameters<typeof reveal>[1]["openings"][number]>();
 
-  constructor(owner: Client, operator: Client, allotmentId: AllotmentId, storage: StorageService) {
+  constructor(owner: Client, operator: Client, allotmentId: AllotmentId, storage: Pick<StorageService, "storage">) {
     this.owner = owner;
     this.operator = operator;
     this.allotmentId = allotmentId;

@@ -1,5 +1,6 @@
 // The requests of docs/reference/storage.md, "Files of jobs".
 import {
+  type Claim,
   claimMessage,
   decodeBlocks,
   FILE_REQUEST,
@@ -9,13 +10,19 @@ import {
   signerOfMessage,
 } from "@conun/sdk/internal/pools";
 import { listOf, parseCid, SIGNATURE_HEADER, storageError } from "@conun/sdk/storage/parts";
+import type { Hex } from "@conun/vm";
 import * as z from "zod/mini";
+import type { Funding } from "../funding/funding.ts";
+import { PART } from "../funding/releases.ts";
 import { type Call, parseBody, readBody } from "../http-call.ts";
 import { jobOf, whole } from "../job-routes.ts";
 
 const MAX_LIST_BYTES = 256 * 1024;
 /** How far the time of a request to free may be from the service's. */
 const CLOCK_SECONDS = 600;
+
+/** Holds the files that a stranger adds to a posted job, so that they do not use its allowance. */
+const UNFUNDED_JOB: Hex = `0x${"0".repeat(64)}`;
 
 const count = z.int().check(z.nonnegative());
 const limitedList = <T>(item: z.ZodMiniType<T>): z.ZodMiniType<T[]> =>
@@ -33,11 +40,15 @@ function accountOf({ req }: Call): string {
 const jobOrNone = (text = ""): string => (text === NO_JOB ? text : jobOf(text));
 const ownerOf = (c: Call): FileOwner => ({ owner: accountOf(c), job: jobOrNone(c.req.query("job")) });
 
+function claimOf(c: Call): Claim & { readonly signer: Hex | undefined } {
+  const claim = { batch: whole(c.req.query("batch"), "batch"), slot: whole(c.req.query("slot"), "slot") };
+  return { ...claim, signer: signerOfMessage(claimMessage(ownerOf(c), claim), c.req.header(SIGNATURE_HEADER) ?? "") };
+}
+
 /** In place of the token, a worker shows that it has claimed a batch of the job. */
 export async function requireClaim(c: Call): Promise<void> {
   const owner = ownerOf(c);
-  const claim = { batch: whole(c.req.query("batch"), "batch"), slot: whole(c.req.query("slot"), "slot") };
-  const signer = signerOfMessage(claimMessage(owner, claim), c.req.header(SIGNATURE_HEADER) ?? "");
+  const { signer, ...claim } = claimOf(c);
   await c.env.uploads.admitFiles({ ...claim, jobId: jobOf(owner.job) }, signer, c.env.signal);
 }
 
@@ -66,6 +77,8 @@ export async function takeHold(c: Call): Promise<Response> {
   const { files, until } = parseBody(await readBody(c, MAX_LIST_BYTES), holdRequest, "hold");
   // With a token, the job's registration decides how long a worker's files stay.
   const wanted = isByClaim(c) ? 0 : until;
+  const worker = c.req.query("batch") === undefined ? undefined : claimOf(c);
+  if ((await c.env.group?.funding?.mayAddFiles(owner.job, worker)) === false) owner.job = UNFUNDED_JOB;
   return c.json({ isComplete: await c.env.node.jobFiles.hold(owner, files, wanted, c.env.signal) });
 }
 
@@ -75,10 +88,26 @@ export function listHolds(c: Call): Response {
   return c.json(c.env.node.jobFiles.list(accountOf(c)), 200, { "cache-control": "no-store" });
 }
 
+function fundingOf({ env }: Call): Funding {
+  if (env.group?.funding !== undefined) return env.group.funding;
+  throw storageError("STORAGE_NOT_FOUND", "Only a group that reads the chain takes releases of checkpoints.");
+}
+
+export function listReleases(c: Call): Response {
+  const releases = fundingOf(c).releases.list(whole(c.req.query("after"), "sequence"));
+  return c.json<object>(releases, 200, { "cache-control": "no-store" });
+}
+
 export async function freeHolds(c: Call): Promise<Response> {
   const owner = accountOf(c);
   const { jobs, time } = parseBody(await readBody(c, MAX_LIST_BYTES), freeRequest, "request");
-  if (signerOfMessage(freeMessage(jobs.map(jobOrNone), time), c.req.header(SIGNATURE_HEADER) ?? "") !== owner) {
+  const signature = c.req.header(SIGNATURE_HEADER) ?? "";
+  if (jobs.some((job) => PART.test(job))) {
+    // Its time does not matter: a release is never taken back.
+    await fundingOf(c).release({ parts: jobs, time, signature });
+    return c.json({ bytes: 0 });
+  }
+  if (signerOfMessage(freeMessage(jobs.map(jobOrNone), time), signature) !== owner) {
     throw storageError("STORAGE_DENIED", `Only ${owner} can free its files.`, undefined, "Sign with that account.");
   }
   if (Math.abs(time - Date.now() / 1000) > CLOCK_SECONDS) {

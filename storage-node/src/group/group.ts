@@ -1,4 +1,5 @@
 import type { IncomingHttpHeaders } from "node:http";
+import type { NetworkLookup } from "@conun/sdk/internal/pools";
 import {
   type GroupMember,
   type GroupStatus,
@@ -7,6 +8,7 @@ import {
   storageError,
 } from "@conun/sdk/storage/parts";
 import type { CID } from "multiformats/cid";
+import { Funding } from "../funding/funding.ts";
 import type { HeliaStorage, Opened } from "../helia-storage.ts";
 import type { OutputUploads } from "../output-uploads.ts";
 import { DEFAULT_QUOTA, UNPINNED_SECONDS } from "../settings.ts";
@@ -24,6 +26,8 @@ import { Upkeep, type UpkeepParts } from "./upkeep.ts";
 export interface GroupParts extends Opened {
   readonly node: HeliaStorage;
   readonly uploads: OutputUploads;
+  /** Undefined if the service has no connection to the chain. */
+  readonly chain: NetworkLookup | undefined;
   readonly roster: Roster;
   readonly reader: Reader;
   readonly logger: StorageLogger;
@@ -37,6 +41,7 @@ const NAMED = 3;
 
 /** A storage service as a member of a group: `docs/design/decisions/storage.md`. */
 export class Group {
+  readonly funding: Funding | undefined;
   readonly #parts: GroupParts & UpkeepParts;
   readonly #intake: Intake;
   readonly #stopping = new AbortController();
@@ -46,7 +51,11 @@ export class Group {
   constructor(parts: GroupParts, calls: Calls, options: StorageServiceOptions) {
     const { group, retention, quotaBytes = DEFAULT_QUOTA } = options;
     const inventory = new Inventory(parts.ledger, parts.now);
-    const shared = { ...parts, calls, inventory, signal: this.#stopping.signal };
+    const { chain, files } = parts;
+    const { signal } = this.#stopping;
+    this.funding = chain && new Funding({ ...parts, chain, quotaBytes, isOpenNetwork: group?.isOpenNetwork, signal });
+    files.eviction = this.funding;
+    const shared = { ...parts, calls, inventory, funding: this.funding, signal };
     this.#parts = {
       ...shared,
       scrub: new Scrub(parts.ledger, parts.files),
@@ -63,7 +72,7 @@ export class Group {
 
   async stop(): Promise<void> {
     this.#stopping.abort();
-    await Promise.all([this.#upkeep?.stopped(), this.#intake.stopped()]);
+    await Promise.all([this.#upkeep?.stopped(), this.#intake.stopped(), this.funding?.stopped()]);
   }
 
   status(): GroupStatus {

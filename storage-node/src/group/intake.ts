@@ -2,10 +2,12 @@ import { setTimeout as sleep } from "node:timers/promises";
 import { type GroupMember, LEAF_BYTES, StorageError, type StorageLogger } from "@conun/sdk/storage/parts";
 import pLimit from "p-limit";
 import { bundleRoot } from "../bundle-root.ts";
+import type { Funding } from "../funding/funding.ts";
 import type { HeliaStorage } from "../helia-storage.ts";
 import type { Ledger } from "../ledger.ts";
 import type { OutputUploads } from "../output-uploads.ts";
 import type { Pins } from "../pins.ts";
+import { storeAs } from "../quota-shares.ts";
 import type { Answer } from "./calls.ts";
 import { covers, type Entry, idOf, type PinEntry, shardOf, untilOf } from "./entries.ts";
 import type { Inventory } from "./inventory.ts";
@@ -18,6 +20,7 @@ export interface IntakeParts {
   readonly uploads: Pick<OutputUploads, "adopt">;
   readonly inventory: Inventory;
   readonly roster: Roster;
+  readonly funding: Funding | undefined;
   readonly quotaBytes: number;
   readonly logger: StorageLogger;
   /** Milliseconds since 1970. */
@@ -74,9 +77,10 @@ export class Intake {
 
   /** False if the entry is not taken. */
   async #begin(entry: Entry, from: GroupMember): Promise<boolean> {
-    const { inventory, ledger, logger, now, quotaBytes, roster, signal } = this.#parts;
+    const { funding, inventory, ledger, logger, now, quotaBytes, roster, signal } = this.#parts;
     const id = idOf(entry);
     if (signal.aborted || untilOf(entry) < now() / 1000) return false;
+    if (entry.kind === "pin" && funding?.refuses(entry.cid)) return false;
     if (this.#taking.has(id) || this.#taking.size >= MAX_TAKING) return true;
     // It goes when its job does, so that has to come first.
     if (entry.kind === "output" && ledger.jobs.find(entry.jobId) === undefined) return true;
@@ -84,13 +88,15 @@ export class Intake {
     // A hold asks for room itself, for the blocks that it lacks.
     const isHold = entry.kind === "pin" && entry.isHold === true;
     const bytes = isHold ? 0 : size;
-    const isFull = performance.now() < this.#fullUntil || ledger.bytes + this.#promised + bytes > quotaBytes;
+    const room = Math.max(quotaBytes - ledger.bytes, funding?.uploadBytes ?? 0);
+    const isFull = performance.now() < this.#fullUntil || this.#promised + bytes > room;
     if (bytes > 0 && isFull) return false;
     this.#promised += bytes;
     const taking = this.#lanes[isHold ? "holds" : size > LEAF_BYTES ? "large" : "small"](async () => {
       try {
         signal.throwIfAborted();
-        await this.#take(entry, from);
+        const take = (): Promise<void> => this.#take(entry, from);
+        await (funding?.hasAllowances ? storeAs(from.account, take) : take());
         inventory.taken(entry, roster.placement.wanted(shardOf(id)));
         return true;
       } catch (error) {
@@ -115,9 +121,11 @@ export class Intake {
     ledger.jobs.note(fields);
   }
 
-  async #takePin({ cid, until, receipt }: PinEntry, from: GroupMember): Promise<void> {
-    const { ledger, node, pins, signal } = this.#parts;
-    if (await node.jobFiles.copy(cid, until, from.url, signal)) return;
+  async #takePin({ cid, until, receipt, isHold }: PinEntry, from: GroupMember): Promise<void> {
+    const { funding, ledger, node, pins, signal } = this.#parts;
+    // Anybody can pin a file that looks like a hold, and would use up the allowance of the job that it names.
+    const mayBeHold = isHold === true || !funding?.hasAllowances;
+    if (mayBeHold && (await node.jobFiles.copy(cid, until, from.url, signal))) return;
     await pins.pin(cid, until, { providers: [from.url], timeout: FETCH_MS, signal });
     if (receipt === undefined) return;
     const root = ledger.receipts.find("cid", cid)?.root ?? (await bundleRoot(node, cid));

@@ -13,7 +13,7 @@ import { Group, type GroupParts } from "./group.ts";
 import { Reader } from "./reader.ts";
 import { Roster } from "./roster.ts";
 
-/** Longest pin in a group, where nobody can unpin: outputs are kept for 30 days, and games may wait for 90. */
+/** Longest pin in a group, where only checkpoints and files can be freed: outputs are kept for 30 days, and games may wait for 90. */
 const MAX_SECONDS = 120 * 86_400;
 
 /** The options of a member, with what is usual in a group. */
@@ -60,7 +60,10 @@ export class Member implements Surroundings {
   }
 
   /** Its part in the group, once its node runs. Throws StorageError `STORAGE_BAD_INPUT` for wrong options. */
-  async join(parts: Pick<GroupParts, "node" | "uploads" | "now">, options: StorageServiceOptions): Promise<Group> {
+  async join(
+    parts: Pick<GroupParts, "node" | "uploads" | "chain" | "now">,
+    options: StorageServiceOptions,
+  ): Promise<Group> {
     if (this.#opened === undefined) throw new Error("the node of this validator does not run");
     checkNumbers(this.#options);
     const [roster, reader, logger] = [this.#roster, this.#reader, this.#logger];

@@ -1,11 +1,13 @@
 import { setTimeout as sleep, setImmediate as yieldTurn } from "node:timers/promises";
 import type { GroupMember, StorageLogger } from "@conun/sdk/storage/parts";
+import type { Funding } from "../funding/funding.ts";
 import { Repair, type RepairParts } from "./repair.ts";
 import type { Scrub } from "./scrub.ts";
 import { spread } from "./spread.ts";
 
 export interface UpkeepParts extends RepairParts {
   readonly scrub: Scrub;
+  readonly funding: Funding | undefined;
   readonly logger: StorageLogger;
   /** Milliseconds between two rounds of repair while nothing happens. */
   readonly compareMs: number;
@@ -14,6 +16,8 @@ export interface UpkeepParts extends RepairParts {
 /** Milliseconds between two looks at what is new, and after a failure. */
 const TICK_MS = 200;
 const FAILED_MS = 5_000;
+/** Milliseconds between two looks at the chain. */
+const FUNDING_MS = 5_000;
 /** Pages of new entries that are offered at once: one slow member holds up no more than one. */
 const PAGES_AT_ONCE = 4;
 /** Milliseconds after which entries are offered again of whose offer nothing was noted. */
@@ -54,7 +58,7 @@ export class Upkeep {
   }
 
   #tick(): void {
-    const { compareMs, inventory, logger, roster, scrub, signal } = this.#parts;
+    const { compareMs, funding, inventory, logger, roster, scrub, signal } = this.#parts;
     this.#run("reading the list of validators", async () => roster.refresh());
     this.#run("taking stock", async () => {
       while (inventory.catchUp()) await yieldTurn(undefined, { signal });
@@ -74,6 +78,7 @@ export class Upkeep {
       this.lastRepair = Math.floor(this.#parts.now() / 1000);
       return compareMs;
     });
+    if (funding !== undefined) this.#run("following the chain", () => funding.round().then(() => FUNDING_MS));
     this.#run("reading the disk", async () => {
       const blocks = await scrub.step(signal);
       if (blocks > 0) logger.warn("the disk has lost blocks: the other validators bring them back", { blocks });

@@ -40,6 +40,8 @@ export interface Chain {
   readonly jobs: readonly JobId[];
   /** By segment, all revealed copies of its result. */
   readonly copies: readonly (readonly PlacedVote[])[];
+  /** By segment, all its postings. */
+  readonly places: readonly (readonly Place[])[];
   /** As in `Schedule`. */
   readonly firstOpen: number;
 }
@@ -173,6 +175,7 @@ export function chainOf(
       return [...tally.leading.map(({ place }) => place), ...awaitedOf(tally, live)].map(({ job }) => job.id);
     }),
     copies: steps.map(({ tally }) => tally.leading),
+    places: steps.map(({ places }) => places),
     firstOpen,
   };
 }

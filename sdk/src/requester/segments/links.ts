@@ -129,7 +129,7 @@ export function encodeLinks(links: readonly Link[], confirmer?: Owner): Uint8Arr
 /** The description in the manifest of a later job, which names its links. */
 export const describeLinks = (run: JobId, cid: string): string => `Continues the long run ${run}. Links: ${cid}`;
 
-const linksCidOf = (description: string): string | undefined =>
+export const linksCidOf = (description: string): string | undefined =>
   /^Continues the long run \S+ Links: (\S+)$/.exec(description)?.[1];
 
 async function fetchLinks(cid: string, { storage, providers }: Storages, signal?: AbortSignal): Promise<string> {

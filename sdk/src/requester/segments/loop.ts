@@ -13,6 +13,7 @@ import type { Chain } from "./chain.ts";
 import type { Chains, RunReading } from "./chains.ts";
 import type { LinkedJob } from "./conduct.ts";
 import { returnGas } from "./funds.ts";
+import { GroupRelease } from "./group-release.ts";
 import { KEPT_SECONDS, type RunJob, type RunJobs, type RunView } from "./jobs.ts";
 import { OfflineWatch } from "./offline.ts";
 import { Poster } from "./post.ts";
@@ -25,7 +26,7 @@ export interface LoopOptions extends DriveOptions {
   readonly stays?: boolean | undefined;
   /** Ends a cancelled run without waiting for the segments that are running. */
   readonly leaves?: boolean | undefined;
-  /** Removes content that the run no longer needs. Without it, old checkpoints expire. */
+  /** Removes content that the run no longer needs. Without it, only a storage group removes old checkpoints. */
   readonly release?: ((cid: string) => Promise<void>) | undefined;
 }
 
@@ -46,6 +47,7 @@ export class Loop {
   readonly #storages: Storages;
   readonly #options: LoopOptions;
   readonly #poster: Poster;
+  readonly #groupRelease: GroupRelease;
   readonly #offline = new OfflineWatch();
   readonly #seed = crypto.getRandomValues(new Uint8Array(32));
   readonly #over = new AbortController();
@@ -68,6 +70,7 @@ export class Loop {
     this.#storages = storages;
     this.#options = options;
     this.#poster = new Poster(jobs.client, storages, jobs.first, chains);
+    this.#groupRelease = new GroupRelease(jobs.client, storages.storage);
     this.#signal = AbortSignal.any([this.#over.signal, ...(options.signal ? [options.signal] : [])]);
   }
 
@@ -83,7 +86,7 @@ export class Loop {
           this.#trouble(error);
         });
         this.#signal.throwIfAborted();
-        if (isOver === true) return;
+        if (isOver === true) return await this.#releaseRest();
         if (this.#hasFailed) {
           this.#lastStep = undefined;
           await sleep(Math.min(RETRY_MS.longest, RETRY_MS.first * 2 ** failures++), this.#signal);
@@ -94,6 +97,11 @@ export class Loop {
       this.#over.abort();
       await Promise.all(this.#background.values());
     }
+  }
+
+  async #releaseRest(): Promise<void> {
+    await this.#background.get("release");
+    if (this.#groupRelease.isDue) await this.#groupRelease.send(this.#signal).catch(this.#trouble);
   }
 
   readonly #trouble = (error: unknown): undefined => {
@@ -109,6 +117,7 @@ export class Loop {
     this.#settleOpen(view);
     if (view.record.cancelled) return this.#refund(view);
     this.#beside("heartbeats", () => this.#offline.refresh(view, signal));
+    if (this.#groupRelease.isDue) this.#beside("release", () => this.#groupRelease.send(signal));
     if (!view.first.isRefunded) this.#beside(SETTLE_FIRST, () => this.#settleFirst(view));
     const [last, renews] = [this.#lastStep, performance.now() > this.#renewedAt + RENEW_MS];
     if (view === last?.view || (last?.isWaiting && view.revision === last.view.revision && !renews)) return false;
@@ -207,6 +216,7 @@ export class Loop {
     const { first } = this.#jobs;
     const { release, onTrouble } = this.#options;
     const report = (error: unknown): void => void (this.#signal.aborted || onTrouble?.(error));
+    if (release === undefined) this.#groupRelease.update(chains);
     const { cids, copies } = takeObsolete(chains, this.#poster.stored);
     for (const cid of cids) await release?.(cid).catch(report);
     for (const { place, candidate } of release === undefined ? [] : copies) {

@@ -6,6 +6,7 @@ import { readContract } from "../../client/read.ts";
 import { signing, writeContract } from "../../client/write.ts";
 import { mapAtOnce } from "../../concurrent.ts";
 import { isContractError } from "../../errors/contracts.ts";
+import { max, min } from "../../protocol/amounts.ts";
 import type { JobSpec } from "../../protocol/market.ts";
 import { encodeInputsChunk } from "../../storage/codec/inputs-chunk.ts";
 import { encodeInputsIndex, type JobManifest, jobManifest } from "../../storage/codec/manifest.ts";
@@ -18,6 +19,7 @@ import type { PutOptions, Stored } from "../../storage/storage.ts";
 import type { Storages } from "../../storage/storages.ts";
 import { segmentsKey } from "../children/keys.ts";
 import { expectedOf, gameSeconds } from "../submit/prepare.ts";
+import { budgetFor, bytesOf, fetchRoom, OPEN_SEGMENTS } from "../submit/room.ts";
 import { saltOf } from "../track/salt.ts";
 import type { SegmentJob } from "../types/long-run.ts";
 import type { Chains } from "./chains.ts";
@@ -131,12 +133,16 @@ export class Poster {
       storage,
       keeping,
     );
+    const room = await fetchRoom(storage, signal);
+    // Each task writes a checkpoint about as large as the one that it reads.
+    const forRoom = room && budgetFor(bytesOf([manifest.program, stored, links, ...chunks, ...chunks]), room);
+    const spare = min(view.balance, (view.balance + view.held) / OPEN_SEGMENTS);
     const spec: JobSpec = {
       ...draft,
       salt: saltOf(requester, segmentsKey(run, view.later.length)),
       tasksRoot: toHex(tasksRoot(concat(chunks.map(({ root }) => toBytes(root))))),
       taskCount: BigInt(chunks.length),
-      budget: costOf(first, chunks.length, prices).tiedUp,
+      budget: max(costOf(first, chunks.length, prices).tiedUp, min(forRoom ?? 0n, spare)),
       manifestDigest: digest,
     };
     await storage.expectOutputs?.(expectedOf(client, spec, cid, gameSeconds), { signal });

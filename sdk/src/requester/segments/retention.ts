@@ -1,5 +1,7 @@
 import { type Hex, type ResultLeaf, toHex } from "@conun/vm";
 import { mapAtOnce } from "../../concurrent.ts";
+import type { JobId } from "../../protocol/primitives.ts";
+import { batchOf } from "../../protocol/spec.ts";
 import { parseManifestUri } from "../../storage/manifest-uri.ts";
 import type { Storages } from "../../storage/storages.ts";
 import type { Segment, SegmentJob } from "../types/long-run.ts";
@@ -19,6 +21,31 @@ const keysOf = memoised(({ outputRoot }: ResultLeaf) => ({ checkpoint: toHex(out
 export function releasedCount(segments: readonly Segment[]): number {
   const unconfirmed = segments.findIndex(({ result }) => result?.final !== true);
   return (unconfirmed < 0 ? segments.length : unconfirmed) - FINAL_AFTER;
+}
+
+/** One checkpoint more stays than the first open segment needs, from which that one can be restored. */
+const obsoleteCount = ({ task, firstOpen }: Chain): number => Math.min(releasedCount(task.segments), firstOpen - 2);
+
+/** By later job, its inputs and outputs that are checkpoints to which no task can return, as a storage group names them. */
+export function obsoleteParts(chains: readonly Chain[]): Map<JobId, string[]> {
+  const old = new Map<string, JobId>();
+  const needed = new Set<string>();
+  const note = (job: JobId, part: string, isOld: boolean): unknown =>
+    isOld ? old.set(`${job}/${part}`, job) : needed.add(`${job}/${part}`);
+  for (const chain of chains) {
+    const end = obsoleteCount(chain);
+    for (const [at, places] of chain.places.entries()) {
+      // Readers need the outputs of a segment whose results differ.
+      const isAgreed = !chain.task.segments[at]?.rivals?.length;
+      for (const { job, index } of places.filter(({ isInFirstJob }) => !isInFirstJob)) {
+        note(job.id, `i${index}`, at > 0 && at <= end);
+        note(job.id, `o${batchOf(job.spec, index)}`, at < end && isAgreed);
+      }
+    }
+  }
+  const parts = new Map<JobId, string[]>();
+  for (const [part, job] of old) if (!needed.has(part)) parts.set(job, [...(parts.get(job) ?? []), part]);
+  return parts;
 }
 
 /** Keeps what a run needs to continue and to be verified: program, links, newest checkpoints and results. */
@@ -62,8 +89,7 @@ export function takeObsolete(
   const copies: PlacedVote[] = [];
   for (const chain of chains) {
     const { segments } = chain.task;
-    // One more than the first open segment needs, from which that one can be restored.
-    const end = Math.min(releasedCount(segments), chain.firstOpen - 2);
+    const end = obsoleteCount(chain);
     for (const [at, { result }] of segments.entries()) {
       if (result === undefined) continue;
       const { checkpoint } = keysOf(result.leaf);

@@ -7,7 +7,7 @@ import { failure } from "../../errors/failure.ts";
 import { holdFiles } from "../../files/holds.ts";
 import { isLost } from "../../files/stored-output.ts";
 import type { JobReader, PrivatePosting, ProgramCode } from "../../private/posting.ts";
-import { min } from "../../protocol/amounts.ts";
+import { max, min } from "../../protocol/amounts.ts";
 import type { JobSpec } from "../../protocol/market.ts";
 import { type Address, type Hex, NOBODY, ZERO_HASH } from "../../protocol/primitives.ts";
 import { replaySeconds } from "../../protocol/revealing.ts";
@@ -42,6 +42,7 @@ import type { InputsWithFiles } from "./input-files.ts";
 import { collectFiles } from "./input-files.ts";
 import { requireBalance, requirePrepaid } from "./pay.ts";
 import { beginEncryption, checkpointOf } from "./privacy.ts";
+import { requireRoom } from "./room.ts";
 
 /** Seconds for filling, revealing and settling. */
 const SPARE_SECONDS = 86_400;
@@ -190,7 +191,9 @@ async function storeAndPlan(
   if (isLong && maxFeePerGas !== undefined)
     warn(options, "`maxFeePerGas` applies only to the first segments of long tasks.");
   const firstBudget = measured?.trial === undefined ? whole.budget : starterBudget(whole, cost, options);
-  const planned = { ...whole, budget: isLong ? min(whole.budget, cost.tiedUp) : firstBudget };
+  const data = { spec: whole, measured, index: published.index, objects: [stored, ...blobs], files: files() };
+  const least = await requireRoom(storage, data, signal);
+  const planned = { ...whole, budget: max(least, isLong ? min(whole.budget, cost.tiedUp) : firstBudget) };
   const { name = "", description = "", mediaType = BINARY } = options;
   // The manifest comes last, because an envelope is bound to the rest of the specification.
   const envelope = await encryption?.envelope(planned, { name, description, mediaType });

@@ -1,6 +1,10 @@
+import { abortable } from "../../abort.ts";
 import type { Client } from "../../client/client.ts";
 import type { AssignmentLookup } from "./assignments.ts";
 import type { RelayNetwork } from "./types.ts";
+
+/** It takes much of the SDK, so it is loaded on first use. */
+export const loadEscrows = (): Promise<typeof import("./escrows.ts")> => import("./escrows.ts");
 
 /** Asks the chain of a service's relay who holds a slot. It connects on first use, and again after an upgrade. */
 export class NetworkLookup {
@@ -13,7 +17,7 @@ export class NetworkLookup {
 
   readonly lookup: AssignmentLookup = async (slot, signal) => {
     const { chainLookup } = await import("./assignments.ts");
-    return chainLookup(() => this.#client(signal))(slot, signal);
+    return chainLookup(() => this.client(signal))(slot, signal);
   };
 
   close(): void {
@@ -21,16 +25,16 @@ export class NetworkLookup {
     this.#connection = undefined;
   }
 
-  async #client(signal: AbortSignal): Promise<Client> {
+  async client(signal: AbortSignal): Promise<Client> {
     const { createClient } = await import("../../client/create.ts");
     const network = await this.#networkOf();
     signal.throwIfAborted();
     const key = `${network.rpc} ${network.deployment?.market}`;
-    if (this.#connection?.key === key) return this.#connection.client;
+    if (this.#connection?.key === key) return abortable(this.#connection.client, signal);
     this.close();
     const client = createClient(network);
     this.#connection = { key, client };
     client.catch(() => this.#connection?.client === client && this.close());
-    return client;
+    return abortable(client, signal);
   }
 }

@@ -1,0 +1,25 @@
+/**
+ * A sponsor is a job or a payout list on the chain, and `refs` is the content that it names. Amounts are in CON, and times in
+ * milliseconds. The tables are empty outside of a group that reads the chain.
+ *
+ * - `sponsors.read_at`: when to read its manifest next; null once that is done.
+ * - `sponsors.release`: its owner's signed request. `sequence` orders these for the other members.
+ * - `refs.part`: `iCHUNK` for inputs, `oBATCH` for outputs, `hold` for files, and "" for the rest.
+ * - `refs.bytes`: null until the content is here. `refs.cost`: the escrow that reserves it; null if none does.
+ * - `refs.state`: `needed`, `released`, or `done` once the release has been carried out.
+ */
+export const FUNDING_TABLES = `
+  CREATE TABLE sponsors (id TEXT PRIMARY KEY, kind TEXT NOT NULL, contract TEXT NOT NULL, owner TEXT NOT NULL, manifest TEXT,
+    block INTEGER NOT NULL, escrow REAL NOT NULL DEFAULT 0, paid REAL NOT NULL DEFAULT 0, ended INTEGER,
+    read_at INTEGER DEFAULT 0, reads INTEGER NOT NULL DEFAULT 0, release TEXT, sequence INTEGER) WITHOUT ROWID;
+  CREATE INDEX sponsors_ended ON sponsors (ended);
+  CREATE INDEX sponsors_unread ON sponsors (read_at) WHERE read_at IS NOT NULL;
+  CREATE INDEX sponsors_sequence ON sponsors (sequence);
+  CREATE TABLE refs (sponsor TEXT NOT NULL, part TEXT NOT NULL, cid TEXT NOT NULL, root TEXT, bytes INTEGER, cost REAL,
+    state TEXT NOT NULL DEFAULT 'needed', UNIQUE (sponsor, part, cid));
+  CREATE INDEX refs_cid ON refs (cid);
+  CREATE INDEX refs_reserved ON refs (cid, bytes) WHERE cost IS NOT NULL;
+  CREATE INDEX refs_released ON refs (cid) WHERE state = 'released';
+  CREATE TABLE cursors (source TEXT PRIMARY KEY, position INTEGER NOT NULL) WITHOUT ROWID;
+  ALTER TABLE blocks ADD COLUMN client TEXT NOT NULL DEFAULT '';
+`;
