@@ -1,7 +1,8 @@
 // An open network of strangers' PCs: `pnpm bench open [PART...]`.
 import { runParts } from "./lib/parts.ts";
 import type { Bench, BenchContext, Row } from "./lib/report.ts";
+import { checkpoints } from "./open/checkpoints.ts";
 
-const PARTS: Record<string, (context: BenchContext) => Promise<Row[]>> = {};
+const PARTS: Record<string, (context: BenchContext) => Promise<Row[]>> = { checkpoints };
 
 export const run: Bench = (context) => runParts(context.args, Object.entries(PARTS), context);
