@@ -95,6 +95,9 @@ describe("Node entry", function () {
 
   it("knows the keys that everybody knows", async () => {
     for (const key of KEYS) expect(isDevelopmentKey(new Wallet(key).address)).to.equal(true);
+    const parent = HDNodeWallet.fromPhrase(`${"test ".repeat(11)}junk`, "", "m/44'/60'/0'/0");
+    for (let i = 0; i < 100; i++) expect(isDevelopmentKey(parent.deriveChild(i).address), `${i}`).to.equal(true);
+    expect(isDevelopmentKey(developmentAddress(0).slice(0, 6).padEnd(42, "0"))).to.equal(false);
     expect(isDevelopmentKey(HDNodeWallet.createRandom().address)).to.equal(false);
     expect(developmentAddress(0)).to.equal(developmentSigner(0).address);
     expect(() => assertKeyAllowed(developmentAddress(3), 1)).to.throw(ConunError, /publicly known/);
