@@ -26,12 +26,17 @@ export interface Browser extends Kind {
 /** Everything but loopback goes to a port where nobody answers. */
 const NOWHERE = { host: "127.0.0.1", port: 9 } as const;
 
+/** Pages and processes that Chromium preloads for each window, also without a display: nearly two CPU seconds. */
+export const CHROMIUM_PRELOADING =
+  "WebUIOmniboxPopup,WebUIOmniboxAimPopup,PreloadTopChromeWebUI,SpareRendererForSitePerProcess";
+
 const CHROMIUM: Kind = {
   name: "Chromium",
   commands: ["chromium", "chromium-browser", "google-chrome"],
   args: (profile, url) => [
     ...["--headless", "--no-sandbox", "--disable-gpu", "--disable-dev-shm-usage", "--disable-quic", "--no-first-run"],
     ...["--disable-background-networking", "--disable-component-update", "--disable-sync"],
+    `--disable-features=${CHROMIUM_PRELOADING}`,
     ...[`--proxy-server=${NOWHERE.host}:${NOWHERE.port}`, `--user-data-dir=${profile}`, url],
   ],
   files: {},
