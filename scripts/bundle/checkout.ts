@@ -1,11 +1,12 @@
-import { globSync, renameSync, writeFileSync } from "node:fs";
+import { globSync, writeFileSync } from "node:fs";
 import { stop } from "esbuild";
 import { withLock } from "../lib/lock.ts";
 import { ROOT } from "../lib/workspace.ts";
 import { contractSources, prepareContracts } from "../prepare.ts";
-import { amongPackages, bundleOf } from "./bundle.ts";
+import { amongPackages } from "./bundle.ts";
 import { bundleExecutor } from "./executor.ts";
 import { isUnchanged, type Stamp } from "./stamp.ts";
+import { bundleWithLoader } from "./with-loader.ts";
 
 /** Paths of what is made for a command. */
 interface Products {
@@ -24,11 +25,10 @@ export async function bundleCheckout(entry: string, { file, stamp }: Products): 
     const began = Date.now();
     if (process.stderr.isTTY) process.stderr.write("Building the command line: some seconds, once.\n");
     const places = amongPackages((path) => ["../package.json", path === POOL_ENTRY.source ? POOL_ENTRY.place : path]);
-    const made = await Promise.all([bundleOf(entry, `${file}.new`, places), bundleExecutor()]);
+    const made = await Promise.all([bundleWithLoader(entry, file, places), bundleExecutor()]);
     const inputs = made.flatMap((bundle) => bundle.inputs);
     // Its process would stay as long as the command runs.
     await stop();
-    renameSync(`${file}.new`, file);
     // The lock file stands for all dependencies.
     const own = inputs.filter((path) => !path.includes("node_modules/")).map((path) => path.replace(/ with \{.*/, ""));
     const makers = ["pnpm-lock.yaml", ...globSync("scripts/bundle/*.ts", { cwd: ROOT })];

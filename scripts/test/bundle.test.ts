@@ -1,10 +1,12 @@
 import { rejects } from "node:assert/strict";
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { execFileSync } from "node:child_process";
+import { globSync, mkdtempSync, readFileSync, rmSync, statSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { runInNewContext } from "node:vm";
 import { expect } from "chai";
 import { bundleOf } from "../bundle/bundle.ts";
+import { bundleWithLoader } from "../bundle/with-loader.ts";
 
 describe("a bundle that uses a module both at its start and on demand", () => {
   let folder: string;
@@ -37,5 +39,46 @@ describe("a bundle that uses a module both at its start and on demand", () => {
   it("works with named exports, or if the file with `export *` is also loaded on demand", async () => {
     expect(await constantThrough('export { VALUE } from "./value.js";')).to.equal("1,2");
     expect(await constantThrough('export * from "./value.js";', "./index.js")).to.equal("1,2");
+  });
+});
+
+describe("a bundle with a code cache", () => {
+  let folder: string;
+  beforeEach(() => {
+    folder = mkdtempSync(join(tmpdir(), "conun-bundle-"));
+  });
+  afterEach(() => rmSync(folder, { recursive: true }));
+
+  async function build(expression) {
+    writeFileSync(join(folder, "main.mjs"), `import("node:fs").then((fs) => fs.writeSync(1, ${expression}));`);
+    await bundleWithLoader(join(folder, "main.mjs"), join(folder, "program.cjs"));
+  }
+  const run = (...args) => execFileSync(process.execPath, [join(folder, "program.cjs"), ...args], { encoding: "utf8" });
+  const cacheFile = () => globSync(join(folder, "*.code"))[0];
+
+  it("saves once for each command", async () => {
+    await build('"first"');
+    run("job", "map", "a");
+    const { ino } = statSync(cacheFile());
+    expect(run("job", "map", "b")).to.equal("first");
+    expect(statSync(cacheFile()).ino).to.equal(ino);
+    run("job", "list");
+    expect(statSync(cacheFile()).ino).not.to.equal(ino);
+  });
+
+  it("ignores the cache of another source of the same length, and a damaged one", async () => {
+    await build('"first"');
+    run();
+    await build('"other"');
+    expect(run()).to.equal("other");
+    writeFileSync(cacheFile(), readFileSync(cacheFile(), "latin1").replace("other", "wrong"), "latin1");
+    expect(run()).to.equal("other");
+    writeFileSync(cacheFile(), "");
+    expect(run()).to.equal("other");
+  });
+
+  it("keeps the meaning of non-ASCII characters", async () => {
+    await build('String.raw`한\\글é😀`.replace(/[가-힣]\\\\글\\é/, "<$&>").replace(/[😀]/u, "($&)")');
+    expect(run()).to.equal("<한\\글é>(😀)");
   });
 });
