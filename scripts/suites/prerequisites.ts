@@ -32,6 +32,6 @@ export async function prepareFor(jobs: readonly TestJob[]): Promise<void> {
     (endToEnd.length > 0 || some(/^worker-node\/test\/(web\/serve-app|page\/setup)|^test\/released\/http/)) &&
       prepareApp(),
     uses("test/lib/installed-packages.ts") && preparePackages(),
-    uses("test/lib/command.ts") && prepareBundles(),
+    uses("test/lib/command.ts", "network-node/test/lib/network.ts") && prepareBundles(),
   ]);
 }

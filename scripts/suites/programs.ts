@@ -6,6 +6,7 @@ import { at, ROOT } from "../lib/workspace.ts";
 const PROGRAMS: Readonly<Record<string, string>> = {
   "cli/src/main.ts": "conun",
   "worker-node/src/main.ts": "conun-worker",
+  "network-node/src/member/storage-main.ts": "conun-storage",
   "test/lib/faulty-worker.ts": "test-faulty-worker",
   "worker-node/test/lib/worker-process.ts": "test-crashing-worker",
 };

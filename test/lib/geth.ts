@@ -58,7 +58,7 @@ export async function startGeth(program: string, code?: Readonly<Record<string, 
       ...["--http.corsdomain", "*"], // for the web app
       ...["--port", "0", "--nodiscover", "--maxpeers", "0", "--ipcdisable", "--verbosity", "3"],
     ],
-    { stdio: ["ignore", "ignore", "pipe"] },
+    { stdio: ["ignore", "ignore", "pipe"], env: { GETH_GOGC: "100", GETH_CRYPTO_KZG_LAZY: "true", ...process.env } },
   );
   const end = () => {
     child.kill("SIGKILL");

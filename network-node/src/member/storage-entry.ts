@@ -21,7 +21,7 @@ export function storageArguments(): string[] {
   if (isSea()) return [`--node-options=${HEAP_LIMIT}`, STORAGE_PROCESS];
   const beside = (file: string): string => fileURLToPath(new URL(file, import.meta.url));
   return import.meta.url.endsWith(".ts")
-    ? [HEAP_LIMIT, "--conditions=conun-source", beside("./storage-main.ts")]
+    ? [HEAP_LIMIT, "--conditions=conun-source", beside("../../../scripts/conun-storage.ts")]
     : [HEAP_LIMIT, beside("./storage-main.js")];
 }
 
