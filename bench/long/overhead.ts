@@ -3,7 +3,7 @@ import type { JobId } from "@conun/sdk";
 import { buildProgram, type Conun } from "@conun/sdk/node";
 import { resumable } from "@conun/vm";
 import { at } from "../../scripts/lib/workspace.ts";
-import { SEGMENT_SECONDS } from "../../sdk/src/requester/plan/segments.ts";
+import { SEGMENT_SECONDS } from "../../sdk/src/requester/plan/lengths.ts";
 import { geomean, median, round } from "../lib/figures.ts";
 import type { BenchContext, Row } from "../lib/report.ts";
 import { withDev } from "../plan/network.ts";

@@ -1,10 +1,13 @@
 import { once } from "node:events";
 import { readFileSync } from "node:fs";
 import { createServer } from "node:http";
+import { createClient } from "@conun/sdk";
 import { listen, type Serving } from "@conun/worker-node/cli";
 import { expect } from "chai";
 import { id, Wallet } from "ethers";
 import WebSocket from "ws";
+import { viewChain } from "../../sdk/src/requester/plan/chain-view.ts";
+import { planOn, tasksOf } from "../../test/lib/planned-chains.ts";
 import { until } from "../../test/lib/until.ts";
 import { dataPath } from "../src/folder/folder.ts";
 import { parseSettings } from "../src/folder/settings.ts";
@@ -107,6 +110,27 @@ describeWithEngines("a member's gateway", () => {
       [4, "4021"],
       [null, -32600],
     ]);
+  });
+
+  it("has planners lengthen batches once a quarter of the cheap chain growth is used", async () => {
+    const { deployment } = member.folder.genesis;
+    const batchSize = async () => {
+      const client = await createClient({ rpc: `${member.url}/rpc`, deployment });
+      const chain = await viewChain(client, {}).finally(() => client.close());
+      return planOn(chain, 1_000, tasksOf(10)).spec.batchSize;
+    };
+    expect(await batchSize()).to.equal(1);
+    // A transaction that waits counts for the 2 MB that its gas could store.
+    const wallet = network.wallet();
+    const waiting = { to: wallet.address, chainId: deployment.chainId, gasLimit: 16_000_000, gasPrice: 100_000_000 };
+    const gap = await wallet.getNonce();
+    for (let count = 0; count < 40; count++) {
+      const raw = await wallet.signTransaction({ ...waiting, nonce: gap + 1 + count });
+      await answer(call("eth_sendRawTransaction", [raw]), { headers: { "x-forwarded-for": `192.0.2.${100 + count}` } });
+    }
+    expect(await batchSize()).to.equal(3);
+    await wallet.sendTransaction({ to: wallet.address, nonce: gap });
+    await until("the pool is empty again", async () => (await wallet.getNonce()) > gap + 40);
   });
 
   it("says what is wrong with a request that is none, or too large", async () => {

@@ -151,6 +151,7 @@ describe("a validator's limits for clients", () => {
         let stored = bytes * (await flood(budget, "a", terms));
         expect(stored).to.be.within(0.85 * LIMITS.disk.burst, LIMITS.disk.burst + bytes);
         expect([budget.quote("a"), budget.quote("b")]).to.deep.equal([LIMITS.storageTip, undefined]);
+        expect(budget.load).to.equal(25);
         for (const client of "bcdefgh") stored += bytes * (await flood(budget, client, terms));
         expect(stored).to.be.at.most(LIMITS.totalDisk.burst + bytes);
         expect(budget.quote("new")).to.equal(LIMITS.storageTip);

@@ -45,6 +45,11 @@ export class DiskBudget {
     this.#total = new Allowances(LIMITS.totalDisk, now);
   }
 
+  /** The percentage of the shared allowance that is used. Planners lengthen batches by it, before the tip rises. */
+  get load(): number {
+    return Math.floor(100 * this.#total.used(ALL));
+  }
+
   /** The tip that a client should offer, if the lowest one will not do. */
   quote(client: string): bigint | undefined {
     return this.#used(client) > QUOTE_FROM ? LIMITS.storageTip : undefined;

@@ -107,7 +107,9 @@ export async function startGateway(options: GatewayOptions): Promise<Serving> {
     const { user } = caller;
 
     if (request.method === "POST" && (path === "/rpc" || path === "/")) {
-      return answerRpc(request, response, { chain: chain.current, geth, relay, usage, quota, caller });
+      // A closed network has quotas, and its users want speed.
+      const load = access?.isClosed ? 0 : disk.load;
+      return answerRpc(request, response, { chain: chain.current, geth, relay, usage, quota, caller, load });
     }
     if (path === "/index")
       return answerIndex(request, response, { address: index?.(), scheduler: indexScheduler, usage });

@@ -1,4 +1,5 @@
 import type { IncomingMessage, ServerResponse } from "node:http";
+import { LOAD_METHOD } from "@conun/sdk/internal";
 import { RELAY_METHOD } from "@conun/sdk/protocol";
 import type { Standing } from "../access/access.ts";
 import type { ComputeQuota } from "../access/compute-quota.ts";
@@ -19,6 +20,8 @@ export interface RpcParts {
   readonly usage: Usage;
   readonly quota: ComputeQuota | undefined;
   readonly caller: Standing;
+  /** See `DiskBudget.load`. */
+  readonly load: number;
 }
 
 type Problem = readonly [status: number, code: number, message: string];
@@ -41,8 +44,9 @@ export async function answerRpc(request: IncomingMessage, response: ServerRespon
   const relaying = plan.relayed.map(({ id, json }) => {
     // Checked for each, or one batch could start a thousand simulations at once.
     if (usage.wait() > 0) return refused(id, CODES.limit, "too many requests");
-    usage.spend(RELAY_POINTS);
     const call = JSON.parse(json) as Call;
+    if (call.method === LOAD_METHOD) return { jsonrpc: "2.0", id, result: parts.load };
+    usage.spend(RELAY_POINTS);
     if (call.method === RELAY_METHOD) return relay.answer(call, usage.client);
     return Promise.resolve(quota?.answer(call, caller) ?? {}).then(
       (result) => ({ jsonrpc: "2.0", id, result }),

@@ -3,12 +3,14 @@
 export { abortable, LONGEST_TIMER_MS, sleep } from "../abort.ts";
 export { usableWith } from "../access/invitations.ts";
 export { MAX_MACHINES } from "../access/limits.ts";
+export { LOAD_METHOD } from "../access/methods.ts";
 export { fetchWithPin, isClearText, pinOf, pinPath } from "../access/pin.ts";
 export { bareAddress, clientNetwork } from "../client-network.ts";
 export { basicAuthorization, fetchWithCredentials, withoutCredentials } from "../credentials.ts";
 export { plainLog } from "../logs/lines.ts";
 export { plainText } from "../members/list.ts";
 export { max, min, sum } from "../protocol/amounts.ts";
+export { reservedStake, SMALL_STAKE, stakeToReserve, type TypicalBatch } from "../protocol/stake-needs.ts";
 export { spreadsheetText } from "../requester/cell.ts";
 export { isConfirmable } from "../requester/segments/confirmable.ts";
 export { MOUNT_NAME } from "../runtimes/mount-name.ts";

@@ -1,4 +1,5 @@
 // Like pools.ts: the job request and the posting path that all front ends share.
+import type { getTypicalBatch as get } from "../requester/plan/typical-batch.ts";
 
 export { toTask } from "../requester/plan/inputs.ts";
 export {
@@ -21,3 +22,7 @@ export {
 } from "../requester/request/fields.ts";
 export { CONFLICTS } from "../requester/request/rules.ts";
 export { ADDRESS, AMOUNT, SHARE, STEPS, type ValueType } from "../requester/request/values.ts";
+
+/** Loaded on demand, because it needs the planner. */
+export const getTypicalBatch: typeof get = async (...asked) =>
+  (await import("../requester/plan/typical-batch.ts")).getTypicalBatch(...asked);

@@ -37,6 +37,18 @@ function judgeLine({ spec }: Estimate): Line {
   return { name: t.judge, value: t.agree(wholeNumber(spec.replicas, language.value)), note: t.agreeNote };
 }
 
+/** Where gas or finality makes the job expensive or slow. */
+function noticeLines({ notices = [] }: Estimate): readonly Line[] {
+  return notices.flatMap((notice): Line | [] => {
+    if (notice.kind === "gas") return { name: t.gas, value: `${Math.round(100 * notice.share)}%`, note: t.gasNote };
+    if (notice.kind === "budget")
+      return { name: t.fullBudget, value: <Con wei={notice.needed} />, note: t.fullBudgetNote };
+    return notice.kind === "finality"
+      ? { name: t.finality, value: lengthOf(notice.seconds), note: t.finalityNote }
+      : [];
+  });
+}
+
 /** What the job will cost, how long it takes, and who looks at its results. */
 export function CostPart({ desk }: { readonly desk: Desk }): JSX.Element | null {
   const { estimate, state } = desk.trial.value;
@@ -46,6 +58,7 @@ export function CostPart({ desk }: { readonly desk: Desk }): JSX.Element | null 
     ...(estimate.measured?.cut ? [] : [{ name: t.about, value: <Con wei={estimate.expected} /> }]),
     { name: t.most, value: <Con wei={estimate.spec.budget} />, note: t.mostNote },
     ...timeLine(estimate),
+    ...noticeLines(estimate),
     ...limitLine(estimate),
     judgeLine(estimate),
   ];

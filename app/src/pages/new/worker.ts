@@ -158,6 +158,13 @@ async function store(
     mediaType,
     budget: draft.project === undefined ? estimate.spec.budget : 0n,
     price: { taskFee: estimate.spec.taskFee, stepPrice: estimate.spec.maxStepPrice }, // what was shown
+    // The task fee covers the gas of these batches only.
+    batchSize: estimate.spec.batchSize,
+    // With a named bond the limit does not depend on the batches, and naming it too would discard the measurement.
+    ...(options.bond === undefined && {
+      limits: { ...options.limits, seconds: undefined, steps: estimate.spec.limits.steps },
+    }),
+    timeouts: { ...options.timeouts, execute: estimate.spec.commitTimeout },
     measured: estimate.measured,
     taskCount: estimate.tasks,
     onProgramStored: (bytes) => {

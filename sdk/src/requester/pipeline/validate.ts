@@ -4,7 +4,7 @@ import { failure } from "../../errors/failure.ts";
 import { checkPrivateOption } from "../../private/option.ts";
 import type { MapOptions } from "../options.ts";
 import { jobSeedOf } from "../plan/inputs.ts";
-import { SEGMENT_SECONDS } from "../plan/segments.ts";
+import { SEGMENT_SECONDS } from "../plan/lengths.ts";
 import { FIELDS, parseField } from "../request/fields.ts";
 import { requirePrepaid } from "../submit/pay.ts";
 import { requireImagePrivacy } from "../submit/privacy.ts";

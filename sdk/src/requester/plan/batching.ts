@@ -1,9 +1,11 @@
 /** How many tasks a batch has: docs/design/decisions/market.md. */
 import { ceilDiv, max, min } from "../../protocol/amounts.ts";
 import type { ChainParameters, TaskLimits } from "../../protocol/market.ts";
+import { PROVABLE_STEPS } from "../../protocol/slots.ts";
 import { MODEST_STEPS, ORDINARY_STEPS, SLOWEST_STEPS } from "../../protocol/speeds.ts";
 import type { Measurement } from "../local/measure.ts";
 import { provableBatchSize } from "./judge.ts";
+import { PUBLIC_BATCH_SECONDS } from "./lengths.ts";
 
 /** Batches of a job at least, so that several workers share it. */
 export const LEAST_BATCHES = 8;
@@ -34,6 +36,12 @@ const CHAIN_RATE = 100;
  */
 const ALIGNED_FROM = 32n;
 
+/**
+ * Bounds of a batch that grows to save a public chain's gas: its tasks, its step limit, by which the market times reveals, and
+ * the seconds that this limit may add to its window. Default workers take windows of two weeks.
+ */
+const PUBLIC_BATCH = { tasks: 10_000n, steps: 1n << 46n, replaySeconds: 5n * 86_400n } as const;
+
 /** What the size of batches depends on. */
 export interface Batching {
   readonly taskCount: bigint;
@@ -49,6 +57,12 @@ export interface Batching {
   readonly worthGas: bigint;
   /** Steps per second that its step price was set for. */
   readonly pricedSpeed: number;
+  /** Steps per second that its window allows for. */
+  readonly replaySpeed: bigint;
+  /** Whether batches may take hours to save gas. */
+  readonly savesGas: boolean;
+  /** Thread-seconds that the chain's load asks of a batch. */
+  readonly busySeconds: number;
 }
 
 /** Tasks of a batch with which a job is there and final soonest, and no fewer than are worth a batch's gas. */
@@ -61,12 +75,28 @@ export function bestBatchSize(job: Batching): bigint {
   const usual = min(short, max(BATCH_STEPS / steps, saving));
   const bounds = [
     job.version === 2 && measured?.cut === false ? max(usual, grownSize(job, steps)) : usual,
-    BATCH_OUTPUT_BYTES / output,
     max(ceilDiv(taskCount, BigInt(Math.max(LEAST_BATCHES, 2 * workers))), saving),
     (BATCH_STEPS_BOUND - 1n) / limits.steps,
   ];
-  return max(1n, bounds.reduce(min, MAX_BATCH));
+  const size = max(bounds.reduce(min, MAX_BATCH), job.savesGas ? publicSize(job, steps) : busySize(job, steps));
+  return max(1n, min(size, BATCH_OUTPUT_BYTES / output));
 }
+
+function publicSize({ taskCount, limits, worthGas, pricedSpeed, replaySpeed }: Batching, steps: bigint): bigint {
+  const wanted = min(worthGas, BigInt(Math.round(PUBLIC_BATCH_SECONDS * pricedSpeed)));
+  const limit = min(PUBLIC_BATCH.steps, PUBLIC_BATCH.replaySeconds * replaySpeed);
+  return [wanted / steps, limit / limits.steps, taskCount].reduce(min, PUBLIC_BATCH.tasks);
+}
+
+function busySize(job: Batching, steps: bigint): bigint {
+  const wanted = BigInt(Math.round(job.busySeconds * job.pricedSpeed));
+  const shared = ceilDiv(job.taskCount, BigInt(LEAST_BATCHES));
+  return [wanted / steps, busyStepLimit(job) / job.limits.steps, shared].reduce(min, MAX_BATCH);
+}
+
+/** The step limit of a whole batch on a busy chain: its bond is at most that of the longest ordinary task, which small stakes hold. */
+export const busyStepLimit = ({ pricedSpeed }: Batching): bigint =>
+  (PROVABLE_STEPS * BigInt(Math.round(pricedSpeed))) / ORDINARY_STEPS;
 
 /**
  * The size from half of a size up to it with which the last batch is fullest, where its gas counts: all tasks have one fee,

@@ -29,7 +29,7 @@ export function requireEnough({ spec, cost }: Plan, measured: Measurement | unde
 }
 
 /** Wei as CON with four significant digits, rounded up so that a budget copied from it is enough. */
-function roundedUp(wei: bigint): string {
+export function roundedUp(wei: bigint): string {
   const unit = min(CON, 10n ** BigInt(Math.max(0, String(wei).length - 4)));
   return formatCon(ceilDiv(wei, unit) * unit);
 }

@@ -15,6 +15,8 @@ import { termsFor } from "../../protocol/fees.ts";
 import { type Address, address, ZERO_HASH } from "../../protocol/primitives.ts";
 import type { EstimateOptions, MapOptions } from "../options.ts";
 import { noticeOf } from "../track/sponsoring.ts";
+import { keyedLoad } from "./lengths.ts";
+import { getLoad } from "./load.ts";
 import { type ChainView, isSponsored } from "./plan.ts";
 import type { Quote } from "./prices.ts";
 import { getQuote } from "./quote.ts";
@@ -26,19 +28,30 @@ export async function viewChain(
 ): Promise<ChainView & { readonly quote: Quote }> {
   const { resolver: wanted, project = ZERO_HASH, signal } = options;
   const sponsored = isSponsored({ project, budget: options.budget });
-  const [terms, parameters, block, resolver, notice, version] = await Promise.all([
+  const [terms, parameters, block, resolver, notice, version, load] = await Promise.all([
     getTerms(client, { signal }),
     getChainParameters(client, { signal }),
     abortable(client.provider.getBlock("latest"), signal),
     resolverFor(client, wanted, signal),
     sponsored ? noticeOf(client, signal) : 0,
     getMarketVersion(client, { signal }),
+    getLoad(client, signal),
   ]);
   const { asksInTurn } = client.deployment;
   const now = block?.timestamp ?? Math.floor(Date.now() / 1000);
   const quote = await getQuote(client, options, now);
   const its = sponsored ? termsFor({ project }, terms) : terms;
-  return { terms: its, parameters, now, resolver, asksInTurn, notice, quote, version };
+  return {
+    terms: its,
+    parameters,
+    now,
+    resolver,
+    asksInTurn,
+    notice,
+    quote,
+    version,
+    load: options.key === undefined ? load : keyedLoad(load, quote),
+  };
 }
 
 /** The resolver that a choice leads to; without one the network's own game, if it has one. */

@@ -6,6 +6,7 @@ import type { Measurement } from "../local/measure.ts";
 import type { EstimateOptions } from "../options.ts";
 import { isFastChain } from "./clocks.ts";
 import { type CostEstimate, estimateCost, FUNDS_PARTS } from "./cost.ts";
+import { busyBatchSeconds } from "./lengths.ts";
 import { AMPLE_PRICE, type ChainView, planJob } from "./plan.ts";
 
 /** A starter budget holds so many batches at once, or one in so many of them if that is more. */
@@ -17,7 +18,9 @@ export function allowsEarly(options: EstimateOptions, chain: ChainView): boolean
   // A plan with a key must not depend on timing, and a contract that is called back does not expect a cancellation.
   const isPlain = key === undefined && bond === undefined && batchSize === 1 && project === ZERO_HASH;
   const isProvable = chain.version === 2 && chain.resolver !== undefined;
-  return postEarly !== false && isPlain && callback === NOBODY && isProvable && isFastChain(chain.parameters);
+  // Each task is a batch of its own.
+  const hasRoom = isFastChain(chain.parameters) && busyBatchSeconds(chain) === 0;
+  return postEarly !== false && isPlain && callback === NOBODY && isProvable && hasRoom;
 }
 
 /**

@@ -14,6 +14,7 @@ import type { CostEstimate } from "./cost.ts";
 import { jobSeedOf, peekInputs, type TaskInputs } from "./inputs.ts";
 import { auditRateOf } from "./judge.ts";
 import { MEASURED_TASKS } from "./measuring.ts";
+import { noticesOf, type PlanNotice } from "./notices.ts";
 import { type Odds, oddsOfJob } from "./odds.ts";
 import { estimatePrice, type PriceEstimate } from "./price-estimate.ts";
 import { describeOverpricing } from "./prices.ts";
@@ -29,6 +30,8 @@ export interface Estimate extends CostEstimate {
   readonly readers?: readonly JobReader[];
   /** What cannot be known before the job runs, for the user. `expected` is then the most that the tasks can cost. */
   readonly unknown?: string;
+  /** Where gas or finality makes the job expensive or slow. `map` passes their messages to `onWarning` before it pays. */
+  readonly notices?: readonly PlanNotice[];
   readonly tasks: number;
   readonly batches: bigint;
   /** By the hour and by the job, in CON and in money that people know. */
@@ -109,6 +112,7 @@ export async function estimateJob(
     ...(isUnknown && { unknown: describeUnknown(spec, stepsPerSecond, options.trial !== false) }),
     guarantee: guaranteeOf(spec, { ...program.traits, isPrivate: options.private }),
     ...(readers && { readers }),
+    notices: noticesOf(options, { spec, cost }, measured, chain),
     tasks: taskCount,
     batches: batchCount(spec),
     price: estimatePrice(client, options, { spec, expected: cost.expected, quote: chain.quote, stepsPerSecond }),

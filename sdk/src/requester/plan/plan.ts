@@ -10,11 +10,12 @@ import { PROVABLE_STEPS } from "../../protocol/slots.ts";
 import { MODEST_STEPS, ordinaryPrice, speedOfPrice, threadSeconds } from "../../protocol/speeds.ts";
 import type { Measurement } from "../local/measure.ts";
 import { DEFAULT_LIMITS, type EstimateOptions } from "../options.ts";
-import { bestBatchSize, evenBatchSize, LEAST_WORKERS } from "./batching.ts";
+import { bestBatchSize, busyStepLimit, evenBatchSize, LEAST_WORKERS } from "./batching.ts";
 import { isFastChain, measuredSpeed, planBackupDelay, planNotice, planReplaySpeed } from "./clocks.ts";
 import { BATCHES_AT_ONCE, type CostView, FUNDS_PARTS, LITTLE, reservedBy, stepsHeldBy } from "./cost.ts";
 import type { Prices } from "./default-prices.ts";
 import { mostPaid, planAuditRate, planProvableBond, planResolver, planWindow, stepsInWindow } from "./judge.ts";
+import { busyBatchSeconds, paysPublicGas } from "./lengths.ts";
 import { planBatchPrices, planPrices, type Quote, quoteFor, stepsWorthGas } from "./prices.ts";
 
 /** What a task may use beyond what others were measured to need, and the least of that where windows are short. */
@@ -31,6 +32,8 @@ const LEAST_EXECUTE = 300;
 const UNKNOWN_EXECUTE = 1_800;
 /** A worker may be this many times slower on a segment than this machine, or than an ordinary one. */
 const SEGMENT_SLOWDOWN = 4;
+/** The highest step limit of a batch that a research project pays for: `SponsorRules.sol`. */
+const SPONSORED_STEPS = 1n << 40n;
 const DAY = 86_400;
 const HOUR = 3_600;
 
@@ -55,6 +58,8 @@ export interface ChainView {
   readonly notice?: number | undefined;
   /** What work costs there; the default prices if left out. */
   readonly quote?: Quote | undefined;
+  /** The percentage of its validators' cheap allowance for chain growth that is used. */
+  readonly load?: number | undefined;
 }
 
 /** What is known of the work. */
@@ -98,7 +103,7 @@ export function planJob(
   const cost: CostView = { ...planPrices(options, quote), replicas, maxReplicas, fee: chain.terms.requesterFee };
   const budget = isSponsored({ project, budget: options.budget }) ? undefined : options.budget;
   const isAmple = version === 2 && isFastChain(chain.parameters);
-  const limits = isAmple ? { ...tight, steps: max(tight.steps, ampleSteps(options, work, cost, chain)) } : tight;
+  const ample = isAmple ? ampleSteps(options, work, cost, chain) : 0n;
   const workers = Math.max(LEAST_WORKERS, chain.workers ?? 0);
   const { asksInTurn } = chain;
   const kind = {
@@ -111,6 +116,11 @@ export function planJob(
   const worthGas = stepsWorthGas({ ...kind, batchSize: 1 }, quote);
   const { parameters } = chain;
   const pricedSpeed = speedOfPrice(cost.stepPrice);
+  const speed = measuredSpeed(measured, options.key !== undefined);
+  // A named deadline or bond was meant for the usual batches.
+  const isOpen = (options.batchSize ?? timeouts.execute ?? (provable ? options.bond : undefined)) === undefined;
+  // A version 1 window would grow by 150 times a batch's duration, and a lower bound does not say how long a batch takes.
+  const mayGrow = (version === 2 || !provable) && measured?.cut === false && isOpen;
   const batching = {
     taskCount,
     limits: tight,
@@ -121,16 +131,36 @@ export function planJob(
     workers,
     worthGas,
     pricedSpeed,
+    replaySpeed: planReplaySpeed(speed),
+    savesGas: mayGrow && paysPublicGas(chain),
+    busySeconds: mayGrow ? busyBatchSeconds(chain) : 0,
+  };
+  const limitsAt = (size: bigint): TaskLimits => {
+    const steps = batching.busySeconds > 0 ? min(ample, busyStepLimit(batching) / size) : ample;
+    return { ...tight, steps: max(tight.steps, steps) };
   };
   const atOnce = provable ? BATCHES_AT_ONCE.proofs : BATCHES_AT_ONCE.votes;
   const holds = (size: bigint) => {
-    return budget === undefined || reservedBy(min(taskCount, atOnce * size), size, limits, cost) <= budget;
+    if (budget === undefined) return true;
+    if (!batching.savesGas) return reservedBy(min(taskCount, atOnce * size), size, limitsAt(size), cost) <= budget;
+    // Smaller batches cost more gas, so it is enough that the last one can start.
+    const one = { ...kind, taskCount: size, batchSize: Number(size) };
+    const withGas = { ...cost, ...planBatchPrices(options, one, () => 0n, chain.terms.providerFee, quote) };
+    const perTask = withGas.taskFee + ((measured?.meanSteps ?? 0n) * cost.stepPrice) / PRICED_STEPS;
+    return (taskCount - size) * BigInt(replicas) * perTask + reservedBy(size, size, tight, withGas) <= budget;
   };
-  const batchSize =
-    options.batchSize ??
-    (measured?.trial || segments ? 1 : evenBatchSize(heldBatchSize(bestBatchSize(batching), holds), batching));
+  const chooseBatchSize = (): number => {
+    const most = project === ZERO_HASH ? taskCount : max(1n, SPONSORED_STEPS / tight.steps);
+    const best = min(most, bestBatchSize(batching));
+    // A budget that no size fits is judged by the cheapest plan.
+    return evenBatchSize(Number(heldBatchSize(best, holds) ?? (batching.savesGas ? best : 1n)), batching);
+  };
+  const batchSize = options.batchSize ?? (measured?.trial || segments ? 1 : chooseBatchSize());
   if (!Number.isInteger(batchSize) || batchSize < 1)
     throw failure("ARGUMENT_INVALID", `batchSize: ${batchSize} is not a number from 1.`);
+  const limits = limitsAt(BigInt(batchSize));
+  // A dead auditor or voter holds a batch for this long.
+  const execute = Math.min(planExecute(batchSize, measured), batching.savesGas ? DAY : Infinity);
   const shapeAt = ({ taskFee, stepPrice }: Prices) => ({
     taskCount,
     batchSize,
@@ -146,7 +176,6 @@ export function planJob(
   const prices = planBatchPrices(options, { ...kind, batchSize }, bondAt, chain.terms.providerFee, quote);
   const shape = shapeAt(prices);
   const bond = bondAt(prices);
-  const speed = measuredSpeed(measured, options.key !== undefined);
   const tasks = Math.min(batchSize, work.taskCount);
   const oldWindow = provable
     ? planWindow({ ...shape, limits: tight }, parameters, timeouts.verify)
@@ -170,10 +199,7 @@ export function planJob(
     resolver,
     bond,
     auditRate: asked(options.auditRate, provable) ?? (provable ? planAuditRate(mostPaid(shape), bond) : 0),
-    commitTimeout: Math.max(
-      chain.parameters.minCommitTimeout,
-      timeouts.execute ?? planExecute(batchSize, work.measured),
-    ),
+    commitTimeout: Math.max(chain.parameters.minCommitTimeout, timeouts.execute ?? execute),
     challengeWindow:
       version === 1 ? oldWindow : planNotice(parameters, oldWindow, timeouts.verify, segments !== undefined),
     postingDeadline: planDeadline((chain.notice ?? 0) + (timeouts.match ?? DAY), options.key !== undefined, chain),
@@ -184,7 +210,7 @@ export function planJob(
     extension: encodeExtension({
       attester: work.keeper,
       pool,
-      replaySpeed: version === 2 ? planReplaySpeed(speed) : 0n,
+      replaySpeed: version === 2 ? batching.replaySpeed : 0n,
       backupDelay: version === 2 && replicas === 1 ? planBackupDelay(tasks, measured, speed, parameters) : 0,
     }),
     ...(asksInTurn && { asksInTurn: true }),
@@ -260,10 +286,9 @@ function ampleSteps(
 }
 
 /** @param holds Whether the budget holds batches of a size. */
-function heldBatchSize(best: bigint, holds: (size: bigint) => boolean): number {
-  let size = best;
-  while (size > 1n && !holds(size)) size /= 2n;
-  return Number(size);
+function heldBatchSize(best: bigint, holds: (size: bigint) => boolean): bigint | undefined {
+  for (let size = best; size >= 1n; size /= 2n) if (holds(size)) return size;
+  return undefined;
 }
 
 /** Twice what a batch earns: more than a liar can win, and not so much that few can afford it. */

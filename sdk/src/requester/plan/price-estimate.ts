@@ -28,6 +28,10 @@ interface PlannedJob {
   readonly stepsPerSecond?: number | undefined;
 }
 
+/** See {@link PriceEstimate.workersGas}. */
+export const workersGasOf = (options: EstimateOptions, spec: JobSpec, quote: Quote | undefined): bigint =>
+  (spec.taskFee - planPrices(options, quote).taskFee) * spec.taskCount * BigInt(firstSlots(spec));
+
 /** The price of a planned job. */
 export function estimatePrice(
   { chainId, money }: Pick<Client, "chainId" | "money">,
@@ -44,7 +48,7 @@ export function estimatePrice(
   return {
     source: options.price?.stepPrice === undefined ? quote.source : "named",
     perHour,
-    workersGas: (spec.taskFee - planPrices(options, quote).taskFee) * spec.taskCount * BigInt(firstSlots(spec)),
+    workersGas: workersGasOf(options, spec, quote),
     rates,
     worth: Object.fromEntries(Object.keys(rates.perCon).map((currency) => [currency, worth(currency)])),
   };

@@ -25,6 +25,7 @@ import { requestOf } from "../request/convert.ts";
 import { mayHaveSegments } from "../track/outputs.ts";
 import { reservedByAll } from "./early.ts";
 import type { InputSizes, SizedTask } from "./inputs.ts";
+import { paysPublicGas, SEGMENT_SECONDS, segmentSeconds, wantedBatchSeconds } from "./lengths.ts";
 import { type Ended, Measuring, type Unfinished } from "./measuring.ts";
 import { type ChainView, planSpace } from "./plan.ts";
 import { type LoadedProgram, loadProgram } from "./program.ts";
@@ -32,8 +33,6 @@ import { stateTooLarge } from "./segment-errors.ts";
 import { LONG_RUN_LIMITS } from "./segment-limits.ts";
 import { SpeedMeter } from "./speed.ts";
 
-/** Seconds of a segment: by default, and at least where a small budget shortens it. */
-export const SEGMENT_SECONDS = { usual: 120, least: 15 } as const;
 /** Seconds that a task runs here before it counts as long. */
 const TRIAL_SECONDS = 5;
 /** Seconds of the slice that shows the speed and the size of a checkpoint. */
@@ -147,8 +146,14 @@ export class SegmentMeasuring {
     this.#requireKey = requireKey;
     this.#isNamed = namesLength(options);
     this.#isKeyed = options.key !== undefined;
+    // A task with checkpoints is a batch of its own, so those that should share one must be seen to end.
+    const isAlone = this.#isNamed || (options.taskCount === 1 && !this.#isKeyed);
+    const shared = isAlone ? 0 : Math.min(SEGMENT_SECONDS.usual, wantedBatchSeconds(chain) / 2);
     // In version 1 the window grows with the step limit, so a task that is shorter than a segment must keep its own.
-    this.#trialSeconds = Math.min(seconds, chain.version === 2 ? TRIAL_SECONDS : SEGMENT_SECONDS.usual);
+    this.#trialSeconds = Math.min(
+      seconds,
+      chain.version === 2 ? Math.max(TRIAL_SECONDS, shared) : SEGMENT_SECONDS.usual,
+    );
     const inTrial = stepsIn(this.#trialSeconds, Number(ORDINARY_STEPS));
     const trialSteps =
       steps !== undefined ? min(max(steps, leastSegmentSteps(0)), inTrial) : this.#isKeyed ? inTrial : undefined;
@@ -287,7 +292,10 @@ export class SegmentMeasuring {
 
   /** @param stateBytes The task's memory, input and output so far. */
   #segmentsOf(speed: number, checkpointBytes: number, stateBytes: number): Segments {
-    const usual = Math.max(SEGMENT_SECONDS.usual, TIMES_TRANSFER * transferSeconds(checkpointBytes));
+    const usual = Math.max(
+      segmentSeconds(this.#chain, this.#isKeyed),
+      TIMES_TRANSFER * transferSeconds(checkpointBytes),
+    );
     const { seconds = usual, steps: wished = stepsIn(seconds, speed) } = this.#options.checkpoints || {};
     const least = this.#isNamed ? GROWTH * leastSegmentSteps(stateBytes) : this.#leastSteps;
     const steps = min(PROVABLE_STEPS, max(wished, least));
@@ -297,12 +305,14 @@ export class SegmentMeasuring {
   /** The segments, shortened as far as the budget needs it. Throws `BUDGET_TOO_SMALL` if they would be too short. */
   #affordable(soFar: Measurement, wished: Segments, taskCount: number): Segments {
     const { budget = 0n } = this.#options;
-    const held = this.#isNamed ? HELD_SEGMENTS.least : HELD_SEGMENTS.usual;
+    // A shorter segment reserves the same gas.
+    const isFixed = this.#isNamed || paysPublicGas(this.#chain);
+    const held = isFixed ? HELD_SEGMENTS.least : HELD_SEGMENTS.usual;
     const needed = held * reservedByAll(this.#options, taskCount, { ...soFar, segments: wished }, this.#chain).tiedUp;
     if (needed <= budget) return wished;
     const shortest = Math.max(SEGMENT_SECONDS.least, TIMES_TRANSFER * transferSeconds(wished.checkpointBytes));
     const inShortest = stepsIn(shortest, Number(wished.steps) / wished.seconds);
-    const least = this.#isNamed ? wished.steps : min(wished.steps, max(this.#leastSteps, inShortest));
+    const least = isFixed ? wished.steps : min(wished.steps, max(this.#leastSteps, inShortest));
     const steps = (wished.steps * budget) / needed;
     if (steps >= least) return { ...wished, steps, seconds: (wished.seconds * Number(steps)) / Number(wished.steps) };
     const enough = (needed * least) / wished.steps + 1n;

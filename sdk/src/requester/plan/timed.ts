@@ -12,6 +12,7 @@ import type { Measurement } from "../local/measure.ts";
 import type { EstimateOptions } from "../options.ts";
 import { LEAST_BATCHES, LEAST_WORKERS } from "./batching.ts";
 import { BATCHES_AT_ONCE, type CostEstimate, type CostView, FUNDS_PARTS, stepsHeldBy, worstCaseOf } from "./cost.ts";
+import { wantedBatchSeconds } from "./lengths.ts";
 import type { ChainView, WorkView } from "./plan.ts";
 import { planPrices } from "./prices.ts";
 
@@ -115,13 +116,15 @@ function planBatchSize(
   { taskCount, measured }: Pick<WorkView, "taskCount" | "measured">,
   stepsPerSecond: number,
   limitSeconds: number,
-  { workers = LEAST_WORKERS, members = 0 }: ChainView,
+  chain: ChainView,
   held: bigint | undefined,
 ): number {
   if (!isComplete(measured)) return 1;
+  const { workers = LEAST_WORKERS, members = 0 } = chain;
   const output = Math.max(1, ...(measured.results ?? []).map((result) => result.output.length));
   const size = Math.min(
-    BATCH_SECONDS.usual / (START_SECONDS + Number(measured.meanSteps) / stepsPerSecond),
+    Math.max(BATCH_SECONDS.usual, wantedBatchSeconds(chain)) /
+      (START_SECONDS + Number(measured.meanSteps) / stepsPerSecond),
     BATCH_SECONDS.limit / limitSeconds,
     BATCH_OUTPUT_BYTES / output,
     // Members that were idle of late may be offline, so they count half.

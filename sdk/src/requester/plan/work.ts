@@ -18,6 +18,7 @@ import type { LoadedProgram } from "./program.ts";
 import { allowsSegments, resumableOf, SegmentMeasuring } from "./segments.ts";
 import { SpeedMeter, withinBudget } from "./speed.ts";
 import { timedCost, timedOptions } from "./timed.ts";
+import { budgetWait, deadlineAfter, hasSlowFinality } from "./waiting.ts";
 import { workersAtWork } from "./workers-at-work.ts";
 
 /** The program that a job runs: the resumable one if its tasks were found to need checkpoints. */
@@ -91,7 +92,14 @@ export async function planWork(
 }
 
 /** The pure part of {@link planWork}. */
-export function planWithCost(options: EstimateOptions, exact: Work, chain: ChainView, identity: Identity): Plan {
+export function planWithCost(options: EstimateOptions, work: Work, chain: ChainView, identity: Identity): Plan {
+  const { spec, cost } = planWithBudget(options, work, chain, identity);
+  if (options.timeouts?.match !== undefined || !hasSlowFinality(chain)) return { spec, cost };
+  const postingDeadline = deadlineAfter(budgetWait(spec, cost, work.measured), spec, chain);
+  return { spec: { ...spec, postingDeadline }, cost };
+}
+
+function planWithBudget(options: EstimateOptions, exact: Work, chain: ChainView, identity: Identity): Plan {
   const work = { ...exact, measured: billedMeasurement(options, exact.measured) };
   const { stepsPerSecond } = work.traits;
   const { funds } = chain;

@@ -5,6 +5,7 @@ import { ConunError } from "../../errors/error.ts";
 import { failure } from "../../errors/failure.ts";
 import type { JobId } from "../../protocol/primitives.ts";
 import type { EstimateOptions } from "../options.ts";
+import { warn } from "../request/accept.ts";
 import type { PreparedJob } from "../submit/prepare.ts";
 import type { Posted, Poster, Submission, Work } from "./poster.ts";
 import { reuseJob } from "./reuse.ts";
@@ -112,6 +113,7 @@ export class Posting<Job extends Posted> {
     if (found !== undefined) return found;
     const prepared = await this.prepare(agreed);
     try {
+      for (const { message } of prepared.notices ?? []) warn(this.#work.options, message);
       await hooks.review?.(prepared);
       const job = await this.#save(prepared);
       await hooks.onSending?.(idOf(this.#conun.client, job.spec), job);

@@ -14,7 +14,7 @@ import { nextLook } from "../../rpc/poll.ts";
 import { StorageError } from "../../storage/errors.ts";
 import type { Storages } from "../../storage/storages.ts";
 import { stopJobs } from "../children/stop.ts";
-import { LONG_RUN_LIMITS } from "../plan/segment-limits.ts";
+import { DEFAULT_UNCONFIRMED, LONG_RUN_LIMITS } from "../plan/segment-limits.ts";
 import { cancelIfStopped } from "../settle/administrator-stop.ts";
 import { closeOnce, refundAll, Settling } from "../settle/settling.ts";
 import { requireBalance } from "../submit/pay.ts";
@@ -47,7 +47,6 @@ import { stateOf } from "./state.ts";
 
 export { gasFor, requireStableKey };
 
-const DEFAULT_UNCONFIRMED = 32;
 /** A follower that drives makes sure this often that a relay still has the run. */
 const HAND_OVER_MS = 60_000;
 /** A follower gives up after the storage has failed for this long. */

@@ -26,6 +26,7 @@ import { type CostEstimate, estimateCost } from "../plan/cost.ts";
 import { starterBudget } from "../plan/early.ts";
 import { jobSeedOf, peekInputs, type TaskInputs } from "../plan/inputs.ts";
 import { MEASURED_TASKS } from "../plan/measuring.ts";
+import { noticesOf, type PlanNotice } from "../plan/notices.ts";
 import type { ChainView, WorkView } from "../plan/plan.ts";
 import { describeOverpricing } from "../plan/prices.ts";
 import type { LoadedProgram } from "../plan/program.ts";
@@ -58,6 +59,8 @@ export interface PreparedJob {
   readonly readers?: readonly JobReader[];
   readonly measured: Measurement | undefined;
   readonly cost: CostEstimate;
+  /** Where gas or finality makes the job expensive or slow. `map` passes their messages to `onWarning` before it pays. */
+  readonly notices?: readonly PlanNotice[];
   /** Tasks that were run here and ended within the job's limits: an honest worker has the very same results. */
   readonly tried?: readonly TriedTask[];
   /** The tasks that still run here, with `postEarly`. Pass it on to `submit`. */
@@ -230,6 +233,7 @@ async function storeAndPlan(
     ...(encryption && { readers: encryption.readers }),
     measured,
     cost,
+    notices: noticesOf(options, { spec: whole, cost }, measured, chain),
     tried,
     ...((tolerance ?? compare ?? compareIgnore) !== undefined && { comparing: { tolerance, compare, compareIgnore } }),
     ...((prepaid ?? maxFeePerGas) !== undefined && { payment: { prepaid, maxFeePerGas } }),

@@ -1,3 +1,4 @@
+import { LOAD_METHOD } from "../../access/methods.ts";
 import type { RpcPayload } from "../transport.ts";
 
 /** How the answers of members to a question are held against each other. */
@@ -23,6 +24,7 @@ const isNewest = (tag: unknown): boolean => tag == null || tag === "latest" || t
 export function kindOf(payload: RpcPayload): Kind {
   const at = BLOCK_AT[payload.method];
   if (at !== undefined) return listOf(payload)[at] === "pending" ? "guess" : "fact";
+  if (payload.method === LOAD_METHOD) return "guess";
   return GUESSES.test(payload.method) ? "guess" : FACTS.test(payload.method) ? "fact" : "pool";
 }
 

@@ -178,6 +178,7 @@ export async function agreeOnBudget(
   for (const [task, origin] of rows ? await originsOf(rows, failed) : []) context.out.note(`task ${task} is ${origin}`);
   requireAble(estimate.measured, isUnseen);
   warn(shortfall);
+  for (const { message } of estimate.notices ?? []) onWarning?.(message);
   const isSound = warnings.length === 0;
   if (!isSound && context.yes) context.out.note("warning: posting anyway (--yes)");
   const all = isSound ? "" : " anyway";

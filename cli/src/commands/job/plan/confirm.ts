@@ -67,7 +67,8 @@ export async function describeEstimate(
   const { measured, spec, price } = estimate;
   const names = await readNames(client, undefined);
   const trusted = poolPlan(estimate, names, spec.budget, price.rates, reader);
-  if (trusted !== undefined) return [trusted, ...warningsOf(estimate, client)].join("\n\n");
+  const warnings = [...warningsOf(estimate, client), ...(estimate.notices ?? []).map(({ message }) => message)];
+  if (trusted !== undefined) return [trusted, ...warnings].join("\n\n");
   const rows = pairs([
     ["tasks", `${estimate.tasks} in ${count(estimate.batches, "batch", "batches")}`],
     ["one task", measured === undefined ? "not measured" : describeMeasurement(measured)],
@@ -97,7 +98,7 @@ export async function describeEstimate(
     ...(prices === undefined ? [] : priceRows(estimate.spec.maxStepPrice, prices)),
   ]);
   const plan = long === undefined ? [planLines(estimate, reader), rows] : [long, `The first segments:\n${rows}`];
-  return [...plan, ...warningsOf(estimate, client)].join("\n\n");
+  return [...plan, ...warnings].join("\n\n");
 }
 
 function describePricing({ price, spec }: Estimate): string {

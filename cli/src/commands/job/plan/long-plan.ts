@@ -1,8 +1,8 @@
 import { coinName, duration, roughAmount } from "@conun/cli-kit";
 import { type Estimate, expectedWindow } from "@conun/sdk";
-import { isConfirmable } from "@conun/sdk/internal";
+import { isConfirmable, max } from "@conun/sdk/internal";
 import type { Conun } from "@conun/sdk/node";
-import { ratesOf } from "@conun/sdk/protocol";
+import { PRICED_STEPS, ratesOf } from "@conun/sdk/protocol";
 import type { Context } from "../../../globals.ts";
 import { COMMAND } from "../../../name.ts";
 import { aboutCon, describeRates, withWorth } from "../../../output/money.ts";
@@ -26,7 +26,8 @@ export async function longPlan(
   const [rates, reader] = [ratesOf(client.chainId, client.money), readerOf(context)];
   const tasks = spec.taskCount;
   // `expected` is for the steps that were measured, with fees and audits.
-  const perSegment = spec.taskFee + ((expected / tasks - spec.taskFee) * steps) / measured.meanSteps;
+  const payFor = (some: bigint): bigint => spec.taskFee + (some * spec.maxStepPrice) / PRICED_STEPS;
+  const perSegment = (expected * payFor(steps)) / max(1n, tasks * payFor(measured.meanSteps));
   const isRelayed = mayRelay !== false && (await conun.hasRelay(context).catch(() => false));
   const isWanted = sampleSegments !== true && isConfirmable(spec);
   const isRelayOld =

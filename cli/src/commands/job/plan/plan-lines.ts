@@ -5,6 +5,9 @@ import type { Context } from "../../../globals.ts";
 import { aboutCon, describeRates, type Reader, withWorth } from "../../../output/money.ts";
 import { count, pairs, type Row } from "../../../output/output.ts";
 
+/** From this length on, it matters that a worker spreads a batch over its threads. */
+const LONG_BATCH_SECONDS = 600;
+
 /** Who reads this command's plan. */
 export const readerOf = ({ config }: Pick<Context, "config">): Reader => ({
   language: new Intl.NumberFormat().resolvedOptions().locale,
@@ -121,7 +124,9 @@ function describeTime({ measured, spec }: Pick<Estimate, "spec" | "measured">): 
   };
   const first = tasks === 1 ? "its result arrives" : batches > 1n ? "the first results arrive" : "results arrive";
   const after = `${timeOf(Math.min(tasks, spec.batchSize), measured.timing?.startSeconds)} after a worker has the program`;
-  return `${count(tasks, "task")}, ${timeOf(tasks)} on one thread${shared}; ${first} ${after}`;
+  const others = taskSecondsOf(measured) * (Math.min(tasks, spec.batchSize) - 1);
+  const sooner = others > LONG_BATCH_SECONDS ? ", or sooner if it has several threads" : "";
+  return `${count(tasks, "task")}, ${timeOf(tasks)} on one thread${shared}; ${first} ${after}${sooner}`;
 }
 
 function describeRisk({ spec, measured, check }: Estimate & Checking): string {
