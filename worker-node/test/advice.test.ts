@@ -39,14 +39,14 @@ describe("an owner with results open", function () {
   after(() => scene?.close());
 
   it("was told what can be lost before it staked, and needed to name no amount", async () => {
-    const line = /^Can be lost: 10 CON at most: through wrong .*; unbonding takes 60 s after/m;
+    const line = /^Can be lost: 29 CON at most: through wrong .*; unbonding takes 60 s after/m;
     expect(await scene.said(simulateCommand))
-      .to.match(/stake setup stakes 10 CON/)
+      .to.match(/stake setup stakes 29 CON/)
       .and.match(line);
     const recommended = await scene.said((context) => stakeSetup(context, undefined, scene.wallet));
     expect(recommended)
       .to.match(line)
-      .and.match(/staked +10 CON/);
+      .and.match(/staked +29 CON/);
     expect(await scene.said((context) => stakeAdd(context, "90", scene.wallet))).to.match(
       /^Can be lost.*: 90 CON at most/,
     );

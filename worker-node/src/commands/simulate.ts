@@ -8,11 +8,13 @@ import { type Advice, adviceOn } from "../simulate/advice.ts";
 import { pricesOf } from "../simulate/costs.ts";
 import { wholeText } from "../simulate/describe.ts";
 import { freeTime } from "../simulate/free-time.ts";
-import { type Recommendation, recommendationOf, withRisk } from "../simulate/recommendation.ts";
+import { leastStake, type Recommendation, recommendationOf, withRisk } from "../simulate/recommendation.ts";
 import type { FreeTime } from "../simulate/share.ts";
 import { keepSpeed, type Speed, speedOf } from "../simulate/speed.ts";
+import type { StakeNeeded } from "../simulate/stake.ts";
 import { readPastWeek, type SimulatedWeek, weekOf } from "../simulate/week.ts";
 import { dayWithoutMarket } from "../simulate/without-market.ts";
+import { readWorkload } from "../simulate/workload.ts";
 import { readDatabase } from "../store/database.ts";
 import { Notes } from "../store/notes.ts";
 import { type CommandContext, networkOf, reading } from "./context.ts";
@@ -53,6 +55,8 @@ export async function simulate(
   readonly week: SimulatedWeek;
   readonly advice: Advice;
   readonly recommendation: Recommendation | undefined;
+  /** The recommendation, or else the least stake that is of use. */
+  readonly proposal: StakeNeeded;
 }> {
   const { loaded, signal } = context;
   return reading(context, async (client) => {
@@ -72,16 +76,19 @@ export async function simulate(
       week = weekOf(past, { ...options, speed: complete });
     }
     const isStaked = self !== undefined && (await getOwnerOf(client, { operator: self, signal })) !== undefined;
-    const [{ expiryFloor }, seconds] = await Promise.all([
+    const [{ expiryFloor }, seconds, workload] = await Promise.all([
       getTerms(client, { signal }),
       unbondingSeconds(client, signal),
+      readWorkload(client, loaded, signal),
     ]);
-    const terms = { expiryFloor, limit: config.stake.riskLimit, unbondingSeconds: seconds };
+    const terms = { expiryFloor, limit: config.stake.riskLimit, unbondingSeconds: seconds, workload };
     const recommendation = recommendationOf(week, terms);
-    const advice = adviceOn(week, { isStaked, hasKey: self !== undefined });
+    const proposal = recommendation ?? leastStake(terms);
+    const advice = adviceOn({ ...week, stake: proposal }, { isStaked, hasKey: self !== undefined });
     return {
       week,
       recommendation,
+      proposal,
       advice: isStaked || recommendation === undefined ? advice : withRisk(advice, recommendation),
     };
   });

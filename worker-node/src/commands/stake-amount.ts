@@ -2,7 +2,8 @@ import { type Client, describeError, fromUnits } from "@conun/sdk";
 import { unbondingSeconds } from "../chain/account.ts";
 import { exposureText } from "../cli/exposure.ts";
 import { workerError } from "../errors.ts";
-import { TRIAL } from "../simulate/stake.ts";
+import { type StakeNeeded, TRIAL } from "../simulate/stake.ts";
+import { workloadText } from "../simulate/workload.ts";
 import { exposureOf, type RiskLimit } from "../strategy/exposure.ts";
 import type { CommandContext } from "./context.ts";
 import { simulate } from "./simulate.ts";
@@ -14,23 +15,31 @@ export interface StakeAmount {
   readonly votes?: string | undefined;
 }
 
+const NO_GAIN = "In the last 7 days this machine would have gained nothing here.";
+
+const amountOf = ({ votes, proofs }: StakeNeeded): StakeAmount => ({ all: `${votes + proofs}`, votes: `${votes}` });
+
 /** What `simulate` recommends for this machine. Throws STAKE_NOT_ADVISED. */
 export async function recommendedAmount(context: CommandContext): Promise<StakeAmount> {
   const { recommendation } = await simulate(context);
-  if (recommendation === undefined) {
-    throw workerError("STAKE_NOT_ADVISED", "In the last 7 days this machine would have gained nothing here.");
-  }
-  const { votes, proofs } = recommendation;
-  return { all: `${votes + proofs}`, votes: `${votes}` };
+  if (recommendation === undefined) throw workerError("STAKE_NOT_ADVISED", NO_GAIN);
+  context.out.note(workloadText(recommendation.workload));
+  return amountOf(recommendation);
 }
 
 /** The same for a proposal, which is made in any case: the least where there is no recommendation. */
-export function proposedAmount(context: CommandContext): Promise<StakeAmount> {
-  return recommendedAmount(context).catch((error: unknown) => {
+export async function proposedAmount(context: CommandContext): Promise<StakeAmount> {
+  try {
+    const { recommendation, proposal } = await simulate(context);
+    if (recommendation === undefined) context.out.note(`${NO_GAIN} The amount below is only enough to try it.`);
+    return amountOf(proposal);
+  } catch (error) {
     context.signal.throwIfAborted();
-    context.out.note(`${describeError(error).message} The amount below is only enough to try it.`);
+    context.out.note(
+      `${describeError(error).message} The amount below may be too small: check it with conun-worker doctor.`,
+    );
     return { all: `${2n * TRIAL}` };
-  });
+  }
 }
 
 /**

@@ -25,6 +25,7 @@ import { type Scope, scopesOf } from "../commands/stake-allocation.ts";
 import type { LoadedConfig } from "../config/load.ts";
 import { DisputeBudget, type DisputeFunds } from "../services/disputes/dispute-budget.ts";
 import { lowGas, refillText } from "../strategy/gas-supply.ts";
+import { bonds } from "./bonds.ts";
 import { type Check, type CheckResult, fail, ok, warn } from "./check.ts";
 import { endpointCheck, membersCheck } from "./endpoint.ts";
 import { owedToNodes, payouts } from "./payouts.ts";
@@ -49,7 +50,12 @@ export function chainChecks(
     { name: "logs", run: () => withClient({ ...network, signal }, (client) => logs(client, signal)) },
     { name: "requests", run: async () => [requests(network.deployment)] },
     withOwn("gas", (client, operator) => gas(loaded, client, operator)),
-    ...(watch ? [] : [withOwn("stake", stake), { name: "prices", run: async () => [prices(loaded.config, network)] }]),
+    ...(watch
+      ? []
+      : [
+          withOwn("stake", (client, operator) => stake(loaded, client, operator, signal)),
+          { name: "prices", run: async () => [prices(loaded.config, network)] },
+        ]),
     ...(owed === undefined ? [] : [withOwn("payouts", (client, operator) => payouts(client, operator, owed, signal))]),
     withOwn("disputes", (client, operator) => disputes(loaded, client, operator, { watch, signal })),
   ];
@@ -118,7 +124,7 @@ async function gas({ config }: LoadedConfig, client: Client, operator: Hex): Pro
 const refillOf = ({ deployment }: Client, operator: Hex): string | undefined =>
   deployment.exchange === undefined ? undefined : refillText(operator);
 
-async function stake(client: Client, operator: Hex): Promise<CheckResult[]> {
+async function stake(loaded: LoadedConfig, client: Client, operator: Hex, signal: AbortSignal): Promise<CheckResult[]> {
   const owner = await getOwnerOf(client, { operator });
   if (owner === undefined) {
     return [
@@ -132,7 +138,10 @@ async function stake(client: Client, operator: Hex): Promise<CheckResult[]> {
   const scopes = scopesOf(client.deployment);
   const found = await Promise.all(scopes.map((scope) => allotted(client, { operator, owner, scope })));
   const none = found.every(({ level }) => level !== "ok");
-  return found.map((result) => (none || result.level === "ok" ? result : { ...result, level: "warn" }));
+  const results = found.map(
+    (result): CheckResult => (none || result.level === "ok" ? result : { ...result, level: "warn" }),
+  );
+  return [...results, ...(await bonds(loaded, client, operator, signal))];
 }
 
 const USES: Readonly<Record<string, string>> = {

@@ -1,7 +1,6 @@
 import { roughCon } from "@conun/cli-kit";
 import { CON } from "@conun/sdk";
 import { unknownCosts } from "./cost-rows.ts";
-import { TRIAL } from "./stake.ts";
 import type { SimulatedWeek } from "./week.ts";
 
 /** What somebody can do after a simulation. */
@@ -48,10 +47,8 @@ export function adviceOn(week: SimulatedWeek, { isStaked, hasKey }: { isStaked: 
   }
   const elsewhere =
     "If the wallet is on another machine, conun-worker init --owner ADDRESS prints the command to run there.";
-  // Container and private jobs use the stake for votes.
-  const votes = stake.votes === 0n ? TRIAL : stake.votes;
   return {
     text: `${stakeIf}: ${enough} ${elsewhere}`,
-    command: `conun-worker stake setup ${votes + stake.proofs} --votes ${votes}`,
+    command: `conun-worker stake setup ${all} --votes ${stake.votes}`,
   };
 }

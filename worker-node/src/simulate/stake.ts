@@ -3,7 +3,7 @@ import { isProvable, windowSeconds } from "@conun/sdk/protocol";
 import type { PaidWork } from "./paid-work.ts";
 import { HOUR, type HourShare } from "./share.ts";
 
-/** Whole CON to try a market with, for votes and for proofs each: bonds of some dozens of usual batches. */
+/** Whole CON that are recommended at least, for votes and for proofs each. */
 export const TRIAL = 5n;
 
 /** Stake that work needs, in whole CON. */

@@ -1,11 +1,7 @@
-import { CON } from "@conun/sdk";
-import { max, min } from "@conun/sdk/internal";
+import { max, min, SMALL_STAKE } from "@conun/sdk/internal";
 
 /** `stake.max_at_risk`: wei, `half` of what is allocated, or undefined for no limit. */
 export type RiskLimit = bigint | "half" | undefined;
-
-/** So much may always be at risk by `half`: a small stake is needed whole, or it would hardly hold a bond. */
-export const SMALL_STAKE = 100n * CON;
 
 /**
  * What an owner can lose of the stake that an operator works with. Amounts in wei of CON.

@@ -15,6 +15,7 @@ import { yieldWords as t } from "../../text/earn-yield.ts";
 import { language } from "../../text/language.ts";
 import { Months } from "./months.tsx";
 import { measured, Speed } from "./speed.tsx";
+import { Stake } from "./stake.tsx";
 
 const ENTRIES = Object.keys(RANGES) as Entry[];
 const CAFE = 50;
@@ -90,7 +91,12 @@ export function Yield({ isComputer }: { readonly isComputer: boolean }): JSX.Ele
         <p class="sum-up">{t.correct}</p>
       ) : (
         <Answer of={market} lines={8}>
-          {(known) => <Months {...known} computers={computers} rates={rates} currency={currency} />}
+          {(known) => (
+            <>
+              <Months {...known} computers={computers} rates={rates} currency={currency} />
+              {isComputer ? <Stake threads={entered.count * entered.cores} /> : null}
+            </>
+          )}
         </Answer>
       )}
       {isComputer ? <Speed cores={cores} /> : <p class="note">{t.notMeasured}</p>}

@@ -3,7 +3,6 @@ import type { CommandContext } from "../../commands/context.ts";
 import { consentOf } from "../../commands/init.ts";
 import { simulate } from "../../commands/simulate.ts";
 import { unitsOf } from "../../commands/stake-checks.ts";
-import { TRIAL } from "../../simulate/stake.ts";
 import type { SimulatedWeek } from "../../simulate/week.ts";
 import type { Verdict } from "../owner-view.ts";
 import { noteProgress } from "../progress.ts";
@@ -15,8 +14,8 @@ const CONSENT_DAYS = 7;
 /** Notes the stake that `simulate` recommends, or another amount in the same parts. Nothing is sent. */
 export async function plan(context: CommandContext, asked: Asked<"plan">): Promise<void> {
   const named = asked.con === undefined ? undefined : unitsOf(asked.con);
-  const [{ week, recommendation }, { holdings }] = await Promise.all([simulate(context), readStanding(context)]);
-  const { votes, proofs } = recommendation ?? { votes: TRIAL, proofs: TRIAL };
+  const [{ week, proposal }, { holdings }] = await Promise.all([simulate(context), readStanding(context)]);
+  const { votes, proofs } = proposal;
   const units = named ?? unitsOf(String(votes + proofs));
   const text = (some: bigint) => formatCon(fromUnits(some));
   const amounts = { con: text(units), votes: text((units * votes) / (votes + proofs)) };
