@@ -76,6 +76,10 @@ export const OPERATIONS: Benchmarks = {
     labels: {
       checkpoints_kept: "Most checkpoints that a storage group holds of one task of 200 segments",
       base_gas_share: "Gas for 100,000 tasks of 10 s, planned with Base's parameters",
+      base_cost: "Expected cost of that job",
+      base_bond: "Bond of one of its batches",
+      base_window: "Challenge window of such a batch",
+      base_stake_per_thread: "Recommended stake for a thread on Base",
     },
   },
   network: {
