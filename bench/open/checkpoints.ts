@@ -1,6 +1,6 @@
 // The checkpoints that a storage group holds of one long task. Contracts, relay, storage and program are real; the clocks of the
 // chain and of the group jump by a default segment's length for each segment.
-import { SEGMENT_SECONDS } from "../../sdk/src/requester/plan/segments.ts";
+import { SEGMENT_SECONDS } from "../../sdk/src/requester/plan/lengths.ts";
 import { FundedGroup, segmentsOnDisk } from "../../storage-node/test/funded-group.ts";
 import { inputOf } from "../../test/lib/long-runs.ts";
 import type { Row } from "../lib/report.ts";
