@@ -7,7 +7,7 @@ export const isThisMachine = ({ remoteAddress: peer = "", localAddress }: Socket
 
 /** Whether a connection comes from this machine, or from a reverse proxy that the configuration lists. */
 export const isProxy = (socket: Socket, proxies: readonly string[] = []): boolean =>
-  isThisMachine(socket) || proxies.includes(socket.remoteAddress ?? "");
+  isThisMachine(socket) || proxies.some((proxy) => [proxy, `::ffff:${proxy}`].includes(socket.remoteAddress ?? ""));
 
 /** The address that limits apply to. A proxy appends it to `X-Forwarded-For`; the rest of that header may be forged. */
 export function clientOf({ socket, headers }: IncomingMessage, proxies?: readonly string[]): string {

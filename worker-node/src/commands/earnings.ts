@@ -21,8 +21,10 @@ export async function earningsCommand(
   options: { readonly owner?: string; readonly fromBlock?: number },
 ): Promise<void> {
   const { loaded, out, signal } = context;
-  const node = options.owner === undefined && !hasOperator(loaded) ? await nodeEarnings(context) : undefined;
-  if (node !== undefined) return out.result({ node }, nodeText(node));
+  const node = options.owner === undefined ? await nodeEarnings(context) : undefined;
+  if (node !== undefined && !hasOperator(loaded)) return out.result({ node }, nodeText(node));
+  // A key that is left from a trial may have no network any more, so this comes first.
+  if (node !== undefined) out.note(`${nodeText(node)}\n\nAs a worker with its own stake:`);
   await reading(context, async (client) => {
     if (options.owner === undefined && !hasOperator(loaded)) throw keyMissing(loaded, "name an owner with --owner");
     const operator = options.owner === undefined ? await operatorAddress(loaded) : undefined;
@@ -43,6 +45,7 @@ export async function earningsCommand(
         rewards,
         prices: withoutCursor(prices),
         recent: lately.recent,
+        node,
       },
       `${lately.text}\n\n${text(told, describePrices(prices), rewards, keepers, toNodes)}\n\nFrom ${describeSource(told)}`,
     );

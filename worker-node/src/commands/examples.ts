@@ -29,7 +29,7 @@ export const EXAMPLES = [
   "why",
   "earnings",
   "alert-test",
-  "join https://pool.example.org",
+  "join https://fleet.example.org",
   "join --code-file code.txt --group office",
   "fleet --days 30",
   "fleet --code",

@@ -9,6 +9,7 @@ import { type PoolFacts, readPoolFacts } from "../chain/pool-facts.ts";
 import { resolversOf } from "../chain/resolvers.ts";
 import { costBasisOf } from "../config/cost-basis.ts";
 import { policyOf } from "../config/policy.ts";
+import { readNodeRecord } from "../fleet/public/node-record.ts";
 import { remembered } from "../remembered.ts";
 import { ranOut } from "../services/status/left-open.ts";
 import { accountObstacles, type Obstacle, obstaclesIn } from "../services/status/obstacles.ts";
@@ -72,6 +73,7 @@ export async function whyCommand(context: CommandContext): Promise<void> {
 export function obstaclesOf(state: LocalState, context: CommandContext): Obstacle[] {
   const { running, operator, seat, status } = state;
   const found: Obstacle[] = [];
+  const node = operator === undefined ? readNodeRecord(context.loaded.stateDir) : undefined;
   if (operator === undefined && seat !== undefined) {
     found.push({
       code: "seat",
@@ -80,6 +82,8 @@ export function obstaclesOf(state: LocalState, context: CommandContext): Obstacl
         ? "Its coordinator hands out the tasks. For the pay so far: conun-worker earnings"
         : "The fleet coordinator gets the work and the pay: run conun-worker why there.",
     });
+  } else if (node !== undefined) {
+    found.push({ code: "off", what: "The public node is not running.", todo: `conun-worker join ${node.terms.url}` });
   } else if (operator === undefined) {
     const todo = insteadOfNewKey(context.loaded) ?? "conun-worker init";
     found.push({ code: "no-key", what: "There is no operator key.", todo });

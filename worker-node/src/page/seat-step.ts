@@ -2,6 +2,7 @@ import { readFileSync } from "node:fs";
 import type { LocalState } from "../commands/status.ts";
 import type { LoadedConfig } from "../config/load.ts";
 import { readJoinCode } from "../fleet/join-code.ts";
+import { coordinatorUrl } from "../fleet/public/protocol.ts";
 import { isSavedSeat, savedCodeFile } from "../fleet/saved-code.ts";
 import { readPause } from "../idle/pause.ts";
 import { ownService } from "./acts/run.ts";
@@ -20,7 +21,8 @@ export function seatStep(loaded: LoadedConfig, { seat }: LocalState): SeatStep |
 
 function savedHub(): string | undefined {
   try {
-    return readJoinCode(readFileSync(savedCodeFile(), "utf8")).host;
+    const saved = readFileSync(savedCodeFile(), "utf8");
+    return coordinatorUrl(saved) ?? readJoinCode(saved).host;
   } catch {
     return undefined; // The page asks for the line again.
   }

@@ -144,12 +144,13 @@ describe("the port of a public coordinator", () => {
     await talker.closed;
   });
 
-  it("limits connections and open requests", async () => {
+  it("limits connections and open downloads", async () => {
     await open({ connections: 1 });
     await join();
     await rejects(get(PATHS.terms));
-    await open({ requests: { client: 0, total: 1 } });
-    expect((await get(PATHS.terms)).status).to.equal(429);
+    await open({ files: { client: 0, total: 1 } });
+    expect((await get("/")).status).to.equal(429);
+    expect((await get(PATHS.terms)).status).to.equal(200);
     await join();
   });
 

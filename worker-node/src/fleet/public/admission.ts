@@ -78,20 +78,20 @@ export class Admission {
     const { checksPassed, isExcluded } = this.#parts.standing(address);
     // A signature takes milliseconds, and identities are free.
     if (checksPassed === 0 || isExcluded) {
-      if (this.#newcomers.wait("all") > 0) return peer.close("busy", FULL);
+      if (this.#newcomers.wait("all") > 0) return void peer.close("busy", FULL);
       this.#newcomers.charge("all", 1);
     }
     if (verifyMessage(challenge, hello.signature) !== address) {
-      return peer.close("invalid", "The signature is not for this coordinator's URL and challenge.");
+      return void peer.close("invalid", "The signature is not for this coordinator's URL and challenge.");
     }
     if (isExcluded) {
       void peer.send({ type: "statement", statement: this.#parts.statement(address) });
-      return peer.close("excluded", EXCLUDED);
+      return void peer.close("excluded", EXCLUDED);
     }
     // A machine that has restarted is back before its old connection is found dead.
     this.#nodes.get(address)?.peer.close("replaced", "Another node has joined with the same key.");
     const place = placeFor({ client: peer.client, checksPassed }, [...this.#nodes.values()], this.#limits.nodes);
-    if (place === "full") return peer.close("busy", FULL);
+    if (place === "full") return void peer.close("busy", FULL);
     if (place !== "free") place.peer.close("busy", FULL);
     this.#admit(peer, hello, address);
   }

@@ -78,7 +78,7 @@ async function connect(options: NodeOptions, signal: AbortSignal): Promise<strin
   const hear = (said: CoordinatorMessage, payload: Uint8Array): void => {
     if (said.type === "challenge" && terms === undefined) {
       terms = said.terms;
-      if (terms.url !== url) return leave(`The coordinator's URL is ${terms.url}: join with that one.`);
+      if (terms.url !== url) return void leave(`The coordinator's URL is ${terms.url}: join with that one.`);
       const signature = key.signMessageSync(challengeText(url, said.nonce));
       say({ type: "hello", protocol: PROTOCOL, address: key.address, signature, cores, memoryBytes });
     } else if (said.type === "challenge" || terms === undefined) throw new TypeError("not in order");

@@ -37,7 +37,7 @@ export class GuardedTasks implements Orders {
   }
 
   hear(order: Order, payload: Uint8Array): void {
-    if (order.type === "task") return this.#take(order, payload);
+    if (order.type === "task") return void this.#take(order, payload);
     if (order.type === "program") this.#countProgram(order.id, payload.length);
     if (order.type === "unload") this.#programBytes.delete(order.id);
     this.#tasks.hear(order, payload);
@@ -63,9 +63,10 @@ export class GuardedTasks implements Orders {
     const held = this.#held;
     if (task <= this.#lastTask) throw new RangeError("a task number is repeated");
     this.#lastTask = task;
-    if (!isAllowed(order, work)) return say({ type: "failure", task, message: "the task exceeds this node's limits" });
+    if (!isAllowed(order, work))
+      return void say({ type: "failure", task, message: "the task exceeds this node's limits" });
     const isFull = held.tasks >= HELD.tasksPerCore * work.cores || held.inputBytes + input.length > HELD.inputBytes;
-    if (this.#isPaused || isFull) return say({ type: "back", task });
+    if (this.#isPaused || isFull) return void say({ type: "back", task });
     held.tasks++;
     held.inputBytes += input.length;
     const seconds = Math.min(order.seconds, Math.max(work.max_task_seconds, work.max_segment_seconds));

@@ -8,7 +8,8 @@ export const PORT_LIMITS = {
   nodes: { client: 64, total: 2000 },
   /** Connections that have not signed yet. The oldest gives way. */
   unsigned: 512,
-  requests: { client: 256, total: 1024 },
+  /** Downloads of the web app and of releases. */
+  files: { client: 256, total: 1024 },
   /** For a request's headers, and again for `hello`. */
   helloMs: 10_000,
   /** Of an unfinished message, beyond the largest output limit of the node's tasks. */

@@ -7,6 +7,7 @@ import { untilAnswered } from "../../chain/until-answered.ts";
 import type { Config } from "../../config/schema.ts";
 import { workerError } from "../../errors.ts";
 import { isOwn, withoutSecrets } from "../../phones/address.ts";
+import { readApp } from "../../web/app-files.ts";
 import type { WorkerOptions } from "../../worker.ts";
 import type { NodeAccounts } from "./accounts.ts";
 import type { PublicFleet } from "./open.ts";
@@ -62,6 +63,7 @@ export async function openPublicPort(given: Given, signal: AbortSignal): Promise
   const name = new URL(url).hostname;
   const shown = { id: name, name, chainId, deployment, ...network.money, ...publicServices(network, url) };
   return new PublicPort({
+    app: await readApp(),
     config: settings,
     log,
     registry,

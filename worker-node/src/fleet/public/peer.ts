@@ -106,7 +106,7 @@ export class Peer extends EventEmitter<Events> {
   #receive(bytes: Buffer): void {
     if (this.#hasEnded) return;
     this.#incoming = { bytes: 0, chunks: 0 };
-    if (bytes.length > this.#allowedBytes) return this.terminate("invalid");
+    if (bytes.length > this.#allowedBytes) return void this.terminate("invalid");
     try {
       const { said, payload } = decodeMessage(bytes, WIRE_LIMITS.jsonBytes);
       if (this.#answersDue > 0 && "task" in Object(said)) this.#answersDue--;

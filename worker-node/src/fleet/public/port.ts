@@ -8,7 +8,7 @@ import { WebSocketServer } from "ws";
 import { workerError } from "../../errors.ts";
 import { isOwn } from "../../phones/address.ts";
 import { listen, type Serving } from "../../serving.ts";
-import { readApp } from "../../web/app-files.ts";
+import type { AppFile } from "../../web/app-files.ts";
 import { cloneRelease } from "../../web/release-files.ts";
 import { appFiles, placeOf } from "../../web/serve-app.ts";
 import { Admission, type AdmissionParts } from "./admission.ts";
@@ -19,6 +19,8 @@ import { PATHS, SOCKET_OPTIONS, type Terms, WIRE_LIMITS } from "./protocol.ts";
 export interface PortOptions extends AdmissionParts {
   readonly config: { readonly host: string; readonly port: number; readonly proxies?: readonly string[] | undefined };
   readonly terms: () => Terms;
+  /** Undefined where the web app was not built. */
+  readonly app?: ReadonlyMap<string, AppFile> | undefined;
   /** The web app's `networks.json`. */
   readonly networks: unknown;
   readonly log: Logger;
@@ -33,7 +35,7 @@ export class PublicPort {
   readonly #limits: PortLimits;
   readonly #admission: Admission;
   readonly #rate: RateLimit;
-  readonly #requests: Quota;
+  readonly #files: Quota;
   readonly #sockets = new WebSocketServer({ noServer: true, ...SOCKET_OPTIONS });
   /** What has happened since the last line in the log. */
   readonly #events = new Map<string, number>();
@@ -45,7 +47,7 @@ export class PublicPort {
     this.#limits = options.limits ?? PORT_LIMITS;
     this.#admission = new Admission(options, this.#limits);
     this.#rate = new RateLimit(this.#limits.rate);
-    this.#requests = new Quota(this.#limits.requests);
+    this.#files = new Quota(this.#limits.files);
   }
 
   /** @throws WorkerError `FLEET_UNREACHABLE`. */
@@ -56,7 +58,7 @@ export class PublicPort {
       setInterval(() => setImmediate(() => this.#guard(() => this.#admission.beat())), WIRE_LIMITS.beatMs),
       setInterval(() => this.#summarise(), this.#limits.logMs),
     ];
-    this.#serving = this.#createServer().then((server) => listen(server, port, host));
+    this.#serving = listen(this.#createServer(), port, host);
     await this.#serving.catch(async (cause: Error) => {
       await this.stop();
       throw workerError("FLEET_UNREACHABLE", `Cannot listen on ${host}, port ${port}: ${cause.message}.`, {
@@ -74,9 +76,9 @@ export class PublicPort {
     await serving?.stop();
   }
 
-  async #createServer(): Promise<Server> {
+  #createServer(): Server {
     const { connections, helloMs } = this.#limits;
-    const sendFile = appFiles(await readApp(), () => this.#options.networks, [cloneRelease()]);
+    const sendFile = appFiles(this.#options.app, () => this.#options.networks, [cloneRelease()]);
     const server = createServer({
       headersTimeout: helloMs,
       requestTimeout: helloMs,
@@ -97,19 +99,21 @@ export class PublicPort {
   #answer(request: IncomingMessage, response: ServerResponse, sendFile: ReturnType<typeof appFiles>): void {
     const { config, statement, terms } = this.#options;
     const client = clientOf(request, config.proxies);
-    if (!this.#requests.hasRoom(client) || !this.#spend(client, "request")) return void response.writeHead(429).end();
+    if (!this.#spend(client, "request")) return void response.writeHead(429).end();
+    const place = this.#placeOf(request);
+    if (place === undefined || request.method !== "GET") return void response.writeHead(400).end();
+    const node = STATEMENT.exec(place.pathname.toLowerCase())?.[1];
+    if (node !== undefined) return void sendJson(response, statement(getAddress(node) as Address));
+    if (place.pathname === PATHS.terms) return void sendJson(response, terms());
+    // Only files can be read slowly, and must not keep nodes from the answers above.
+    if (!this.#files.hasRoom(client)) return void response.writeHead(429).end();
     const { socket } = request;
-    const release = this.#requests.take(client);
+    const release = this.#files.take(client);
     socket.once("close", () => {
       release();
       this.#rate.charge(client, (this.#limits.points.responseMiB * socket.bytesWritten) / 2 ** 20);
     });
-    const place = this.#placeOf(request);
-    if (place === undefined || request.method !== "GET") return void response.writeHead(400).end();
-    const node = STATEMENT.exec(place.pathname.toLowerCase())?.[1];
-    if (node !== undefined) sendJson(response, statement(getAddress(node) as Address));
-    else if (place.pathname === PATHS.terms) sendJson(response, terms());
-    else sendFile(request, response, place);
+    sendFile(request, response, place);
   }
 
   #upgrade(request: IncomingMessage, connection: Duplex, head: Buffer): void {
@@ -117,8 +121,8 @@ export class PublicPort {
     const refuse = (status: string): void =>
       void connection.end(`HTTP/1.1 ${status}\r\nconnection: close\r\n\r\n`, () => connection.destroy());
     const client = clientOf(request, this.#options.config.proxies);
-    if (!this.#spend(client, "connection")) return refuse("429 Too Many Requests");
-    if (this.#placeOf(request)?.pathname !== PATHS.socket) return refuse("404 Not Found");
+    if (!this.#spend(client, "connection")) return void refuse("429 Too Many Requests");
+    if (this.#placeOf(request)?.pathname !== PATHS.socket) return void refuse("404 Not Found");
     this.#sockets.handleUpgrade(request, connection, head, (socket) => {
       const peer = new Peer(socket, connection, client, this.#limits);
       this.#count("connected");
