@@ -4,7 +4,7 @@ import { getRewards, type Rewards } from "@conun/sdk/economy";
 import { recentText } from "../earnings/describe.ts";
 import { readOwnWork, type Whose } from "../earnings/own-work.ts";
 import { type RecentEarnings, recentOf, startOfDays } from "../earnings/recent.ts";
-import { fetchStatement, type NodeRecord, readNodeRecord } from "../fleet/public/node-record.ts";
+import { fetchStatement, type NodeRecord, readNodeRecords } from "../fleet/public/node-record.ts";
 import { totalOf } from "../fleet/public/pay/balance.ts";
 import { readNodeHours } from "../fleet/public/pay/store.ts";
 import { readStatus } from "../services/status/status-file.ts";
@@ -21,10 +21,14 @@ export async function earningsCommand(
   options: { readonly owner?: string; readonly fromBlock?: number },
 ): Promise<void> {
   const { loaded, out, signal } = context;
-  const node = options.owner === undefined ? await nodeEarnings(context) : undefined;
-  if (node !== undefined && !hasOperator(loaded)) return out.result({ node }, nodeText(node));
-  // A key that is left from a trial may have no network any more, so this comes first.
-  if (node !== undefined) out.note(`${nodeText(node)}\n\nAs a worker with its own stake:`);
+  const saved = options.owner === undefined ? readNodeRecords(loaded.stateDir) : [];
+  const fleets = await Promise.all(saved.map((record) => nodeEarnings(context, record)));
+  if (fleets.length > 0) {
+    const shown = fleets.map(nodeText).join("\n\n");
+    if (!hasOperator(loaded)) return out.result({ fleets }, shown);
+    // A key that is left from a trial may have no network any more, so this comes first.
+    out.note(`${shown}\n\nAs a worker with its own stake:`);
+  }
   await reading(context, async (client) => {
     if (options.owner === undefined && !hasOperator(loaded)) throw keyMissing(loaded, "name an owner with --owner");
     const operator = options.owner === undefined ? await operatorAddress(loaded) : undefined;
@@ -45,7 +49,7 @@ export async function earningsCommand(
         rewards,
         prices: withoutCursor(prices),
         recent: lately.recent,
-        node,
+        ...(fleets.length > 0 && { fleets }),
       },
       `${lately.text}\n\n${text(told, describePrices(prices), rewards, keepers, toNodes)}\n\nFrom ${describeSource(told)}`,
     );
@@ -53,9 +57,7 @@ export async function earningsCommand(
 }
 
 /** A public node's account as its coordinator has it now, or else as it was last saved. */
-async function nodeEarnings({ loaded, out, signal }: CommandContext): Promise<NodeRecord | undefined> {
-  const saved = readNodeRecord(loaded.stateDir);
-  if (saved === undefined) return undefined;
+async function nodeEarnings({ out, signal }: CommandContext, saved: NodeRecord): Promise<NodeRecord> {
   try {
     return { ...saved, statement: await fetchStatement(saved.terms.url, saved.address, signal), at: Date.now() };
   } catch (error) {

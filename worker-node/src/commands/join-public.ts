@@ -27,6 +27,11 @@ export interface PublicOptions {
 
 /** A node has nothing to finish before it stops. */
 const DRAIN_SECONDS = 5;
+const WHEN = {
+  auto: "while nobody uses it",
+  always: 'even while it is in use (run.mode is "always")',
+  never: 'but run.mode is "never"',
+} as const;
 
 /** `conun-worker join https://HOST` */
 export async function joinPublic(context: CommandContext, given: string, options: PublicOptions): Promise<void> {
@@ -86,10 +91,10 @@ export async function runPublicNode(
     printChange("warning", warningOf(statement));
   };
 
-  const when = config.run.mode === "auto" ? ", while nobody uses it" : "";
+  const when = WHEN[config.run.mode];
   out.result(
     { ready: true, coordinator: url, address: key.address, wallet, pid: process.pid },
-    `This machine joins ${url} with ${cores} of its cores${when}.\nIt is paid at ${key.address}. Back up ${dirname(wallet)}, which holds the key.`,
+    `This machine joins ${url} with ${cores} of its cores, ${when}.\nIt is paid at ${key.address}. Back up ${dirname(wallet)}, which holds the key.`,
   );
   spareMemory(signal);
   const surroundings = { ...surroundingsOf(context), config, onState };
@@ -101,7 +106,7 @@ export async function runPublicNode(
       memoryBytes: config.work.maxMemoryBytes,
       open: (say) => new GuardedTasks({ ...surroundings, say }),
       onStatement,
-      onDisconnect: (why) => onState(`${why} Trying again.`, "no-hub"),
+      onDisconnect: (why) => onState(why, "no-hub"),
     },
     signal,
   ).finally(() => note.end());
@@ -140,6 +145,9 @@ async function saveForService(context: CommandContext, url: string, options: Pub
   const configFile = loaded.file ?? defaultPaths().config;
   if (!existsSync(configFile)) await writePrivate(configFile, "", false);
   await changeConfig(configFile, { "run.mode": modeOf(loaded, options) });
+  if (modeOf(loaded, options) === "always") {
+    out.note(`It computes even while this machine is in use. To change that, set mode = "auto" in ${configFile}.`);
+  }
   await writePrivate(saved, `${url}\n`, true);
   out.note(`This machine is paid at ${key.address}. Back up ${dirname(wallet)}, which holds the key.`);
   return { ...context, loaded: loadAgain(loaded) };

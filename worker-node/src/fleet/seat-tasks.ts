@@ -52,7 +52,7 @@ const OUT: Hold = {
 /** What a seat does for its hub: holds programs, runs tasks, and stops when its user comes back. */
 export class SeatTasks {
   readonly #parts: Parts;
-  readonly #programs = new Map<string, { readonly bytes: Uint8Array; loaded?: Promise<ProgramId> }>();
+  readonly #programs = new Map<string, { readonly bytes: Uint8Array; loaded?: Promise<ProgramId> | undefined }>();
   readonly #running = new Map<number, AbortController>();
   /** What is in hand beyond the cores waits, so that it is known how long a task takes. */
   readonly #queue = new PQueue({ concurrency: 1 });
@@ -152,7 +152,10 @@ export class SeatTasks {
       running.signal.throwIfAborted();
       const held = this.#programs.get(program);
       if (held !== undefined) held.loaded ??= this.#load(program, held.bytes);
-      const programId = await held?.loaded;
+      const programId = await held?.loaded?.catch((error: unknown) => {
+        held.loaded = undefined; // The next task tries again.
+        throw error;
+      });
       if (programId === undefined || this.#execute === undefined) throw new Error("the program is not here");
       const began = this.#gate?.workingMs() ?? 0;
       const { steps, pages, outputBytes } = limits;

@@ -167,6 +167,22 @@ describe("the port of a public coordinator", () => {
     expect(nodes.size).to.equal(3);
   });
 
+  it("stops verifying false claims to an established address, and still lets its node return", async () => {
+    await open({ newcomers: only(1) });
+    const key = established();
+    await join(key);
+    expect(await (await dial("192.0.2.8")).hello(key, "forged")).to.equal(CLOSE.invalid);
+    expect(await (await dial("192.0.2.9")).hello(key, "forged")).to.equal(CLOSE.busy);
+    await join(key);
+  });
+
+  it("is left alone for a while by a node that it has excluded", async () => {
+    await open();
+    const node = new TestNode({ url, key: established(true) });
+    ends.push(() => node.leave());
+    expect(await until("it is refused", () => node.disconnects[0])).to.match(/excluded.*in 10 minutes/);
+  });
+
   it("gives a crowded client's place to a newcomer from elsewhere, but never an established node's", () => {
     const crowd = (checksPassed: number) => ["a", "b", "b"].map((client) => ({ client, checksPassed }));
     const place = (present) => placeFor({ client: "c", checksPassed: 0 }, present, { client: 2, total: 3 });

@@ -28,6 +28,8 @@ export class Admission {
   /** Oldest first. */
   readonly #unsigned = new Set<Peer>();
   readonly #nodes = new Map<Address, NodeLink>();
+  /** From where each node with a record has last signed. */
+  readonly #lastClients = new Map<Address, string>();
   #uncountedBytes = 0;
 
   constructor(parts: AdmissionParts, limits: PortLimits) {
@@ -81,13 +83,18 @@ export class Admission {
       if (this.#newcomers.wait("all") > 0) return void peer.close("busy", FULL);
       this.#newcomers.charge("all", 1);
     }
+    // Anybody can claim an established address. While many do, it is believed only where it was seen before.
+    const isFamiliar = this.#lastClients.get(address) === peer.client;
+    if (checksPassed > 0 && !isFamiliar && this.#newcomers.wait("forged") > 0) return void peer.close("busy", FULL);
     if (verifyMessage(challenge, hello.signature) !== address) {
+      if (checksPassed > 0 && !isFamiliar) this.#newcomers.charge("forged", 1);
       return void peer.close("invalid", "The signature is not for this coordinator's URL and challenge.");
     }
     if (isExcluded) {
       void peer.send({ type: "statement", statement: this.#parts.statement(address) });
       return void peer.close("excluded", EXCLUDED);
     }
+    if (checksPassed > 0) this.#lastClients.set(address, peer.client);
     // A machine that has restarted is back before its old connection is found dead.
     this.#nodes.get(address)?.peer.close("replaced", "Another node has joined with the same key.");
     const place = placeFor({ client: peer.client, checksPassed }, [...this.#nodes.values()], this.#limits.nodes);

@@ -1,5 +1,5 @@
 import { describeError } from "@conun/sdk";
-import { plainText } from "@conun/sdk/internal";
+import { plainText, sleep } from "@conun/sdk/internal";
 import { RateLimit } from "@conun/sdk/internal/node";
 import { proxyAgentFor } from "@conun/sdk/node";
 import type { BaseWallet } from "ethers";
@@ -8,6 +8,7 @@ import { encodeMessage } from "../framing.ts";
 import type { SeatSays } from "../messages.ts";
 import { keepConnecting, untilClosed } from "../reconnect.ts";
 import {
+  CLOSE,
   type CoordinatorMessage,
   challengeText,
   type NodeHello,
@@ -46,18 +47,27 @@ const UNSENT = { messages: 4096, bytes: 2 ** 30 } as const;
 /** Each statement may be printed and saved, so those beyond this rate are ignored. */
 const STATEMENTS = { burst: 5, perSecond: 0.2 } as const;
 
+/** Two machines with one key would keep replacing each other, and an exclusion seldom ends. */
+const LONG_PAUSE = { codes: [CLOSE.excluded, CLOSE.replaced] as readonly number[], minutes: 10 } as const;
+
 /** Computes for a public coordinator, and reconnects, until the signal fires. */
 export function runNode(options: NodeOptions, signal: AbortSignal): Promise<void> {
   return keepConnecting(async () => {
-    const why = await connect(options, signal).catch(
+    let isRefused = false;
+    const onClose = (code: number): void => {
+      isRefused = LONG_PAUSE.codes.includes(code);
+    };
+    const why = await connect(options, onClose, signal).catch(
       (error: unknown) => `The coordinator is unreachable (${describeError(error).message}).`,
     );
-    if (!signal.aborted) options.onDisconnect(plainText(why, 300));
+    if (signal.aborted) return;
+    options.onDisconnect(`${plainText(why, 300)} Trying again${isRefused ? ` in ${LONG_PAUSE.minutes} minutes` : ""}.`);
+    if (isRefused) await sleep(LONG_PAUSE.minutes * 60_000, signal).catch(() => undefined);
   }, signal);
 }
 
 /** One connection. @returns Why it ended. */
-async function connect(options: NodeOptions, signal: AbortSignal): Promise<string> {
+async function connect(options: NodeOptions, onClose: (code: number) => void, signal: AbortSignal): Promise<string> {
   const { cores, key, memoryBytes, url } = options;
   const socket = new WebSocket(socketUrl(url), { ...SOCKET_OPTIONS, agent: proxyAgentFor(url), ...options.socket });
   const statements = new RateLimit(STATEMENTS);
@@ -89,6 +99,7 @@ async function connect(options: NodeOptions, signal: AbortSignal): Promise<strin
       if (said.statement.excluded === undefined) orders ??= options.open(say);
     }
   };
+  socket.once("close", onClose);
   socket.on("message", (bytes: Buffer) => {
     if (socket.readyState !== WebSocket.OPEN) return;
     try {

@@ -17,7 +17,7 @@ export const PORT_LIMITS = {
   /** Points of one client. */
   rate: { burst: 600, perSecond: 5 },
   points: { request: 0.1, responseMiB: 1, connection: 5, violation: 100 },
-  /** Signatures of nodes without a record, from all clients together. */
+  /** Signatures of nodes without a record, from all clients together; and likewise false signatures of other nodes. */
   newcomers: { burst: 200, perSecond: 20 },
   /** Messages of one node that answer no task. */
   messages: { burst: 100, perSecond: 5 },

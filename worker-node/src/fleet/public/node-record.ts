@@ -21,12 +21,18 @@ const recordSchema = z.object({
 });
 export type NodeRecord = z.output<typeof recordSchema>;
 
-/** Undefined unless this machine has been a public node. */
-export const readNodeRecord = (stateDir: string): NodeRecord | undefined =>
-  attempt(() => recordSchema.parse(JSON.parse(readFileSync(join(stateDir, FILE), "utf8"))));
+/** One for each coordinator that this machine has joined, the latest first: earlier ones may still owe it money. */
+export const readNodeRecords = (stateDir: string): NodeRecord[] =>
+  attempt(() => z.array(recordSchema).parse(JSON.parse(readFileSync(join(stateDir, FILE), "utf8")))) ?? [];
 
-export const saveNodeRecord = (stateDir: string, record: NodeRecord): void =>
-  void attempt(() => replace(stateDir, FILE, JSON.stringify(record), 0o600));
+/** Undefined unless this machine has been a public node. */
+export const readNodeRecord = (stateDir: string): NodeRecord | undefined => readNodeRecords(stateDir)[0];
+
+export function saveNodeRecord(stateDir: string, record: NodeRecord): void {
+  const others = readNodeRecords(stateDir).filter(({ terms }) => terms.url !== record.terms.url);
+  const earlier = others.filter(({ statement }) => statement.tasks > 0);
+  attempt(() => replace(stateDir, FILE, JSON.stringify([record, ...earlier]), 0o600));
+}
 
 export const fetchTerms = (url: string, signal: AbortSignal): Promise<Terms> =>
   ask(url, PATHS.terms, termsSchema, signal);

@@ -39,6 +39,7 @@ export class PublicPort {
   readonly #sockets = new WebSocketServer({ noServer: true, ...SOCKET_OPTIONS });
   /** What has happened since the last line in the log. */
   readonly #events = new Map<string, number>();
+  #hasWarnedOfProxy = false;
   #timers: readonly NodeJS.Timeout[] = [];
   #serving: Promise<Serving> | undefined;
 
@@ -123,6 +124,7 @@ export class PublicPort {
     const client = clientOf(request, this.#options.config.proxies);
     if (!this.#spend(client, "connection")) return void refuse("429 Too Many Requests");
     if (this.#placeOf(request)?.pathname !== PATHS.socket) return void refuse("404 Not Found");
+    this.#checkProxy(request);
     this.#sockets.handleUpgrade(request, connection, head, (socket) => {
       const peer = new Peer(socket, connection, client, this.#limits);
       this.#count("connected");
@@ -132,6 +134,13 @@ export class PublicPort {
       });
       this.#admission.challenge(peer, this.#options.terms());
     });
+  }
+
+  #checkProxy({ headers }: IncomingMessage): void {
+    const { log, terms } = this.#options;
+    if (this.#hasWarnedOfProxy || "x-forwarded-for" in headers || !terms().url.startsWith("https:")) return;
+    this.#hasWarnedOfProxy = true;
+    log.warn("the reverse proxy sends no X-Forwarded-For, so all public nodes share the limits of one client");
   }
 
   /** A proxy may or may not remove the path of the coordinator's URL, such as the pin of its certificate. */
