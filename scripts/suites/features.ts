@@ -9,6 +9,7 @@ const scenario = (name: string): string => `test/scenarios/${name}.heavy.test.ts
  * Some are integration tests.
  */
 export const FEATURES: Readonly<Record<string, readonly string[]>> = {
+  "start/earn": [scenario("earn"), "worker-node/test/commands/public-node.test.ts"],
   "start/first-job": [`geth:${scenario("defaults")}`],
   "start/first-worker": ["test/scenarios/commands.test.ts"],
   "start/install": [scenario("packages"), "scripts/test/release.heavy.test.ts"],
@@ -70,6 +71,7 @@ export const FEATURES: Readonly<Record<string, readonly string[]>> = {
   ],
   "operate/phones": [browser("phones")],
   "operate/private-network": [scenario("own-network"), "cli/test/validator-service.heavy.test.ts"],
+  "operate/public-fleet": [scenario("earn"), "worker-node/test/fleet/public-port.test.ts"],
   "operate/storage": ["test/scenarios/storage-group.test.ts", "sdk/test/storage/kubo.heavy.test.ts"],
   "operate/worker": ["test/scenarios/commands.test.ts", "worker-node/test/installation/update.heavy.test.ts"],
   "payments/channels": ["cli/test/demo-pay.heavy.test.ts"],
