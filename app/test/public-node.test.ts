@@ -104,6 +104,14 @@ describe("a browser's session with a public coordinator", () => {
     expect(node.runs).to.deep.equal([]);
   });
 
+  it("holds no more programs and inputs than the device has room for", async () => {
+    await using node = await connect();
+    const half = new Uint8Array(2 ** 15);
+    for (const message of [{ type: "program", id: PROGRAM }, task(1), task(2)])
+      node.socket.send(encodeMessage(message, half));
+    expect(await node.answers(1)).to.deep.equal(["back 2"]);
+  });
+
   it("leaves a coordinator that breaks the protocol", async () => {
     const programs = Array.from({ length: WIRE_LIMITS.programs }, (_, at) => ({ type: "program", id: id(`${at}`) }));
     const markup = { type: "statement", statement: { ...STATEMENT, paid: "<b>" } };

@@ -31,7 +31,7 @@ export const computeWords = texts({
     goesOff:
       "This browser lets the screen turn off, which pauses computing. Turn off auto-lock in the device's settings.",
     flower: (count: string, jobs: string) => `${count} tasks from ${jobs} jobs completed since you opened this page`,
-    flowerNote: "Each dot is a task that this device completed. Colours tell kinds of work apart.",
+    flowerNote: "Each dot is a task that this device completed. Related tasks share a colour.",
   },
   ko: {
     title: "이 기기가 계산합니다",

@@ -7,6 +7,7 @@ export const pocketWords = texts({
     nodeName: "This device's earnings",
     noPassphrase:
       "The key has no passphrase. Anyone who uses this browser, and this site's operator, could spend its CON.",
+    nodeIsHere: "This backup is correct. There is nothing to restore: this browser already earns with that key.",
     make: "Create a pocket wallet",
     makeNote: "An account stored in this browser, for small amounts",
     makeLead:
@@ -52,7 +53,7 @@ export const pocketWords = texts({
     remove: "Remove it from this browser",
     removeTitle: "Remove the pocket wallet from this browser?",
     removeLead:
-      "The money stays in the account, but you will need your backup to access it. Without the backup, it is lost permanently.",
+      "The money stays in the account, as do later payments to it, but you will need your backup to access it. Without the backup, it is lost permanently.",
     removeAct: "Remove it",
     noWords: "This wallet was restored from a file that has no recovery words. That file is its backup.",
   },
@@ -61,6 +62,7 @@ export const pocketWords = texts({
     nodeName: "이 기기의 수익",
     noPassphrase:
       "이 열쇠에는 암호가 없습니다. 이 브라우저를 쓰는 사람과 이 사이트의 운영자는 그 CON을 쓸 수 있습니다.",
+    nodeIsHere: "올바른 백업입니다. 이 브라우저가 이미 그 열쇠로 벌고 있어 되찾을 것이 없습니다.",
     make: "주머니 만들기",
     makeNote: "적은 금액을 위한, 이 브라우저 안의 계정",
     makeLead:
@@ -105,7 +107,8 @@ export const pocketWords = texts({
     backup: "백업 보기",
     remove: "이 브라우저에서 지우기",
     removeTitle: "이 브라우저에서 주머니를 지울까요?",
-    removeLead: "돈은 그대로 있지만 그 뒤로는 백업으로만 쓸 수 있습니다. 백업이 없으면 영영 잃게 됩니다.",
+    removeLead:
+      "돈은 앞으로 들어올 것까지 그대로 있지만 그 뒤로는 백업으로만 쓸 수 있습니다. 백업이 없으면 영영 잃게 됩니다.",
     removeAct: "지우기",
     noWords: "이 주머니는 단어가 없는 파일에서 왔습니다. 그 파일이 백업입니다.",
   },

@@ -7,7 +7,7 @@ import { Field } from "./field.tsx";
 import { Form } from "./form.tsx";
 import type { ModalProps } from "./modal.tsx";
 import { useNewPassphrase } from "./new-passphrase.tsx";
-import { type Key, keep, keyOfWords, readKeystore, seal } from "./pocket.ts";
+import { type Key, keep, keyOfWords, listPockets, readKeystore, seal } from "./pocket.ts";
 import { accountOf } from "./pocket-account.ts";
 
 /** Bytes of a backup file at most; such files have less than one thousand. */
@@ -41,6 +41,11 @@ export function RestorePocket({ answer, close }: ModalProps<void>): JSX.Element 
   const restore = async (): Promise<void> => {
     wrong.value = {};
     const key = await read();
+    // Under a passphrase the node could not sign, and would lose its record.
+    if ((await listPockets()).some(({ address, node }) => node && address === key?.address)) {
+      wrong.value = { words: t.nodeIsHere };
+      return;
+    }
     const secret = file.value === undefined ? chosen.take() : passphrase.value;
     if (key === undefined || secret === undefined) return;
     const pocket = await seal(key, secret);

@@ -1,5 +1,4 @@
 import { mkdtempDisposableSync, readFileSync } from "node:fs";
-import { pino } from "pino";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
@@ -9,6 +8,7 @@ import { createWorker, type WorkerModules } from "@conun/worker-node";
 import { deposit, employ } from "@conun/worker-node/cli";
 import { expect } from "chai";
 import { Wallet } from "ethers";
+import { pino } from "pino";
 import type { Page } from "playwright-core";
 import { hireCrew } from "../../../cli/src/local/crew.ts";
 import { startLocalMarket } from "../../../cli/src/local/market.ts";

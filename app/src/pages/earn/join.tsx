@@ -45,7 +45,11 @@ export function Join({ coordinators, system }: JoinProps): JSX.Element {
         <button type="button" class="button" onClick={start}>
           {t.joinHere}
         </button>
-        {hasJoined() ? <a href={href("/compute/public", { coordinator })}>{t.earnings}</a> : null}
+        {hasJoined() ? (
+          <a class="button quiet" href={href("/compute/public", { coordinator })}>
+            {t.earnings}
+          </a>
+        ) : null}
       </p>
     </div>
   );

@@ -10,7 +10,7 @@ import { type Key, type Pocket, pocketFor, unlock } from "../../../wallet/pocket
 import { hold } from "../power.ts";
 import { type Ending, runSession, type SessionOptions } from "./session.ts";
 
-/** Why there is no connection. `elsewhere`: another window has it. `keyless`: the browser stores nothing. */
+/** Why there is no connection. `elsewhere`: another window has it. `keyless`: the key could not be made or read. */
 export type Offline = Ending | "connecting" | "elsewhere" | "keyless";
 
 const RETRY_MS = { first: 2_000, longest: 60_000 } as const;
@@ -48,11 +48,12 @@ export class BrowserNode {
 
   async #stayConnected(over: AbortSignal): Promise<void> {
     this.offline.value = "connecting";
+    const pocket = await pocketFor("node");
+    this.pocket.value = pocket;
+    const key = await unlock(pocket, "");
     for (let failures = 0; !over.aborted; failures++) {
       const began = Date.now();
-      const pocket = await pocketFor("node");
-      this.pocket.value = pocket;
-      const ending = await runSession(this.#sessionFor(await unlock(pocket, "")), over).catch(() => "away" as const);
+      const ending = await runSession(this.#sessionFor(key), over).catch(() => "away" as const);
       if (over.aborted) return;
       this.offline.value = ending;
       if (isFinal(ending)) return;

@@ -62,7 +62,7 @@ export async function runSession(options: SessionOptions, signal: AbortSignal): 
     else if (said.type === "statement") {
       options.onStatement(said.statement);
       unsubscribe ??= options.pause.subscribe((reason) => tasks.setPaused(reason !== undefined));
-    } else if (said.type !== "challenge") tasks.receive(said, payload.slice());
+    } else if (said.type !== "challenge") tasks.receive(said, payload);
     else if (said.terms.network.chainId === options.chainId) greet(said.nonce, said.terms);
     else end("foreign");
   };

@@ -8,7 +8,7 @@ type Task = Extract<Order, { type: "task" }>;
 
 export interface TasksOptions {
   readonly computer: Pick<Computer, "has" | "load" | "run" | "close">;
-  /** The most that one task may have. */
+  /** The most that one task may have, and again all programs and inputs together. */
   readonly memoryBytes: number;
   readonly send: (message: SeatSays, payload?: Uint8Array) => void;
   readonly onBusy: (isBusy: boolean) => void;
@@ -24,7 +24,8 @@ export class Tasks {
   readonly #programs = new Map<string, Uint8Array>();
   readonly #open = new Map<number, AbortController>();
   #queue = Promise.resolve();
-  #queued = 0;
+  /** The inputs of waiting and running tasks. */
+  readonly #inputs = new Set<Uint8Array>();
   #isPaused = true;
 
   constructor(options: TasksOptions) {
@@ -57,28 +58,30 @@ export class Tasks {
   }
 
   #keep(id: string, program: Uint8Array): void {
-    this.#programs.set(id, program);
-    const bytes = [...this.#programs.values()].reduce((sum, { length }) => sum + length, 0);
-    if (this.#programs.size > WIRE_LIMITS.programs || bytes > WIRE_LIMITS.programBytes) {
-      throw new RangeError("The coordinator sent too many programs.");
-    }
+    if (this.#programs.size >= WIRE_LIMITS.programs) throw new RangeError("The coordinator sent too many programs.");
+    if (this.#hasRoom(program)) this.#programs.set(id, program);
+  }
+
+  #hasRoom(more: Uint8Array): boolean {
+    const held = [...this.#programs.values(), ...this.#inputs, more];
+    return held.reduce((sum, { length }) => sum + length, 0) <= this.#options.memoryBytes;
   }
 
   #enqueue(order: Task, input: Uint8Array): void {
     const { send, onBusy, onResult } = this.#options;
     const { task } = order;
     if (this.#open.has(task)) throw new RangeError("The coordinator sent a task twice.");
-    if (this.#isPaused || this.#queued >= MAX_QUEUED) {
+    if (this.#isPaused || this.#inputs.size >= MAX_QUEUED || !this.#hasRoom(input)) {
       send({ type: "back", task });
       return;
     }
     const running = new AbortController();
     this.#open.set(task, running);
-    this.#queued++;
+    this.#inputs.add(input);
     onBusy(true);
     this.#queue = this.#queue.then(async () => {
       const result = await this.#run(order, input, running.signal).catch(String);
-      this.#queued--;
+      this.#inputs.delete(input);
       if (running.signal.aborted) return;
       this.#end(task);
       if (typeof result === "string")
@@ -97,7 +100,7 @@ export class Tasks {
       throw new Error("The task needs more memory than this device offers.");
     }
     const program = this.#programs.get(id);
-    if (program === undefined) throw new Error("The program was not sent.");
+    if (program === undefined) throw new Error("The program was not sent, or this device had no room for it.");
     if (!computer.has(id) && (await computer.load(program, signal)) !== id) {
       throw new Error("The program has another id in this version of the app.");
     }
