@@ -69,6 +69,7 @@ export const FEATURES: Readonly<Record<string, readonly string[]>> = {
     "network-node/test/upkeep.test.ts",
     "test/released/validator.heavy.test.ts",
   ],
+  "operate/open-network": [scenario("own-network"), browser("phones")],
   "operate/phones": [browser("phones")],
   "operate/private-network": [scenario("own-network"), "cli/test/validator-service.heavy.test.ts"],
   "operate/public-fleet": [scenario("earn"), "worker-node/test/fleet/public-port.test.ts"],

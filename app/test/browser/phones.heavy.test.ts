@@ -11,7 +11,7 @@ import { Wallet } from "ethers";
 import { pino } from "pino";
 import type { Page } from "playwright-core";
 import { hireCrew } from "../../../cli/src/local/crew.ts";
-import { startLocalMarket } from "../../../cli/src/local/market.ts";
+import { type LocalMarket, startLocalMarket } from "../../../cli/src/local/market.ts";
 import { until } from "../../../test/lib/until.ts";
 import type { Crew } from "../../../worker-node/src/phones/crew.ts";
 import { servePhones } from "../../../worker-node/src/phones/serve.ts";
@@ -34,7 +34,7 @@ describe("phones of a worker", function () {
   this.timeout(240_000);
   const stage = new AsyncDisposableStack();
 
-  let market;
+  let market: LocalMarket;
 
   before(async function () {
     if (!hasBrowser) this.skip();
