@@ -22,8 +22,8 @@ describe("a public coordinator whose checks have missed a forgery", function () 
   const keys = Array.from({ length: 8 }, newKey);
   const nodes = [];
   let stage: Stage;
-  let coordinator;
-  let section;
+  let coordinator: Awaited<ReturnType<typeof createWorker>>;
+  let section: Awaited<ReturnType<typeof publicSection>>;
 
   before(async () => {
     stage = await Stage.open({ gameFloor: 3600 });
