@@ -1,6 +1,6 @@
 import type { HardhatPlugin } from "hardhat/types/plugins";
 
-/** Hardhat plugin: files with equal settings share one solc job, and solc prints no opcode listings. */
+/** Hardhat plugin: files with equal settings share one solc job, whose output has no opcode listings and is parsed natively. */
 const plugin: HardhatPlugin = {
   id: "conun-lean-build",
   hookHandlers: {
