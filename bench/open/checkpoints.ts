@@ -12,6 +12,9 @@ const WINDOW_SECONDS = 210 + 3 * SEGMENT_SECONDS.usual;
 
 export async function checkpoints(): Promise<Row[]> {
   const site = new FundedGroup();
+  const { now } = Date;
+  // The relay takes the expiry of its pins from this clock.
+  Date.now = site.now;
   try {
     const members = await site.start(MEMBERS, { group: { isOpenNetwork: () => true } });
     const workers = [await site.worker(1, members[1]), await site.worker(2, members[2])] as const;
@@ -28,6 +31,7 @@ export async function checkpoints(): Promise<Row[]> {
     const note = `Distinct checkpoints in the block files of ${MEMBERS} members, counted after each segment's upload. Two owners; segments of ${timing.seconds} s and windows of ${timing.window} s on advanced clocks`;
     return [{ name: "checkpoints_kept", value: most, unit: "checkpoints", goal: 12, note }];
   } finally {
+    Date.now = now;
     await site.stop();
   }
 }

@@ -1,13 +1,15 @@
 // A storage group that reads a real chain, with workers that act when they are told to.
 import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
-import { con, getJob, type JobId } from "@conun/sdk";
+import { con, type JobId, settle } from "@conun/sdk";
 import { httpStorage } from "@conun/sdk/storage";
 import { readCheckpoint } from "@conun/vm";
 import { Bench, TestWorker } from "../../sdk/test/support/bench.ts";
 import { LONG, PROGRAM } from "../../test/lib/long-runs.ts";
 import { until } from "../../test/lib/until.ts";
 import { type Settings, TestGroup, type TestMember } from "./group.ts";
+
+const realNow = Date.now;
 
 interface RunOptions {
   readonly window: number;
@@ -19,11 +21,12 @@ export class FundedGroup {
   bench!: Bench;
   group!: TestGroup;
   #skewMs = 0;
+  readonly now = (): number => realNow() + this.#skewMs;
 
   async start(members: number, settings: Settings = {}): ReturnType<TestGroup["add"]> {
     this.bench = await Bench.start();
     const relay = () => ({ rpc: this.bench.anvil.url, deployment: this.bench.deployment, pollingMs: 50 });
-    this.group = new TestGroup({ relay, now: () => Date.now() + this.#skewMs, ...settings });
+    this.group = new TestGroup({ relay, now: this.now, ...settings });
     return this.group.add(members);
   }
 
@@ -90,9 +93,11 @@ export class FundedGroup {
       });
       await this.pass(seconds);
       round++;
-      for (const [jobId, at] of revealed) {
+      for (const { at, spec } of revealed.values()) {
         if (round - at !== Math.ceil(window / seconds)) continue;
-        await until("a segment is settled", async () => (await getJob(conun.client, { jobId })).reserved === 0n);
+        const batches = Array.from({ length: Number(spec.taskCount) }, (_, batch) => BigInt(batch));
+        // The driver settles too, but only after it has waited for the workers.
+        await settle(workers[0].operator, { spec, batches }).catch(() => undefined);
       }
       const committed = [];
       for (const job of due) {
@@ -103,7 +108,7 @@ export class FundedGroup {
         const { id: jobId, spec, hint } = job;
         for (let batch = 0n; batch < spec.taskCount; batch++) await worker.commit({ jobId, spec, hint }, batch, 0);
         committed.push({ worker, jobId });
-        revealed.set(jobId, round);
+        revealed.set(jobId, { at: round, spec });
       }
       for (const { worker, jobId } of committed) await this.reveal(worker, jobId);
     };
