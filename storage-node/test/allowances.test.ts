@@ -108,6 +108,7 @@ describe("storage allowances of an open network", function () {
     const { job, input } = await post(2.5 * MIB, { budget: error.details.needed });
     expect(await reserved()).to.be.above(2.5 * MIB);
     await failsWith("STORAGE_FULL", post(1.6 * MIB, { budget: con("1000") }));
+    await (await post(1, { budget: con("0.000003"), price: { taskFee: con("0.000001"), stepPrice: 0n } })).job.cancel();
     // As a released client, which does not ask.
     site.passInStorage(3_700);
     const storage = Object.assign(httpStorage({ url: member.url, concurrency: 1 }), { endpoint: undefined });

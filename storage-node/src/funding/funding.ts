@@ -22,6 +22,7 @@ interface Parts extends Opened {
 }
 
 const MANIFESTS_AT_ONCE = 8;
+const WARN_AFTER_MS = 600_000;
 
 /** Follows the chain for a member of a group, and deletes what no job needs or pays for. */
 export class Funding implements Eviction {
@@ -30,6 +31,8 @@ export class Funding implements Eviction {
   readonly #sponsors: Sponsors;
   readonly #allowances: Allowances;
   #running: Promise<unknown> = Promise.resolve();
+  #isMaintenanceDue = false;
+  #warnAt: number | undefined;
   #queued: Promise<void> | undefined;
 
   constructor(parts: Parts) {
@@ -54,7 +57,7 @@ export class Funding implements Eviction {
   /** Without the chain nothing is deleted, and the quota is the only limit. */
   async makeRoom(): Promise<void> {
     if (!this.hasAllowances || !this.#allowances.isCrowded) return;
-    const evicting = this.#update().catch(this.#report);
+    const evicting = this.#maintain();
     if (this.#allowances.isFull) await evicting;
   }
 
@@ -65,7 +68,7 @@ export class Funding implements Eviction {
     const present = roster.others.filter((member) => roster.standing(member) === "here");
     // Members of older releases have no such list.
     await Promise.allSettled(present.map((member) => this.releases.fetchFrom(member, signal)));
-    await this.#update().catch(this.#report);
+    await this.#maintain();
   }
 
   async stopped(): Promise<void> {
@@ -90,7 +93,7 @@ export class Funding implements Eviction {
   /** Whether files may count against a job's allowance: before it is posted, or from the operator who holds a slot of it. */
   async mayAddFiles(job: string, worker: (Claim & { readonly signer: Hex | undefined }) | undefined): Promise<boolean> {
     const { chain, signal } = this.#parts;
-    const sponsor = this.hasAllowances ? await this.#find(job) : undefined;
+    const sponsor = this.hasAllowances ? await this.#find(job).catch(() => undefined) : undefined;
     if (sponsor === undefined) return true;
     if (worker?.signer === undefined || sponsor.kind !== "job") return false;
     const { chainId } = await chain.client(signal);
@@ -103,8 +106,19 @@ export class Funding implements Eviction {
     return this.#sponsors.find(id);
   }
 
-  readonly #report = (error: unknown): void =>
-    this.#parts.logger.debug("could not follow the chain", { reason: reasonOf(error) });
+  /** A pass that also deletes and reserves. It warns once if that keeps failing. */
+  async #maintain(): Promise<void> {
+    this.#isMaintenanceDue = true;
+    try {
+      await this.#update();
+      this.#warnAt = undefined;
+    } catch (error) {
+      this.#warnAt ??= performance.now() + WARN_AFTER_MS;
+      if (performance.now() < this.#warnAt) return;
+      this.#warnAt = Infinity;
+      this.#parts.logger.warn("the storage cannot follow the chain, and frees no space", { reason: reasonOf(error) });
+    }
+  }
 
   /** Resolves after a pass that began after this call. Callers share passes, which run one at a time. */
   #update(): Promise<void> {
@@ -118,17 +132,31 @@ export class Funding implements Eviction {
   }
 
   async #pass(): Promise<void> {
-    const { signal } = this.#parts;
-    signal.throwIfAborted();
+    const isMaintenanceDue = this.#isMaintenanceDue;
+    this.#isMaintenanceDue = false;
+    await this.#follow();
+    if (!isMaintenanceDue) return;
+    const isEvicting = this.hasAllowances && this.#allowances.isCrowded;
+    this.#sponsors.dropExpired();
+    await this.#readManifests(this.#sponsors.unreadable(isEvicting ? Infinity : this.#parts.now()));
+    await this.releases.carryOut(this.#parts.signal);
+    // Jobs may have been posted meanwhile.
+    if (isEvicting) await this.#follow();
+    if (!this.hasAllowances) return;
+    this.#allowances.reserve();
+    if (isEvicting) await this.#allowances.evict();
+  }
+
+  async #follow(): Promise<void> {
+    this.#parts.signal.throwIfAborted();
     await this.#readChain().catch((error: unknown) => {
       throw storageError("STORAGE_UNREACHABLE", `The chain does not answer: ${reasonOf(error)}.`, error);
     });
-    await mapAtOnce(MANIFESTS_AT_ONCE, this.#sponsors.unread(), (sponsor) => this.#readManifest(sponsor));
-    this.#sponsors.dropExpired();
-    await this.releases.carryOut(signal);
-    if (!this.hasAllowances) return;
-    this.#allowances.reserve();
-    if (this.#allowances.isCrowded) await this.#allowances.evict();
+    await this.#readManifests(this.#sponsors.unread());
+  }
+
+  async #readManifests(sponsors: readonly Sponsor[]): Promise<void> {
+    await mapAtOnce(MANIFESTS_AT_ONCE, sponsors, (sponsor) => this.#readManifest(sponsor));
   }
 
   async #readChain(): Promise<void> {

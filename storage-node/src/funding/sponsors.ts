@@ -25,7 +25,7 @@ export interface Reference {
 const WEI = 1e-18;
 /** Workers have their outputs kept for about 30 days. */
 const REMEMBERED_MS = 40 * 86_400_000;
-const READS = { firstPauseMs: 5_000, most: 16 } as const;
+const READS = { firstPauseMs: 5_000, most: 16, retriedAtOnce: 8 } as const;
 
 /** How many objects of a manifest are recorded. Without a limit, cheap jobs could fill the database. */
 export const maxObjectsOf = ({ escrow, paid }: Sponsor): number => 256 + Math.floor(100_000 * (escrow + paid));
@@ -77,10 +77,14 @@ export class Sponsors {
     });
   }
 
-  /** Those whose manifests are due to be read: all new ones, and some that could not be read before. */
   unread(): Sponsor[] {
-    const due = "SELECT * FROM sponsors INDEXED BY sponsors_unread WHERE read_at BETWEEN ? AND ? LIMIT ?";
-    return [...this.#sql(due).all(0, 0, -1), ...this.#sql(due).all(1, this.#now(), 16)] as unknown as Sponsor[];
+    return this.#sql("SELECT * FROM sponsors WHERE read_at = 0").all() as unknown as Sponsor[];
+  }
+
+  /** The best funded of those whose manifests could not be read, and are to be tried again by this time. */
+  unreadable(time: number): Sponsor[] {
+    const due = "SELECT * FROM sponsors WHERE read_at BETWEEN 1 AND ? ORDER BY escrow DESC LIMIT ?";
+    return this.#sql(due).all(time, READS.retriedAtOnce) as unknown as Sponsor[];
   }
 
   noteRead({ id, reads }: Sponsor, found: readonly Reference[], isComplete: boolean): void {

@@ -15,6 +15,8 @@ import type { Measurement } from "../local/measure.ts";
 export const OPEN_SEGMENTS = 16n;
 /** What an object takes beyond its content, at most: a file's least size on disk. */
 const OBJECT_BYTES = 4096;
+/** Smaller jobs run without a reservation if need be, so that idle escrows cannot shut them out. */
+const SMALL_SHARE = 1 / 64;
 const PINS_AT_ONCE = 4;
 
 export interface JobData {
@@ -69,23 +71,24 @@ export async function requireRoom(storage: Storage, job: JobData, signal: AbortS
   const bytes = bytesOf([...objects, ...job.files]) + outputBytesOf(job);
   const data = `${sizeText(bytes)} of program, inputs and expected outputs`;
   const least = budgetFor(bytes, room);
+  const needed = (least ?? 0n) * (job.measured?.segments === undefined ? 1n : OPEN_SEGMENTS);
+  const isCovered = least !== undefined && budget >= needed;
+  if (isCovered || bytes <= SMALL_SHARE * room.capacityBytes) {
+    if (room.isEvicting) await requireStored(storage, objects, signal);
+    return isCovered ? least : 0n;
+  }
   if (least === undefined) {
     const left = sizeText(Math.max(0, room.capacityBytes - room.reservedBytes));
     throw full(`The job has ${data}, but the network can reserve only ${left} now.`);
   }
-  const needed = job.measured?.segments === undefined ? least : least * OPEN_SEGMENTS;
-  if (budget < needed) {
-    throw failure(
-      "BUDGET_TOO_SMALL",
-      `The budget of ${formatCon(budget)} CON is below the ${formatCon(needed)} CON that reserves storage for ${data}.`,
-      {
-        hint: `Give at least ${formatCon(needed)} CON: storage is not charged, and the unspent part is refunded. Or use your own storage service.`,
-        details: { budget, needed, suggestedBudget: needed },
-      },
-    );
-  }
-  if (room.isEvicting) await requireStored(storage, objects, signal);
-  return least;
+  throw failure(
+    "BUDGET_TOO_SMALL",
+    `The budget of ${formatCon(budget)} CON is below the ${formatCon(needed)} CON that reserves storage for ${data}.`,
+    {
+      hint: `Give at least ${formatCon(needed)} CON: storage is not charged, and the unspent part is refunded. Or use your own storage service.`,
+      details: { budget, needed, suggestedBudget: needed },
+    },
+  );
 }
 
 async function requireStored(storage: Storage, objects: readonly Stored[], signal?: AbortSignal): Promise<void> {

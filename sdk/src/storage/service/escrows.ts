@@ -47,7 +47,8 @@ async function* jobRanges(client: Client, span: LogSpan): AsyncGenerator<EscrowR
     const reading = { block: span.toBlock, signal: span.signal };
     const { free, reserved, seed } = await readContract(client, "market", "job", [id], reading);
     const isClosed = seed === 0;
-    return { kind: "escrow", id, wei: isClosed ? reserved : free + reserved };
+    // An open job without money may be waiting for a project's pot.
+    return { kind: "escrow", id, wei: isClosed ? reserved : free + reserved || 1n };
   };
   for await (const range of eventRanges(client, "market", span)) {
     const events: EscrowEvent[] = [];
