@@ -12,6 +12,9 @@ import { JOB } from "../../test/lib/long-runs.ts";
 import { paymentsTo } from "../../test/lib/pay-lists.ts";
 import { mixer, mixerInput } from "../../test/lib/programs.ts";
 import { volume } from "../../test/lib/volume.ts";
+import { Allowances } from "../src/funding/allowances.ts";
+import { FUNDING_TABLES } from "../src/funding/tables.ts";
+import { Ledger } from "../src/ledger.ts";
 import { Dag, MIB } from "./dags.ts";
 import { FundedGroup } from "./funded-group.ts";
 import type { TestMember } from "./group.ts";
@@ -163,5 +166,33 @@ describe("storage allowances of an open network", function () {
     isOpen = false;
     await failsWith("STORAGE_FULL", flood());
     expect(await status()).not.to.have.property("room");
+  });
+});
+
+describe("a nearly full store that an older release has left", () => {
+  it("keeps its pins for their time, and shares out the rest of the quota", async () => {
+    const ledger = new Ledger(":memory:");
+    const pin = (cid, size, until) => {
+      ledger.addBlock(cid, size, 0);
+      ledger.pin({ cid, size, until }, [cid]);
+    };
+    pin("old", 0.9 * QUOTA, 1_000);
+    for (const [, table] of FUNDING_TABLES.matchAll(/CREATE TABLE (\w+)/g)) ledger.execute(`DROP TABLE ${table}`);
+    ledger.execute(`ALTER TABLE blocks DROP COLUMN client; ${FUNDING_TABLES}`);
+    let now = 999_000;
+    const allowances = new Allowances({ ledger, files: { removeFiles() {} }, quotaBytes: QUOTA, now: () => now });
+    const kept = async () => {
+      allowances.reserve();
+      await allowances.evict();
+      return ["old", "a", "b", "c"].filter((cid) => ledger.getPin(cid) !== null);
+    };
+    for (const cid of ["a", "b", "c"]) pin(cid, PIECE, 9_000);
+    expect(await kept())
+      .to.have.length(3)
+      .and.include("old");
+    ledger.pin({ cid: "old", size: 0.9 * QUOTA, until: 9_000 }, ["old"]);
+    now = 1_001_000;
+    expect(await kept()).not.to.include("old");
+    ledger.close();
   });
 });

@@ -61,6 +61,10 @@ const VICTIMS = `
     sum(bytes) OVER (ORDER BY added DESC, hash) <= ?2,
     sum(bytes) OVER (PARTITION BY client ORDER BY added DESC, hash) DESC`;
 
+const LEGACY_BYTES = `
+  SELECT total(max(size, ${FILE_BYTES})) + (SELECT total(bytes) FROM surcharges JOIN legacy_pins USING (cid)) AS bytes
+  FROM blocks WHERE hash IN (SELECT hash FROM legacy_pins CROSS JOIN pinned USING (cid))`;
+
 const SCRATCH = `
   CREATE TEMP TABLE protected (cid TEXT PRIMARY KEY, bytes INTEGER) WITHOUT ROWID;
   CREATE TEMP TABLE root_charges (hash TEXT PRIMARY KEY, bytes INTEGER) WITHOUT ROWID;
@@ -79,16 +83,19 @@ export class Allowances {
   #evictedAt = -Infinity;
   #reservedBytes = 0;
   #protectedBytes = 0;
+  /** Pins from before allowances are never evicted. The shares apply to the rest of the quota. */
+  #legacyBytes = 0;
 
   constructor(parts: Parts) {
     this.#parts = parts;
     parts.ledger.execute(SCRATCH);
+    this.#measureLegacy();
   }
 
   get room(): Room {
-    const { quotaBytes, now } = this.#parts;
+    const { now } = this.#parts;
     return {
-      capacityBytes: Math.floor(SHARES.reserved * quotaBytes),
+      capacityBytes: Math.floor(SHARES.reserved * this.#sharedBytes),
       reservedBytes: this.#reservedBytes,
       isEvicting: now() < this.#evictedAt + EVICTING_MS,
     };
@@ -96,7 +103,7 @@ export class Allowances {
 
   /** About how much can be uploaded at the expense of unfunded content. */
   get uploadBytes(): number {
-    return SHARES.evictTo * this.#parts.quotaBytes - Math.max(this.#reservedBytes, this.#protectedBytes);
+    return SHARES.evictTo * this.#sharedBytes - Math.max(this.#reservedBytes, this.#protectedBytes);
   }
 
   get isFull(): boolean {
@@ -120,6 +127,8 @@ export class Allowances {
     const open = `SELECT id, escrow - (SELECT total(cost) FROM refs WHERE sponsor = id) AS unused FROM sponsors
       WHERE ended IS NULL ORDER BY block`;
     ledger.transaction(() => {
+      const expired = ledger.statement("DELETE FROM legacy_pins WHERE until < ?").run(this.#parts.now() / 1000);
+      if (expired.changes > 0) this.#measureLegacy();
       ledger.execute(measuring(OPEN));
       this.#reservedBytes = Number(ledger.statement(total).get()?.bytes);
       for (const { id, unused } of ledger.statement(open).all()) this.#reserveFor(String(id), Number(unused));
@@ -163,16 +172,17 @@ export class Allowances {
   }
 
   #rank(): void {
-    const { ledger, quotaBytes, now } = this.#parts;
+    const { ledger, now } = this.#parts;
     ledger.execute(`DELETE FROM protected; DELETE FROM root_charges; DELETE FROM victims; ${measuring(FUNDED)}`);
-    ledger.statement(PROTECT).run(SHARES.funded * quotaBytes);
+    ledger.statement(PROTECT).run(SHARES.funded * this.#sharedBytes);
     this.#protectedBytes = Number(ledger.statement("SELECT total(bytes) AS bytes FROM protected").get()?.bytes);
+    ledger.execute("INSERT OR IGNORE INTO protected SELECT cid, 0 FROM legacy_pins");
     // A small root that repeats a block can take much of the quota. It is a victim even if a protected pin has its blocks.
     const charge = ledger.statement("INSERT OR REPLACE INTO root_charges VALUES (?, ?)");
     for (const { cid, bytes } of ledger.statement(`SELECT * FROM surcharges WHERE ${UNPROTECTED}`).iterate()) {
       charge.run(hashOf(parseCid(String(cid))), Number(bytes));
     }
-    ledger.statement(VICTIMS).run(now() - WAITING_MS, SHARES.newest * quotaBytes);
+    ledger.statement(VICTIMS).run(now() - WAITING_MS, SHARES.newest * this.#sharedBytes);
   }
 
   /** Drops a block with the pins and uploads that contain it. @returns The blocks whose files are to be removed. */
@@ -193,6 +203,14 @@ export class Allowances {
 
   #exceeds(share: number): boolean {
     const { bytes, blocks } = this.#parts.ledger.totals();
-    return Math.max(bytes, blocks * FILE_BYTES) > share * this.#parts.quotaBytes;
+    return Math.max(bytes, blocks * FILE_BYTES) - this.#legacyBytes > share * this.#sharedBytes;
+  }
+
+  get #sharedBytes(): number {
+    return Math.max(FILE_BYTES, this.#parts.quotaBytes - this.#legacyBytes);
+  }
+
+  #measureLegacy(): void {
+    this.#legacyBytes = Number(this.#parts.ledger.statement(LEGACY_BYTES).get()?.bytes);
   }
 }

@@ -1,12 +1,13 @@
 /**
  * A sponsor is a job or a payout list on the chain, and `refs` is the content that it names. Amounts are in CON, and times in
- * milliseconds. The tables are empty outside of a group that reads the chain.
+ * milliseconds. Both tables are empty outside of a group that reads the chain.
  *
  * - `sponsors.read_at`: when to read its manifest next; null once that is done.
  * - `sponsors.release`: its owner's signed request. `sequence` orders these for the other members.
  * - `refs.part`: `iCHUNK` for inputs, `oBATCH` for outputs, `hold` for files, and "" for the rest.
  * - `refs.bytes`: null until the content is here. `refs.cost`: the escrow that reserves it; null if none does.
  * - `refs.state`: `needed`, `released`, or `done` once the release has been carried out.
+ * - `legacy_pins`: what a release without allowances promised to keep, and until when, in seconds.
  */
 export const FUNDING_TABLES = `
   CREATE TABLE sponsors (id TEXT PRIMARY KEY, kind TEXT NOT NULL, contract TEXT NOT NULL, owner TEXT NOT NULL, manifest TEXT,
@@ -21,5 +22,7 @@ export const FUNDING_TABLES = `
   CREATE INDEX refs_reserved ON refs (cid, bytes) WHERE cost IS NOT NULL;
   CREATE INDEX refs_released ON refs (cid) WHERE state = 'released';
   CREATE TABLE cursors (source TEXT PRIMARY KEY, position INTEGER NOT NULL) WITHOUT ROWID;
+  CREATE TABLE legacy_pins (cid TEXT PRIMARY KEY, until INTEGER) WITHOUT ROWID;
+  INSERT INTO legacy_pins SELECT cid, until FROM pins;
   ALTER TABLE blocks ADD COLUMN client TEXT NOT NULL DEFAULT '';
 `;
