@@ -31,7 +31,6 @@ describeWithEngines("an open network, launched as its page says", () => {
       ...process.env,
       CONUN_CONFIG_DIR: join(folder, "config"),
       CONUN_DATA_DIR: join(folder, "data"),
-      CONUN_NETWORK: "open",
       CONUN_PASSWORD_FILE: "password",
       CONUN_KEY_PASSWORD_FILE: "password",
       CONUN_PUBLIC_PORT: `${fleet.port}`,
@@ -63,7 +62,7 @@ describeWithEngines("an open network, launched as its page says", () => {
     writeFileSync(file, [readFileSync(file, "utf8"), ...settings].join("\n"));
     await start("conun network start open --no-index").line();
     const [owner] = /0x\w{40}/.exec(await type(newWallet));
-    await type(`${fund.replace("ADDRESS", owner)} --yes`);
+    await type(`${fund.replace("ADDRESS", owner).replace("NAME", "open")} --yes`);
     await type(init);
     for (const line of [stake, payouts]) await type(`${line} --wallet-password-file password --yes`);
     const coordinator = start(serve);

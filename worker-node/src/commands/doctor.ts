@@ -1,13 +1,18 @@
 import { exitCode } from "@conun/sdk";
+import { loadAgain } from "../config/load.ts";
 import { chainChecks } from "../doctor/chain.ts";
 import { type Check, type CheckResult, failed } from "../doctor/check.ts";
 import { containersCheck } from "../doctor/containers.ts";
+import { coordinatorCheck } from "../doctor/coordinator.ts";
 import { groupsCheck, hubsCheck } from "../doctor/hubs.ts";
 import { idleCheck } from "../doctor/idle.ts";
 import { localChecks } from "../doctor/local.ts";
 import { poolCheck } from "../doctor/pool.ts";
 import { storageChecks } from "../doctor/storage.ts";
+import { readNodeRecord } from "../fleet/public/node-record.ts";
 import { type CommandContext, networkOf } from "./context.ts";
+import { modeOf } from "./join-public.ts";
+import { hasOperator } from "./operator.ts";
 
 export interface DoctorOptions {
   /** For a machine that only watches. */
@@ -36,6 +41,11 @@ async function checksOf(
   { watch = false, gpu = false }: DoctorOptions,
 ): Promise<readonly Check[]> {
   const { loaded, signal } = context;
+  const node = hasOperator(loaded) ? undefined : readNodeRecord(loaded.stateDir);
+  if (node !== undefined) {
+    const { config } = loadAgain(loaded, { "run.mode": modeOf(loaded, node) });
+    return [poolCheck(loaded, signal), idleCheck(config), coordinatorCheck(node, signal)];
+  }
   const local = [
     ...localChecks(loaded, watch),
     poolCheck(loaded, signal),

@@ -21,7 +21,7 @@ import { earnedText, shareText, spendText, TRUST, warningOf } from "./node-shown
 import { hasOperator } from "./operator.ts";
 
 export interface PublicOptions {
-  readonly always?: boolean;
+  readonly always?: boolean | undefined;
   readonly service?: boolean;
 }
 
@@ -83,7 +83,7 @@ export async function runPublicNode(
     printChange("state", text);
   };
   const onStatement = (statement: Statement, terms: Terms): void => {
-    const record = { address: key.address, wallet, terms, statement, at: Date.now() };
+    const record = { address: key.address, wallet, terms, statement, at: Date.now(), always: options.always };
     saveNodeRecord(stateDir, record);
     printChange("terms", `${shareText(terms)} ${TRUST}`);
     printChange("earned", earnedText(statement));
@@ -121,7 +121,7 @@ function requireUrl(given: string): string {
 }
 
 /** Unlike a worker, a node waits for an idle machine unless its owner says otherwise. */
-const modeOf = ({ values }: LoadedConfig, { always }: PublicOptions): string =>
+export const modeOf = ({ values }: LoadedConfig, { always }: PublicOptions): string =>
   always ? "always" : (values.run?.mode ?? "auto");
 
 /** The node's own key, made on first use. `conun --wallet` opens it without a password. */

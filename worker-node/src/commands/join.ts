@@ -23,7 +23,7 @@ export async function joinCommand(
     if (unused !== undefined) throw workerError("USAGE", `--${unused} does not apply to a public coordinator's URL.`);
     return (await import("./join-public.ts")).joinPublic(context, given, options);
   }
-  if (options.always) throw workerError("USAGE", "--always needs a public coordinator's URL.");
+  if (options.always) throw workerError("USAGE", "--always needs a public coordinator's URL, such as https://HOST.");
   const code = isInvitation(given) ? undefined : readJoinCode(given);
   if (argument !== undefined) context.out.note(SEEN);
   if (code !== undefined && (options.containers || options.service)) {

@@ -68,11 +68,12 @@ export async function statusCommand(context: CommandContext): Promise<void> {
   const node = readNodeRecord(loaded.stateDir);
   if (operator === undefined && seat === undefined && node === undefined) throw keyMissing(loaded);
   const absence = operator === undefined ? undefined : absenceOf(state);
+  const join = `conun-worker join ${node?.terms.url}${node?.always ? " --always" : ""}`;
   const parts = [
     ...(absence === undefined ? [] : [`${absence.what}\n  -> ${absence.todo}`]),
     ...(seat === undefined ? [] : [seatText(seat, loaded.stateDir)]),
     ...(operator === undefined ? [] : [statusText(state)]),
-    ...(node && !seat ? [`The public node is not running. Start it with: conun-worker join ${node.terms.url}`] : []),
+    ...(node && !seat ? [`The public node is not running. Start it with: ${join}`] : []),
     ...(node === undefined ? [] : [nodeText(node)]),
   ];
   out.result({ ...state, absence, node }, parts.join("\n\n"));

@@ -56,7 +56,10 @@ export function readJoinCode(text: string): JoinCode {
   const key = Buffer.from(parts.pop() ?? "", "base64url");
   const [hub, ...others] = parts.map(readPlace);
   if (protocol !== PROTOCOL || hub === undefined || others.includes(undefined) || key.length !== KEY_BYTES) {
-    throw workerError("JOIN_CODE_WRONG", "This is not a fleet join code.");
+    throw workerError(
+      "JOIN_CODE_WRONG",
+      "This is not a fleet join code. A public coordinator's URL begins with https://.",
+    );
   }
   return { ...hub, key, ...(others.length === 0 ? {} : { others: others as HubPlace[] }) };
 }

@@ -155,6 +155,9 @@ describe("a public node", function () {
     await until("it computes", () => heard.length > 1 && node.log.includes("It is computing."));
     expect(joined.log).to.contain(heard[0].address);
     expect((await pc.run("conun-worker status")).out).to.match(/It is computing.*held back.*conun job run/s);
+    expect((await pc.run("conun-worker doctor")).out)
+      .to.include("coordinator: ")
+      .and.not.include("init");
   });
 
   it("refuses a URL without encryption or without a coordinator", async () => {

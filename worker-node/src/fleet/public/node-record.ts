@@ -18,6 +18,8 @@ const recordSchema = z.object({
   statement: statementSchema,
   /** When the statement arrived, in Unix milliseconds. */
   at: z.number(),
+  /** Whether it joined with `--always`. */
+  always: z.optional(z.boolean()),
 });
 export type NodeRecord = z.output<typeof recordSchema>;
 
