@@ -292,14 +292,15 @@ export function compose({
   const replays: ReplayLoad = new ReplayLoad({ ...shared, preparer, timeOf: (resolver) => disputes.timeOf(resolver) });
   const lotteries = new LotteryOpener({ ...shared, profit });
   const helped = phones?.ahead.bind(phones);
-  const order = new ClaimOrder({ ...shared, pace, preparer });
+  const ownWork = publicFleet && new OwnWorkLimit({ ...shared, ...publicFleet, preparer });
+  const order = new ClaimOrder({ ...shared, ownWork, pace, preparer });
   const batches = new BatchChoice({
     ...{ ...shared, order, preparer, profit, blocks, lotteries, replays, reservations, helped },
-    ownWork: publicFleet && new OwnWorkLimit({ ...shared, ...publicFleet, preparer }),
+    ownWork,
     turns: new SegmentTurns({ ...shared, preparer }),
   });
   const windDown = new WindDown({ ...shared, containers, preparer });
-  const lateClaims = new LateClaims({ ...shared, claims, committer, preparer, profit });
+  const lateClaims = new LateClaims({ ...shared, batches, claims, committer, preparer, profit });
   const producer = new Producer({
     ...shared,
     jobs,

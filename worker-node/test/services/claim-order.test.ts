@@ -2,8 +2,10 @@ import { mock } from "node:test";
 import { encodeExtension, OPEN_LOTTERY } from "@conun/sdk/protocol";
 import { MAX_CHECKPOINT_BYTES } from "@conun/vm";
 import { expect } from "chai";
+import { turnaroundSeconds } from "../../src/fleet/public/check-rules.ts";
 import { ClaimOrder } from "../../src/services/work/claim-order.ts";
 import { Drafts } from "../../src/services/work/drafts.ts";
+import { LateClaims } from "../../src/services/work/late-claims.ts";
 import type { PreparedJob } from "../../src/services/work/preparer.ts";
 import { SegmentTurns } from "../../src/services/work/segment-turns.ts";
 import type { BatchView } from "../../src/strategy/view.ts";
@@ -163,8 +165,9 @@ describe("the order of claims", () => {
     };
     const claim = assignmentOf({ ...selfOf(1), status: "claimed", deadline: NOW + 900 });
     const job = jobOf(spec, [batchOf([claim], { batch: 0n, slots: 1, stepPrice: 1n })]);
-    const due = (isCold, age) => {
+    const due = (isCold, age, ownWork?) => {
       const order = new ClaimOrder({
+        ownWork,
         ...{ clock: { now: () => NOW + age }, computer: { cores: 1 }, market: { jobs: [job], atWork: [] } },
         pace: { seconds: () => undefined, lastBegunAt: () => NOW, records: () => new Map() },
         preparer: { turnSeconds: TURN },
@@ -174,6 +177,36 @@ describe("the order of claims", () => {
         .length;
     };
     expect([due(true, 200), due(true, 220), due(false, 220), due(false, 610)]).to.deep.equal([0, 1, 0, 1]);
+    // A public coordinator also allows for a check, and for the wait before it.
+    const ownWork = { delegatedSeconds: () => turnaroundSeconds(120, 900) };
+    expect([due(true, 460, ownWork), due(true, 470, ownWork)]).to.deep.equal([0, 1]);
+  });
+
+  it("has a public coordinator claim its running batches together, once it could finish them alone", async () => {
+    const spec = { taskCount: 20n, batchSize: 1, replicas: 1, maxReplicas: 1, postingDeadline: 2 * NOW };
+    const job = jobOf(spec, [claimed(0, 1)]);
+    const sentWith = async ({ claimable = 19, enabled = true, mode = "claim-first" }) => {
+      const drafts = new Drafts();
+      for (let batch = 0n; batch < 20n; batch++) drafts.add({ job, batch, tasks: 1, mode: "run-first" });
+      const sent = [];
+      const late = new LateClaims({
+        account: { for: () => ({ self: SELF }) },
+        batches: { claimable: () => claimable },
+        claims: { add: () => undefined },
+        committer: { claim: async (_job, group) => sent.push(group.length) },
+        config: { fleet: { enabled: false }, public: { enabled } },
+        drafts,
+        draws: { chances: async () => ({ now: NOW }) },
+        preparer: { known: () => ({ job }), paceOf: () => ({ mode }) },
+        wake: () => undefined,
+      } as never);
+      for (let round = 0; round < 3; round++) await late.send();
+      return sent;
+    };
+    expect(await sentWith({})).to.deep.equal([16, 3]);
+    for (const obstacle of [{ claimable: 18 }, { enabled: false }, { mode: "run-first" }]) {
+      expect(await sentWith(obstacle)).to.deep.equal([]);
+    }
   });
 
   it("keeps a slow worker from the last batches only while faster ones are at work", () => {

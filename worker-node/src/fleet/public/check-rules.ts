@@ -53,6 +53,13 @@ export function deadlineMs({ input, timeoutSeconds }: Task, { taskSeconds, work 
  */
 export function checkWaitMs(answer: Timed, run: PublicRun): number | undefined {
   if (isCheckpoint(answer.outcome, run)) return undefined;
-  const seconds = Math.max(WAIT.leastSeconds, WAIT.tasks * (run.taskSeconds ?? answer.seconds));
-  return 1000 * Math.min(seconds, WAIT.shareOfClaim * run.work.job.spec.commitTimeout);
+  return 1000 * waitSeconds(run.taskSeconds ?? answer.seconds, run.work.job.spec.commitTimeout);
 }
+
+function waitSeconds(taskSeconds: number, commitTimeout: number): number {
+  return Math.min(Math.max(WAIT.leastSeconds, WAIT.tasks * taskSeconds), WAIT.shareOfClaim * commitTimeout);
+}
+
+/** What a task takes in a healthy public fleet: the node's run, the wait for a check, and that check. */
+export const turnaroundSeconds = (taskSeconds: number, commitTimeout: number): number =>
+  2 * taskSeconds + waitSeconds(taskSeconds, commitTimeout);

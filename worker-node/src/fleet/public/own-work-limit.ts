@@ -2,6 +2,7 @@ import { batchRange } from "@conun/sdk";
 import { Component } from "../../component.ts";
 import type { Shared } from "../../services/service.ts";
 import type { PreparedJob, Preparer } from "../../services/work/preparer.ts";
+import { turnaroundSeconds } from "./check-rules.ts";
 import { isDelegableJob } from "./delegation.ts";
 import type { PublicComputer } from "./public-computer.ts";
 
@@ -19,6 +20,11 @@ export class OwnWorkLimit extends Component<OwnWorkLimitParts> {
     if (computer.cores <= cores || !this.#isOwn(prepared)) return Number.POSITIVE_INFINITY;
     const inHand = drafts.unfinished(({ job }) => this.#isOwn(preparer.known(job)));
     return Math.max(0, Math.ceil((cores - inHand) / batchRange(prepared.job.spec, 0n).count));
+  }
+
+  /** Seconds that a task of a job takes on public nodes; 0 if they would not get it. */
+  delegatedSeconds(prepared: PreparedJob): number {
+    return this.#isOwn(prepared) ? 0 : turnaroundSeconds(prepared.taskSeconds, prepared.job.spec.commitTimeout);
   }
 
   #isOwn(prepared: PreparedJob | undefined): boolean {

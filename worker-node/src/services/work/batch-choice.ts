@@ -246,7 +246,7 @@ export class BatchChoice extends Component<
     const { spec } = job;
     const pace = preparer.paceOf(prepared);
     const { seconds, isLong } = pace;
-    const claimable = this.#claimable(prepared);
+    const claimable = this.claimable(prepared);
     const mayClaim = claimable >= least;
     const mode = mayClaim ? pace.mode : "run-first";
     // What somebody has committed to can be filled whatever the time is.
@@ -294,7 +294,7 @@ export class BatchChoice extends Component<
   }
 
   /** How many batches of a job may be claimed before they are computed, so that a lost machine costs no stake. */
-  #claimable(prepared: PreparedJob): number {
+  claimable(prepared: PreparedJob): number {
     const { computer, config, drafts, preparer } = this.parts;
     if (!claimsBeforeComputing(config)) return 0;
     const { fallbackCores } = computer;

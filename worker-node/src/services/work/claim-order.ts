@@ -28,6 +28,8 @@ export class ClaimOrder extends Component<
   Pick<Shared, "clock" | "computer" | "draws" | "market"> & {
     readonly pace: JobPace;
     readonly preparer: Pick<Preparer, "turnSeconds">;
+    /** Given to a public coordinator. */
+    readonly ownWork?: { delegatedSeconds(prepared: PreparedJob): number } | undefined;
   }
 > {
   /** When this worker first saw a batch open in its present state, or a job acceptable; in steady time. */
@@ -99,13 +101,15 @@ export class ClaimOrder extends Component<
 
   /** Overdue claims that it is this worker's turn to back up; none while the job has free batches that its budget covers. */
   backups(prepared: PreparedJob, self: Self, search: Search): readonly Slot[] {
-    const { clock, market, pace, preparer } = this.parts;
+    const { clock, market, ownWork, pace, preparer } = this.parts;
     const { job } = prepared;
     const fresh = { ...search, want: 1, audits: new Set<bigint>() };
     if (prepared.short?.changedAt !== job.changedAt && pickBatches(job, self, fresh).picks.length > 0) return [];
     const { backupDelay } = decodeExtension(job.spec);
     const longest = prepared.isCold ? backupDelay : Number.POSITIVE_INFINITY;
-    const usual = pace.seconds(job) ?? Math.min(longest, this.#longest(prepared));
+    const seen = pace.seconds(job) ?? Math.min(longest, this.#longest(prepared));
+    // Results that need no wait for a check come first, and make those of other public fleets seem late.
+    const usual = Math.max(seen, ownWork?.delegatedSeconds(prepared) ?? 0);
     const overdue = Math.max(backupDelay, overdueAfter(usual, preparer.turnSeconds));
     const times = { overdue, offline: job.offline, exhaustedAt: pace.lastBegunAt(job), now: clock.now() };
     const workers = eligibleIn(job, market.atWork);

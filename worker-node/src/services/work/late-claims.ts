@@ -4,7 +4,10 @@ import type { NotedClaims } from "../../chain/noted-claims.ts";
 import { Component } from "../../component.ts";
 import { steadyNow } from "../../steady-time.ts";
 import { freeSlot } from "../../strategy/pick.ts";
+import { AT_ONCE } from "../../strategy/reckoning.ts";
+import type { JobView } from "../../strategy/view.ts";
 import type { Shared } from "../service.ts";
+import type { BatchChoice } from "./batch-choice.ts";
 import { claimsSharedBatches } from "./claim-risk.ts";
 import type { Committer } from "./committer.ts";
 import type { Draft } from "./draft.ts";
@@ -14,32 +17,49 @@ import type { Profit } from "./profit.ts";
 const RETRY_MS = 3_000;
 
 interface LateClaimsParts extends Pick<Shared, "account" | "config" | "drafts" | "draws" | "log" | "wake"> {
+  readonly batches: Pick<BatchChoice, "claimable">;
   readonly claims: Pick<NotedClaims, "add">;
   readonly committer: Pick<Committer, "claim">;
   readonly preparer: Pick<Preparer, "known" | "longSeconds" | "paceOf">;
   readonly profit: Pick<Profit, "isWorth">;
 }
 
-/**
- * Claims the audit or replica slot of a long batch that was running here, unclaimed, when another worker committed to it. The slot
- * would close before the run ends, and the other result would stand unchecked.
- */
+/** Claims long batches that have started here without a claim, where waiting for their results would lose them. */
 export class LateClaims extends Component<LateClaimsParts> {
   /** In steady time. */
   readonly #notBefore = new WeakMap<Draft, number>();
 
   async send(): Promise<void> {
-    const { config, drafts } = this.parts;
-    if (!claimsSharedBatches(config)) return;
-    for (const draft of drafts.all) if (this.#isDue(draft)) await this.#claim(draft);
+    const unclaimed = this.parts.drafts.all.filter((draft) => this.#isUnclaimed(draft));
+    for (const [job, drafts] of Map.groupBy(unclaimed, (draft) => draft.job)) {
+      for (const draft of drafts) if (this.#isClosing(draft)) await this.#claim(job, [draft]);
+      const untouched = drafts.filter(({ batch }) => !job.batches.has(batch));
+      if (this.#claimsUntouched(job, untouched.length)) await this.#claim(job, untouched);
+    }
   }
 
-  #isDue(draft: Draft): boolean {
-    const { job, batch, stage, held, awaitsClaim } = draft;
+  #isUnclaimed(draft: Draft): boolean {
+    const { stage, held, awaitsClaim } = draft;
     if (stage !== "running" || held !== undefined || awaitsClaim) return false;
-    const view = job.batches.get(batch);
-    if (view === undefined || !canBeJoined(view)) return false;
-    return this.#runsLong(draft) && steadyNow() >= (this.#notBefore.get(draft) ?? 0);
+    return steadyNow() >= (this.#notBefore.get(draft) ?? 0);
+  }
+
+  /** Another worker has committed. The audit or replica slot would close before the run ends, and leave that result unchecked. */
+  #isClosing(draft: Draft): boolean {
+    const view = draft.job.batches.get(draft.batch);
+    return claimsSharedBatches(this.parts.config) && view !== undefined && canBeJoined(view) && this.#runsLong(draft);
+  }
+
+  /**
+   * A public coordinator can claim few batches until it has timed a task. The others then wait for checks for as long as several
+   * tasks take, and other workers would compute them again.
+   */
+  #claimsUntouched(job: JobView, count: number): boolean {
+    const { batches, config, preparer } = this.parts;
+    const prepared = config.public?.enabled && count > 0 ? preparer.known(job) : undefined;
+    return (
+      prepared !== undefined && preparer.paceOf(prepared).mode === "claim-first" && batches.claimable(prepared) >= count
+    );
   }
 
   #runsLong({ job, isLong, startedAt }: Draft): boolean {
@@ -52,25 +72,32 @@ export class LateClaims extends Component<LateClaimsParts> {
     return steadyNow() - startedAt > preparer.longSeconds * 1000;
   }
 
-  async #claim(draft: Draft): Promise<void> {
+  async #claim(job: JobView, due: readonly Draft[]): Promise<void> {
     const { account, claims, committer, draws, log, profit, wake } = this.parts;
-    const { job, batch } = draft;
     const self = account.for(job.spec)?.self;
     if (self === undefined) return;
     const worth = (stepPrice: bigint): boolean => profit.isWorth(job, stepPrice);
     const chances = { ...(await draws.chances(job, self)), worth };
-    const free = freeSlot(job, job.batches.get(batch), batch, self, chances);
-    if (typeof free === "string" || !this.#isDue(draft)) return;
-    claims.add([{ job: job.id, batch, slot: free.slot, allotment: self.allotmentId }]);
-    draft.awaitsClaim = true;
+    const slots = due
+      .filter((draft) => this.#isUnclaimed(draft))
+      .map(({ batch }) => freeSlot(job, job.batches.get(batch), batch, self, chances))
+      .filter((free) => typeof free !== "string")
+      .slice(0, AT_ONCE);
+    if (slots.length === 0) return;
+    const group = due.filter((draft) => slots.some(({ batch }) => batch === draft.batch));
+    claims.add(slots.map(({ batch, slot }) => ({ job: job.id, batch, slot, allotment: self.allotmentId })));
+    for (const draft of group) draft.awaitsClaim = true;
     void committer
-      .claim(job, [draft], [free], () => undefined)
+      .claim(job, group, slots, () => undefined)
       .catch((error: unknown) => {
-        log.info({ job: job.id, batch: `${batch}`, error: describeError(error) }, "a running batch was not claimed");
+        const batch = group.map((draft) => draft.batch).join(", ");
+        log.info({ job: job.id, batch, error: describeError(error) }, "a running batch was not claimed");
       })
       .finally(() => {
-        draft.awaitsClaim = false;
-        this.#notBefore.set(draft, steadyNow() + RETRY_MS);
+        for (const draft of group) {
+          draft.awaitsClaim = false;
+          this.#notBefore.set(draft, steadyNow() + RETRY_MS);
+        }
         wake();
       });
   }
