@@ -1,6 +1,6 @@
 // Accounts of a run, each with keys of its own.
 import { randomBytes } from "node:crypto";
-import { type Address, type Client, con, createClient, toUnits, transfer } from "@conun/sdk";
+import { type Address, approve, type Client, con, createClient, toUnits, transfer } from "@conun/sdk";
 import { deposit, employ } from "@conun/worker-node/cli";
 import { hexlify, Wallet } from "ethers";
 import type { Network } from "./network.ts";
@@ -22,13 +22,21 @@ export async function fundedAccount(funder: Client, amount: bigint, gas: bigint 
   return wallet;
 }
 
-/** An operator whose owner has staked for it, and for no other. */
-export async function stakedOperator({ rpc, deployment }: Network, funder: Client): Promise<Wallet> {
-  const [owner, operator] = await Promise.all([fundedAccount(funder, STAKE), fundedAccount(funder, 0n, OPERATOR_GAS)]);
+/** An operator whose owner has staked for it, and for no other, and lets it spend `payouts` on public nodes. */
+export async function stakedOperator(
+  { rpc, deployment }: Network,
+  funder: Client,
+  { stake = STAKE, payouts = 0n }: { readonly stake?: bigint; readonly payouts?: bigint } = {},
+): Promise<Wallet> {
+  const [owner, operator] = await Promise.all([
+    fundedAccount(funder, stake + payouts),
+    fundedAccount(funder, 0n, OPERATOR_GAS),
+  ]);
   const client = await createClient({ rpc, deployment, signer: owner });
   try {
-    await deposit(client, STAKE, NEVER);
-    await employ(client, operator, { market: deployment.disputeGame as Address, units: toUnits(STAKE) }, NEVER);
+    await deposit(client, stake, NEVER);
+    await employ(client, operator, { market: deployment.disputeGame as Address, units: toUnits(stake) }, NEVER);
+    if (payouts > 0n) await approve(client, { spender: operator.address as Address, amount: payouts });
     return operator;
   } finally {
     await client.close();

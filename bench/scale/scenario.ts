@@ -49,7 +49,10 @@ export const measure = (scenario: Scenario, context: BenchContext): Promise<Meas
 const LONGEST_MS = 290_000;
 
 /** Milliseconds of each task; the same in every run. */
-export function durationsOf({ seconds, heavyTail = false }: Scenario, tasks: number): number[] {
+export function durationsOf(
+  { seconds, heavyTail = false }: Pick<Scenario, "seconds" | "heavyTail">,
+  tasks: number,
+): number[] {
   // Multiples of an irrational number cover the unit interval evenly.
   const uniform = (task: number, step: number): number => (0.5 + task * step) % 1;
   const normal = (task: number): number =>

@@ -4,7 +4,15 @@ import type { ChainLog } from "./chain-log.ts";
 import type { Traffic } from "./traffic.ts";
 import type { Machine } from "./waiting.ts";
 
-const EVENTS = ["BatchClaimed", "ResultCommitted", "AuditOpened", "ResultRevealed", "AssignmentReleased"] as const;
+const EVENTS = [
+  "BatchClaimed",
+  "ResultCommitted",
+  "AuditOpened",
+  "ResultRevealed",
+  "AssignmentReleased",
+  "AssignmentRefuted",
+  "BatchSettled",
+] as const;
 
 export class Trace {
   readonly #isOn: boolean;
@@ -37,11 +45,11 @@ export class Trace {
     };
   }
 
-  async progress(chain: ChainLog, workers: readonly { readonly machine: Machine }[]): Promise<void> {
+  async progress(chain: ChainLog, workers: readonly { readonly machine: Machine }[], prefix = ""): Promise<void> {
     if (!this.#isOn) return;
     await chain.update();
     const busy = workers.reduce((sum, { machine }) => sum + machine.running.size, 0);
-    const progress = `busy ${busy}, ${EVENTS.map((name) => `${name} ${chain.named(name).length}`).join(", ")}`;
+    const progress = `${prefix}busy ${busy}, ${EVENTS.map((name) => `${name} ${chain.named(name).length}`).join(", ")}`;
     if (progress !== this.#lastProgress) this.#say(`${progress}; CPU ${Math.round(process.cpuUsage().user / 1e6)} s`);
     this.#lastProgress = progress;
   }

@@ -35,7 +35,7 @@ function outOfSteps({ steps }: TaskLimits): TaskResult {
   return { kind: "trapped", code: TrapReason.outOfSteps, output: new Uint8Array(), steps, log: new Uint8Array() };
 }
 
-const waitingTask: SimulatedProgram = (region, limits) => {
+export const waitingTask: SimulatedProgram = (region, limits) => {
   const [, ms, name] = /^wait (\d+) (\S+)/.exec(new TextDecoder().decode(parseInputRegion(region).stdin)) ?? [];
   if (ms === undefined || name === undefined) return undefined;
   const [steps, log] = [BigInt(ms) * STEPS_PER_MS, new Uint8Array()];
@@ -44,10 +44,14 @@ const waitingTask: SimulatedProgram = (region, limits) => {
     : { kind: "halted", code: 0, output: new TextEncoder().encode(outputOf(name)), steps, log };
 };
 
-const msOf = ({ steps }: TaskResult): number => Number(steps / STEPS_PER_MS);
+export const msOf = ({ steps }: TaskResult): number => Number(steps / STEPS_PER_MS);
 
 /** The requester's threads. */
-export function waitingRuntime(threads: number, program: SimulatedProgram = waitingTask): TaskRuntime {
+export function waitingRuntime(
+  threads: number,
+  program: SimulatedProgram = waitingTask,
+  isInstant: () => boolean = () => false,
+): TaskRuntime {
   const queue: (() => void)[] = [];
   let free = threads;
   return {
@@ -58,7 +62,7 @@ export function waitingRuntime(threads: number, program: SimulatedProgram = wait
       const task = isSuspended(result) && isResumable !== true ? outOfSteps(limits) : result;
       if (free-- <= 0) await new Promise<void>((resolve) => queue.push(resolve));
       try {
-        return await sleep(msOf(task), { ...task, seconds: msOf(task) / 1000 }, { signal });
+        return await sleep(isInstant() ? 0 : msOf(task), { ...task, seconds: msOf(task) / 1000 }, { signal });
       } finally {
         free++;
         queue.shift()?.();

@@ -8,6 +8,20 @@ const INSTALLATIONS = {
   sources: "From TypeScript sources",
 };
 
+const OPEN_METHOD = `Three [public coordinators](../operate/public-fleet.md) with 24 cores each run 2,000 tasks of 10 s and two tasks of three segments.
+Their ports, the contracts with a private network's parameters, storage and \`conun job map --final\` are real. Computing is simulated on a
+virtual clock. Once every short task has a result, blocks are 15 s apart and the requester's checks of them take no time.
+
+Of 100 PCs with four threads, 70 are honest and established, 10 are honest and new, and 20 collude, five for each strategy. Honest PCs
+switch off every ten minutes on average. Established nodes, and all cheats but those with new keys, start with a history in the coordinator's
+accounts: 14 days of 8 hours at the default price, or 60 CON held back. A cheat's figure counts the keys that forged, with their history and rewards;
+a longer honest past would bring it closer to 1. The nodes' share counts token transfers after all hold-backs have ended, without that history.
+Fees and the coordinator's share leave nodes at most 81 %. Coordinators also keep what cheats forfeit, and the pay for audits, confirmations
+and other tasks that they compute. A requester that finds one forgery recomputes all results of that coordinator.
+
+**Sampling cannot stop a saboteur that accepts its loss.** In a second run of 480 tasks, 12 of 24 established PCs forge one answer in ten,
+and never challenge. Checks are random, so both runs vary.`;
+
 /** What it takes to run workers, networks and their services. */
 export const OPERATIONS: Benchmarks = {
   footprint: {
@@ -72,8 +86,21 @@ export const OPERATIONS: Benchmarks = {
   },
   open: {
     title: "Open networks",
-    about: "Public fleets among cheating nodes, the storage of a long task, and gas on a public chain.",
+    about: OPEN_METHOD,
     labels: {
+      wrong_delivered: "Wrong results that requesters accept",
+      cheat_over_honest: "The best cheat's earnings per hour of computing, relative to an honest node's",
+      cheat_identities: "Cheat: forges, and returns with a new key and IP address",
+      cheat_defector: "Cheat: earns trust, then forges every answer",
+      cheat_challenger: "Cheat: forges one answer in five, and challenges its coordinator",
+      cheat_two_fleets: "Cheat: forges segments, and would confirm them in a second fleet",
+      check_overhead: "Computing over useful computing, for short tasks on established honest nodes",
+      check_overhead_all: "The same for all short tasks",
+      node_share: "What reaches nodes",
+      coordinator_net_loss: "The coordinators' net loss",
+      sabotage_delivered: "With saboteurs: wrong results that requesters accept",
+      sabotage_price: "With saboteurs: what they forfeit for each of those",
+      sabotage_net_loss: "With saboteurs: the coordinators' net loss",
       checkpoints_kept: "Most checkpoints that a storage group holds of one task of 200 segments",
       base_gas_share: "Gas for 100,000 tasks of 10 s, planned with Base's parameters",
       base_cost: "Expected cost of that job",
