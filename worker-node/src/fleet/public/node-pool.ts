@@ -17,6 +17,8 @@ interface NodePoolParts {
 /** What a job's tasks need of a node. */
 export interface Demand {
   readonly spec: JobSpec;
+  /** Whether the way to a node may take longer than a task. */
+  readonly isBrief: boolean;
   /** The chance that a node's answer is checked. */
   checkRate(node: PublicNode): number;
 }
@@ -41,6 +43,7 @@ const MAX_CHECKS_PER_CORE = 3;
 /** The share of own cores in use from which checks are scarce. One turn in so many then still goes in order. */
 const SCARCE_LOAD = 0.75;
 const IN_ORDER_EVERY = 4;
+const MANY_TASKS_PER_CORE = 2;
 /** Passed checks from which a node's failures are its own. */
 const KNOWN_CHECKS = 10;
 
@@ -84,9 +87,9 @@ export class NodePool extends Component<NodePoolParts> implements NodeRegistry {
     return this.#running;
   }
 
-  /** Own cores that checks leave for other tasks. */
-  get spareCores(): number {
-    return this.#spare(this.#load);
+  /** Own cores that checks leave for a job's tasks. */
+  spareCores({ isBrief, spec }: Demand): number {
+    return this.#spare(this.#load, isBrief || !this.serves(spec) ? 0 : this.#running);
   }
 
   changed(node: PublicNode): void {
@@ -117,7 +120,7 @@ export class NodePool extends Component<NodePoolParts> implements NodeRegistry {
         tasks++;
       }
     }
-    return tasks + Math.max(0, Math.ceil(this.#spare(load) - load.all));
+    return tasks + Math.max(0, Math.ceil(this.#spare(load, tasks) - load.all));
   }
 
   lease(demand: Demand): Lease | undefined {
@@ -194,9 +197,12 @@ export class NodePool extends Component<NodePoolParts> implements NodeRegistry {
     return this.parts.accounts.standing(address).checksPassed >= KNOWN_CHECKS ? address : client;
   }
 
-  /** Checks come in bursts, so as many cores as they need on average stay free for them, up to half of all. */
-  #spare({ all }: CheckLoad): number {
+  /**
+   * Checks come in bursts, so as many cores as they need on average stay free for them, up to half of all. Beside many nodes
+   * all stay free: a task soon finds a node, and each delayed check holds up several results.
+   */
+  #spare({ all }: CheckLoad, nodeTasks: number): number {
     const { cores } = this.parts.own;
-    return cores - Math.min(all, cores / 2);
+    return nodeTasks > MANY_TASKS_PER_CORE * cores ? 0 : cores - Math.min(all, cores / 2);
   }
 }

@@ -43,10 +43,12 @@ interface Accepted extends Answered {
 
 /** Nodes that may fail a task before the coordinator runs it. */
 const MAX_ATTEMPTS = 2;
+const BRIEF_SECONDS = 0.2;
 
 /** One batch on public nodes: hands out its tasks, has answers checked, and records who earned what. */
 export class PublicBatch extends Component<PublicBatchParts> implements Demand {
   readonly spec: JobSpec = this.parts.run.work.job.spec;
+  readonly isBrief: boolean = (this.parts.run.taskSeconds ?? BRIEF_SECONDS) < BRIEF_SECONDS;
   readonly #stake = stakeOf(this.spec);
   readonly #since = Date.now();
   readonly #ended = new AbortController();

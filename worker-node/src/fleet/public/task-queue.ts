@@ -31,7 +31,7 @@ export class TaskQueue extends Component<TaskQueueParts> {
     for (const [batch, waiting] of this.#batches) {
       while (waiting.length > 0 && !blocked.has(batch.spec)) {
         const lease = nodes.lease(batch);
-        if (lease !== undefined || own.inHand < nodes.spareCores) waiting.shift()?.(lease);
+        if (lease !== undefined || own.inHand < nodes.spareCores(batch)) waiting.shift()?.(lease);
         else blocked.add(batch.spec);
       }
     }
