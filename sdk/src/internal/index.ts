@@ -12,6 +12,6 @@ export { plainText } from "../members/list.ts";
 export { max, min, sum } from "../protocol/amounts.ts";
 export { reservedStake, SMALL_STAKE, stakeToReserve, type TypicalBatch } from "../protocol/stake-needs.ts";
 export { spreadsheetText } from "../requester/cell.ts";
-export { isConfirmable } from "../requester/segments/confirmable.ts";
+export { isConfirmable } from "../requester/plan/confirmable.ts";
 export { MOUNT_NAME } from "../runtimes/mount-name.ts";
 export { decodeText, encodingOf } from "../scripts/text.ts";

@@ -14,6 +14,7 @@ import { nextLook } from "../../rpc/poll.ts";
 import { StorageError } from "../../storage/errors.ts";
 import type { Storages } from "../../storage/storages.ts";
 import { stopJobs } from "../children/stop.ts";
+import { isConfirmable } from "../plan/confirmable.ts";
 import { DEFAULT_UNCONFIRMED, LONG_RUN_LIMITS } from "../plan/segment-limits.ts";
 import { cancelIfStopped } from "../settle/administrator-stop.ts";
 import { closeOnce, refundAll, Settling } from "../settle/settling.ts";
@@ -36,7 +37,6 @@ import type {
 } from "../types/long-run.ts";
 import type { Chain } from "./chain.ts";
 import { Chains } from "./chains.ts";
-import { isConfirmable } from "./confirmable.ts";
 import { evidenceOf } from "./evidence.ts";
 import { fillGas, gasFor, gasToEnd, getPrices, sendGas } from "./funds.ts";
 import { RunJobs, type RunView } from "./jobs.ts";
