@@ -81,7 +81,10 @@ describeWithEngines("an open network, launched as its page says", () => {
       expect(await barriers(page)).to.deep.equal([]);
       await page.locator(".join button.button").click();
       await inState(page, "waiting");
-      await type(`conun job map ${PRIMES} --lines - --task-fee 0.5 --batch-size 4 --no-wait --yes`, "10\n20\n30\n40\n");
+      await type(
+        `conun job map ${PRIMES} --lines - --task-fee 0.5 --batch-size 4 --network open --no-wait --yes`,
+        "10\n20\n30\n40\n",
+      );
       await paidOn(page);
       expect(await barriers(page)).to.deep.equal([]);
       expect(await page.evaluate(() => document.documentElement.scrollWidth - innerWidth)).to.be.at.most(0);
