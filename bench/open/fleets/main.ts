@@ -33,7 +33,7 @@ const HEAD_START_MS = 20_000;
 /** Between blocks once every short task has a result, which saves CPU time. */
 const LATE_BLOCK_SECONDS = 15;
 /** Longer than a coordinator's pause between two payout lists. */
-const QUIET_MS = 180_000;
+const QUIET_MS = 360_000;
 const MAX_SKIPS = 4;
 
 const scenario = JSON.parse(process.argv[2] as string) as FleetScenario;
