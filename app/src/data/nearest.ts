@@ -14,7 +14,9 @@ const PATIENCE_MS = 4_000;
 /** The networks with their members as these are now, and the nearest one's services first. */
 export function nearest<Network extends Listed>(networks: readonly Network[]): Promise<Network[]> {
   // Whoever serves this page may be the only member that can be reached from here, by another name than it has published.
-  const here = networks.length === 1 ? memberUrl(new URL(".", location.href).href) : undefined;
+  const site = networks.length === 1 ? memberUrl(new URL(".", location.href).href) : undefined;
+  // A public coordinator serves the app too, but is no validator.
+  const here = networks[0]?.coordinators?.some((url) => url === site) ? undefined : site;
   return Promise.all(
     networks.map(async (network) => {
       if (network.members === undefined) return network;
