@@ -40,9 +40,11 @@ describe("a public node", function () {
 
   /** A coordinator that says whatever a test wants. */
   async function coordinator() {
-    const server = createServer((request, response) =>
-      request.url === PATHS.terms ? response.end(JSON.stringify(termsAt(url))) : response.writeHead(404).end(),
-    );
+    const server = createServer((request, response) => {
+      if (request.url === PATHS.terms) response.end(JSON.stringify(termsAt(url)));
+      else if (request.url.startsWith(PATHS.statement)) response.end(JSON.stringify(NO_EARNINGS));
+      else response.writeHead(404).end();
+    });
     const sockets = new WebSocketServer({ server });
     const url = `http://127.0.0.1:${await listen(server)}`;
     opened.defer(() => {
