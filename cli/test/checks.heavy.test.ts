@@ -1,11 +1,15 @@
 import { type Address, sameAddress } from "@conun/sdk";
 import { expect } from "chai";
-import { onNetwork, RIGHT } from "./lib/checks.ts";
+import { onNetwork } from "./lib/checks.ts";
 import { endOf } from "./lib/network.ts";
+
+/** Small, because both sides replay a task in the dispute about each of the liar's batches. */
+const TASKS = Array.from({ length: 40 }, (_, task) => (task % 2 === 0 ? ["10000", "1229\n"] : ["1000", "168\n"]));
+const RIGHT = TASKS.map(([, output]) => output);
 
 describe("a map with one liar among three workers", function () {
   this.timeout(400_000);
-  const { map, files, jobIn, network } = onNetwork(2, 1);
+  const { map, files, jobIn, network } = onNetwork(2, 1, TASKS);
 
   it("forty tasks, no option: every file is right and final, and the liar is named wherever it has answered", async () => {
     const [liar] = network().forgers as [Address];

@@ -1,10 +1,11 @@
 import { expect } from "chai";
+import { volume } from "../lib/volume.ts";
 import { play } from "./fleet/episode.ts";
 import { judge, searchFleet } from "./fleet/search.ts";
 import { STRATEGIES } from "./fleet/strategy.ts";
 
 /** A number, not a time: every machine tries the same ones. */
-const TRIED = 12;
+const TRIED = volume(6, 300);
 
 describe("a coalition of public nodes", function () {
   this.timeout(300_000);

@@ -18,8 +18,8 @@ interface OwnNetwork {
   type(line: string, input?: string): Promise<string>;
 }
 
-/** Founds a network of four validators, where a worker redoes a refuted task. `tests` continue from there. */
-export function describeOwnNetwork(title: string, tests?: (own: OwnNetwork) => void): void {
+/** Founds a network where a worker redoes a refuted task. `tests` continue from there. */
+export function describeOwnNetwork(title: string, tests?: (own: OwnNetwork) => void, validators = 4): void {
   describeWithEngines(title, function () {
     this.bail(true);
     const running: Program[] = [];
@@ -63,8 +63,8 @@ export function describeOwnNetwork(title: string, tests?: (own: OwnNetwork) => v
     });
 
     it("is founded and started, and gives a new wallet CON", async () => {
-      const [first] = await membersHere(4);
-      await type(`conun network new demo --here 4 --port ${first?.port}`);
+      const [first] = await membersHere(validators);
+      await type(`conun network new demo --here ${validators} --port ${first?.port}`);
       own.network = start("conun network start --workers 0 --forgers 1");
       await Promise.all([own.network.line(), type("conun wallet new"), type("conun-worker init")]);
       await type("conun wallet fund");

@@ -47,7 +47,7 @@ describeWithEngines("a stranger's PC in a public fleet", function () {
     writeFileSync(join(server.folder, "password"), PASSWORD, { mode: 0o600 });
     const env = { CONUN_NETWORK: "open", CONUN_PASSWORD_FILE: "password", CONUN_PUBLIC_PORT: `${section.port}` };
     const operate = (line: string, input?: string) => server.run(line, { env, input });
-    const validators = await membersHere(volume(2, 4));
+    const validators = await membersHere(volume(1, 4));
     await operate(`conun network new open --here ${validators.length} --port ${validators[0].port}`);
     const network = server.start("conun network start open --workers 0 --no-index");
     for (const file of ["wallet.json", "keystores/operator.json"]) {

@@ -9,12 +9,12 @@ const TASKS = Array.from({ length: 40 }, (_, task) => (task % 2 === 0 ? ["100000
 export const RIGHT = TASKS.map(([, output]) => output);
 
 /** A local network with a file of those tasks, for the suite around the call. */
-export function onNetwork(workers: number, forgers: number) {
+export function onNetwork(workers: number, forgers: number, tasks = TASKS) {
   let network: DevNetwork;
   let conun: Conun;
   before(async () => {
     network = await startDev(workers, forgers);
-    await writeFile(network.path("lines"), TASKS.map(([input]) => input).join("\n"));
+    await writeFile(network.path("lines"), tasks.map(([input]) => input).join("\n"));
     process.env.CONUN_DATA_DIR = network.path("data");
     conun = await Conun.connect({ network: "local" }).finally(() => delete process.env.CONUN_DATA_DIR);
   });

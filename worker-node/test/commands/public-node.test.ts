@@ -39,10 +39,10 @@ describe("a public node", function () {
   afterEach(() => opened.disposeAsync());
 
   /** A coordinator that says whatever a test wants. */
-  async function coordinator() {
+  async function coordinator({ hasStatements = false } = {}) {
     const server = createServer((request, response) => {
       if (request.url === PATHS.terms) response.end(JSON.stringify(termsAt(url)));
-      else if (request.url.startsWith(PATHS.statement)) response.end(JSON.stringify(NO_EARNINGS));
+      else if (hasStatements && request.url.startsWith(PATHS.statement)) response.end(JSON.stringify(NO_EARNINGS));
       else response.writeHead(404).end();
     });
     const sockets = new WebSocketServer({ server });
@@ -147,7 +147,7 @@ describe("a public node", function () {
   });
 
   it("is what `start` runs after `join --service`", async () => {
-    const { url, accept } = await coordinator();
+    const { url, accept } = await coordinator({ hasStatements: true });
     // As the system's worker, the command only sets up; its caller would start the unit.
     const joined = await pc.run(`conun-worker join ${url} --service --always`, {
       env: { CONUN_WORKER_OF_SYSTEM: "1" },
