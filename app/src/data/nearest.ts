@@ -5,6 +5,7 @@ import { findNetwork, type KnownNetwork, memberUrl, reachableMembers, upgradesIn
 interface Listed {
   readonly deployment: object;
   readonly members?: unknown;
+  readonly coordinators?: readonly string[];
   readonly upgrades?: unknown;
 }
 
