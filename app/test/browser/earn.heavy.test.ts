@@ -8,7 +8,7 @@ import { writeSums } from "../../../scripts/release/sums.ts";
 import { barriers } from "../lib/axe.ts";
 import { changeNetwork, hasBrowser, openStage, visit } from "../lib/stage.ts";
 
-const ARCHIVE = "conun-0.1.0-win-x64.zip";
+const ARCHIVE = "conun-0.2.0-win-x64.zip";
 const WINDOWS = "Mozilla/5.0 (Windows NT 10.0; Win64; x64)";
 
 describe("earning, in a real browser", function () {
