@@ -74,6 +74,7 @@ export const FEATURES: Readonly<Record<string, readonly string[]>> = {
   "operate/private-network": [scenario("own-network"), "cli/test/validator-service.heavy.test.ts"],
   "operate/public-fleet": [scenario("earn")],
   "operate/storage": ["test/scenarios/storage-group.test.ts", "sdk/test/storage/kubo.heavy.test.ts"],
+  "operate/upgrade": ["test/released/closed.heavy.test.ts", "worker-node/test/installation/update.heavy.test.ts"],
   "operate/worker": ["test/scenarios/commands.test.ts", "worker-node/test/installation/update.heavy.test.ts"],
   "payments/channels": ["cli/test/demo-pay.heavy.test.ts"],
   "payments/payouts": ["cli/test/pay-list.test.ts"],
