@@ -351,6 +351,9 @@ importers:
       '@conun/sdk':
         specifier: workspace:*
         version: link:../sdk
+      '@hono/node-server':
+        specifier: 2.2.0
+        version: 2.2.0(hono@5.0.5)
       '@inquirer/prompts':
         specifier: 8.8.0
         version: 8.8.0(@types/node@24.19.2)
@@ -363,6 +366,12 @@ importers:
       ethers:
         specifier: 6.17.0
         version: 6.17.0
+      hono:
+        specifier: 5.0.5
+        version: 5.0.5
+      modern-tar:
+        specifier: 0.8.7
+        version: 0.8.7
       qr:
         specifier: 0.7.2
         version: 0.7.2
@@ -405,9 +414,6 @@ importers:
       '@conun/storage-node':
         specifier: workspace:*
         version: link:../storage-node
-      '@conun/worker-node':
-        specifier: workspace:*
-        version: link:../worker-node
       '@noble/curves':
         specifier: 2.4.0
         version: 2.4.0
@@ -754,9 +760,6 @@ importers:
       ethers:
         specifier: 6.17.0
         version: 6.17.0
-      nanotar:
-        specifier: 0.3.0
-        version: 0.3.0
       p-queue:
         specifier: 10.0.0
         version: 10.0.0

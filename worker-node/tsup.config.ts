@@ -1,5 +1,4 @@
 import { execFileSync } from "node:child_process";
-import { copyFile } from "node:fs/promises";
 import { library } from "../scripts/lib/tsup.ts";
 
 export default library(
@@ -12,8 +11,6 @@ export default library(
   },
   {},
   async () => {
-    // The web app lies beside the code that serves it.
-    await copyFile("../app/app.tar.gz", "dist/app.tar.gz");
     execFileSync(process.execPath, ["../scripts/bundle/installed.ts"], { stdio: "inherit" });
   },
 );

@@ -1,5 +1,5 @@
 import { createServer } from "node:http";
-import { listen } from "@conun/worker-node/cli";
+import { listen } from "@conun/cli-kit/internal";
 import { expect } from "chai";
 import { alertsOf, type Readings } from "../src/health/alerts.ts";
 import { askStatus } from "../src/health/status.ts";

@@ -2,6 +2,7 @@ import { mkdirSync, writeFileSync } from "node:fs";
 import { createServer } from "node:http";
 import { join, resolve } from "node:path";
 import { json } from "node:stream/consumers";
+import { listen } from "@conun/cli-kit/internal";
 import {
   type Address,
   type Client,
@@ -20,7 +21,6 @@ import {
 } from "@conun/sdk";
 import { connectExternalSigner, filePassword, saveNetwork, writeKeystore } from "@conun/sdk/node";
 import { RELAY_METHOD } from "@conun/sdk/protocol";
-import { listen } from "@conun/worker-node/cli";
 import { expect } from "chai";
 import { type HDNodeWallet, toQuantity, Wallet } from "ethers";
 import { primesPath } from "../../cli/src/installed.ts";

@@ -1,8 +1,8 @@
 import { once } from "node:events";
 import { readFileSync } from "node:fs";
 import { createServer } from "node:http";
+import { listen, type Serving } from "@conun/cli-kit/internal";
 import { createClient } from "@conun/sdk";
-import { listen, type Serving } from "@conun/worker-node/cli";
 import { expect } from "chai";
 import { id, Wallet } from "ethers";
 import WebSocket from "ws";

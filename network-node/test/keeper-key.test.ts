@@ -1,5 +1,5 @@
 import { createServer } from "node:http";
-import { listen } from "@conun/worker-node/cli";
+import { listen } from "@conun/cli-kit/internal";
 import { expect } from "chai";
 import { accountOf, type Keys, newKeys, newSecret } from "../src/folder/keys.ts";
 import type { Seat } from "../src/folder/seat.ts";

@@ -3,6 +3,7 @@ import { once } from "node:events";
 import { createServer } from "node:http";
 import { connect } from "node:net";
 import { connect as connectTls } from "node:tls";
+import { listen } from "@conun/cli-kit/internal";
 import { fetchWithCredentials } from "@conun/sdk/internal";
 import { findNetwork, useInvitation } from "@conun/sdk/members";
 import { proxyAgentFor } from "@conun/sdk/node";
@@ -12,7 +13,6 @@ import { addressWarnings } from "../../cli/src/commands/network/access/encryptio
 import { defaultHost } from "../../cli/src/commands/network/default-host.ts";
 import { withdrawInvitation } from "../../sdk/src/access/invitations.ts";
 import { until } from "../../test/lib/until.ts";
-import { listen } from "../../worker-node/src/serving.ts";
 import { newKeys } from "../src/folder/keys.ts";
 import { parseSettings, urlOf } from "../src/folder/settings.ts";
 import { tlsIdentityOf } from "../src/tls/identity.ts";

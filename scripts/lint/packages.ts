@@ -11,7 +11,7 @@ const MAY_USE: ReadonlyMap<string, readonly string[]> = new Map([
   ["cli-kit", ["sdk"]],
   ["storage-node", ["contracts", "vm", "sdk"]],
   ["worker-node", ["contracts", "vm", "sdk", "cli-kit", "storage-node"]],
-  ["network-node", ["contracts", "sdk", "cli-kit", "storage-node", "worker-node"]],
+  ["network-node", ["contracts", "sdk", "cli-kit", "storage-node"]],
   ["pay-node", ["contracts", "vm", "sdk", "cli-kit"]],
   ["cli", ["contracts", "vm", "sdk", "cli-kit", "storage-node", "worker-node", "network-node", "pay-node", "examples"]],
   ["subgraph", ["contracts", "vm", "sdk", "cli-kit", "worker-node", "cli"]],
@@ -36,7 +36,7 @@ export function wrongImport(folder: string, file: string, target: string): strin
   }
   const used = /^@conun\/([^/]+)/.exec(target)?.[1];
   if (used === undefined || used === folder || MAY_USE.get(folder)?.includes(used)) return undefined;
-  return `imports @conun/${used}, but ${folder} comes before it (contracts, vm -> sdk -> cli-kit, storage-node -> worker-node -> network-node, pay-node -> cli -> subgraph)`;
+  return `imports @conun/${used}, but ${folder} comes before it (contracts, vm -> sdk -> cli-kit, storage-node -> worker-node, network-node, pay-node -> cli -> subgraph)`;
 }
 
 /** TypeScript of a package, without what is made from other things. */

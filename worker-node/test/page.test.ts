@@ -1,10 +1,10 @@
 import { request } from "node:http";
 import { text } from "node:stream/consumers";
+import type { Serving } from "@conun/cli-kit/internal";
 import { expect } from "chai";
 import type { PageData } from "../src/page/machine-report.ts";
 import { reportOf } from "../src/page/report.ts";
 import { servePage } from "../src/page/serve.ts";
-import type { Serving } from "../src/serving.ts";
 
 describe("the page about a machine", () => {
   const off = { running: false, stuck: false, pid: undefined, operator: undefined, status: undefined };

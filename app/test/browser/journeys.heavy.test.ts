@@ -1,8 +1,8 @@
 import { once } from "node:events";
 import { createServer } from "node:http";
 import type { AddressInfo } from "node:net";
+import { type AppFile, readApp } from "@conun/cli-kit/internal";
 import { expect } from "chai";
-import { type AppFile, readApp } from "../../../worker-node/src/web/app-files.ts";
 import type { Network } from "../../src/data/network.ts";
 import { barriers } from "../lib/axe.ts";
 import { postFirstJob } from "../lib/first-job.ts";

@@ -1,4 +1,4 @@
-import { cloneRelease, releasedIn } from "@conun/worker-node/cli";
+import { cloneRelease, releasedIn } from "@conun/cli-kit/internal";
 import { cliError } from "../errors.ts";
 import { count } from "../output/output.ts";
 import { pathText } from "../output/words.ts";

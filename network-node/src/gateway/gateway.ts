@@ -1,9 +1,9 @@
 import { createServer, type IncomingMessage, type ServerResponse } from "node:http";
 import { join } from "node:path";
 import type { Duplex } from "node:stream";
+import { appFiles, cloneRelease, listen, placeOf, readApp, type Serving } from "@conun/cli-kit/internal";
 import { clientOf } from "@conun/sdk/internal/node";
 import { ACCESS_HEADER } from "@conun/sdk/protocol";
-import { appFiles, cloneRelease, listen, placeOf, readApp, type Serving } from "@conun/worker-node/cli";
 import type { Access, Standing } from "../access/access.ts";
 import { ComputeQuota } from "../access/compute-quota.ts";
 import { Gate, liftInvitation } from "../access/gate.ts";

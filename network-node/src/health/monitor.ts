@@ -1,15 +1,8 @@
-import { createServer, type IncomingMessage } from "node:http";
+import { reply, type Serving, serveRoutes } from "@conun/cli-kit/internal";
 import { describeError } from "@conun/sdk";
-import { isAskedAsOwn, listen, placeOf, type Serving } from "@conun/worker-node/cli";
 import { portsOf, type Settings } from "../folder/settings.ts";
 import type { Health } from "./health.ts";
 import { metricsOf } from "./metrics.ts";
-
-interface Answer {
-  readonly code?: number;
-  readonly type?: string;
-  readonly body: string;
-}
 
 /** Serves a member's own machine, and no other: `/metrics`, `/status`, and `/copy` for snapshots. */
 export function serveMonitor(
@@ -17,19 +10,15 @@ export function serveMonitor(
   health: Health,
   copy: (name: string) => Promise<void>,
 ): Promise<Serving> {
-  const answer = async (request: IncomingMessage): Promise<Answer> => {
-    if (!isAskedAsOwn(request)) return { code: 421, body: "Ask for this as 127.0.0.1 or localhost." };
-    const place = placeOf(request);
-    const asked = `${request.method} ${place?.pathname}`;
-    if (asked === "GET /metrics") return metricsOf(health.status(), health.readings());
-    if (asked === "GET /status") return { type: "application/json", body: JSON.stringify(health.status()) };
-    if (asked === "POST /copy") return copy(place?.search.slice(1) ?? "").then(() => ({ body: "" }));
-    return { code: 404, body: "There is /metrics and /status." };
-  };
-  const server = createServer(async (request, response) => {
-    const failed = (error: unknown): Answer => ({ code: 500, body: describeError(error).message });
-    const { code = 200, type = "text/plain", body } = await answer(request).catch(failed);
-    response.writeHead(code, { "content-type": type }).end(body);
-  });
-  return listen(server, portsOf(settings).metrics, "127.0.0.1");
+  return serveRoutes({ host: "127.0.0.1", port: portsOf(settings).metrics }, (routes) =>
+    routes
+      .use(async (c, next) => (c.req.method === "HEAD" ? c.notFound() : next()))
+      .get("/metrics", () =>
+        metricsOf(health.status(), health.readings()).then(({ body, type }) => reply(200, body, type)),
+      )
+      .get("/status", () => Response.json(health.status()))
+      .post("/copy", (c) => copy(new URL(c.req.url).search.slice(1)).then(() => reply(200, "")))
+      .notFound(() => reply(404, "There is /metrics and /status."))
+      .onError((error) => reply(500, describeError(error).message)),
+  );
 }

@@ -4,7 +4,7 @@ import { createServer, request } from "node:http";
 import { connect } from "node:net";
 import { Readable } from "node:stream";
 import { text } from "node:stream/consumers";
-import { listen } from "@conun/worker-node/cli";
+import { listen } from "@conun/cli-kit/internal";
 import { expect } from "chai";
 import { concat, parseEther, Transaction, Wallet, zeroPadBytes } from "ethers";
 import WebSocket from "ws";

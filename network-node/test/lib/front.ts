@@ -1,6 +1,6 @@
 import { createServer, type IncomingMessage, type ServerResponse } from "node:http";
 import { text } from "node:stream/consumers";
-import { listen } from "@conun/worker-node/cli";
+import { listen } from "@conun/cli-kit/internal";
 import { forward } from "../../src/gateway/forward.ts";
 import { Meter } from "../../src/gateway/usage.ts";
 

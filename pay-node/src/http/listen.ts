@@ -1,6 +1,5 @@
-import { once } from "node:events";
 import { createServer } from "node:http";
-import type { AddressInfo } from "node:net";
+import { listen as listenOn } from "@conun/cli-kit/internal";
 import { failure } from "@conun/sdk";
 import { getRequestListener, type HttpBindings } from "@hono/node-server";
 import type { Hono } from "hono";
@@ -73,16 +72,8 @@ export async function listen(
     getRequestListener(serve, { overrideGlobalObjects: false }),
   );
   server.on("connection", (socket) => admission.connect(socket));
-  try {
-    await once(server.listen({ host, port, backlog: BACKLOG }), "listening");
-  } catch (cause) {
+  const { url, stop } = await listenOn(server, port, host, BACKLOG).catch((cause: unknown) => {
     throw payNodeError("PAY_PORT_UNUSABLE", `Port ${port} of ${host} cannot be used.`, { cause });
-  }
-  const close = async (): Promise<void> => {
-    const closed = once(server.close(), "close");
-    server.closeAllConnections();
-    await closed;
-  };
-  const name = host.includes(":") ? `[${host}]` : host;
-  return { url: `http://${name}:${(server.address() as AddressInfo).port}`, close };
+  });
+  return { url: url.slice(0, -1), close: stop };
 }

@@ -55,11 +55,19 @@ export {
   withoutCursor,
   writeFailure,
 } from "@conun/cli-kit";
-export { isAskedAsOwn, isNear, isOwn } from "../phones/address.ts";
-export { listen, type Serving } from "../serving.ts";
-export { readApp } from "../web/app-files.ts";
-export { cloneRelease, releasedIn } from "../web/release-files.ts";
-export { appFiles, placeOf, serveApp } from "../web/serve-app.ts";
+export {
+  appFiles,
+  cloneRelease,
+  isAskedAsOwn,
+  isOwn,
+  listen,
+  placeOf,
+  readApp,
+  releasedIn,
+  type Serving,
+  serveApp,
+} from "@conun/cli-kit/internal";
+export { isNear } from "../phones/address.ts";
 export { defaultTaskSeconds, refusedByDefault } from "./acceptance.ts";
 export { moveStake, planStakeMove } from "./move-stake.ts";
 export { deposit, employ, raiseCap } from "./stake.ts";

@@ -1,9 +1,10 @@
 import { type Columns, duration, qrText, roughCon, table, timeText } from "@conun/cli-kit";
+import { isOwn } from "@conun/cli-kit/internal";
 import { joinLine, readJoinCode } from "../fleet/join-code.ts";
 import { outText, outTodo } from "../fleet/out.ts";
 import type { SeatReport } from "../fleet/report.ts";
 import { unseenTodo } from "../fleet/unseen.ts";
-import { isOwn, nearAddresses } from "../phones/address.ts";
+import { nearAddresses } from "../phones/address.ts";
 
 const COLUMNS: Columns<SeatReport> = {
   name: ({ name }) => name,

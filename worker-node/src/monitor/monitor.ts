@@ -1,13 +1,13 @@
+import { reply, type Serving, serveRoutes } from "@conun/cli-kit/internal";
 import { describeError } from "@conun/sdk";
 import type { Logger } from "pino";
 import { Component } from "../component.ts";
 import type { Config } from "../config/schema.ts";
-import type { Serving } from "../serving.ts";
 import type { Metrics } from "./metrics.ts";
 import { type Check, checksOf, type Watched } from "./readiness.ts";
-import { type Answer, serveMonitor } from "./serve.ts";
 
 const RETRY_MS = 10_000;
+const HEADERS = { "cache-control": "no-store", "x-content-type-options": "nosniff" };
 
 /** Says over HTTP how a worker is, from its first moment on. */
 export class Monitor extends Component<{
@@ -32,11 +32,7 @@ export class Monitor extends Component<{
     const { config, log } = this.parts;
     if (!config.monitor.enabled || this.#stopped || this.#served !== undefined) return;
     try {
-      this.#served = await serveMonitor(config.monitor, {
-        "/metrics": () => this.#metrics(),
-        "/healthz": async () => json(200, { alive: true }),
-        "/readyz": async () => this.#ready(),
-      });
+      this.#served = await this.#serve();
       log.info({ url: this.url }, "serves /metrics, /healthz and /readyz");
     } catch (error) {
       log.error({ error: describeError(error) }, "metrics and health cannot be served; trying again");
@@ -50,12 +46,20 @@ export class Monitor extends Component<{
     await this.#served?.stop();
   }
 
-  async #metrics(): Promise<Answer> {
-    const { metrics } = this.parts;
-    return { status: 200, type: metrics.contentType, body: await metrics.text(this.watched?.status()) };
+  #serve(): Promise<Serving> {
+    const { config, metrics } = this.parts;
+    return serveRoutes({ ...config.monitor, headers: HEADERS }, (routes) =>
+      routes
+        .get("/metrics", async () => reply(200, await metrics.text(this.watched?.status()), metrics.contentType))
+        .get("/healthz", () => json(200, { alive: true }))
+        .get("/readyz", () => this.#ready())
+        .get("*", () => reply(404, "Available paths: /metrics, /healthz, /readyz.\n"))
+        .notFound(() => reply(405, "This endpoint is read-only.\n"))
+        .onError(() => reply(500, "The worker's state cannot be read.\n")),
+    );
   }
 
-  #ready(): Answer {
+  #ready(): Response {
     const waits: Check = { name: "worker", ok: false, reason: this.waitsFor };
     const checks = this.watched === undefined ? [waits] : checksOf(this.watched, this.parts.config.gas.min_balance);
     const ready = checks.every(({ ok }) => ok);
@@ -63,6 +67,5 @@ export class Monitor extends Component<{
   }
 }
 
-function json(status: number, value: unknown): Answer {
-  return { status, type: "application/json", body: `${JSON.stringify(value)}\n` };
-}
+const json = (status: number, value: unknown): Response =>
+  reply(status, `${JSON.stringify(value)}\n`, "application/json");

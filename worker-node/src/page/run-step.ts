@@ -1,4 +1,5 @@
 import { toNumber } from "@conun/cli-kit";
+import { isOwn } from "@conun/cli-kit/internal";
 import { formatCon, fromUnits } from "@conun/sdk";
 import type { LocalState } from "../commands/status.ts";
 import type { LoadedConfig } from "../config/load.ts";
@@ -6,7 +7,7 @@ import { readJoinCode } from "../fleet/join-code.ts";
 import { anywayUntil } from "../idle/anyway.ts";
 import { intentSince } from "../idle/intent.ts";
 import { readPause } from "../idle/pause.ts";
-import { isNear, isOwn } from "../phones/address.ts";
+import { isNear } from "../phones/address.ts";
 import { atRisk } from "../services/status/left-open.ts";
 import { exposureOf, mapExposure } from "../strategy/exposure.ts";
 import { hubAddresses, ownService } from "./acts/run.ts";

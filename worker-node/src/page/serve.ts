@@ -1,7 +1,4 @@
-import { createServer } from "node:http";
-import { isAskedAsOwn } from "../phones/address.ts";
-import { listen, type Serving } from "../serving.ts";
-import { readApp } from "../web/app-files.ts";
+import { readApp, reply, type Serving, serveRoutes } from "@conun/cli-kit/internal";
 import type { PageData } from "./machine-report.ts";
 import { answerOwner, OWNER_ROUTES, type OwnerSide } from "./owner-routes.ts";
 
@@ -41,26 +38,24 @@ export type ServedPage = Serving;
  */
 export async function servePage(port: number, data: () => Promise<PageData>, owner?: OwnerSide): Promise<ServedPage> {
   const files = await readApp();
-  const server = createServer(async (request, response) => {
-    const answer = (status: number, type: string, body: string | Uint8Array) =>
-      void response.writeHead(status, { ...HEADERS, "content-type": type }).end(body);
-    if (!isAskedAsOwn(request)) return answer(421, "text/plain", "Open this page as 127.0.0.1 or localhost.\n");
-    if (owner !== undefined && Object.hasOwn(OWNER_ROUTES, request.url ?? "")) {
-      const [status, body] = await answerOwner(request, owner).catch(() => [500, {}] as const);
-      // What is left of a refused body is not read.
-      if (status !== 200) response.setHeader("connection", "close");
-      return answer(status, "application/json", JSON.stringify(body));
-    }
-    if (request.method !== "GET") return answer(405, "text/plain", "This page is read-only.\n");
-    const file = files?.get(`${FOLDER}${request.url === "/" ? "/index.html" : request.url}`);
-    if (file !== undefined) return answer(200, file.type, file.body);
-    if (request.url === "/") return answer(503, "text/plain", NOT_BUILT);
-    if (request.url !== "/machines.json") return answer(404, "text/plain", "There is nothing here.\n");
-    try {
-      answer(200, "application/json", JSON.stringify(await data()));
-    } catch {
-      answer(500, "text/plain", "The worker's state cannot be read.\n");
-    }
-  });
-  return listen(server, port, HOST);
+  return serveRoutes({ host: HOST, port, headers: HEADERS }, (routes) =>
+    routes
+      .use(async (c, next) => {
+        const { incoming, outgoing } = c.env;
+        if (owner !== undefined && Object.hasOwn(OWNER_ROUTES, incoming.url ?? "")) {
+          const [status, body] = await answerOwner(incoming, owner).catch(() => [500, {}] as const);
+          // What is left of a refused body is not read.
+          if (status !== 200) outgoing.setHeader("connection", "close");
+          return Response.json(body, { status });
+        }
+        if (c.req.method !== "GET") return reply(405, "This page is read-only.\n");
+        const file = files?.get(`${FOLDER}${incoming.url === "/" ? "/index.html" : incoming.url}`);
+        if (file !== undefined) return reply(200, file.body, file.type);
+        return incoming.url === c.req.path ? next() : c.notFound();
+      })
+      .get("/", () => reply(503, NOT_BUILT))
+      .get("/machines.json", async () => Response.json(await data()))
+      .notFound(() => reply(404, "There is nothing here.\n"))
+      .onError(() => reply(500, "The worker's state cannot be read.\n")),
+  );
 }

@@ -1,10 +1,6 @@
-import type { IncomingMessage } from "node:http";
-import { BlockList, isIP, isIPv6 } from "node:net";
+import { BlockList } from "node:net";
 import { networkInterfaces } from "node:os";
-
-const OWN = new BlockList();
-OWN.addSubnet("127.0.0.0", 8);
-OWN.addAddress("::1", "ipv6");
+import { isIn, isOwn } from "@conun/cli-kit/internal";
 
 const NEAR = new BlockList();
 for (const [net, prefix] of [
@@ -17,21 +13,6 @@ for (const [net, prefix] of [
 }
 NEAR.addSubnet("fc00::", 7, "ipv6");
 NEAR.addSubnet("fe80::", 10, "ipv6");
-
-const isIn = (list: BlockList, address: string): boolean =>
-  isIP(address) !== 0 && list.check(address, isIPv6(address) ? "ipv6" : "ipv4");
-
-/** Whether only this machine reaches an address. */
-export const isOwn = (address: string): boolean => address === "localhost" || isIn(OWN, address);
-
-/**
- * Whether a request asks for this machine by a name of its own: a stranger's page can have its own name lead here, and would
- * then read what is answered. The port may be another one: that of a tunnel.
- */
-export function isAskedAsOwn({ headers: { host = "" } }: IncomingMessage): boolean {
-  const address = `http://${host}`;
-  return URL.canParse(address) && isOwn(new URL(address).hostname.replace(/^\[|\]$/g, ""));
-}
 
 /** Whether an address is this machine's own or one of a local network, which the internet does not reach. */
 export const isNear = (address: string): boolean => isOwn(address) || isIn(NEAR, address);

@@ -1,5 +1,6 @@
 import { qrText } from "@conun/cli-kit";
-import { isOwn, nearAddresses } from "./address.ts";
+import { isOwn } from "@conun/cli-kit/internal";
+import { nearAddresses } from "./address.ts";
 
 /** How a phone joins, for a terminal. @param url Address of the page that computes, with the crew's token. */
 export function invitation(url: string): string {

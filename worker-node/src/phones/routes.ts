@@ -1,5 +1,6 @@
 import { timingSafeEqual } from "node:crypto";
-import type { IncomingMessage, ServerResponse } from "node:http";
+import type { IncomingMessage } from "node:http";
+import { listenerOf, reply, type ServeAppOptions } from "@conun/cli-kit/internal";
 import { z } from "zod";
 import type { Crew } from "./crew.ts";
 import { readReport, writePile } from "./wire.ts";
@@ -8,6 +9,7 @@ import { readReport, writePile } from "./wire.ts";
 const AT = "/phones/";
 /** Largest answer: outputs of one pile. */
 const MOST_BYTES = 64 * 2 ** 20;
+const UNKNOWN = "The worker does not know this phone, or no longer accepts its results.";
 
 const joinSchema = z.object({
   name: z.string().trim().min(1).max(60),
@@ -15,15 +17,9 @@ const joinSchema = z.object({
   phone: z.string().max(64).optional(),
 });
 
-/** A request that is refused, with what is said about it. */
-class Refused extends Error {
-  readonly status: number;
+const refusal = (status: number, message: string): Response => Response.json({ message }, { status });
 
-  constructor(status: number, message: string) {
-    super(message);
-    this.status = status;
-  }
-}
+class TooLarge extends Error {}
 
 /**
  * What phones ask their worker, each time with the crew's token:
@@ -32,55 +28,49 @@ class Refused extends Error {
  * - `POST tasks?phone=ID`: takes what it has done, gives the next tasks; waits for some if there are none.
  * - `GET program?id=ID`: a program, as its author wrote it.
  * - `POST leave?phone=ID`: gives back what it has in hand.
- *
- * @returns Whether the request was one of them.
  */
-export function phoneRoutes(crew: Crew): (request: IncomingMessage, response: ServerResponse, place: URL) => boolean {
-  return (request, response, url) => {
-    if (!url.pathname.startsWith(AT)) return false;
-    const gone = new AbortController();
-    response.once("close", () => gone.abort());
-    answer(crew, request, url, gone.signal)
-      .then(async (said) => {
-        const body = Buffer.from(await said.arrayBuffer());
-        response
-          .writeHead(said.status, { ...Object.fromEntries(said.headers), "content-length": body.length })
-          .end(body);
+export async function phoneRoutes(crew: Crew): Promise<NonNullable<ServeAppOptions["route"]>> {
+  const answer = await listenerOf((routes) =>
+    routes
+      .use(async (c, next) =>
+        isKnown(c.env.incoming.headers.authorization, crew.token)
+          ? next()
+          : refusal(401, "Scan the worker's code again."),
+      )
+      .post(`${AT}join`, async (c) => {
+        const { name, memoryBytes, phone } = joinSchema.parse(JSON.parse((await read(c.env.incoming)).toString()));
+        const joined = crew.join(name, memoryBytes, phone);
+        if (joined === undefined) return refusal(410, "The worker no longer accepts results from this phone.");
+        return Response.json({ phone: joined });
       })
-      .catch((error: unknown) => {
-        const [status, message] =
-          error instanceof Refused ? [error.status, error.message] : [400, "This cannot be read."];
-        response.writeHead(status, { "content-type": "application/json" }).end(JSON.stringify({ message }));
-      });
-    return true;
+      .get(`${AT}program`, async (c, next) => {
+        if (c.req.method === "HEAD") return next();
+        const program = crew.program(c.req.query("id") ?? "");
+        if (program === undefined) return refusal(404, "The program is not needed any more.");
+        c.env.outgoing.setHeader("cache-control", "private, max-age=86400, immutable");
+        return reply(200, program, "application/wasm");
+      })
+      .use(async (c, next) => (crew.has(c.req.query("phone") ?? "") ? next() : refusal(410, UNKNOWN)))
+      .post(`${AT}leave`, (c) => {
+        crew.leave(c.req.query("phone") ?? "");
+        return c.body(null, 204);
+      })
+      .post(`${AT}tasks`, async ({ env, req }) => {
+        const id = req.query("phone") ?? "";
+        const gone = req.raw.signal;
+        crew.report(id, await readReport(req.header("content-type") ?? "", await read(env.incoming)));
+        const form = new Response(writePile(await crew.next(id, gone), crew.statusOf(id)));
+        return reply(200, await form.bytes(), form.headers.get("content-type") ?? "");
+      })
+      .notFound(() => refusal(404, "There is nothing here."))
+      .onError((error) =>
+        error instanceof TooLarge ? refusal(413, error.message) : refusal(400, "This cannot be read."),
+      ),
+  );
+  return (request, response, { pathname }) => {
+    if (pathname.startsWith(AT)) answer(request, response);
+    return pathname.startsWith(AT);
   };
-}
-
-async function answer(crew: Crew, request: IncomingMessage, url: URL, gone: AbortSignal): Promise<Response> {
-  if (!isKnown(request.headers.authorization, crew.token)) throw new Refused(401, "Scan the worker's code again.");
-  const id = url.searchParams.get("phone") ?? "";
-  const asked = `${request.method} ${url.pathname.slice(AT.length)}`;
-  if (asked === "POST join") {
-    const { name, memoryBytes, phone } = joinSchema.parse(JSON.parse((await read(request)).toString()));
-    const joined = crew.join(name, memoryBytes, phone);
-    if (joined === undefined) throw new Refused(410, "The worker no longer accepts results from this phone.");
-    return Response.json({ phone: joined });
-  }
-  if (asked === "GET program") {
-    const program = crew.program(url.searchParams.get("id") ?? "");
-    if (program === undefined) throw new Refused(404, "The program is not needed any more.");
-    const headers = { "content-type": "application/wasm", "cache-control": "private, max-age=86400, immutable" };
-    return new Response(program as Uint8Array<ArrayBuffer>, { headers });
-  }
-  if (!crew.has(id)) throw new Refused(410, "The worker does not know this phone, or no longer accepts its results.");
-  if (asked === "POST leave") {
-    crew.leave(id);
-    return new Response(undefined, { status: 204 });
-  }
-  if (asked !== "POST tasks") throw new Refused(404, "There is nothing here.");
-  crew.report(id, await readReport(request.headers["content-type"] ?? "", await read(request)));
-  const pile = await crew.next(id, gone);
-  return new Response(writePile(pile, crew.statusOf(id)));
 }
 
 function isKnown(given: string | undefined, token: string): boolean {
@@ -93,7 +83,7 @@ async function read(request: IncomingMessage): Promise<Buffer<ArrayBuffer>> {
   let size = 0;
   for await (const chunk of request as AsyncIterable<Buffer>) {
     size += chunk.length;
-    if (size > MOST_BYTES) throw new Refused(413, "This is too much at once.");
+    if (size > MOST_BYTES) throw new TooLarge("This is too much at once.");
     chunks.push(chunk);
   }
   return Buffer.concat(chunks);

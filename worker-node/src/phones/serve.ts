@@ -1,9 +1,8 @@
+import { type Serving, serveApp } from "@conun/cli-kit/internal";
 import { servicesOf } from "@conun/sdk/members";
 import type { NetworkDefinition } from "@conun/sdk/node";
 import type { Config } from "../config/schema.ts";
 import { workerError } from "../errors.ts";
-import type { Serving } from "../serving.ts";
-import { serveApp } from "../web/serve-app.ts";
 import { isNear, LAN, lanAddress, withoutSecrets } from "./address.ts";
 import type { Crew } from "./crew.ts";
 import { phoneRoutes } from "./routes.ts";
@@ -31,7 +30,7 @@ export async function servePhones(
     host,
     port,
     networks: () => ({ networks: [shown(network)] }),
-    route: phoneRoutes(crew),
+    route: await phoneRoutes(crew),
   }).catch((cause: Error) => {
     throw workerError("PHONES_UNREACHABLE", `Cannot listen on ${host}, port ${port}: ${cause.message}.`, {
       cause,

@@ -1,10 +1,10 @@
 import { existsSync, readFileSync, statSync } from "node:fs";
 import { createServer } from "node:http";
 import { join } from "node:path";
+import { listen, type Serving } from "@conun/cli-kit/internal";
 import { type Address, con, getAccount, getBalance, getOwnerOf, toUnits, transfer } from "@conun/sdk";
 import { keystoreAddress } from "@conun/sdk/node";
 import { expect } from "chai";
-import { listen, type Serving } from "../../src/serving.ts";
 import { PageMachine } from "../lib/page-process.ts";
 import { Stage } from "../lib/stage.ts";
 

@@ -34,7 +34,7 @@ describe("what phones ask their worker", () => {
   };
 
   before(async () => {
-    const route = phoneRoutes(crew);
+    const route = await phoneRoutes(crew);
     server = createServer(
       (request, response) =>
         void (route(request, response, new URL(`http://worker${request.url}`)) || response.writeHead(404).end()),

@@ -2,9 +2,8 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { createServer } from "node:http";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
+import { appFiles, listen, placeOf, type Serving } from "@conun/cli-kit/internal";
 import { expect } from "chai";
-import { listen, type Serving } from "../../src/serving.ts";
-import { appFiles, placeOf } from "../../src/web/serve-app.ts";
 
 const LARGE = 20_000_000;
 

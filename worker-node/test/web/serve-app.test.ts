@@ -1,9 +1,8 @@
 import { once } from "node:events";
 import { connect } from "node:net";
 import { text } from "node:stream/consumers";
+import { type Serving, serveApp } from "@conun/cli-kit/internal";
 import { expect } from "chai";
-import type { Serving } from "../../src/serving.ts";
-import { serveApp } from "../../src/web/serve-app.ts";
 
 /** What a server says to the first line of a request, as it is. */
 async function say(port: number, line: string): Promise<string> {

@@ -1,3 +1,4 @@
+import { isOwn, readApp } from "@conun/cli-kit/internal";
 import type { Address, Client } from "@conun/sdk";
 import { isClearText } from "@conun/sdk/internal";
 import { getDirectory } from "@conun/sdk/internal/pools";
@@ -6,8 +7,7 @@ import type { Logger } from "pino";
 import { untilAnswered } from "../../chain/until-answered.ts";
 import type { Config } from "../../config/schema.ts";
 import { workerError } from "../../errors.ts";
-import { isOwn, withoutSecrets } from "../../phones/address.ts";
-import { readApp } from "../../web/app-files.ts";
+import { withoutSecrets } from "../../phones/address.ts";
 import type { WorkerOptions } from "../../worker.ts";
 import type { NodeAccounts } from "./accounts.ts";
 import type { PublicFleet } from "./open.ts";

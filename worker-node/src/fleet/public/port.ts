@@ -1,16 +1,12 @@
 import { createServer, type IncomingMessage, type Server, type ServerResponse } from "node:http";
 import type { Duplex } from "node:stream";
+import { type AppFile, appFiles, cloneRelease, isOwn, listen, placeOf, type Serving } from "@conun/cli-kit/internal";
 import { type Address, describeError } from "@conun/sdk";
 import { clientOf, isProxy, Quota, RateLimit } from "@conun/sdk/internal/node";
 import { getAddress } from "ethers";
 import type { Logger } from "pino";
 import { WebSocketServer } from "ws";
 import { workerError } from "../../errors.ts";
-import { isOwn } from "../../phones/address.ts";
-import { listen, type Serving } from "../../serving.ts";
-import type { AppFile } from "../../web/app-files.ts";
-import { cloneRelease } from "../../web/release-files.ts";
-import { appFiles, placeOf } from "../../web/serve-app.ts";
 import { Admission, type AdmissionParts } from "./admission.ts";
 import { PORT_LIMITS, type PortLimits } from "./limits.ts";
 import { Peer } from "./peer.ts";

@@ -1,4 +1,5 @@
 import { setTimeout as sleep } from "node:timers/promises";
+import { isOwn } from "@conun/cli-kit/internal";
 import { ConunError, failure } from "@conun/sdk";
 import type { CommandContext } from "../../commands/context.ts";
 import { fleetCommand } from "../../commands/fleet.ts";
@@ -13,7 +14,7 @@ import { readNote } from "../../installation/service/note.ts";
 import { untilItWorks } from "../../installation/service/proof.ts";
 import type { Service } from "../../installation/service/service.ts";
 import { serviceFor } from "../../installation/service/services.ts";
-import { isOwn, lanAddress, outerAddresses } from "../../phones/address.ts";
+import { lanAddress, outerAddresses } from "../../phones/address.ts";
 import { lockHolder } from "../../store/lock.ts";
 
 const DRAIN_SECONDS = 30;

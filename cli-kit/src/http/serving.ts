@@ -10,8 +10,8 @@ export interface Serving {
 }
 
 /** Has a server listen; on any free port if `port` is 0. Throws as Node does if it cannot listen there. */
-export async function listen(server: Server, port: number, host: string): Promise<Serving> {
-  await once(server.listen(port, host), "listening");
+export async function listen(server: Server, port: number, host: string, backlog?: number): Promise<Serving> {
+  await once(server.listen(port, host, backlog), "listening");
   const { port: taken } = server.address() as AddressInfo;
   return {
     url: `http://${host.includes(":") ? `[${host}]` : host}:${taken}/`,

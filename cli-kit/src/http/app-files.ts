@@ -3,7 +3,7 @@ import { readFile } from "node:fs/promises";
 import { extname } from "node:path";
 import { getAsset, isSea } from "node:sea";
 import { fileURLToPath } from "node:url";
-import { parseTarGzip } from "nanotar";
+import { gunzipSync } from "node:zlib";
 
 /** A file of the web app, as it is sent. */
 export interface AppFile {
@@ -11,7 +11,7 @@ export interface AppFile {
   readonly body: Uint8Array;
 }
 
-export const APP_ARCHIVE = "app.tar.gz";
+const APP_ARCHIVE = "app.tar.gz";
 
 const TYPES: Readonly<Record<string, string>> = {
   ".html": "text/html; charset=utf-8",
@@ -29,13 +29,11 @@ const TYPES: Readonly<Record<string, string>> = {
 export async function readApp(): Promise<ReadonlyMap<string, AppFile> | undefined> {
   const archive = await readArchive();
   if (archive === undefined) return undefined;
-  const files = await parseTarGzip(archive);
+  const { unpackTar } = await import("modern-tar");
+  const files = await unpackTar(gunzipSync(archive));
+  const typeOf = (name: string): string => TYPES[extname(name)] ?? "application/octet-stream";
   return new Map(
-    files.flatMap(({ name, data }) =>
-      data === undefined
-        ? []
-        : [[name, { type: TYPES[extname(name)] ?? "application/octet-stream", body: data }] as const],
-    ),
+    files.flatMap(({ header: { name }, data }) => (data ? [[name, { type: typeOf(name), body: data }]] : [])),
   );
 }
 

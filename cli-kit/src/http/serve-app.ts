@@ -1,8 +1,8 @@
 import { createServer, type IncomingMessage, type ServerResponse } from "node:http";
 import { gzipSync } from "node:zlib";
-import { listen, type Serving } from "../serving.ts";
 import { type AppFile, readApp } from "./app-files.ts";
 import { cloneRelease, RELEASE_PATH, releasedIn, sendReleased } from "./release-files.ts";
+import { listen, type Serving } from "./serving.ts";
 
 /** Content of `networks.json`: what the app looks at. */
 type Networks = () => unknown;

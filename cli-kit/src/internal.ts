@@ -1,0 +1,7 @@
+// The HTTP code that the worker and the validator share. Not offered to users.
+export { type AppFile, readApp } from "./http/app-files.ts";
+export { isAskedAsOwn, isIn, isOwn } from "./http/loopback.ts";
+export { cloneRelease, releasedIn } from "./http/release-files.ts";
+export { listenerOf, reply, serveRoutes } from "./http/routes.ts";
+export { appFiles, placeOf, type ServeAppOptions, serveApp } from "./http/serve-app.ts";
+export { listen, type Serving } from "./http/serving.ts";
