@@ -1,7 +1,7 @@
 // What a job costs on chain: the gas of all its transactions, from posting to payment. Every slot that is touched was in
 // use before, results are 32 bytes, hints are as long as real ones, approvals and staking are not counted; the chain holds
-// no lotteries, but for `single_lottery`. Values and goals are by the prices of `osaka`, with those of `amsterdam` beside
-// them. Where the gas goes: docs/design/gas.md.
+// no lotteries, but for `single_lottery` and `single_usual`. Values and goals are by the prices of `osaka`, with those of
+// `amsterdam` beside them. Where the gas goes: docs/design/gas.md.
 import type { Hardfork } from "../test/lib/hardfork.ts";
 import { GasBench, type Steps, total } from "./gas/measure.ts";
 import { measureSale } from "./gas/sale.ts";
@@ -54,6 +54,7 @@ export async function measureGas(
     const optimistic = withSteps("single_optimistic", await bench.singleOptimistic(), 320_000);
     note("a single task where a lottery is held");
     const drawn = withSteps("single_lottery", await onChainWithLottery(hardfork, (held) => held.single()), null);
+    const usual = withSteps("single_usual", await onChainWithLottery(hardfork, (held) => held.singleUsual()), null);
     note("batches of one task");
     const together = withSteps("batch_marginal", await bench.marginal(TOGETHER), 114_000);
     const pairs = withSteps("batch_marginal_pair", await bench.marginal(2), null);
@@ -75,6 +76,7 @@ export async function measureGas(
         ...delivered,
         ...optimistic,
         ...drawn,
+        ...usual,
         ...together,
         ...pairs,
         ...alone,

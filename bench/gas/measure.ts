@@ -1,4 +1,6 @@
 import { feeSplitterAbi, rewardDistributorAbi } from "@conun/contracts";
+import type { Address } from "@conun/sdk";
+import { encodeExtension } from "@conun/sdk/protocol";
 import { Interface, toQuantity, Wallet, zeroPadValue } from "ethers";
 import { At, startChain } from "../../test/contracts/lib/chain.ts";
 import { CON, endow, enlist, LOCAL, type Spec, type Stage, setStageOn } from "../../test/contracts/lib/stage.ts";
@@ -21,6 +23,8 @@ const LARGE_BOND = 50_000n * CON;
 const WINDOW = 60n;
 /** Steps a second by which the market reckons a replay. */
 const REPLAYED = 20_000_000n;
+/** In seconds. */
+const BACKUP_DELAY = 60;
 
 const MONTH = 30 * 86_400;
 
@@ -137,6 +141,26 @@ export class GasBench {
     return [
       ["post", gas],
       ["claimAndCommit", await job.claimAndCommit(worker, works)],
+      ["revealAndDeliver", await job.revealAndDeliver(worker, works, keeper)],
+      ["settle", await job.settle(worker.account, [0], true)],
+    ];
+  }
+
+  /** One task as clients post it: an optimistic job of version 2 with a storage attester, claimed before it is run. */
+  async singleUsual(): Promise<Steps> {
+    const [worker] = this.#workers as [Worker];
+    const keeper = Wallet.createRandom();
+    const extension = encodeExtension({
+      attester: keeper.address as Address,
+      replaySpeed: REPLAYED,
+      backupDelay: BACKUP_DELAY,
+    });
+    const { job, gas } = await this.#post({ ...this.#optimistic(), version: 2n, extension });
+    const works = [job.work(worker, 0, 0)];
+    return [
+      ["post", gas],
+      ["claim", await job.claim(worker, works)],
+      ["commit", await job.commit(worker, works)],
       ["revealAndDeliver", await job.revealAndDeliver(worker, works, keeper)],
       ["settle", await job.settle(worker.account, [0], true)],
     ];

@@ -7,6 +7,7 @@ const ALL_FORKS = { "`cancun`": "*", ...FORKS };
 const TOTAL = /^[^.]+$/;
 
 const TOTALS: Readonly<Record<string, string>> = {
+  single_usual: "One task, usual job",
   single: "One task, quorum job",
   single_delivered: "One task, quorum job with a storage attester",
   single_prepaid: "One task, prepaid quorum job",
@@ -42,7 +43,7 @@ export const GAS: Benchmarks = {
   gas: {
     title: "Gas of jobs",
     about:
-      "The gas of all of a job's transactions, from posting to payment, under two hard forks. Results are 32 bytes and storage slots have been used before. Approvals and staking are not counted. Unless noted, a job has one worker and no storage attester; SDK jobs have one by default.",
+      "The gas of all of a job's transactions, from posting to payment, under two hard forks. Results are 32 bytes and storage slots have been used before. Approvals and staking are not counted. The usual job is what clients post: optimistic, of version 2, with a lottery and a storage attester, and claimed before it is run. It draws no audit here. The others are of version 1, with one worker and no attester unless noted.",
     labels: TOTALS,
     grids: [
       { about: "Totals:", key: "Figure", columns: FORKS, keys: TOTAL },
