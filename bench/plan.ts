@@ -2,10 +2,13 @@
 import { parseArgs } from "node:util";
 import { runParts } from "./lib/parts.ts";
 import type { Bench } from "./lib/report.ts";
+import { post1m } from "./plan/million/post1m.ts";
 import { first, long, type Part, picture, small, uneven, wrong } from "./plan/parts.ts";
 
 /** Parts of this benchmark, in the order in which they run: `pnpm bench plan [PART ...]` runs only those named. */
-const PARTS: ReadonlyMap<string, Part> = new Map(Object.entries({ small, first, uneven, picture, wrong, long }));
+const PARTS: ReadonlyMap<string, Part> = new Map(
+  Object.entries({ small, first, uneven, picture, wrong, long, post1m }),
+);
 
 export const run: Bench = async (context) => {
   const { values, positionals } = parseArgs({

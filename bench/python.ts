@@ -1,7 +1,8 @@
 // Python with default options, beside native CPython and Dask: `pnpm bench python [PART]...`.
+
+import { withDev } from "./lib/dev.ts";
 import { runParts } from "./lib/parts.ts";
 import type { Bench } from "./lib/report.ts";
-import { withDev } from "./plan/network.ts";
 import { mapRows, secondMapRows, sklearnRows, submitRows } from "./python/maps.ts";
 import { nativeRows, nativeSmallRows } from "./python/pool.ts";
 import { arrayRows, plainRows, priceRows } from "./python/workloads.ts";

@@ -12,12 +12,7 @@ export const lines = (count: number): string => Array.from({ length: count }, (_
 
 /** Runs `conun job map` as a user does. Throws Error with what it said if it fails. @returns what it printed. */
 export async function map(person: Person, args: readonly string[], input: string): Promise<string> {
-  return run(person, ["job", "map", ...args], input);
-}
-
-/** Runs a command of `conun`. Throws Error with what it said if it fails. @returns what it printed. */
-export async function run(person: Person, args: readonly string[], input?: string): Promise<string> {
-  const { code, out, log } = await person.conun([...args, "--yes"], input);
-  if (code !== 0) throw new Error(`conun ${args.join(" ")} ended with ${code}:\n${log}`);
+  const { code, out, log } = await person.conun(["job", "map", ...args, "--yes"], input);
+  if (code !== 0) throw new Error(`conun job map ${args.join(" ")} ended with ${code}:\n${log}`);
   return out;
 }

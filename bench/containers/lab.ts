@@ -7,7 +7,7 @@ import { join } from "node:path";
 import { text } from "node:stream/consumers";
 import type { Conun } from "@conun/sdk/node";
 import { at } from "../../scripts/lib/workspace.ts";
-import { type Dev, withDev } from "../plan/network.ts";
+import { type Dev, withDev } from "../lib/dev.ts";
 
 export interface Lab extends Dev {
   readonly conun: Conun;

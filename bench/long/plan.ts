@@ -1,7 +1,8 @@
 // The time from the command to the posted job, for tasks of more than an hour.
+
+import { withDev } from "../lib/dev.ts";
 import { round } from "../lib/figures.ts";
 import type { BenchContext, Row } from "../lib/report.ts";
-import { withDev } from "../plan/network.ts";
 import { submitTask } from "./commands.ts";
 import { SIMULATIONS } from "./simulations.ts";
 

@@ -1,7 +1,7 @@
 import { windowSeconds } from "@conun/sdk/protocol";
+import { withDev } from "../lib/dev.ts";
 import { round } from "../lib/figures.ts";
 import type { BenchContext, Row } from "../lib/report.ts";
-import { withDev } from "./network.ts";
 import { atHome, throughMarket, type Work } from "./timing.ts";
 import { amountFor, countInJavaScript, countInPython, example, loop, option, some, text } from "./work.ts";
 

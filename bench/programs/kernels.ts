@@ -9,8 +9,8 @@ import { promisify } from "node:util";
 import { FastMachine, inputRegion, lower, pin } from "@conun/vm";
 import { median, round } from "../lib/figures.ts";
 import type { BenchContext, Row } from "../lib/report.ts";
-import { Side } from "../vm/side-process.ts";
 import { build, sources } from "./build.ts";
+import { Side } from "./side-process.ts";
 
 const execute = promisify(execFile);
 
@@ -59,6 +59,7 @@ export async function kernelRows(
   return [
     row("median_to_native", median(found.map(({ toNative }) => toNative)), 1.25),
     row("median_to_plain", median(found.map(({ toPlain }) => toPlain)), 1.03, "x plain"),
+    row("worst_to_plain", Math.max(...found.map(({ toPlain }) => toPlain)), null, "x plain"),
     row("worst_replay", Math.max(...found.map(({ replay }) => replay)), 15),
     ...found.flatMap(({ name, toNative, toPlain, replay }) => [
       row(name, toNative, null),

@@ -1,11 +1,11 @@
 // `conun.map` from a Python process, on `conun dev`.
 import { join } from "node:path";
 import { at } from "../../scripts/lib/workspace.ts";
+import type { Dev } from "../lib/dev.ts";
 import { median, round } from "../lib/figures.ts";
 import { DASK_VERSION, nativePython } from "../lib/native-python.ts";
 import { withChildrenSeconds } from "../lib/processes.ts";
 import type { BenchContext, Row } from "../lib/report.ts";
-import type { Dev } from "../plan/network.ts";
 import { startScript } from "./native.ts";
 
 /** Calls that are timed after an executor's first one. */

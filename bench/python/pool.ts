@@ -1,11 +1,11 @@
 // Native maps on `conun dev --containers`, beside Dask. Each case has a network of its own, so no container is warm.
 import { join } from "node:path";
 import { at } from "../../scripts/lib/workspace.ts";
+import { type Dev, withDev } from "../lib/dev.ts";
 import { round } from "../lib/figures.ts";
 import { DASK_VERSION, nativePython } from "../lib/native-python.ts";
 import { withChildrenSeconds } from "../lib/processes.ts";
 import type { BenchContext, Row } from "../lib/report.ts";
-import { type Dev, withDev } from "../plan/network.ts";
 import { type NativeScript, startScript } from "./native.ts";
 
 const SCRIPT = join(import.meta.dirname, "pool", "predictions.py");

@@ -1,5 +1,6 @@
 import { apiPages } from "./api.ts";
 import { benchmarksPage } from "./benchmarks/page.ts";
+import { readmePage } from "./benchmarks/readme.ts";
 import { commandGroupPages } from "./command-groups.ts";
 import { errorsPage } from "./errors.ts";
 import { eventsPage } from "./events.ts";
@@ -29,5 +30,6 @@ export const PAGES: readonly Page[] = [
   networksPage,
   parametersPage,
   benchmarksPage,
+  readmePage,
   scriptsPage,
 ];

@@ -7,8 +7,6 @@ export interface Benchmark {
   readonly labels: Readonly<Record<string, string>>;
   /** Rows that were measured with default options. */
   readonly defaults?: readonly string[];
-  /** Rows that describe an earlier version, which the page leaves out. */
-  readonly outdated?: RegExp;
   readonly grids?: readonly Grid[];
 }
 

@@ -74,6 +74,7 @@ export const EXECUTION: Benchmarks = {
     labels: {
       median_to_native: "C programs against native builds, median",
       median_to_plain: "C programs against plain WebAssembly, median",
+      worst_to_plain: "The same, worst program",
       worst_replay: "Slowest replay of a C program in a dispute",
       exceptions_slowdown: "C++ with lowered exceptions, against the engine's own exceptions",
       exceptions_calls: "C++: calls",
@@ -86,6 +87,11 @@ export const EXECUTION: Benchmarks = {
       numpy_backtest: "numpy: backtest",
       numpy_groups: "numpy: grouping",
       numpy_matrices: "numpy: matrices",
+      task_overhead_ms: "Overhead of one task",
+      task_overhead_p99_ms: "Overhead of one task, 99th percentile",
+      instruction_median_ns: "Time per metered step, median instruction",
+      instruction_worst: "Time per metered step, slowest instruction",
+      load_beyond_caches: "Time per metered step, loads that miss every cache",
     },
     grids: [
       {
@@ -95,74 +101,37 @@ export const EXECUTION: Benchmarks = {
       },
     ],
   },
-  vm: {
-    title: "Metering overhead",
-    about:
-      "Small kernels as workers run them, and as portable pinned modules, compared with plain (unmetered) WebAssembly. Lower is faster.",
-    labels: {
-      metering_geomean: "As workers run them, geometric mean",
-      metering_worst: "As workers run them, worst kernel",
-      pinned_geomean: "Pinned modules, geometric mean",
-      pinned_worst: "Pinned modules, worst kernel",
-      task_overhead_ms: "Overhead of one task",
-      task_overhead_p99_ms: "Overhead of one task, 99th percentile",
-      hash_1m_inputs_s: "Hashing a million inputs of 64 bytes",
-      instruction_median_ns: "Time per metered step, median instruction",
-      instruction_worst: "Time per metered step, slowest instruction",
-      load_beyond_caches: "Time per metered step, loads that miss every cache",
-    },
-    grids: [
-      {
-        about: "Each kernel:",
-        key: "Kernel",
-        columns: { "Plain WebAssembly": "plain_*", "As workers run it": "native_*", Pinned: "pinned_*" },
-      },
-    ],
-  },
-  starts: {
-    title: "Task start-up",
-    about: "The time before a script's first line runs, in a worker process that has run the program before.",
-    labels: { javascript: "JavaScript", python: "Python", ruby: "Ruby", files: "Extra time for bundled files" },
-  },
   start: {
-    title: "Script engine start-up",
-    about: "The steps that a nearly empty script is charged, and the time that a worker needs to prepare an engine.",
+    title: "Start-up",
+    about:
+      "What commands, tasks and script engines cost before they do any work. Tasks are timed in a worker process that has run the program before.",
     labels: {
-      js_start_msteps: "JavaScript",
-      python_start_msteps: "Python",
-      numpy_start_msteps: "Python with numpy",
-      pandas_start_msteps: "Python with pandas",
+      checkout_version: "`conun --version`, from a checkout",
+      checkout_job_list: "`conun job list`, from a checkout",
+      installed_version: "`conun --version`, installed with npm",
+      installed_job_list: "`conun job list`, installed with npm",
+      javascript: "A task that prints one line: JavaScript",
+      python: "The same: Python",
+      ruby: "The same: Ruby",
+      files: "Extra time for bundled files",
+      js_start_msteps: "Steps charged for a nearly empty script: JavaScript",
+      python_start_msteps: "The same: Python",
+      numpy_start_msteps: "The same: Python with numpy",
+      pandas_start_msteps: "The same: Python with pandas",
       ready_s: "First pandas task after a worker restarts",
       pin_s: "Pinning and compiling the pandas engine with an empty cache: time",
       pin_mib: "The same: peak memory",
     },
   },
-  browser: {
-    title: "Tasks in a browser",
-    about:
-      "The speed of the web app's worker in Chromium, relative to Node. Higher is faster. No real phone was measured.",
-    labels: { browser: "Chromium", slowed: "Simulated phone" },
-    grids: [
-      {
-        about: "Each program:",
-        key: "Program",
-        columns: { "Time in Node": "node_*", Chromium: "browser_*", "Simulated phone": "slowed_*" },
-      },
-    ],
-  },
   machine: {
     title: "Dispute machine",
     about:
-      'The interpreters that replay a task in a dispute, and the one-step verifier on chain. "Native" is a worker\'s normal execution.',
+      'The interpreter that replays a task in a dispute, and the one-step verifier on chain. "Native" is a worker\'s normal execution.',
     labels: {
       interpreter_msteps_s: "Fast interpreter, geometric mean",
       native_over_interpreter: "Replay time, geometric mean",
       native_over_interpreter_worst: "Replay time, worst kernel",
-      reference_msteps_s: "Reference interpreter, geometric mean",
       root_mib_s: "Hashing memory",
-      steps_per_wasm_op: "Machine steps per WebAssembly instruction",
-      meter_slack: "Metered steps per machine step",
-      lower_ms_per_mib: "Lowering 1 MiB of code",
       step_gas_median: "One-step proof, median",
       step_gas_max: "One-step proof, maximum",
       step_gas_floor_median: "With a calldata floor, median",
@@ -172,9 +141,6 @@ export const EXECUTION: Benchmarks = {
       tape_bytes_median: "Proof size, median",
       tape_bytes_max: "Proof size, maximum",
       tape_bytes_full_max: "Proof size with the largest state",
-      verifier_bytes: "Verifier's bytecode",
-      verifier_lines: "Verifier's source code",
-      verifier_lines_all: "Verifier's source files",
     },
     grids: [
       {
@@ -183,9 +149,6 @@ export const EXECUTION: Benchmarks = {
         columns: {
           "Fast interpreter": "interpreter_*",
           "Replay time": "native_over_interpreter_*",
-          "Reference interpreter": "msteps_s_*",
-          "Steps per instruction": "steps_per_wasm_op_*",
-          "Metered steps": "meter_slack_*",
         },
       },
     ],

@@ -18,8 +18,6 @@ const LONG_TASKS = {
   plan_s: "From the command to the posted job, for a task of hours: the slower of these two",
   plan_c_s: "The same, C",
   plan_numpy_s: "The same, numpy with its engine cached on the requester's machine only",
-  survive_c_min: "A C simulation whose worker is killed twice",
-  survive_numpy_min: "A numpy simulation whose worker is killed twice",
 };
 
 const SPEEDUPS = {
@@ -67,13 +65,18 @@ export const JOBS: Benchmarks = {
     title: "Jobs with default options",
     about:
       "Jobs that the SDK posts on `conun dev` from a program and its inputs alone, without any option. The requester, the chain, storage and two workers share the two cores. For the 5,000 tasks, hashing their 115 MB of inputs on both sides costs about 15 % of the loop's CPU time, deliberate repeats (self-tests, audits and spot checks) 10 %, and RPC, storage and journals most of the rest.",
-    labels: DEFAULT_JOBS,
+    labels: {
+      ...DEFAULT_JOBS,
+      post1m_s: "Uploading a million inputs of 64 bytes to a storage service",
+      post1m_mib: "The same: memory of the requester",
+      post1m_service_mib: "The same: memory of the service",
+    },
     defaults: Object.keys(DEFAULT_JOBS),
   },
   long: {
     title: "Long tasks",
     about:
-      "Tasks that are posted on `conun dev` with a budget, by a command that then exits. The overhead is the geometric mean of the slowdowns below, plus the longer hand-over as a share of a segment of two minutes; it leaves out audits. These runs had no confirmations, as with `--sample-segments`, and their workers sent no heartbeats; [Jobs with failing workers](#jobs-with-failing-workers) measures both. A hand-over is the median time between two segments' results, less their computation. The simulations are chaotic, and the benchmark fails unless they print the same bytes as an uninterrupted native run. Their times include the work that was lost, and the wait for the dead worker's claim. The numpy task's program has 157 MiB: before posting, the command reads and hashes it as plain and as resumable code, and uploads it to a network that does not have it yet.",
+      "Tasks that are posted on `conun dev` with a budget, by a command that then exits. The overhead is the geometric mean of the slowdowns below, plus the longer hand-over as a share of a segment of two minutes; it leaves out audits. These runs had no confirmations, as with `--sample-segments`, and their workers sent no heartbeats; [Jobs with failing workers](#jobs-with-failing-workers) measures both. A hand-over is the median time between two segments' results, less their computation. The numpy task's program has 157 MiB: before posting, the command reads and hashes it as plain and as resumable code, and uploads it to a network that does not have it yet.",
     labels: {
       ...LONG_TASKS,
       c_stencil: "C: stencil",
@@ -156,30 +159,13 @@ export const JOBS: Benchmarks = {
       image_rss_mib: "Extra memory of a CONUN process while a 2 GB image travels",
     },
   },
-  market: {
-    title: "Throughput with tuned options",
-    about:
-      "The market's overhead for a hand-tuned quorum job (tasks of 20 ms, batches of 100, no replicas, one worker), and the cost of publishing a million inputs.",
-    labels: {
-      efficiency: "Throughput, from posting until the last batch is settled",
-      efficiency_tasks: "Size of the job",
-      efficiency_loop_s: "Time in a local loop",
-      efficiency_market_s: "Time through the market",
-      post1m_s: "Publishing a million inputs of 64 bytes",
-      post1m_mib: "Memory of the publisher",
-      post1m_service_mib: "Memory of the storage service",
-    },
-  },
   chain: {
     title: "Latency on a chain with block times",
     about:
       "How long jobs take, and how many claims workers lose to each other, on a chain that makes blocks at intervals.",
     labels: {
-      forty_shown_s: "`conun job map`: all results revealed",
-      forty_s: "`conun job map`: all results final",
       result_s: "One task: result",
       paid_s: "One task: payment",
-      games_won: "Disputes won against a worker that defends wrong results to the end",
       failed_1: "Failed claims, 1 worker",
       failed_4: "Failed claims, 4 workers",
       failed_16: "Failed claims, 16 workers",
@@ -187,7 +173,6 @@ export const JOBS: Benchmarks = {
       lost_gas_4: "Wasted gas, 4 workers",
       lost_gas_16: "Wasted gas, 16 workers",
     },
-    defaults: ["forty_shown_s", "forty_s"],
   },
   checks: {
     title: "Spot checks",
@@ -201,20 +186,5 @@ export const JOBS: Benchmarks = {
         ]),
       ),
     ),
-  },
-  demo: {
-    title: "Demo",
-    about: "How long `conun demo` takes.",
-    labels: { demo_s: "From its start to its report" },
-  },
-  commands: {
-    title: "Command start-up",
-    about: "The CPU time of short `conun` commands.",
-    labels: {
-      checkout_version: "`--version`, from a checkout",
-      checkout_job_list: "`job list`, from a checkout",
-      installed_version: "`--version`, installed with npm",
-      installed_job_list: "`job list`, installed with npm",
-    },
   },
 };

@@ -28,7 +28,6 @@ export const OPERATIONS: Benchmarks = {
     title: "Worker memory and disk",
     about: "The disk space of the npm packages, and the resident memory of all processes of an idle worker.",
     labels: { disk_sdk: "SDK on disk", disk_worker: "Worker on disk", ...INSTALLATIONS },
-    outdated: /^before_/,
     grids: [
       {
         about: "The time to a first result is a single measurement on a busy machine.",

@@ -3,9 +3,9 @@ import { table } from "../page.ts";
 import type { Benchmark, Grid } from "./benchmark.ts";
 import { inStandardTerms } from "./wording.ts";
 
-/** All current figures of a benchmark: a table of single figures, then its grids. */
+/** All figures of a benchmark: a table of single figures, then its grids. */
 export function tablesOf(benchmark: Benchmark, { conditions, rows }: Saved): string[] {
-  const left = new Map(rows.filter(({ name }) => !benchmark.outdated?.test(name)).map((row) => [row.name, row]));
+  const left = new Map(rows.map((row) => [row.name, row]));
   const grids = (benchmark.grids ?? []).map((grid) => takeGrid(benchmark, grid, left));
   const singles = inLabelOrder(benchmark, [...left.keys()]).flatMap((name) => left.get(name) ?? []);
   const lines = singles.map((row) => {

@@ -11,7 +11,6 @@ const TERMS: readonly (readonly [phrase: string | RegExp, term: string])[] = [
   ["with a window of", "with a challenge window of"],
   [/\blies\b/g, "wrong results"],
   ["tasks drawn", "tasks checked"],
-  [/^refuted$/g, "won"],
   [/\bseat(s?)\b/g, "node$1"],
   ["of the hub, at most", "of the coordinator, at most"],
   ["tills", "POS terminals"],

@@ -6,8 +6,8 @@ import { join } from "node:path";
 import { type BuildOptions, buildProgram } from "@conun/sdk/node";
 import { inputRegion } from "@conun/vm";
 import { createPool } from "@conun/vm/pool";
-import { median, round } from "./lib/figures.ts";
-import type { Bench, Row } from "./lib/report.ts";
+import { median, round } from "../lib/figures.ts";
+import type { BenchContext, Row } from "../lib/report.ts";
 
 const RUNS = 21;
 const FILE_BYTES = 200_000_000;
@@ -19,7 +19,7 @@ const SCRIPTS = [
   { language: "ruby", text: "puts 1", goal: null },
 ] as const;
 
-export const run: Bench = async ({ log, signal }) => {
+export async function taskRows({ log, signal }: BenchContext): Promise<Row[]> {
   await using pool = createPool({ size: 1, lowPriority: false });
   const region = inputRegion({ stdin: new Uint8Array(0) });
   const load = async (text: string, options: BuildOptions) => {
@@ -58,5 +58,5 @@ export const run: Bench = async ({ log, signal }) => {
   } finally {
     await rm(files, { recursive: true });
   }
-  return { rows };
-};
+  return rows;
+}

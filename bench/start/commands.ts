@@ -6,10 +6,10 @@ import { mkdtemp, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { promisify } from "node:util";
-import { at } from "../scripts/lib/workspace.ts";
-import { start } from "../test/lib/process.ts";
-import { median, round } from "./lib/figures.ts";
-import type { Bench, Row } from "./lib/report.ts";
+import { at } from "../../scripts/lib/workspace.ts";
+import { start } from "../../test/lib/process.ts";
+import { median, round } from "../lib/figures.ts";
+import type { BenchContext, Row } from "../lib/report.ts";
 
 const RUNS = 7;
 const GOAL = 0.5;
@@ -24,7 +24,7 @@ async function cpuOf(command: readonly string[], home: string, signal: AbortSign
   return stderr.split(" ").reduce((sum, seconds) => sum + Number(seconds), 0);
 }
 
-export const run: Bench = async ({ log, signal }) => {
+export async function commandRows({ log, signal }: BenchContext): Promise<Row[]> {
   await using stage = new AsyncDisposableStack();
   const home = await mkdtemp(join(tmpdir(), "conun-commands-"));
   stage.defer(() => rm(home, { recursive: true, force: true }));
@@ -46,5 +46,5 @@ export const run: Bench = async ({ log, signal }) => {
       rows.push({ name: `${way}_${name}`, value, unit: "s of CPU", goal: GOAL, note: `median of ${RUNS}` });
     }
   }
-  return { rows };
-};
+  return rows;
+}

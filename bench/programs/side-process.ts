@@ -2,16 +2,16 @@ import { type ChildProcess, fork } from "node:child_process";
 import { ENGINE_FLAGS } from "../../vm/src/pool/isolation.ts";
 import type { Form, Sample } from "./side.ts";
 
-/** A process that runs a program, once at a time: a kernel by its name, or a file by its path. */
+/** A process that runs a program, once at a time. */
 export class Side {
   readonly ready: Promise<unknown>;
   readonly #child: ChildProcess;
   #waiter: PromiseWithResolvers<unknown>;
 
-  constructor(kernel: string) {
+  constructor(path: string) {
     this.#waiter = Promise.withResolvers();
     this.ready = this.#waiter.promise;
-    this.#child = fork(new URL("side.ts", import.meta.url), [kernel], {
+    this.#child = fork(new URL("side.ts", import.meta.url), [path], {
       execArgv: ["--conditions=conun-source", "--expose-gc", ...ENGINE_FLAGS],
       stdio: ["ignore", "ignore", "inherit", "ipc"],
     });
@@ -19,7 +19,7 @@ export class Side {
       if (typeof message === "object" && "error" in message) this.#waiter.reject(new Error(message.error));
       else this.#waiter.resolve(message);
     });
-    this.#child.on("exit", (code) => this.#waiter.reject(new Error(`The process of ${kernel} ended with ${code}.`)));
+    this.#child.on("exit", (code) => this.#waiter.reject(new Error(`The process of ${path} ended with ${code}.`)));
   }
 
   async sample(form: Form): Promise<Sample> {

@@ -2,7 +2,7 @@ import { type ChildProcess, spawn } from "node:child_process";
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import type { BenchContext, Row } from "../lib/report.ts";
+import type { BenchContext, Row } from "../../lib/report.ts";
 
 const TASKS = 1_000_000;
 

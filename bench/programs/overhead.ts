@@ -1,4 +1,4 @@
-import { inputRegion, inputRoots, type ResultLeaf, TasksTree } from "@conun/vm";
+import { inputRegion, type ResultLeaf } from "@conun/vm";
 import { createPool } from "@conun/vm/pool";
 import { readKernel } from "../kernels/build.ts";
 import { median, round } from "../lib/figures.ts";
@@ -31,22 +31,4 @@ export async function measureOverhead(): Promise<Row[]> {
       goal: null,
     },
   ];
-}
-
-/** Time to hash a million inputs of 64 bytes into their roots and these into a tasks root. */
-export function measureHashing(): Row[] {
-  const taskCount = 1_000_000;
-  const chunkTasks = 4096;
-  const tree = new TasksTree({ taskCount, chunkTasks });
-  let ms = 0;
-  for (let first = 0; first < taskCount; first += chunkTasks) {
-    const count = Math.min(chunkTasks, taskCount - first);
-    const regions = Array.from({ length: count }, (_, i) => inputRegion({ stdin: new Uint8Array(64).fill(first + i) }));
-    const start = performance.now();
-    tree.add(inputRoots(regions));
-    ms += performance.now() - start;
-  }
-  const start = performance.now();
-  tree.root();
-  return [{ name: "hash_1m_inputs_s", value: round((ms + performance.now() - start) / 1000), unit: "s", goal: 6 }];
 }
