@@ -161,9 +161,6 @@ importers:
       mocha:
         specifier: 11.8.0
         version: 11.8.0
-      nanotar:
-        specifier: 0.3.0
-        version: 0.3.0
       node:
         specifier: 24.21.0
         version: 24.21.0
@@ -251,9 +248,6 @@ importers:
       marked:
         specifier: 18.4.4
         version: 18.4.4
-      nanotar:
-        specifier: 0.3.0
-        version: 0.3.0
       playwright-core:
         specifier: 1.66.1
         version: 1.66.1
@@ -551,9 +545,6 @@ importers:
       multiformats:
         specifier: 14.0.5
         version: 14.0.5
-      nanotar:
-        specifier: 0.3.0
-        version: 0.3.0
       p-limit:
         specifier: 7.3.3
         version: 7.3.3

@@ -28,6 +28,7 @@ await main(async () => {
   const file = `test/released/${name}${RECORD_ENDING}`;
   if (checkout !== undefined && new Release(checkout).commit !== name) throw new Error(`${checkout} is not at ${name}`);
   process.stdout.write(`Recording ${name}. This takes a few minutes.\n`);
-  writeRecord(at(file), await (checkout === undefined ? withCheckout(name, take) : take(realpathSync(checkout))));
+  const record = await (checkout === undefined ? withCheckout(name, take) : take(realpathSync(checkout)));
+  await writeRecord(at(file), record);
   process.stdout.write(`${file} holds what it offers.\n`);
 });

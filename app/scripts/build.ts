@@ -2,8 +2,9 @@
 // the page about a worker's machine, which only they can serve.
 import { readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join, relative, sep } from "node:path";
-import { createTarGzip } from "nanotar";
+import { gzipSync } from "node:zlib";
 import { build } from "vite";
+import { tarOf } from "../../sdk/src/node/packages/tar.ts";
 import { buildMachinePage } from "./machine-page.ts";
 
 const root = join(import.meta.dirname, "..");
@@ -18,5 +19,5 @@ const files = readdirSync(dist, { recursive: true, withFileTypes: true })
     name: relative(dist, path).split(sep).join("/"),
     data: new Uint8Array(readFileSync(path)),
   }));
-const all = [...files, ...(await buildMachinePage())].map((file) => ({ ...file, attrs: { mtime: 0 } }));
-writeFileSync(join(root, "app.tar.gz"), await createTarGzip(all));
+const all = [...files, ...(await buildMachinePage())];
+writeFileSync(join(root, "app.tar.gz"), gzipSync(await tarOf(all)));

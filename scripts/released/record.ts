@@ -1,6 +1,6 @@
 import { readFileSync, writeFileSync } from "node:fs";
-import { gunzipSync, gzipSync } from "node:zlib";
-import { createTar, parseTar } from "nanotar";
+import { gzipSync } from "node:zlib";
+import { tarOf, unpackTarGzip } from "../../sdk/src/node/packages/tar.ts";
 
 /** What a release offered: texts by the names of their files. */
 export type ReleaseRecord = ReadonlyMap<string, string>;
@@ -9,10 +9,12 @@ export type ReleaseRecord = ReadonlyMap<string, string>;
 export const RECORD_ENDING = ".tar.gz";
 
 /** Writes a record as an archive that `tar` opens. It holds no time of day: the same texts give the same bytes. */
-export function writeRecord(file: string, record: ReleaseRecord): void {
+export async function writeRecord(file: string, record: ReleaseRecord): Promise<void> {
   const files = [...record.keys()].sort().map((name) => ({ name, data: record.get(name) ?? "" }));
-  writeFileSync(file, gzipSync(createTar(files, { attrs: { mtime: 0, mode: "644" } }), { level: 9 }));
+  writeFileSync(file, gzipSync(await tarOf(files), { level: 9 }));
 }
 
-export const readRecord = (file: string): ReleaseRecord =>
-  new Map(parseTar(gunzipSync(readFileSync(file))).map(({ name, text }) => [name, text]));
+export async function readRecord(file: string): Promise<ReleaseRecord> {
+  const files = await unpackTarGzip(readFileSync(file));
+  return new Map([...files].map(([name, data]) => [name, new TextDecoder().decode(data)]));
+}

@@ -164,7 +164,7 @@ describe("the container runtime", function () {
 
     it("runs the image's own command, without a shell", async () => {
       const config = { Entrypoint: ["/bin/tr"], Cmd: ["a-z"] };
-      using program = await bench.load(runtime, { config, command: [], layers: [layerOf("bin/.wh.sh", "")] });
+      using program = await bench.load(runtime, { config, command: [], layers: [await layerOf("bin/.wh.sh", "")] });
       expect(await run("", { stdin: "abc", args: ["A-Z"] }, program)).to.include({ ending: 0, stdout: "ABC" });
       await rejects(bench.load(runtime, { command: [] }), { code: "PROGRAM_REFUSED" });
     });
@@ -490,7 +490,7 @@ describe("the container runtime", function () {
     }
 
     it("fetches only the layers that it lacks", async () => {
-      const edited = await bench.program({ layers: [layerOf("data/version", "2")] });
+      const edited = await bench.program({ layers: [await layerOf("data/version", "2")] });
       const { loaded, bytes } = await counted(runtime, edited);
       expect(bytes).to.equal(edited.config.size + edited.layers[1].size);
       expect((await run("cat /data/version", {}, loaded)).stdout).to.equal("2");
@@ -507,9 +507,9 @@ describe("the container runtime", function () {
     });
 
     it("refuses a damaged image", async () => {
-      const program = await bench.program({ layers: [layerOf("a", "1")] });
+      const program = await bench.program({ layers: [await layerOf("a", "1")] });
       const [base, top] = program.layers;
-      const forged = { ...top, digest: layerOf("a", "2").digest };
+      const forged = { ...top, digest: (await layerOf("a", "2")).digest };
       await rejects(counted(runtime, { ...program, layers: [base, forged] }), {
         code: "IMAGE_INVALID",
         message: /digest/,
@@ -523,7 +523,7 @@ describe("the container runtime", function () {
 
     it("evicts the least recently used image that is not in use", async () => {
       const [a, b, c, d] = await Promise.all(
-        [..."abcd"].map((name) => bench.program({ layers: [layerOf(name, randomBytes(MIB))] })),
+        [..."abcd"].map(async (name) => bench.program({ layers: [await layerOf(name, randomBytes(MIB))] })),
       );
       const small = await bench.open("small", { maxImageBytes: a.layers[0].size + 3.5 * MIB });
       const use = async (program) => {
@@ -539,8 +539,12 @@ describe("the container runtime", function () {
       expect(await use(b)).to.equal(0);
       expect(await use(c)).to.be.within(MIB, 1.1 * MIB);
       expect((await run("wc -c </a", {}, held.loaded)).stdout).to.equal(`${MIB}\n`);
-      await rejects(bench.load(small, { layers: [layerOf("e", randomBytes(3 * MIB))] }), { message: /does not fit/ });
-      await rejects(bench.load(small, { layers: [layerOf("e", randomBytes(4 * MIB))] }), { message: /does not fit/ });
+      await rejects(bench.load(small, { layers: [await layerOf("e", randomBytes(3 * MIB))] }), {
+        message: /does not fit/,
+      });
+      await rejects(bench.load(small, { layers: [await layerOf("e", randomBytes(4 * MIB))] }), {
+        message: /does not fit/,
+      });
     });
   });
 

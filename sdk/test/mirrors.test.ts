@@ -5,12 +5,13 @@ import { createServer as createSecureServer } from "node:https";
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import { inspect } from "node:util";
+import { gzipSync } from "node:zlib";
 import { expect } from "chai";
-import { createTarGzip } from "nanotar";
 import { listen, startProxy, type TestProxy, withoutNetworkSettings } from "../../test/lib/http-proxy.ts";
 import { digestOf } from "../src/node/packages/download.ts";
 import { fetchFromHub } from "../src/node/packages/hub.ts";
 import { fetchFromPypi } from "../src/node/packages/pypi.ts";
+import { tarOf } from "../src/node/packages/tar.ts";
 import { proxyFor } from "../src/node/proxy-settings.ts";
 import { openEngine } from "../src/node/scripts/engines.ts";
 
@@ -120,7 +121,7 @@ describe("downloads behind a proxy, from a private mirror", () => {
     respond = {
       "/simple/some-tool/": send('<a href="../../files/tool-1+cpu.whl#sha256=0">it</a>'),
       "/files/tool-1+cpu.whl": send(CONTENT),
-      "/npm/@some/e/-/e-1.0.0.tgz": send(await createTarGzip([{ name: "package/e.wasm", data: CONTENT }])),
+      "/npm/@some/e/-/e-1.0.0.tgz": send(gzipSync(await tarOf([{ name: "package/e.wasm", data: CONTENT }]))),
     };
   });
   afterEach(() => {

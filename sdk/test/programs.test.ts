@@ -5,15 +5,15 @@ import { createServer } from "node:http";
 import type { AddressInfo } from "node:net";
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
-import { deflateSync, inflateSync } from "node:zlib";
+import { deflateSync, gzipSync, inflateSync } from "node:zlib";
 import { type ConunError, cachedSource } from "@conun/sdk";
 import { type BuildOptions, buildProgram, engineOf } from "@conun/sdk/node";
 import { inputRegion, pin } from "@conun/vm";
 import { placesIn, scriptProgram, taskFiles } from "@conun/vm/pack";
 import { createPool } from "@conun/vm/pool";
 import { expect } from "chai";
-import { createTarGzip } from "nanotar";
 import { LocalRuntime } from "../src/node/local-runtime.ts";
+import { tarOf } from "../src/node/packages/tar.ts";
 import { openEngine } from "../src/node/scripts/engines.ts";
 import { modulesBeside } from "../src/node/scripts/modules.ts";
 import { replayOf } from "../src/requester/local/replay.ts";
@@ -174,7 +174,7 @@ describe("programs of scripts and files", function () {
   it("an engine is fetched once, and believed only with its digest", async () => {
     const module = Buffer.from("\0asm\x01\0\0\0");
     const asked: (string | undefined)[] = [];
-    const archive = await createTarGzip([{ name: "package/dist/engine.wasm", data: module }]);
+    const archive = gzipSync(await tarOf([{ name: "package/dist/engine.wasm", data: module }]));
     const server = createServer(({ url }, response) => {
       asked.push(url);
       response.end(Buffer.from(archive));

@@ -3,10 +3,10 @@ import { basename } from "node:path";
 import { inflateSync } from "node:zlib";
 import { expect } from "chai";
 import { unzipSync } from "fflate";
-import { parseTarGzip } from "nanotar";
 import { digestOf } from "../src/node/packages/download.ts";
 import { writeFiles } from "../src/node/packages/folders.ts";
 import { fetchFromPypi } from "../src/node/packages/pypi.ts";
+import { unpackTarGzip } from "../src/node/packages/tar.ts";
 import type { PypiFile } from "../src/scripts/engines.ts";
 import { useScripts } from "./support/science.ts";
 
@@ -118,8 +118,8 @@ function content(name: string, bytes: Buffer): Uint8Array {
 
 /** Writes those files of a source package into the folder for which `placeOf` has a name. */
 async function take(folder: string, source: PypiFile, placeOf: (path: string) => string | false) {
-  for (const { name, type, data = "" } of await parseTarGzip(await fetchFromPypi(source, {}))) {
-    const place = type === "file" && placeOf(name.slice(name.indexOf("/") + 1));
+  for (const [name, data] of await unpackTarGzip(await fetchFromPypi(source, {}))) {
+    const place = placeOf(name.slice(name.indexOf("/") + 1));
     if (place) await writeFiles(folder, [[place, data]]);
   }
 }

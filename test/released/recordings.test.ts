@@ -19,9 +19,10 @@ describe("the recordings of the releases", () => {
     expect(globSync([`*${RECORD_ENDING}`, "data/*/**/*.{br,json}"], { cwd })).to.have.members(listed);
   });
 
-  it("hold exactly the interfaces that the table lists", () => {
+  it("hold exactly the interfaces that the table lists", async () => {
     for (const [commit, { interfaces }] of Object.entries(RECORDINGS)) {
-      const held = [...readRecord(join(cwd, commit + RECORD_ENDING)).keys()].filter((name) => name.endsWith(".json"));
+      const record = await readRecord(join(cwd, commit + RECORD_ENDING));
+      const held = [...record.keys()].filter((name) => name.endsWith(".json"));
       expect(held, commit).to.have.members(["exports", ...interfaces].map((kind) => `${kind}.json`));
     }
   });

@@ -6,18 +6,17 @@ import { encodeContainerProgram, splitLog } from "@conun/sdk/runtimes";
 import { HeliaStorage } from "@conun/storage-node";
 import { inputRegion, trapName } from "@conun/vm";
 import { taskFiles } from "@conun/vm/pack";
-import { createTar } from "nanotar";
 import { TEST_PROGRAMS } from "../../../test/lib/podman.ts";
 import { hostImage } from "../../src/node/containers/host-image.ts";
 import { imageConfig } from "../../src/node/containers/layout.ts";
 import { MEDIA_TYPES, memoryBlob } from "../../src/node/images/image.ts";
 import { configOf } from "../../src/node/images/read.ts";
+import { tarOf } from "../../src/node/packages/tar.ts";
 
 export const MIB = 2 ** 20;
 export const text = (bytes) => Buffer.from(bytes).toString();
 
-export const layerOf = (name, data) =>
-  memoryBlob(MEDIA_TYPES.tar, createTar([{ name, data }], { attrs: { mode: "755", uid: 0, gid: 0, mtime: 0 } }));
+export const layerOf = async (name, data) => memoryBlob(MEDIA_TYPES.tar, await tarOf([{ name, data }], 0o755));
 
 /** A task whose only argument is a shell script, for a program whose command is `sh -c`. */
 export function shellTask(script, { stdin = "", name = "name", args = [script], seed, limits, ...rest } = {}) {

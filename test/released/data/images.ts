@@ -3,10 +3,10 @@ import { globSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import type { Execution } from "@conun/sdk/runtimes";
 import { inputRegion } from "@conun/vm";
-import { createTar } from "nanotar";
 import type { Release } from "../../../scripts/released/release.ts";
 import { writeLayout } from "../../../sdk/src/node/containers/layout.ts";
 import { blobPath, jsonBlob, MEDIA_TYPES, memoryBlob } from "../../../sdk/src/node/images/image.ts";
+import { tarOf } from "../../../sdk/src/node/packages/tar.ts";
 import { until } from "../../lib/until.ts";
 import { pack } from "./archive.ts";
 
@@ -27,7 +27,7 @@ async function writeImage(folder: string): Promise<string> {
   const file = join(folder, "task");
   const flags = ["-Os", "-static", "-nostdlib", "-fno-stack-protector", "-s"];
   execFileSync("gcc", [...flags, "-o", file, join(import.meta.dirname, "task.c")]);
-  const tar = createTar([{ name: "task", data: readFileSync(file) }], { attrs: { mode: "755", uid: 0, gid: 0 } });
+  const tar = await tarOf([{ name: "task", data: readFileSync(file) }], 0o755);
   const layer = memoryBlob(MEDIA_TYPES.tar, tar);
   const rootfs = { type: "layers", diff_ids: [layer.digest] };
   const config = jsonBlob(MEDIA_TYPES.config, {

@@ -21,21 +21,23 @@ export interface Release {
 }
 
 /** All releases. Throws if one has no record. */
-export const RELEASES: readonly Release[] = Object.entries(RECORDINGS).map(([name, { interfaces }]) => {
-  const record = readRecord(join(FOLDER, name + RECORD_ENDING));
-  const read = (part: string): string => {
-    const text = record.get(part);
-    if (text === undefined) throw new Error(`test/released/${name}${RECORD_ENDING} holds no ${part}`);
-    return text;
-  };
-  return {
-    name,
-    has: (kind) => interfaces.includes(kind),
-    offer: (kind) => JSON.parse(read(`${kind}.json`)),
-    exports: JSON.parse(read("exports.json")),
-    types: (folder) => read(`types/${folder}.d.ts`),
-  };
-});
+export const RELEASES: readonly Release[] = await Promise.all(
+  Object.entries(RECORDINGS).map(async ([name, { interfaces }]) => {
+    const record = await readRecord(join(FOLDER, name + RECORD_ENDING));
+    const read = (part: string): string => {
+      const text = record.get(part);
+      if (text === undefined) throw new Error(`test/released/${name}${RECORD_ENDING} holds no ${part}`);
+      return text;
+    };
+    return {
+      name,
+      has: (kind) => interfaces.includes(kind),
+      offer: (kind) => JSON.parse(read(`${kind}.json`)),
+      exports: JSON.parse(read("exports.json")),
+      types: (folder) => read(`types/${folder}.d.ts`),
+    };
+  }),
+);
 
 /** The releases that must have recorded a kind of interface. */
 export const releasesWith = (kind: keyof typeof OFFERS): Release[] => RELEASES.filter(({ has }) => has(kind));

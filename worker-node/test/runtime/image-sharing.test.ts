@@ -47,7 +47,7 @@ describe("images on a closed network", function () {
     const { cid, size } = await origin.storage.put(key ? encryptBlob({ key, size: blob.size }, open()) : open());
     return { ...blob, stored: { cid, size }, key };
   }
-  const randomLayer = (mebibytes) => store(layerOf("random", randomBytes(mebibytes * MIB)));
+  const randomLayer = async (mebibytes) => store(await layerOf("random", randomBytes(mebibytes * MIB)));
   async function jobOf(layers) {
     const digests = layers.map(({ digest }) => digest);
     const config = await store(imageConfig(digests, {}));
@@ -77,7 +77,10 @@ describe("images on a closed network", function () {
   }
 
   it("leave storage once, reach a late worker from a restarted one, and stay encrypted", async () => {
-    const layers = [await randomLayer(3), await store(layerOf("data", Buffer.alloc(3 * MIB, SECRET)), `0x${KEY}`)];
+    const layers = [
+      await randomLayer(3),
+      await store(await layerOf("data", Buffer.alloc(3 * MIB, SECRET)), `0x${KEY}`),
+    ];
     const job = await jobOf(layers);
     const night = new AbortController();
     const early = await Promise.all(["a", "b", "c"].map((name) => worker(name, {}, night.signal)));
