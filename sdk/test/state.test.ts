@@ -172,7 +172,8 @@ async function compareRules(client: Client, job: JobState, state: BatchState, fi
     expect(Number(refusal.values.deadline), `${what}: time to reveal`).to.equal(deadline);
   }
   const { status, rate } = await getAuditStatus(client, { jobId, batch });
-  const now = (await client.provider.getBlock("latest"))?.timestamp ?? 0;
+  const latest = await client.provider.getBlock("latest");
+  const now = latest?.timestamp ?? 0;
   // A node may carry calls out a second later than its last block.
   const filled = [now, now + 1].map((time) => isFilled(state, { fillDeadline }, parameters, time));
   if (filled[0] === filled[1]) {
@@ -183,5 +184,7 @@ async function compareRules(client: Client, job: JobState, state: BatchState, fi
   const commits = timeline.filter((event) => event.name === "ResultCommitted" && event.batch === batch);
   const seed = commits.at(-1)?.log.blockHash as Hex;
   if (now + 1 >= auditEnd(state, { fillDeadline }, parameters)) return;
-  expect(status, what).to.equal(isDrawn(seed, jobId, batch, rate) ? "drawn" : "spared");
+  const draw = isDrawn(seed, jobId, batch, rate) ? "drawn" : "spared";
+  // A contract cannot read the hash of its own block.
+  expect(status, what).to.equal(seed === latest?.hash ? "waiting" : draw);
 }
