@@ -53,6 +53,7 @@ describeWithEngines("an open network, launched as its page says", () => {
         code
           .replace("https://node.example.org", validator)
           .replace("https://fleet.example.org", fleet.url)
+          .replace("AMOUNT", "4000")
           .replace(/ +#.*/g, "")
           .split("\n"),
     );
