@@ -4,7 +4,7 @@ import type { UserConfig } from "vite";
 export function pagesOf(path: string): readonly string[] | undefined {
   const [, page] = /\/src\/pages\/(\w+)\//.exec(path) ?? [];
   // One's own CON has parts of the economy's pages, too.
-  return path.includes("/parts/economy/") ? ["economy", "me"] : page === undefined ? undefined : [page];
+  return path.includes("/features/economy/") ? ["economy", "me"] : page === undefined ? undefined : [page];
 }
 
 /** A selector that holds on these pages alone, and weighs as much as before. */

@@ -1,10 +1,10 @@
 import { render } from "preact";
+import { OBJECTIONS, remembered } from "./browser/remembered.ts";
 import { loadNetworks } from "./data/network.ts";
-import { OBJECTIONS, remembered } from "./data/remembered.ts";
 import { Frame } from "./frame/frame.tsx";
-import { preload } from "./frame/routes.tsx";
 import { keepForOffline } from "./offline/register.ts";
 import { routes } from "./pages/routes.ts";
+import { preload } from "./parts/routes.tsx";
 import "./style/base.css";
 import "./style/frame.css";
 import "./style/parts.css";
@@ -17,7 +17,7 @@ function start(): void {
   keepForOffline();
   // Whoever objected to a result has a game to play, whatever page is open.
   if (remembered.get(OBJECTIONS))
-    void import("./parts/objection/show.tsx").then(({ showObjections }) => showObjections());
+    void import("./features/objection/show.tsx").then(({ showObjections }) => showObjections());
 }
 
 // What is missing came to Chrome with the first one at last, to other browsers with the second.

@@ -1,5 +1,5 @@
 import { expect } from "chai";
-import { match } from "../src/frame/match.ts";
+import { match } from "../src/core/match.ts";
 
 describe("an address", () => {
   it("gives its page what stands in it, even where that was never an encoded word", () => {

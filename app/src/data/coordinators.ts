@@ -1,7 +1,7 @@
 import { signal } from "@preact/signals";
 import { coordinatorUrl } from "../../../worker-node/src/fleet/public/protocol.ts";
+import { remembered } from "../browser/remembered.ts";
 import { network } from "./network.ts";
-import { remembered } from "./remembered.ts";
 
 const STARTED = "computes-for";
 const LAST = "coordinator";

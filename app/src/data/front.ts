@@ -1,9 +1,9 @@
 import { type Course, course as courseAt, work } from "@conun/sdk/history";
 import type { CellState } from "../core/cells.ts";
 import type { Market } from "../core/front/market.ts";
-import { chainTime } from "../parts/now.ts";
 import { setClock } from "./head.ts";
 import { ask } from "./history.ts";
+import { chainTime } from "./now.ts";
 
 /** Jobs whose manifests are looked for at once where no subgraph names them, the newest ones. */
 const MOST_NAMES = 8;

@@ -1,8 +1,8 @@
 import type { Hex } from "@conun/sdk";
 import { accessHeaders } from "@conun/sdk/members";
 import { SLACK } from "../core/clock.ts";
-import { chainTime, forgetClock, sawBlock } from "../parts/now.ts";
 import { type Network, network } from "./network.ts";
+import { chainTime, forgetClock, sawBlock } from "./now.ts";
 
 interface Block {
   readonly number: number;

@@ -1,8 +1,8 @@
 import { Chronicle, type Question, type Told } from "@conun/sdk/history";
 import { signal as state } from "@preact/signals";
-import { chainTime, sawBlock } from "../parts/now.ts";
 import { blockAt, newestBlock } from "./head.ts";
 import { type Network, network } from "./network.ts";
+import { chainTime, sawBlock } from "./now.ts";
 
 /** Where the last answer about the market came from, and how many seconds old it was then: for the line that says so. */
 export const source = state<(Told & { readonly age: number }) | undefined>(undefined);

@@ -1,5 +1,5 @@
 import { useInvitation } from "@conun/sdk/members";
-import { remembered } from "./remembered.ts";
+import { remembered } from "../browser/remembered.ts";
 
 /**
  * Uses the invitation in the page's address, or the one from an earlier visit, for the validator that serves the page.

@@ -1,9 +1,9 @@
 import { type JobView, job as jobQuestion } from "@conun/sdk/history";
 import { useMemo, useState } from "preact/hooks";
 import { countTasks, isFinished, situationOf, statesOf } from "../core/job.ts";
-import { chainTime } from "../parts/now.ts";
 import { ask } from "./history.ts";
 import { network } from "./network.ts";
+import { chainTime } from "./now.ts";
 import { type Query, useQuery } from "./query.ts";
 
 /** Milliseconds between two looks at a job that moves, at one that is over, and at one that is not there yet. */

@@ -1,7 +1,7 @@
 import type { JobNews, JobRow, JobsPage, NewsQuestion } from "@conun/sdk/history";
 import { signal } from "@preact/signals";
 import { isListed, type JobsFilter, withJobs } from "../core/jobs.ts";
-import { chainTime } from "../parts/now.ts";
+import { chainTime } from "./now.ts";
 
 /** Where a list comes from. */
 export interface JobsSource {

@@ -1,9 +1,9 @@
 import { jobNews, jobsPage, type Question, SubgraphUnusable } from "@conun/sdk/history";
 import { useEffect, useMemo } from "preact/hooks";
 import type { JobsFilter } from "../core/jobs.ts";
-import { chainTime } from "../parts/now.ts";
 import { chronicle } from "./history.ts";
 import { JobsFeed, type JobsSource } from "./jobs-feed.ts";
+import { chainTime } from "./now.ts";
 import { type Query, useQuery } from "./query.ts";
 
 const EVERY_MS = 5_000;

@@ -2,9 +2,9 @@ import type { ClientDeployment } from "@conun/sdk";
 import { accessHeaders, type NetworkMember } from "@conun/sdk/members";
 import { accessRefusalIn } from "@conun/sdk/protocol";
 import { signal } from "@preact/signals";
+import { remembered } from "../browser/remembered.ts";
 import { paysInCon } from "../core/gas.ts";
 import { takeInvitation } from "./invitation.ts";
-import { remembered } from "./remembered.ts";
 
 /** A network as `networks.json` beside the app names it: docs/reference/networks.md is made from this. */
 export interface Network {

@@ -1,7 +1,7 @@
 import { signal } from "@preact/signals";
+import { OBJECTIONS, remembered } from "../browser/remembered.ts";
 import { type Objection, parseObjections, withObjection, withoutObjection } from "../core/objection.ts";
 import { askForPersistence } from "./persistence.ts";
-import { OBJECTIONS, remembered } from "./remembered.ts";
 
 const read = (): readonly Objection[] => parseObjections(remembered.get(OBJECTIONS));
 

@@ -1,8 +1,8 @@
 import { type ReadonlySignal, signal } from "@preact/signals";
 import { useEffect, useMemo, useRef } from "preact/hooks";
-import { beat } from "../parts/now.ts";
 import { isSilent, setClock } from "./head.ts";
 import { network } from "./network.ts";
+import { beat } from "./now.ts";
 
 /** What is known of something that is asked again and again. */
 export interface Known<T> {

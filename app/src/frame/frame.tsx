@@ -1,19 +1,19 @@
 import { useSignal } from "@preact/signals";
 import type { ComponentChildren, JSX } from "preact";
 import { useEffect } from "preact/hooks";
+import { href, place } from "../browser/place.ts";
 import { relativeTime } from "../core/format.ts";
 import { OLD, source } from "../data/history.ts";
 import { chooseNetwork, networks } from "../data/network.ts";
+import { now } from "../data/now.ts";
 import { closedRoutes, routes } from "../pages/routes.ts";
 import { Mark } from "../parts/account.tsx";
-import { now } from "../parts/now.ts";
+import { Preferences } from "../parts/preferences.tsx";
+import { Routes } from "../parts/routes.tsx";
 import { common as t } from "../text/common.ts";
 import { language } from "../text/language.ts";
 import { account } from "../wallet/account.ts";
 import { MissingNetwork } from "./missing-network.tsx";
-import { href, place } from "./place.ts";
-import { Preferences } from "./preferences.tsx";
-import { Routes } from "./routes.tsx";
 
 const LINKS = ["jobs", "workers", "activity", "economy", "earn"] as const;
 /** On a closed network, the market's pages move to the footer. */

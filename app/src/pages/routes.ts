@@ -1,4 +1,4 @@
-import type { Route } from "../frame/routes.tsx";
+import type { Route } from "../parts/routes.tsx";
 
 /** Every page of the app; the code of each is loaded when somebody goes there. */
 export const routes: readonly Route[] = [

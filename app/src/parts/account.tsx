@@ -1,8 +1,8 @@
 import type { JSX } from "preact";
+import { href } from "../browser/place.ts";
 import { shortHex } from "../core/format.ts";
 import { markOf } from "../core/mark.ts";
 import { nameOf } from "../data/network.ts";
-import { href } from "../frame/place.ts";
 
 /** The picture of an address; it says nothing that the text beside it does not. */
 export function Mark({ address }: { readonly address: string }): JSX.Element {

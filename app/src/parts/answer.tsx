@@ -1,10 +1,10 @@
 import type { ComponentChildren, JSX } from "preact";
 import { relativeTime } from "../core/format.ts";
+import { chainTime, now } from "../data/now.ts";
 import type { Query } from "../data/query.ts";
 import { common as t } from "../text/common.ts";
 import { language } from "../text/language.ts";
 import { messageOf } from "./message.ts";
-import { chainTime, now } from "./now.ts";
 
 /** Something that could not be had: what happened, in plain words, and a way on. */
 export function Trouble({ error, retry }: { readonly error: unknown; readonly retry?: () => void }): JSX.Element {

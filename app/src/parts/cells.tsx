@@ -1,8 +1,8 @@
 import type { JSX } from "preact";
 import { useEffect, useRef } from "preact/hooks";
+import { theme } from "../browser/theme.ts";
 import { type CellState, cellAt, countStates, type Grid, gridFor, together } from "../core/cells.ts";
 import { wholeNumber } from "../core/format.ts";
-import { theme } from "../frame/theme.ts";
 import { cellWords as t } from "../text/cells.ts";
 import { language } from "../text/language.ts";
 import { useWidth } from "./use-width.ts";

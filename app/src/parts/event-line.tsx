@@ -1,10 +1,10 @@
 import type { Happening } from "@conun/sdk/history";
 import { signal } from "@preact/signals";
 import type { JSX } from "preact";
+import { href } from "../browser/place.ts";
 import { capital, fill, nameOf, type Piece, type Sentences } from "../core/events/sentence.ts";
 import { sentenceKey } from "../core/events/variant.ts";
 import { network } from "../data/network.ts";
-import { href } from "../frame/place.ts";
 import { afterThing, events as words } from "../text/events.ts";
 import { language } from "../text/language.ts";
 import { Account } from "./account.tsx";

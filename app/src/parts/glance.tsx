@@ -1,9 +1,9 @@
 import type { JSX } from "preact";
 import { bytes } from "../core/format.ts";
 import type { Output } from "../core/outputs.ts";
-import { faceOf, Picture } from "../pages/job/picture.tsx";
 import { checkWords as t } from "../text/check.ts";
 import { language } from "../text/language.ts";
+import { faceOf, Picture } from "./picture.tsx";
 
 const LONGEST = 160;
 

@@ -1,7 +1,7 @@
 import type { JSX } from "preact";
 import { fullTime, relativeTime } from "../core/format.ts";
+import { now } from "../data/now.ts";
 import { language } from "../text/language.ts";
-import { now } from "./now.ts";
 
 /** When something was or will be, from now; the full time on a hover. Unix seconds. */
 export function When({ time }: { readonly time: number }): JSX.Element {

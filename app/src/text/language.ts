@@ -1,5 +1,5 @@
 import { effect, signal } from "@preact/signals";
-import { remembered } from "../data/remembered.ts";
+import { remembered } from "../browser/remembered.ts";
 
 export type Language = "en" | "ko";
 

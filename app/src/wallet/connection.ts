@@ -1,7 +1,7 @@
 import type { Address } from "@conun/sdk";
 import { computed, signal } from "@preact/signals";
+import { remembered } from "../browser/remembered.ts";
 import { networks } from "../data/network.ts";
-import { remembered } from "../data/remembered.ts";
 
 /** Whose money it is that the reader sees and spends. */
 export interface Account {

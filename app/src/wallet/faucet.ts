@@ -11,7 +11,7 @@ export const givesByClick = ({ faucet }: Network): boolean => faucet === "local"
 
 /** Has this machine's own chain give CON and coins to an account: there the first account holds plenty, open to anyone. */
 export async function fund(network: Network, to: Address): Promise<void> {
-  const [{ JsonRpcProvider }, { transfer }] = await Promise.all([import("./ethers.ts"), import("@conun/sdk")]);
+  const [{ JsonRpcProvider }, { transfer }] = await Promise.all([import("../data/ethers.ts"), import("@conun/sdk")]);
   const provider = new JsonRpcProvider(network.rpc[0], network.chainId, { staticNetwork: true });
   const rich = await provider.getSigner(0);
   const conun = await connect(network, rich);

@@ -64,26 +64,26 @@ export async function unlock({ address, keystore }: Pocket, passphrase: string):
 }
 
 export async function readKeystore(keystore: string, passphrase: string): Promise<Key> {
-  const { Wallet } = await import("./ethers.ts");
+  const { Wallet } = await import("../data/ethers.ts");
   return Wallet.fromEncryptedJson(keystore, passphrase);
 }
 
 /** A new key that twelve words bring back. */
 export async function newKey(): Promise<HDNodeWallet> {
-  const { Wallet } = await import("./ethers.ts");
+  const { Wallet } = await import("../data/ethers.ts");
   return Wallet.createRandom();
 }
 
 /** The key that written words stand for; undefined if they are no such words. */
 export async function keyOfWords(text: string): Promise<HDNodeWallet | undefined> {
-  const { HDNodeWallet, Mnemonic } = await import("./ethers.ts");
+  const { HDNodeWallet, Mnemonic } = await import("../data/ethers.ts");
   const phrase = text.toLowerCase().trim().split(/\s+/).join(" ");
   return Mnemonic.isValidMnemonic(phrase) ? HDNodeWallet.fromPhrase(phrase) : undefined;
 }
 
 /** A key under a passphrase. Nothing is kept yet. */
 export async function seal(key: Key, passphrase: string): Promise<Pocket> {
-  const { defaultPath, encryptKeystoreJson } = await import("./ethers.ts");
+  const { defaultPath, encryptKeystoreJson } = await import("../data/ethers.ts");
   const { address, privateKey } = key;
   const phrase = "mnemonic" in key ? key.mnemonic : null;
   const words = phrase === null ? {} : { mnemonic: { entropy: phrase.entropy, path: defaultPath, locale: "en" } };

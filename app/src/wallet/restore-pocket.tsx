@@ -27,7 +27,7 @@ export function RestorePocket({ answer, close }: ModalProps<void>): JSX.Element 
       if (key === undefined) wrong.value = { words: t.wordsWrong };
       return key;
     }
-    const { isKeystoreJson } = await import("./ethers.ts");
+    const { isKeystoreJson } = await import("../data/ethers.ts");
     const text = file.value.size > MOST ? "" : await file.value.text();
     if (!isKeystoreJson(text)) {
       wrong.value = { file: t.fileWrong };

@@ -1,7 +1,7 @@
 import type { JSX } from "preact";
+import { href } from "../browser/place.ts";
 import { transactionPage } from "../core/explorer.ts";
 import { network } from "../data/network.ts";
-import { href } from "../frame/place.ts";
 import { Copy } from "../parts/copy.tsx";
 import { walletWords as t } from "../text/wallet.ts";
 

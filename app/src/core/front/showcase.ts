@@ -1,5 +1,3 @@
-import type { Network } from "../../data/network.ts";
-
 /** Where a job comes from; ids and addresses in small letters. */
 export interface Origin {
   readonly id: string;
@@ -23,7 +21,7 @@ export const PAINTERS = {
 } as const;
 
 /** Whether all that is computed on a network is its reader's own: it is that of this machine. */
-export const isOwnNetwork = ({ faucet }: Pick<Network, "faucet">): boolean => faucet === "local";
+export const isOwnNetwork = ({ faucet }: { readonly faucet?: string }): boolean => faucet === "local";
 
 /** Whether outputs of a job may stand on the front page, where nobody has asked for them, and nobody moderates. */
 export function isShowable(

@@ -54,7 +54,7 @@ export async function readQuote(
  */
 export async function trialPermit(buyer: Address, { closes, hardCap, terms }: Sale): Promise<string> {
   const [{ JsonRpcProvider }, { createClient }, { formatSalePermit, signSalePermit }] = await Promise.all([
-    import("../../wallet/ethers.ts"),
+    import("../ethers.ts"),
     import("@conun/sdk"),
     import("@conun/sdk/economy"),
   ]);

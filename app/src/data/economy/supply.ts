@@ -1,8 +1,8 @@
 import type { Address } from "@conun/sdk";
 import type { Sale, Vault } from "@conun/sdk/economy";
 import type { Holding, Place } from "../../core/economy/supply.ts";
-import { chainTime } from "../../parts/now.ts";
 import { reader } from "../conun.ts";
+import { chainTime } from "../now.ts";
 
 export interface Supply {
   readonly all: bigint;

@@ -1,8 +1,8 @@
 import type { JSX } from "preact";
 import { version } from "../../../package.json";
+import { href } from "../../browser/place.ts";
 import { useQuery } from "../../data/query.ts";
 import { readRules } from "../../data/rules.ts";
-import { href } from "../../frame/place.ts";
 import { Answer } from "../../parts/answer.tsx";
 import { Page } from "../../parts/page.tsx";
 import { aboutWords as t } from "../../text/about.ts";

@@ -1,7 +1,7 @@
 import type { JobRow } from "@conun/sdk/history";
 import type { JSX } from "preact";
+import { href } from "../../browser/place.ts";
 import { percent, shortHex, wholeNumber } from "../../core/format.ts";
-import { href } from "../../frame/place.ts";
 import { Con } from "../../parts/amount.tsx";
 import { ListedGuarantee } from "../../parts/guarantee.tsx";
 import { Section } from "../../parts/page.tsx";

@@ -1,9 +1,9 @@
 import type { JSX } from "preact";
+import { href } from "../../browser/place.ts";
 import { grouped } from "../../core/events/group.ts";
 import { sentenceKey } from "../../core/events/variant.ts";
 import { newestEvents } from "../../data/log-events.ts";
 import { useQuery } from "../../data/query.ts";
-import { href } from "../../frame/place.ts";
 import { Answer } from "../../parts/answer.tsx";
 import { EventLine, wordsOf } from "../../parts/event-line.tsx";
 import { Section } from "../../parts/page.tsx";

@@ -1,9 +1,9 @@
 import type { Machine, Mistake, Provider } from "@conun/sdk/history";
 import { useSignal } from "@preact/signals";
 import type { JSX } from "preact";
+import { href } from "../../browser/place.ts";
 import { numberOf, shortHex, wholeNumber } from "../../core/format.ts";
 import type { Periods } from "../../core/periods.ts";
-import { href } from "../../frame/place.ts";
 import { Account } from "../../parts/account.tsx";
 import { Con } from "../../parts/amount.tsx";
 import { Section } from "../../parts/page.tsx";

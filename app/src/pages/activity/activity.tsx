@@ -1,6 +1,6 @@
 import type { JSX } from "preact";
+import { place } from "../../browser/place.ts";
 import { filterOf } from "../../core/events/filter.ts";
-import { place } from "../../frame/place.ts";
 import { Page } from "../../parts/page.tsx";
 import { activityWords as t } from "../../text/activity.ts";
 import { common } from "../../text/common.ts";

@@ -1,4 +1,5 @@
 import type { JSX } from "preact";
+import { href } from "../../browser/place.ts";
 import type { EventFilter } from "../../core/events/filter.ts";
 import { grouped } from "../../core/events/group.ts";
 import { sentenceKey } from "../../core/events/variant.ts";
@@ -6,7 +7,6 @@ import { fullTime, wholeNumber } from "../../core/format.ts";
 import { source } from "../../data/history.ts";
 import { chainLogStart } from "../../data/log.ts";
 import { useQuery } from "../../data/query.ts";
-import { href } from "../../frame/place.ts";
 import { Answer, Empty } from "../../parts/answer.tsx";
 import { wordsOf } from "../../parts/event-line.tsx";
 import { activityWords as t } from "../../text/activity.ts";

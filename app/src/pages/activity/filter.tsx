@@ -1,8 +1,8 @@
 import { useSignal } from "@preact/signals";
 import type { JSX } from "preact";
 import { useEffect } from "preact/hooks";
+import { go, href, place } from "../../browser/place.ts";
 import { aboutOf } from "../../core/events/filter.ts";
-import { go, href, place } from "../../frame/place.ts";
 import { activityWords as t } from "../../text/activity.ts";
 
 /** Changes what the page's address asks for, and keeps the rest of it. */

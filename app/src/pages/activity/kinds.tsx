@@ -1,12 +1,12 @@
 import type { JSX } from "preact";
+import { href, place } from "../../browser/place.ts";
 import type { EventFilter } from "../../core/events/filter.ts";
 import { KIND_NAMES } from "../../core/events/kinds.ts";
 import { type Pulse, pulseOf } from "../../core/events/pulse.ts";
 import { relativeTime, shortNumber } from "../../core/format.ts";
 import { newestEvents } from "../../data/log-events.ts";
+import { chainTime, now } from "../../data/now.ts";
 import { useQuery } from "../../data/query.ts";
-import { href, place } from "../../frame/place.ts";
-import { chainTime, now } from "../../parts/now.ts";
 import { activityWords as t } from "../../text/activity.ts";
 import { language } from "../../text/language.ts";
 

@@ -1,7 +1,7 @@
 import type { JSX } from "preact";
 import { useEffect } from "preact/hooks";
-import { remembered } from "../../data/remembered.ts";
-import { go, place } from "../../frame/place.ts";
+import { go, place } from "../../browser/place.ts";
+import { remembered } from "../../browser/remembered.ts";
 import { Paired } from "./paired/paired.tsx";
 
 /** With a worker's code this device computes for it; without one people are led on to "Earn". */

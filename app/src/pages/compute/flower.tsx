@@ -1,8 +1,8 @@
 import type { JSX } from "preact";
 import { useEffect, useRef } from "preact/hooks";
+import { theme } from "../../browser/theme.ts";
 import { SEEDS, type Seed, seedAt, seedSize } from "../../core/compute.ts";
 import { markOf } from "../../core/mark.ts";
-import { theme } from "../../frame/theme.ts";
 
 /** Milliseconds in which a new task finds its place. */
 const OPENING_MS = 900;

@@ -1,6 +1,6 @@
 import { computed, signal } from "@preact/signals";
+import { remembered } from "../../browser/remembered.ts";
 import { type Hold, holdOf } from "../../core/compute.ts";
-import { remembered } from "../../data/remembered.ts";
 
 interface Battery extends EventTarget {
   readonly charging: boolean;

@@ -2,10 +2,10 @@ import type { JSX } from "preact";
 import type { Replay, Shown } from "../../core/dispute-evidence.ts";
 import { bytes } from "../../core/format.ts";
 import { Section } from "../../parts/page.tsx";
+import { Picture } from "../../parts/picture.tsx";
 import { save } from "../../parts/save.ts";
 import { disputeWords as t } from "../../text/dispute.ts";
 import { language } from "../../text/language.ts";
-import { Picture } from "../job/picture.tsx";
 
 /** Bytes as text where they are some. */
 export function Value({ of }: { readonly of: Shown | undefined }): JSX.Element {

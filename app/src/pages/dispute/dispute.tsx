@@ -1,14 +1,14 @@
 import { type DataRequest, type DisputeStory, dispute as disputeQuestion } from "@conun/sdk/history";
 import { useSignal } from "@preact/signals";
 import type { JSX } from "preact";
+import { href } from "../../browser/place.ts";
 import { isLight } from "../../core/dispute.ts";
 import type { Replay } from "../../core/dispute-evidence.ts";
 import { subjectOf, verdictOf } from "../../core/dispute-words.ts";
 import { isJobId } from "../../core/job.ts";
+import type { PageParameters } from "../../core/match.ts";
 import { ask } from "../../data/history.ts";
 import { type Query, useQuery } from "../../data/query.ts";
-import type { PageParameters } from "../../frame/match.ts";
-import { href } from "../../frame/place.ts";
 import { Answer, Empty, Loading } from "../../parts/answer.tsx";
 import { Page } from "../../parts/page.tsx";
 import { disputeWords as t } from "../../text/dispute.ts";

@@ -1,15 +1,15 @@
 import type { DataRequest } from "@conun/sdk/history";
 import type { JSX } from "preact";
+import { href } from "../../browser/place.ts";
 import { shown } from "../../core/dispute-evidence.ts";
 import { subjectOf } from "../../core/dispute-words.ts";
 import { relativeTime } from "../../core/format.ts";
 import { loadShownBytes } from "../../data/disputes.ts";
+import { now } from "../../data/now.ts";
 import { useQuery } from "../../data/query.ts";
-import { href } from "../../frame/place.ts";
 import { Account } from "../../parts/account.tsx";
 import { Answer } from "../../parts/answer.tsx";
 import { Coin } from "../../parts/coin.tsx";
-import { now } from "../../parts/now.ts";
 import { Facts, Page, Section } from "../../parts/page.tsx";
 import { disputeWords } from "../../text/dispute.ts";
 import { disputesWords as t } from "../../text/disputes.ts";

@@ -3,11 +3,11 @@ import type { ComponentChildren, JSX } from "preact";
 import { outcomeOf, whoseTurn } from "../../core/dispute.ts";
 import { relativeTime } from "../../core/format.ts";
 import { loadTurnEnd } from "../../data/disputes.ts";
+import { now } from "../../data/now.ts";
 import { useQuery } from "../../data/query.ts";
 import { Account } from "../../parts/account.tsx";
 import { Con } from "../../parts/amount.tsx";
 import { Coin } from "../../parts/coin.tsx";
-import { now } from "../../parts/now.ts";
 import { disputeWords as t } from "../../text/dispute.ts";
 import { language } from "../../text/language.ts";
 

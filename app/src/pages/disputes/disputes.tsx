@@ -6,12 +6,12 @@ import {
 } from "@conun/sdk/history";
 import { useSignal } from "@preact/signals";
 import type { JSX } from "preact";
+import { href } from "../../browser/place.ts";
 import { type Outcome, outcomeOf } from "../../core/dispute.ts";
 import { subjectOf } from "../../core/dispute-words.ts";
 import { wholeNumber } from "../../core/format.ts";
 import { ask } from "../../data/history.ts";
 import { useQuery } from "../../data/query.ts";
-import { href } from "../../frame/place.ts";
 import { Account } from "../../parts/account.tsx";
 import { Con } from "../../parts/amount.tsx";
 import { Answer, Empty } from "../../parts/answer.tsx";

@@ -1,8 +1,8 @@
 import type { JSX } from "preact";
+import { href } from "../../browser/place.ts";
+import { remembered } from "../../browser/remembered.ts";
 import { systemOf } from "../../core/earn/files.ts";
 import { coordinators } from "../../data/coordinators.ts";
-import { remembered } from "../../data/remembered.ts";
-import { href } from "../../frame/place.ts";
 import { Page } from "../../parts/page.tsx";
 import { earnWords as t } from "../../text/earn.ts";
 import "./earn.css";

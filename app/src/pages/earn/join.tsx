@@ -1,9 +1,9 @@
 import { useSignal } from "@preact/signals";
 import type { JSX } from "preact";
 import { useId } from "preact/hooks";
+import { go, href } from "../../browser/place.ts";
 import type { System } from "../../core/earn/launchers.ts";
 import { computeFor, hasJoined, usualCoordinator } from "../../data/coordinators.ts";
-import { go, href } from "../../frame/place.ts";
 import { earnWords as t } from "../../text/earn.ts";
 import { nodeWords } from "../../text/node.ts";
 import { Commands } from "./commands.tsx";

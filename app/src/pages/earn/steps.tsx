@@ -1,11 +1,11 @@
 import { ratesOf } from "@conun/sdk/protocol";
 import { useSignal } from "@preact/signals";
 import type { ComponentChildren, JSX } from "preact";
+import { href } from "../../browser/place.ts";
 import { LAUNCHERS, type System } from "../../core/earn/launchers.ts";
 import { isOwnNetwork } from "../../core/front/showcase.ts";
 import { moneyOf } from "../../core/money.ts";
 import { network, networks } from "../../data/network.ts";
-import { href } from "../../frame/place.ts";
 import { common } from "../../text/common.ts";
 import { earnWords as t } from "../../text/earn.ts";
 import { Commands } from "./commands.tsx";

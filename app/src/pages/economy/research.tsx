@@ -1,16 +1,16 @@
 import type { JSX } from "preact";
 import { readResearch } from "../../data/economy/research.ts";
 import { useQuery } from "../../data/query.ts";
-import { Act } from "../../parts/act.tsx";
+import { Give } from "../../features/economy/give.tsx";
+import { Having } from "../../features/economy/having.tsx";
+import { Project } from "../../features/economy/project.tsx";
+import { Register } from "../../features/economy/register.tsx";
 import { again } from "../../parts/again.ts";
 import { Con } from "../../parts/amount.tsx";
 import { Answer, Empty } from "../../parts/answer.tsx";
-import { Give } from "../../parts/economy/give.tsx";
-import { Having } from "../../parts/economy/having.tsx";
-import { Project } from "../../parts/economy/project.tsx";
-import { Register } from "../../parts/economy/register.tsx";
 import { Page, Section } from "../../parts/page.tsx";
 import { research as t } from "../../text/economy/research.ts";
+import { Act } from "../../wallet/act.tsx";
 import { approve } from "../../wallet/approve.tsx";
 
 const EVERY_MS = 60_000;

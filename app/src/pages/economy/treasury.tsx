@@ -1,11 +1,11 @@
 import type { JSX } from "preact";
 import { readTreasury } from "../../data/economy/treasury.ts";
 import { useQuery } from "../../data/query.ts";
+import { Budget } from "../../features/economy/budget.tsx";
+import { Having } from "../../features/economy/having.tsx";
+import { Payments } from "../../features/economy/payments.tsx";
+import { Sum } from "../../features/economy/sum.tsx";
 import { Answer, Empty } from "../../parts/answer.tsx";
-import { Budget } from "../../parts/economy/budget.tsx";
-import { Having } from "../../parts/economy/having.tsx";
-import { Payments } from "../../parts/economy/payments.tsx";
-import { Sum } from "../../parts/economy/sum.tsx";
 import { Page, Section } from "../../parts/page.tsx";
 import { treasury as t } from "../../text/economy/treasury.ts";
 

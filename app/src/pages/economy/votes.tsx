@@ -1,17 +1,17 @@
 import type { JSX } from "preact";
+import { href } from "../../browser/place.ts";
 import { titleOf } from "../../core/economy/vote.ts";
 import { type Decision, type Decisions, isOver, readDecisions } from "../../data/economy/votes.ts";
 import { useQuery } from "../../data/query.ts";
-import { href } from "../../frame/place.ts";
+import { standing } from "../../features/economy/course.tsx";
+import { Does } from "../../features/economy/decision.tsx";
+import { Having } from "../../features/economy/having.tsx";
+import { Mine } from "../../features/economy/mine.tsx";
+import { Propose } from "../../features/economy/propose.tsx";
+import { Tally } from "../../features/economy/tally.tsx";
+import { Voting } from "../../features/economy/voting.tsx";
 import { again } from "../../parts/again.ts";
 import { Answer, Empty } from "../../parts/answer.tsx";
-import { standing } from "../../parts/economy/course.tsx";
-import { Does } from "../../parts/economy/decision.tsx";
-import { Having } from "../../parts/economy/having.tsx";
-import { Mine } from "../../parts/economy/mine.tsx";
-import { Propose } from "../../parts/economy/propose.tsx";
-import { Tally } from "../../parts/economy/tally.tsx";
-import { Voting } from "../../parts/economy/voting.tsx";
 import { Page, Section } from "../../parts/page.tsx";
 import { votes as t } from "../../text/economy/votes.ts";
 

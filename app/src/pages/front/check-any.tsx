@@ -2,7 +2,7 @@ import type { JSX } from "preact";
 import { drawResult, type Result } from "../../core/front/market.ts";
 import { isOwnNetwork } from "../../core/front/showcase.ts";
 import { network } from "../../data/network.ts";
-import { CheckButton } from "../../parts/check/check-result.tsx";
+import { CheckButton } from "../../features/check/check-result.tsx";
 import { checkWords as t } from "../../text/check.ts";
 
 interface CheckProps {

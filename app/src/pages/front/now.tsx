@@ -1,9 +1,9 @@
 import type { JSX } from "preact";
+import { href } from "../../browser/place.ts";
 import { wholeNumber } from "../../core/format.ts";
 import { isQuiet, type Market, nowOf } from "../../core/front/market.ts";
-import { href } from "../../frame/place.ts";
+import { now } from "../../data/now.ts";
 import { Cell } from "../../parts/cells.tsx";
-import { now } from "../../parts/now.ts";
 import { When } from "../../parts/time.tsx";
 import { frontWords as t } from "../../text/front.ts";
 import { language } from "../../text/language.ts";

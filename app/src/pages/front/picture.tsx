@@ -1,13 +1,13 @@
 import { type Signal, useSignal } from "@preact/signals";
 import type { JSX } from "preact";
 import { useEffect, useRef } from "preact/hooks";
+import { go } from "../../browser/place.ts";
+import { theme } from "../../browser/theme.ts";
 import { countStates } from "../../core/cells.ts";
 import { duration, shortHex, wholeNumber } from "../../core/format.ts";
 import type { Market, Result } from "../../core/front/market.ts";
 import { coreSeconds } from "../../core/speed.ts";
 import { useQuery } from "../../data/query.ts";
-import { go } from "../../frame/place.ts";
-import { theme } from "../../frame/theme.ts";
 import { Con } from "../../parts/amount.tsx";
 import { CellLegend } from "../../parts/cells.tsx";
 import { When } from "../../parts/time.tsx";

@@ -1,8 +1,8 @@
 import type { Signal } from "@preact/signals";
 import type { ComponentChildren, JSX } from "preact";
+import { href } from "../../browser/place.ts";
 import { toNumber, wholeNumber } from "../../core/format.ts";
 import { type Market, sharesBy } from "../../core/front/market.ts";
-import { href } from "../../frame/place.ts";
 import { Account } from "../../parts/account.tsx";
 import { Con } from "../../parts/amount.tsx";
 import { frontWords as t } from "../../text/front.ts";

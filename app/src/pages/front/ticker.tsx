@@ -1,11 +1,11 @@
 import type { Happening } from "@conun/sdk/history";
 import type { JSX } from "preact";
+import { href } from "../../browser/place.ts";
 import { fieldOf } from "../../core/events/event.ts";
 import { grouped } from "../../core/events/group.ts";
 import { sentenceKey } from "../../core/events/variant.ts";
 import { newestEvents } from "../../data/log-events.ts";
 import { useQuery } from "../../data/query.ts";
-import { href } from "../../frame/place.ts";
 import { Loading } from "../../parts/answer.tsx";
 import { EventLine, loadedWords } from "../../parts/event-line.tsx";
 import { When } from "../../parts/time.tsx";

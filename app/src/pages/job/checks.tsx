@@ -3,18 +3,18 @@ import type { JSX } from "preact";
 import { countWrong, type Fates, type Lie } from "../../core/findings.ts";
 import { wholeNumber } from "../../core/format.ts";
 import { isObjectedTo } from "../../core/objection.ts";
-import type { Checks } from "../../data/job-findings.ts";
 import { objections } from "../../data/objections.ts";
 import { Account } from "../../parts/account.tsx";
-import { Act } from "../../parts/act.tsx";
 import { Trouble } from "../../parts/answer.tsx";
 import { findingWords as t } from "../../text/findings.ts";
 import { language } from "../../text/language.ts";
+import { Act } from "../../wallet/act.tsx";
+import type { Checks } from "./job-findings.ts";
 
 const number = (n: number): string => wholeNumber(n, language.value);
 
 async function objectTo(job: string, lies: readonly Lie[]): Promise<void> {
-  const { object } = await import("../../parts/objection/object.tsx");
+  const { object } = await import("../../features/objection/object.tsx");
   const found = lies.flatMap(({ batch, root, tasks: [task] }) =>
     task === undefined ? [] : [{ task, batch, root, isEqual: false }],
   );

@@ -6,7 +6,7 @@ import { wholeNumber } from "../../core/format.ts";
 import { tasksOf } from "../../core/job.ts";
 import type { Ready } from "../../core/ready.ts";
 import { SUSPECT_SUFFIX } from "../../core/suspects.ts";
-import type { Download } from "../../data/download/walk.ts";
+import type { Download } from "../../features/download/walk.ts";
 import { Trouble } from "../../parts/answer.tsx";
 import { save } from "../../parts/save.ts";
 import { downloadWords as t } from "../../text/download.ts";
@@ -24,9 +24,9 @@ const NAME_DIGITS = 8;
 
 const WRITERS: Readonly<Record<Format, () => Promise<{ write(download: Download, columns: number): Promise<void> }>>> =
   {
-    png: () => import("../../data/download/picture.ts"),
-    csv: () => import("../../data/download/table.ts"),
-    zip: () => import("../../data/download/archive.ts"),
+    png: () => import("../../features/download/picture.ts"),
+    csv: () => import("../../features/download/table.ts"),
+    zip: () => import("../../features/download/archive.ts"),
   };
 
 interface DownloadsProps {

@@ -1,12 +1,12 @@
 import type { CSSProperties, JSX } from "preact";
+import { endingOf } from "../../core/ending.ts";
 import { numberOf } from "../../core/format.ts";
 import type { Output } from "../../core/outputs.ts";
 import type { Table } from "../../core/table.ts";
 import type { Delay } from "../../data/job-results.ts";
+import { faceOf, Picture } from "../../parts/picture.tsx";
 import { jobWords as t } from "../../text/job.ts";
-import { endingOf } from "./ending.ts";
 import { sizeOf } from "./large.tsx";
-import { faceOf, Picture } from "./picture.tsx";
 import { Sheet } from "./sheet.tsx";
 import { SuspectMark } from "./suspects.tsx";
 

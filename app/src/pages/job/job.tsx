@@ -1,12 +1,12 @@
 import type { JSX } from "preact";
 import { useRef } from "preact/hooks";
+import { href } from "../../browser/place.ts";
 import { shortHex } from "../../core/format.ts";
 import { isJobId } from "../../core/job.ts";
+import type { PageParameters } from "../../core/match.ts";
 import { MISSING, useJob } from "../../data/job.ts";
-import type { PageParameters } from "../../frame/match.ts";
-import { href } from "../../frame/place.ts";
+import { now } from "../../data/now.ts";
 import { Answer, Empty, Loading } from "../../parts/answer.tsx";
-import { now } from "../../parts/now.ts";
 import { Page } from "../../parts/page.tsx";
 import { jobWords as t } from "../../text/job.ts";
 import { JobBody } from "./body.tsx";

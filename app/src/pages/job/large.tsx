@@ -1,11 +1,11 @@
 import type { JSX } from "preact";
+import { endingOf } from "../../core/ending.ts";
 import { numberOf, bytes as sizeText } from "../../core/format.ts";
 import type { Content, Output } from "../../core/outputs.ts";
+import { Picture } from "../../parts/picture.tsx";
 import { save } from "../../parts/save.ts";
 import { jobWords as t } from "../../text/job.ts";
 import { language } from "../../text/language.ts";
-import { endingOf } from "./ending.ts";
-import { Picture } from "./picture.tsx";
 import { Sheet } from "./sheet.tsx";
 
 export const sizeOf = ({ bytes, storedBytes }: Content): string =>

@@ -4,11 +4,11 @@ import type { CellState } from "../../core/cells.ts";
 import { wholeNumber } from "../../core/format.ts";
 import { countTasks, freeOf, isFinished, situationOf } from "../../core/job.ts";
 import { reader } from "../../data/conun.ts";
-import { Act } from "../../parts/act.tsx";
 import { Con } from "../../parts/amount.tsx";
 import { jobWords as t } from "../../text/job.ts";
 import { language } from "../../text/language.ts";
 import { account } from "../../wallet/account.ts";
+import { Act } from "../../wallet/act.tsx";
 import { Exact } from "../../wallet/exact.tsx";
 
 interface OwnerProps {

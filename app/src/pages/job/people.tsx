@@ -1,9 +1,9 @@
 import type { JobDispute, JobView } from "@conun/sdk/history";
 import type { JSX } from "preact";
+import { href } from "../../browser/place.ts";
 import type { CellState } from "../../core/cells.ts";
 import { numberOf, wholeNumber } from "../../core/format.ts";
 import { helpersOf, tasksOf } from "../../core/job.ts";
-import { href } from "../../frame/place.ts";
 import { Account } from "../../parts/account.tsx";
 import { Con } from "../../parts/amount.tsx";
 import { Cell } from "../../parts/cells.tsx";

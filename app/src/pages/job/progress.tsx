@@ -7,8 +7,8 @@ import { countTasks, freeOf, isFinished, type Situation, tasksOf } from "../../c
 import { type Suspects, withSuspectsShown } from "../../core/suspects.ts";
 import { usePayment } from "../../data/job-payment.ts";
 import { network } from "../../data/network.ts";
+import { now } from "../../data/now.ts";
 import { CellLegend, Cells } from "../../parts/cells.tsx";
-import { now } from "../../parts/now.ts";
 import { cellWords } from "../../text/cells.ts";
 import { findingWords } from "../../text/findings.ts";
 import { jobWords as t } from "../../text/job.ts";

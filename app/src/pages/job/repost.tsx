@@ -2,14 +2,14 @@ import type { JobView } from "@conun/sdk/history";
 import { useSignal } from "@preact/signals";
 import type { JSX } from "preact";
 import { useEffect } from "preact/hooks";
+import { href } from "../../browser/place.ts";
 import { wholeNumber } from "../../core/format.ts";
-import type { Checks } from "../../data/job-findings.ts";
-import { href } from "../../frame/place.ts";
-import { Act } from "../../parts/act.tsx";
 import { common } from "../../text/common.ts";
 import { language } from "../../text/language.ts";
 import { repostWords as t } from "../../text/repost.ts";
 import { account } from "../../wallet/account.ts";
+import { Act } from "../../wallet/act.tsx";
+import type { Checks } from "./job-findings.ts";
 
 const number = (n: number): string => wholeNumber(n, language.value);
 

@@ -1,12 +1,12 @@
 import type { JSX } from "preact";
 import { wholeNumber } from "../../core/format.ts";
 import type { Suspects } from "../../core/suspects.ts";
-import type { Checks } from "../../data/job-findings.ts";
 import { Account } from "../../parts/account.tsx";
 import { Cell } from "../../parts/cells.tsx";
 import { cellWords } from "../../text/cells.ts";
 import { findingWords as t } from "../../text/findings.ts";
 import { language } from "../../text/language.ts";
+import type { Checks } from "./job-findings.ts";
 
 const MOST_NAMED = 10;
 

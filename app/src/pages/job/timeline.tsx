@@ -14,8 +14,8 @@ import {
   type WorkerRow,
 } from "../../core/timeline.ts";
 import { barAt, pathsOf, placeBars, ROW_HEIGHT, SYMBOLS, xOf } from "../../core/timeline-shapes.ts";
+import { now } from "../../data/now.ts";
 import { Account } from "../../parts/account.tsx";
-import { now } from "../../parts/now.ts";
 import { Section } from "../../parts/page.tsx";
 import { useWidth } from "../../parts/use-width.ts";
 import { jobWords } from "../../text/job.ts";

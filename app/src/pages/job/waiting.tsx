@@ -1,7 +1,7 @@
 import type { JSX } from "preact";
 import { jobsIn } from "../../core/status.ts";
 import { useIsStopped, useStatus } from "../../data/status.ts";
-import { Reasons } from "../../parts/status/reasons.tsx";
+import { Reasons } from "../../features/status/reasons.tsx";
 import { statusWords as t } from "../../text/status.ts";
 
 /** Why a job's tasks wait, as the machines of a closed network report it. */

@@ -1,12 +1,12 @@
 import { useSignal } from "@preact/signals";
 import type { JSX } from "preact";
 import { useEffect, useRef } from "preact/hooks";
+import { go, href, place } from "../../browser/place.ts";
 import { wholeNumber } from "../../core/format.ts";
 import { isJobId } from "../../core/job.ts";
 import type { JobsFilter } from "../../core/jobs.ts";
 import { useJobs } from "../../data/jobs.ts";
 import type { JobsList } from "../../data/jobs-feed.ts";
-import { go, href, place } from "../../frame/place.ts";
 import { Answer, Empty, Loading } from "../../parts/answer.tsx";
 import { Page } from "../../parts/page.tsx";
 import { common } from "../../text/common.ts";

@@ -1,12 +1,12 @@
 import type { JobRow } from "@conun/sdk/history";
 import type { JSX } from "preact";
+import { href } from "../../browser/place.ts";
 import { shortHex, wholeNumber } from "../../core/format.ts";
 import { fewCells } from "../../core/jobs.ts";
-import { href } from "../../frame/place.ts";
+import { now } from "../../data/now.ts";
 import { Account } from "../../parts/account.tsx";
 import { Con } from "../../parts/amount.tsx";
 import { ListedGuarantee } from "../../parts/guarantee.tsx";
-import { now } from "../../parts/now.ts";
 import { When } from "../../parts/time.tsx";
 import { jobsWords as t } from "../../text/jobs.ts";
 import { language } from "../../text/language.ts";

@@ -4,7 +4,7 @@ import "../../style/base.css";
 import "../../style/frame.css";
 import "../../style/parts.css";
 import icon from "../../../public/icon.svg";
-import { Preferences } from "../../frame/preferences.tsx";
+import { Preferences } from "../../parts/preferences.tsx";
 import { MachinePage } from "./machine.tsx";
 import { follow } from "./owner.ts";
 

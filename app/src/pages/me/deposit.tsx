@@ -1,14 +1,14 @@
 import type { JSX } from "preact";
+import { href } from "../../browser/place.ts";
 import { duration } from "../../core/format.ts";
 import type { Deposit as DepositOf, Machine } from "../../core/holdings.ts";
-import { href } from "../../frame/place.ts";
 import { Account } from "../../parts/account.tsx";
-import { Act } from "../../parts/act.tsx";
 import { Con } from "../../parts/amount.tsx";
 import { Section } from "../../parts/page.tsx";
 import { language } from "../../text/language.ts";
 import { meWords as t } from "../../text/me.ts";
 import { account, signer } from "../../wallet/account.ts";
+import { Act } from "../../wallet/act.tsx";
 import { approve } from "../../wallet/approve.tsx";
 import { askAmount } from "../../wallet/ask-amount.tsx";
 import { Exact } from "../../wallet/exact.tsx";

@@ -1,17 +1,17 @@
 import type { JSX } from "preact";
+import { href } from "../../browser/place.ts";
 import { shortHex } from "../../core/format.ts";
 import { type Due as DueItem, dueOf, type Holdings, isReady } from "../../core/holdings.ts";
 import { isRewarded } from "../../core/objection.ts";
 import { network } from "../../data/network.ts";
 import { objections } from "../../data/objections.ts";
-import { href } from "../../frame/place.ts";
-import { Act } from "../../parts/act.tsx";
+import { Many } from "../../features/objection/many.tsx";
 import { Con } from "../../parts/amount.tsx";
-import { Many } from "../../parts/objection/many.tsx";
 import { Section } from "../../parts/page.tsx";
 import { When } from "../../parts/time.tsx";
 import { meWords as t } from "../../text/me.ts";
 import { account } from "../../wallet/account.ts";
+import { Act } from "../../wallet/act.tsx";
 import { collect, collectAll } from "./collect.tsx";
 
 const keyOf = (due: DueItem): string =>

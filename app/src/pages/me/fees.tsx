@@ -3,9 +3,9 @@ import type { JSX } from "preact";
 import { FOR_FEES, paysInCon } from "../../core/gas.ts";
 import type { Holdings } from "../../core/holdings.ts";
 import { network } from "../../data/network.ts";
-import { Act } from "../../parts/act.tsx";
 import { Coin } from "../../parts/coin.tsx";
 import { meWords as t } from "../../text/me.ts";
+import { Act } from "../../wallet/act.tsx";
 import { GetCon } from "./get-con.tsx";
 
 async function takeBack(coins: bigint): Promise<void> {

@@ -1,7 +1,7 @@
 import type { JSX } from "preact";
-import { go } from "../../frame/place.ts";
-import { Act } from "../../parts/act.tsx";
+import { go } from "../../browser/place.ts";
 import { meWords as t } from "../../text/me.ts";
+import { Act } from "../../wallet/act.tsx";
 
 /** For the owner of a machine, whose page calls it a wallet. */
 export function FromBackup(): JSX.Element {

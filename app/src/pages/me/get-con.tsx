@@ -1,8 +1,8 @@
 import type { Address } from "@conun/sdk";
 import type { JSX } from "preact";
 import { network } from "../../data/network.ts";
-import { Act } from "../../parts/act.tsx";
 import { meWords as t } from "../../text/me.ts";
+import { Act } from "../../wallet/act.tsx";
 
 /** Where CON is play money: more of it. */
 export function GetCon({

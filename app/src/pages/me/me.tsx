@@ -1,15 +1,15 @@
 import type { JSX } from "preact";
+import { place } from "../../browser/place.ts";
 import { readHoldings } from "../../data/holdings.ts";
 import { useQuery } from "../../data/query.ts";
-import { place } from "../../frame/place.ts";
+import { Unlocking } from "../../features/economy/unlocking.tsx";
 import { Account } from "../../parts/account.tsx";
-import { Act } from "../../parts/act.tsx";
 import { again } from "../../parts/again.ts";
 import { Answer } from "../../parts/answer.tsx";
 import { Copy } from "../../parts/copy.tsx";
-import { Unlocking } from "../../parts/economy/unlocking.tsx";
 import { Page } from "../../parts/page.tsx";
 import { meWords as t } from "../../text/me.ts";
+import { Act } from "../../wallet/act.tsx";
 import { connection } from "../../wallet/connection.ts";
 import { Deposit } from "./deposit.tsx";
 import { Due } from "./due.tsx";

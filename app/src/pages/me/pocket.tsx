@@ -2,9 +2,9 @@ import type { JSX } from "preact";
 import { toNumber } from "../../core/format.ts";
 import { isMuch } from "../../core/holdings.ts";
 import { network } from "../../data/network.ts";
-import { Act } from "../../parts/act.tsx";
 import { Section } from "../../parts/page.tsx";
 import { pocketWords as t } from "../../text/wallet-pocket.ts";
+import { Act } from "../../wallet/act.tsx";
 import type { Connection } from "../../wallet/connection.ts";
 import { isOpen } from "../../wallet/pocket.ts";
 

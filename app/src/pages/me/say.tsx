@@ -3,10 +3,10 @@ import { useSignal } from "@preact/signals";
 import type { JSX } from "preact";
 import { refusalOf } from "../../core/receiver.ts";
 import { network } from "../../data/network.ts";
-import { Act } from "../../parts/act.tsx";
-import { Voting } from "../../parts/economy/voting.tsx";
+import { Voting } from "../../features/economy/voting.tsx";
 import { Section } from "../../parts/page.tsx";
 import { meWords as t } from "../../text/me.ts";
+import { Act } from "../../wallet/act.tsx";
 import { approve } from "../../wallet/approve.tsx";
 import { Field } from "../../wallet/field.tsx";
 import { Form } from "../../wallet/form.tsx";
@@ -15,7 +15,7 @@ import { useSameAccount } from "../../wallet/same-account.ts";
 
 /** Asks who shall vote with the CON of an account, and lets them. */
 async function entrust(own: Address): Promise<void> {
-  const [{ address }, { isAddress }] = await Promise.all([import("@conun/sdk"), import("../../wallet/ethers.ts")]);
+  const [{ address }, { isAddress }] = await Promise.all([import("@conun/sdk"), import("../../data/ethers.ts")]);
   const check = { own, deployment: network().deployment, isAddress };
   const to = await ask<Address>(function Entrust({ answer, close }: ModalProps<Address>): JSX.Element {
     useSameAccount(close);

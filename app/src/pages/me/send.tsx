@@ -51,7 +51,7 @@ export async function send(): Promise<void> {
   const conun = await signer();
   const [sdk, { isAddress }, con, coins] = await Promise.all([
     import("@conun/sdk"),
-    import("../../wallet/ethers.ts"),
+    import("../../data/ethers.ts"),
     conun.balance(),
     spendableCoins(conun),
   ]);

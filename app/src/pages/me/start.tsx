@@ -1,7 +1,7 @@
 import type { JSX } from "preact";
 import { network } from "../../data/network.ts";
-import { Act } from "../../parts/act.tsx";
 import { meWords as t } from "../../text/me.ts";
+import { Act } from "../../wallet/act.tsx";
 
 /** For whoever has no account yet: one click where there is something to try with, else the choice. */
 export function Start(): JSX.Element {

@@ -1,11 +1,11 @@
 import { useSignal } from "@preact/signals";
 import type { JSX } from "preact";
 import { useEffect, useMemo } from "preact/hooks";
+import { href, place } from "../../browser/place.ts";
 import { isJobId } from "../../core/job.ts";
 import { isText } from "../../core/new-draft.ts";
 import { reader } from "../../data/conun.ts";
 import { network } from "../../data/network.ts";
-import { href, place } from "../../frame/place.ts";
 import { Page } from "../../parts/page.tsx";
 import { newWords as t } from "../../text/new.ts";
 import { uploadWords } from "../../text/upload.ts";

@@ -1,11 +1,11 @@
 import type { Address, Hex } from "@conun/sdk";
 import type { JSX } from "preact";
+import { href } from "../../browser/place.ts";
 import { aboutOf } from "../../core/economy/research.ts";
 import { readMember } from "../../data/economy/project.ts";
 import { readProject } from "../../data/economy/research.ts";
 import { network } from "../../data/network.ts";
 import { useQuery } from "../../data/query.ts";
-import { href } from "../../frame/place.ts";
 import { Con } from "../../parts/amount.tsx";
 import { Answer } from "../../parts/answer.tsx";
 import { newWords as t } from "../../text/new.ts";

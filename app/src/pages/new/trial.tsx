@@ -1,8 +1,8 @@
 import type { ComponentChildren, JSX } from "preact";
 import { bytes, numberOf, shortNumber, wholeNumber } from "../../core/format.ts";
+import { faceOf, Picture } from "../../parts/picture.tsx";
 import { language } from "../../text/language.ts";
 import { newWords as t } from "../../text/new.ts";
-import { faceOf, Picture } from "../job/picture.tsx";
 import type { Desk, Trial } from "./desk.ts";
 import type { Tried } from "./messages.ts";
 import { LANGUAGES, ProblemNote } from "./problem.tsx";

@@ -1,10 +1,10 @@
 import type { Order, PayToken } from "@conun/sdk/pay";
 import type { JSX } from "preact";
+import { Lines } from "../../features/pay/lines.tsx";
+import { Money } from "../../features/pay/money.tsx";
 import { Account } from "../../parts/account.tsx";
-import { Lines } from "../../parts/pay/lines.tsx";
-import { Money } from "../../parts/pay/money.tsx";
 import { purseWords as t } from "../../text/pay/purse.ts";
-import "../../parts/pay/pay.css";
+import "../../features/pay/pay.css";
 
 /** How much, for what, to whom. The name is the merchant's own word; the address is who gets the money. */
 export function Bill({ order, token }: { readonly order: Order; readonly token: PayToken }): JSX.Element {

@@ -1,14 +1,14 @@
 import type { JSX } from "preact";
+import { href } from "../../browser/place.ts";
 import { fullTime, shortHex } from "../../core/format.ts";
 import type { Held } from "../../data/pay/purses.ts";
-import { href } from "../../frame/place.ts";
+import { Money } from "../../features/pay/money.tsx";
 import { Section } from "../../parts/page.tsx";
-import { Money } from "../../parts/pay/money.tsx";
 import { common } from "../../text/common.ts";
 import { language } from "../../text/language.ts";
 import { purseWords as t } from "../../text/pay/purse.ts";
 import { payWords } from "../../text/pay/shared.ts";
-import "../../parts/pay/pay.css";
+import "../../features/pay/pay.css";
 
 export interface HistoryProps {
   readonly all: readonly Held[];

@@ -1,13 +1,13 @@
 import { getPayCode } from "@conun/sdk/pay";
 import { useSignal } from "@preact/signals";
 import type { JSX } from "preact";
+import { href } from "../../browser/place.ts";
 import type { Held } from "../../data/pay/purses.ts";
-import { href } from "../../frame/place.ts";
-import { Act } from "../../parts/act.tsx";
-import { Code } from "../../parts/pay/code.tsx";
-import { askHub } from "../../parts/pay/hub.tsx";
+import { Code } from "../../features/pay/code.tsx";
+import { askHub } from "../../features/pay/hub.tsx";
 import { purseWords as t } from "../../text/pay/purse.ts";
 import { signer } from "../../wallet/account.ts";
+import { Act } from "../../wallet/act.tsx";
 import { fill } from "./fill.tsx";
 import { findAtHub, findOnChain } from "./rest.tsx";
 import "./pay.css";

@@ -1,21 +1,21 @@
 import { useSignal } from "@preact/signals";
 import type { JSX } from "preact";
+import { go, href, place } from "../../browser/place.ts";
 import { payQuery } from "../../core/pay.ts";
 import { readPurses } from "../../data/pay/purses.ts";
 import { useBooks, useSync } from "../../data/pay/use-books.ts";
-import { go, href, place } from "../../frame/place.ts";
+import { Kept } from "../../features/pay/kept.tsx";
+import { Scanner } from "../../features/pay/scanner.tsx";
+import { Problem } from "../../features/pay/task.tsx";
 import { Loading } from "../../parts/answer.tsx";
 import { Page } from "../../parts/page.tsx";
-import { Kept } from "../../parts/pay/kept.tsx";
-import { Scanner } from "../../parts/pay/scanner.tsx";
-import { Problem } from "../../parts/pay/task.tsx";
 import { purseWords as t } from "../../text/pay/purse.ts";
 import { History } from "./history.tsx";
 import { ListRows } from "./list.tsx";
 import { More } from "./more.tsx";
 import { OrderToPay } from "./order.tsx";
 import { Purses } from "./purses.tsx";
-import "../../parts/pay/pay.css";
+import "../../features/pay/pay.css";
 
 /** Payments that are read at once; a purse has no more open. */
 const PAGE = 100;

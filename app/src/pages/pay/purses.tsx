@@ -1,14 +1,14 @@
 import type { JSX } from "preact";
 import { webAddress } from "../../core/pay.ts";
 import type { Held } from "../../data/pay/purses.ts";
+import { offerFor, usualOffers } from "../../features/pay/hub.tsx";
+import { Money, moneyText } from "../../features/pay/money.tsx";
 import { Account } from "../../parts/account.tsx";
-import { Act } from "../../parts/act.tsx";
-import { offerFor, usualOffers } from "../../parts/pay/hub.tsx";
-import { Money, moneyText } from "../../parts/pay/money.tsx";
 import { purseWords as t } from "../../text/pay/purse.ts";
+import { Act } from "../../wallet/act.tsx";
 import { fill, GetCon } from "./fill.tsx";
 import { closePurse, withdraw } from "./rest.tsx";
-import "../../parts/pay/pay.css";
+import "../../features/pay/pay.css";
 import "./pay.css";
 
 function Card({ purse, status }: Held): JSX.Element {

@@ -1,22 +1,22 @@
 import { type Channel, findPurses, getPayToken, HubAccount, type Purse, withdrawPurse } from "@conun/sdk/pay";
 import type { JSX } from "preact";
 import { fullTime, shortHex } from "../../core/format.ts";
+import { askHub } from "../../features/pay/hub.tsx";
+import { Lines } from "../../features/pay/lines.tsx";
+import { Money, moneyText } from "../../features/pay/money.tsx";
+import { inPayWords } from "../../features/pay/task.tsx";
 import { Account } from "../../parts/account.tsx";
-import { Act } from "../../parts/act.tsx";
-import { askHub } from "../../parts/pay/hub.tsx";
-import { Lines } from "../../parts/pay/lines.tsx";
-import { Money, moneyText } from "../../parts/pay/money.tsx";
-import { inPayWords } from "../../parts/pay/task.tsx";
 import { common } from "../../text/common.ts";
 import { language } from "../../text/language.ts";
 import { purseWords as t } from "../../text/pay/purse.ts";
 import { payWords } from "../../text/pay/shared.ts";
 import { signer } from "../../wallet/account.ts";
+import { Act } from "../../wallet/act.tsx";
 import { approve } from "../../wallet/approve.tsx";
 import { Form } from "../../wallet/form.tsx";
 import { ask, HEADING, type ModalProps } from "../../wallet/modal.tsx";
 import { tell } from "../../wallet/told.tsx";
-import "../../parts/pay/pay.css";
+import "../../features/pay/pay.css";
 
 /** Has the hub give a purse's rest back. Throws Closed. */
 export const closePurse = (purse: Purse, balance: bigint): Promise<undefined> =>

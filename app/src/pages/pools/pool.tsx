@@ -1,22 +1,22 @@
 import { type Address, addPoolMember, type PoolWorker, removePoolMember, sameAddress } from "@conun/sdk";
 import { useSignal } from "@preact/signals";
 import type { JSX } from "preact";
+import { href } from "../../browser/place.ts";
 import { isAddress } from "../../core/events/filter.ts";
 import { shortHex } from "../../core/format.ts";
+import type { PageParameters } from "../../core/match.ts";
 import { nameOf } from "../../data/network.ts";
 import { type PoolDetails, poolNumber, readPool } from "../../data/pools.ts";
 import { useQuery } from "../../data/query.ts";
-import type { PageParameters } from "../../frame/match.ts";
-import { href } from "../../frame/place.ts";
+import { held, Text } from "../../features/economy/inputs.tsx";
 import { Account } from "../../parts/account.tsx";
-import { Act } from "../../parts/act.tsx";
 import { again } from "../../parts/again.ts";
 import { Answer, Empty } from "../../parts/answer.tsx";
-import { held, Text } from "../../parts/economy/inputs.tsx";
 import { Facts, Page, Section } from "../../parts/page.tsx";
 import { common } from "../../text/common.ts";
 import { poolWords as t } from "../../text/pools.ts";
 import { account } from "../../wallet/account.ts";
+import { Act } from "../../wallet/act.tsx";
 import { approve } from "../../wallet/approve.tsx";
 
 const EVERY_MS = 30_000;

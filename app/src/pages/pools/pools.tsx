@@ -1,16 +1,16 @@
 import { createPool, isPoolName, type Pool } from "@conun/sdk";
 import { useSignal } from "@preact/signals";
 import type { JSX } from "preact";
+import { href, place } from "../../browser/place.ts";
 import { POOLS_PER_PAGE, poolNumber, readPools } from "../../data/pools.ts";
 import { useQuery } from "../../data/query.ts";
-import { href, place } from "../../frame/place.ts";
+import { held, Text } from "../../features/economy/inputs.tsx";
 import { Account } from "../../parts/account.tsx";
-import { Act } from "../../parts/act.tsx";
 import { again } from "../../parts/again.ts";
 import { Answer, Empty } from "../../parts/answer.tsx";
-import { held, Text } from "../../parts/economy/inputs.tsx";
 import { Page, Section } from "../../parts/page.tsx";
 import { poolWords as t } from "../../text/pools.ts";
+import { Act } from "../../wallet/act.tsx";
 import { approve } from "../../wallet/approve.tsx";
 
 const EVERY_MS = 30_000;

@@ -1,7 +1,7 @@
 import type { Amount, Machine, NetworkStatus } from "@conun/sdk/internal/status";
 import type { JSX } from "preact";
-import { href } from "../../frame/place.ts";
-import { now } from "../../parts/now.ts";
+import { href } from "../../browser/place.ts";
+import { now } from "../../data/now.ts";
 import { When } from "../../parts/time.tsx";
 import { stateWords, statusWords as t } from "../../text/status.ts";
 import { Gauge } from "./gauge.tsx";

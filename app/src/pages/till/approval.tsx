@@ -4,19 +4,19 @@ import type { JSX } from "preact";
 import { percent, shortHex } from "../../core/format.ts";
 import { chainClient } from "../../data/client.ts";
 import { useQuery } from "../../data/query.ts";
+import { Code } from "../../features/pay/code.tsx";
+import { Lines } from "../../features/pay/lines.tsx";
+import { tokenName } from "../../features/pay/money.tsx";
+import { inPayWords } from "../../features/pay/task.tsx";
 import { Account } from "../../parts/account.tsx";
-import { Act } from "../../parts/act.tsx";
 import { Answer } from "../../parts/answer.tsx";
 import { Page } from "../../parts/page.tsx";
-import { Code } from "../../parts/pay/code.tsx";
-import { Lines } from "../../parts/pay/lines.tsx";
-import { tokenName } from "../../parts/pay/money.tsx";
-import { inPayWords } from "../../parts/pay/task.tsx";
 import { language } from "../../text/language.ts";
 import { payWords } from "../../text/pay/shared.ts";
 import { tillWords as t } from "../../text/pay/till.ts";
 import { signer } from "../../wallet/account.ts";
-import "../../parts/pay/pay.css";
+import { Act } from "../../wallet/act.tsx";
+import "../../features/pay/pay.css";
 
 export const feeText = (feeBps: number): string => percent(feeBps / 10_000, language.value, 2);
 

@@ -1,10 +1,10 @@
 import { formatAmount, type Sale, type Till } from "@conun/sdk/pay";
 import { useSignal } from "@preact/signals";
 import type { JSX } from "preact";
+import { Lines } from "../../features/pay/lines.tsx";
+import { Money, moneyText, typedAmount } from "../../features/pay/money.tsx";
+import { codeOf, inPayWords, worded } from "../../features/pay/task.tsx";
 import { Account } from "../../parts/account.tsx";
-import { Lines } from "../../parts/pay/lines.tsx";
-import { Money, moneyText, typedAmount } from "../../parts/pay/money.tsx";
-import { codeOf, inPayWords, worded } from "../../parts/pay/task.tsx";
 import { payWords } from "../../text/pay/shared.ts";
 import { tillWords as t } from "../../text/pay/till.ts";
 import { signer, unlessClosed } from "../../wallet/account.ts";

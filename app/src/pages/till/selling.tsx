@@ -2,16 +2,16 @@ import { type Order, readOrder, type Sale, type Till } from "@conun/sdk/pay";
 import { useSignal } from "@preact/signals";
 import type { JSX } from "preact";
 import { useEffect, useMemo } from "preact/hooks";
-import { go } from "../../frame/place.ts";
-import { Code } from "../../parts/pay/code.tsx";
-import { Money } from "../../parts/pay/money.tsx";
-import { Paid } from "../../parts/pay/paid.tsx";
-import { Scanner } from "../../parts/pay/scanner.tsx";
-import { Problem, useTask } from "../../parts/pay/task.tsx";
+import { go } from "../../browser/place.ts";
+import { Code } from "../../features/pay/code.tsx";
+import { Money } from "../../features/pay/money.tsx";
+import { Paid } from "../../features/pay/paid.tsx";
+import { Scanner } from "../../features/pay/scanner.tsx";
+import { Problem, useTask } from "../../features/pay/task.tsx";
 import { payWords } from "../../text/pay/shared.ts";
 import { tillWords as t } from "../../text/pay/till.ts";
 import { linkOf } from "./standing.tsx";
-import "../../parts/pay/pay.css";
+import "../../features/pay/pay.css";
 
 /** Milliseconds without a complaint after which the hub counts as back; while it is away there is one each second. */
 const QUIET_MS = 5_000;

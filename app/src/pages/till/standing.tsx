@@ -1,9 +1,9 @@
 import type { Order, Till } from "@conun/sdk/pay";
 import { day } from "../../core/format.ts";
 import { htmlButton } from "../../core/pay.ts";
+import { Code } from "../../features/pay/code.tsx";
+import { moneyText } from "../../features/pay/money.tsx";
 import { Copy } from "../../parts/copy.tsx";
-import { Code } from "../../parts/pay/code.tsx";
-import { moneyText } from "../../parts/pay/money.tsx";
 import { common } from "../../text/common.ts";
 import { language } from "../../text/language.ts";
 import { tillWords as t } from "../../text/pay/till.ts";

@@ -1,13 +1,13 @@
 import type { Till } from "@conun/sdk/pay";
 import type { JSX } from "preact";
 import { useEffect } from "preact/hooks";
+import { href, place } from "../../browser/place.ts";
 import { shortHex } from "../../core/format.ts";
 import { readTills } from "../../data/pay/tills.ts";
 import { useBooks, useSync } from "../../data/pay/use-books.ts";
-import { href, place } from "../../frame/place.ts";
+import { Problem } from "../../features/pay/task.tsx";
 import { Loading } from "../../parts/answer.tsx";
 import { Page } from "../../parts/page.tsx";
-import { Problem } from "../../parts/pay/task.tsx";
 import { tillWords as t } from "../../text/pay/till.ts";
 import { Approval } from "./approval.tsx";
 import { Day } from "./day.tsx";
@@ -15,7 +15,7 @@ import { Keypad } from "./keypad.tsx";
 import { Selling } from "./selling.tsx";
 import { SetUp } from "./set-up.tsx";
 import { Takings, Warnings } from "./takings.tsx";
-import "../../parts/pay/pay.css";
+import "../../features/pay/pay.css";
 import "./till.css";
 
 const SYNC_MS = 60_000;

@@ -1,11 +1,11 @@
 import type { Worker } from "@conun/sdk/history";
 import type { CSSProperties, JSX } from "preact";
+import { href } from "../../browser/place.ts";
 import { percent, shortHex, toNumber, wholeNumber } from "../../core/format.ts";
 import { markOf } from "../../core/mark.ts";
 import { type Slice, spreadOf, startsOf } from "../../core/spread.ts";
 import { halfOf, ordered } from "../../core/workers.ts";
 import { nameOf } from "../../data/network.ts";
-import { href } from "../../frame/place.ts";
 import { Mark } from "../../parts/account.tsx";
 import { Section } from "../../parts/page.tsx";
 import { language } from "../../text/language.ts";

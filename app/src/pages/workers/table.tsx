@@ -1,12 +1,12 @@
 import type { Worker } from "@conun/sdk/history";
 import { useSignal } from "@preact/signals";
 import type { JSX } from "preact";
+import { go, place } from "../../browser/place.ts";
 import { wholeNumber } from "../../core/format.ts";
 import { ordered, WORKER_ORDERS, type WorkerOrder } from "../../core/workers.ts";
-import { go, place } from "../../frame/place.ts";
+import { now } from "../../data/now.ts";
 import { Account } from "../../parts/account.tsx";
 import { Con } from "../../parts/amount.tsx";
-import { now } from "../../parts/now.ts";
 import { When } from "../../parts/time.tsx";
 import { common } from "../../text/common.ts";
 import { language } from "../../text/language.ts";

@@ -1,13 +1,13 @@
 import type { Worker } from "@conun/sdk/history";
 import { MOST_WORKERS, workers as workersQuestion } from "@conun/sdk/history";
 import type { JSX } from "preact";
+import { href } from "../../browser/place.ts";
 import { wholeNumber } from "../../core/format.ts";
 import { ask } from "../../data/history.ts";
+import { now } from "../../data/now.ts";
 import { useQuery } from "../../data/query.ts";
-import { href } from "../../frame/place.ts";
 import { Con } from "../../parts/amount.tsx";
 import { Answer, Empty } from "../../parts/answer.tsx";
-import { now } from "../../parts/now.ts";
 import { Facts, Page, Section } from "../../parts/page.tsx";
 import { common } from "../../text/common.ts";
 import { language } from "../../text/language.ts";

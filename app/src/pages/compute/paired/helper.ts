@@ -1,7 +1,7 @@
 import { effect, signal } from "@preact/signals";
+import { remembered } from "../../../browser/remembered.ts";
 import { Computer, ComputerError } from "../../../compute/computer.ts";
 import { deviceName, memoryFor, type Seed, withSeed } from "../../../core/compute.ts";
-import { remembered } from "../../../data/remembered.ts";
 import { hold, stayOn } from "../power.ts";
 import { Crew, type CrewTask, type Pile, Refused, type Report, type Standing } from "./crew.ts";
 

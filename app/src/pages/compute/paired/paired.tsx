@@ -1,8 +1,8 @@
 import type { JSX } from "preact";
 import { useEffect, useMemo } from "preact/hooks";
+import { go, href } from "../../../browser/place.ts";
+import { remembered } from "../../../browser/remembered.ts";
 import { shortHex } from "../../../core/format.ts";
-import { remembered } from "../../../data/remembered.ts";
-import { go, href } from "../../../frame/place.ts";
 import { Mark } from "../../../parts/account.tsx";
 import { Page } from "../../../parts/page.tsx";
 import { computeWords as t } from "../../../text/compute.ts";

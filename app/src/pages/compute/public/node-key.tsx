@@ -1,11 +1,11 @@
 import type { JSX } from "preact";
-import { go } from "../../../frame/place.ts";
+import { go } from "../../../browser/place.ts";
 import { Account } from "../../../parts/account.tsx";
-import { Act } from "../../../parts/act.tsx";
 import { Copy } from "../../../parts/copy.tsx";
 import { Section } from "../../../parts/page.tsx";
 import { nodeWords as t } from "../../../text/node.ts";
 import { pocketWords } from "../../../text/wallet-pocket.ts";
+import { Act } from "../../../wallet/act.tsx";
 import { use } from "../../../wallet/connection.ts";
 import type { Pocket } from "../../../wallet/pocket.ts";
 import { accountOf } from "../../../wallet/pocket-account.ts";

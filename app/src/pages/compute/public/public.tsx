@@ -1,9 +1,9 @@
 import type { JSX } from "preact";
 import { useEffect, useLayoutEffect, useMemo } from "preact/hooks";
 import type { Terms } from "../../../../../worker-node/src/fleet/public/protocol.ts";
+import { go, place } from "../../../browser/place.ts";
 import { duration, shortCon } from "../../../core/format.ts";
 import { computeFor, coordinators } from "../../../data/coordinators.ts";
-import { go, place } from "../../../frame/place.ts";
 import { Page } from "../../../parts/page.tsx";
 import { computeWords } from "../../../text/compute.ts";
 import { language } from "../../../text/language.ts";

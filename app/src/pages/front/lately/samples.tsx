@@ -1,5 +1,6 @@
 import type { JSX } from "preact";
 import { useMemo } from "preact/hooks";
+import { href } from "../../../browser/place.ts";
 import type { Market, Result } from "../../../core/front/market.ts";
 import { samplesOf } from "../../../core/front/samples.ts";
 import { isOwnNetwork } from "../../../core/front/showcase.ts";
@@ -8,7 +9,6 @@ import { jobHandle } from "../../../data/job-handle.ts";
 import { network } from "../../../data/network.ts";
 import { useQuery } from "../../../data/query.ts";
 import { useRecomputable } from "../../../data/showcase.ts";
-import { href } from "../../../frame/place.ts";
 import { brief, Glance } from "../../../parts/glance.tsx";
 import { checkWords } from "../../../text/check.ts";
 import { frontWords as t } from "../../../text/front.ts";

@@ -1,14 +1,14 @@
 import type { JSX } from "preact";
 import { useEffect, useState } from "preact/hooks";
+import { href } from "../../../browser/place.ts";
 import { duration, shortNumber } from "../../../core/format.ts";
 import { TILES } from "../../../core/front/lie.ts";
-import { href } from "../../../frame/place.ts";
 import { Trouble } from "../../../parts/answer.tsx";
-import "../../../parts/check/check.css";
-import { Hashes } from "../../../parts/check/hashes.tsx";
+import "../../../features/check/check.css";
+import { Hashes } from "../../../features/check/hashes.tsx";
+import { Picture } from "../../../parts/picture.tsx";
 import { language } from "../../../text/language.ts";
 import { lieWords as t } from "../../../text/lie.ts";
-import { Picture } from "../../job/picture.tsx";
 import { isLie, Round, type Verdict } from "./round.ts";
 import { Share } from "./share.tsx";
 

@@ -1,0 +1,34 @@
+import { csv } from "../../core/csv.ts";
+import { endingOf } from "../../core/ending.ts";
+import { batchCount, tasksOf } from "../../core/job.ts";
+import { inputOf, type Output, outputOf } from "../../core/outputs.ts";
+import { ResultTable } from "../../core/result-table.ts";
+import { questionsOf } from "../../data/job-results.ts";
+import { recallPosted } from "../../data/posted.ts";
+import { downloadWords as t } from "../../text/download.ts";
+import { findingWords } from "../../text/findings.ts";
+import { type Download, walk } from "./walk.ts";
+
+/** One CSV file with a row for every task, also for those without a result: it lines up with the table that was posted. */
+export async function write(download: Download): Promise<void> {
+  const { job, take, suspect, signal } = download;
+  const { input, result, remark, missing, elsewhere } = t;
+  const ending = (output: Output): string | undefined => (output.isStored ? t.stored(job.id) : endingOf(output));
+  const words = { input, result, remark, missing, elsewhere, ending };
+  const table = new ResultTable((await recallPosted(job.id)) ?? {}, words);
+  let next = 0;
+  const add = async (outputs: readonly Output[]): Promise<void> => {
+    const [first] = tasksOf(job, next);
+    const asked = await questionsOf(job, next++, signal);
+    for (const [at, { region }] of asked.entries()) {
+      const warning = suspect.has(first + at) ? findingWords.suspectRemark : undefined;
+      table.add(first + at, inputOf(region) ?? "", outputs[at], warning);
+    }
+  };
+  for await (const [batch, results] of walk(download)) {
+    while (next < batch) await add([]);
+    await add(results.map((one) => outputOf(one)));
+  }
+  while (next < batchCount(job)) await add([]);
+  take([new Blob([csv(table.rows())])], 1);
+}
