@@ -82,7 +82,6 @@ messages = Messages()
 printed = Printed()
 errors = Stream()
 _stderr = io.TextIOWrapper(errors, "utf-8", "backslashreplace", write_through=True)
-_is_prepared = False
 
 
 def show_all_live() -> None:
@@ -93,17 +92,13 @@ def show_all_live() -> None:
         printed = LivePrinted()
 
 
-def start() -> None:
-    global _is_prepared
-    if not _is_prepared:
-        _is_prepared = True
-        # The requester's filters decide about these.
-        hidden = [("ignore", None, kind, None, 0) for kind in (DeprecationWarning, PendingDeprecationWarning)]
-        warnings.filters[:] = [one for one in warnings.filters if one not in hidden]  # type: ignore[index]
-        if "logging" in sys.modules:
-            from .logs import capture_records
+def show_deprecations() -> None:
+    """The requester's filters decide about these."""
+    hidden = [("ignore", None, kind, None, 0) for kind in (DeprecationWarning, PendingDeprecationWarning)]
+    warnings.filters[:] = [one for one in warnings.filters if one not in hidden]  # type: ignore[index]
 
-            capture_records()
+
+def start() -> None:
     # Any change of the filters makes Python forget which warnings it has shown for earlier tasks.
     warnings.simplefilter("default", append=True)
     warnings.showwarning = add_warning

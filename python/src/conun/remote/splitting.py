@@ -8,7 +8,7 @@ import struct
 from typing import Any
 
 from .objects import BASES, FACTORIES, attributes_of, base_of, is_plain_own, is_special, name_of
-from .values import TIMINGS, Deferred, Encoder, Unchecked
+from .parts import TIMINGS, BaseEncoder, Deferred, Unchecked
 
 Parts = tuple[Any, ...]
 # The parts that create a value, and those that fill it.
@@ -16,7 +16,7 @@ Split = tuple[Parts, Parts]
 AS_TEXT = {"datetime.date", "decimal.Decimal", "uuid.UUID", "pathlib.PurePosixPath", "pathlib.PureWindowsPath"}
 
 
-def split(value: Any, encoder: Encoder) -> Split:
+def split(value: Any, encoder: BaseEncoder) -> Split:
     kind = type(value)
     if kind is dict:
         return ("dict",), tuple(one for key, item in value.items() for one in (key, marked_timing(key, item, value)))
@@ -39,7 +39,7 @@ def marked_timing(key: Any, value: Any, keys: Any) -> Any:
     return Deferred(timing_node, plain) if is_paired and (type(plain) is float or is_vector) else value
 
 
-def timing_node(value: Any, encoder: Encoder) -> list[Any]:
+def timing_node(value: Any, encoder: BaseEncoder) -> list[Any]:
     if type(value) is float:
         return ["timing", encoder.encode(Unchecked(struct.pack("<d", value)))]
     return ["numpy", "timings", encoder.encode(Unchecked(value.tobytes()))]
@@ -76,7 +76,7 @@ def standard_parts(value: Any) -> Parts | None:
     return None
 
 
-def scientific_parts(value: Any, encoder: Encoder) -> Parts | None:
+def scientific_parts(value: Any, encoder: BaseEncoder) -> Parts | None:
     """None also if they would lose something that the value's pickle can keep."""
     parts = loss = None
     match str(type(value).__module__).split("."):
@@ -111,7 +111,7 @@ def scientific_parts(value: Any, encoder: Encoder) -> Parts | None:
     return parts
 
 
-def own_split(value: Any, encoder: Encoder) -> Split | None:
+def own_split(value: Any, encoder: BaseEncoder) -> Split | None:
     kind = type(value)
     if not is_plain_own(kind, encoder.own):
         return None
@@ -128,7 +128,7 @@ def own_split(value: Any, encoder: Encoder) -> Split | None:
     return head, (ordinary_attributes(value, encoder),)
 
 
-def ordinary_attributes(value: Any, encoder: Encoder) -> dict[str, Any]:
+def ordinary_attributes(value: Any, encoder: BaseEncoder) -> dict[str, Any]:
     attributes = attributes_of(value)
     if getattr(getattr(type(value), "__setstate__", None), "__module__", "dataclasses") != "dataclasses":
         encoder.losses[f"A {type(value).__name__} arrives with its attributes, but its __setstate__ is not called"] = (
@@ -139,7 +139,7 @@ def ordinary_attributes(value: Any, encoder: Encoder) -> dict[str, Any]:
     return {name: one for name, one in attributes.items() if not is_special(name)}
 
 
-def container_split(value: Any, encoder: Encoder) -> Split | None:
+def container_split(value: Any, encoder: BaseEncoder) -> Split | None:
     """Reads a container through the methods of its base, with which the requester fills it."""
     kind = type(value)
     name = base_of(kind, encoder.own)
@@ -169,7 +169,7 @@ def container_split(value: Any, encoder: Encoder) -> Split | None:
     return ("instance", *name_of(kind), name, argument), (items, attributes)
 
 
-def optional_attributes(value: Any, encoder: Encoder) -> Any:
+def optional_attributes(value: Any, encoder: BaseEncoder) -> Any:
     """A dict, tuple or deque returns even if its attributes cannot."""
     known = len(encoder.seen)
     written = len(encoder.sections)
@@ -183,7 +183,7 @@ def optional_attributes(value: Any, encoder: Encoder) -> Any:
         return ["dict"]
 
 
-def nearest_parts(value: Any, encoder: Encoder) -> Parts:
+def nearest_parts(value: Any, encoder: BaseEncoder) -> Parts:
     """For a class that the requester cannot safely create: the parts of a similar value."""
     kind = type(value)
     fields = getattr(kind, "_fields", None) or getattr(kind, "__match_args__", ())

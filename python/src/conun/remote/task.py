@@ -8,11 +8,13 @@ from typing import Any
 
 from . import capturing
 from .loading import load_call
+from .parts import Unchecked
 from .preferences import ALLOW_PICKLE, HAS_SECTIONS
-from .values import MARK, Encoder, Unchecked, encoded
+from .values import MARK, Encoder, encoded
 
 LAST_FRAMES = 10
 MAX_EXCEPTION_CHARACTERS = 100_000
+_is_prepared = False
 
 
 def own_names() -> set[str]:
@@ -51,12 +53,26 @@ def write_answer(
     file.flush()
 
 
+def prepare_process() -> None:
+    """Only before the first task: later ones keep the filters and log levels that an initializer has set."""
+    global _is_prepared
+    if _is_prepared:
+        return
+    _is_prepared = True
+    capturing.show_deprecations()
+    if "logging" in sys.modules:
+        from .logs import capture_records
+
+        capture_records()
+
+
 def main(script: str, on_seeded: Any = None, redirect: Any = None) -> None:
     """redirect: captures further output, until its result is closed."""
     stdout = sys.stdout
     value = words = None
     sections: list[bytes] = []
     redirection = redirect and redirect()
+    prepare_process()
     capturing.start()
     try:
         function, arguments = load_call(script)

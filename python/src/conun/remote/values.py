@@ -3,28 +3,16 @@
 import binascii
 from typing import Any
 
+from .parts import TIMINGS, BaseEncoder, Deferred, Unchecked
+
 MARK = "conun-result"
 # Longer bytes, and so all arrays, are written after the JSON.
 INLINE_BYTES = 48
-# scikit-learn's names for durations, which differ between honest runs.
-TIMINGS = {"refit_time_", *[f"{kind}{step}_time" for kind in ("", "mean_", "std_") for step in ("fit", "score")]}
 
 
-class Unchecked(bytes):
-    """Spot checks compare only its length."""
-
-
-class Encoder:
-    """own: the requester's modules."""
-
+class Encoder(BaseEncoder):
     def __init__(self, own: set[str], allow_pickle: bool = False, has_sections: bool = True) -> None:
-        self.own = own
-        self.allow_pickle = allow_pickle
-        self.sections: list[bytes] = []
-        # What does not arrive as it was, without repetitions.
-        self.losses: dict[str, None] = {}
-        # By id: each object's node, and the object, which keeps that id unique.
-        self.seen: dict[int, tuple[list[Any], Any]] = {}
+        super().__init__(own, allow_pickle)
         self._has_sections = has_sections
         self._labels = 0
 
@@ -71,17 +59,6 @@ class Encoder:
         from .splitting import split
 
         return split(value, self)
-
-
-class Deferred:
-    """A part that a function encodes, when its turn has come."""
-
-    def __init__(self, function: Any, value: Any) -> None:
-        self._function = function
-        self._value = value
-
-    def __call__(self, encoder: Encoder) -> Any:
-        return self._function(self._value, encoder)
 
 
 def encoded(value: Any, own: set[str]) -> Any:
