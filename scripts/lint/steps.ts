@@ -1,6 +1,7 @@
 import { globSync } from "node:fs";
 import { run } from "../lib/run.ts";
 import { at, bin, ROOT } from "../lib/workspace.ts";
+import { cycleProblems } from "./cycles.ts";
 import { layerProblems } from "./layers.ts";
 import { allManifestProblems, exampleProblems, importProblems, versionProblems } from "./packages.ts";
 
@@ -51,6 +52,6 @@ const packages: Step = {
     [...importProblems(), ...exampleProblems(), ...allManifestProblems(), ...versionProblems()].join("\n"),
 };
 
-const layers: Step = { name: "layers", check: async () => layerProblems().join("\n") };
+const layers: Step = { name: "layers", check: async () => [...layerProblems(), ...cycleProblems()].join("\n") };
 
 export const STEPS: readonly Step[] = [biome, prettier, contracts, packages, layers];

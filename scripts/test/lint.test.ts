@@ -1,5 +1,6 @@
 import { expect } from "chai";
 import { at } from "../lib/workspace.ts";
+import { cyclesIn } from "../lint/cycles.ts";
 import { upwardImports } from "../lint/layers.ts";
 import { importsOf, internalImports, manifestProblems, wrongImport } from "../lint/packages.ts";
 
@@ -68,5 +69,32 @@ describe("lint: the requester's layers", () => {
     expect(upwardImports("track/a.ts", 'import type { Job } from "../job.ts";')).to.have.length(1);
     expect(upwardImports("children/repost/a.ts", 'await import("../../submit/pay.ts");')).to.have.length(1);
     expect(upwardImports("new/a.ts", "")[0]).to.include("has no layer");
+  });
+});
+
+describe("lint: import cycles", () => {
+  const cycles = (files) => cyclesIn(new Map(Object.entries(files)));
+
+  it("finds one between folders at any depth, although no file is in a cycle", () => {
+    const files = { "pages/a/x.ts": 'import type { Y } from "../b/y.ts";', "main.ts": 'import "./pages/a/x.ts";' };
+    expect(cycles(files)).to.deep.equal([]);
+    expect(cycles({ ...files, "pages/b/z.tsx": 'await import("../a/w.ts");' })).to.deep.equal([
+      ["pages/a/x.ts imports pages/b/y.ts", "pages/b/z.tsx imports pages/a/w.ts"],
+    ]);
+  });
+
+  it("follows every form of Python import", () => {
+    const files = { "p/__init__.py": "from .a import A", "p/a.py": "from .b import B", "p/c.py": "" };
+    for (const source of [
+      "def f():\n    from .a import A",
+      "if TYPE_CHECKING:\n    from p.a import A",
+      "from . import (\n    c,  # (first)\n    a,\n)",
+      "import os, p.a as other",
+      "from ..p.a import *",
+      "from . import A",
+    ]) {
+      expect(cycles({ ...files, "p/b.py": source }), source).to.have.length(1);
+    }
+    expect(cycles({ ...files, "p/b.py": "import a\nfrom . import c as a\n# import p.a" })).to.deep.equal([]);
   });
 });
