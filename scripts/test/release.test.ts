@@ -4,7 +4,7 @@ import { join } from "node:path";
 import { expect } from "chai";
 import { NODE_PACKAGES } from "../../worker-node/src/launch/node-packages.ts";
 import { mustRun } from "../lib/run.ts";
-import { at } from "../lib/workspace.ts";
+import { at, PROJECTS } from "../lib/workspace.ts";
 import { archive } from "../release/archive.ts";
 import { makePackage } from "../release/debian.ts";
 import { goLicencesOf, licencesOf } from "../release/licences.ts";
@@ -26,6 +26,17 @@ describe("release", function () {
     writeFileSync(path("linux", "conun-engines", "geth"), "an engine", { mode: 0o755 });
   });
   afterEach(() => rmSync(folder, { recursive: true, force: true }));
+
+  it("has one version in all packages, the wheel, the changelog and the installation pages", () => {
+    const read = (file) => readFileSync(at(file), "utf8");
+    const { version } = JSON.parse(read("package.json"));
+    for (const name of PROJECTS) expect(JSON.parse(read(`${name}/package.json`)).version, name).to.equal(version);
+    expect(/^version = "(.+)"/m.exec(read("python/pyproject.toml"))[1], "python/pyproject.toml").to.equal(version);
+    expect(/^## (.+)/m.exec(read("CHANGELOG.md"))[1], "CHANGELOG.md").to.equal(version);
+    for (const page of ["docs/start/install.md", "docs/start/lab.md"]) {
+      for (const [, named] of read(page).matchAll(/conun[-_](\d+\.\d+\.\d+)/g)) expect(named, page).to.equal(version);
+    }
+  });
 
   it("takes the chain that is installed here", () => {
     const { devDependencies } = JSON.parse(readFileSync(at("package.json"), "utf8"));

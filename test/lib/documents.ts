@@ -20,6 +20,7 @@ export interface CommandLine {
 /** What people read: the README, the packages' own ones, and all of docs/. */
 export const DOCUMENTS: readonly string[] = [
   "README.md",
+  "CHANGELOG.md",
   "CONTRIBUTING.md",
   "SECURITY.md",
   "test/PROPERTIES.md",
