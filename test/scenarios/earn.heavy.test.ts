@@ -67,7 +67,7 @@ describeWithEngines("a stranger's PC in a public fleet", function () {
       until(what, ask, { seconds: 600, context: () => node.log + coordinator.log });
     // A high fee stands in for minutes of computing.
     const computeJob = async (first: number) => {
-      await waitFor("the node is ready", () => node.log.includes("It is computing."));
+      await waitFor("the node is ready", () => node.log.includes("It is accepting tasks."));
       const before = record().statement.tasks;
       const lines = Array.from({ length: TASKS }, (_, i) => first + i).join("\n");
       await operate(`conun job map ${PRIMES} --lines - --task-fee 0.05 --batch-size ${TASKS} --no-wait --yes`, lines);

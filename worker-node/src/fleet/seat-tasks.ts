@@ -19,7 +19,7 @@ export interface Surroundings {
   readonly stateDir: string;
   readonly log: Logger;
   readonly machine: () => Machine;
-  /** Hears whether it computes, and what holds it back. */
+  /** Hears whether it accepts tasks, and what holds it back. */
   readonly onState?: (text: string, code: string) => void;
   /** Makes what runs programs; processes of their own if left out. */
   readonly openPool?: (options: PoolOptions) => SeatPool;
@@ -112,7 +112,10 @@ export class SeatTasks {
     const { reason = "", text = "", until } = hold ?? {};
     say({ type: "state", ...(hold && { hold: { reason, text, ...(until !== undefined && { until }) } }) });
     const todo = reason === "unknown" && group !== undefined ? ` ${unseenTodo(group)}` : "";
-    onState?.(hold === undefined ? "It is computing." : `It is paused: ${text}.${todo}`, hold?.reason ?? "computes");
+    onState?.(
+      hold === undefined ? "It is accepting tasks." : `It is paused: ${text}.${todo}`,
+      hold?.reason ?? "computes",
+    );
     clearTimeout(this.#patience);
     if (hold !== undefined) this.#patience = setTimeout(() => this.#handBack(), PATIENCE_MS);
   }

@@ -154,9 +154,9 @@ describe("a public node", function () {
     });
     const node = pc.start("conun-worker start");
     const { heard } = await accept();
-    await until("it computes", () => heard.length > 1 && node.log.includes("It is computing."));
+    await until("it computes", () => heard.length > 1 && node.log.includes("It is accepting tasks."));
     expect(joined.log).to.contain(heard[0].address);
-    expect((await pc.run("conun-worker status")).out).to.match(/It is computing.*held back.*conun job run/s);
+    expect((await pc.run("conun-worker status")).out).to.match(/It is accepting tasks.*held back.*conun job run/s);
     expect((await pc.run("conun-worker doctor")).out)
       .to.include("coordinator: ")
       .and.not.include("init");

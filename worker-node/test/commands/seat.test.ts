@@ -55,10 +55,14 @@ describe("commands on a seat", function () {
   }
 
   it("say whose seat it is and what it does, and ask for no key", async () => {
-    await until("it computes", async () => (await run("status")).out.includes("It is computing.") || undefined, 60);
+    await until(
+      "it computes",
+      async () => (await run("status")).out.includes("It is accepting tasks.") || undefined,
+      60,
+    );
     expect(await run("status")).to.deep.include({
       code: 0,
-      out: "This machine is a fleet node of 127.0.0.1. It is computing.\n",
+      out: "This machine is a fleet node of 127.0.0.1. It is accepting tasks.\n",
     });
     expect((await run("why")).out)
       .to.match(/fleet node of 127\.0\.0\.1/)
