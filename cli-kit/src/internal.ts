@@ -1,4 +1,5 @@
-// The HTTP code that the worker and the validator share. Not offered to users.
+// Code that the commands and the validator share. Not offered to users.
+export { noteFirstTopUp } from "./coins.ts";
 export { type AppFile, readApp } from "./http/app-files.ts";
 export { isAskedAsOwn, isIn, isOwn } from "./http/loopback.ts";
 export { cloneRelease, releasedIn } from "./http/release-files.ts";

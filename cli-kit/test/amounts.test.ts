@@ -1,9 +1,18 @@
 import { con, formatCon } from "@conun/sdk";
 import { expect } from "chai";
 import { roughAmount, roughCon } from "../src/amounts.ts";
+import { noteFirstTopUp } from "../src/coins.ts";
 import { conText, toJson } from "../src/output.ts";
 
 describe("amounts on screen", () => {
+  it("of CON that is set aside for gas are rounded, and shown once", () => {
+    const notes = [];
+    const onTopUp = noteFirstTopUp({ note: (text) => notes.push(text) });
+    for (const amount of ["0.001234567890123456", "0.001", "0.0009"]) onTopUp({ amount: con(amount) });
+    expect(notes).to.have.length(1);
+    expect(notes[0]).to.include("About 0.001235 CON are set aside for gas");
+  });
+
   it("have four significant digits, and every digit before the point", () => {
     const amounts = ["0", "5", "0.000561234567", "1.23456", "0.99996", "999.94", "12345.678", "4999999877"];
     expect(amounts.map((amount) => roughAmount(con(amount))).join(" ")).to.equal(

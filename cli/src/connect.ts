@@ -1,4 +1,5 @@
-import { configuredNetwork, noticesTo, topUpText } from "@conun/cli-kit";
+import { configuredNetwork, noticesTo } from "@conun/cli-kit";
+import { noteFirstTopUp } from "@conun/cli-kit/internal";
 import { type Address, ConunError, LOCAL_CHAIN_ID } from "@conun/sdk";
 import { withInvitation } from "@conun/sdk/members";
 import {
@@ -60,7 +61,7 @@ export async function connectionOf(context: Context, { signer }: ConnectOptions)
     runtime: context.runtime,
     pool: noticesTo(context.out),
     // An invitation provides the gas.
-    onTopUp: isInvited && !context.verbose ? undefined : (exchanged) => context.out.note(topUpText(exchanged)),
+    onTopUp: isInvited && !context.verbose ? undefined : noteFirstTopUp(context.out),
     signal,
   };
 }

@@ -1,14 +1,7 @@
 import { join } from "node:path";
-import {
-  confirm,
-  hasTerminal,
-  noticesTo,
-  storedPasswords,
-  terminalPassword,
-  topUpText,
-  withClient,
-} from "@conun/cli-kit";
-import { address, type Client, type Exchanged, type Hex } from "@conun/sdk";
+import { confirm, hasTerminal, noticesTo, storedPasswords, terminalPassword, withClient } from "@conun/cli-kit";
+import { noteFirstTopUp } from "@conun/cli-kit/internal";
+import { address, type Client, type Hex } from "@conun/sdk";
 import { assertKeyAllowed, connectExternalSigner, conunPaths, paymentTurn, unlockKeystore } from "@conun/sdk/node";
 import type { Signer } from "ethers";
 import { defaultPaths } from "../config/paths.ts";
@@ -51,7 +44,7 @@ export async function asOwner(
     const signer = await ownerSigner(options, signal);
     const owner = (await signer.getAddress()) as Hex;
     assertKeyAllowed(owner, deployment.chainId);
-    const onTopUp = (exchanged: Exchanged): void => out.note(topUpText(exchanged));
+    const onTopUp = noteFirstTopUp(out);
     await withClient({ rpc, deployment, signer, pool: noticesTo(context.out), onTopUp, signal }, async (client) => {
       // Each reads stake and caps, and then changes them.
       const endTurn = await paymentTurn(client, join(conunPaths().data, "staking"))(signal);
