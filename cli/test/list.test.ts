@@ -1,6 +1,7 @@
 import { type Address, con, type JobId } from "@conun/sdk";
 import { expect } from "chai";
 import { describeJobs, type ListedJob } from "../src/commands/job/list.ts";
+import { programName } from "../src/commands/job/record/program-name.ts";
 import { type Left, standingBy } from "../src/commands/job/track/standing.ts";
 
 const JOB: ListedJob = {
@@ -22,6 +23,13 @@ describe("the list of jobs", () => {
       "job         program   state    posted                tasks  batches  budget   spent",
       "0xabababab  count.py  running  1970-01-02T00:00:00Z  12     2/3      1.5 CON  0.001235 CON",
     ]);
+  });
+
+  it("names a job in an environment after its command or script", () => {
+    const env = "environment.yml";
+    expect(programName(env, { env, command: ["/opt/bin/samtools", "flagstat", "-"] })).to.equal("samtools");
+    expect(programName(import.meta.filename, { env })).to.equal("list.test.ts");
+    expect(programName("docker.io/lab/tools:1", { command: ["sh"] })).to.equal("docker.io/lab/tools:1");
   });
 
   it("tells jobs apart that are closed or open alike", () => {

@@ -86,7 +86,7 @@ export async function mapCommand(
     const remember = async (id: string): Promise<void> => {
       const source = await describeInputs({ ...options, program, rows: form ?? options.rows }, inputs);
       const names = plan === undefined && { names: inputs.files };
-      await updateRecord(id, { program: programName(program), inputs: source, ...names });
+      await updateRecord(id, { program: programName(program, options), inputs: source, ...names });
       if (options.join !== undefined) await rememberTable(id, options.join, inputs.rows);
     };
     const takeOwn = (results: readonly OwnResult[]): Promise<void> =>
@@ -181,7 +181,7 @@ export async function runCommand(context: Context, program: string, given: RunCo
   });
   if (job === undefined) return;
   context.out.note(`job ${job.id}`);
-  await updateRecord(job.id, { program: programName(program) });
+  await updateRecord(job.id, { program: programName(program, options) });
   const show = (screen: Context, result: TaskResult) => showOutput(screen, result, out ?? folderOf(job.id));
   const summary = await settleOne(context, conun, job, options, show);
   const { result, settled, guarantee, verdicts, checked } = summary;

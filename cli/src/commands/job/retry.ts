@@ -79,7 +79,7 @@ export async function retryCommand(
     if (again === undefined) return undefined;
     context.out.note(`job ${again.id}`);
     await updateRecord(again.id, {
-      program: mended === undefined ? record.program : programName(mended),
+      program: mended === undefined ? record.program : programName(mended, asked),
       programIdentity:
         mended === undefined && asked.mount === undefined ? record.command?.program : programIdentity(program, options),
     });

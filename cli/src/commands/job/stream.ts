@@ -92,7 +92,7 @@ export async function streamCommand(given: Context, program: string, options: St
       await readNames(job.client, undefined),
     );
     // The reader may end this command as soon as it has the id.
-    await updateRecord(job.id, { program: programName(program), imports }).finally(() =>
+    await updateRecord(job.id, { program: programName(program, options), imports }).finally(() =>
       tell(context, { event: "posted", jobId: job.id, guarantee, pool: decodeExtension(job.spec).pool }),
     );
     await forgetCheckpoint(inputs, program);
