@@ -74,7 +74,9 @@ describe("conun program", function () {
       );
     }
     expect(adviceOn("ModuleNotFoundError: No module named 'numpy'")).to.match(/^Write `import numpy`/);
-    expect(adviceOn("ModuleNotFoundError: No module named 'simpy'")).to.match(/Put packages .* into --files.*--native/);
+    expect(adviceOn("ModuleNotFoundError: No module named 'simpy'")).to.match(
+      /List pure-Python packages in a requirements\.txt.*PEP 723 header.*--native/,
+    );
     expect(adviceOn("OSError: decoder jpeg not available")).to.match(/^Pillow has no JPEG.*use PNG.*--native/);
   });
 

@@ -9,7 +9,7 @@ const ADVICE: Readonly<Record<Missing, string>> = {
   writable: "Write files to /out: they are returned with the result.",
   file: "Put the files that the program reads into a folder and pass it with --files; they appear under /data. The folder's own name is dropped: for prices/a.csv, pass the folder that contains prices.",
   module:
-    "Not all modules are available (docs/guides/programs.md). Your own modules are included if they are next to the script. Put packages without compiled code into --files, and add /data to the module path in Python or Ruby.",
+    "Not all modules are available (docs/guides/programs.md). Your own modules are included if they are next to the script. List pure-Python packages in a requirements.txt next to the script, or in its PEP 723 header. For Ruby, put libraries without compiled code into --files, and add /data to the module path.",
 };
 
 /** Packages for Python with compiled parts that no engine has, by the names that they are imported by. */
