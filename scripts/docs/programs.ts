@@ -63,7 +63,8 @@ export const conunPage: Page = {
 export const workerPage: Page = {
   file: "docs/reference/worker.md",
   make: async () => {
-    const { settings } = await settingsOf(ROOT);
+    // The section `public` is optional, and gets its defaults only once one of its keys is set.
+    const { settings } = await settingsOf(ROOT, {}, { CONUN_PUBLIC_ENABLED: "false" });
     const rows = settingsIn("worker-node/src/config/schema.ts", settings["conun-worker"] ?? {}).map((setting) => [
       `\`${setting.key}\``,
       `\`${setting.variable}\``,

@@ -42,12 +42,13 @@ const OF_THE_MACHINE = new Set(["work.cores", "containers.memory_mib"]);
  * The configuration of a checkout's programs.
  *
  * @param examples Texts to try, by program and key; without one, that of `examples.ts`.
+ * @param variables Environment variables that are set for every reading.
  */
-export async function settingsOf(root: string, examples: Examples = {}): Promise<SettingsOffer> {
+export async function settingsOf(root: string, examples: Examples = {}, variables: Env = {}): Promise<SettingsOffer> {
   const readers = await readersOf(root);
   const folder = mkdtempSync(join(tmpdir(), "conun-released-"));
   try {
-    const env = { CONUN_CONFIG_DIR: folder, CONUN_DATA_DIR: folder };
+    const env = { ...variables, CONUN_CONFIG_DIR: folder, CONUN_DATA_DIR: folder };
     const settings = Object.entries(readers).map(([name, reader]): [string, Record<string, SettingOffer>] => [
       name,
       settingsBy(reader, env, { ...EXAMPLES, ...examples[name] }),

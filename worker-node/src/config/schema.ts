@@ -162,7 +162,7 @@ export const configSchema = z
         pools: listOf(pool).default([]),
         /** The requesters whose containers run here. Anybody can post a job to a pool, so name only people you trust. */
         requesters: listOf(address).default([]).transform(lower),
-        /** On a closed network, also run the containers that any user with a valid invitation posts to the network's pool. */
+        /** On a closed network, also run the containers that any user with a valid invitation posts to the network's pool. Default: `false`. */
         invited: flag.optional(),
         /** Memory for all container tasks together. Default: half of the machine's. */
         memory_mib: count.default(Math.floor(totalmem() / MIB / 2)),
@@ -203,9 +203,9 @@ export const configSchema = z
       .prefault({}),
     stake: z
       .strictObject({
-        /** Move the stake to the new market after an upgrade, with the wallet that `join` has made. `join` sets this for a lab's machines. */
+        /** Move the stake to the new market after an upgrade, with the wallet that `join` has made. `join` sets this for a lab's machines. Default: `false`. */
         follow_upgrades: flag.optional(),
-        /** Maximum CON reserved for one batch. */
+        /** Maximum CON reserved for one batch. Default: `unlimited`. */
         max_per_batch: limit,
         /**
          * Maximum CON reserved for all batches together, which limits what an outage or a faulty machine can cost. An
@@ -442,9 +442,9 @@ export const configSchema = z
         share: flag.default(true),
         /** Maximum upload rate to other workers, in Mbit/s. */
         share_mbit: positive.default(100),
-        /** The TCP port for other workers, from 1024. By default, the system chooses one. */
+        /** The TCP port for other workers, from 1024. Default: one that the system chooses. */
         share_port: z.coerce.number().int().min(1024).max(65_535).optional(),
-        /** Disk space for the copies of images that other workers fetch. The default is half of `containers.image_cache_gib`. */
+        /** Disk space for the copies of images that other workers fetch. Default: half of `containers.image_cache_gib`. */
         share_gib: positive.optional(),
       })
       .prefault({}),
