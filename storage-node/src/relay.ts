@@ -2,6 +2,7 @@ import { timingSafeEqual } from "node:crypto";
 import { mkdirSync, readdirSync, readFileSync, renameSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
+import { backoffDelay } from "@conun/sdk/internal";
 import {
   loadRelayed,
   type OpenedRun,
@@ -217,7 +218,7 @@ export class Relay {
         signal.throwIfAborted();
         onTrouble(error);
       }
-      await sleep(Math.min(RETRY_MS.longest, RETRY_MS.first * 2 ** failures), undefined, { signal });
+      await sleep(backoffDelay(failures, RETRY_MS.first, RETRY_MS.longest), undefined, { signal });
     }
   }
 }

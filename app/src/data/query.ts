@@ -1,3 +1,4 @@
+import { backoffDelay } from "@conun/sdk/internal";
 import { type ReadonlySignal, signal } from "@preact/signals";
 import { useEffect, useMemo, useRef } from "preact/hooks";
 import { isSilent, setClock } from "./head.ts";
@@ -81,7 +82,7 @@ export function useQuery<T>(
       const plan = (): void => {
         const wait = pace.current;
         if (over.signal.aborted || document.hidden || (wait === undefined && failures === 0)) return;
-        const slower = failures === 0 ? 0 : Math.min(LONGEST_WAIT, 2_000 * 2 ** (failures - 1));
+        const slower = failures === 0 ? 0 : backoffDelay(failures - 1, 2_000, LONGEST_WAIT);
         // What is asked at the same pace is asked at the same moment, and shares one reading of the chain.
         timer = setTimeout(
           ask,

@@ -1,5 +1,6 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import { describeError } from "@conun/sdk";
+import { backoffDelay } from "@conun/sdk/internal";
 import type { Logger } from "../log.ts";
 
 /** Milliseconds between two runs at least, and after failures at most. */
@@ -38,7 +39,7 @@ export class OnNews {
         // The first may come of an engine that is started again, or of a race with another member.
         const { message, hint } = describeError(error);
         if (++failures === 2 && !signal.aborted) logger.warn(`${message} ${hint}`);
-        retry = setTimeout(() => this.hear(), Math.min(PAUSE.least * 2 ** failures, PAUSE.most));
+        retry = setTimeout(() => this.hear(), backoffDelay(failures, PAUSE.least, PAUSE.most));
       }
       await Promise.all([this.#news.promise, sleep(PAUSE.least, undefined, { signal }).catch(() => undefined)]);
       clearTimeout(retry);

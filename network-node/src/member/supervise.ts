@@ -1,6 +1,7 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import { untilAborted } from "@conun/cli-kit";
 import { describeError } from "@conun/sdk";
+import { backoffDelay } from "@conun/sdk/internal";
 import type { Logger } from "../log.ts";
 
 /** Something that runs until it is stopped, or is lost. */
@@ -48,7 +49,7 @@ export async function supervise<T extends Running>(
   };
   let interrupt: ((work: () => Promise<void>) => void) | undefined;
   const watch = async (): Promise<void> => {
-    for (let pause: number = PAUSE.first; !ending.signal.aborted; pause = Math.min(2 * pause, PAUSE.last)) {
+    for (let retries = 0; !ending.signal.aborted; retries++) {
       const [running, since] = [state.current, performance.now()];
       if (running !== undefined) {
         const { work, why } = await new Promise<{ work?: () => Promise<void>; why?: unknown }>((resolve) => {
@@ -61,10 +62,10 @@ export async function supervise<T extends Running>(
         await running.stop().catch(fail);
         if (work !== undefined) await work();
         else if (!ending.signal.aborted && !(why instanceof PlannedRestart)) state.crashes++;
-        if (work !== undefined || performance.now() - since > PAUSE.last) pause = PAUSE.first;
+        if (work !== undefined || performance.now() - since > PAUSE.last) retries = 0;
       }
       try {
-        await sleep(pause, undefined, { signal: ending.signal });
+        await sleep(backoffDelay(retries, PAUSE.first, PAUSE.last), undefined, { signal: ending.signal });
         state.current = await start(ending.signal);
         state.problem = undefined;
         logger.info(`the ${name} runs again`);

@@ -1,4 +1,5 @@
 import { setTimeout as sleep } from "node:timers/promises";
+import { backoffDelay } from "@conun/sdk/internal";
 import { payNodeError } from "../errors.ts";
 import { REQUIRED } from "./offers.ts";
 import type { PayerOptions } from "./options.ts";
@@ -69,7 +70,11 @@ export async function sendPaid(
     if (resends > 0 && left <= 0)
       throw lost(`${new URL(request.url).origin} gave none before the offer expired`, cause);
     const wanted = 1000 * Number(answer?.headers.get("retry-after")) || 0;
-    const pause = Math.min(Math.max(wanted, PAUSE_MS.first * 2 ** resends), PAUSE_MS.longest, Math.max(0, left));
+    const pause = Math.min(
+      Math.max(wanted, backoffDelay(resends, PAUSE_MS.first)),
+      PAUSE_MS.longest,
+      Math.max(0, left),
+    );
     await sleep(pause, undefined, { signal }).catch(() => signal.throwIfAborted());
   }
 }

@@ -5,6 +5,7 @@ export { usableWith } from "../access/invitations.ts";
 export { MAX_MACHINES } from "../access/limits.ts";
 export { LOAD_METHOD } from "../access/methods.ts";
 export { fetchWithPin, isClearText, pinOf, pinPath } from "../access/pin.ts";
+export { backoffDelay } from "../backoff.ts";
 export { bareAddress, clientNetwork } from "../client-network.ts";
 export { basicAuthorization, fetchWithCredentials, withoutCredentials } from "../credentials.ts";
 export { plainLog } from "../logs/lines.ts";

@@ -1,4 +1,5 @@
 import { isInvitationRefused } from "../access/refusals.ts";
+import { backoffDelay } from "../backoff.ts";
 import { headersOnly } from "./headers.ts";
 import { httpTransport } from "./http.ts";
 import { SocketTransport } from "./socket.ts";
@@ -91,7 +92,7 @@ export class Endpoint {
   coolDown(reason: string, now: number): void {
     this.#errors++;
     this.#lastError = reason;
-    this.#coolUntil = now + Math.min(COOL_DOWN_MS * 2 ** this.#streak++, MAX_COOL_DOWN_MS);
+    this.#coolUntil = now + backoffDelay(this.#streak++, COOL_DOWN_MS, MAX_COOL_DOWN_MS);
   }
 
   /** Takes in why it gave no answer. One that only lacks a block is as good as before for all else. */

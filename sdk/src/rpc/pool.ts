@@ -1,4 +1,5 @@
 import { sleep } from "../abort.ts";
+import { backoffDelay } from "../backoff.ts";
 import { withoutCredentials } from "../credentials.ts";
 import { failure } from "../errors/failure.ts";
 import { steadyNow } from "../steady-time.ts";
@@ -96,7 +97,7 @@ export class RpcPool {
       if (isLogs && this.#isLogless()) throw this.unavailable(payload.method, "logless");
       const told = this.#toldMs();
       if (told > LONGEST_WAIT_MS) break;
-      const pause = Math.max(told, round > 0 ? backoffMs * 2 ** (round - 1) : behind > 0 ? backoffMs : 0);
+      const pause = Math.max(told, round > 0 ? backoffDelay(round - 1, backoffMs) : behind > 0 ? backoffMs : 0);
       if (pause > 0) await sleep(pause, signal);
       for (const [index, endpoint] of this.#candidates(round > 0)) {
         if (isLogs && !endpoint.tellsLogs(steadyNow())) continue;

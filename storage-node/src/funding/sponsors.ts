@@ -1,4 +1,5 @@
 import type { DatabaseSync } from "node:sqlite";
+import { backoffDelay } from "@conun/sdk/internal";
 import type { EscrowEvent, EscrowRange } from "@conun/sdk/internal/pools";
 import { parseCid } from "@conun/sdk/storage/parts";
 import type { Ledger } from "../ledger.ts";
@@ -88,7 +89,7 @@ export class Sponsors {
   }
 
   noteRead({ id, reads }: Sponsor, found: readonly Reference[], isComplete: boolean): void {
-    const next = isComplete || reads >= READS.most ? null : this.#now() + READS.firstPauseMs * 2 ** reads;
+    const next = isComplete || reads >= READS.most ? null : this.#now() + backoffDelay(reads, READS.firstPauseMs);
     this.#ledger.transaction(() => {
       for (const reference of found) this.#refer(id, reference);
       this.#sql("UPDATE sponsors SET read_at = ?, reads = reads + 1 WHERE id = ?").run(next, id);

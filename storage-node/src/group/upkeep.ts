@@ -1,4 +1,5 @@
 import { setTimeout as sleep, setImmediate as yieldTurn } from "node:timers/promises";
+import { backoffDelay } from "@conun/sdk/internal";
 import type { GroupMember, StorageLogger } from "@conun/sdk/storage/parts";
 import type { Funding } from "../funding/funding.ts";
 import { Repair, type RepairParts } from "./repair.ts";
@@ -35,7 +36,7 @@ export class Upkeep {
   readonly #running = new Map<string, Promise<void>>();
   /** When something is to be done next, by name, in steady milliseconds. */
   readonly #next = new Map<string, number>();
-  readonly #pauses = new Map<string, number>();
+  readonly #probeCounts = new Map<string, number>();
   /** The state of the roster at the last whole repair. */
   #repaired: string | undefined;
 
@@ -65,7 +66,7 @@ export class Upkeep {
     });
     for (let lane = 0; lane < PAGES_AT_ONCE; lane++) this.#run(`spreading ${lane}`, () => this.#spread());
     for (const member of roster.others) {
-      if (roster.standing(member) === "here") this.#pauses.delete(member.account);
+      if (roster.standing(member) === "here") this.#probeCounts.delete(member.account);
       else this.#run(member.account, () => this.#probe(member));
     }
     if (this.#repaired !== undefined && this.#repaired !== roster.state) {
@@ -97,9 +98,9 @@ export class Upkeep {
   async #probe(member: GroupMember): Promise<number> {
     const { calls, signal } = this.#parts;
     if ((await calls.compare(member, [], signal)) !== undefined) return 0;
-    const pause = Math.min(LONGEST_PAUSE_MS, 2 * (this.#pauses.get(member.account) ?? 500));
-    this.#pauses.set(member.account, pause);
-    return pause;
+    const probes = this.#probeCounts.get(member.account) ?? 0;
+    this.#probeCounts.set(member.account, probes + 1);
+    return backoffDelay(probes, 1_000, LONGEST_PAUSE_MS);
   }
 
   /** Begins some work, unless it runs or its time has not come. @param work May give the milliseconds until its next time. */

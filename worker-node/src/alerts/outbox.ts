@@ -1,4 +1,5 @@
 import { describeError } from "@conun/sdk";
+import { backoffDelay } from "@conun/sdk/internal";
 import type { Logger } from "pino";
 import type { Config } from "../config/schema.ts";
 import { type Channel, channelsOf, deliver } from "./deliver.ts";
@@ -16,7 +17,7 @@ const PAUSE_MS = { first: 30_000, most: 3_600_000 } as const;
 export class AlertOutbox {
   readonly #config: Config["alerts"];
   readonly #log: Logger;
-  readonly #pauses = new Map<Channel, { readonly ms: number; readonly until: number }>();
+  readonly #pauses = new Map<Channel, { readonly retries: number; readonly until: number }>();
   #letters: readonly Letter[];
 
   constructor(config: Config["alerts"], log: Logger, letters: readonly Letter[]) {
@@ -48,8 +49,9 @@ export class AlertOutbox {
       try {
         await deliver(channel, this.#config, text, signal);
       } catch (error) {
-        const ms = Math.min(PAUSE_MS.most, (pause?.ms ?? PAUSE_MS.first / 2) * 2);
-        this.#pauses.set(channel, { ms, until: Date.now() + ms });
+        const retries = pause === undefined ? 0 : pause.retries + 1;
+        const ms = backoffDelay(retries, PAUSE_MS.first, PAUSE_MS.most);
+        this.#pauses.set(channel, { retries, until: Date.now() + ms });
         const { message } = describeError(error);
         if (!signal.aborted) this.#log.warn({ channel, why: message }, "an alert was not delivered; trying again");
         return;

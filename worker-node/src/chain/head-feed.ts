@@ -1,4 +1,5 @@
 import type { RpcPool } from "@conun/sdk";
+import { backoffDelay } from "@conun/sdk/internal";
 import { Component } from "../component.ts";
 import { steadyNow } from "../steady-time.ts";
 import { type Head, HeadLine } from "./head-line.ts";
@@ -80,5 +81,5 @@ const failuresOf = (last: Tried | undefined): number =>
 
 function againAt(last: Tried | undefined): number {
   if (last === undefined) return 0;
-  return last.line.isOver ? last.since + Math.min(AGAIN_MS.most, AGAIN_MS.first * 2 ** failuresOf(last)) : Infinity;
+  return last.line.isOver ? last.since + backoffDelay(failuresOf(last), AGAIN_MS.first, AGAIN_MS.most) : Infinity;
 }

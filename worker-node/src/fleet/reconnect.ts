@@ -1,5 +1,5 @@
 import { once } from "node:events";
-import { sleep } from "@conun/sdk/internal";
+import { backoffDelay, sleep } from "@conun/sdk/internal";
 import type { WebSocket } from "ws";
 
 /** Time between two attempts. */
@@ -15,12 +15,13 @@ export async function keepConnecting(
   signal: AbortSignal,
   coordinators: () => number = () => 1,
 ): Promise<void> {
-  let pauseMs: number = PAUSE_MS.first;
+  let failedRounds = 0;
   for (let tries = 1; !signal.aborted; tries++) {
     const began = Date.now();
     await connect();
-    if (Date.now() - began > PAUSE_MS.most) pauseMs = PAUSE_MS.first;
-    else if (tries % coordinators() === 0) pauseMs = Math.min(PAUSE_MS.most, pauseMs * 2);
+    if (Date.now() - began > PAUSE_MS.most) failedRounds = 0;
+    else if (tries % coordinators() === 0) failedRounds++;
+    const pauseMs = backoffDelay(failedRounds, PAUSE_MS.first, PAUSE_MS.most);
     // Fifty machines that lost their coordinator at once do not come back at once.
     await sleep(pauseMs * (0.5 + Math.random() / 2), signal).catch(() => undefined);
   }

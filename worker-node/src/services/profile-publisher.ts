@@ -1,5 +1,6 @@
 import { isDeepStrictEqual } from "node:util";
 import { type Address, describeError, getWorkerProfile, setWorkerProfile, type WorkerProfile } from "@conun/sdk";
+import { backoffDelay } from "@conun/sdk/internal";
 import { accountKeyOf } from "@conun/sdk/private";
 import { Component } from "../component.ts";
 import type { Containers } from "../runtime/containers.ts";
@@ -22,7 +23,7 @@ interface ProfilePublisherParts
 export class ProfilePublisher extends Component<ProfilePublisherParts> implements Service {
   #published: { readonly owner: Address; readonly containers: WorkerProfile["containers"] } | undefined;
   #notBefore = 0;
-  #pauseMs: number = RETRY_MS.first;
+  #failures = 0;
 
   takeUp(): void {
     this.#published = undefined;
@@ -56,8 +57,7 @@ export class ProfilePublisher extends Component<ProfilePublisherParts> implement
         this.#notBefore = 0;
       },
       (error: unknown) => {
-        this.#notBefore = steadyNow() + this.#pauseMs;
-        this.#pauseMs = Math.min(RETRY_MS.longest, 2 * this.#pauseMs);
+        this.#notBefore = steadyNow() + backoffDelay(this.#failures++, RETRY_MS.first, RETRY_MS.longest);
         if (!signal.aborted) log.warn({ error: describeError(error) }, "the worker's profile was not published");
       },
     );

@@ -1,4 +1,5 @@
 import { type Address, describeError } from "@conun/sdk";
+import { backoffDelay } from "@conun/sdk/internal";
 import { isProvable } from "@conun/sdk/protocol";
 import { runOwnerOf } from "../chain/run-owners.ts";
 import { Component } from "../component.ts";
@@ -50,7 +51,7 @@ export class RunOwnerWatch extends Component<RunOwnerWatchParts> implements Serv
       this.#lookups.delete(job);
       wake();
     } catch (error) {
-      this.#lookups.set(job, { failures: failures + 1, notBefore: steadyNow() + RETRY_MS * 2 ** failures });
+      this.#lookups.set(job, { failures: failures + 1, notBefore: steadyNow() + backoffDelay(failures, RETRY_MS) });
       if (!signal.aborted) log.debug({ job: job.id, error: describeError(error) }, "a job's run could not be read");
     } finally {
       this.#running--;

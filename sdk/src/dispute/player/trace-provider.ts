@@ -1,4 +1,5 @@
 import { sleep } from "../../abort.ts";
+import { backoffDelay } from "../../backoff.ts";
 import type { Client } from "../../client/client.ts";
 import { failure } from "../../errors/failure.ts";
 import type { Hex } from "../../protocol/primitives.ts";
@@ -81,7 +82,7 @@ export class TraceProvider {
         this.#failures.set(view.id, failures);
         const error = thrown instanceof Error ? thrown : new Error(String(thrown));
         tell({ type: "trouble", doing: `finding out the ${need.kind} of dispute ${view.id}`, error });
-        await sleep(Math.min(LONGEST_PAUSE_MS, this.#pauseMs * 2 ** failures), signal).catch(() => undefined);
+        await sleep(backoffDelay(failures, this.#pauseMs, LONGEST_PAUSE_MS), signal).catch(() => undefined);
       }
     }
     this.#running.delete(view.id);

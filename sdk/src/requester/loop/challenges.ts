@@ -1,4 +1,5 @@
 import { abortable, LONGEST_TIMER_MS, sleep } from "../../abort.ts";
+import { backoffDelay } from "../../backoff.ts";
 import { getWindowEnd } from "../../client/actions/market/batches.ts";
 import { type Client, LOCAL_CHAIN_ID } from "../../client/client.ts";
 import { chainTime } from "../../client/time.ts";
@@ -279,7 +280,7 @@ export class Challenges {
       } catch (error) {
         if (signal.aborted || !isTransient(error)) throw error;
         if (failures === 0) emit({ type: "trouble", doing: "challenging", error });
-        await sleep(Math.min(LONGEST_PAUSE_MS, client.pollingMs * 2 ** failures), signal);
+        await sleep(backoffDelay(failures, client.pollingMs, LONGEST_PAUSE_MS), signal);
       }
     }
   }

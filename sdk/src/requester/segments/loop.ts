@@ -1,4 +1,5 @@
 import { sleep } from "../../abort.ts";
+import { backoffDelay } from "../../backoff.ts";
 import { transfer } from "../../client/actions/token.ts";
 import { ConunError } from "../../errors/error.ts";
 import type { JobId } from "../../protocol/primitives.ts";
@@ -89,7 +90,7 @@ export class Loop {
         if (isOver === true) return await this.#releaseRest();
         if (this.#hasFailed) {
           this.#lastStep = undefined;
-          await sleep(Math.min(RETRY_MS.longest, RETRY_MS.first * 2 ** failures++), this.#signal);
+          await sleep(backoffDelay(failures++, RETRY_MS.first, RETRY_MS.longest), this.#signal);
         } else failures = 0;
         await nextLook(pollingMs * (this.#lastStep?.isPaused ? PAUSED_PACE : 1), this.#signal);
       }

@@ -1,4 +1,5 @@
 import type { ResultLeaf } from "@conun/vm";
+import { backoffDelay } from "../../backoff.ts";
 import type { JobId, ResultRoot } from "../../protocol/primitives.ts";
 import type { JobState } from "../../protocol/state.ts";
 import { StorageError } from "../../storage/errors.ts";
@@ -30,7 +31,7 @@ export class RunResults {
   readonly #storages: Storages;
   readonly #leaves = new Map<string, readonly ResultLeaf[]>();
   readonly #bundles = new Map<string, Promise<Bundle>>();
-  readonly #failed = new Map<string, { readonly at: number; readonly pauseMs: number }>();
+  readonly #failed = new Map<string, { readonly until: number; readonly retries: number }>();
 
   constructor(storages: Storages) {
     this.#storages = storages;
@@ -53,12 +54,13 @@ export class RunResults {
     const key = keyOf(state.jobId, root);
     const failed = this.#failed.get(key);
     let bundle = this.#bundles.get(key);
-    if (bundle === undefined || (failed !== undefined && performance.now() > failed.at + failed.pauseMs)) {
+    if (bundle === undefined || (failed !== undefined && performance.now() > failed.until)) {
       this.#failed.delete(key);
       bundle = within(`The outputs of ${root}`, FETCH_MS, undefined, (signal) => this.#fetch(state, candidate, signal));
       this.#bundles.set(key, bundle);
-      const pauseMs = failed === undefined ? RETRY_MS.first : Math.min(RETRY_MS.longest, 2 * failed.pauseMs);
-      bundle.catch(() => this.#failed.set(key, { at: performance.now(), pauseMs }));
+      const retries = failed === undefined ? 0 : failed.retries + 1;
+      const pauseMs = backoffDelay(retries, RETRY_MS.first, RETRY_MS.longest);
+      bundle.catch(() => this.#failed.set(key, { until: performance.now() + pauseMs, retries }));
     }
     return bundle;
   }

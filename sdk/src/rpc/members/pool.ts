@@ -1,5 +1,6 @@
 import { sleep } from "../../abort.ts";
 import { JOIN_METHOD } from "../../access/methods.ts";
+import { backoffDelay } from "../../backoff.ts";
 import { failure } from "../../errors/failure.ts";
 import { ALLOWANCE_METHOD } from "../../protocol/access.ts";
 import { RELAY_METHOD } from "../../protocol/relay.ts";
@@ -162,7 +163,7 @@ export class MemberPool extends RpcPool {
       const isOver = later === undefined ? ++round > rounds : ++waits > ROUNDS_BEHIND;
       const isUnsure = heard.silences.includes("unanswered") || (first !== undefined && kindOf(payload) === "pool");
       if (isOver) throw this.unavailable(payload.method, isUnsure ? "unanswered" : (later ?? heard.silences.at(-1)));
-      await sleep(later === undefined ? backoffMs * 2 ** (round - 2) : backoffMs, signal);
+      await sleep(later === undefined ? backoffDelay(round - 2, backoffMs) : backoffMs, signal);
     }
   }
 

@@ -2,6 +2,7 @@ import { concat } from "@conun/vm";
 import { sleep } from "../../abort.ts";
 import { accessHeaders } from "../../access/invitations.ts";
 import { fetchWithPin } from "../../access/pin.ts";
+import { backoffDelay } from "../../backoff.ts";
 import { OUTPUTS_HEADER } from "../../protocol/access.ts";
 import type { BlockSource } from "../blocks/source.ts";
 import { MAX_BLOCK_BYTES } from "../cid.ts";
@@ -92,7 +93,7 @@ function backoff({ status, headers }: Response, retried: number): number | undef
   const askedMs = (/^\d+$/.test(asked ?? "") ? 1000 * Number(asked) : Date.parse(asked ?? "") - Date.now()) || 0;
   if (askedMs > BACKOFF_MS.longest) return undefined;
   // Random, so that clients that were refused together do not return together.
-  return Math.max(askedMs, BACKOFF_MS.first * 2 ** retried) * (1 + Math.random() / 2);
+  return Math.max(askedMs, backoffDelay(retried, BACKOFF_MS.first)) * (1 + Math.random() / 2);
 }
 
 /** Where an answer points to, if that is at the expected host. Browsers only tell that it points somewhere. */

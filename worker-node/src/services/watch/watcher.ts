@@ -1,5 +1,6 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import { currentAssignments, describeError, getWindowEnd, type Hex, type JobId, type MarketEvent } from "@conun/sdk";
+import { backoffDelay } from "@conun/sdk/internal";
 import { Component } from "../../component.ts";
 import { isOwnFailure } from "../../errors.ts";
 import { MaterialError } from "../../runtime/library.ts";
@@ -136,7 +137,7 @@ export class Watcher
       })
       .catch((error) => {
         if (signal.aborted) return;
-        entry.notBefore = steadyNow() + RETRY_MS * 2 ** entry.attempts;
+        entry.notBefore = steadyNow() + backoffDelay(entry.attempts, RETRY_MS);
         const last = ++entry.attempts >= ATTEMPTS;
         const facts = { job: job.id, batch: `${batch.batch}`, error: describeError(error) };
         log.warn(facts, last ? "a result could not be verified" : "verifying a result failed; trying again");

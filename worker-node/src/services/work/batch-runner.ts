@@ -1,5 +1,6 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import { batchRange, ContractError, describeError, isContractError } from "@conun/sdk";
+import { backoffDelay } from "@conun/sdk/internal";
 import { Component } from "../../component.ts";
 import { isOwnFailure, workerError } from "../../errors.ts";
 import { isDelegableJob } from "../../fleet/public/delegation.ts";
@@ -173,14 +174,14 @@ export class BatchRunner extends Component<
 
   /** A full disk may have room again before a claim's time is over: giving the batch back would cost money. */
   async #withRoom<T>(step: () => Promise<T>, mostMs: number, signal: AbortSignal): Promise<T> {
-    for (let pauseMs: number = ROOM_MS.first; ; pauseMs = Math.min(mostMs, 2 * pauseMs)) {
+    for (let retries = 0; ; retries++) {
       try {
         return await step();
       } catch (error) {
         const told = describeError(error);
         if (told.code !== "DISK_FULL") throw error;
         this.parts.log.warn({ error: told }, "the outputs of a batch are waiting for disk space");
-        await sleep(pauseMs, undefined, { signal });
+        await sleep(backoffDelay(retries, ROOM_MS.first, mostMs), undefined, { signal });
       }
     }
   }

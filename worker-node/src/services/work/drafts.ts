@@ -1,4 +1,5 @@
 import type { Hex } from "@conun/sdk";
+import { backoffDelay } from "@conun/sdk/internal";
 import { steadyNow } from "../../steady-time.ts";
 import { batchKey, type JobView } from "../../strategy/view.ts";
 import { Draft, type DraftStart } from "./draft.ts";
@@ -63,7 +64,7 @@ export class Drafts {
       return;
     }
     const times = before?.block === seen ? before.times + 1 : 0;
-    const until = steadyNow() + Math.min(LONGEST_ASIDE_MS, ASIDE_MS * 2 ** times);
+    const until = steadyNow() + backoffDelay(times, ASIDE_MS, LONGEST_ASIDE_MS);
     ofJob.set(batch, { block: seen, until, times });
   }
 

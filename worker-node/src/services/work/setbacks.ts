@@ -1,4 +1,5 @@
 import type { Hex } from "@conun/sdk";
+import { backoffDelay } from "@conun/sdk/internal";
 import { steadyNow } from "../../steady-time.ts";
 import type { Refusal } from "../../strategy/refusal.ts";
 
@@ -28,8 +29,9 @@ export class Setbacks {
     if (this.refusalOf(job) !== undefined) return;
     const failures = this.#jobs.get(job)?.failures ?? 0;
     // Only another owner would end an exclusion.
-    const pauseMs = refusal.reason === "excluded" ? LONGEST_PAUSE_MS : PAUSE_MS * 2 ** failures;
-    const until = steadyNow() + Math.min(LONGEST_PAUSE_MS, pauseMs);
+    const pauseMs =
+      refusal.reason === "excluded" ? LONGEST_PAUSE_MS : backoffDelay(failures, PAUSE_MS, LONGEST_PAUSE_MS);
+    const until = steadyNow() + pauseMs;
     this.#jobs.set(job, { refusal, until, failures: failures + 1 });
   }
 

@@ -1,3 +1,4 @@
+import { backoffDelay } from "@conun/sdk/internal";
 import { effect, signal } from "@preact/signals";
 import { remembered } from "../../../browser/remembered.ts";
 import { Computer, ComputerError } from "../../../compute/computer.ts";
@@ -89,7 +90,7 @@ export class Helper {
         end();
         this.task.value = undefined;
       }
-      const pause = Math.min(LONGEST_PAUSE_MS, PAUSE_MS * 2 ** Math.max(0, failures - 1));
+      const pause = backoffDelay(Math.max(0, failures - 1), PAUSE_MS, LONGEST_PAUSE_MS);
       await sleep(asked + pause - Date.now(), over);
     }
   }

@@ -1,4 +1,4 @@
-import { sleep } from "@conun/sdk/internal";
+import { backoffDelay, sleep } from "@conun/sdk/internal";
 import { computed, signal } from "@preact/signals";
 import type { Statement, Terms } from "../../../../../worker-node/src/fleet/public/protocol.ts";
 import { Computer } from "../../../compute/computer.ts";
@@ -59,7 +59,7 @@ export class BrowserNode {
       if (isFinal(ending)) return;
       if (Date.now() - began > RETRY_MS.longest) failures = 0;
       // At random, so that a restarted coordinator does not get all its nodes at once.
-      const delay = Math.min(RETRY_MS.longest, RETRY_MS.first * 2 ** failures) * (1 - Math.random() / 2);
+      const delay = backoffDelay(failures, RETRY_MS.first, RETRY_MS.longest) * (1 - Math.random() / 2);
       await sleep(delay, over).catch(() => undefined);
     }
   }

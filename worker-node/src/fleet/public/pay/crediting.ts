@@ -12,6 +12,7 @@ import {
   type JobSpec,
   jobIdOf,
 } from "@conun/sdk";
+import { backoffDelay } from "@conun/sdk/internal";
 import { type GasTariff, gasInCon, haulGas, isAuditSlot, isHeld, keeperOf, termsFor } from "@conun/sdk/protocol";
 import { scopeOf } from "../../../chain/resolvers.ts";
 import { each } from "../../../chain/sample.ts";
@@ -52,7 +53,7 @@ interface JobFacts {
 export class Crediting extends Component<Parts> {
   readonly #reads = new WeakMap<
     NodeBatch,
-    { readonly at: number; readonly waitMs: number; readonly seen: number | undefined }
+    { readonly at: number; readonly retries: number; readonly seen: number | undefined }
   >();
   /** Records from before this start. They are read once, whatever the events say so far. */
   readonly #restored = new WeakSet(this.parts.accounts.store.batches.values());
@@ -84,8 +85,8 @@ export class Crediting extends Component<Parts> {
           return;
         }
         const last = this.#reads.get(record);
-        const waitMs = last && last.seen === seen ? Math.min(WAIT_MS.most, 2 * last.waitMs) : WAIT_MS.least;
-        this.#reads.set(record, { at: accounts.now(), waitMs, seen });
+        const retries = last && last.seen === seen ? last.retries + 1 : 0;
+        this.#reads.set(record, { at: accounts.now(), retries, seen });
       });
     }
     if (failures.length > 0) throw failures[0];
@@ -99,7 +100,8 @@ export class Crediting extends Component<Parts> {
     const batch = job?.batches.get(record.batch);
     const isFollowed = job !== undefined && (batch !== undefined || job.sample === undefined);
     if (isFollowed && !hasEnded(batch?.status)) return accounts.now() >= (last?.at ?? record.recordedAt) + WAIT_MS.most;
-    return last === undefined || last.seen !== batch?.block || accounts.now() >= last.at + last.waitMs;
+    if (last === undefined || last.seen !== batch?.block) return true;
+    return accounts.now() >= last.at + backoffDelay(last.retries, WAIT_MS.least, WAIT_MS.most);
   }
 
   async #readJob(record: NodeBatch): Promise<JobFacts> {
