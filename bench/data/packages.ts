@@ -1,7 +1,7 @@
 // What must be uploaded after a small package is added to a PyTorch image.
 import { writeFile } from "node:fs/promises";
 import { join } from "node:path";
-import { totalSize } from "../../sdk/src/node/images/image.ts";
+import { totalSize } from "@conun/sdk/internal";
 import { buildContainerProgram } from "../../sdk/src/node/images/program.ts";
 import { withFolder } from "../../sdk/src/node/packages/folders.ts";
 import { decodeContainerProgram, type ImageBlob } from "../../sdk/src/runtimes/container-program.ts";

@@ -1,10 +1,11 @@
 import { AsyncLocalStorage } from "node:async_hooks";
+import { DAY_MS } from "@conun/sdk/internal";
 import { storageError } from "@conun/sdk/storage/parts";
 
 /** The part of the quota that is shared out: until the rest is used, nobody is limited. */
 const RESERVE = 0.1;
 /** Milliseconds after which all clients start from zero. */
-const PERIOD_MS = 7 * 86_400_000;
+const PERIOD_MS = 7 * DAY_MS;
 /** Clients that are remembered; the one that stored longest ago is forgotten for one more. */
 const MAX_CLIENTS = 50_000;
 

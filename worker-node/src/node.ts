@@ -1,6 +1,7 @@
 import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
 import { type Address, describeError, type Hex } from "@conun/sdk";
+import { steadyNow } from "@conun/sdk/internal";
 import { Alerts } from "./alerts/alerts.ts";
 import { connect } from "./chain/connect.ts";
 import { tellLeft } from "./chain/transaction-log.ts";
@@ -19,7 +20,6 @@ import { Monitor } from "./monitor/monitor.ts";
 import { leftOpen } from "./services/status/left-open.ts";
 import { SAFE_TO_SWITCH_OFF } from "./services/status/switch-off.ts";
 import { knownSpeed } from "./simulate/speed.ts";
-import { steadyNow } from "./steady-time.ts";
 import { lockOperator } from "./store/lock.ts";
 import { Notes } from "./store/notes.ts";
 import { openKeeper } from "./store/open-keeper.ts";

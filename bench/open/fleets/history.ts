@@ -1,10 +1,11 @@
 // The past of an established node, which takes too long to replay on a chain. It goes through the coordinator's real accounts.
 import { join } from "node:path";
 import type { Address } from "@conun/sdk";
+import { DAY_MS } from "@conun/sdk/internal";
 import { REFERENCE_PRICE } from "../../../sdk/src/protocol/network-prices.ts";
 import { ORDINARY_STEPS, pricePerHour } from "../../../sdk/src/protocol/speeds.ts";
 import { NodeAccounts } from "../../../worker-node/src/fleet/public/accounts.ts";
-import { DAY_MS, HOLD_BACK, lessShare, paidOut } from "../../../worker-node/src/fleet/public/pay/balance.ts";
+import { HOLD_BACK, lessShare, paidOut } from "../../../worker-node/src/fleet/public/pay/balance.ts";
 import { openDatabase } from "../../../worker-node/src/store/database.ts";
 import { jobOf } from "../../../worker-node/test/lib/samples.ts";
 import { THREADS } from "./pc.ts";

@@ -1,6 +1,5 @@
+import { DAY_MS } from "@conun/sdk/internal";
 import type { Terms } from "./records.ts";
-
-const DAY_MS = 86_400_000;
 
 /** Days since 1970 in UTC: `from` is included, `until` is not. */
 export interface Period {

@@ -1,3 +1,5 @@
+import { STORAGE_TIP } from "@conun/sdk/internal";
+
 const [KIB, MIB] = [2 ** 10, 2 ** 20];
 
 /** What a validator's public port does for its clients at most. docs/operate/private-network.md states these figures. */
@@ -31,8 +33,8 @@ export const LIMITS = {
   /** Bytes that transactions add to the chain at the lowest tip: those of one client, and those of all together. */
   disk: { perSecond: 512, burst: 64 * MIB },
   totalDisk: { perSecond: KIB, burst: 256 * MIB },
-  /** The tip beyond that, in wei. A stored byte takes at least 8 gas, so one CON pays for 125 MB at most. */
-  storageTip: 10n ** 9n,
+  /** The tip beyond that, in wei. */
+  storageTip: STORAGE_TIP,
 
   /** Calls that run at the same time. */
   simpleCalls: { perClient: 4, total: 8 },

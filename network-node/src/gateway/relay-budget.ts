@@ -1,4 +1,5 @@
-const DAY_MS = 86_400_000;
+import { DAY_MS } from "@conun/sdk/internal";
+
 /** One part in so many of its coins is what a member pays for strangers in a day. */
 const PARTS = 100n;
 

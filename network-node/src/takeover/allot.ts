@@ -1,11 +1,11 @@
 // Who gets what. Making a file and checking one both end here, so they cannot differ.
 import type { Share } from "@conun/contracts/deploy";
 import { type Address, NOBODY } from "@conun/sdk";
+import { sum } from "@conun/sdk/internal";
 import { claimsOf, type HeldClaim } from "./claims.ts";
 import type { TakeoverFile } from "./file.ts";
 import { kindOf } from "./inside/code.ts";
 import { decodeHeader, type Header } from "./proof/header.ts";
-import { sum } from "./proof/slots.ts";
 import { ProvenState, unproved } from "./proof/state.ts";
 import { Preimages } from "./proof/trie.ts";
 

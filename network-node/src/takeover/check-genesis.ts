@@ -3,6 +3,7 @@
 import { isDeepStrictEqual } from "node:util";
 import { artifactOf, listOf, takeoverCalls } from "@conun/contracts/deploy";
 import { type Address, sameAddress } from "@conun/sdk";
+import { sum } from "@conun/sdk/internal";
 import { getCreateAddress, Interface, Transaction } from "ethers";
 import { networkError } from "../errors.ts";
 import { type Genesis, genesisSchema } from "../folder/genesis.ts";
@@ -11,7 +12,6 @@ import { executionGenesis } from "../founding/engine-genesis.ts";
 import { FOUNDING_FEES, fundsFor } from "../founding/rehearsal.ts";
 import type { Takeover } from "./allot.ts";
 import { planOf } from "./plan.ts";
-import { sum } from "./proof/slots.ts";
 
 const differs = (how: string): Error =>
   networkError("TAKEOVER_INVALID", `The genesis is not that of this takeover: ${how}.`, {

@@ -1,6 +1,7 @@
 import { conText } from "@conun/cli-kit";
 import { SUPPLY } from "@conun/contracts/deploy";
 import type { Address } from "@conun/sdk";
+import { sum } from "@conun/sdk/internal";
 import { networkError } from "../errors.ts";
 import { MOST_HOLDERS, type TakeoverFile } from "./file.ts";
 import type { Claim } from "./inside/claim.ts";
@@ -9,7 +10,6 @@ import { marketClaims } from "./inside/market.ts";
 import { registryClaims } from "./inside/registry.ts";
 import { saleClaims, vaultClaims } from "./inside/sale.ts";
 import { balanceSlot } from "./layout.ts";
-import { sum } from "./proof/slots.ts";
 import { type ProvenState, unproved } from "./proof/state.ts";
 
 /** A claim, and the account on whose balance it stands. */

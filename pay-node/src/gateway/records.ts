@@ -1,6 +1,7 @@
 import { join } from "node:path";
 import type { DatabaseSync } from "node:sqlite";
 import type { Address, JobId, RunStore } from "@conun/sdk";
+import { DAY_MS } from "@conun/sdk/internal";
 import { atomically, openDatabase } from "../seller/database.ts";
 
 const MIGRATIONS = [
@@ -20,7 +21,7 @@ const MIGRATIONS = [
   `,
 ];
 
-export const ANSWERS_KEPT = { ms: 86_400_000, bytes: 2 ** 30 } as const;
+export const ANSWERS_KEPT = { ms: DAY_MS, bytes: 2 ** 30 } as const;
 
 /** A job that may stand on the chain, and is not settled. */
 export interface OpenJob {

@@ -1,5 +1,6 @@
 import { EventEmitter, setMaxListeners } from "node:events";
 import type { Address, Hex } from "@conun/sdk";
+import { DAY_MS } from "@conun/sdk/internal";
 import { type HubStatus, payError } from "@conun/sdk/pay";
 import { heightsOf, readChannels, readLines, venueOf } from "@conun/sdk/pay/parts";
 import { ZeroHash } from "ethers";
@@ -39,7 +40,7 @@ export interface Hub extends AsyncDisposable {
 const LEAST_PAUSE_MS = 250;
 const CANCELLATIONS_PER_DAY = 1_000_000;
 const SMALL_PAYMENTS_PER_DAY = 1_000_000;
-const PRUNE_MS = 86_400_000;
+const PRUNE_MS = DAY_MS;
 
 /**
  * Starts a hub between purses and tills.

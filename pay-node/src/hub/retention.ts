@@ -1,12 +1,11 @@
 import { setImmediate as nextTurn } from "node:timers/promises";
 import type { Hex } from "@conun/sdk";
+import { DAY_MS } from "@conun/sdk/internal";
 import { decodeOrder } from "@conun/sdk/pay/parts";
 import type { Journal, PaymentRow } from "./journal.ts";
 import type { KeeperParts } from "./keeper.ts";
 import { hasEnded } from "./rows.ts";
-import { DAY_SECONDS } from "./settings.ts";
 
-const DAY_MS = DAY_SECONDS * 1000;
 /** Rows between which other requests get their turn. */
 const BATCH = 200;
 

@@ -1,4 +1,5 @@
-const DAY_MS = 86_400_000;
+import { DAY_MS } from "@conun/sdk/internal";
+
 /** One payer has at most one in so many parts of it. */
 const PARTS = 5;
 const ALL = "all";

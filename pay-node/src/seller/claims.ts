@@ -1,6 +1,6 @@
 import { batchSettlementAbi, X402_ADDRESSES } from "@conun/contracts";
 import { EventReader, type Hex, type LogPlace } from "@conun/sdk";
-import { min } from "@conun/sdk/internal";
+import { DAY_MS, min } from "@conun/sdk/internal";
 import { PayContract } from "@conun/sdk/pay";
 import type { Channel } from "@x402/evm/batch-settlement/server";
 import type { Desk } from "./desk.ts";
@@ -12,7 +12,7 @@ const AT_ONCE = 100;
 const CLAIM_TIMES_GAS = 20n;
 
 /** A channel that is used up and fully claimed is forgotten so long after its last request. The chain has its total. */
-const IDLE_MS = 30 * 86_400_000;
+const IDLE_MS = 30 * DAY_MS;
 
 const claimable = ({ chargedCumulativeAmount, balance }: Channel): bigint =>
   min(BigInt(chargedCumulativeAmount), BigInt(balance));

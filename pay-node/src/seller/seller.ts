@@ -2,6 +2,7 @@ import { join } from "node:path";
 import { setImmediate as nextTurn } from "node:timers/promises";
 import { X402_ADDRESSES } from "@conun/contracts";
 import type { Address, Client } from "@conun/sdk";
+import { DAY_MS } from "@conun/sdk/internal";
 import { Conun, type NodeConnectOptions } from "@conun/sdk/node";
 import { payError } from "@conun/sdk/pay";
 import { folderOf } from "../folder.ts";
@@ -84,7 +85,7 @@ const SWEEP_MS = 30_000;
 const CLAIM_MS = 600_000;
 const STOP_MS = 30_000;
 const PRUNE_MS = 3_600_000;
-const SALES_KEPT_MS = 90 * 86_400_000;
+const SALES_KEPT_MS = 90 * DAY_MS;
 
 /** @throws ConunError `PAY_CONTRACTS_MISSING`, `SELLER_BOOKS_UNUSABLE`, `SELLER_TOKEN_UNFIT`, and as `Conun.connect`. */
 export async function startSeller(options: SellerOptions): Promise<Seller> {

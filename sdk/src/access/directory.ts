@@ -2,7 +2,7 @@ import type { Client } from "../client/client.ts";
 import { fetchWithCredentials } from "../credentials.ts";
 import { failure } from "../errors/failure.ts";
 import type { UserUsage } from "../protocol/access.ts";
-import type { Address } from "../protocol/primitives.ts";
+import { type Address, sameAddress } from "../protocol/primitives.ts";
 import { accessHeaders } from "./invitations.ts";
 import { refusalIn } from "./refusals.ts";
 
@@ -101,3 +101,7 @@ export async function fetchDirectory(
   if (hasNone) return undefined;
   throw refusal ?? failure("NETWORK_UNREACHABLE", `No validator lists users and machines: ${validators.join(", ")}.`);
 }
+
+/** The first of these users who has the account. */
+export const userWithAccount = (users: readonly DirectoryUser[], account: string): DirectoryUser | undefined =>
+  users.find(({ accounts }) => accounts.some((one) => sameAddress(one, account)));

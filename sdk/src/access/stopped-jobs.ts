@@ -1,5 +1,5 @@
 import type { Client } from "../client/client.ts";
-import { type Directory, getDirectory } from "./directory.ts";
+import { type Directory, getDirectory, userWithAccount } from "./directory.ts";
 
 export interface NamedJob {
   readonly id: string;
@@ -11,7 +11,7 @@ export function isStoppedByAdministrator(directory: Directory | undefined, { id,
   const requester = spec.requester.toLowerCase();
   if (directory?.stopped?.some((entry) => entry === id || entry === requester)) return true;
   const revoked = directory?.closed ? directory.users.filter(({ state }) => state === "revoked") : [];
-  return revoked.some(({ accounts }) => accounts.some((account) => account === requester));
+  return userWithAccount(revoked, requester) !== undefined;
 }
 
 /** Asks a validator. False if none answers. */

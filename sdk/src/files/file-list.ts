@@ -65,9 +65,6 @@ export const filesOf = ({ stream, files }: FileList): StoredFile[] => [
   ...files.map(([, file]) => file),
 ];
 
-export const bytesIn = (files: readonly Pick<StoredFile, "size">[]): number =>
-  files.reduce((sum, { size }) => sum + size, 0);
-
 /** The first argument of a task with these input files. */
 export const filesArgument = (list: FileList): string => ARGUMENT_PREFIX + encodeFileList(list);
 

@@ -1,18 +1,24 @@
 // What the other packages of this repository share with the SDK. Not for users: it can change in any release.
 // Everything here also runs in browsers; what needs Node is in node.ts.
+
 export { abortable, LONGEST_TIMER_MS, sleep } from "../abort.ts";
 export { usableWith } from "../access/invitations.ts";
-export { MAX_MACHINES } from "../access/limits.ts";
+export { MAX_MACHINES, STORAGE_TIP } from "../access/limits.ts";
 export { LOAD_METHOD } from "../access/methods.ts";
 export { fetchWithPin, isClearText, pinOf, pinPath } from "../access/pin.ts";
 export { backoffDelay } from "../backoff.ts";
 export { bareAddress, clientNetwork } from "../client-network.ts";
 export { basicAuthorization, fetchWithCredentials, withoutCredentials } from "../credentials.ts";
+export { hasCode } from "../errors/has-code.ts";
 export { plainLog } from "../logs/lines.ts";
 export { plainText } from "../members/list.ts";
-export { max, min, sum } from "../protocol/amounts.ts";
+export { max, min, sum, totalSteps } from "../protocol/amounts.ts";
 export { reservedStake, SMALL_STAKE, stakeToReserve, type TypicalBatch } from "../protocol/stake-needs.ts";
+export { isBatchOver } from "../protocol/state.ts";
 export { spreadsheetText } from "../requester/cell.ts";
 export { isConfirmable } from "../requester/plan/confirmable.ts";
 export { MOUNT_NAME } from "../runtimes/mount-name.ts";
 export { decodeText, encodingOf } from "../scripts/text.ts";
+export { totalSize } from "../sizes.ts";
+export { steadyNow } from "../steady-time.ts";
+export { DAY_MS } from "../time-units.ts";

@@ -8,6 +8,7 @@ export {
   type DirectoryUser,
   fetchDirectory,
   getDirectory,
+  userWithAccount,
 } from "../access/directory.ts";
 export { joinAsMachine, joinStatement, MACHINE_GAS_CON, MACHINE_NAME } from "../access/machines.ts";
 export { JOIN_METHOD } from "../access/methods.ts";
@@ -43,7 +44,7 @@ export { formerManagerOf } from "../requester/plan/pool-identity.ts";
 export { throughRestarts } from "../requester/track/restarts.ts";
 export { type Metering, mayBePublicContainer, meteringOf } from "../runtimes/metering.ts";
 export { timedHourPrice } from "../runtimes/price.ts";
-export { sizeText } from "../size-text.ts";
+export { sizeText } from "../sizes.ts";
 export { rawCid } from "../storage/cid.ts";
 export { fetchLiveness, sendHeartbeat } from "../storage/http/heartbeats.ts";
 export { announce, peerKeySchema } from "../storage/http/holders.ts";

@@ -49,3 +49,6 @@ export function sum(amounts: Iterable<bigint>): bigint {
   for (const amount of amounts) total += amount;
   return total;
 }
+
+export const totalSteps = (tasks: readonly { readonly steps: bigint }[]): bigint =>
+  sum(tasks.map(({ steps }) => steps));

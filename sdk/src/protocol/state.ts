@@ -87,3 +87,5 @@ export interface JobState {
   /** Hash of that block: where it is not on the chain any more, the state is read anew. */
   readonly blockHash: Hex;
 }
+
+export const isBatchOver = (status: BatchStatus | undefined): boolean => status === "settled" || status === "refunded";

@@ -1,4 +1,4 @@
-import { type Directory, getDirectory } from "../access/directory.ts";
+import { type Directory, getDirectory, userWithAccount } from "../access/directory.ts";
 import { isStoppedByAdministrator } from "../access/stopped-jobs.ts";
 import type { Client } from "../client/client.ts";
 import { type Address, sameAddress } from "../protocol/primitives.ts";
@@ -19,7 +19,7 @@ export class Names {
 
   /** The address itself if it has no name. */
   user(account: string): string {
-    const user = this.directory?.users.find(({ accounts }) => accounts.some((one) => sameAddress(one, account)));
+    const user = userWithAccount(this.directory?.users ?? [], account);
     return shortLine(user?.name ?? account, MAX_NAME);
   }
 

@@ -1,4 +1,6 @@
 // Which content an open network's validator keeps when it runs out of space: docs/reference/storage.md, "Allowances".
+
+import { DAY_MS } from "@conun/sdk/internal";
 import { escrowFor, type Room } from "@conun/sdk/internal/pools";
 import { parseCid, type StorageLogger } from "@conun/sdk/storage/parts";
 import { FILE_BYTES, hashOf } from "../block-files.ts";
@@ -19,7 +21,7 @@ const SHARES = {
 } as const;
 /** How long an upload counts as waiting for its job. */
 const WAITING_MS = 3_600_000;
-const EVICTING_MS = 86_400_000;
+const EVICTING_MS = DAY_MS;
 const MAX_EVICTED = 100_000;
 
 const OPEN = "SELECT id FROM sponsors WHERE ended IS NULL";

@@ -1,5 +1,5 @@
 import type { DatabaseSync } from "node:sqlite";
-import { backoffDelay } from "@conun/sdk/internal";
+import { backoffDelay, DAY_MS } from "@conun/sdk/internal";
 import type { EscrowEvent, EscrowRange } from "@conun/sdk/internal/pools";
 import { parseCid } from "@conun/sdk/storage/parts";
 import type { Ledger } from "../ledger.ts";
@@ -25,7 +25,7 @@ export interface Reference {
 
 const WEI = 1e-18;
 /** Workers have their outputs kept for about 30 days. */
-const REMEMBERED_MS = 40 * 86_400_000;
+const REMEMBERED_MS = 40 * DAY_MS;
 const READS = { firstPauseMs: 5_000, most: 16, retriedAtOnce: 8 } as const;
 
 /** How many objects of a manifest are recorded. Without a limit, cheap jobs could fill the database. */

@@ -1,3 +1,5 @@
+import { DAY_MS } from "@conun/sdk/internal";
+
 /** Something that needs the owner. */
 export interface Matter {
   readonly key: string;
@@ -18,7 +20,7 @@ export interface Entry {
   readonly goneAt: number | undefined;
 }
 
-const REMIND_MS = 86_400_000;
+const REMIND_MS = DAY_MS;
 /** What comes and goes is one matter. */
 const SETTLE_MS = 300_000;
 

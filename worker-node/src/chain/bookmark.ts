@@ -1,6 +1,6 @@
 import type { Cursor } from "@conun/sdk";
+import { steadyNow } from "@conun/sdk/internal";
 import { Component } from "../component.ts";
-import { steadyNow } from "../steady-time.ts";
 import type { Notes } from "../store/notes.ts";
 import type { MarketView } from "./market-view.ts";
 

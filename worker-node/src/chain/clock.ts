@@ -1,4 +1,4 @@
-import { steadyNow } from "../steady-time.ts";
+import { steadyNow } from "@conun/sdk/internal";
 
 /** A chain that made no block for so long is quiet: its newest block does not tell the time. */
 const QUIET_MS = 30_000;

@@ -12,11 +12,11 @@ import {
   type TxReceipt,
   watchMarketEvents,
 } from "@conun/sdk";
+import { steadyNow } from "@conun/sdk/internal";
 import { isInvitationRefused } from "@conun/sdk/members";
 import { BlockPace, hasMembers, isBatchEvent } from "@conun/sdk/protocol";
 import type { Logger } from "pino";
 import { Component } from "../component.ts";
-import { steadyNow } from "../steady-time.ts";
 import type { BatchReader } from "./batch-reader.ts";
 import type { Clock } from "./clock.ts";
 import { EndpointLog } from "./endpoint-log.ts";

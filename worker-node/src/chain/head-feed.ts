@@ -1,7 +1,6 @@
 import type { RpcPool } from "@conun/sdk";
-import { backoffDelay } from "@conun/sdk/internal";
+import { backoffDelay, steadyNow } from "@conun/sdk/internal";
 import { Component } from "../component.ts";
-import { steadyNow } from "../steady-time.ts";
 import { type Head, HeadLine } from "./head-line.ts";
 
 /** Milliseconds before an address is tried again: doubled each time that it gives no subscription. */

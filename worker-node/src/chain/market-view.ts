@@ -8,6 +8,7 @@ import {
   type MarketEvent,
   sameAddress,
 } from "@conun/sdk";
+import { isBatchOver } from "@conun/sdk/internal";
 import {
   type BatchEvent,
   isAuditSlot,
@@ -148,7 +149,8 @@ export class MarketView {
     if (job === undefined) return;
     job.sample = sample;
     for (const [index, batch] of job.batches) {
-      if (sample.has(index) || (hasEnded(batch) && batch.assignments.some((one) => this.#isOurs(one)))) continue;
+      if (sample.has(index) || (isBatchOver(batch.status) && batch.assignments.some((one) => this.#isOurs(one))))
+        continue;
       job.batches.delete(index);
       job.mine.delete(index);
     }
@@ -162,7 +164,7 @@ export class MarketView {
   /** Batches that the operator has claimed, as long as they have not ended or withhold its pay. */
   involved({ batches }: JobView): bigint[] {
     const matters = (batch: BatchView): boolean =>
-      batch.assignments.some((one) => this.#isOurs(one) && (!hasEnded(batch) || (one.withheld ?? 0n) > 0n));
+      batch.assignments.some((one) => this.#isOurs(one) && (!isBatchOver(batch.status) || (one.withheld ?? 0n) > 0n));
     return [...batches.values()].filter(matters).map(({ batch }) => batch);
   }
 
@@ -279,7 +281,7 @@ export class MarketView {
   }
 
   #own(job: Job, batch: BatchView): void {
-    const mine = hasEnded(batch)
+    const mine = isBatchOver(batch.status)
       ? undefined
       : currentAssignments(batch).find((one) => isHeld(one) && this.#isOurs(one));
     if (mine === undefined) job.mine.delete(batch.batch);
@@ -290,5 +292,3 @@ export class MarketView {
     return turn !== undefined && sameAddress(turn.operator, this.#operator);
   }
 }
-
-const hasEnded = ({ status }: BatchView): boolean => status === "settled" || status === "refunded";

@@ -1,5 +1,5 @@
+import { steadyNow } from "@conun/sdk/internal";
 import { OWN_CHAIN } from "@conun/sdk/protocol";
-import { steadyNow } from "../steady-time.ts";
 import type { Clock } from "./clock.ts";
 
 /**

@@ -1,7 +1,7 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import { type Client, LOCAL_CHAIN_ID } from "@conun/sdk";
+import { steadyNow } from "@conun/sdk/internal";
 import { Component } from "../component.ts";
-import { steadyNow } from "../steady-time.ts";
 
 /** Least time between two looks while it is calm; and between two for what only strangers begin. */
 const CALM_MS = 1_000;

@@ -2,6 +2,7 @@ import { overlay, type Settings } from "@conun/cli-kit";
 import { costBasisOf, type PricedNetwork } from "../config/cost-basis.ts";
 import { parseConfig } from "../config/load.ts";
 import type { ConfigInput } from "../config/schema.ts";
+import { decimal } from "../config/schema.ts";
 
 /** What a question is about: a CON, the chain's own coin, a kilowatt hour. */
 export type PriceKind = "con" | "coin" | "kwh";
@@ -19,8 +20,6 @@ interface Price {
 }
 
 const PRICE = /^(\d+(?:\.\d+)?|[1-9]\d{0,2}(?:,\d{3})+(?:\.\d+)?)\s*(\p{Sc}|[A-Za-z]{3}|원)?$/u;
-const decimal = (value: number): string =>
-  value.toLocaleString("en", { useGrouping: false, maximumFractionDigits: 18 });
 const textOf = ({ amount, currency }: Price): string => `${decimal(amount)} ${currency}`.trim();
 
 /**

@@ -11,7 +11,7 @@ const UNLIMITED = "unlimited";
 const MONEY = /^(\d+(?:\.\d+)?)\s*(\p{Sc}|\p{L}{1,12})?$/u;
 
 /** A number without an exponent. */
-const decimal = (value: number): string =>
+export const decimal = (value: number): string =>
   value.toLocaleString("en", { useGrouping: false, maximumFractionDigits: 18 });
 const amount = z
   .union([z.string(), z.number()])

@@ -4,7 +4,7 @@ import type { Outcome } from "../runtime/execute.ts";
 import type { SeatBooks } from "./books.ts";
 import type { Answer, CrossCheck } from "./cross-check.ts";
 import type { Dispatcher, Place } from "./dispatcher.ts";
-import { FleetRun, type Line } from "./fleet-run.ts";
+import { FleetRun, type Line, stepsOf } from "./fleet-run.ts";
 import type { LocalPlace } from "./local-place.ts";
 import type { Roster } from "./roster.ts";
 
@@ -85,7 +85,6 @@ export class FleetComputer extends Component<FleetComputerParts> implements Comp
     const lines = [...fresh, ...samples.flatMap((outcome) => this.#samples.get(outcome) ?? [])].filter(
       ({ answer, isChecked }) => (alone === undefined || answer.place.isPhone) && !(isChecked && checks.isVoid(answer)),
     );
-    const stepsOf = (some: readonly Line[]) => some.reduce((sum, { outcome }) => sum + outcome.steps, 0n);
     const shares = [...Map.groupBy(lines, ({ answer }) => answer.place.who.seat)].map(([seat, own]) => ({
       ...{ job: job.id, batch, seat, steps: stepsOf(own), checked: stepsOf(own.filter(({ isChecked }) => isChecked)) },
       unchecked: own.some(({ isChecked }) => !isChecked),

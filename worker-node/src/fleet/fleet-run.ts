@@ -1,8 +1,8 @@
 import { setTimeout as sleep } from "node:timers/promises";
+import { steadyNow, totalSteps } from "@conun/sdk/internal";
 import { Component } from "../component.ts";
 import type { Run } from "../runtime/computer.ts";
 import type { Outcome, Task } from "../runtime/execute.ts";
-import { steadyNow } from "../steady-time.ts";
 import type { Answer, CrossCheck } from "./cross-check.ts";
 import type { Dispatcher, Done } from "./dispatcher.ts";
 import type { Roster } from "./roster.ts";
@@ -14,6 +14,9 @@ export interface Line {
   readonly outcome: Outcome;
   readonly isChecked: boolean;
 }
+
+export const stepsOf = (lines: readonly Pick<Line, "outcome">[]): bigint =>
+  totalSteps(lines.map(({ outcome }) => outcome));
 
 interface FleetRunParts {
   readonly run: Run;

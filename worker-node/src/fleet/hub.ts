@@ -1,9 +1,9 @@
 import { once } from "node:events";
 import { createServer, type Server } from "node:https";
 import type { AddressInfo, Socket } from "node:net";
+import { steadyNow } from "@conun/sdk/internal";
 import type { Logger } from "pino";
 import { type WebSocket, WebSocketServer } from "ws";
-import { steadyNow } from "../steady-time.ts";
 import type { Dispatcher } from "./dispatcher.ts";
 import { decodeMessage } from "./framing.ts";
 import type { HubPlace } from "./join-code.ts";

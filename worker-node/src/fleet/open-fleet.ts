@@ -1,10 +1,10 @@
+import { steadyNow } from "@conun/sdk/internal";
 import type { ProgramId } from "@conun/vm";
 import type { LoadedProgram, Pool } from "@conun/vm/pool";
 import { defaultPaths } from "../config/paths.ts";
 import { workerError } from "../errors.ts";
 import type { RunGate } from "../idle/gate.ts";
 import type { Service, Shared } from "../services/service.ts";
-import { steadyNow } from "../steady-time.ts";
 import { FleetGate } from "./fleet-gate.ts";
 import { Groups } from "./groups.ts";
 import { Hub } from "./hub.ts";

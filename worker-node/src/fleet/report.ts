@@ -1,3 +1,4 @@
+import { DAY_MS } from "@conun/sdk/internal";
 import { reasonOf } from "../services/status/told-hold.ts";
 import type { WorkerStatus } from "../services/status/worker-status.ts";
 import type { SeatBooks } from "./books.ts";
@@ -24,7 +25,6 @@ export interface SeatReport {
   readonly byDay: ReadonlyMap<string, bigint>;
 }
 
-const DAY_MS = 86_400_000;
 const NOTHING = { group: "", tasks: 0, seconds: 0, earned: 0n, byDay: new Map<string, bigint>() } as const;
 
 /** The last days as the books name them, today last. */

@@ -1,4 +1,5 @@
 import type { Hex } from "@conun/sdk";
+import { DAY_MS } from "@conun/sdk/internal";
 import type { Logger } from "pino";
 import { Component } from "../component.ts";
 import type { SeatBooks, SeatRecord } from "./books.ts";
@@ -16,7 +17,7 @@ interface RosterParts {
 type Kind = "node" | "phone";
 
 /** A seat that stays away for so long begins as a new one. */
-const FORGET_MS = 90 * 86_400_000;
+const FORGET_MS = 90 * DAY_MS;
 const STRANGER = { agreed: 0, credit: 0n, outAt: undefined, outFor: undefined } as const;
 
 const kindOf = (record: SeatRecord | undefined): Kind => (record?.isPhone ? "phone" : "node");

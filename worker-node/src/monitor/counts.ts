@@ -1,5 +1,6 @@
 import { toNumber } from "@conun/cli-kit";
 import type { TxStatusEvent } from "@conun/sdk";
+import { totalSteps } from "@conun/sdk/internal";
 import { Counter, type Registry, Summary } from "prom-client";
 
 /** Counts what happens while the worker runs; each start begins at nothing. */
@@ -42,7 +43,7 @@ export class Counts {
       this.#tasks.inc({ outcome: kind });
       this.#duration.observe(coreSeconds / outcomes.length);
     }
-    this.#steps.inc(Number(outcomes.reduce((sum, { steps }) => sum + steps, 0n)));
+    this.#steps.inc(Number(totalSteps(outcomes)));
   }
 
   /** This machine could not do a task. */

@@ -1,6 +1,7 @@
 import { toNumber } from "@conun/cli-kit";
 import { isOwn } from "@conun/cli-kit/internal";
 import { formatCon, fromUnits } from "@conun/sdk";
+import { DAY_MS } from "@conun/sdk/internal";
 import type { LocalState } from "../commands/status.ts";
 import type { LoadedConfig } from "../config/load.ts";
 import { readJoinCode } from "../fleet/join-code.ts";
@@ -15,8 +16,6 @@ import { gasToGive } from "./needs.ts";
 import type { Cafe, Funds, HubAddress, RunStep } from "./owner-view.ts";
 import type { Progress } from "./progress.ts";
 import type { Holdings, Standing } from "./standing.ts";
-
-const DAY_MS = 86_400_000;
 
 /** A machine that was set up. @param standing Undefined while the chain cannot be read. */
 export function runStep(

@@ -1,5 +1,6 @@
 import { join } from "node:path";
 import { batchRange, type ContainerCapacity, describeError, type JobSpec } from "@conun/sdk";
+import { steadyNow } from "@conun/sdk/internal";
 import { explainHostFailure } from "@conun/sdk/internal/node";
 import { type ContainerCheck, ContainerRuntime, findGpus, type Gpu, hostPlatform } from "@conun/sdk/node";
 import {
@@ -17,7 +18,6 @@ import { isCoordinator } from "../config/policy.ts";
 import type { Config } from "../config/schema.ts";
 import { workerError } from "../errors.ts";
 import type { DirectoryWatch } from "../services/directory-watch.ts";
-import { steadyNow } from "../steady-time.ts";
 import { allowsContainers, judgeContainerJob, judgeContainerProgram } from "../strategy/container-policy.ts";
 import type { Policy } from "../strategy/policy.ts";
 import { type Refusal, refuse } from "../strategy/refusal.ts";

@@ -1,3 +1,4 @@
+import { steadyNow } from "@conun/sdk/internal";
 import { announce } from "@conun/sdk/internal/pools";
 import {
   type BlockSource,
@@ -13,7 +14,6 @@ import {
   within,
 } from "@conun/sdk/storage/parts";
 import PQueue from "p-queue";
-import { steadyNow } from "../steady-time.ts";
 import { PeerPace } from "./storage-pace.ts";
 import { peerUrl, type Scope } from "./storage-peers.ts";
 import type { BlockServer } from "./storage-server.ts";

@@ -6,7 +6,7 @@ import type { AddressInfo } from "node:net";
 import { setTimeout as sleep } from "node:timers/promises";
 import { promisify } from "node:util";
 import { gzip } from "node:zlib";
-import { steadyNow } from "../steady-time.ts";
+import { steadyNow } from "@conun/sdk/internal";
 import { digestIn } from "../store/image-blocks.ts";
 import { scopeOf } from "./storage-peers.ts";
 import { serverOptionsFor } from "./storage-tls.ts";

@@ -1,3 +1,4 @@
+import { totalSize } from "@conun/sdk/internal";
 import { accessHeaders } from "@conun/sdk/members";
 import type { LoadOptions } from "@conun/sdk/runtimes";
 import type { GetOptions, Stored } from "@conun/sdk/storage";
@@ -64,7 +65,7 @@ export class ProgramSharing {
   ): Promise<T> {
     const { images } = this.#parts;
     const swarm = this.#swarmAt(providers);
-    const bytes = layers.reduce((sum, { size }) => sum + size, 0);
+    const bytes = totalSize(layers);
     if (swarm === undefined || bytes < LEAST_SHARED_BYTES) return load(undefined);
     const hasRoom = await images.hasRoomFor(bytes);
     const keep: KeepBlock = (cid, fetch) => (hasRoom ? images.keep(cid, fetch) : fetch());

@@ -1,8 +1,8 @@
 import type { MarketEvent } from "@conun/sdk";
 import { LOCAL_CHAIN_ID, sameAddress } from "@conun/sdk";
+import { steadyNow } from "@conun/sdk/internal";
 import type { AccountState } from "../chain/account.ts";
 import { Component } from "../component.ts";
-import { steadyNow } from "../steady-time.ts";
 import type { DisputeBudget } from "./disputes/dispute-budget.ts";
 import type { Disputes } from "./disputes/disputes.ts";
 import type { Service, Shared } from "./service.ts";

@@ -1,6 +1,6 @@
 import { duration } from "@conun/cli-kit";
+import { steadyNow } from "@conun/sdk/internal";
 import type { Logger } from "pino";
-import { steadyNow } from "../steady-time.ts";
 import type { Service } from "./service.ts";
 
 /** Milliseconds by which clocks are set right without harm. */

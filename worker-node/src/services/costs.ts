@@ -1,8 +1,8 @@
 import { type Client, getGasTariff } from "@conun/sdk";
+import { steadyNow } from "@conun/sdk/internal";
 import type { GasTariff } from "@conun/sdk/protocol";
 import type { Follower } from "../chain/follower.ts";
 import { Component } from "../component.ts";
-import { steadyNow } from "../steady-time.ts";
 import { type CostBasis, countsCosts } from "../strategy/reckoning.ts";
 
 /** Looks at the chain for which a price of gas is good enough to go on waiting by it. */

@@ -1,10 +1,10 @@
 import { type Client, describeError, type MarketEvent } from "@conun/sdk";
+import { steadyNow } from "@conun/sdk/internal";
 import { type Directory, type DirectoryMachine, type DirectoryUser, getDirectory } from "@conun/sdk/internal/pools";
 import type { Logger } from "pino";
 import type { Account } from "../chain/account.ts";
 import type { MarketView } from "../chain/market-view.ts";
 import { Component } from "../component.ts";
-import { steadyNow } from "../steady-time.ts";
 
 /** Milliseconds between two requests, while there are jobs and while there are none. */
 const REFRESH_MS = { busy: 3_000, idle: 15_000 } as const;

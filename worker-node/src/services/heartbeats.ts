@@ -1,9 +1,9 @@
 import { isDeepStrictEqual } from "node:util";
 import { describeError } from "@conun/sdk";
+import { steadyNow } from "@conun/sdk/internal";
 import { HEARTBEAT_SECONDS, sendHeartbeat } from "@conun/sdk/internal/pools";
 import { encodeReport, type WorkerReport } from "@conun/sdk/internal/status";
 import { Component } from "../component.ts";
-import { steadyNow } from "../steady-time.ts";
 import { heartbeatTargets, MAX_TARGETS } from "../strategy/heartbeat-targets.ts";
 import type { PoolWatch } from "./pool-watch.ts";
 import type { Service, Shared } from "./service.ts";

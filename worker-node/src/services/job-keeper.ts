@@ -1,4 +1,5 @@
 import { type BatchState, batchCount, mayHaveSegments } from "@conun/sdk";
+import { isBatchOver } from "@conun/sdk/internal";
 import { begins, canBeJoined, isProvable } from "@conun/sdk/protocol";
 import { Component } from "../component.ts";
 import type { BatchView, JobView } from "../strategy/view.ts";
@@ -48,8 +49,7 @@ export class JobKeeper
     const isBegun = BigInt(job.batches.size) === batchCount(job.spec);
     if (!isBegun || this.#released.has(job) || drafts.batches(job.id).size > 0) return;
     preparer.known(job)?.material.reader.clearCache?.();
-    const hasEnded = ({ status, block }: BatchView) =>
-      (status === "settled" || status === "refunded") && market.isDeep(block);
+    const hasEnded = ({ status, block }: BatchView) => isBatchOver(status) && market.isDeep(block);
     if (!job.batches.values().every(hasEnded) || takeovers.concerns(job.id)) return;
     if (journal.all().some((entry) => entry.job === job.id)) return;
     this.#released.add(job);

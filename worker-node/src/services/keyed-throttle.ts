@@ -1,4 +1,4 @@
-import { steadyNow } from "../steady-time.ts";
+import { steadyNow } from "@conun/sdk/internal";
 
 /**
  * One transaction of a kind and job at a time, and no more of them than needed: what becomes due meanwhile goes with

@@ -1,7 +1,7 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import { describeError } from "@conun/sdk";
+import { steadyNow } from "@conun/sdk/internal";
 import type { Logger } from "pino";
-import { steadyNow } from "../steady-time.ts";
 
 /** What goes on failing with the same message is told again after this time: a full disk has no room for a line a second. */
 const AGAIN_MS = 60_000;

@@ -1,8 +1,7 @@
 import { describeError } from "@conun/sdk";
-import { usableWith } from "@conun/sdk/internal";
+import { steadyNow, usableWith } from "@conun/sdk/internal";
 import { followMembers, servicesOf } from "@conun/sdk/members";
 import { Component } from "../component.ts";
-import { steadyNow } from "../steady-time.ts";
 import type { WorkerOptions } from "../worker.ts";
 import type { Service, Shared } from "./service.ts";
 

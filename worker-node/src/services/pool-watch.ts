@@ -7,10 +7,10 @@ import {
   listPools,
   type MarketEvent,
 } from "@conun/sdk";
+import { steadyNow } from "@conun/sdk/internal";
 import { decodeExtension } from "@conun/sdk/protocol";
 import { type PoolFacts, readPoolFacts } from "../chain/pool-facts.ts";
 import { Component } from "../component.ts";
-import { steadyNow } from "../steady-time.ts";
 import type { Service, Shared } from "./service.ts";
 
 const LOOK_MS = 2_000;

@@ -1,10 +1,9 @@
 import { isDeepStrictEqual } from "node:util";
 import { type Address, describeError, getWorkerProfile, setWorkerProfile, type WorkerProfile } from "@conun/sdk";
-import { backoffDelay } from "@conun/sdk/internal";
+import { backoffDelay, steadyNow } from "@conun/sdk/internal";
 import { accountKeyOf } from "@conun/sdk/private";
 import { Component } from "../component.ts";
 import type { Containers } from "../runtime/containers.ts";
-import { steadyNow } from "../steady-time.ts";
 import type { PoolWatch } from "./pool-watch.ts";
 import type { Service, Shared } from "./service.ts";
 

@@ -1,7 +1,7 @@
 import type { DatabaseSync } from "node:sqlite";
 import { describeError } from "@conun/sdk";
+import { steadyNow } from "@conun/sdk/internal";
 import { Component } from "../component.ts";
-import { steadyNow } from "../steady-time.ts";
 import { pruneJournal } from "../store/prune.ts";
 import type { Service, Shared } from "./service.ts";
 

@@ -1,9 +1,8 @@
 import { type Address, describeError } from "@conun/sdk";
-import { backoffDelay } from "@conun/sdk/internal";
+import { backoffDelay, steadyNow } from "@conun/sdk/internal";
 import { isProvable } from "@conun/sdk/protocol";
 import { runOwnerOf } from "../chain/run-owners.ts";
 import { Component } from "../component.ts";
-import { steadyNow } from "../steady-time.ts";
 import { needsRunOwner } from "../strategy/policy.ts";
 import type { JobView } from "../strategy/view.ts";
 import type { Service, Shared } from "./service.ts";

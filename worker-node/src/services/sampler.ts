@@ -1,9 +1,9 @@
 import { batchCount, describeError, type MarketEvent, SCAN_BATCHES, scanBatches } from "@conun/sdk";
+import { steadyNow } from "@conun/sdk/internal";
 import { firstSlots, isBatchEvent, isFilling, OPEN_LOTTERY } from "@conun/sdk/protocol";
 import type { BatchReader } from "../chain/batch-reader.ts";
 import type { NotedClaims } from "../chain/noted-claims.ts";
 import { Component } from "../component.ts";
-import { steadyNow } from "../steady-time.ts";
 import { AT_ONCE } from "../strategy/reckoning.ts";
 import { Sample } from "../strategy/sample.ts";
 import type { JobView } from "../strategy/view.ts";

@@ -1,6 +1,6 @@
 import { type Client, describeError, getAuditStatus, type JobId, type WriteOptions } from "@conun/sdk";
+import { steadyNow } from "@conun/sdk/internal";
 import { Component } from "../component.ts";
-import { steadyNow } from "../steady-time.ts";
 import { judgeJob, judgeMembership } from "../strategy/policy.ts";
 import { batchKey, type JobView } from "../strategy/view.ts";
 import type { Service, Shared } from "./service.ts";

@@ -10,10 +10,10 @@ import {
   requireLogs,
   silenceOf,
 } from "@conun/sdk";
+import { isBatchOver, steadyNow } from "@conun/sdk/internal";
 import { isHeld, lastAttempt } from "@conun/sdk/protocol";
 import { isSameSlot, type NotedClaims, type Stake } from "../chain/noted-claims.ts";
 import { Component } from "../component.ts";
-import { steadyNow } from "../steady-time.ts";
 import { disagreement, type SlotState } from "../strategy/agreement.ts";
 import { type BatchView, batchKey } from "../strategy/view.ts";
 import type { Service, Shared } from "./service.ts";
@@ -154,7 +154,7 @@ export class StateCheck extends Component<StateCheckParts> implements Service {
       };
       const one = this.#watched.get(key) ?? { ...stake, ...fresh };
       if (one.told !== view?.block) Object.assign(one, { told: view?.block, since: now, agreed: false, unmet: 0 });
-      const hasEnded = view?.status === "settled" || view?.status === "refunded";
+      const hasEnded = isBatchOver(view?.status);
       if (this.#all) one.agreed = false;
       one.asked ||= (this.#all && !hasEnded) || (this.#wanted.has(key) && !one.agreed);
       watched.set(key, one);

@@ -7,10 +7,10 @@ import {
   sameAddress,
   withdraw,
 } from "@conun/sdk";
+import { steadyNow } from "@conun/sdk/internal";
 import { isHeld } from "@conun/sdk/protocol";
 import type { NotedClaims } from "../chain/noted-claims.ts";
 import { Component } from "../component.ts";
-import { steadyNow } from "../steady-time.ts";
 import { leaveFor } from "../store/served-market.ts";
 import type { WorkerOptions } from "../worker.ts";
 import type { Defence } from "./disputes/defence.ts";

@@ -1,11 +1,11 @@
 import { readdirSync, readFileSync, statSync } from "node:fs";
 import { join } from "node:path";
 import { describeError, type Hex } from "@conun/sdk";
+import { steadyNow } from "@conun/sdk/internal";
 import { type AssignmentId, commitment as commitmentOf } from "@conun/vm";
 import { toBeHex } from "ethers";
 import type { Logger } from "pino";
 import { Component } from "../component.ts";
-import { steadyNow } from "../steady-time.ts";
 import { bundleName } from "./bundles.ts";
 import type { Commitment, Journal } from "./journal.ts";
 

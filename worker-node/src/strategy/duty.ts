@@ -1,4 +1,5 @@
 import { type AssignmentState, batchRange, type ChainParameters, currentAssignments, type JobSpec } from "@conun/sdk";
+import { isBatchOver } from "@conun/sdk/internal";
 import {
   auditEnd,
   fillEnd,
@@ -97,7 +98,7 @@ export interface DutyFacts {
  */
 export function dutyOf(facts: DutyFacts): Duty {
   const { mine, batch } = facts;
-  const isOver = batch.status === "settled" || batch.status === "refunded";
+  const isOver = isBatchOver(batch.status);
   const freed = () => waitOrSettle(facts, 0, "others settle it");
   if (mine.status === "committed" && !isOver) return facts.isDisabled ? freed() : revealDuty(facts);
   const owed = outputsDuty(facts);

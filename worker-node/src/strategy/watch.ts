@@ -1,4 +1,5 @@
 import { type AssignmentState, batchRange, currentAssignments, type Hex, type JobSpec, sameAddress } from "@conun/sdk";
+import { isBatchOver } from "@conun/sdk/internal";
 import { isProvable } from "@conun/sdk/protocol";
 import { keccak, type ResultLeaf, WASM_PAGE_BYTES } from "@conun/vm";
 import { concat, getBytes, toUtf8Bytes } from "ethers";
@@ -55,7 +56,7 @@ export function suspectsOf(
 ): readonly Suspect[] {
   const { spec } = job;
   if (!isProvable(spec) || !policy.resolvers.includes(spec.resolver.toLowerCase())) return [];
-  if (batch.status === "settled" || batch.status === "refunded") return [];
+  if (isBatchOver(batch.status)) return [];
   const revealed = currentAssignments(batch).filter(({ status }) => status === "revealed");
   const groups = new Map<string, AssignmentState[]>();
   for (const one of revealed) {

@@ -1,11 +1,11 @@
 import { con, decodeJobSpec } from "@conun/sdk";
-import { sum } from "@conun/sdk/internal";
+import { DAY_MS, sum } from "@conun/sdk/internal";
 import { expect } from "chai";
 import { getAddress, toBeHex } from "ethers";
 import fc from "fast-check";
 import { volume } from "../../../test/lib/volume.ts";
 import { NodeAccounts } from "../../src/fleet/public/accounts.ts";
-import { DAY_MS, totalOf } from "../../src/fleet/public/pay/balance.ts";
+import { totalOf } from "../../src/fleet/public/pay/balance.ts";
 import { dividePay } from "../../src/fleet/public/pay/batch-pay.ts";
 import { listedNodes } from "../../src/fleet/public/pay/report.ts";
 import { minPayout, PAYOUT_GAS, pauseMs, planPayout } from "../../src/fleet/public/pay/schedule.ts";

@@ -17,6 +17,7 @@ import {
   settle,
   transfer,
 } from "@conun/sdk";
+import { DAY_MS } from "@conun/sdk/internal";
 import { filePassword, writeKeystore } from "@conun/sdk/node";
 import { assignmentId, commitment } from "@conun/vm";
 import { expect } from "chai";
@@ -34,7 +35,6 @@ import { statusCommand } from "../../src/commands/status.ts";
 import { loadConfig } from "../../src/config/load.ts";
 import { payouts as payoutsCheck } from "../../src/doctor/payouts.ts";
 import { NodeAccounts } from "../../src/fleet/public/accounts.ts";
-import { DAY_MS } from "../../src/fleet/public/pay/balance.ts";
 import { Crediting } from "../../src/fleet/public/pay/crediting.ts";
 import { Payouts } from "../../src/fleet/public/pay/payouts.ts";
 import { MAX_ROWS, PAYOUT_GAS } from "../../src/fleet/public/pay/schedule.ts";

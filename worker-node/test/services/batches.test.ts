@@ -1,4 +1,5 @@
 import { failure } from "@conun/sdk";
+import { steadyNow } from "@conun/sdk/internal";
 import { expect } from "chai";
 import { workerError } from "../../src/errors.ts";
 import { createLog } from "../../src/log.ts";
@@ -8,7 +9,6 @@ import { Drafts } from "../../src/services/work/drafts.ts";
 import { FairShares } from "../../src/services/work/fair-shares.ts";
 import type { PreparedJob } from "../../src/services/work/preparer.ts";
 import { Producer } from "../../src/services/work/producer.ts";
-import { steadyNow } from "../../src/steady-time.ts";
 import type { Refusal } from "../../src/strategy/refusal.ts";
 import { jobOf, SELF } from "../lib/samples.ts";
 

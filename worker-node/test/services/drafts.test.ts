@@ -1,7 +1,7 @@
 import { mock } from "node:test";
+import { steadyNow } from "@conun/sdk/internal";
 import { expect } from "chai";
 import { Drafts } from "../../src/services/work/drafts.ts";
-import { steadyNow } from "../../src/steady-time.ts";
 import type { JobView } from "../../src/strategy/view.ts";
 import { holdTime } from "../lib/steady-time.ts";
 

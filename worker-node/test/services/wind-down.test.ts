@@ -1,6 +1,7 @@
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
+import { steadyNow } from "@conun/sdk/internal";
 import { expect } from "chai";
 import { parseConfig } from "../../src/config/load.ts";
 import { announceIntent } from "../../src/idle/intent.ts";
@@ -8,7 +9,6 @@ import { createLog } from "../../src/log.ts";
 import { batchesDespiteLoss, claimsBeforeComputing } from "../../src/services/work/claim-risk.ts";
 import { Drafts } from "../../src/services/work/drafts.ts";
 import { WindDown } from "../../src/services/work/wind-down.ts";
-import { steadyNow } from "../../src/steady-time.ts";
 import { jobOf } from "../lib/samples.ts";
 
 describe("the batches of a machine that is switched off", () => {

@@ -14,6 +14,7 @@ import {
   sponsorJob,
   suspendProject,
 } from "@conun/sdk/economy";
+import { DAY_MS } from "@conun/sdk/internal";
 import { connect } from "../../connect.ts";
 import type { Context } from "../../globals.ts";
 import { COMMAND } from "../../name.ts";
@@ -77,7 +78,7 @@ export function researchRegister(context: Context, about: string): Promise<void>
 
 const APPROVE = "What the project is for";
 /** A year from today, as `vote propose` takes it. */
-const nextYear = (): string => new Date(Date.now() + 365 * 86_400_000).toISOString().slice(0, 10);
+const nextYear = (): string => new Date(Date.now() + 365 * DAY_MS).toISOString().slice(0, 10);
 
 /** `conun research member PROJECT ADDRESS`: says who may post jobs for a project. */
 export function researchMember(

@@ -1,7 +1,8 @@
 import { existsSync } from "node:fs";
 import { mkdir, readFile, writeFile } from "node:fs/promises";
 import { join } from "node:path";
-import { type Address, type Client, ConunError, describeError, LOCAL_CHAIN_ID } from "@conun/sdk";
+import { type Address, type Client, type ConunError, describeError, LOCAL_CHAIN_ID } from "@conun/sdk";
+import { hasCode } from "@conun/sdk/internal";
 import { conunPaths, openPayStore, type PayFile } from "@conun/sdk/node";
 import { type ConnectOptions, connect, networkOf } from "../../connect.ts";
 import { cliError } from "../../errors.ts";
@@ -13,9 +14,6 @@ interface Place {
   readonly folder: string;
   readonly con: Address;
 }
-
-export const hasCode = (error: unknown, ...codes: string[]): error is ConunError =>
-  error instanceof ConunError && codes.includes(error.code);
 
 /** Whether an error only says that a hub or the chain is out of reach. */
 export const isAway = (error: unknown): error is ConunError =>

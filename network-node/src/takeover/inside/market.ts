@@ -1,7 +1,8 @@
 // `JobMarket`, as its storage tells. Work that is not settled is not paid: whether it is right is decided on the old chain.
 import { type Address, decodeJobSpec, type JobId, jobIdOf } from "@conun/sdk";
+import { sum } from "@conun/sdk/internal";
 import type { Inside } from "../file.ts";
-import { entryOf, field, itemsOf, sum } from "../proof/slots.ts";
+import { entryOf, field, itemsOf } from "../proof/slots.ts";
 import { type ProvenState, unproved } from "../proof/state.ts";
 import type { Claim, Holding } from "./claim.ts";
 

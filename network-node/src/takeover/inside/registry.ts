@@ -1,6 +1,7 @@
 // `WorkerRegistry`, as its storage tells.
 import { fromUnits } from "@conun/sdk";
-import { entryOf, field, itemsOf, sum } from "../proof/slots.ts";
+import { sum } from "@conun/sdk/internal";
+import { entryOf, field, itemsOf } from "../proof/slots.ts";
 import { unproved } from "../proof/state.ts";
 import type { Claim, Holding } from "./claim.ts";
 

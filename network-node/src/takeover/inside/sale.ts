@@ -2,8 +2,9 @@
 
 import { timeText } from "@conun/cli-kit";
 import type { Address } from "@conun/sdk";
+import { sum } from "@conun/sdk/internal";
 import { networkError } from "../../errors.ts";
-import { addressIn, entryOf, field, sum } from "../proof/slots.ts";
+import { addressIn, entryOf, field } from "../proof/slots.ts";
 import { unproved } from "../proof/state.ts";
 import type { Claim, Holding } from "./claim.ts";
 import { immutableAt, recognise } from "./code.ts";

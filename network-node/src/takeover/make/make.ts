@@ -1,12 +1,12 @@
 import type { Deployment } from "@conun/contracts";
 import { type Address, type Client, ConunError, failure, type Hex } from "@conun/sdk";
+import { sum } from "@conun/sdk/internal";
 import { networkError } from "../../errors.ts";
 import { allot, isContractCode, type Takeover } from "../allot.ts";
 import { claimsOf, requireFit, type Stated } from "../claims.ts";
 import type { TakeoverFile } from "../file.ts";
 import { balanceSlot } from "../layout.ts";
 import { decodeHeader } from "../proof/header.ts";
-import { sum } from "../proof/slots.ts";
 import { ProvenState, unproved } from "../proof/state.ts";
 import { Preimages } from "../proof/trie.ts";
 import { ChainAt, headerOf } from "./chain.ts";

@@ -26,5 +26,3 @@ export const field = (word: bigint, offset: number, bytes: number): bigint =>
 
 /** The address at the low end of a word, in small letters. */
 export const addressIn = (word: bigint): Address => `0x${digits(word).slice(-40)}`;
-
-export const sum = (amounts: readonly bigint[]): bigint => amounts.reduce((all, amount) => all + amount, 0n);

@@ -3,6 +3,7 @@ import { chmod, mkdir, readdir, rename } from "node:fs/promises";
 import { join, resolve } from "node:path";
 import type { ImageBlob } from "../../runtimes/container-program.ts";
 import type { LoadOptions } from "../../runtimes/runtime.ts";
+import { DAY_MS } from "../../time-units.ts";
 import { fetchImageBlob } from "../images/fetch.ts";
 import { unusedIn } from "../last-use.ts";
 import { digestOf } from "../packages/download.ts";
@@ -10,7 +11,6 @@ import { removeFolder } from "./folders.ts";
 import { isAbandoned } from "./owned-names.ts";
 import type { Podman } from "./podman.ts";
 
-const DAY_MS = 86_400_000;
 const KEPT_MS = { checkpoints: 7 * DAY_MS, downloads: DAY_MS, inputs: 7 * DAY_MS };
 
 /** Creates the runtime's directory: docs/design/containers.md, "Files". Returns its absolute path. */

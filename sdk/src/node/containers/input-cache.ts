@@ -4,8 +4,8 @@ import { join } from "node:path";
 import { HostFailure } from "@conun/vm";
 import pLimit from "p-limit";
 import { abortable } from "../../abort.ts";
-import { bytesIn } from "../../files/file-list.ts";
 import type { FileSource, StoredFile } from "../../files/stored-file.ts";
+import { totalSize } from "../../sizes.ts";
 import { downloadFile } from "../files/download.ts";
 import { touch } from "../last-use.ts";
 import { digestOf } from "../packages/download.ts";
@@ -72,7 +72,7 @@ export class InputCache {
       (entry) => entry.size < CHECKED_BYTES || existsSync(contentOf(entry)),
     );
     const { bavail, bsize } = statfsSync(this.#folder);
-    return bavail * bsize + bytesIn(complete);
+    return bavail * bsize + totalSize(complete);
   }
 
   /** Downloads what is missing. It waits while other tasks' files leave no room. @throws HostFailure; StorageError. */
@@ -83,7 +83,7 @@ export class InputCache {
     const entries = await this.#reserve(wanted, request.signal);
     try {
       const missing = entries.filter((entry) => !existsSync(contentOf(entry)));
-      await this.makeRoom(bytesIn(missing) + request.diskBytes);
+      await this.makeRoom(totalSize(missing) + request.diskBytes);
       await this.#requireRoom(missing);
       await this.#download(missing, wanted, request);
       for (const { folder } of entries) await touch(folder);
@@ -99,7 +99,7 @@ export class InputCache {
     if (this.#entries.size === 0) return;
     await this.#evicting(async () => {
       const lacking = bytes + SPARE_BYTES - (await freeBytes(this.#folder));
-      let excess = Math.max(lacking, bytesIn([...this.#entries.values()]) - this.maxBytes);
+      let excess = Math.max(lacking, totalSize([...this.#entries.values()]) - this.maxBytes);
       for (const entry of this.#entries.values()) {
         if (excess <= 0) break;
         if (entry.users > 0) continue;
@@ -112,13 +112,13 @@ export class InputCache {
 
   /** Tasks get their room in order and all at once, so that none starves and no two wait for each other. */
   async #reserve(wanted: ReadonlyMap<string, StoredFile>, signal: AbortSignal | undefined): Promise<Entry[]> {
-    const bytes = bytesIn([...wanted.values()]);
+    const bytes = totalSize([...wanted.values()]);
     if (bytes > this.maxBytes) {
       const message = `A task's input files have ${megabytes(bytes)}, and the input cache holds ${megabytes(this.maxBytes)}.`;
       throw new HostFailure("host-broken", message);
     }
     const heldByOthers = (): number =>
-      bytesIn([...this.#entries.values()].filter(({ folder, users }) => users > 0 && !wanted.has(folder)));
+      totalSize([...this.#entries.values()].filter(({ folder, users }) => users > 0 && !wanted.has(folder)));
     const reserving = this.#admitting(async () => {
       while (heldByOthers() + bytes > this.maxBytes) await abortable(this.#released.promise, signal);
       return this.#evicting(() => [...wanted].map(([folder, { size }]) => this.#use(folder, size)));
@@ -144,7 +144,7 @@ export class InputCache {
   }
 
   async #requireRoom(missing: readonly Entry[]): Promise<void> {
-    const needed = bytesIn(missing.filter(({ folder }) => !existsSync(folder))) + MIN_FREE_BYTES;
+    const needed = totalSize(missing.filter(({ folder }) => !existsSync(folder))) + MIN_FREE_BYTES;
     const free = await freeBytes(this.#folder);
     if (free >= needed) return;
     const message = `The disk is full: a task's input files need ${megabytes(needed)}, and ${megabytes(free)} are free.`;
@@ -159,7 +159,7 @@ export class InputCache {
   ): Promise<void> {
     const failed = new AbortController();
     const signal = AbortSignal.any([failed.signal, ...(given ? [given] : [])]);
-    const total = bytesIn(missing);
+    const total = totalSize(missing);
     let done = 0;
     const onBytes = (bytes: number): void => {
       done += bytes;

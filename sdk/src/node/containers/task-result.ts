@@ -1,5 +1,4 @@
 import { archiveBytes } from "../../files/archive.ts";
-import { bytesIn } from "../../files/file-list.ts";
 import { STORED_OUTPUT_CODE } from "../../files/stored-output.ts";
 import { CONTAINER_STEPS_PER_SECOND } from "../../runtimes/container-program.ts";
 import {
@@ -10,6 +9,7 @@ import {
   withLog,
 } from "../../runtimes/container-result.ts";
 import type { Executed, Execution } from "../../runtimes/runtime.ts";
+import { totalSize } from "../../sizes.ts";
 import type { Finished } from "./container.ts";
 import type { Ending } from "./ending.ts";
 import { appendFolder, listOutFolder } from "./out-folder.ts";
@@ -65,7 +65,7 @@ export async function taskResult(run: Completed, limits: ContainerLimits, task: 
   if (output !== undefined) return { kind: "halted", code: 0, output, ...ended };
 
   // Sparse files and hard links are larger than the space that they occupy.
-  if (stdout.bytes + bytesIn(folder.entries) > (storedBytes ?? 0)) return exceeded("disk");
+  if (stdout.bytes + totalSize(folder.entries) > (storedBytes ?? 0)) return exceeded("disk");
   const misnamed = misnamedIn(folder);
   if (misnamed !== undefined)
     return failed(

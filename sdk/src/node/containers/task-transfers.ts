@@ -1,10 +1,11 @@
 // Moves a task's files between storage and this machine. The time is neither billed nor limited.
 import { isUtf8 } from "node:buffer";
 import { type Hex, HostFailure, toBytes, toHex } from "@conun/vm";
-import { bytesIn, encodeFileList, type FileList, filesOf, isFilePath } from "../../files/file-list.ts";
+import { encodeFileList, type FileList, filesOf, isFilePath } from "../../files/file-list.ts";
 import type { StoredFile } from "../../files/stored-file.ts";
 import { deriveKey } from "../../private/cipher.ts";
 import type { Execution } from "../../runtimes/runtime.ts";
+import { totalSize } from "../../sizes.ts";
 import { StorageError } from "../../storage/errors.ts";
 import { megabytes } from "../packages/progress.ts";
 import type { InputCache, InputRequest } from "./input-cache.ts";
@@ -71,7 +72,7 @@ export async function storeOutput(
   const files = entries.filter(({ path }) => path !== undefined);
   const names = entries.map(({ name }) => String(name));
   const folders = names.filter((name, at) => name.endsWith("/") && !names[at + 1]?.startsWith(name));
-  const total = stdout.bytes + bytesIn(files);
+  const total = stdout.bytes + totalSize(files);
   const show = progressLog("uploading the output", task);
   let done = 0;
   const onBytes = (bytes: number): void => {

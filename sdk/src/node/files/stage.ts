@@ -1,7 +1,7 @@
 // Turns tasks that name local files into ordinary ones, which list those files by content hash.
 import { mapAtOnce } from "../../concurrent.ts";
 import { failure } from "../../errors/failure.ts";
-import { bytesIn, filesArgument, filesOf, inputFilesOf } from "../../files/file-list.ts";
+import { filesArgument, filesOf, inputFilesOf } from "../../files/file-list.ts";
 import type { StoredFile } from "../../files/stored-file.ts";
 import { checkPrivateOption } from "../../private/option.ts";
 import type { Conun } from "../../requester/conun.ts";
@@ -22,6 +22,7 @@ import {
   decodeContainerProgram,
   encodeContainerProgram,
 } from "../../runtimes/container-program.ts";
+import { totalSize } from "../../sizes.ts";
 import { type Following, megabytes } from "../packages/progress.ts";
 import { describeFile } from "./describe.ts";
 import { TaskFiles } from "./task-files.ts";
@@ -70,7 +71,7 @@ export async function stageFiles(
       ? await local.listOf(task, (_, size) => ({ cid: "", size }))
       : inputFilesOf(argsOf(task));
     if (list === undefined) continue;
-    inputBytes = Math.max(inputBytes ?? 0, bytesIn(filesOf(list)));
+    inputBytes = Math.max(inputBytes ?? 0, totalSize(filesOf(list)));
     listed += filesOf(list).length + list.folders.length;
     if (listed > MAX_LISTED) {
       throw failure("ARGUMENT_INVALID", `The tasks list more than ${MAX_LISTED} input files together.`, {

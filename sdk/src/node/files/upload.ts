@@ -7,14 +7,13 @@ import { atFileService, type FileService, objectsOf, type Writer } from "../../f
 import { RESTART_MS, type StoredFile } from "../../files/stored-file.ts";
 import { logServicesOf } from "../../logs/http.ts";
 import { throughOutage } from "../../requester/track/outage.ts";
-import { sizeText } from "../../size-text.ts";
+import { sizeText, totalSize } from "../../sizes.ts";
 import { LEAF_BYTES } from "../../storage/cid.ts";
 import { StorageError, storageError } from "../../storage/errors.ts";
 import { anyMember } from "../../storage/http/group.ts";
 import { httpStorage } from "../../storage/http/http-storage.ts";
 import { putMissing } from "../../storage/publish/objects.ts";
 import type { AbortOptions, Storage } from "../../storage/storage.ts";
-import { totalSize } from "../images/image.ts";
 import { BlockBatches } from "./batches.ts";
 import {
   changedError,

@@ -3,6 +3,7 @@ import { createHash } from "node:crypto";
 import { createReadStream } from "node:fs";
 import { failure } from "../../errors/failure.ts";
 import { type ContainerProgram, type ImageBlob, MAX_LAYERS } from "../../runtimes/container-program.ts";
+import { totalSize } from "../../sizes.ts";
 import { digestOf } from "../packages/download.ts";
 
 export type ByteStream = AsyncIterable<Uint8Array>;
@@ -42,9 +43,6 @@ export const MEDIA_TYPES = {
   gzip: "application/vnd.oci.image.layer.v1.tar+gzip",
   zstd: "application/vnd.oci.image.layer.v1.tar+zstd",
 } as const;
-
-export const totalSize = (parts: readonly { readonly size: number }[]): number =>
-  parts.reduce((sum, { size }) => sum + size, 0);
 
 /** The path of a blob in an OCI layout. */
 export const blobPath = (digest: string): string => `blobs/${digest.replace(":", "/")}`;

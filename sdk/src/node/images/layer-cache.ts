@@ -4,6 +4,7 @@ import { existsSync } from "node:fs";
 import { mkdir, rename, rm, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import * as z from "zod/mini";
+import { DAY_MS } from "../../time-units.ts";
 import { touch, unusedIn } from "../last-use.ts";
 import { withFolder } from "../packages/folders.ts";
 import type { Following } from "../packages/progress.ts";
@@ -16,7 +17,7 @@ import { readRecord, writeRecord } from "./records.ts";
 /** Changes whenever the same key would give other layers. */
 const LAYER_FORMAT = 2;
 /** What was not used for this long is removed when something new is cached. */
-const KEPT_MS = 30 * 86_400_000;
+const KEPT_MS = 30 * DAY_MS;
 
 const packedSchema = z.object({ digest: z.string(), size: z.int(), diffId: z.string() });
 const builtSchema = z.object({

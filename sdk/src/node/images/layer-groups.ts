@@ -1,6 +1,7 @@
 // Divides installed packages among layers, so that a change of one package leaves most layers as they are.
+
+import { totalSize } from "../../sizes.ts";
 import { digestOf } from "../packages/download.ts";
-import { totalSize } from "./image.ts";
 import { type LayerEntries, sizeOf } from "./layers.ts";
 
 /** For conda's packages and for PyPI's, each. Every layer slows a container's start and its search for files. */

@@ -2,6 +2,7 @@ import type { Hex } from "@conun/vm";
 import * as z from "zod/mini";
 import { encryptBlob } from "../../private/blobs.ts";
 import type { ImageBlob } from "../../runtimes/container-program.ts";
+import { totalSize } from "../../sizes.ts";
 import { writeFile } from "../../storage/blocks/write-file.ts";
 import { MANIFEST_VERSION } from "../../storage/codec/manifest.ts";
 import { StorageError, storageError } from "../../storage/errors.ts";
@@ -14,7 +15,6 @@ import {
   type LocalBlob,
   type LocalImage,
   type StoredImage,
-  totalSize,
   verified,
 } from "./image.ts";
 import { findOrMake } from "./lock.ts";

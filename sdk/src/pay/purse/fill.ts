@@ -1,6 +1,7 @@
 import { sleep } from "../../abort.ts";
 import type { Client } from "../../client/client.ts";
 import { failure } from "../../errors/failure.ts";
+import { hasCode } from "../../errors/has-code.ts";
 import type { Hex } from "../../protocol/primitives.ts";
 import { pollUntilFound } from "../../rpc/poll.ts";
 import { readChannel } from "../chain.ts";
@@ -8,7 +9,7 @@ import { payError } from "../errors.ts";
 import { MOST_AMOUNT } from "../messages.ts";
 import { requireUsable } from "./book.ts";
 import { isDeposited, signDeposit } from "./deposit.ts";
-import { amend, hasCode, headOf, hearHub, type PurseParts } from "./sync.ts";
+import { amend, headOf, hearHub, type PurseParts } from "./sync.ts";
 
 /** Has the hub send a deposit, and waits until it counts it. One of this amount that was begun is taken up. */
 export async function fill(purse: PurseParts, wallet: Client, amount: bigint, signal?: AbortSignal): Promise<void> {

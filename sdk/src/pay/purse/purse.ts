@@ -1,6 +1,7 @@
 import { computeAddress } from "ethers";
 import type { Client } from "../../client/client.ts";
 import { signing, type WriteOptions } from "../../client/write.ts";
+import { hasCode } from "../../errors/has-code.ts";
 import { max } from "../../protocol/amounts.ts";
 import { type Address, address, type Hex, sameAddress } from "../../protocol/primitives.ts";
 import { type ChainAccess, connector, venueOf } from "../chain.ts";
@@ -30,7 +31,7 @@ import {
   signPayment,
 } from "./book.ts";
 import { fill, forgetArrived } from "./fill.ts";
-import { amend, hasCode, headOf, hearHub, loadPayment, type PurseParts, seeChain, step } from "./sync.ts";
+import { amend, headOf, hearHub, loadPayment, type PurseParts, seeChain, step } from "./sync.ts";
 import { type Withdrawal, withdrawPurse } from "./withdraw.ts";
 
 export interface PurseOptions {

@@ -1,5 +1,5 @@
 import type { Client } from "../../client/client.ts";
-import { ConunError } from "../../errors/error.ts";
+import { hasCode } from "../../errors/has-code.ts";
 import { min } from "../../protocol/amounts.ts";
 import type { Hex } from "../../protocol/primitives.ts";
 import { readChannel } from "../chain.ts";
@@ -26,8 +26,6 @@ export interface PurseParts {
   readonly first: PurseHead;
   readonly now: () => number;
 }
-
-export const hasCode = (error: unknown, code: string): boolean => error instanceof ConunError && error.code === code;
 
 function stillThis({ first }: PurseParts, head: PurseHead | undefined): PurseHead {
   if (head?.id === first.id) return head;

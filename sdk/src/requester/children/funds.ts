@@ -5,6 +5,7 @@ import { current } from "../../protocol/batch.ts";
 import { sameAddress } from "../../protocol/primitives.ts";
 import { batchCount, batchRange } from "../../protocol/spec.ts";
 import type { BatchState } from "../../protocol/state.ts";
+import { isBatchOver } from "../../protocol/state.ts";
 import type { MapOptions } from "../options.ts";
 import { fundsOf } from "../plan/chain-view.ts";
 import type { JobView } from "../types/job-view.ts";
@@ -51,7 +52,7 @@ export async function leftOf(
     fundsOf(client, options),
   ]);
   const mostOf = (batch: BatchState): bigint => {
-    if (batch.status === "settled" || batch.status === "refunded") return 0n;
+    if (isBatchOver(batch.status)) return 0n;
     if (known === "settled" || batch.status !== "revealed") return worstCase;
     // The worst case has room for all slots and fees: it is scaled down to the steps that were revealed.
     const steps = current(batch).reduce((most, { totalSteps = 0n }) => max(most, totalSteps), 0n);

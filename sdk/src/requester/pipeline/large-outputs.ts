@@ -1,9 +1,9 @@
 /** Downloads what a step reads of outputs that are stored as files. */
 
 import { failure } from "../../errors/failure.ts";
-import { bytesIn } from "../../files/file-list.ts";
 import { isLost, type StoredOutput } from "../../files/stored-output.ts";
 import type { JobId } from "../../protocol/primitives.ts";
+import { totalSize } from "../../sizes.ts";
 import { MAX_REGION_BYTES } from "../../storage/publish/chunk-plan.ts";
 import { size } from "../plan/pool-workers.ts";
 import { readOutput } from "../pools/stored-results.ts";
@@ -25,7 +25,7 @@ export async function loadedOutputs(
   const isRead = (path?: string): boolean =>
     path === undefined ? reads === "stdout" : reads === "/out" || reads === `/out/${path}`;
   const bytesRead = ({ stdout, files }: StoredOutput): number =>
-    isRead() ? stdout.size : bytesIn([...files].filter(([path]) => isRead(path)).map(([, file]) => file));
+    isRead() ? stdout.size : totalSize([...files].filter(([path]) => isRead(path)).map(([, file]) => file));
   const bytes = group.reduce((sum, [, { stored }]) => sum + (stored === undefined ? 0 : bytesRead(stored)), 0);
   const outputs: [number, Uint8Array][] = [];
   for (const [task, { jobId, output, stored }] of group) {

@@ -1,7 +1,8 @@
 import type { TaskInput as Task } from "@conun/vm";
 import { failure } from "../../errors/failure.ts";
-import { bytesIn, filesOf, inputFilesOf } from "../../files/file-list.ts";
+import { filesOf, inputFilesOf } from "../../files/file-list.ts";
 import type { Hex } from "../../protocol/primitives.ts";
+import { totalSize } from "../../sizes.ts";
 import type { PublishedTask } from "../../storage/publish/regions.ts";
 import { deriveSeed } from "../../storage/publish/seeds.ts";
 
@@ -170,7 +171,7 @@ function sizeOf(input: TaskInput): number {
   const { stdin = NOTHING, args = [] } = isStdin(input) ? { stdin: input } : input;
   const size = typeof stdin === "string" || stdin instanceof Uint8Array ? stdin.length : stdin.size;
   const list = inputFilesOf(args);
-  return args.reduce((sum, { length }) => sum + length, size + (list === undefined ? 0 : bytesIn(filesOf(list))));
+  return args.reduce((sum, { length }) => sum + length, size + (list === undefined ? 0 : totalSize(filesOf(list))));
 }
 
 function* restSync(

@@ -1,4 +1,6 @@
 /** How long batches and segments are on a busy network or a public chain. See docs/guides/pricing.md. */
+
+import { STORAGE_TIP } from "../../access/limits.ts";
 import type { ChainParameters } from "../../protocol/market.ts";
 import { isFastChain } from "./clocks.ts";
 import type { Quote } from "./prices.ts";
@@ -22,9 +24,6 @@ const BUSY_LEVELS = [
   { load: 50, batch: 60, segment: 240 },
   { load: 25, batch: 30, segment: 180 },
 ] as const;
-
-/** Wei for a unit of gas that gateways ask from a load of 90 on. */
-const STORAGE_TIP = 10n ** 9n;
 
 /**
  * The load that a job with a key is planned for. Two commands must plan the same job, and validators report different loads,

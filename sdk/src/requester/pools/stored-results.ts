@@ -2,7 +2,7 @@
 import { concat, TrapReason, trapName } from "@conun/vm";
 import { mapAtOnce } from "../../concurrent.ts";
 import { type ArchiveEntry, withArchive } from "../../files/archive.ts";
-import { bytesIn, decodeFileList, filesOf } from "../../files/file-list.ts";
+import { decodeFileList, filesOf } from "../../files/file-list.ts";
 import { type FileSource, readStoredFile, type StoredFile } from "../../files/stored-file.ts";
 import {
   isLost,
@@ -13,6 +13,7 @@ import {
 } from "../../files/stored-output.ts";
 import { DEFAULT_DISK_BYTES } from "../../runtimes/container-program.ts";
 import type { ProgramTraits } from "../../runtimes/runtime.ts";
+import { totalSize } from "../../sizes.ts";
 import { size } from "../plan/pool-workers.ts";
 import type { TaskResult } from "../track/outputs.ts";
 import { DEFAULT_TOLERANCE, hasFailed } from "../verify/compare.ts";
@@ -35,10 +36,10 @@ export function withStoredOutput(
 ): TaskResult {
   const list = decodeFileList(new TextDecoder().decode(published.output));
   const result = withOutput(published, new Uint8Array(0));
-  if (list?.stream === undefined || bytesIn(filesOf(list)) > diskBytes)
+  if (list?.stream === undefined || totalSize(filesOf(list)) > diskBytes)
     return undelivered(result, "Its worker published an invalid list of output files.");
   const stored: StoredOutput = {
-    size: bytesIn(filesOf(list)),
+    size: totalSize(filesOf(list)),
     stdout: list.stream,
     files: new Map(list.files),
     folders: list.folders,

@@ -7,6 +7,7 @@ import { decodeExtension } from "../../protocol/extension.ts";
 import { isProvable } from "../../protocol/slots.ts";
 import { batchOf } from "../../protocol/spec.ts";
 import type { BatchState, JobState } from "../../protocol/state.ts";
+import { isBatchOver } from "../../protocol/state.ts";
 import { StorageError } from "../../storage/errors.ts";
 import { type Candidate, candidateOf } from "../track/outputs.ts";
 import { isLeft, isOver } from "../track/progress.ts";
@@ -47,7 +48,7 @@ export const rootAt = (leaf: ResultLeaf, taskIndex: number): string => toHex(res
 function stageAt(place: Place, now: number): Attempt["stage"] {
   const { state, stalled, confirmer, hasLapsed } = place;
   const batch = batchAt(place);
-  if (batch?.status === "settled" || batch?.status === "refunded") return "over";
+  if (isBatchOver(batch?.status)) return "over";
   const held = batch === undefined || isLeft(batch, now) ? [] : current(batch).filter(isHeld);
   if (batch === undefined || held.length === 0) return hasLapsed || isOver(state, now) ? "over" : "waiting";
   if (!isProvable(state.spec)) return "working";

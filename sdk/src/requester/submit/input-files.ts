@@ -1,6 +1,7 @@
 import { failure } from "../../errors/failure.ts";
-import { bytesIn, filesOf, inputFilesOf } from "../../files/file-list.ts";
+import { filesOf, inputFilesOf } from "../../files/file-list.ts";
 import type { StoredFile } from "../../files/stored-file.ts";
+import { totalSize } from "../../sizes.ts";
 import type { Storage } from "../../storage/storage.ts";
 import { argsOf, type TaskInput, type TaskInputs } from "../plan/inputs.ts";
 import type { LoadedProgram } from "../plan/program.ts";
@@ -25,7 +26,7 @@ export async function collectFiles(
   const note = (input: TaskInput): TaskInput => {
     const list = inputFilesOf(argsOf(input));
     if (list === undefined) return input;
-    if (bytesIn(filesOf(list)) > (traits.inputBytes ?? -1)) {
+    if (totalSize(filesOf(list)) > (traits.inputBytes ?? -1)) {
       throw failure(
         "ARGUMENT_INVALID",
         "A task has the input files of another job, and the program does not take them.",

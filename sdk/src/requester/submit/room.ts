@@ -4,7 +4,7 @@ import { failure } from "../../errors/failure.ts";
 import { FileService } from "../../files/service.ts";
 import { formatCon } from "../../protocol/amounts.ts";
 import type { JobSpec } from "../../protocol/market.ts";
-import { sizeText } from "../../size-text.ts";
+import { sizeText } from "../../sizes.ts";
 import { decodeInputsIndex, MAX_INDEX_BYTES } from "../../storage/codec/manifest.ts";
 import { StorageError, storageError } from "../../storage/errors.ts";
 import { escrowFor, type Room } from "../../storage/service/room.ts";

@@ -4,6 +4,7 @@ import { current } from "../../protocol/batch.ts";
 import { type Address, NOBODY } from "../../protocol/primitives.ts";
 import { refuterReward } from "../../protocol/spec.ts";
 import type { AssignmentState, BatchState, JobState } from "../../protocol/state.ts";
+import { isBatchOver } from "../../protocol/state.ts";
 import type { Accused } from "./challenge.ts";
 import type { Recheck } from "./recheck.ts";
 
@@ -26,7 +27,7 @@ export async function challengeEnd(
   result: Pick<AssignmentState, "status">,
   signal: AbortSignal | undefined,
 ): Promise<number | undefined> {
-  const isOver = result.status !== "revealed" || status === "settled" || status === "refunded";
+  const isOver = result.status !== "revealed" || isBatchOver(status);
   return isOver || spec.resolver === NOBODY ? undefined : getWindowEnd(client, { spec, batch, signal });
 }
 

@@ -1,12 +1,12 @@
 import type { DatabaseSync } from "node:sqlite";
 import { type Address, encodeJobSpec, type Hex } from "@conun/sdk";
-import { max, sum } from "@conun/sdk/internal";
+import { DAY_MS, isBatchOver, max, sum } from "@conun/sdk/internal";
 import { lastAttempt } from "@conun/sdk/protocol";
 import { Component } from "../../component.ts";
 import { relaxed } from "../../store/database.ts";
 import { KEEP_SECONDS } from "../../store/retention.ts";
 import { batchKey, type JobView } from "../../strategy/view.ts";
-import { credited, DAY_MS, lessShare, type NodeAccount, owedTo, paidOut, released, totalOf } from "./pay/balance.ts";
+import { credited, lessShare, type NodeAccount, owedTo, paidOut, released, totalOf } from "./pay/balance.ts";
 import { AccountStore, type NextPayout, type NodeHour, type NodeShare, type Payment } from "./pay/store.ts";
 
 /** Excluded nodes without an account that are remembered, in memory only. */
@@ -191,5 +191,5 @@ function isCommittedOrEnded({ batches, mine }: RecordedJob, index: bigint): bool
   if (batch === undefined) return false;
   const slot = mine.get(index);
   const own = slot === undefined ? undefined : lastAttempt(batch, slot)?.status;
-  return own === "committed" || own === "revealed" || batch.status === "settled" || batch.status === "refunded";
+  return own === "committed" || own === "revealed" || isBatchOver(batch.status);
 }

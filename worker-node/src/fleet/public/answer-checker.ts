@@ -1,7 +1,7 @@
 import type { Address } from "@conun/sdk";
+import { steadyNow } from "@conun/sdk/internal";
 import { Component } from "../../component.ts";
 import { isSame, type Outcome, type Task } from "../../runtime/execute.ts";
-import { steadyNow } from "../../steady-time.ts";
 import type { Timed } from "../dispatcher.ts";
 import type { NodeAccounts } from "./accounts.ts";
 import type { PublicNode } from "./node.ts";

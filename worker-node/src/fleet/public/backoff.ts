@@ -1,4 +1,4 @@
-import { steadyNow } from "../../steady-time.ts";
+import { steadyNow } from "@conun/sdk/internal";
 
 const PAUSE_MS = { first: 5_000, most: 900_000 } as const;
 /** The keys that are remembered: those that failed last. */

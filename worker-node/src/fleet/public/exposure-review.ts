@@ -1,8 +1,8 @@
 import { type Address, batchRange, describeError, type Hex } from "@conun/sdk";
+import { steadyNow } from "@conun/sdk/internal";
 import { Component } from "../../component.ts";
 import type { Outcome, Task } from "../../runtime/execute.ts";
 import type { Service, Shared } from "../../services/service.ts";
-import { steadyNow } from "../../steady-time.ts";
 import { batchKey, type JobView } from "../../strategy/view.ts";
 import type { NodeAccounts } from "./accounts.ts";
 import type { ChainResults } from "./chain-results.ts";

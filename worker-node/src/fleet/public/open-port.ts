@@ -1,6 +1,6 @@
 import { isOwn, readApp } from "@conun/cli-kit/internal";
 import type { Address, Client } from "@conun/sdk";
-import { isClearText } from "@conun/sdk/internal";
+import { DAY_MS, isClearText } from "@conun/sdk/internal";
 import { getDirectory } from "@conun/sdk/internal/pools";
 import { servicesOf } from "@conun/sdk/members";
 import type { Logger } from "pino";
@@ -11,7 +11,7 @@ import { withoutSecrets } from "../../phones/address.ts";
 import type { WorkerOptions } from "../../worker.ts";
 import type { NodeAccounts } from "./accounts.ts";
 import type { PublicFleet } from "./open.ts";
-import { DAY_MS, HOLD_BACK } from "./pay/balance.ts";
+import { HOLD_BACK } from "./pay/balance.ts";
 import { PublicPort } from "./port.ts";
 import { coordinatorUrl, PROTOCOL, type Statement, type Terms } from "./protocol.ts";
 

@@ -1,13 +1,13 @@
 import { setMaxListeners } from "node:events";
 import type { Address, JobSpec } from "@conun/sdk";
-import { abortable } from "@conun/sdk/internal";
+import { abortable, steadyNow } from "@conun/sdk/internal";
 import { isHeld, lastAttempt } from "@conun/sdk/protocol";
 import { Component } from "../../component.ts";
 import { type Computed, checkOutputBytes } from "../../runtime/computer.ts";
-import type { Outcome, Task } from "../../runtime/execute.ts";
-import { steadyNow } from "../../steady-time.ts";
+import type { Task } from "../../runtime/execute.ts";
 import { within } from "../../within.ts";
 import type { Timed } from "../dispatcher.ts";
+import { stepsOf } from "../fleet-run.ts";
 import { stakeOf } from "../trust.ts";
 import type { NodeAccounts } from "./accounts.ts";
 import type { AnswerChecker } from "./answer-checker.ts";
@@ -184,8 +184,5 @@ export class PublicBatch extends Component<PublicBatchParts> implements Demand {
     return taskSeconds === undefined ? secondsOf(lines) : taskSeconds * lines.length;
   }
 }
-
-const stepsOf = (lines: readonly { readonly outcome: Outcome }[]): bigint =>
-  lines.reduce((sum, { outcome }) => sum + outcome.steps, 0n);
 
 const secondsOf = (lines: readonly Timed[]): number => lines.reduce((sum, { seconds }) => sum + seconds, 0);

@@ -1,10 +1,10 @@
 import { describeError } from "@conun/sdk";
+import { steadyNow } from "@conun/sdk/internal";
 import type { Logger } from "pino";
 import { Component } from "../../component.ts";
 import { workerError } from "../../errors.ts";
 import type { Standstill } from "../../idle/gate.ts";
 import type { Hold } from "../../idle/rules.ts";
-import { steadyNow } from "../../steady-time.ts";
 import { type Execute, isSame, taskText } from "../execute.ts";
 import { type Fault, faultHold, REPAIR, readFault, SELF_TEST, writeFault } from "./fault.ts";
 

@@ -15,9 +15,9 @@ import {
   readContract,
   unlessDone,
 } from "@conun/sdk";
+import { steadyNow } from "@conun/sdk/internal";
 import { lastAttempt } from "@conun/sdk/protocol";
 import { Component } from "../../component.ts";
-import { steadyNow } from "../../steady-time.ts";
 import type { Shared } from "../service.ts";
 import type { Answers, Asked } from "./answers.ts";
 import type { Defence } from "./defence.ts";

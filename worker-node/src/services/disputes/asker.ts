@@ -1,8 +1,8 @@
 import { describeError, getWindowEnd, type Hex, type JobSpec, searchWithheld, takeBackDemands } from "@conun/sdk";
+import { steadyNow } from "@conun/sdk/internal";
 import { lastAttempt } from "@conun/sdk/protocol";
 import { Component } from "../../component.ts";
 import { WorkerError } from "../../errors.ts";
-import { steadyNow } from "../../steady-time.ts";
 import { type Look, refOf } from "../../store/verdicts.ts";
 import { optionalStepMs } from "../../strategy/challenge-time.ts";
 import { suspectsOf } from "../../strategy/watch.ts";

@@ -1,6 +1,6 @@
 import { type Address, type Client, formatCon, getBonds, getMoveGas, type MoveGas } from "@conun/sdk";
+import { steadyNow } from "@conun/sdk/internal";
 import type { Config } from "../../config/schema.ts";
-import { steadyNow } from "../../steady-time.ts";
 import { challengeCost, challengesLeft, defenceCost, type Prices } from "../../strategy/funds.ts";
 
 /** Figures of what disputes need, in wei of the chain's coin. */

@@ -11,10 +11,10 @@ import {
   type MarketEvent,
   type PlayedGame,
 } from "@conun/sdk";
+import { steadyNow } from "@conun/sdk/internal";
 import { lastAttempt } from "@conun/sdk/protocol";
 import { Component } from "../../component.ts";
 import { snapshotBytes } from "../../runtime/computing.ts";
-import { steadyNow } from "../../steady-time.ts";
 import type { Balance } from "../../store/ledger.ts";
 import { type Look, refOf } from "../../store/verdicts.ts";
 import { gasPriceOf, valueIn } from "../../strategy/funds.ts";

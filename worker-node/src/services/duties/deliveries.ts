@@ -1,9 +1,9 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import { type Address, type ChainParameters, deliver, describeError, type Hex, sameAddress } from "@conun/sdk";
+import { steadyNow } from "@conun/sdk/internal";
 import { keeperOf, lastAttempt } from "@conun/sdk/protocol";
 import { type Receipt, StorageError } from "@conun/sdk/storage";
 import { Component } from "../../component.ts";
-import { steadyNow } from "../../steady-time.ts";
 import type { Commitment } from "../../store/journal.ts";
 import type { Keeping } from "../../strategy/duty.ts";
 import type { JobView } from "../../strategy/view.ts";

@@ -10,11 +10,11 @@ import {
   revealAndDeliver,
   settle,
 } from "@conun/sdk";
+import { isBatchOver, steadyNow } from "@conun/sdk/internal";
 import { hasHolds, hasMembers, isProvable, mayBeDrawn } from "@conun/sdk/protocol";
 import { batchOf } from "../../chain/outbox.ts";
 import { Component } from "../../component.ts";
 import { promiseCap } from "../../config/coin-rate.ts";
-import { steadyNow } from "../../steady-time.ts";
 import type { Commitment } from "../../store/journal.ts";
 import { type Duty, dutyOf, type Unshown, unshownOf } from "../../strategy/duty.ts";
 import { batchKey, type JobView } from "../../strategy/view.ts";
@@ -334,7 +334,7 @@ export class Duties extends Component<DutiesParts> implements Service {
     }
     // Whoever settles first does it for all: the others lose nothing. What is refused again for the same reason was told.
     const { status } = item.job.batches.get(item.batch.batch) ?? item.batch;
-    const isOver = status === "settled" || status === "refunded" || isContractError(error, "BatchEnded");
+    const isOver = isBatchOver(status) || isContractError(error, "BatchEnded");
     const isKnown = isOver || (refused && before?.code === told.code);
     const level = refused ? "info" : "warn";
     log[isKnown ? "debug" : level]({ ...place, error: told }, "a duty is tried again");

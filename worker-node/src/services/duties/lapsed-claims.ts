@@ -1,7 +1,7 @@
 import { ContractError, describeError, expire } from "@conun/sdk";
+import { steadyNow } from "@conun/sdk/internal";
 import { lastAttempt } from "@conun/sdk/protocol";
 import { Component } from "../../component.ts";
-import { steadyNow } from "../../steady-time.ts";
 import { batchKey, type JobView } from "../../strategy/view.ts";
 import type { Service, Shared } from "../service.ts";
 

@@ -1,4 +1,5 @@
 import type { AssignmentState, Hex } from "@conun/sdk";
+import { isBatchOver } from "@conun/sdk/internal";
 import { isHeld, lastAttempt } from "@conun/sdk/protocol";
 import { Component } from "../../component.ts";
 import { workerErrors } from "../../errors.ts";
@@ -117,7 +118,7 @@ export class OpenCommitments extends Component<
     // A reorganisation may bring it back until then.
     if (batch === undefined || !this.parts.market.isDeep(batch.block)) return false;
     if (paidOf(job, entry) !== undefined) return false;
-    if (batch.status === "settled" || batch.status === "refunded") return true;
+    if (isBatchOver(batch.status)) return true;
     const held = lastAttempt(batch, entry.slot);
     if (held === undefined || held.turn < entry.turn) return false;
     return !isAttemptOf(entry, held) || !isHeld(held);

@@ -12,9 +12,9 @@ import {
   sameAddress,
   wasPrepaid,
 } from "@conun/sdk";
+import { steadyNow } from "@conun/sdk/internal";
 import { isHeld } from "@conun/sdk/protocol";
 import { Component } from "../../component.ts";
-import { steadyNow } from "../../steady-time.ts";
 import { isTimeToRefund, ownLoads, PATIENCE_SECONDS } from "../../strategy/putting-off.ts";
 import type { BatchView, JobView } from "../../strategy/view.ts";
 import type { Service, Shared } from "../service.ts";

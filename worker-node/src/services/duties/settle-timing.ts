@@ -1,5 +1,5 @@
+import { steadyNow } from "@conun/sdk/internal";
 import { Component } from "../../component.ts";
-import { steadyNow } from "../../steady-time.ts";
 import { doneLoad, isTimeToSettle } from "../../strategy/putting-off.ts";
 import { countsCosts } from "../../strategy/reckoning.ts";
 import { batchKey, type JobView } from "../../strategy/view.ts";

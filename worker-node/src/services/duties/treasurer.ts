@@ -1,6 +1,6 @@
 import { describeError, formatCon, getCredit, unlessDone, withdraw } from "@conun/sdk";
+import { steadyNow } from "@conun/sdk/internal";
 import { Component } from "../../component.ts";
-import { steadyNow } from "../../steady-time.ts";
 import { isTimeToWithdraw } from "../../strategy/putting-off.ts";
 import type { Service, Shared } from "../service.ts";
 

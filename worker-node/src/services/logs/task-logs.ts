@@ -1,10 +1,10 @@
 import { describeError } from "@conun/sdk";
+import { steadyNow } from "@conun/sdk/internal";
 import { type LogUpload, sendLogs, taskEndOf } from "@conun/sdk/internal/pools";
 import type { Executable } from "@conun/sdk/runtimes";
 import { Component } from "../../component.ts";
 import type { Task } from "../../runtime/execute.ts";
 import type { Material } from "../../runtime/library.ts";
-import { steadyNow } from "../../steady-time.ts";
 import type { JobView } from "../../strategy/view.ts";
 import type { Shared } from "../service.ts";
 import type { Draft } from "../work/draft.ts";

@@ -1,4 +1,5 @@
 import { batchCount } from "@conun/sdk";
+import { isBatchOver } from "@conun/sdk/internal";
 import { causeOfRefusal, isRoutine, type ReportedJob, reportedId, type WorkerReport } from "@conun/sdk/internal/status";
 import { isPrivate } from "@conun/sdk/private";
 import { decodeExtension } from "@conun/sdk/protocol";
@@ -6,7 +7,7 @@ import { Component } from "../../component.ts";
 import type { Containers } from "../../runtime/containers.ts";
 import { DETAILED_REFUSALS, forPublic, HOLD_STATES } from "../../strategy/own-report.ts";
 import { addUsage, NO_USAGE, tasksThatFit } from "../../strategy/resources.ts";
-import type { BatchView, JobView } from "../../strategy/view.ts";
+import type { JobView } from "../../strategy/view.ts";
 import type { Shared } from "../service.ts";
 import type { Preparer } from "../work/preparer.ts";
 import type { JobRefusals } from "../work/refusal-book.ts";
@@ -20,10 +21,8 @@ interface OwnReportParts
   readonly isLocal: boolean;
 }
 
-const hasEnded = ({ status }: BatchView): boolean => status === "settled" || status === "refunded";
-
 const isUnfinished = ({ spec, batches }: JobView): boolean =>
-  BigInt(batches.size) < batchCount(spec) || !batches.values().every(hasEnded);
+  BigInt(batches.size) < batchCount(spec) || !batches.values().every(({ status }) => isBatchOver(status));
 
 /** Builds the report that goes with this worker's heartbeats. */
 export class OwnReport extends Component<OwnReportParts> {

@@ -1,5 +1,5 @@
+import { steadyNow } from "@conun/sdk/internal";
 import { Component } from "../../component.ts";
-import { steadyNow } from "../../steady-time.ts";
 import type { Service, Shared } from "../service.ts";
 import { cannotTell, type ProfitStatus, putOffText, waitsText } from "./profit.ts";
 

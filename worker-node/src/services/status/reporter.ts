@@ -1,11 +1,11 @@
 import { fromUnits, type RpcPool } from "@conun/sdk";
+import { steadyNow } from "@conun/sdk/internal";
 import { Component } from "../../component.ts";
 import type { Fleet } from "../../fleet/open-fleet.ts";
 import type { NodePay } from "../../fleet/public/pay/node-pay.ts";
 import type { Metrics } from "../../monitor/metrics.ts";
 import type { Crew } from "../../phones/crew.ts";
 import type { Containers } from "../../runtime/containers.ts";
-import { steadyNow } from "../../steady-time.ts";
 import { DAMAGED } from "../../store/damage.ts";
 import { exposureOf, mapExposure } from "../../strategy/exposure.ts";
 import type { Disputes } from "../disputes/disputes.ts";

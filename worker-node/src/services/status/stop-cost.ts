@@ -1,6 +1,6 @@
 import { describeError, fromUnits, getHandBackAllowance, type MarketEvent, type Terms } from "@conun/sdk";
+import { steadyNow } from "@conun/sdk/internal";
 import { Component } from "../../component.ts";
-import { steadyNow } from "../../steady-time.ts";
 import { handBackCost, type OpenClaim, STOP_SECONDS } from "../../strategy/hand-back.ts";
 import type { Service, Shared } from "../service.ts";
 import type { Preparer } from "../work/preparer.ts";

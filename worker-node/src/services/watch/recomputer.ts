@@ -1,5 +1,5 @@
 import { batchRange, describeError, type Hex } from "@conun/sdk";
-import { min } from "@conun/sdk/internal";
+import { min, totalSteps } from "@conun/sdk/internal";
 import { leavesOf } from "@conun/sdk/storage";
 import { differences, isResumable, type ResultLeaf } from "@conun/vm";
 import { Component } from "../../component.ts";
@@ -100,7 +100,7 @@ export class Recomputer extends Component<
     const leaves = new Map(
       positions.map((position, i) => [position, leafOf(Number(firstTask) + position, outcomes[i] as Outcome)]),
     );
-    return { leaves, coreSeconds, steps: outcomes.reduce((sum, { steps }) => sum + steps, 0n) };
+    return { leaves, coreSeconds, steps: totalSteps(outcomes) };
   }
 
   /** Times the beginning of a batch's first task. @param length In the slices by which jobs are timed. */

@@ -1,10 +1,9 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import { currentAssignments, describeError, getWindowEnd, type Hex, type JobId, type MarketEvent } from "@conun/sdk";
-import { backoffDelay } from "@conun/sdk/internal";
+import { backoffDelay, steadyNow } from "@conun/sdk/internal";
 import { Component } from "../../component.ts";
 import { isOwnFailure } from "../../errors.ts";
 import { MaterialError } from "../../runtime/library.ts";
-import { steadyNow } from "../../steady-time.ts";
 import type { LookCount, Verdict } from "../../store/verdicts.ts";
 import { optionalStepMs, secondsToVerify } from "../../strategy/challenge-time.ts";
 import { batchKey, type JobView } from "../../strategy/view.ts";

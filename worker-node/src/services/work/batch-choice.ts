@@ -1,9 +1,9 @@
 import { batchRange, getBatch, getJob, type JobId, toUnits, UNIT } from "@conun/sdk";
+import { steadyNow } from "@conun/sdk/internal";
 import { auditEnd, backupDelayOf, canBeJoined, fillEnd, firstSlots } from "@conun/sdk/protocol";
 import type { Allocation } from "../../chain/account.ts";
 import { Component } from "../../component.ts";
 import { isCoordinator } from "../../config/policy.ts";
-import { steadyNow } from "../../steady-time.ts";
 import { room } from "../../strategy/capacity.ts";
 import { riskLimit } from "../../strategy/exposure.ts";
 import { pickBatches, pickReserved, type Search, type Pick as Slot } from "../../strategy/pick.ts";

@@ -1,7 +1,7 @@
 import { sameAddress } from "@conun/sdk";
+import { steadyNow } from "@conun/sdk/internal";
 import { lastAttempt } from "@conun/sdk/protocol";
 import { Component } from "../../component.ts";
-import { steadyNow } from "../../steady-time.ts";
 import { claimTime } from "../../strategy/claims.ts";
 import { type Chances, freeSlot } from "../../strategy/pick.ts";
 import { restsOnPool } from "../../strategy/policy.ts";

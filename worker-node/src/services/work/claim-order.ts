@@ -1,6 +1,6 @@
+import { steadyNow } from "@conun/sdk/internal";
 import { decodeExtension, OPEN_LOTTERY } from "@conun/sdk/protocol";
 import { Component } from "../../component.ts";
-import { steadyNow } from "../../steady-time.ts";
 import { dueBackups, overdueAfter } from "../../strategy/backups.ts";
 import { openClaims, roundsLeft } from "../../strategy/claims.ts";
 import { type Picked, pickBatches, pickTakeovers, type Search, type Pick as Slot } from "../../strategy/pick.ts";

@@ -9,13 +9,13 @@ import {
   handBack,
   type JobId,
 } from "@conun/sdk";
+import { steadyNow } from "@conun/sdk/internal";
 import { backupAttempt } from "@conun/sdk/protocol";
 import { commitment as commitmentOf, toHex } from "@conun/vm";
 import { toBeHex } from "ethers";
 import { batchOf } from "../../chain/outbox.ts";
 import { Component } from "../../component.ts";
 import { promiseCap } from "../../config/coin-rate.ts";
-import { steadyNow } from "../../steady-time.ts";
 import type { Commitment } from "../../store/journal.ts";
 import { freeSlot, type Pick as Slot } from "../../strategy/pick.ts";
 import { restsOnPool } from "../../strategy/policy.ts";

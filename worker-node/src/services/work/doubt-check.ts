@@ -1,8 +1,8 @@
 import { type AssignmentState, describeError, type Hex } from "@conun/sdk";
+import { steadyNow } from "@conun/sdk/internal";
 import { lastAttempt } from "@conun/sdk/protocol";
 import { Component } from "../../component.ts";
 import type { Soundness } from "../../runtime/self-test/soundness.ts";
-import { steadyNow } from "../../steady-time.ts";
 import type { Commitment } from "../../store/journal.ts";
 import type { JobView } from "../../strategy/view.ts";
 import { type WrongResult, wrongResultOf, wrongText } from "../../strategy/wrong-result.ts";

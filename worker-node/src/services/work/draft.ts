@@ -1,5 +1,5 @@
 import type { Hex } from "@conun/sdk";
-import { steadyNow } from "../../steady-time.ts";
+import { steadyNow } from "@conun/sdk/internal";
 import type { Mode } from "../../strategy/timing.ts";
 import type { JobView } from "../../strategy/view.ts";
 

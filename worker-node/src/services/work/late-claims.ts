@@ -1,8 +1,8 @@
 import { describeError } from "@conun/sdk";
+import { steadyNow } from "@conun/sdk/internal";
 import { canBeJoined } from "@conun/sdk/protocol";
 import type { NotedClaims } from "../../chain/noted-claims.ts";
 import { Component } from "../../component.ts";
-import { steadyNow } from "../../steady-time.ts";
 import { freeSlot } from "../../strategy/pick.ts";
 import { AT_ONCE } from "../../strategy/reckoning.ts";
 import type { JobView } from "../../strategy/view.ts";

@@ -1,8 +1,8 @@
 import { type Address, describeError, sameAddress } from "@conun/sdk";
+import { steadyNow } from "@conun/sdk/internal";
 import { fetchLiveness, HEARTBEAT_SECONDS, MAX_ASKED_OPERATORS } from "@conun/sdk/internal/pools";
 import { backupDelayOf } from "@conun/sdk/protocol";
 import { Component } from "../../component.ts";
-import { steadyNow } from "../../steady-time.ts";
 import { openClaims } from "../../strategy/claims.ts";
 import { mayTake } from "../../strategy/policy.ts";
 import { eligibleIn } from "../../strategy/turns.ts";

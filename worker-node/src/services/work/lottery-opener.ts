@@ -1,6 +1,6 @@
 import { type Client, ContractError, describeError, type JobId, type WriteOptions, writeContract } from "@conun/sdk";
+import { steadyNow } from "@conun/sdk/internal";
 import { Component } from "../../component.ts";
-import { steadyNow } from "../../steady-time.ts";
 import { batchKey, type JobView } from "../../strategy/view.ts";
 import type { Shared } from "../service.ts";
 import type { Profit } from "./profit.ts";

@@ -1,6 +1,6 @@
 import { batchCount, type Hex } from "@conun/sdk";
+import { steadyNow } from "@conun/sdk/internal";
 import { Component } from "../../component.ts";
-import { steadyNow } from "../../steady-time.ts";
 import { freeSlot } from "../../strategy/pick.ts";
 import type { RefusalReason } from "../../strategy/refusal.ts";
 import { rivalsIn, turnsOf } from "../../strategy/turns.ts";

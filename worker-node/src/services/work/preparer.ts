@@ -8,6 +8,7 @@ import {
   type JobId,
   mayHaveSegments,
 } from "@conun/sdk";
+import { steadyNow, totalSteps } from "@conun/sdk/internal";
 import { keeperOf, lotteryBlocksOf } from "@conun/sdk/protocol";
 import { isResumable } from "@conun/vm";
 import PQueue from "p-queue";
@@ -16,7 +17,6 @@ import { Component } from "../../component.ts";
 import { isOwnFailure } from "../../errors.ts";
 import { type Outcome, type Task, taskOf } from "../../runtime/execute.ts";
 import { type Material, MaterialError, release } from "../../runtime/library.ts";
-import { steadyNow } from "../../steady-time.ts";
 import { judgeSpec, type Policy, policyFor, policyForTimed, type Sample } from "../../strategy/policy.ts";
 import { type Refusal, refuse } from "../../strategy/refusal.ts";
 import { type Capacity, type Needs, needsOf, tasksThatFit } from "../../strategy/resources.ts";
@@ -196,7 +196,7 @@ export class Preparer extends Component<
     // The last segment of a task is shorter than the others, and says nothing about them.
     if (prepared.timing === "bounded" && isResumable(prepared.material.program)) return;
     const { length } = outcomes;
-    const steps = stepsOf(outcomes);
+    const steps = totalSteps(outcomes);
     const weight = Math.max(LATEST_WEIGHT, 1 / ++prepared.timedBatches);
     prepared.taskSeconds += weight * (coreSeconds / length - prepared.taskSeconds);
     prepared.stepsPerSecond += weight * (speedOf(steps, coreSeconds) - prepared.stepsPerSecond);
@@ -444,7 +444,7 @@ export class Preparer extends Component<
   ): Timing | undefined {
     if (!isResumable(material.program) || !outcomes.some(isCutShort)) return undefined;
     const timing = {
-      stepsPerSecond: speedOf(stepsOf(outcomes), coreSeconds),
+      stepsPerSecond: speedOf(totalSteps(outcomes), coreSeconds),
       checkpointBytes: outcomes.reduce((most, { output }) => Math.max(most, output.length), 0),
       isCold,
     };
@@ -486,8 +486,6 @@ function boundedTiming({ spec }: JobView, { stepsPerSecond, checkpointBytes, isC
   const sample = { seconds, steps, outputBytes: Math.min(checkpointBytes, Number(spec.limits.outputBytes)) };
   return { timing: "bounded", isCold, sample, taskSeconds: seconds, stepsPerSecond };
 }
-
-const stepsOf = (outcomes: readonly Outcome[]): bigint => outcomes.reduce((sum, { steps }) => sum + steps, 0n);
 
 const speedOf = (steps: bigint, seconds: number): number => Math.max(1, Number(steps)) / Math.max(seconds, 1e-6);
 

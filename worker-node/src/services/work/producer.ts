@@ -1,8 +1,8 @@
 import { batchRange, ContractError, isContractError } from "@conun/sdk";
+import { steadyNow } from "@conun/sdk/internal";
 import { lastAttempt } from "@conun/sdk/protocol";
 import type { NotedClaims } from "../../chain/noted-claims.ts";
 import { Component } from "../../component.ts";
-import { steadyNow } from "../../steady-time.ts";
 import { refuse } from "../../strategy/refusal.ts";
 import type { JobView, Self } from "../../strategy/view.ts";
 import type { Service, Shared } from "../service.ts";

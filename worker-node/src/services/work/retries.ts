@@ -1,8 +1,8 @@
 import { ContractError, describeError, isContractError } from "@conun/sdk";
+import { steadyNow } from "@conun/sdk/internal";
 import { batchOf } from "../../chain/outbox.ts";
 import { Component } from "../../component.ts";
 import { WorkerError } from "../../errors.ts";
-import { steadyNow } from "../../steady-time.ts";
 import { isReserved, type JobView } from "../../strategy/view.ts";
 import type { Shared } from "../service.ts";
 import type { Draft } from "./draft.ts";

@@ -1,6 +1,6 @@
 import { mayHaveSegments } from "@conun/sdk";
+import { steadyNow } from "@conun/sdk/internal";
 import { Component } from "../../component.ts";
-import { steadyNow } from "../../steady-time.ts";
 import { overdueAfter } from "../../strategy/backups.ts";
 import { pickBatches, type Search } from "../../strategy/pick.ts";
 import { placesOf, rivalsIn } from "../../strategy/turns.ts";

@@ -1,6 +1,5 @@
 import type { Hex } from "@conun/sdk";
-import { backoffDelay } from "@conun/sdk/internal";
-import { steadyNow } from "../../steady-time.ts";
+import { backoffDelay, steadyNow } from "@conun/sdk/internal";
 import type { Refusal } from "../../strategy/refusal.ts";
 
 interface Setback {

@@ -1,8 +1,8 @@
 import { type Address, describeError, fromUnits, getHandBackAllowance, sameAddress } from "@conun/sdk";
+import { steadyNow } from "@conun/sdk/internal";
 import { hasStopRequest } from "@conun/sdk/internal/pools";
 import { canBeJoined } from "@conun/sdk/protocol";
 import { Component } from "../../component.ts";
-import { steadyNow } from "../../steady-time.ts";
 import { openClaims } from "../../strategy/claims.ts";
 import { trustsAsInvited } from "../../strategy/container-policy.ts";
 import { mayUseAllowance, STOP_SECONDS } from "../../strategy/hand-back.ts";

@@ -1,7 +1,7 @@
+import { steadyNow } from "@conun/sdk/internal";
 import { Component } from "../../component.ts";
 import { intentSince } from "../../idle/intent.ts";
 import type { Containers } from "../../runtime/containers.ts";
-import { steadyNow } from "../../steady-time.ts";
 import { batchSeconds } from "../../strategy/timing.ts";
 import type { Service, Shared } from "../service.ts";
 import { expectedSeconds } from "./claim-risk.ts";

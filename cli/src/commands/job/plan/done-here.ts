@@ -2,6 +2,7 @@
 import { randomBytes } from "node:crypto";
 import { duration } from "@conun/cli-kit";
 import type { Estimate } from "@conun/sdk";
+import { totalSteps } from "@conun/sdk/internal";
 import { type Computed, type Outcome, trapOf } from "../results/outcomes.ts";
 import { LONG_STEPS } from "./measuring.ts";
 
@@ -15,7 +16,7 @@ export const ownName = (): string => `here-${randomBytes(4).toString("hex")}`;
 /** The results of all tasks, in their order, if measuring has computed them and that took long. */
 export function doneHere({ tasks, measured }: Pick<Estimate, "tasks" | "measured">): readonly OwnResult[] | undefined {
   const results = measured?.results ?? [];
-  if (results.length < tasks || results.reduce((sum, { steps }) => sum + steps, 0n) <= LONG_STEPS) return undefined;
+  if (results.length < tasks || totalSteps(results) <= LONG_STEPS) return undefined;
   return results
     .toSorted((a, b) => a.task - b.task)
     .map(({ task, ...one }) => ({

@@ -2,6 +2,7 @@ import { existsSync } from "node:fs";
 import { stat } from "node:fs/promises";
 import { join } from "node:path";
 import type { TaskResult } from "@conun/sdk";
+import { UNDELIVERED } from "@conun/sdk/internal/node";
 import { contentCid } from "@conun/sdk/storage";
 import { splitOutput } from "@conun/vm/pack";
 import { appendChange, isSetAside } from "../record/folder-record.ts";
@@ -113,7 +114,7 @@ export class Recorder implements AsyncDisposable {
     const { index } = computed;
     const before = this.resultAt(index);
     // Storage has lost the output, so the files that are here are its only copy.
-    if (before !== undefined && computed.trap === "undelivered") {
+    if (before !== undefined && computed.trap === UNDELIVERED) {
       this.#delivered.delete(index);
       return;
     }

@@ -1,10 +1,9 @@
-import { ConunError, getRewardClaim, type Job, sameAddress } from "@conun/sdk";
+import { getRewardClaim, type Job, sameAddress } from "@conun/sdk";
+import { hasCode } from "@conun/sdk/internal";
 import type { Conun } from "@conun/sdk/node";
 import { connect } from "../../../connect.ts";
 import type { Context } from "../../../globals.ts";
 import { ownAddress } from "../../wallet.ts";
-
-const hasCode = (error: unknown, code: string): boolean => error instanceof ConunError && error.code === code;
 
 /**
  * Unlocks the wallet only if `job get` may have something to sign: to settle our own job, to claim a reward, or to challenge

@@ -3,6 +3,7 @@ import { appendFileSync, createReadStream } from "node:fs";
 import { mkdir, readdir, rm, stat } from "node:fs/promises";
 import { basename, dirname, join } from "node:path";
 import { createInterface } from "node:readline";
+import { DAY_MS } from "@conun/sdk/internal";
 import { conunPaths } from "@conun/sdk/node";
 import type { InputsCheckpoint, InputsChunk } from "@conun/sdk/storage";
 import type { MapInputs } from "../inputs/inputs.ts";
@@ -10,7 +11,7 @@ import type { MapInputs } from "../inputs/inputs.ts";
 type Inputs = Pick<MapInputs, "place" | "count" | "chunkTasks" | "stamp">;
 
 /** Milliseconds after which nobody comes back to an upload. */
-const FORGOTTEN = 30 * 86_400_000;
+const FORGOTTEN = 30 * DAY_MS;
 
 /** A chunk of inputs that was stored, and how its inputs were then. */
 interface Line extends InputsChunk {

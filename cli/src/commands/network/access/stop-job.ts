@@ -1,6 +1,6 @@
 import type { MemberFolder } from "@conun/network-node";
 import type { Conun, Job } from "@conun/sdk";
-import { type Directory, tasksHeldAfterStop } from "@conun/sdk/internal/pools";
+import { type Directory, tasksHeldAfterStop, userWithAccount } from "@conun/sdk/internal/pools";
 import type { Context } from "../../../globals.ts";
 import { count } from "../../../output/output.ts";
 import { confirmSpending } from "../../job/plan/confirm.ts";
@@ -29,8 +29,7 @@ export async function stopAsAdministrator(
   { users, folder }: Pick<Directory, "users"> & { readonly folder: MemberFolder },
 ): Promise<void> {
   const { out, signal, dryRun } = context;
-  const nameOf = (account: string): string | undefined =>
-    users.find(({ accounts }) => accounts.some((one) => one === account.toLowerCase()))?.name;
+  const nameOf = (account: string): string | undefined => userWithAccount(users, account)?.name;
   const user = nameOf(job.spec.requester) ?? job.spec.requester;
   await administer(context, { member: folder.path });
   if (dryRun) return out.result({ ok: true, dryRun, jobId: job.id }, "would be stopped; nothing was sent (--dry-run)");

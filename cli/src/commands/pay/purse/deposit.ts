@@ -1,8 +1,9 @@
 import { withHint } from "@conun/cli-kit";
 import { address } from "@conun/sdk";
+import { hasCode } from "@conun/sdk/internal";
 import { getHubInfo, getPayToken, Purse } from "@conun/sdk/pay";
 import type { Context } from "../../../globals.ts";
-import { Device, hasCode, isAway } from "../device.ts";
+import { Device, isAway } from "../device.ts";
 import { amountOf, amountText, goesAhead } from "../shown.ts";
 import { type PurseChoice, purseFile } from "./find.ts";
 

@@ -1,7 +1,8 @@
 import { withHint } from "@conun/cli-kit";
+import { hasCode } from "@conun/sdk/internal";
 import { type Payment, type Purse, payError, readOrder } from "@conun/sdk/pay";
 import type { Context } from "../../../globals.ts";
-import { Device, hasCode, isAway } from "../device.ts";
+import { Device, isAway } from "../device.ts";
 import { amountText, codeText, goesAhead, isDryRun, merchantText, momentText, orderText } from "../shown.ts";
 import { findPurse, type PurseChoice } from "./find.ts";
 

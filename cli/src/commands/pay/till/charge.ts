@@ -1,10 +1,11 @@
 import { createInterface } from "node:readline";
 import { withHint } from "@conun/cli-kit";
 import { describeError } from "@conun/sdk";
+import { hasCode } from "@conun/sdk/internal";
 import type { Order, Sale, Till } from "@conun/sdk/pay";
 import type { Context } from "../../../globals.ts";
 import { timeText } from "../../../output/output.ts";
-import { Device, hasCode } from "../device.ts";
+import { Device } from "../device.ts";
 import { amountOf, amountText, codeText, isDryRun, momentText, orderText } from "../shown.ts";
 import { findTill, saleText, type TillChoice } from "./find.ts";
 

@@ -1,9 +1,10 @@
 import { withHint } from "@conun/cli-kit";
 import type { Hex } from "@conun/sdk";
+import { hasCode } from "@conun/sdk/internal";
 import { payError, type Sale, type Till } from "@conun/sdk/pay";
 import type { Context } from "../../../globals.ts";
 import { confirmSpending } from "../../job/plan/confirm.ts";
-import { Device, hasCode, isAway } from "../device.ts";
+import { Device, isAway } from "../device.ts";
 import { amountOf, amountText, goesAhead } from "../shown.ts";
 import { findTill, saleText, type TillChoice } from "./find.ts";
 

@@ -1,9 +1,8 @@
 // How a node's money moves. Amounts are wei of CON, and times are Unix milliseconds.
 import type { Address } from "@conun/sdk";
-import { min, sum } from "@conun/sdk/internal";
+import { DAY_MS, min, sum } from "@conun/sdk/internal";
 import { shareOf } from "@conun/sdk/protocol";
 
-export const DAY_MS = 86_400_000;
 export const HOLD_BACK = { percent: 50, days: 14 } as const;
 
 /** What is held back of one day's earnings. */

@@ -12,7 +12,7 @@ import {
   type JobSpec,
   jobIdOf,
 } from "@conun/sdk";
-import { backoffDelay } from "@conun/sdk/internal";
+import { backoffDelay, DAY_MS, isBatchOver } from "@conun/sdk/internal";
 import { type GasTariff, gasInCon, haulGas, isAuditSlot, isHeld, keeperOf, termsFor } from "@conun/sdk/protocol";
 import { scopeOf } from "../../../chain/resolvers.ts";
 import { each } from "../../../chain/sample.ts";
@@ -22,7 +22,6 @@ import type { Shared } from "../../../services/service.ts";
 import { KEEP_SECONDS } from "../../../store/retention.ts";
 import { stepPriceAt } from "../../../strategy/price.ts";
 import type { NodeAccounts } from "../accounts.ts";
-import { DAY_MS } from "./balance.ts";
 import { dividePay } from "./batch-pay.ts";
 import type { NodeBatch } from "./store.ts";
 
@@ -99,7 +98,8 @@ export class Crediting extends Component<Parts> {
     const job = market.job(record.job);
     const batch = job?.batches.get(record.batch);
     const isFollowed = job !== undefined && (batch !== undefined || job.sample === undefined);
-    if (isFollowed && !hasEnded(batch?.status)) return accounts.now() >= (last?.at ?? record.recordedAt) + WAIT_MS.most;
+    if (isFollowed && !isBatchOver(batch?.status))
+      return accounts.now() >= (last?.at ?? record.recordedAt) + WAIT_MS.most;
     if (last === undefined || last.seen !== batch?.block) return true;
     return accounts.now() >= last.at + backoffDelay(last.retries, WAIT_MS.least, WAIT_MS.most);
   }
@@ -133,7 +133,7 @@ export class Crediting extends Component<Parts> {
     const age = accounts.now() - record.recordedAt;
     if (paid === undefined) {
       const isAbandoned = age > DAY_MS && market.job(record.job) === undefined && !own.some(isHeld);
-      if (hasEnded(status) || isAbandoned) accounts.discard(record.job, record.batch);
+      if (isBatchOver(status) || isAbandoned) accounts.discard(record.job, record.batch);
     } else if (delivery?.withheld) {
       if (age > KEEP_SECONDS * 1000) accounts.discard(record.job, record.batch);
     } else {
@@ -151,5 +151,3 @@ export class Crediting extends Component<Parts> {
     }
   }
 }
-
-const hasEnded = (status: string | undefined): boolean => status === "settled" || status === "refunded";

@@ -1,8 +1,8 @@
 import { CON, describeError, getGasTariff, LOCAL_CHAIN_ID } from "@conun/sdk";
+import { steadyNow } from "@conun/sdk/internal";
 import { type GasTariff, gasInCon, hasMembers } from "@conun/sdk/protocol";
 import { Component } from "../../../component.ts";
 import type { Service, Shared } from "../../../services/service.ts";
-import { steadyNow } from "../../../steady-time.ts";
 import { admittedOf } from "../../out.ts";
 import type { NodeAccounts } from "../accounts.ts";
 import { Crediting } from "./crediting.ts";

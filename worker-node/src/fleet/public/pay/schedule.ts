@@ -1,5 +1,7 @@
 // Who is paid when. Amounts are wei of CON, and times are Unix milliseconds.
-import { DAY_MS, type NodeAccount, nextMidnight, totalOf } from "./balance.ts";
+
+import { DAY_MS } from "@conun/sdk/internal";
+import { type NodeAccount, nextMidnight, totalOf } from "./balance.ts";
 import type { Payment } from "./store.ts";
 
 /** Rows of a list: about 30 kB of calldata. */
