@@ -29,7 +29,7 @@ const reserveOf = (bytes: number): number => Math.min(bytes / 20, 2 ** 30);
 const EXTENSION = ".data";
 
 /** Key of the block that a file holds; undefined for a file that is none of a block. */
-export function hashOfFile(name: string): string | undefined {
+function hashOfFile(name: string): string | undefined {
   if (!name.endsWith(EXTENSION)) return undefined;
   try {
     return Buffer.from(base32upper.decode(name.slice(0, -EXTENSION.length))).toString("base64url");

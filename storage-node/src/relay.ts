@@ -33,7 +33,7 @@ export interface RelayOptions {
 }
 
 /** Runs that one relay drives at a time. */
-export const RUNS = { requester: 64, total: 256 } as const;
+const RUNS = { requester: 64, total: 256 } as const;
 const OPEN_MS = 30_000;
 const ASK_MS = 3_000;
 const RETRY_MS = { first: 500, longest: 60_000 } as const;

@@ -11,7 +11,7 @@ export interface JobsFilter {
   readonly name: string;
 }
 
-export const isOpenJob = (job: JobRow, now: number): boolean =>
+const isOpenJob = (job: JobRow, now: number): boolean =>
   job.settled + job.refunded < job.batches && (job.working + job.shown > 0 || (!job.isClosed && now < job.deadline));
 
 /** Whether a job belongs into a list. */
@@ -56,7 +56,7 @@ const fraction = (value = 0): number => value - Math.floor(value);
 const sum = (values: readonly number[]): number => values.reduce((all, one) => all + one, 0);
 
 /** Newest first; those of one block by their ids. */
-export const newerFirst = (a: Pick<JobRow, "id" | "block">, b: Pick<JobRow, "id" | "block">): number =>
+const newerFirst = (a: Pick<JobRow, "id" | "block">, b: Pick<JobRow, "id" | "block">): number =>
   b.block - a.block || (a.id < b.id ? 1 : a.id > b.id ? -1 : 0);
 
 /** A list with newer states of some of its jobs, and with those that are new to it. */

@@ -2,7 +2,7 @@ import { BAR_KINDS, type Bar, type BarKind, type WorkerRow } from "./timeline.ts
 
 /** Pixels: the height of a row, and the margin that keeps symbols inside it. */
 export const ROW_HEIGHT = 34;
-export const MARGIN = 5;
+const MARGIN = 5;
 
 /** SVG paths from the end of a bar, so that no kind is told by its colour alone. */
 export const SYMBOLS: Readonly<Record<BarKind, string>> = {

@@ -25,7 +25,6 @@ export const activityWords = texts({
     from: "From",
     until: "Until",
     clear: "Clear filters",
-    only: "Filter by",
 
     steps: (n: string) => `${n} steps`,
     explorer: "View in explorer",
@@ -67,7 +66,6 @@ export const activityWords = texts({
     from: "시작일",
     until: "종료일",
     clear: "전체 보기",
-    only: "이것과 관련된 일만",
 
     steps: (n: string) => `${n}단계`,
     explorer: "탐색기에서 보기",

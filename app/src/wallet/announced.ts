@@ -13,7 +13,6 @@ export interface BrowserWallet {
 /** How wallets are talked to (EIP-1193). */
 export interface WalletProvider extends Eip1193Provider {
   on?(event: string, listener: (value: unknown) => void): void;
-  removeListener?(event: string, listener: (value: unknown) => void): void;
 }
 
 interface Announcement {

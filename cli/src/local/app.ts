@@ -4,7 +4,7 @@ import { serveEngine } from "./engines.ts";
 import type { LocalMarket } from "./market.ts";
 
 /** Port that the app has unless another is asked for or somebody else has it. */
-export const APP_PORT = 8555;
+const APP_PORT = 8555;
 
 interface AppOptions {
   readonly port?: number | undefined;

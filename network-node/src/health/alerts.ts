@@ -40,7 +40,7 @@ const LIMITS = {
 } as const;
 
 /** The difference that more than half of the others reach: one whose own figure is wrong alarms nobody else. */
-export function byMost(differences: readonly number[]): number {
+function byMost(differences: readonly number[]): number {
   const sorted = differences.toSorted((a, b) => a - b);
   const [low = 0, high = 0] = [sorted[(sorted.length - 1) >> 1], sorted[sorted.length >> 1]];
   return Math.max(low, 0) + Math.min(high, 0);

@@ -21,7 +21,7 @@ const MIGRATIONS = [
   `,
 ];
 
-export const ANSWERS_KEPT = { ms: DAY_MS, bytes: 2 ** 30 } as const;
+const ANSWERS_KEPT = { ms: DAY_MS, bytes: 2 ** 30 } as const;
 
 /** A job that may stand on the chain, and is not settled. */
 export interface OpenJob {

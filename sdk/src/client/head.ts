@@ -26,7 +26,7 @@ type Header = Record<"number" | "hash" | "parentHash" | "timestamp" | "gasUsed",
 export const hasLogs = (bloom: string | undefined): bloom is string => /[1-9a-f]/i.test(bloom?.slice(2) ?? "");
 
 /** The head of a block; undefined if there is none. Takes a third of the time of `getBlock`, which reads every field. */
-export async function blockHead(provider: Provider, block: number | "latest"): Promise<BlockHead | undefined> {
+async function blockHead(provider: Provider, block: number | "latest"): Promise<BlockHead | undefined> {
   const tag = block === "latest" ? block : toQuantity(block);
   const found =
     provider instanceof JsonRpcApiProvider

@@ -86,7 +86,7 @@ function finding(verdict: Verdict, started: number, rest: Partial<Examination> =
 }
 
 /** Some positions of a batch, drawn by a seed: at least one. */
-export function drawPositions(count: number, share: number, seed: Hex = randomSeed()): number[] {
+function drawPositions(count: number, share: number, seed: Hex = randomSeed()): number[] {
   const wanted = Math.min(count, Math.max(1, Math.ceil(share * count)));
   const ticket = (position: number): string =>
     toHex(keccak(concat([toBytes(seed), new Uint8Array(new BigUint64Array([BigInt(position)]).buffer)])));

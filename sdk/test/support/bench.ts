@@ -19,9 +19,7 @@ import {
   commit,
   con,
   createClient,
-  currentAssignments,
   getAssignment,
-  getJobState,
   type Hex,
   type JobId,
   type PostedJob,
@@ -266,11 +264,4 @@ export async function runAll(
     for (const [slot, worker] of workers.entries()) await worker.commit(job, batch, slot);
     for (const [slot, worker] of workers.entries()) await worker.reveal(job.jobId, batch, slot);
   }
-}
-
-/** Slots of a batch that live turns hold. */
-export async function heldSlots(client: Client, jobId: JobId, batch: bigint): Promise<number[]> {
-  const state = await getJobState(client, { jobId });
-  const found = state.batches.get(batch);
-  return found === undefined ? [] : currentAssignments(found).map(({ slot }) => slot);
 }

@@ -2,7 +2,7 @@ import { type Costs, costsOf, keptOf, type Prices } from "../simulate/costs.ts";
 import type { OwnEvent } from "./own-work.ts";
 
 /** Days that are told one by one, today among them. */
-export const DAYS = 14;
+const DAYS = 14;
 const WEEK = 7;
 const HOURS = 24;
 

@@ -38,7 +38,7 @@ export interface Hold {
 }
 
 /** Seconds for which a machine that was busy or hot is left alone, so that work does not start and stop all the time. */
-export const SETTLE_SECONDS = 30;
+const SETTLE_SECONDS = 30;
 
 const ANYWAY = 'To work anyway, set run.mode to "always".';
 

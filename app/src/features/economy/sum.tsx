@@ -1,6 +1,6 @@
 import type { Asset } from "@conun/sdk/economy";
 import type { JSX } from "preact";
-import { dollars, shortAmount } from "../../core/amounts.ts";
+import { shortAmount } from "../../core/amounts.ts";
 import { decimal } from "../../core/format.ts";
 import { language } from "../../text/language.ts";
 
@@ -18,9 +18,4 @@ export function Sum({
       <small> {symbol}</small>
     </span>
   );
-}
-
-/** Dollars, out of their 18 decimals. */
-export function Dollars({ usd }: { readonly usd: bigint }): JSX.Element {
-  return <span class="amount">{dollars(usd, language.value)}</span>;
 }

@@ -8,8 +8,7 @@ import { meWords } from "../../text/me.ts";
 import { payWords } from "../../text/pay/shared.ts";
 import "./pay.css";
 
-export const isCon = ({ address }: PayToken): boolean =>
-  address.toLowerCase() === network().deployment.token.toLowerCase();
+const isCon = ({ address }: PayToken): boolean => address.toLowerCase() === network().deployment.token.toLowerCase();
 
 /** Any token may call itself anything, also CON: others than CON come with their address. */
 export const tokenName = (token: PayToken): string =>

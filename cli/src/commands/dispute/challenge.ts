@@ -63,7 +63,7 @@ export async function challengeNow(
 }
 
 /** Challenges results and plays to the end; where that is interrupted, it says what is at stake. */
-export async function playGames(
+async function playGames(
   context: Context,
   job: Job,
   results: readonly Accused[],

@@ -96,7 +96,7 @@ export interface GameSpan extends Pick<EventSpan, "signal"> {
 }
 
 /** How a game ended that is over. Throws `CHAIN_UNAVAILABLE` if the node has no event that tells. */
-export async function readEnd(
+async function readEnd(
   client: Client,
   { id, game, side }: Pick<PlayedGame, "id" | "game" | "side">,
   span: GameSpan,

@@ -2,7 +2,7 @@
 import { existsSync } from "node:fs";
 import { resolve } from "node:path";
 
-export const REGISTRY_SCHEME = "docker://";
+const REGISTRY_SCHEME = "docker://";
 const REFERENCE =
   /^(?<repository>(?:[a-zA-Z\d][\w.-]*(?::\d+)?\/)?[a-z\d][a-z\d._/-]*)(?<tag>:\w[\w.-]*)?(?:@(?<digest>sha256:[\da-f]{64}))?$/;
 const ARCHIVE_OR_DRIVE = /\.(oci|tar|tgz|gz|zst|sif)(:[^/]*)?$|^\w:/;

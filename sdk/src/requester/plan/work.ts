@@ -128,7 +128,7 @@ function planWithBudget(options: EstimateOptions, exact: Work, chain: ChainView,
 }
 
 /** A measurement as the job is billed. Rounding also keeps the exact steps of a private job out of its step limit. */
-export function billedMeasurement(options: MapOptions, measured: Measurement | undefined): Measurement | undefined {
+function billedMeasurement(options: MapOptions, measured: Measurement | undefined): Measurement | undefined {
   if (options.private !== true || measured === undefined) return measured;
   return { ...measured, maxSteps: roundSteps(measured.maxSteps), meanSteps: roundSteps(measured.meanSteps) };
 }

@@ -43,7 +43,7 @@ export const batchAt = ({ state, index }: Place): BatchState | undefined =>
   state.batches.get(batchOf(state.spec, index));
 
 /** The result root of a batch whose only task has this index, and ended like the leaf. */
-export const rootAt = (leaf: ResultLeaf, taskIndex: number): string => toHex(resultTree([{ ...leaf, taskIndex }]).root);
+const rootAt = (leaf: ResultLeaf, taskIndex: number): string => toHex(resultTree([{ ...leaf, taskIndex }]).root);
 
 function stageAt(place: Place, now: number): Attempt["stage"] {
   const { state, stalled, confirmer, hasLapsed } = place;

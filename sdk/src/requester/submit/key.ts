@@ -54,7 +54,7 @@ export async function findByKey(
  *
  * @throws ConunError `CHAIN_UNAVAILABLE` if nobody can tell.
  */
-export async function findBySalt(
+async function findBySalt(
   client: Client,
   requester: Address,
   salt: Hex,

@@ -1,7 +1,7 @@
 import type { RunResult } from "../../dispute/source.ts";
 
 /** What local threads compute first. Only `urgent` interrupts a running task. */
-export const PRIORITIES = ["urgent", "arrived", "correction", "ahead", "idle"] as const;
+const PRIORITIES = ["urgent", "arrived", "correction", "ahead", "idle"] as const;
 export type Priority = (typeof PRIORITIES)[number];
 
 /** How a task is wanted. */

@@ -235,7 +235,7 @@ async function requireFitting({
 }
 
 /** Throws CliError USAGE if none or several sources are given. */
-export function requireOneSource({ folder, inputs, lines, jsonl, csv }: InputSource): void {
+function requireOneSource({ folder, inputs, lines, jsonl, csv }: InputSource): void {
   if ([folder, inputs, lines, jsonl, csv].filter((value) => value !== undefined).length === 1) return;
   throw cliError("USAGE", "Give exactly one of a folder, --inputs, --lines, --csv and --jsonl.", {
     hint: `For example: ${COMMAND} job map PROGRAM --lines inputs.txt`,

@@ -56,7 +56,7 @@ const LOGS = ".stderr";
 export const INDEX = "index.csv";
 
 /** Where the output for an input goes: to the same name, but for that of the table. */
-export function outputName(input: string): string {
+function outputName(input: string): string {
   return input.toLowerCase() === INDEX ? `${input}.out` : input;
 }
 
@@ -303,7 +303,7 @@ export function outcome(result: Pick<TaskResult, "kind" | "code"> & { readonly t
 }
 
 /** A task's number, with the file or line that was its input where that is known. */
-export function taskName({ index, input, origin }: Pick<WrittenResult, "index" | "input" | "origin">): string {
+function taskName({ index, input, origin }: Pick<WrittenResult, "index" | "input" | "origin">): string {
   const name = input ?? origin;
   return name === undefined ? String(index) : `${index} (${name})`;
 }
