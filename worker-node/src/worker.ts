@@ -63,7 +63,7 @@ export interface WorkerModules {
   readonly disputes?: boolean | undefined;
   /** What the machine says of itself, where `run.mode` is `auto`. */
   readonly machine?: (() => Machine) | undefined;
-  /** Whether the whole network runs on this machine. The worker then reports its state as on a closed network. */
+  /** @internal Whether the whole network runs on this machine. The worker then reports its state as on a closed network. */
   readonly isLocal?: boolean | undefined;
 }
 

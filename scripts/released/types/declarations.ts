@@ -24,6 +24,7 @@ export function declare(root: string, entries: readonly string[]): Declarations 
     declaration: true,
     emitDeclarationOnly: true,
     removeComments: true,
+    stripInternal: true,
     noCheck: true,
   };
   const isOwn = (path: string): boolean =>

@@ -93,12 +93,12 @@ export class PrivateJob {
     return this.#tasks.encryptInput(index, region);
   }
 
-  /** The stored form of a piece of a task's log. */
+  /** @internal The stored form of a piece of a task's log. */
   encryptLog(index: number, plain: Uint8Array): Promise<Uint8Array> {
     return this.#tasks.encryptLog(index, plain);
   }
 
-  /** The piece, padded with zeros; undefined if it is not of this task's log. */
+  /** @internal The piece, padded with zeros; undefined if it is not of this task's log. */
   decryptLog(index: number, stored: Uint8Array): Promise<Uint8Array | undefined> {
     return this.#tasks.decryptLog(index, stored);
   }

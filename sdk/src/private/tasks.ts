@@ -44,10 +44,12 @@ export class TaskCipher {
     throw storageError("STORAGE_CORRUPT", `The input of task ${index} is not encrypted with the job's key.`);
   }
 
+  /** @internal */
   encryptLog(index: number, plain: Uint8Array): Promise<Uint8Array> {
     return this.#cipher.encrypt({ purpose: "log", index }, [plain], paddedLength(plain.length));
   }
 
+  /** @internal */
   decryptLog(index: number, stored: Uint8Array): Promise<Uint8Array | undefined> {
     return this.#cipher.decrypt({ purpose: "log", index }, stored);
   }

@@ -90,7 +90,7 @@ export interface JobOptions extends Pick<CheckOptions, "tolerance" | "compare" |
    * whether the program works. True for `map`, false for `prepare`; an estimate has none.
    */
   readonly trial?: boolean | undefined;
-  /** Posts the job, unmeasured, even if all tasks of that trial fail. The default time limit is then 10 minutes or more. */
+  /** @internal Posts the job, unmeasured, even if all tasks of that trial fail. The default time limit is then 10 minutes or more. */
   readonly trialMayFail?: boolean | undefined;
   /** The `state()` of the signer's job whose tasks this one runs again. It is then listed under that job. */
   readonly retryOf?: { readonly jobId: JobId; readonly postedBlock: number } | undefined;

@@ -35,7 +35,7 @@ export interface Execution {
   /** The input region: docs/design/formats.md, section 3. */
   readonly region: Uint8Array;
   readonly limits: TaskLimits;
-  /** The step limit is lower than the task's own, so running out of steps is no result. */
+  /** @internal The step limit is lower than the task's own, so running out of steps is no result. */
   readonly isProbe?: boolean | undefined;
   /** Names the task across restarts, so that it finds its checkpoint folder again. */
   readonly key?: string | undefined;

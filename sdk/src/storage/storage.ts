@@ -102,7 +102,7 @@ export interface RelayedRun {
 export interface RelayOptions extends AbortOptions {
   /** Whether a run key may be sent to a URL. */
   readonly mayReceive: (url: string) => boolean;
-  /** Counts only a relay that can have segments confirmed. */
+  /** @internal Counts only a relay that can have segments confirmed. */
   readonly confirms?: boolean | undefined;
 }
 

@@ -24,7 +24,7 @@ export interface Task extends Pick<Execution, "storeFiles"> {
   readonly urgent?: boolean;
   /** It is short, and starts at once even while all cores are busy. */
   readonly spare?: boolean;
-  /** Its step limit is lower than its job's, so running out of steps is no result. */
+  /** @internal Its step limit is lower than its job's, so running out of steps is no result. */
   readonly isProbe?: boolean;
   /** Where this machine runs it, it does so twice and compares. */
   readonly twice?: boolean;

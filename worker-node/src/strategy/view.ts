@@ -42,7 +42,7 @@ export interface JobView extends JobAnnotations {
   readonly batches: ReadonlyMap<bigint, BatchView>;
   /** Set in a busy market, where the worker follows only these batches. Nothing is known of the others. */
   readonly sample?: ReadonlySet<bigint> | undefined;
-  /** Whether anybody but its requester has added to its budget. */
+  /** @internal Whether anybody but its requester has added to its budget. */
   readonly isCofunded?: boolean;
   /** Batches that have not ended in which the worker's operator holds a slot: the slot by batch. */
   readonly mine: ReadonlyMap<bigint, number>;

@@ -66,7 +66,7 @@ export interface ContainerRuntimeOptions extends PodmanOptions {
 /** Runs container programs with Podman: docs/design/containers.md. The caller schedules threads and memory. */
 export class ContainerRuntime implements Runtime {
   readonly gpus: readonly Gpu[];
-  /** Whether the latest task to end found the machine's disk full. */
+  /** @internal Whether the latest task to end found the machine's disk full. */
   hasRunOutOfDisk = false;
   readonly #directory: string;
   readonly #podman: Podman;
@@ -122,11 +122,12 @@ export class ContainerRuntime implements Runtime {
     return containers.reduce((sum, { cpuSeconds }) => sum + cpuSeconds, this.#endedCpuSeconds);
   }
 
+  /** @internal */
   get maxInputBytes(): number {
     return this.#inputs.maxBytes;
   }
 
-  /** The disk space that a task and its input files could have now. */
+  /** @internal The disk space that a task and its input files could have now. */
   availableBytes(): number {
     return this.#inputs.availableBytes() - MIN_FREE_BYTES;
   }
@@ -230,12 +231,12 @@ export class ContainerRuntime implements Runtime {
     return this.#track(tryGpu(gpu, this.#probe));
   }
 
-  /** Whether an offered folder has its data, and tasks can read it. */
+  /** @internal Whether an offered folder has its data, and tasks can read it. */
   tryMount(name: string): Promise<ContainerCheck> {
     return this.#track(this.#mounts.check(name));
   }
 
-  /** Finds the GPUs that are broken or in use by other programs. No new task gets them until a later call finds them fit. */
+  /** @internal Finds the GPUs that are broken or in use by other programs. No new task gets them until a later call finds them fit. */
   async checkGpus(): Promise<readonly GpuProblem[]> {
     const problems = await this.#track(this.#gpuHealth.check(() => this.#admission.takeUsed()));
     this.#admission.withhold(

@@ -11,7 +11,7 @@ export interface TaskRun {
   readonly isRepeat?: boolean | undefined;
   /** It is known to run out of steps, so one form of the program is enough. */
   readonly isCutOff?: boolean | undefined;
-  /** The step limit is lower than the task's own, so running out of steps is no result. */
+  /** @internal The step limit is lower than the task's own, so running out of steps is no result. */
   readonly isProbe?: boolean | undefined;
   /** The program saves checkpoints, so a run with a lower step limit says nothing about its result. */
   readonly isResumable?: boolean | undefined;

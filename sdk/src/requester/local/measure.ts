@@ -8,7 +8,7 @@ export interface Measurement {
   readonly maxSteps: bigint;
   /** Steps of one of the job's tasks on average, as far as these and the sizes of all inputs tell. */
   readonly meanSteps: bigint;
-  /** Steps that count as part of each task when the margin of the default step limit is chosen. */
+  /** @internal Steps that count as part of each task when the margin of the default step limit is chosen. */
   readonly allowance?: bigint;
   /** Seconds of one on average, likewise, on this machine. */
   readonly seconds: number;

@@ -30,7 +30,7 @@ export interface LoadedProgram extends ProgramDescription, Pick<NamedProgram, "p
   /** Only a deterministic program has one; reading it of another throws. */
   readonly pinned: PinnedProgram;
   readonly id: ProgramId;
-  /** Set if tasks have input files on this machine: uploads those that a job needs. */
+  /** @internal Set if tasks have input files on this machine: uploads those that a job needs. */
   readonly uploadFiles?: (storage: Storage, files: readonly StoredFile[], signal?: AbortSignal) => Promise<void>;
   /** What it finds as its first argument where a task has none: the name of its file. */
   readonly name: string;

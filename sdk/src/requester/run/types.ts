@@ -60,7 +60,7 @@ export interface RunPolicy {
 export interface RetryPolicy {
   /** Whether to retry tasks that ended with a trap or a non-zero exit code, beside those without a result. */
   readonly failed?: boolean | undefined;
-  /** Whether to retry, of those, the tasks that ran out of steps or time. */
+  /** @internal Whether to retry, of those, the tasks that ran out of steps or time. */
   readonly cutOff?: boolean | undefined;
   /** Posts a job with these tasks, in this order, or declines with undefined. Not called if no task needs a retry. */
   readonly post: (tasks: readonly number[]) => Promise<Job | undefined>;

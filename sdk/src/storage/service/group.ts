@@ -26,7 +26,7 @@ export interface GroupOptions {
   readonly awaySeconds?: number | undefined;
   /** Seconds between two comparisons with the others while nothing happens. Default 120. */
   readonly compareSeconds?: number | undefined;
-  /** While it returns true, allowances follow escrows on the chain of `relay`. Asked for each block that is stored. */
+  /** @internal While it returns true, allowances follow escrows on the chain of `relay`. Asked for each block that is stored. */
   readonly isOpenNetwork?: (() => boolean) | undefined;
 }
 
