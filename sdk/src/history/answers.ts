@@ -101,7 +101,8 @@ interface Question<T> {
 }
 
 /**
- * Asks the subgraph, and the chain where that is of no use.
+ * Asks the subgraph, and the chain where that is of no use. A `Chronicle` cannot stand in: it reads the events of every
+ * account and contract, keeps only the latest, and has no cursor.
  *
  * @throws ConunError `SUBGRAPH_UNUSABLE` if nothing but the subgraph may be asked, `CHAIN_UNAVAILABLE`.
  */

@@ -19,6 +19,16 @@ export const attemptId = ({ jobId, batch, slot, turn }: AssignmentRef): string =
 export const eventId = ({ transaction, logIndex }: { readonly transaction: string; readonly logIndex: number }) =>
   transaction + bytesOf(logIndex, 4);
 
+type Entry = Readonly<{ id: string; block: number }>;
+
+/** Whether an entry follows the last one of the page before, if there is one. */
+export const follows = ({ id, block }: Entry, last: Entry | undefined): boolean =>
+  last === undefined || block < last.block || (block === last.block && id < last.id);
+
+/** The same as filters of a query. */
+export const following = (last: Entry | undefined): object[] =>
+  last ? [{ or: [{ block_lt: last.block }, { block: last.block, id_lt: last.id }] }] : [];
+
 /** The newest so many by a time or a block, the newest first; equal ones by their ids. */
 export const newest = <T extends { readonly id: string }>(
   count: number,

@@ -1,5 +1,6 @@
 import { failure } from "../errors/failure.ts";
 import type { Hex } from "../protocol/primitives.ts";
+import { following, follows, newest } from "./ids.ts";
 
 /** A place in a list: any entry of it will do. */
 export interface ListPlace {
@@ -26,21 +27,11 @@ export function sizeOf({ first = 100 }: Paging): number {
 
 /** One page of a list: newest first, those of one block by their ids. */
 export function pageOf<T extends ListPlace>(entries: readonly T[], paging: Paging): T[] {
-  const { after } = paging;
-  const rest = after === undefined ? [...entries] : entries.filter((entry) => newerFirst(after, entry) < 0);
-  return rest.sort(newerFirst).slice(0, sizeOf(paging));
+  const rest = entries.filter((entry) => follows(entry, paging.after));
+  return newest(sizeOf(paging), rest, ({ block }) => block);
 }
-
-function newerFirst(a: ListPlace, b: ListPlace): number {
-  if (a.block !== b.block) return b.block - a.block;
-  return a.id === b.id ? 0 : a.id < b.id ? 1 : -1;
-}
-
-type Filter = Readonly<Record<string, unknown>>;
 
 /** Variables of a query for one page of entities that have a `block`: their filter, and how many. */
-export function pageVariables(filters: readonly Filter[], paging: Paging): { where: Filter; first: number } {
-  const { after } = paging;
-  const rest = after && { or: [{ block_lt: after.block }, { block: after.block, id_lt: after.id }] };
-  return { where: { and: rest === undefined ? filters : [...filters, rest] }, first: sizeOf(paging) };
+export function pageVariables(filters: readonly object[], paging: Paging): { where: object; first: number } {
+  return { where: { and: [...filters, ...following(paging.after)] }, first: sizeOf(paging) };
 }

@@ -3,7 +3,7 @@ import { decodeExtension } from "../../protocol/extension.ts";
 import { isProvable } from "../../protocol/slots.ts";
 import type { LoggedJob } from "../chain/ledger.ts";
 import type { Question } from "../chronicle.ts";
-import { batchId, newest } from "../ids.ts";
+import { batchId, following, follows, newest } from "../ids.ts";
 import { type Described, ownName } from "../subgraph/manifest.ts";
 import { withPoolField } from "../subgraph/source.ts";
 
@@ -171,26 +171,18 @@ export const jobsPage = (
   });
   return {
     async subgraph(subgraph, signal) {
-      const rest = after ? [{ or: [{ block_lt: after.block }, { block: after.block, id_lt: after.id }] }] : [];
       const { jobs, market } = await withPoolField(subgraph, (pool) =>
         subgraph.ask<{
           readonly jobs: readonly Row[];
           readonly market: { readonly jobCount: number } | null;
-        }>(pageQuery(pool), { where: { and: [...and, ...rest] }, first }, signal),
+        }>(pageQuery(pool), { where: { and: [...and, ...following(after)] }, first }, signal),
       );
       return pageOf(jobs.map(rowOf), market?.jobCount ?? 0);
     },
     async chain(chain, signal) {
       const { jobs } = await chain.past(signal);
-      const follows = ({ id, block }: LoggedJob): boolean =>
-        after === undefined || block < after.block || (block === after.block && id < after.id);
-      return pageOf(
-        newestRows(
-          first,
-          [...jobs.values()].filter((job) => follows(job) && passes(job, filter)),
-        ),
-        jobs.size,
-      );
+      const listed = [...jobs.values()].filter((job) => follows(job, after) && passes(job, filter));
+      return pageOf(newestRows(first, listed), jobs.size);
     },
   };
 };
