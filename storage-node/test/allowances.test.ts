@@ -6,6 +6,7 @@ import { getPayToken, PayLists } from "@conun/sdk/pay";
 import { httpStorage } from "@conun/sdk/storage";
 import { decodeInputsIndex } from "@conun/sdk/storage/parts";
 import { expect } from "chai";
+import { fetchRoom } from "../../sdk/src/requester/submit/room.ts";
 import { failsWith } from "../../sdk/test/storage/helpers.ts";
 import type { TestWorker } from "../../sdk/test/support/bench.ts";
 import { JOB } from "../../test/lib/long-runs.ts";
@@ -61,6 +62,21 @@ describe("storage allowances of an open network", function () {
     const { chunks } = decodeInputsIndex(await member.client.get((await job.manifest()).inputs.cid));
     return { job, input: chunks[0].cid, posted: { jobId: job.id, spec: job.spec, hint: job.hint } };
   }
+
+  it("cost a posting an extra request only where they apply", async () => {
+    let requests = 0;
+    const counted = (url, init) => {
+      requests++;
+      return fetch(url, init);
+    };
+    const storage = httpStorage({ url: member.url, fetch: counted });
+    for (isOpen of [false, true, false, true]) {
+      await storage.addresses();
+      requests = 0;
+      const room = await fetchRoom(storage, undefined);
+      expect([room !== undefined, requests]).to.deep.equal([isOpen, isOpen ? 1 : 0]);
+    }
+  });
 
   it("have the documented rates", () => {
     const rateAt = (share) => 2 ** 30 * escrowFor(1, { capacityBytes: 1e9, reservedBytes: share * 1e9 - 1 });

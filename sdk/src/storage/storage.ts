@@ -125,8 +125,8 @@ export interface Storage {
   addresses(options?: AbortOptions): Promise<readonly string[]>;
   /** Where storing asks for permission: lets the workers of a job store its outputs. Asked again, for a longer time. */
   expectOutputs?(job: ExpectedJob, options?: AbortOptions): Promise<void>;
-  /** @internal The service that is written to. */
-  endpoint?(): { readonly url: string; readonly token?: string | undefined };
+  /** @internal The service that is written to, and whether it has just reported that it has no allowances. */
+  endpoint?(): { readonly url: string; readonly token?: string | undefined; readonly hasNoAllowances?: boolean };
   /** What a storage service can take. */
   limits?(options?: AbortOptions): Promise<ServiceLimits>;
   /** Where storage signs receipts for outputs: the address by which a job names it as its keeper. */

@@ -32,11 +32,12 @@ export interface JobData {
 export const bytesOf = (objects: readonly Pick<Stored, "size">[]): number =>
   objects.reduce((sum, { size }) => sum + size + OBJECT_BYTES, 0);
 
-/** Undefined if the storage has no allowances. */
+/** Undefined if the storage has no allowances. A posting has usually just read the status that says so. */
 export async function fetchRoom(storage: Storage, signal: AbortSignal | undefined): Promise<Room | undefined> {
   const ask = async (): Promise<Room | undefined> => {
     const endpoint = storage.endpoint?.();
-    return endpoint && (await new FileService(endpoint, { signal }).status()).room;
+    if (endpoint === undefined || endpoint.hasNoAllowances) return undefined;
+    return (await new FileService(endpoint, { signal }).status()).room;
   };
   // A group's client moves on to a service that answers.
   return ask().catch(() => storage.addresses({ signal }).then(ask));

@@ -74,6 +74,9 @@ const untilRead = (): number => Math.ceil(Date.now() / 1000) + FETCHED_FOR_READE
 const storedSchema = z.object({ cid: z.string(), size: z.int().check(z.nonnegative()) });
 const pinSchema = z.extend(storedSchema, { until: z.nullable(z.int()) });
 const objectSchema = z.object({ complete: z.boolean() });
+/** How long a status without allowances holds. A validator reports none until it has read that its network is open. */
+const NO_ALLOWANCES_MS = 30_000;
+
 const statusSchema = z.object({
   addresses: z.array(z.string()),
   writes: z.optional(z.string()),
@@ -81,6 +84,7 @@ const statusSchema = z.object({
   relayConfirms: z.optional(z.boolean()),
   manifestVersion: z.optional(z.int()),
   quotaBytes: z.optional(z.number()),
+  room: z.optional(z.object({})),
   keeper: z.optional(z.string().check(z.regex(/^0x[0-9a-fA-F]{40}$/))),
 });
 const jobSchema = z.object({ jobId: z.string() });
@@ -116,6 +120,7 @@ class HttpStorage implements ServiceClient {
   readonly #endpoint: HttpStorageOptions;
   readonly #timeout: number;
   readonly #book: ProviderBook;
+  #noAllowancesUntil = 0;
 
   constructor(options: HttpStorageOptions) {
     this.#endpoint = options;
@@ -123,8 +128,14 @@ class HttpStorage implements ServiceClient {
     this.#book = options.book ?? new ProviderBook();
   }
 
-  endpoint(): HttpEndpoint {
-    return this.#endpoint;
+  endpoint(): HttpEndpoint & { readonly hasNoAllowances: boolean } {
+    return { ...this.#endpoint, hasNoAllowances: performance.now() < this.#noAllowancesUntil };
+  }
+
+  async #status(signal: AbortSignal | undefined): Promise<z.infer<typeof statusSchema>> {
+    const status = await this.#json({ path: "v0/status" }, statusSchema, signal);
+    this.#noAllowancesUntil = status.room ? 0 : performance.now() + NO_ALLOWANCES_MS;
+    return status;
   }
 
   async put(content: Content, { until, signal, onlyMissing, cid: known }: PutOptions = {}): Promise<Stored> {
@@ -199,21 +210,21 @@ class HttpStorage implements ServiceClient {
   }
 
   async addresses({ signal }: PutOptions = {}): Promise<readonly string[]> {
-    return (await this.#json({ path: "v0/status" }, statusSchema, signal)).addresses;
+    return (await this.#status(signal)).addresses;
   }
 
   async keeper({ signal }: AbortOptions = {}): Promise<Hex | undefined> {
-    return (await this.#json({ path: "v0/status" }, statusSchema, signal)).keeper as Hex | undefined;
+    return (await this.#status(signal)).keeper as Hex | undefined;
   }
 
   async limits({ signal }: AbortOptions = {}): Promise<ServiceLimits> {
-    const status = await this.#json({ path: "v0/status" }, statusSchema, signal);
+    const status = await this.#status(signal);
     return { manifestVersion: status.manifestVersion ?? 1, quotaBytes: status.quotaBytes ?? Number.POSITIVE_INFINITY };
   }
 
   async mayStore({ signal }: AbortOptions = {}): Promise<boolean> {
     if (this.#endpoint.token !== undefined) return true;
-    return (await this.#json({ path: "v0/status" }, statusSchema, signal)).writes !== "token";
+    return (await this.#status(signal)).writes !== "token";
   }
 
   async expectOutputs({ jobId, ...job }: ExpectedJob, { signal }: AbortOptions = {}): Promise<void> {
@@ -263,7 +274,7 @@ class HttpStorage implements ServiceClient {
 
   async hasRelay({ mayReceive, confirms, signal }: RelayOptions): Promise<boolean> {
     if (!mayReceive(this.#endpoint.url)) return false;
-    const { relay, relayConfirms } = await this.#json({ path: "v0/status" }, statusSchema, signal);
+    const { relay, relayConfirms } = await this.#status(signal);
     return (confirms ? relayConfirms : relay) === true;
   }
 
