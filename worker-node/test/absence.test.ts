@@ -1,3 +1,4 @@
+import { join } from "node:path";
 import {
   type Client,
   createClient,
@@ -8,12 +9,15 @@ import {
   pickOf,
   pickPart,
   type Segment,
+  settle,
   timeoutDemand,
   timeoutGame,
 } from "@conun/sdk";
 import { expect } from "chai";
 import { pino } from "pino";
+import { SeatBooks } from "../src/fleet/books.ts";
 import { createWorker } from "../src/node.ts";
+import { readDatabase } from "../src/store/database.ts";
 import type { Worker } from "../src/worker.ts";
 import { attack, demandOf, trailOf } from "./lib/challenger.ts";
 import { primesUpTo, Stage } from "./lib/stage.ts";
@@ -49,12 +53,13 @@ describe("a worker that was away", function () {
   });
 
   /** Starts it again, with an empty log. */
-  async function start(): Promise<Worker> {
+  async function start(config = {}): Promise<Worker> {
     lines = [];
     worker = await createWorker({
       operator: stage.wallet(OPERATOR),
       ...{ rpc: stage.node.url, deployment: stage.deployment, dataDir: folder, lockDir: folder },
-      ...{ config: { work: { cores: 1 } }, log: pino({}, { write: (line) => void lines.push(JSON.parse(line)) }) },
+      config: { work: { cores: 1 }, ...config },
+      log: pino({}, { write: (line) => void lines.push(JSON.parse(line)) }),
     });
     await worker.start();
     return worker;
@@ -139,5 +144,29 @@ describe("a worker that was away", function () {
     await late.stop();
     await later(await start());
     expect(errors()).to.deep.equal([]);
+  });
+
+  it("books once what its fleet was paid long before it came back", async () => {
+    await worker?.stop();
+    const fleet = { enabled: true, port: 0, file: join(folder, "fleet.toml") };
+    const first = await start({ fleet });
+    const { jobId, spec } = await stage.post({ inputs: primesUpTo(900), ...stage.provable({ challengeWindow: 3000 }) });
+    await revealed(jobId, 1);
+    await first.stop();
+    await stage.pass(4000);
+    const { events } = await settle(stage.requester, { spec, batches: [0n] });
+    const { earned } = events.find(({ name }) => name === "AssignmentPaid");
+    // More than one request for logs covers.
+    for (let i = 0; i < 11; i++) await stage.anvil.request("anvil_mine", "0x3e8", "0x0");
+
+    for (let starts = 0; starts < 2; starts++) {
+      const late = await start({ fleet });
+      await later(late);
+      await late.stop();
+      using database = readDatabase(join(folder, "worker.db"));
+      const books = new SeatBooks(database);
+      expect(books.days("").reduce((sum, day) => sum + day.earned, 0n)).to.equal(earned);
+      expect(books.unsettled()).to.deep.equal([]);
+    }
   });
 });

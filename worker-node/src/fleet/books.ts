@@ -109,6 +109,11 @@ export class SeatBooks {
     return this.#shares.select("WHERE job = ? AND batch = ?", job, String(batch));
   }
 
+  /** The batches that still have shares. */
+  unsettled(): readonly Pick<SeatShare, "job" | "batch">[] {
+    return this.#shares.select("GROUP BY job, batch");
+  }
+
   /** Seats on whose word alone some of a batch rests. */
   uncheckedIn(job: Hex, batch: bigint): readonly string[] {
     return this.sharesOf(job, batch).flatMap(({ seat, unchecked }) => (unchecked ? [seat] : []));

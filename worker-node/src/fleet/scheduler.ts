@@ -9,6 +9,7 @@ import { CrossCheck } from "./cross-check.ts";
 import { Dispatcher } from "./dispatcher.ts";
 import { FleetComputer } from "./fleet-computer.ts";
 import { LocalPlace } from "./local-place.ts";
+import { MissedPayments } from "./missed-payments.ts";
 import { Payments } from "./payments.ts";
 import { Roster } from "./roster.ts";
 
@@ -40,7 +41,8 @@ export function openScheduler({ alone, config, database, draw, execute, gate, in
     computer: new FleetComputer({ alone, books, checks, dispatcher, own, roster }),
     isDoubtful: (job: Hex, batch: bigint): boolean =>
       roster.isAnyOut && books.uncheckedIn(job, batch).some((seat) => roster.isOut(seat)),
-    services: ({ journal }: Pick<Shared, "journal">): readonly Service[] => [
+    services: ({ journal, market }: Pick<Shared, "journal" | "market">): readonly Service[] => [
+      new MissedPayments({ books, journal, market, roster }),
       new Payments({ journal, books, crew: roster }),
       { round: () => roster.save() },
     ],

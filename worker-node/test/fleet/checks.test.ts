@@ -64,7 +64,7 @@ describe("fleet: checks of seats", function () {
   }
   async function round(): Promise<void> {
     for (const service of [fleet.keepSeats, ...scheduler.services({ journal: undefined as never })])
-      await service.round();
+      await service.round?.();
   }
   async function stopHub(): Promise<void> {
     await Promise.all(seats.splice(0).map((seat) => seat.leave()));
