@@ -363,9 +363,6 @@ importers:
       hono:
         specifier: 5.0.5
         version: 5.0.5
-      modern-tar:
-        specifier: 0.8.7
-        version: 0.8.7
       qr:
         specifier: 0.7.2
         version: 0.7.2

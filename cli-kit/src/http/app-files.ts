@@ -3,7 +3,7 @@ import { readFile } from "node:fs/promises";
 import { extname } from "node:path";
 import { getAsset, isSea } from "node:sea";
 import { fileURLToPath } from "node:url";
-import { gunzipSync } from "node:zlib";
+import { unpackTarGzip } from "@conun/sdk/internal/node";
 
 /** A file of the web app, as it is sent. */
 export interface AppFile {
@@ -29,11 +29,9 @@ const TYPES: Readonly<Record<string, string>> = {
 export async function readApp(): Promise<ReadonlyMap<string, AppFile> | undefined> {
   const archive = await readArchive();
   if (archive === undefined) return undefined;
-  const { unpackTar } = await import("modern-tar");
-  const files = await unpackTar(gunzipSync(archive));
-  const typeOf = (name: string): string => TYPES[extname(name)] ?? "application/octet-stream";
+  const files = [...(await unpackTarGzip(archive))];
   return new Map(
-    files.flatMap(({ header: { name }, data }) => (data ? [[name, { type: typeOf(name), body: data }]] : [])),
+    files.map(([name, body]) => [name, { type: TYPES[extname(name)] ?? "application/octet-stream", body }]),
   );
 }
 

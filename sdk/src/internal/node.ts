@@ -28,6 +28,7 @@ export { collectGarbage, noteStreamed } from "../node/garbage.ts";
 export { loadInvitations, saveInvitation } from "../node/invitations.ts";
 export { readLogin, saveLogin } from "../node/login.ts";
 export { megabytes } from "../node/packages/progress.ts";
+export { unpackTarGzip } from "../node/packages/tar.ts";
 export { isInside, misencodedName } from "../node/upload/paths.ts";
 export { thisUser } from "../node/user.ts";
 export type { FileTask } from "../requester/plan/inputs.ts";
