@@ -2,6 +2,7 @@ import {
   checkBalance,
   type Estimate,
   type EstimateOptions,
+  type JobId,
   type LoadedProgram,
   type Measurement,
   type MeasuringProgress,
@@ -100,15 +101,17 @@ export async function agreeOnBudget(
     for (const text of [describeEmptiness(measured), describeSameness(measured), ...(measured?.warnings ?? [])])
       warn(text);
   };
+  let trialId: JobId | undefined;
   const early = {
     postEarly: mayPostEarly && !context.dryRun && (options.budget === undefined ? "starter" : "whole"),
     // Python's executor always allows failures. Without a trial, each of its calls would be a batch.
     trial: options.allowFailures !== true || (options.stream === true && options.native === true),
     trialMayFail: mayFail,
-    onTrial: ({ jobId, tasks, waiting }) =>
-      waiting === undefined
-        ? context.out.note(`first trying ${count(tasks, "task")} in the pool, as job ${jobId}`, "status")
-        : context.out.note(waiting),
+    onTrial: ({ jobId, tasks, waiting }) => {
+      trialId = jobId;
+      if (waiting !== undefined) context.out.note(waiting);
+      else context.out.note(`first trying ${count(tasks, "task")} in the pool, as job ${jobId}`, "status");
+    },
     onTrialQueued: (reason) =>
       context.out.note(reason === undefined ? "the trial is running" : `the trial is waiting: ${reason}`, "status"),
     onTrialAwaited: (needed) => context.out.note(describeTrialWait(needed, options.budget !== undefined), "status"),
@@ -135,7 +138,7 @@ export async function agreeOnBudget(
       onMeasuring: showMeasuring(context, mayPostEarly, options),
       onMeasured: (measured) => {
         requireAble(measured, isUnseen);
-        warn(program.traits.isDeterministic ? describeFailures(measured) : describePoolFailures(measured));
+        warn(trialId === undefined ? describeFailures(measured) : describePoolFailures(measured, trialId));
       },
       onPlanned: async (prepared) => {
         const { spec, measured, cost, runBudget = 0n } = prepared;

@@ -13,6 +13,9 @@ import {
 import type { Conun } from "@conun/sdk/node";
 import { COMMAND } from "../../../name.ts";
 
+/** The seed of a closed job. Its budget is refunded, and a larger one would not have helped. */
+const CLOSED = 0;
+
 /** What a requester hears where tasks wait although machines are free; undefined where the job's budget is not the reason. */
 export async function shortText(
   { client }: Conun,
@@ -23,8 +26,8 @@ export async function shortText(
   if (waiting === 0 || claimed > 0 || committed + revealed === 0) return undefined;
   const { timeline } = await job.state({ signal });
   const last = timeline.findLast((event) => event.name === "BatchClaimed");
-  const { free, reserved } = await getJob(client, { jobId: job.id, signal });
-  if (last?.name !== "BatchClaimed" || free >= last.reserved) return undefined;
+  const { free, reserved, seed } = await getJob(client, { jobId: job.id, signal });
+  if (seed === CLOSED || last?.name !== "BatchClaimed" || free >= last.reserved) return undefined;
   const held = `${roughAmount(reserved)} CON of the budget is reserved for results that are not paid yet`;
   return `Some tasks are waiting: ${held}. A larger --budget runs all of them at once, and the unspent part is refunded.`;
 }
@@ -33,19 +36,19 @@ export async function shortText(
 export async function usedUpText(
   { client }: Conun,
   job: Job,
-  { waiting, claimed, committed, revealed, spent }: Progress,
+  { waiting, claimed, committed, revealed, spent, done }: Progress,
   signal: AbortSignal,
 ): Promise<string | undefined> {
-  if (waiting === 0 || claimed + committed + revealed > 0 || spent === 0n) return undefined;
+  if (done || waiting === 0 || claimed + committed + revealed > 0 || spent === 0n) return undefined;
   const { spec, id: jobId } = job;
   // The last batch may be shorter than the others.
   const last = batchCount(spec) - 1n;
   const isLastOpen = ((await job.state({ signal })).batches.get(last)?.status ?? "open") === "open";
-  const [{ free, reserved }, needed] = await Promise.all([
+  const [{ free, reserved, seed }, needed] = await Promise.all([
     getJob(client, { jobId, signal }),
     getWorstCase(client, { spec, batch: isLastOpen ? last : 0n, signal }),
   ]);
-  if (reserved > 0n || free >= needed) return undefined;
+  if (seed === CLOSED || reserved > 0n || free >= needed) return undefined;
   const short = `${roughCon(free, "down")} is left, and a batch needs ${roughCon(needed, "up")} to start`;
   return `The budget is used up: ${short}. ${usedUpAdvice(jobId)}.`;
 }

@@ -1,0 +1,33 @@
+import { expect } from "chai";
+import { until } from "../../test/lib/until.ts";
+import { onContainerNetwork } from "./lib/containers.ts";
+
+describe("the advice of job map", function () {
+  this.timeout(600_000);
+  const { conun, folderOf, path, image } = onContainerNetwork(0);
+
+  const map = async (name, lines, script, ...more) => {
+    await folderOf(name, { lines });
+    const files = ["--image", image(), "--lines", path(name, "lines"), "--out", path(name, "out")];
+    const options = ["--pool", "lab", "--seconds", "600", "--budget", "50", "--check", "0", "--yes"];
+    return conun("job", "map", ...files, ...options, ...more, "--", "sh", "-c", script);
+  };
+
+  it("does not blame the budget when the job is cancelled from elsewhere", async () => {
+    const mapping = map("cancelled", "5\n".repeat(32), "read seconds; sleep $seconds", "--batch-size", "1");
+    const paidJob = async () => {
+      const { jobs } = JSON.parse((await conun("job", "list", "--output", "json")).stdout);
+      return jobs.find(({ spent }) => spent !== "0")?.jobId;
+    };
+    await conun("job", "cancel", await until("a task is paid", paidJob, { seconds: 400 }), "--yes");
+    const { stderr } = await mapping;
+    expect(stderr).to.include("the job was cancelled").and.not.include("larger --budget");
+  });
+
+  it("on a failed trial task is a command that shows its log", async () => {
+    const script = 'read code; echo "leaving with $code" >&2; exit $code';
+    const { stderr } = await map("tried", `${"0\n".repeat(39)}42\n`, script, "--no-wait");
+    const [, advice] = /trial tasks failed; task 39 .*`conun (.+)` shows why/.exec(stderr) ?? expect.fail(stderr);
+    expect((await conun(...advice.split(" "))).stdout).to.include("leaving with 42");
+  });
+});
