@@ -21,7 +21,7 @@ export interface ParsedInput {
   readonly seed: Uint8Array;
 }
 
-/** The seed that a task gets where the requester gives none: its index as a 32-byte big-endian word. */
+/** The seed of a task with `seeding: "index"`: its index as a 32-byte big-endian word. */
 export { uintWord as taskSeed } from "./bytes.ts";
 
 /**
