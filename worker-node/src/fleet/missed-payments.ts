@@ -1,3 +1,4 @@
+import { isBatchOver } from "@conun/sdk/internal";
 import { Component } from "../component.ts";
 import type { Service, Shared } from "../services/service.ts";
 import type { SeatBooks } from "./books.ts";
@@ -27,7 +28,7 @@ export class MissedPayments extends Component<Parts> implements Service {
       );
       if (own?.status === "paid") roster.paid(job, batch, { amount: own.earned ?? 0n, steps: own.totalSteps ?? 0n });
       else if (own?.status === "refuted") roster.refuted(job, batch);
-      else if (view?.status === "settled" || view?.status === "refunded") books.settle(job, batch);
+      else if (isBatchOver(view?.status)) books.settle(job, batch);
     }
     this.#epoch = market.epoch;
   }

@@ -33,6 +33,7 @@ export class Monitor extends Component<{
     if (!config.monitor.enabled || this.#stopped || this.#served !== undefined) return;
     try {
       this.#served = await this.#serve();
+      if (this.#stopped) return await this.#served.stop();
       log.info({ url: this.url }, "serves /metrics, /healthz and /readyz");
     } catch (error) {
       log.error({ error: describeError(error) }, "metrics and health cannot be served; trying again");
