@@ -7,17 +7,22 @@ import { mustRun } from "../lib/run.ts";
 export const nameOfCommit = async (commit: string): Promise<string> =>
   (await mustRun("git", ["rev-parse", "--verify", "--short=8", `${commit}^{commit}`])).trim();
 
-/** Runs `action` on a commit that lies in a folder of its own, its dependencies installed and its contracts and app built. */
+/** Unpacks a commit into a folder, installs its dependencies, and builds its contracts and app. */
+export async function buildCheckout(commit: string, folder: string): Promise<void> {
+  const archive = join(folder, "commit.tar");
+  await mustRun("git", ["archive", "--format=tar", "-o", archive, commit]);
+  await mustRun("tar", ["-xf", archive, "-C", folder]);
+  rmSync(archive);
+  for (const command of [["install", "--frozen-lockfile"], ["build:contracts"], ["build:app"]]) {
+    await mustRun("npx", ["-y", "pnpm@12", ...command], { cwd: folder });
+  }
+}
+
+/** Runs `action` on a temporary checkout of a commit. */
 export async function withCheckout<T>(commit: string, action: (root: string) => Promise<T>): Promise<T> {
   const folder = mkdtempSync(join(tmpdir(), "conun-commit-"));
   try {
-    const archive = join(folder, "commit.tar");
-    await mustRun("git", ["archive", "--format=tar", "-o", archive, commit]);
-    await mustRun("tar", ["-xf", archive, "-C", folder]);
-    rmSync(archive);
-    for (const command of [["install", "--frozen-lockfile"], ["build:contracts"], ["build:app"]]) {
-      await mustRun("npx", ["-y", "pnpm@12", ...command], { cwd: folder });
-    }
+    await buildCheckout(commit, folder);
     return await action(folder);
   } finally {
     rmSync(folder, { recursive: true, force: true });
