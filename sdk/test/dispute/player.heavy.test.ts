@@ -1,7 +1,9 @@
+import { setTimeout as sleep } from "node:timers/promises";
 import { expect } from "chai";
 import { openWire } from "../../../test/lib/proxy.ts";
 import type { Address, Client, Hex } from "../../src/index.ts";
-import { type Habit, liar, Opponent, wanderer } from "./lib/opponents.ts";
+import { getGameClock } from "../../src/index.ts";
+import { type Habit, hasTurn, liar, Opponent, type Side, wanderer } from "./lib/opponents.ts";
 import { GameStage, type Staged, sourceOf } from "./lib/stage.ts";
 
 const TRUE = { turns: 30, value: 5 };
@@ -26,52 +28,53 @@ describe("disputes: a player on a chain that gives trouble", function () {
   const game = (staged: Staged, client: Client, challenger: Address, habit: Habit): Opponent =>
     new Opponent(client, staged, { ...staged.ref, position: 0n, challenger }, habit);
 
+  /**
+   * Undoes each of a player's moves once. The opponent waits for that: otherwise a reorganisation could undo its answer
+   * instead of the player's move, or change the game between two of its reads.
+   */
+  function reorganiser(depth: number) {
+    const moves = new Map<string, "sent" | "confirmed" | "undone">();
+    const onEvent = (event) => {
+      if ((event.type !== "sent" && event.type !== "confirmed") || event.move === "withdraw") return;
+      if (moves.get(event.move.key) !== "undone") moves.set(event.move.key, event.type);
+    };
+    const play = async (opponent: Opponent, side: Side): Promise<void> => {
+      for (; ; await sleep(100, undefined, { signal })) {
+        const clock = await getGameClock(watcher, { id: opponent.id });
+        const [key, state] = [...moves].find(([, one]) => one !== "undone") ?? [];
+        if (state === "sent") continue;
+        if (state === "confirmed") {
+          moves.set(key, "undone");
+          await stage.anvil.request("anvil_reorg", depth, []);
+        } else if (clock.state === "over") return;
+        else if (hasTurn(side, clock)) await opponent.move();
+      }
+    };
+    return { moves, onEvent, play };
+  }
+
   for (const depth of [1, 2]) {
     it(`a challenger whose every move is undone once, with ${depth} block${depth === 1 ? "" : "s"}`, async () => {
       const staged = await stage.reveal({ tasks: [TRUE], lies: new Map([[0, LIE]]) });
       // What was revealed stays.
       await stage.anvil.request("anvil_mine", "0x4");
-      const undone = new Set<string>();
-      let undoing: Promise<unknown> = Promise.resolve();
-      const player = stage.player(watcher, sourceOf(staged), {
-        onEvent: (event) => {
-          if (event.type !== "confirmed" || event.move === "withdraw" || undone.has(event.move.key)) return;
-          undone.add(event.move.key);
-          undoing = undoing.then(() => stage.anvil.request("anvil_reorg", depth, []));
-        },
-      });
+      const { moves, onEvent, play } = reorganiser(depth);
+      const player = stage.player(watcher, sourceOf(staged), { onEvent });
       await player.start();
       player.accuse({ ...staged.ref, wrong: [0n] });
       const lying = game(staged, worker, watcher.address as Address, liar(staged, FROM));
-      await lying.play("defender", signal, 100);
+      await play(lying, "defender");
       const { end } = await player.settled(lying.id, signal);
-      await undoing;
       expect(end).to.include({ won: true });
-      expect(undone.size).to.equal(8);
-      // The last one was undone too, and is made again.
-      for (;;) {
-        signal.throwIfAborted();
-        const { clock } = await lying.standing();
-        if (clock.state === "over") break;
-        await lying.move();
-        await new Promise((resolve) => setTimeout(resolve, 100));
-      }
+      expect(moves.size).to.equal(8);
     });
   }
 
   it("a defender whose every move is undone once", async () => {
     const staged = await stage.reveal({ tasks: [TRUE] });
     await stage.anvil.request("anvil_mine", "0x4");
-    const undone = new Set<string>();
-    let undoing: Promise<unknown> = Promise.resolve();
-    const player = stage.player(worker, sourceOf(staged), {
-      onEvent: (event) => {
-        if (event.type !== "confirmed" || event.move === "withdraw" || undone.has(event.move.key)) return;
-        undone.add(event.move.key);
-        undoing = undoing.then(() => stage.anvil.request("anvil_reorg", 1, []));
-      },
-    });
-    await player.start();
+    const { moves, onEvent, play } = reorganiser(1);
+    await stage.player(worker, sourceOf(staged), { onEvent }).start();
     const walking = game(
       staged,
       watcher,
@@ -79,16 +82,8 @@ describe("disputes: a player on a chain that gives trouble", function () {
       wanderer((round) => round),
     );
     await walking.challenge();
-    await walking.play("challenger", signal, 100);
-    await undoing;
-    for (;;) {
-      signal.throwIfAborted();
-      const { clock } = await walking.standing();
-      if (clock.state === "over") break;
-      await walking.move();
-      await new Promise((resolve) => setTimeout(resolve, 100));
-    }
-    expect(undone.size).to.equal(8);
+    await play(walking, "challenger");
+    expect(moves.size).to.equal(8);
   });
 
   it("nodes that come and go", async () => {

@@ -76,12 +76,11 @@ export class Opponent {
   }
 
   /** Goes on whenever it is its turn, until the game is over or the signal aborts. */
-  async play(side: "defender" | "challenger", signal: AbortSignal, pauseMs = 20): Promise<void> {
+  async play(side: Side, signal: AbortSignal, pauseMs = 20): Promise<void> {
     while (!signal.aborted) {
       const clock = await getGameClock(this.#client, { id: this.id });
       if (clock.state === "over") return;
-      const turn = (clock.state === "picking") === (side === "challenger");
-      if (turn && clock.state !== "none") await this.move();
+      if (hasTurn(side, clock)) await this.move();
       await new Promise((resolve) => setTimeout(resolve, pauseMs));
     }
   }
@@ -90,6 +89,11 @@ export class Opponent {
     return signing(this.#client).tx.send({ to: this.#resolver, ...call, value });
   }
 }
+
+export type Side = "defender" | "challenger";
+
+export const hasTurn = (side: Side, { state }: GameClock): boolean =>
+  state !== "none" && (state === "picking") === (side === "challenger");
 
 /** A trace that is the truth up to a step and another one from there on. */
 export async function statesOf(task: StagedTask, from: number, steps: readonly number[]): Promise<Hex[]> {
