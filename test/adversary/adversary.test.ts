@@ -10,7 +10,7 @@ import { newProgress, step } from "./search/search.ts";
 import { marketWorlds } from "./world/market.ts";
 import { ECONOMIES, MARKETS } from "./world/setting.ts";
 
-const SEED = Number(process.env.CONUN_SEED) || 2;
+const SEED = Number(process.env.CONUN_SEED) || 3;
 const VERSION_2 = { world: "proofs", version: 2 } as const;
 const IN_POOLS = [
   { world: "proofs", pool: "member" },
@@ -70,16 +70,26 @@ describe("a coalition that looks for profit", function () {
     });
   }
 
-  it(`finds nothing else in ${SEQUENCES} sequences`, async function () {
-    this.timeout(600_000);
-    const progress = newProgress(SEED);
-    while (progress.tried < SEQUENCES) await step(judge, progress);
+  /** Returns all that happened in a search, which must find nothing unknown. */
+  async function search(seed: number, sequences: number): Promise<string> {
+    const progress = newProgress(seed);
+    while (progress.tried < sequences) await step(judge, progress);
     const unknown = progress.finds.filter((find) => knownAs(find) === undefined);
     expect(unknown.map(asTest).join("\n")).to.equal("");
-    // It has got somewhere.
-    const seen = Object.keys(progress.seen).join();
+    return Object.keys(progress.seen).join();
+  }
+
+  // A commitment is a rare move, which some seeds do not reach in 500 sequences.
+  it("gets as far as a commitment and a proposal in 100 sequences of a fixed seed", async function () {
+    this.timeout(600_000);
+    const seen = await search(2, 100);
     for (const event of ["JobPosted", "ResultCommitted", "ProposalCreated"]) {
       expect(seen).to.include(`own ${event}`);
     }
+  });
+
+  it(`finds nothing else in ${SEQUENCES} sequences`, async function () {
+    this.timeout(600_000);
+    expect(await search(SEED, SEQUENCES)).to.include("own JobPosted");
   });
 });
