@@ -10,7 +10,7 @@ x-worker: &worker
 
 x-hub: &hub
   <<: *worker
-  # A hub that holds claims gives them back before it ends.
+  # Time to stop cleanly. A coordinator keeps its claims while it is stopped.
   stop_grace_period: 60s
   entrypoint: ["sh", "-c"]
   command:
