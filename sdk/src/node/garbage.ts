@@ -10,7 +10,14 @@ let collect = globalThis.gc;
 let uncollected = 0;
 let transfer: { bytes: number; readonly end: NodeJS.Timeout } | undefined;
 
-export function collectGarbage(options: NodeJS.GCOptions & { readonly execution: "sync" }): void {
+/** Not `NodeJS.GCOptions`, which the older Node types of the SDK's users lack. */
+interface CollectionOptions {
+  readonly type: "major" | "minor";
+  readonly execution: "sync";
+  readonly flavor?: "last-resort";
+}
+
+export function collectGarbage(options: CollectionOptions): void {
   if (collect === undefined) {
     setFlagsFromString("--expose-gc");
     collect = runInNewContext("globalThis.gc") as NodeJS.GCFunction | undefined;
