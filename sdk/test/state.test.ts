@@ -186,5 +186,7 @@ async function compareRules(client: Client, job: JobState, state: BatchState, fi
   if (now + 1 >= auditEnd(state, { fillDeadline }, parameters)) return;
   const draw = isDrawn(seed, jobId, batch, rate) ? "drawn" : "spared";
   // A contract cannot read the hash of its own block.
-  expect(status, what).to.equal(seed === latest?.hash ? "waiting" : draw);
+  const bySeed = seed === latest?.hash ? "waiting" : draw;
+  // Beside an empty slot, the audit is certain.
+  expect(status, what).to.equal(state.committed === state.slots ? bySeed : "drawn");
 }
