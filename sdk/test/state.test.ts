@@ -36,7 +36,10 @@ import { allotmentsOnHold, hasHolds, windowEndOf } from "../src/protocol/windows
 import "../../test/lib/seed.ts";
 import { deeds, History } from "./support/history.ts";
 
-const HISTORIES = 3;
+/** More histories run until they have made all CALLS and reached all STATUSES. */
+const HISTORIES = { min: 3, max: 10 };
+const CALLS = ["claimAndCommit", "reveal", "settle", "contest", "uncontest", "refute", "expire", "takeOver"];
+const STATUSES = ["open", "settled", "refunded", "paid", "refuted", "released", "expired", "revealed"];
 const DEEDS = 150;
 /** Deeds between two comparisons. */
 const STRIDE = 25;
@@ -45,10 +48,11 @@ describe("a job's state by its events", function () {
   this.timeout(120_000);
 
   it("is what the chain says, after any history of votes, proofs, contests, refutations, audits and a void resolver", async () => {
-    const done: Record<string, number> = {};
-    const ends: Record<string, number> = {};
+    const reached = new Set<string>();
+    const missing = () => [...CALLS, ...STATUSES].filter((name) => !reached.has(name));
     const all = fc.array(deeds(fc), { minLength: DEEDS, maxLength: DEEDS });
-    for (const history of fc.sample(all, HISTORIES)) {
+    for (const [count, history] of fc.sample(all, HISTORIES.max).entries()) {
+      if (count >= HISTORIES.min && missing().length === 0) break;
       const world = await History.start();
       try {
         const { chain, deployment } = world.stage;
@@ -64,29 +68,17 @@ describe("a job's state by its events", function () {
           if (i % STRIDE === STRIDE - 1) await compareAll(client, world, known);
         }
         await client.close();
-        for (const [name, count] of Object.entries(world.done)) done[name] = (done[name] ?? 0) + count;
+        for (const name of Object.keys(world.done)) reached.add(name);
         for (const { batches } of known.values()) {
           for (const { status, assignments } of batches.values()) {
-            for (const end of [status, ...assignments.map((one) => one.status)]) ends[end] = (ends[end] ?? 0) + 1;
+            for (const end of [status, ...assignments.map((one) => one.status)]) reached.add(end);
           }
         }
       } finally {
         await world.stage.chain.close();
       }
     }
-    // Histories that never come to what is compared show nothing.
-    expect(done).to.include.all.keys("claimAndCommit", "reveal", "settle", "contest", "uncontest", "refute", "expire");
-    expect(done).to.include.all.keys("takeOver");
-    expect(ends).to.include.all.keys(
-      "open",
-      "settled",
-      "refunded",
-      "paid",
-      "refuted",
-      "released",
-      "expired",
-      "revealed",
-    );
+    expect(missing(), "not reached, so not compared").to.deep.equal([]);
   });
 });
 
