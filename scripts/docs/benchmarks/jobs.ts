@@ -133,6 +133,7 @@ export const JOBS: Benchmarks = {
       "Memory is the largest growth of any process of the requester, the validator or the worker, compared with a job of one byte. One job reads the large file and another writes it.",
       "The image has conda-forge's PyTorch for CPUs, and timm and transformers from PyPI. The added package is `tabulate`, and the upload is the size of the image's objects that the image without it lacks.",
       "The eight workers have a lab's default options, and see a job with a new image of eight layers at the same moment. Everything that the validator sends until all have loaded the image is counted.",
+      "The workflow is the Snakemake example, and both runs must write the same files. The lab's time includes building the images, and replacing a worker that is killed during a task.",
     ].join(" "),
     labels: {
       transfer_over_copy: "2 GB in and 2 GB out: time, compared with a plain copy",
@@ -140,6 +141,8 @@ export const JOBS: Benchmarks = {
       rerun_tasks: "Tasks posted after one of 200 inputs has changed, without checks",
       image_origin_copies: "Copies of an image that storage sends to eight workers",
       add_package_mb: "Upload after a small package is added to a PyTorch image",
+      workflow_local_seconds: "A workflow over 1 GB of reads, with `snakemake --cores 2`",
+      workflow_lab_seconds: "The same in a lab on that machine, with a worker killed",
     },
     defaults: ["transfer_over_copy"],
   },
