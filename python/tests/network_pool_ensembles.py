@@ -14,6 +14,8 @@ from sklearn.multiclass import OneVsRestClassifier
 from sklearn.multioutput import MultiOutputClassifier
 from sklearn.naive_bayes import GaussianNB
 
+import conun  # noqa: F401
+
 NATIVE = {"pool": "lab", "native": True}
 
 
