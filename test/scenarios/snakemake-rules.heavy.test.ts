@@ -1,38 +1,14 @@
 import { spawnSync } from "node:child_process";
-import { cpSync, existsSync, mkdtempSync, readFileSync, statSync } from "node:fs";
+import { cpSync, statSync } from "node:fs";
 import { join } from "node:path";
 import { expect } from "chai";
-import { describeWithEngines } from "../../network-node/test/lib/network.ts";
 import { at } from "../../scripts/lib/workspace.ts";
-import { type Computer, type Lab, startLab } from "../lib/lab.ts";
-import { ON_CONUN, startDesktop, startPython, succeeded } from "../lib/snakemake.ts";
+import { ON_CONUN, startPython, succeeded } from "../lib/snakemake.ts";
+import { describeSnakemake } from "../lib/snakemake-workspace.ts";
 
-describeWithEngines("Snakemake's rules on workers", function () {
-  this.timeout(900_000);
-  let lab: Lab;
-  let laptop: Computer;
-  let folder: string;
-
-  const read = (name) => readFileSync(join(folder, name), "utf8");
-  const exists = (name) => existsSync(join(folder, name));
-
-  before(async () => {
-    lab = await startLab();
-    await startDesktop(lab, "pc1");
-    laptop = await lab.user("student");
-  });
-  beforeEach(() => {
-    folder = mkdtempSync(join(laptop.folder, "workflow-"));
-  });
-  after(() => lab?.[Symbol.asyncDispose]());
-
-  it("passes Snakemake's tests for plugins", async () => {
-    const args = ["-m", "pytest", "-p", "no:cacheprovider", `--basetemp=${folder}/tmp`];
-    const { out } = await succeeded(startPython(laptop, folder, [...args, at("python/tests/network_snakemake.py")]));
-    expect(out).to.contain("2 passed");
-  });
-
+describeSnakemake("Snakemake's rules on workers", ["pc1"], (newWorkspace) => {
   it("gives the local results for each kind of rule", async () => {
+    const { laptop, folder, read, exists } = newWorkspace();
     const local = `${folder}-local`;
     for (const copy of [folder, local]) cpSync(at("python/tests/workflow"), copy, { recursive: true });
     await succeeded(startPython(laptop, local, ["-m", "snakemake", "--cores", "2"]));

@@ -1,43 +1,19 @@
-import { spawnSync } from "node:child_process";
-import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect } from "chai";
-import { describeWithEngines } from "../../network-node/test/lib/network.ts";
-import { type Computer, type Lab, startLab } from "../lib/lab.ts";
 import { testImage } from "../lib/podman.ts";
-import { jobThatLogs, ON_CONUN, postedBy, startDesktop, startPython, succeeded } from "../lib/snakemake.ts";
-import { until } from "../lib/until.ts";
+import { postedBy, succeeded } from "../lib/snakemake.ts";
+import { describeSnakemake } from "../lib/snakemake-workspace.ts";
 
-describeWithEngines("Snakemake's executor", function () {
-  this.timeout(900_000);
-  let lab: Lab;
-  let laptop: Computer;
-  let folder: string;
+async function failed(started) {
+  const snakemake = await started;
+  expect(await snakemake.ended, snakemake.log).to.equal(1);
+  return snakemake;
+}
 
-  const read = (name) => readFileSync(join(folder, name), "utf8");
-  const exists = (name) => existsSync(join(folder, name));
-  function start(snakefile, ...args) {
-    writeFileSync(join(folder, "Snakefile"), snakefile.replace(/^ {6}/gm, ""));
-    return startPython(laptop, folder, [...ON_CONUN, ...args]);
-  }
-  async function failed(started) {
-    const snakemake = await started;
-    expect(await snakemake.ended, snakemake.log).to.equal(1);
-    return snakemake;
-  }
-
-  before(async () => {
-    lab = await startLab();
-    await startDesktop(lab, "pc1");
-    await startDesktop(lab, "pc2");
-    laptop = await lab.user("student");
-  });
-  beforeEach(() => {
-    folder = mkdtempSync(join(laptop.folder, "workflow-"));
-  });
-  after(() => lab?.[Symbol.asyncDispose]());
-
+describeSnakemake("Snakemake's executor", ["pc1", "pc2"], (newWorkspace) => {
   it("returns a failed job's log, and refuses limits that no machine has", async () => {
+    const { start, read, exists } = newWorkspace();
     const snakefile = `
       rule all:
         input: "broken", "empty", "trained"
@@ -60,6 +36,7 @@ describeWithEngines("Snakemake's executor", function () {
   });
 
   it("retries with more memory", async () => {
+    const { start, read } = newWorkspace();
     const snakefile = `
       rule hungry:
         output: "size"
@@ -71,6 +48,7 @@ describeWithEngines("Snakemake's executor", function () {
   });
 
   it("checks a private job's outputs, but not its logs", async () => {
+    const { start, read, exists } = newWorkspace();
     const snakefile = `
       envvars: "CONUN_COMMAND"
       rule all:
@@ -89,6 +67,7 @@ describeWithEngines("Snakemake's executor", function () {
   });
 
   it("runs a rule in its container", async () => {
+    const { folder, start, read } = newWorkspace();
     const image = await testImage(join(folder, "image"), ["bash", "chmod", "cp", "dirname", "mkdir", "mv", "rm"]);
     writeFileSync(join(folder, "extra"), "sent");
     const snakefile = `
@@ -98,54 +77,5 @@ describeWithEngines("Snakemake's executor", function () {
         shell: "command -v sed || cp extra {output}"`;
     await succeeded(start(snakefile, "--conun-files", "extra"));
     expect(read("found")).to.equal("sent");
-  });
-
-  it("stops running tasks at Ctrl-C", async () => {
-    const snakemake = await start(`
-      rule endless:
-        output: "never"
-        log: "log"
-        shell: "echo started > {log}; sleep 86400"`);
-    const jobId = await jobThatLogs(laptop, snakemake, "started");
-    expect(await snakemake.end("SIGINT")).to.equal(1);
-    const { out } = await laptop.run(`conun job cancel ${jobId} --dry-run --output json`);
-    expect(JSON.parse(out), snakemake.log).to.include({ closed: true, reserved: "0" });
-  });
-
-  it("fetches an output once a full disk has room again (needs root)", async function () {
-    if (spawnSync("mount", ["-t", "tmpfs", "-o", "size=40m", "tmpfs", folder]).status !== 0) this.skip();
-    using mounted = new DisposableStack();
-    mounted.defer(() => void spawnSync("umount", ["--lazy", folder]));
-    writeFileSync(join(folder, "ballast"), Buffer.alloc(30e6));
-    const snakemake = await start(`
-      rule large:
-        output: "large"
-        shell: "head -c 20000000 /dev/urandom > {output}"`);
-    const waiting = { seconds: 600, context: () => snakemake.log };
-    await until("the disk is full", () => snakemake.log.includes("The job is kept"), waiting);
-    rmSync(join(folder, "ballast"));
-    expect(postedBy(await succeeded(snakemake))).to.have.length(1);
-    expect(readFileSync(join(folder, "large"))).to.have.length(20e6);
-  });
-
-  it("waits in turns for more jobs than it has processes", async () => {
-    const snakemake = await start(`
-      rule all:
-        input: expand("number{n}", n=range(8))
-      rule count:
-        output: "number{n}"
-        shell: "until [ -e /mnt/share/go ]; do sleep 1; done; echo {wildcards.n} > {output}"`);
-    const awaited = new Set();
-    const hasAwaitedAll = () => {
-      const { stdout } = spawnSync("pgrep", ["-afP", String(snakemake.pid), "job get"], { encoding: "utf8" });
-      const ids = stdout.match(/0x\w{64}/g) ?? [];
-      expect(ids).to.have.length.at.most(6);
-      for (const id of ids) awaited.add(id);
-      return awaited.size === 8;
-    };
-    await until("each job has had a turn", hasAwaitedAll, { seconds: 600, context: () => snakemake.log });
-    for (const name of ["pc1", "pc2"]) writeFileSync(join(lab.computer(`${name}-share`).folder, "go"), "");
-    await succeeded(snakemake);
-    for (let n = 0; n < 8; n++) expect(read(`number${n}`)).to.equal(`${n}\n`);
   });
 });

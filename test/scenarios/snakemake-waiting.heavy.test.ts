@@ -1,0 +1,62 @@
+import { spawnSync } from "node:child_process";
+import { readFileSync, rmSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { expect } from "chai";
+import { jobThatLogs, postedBy, succeeded } from "../lib/snakemake.ts";
+import { describeSnakemake } from "../lib/snakemake-workspace.ts";
+import { until } from "../lib/until.ts";
+
+describeSnakemake("Snakemake's executor, while it waits for results", ["pc1", "pc2"], (newWorkspace) => {
+  it("stops running tasks at Ctrl-C", async () => {
+    const { laptop, start } = newWorkspace();
+    const snakemake = await start(`
+      rule endless:
+        output: "never"
+        log: "log"
+        shell: "echo started > {log}; sleep 86400"`);
+    const jobId = await jobThatLogs(laptop, snakemake, "started");
+    expect(await snakemake.end("SIGINT")).to.equal(1);
+    const { out } = await laptop.run(`conun job cancel ${jobId} --dry-run --output json`);
+    expect(JSON.parse(out), snakemake.log).to.include({ closed: true, reserved: "0" });
+  });
+
+  it("fetches an output once a full disk has room again (needs root)", async function () {
+    const { folder, start } = newWorkspace();
+    if (spawnSync("mount", ["-t", "tmpfs", "-o", "size=40m", "tmpfs", folder]).status !== 0) this.skip();
+    using mounted = new DisposableStack();
+    mounted.defer(() => void spawnSync("umount", ["--lazy", folder]));
+    writeFileSync(join(folder, "ballast"), Buffer.alloc(30e6));
+    const snakemake = await start(`
+      rule large:
+        output: "large"
+        shell: "head -c 20000000 /dev/urandom > {output}"`);
+    const waiting = { seconds: 600, context: () => snakemake.log };
+    await until("the disk is full", () => snakemake.log.includes("The job is kept"), waiting);
+    rmSync(join(folder, "ballast"));
+    expect(postedBy(await succeeded(snakemake))).to.have.length(1);
+    expect(readFileSync(join(folder, "large"))).to.have.length(20e6);
+  });
+
+  it("waits in turns for more jobs than it has processes", async () => {
+    const { lab, start, read } = newWorkspace();
+    const snakemake = await start(`
+      rule all:
+        input: expand("number{n}", n=range(8))
+      rule count:
+        output: "number{n}"
+        shell: "until grep -q go /mnt/share/*; do sleep 1; done; echo {wildcards.n} > {output}"`);
+    const awaited = new Set();
+    const hasAwaitedAll = () => {
+      const { stdout } = spawnSync("pgrep", ["-afP", String(snakemake.pid), "job get"], { encoding: "utf8" });
+      const ids = stdout.match(/0x\w{64}/g) ?? [];
+      expect(ids).to.have.length.at.most(6);
+      for (const id of ids) awaited.add(id);
+      return awaited.size === 8;
+    };
+    await until("each job has had a turn", hasAwaitedAll, { seconds: 600, context: () => snakemake.log });
+    // A running task does not see new files in a mount.
+    for (const name of ["pc1", "pc2"]) writeFileSync(join(lab.computer(`${name}-share`).folder, name), "go");
+    await succeeded(snakemake);
+    for (let n = 0; n < 8; n++) expect(read(`number${n}`)).to.equal(`${n}\n`);
+  });
+});
