@@ -1,4 +1,4 @@
-import { writeFile } from "node:fs/promises";
+import { rm, writeFile } from "node:fs/promises";
 import type { Hex } from "@conun/sdk";
 import { expect } from "chai";
 import { onNetwork, RIGHT } from "./lib/checks.ts";
@@ -26,7 +26,11 @@ describe("a map that only a liar works for", function () {
 
     // The job is closed, so nobody else computes them.
     await writeFile(network().path("thrifty", "39.out"), "a lie that was not found then");
-    const back = await endOf(start("job", "get", job.id, "--out", network().path("thrifty")));
+    const get = () => endOf(start("job", "get", job.id, "--out", network().path("thrifty")));
+    expect((await get()).stderr, "the folder's record shows an edit").to.contain("OUTPUT_EXISTS");
+    // Folders from 0.1.0 have no record.
+    await rm(network().path("thrifty", ".conun-results"), { recursive: true });
+    const back = await get();
     expect(back.code, back.stderr).to.equal(0);
     expect(await files("thrifty")).to.deep.equal({ texts: RIGHT, isMarked: false });
   });
