@@ -9,11 +9,11 @@ import { mixerInput, readMixed } from "../lib/programs.ts";
 import { describeOldNetwork, eventually, getCommand, upgradeValidator, upgradeWorker } from "./lib/old-network.ts";
 
 /** The run gets money for a few segments at a time, so that it outlasts the upgrade on any machine. */
-const SEGMENTS = 7;
-const TURNS = 104_000_000;
+const SEGMENTS = 8;
+const TURNS = 120_000_000;
 /** The task fee of a segment, with the market's fee. */
 const PRICE = con("0.0102");
-const LONG = `conun job run mixer.wasm --input long.in --budget 0.04 --task-fee 0.01 --step-price 0 ${SHORTEST.join(" ")} --window 10 --audit-rate 0 --yes`;
+const LONG = `conun job run mixer.wasm --input long.in --budget 0.05 --task-fee 0.01 --step-price 0 ${SHORTEST.join(" ")} --window 10 --audit-rate 0 --yes`;
 /** Ends only when it is started again with its checkpoint. */
 const TASK = "cat /checkpoint/saved || { cat > /checkpoint/saved; sleep 9000; }";
 const CONTAINER = `conun job map --image image --lines secret.txt --pool ada --private --check 0 --out private --yes -- sh -c '${TASK}'`;

@@ -161,6 +161,7 @@ export class OldNetwork {
 export function describeOldNetwork(title: string, layout: Layout, tests: (network: () => OldNetwork) => void): void {
   describeWithEngines(title, function () {
     this.timeout(900_000);
+    this.bail(true);
     let network: OldNetwork;
     before(async () => {
       await buildOldRelease();
