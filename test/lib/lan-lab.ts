@@ -91,8 +91,10 @@ export function describeLanLab(title: string, tests: (lab: () => LanLab) => void
     });
     after(async function () {
       await opened.disposeAsync();
-      if (this.test.parent.tests.some((test) => test.isFailed())) process.stdout.write(`The logs are in ${path}.\n`);
-      else if (path !== undefined) rmSync(path, { recursive: true, force: true });
+      if (path === undefined) return;
+      const hasFailed = lab === undefined || this.test.parent.tests.some((test) => test.isFailed());
+      if (hasFailed) process.stdout.write(`The logs are in ${path}.\n`);
+      else rmSync(path, { recursive: true, force: true });
     });
     tests(() => lab);
   });
