@@ -1,6 +1,7 @@
 import { availableParallelism } from "node:os";
 import { describeError } from "@conun/sdk";
 import { WebSocket } from "ws";
+import { FragmentSender } from "./fragment-sender.ts";
 import { decodeMessage, encodeMessage } from "./framing.ts";
 import { type HubPlace, type JoinCode, writePlace } from "./join-code.ts";
 import type { HubNews, HubSays, SeatSays } from "./messages.ts";
@@ -63,8 +64,10 @@ export class Seat {
     const hub = this.#hubs[0] as HubPlace;
     const options = { ...seatSecurity(code.key), handshakeTimeout: SILENCE_MS, maxPayload: MAX_BYTES };
     const socket = new WebSocket(`wss://${writePlace(hub)}/`, options);
+    // Masking and encrypting a large output at once would block the process until the coordinator takes it for dead.
+    const outgoing = new FragmentSender(socket, () => undefined);
     const say = (said: SeatSays, payload?: Uint8Array) => {
-      if (socket.readyState === WebSocket.OPEN) socket.send(encodeMessage(said, payload));
+      if (socket.readyState === WebSocket.OPEN) void outgoing.send(encodeMessage(said), payload);
     };
     const tasks = new SeatTasks({ ...this.#options, say });
     socket.once("open", () => say({ type: "hello", version, seat: id, name, group, cores: availableParallelism() }));
