@@ -89,8 +89,8 @@ export function formatTable({ rows }: Report): string {
     .join("\n");
 }
 
-/** A saved row. It has its own date and commit if it is from an earlier run than the file's conditions. */
-export type SavedRow = Row & Partial<Pick<Conditions, "date" | "commit">>;
+/** A saved row. It has its own date, commit and processor if it is from an earlier run than the file's conditions. */
+export type SavedRow = Row & Partial<Pick<Conditions, "date" | "commit" | "cpu">>;
 
 /** What a results file holds. */
 export interface Saved {
@@ -124,7 +124,7 @@ function read(path: string): Saved | undefined {
 function merge(before: Saved | undefined, rows: readonly Row[]): Saved["rows"] {
   if (before === undefined) return rows;
   const fresh = new Map(rows.map((row) => [row.name, row]));
-  const { date, commit } = before.conditions;
-  const all = before.rows.map((row) => fresh.get(row.name) ?? { date, commit, ...row });
+  const { date, commit, cpu } = before.conditions;
+  const all = before.rows.map((row) => fresh.get(row.name) ?? { date, commit, cpu, ...row });
   return [...all, ...rows.filter(({ name }) => before.rows.every((row) => row.name !== name))];
 }

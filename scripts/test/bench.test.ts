@@ -36,12 +36,12 @@ describe("bench", () => {
     expect(bench(name, "--json")).to.include({ status: 1, stdout: "" });
   });
 
-  it("keeps the figures of parts that did not run, with their date and commit", () => {
+  it("keeps the figures of parts that did not run, with their date, commit and processor", () => {
     const folder = mkdtempSync(join(tmpdir(), "conun-bench-"));
     try {
       const row = (figure: string, value: number) => ({ name: figure, value, unit: "ms", goal: null });
       const file = join(folder, "x.json");
-      const earlier = { date: "2020-02-02", commit: "0123abcd" };
+      const earlier = { date: "2020-02-02", commit: "0123abcd", cpu: "Z80" };
       writeFileSync(file, JSON.stringify({ conditions: earlier, rows: [row("a", 1), row("b", 2)] }));
       writeResult("x", { rows: [row("b", 3), row("c", 4)] }, { partial: true, folder });
       const { conditions, rows } = JSON.parse(readFileSync(file, "utf8"));

@@ -47,12 +47,12 @@ export const benchmarksPage: Page = {
 function section(name: string, benchmark: Benchmark): string {
   const results = resultsOf(name);
   const { date, commit, cpu, cores, memoryGiB, platform, node } = results.conditions;
-  const runs = new Set(results.rows.map((row) => `\`${row.commit ?? commit}\` (${row.date ?? date})`));
-  const hardware = `${cpu}, ${cores} cores, ${memoryGiB} GiB, ${platform}, Node ${node}`;
+  const runs = new Set(results.rows.map((row) => `\`${row.commit ?? commit}\` (${row.date ?? date}, ${row.cpu ?? cpu})`));
+  const hardware = `${cores} cores, ${memoryGiB} GiB, ${platform}, Node ${node}`;
   return [
     `### ${benchmark.title}\n`,
     `${benchmark.about}\n`,
-    `Command: \`npx -y pnpm@12 bench ${name}\`. Commit: ${[...runs].join(", ")}. Hardware: ${hardware}.\n`,
+    `Command: \`npx -y pnpm@12 bench ${name}\`. Commit: ${[...runs].join(", ")}. Machine: ${hardware}.\n`,
     ...tablesOf(benchmark, results),
   ].join("\n");
 }
