@@ -113,8 +113,10 @@ export function describeJobShapes(part: number): void {
           const count = Math.ceil(tasks / batchSize);
           const inputs = primesUpTo(...Array.from({ length: tasks }, (_, i) => i));
           const changes = stage.provable({ ...CHEAP, batchSize });
+          // Workers rightly refuse a batch that cannot be computed before its commit deadline.
+          const taskSeconds = Math.min(seconds / tasks, CHEAP.commitTimeout / 2 / batchSize);
           const workers = await Promise.all(
-            (["honest", ...natures] as const).map((nature, n) => hire(n, nature, seconds / tasks)),
+            (["honest", ...natures] as const).map((nature, n) => hire(n, nature, taskSeconds)),
           );
           try {
             const each = await worstCaseOfBatch(batchSize);
