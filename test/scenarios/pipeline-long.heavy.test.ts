@@ -10,7 +10,7 @@ const TURNS = 90_000_000;
 const GUIDE = blocksOf("docs/guides/pipelines.md").find(({ code }) => code.includes("checkpoints = true")).code;
 const QUICK = "window = 1\naudit_rate = 0\ntask_fee = 0.001\nstep_price = 0";
 
-describeScenarios("a pipeline with a long step", con("1"), (stage) => {
+describeScenarios("a pipeline with a long step", con("2"), (stage) => {
   const { file, onlyOutput, balance, conun, ended, json } = longTaskUser(stage);
 
   it("pauses within its budget, is cancelled, and goes on from its checkpoints", async () => {
