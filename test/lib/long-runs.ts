@@ -47,6 +47,11 @@ type Computed = Awaited<ReturnType<ReturnType<typeof localRun>>>;
 
 export const endAtOnce = (result: Computed): Computed => ({ ...result, code: 0, output: new Uint8Array(8) });
 
+export const flipBit = (result: Computed): Computed => ({
+  ...result,
+  output: result.output.map((byte, at) => (at === 200 ? byte ^ 1 : byte)),
+});
+
 /** The true result of a job's only task, changed. */
 export async function forged(job: Job, change: (result: Computed) => Computed) {
   const [input] = await (await job.inputs()).tasks(0, 1);

@@ -11,6 +11,7 @@ import {
   expectRefunded,
   expectResults,
   FEE,
+  flipBit,
   followed,
   forged,
   inputOf,
@@ -23,8 +24,6 @@ import { eventsOf } from "../lib/market.ts";
 import { describeScenarios } from "../lib/scenario.ts";
 import { until } from "../lib/until.ts";
 import type { WorkerProcess } from "../lib/worker.ts";
-
-const flipBit = (result) => ({ ...result, output: result.output.map((byte, at) => (at === 200 ? byte ^ 1 : byte)) });
 
 describeScenarios(
   "long runs whose segments are confirmed",

@@ -2,8 +2,9 @@
 import { con } from "@conun/sdk";
 import { expect } from "chai";
 import { Hand } from "../lib/dispute/hand.ts";
-import { BUDGET, endAtOnce, followed, forged, inputOf, LONG, PROGRAM, when } from "../lib/long-runs.ts";
+import { BUDGET, endAtOnce, flipBit, followed, forged, inputOf, LONG, PROGRAM, when } from "../lib/long-runs.ts";
 import { describeScenarios } from "../lib/scenario.ts";
+import { until } from "../lib/until.ts";
 
 const honest = (result) => result;
 
@@ -63,6 +64,37 @@ describeScenarios(
       await second.reveal(seat, said, await second.commit(seat, said), await second.publish(job.spec, said));
       await driving;
       expect(await followed(run)).to.include({ status: "finished", segments: 2, confirmed: 1 });
+    });
+
+    it("a forgery is refuted even if the segment before it was refuted first", async () => {
+      const { market, requester } = stage();
+      const timeouts = { verify: 3_600, execute: 36_000 };
+      const job = await requester.map(PROGRAM, [inputOf(1.1)], { ...LONG, timeouts });
+      const run = await requester.startLongRun(job, { budget: BUDGET, sample: true });
+      const stop = new AbortController();
+      const waiting = [run.drive({ signal: stop.signal }).catch(() => undefined)];
+      const refutationIn = async (one) => {
+        const attempt = async () => (await one.state()).batches.get(0n).assignments[0];
+        await until("the challenge", async () => (await attempt()).contests > 0);
+        await until("the refutation", async () => {
+          await market.request("evm_increaseTime", 300);
+          await market.request("evm_mine");
+          return (await attempt()).status === "refuted";
+        });
+      };
+      try {
+        await first.answer(job, await forged(job, flipBit));
+        const [, next] = (await when(run, "the second segment", ({ jobs }) => jobs.length > 1)).jobs;
+        const seat = await first.claim(next);
+        waiting.push(job.gather({ signal: stop.signal }).catch(() => undefined));
+        await refutationIn(job);
+        const said = await forged(next, endAtOnce);
+        await first.reveal(seat, said, await first.commit(seat, said), await first.publish(next.spec, said));
+        await refutationIn(next);
+      } finally {
+        stop.abort();
+        await Promise.all(waiting);
+      }
     });
   },
   { chain: { fillTimeout: 5, revealFloor: 60 }, staffed: false },

@@ -8,6 +8,7 @@ import { Findings } from "../verify/findings.ts";
 import type { CheckOptions, WrongResult } from "../verify/options.ts";
 import { CHECKED_SHARE } from "../verify/sampling.ts";
 import { secret } from "../verify/secret.ts";
+import { UnusedSegments } from "./unused-segments.ts";
 
 interface Parts extends Pick<CheckOptions, "share" | "liars" | "run" | "onWrong"> {
   /** Its results have spot checks of their own. */
@@ -43,11 +44,20 @@ export class SegmentChecker {
   readonly #passed = new Map<string, readonly string[]>();
   readonly #checkedOwners = new Set<string>();
   readonly #dishonest: Set<string>;
+  readonly #unused: UnusedSegments;
 
   constructor(parts: Parts) {
     this.#parts = parts;
     this.#limit = pLimit(parts.threads);
     this.#dishonest = new Set(parts.liars?.map((owner) => owner.toLowerCase()));
+    this.#unused = new UnusedSegments({
+      dishonest: this.#dishonest,
+      signal: parts.signal,
+      recompute: async (segment, state, root) => {
+        const verdict = this.#verdicts.get(keyOf(state.jobId, batchOf(state.spec, segment.index), root));
+        if ((verdict ?? "passed") === "passed") await this.#limit(() => this.#recompute(segment, state));
+      },
+    });
   }
 
   /** Takes note of wrong results, also of first segments. */
@@ -60,9 +70,10 @@ export class SegmentChecker {
   }
 
   /** Draws among the segments that are new. The checkpoints of final middle segments may be gone, so a sample leaves them out. */
-  see({ tasks }: LongRunState): void {
+  see(run: LongRunState): void {
     const { share = CHECKED_SHARE } = this.#parts;
-    for (const task of tasks) {
+    if (this.#parts.onWrong !== undefined) this.#unused.see(run);
+    for (const task of run.tasks) {
       for (const [number, segment] of task.segments.entries()) {
         const key = keyOfSegment(segment);
         const fromEnd = task.status === "ended" ? task.segments.length - 1 - number : Infinity;
