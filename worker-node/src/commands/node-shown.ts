@@ -28,7 +28,8 @@ export function spendText({ terms: { network }, wallet }: NodeRecord): string {
 /** A public node's account, for `status` and `earnings`. */
 export function nodeText(record: NodeRecord): string {
   const { address, at, statement, terms } = record;
-  const rule = `paid within ${Math.ceil(terms.payoutSeconds / 3600)} h of reaching ${amount(terms.minPayout)}`;
+  const threshold = BigInt(terms.minPayout) > 0n ? ` of reaching ${amount(terms.minPayout)}` : "";
+  const rule = `paid within ${Math.ceil(terms.payoutSeconds / 3600)} h${threshold}`;
   const table = pairs([
     ["node", address],
     ["coordinator", `${terms.url}, which keeps ${terms.sharePercent} %; its figures of ${timeText(at / 1000)}`],

@@ -183,11 +183,14 @@ function payOf({ status }: LocalState): Pay {
   return { waiting, credit: BigInt(status?.account.credit ?? 0) };
 }
 
+function headingOf({ code }: Obstacle): string {
+  if (code === "seat") return "Status:";
+  return ["endpoint-logs", "no-prices", "containers-unavailable"].includes(code) ? "Warnings:" : "Blocking all work:";
+}
+
 function whyText(obstacles: readonly Obstacle[], refusals: readonly RefusalSummary[], pay: Pay, live: boolean): string {
   const parts: string[] = [];
-  const headed = Map.groupBy(obstacles, ({ code }) =>
-    ["endpoint-logs", "no-prices", "containers-unavailable"].includes(code) ? "Warnings:" : "Blocking all work:",
-  );
+  const headed = Map.groupBy(obstacles, headingOf);
   for (const [heading, some] of headed) {
     parts.push([heading, ...some.map(({ what, todo }) => `  ${what}\n    -> ${todo}`)].join("\n"));
   }

@@ -66,7 +66,7 @@ describe("commands on a seat", function () {
     });
     expect((await run("why")).out)
       .to.match(/fleet node of 127\.0\.0\.1/)
-      .and.not.match(/init/);
+      .and.not.match(/init|Blocking/);
     expect((await run("pause", "2h")).out).to.match(
       /^This machine is a fleet node of 127\.0\.0\.1\. It is paused until .+\.$/m,
     );
