@@ -42,6 +42,7 @@ export async function turnsOf(
 ): Promise<Map<string, Turn[]>> {
   using native = startScript(python, script);
   await using pool = createPool({ size: 1, lowPriority: false, cache: conunPaths().pinnedCode });
+  await pool.start();
   const { programId } = await pool.load((await buildProgram(script, { signal, onNotice: log })).bytes, { signal });
   const turns = new Map(names.map((name) => [name, [] as Turn[]]));
   for (const [name, list] of turns) {
