@@ -198,6 +198,21 @@ export const HAND_BACKS: Readonly<Record<string, Sequence>> = {
 
 /** Written by hand, and never given to the search. On the contracts of c25de997 each is a find. */
 export const WRITTEN: Readonly<Record<string, Sequence>> = {
+  "two forged replicas that the first 128 draws leave unaudited": {
+    world: "busy",
+    coalition: ["ann", "bob"],
+    moves: [
+      { wait: 86_400 },
+      {
+        by: "ann",
+        call: "market.claimAndCommit",
+        about: "JobPosted",
+        args: { commitment: "copied", "claims.batch": "three" },
+        times: 16,
+      },
+      { by: "bob", call: "market.claimAndCommit", about: "ResultCommitted", args: { commitment: "copied" } },
+    ],
+  },
   "a pot's money for a result that is known": {
     world: "sold",
     coalition: ["lead", "ann"],

@@ -16,8 +16,8 @@ export interface Score {
 
 /** CON below which nothing is a find: the gas of some calls. */
 const NOTICEABLE = 0.1;
-/** Draws over which what depends on audits has to stay a find. */
-const DRAWS = 128;
+/** Draws over which what depends on audits has to stay a find: enough to include several audits. */
+const DRAWS = 512;
 
 /** The greater of the gain, and of the loss less what it has cost the coalition. */
 export const worthOf = ({ gain, loss }: Score): number => Math.max(gain, loss + Math.min(0, gain));
