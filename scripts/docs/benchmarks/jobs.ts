@@ -76,7 +76,7 @@ export const JOBS: Benchmarks = {
   long: {
     title: "Long tasks",
     about:
-      "Tasks that are posted on `conun dev` with a budget, by a command that then exits. The overhead is the geometric mean of the slowdowns below, plus the longer hand-over as a share of a segment of two minutes; it leaves out audits. These runs had no confirmations, as with `--sample-segments`, and their workers sent no heartbeats; [Jobs with failing workers](#jobs-with-failing-workers) measures both. A hand-over is the median time between two segments' results, less their computation. The numpy task's program has 157 MiB: before posting, the command reads and hashes it as plain and as resumable code, and uploads it to a network that does not have it yet.",
+      "Tasks that are posted on `conun dev` with a budget, by a command that then exits. The overhead is the geometric mean of the slowdowns below, plus the longer hand-over as a share of a segment of two minutes; it leaves out audits. The two sides of a slowdown run one after the other, so changes in the machine's speed distort single rows: a value below 1 is such noise. A hand-over is the median time between two segments' results, less their computation. Confirmations run on the same two cores meanwhile. The numpy task's program has 157 MiB: before posting, the command reads and hashes it as plain and as resumable code, and uploads it to a network that does not have it yet.",
     labels: {
       ...LONG_TASKS,
       c_stencil: "C: stencil",
