@@ -47,7 +47,9 @@ export const benchmarksPage: Page = {
 function section(name: string, benchmark: Benchmark): string {
   const results = resultsOf(name);
   const { date, commit, cpu, cores, memoryGiB, platform, node } = results.conditions;
-  const runs = new Set(results.rows.map((row) => `\`${row.commit ?? commit}\` (${row.date ?? date}, ${row.cpu ?? cpu})`));
+  const runs = new Set(
+    results.rows.map((row) => `\`${row.commit ?? commit}\` (${row.date ?? date}, ${row.cpu ?? cpu})`),
+  );
   const hardware = `${cores} cores, ${memoryGiB} GiB, ${platform}, Node ${node}`;
   return [
     `### ${benchmark.title}\n`,
