@@ -42,8 +42,9 @@ export async function turnsOf(
 ): Promise<Map<string, Turn[]>> {
   using native = startScript(python, script);
   await using pool = createPool({ size: 1, lowPriority: false, cache: conunPaths().pinnedCode });
-  await pool.start();
   const { programId } = await pool.load((await buildProgram(script, { signal, onNotice: log })).bytes, { signal });
+  // Loading may leave the pool without a process whose time could be read.
+  await pool.start();
   const turns = new Map(names.map((name) => [name, [] as Turn[]]));
   for (const [name, list] of turns) {
     for (let seed = 0; seed <= rounds; seed++) {
