@@ -153,7 +153,9 @@ describe("Node entry", function () {
     expect((service as ConunError).hint).to.match(/networks\.json defines \(there: mine, other, third\).*conun dev/);
     const usual = { ...conunPaths({ ...process.env, CONUN_DATA_DIR: "" }), localNetwork: place("none.json") };
     const person = await loadNetwork("local", { paths: usual }).catch((e: unknown) => e);
-    expect((person as ConunError).hint).to.match(/^Start a local chain with `conun dev`.*`conun-worker join URL`/);
+    expect((person as ConunError).hint).to.equal(
+      "Start a local chain with `conun dev`, or name another network. To earn on one, run `conun-worker join URL`.",
+    );
     const missing = await loadNetwork("x", { paths }).catch((e: unknown) => e);
     expect((missing as ConunError).hint).to.contain("mine, other, third");
     for (const bad of [
