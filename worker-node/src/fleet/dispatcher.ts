@@ -1,6 +1,7 @@
 import { WorkerError } from "../errors.ts";
 import { checkOutputBytes, type Run } from "../runtime/computer.ts";
 import type { Outcome, Task } from "../runtime/execute.ts";
+import { Deque } from "./deque.ts";
 
 /** An outcome, and the seconds of a core that it took. */
 export interface Timed {
@@ -68,10 +69,10 @@ const LONG_SECONDS = 10;
 /** Hands tasks to many machines: to free cores first, then to those that will be free next. */
 export class Dispatcher {
   readonly #places = new Map<Place, Standing>();
-  readonly #queue: Entry[] = [];
-  readonly #idleQueue: Entry[] = [];
+  readonly #queue = new Deque<Entry>();
+  readonly #idleQueue = new Deque<Entry>();
   /** Leave to hand out one task each, by whether a core waits for it. */
-  readonly #tokens: { readonly free: Place[]; readonly ahead: Place[] } = { free: [], ahead: [] };
+  readonly #tokens = { free: new Deque<Place>(), ahead: new Deque<Place>() };
   #running = 0;
   #onStandby = 0;
   /** Runs only tasks on which stake depends, and has cores only while no other machine is free. */
@@ -79,7 +80,7 @@ export class Dispatcher {
 
   /** Tasks that no machine has, in the order in which machines will get them. */
   get waiting(): readonly Waiting[] {
-    return this.#queue;
+    return this.#queue.toArray();
   }
 
   /** Tasks that machines have in hand. */
@@ -134,7 +135,6 @@ export class Dispatcher {
       const { promise, resolve, reject } = Promise.withResolvers<Done>();
       const judged = promise.then((done) => judge(done, signal));
       this.#queueOf(run).push({ task, run, signal, judged, resolve, reject, failures: 0, isStarted: false });
-      this.#pump();
       const outcome = await judged;
       outputBytes += outcome.output.length;
       checkOutputBytes(outputBytes, run.maxOutputBytes);
@@ -142,7 +142,9 @@ export class Dispatcher {
       return outcome;
     };
     try {
-      return await Promise.all(run.tasks.map(one));
+      const outcomes = Promise.all(run.tasks.map(one));
+      this.#pump();
+      return await outcomes;
     } catch (error) {
       failed.abort(error);
       throw error;
@@ -157,9 +159,9 @@ export class Dispatcher {
    * @returns Settles when the answer was judged; undefined if a machine has taken the task meanwhile.
    */
   answer(waiting: Waiting, place: Device, timed: Timed): Promise<unknown> | undefined {
-    const at = this.#queue.lastIndexOf(waiting as Entry);
-    if (at < 0) return undefined;
-    const entry = this.#take(this.#queue, at);
+    const entry = waiting as Entry;
+    if (!this.#queue.remove(entry)) return undefined;
+    markStarted(entry);
     entry.resolve({ ...timed, task: entry.task, place });
     return entry.judged;
   }
@@ -196,39 +198,32 @@ export class Dispatcher {
     return best;
   }
 
-  #queueOf({ idle }: Run): Entry[] {
+  #queueOf({ idle }: Run): Deque<Entry> {
     return idle ? this.#idleQueue : this.#queue;
-  }
-
-  #take(queue: Entry[], at = 0): Entry {
-    const entry = (at === 0 ? queue.shift() : queue.splice(at, 1)[0]) as Entry;
-    if (!entry.isStarted) entry.run.onStart?.();
-    entry.isStarted = true;
-    return entry;
   }
 
   #drop(signal: AbortSignal): void {
     for (const queue of [this.#queue, this.#idleQueue]) {
-      const ours = queue.filter((entry) => entry.signal === signal);
-      if (ours.length === 0) continue;
-      queue.splice(0, queue.length, ...queue.filter((entry) => entry.signal !== signal));
-      for (const { reject } of ours) reject(signal.reason);
+      for (const { reject } of queue.removeAll((entry) => entry.signal === signal)) reject(signal.reason);
     }
   }
 
   #pump(): void {
     const isFree = (place: Place) => (this.#places.get(place) as Standing).taken < place.cores;
     for (;;) {
-      const queue = this.#queue.length > 0 ? this.#queue : this.#idleQueue;
-      if (queue[0] === undefined) return;
-      const place = isLong(queue[0].run) ? this.#leastBusy(isFree) : this.#next();
+      const queue = this.#queue.first === undefined ? this.#idleQueue : this.#queue;
+      const entry = queue.first;
+      if (entry === undefined) return;
+      const place = isLong(entry.run) ? this.#leastBusy(isFree) : this.#next();
       if (place === undefined) break;
-      void this.#hand(this.#take(queue), place);
+      queue.shift();
+      void this.#hand(entry, place);
     }
     while (this.standby !== undefined && this.#onStandby < this.standby.cores) {
-      const at = this.#queue.findIndex(({ run, task }) => run.work?.isClaimed || task.urgent);
-      if (at < 0) return;
-      void this.#hand(this.#take(this.#queue, at), this.standby);
+      const entry = this.#queue.find(({ run, task }) => run.work?.isClaimed === true || task.urgent === true);
+      if (entry === undefined) return;
+      this.#queue.remove(entry);
+      void this.#hand(entry, this.standby);
     }
   }
 
@@ -266,6 +261,7 @@ export class Dispatcher {
     const { task, run, signal, resolve, reject } = entry;
     if (place === this.standby) this.#onStandby++;
     try {
+      markStarted(entry);
       resolve(await this.#runOn(place, task, signal));
     } catch (error) {
       if (isHostFailure(error)) entry.failures++;
@@ -297,6 +293,11 @@ export class Dispatcher {
     this.#allow(place);
     this.#pump();
   }
+}
+
+function markStarted(entry: Entry): void {
+  if (!entry.isStarted) entry.run.onStart?.();
+  entry.isStarted = true;
 }
 
 /** The tasks of a batch that was not timed yet may be long. */

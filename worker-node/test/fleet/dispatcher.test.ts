@@ -2,6 +2,7 @@ import { setTimeout as sleep } from "node:timers/promises";
 import { expect } from "chai";
 import fc from "fast-check";
 import { workerError } from "../../src/errors.ts";
+import { Deque } from "../../src/fleet/deque.ts";
 import { Dispatcher, HandedBack, type Place } from "../../src/fleet/dispatcher.ts";
 import type { Outcome, Task } from "../../src/runtime/execute.ts";
 import { specOf } from "../lib/samples.ts";
@@ -146,5 +147,38 @@ describe("fleet: dispatcher", () => {
     stop.abort(new Error("enough"));
     expect(await run.catch((error: Error) => error.message)).to.equal("enough");
     expect(await dispatcher.run({ tasks: tasks(2), signal: never })).to.have.length(2);
+  });
+
+  it("stops one run while more tasks wait than a call takes arguments", async () => {
+    const dispatcher = new Dispatcher();
+    void dispatcher.run({ tasks: Array(150_000).fill(tasks(1)[0]), signal: never });
+    const stop = new AbortController();
+    const run = dispatcher.run({ tasks: tasks(2), signal: stop.signal });
+    stop.abort(new Error("enough"));
+    expect(await run.catch((error) => error.message)).to.equal("enough");
+    expect(dispatcher.waiting.length).to.equal(150_000);
+  });
+
+  it("its queue keeps the order of an array", () => {
+    const operation = fc.constantFrom("push", "push", "push", "unshift", "shift", "remove", "removeAll");
+    fc.assert(
+      fc.property(fc.array(fc.tuple(operation, fc.nat(20)), { minLength: 30 }), (steps) => {
+        const deque = new Deque();
+        let array = [];
+        for (const [step, [name, number]] of steps.entries()) {
+          const matches = (item) => item % 5 === number % 5;
+          if (name === "shift") expect(deque.shift()).to.equal(array.shift());
+          else if (name === "remove") {
+            expect(deque.remove(number)).to.equal(array.includes(number));
+            array = array.filter((item) => item !== number);
+          } else if (name === "removeAll") {
+            expect(deque.removeAll(matches)).to.deep.equal(array.filter(matches));
+            array = array.filter((item) => !matches(item));
+          } else for (const queue of [deque, array]) queue[name](step);
+          expect([deque.first, deque.find(matches)]).to.deep.equal([array[0], array.find(matches)]);
+          expect(deque.toArray()).to.deep.equal(array);
+        }
+      }),
+    );
   });
 });
