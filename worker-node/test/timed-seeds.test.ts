@@ -5,6 +5,11 @@ import { expect } from "chai";
 import { Contract, id, toQuantity, ZeroHash } from "ethers";
 import { pino } from "pino";
 import { itWithAnvil } from "../../test/lib/chosen-node.ts";
+import { Account } from "../src/chain/account.ts";
+import { Audits } from "../src/chain/audits.ts";
+import { ChainClock } from "../src/chain/clock.ts";
+import { MarketView } from "../src/chain/market-view.ts";
+import { Seeds } from "../src/chain/seeds.ts";
 import { createWorker } from "../src/node.ts";
 import type { Worker } from "../src/worker.ts";
 import { type JobOptions, primesUpTo, Stage } from "./lib/stage.ts";
@@ -100,6 +105,24 @@ describe("a worker where seeds age by the clock", function () {
       return (await kept()) === ZeroHash ? undefined : kept();
     });
     expect(value).to.equal((await provider.getBlock(block))?.hash);
+  });
+
+  itWithAnvil("stops offering an audit that expired while it was busy", async () => {
+    const { jobId, block } = await drawnBatch(undefined);
+    const client = stage.requester;
+    const [owner, operator] = [OWNER, OPERATOR].map((index) => stage.wallet(index).address);
+    const view = new MarketView(operator);
+    view.apply((await getJobState(client, { jobId })).timeline, block, undefined);
+    const clock = new ChainClock();
+    const audits = new Audits(client, new Account(client, operator), clock, new Seeds(client));
+    const openAfter = async (seconds) => {
+      await stage.pass(seconds);
+      const { number, timestamp } = await stage.anvil.request("eth_getBlockByNumber", "latest", false);
+      clock.see(Number(timestamp));
+      return [...(await audits.open(view.job(jobId), { owner }, Number(number), new AbortController().signal))];
+    };
+    expect(await openAfter(PATIENCE)).to.deep.equal([0n]);
+    expect(await openAfter(FILL)).to.deep.equal([]);
   });
 
   itWithAnvil("begins the lottery of an audit beside an empty slot, also under a closed resolver", async () => {

@@ -123,8 +123,10 @@ export class Audits {
     if (!isFilled(batch, times, parameters, now)) return { from: NEVER, until: fillEnd(batch, times, parameters) };
     const audit = await getAuditStatus(client, at);
     // While the chain does not know the seed it cannot say who comes first.
-    const until = audit.status === "waiting" || audit.status === "none" ? now + 1 : NEVER;
-    if (!isAudited(audit, jobId, batch.batch, batch.seed.hash)) return { from: NEVER, until };
+    const recheckAt = audit.status === "waiting" || audit.status === "none" ? now + 1 : NEVER;
+    if (!isAudited(audit, jobId, batch.batch, batch.seed.hash)) return { from: NEVER, until: recheckAt };
+    // No event announces that an unclaimed audit has expired.
+    const until = Math.min(recheckAt, auditEnd(batch, times, parameters));
     const { may, atAge } = await getDrawn(client, { spec, batch: batch.batch, slot: batch.slots, owner, signal });
     if (may) return { from: 0, until };
     if (batch.committed !== batch.slots && !client.deployment.voidsAtOnce) {
