@@ -1,10 +1,11 @@
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { type Member, type MemberFolder, urlOf } from "@conun/network-node";
+import { type MemberFolder, urlOf } from "@conun/network-node";
 import { filePassword, writeKeystore } from "@conun/sdk/node";
 import { startStaff } from "../../cli/src/commands/network/staff.ts";
 import type { Context } from "../../cli/src/globals.ts";
+import { Upgrades } from "../../network-node/src/member/upgrades.ts";
 import { found } from "../../network-node/test/lib/network.ts";
 import { at } from "../../scripts/lib/workspace.ts";
 import { type Program, startCommand } from "../../test/lib/process.ts";
@@ -49,9 +50,8 @@ export async function openStage({ args, signal, log }: BenchContext): Promise<St
   const indexState = async () => /the index has caught up|no index.*/.exec(validator.log)?.[0] ?? false;
   const state = index.length > 0 ? "no index" : await poll(500, indexState, signal);
   log(state);
-  const staff = await startStaff({ out: { note: log }, signal } as Context, { folder, url } as Member, {
-    ...{ workers: 2, forgers: 0 },
-  });
+  const member = { folder, url, upgrades: new Upgrades(folder) };
+  const staff = await startStaff({ out: { note: log }, signal } as Context, member, { workers: 2, forgers: 0 });
   stack.defer(() => staff.stop());
 
   const [wallet, password] = [join(path, "wallet.json"), join(path, "password")];

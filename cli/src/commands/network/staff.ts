@@ -24,7 +24,7 @@ function keysOf(secret: string, role: "worker" | "forger", count: number): { own
 /** Starts workers and forgers to try a network with, as `conun dev` has them. The validator funds them once. */
 export async function startStaff(
   { out, signal }: Context,
-  { folder, upgrades, url }: Member,
+  { folder, upgrades, url }: Pick<Member, "folder" | "upgrades" | "url">,
   { workers, forgers }: { readonly workers: number; readonly forgers: number },
 ): Promise<Running> {
   await using stage = new AsyncDisposableStack();
