@@ -15,7 +15,7 @@ const RUNS = 5;
 /** An hour takes some seconds here. */
 const HOURS = 3;
 /** Seconds that the page's clock goes on at once: less than between two of its requests, and than it waits for one. */
-const STEP = 5;
+const STEP = 4;
 
 export const run: Bench = async ({ log, signal }) => {
   await prepareSubgraph();
