@@ -70,7 +70,7 @@ export const EXECUTION: Benchmarks = {
   programs: {
     title: "C, C++ and numpy programs",
     about:
-      "Programs as workers run them, with metering, compared with a native build and with plain (unmetered) WebAssembly. Lower is faster.",
+      "Programs as workers run them, with metering, compared with a native build and with plain (unmetered) WebAssembly. Lower is faster. On a virtual Xeon machine, the C programs take 90 minutes, and the ratio of a single program is uncertain by about 20 %.",
     labels: {
       median_to_native: "C programs against native builds, median",
       median_to_plain: "C programs against plain WebAssembly, median",

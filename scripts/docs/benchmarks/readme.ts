@@ -33,9 +33,9 @@ const HEADLINES: readonly (readonly [measurement: string, benchmark: string, res
   ["5,000 small JavaScript tasks", "plan", "{small_over_loop}× the time of a local loop in the same sandbox"],
   ["12 Python tasks", "plan", "First result after {first_result_s} s, all after {all_results_s} s"],
   [
-    "Metering and determinism, in 32 C programs on EPYC",
+    "Metering and determinism, in 32 C programs",
     "programs",
-    "{median_to_plain}× the time of plain WebAssembly (median); {worst_to_plain}× at worst. On Xeon, one of them takes 1.2 to 1.4×",
+    "{median_to_plain}× the time of plain WebAssembly (median); {worst_to_plain}× at worst",
   ],
   ["Plain Python", "python", "{python_over_native}× the time of native CPython 3.11"],
   [
