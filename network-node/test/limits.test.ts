@@ -3,7 +3,7 @@ import { expect } from "chai";
 import { encodeRlp, Signature, Transaction, toBeHex, ZeroAddress } from "ethers";
 import fc from "fast-check";
 import "../../test/lib/seed.ts";
-import { clientOf } from "@conun/sdk/internal/node";
+import { clientOf, collectGarbage } from "@conun/sdk/internal/node";
 import { until } from "../../test/lib/until.ts";
 import { Allowances } from "../src/gateway/allowances.ts";
 import { DiskBudget } from "../src/gateway/disk-budget.ts";
@@ -12,6 +12,7 @@ import { LogRanges } from "../src/gateway/log-ranges.ts";
 import { newReceipts } from "../src/gateway/new-receipts.ts";
 import { Quota } from "../src/gateway/quota.ts";
 import { Scheduler } from "../src/gateway/scheduler.ts";
+import { planOf } from "../src/gateway/steps.ts";
 import { termsOf } from "../src/gateway/transaction-terms.ts";
 import { Meter } from "../src/gateway/usage.ts";
 
@@ -190,6 +191,53 @@ describe("a validator's limits for clients", () => {
       number = 3;
       expect([...(await receiptsOf(new Set(["0xc"]))).keys()]).to.deep.equal(["0xc"]);
       expect(asked).to.deep.equal(["block 3", "receipts 3"]);
+    });
+
+    /** Reads a block in which each transaction has used 100 gas. */
+    function readBlock(type, logsOfEach) {
+      const transactions = logsOfEach.map((_, index) => toBeHex(index));
+      const raw = logsOfEach.map((logs, index) => {
+        const lists = logs.map(({ topics, data }) => [ZeroAddress, topics, data]);
+        return type + encodeRlp(["0x", toBeHex(100 * (index + 1)), new Uint8Array(256), lists]).slice(2);
+      });
+      const text = JSON.stringify(raw);
+      const rpc = { ask: async () => ({ transactions }) };
+      const current = { head: () => ({ number: 0 }), rpc, rawReceipts: async () => JSON.parse(text) };
+      return async () => [...(await newReceipts({ current })(new Set(transactions))).values()];
+    }
+
+    it("read gas and logs of every kind of receipt", async () => {
+      const hex = (length) =>
+        fc
+          .uint8Array({ minLength: length, maxLength: length })
+          .map((bytes) => `0x${Buffer.from(bytes).toString("hex")}`);
+      const data = fc.constantFrom(0, 1, 2, 55, 56, 255, 256).chain(hex);
+      const logs = fc.array(fc.record({ topics: fc.array(hex(32), { maxLength: 4 }), data }), { maxLength: 3 });
+      await fc.assert(
+        fc.asyncProperty(fc.constantFrom("0x", "0x02"), fc.array(logs, { maxLength: 3 }), async (type, block) => {
+          expect(await readBlock(type, block)()).to.deep.equal(block.map((logs) => ({ gasUsed: "0x64", logs })));
+        }),
+      );
+    });
+
+    it("hold a large log in little more memory than its text", async () => {
+      const heap = () => {
+        collectGarbage({ type: "major", execution: "sync" });
+        return process.memoryUsage().heapUsed;
+      };
+      const read = readBlock("0x02", [[{ topics: [], data: new Uint8Array(MIB / 2) }]]);
+      const before = heap();
+      const [{ logs }] = await read();
+      expect(heap() - before).to.be.below(4 * MIB);
+      expect(logs[0].data).to.have.length(2 + MIB);
+    });
+
+    it("refuse a transaction that is too large for geth before it is decoded", () => {
+      const refusals = (bytes) =>
+        planOf([{ jsonrpc: "2.0", id: 1, method: "eth_sendRawTransaction", params: [`0x${"02".repeat(bytes)}`] }], 0)
+          .refused;
+      expect(refusals(2 ** 17)).to.deep.equal([]);
+      expect(refusals(2 ** 17 + 1)[0].error.message).to.contain("oversized data");
     });
 
     it("read tip and gas of every kind of transaction", () => {

@@ -277,7 +277,7 @@ export class ComputeQuota {
 
 function parsed(raw: unknown): Transaction {
   try {
-    return Transaction.from(String(raw));
+    return Transaction.from(typeof raw === "string" ? raw : "");
   } catch {
     throw new Refusal(CODES.params, "invalid transaction");
   }

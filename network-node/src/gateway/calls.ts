@@ -86,8 +86,15 @@ export function admit(value: unknown, head: number): Call | Refused {
   if (typeof method !== "string" || !Array.isArray(params)) return refused(id, CODES.request, "invalid request");
   if (!METHODS.has(method)) return refused(id, CODES.method, `the method ${method.slice(0, 64)} does not exist here`);
   // A blob would be kept for weeks, and its fee burned for good.
-  if (method === "eth_sendRawTransaction" && typeof params[0] === "string" && /^0x03/i.test(params[0])) {
-    return refused(id, CODES.params, "transactions with blobs are not supported");
+  if (method === "eth_sendRawTransaction" && typeof params[0] === "string") {
+    if (/^0x03/i.test(params[0])) return refused(id, CODES.params, "transactions with blobs are not supported");
+    if (params[0].length > 2 + 2 * LIMITS.transactionBytes) {
+      return refused(
+        id,
+        CODES.rejected,
+        `oversized data: a transaction is limited to ${LIMITS.transactionBytes} bytes`,
+      );
+    }
   }
   if (method !== "eth_getLogs") return { jsonrpc: "2.0", id, method, params };
   const { address, topics, blockHash, fromBlock, toBlock } = Object(params[0]) as Record<string, unknown>;

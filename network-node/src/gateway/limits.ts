@@ -8,6 +8,8 @@ export const LIMITS = {
   requestBytes: 2 * MIB,
   /** Of the chain's response. */
   answerBytes: 32 * MIB,
+  /** geth's own limit. It is checked first, because a closed network decodes each transaction. */
+  transactionBytes: 128 * KIB,
   /** Calls in one request. */
   batch: 1_000,
   /** Blocks of one log query. */

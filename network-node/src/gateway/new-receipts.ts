@@ -1,25 +1,25 @@
-import { decodeRlp, toQuantity } from "ethers";
+import { toQuantity } from "ethers";
 import type { Chain } from "../member/chain.ts";
 import type { Receipt, ReceiptsOf } from "./disk-budget.ts";
+import { openEnvelope, rlpItems, rlpNumber } from "./rlp.ts";
 
 /** Blocks that are searched at most. A search follows its transactions within seconds, and a block takes one. */
 const RECENT_BLOCKS = 10;
 
-type Fields = [status: string, blockGasSoFar: string, bloom: string, logs: [string, string[], string][]];
+function fieldsOf(raw: string): { readonly blockGas: bigint; readonly logs: string } {
+  const [_status, blockGas, _bloom, logs = ""] = openEnvelope(raw.slice(2)).fields;
+  return { blockGas: rlpNumber(blockGas), logs };
+}
 
-function fieldsOf(raw: string): Fields {
-  const bytes = Buffer.from(raw.slice(2), "hex");
-  // Except for legacy transactions, the type precedes the list (EIP-2718).
-  return decodeRlp(bytes.subarray((bytes[0] as number) < 0x80 ? 1 : 0)) as Fields;
+function logOf(payload: string): Receipt["logs"][number] {
+  const [_address, topics = "", data] = rlpItems(payload);
+  return { topics: Array.from(rlpItems(topics), (topic) => `0x${topic}`), data: `0x${data}` };
 }
 
 function receiptAt(receipts: readonly string[], index: number): Receipt {
-  const [, gas, , logs] = fieldsOf(receipts[index] as string);
-  const gasBefore = index === 0 ? 0 : fieldsOf(receipts[index - 1] as string)[1];
-  return {
-    gasUsed: toQuantity(BigInt(gas) - BigInt(gasBefore)),
-    logs: logs.map(([, topics, data]) => ({ topics, data })),
-  };
+  const { blockGas, logs } = fieldsOf(receipts[index] as string);
+  const gasBefore = index === 0 ? 0n : fieldsOf(receipts[index - 1] as string).blockGas;
+  return { gasUsed: toQuantity(blockGas - gasBefore), logs: Array.from(rlpItems(logs), logOf) };
 }
 
 /**

@@ -1,3 +1,5 @@
+import { openEnvelope, rlpNumber } from "./rlp.ts";
+
 /** What decides the cost of storing a signed transaction. */
 export interface Terms {
   readonly bytes: number;
@@ -18,15 +20,8 @@ const PREFIX_BYTES = 200;
  */
 export function termsOf(raw: string): Terms {
   const prefix = Buffer.from(raw.slice(2, 2 + 2 * PREFIX_BYTES), "hex");
-  const typed = POSITIONS[prefix[0] ?? 0];
-  let at = typed === undefined ? 0 : 1;
-  at += 1 + Math.max(0, (prefix[at] ?? 0) - 0xf7);
-  const numbers = Array.from({ length: 5 }, () => {
-    const first = prefix[at++] ?? 0;
-    if (first < 0x80) return BigInt(first);
-    at += first - 0x80;
-    return BigInt(`0x0${prefix.toString("hex", at - (first - 0x80), at)}`);
-  });
-  const [tip, gas] = typed ?? LEGACY;
-  return { bytes: raw.length / 2, gas: Number(numbers[gas]), tip: numbers[tip] as bigint };
+  const { type, fields } = openEnvelope(prefix.toString("hex"));
+  const [tip, gas] = POSITIONS[type] ?? LEGACY;
+  const numbers = fields.take(gas + 1).toArray();
+  return { bytes: raw.length / 2, gas: Number(rlpNumber(numbers[gas])), tip: rlpNumber(numbers[tip]) };
 }
