@@ -182,7 +182,9 @@ describe("results, gather and settle beside a forger", function () {
 
   it("refute a later segment of a long task", async () => {
     const limits = { ...JOB.limits, outputBytes: MAX_CHECKPOINT_BYTES };
-    const job = await conun.map(RESUMABLE, [inputOf(2)], { ...JOB, limits, timeouts: { verify: 300 } });
+    // The market draws audits in proportion to the pay, and there is no auditor here.
+    const price = { taskFee: 1n, stepPrice: 0n };
+    const job = await conun.map(RESUMABLE, [inputOf(2)], { ...JOB, limits, price, timeouts: { verify: 300 } });
     const run = await conun.startLongRun(job, { budget: con("5") });
     await answer(job, 0n, honest);
     const stop = new AbortController();
