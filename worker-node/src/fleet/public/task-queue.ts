@@ -1,5 +1,6 @@
 import type { JobSpec } from "@conun/sdk";
 import { Component } from "../../component.ts";
+import { Deque } from "../deque.ts";
 import type { Demand, Lease, NodePool } from "./node-pool.ts";
 import type { OwnMachines } from "./own-machines.ts";
 
@@ -13,12 +14,14 @@ interface TaskQueueParts {
 
 /** Gives waiting tasks to public nodes, and those that no node can take to spare own cores. Older batches go first. */
 export class TaskQueue extends Component<TaskQueueParts> {
-  readonly #batches = new Map<Demand, Start[]>();
+  readonly #batches = new Map<Demand, Deque<Start>>();
 
   add(batch: Demand, start: Start): void {
-    const waiting = this.#batches.get(batch) ?? [];
+    const waiting = this.#batches.get(batch) ?? new Deque<Start>();
     this.#batches.set(batch, waiting);
-    if (waiting.push(start) === 1) this.pump();
+    const wasEmpty = waiting.first === undefined;
+    waiting.push(start);
+    if (wasEmpty) this.pump();
   }
 
   remove(batch: Demand): void {
@@ -29,7 +32,7 @@ export class TaskQueue extends Component<TaskQueueParts> {
     const { nodes, own } = this.parts;
     const blocked = new Set<JobSpec>();
     for (const [batch, waiting] of this.#batches) {
-      while (waiting.length > 0 && !blocked.has(batch.spec)) {
+      while (waiting.first !== undefined && !blocked.has(batch.spec)) {
         const lease = nodes.lease(batch);
         if (lease !== undefined || own.inHand < nodes.spareCores(batch)) waiting.shift()?.(lease);
         else blocked.add(batch.spec);
