@@ -47,6 +47,7 @@ export const CODES = {
   request: -32600,
   method: -32601,
   params: -32602,
+  input: -32000,
   limit: -32005,
   down: -32002,
   rejected: -32003,
@@ -89,11 +90,7 @@ export function admit(value: unknown, head: number): Call | Refused {
   if (method === "eth_sendRawTransaction" && typeof params[0] === "string") {
     if (/^0x03/i.test(params[0])) return refused(id, CODES.params, "transactions with blobs are not supported");
     if (params[0].length > 2 + 2 * LIMITS.transactionBytes) {
-      return refused(
-        id,
-        CODES.rejected,
-        `oversized data: a transaction is limited to ${LIMITS.transactionBytes} bytes`,
-      );
+      return refused(id, CODES.input, `oversized data: a transaction is limited to ${LIMITS.transactionBytes} bytes`);
     }
   }
   if (method !== "eth_getLogs") return { jsonrpc: "2.0", id, method, params };
