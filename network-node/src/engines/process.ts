@@ -2,6 +2,7 @@ import { type ChildProcess, spawn } from "node:child_process";
 import { appendFileSync, renameSync, statSync } from "node:fs";
 import { setTimeout as sleep } from "node:timers/promises";
 import { networkError } from "../errors.ts";
+import { engineEnvironment } from "./environment.ts";
 import type { EngineName } from "./find.ts";
 import { consensusFailureOf, readLines } from "./output.ts";
 
@@ -61,9 +62,7 @@ export function startProcess(
   args: readonly string[],
   { name, log, guard }: ProcessOptions,
 ): EngineProcess {
-  // geth 1.17 collects garbage twice as often as earlier versions, and spends seconds at its start on tables for blobs,
-  // which this chain does not carry. Earlier versions have no flags for either.
-  const env = { GETH_GOGC: "100", GETH_CRYPTO_KZG_LAZY: "true", ...process.env };
+  const env = { ...engineEnvironment(), ...process.env };
   // A group of its own: the terminal's ctrl-C must not end the engines in any order.
   const child = spawn(path, args, { env, stdio: ["ignore", "pipe", "pipe"], detached: process.platform !== "win32" });
   guard?.(child, "SIGTERM");

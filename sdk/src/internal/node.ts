@@ -27,6 +27,7 @@ export { firstLine } from "../node/first-line.ts";
 export { collectGarbage, noteStreamed } from "../node/garbage.ts";
 export { loadInvitations, saveInvitation } from "../node/invitations.ts";
 export { readLogin, saveLogin } from "../node/login.ts";
+export { usableMemory } from "../node/memory.ts";
 export { megabytes } from "../node/packages/progress.ts";
 export { unpackTarGzip } from "../node/packages/tar.ts";
 export { isInside, misencodedName } from "../node/upload/paths.ts";

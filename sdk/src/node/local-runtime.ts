@@ -1,4 +1,4 @@
-import { availableParallelism, totalmem } from "node:os";
+import { availableParallelism } from "node:os";
 import { HostFailure, type PinnedProgram, type ProgramId } from "@conun/vm";
 import type { Pool } from "@conun/vm/pool";
 import pLimit, { type LimitFunction } from "p-limit";
@@ -6,6 +6,7 @@ import { abortable, LONGEST_TIMER_MS } from "../abort.ts";
 import { min } from "../protocol/amounts.ts";
 import { type TaskRun, type TaskRuntime, THREAD_RUNTIME } from "../requester/local/runtime.ts";
 import { isOutOfSteps, SHORT_STEPS, unlessUnable } from "../requester/local/short-run.ts";
+import { usableMemory } from "./memory.ts";
 
 type Result = Awaited<ReturnType<TaskRuntime["run"]>>;
 
@@ -32,7 +33,7 @@ interface Processes {
 
 /** One for each core, as far as three quarters of the memory hold them. */
 function processCount(taskMiB: number): number {
-  const memory = Math.min(totalmem(), process.constrainedMemory() || Number.POSITIVE_INFINITY);
+  const memory = usableMemory();
   return Math.max(1, Math.min(availableParallelism(), Math.floor((0.75 * memory) / MIB / (taskMiB + PROCESS_MIB))));
 }
 
