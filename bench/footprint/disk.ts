@@ -8,7 +8,7 @@ import type { Row } from "../lib/report.ts";
 /** The packages that each adds to those before it, and half of the MB that it took with maps and bundled declarations. */
 const INSTALLS = [
   { name: "sdk", adds: ["contracts", "vm", "sdk"], goal: 95 },
-  { name: "worker", adds: ["storage-node", "worker-node"], goal: 143 },
+  { name: "worker", adds: ["cli-kit", "storage-node", "worker-node"], goal: 143 },
 ] as const;
 
 /** Room that `npm install` takes in an empty folder. */
