@@ -4,6 +4,7 @@ import { existsSync, readFileSync, writeFileSync } from "node:fs";
 import { basename } from "node:path";
 import { at, PACKAGES } from "../lib/workspace.ts";
 import { licencesOf } from "../release/licences.ts";
+import { asciiBundleOf } from "./ascii.ts";
 import { amongPackages, bundleOf, type Place } from "./bundle.ts";
 import { VENDOR_LICENCES } from "./vendor.ts";
 
@@ -14,7 +15,7 @@ function placeOf(path: string): Place {
   return [`@conun/${folder}/package.json`, rest.join("/")];
 }
 
-const { inputs } = await bundleOf(`${own}/dist/main.js`, at(own, "dist/bundle.cjs"), {
+const { inputs } = await asciiBundleOf(`${own}/dist/main.js`, at(own, "dist/bundle.cjs"), {
   ...amongPackages(placeOf),
   conditions: ["import"],
 });
