@@ -57,7 +57,7 @@ export const JOBS: Benchmarks = {
   scale: {
     title: "Speed-up on many workers",
     about:
-      "`conun job map` with real workers, contracts and storage, and a private network's parameters. Tasks wait for 20 s instead of computing, also on the requester's eight threads. Speed-up is one thread's time over the time until all files are written and checked. The virtual clock stops during CPU work and I/O, so its figures leave out both. Each figure is one run; a random audit of one of the last tasks adds up to 20 s, which moves a speed-up by a few points.",
+      "`conun job map` with real workers, contracts and storage, and a private network's parameters. Tasks wait for 20 s instead of computing, also on the requester's eight threads. Speed-up is one thread's time over the time until all files are written and checked. The virtual clock stops during CPU work and I/O, so its figures leave out both. Each figure is one run; a random audit of one of the last tasks adds up to 20 s, which moves a speed-up by a few points. With real validators, everything shares two cores, and five runs gave 15 to 22.4, with a median of 19.5.",
     labels: AT_SCALE,
     defaults: Object.keys(AT_SCALE).filter((name) => !name.startsWith("dask")),
   },
