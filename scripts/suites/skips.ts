@@ -7,7 +7,7 @@ const CPYTHON_SKIPS = existsSync("/usr/lib/python3.11/test/test_concurrent_futur
 /** How many tests of a file may be skipped in CI, and why. Any other skip means that a tool is missing. */
 export const EXPECTED_SKIPS: Readonly<Record<string, number>> = {
   // Not every user or container may mount a small disk.
-  "storage-node/test/files.test.ts": 1,
+  "storage-node/test/files.test.ts": 2,
   // It checks what root does.
   "subgraph/test/programs.test.ts": process.getuid?.() === 0 ? 0 : 1,
   "test/scenarios/python.heavy.test.ts": CPYTHON_SKIPS,

@@ -203,10 +203,11 @@ export class BlockFiles {
     const { quotaBytes, makeRoom } = this.#settings;
     const lack = async (): Promise<string | undefined> => {
       const unused = quotaBytes - reserveOf(quotaBytes) - this.#ledger.bytes;
-      const ofQuota = Math.max(unused, this.eviction?.uploadBytes ?? unused);
+      const ofQuota = Math.max(unused, this.eviction?.uploadBytes ?? unused) - this.#reserved;
       const disk = await this.#disk();
+      // Writes in progress may already be on the disk, so they are not subtracted again. Its reserve covers the others.
       const ofDisk = disk === undefined ? ofQuota : disk.free - reserveOf(disk.size);
-      const spare = Math.max(0, Math.min(ofQuota, ofDisk) - this.#reserved);
+      const spare = Math.max(0, Math.min(ofQuota, ofDisk));
       const limit = ofDisk < ofQuota ? "disk" : `quota of ${sizeText(quotaBytes)}`;
       return bytes <= spare ? undefined : `${limit} has room for ${sizeText(spare)}`;
     };

@@ -24,7 +24,9 @@ import { publishInputs } from "../../sdk/src/storage/publish/inputs.ts";
 import { publishJobManifest } from "../../sdk/src/storage/publish/objects.ts";
 import { Bench, failsWith } from "../../sdk/test/storage/helpers.ts";
 import { until } from "../../test/lib/until.ts";
+import { BlockFiles } from "../src/block-files.ts";
 import { encodeHold } from "../src/files/hold-node.ts";
+import { Ledger } from "../src/ledger.ts";
 import { MIB } from "./dags.ts";
 import { TestGroup } from "./group.ts";
 import { accountClient, localFiles } from "./local-files.ts";
@@ -283,6 +285,27 @@ describe("files of jobs", () => {
       ["files/room?bytes=-1", ""],
     ]) {
       expect((await fetch(`${url}/v0/${path}`, { method: "POST", body })).status, path).to.equal(400);
+    }
+  });
+
+  it("count a block that is being written once against the disk, and against the quota", async function () {
+    const folder = bench.folder();
+    if (spawnSync("mount", ["-t", "tmpfs", "-o", "size=4m", "tmpfs", folder]).status !== 0) this.skip();
+    const ledger = new Ledger(":memory:");
+    const duringWrite = async (quotaBytes, wanted) => {
+      const files = await BlockFiles.open(ledger, { folder, quotaBytes, now: Date.now, makeRoom: async () => {} });
+      await files.withRoom(MIB, () => {
+        writeFileSync(join(folder, "block"), Buffer.alloc(MIB));
+        return files.requireSpare(wanted);
+      });
+    };
+    try {
+      await duringWrite(100 * MIB, 2 * MIB);
+      expect((await failsWith("STORAGE_FULL", duringWrite(100 * MIB, 3 * MIB))).message).to.contain("disk");
+      expect((await failsWith("STORAGE_FULL", duringWrite(3 * MIB, 2 * MIB))).message).to.contain("quota");
+    } finally {
+      ledger.close();
+      execFileSync("umount", ["-l", folder]);
     }
   });
 
