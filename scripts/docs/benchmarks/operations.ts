@@ -27,7 +27,7 @@ export const OPERATIONS: Benchmarks = {
   footprint: {
     title: "Worker memory and disk",
     about:
-      "The disk space of the npm packages, and the resident memory of all processes of an idle worker. The process that runs the self-test at the start stays for 30 s.",
+      "The disk space of the npm packages, and the resident memory of all processes of an idle worker. The SDK includes 16 MB of Python engine. The process that runs the self-test at the start stays for 30 s.",
     labels: { disk_sdk: "SDK on disk", disk_worker: "Worker on disk", ...INSTALLATIONS },
     grids: [
       {
