@@ -3,6 +3,7 @@
 import { mkdtempSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
+import { mapAtOnce } from "../sdk/src/concurrent.ts";
 import { pack } from "./lib/pack.ts";
 import { run } from "./lib/run.ts";
 import { at, bin, PACKAGES, type PackageFolder } from "./lib/workspace.ts";
@@ -55,7 +56,7 @@ async function inspectTarball(folder: PackageFolder, manifest: Manifest, scratch
 let failed = 0;
 const scratch = mkdtempSync(join(tmpdir(), "conun-pack-"));
 try {
-  for (const folder of PACKAGES) {
+  await mapAtOnce(2, PACKAGES, async (folder) => {
     const manifest = JSON.parse(readFileSync(at(folder, "package.json"), "utf8")) as Manifest;
     const problems = await inspectTarball(folder, manifest, scratch);
     for (const entry of codeEntries(manifest)) {
@@ -68,7 +69,7 @@ try {
       problems.length === 0 ? `ok      ${manifest.name}\n` : `FAILED  ${manifest.name}\n${problems.join("\n")}\n`,
     );
     if (problems.length > 0) failed++;
-  }
+  });
 } catch (error) {
   process.stderr.write(`${error instanceof Error ? error.message : String(error)}\n`);
   failed++;
