@@ -86,8 +86,8 @@ export function admit(value: unknown, head: number): Call | Refused {
   const params: unknown = list ?? [];
   if (typeof method !== "string" || !Array.isArray(params)) return refused(id, CODES.request, "invalid request");
   if (!METHODS.has(method)) return refused(id, CODES.method, `the method ${method.slice(0, 64)} does not exist here`);
-  // A blob would be kept for weeks, and its fee burned for good.
   if (method === "eth_sendRawTransaction" && typeof params[0] === "string") {
+    // A blob would be kept for weeks, and its fee burned for good.
     if (/^0x03/i.test(params[0])) return refused(id, CODES.params, "transactions with blobs are not supported");
     if (params[0].length > 2 + 2 * LIMITS.transactionBytes) {
       return refused(id, CODES.input, `oversized data: a transaction is limited to ${LIMITS.transactionBytes} bytes`);
