@@ -1,6 +1,7 @@
 import { writeFileSync } from "node:fs";
 import { join, resolve } from "node:path";
 import { Conun, con } from "@conun/sdk";
+import { marginOf } from "@conun/sdk/members";
 import { expect } from "chai";
 import { Wallet } from "ethers";
 import { visit } from "../../app/test/lib/stage.ts";
@@ -115,6 +116,8 @@ describeWithEngines("a network that was created closed", () => {
     expect(own.out, own.log)
       .to.match(/student +active +0 +0 of 1000 +5 B of 10 GB/)
       .and.not.contain("somebody");
+    const margin = () => marginOf([network.members[0], second].map(({ health }) => health.status()));
+    await until("both have noticed each other", () => margin().working === 2, { context });
     expect((await people.type(second.url, "network", "status")).out).to.contain("2 of 2 are running");
   });
 

@@ -2,6 +2,7 @@ import { createHash, X509Certificate } from "node:crypto";
 import { writeFileSync } from "node:fs";
 import { join, resolve } from "node:path";
 import { fetchWithPin, pinOf } from "@conun/sdk/internal";
+import { marginOf } from "@conun/sdk/members";
 import { expect } from "chai";
 import { launch } from "../../app/test/lib/chromium.ts";
 import { primesPath } from "../../cli/src/installed.ts";
@@ -90,9 +91,11 @@ describeWithEngines("a closed network with TLS, behind relays that record its tr
     const stored = await fetchWithPin(`${student}/storage/v0/objects`, { method: "POST", body: "confidential" });
     const copy = `${student.replace(first.url, second.url)}/storage/v0/group/blocks/${(await stored.json()).cid}`;
     await until("it has a copy", async () => (await fetchWithPin(copy)).ok, { context });
+    const margin = () => marginOf([first, second].map(({ health }) => health.status()));
+    await until("both have noticed each other", () => margin().working === 2, { context });
     for (const url of [student, second.url]) {
       const { out, log } = await people.type(url, "network", "status");
-      expect(out, log).to.contain("2 of 2 are running");
+      expect(out, out + log).to.contain("2 of 2 are running");
     }
   });
 
