@@ -1,5 +1,6 @@
 // Type-checks the sources of the root project and of every package, two at a time.
 import { existsSync, globSync } from "node:fs";
+import { mapAtOnce } from "../sdk/src/concurrent.ts";
 import { run } from "./lib/run.ts";
 import { at, PROJECTS } from "./lib/workspace.ts";
 
@@ -15,17 +16,13 @@ const projects = ["", ...PROJECTS].filter(
       .length > 0,
 );
 
-const queue = [...projects];
 let failed = 0;
-async function work(): Promise<void> {
-  for (let folder = queue.shift(); folder !== undefined; folder = queue.shift()) {
-    // With several threads each would check the same types again.
-    const args = [TSC, "-p", at(folder), "--pretty", "false", "--singleThreaded"];
-    const { code, stdout, stderr } = await run(process.execPath, args, { env: TSC_ENV });
-    const name = folder === "" ? "root" : folder;
-    process.stdout.write(code === 0 ? `ok      ${name}\n` : `FAILED  ${name}\n${stdout}${stderr}`);
-    if (code !== 0) failed++;
-  }
-}
-await Promise.all([work(), work()]);
+await mapAtOnce(2, projects, async (folder) => {
+  // With several threads each would check the same types again.
+  const args = [TSC, "-p", at(folder), "--pretty", "false", "--singleThreaded"];
+  const { code, stdout, stderr } = await run(process.execPath, args, { env: TSC_ENV });
+  const name = folder === "" ? "root" : folder;
+  process.stdout.write(code === 0 ? `ok      ${name}\n` : `FAILED  ${name}\n${stdout}${stderr}`);
+  if (code !== 0) failed++;
+});
 process.exitCode = failed === 0 ? 0 : 1;
