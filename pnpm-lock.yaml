@@ -209,6 +209,9 @@ importers:
       wireit:
         specifier: 0.15.0
         version: 0.15.0
+      yaml:
+        specifier: 2.9.1
+        version: 2.9.1
       zod:
         specifier: 4.6.7
         version: 4.6.7

@@ -1,7 +1,9 @@
 // Estimates how long a selection of jobs takes on the reference machine: two 2 GHz Xeon cores, tools installed.
+import { jobsOutsideCi } from "./due.ts";
 import type { Durations } from "./durations.ts";
 import type { TestJob } from "./jobs.ts";
 import { concurrencyOf } from "./queue.ts";
+import { isSkippable } from "./unchanged.ts";
 
 const CORES = 2;
 /** The share of the cores' time that the jobs get. The rest is the runner's, or idle at the start and the end. */
@@ -17,6 +19,8 @@ export interface Budget {
 export const TEST_BUDGET: Budget = { minutes: 7, overhead: 0.2 };
 /** The overhead is the static checks and the demos, on a machine where the contracts have passed their check. */
 export const CI_BUDGET: Budget = { minutes: 55, overhead: 8.4 };
+/** The limit of `cpuSecondsOutsideCi`. */
+export const OUTSIDE_CI_CPU_SECONDS = 23_300;
 
 /** A job costs its CPU time. One that mostly waits costs the place that it holds in the queue. */
 export function estimateMinutes(jobs: readonly TestJob[], durations: Durations, { overhead }: Budget): number {
@@ -26,4 +30,10 @@ export function estimateMinutes(jobs: readonly TestJob[], durations: Durations, 
     return Math.max(cpu / (CORES * UTILISATION), seconds / max);
   });
   return overhead + costs.reduce((sum, cost) => sum + cost, 0) / 60;
+}
+
+/** The CPU time of `test:due` after a change that leaves the inputs of every skippable job as they were. */
+export function cpuSecondsOutsideCi(all: readonly TestJob[], durations: Durations): number {
+  const jobs = jobsOutsideCi(all).filter((job) => !isSkippable(job));
+  return jobs.reduce((sum, { name }) => sum + (durations[name]?.cpu ?? 0), 0);
 }

@@ -16,6 +16,8 @@ export interface Duration {
   readonly cpu?: number | undefined;
   /** The commit that was checked out. */
   readonly passed?: string;
+  /** The digest of its inputs, if the job can be skipped while they are unchanged. */
+  readonly inputs?: string | undefined;
 }
 
 export type Durations = Readonly<Record<string, Duration>>;

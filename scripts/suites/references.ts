@@ -1,7 +1,7 @@
 // Which files a source refers to: by import, or by a path that it reads or starts.
 import { readFileSync } from "node:fs";
-import { posix } from "node:path";
-import { at, PROJECTS } from "../lib/workspace.ts";
+import { posix, resolve } from "node:path";
+import { PROJECTS, ROOT } from "../lib/workspace.ts";
 import { importsOf } from "../lint/packages.ts";
 
 const { dirname, join } = posix;
@@ -12,10 +12,10 @@ interface Manifest {
 }
 
 /** The source of each entry point of our packages, by the name that imports it. */
-export function entryPoints(): ReadonlyMap<string, string> {
+export function entryPoints(root = ROOT): ReadonlyMap<string, string> {
   const found = new Map<string, string>();
   for (const folder of PROJECTS) {
-    const { name, exports = {} } = JSON.parse(readFileSync(at(folder, "package.json"), "utf8")) as Manifest;
+    const { name, exports = {} } = JSON.parse(readFileSync(resolve(root, folder, "package.json"), "utf8")) as Manifest;
     for (const [entry, target] of Object.entries(exports)) {
       const source = typeof target === "string" ? target : target["conun-source"];
       if (source !== undefined) found.set(join(name, entry), join(folder, source));
@@ -36,8 +36,8 @@ export function sourcesIn(
   const imported = importsOf(text).map((target) => entries.get(target));
   const folders = [dirname(file), file.split("/", 1)[0] ?? "", ""];
   const literals = [...text.matchAll(/["']([\w./-]+\.\w+)(?:\?\w+)?["']/g)].map(([, path = ""]) => path);
-  const joined = [...text.matchAll(/"([\w./-]+(?:", "[\w./-]+)+)"\)/g)].map(([, parts = ""]) =>
-    parts.replaceAll('", "', "/"),
+  const joined = [...text.matchAll(/"([\w./-]+(?:", ?"[\w./-]+)+)"\)/g)].map(([, parts = ""]) =>
+    parts.replaceAll(/", ?"/g, "/"),
   );
   const named = [...literals, ...joined].map((path) =>
     folders.map((folder) => join(folder, path)).find((candidate) => files.has(candidate)),

@@ -1,5 +1,11 @@
 import { expect } from "chai";
-import { CI_BUDGET, estimateMinutes, TEST_BUDGET } from "../suites/budget.ts";
+import {
+  CI_BUDGET,
+  cpuSecondsOutsideCi,
+  estimateMinutes,
+  OUTSIDE_CI_CPU_SECONDS,
+  TEST_BUDGET,
+} from "../suites/budget.ts";
 import { DEFERRED } from "../suites/deferred.ts";
 import { readDurations } from "../suites/durations.ts";
 import { FEATURE_JOBS } from "../suites/features.ts";
@@ -26,6 +32,10 @@ describe("the time budget", () => {
       expect(estimateMinutes(await selected(options), durations, budget), advice).to.be.at.most(budget.minutes);
     });
   }
+
+  it("of the tests outside CI holds", () => {
+    expect(cpuSecondsOutsideCi(allJobsOf(testFiles()), durations)).to.be.at.most(OUTSIDE_CI_CPU_SECONDS);
+  });
 
   it("gives a file five CPU minutes, unless it is one build", () => {
     const oneBuild = /\/(classify|embed|sweep|recipe-highs|recipe-llama|git-install-npm|git-install-pip)\.heavy/;
