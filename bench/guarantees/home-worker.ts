@@ -6,9 +6,9 @@ import { createWorker, type Worker, type WorkerModules } from "@conun/worker-nod
 import type { Wallet } from "ethers";
 import type { Logger } from "pino";
 import { Forger, firstHalf } from "../../cli/src/local/forger.ts";
+import { runCounter } from "../../test/lib/simulation/counter-program.ts";
+import { Machine } from "../../test/lib/simulation/machine.ts";
 import type { Network } from "../scale/network.ts";
-import { Machine } from "../scale/waiting.ts";
-import { runCounter } from "./counter.ts";
 
 export type Role = "honest" | "corrupts" | "forges" | "killed";
 

@@ -7,15 +7,15 @@ import { sum } from "../../sdk/src/protocol/amounts.ts";
 import { isHeld } from "../../sdk/src/protocol/attempts.ts";
 import { isBatchEvent, reduceBatch, untouched } from "../../sdk/src/protocol/batch.ts";
 import { ORDINARY_STEPS } from "../../sdk/src/protocol/speeds.ts";
+import { setStride } from "../../test/lib/simulation/clock.ts";
+import { counterInput, counterOutput, runCounter } from "../../test/lib/simulation/counter-program.ts";
 import { report, useScratchFolder } from "../lib/isolated.ts";
 import { fundedAccount, stakedOperator } from "../scale/accounts.ts";
 import { ChainLog } from "../scale/chain-log.ts";
 import { LOCAL_THREADS, mapArguments } from "../scale/command.ts";
 import { openBenchNetwork } from "../scale/network.ts";
 import { Trace } from "../scale/trace.ts";
-import { setStride } from "../scale/virtual-clock.ts";
-import { waitingRuntime } from "../scale/waiting.ts";
-import { counterInput, counterOutput, runCounter } from "./counter.ts";
+import { waitingRuntime } from "../scale/waiting-runtime.ts";
 import { HomeWorker, type Role } from "./home-worker.ts";
 import type { LongMeasured, LongScenario } from "./long-tasks.ts";
 

@@ -8,7 +8,9 @@ import type { BenchContext } from "./report.ts";
 
 /** Starts a module with a scenario as JSON, and returns what it passes to {@link report}. */
 export async function runIsolated<Result>(main: URL, scenario: object, { signal }: BenchContext): Promise<Result> {
-  const child = fork(main, [JSON.stringify(scenario)], { signal, stdio: ["ignore", 2, 2, "ipc"] });
+  const isOnWallClock = "wallClock" in scenario && scenario.wallClock === true;
+  const env = isOnWallClock ? process.env : { ...process.env, UV_THREADPOOL_SIZE: "1" };
+  const child = fork(main, [JSON.stringify(scenario)], { signal, env, stdio: ["ignore", 2, 2, "ipc"] });
   let result: Result | undefined;
   child.once("message", (message) => {
     result = message as Result;

@@ -4,8 +4,9 @@ import { join } from "node:path";
 import { encryptKeystoreJsonSync, type Wallet } from "ethers";
 import { run } from "../../cli/src/run.ts";
 import { at } from "../../scripts/lib/workspace.ts";
+import { inputOf, outputOf } from "../../test/lib/simulation/waiting-program.ts";
 import type { Network } from "./network.ts";
-import { inputOf, outputOf, waitingRuntime } from "./waiting.ts";
+import { waitingRuntime } from "./waiting-runtime.ts";
 
 export const LOCAL_THREADS = 8;
 const PASSWORD = "a wallet of a benchmark";

@@ -6,6 +6,7 @@ import { con, createClient, formatCon } from "@conun/sdk";
 import { createPool } from "@conun/vm/pool";
 import { createWorker } from "@conun/worker-node";
 import type { Wallet } from "ethers";
+import { Machine } from "../../test/lib/simulation/machine.ts";
 import { report, useScratchFolder } from "../lib/isolated.ts";
 import { fundedAccount, stakedOperator } from "./accounts.ts";
 import { ChainLog } from "./chain-log.ts";
@@ -14,7 +15,6 @@ import { openBenchNetwork } from "./network.ts";
 import { durationsOf, type Measured, type Scenario } from "./scenario.ts";
 import { Trace } from "./trace.ts";
 import { forWorkers, Traffic } from "./traffic.ts";
-import { Machine } from "./waiting.ts";
 
 const SLOWNESS = 5;
 const SMALL_JOB_AFTER_MS = 30_000;

@@ -7,10 +7,11 @@ import { id, toQuantity, Wallet } from "ethers";
 import { HARDFORK } from "../../network-node/src/founding/engine-genesis.ts";
 import { LEAST_TIP } from "../../network-node/src/founding/rehearsal.ts";
 import { startAnvil } from "../../test/lib/anvil.ts";
+import { everySecond } from "../../test/lib/simulation/clock.ts";
+import { startSimulation } from "../../test/lib/simulation/simulation.ts";
 import { ReadCache } from "./read-cache.ts";
 import { interceptRpc } from "./requests.ts";
 import type { Scenario } from "./scenario.ts";
-import { runVirtualClock } from "./virtual-clock.ts";
 
 /** As in the genesis of a private network. */
 const BLOCK_GAS = 100_000_000;
@@ -36,6 +37,8 @@ export async function openBenchNetwork({
     const rpc = `${url}/rpc`;
     return { rpc, connect: async () => rpc, deployment, funder: new Wallet(key), start: async () => `${url}/storage` };
   }
+  // It lasts as long as this process.
+  if (!wallClock) startSimulation();
   const chain = await startAnvil(
     ...["--hardfork", HARDFORK, "--chain-id", "4021", "--gas-limit", `${BLOCK_GAS}`],
     // Anvil signs the deployment, and refuses its own tip once the base fee has fallen below it.
@@ -58,11 +61,8 @@ export async function openBenchNetwork({
   const connect = async (): Promise<RpcSource> => (wallClock ? chain.url : cache.connect());
   const start = async (): Promise<string> => {
     await chain.request("evm_setAutomine", false);
-    if (wallClock) await chain.request("evm_setIntervalMining", 1);
-    else {
-      const { timestamp } = (await chain.request("eth_getBlockByNumber", "latest", false)) as { timestamp: string };
-      void runVirtualClock(Number(timestamp), (time) => chain.request("evm_mine", time).then(() => cache.clear()));
-    }
+    await chain.request("evm_setIntervalMining", 1);
+    everySecond(async () => cache.clear());
     const relay = async () => ({ rpc: await connect(), deployment });
     const storage = createStorageService({ dataDir: null, httpPort: 0, keeper: true, relay });
     await storage.start();

@@ -1,8 +1,8 @@
 // What happens during a run, for whoever looks for lost time.
 import { type Logger, pino } from "pino";
+import type { Machine } from "../../test/lib/simulation/machine.ts";
 import type { ChainLog } from "./chain-log.ts";
 import type { Traffic } from "./traffic.ts";
-import type { Machine } from "./waiting.ts";
 
 const EVENTS = [
   "BatchClaimed",

@@ -14,7 +14,6 @@ export async function readyRows(program: NamedProgram, { log, signal }: BenchCon
   stage.defer(() => market.stop().finally(() => market.remove()));
   const requester = await market.requester(con("100"));
   const worker = await market.hire({ name: "worker", proofs: STAKE });
-  await worker.takePinnedCode();
   const times: number[] = [];
   for (let turn = 0; turn <= ROUNDS; turn++) {
     const job = await requester.map(program, [`${turn}`], { signal });

@@ -25,13 +25,17 @@ export const ON_GETH: readonly string[] = [
   "worker-node/test/worker.test.ts",
 ];
 
+function usualModeOf(file: string): Mode {
+  if (suiteOf(file) === "hosts") return "namespaces";
+  return usesAny(file, ["test/lib/simulation/simulation.ts"]) ? "simulation" : "mocha";
+}
+
 /** @param mode Overrides how Mocha files run. */
 export function jobsOf(files: readonly string[], mode?: "geth" | "namespaces"): TestJob[] {
   const { solidity = [], mocha = [] } = Object.groupBy(files, (file) => (file.endsWith(".sol") ? "solidity" : "mocha"));
   const jobs = mocha.map((file): TestJob => {
-    const usual = suiteOf(file) === "hosts" ? "namespaces" : "mocha";
     if (mode === "geth") return { name: `geth:${file}`, files: [file], mode, tier: "e2e" };
-    return { name: file, files: [file], mode: mode ?? usual, tier: tierOf(file) };
+    return { name: file, files: [file], mode: mode ?? usualModeOf(file), tier: tierOf(file) };
   });
   const [first, ...others] = solidity;
   if (first !== undefined)

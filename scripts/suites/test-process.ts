@@ -6,8 +6,8 @@ import { at, ROOT } from "../lib/workspace.ts";
 import { broken, NOTHING, type Outcome } from "./outcome.ts";
 import { reapGroup, signalGroup } from "./process-group.ts";
 
-/** How tests run: in Hardhat, in Mocha, in Mocha against geth, or in Mocha inside new network and mount namespaces. */
-export type Mode = "solidity" | "mocha" | "geth" | "namespaces";
+/** How tests run: in Hardhat or in Mocha, which may use the simulation, geth, or new network and mount namespaces. */
+export type Mode = "solidity" | "mocha" | "simulation" | "geth" | "namespaces";
 
 export interface TestRequest {
   readonly files: readonly string[];
@@ -27,6 +27,10 @@ export interface ProcessOptions {
   readonly graceMs?: number;
 }
 
+const VARIABLES: Partial<Record<Mode, NodeJS.ProcessEnv>> = {
+  geth: { CONUN_TEST_NODE: "geth" },
+  simulation: { UV_THREADPOOL_SIZE: "1" },
+};
 const GRACE_MS = 30_000;
 const UNSHARE = ["--user", "--map-root-user", "--net", "--mount"];
 
@@ -110,7 +114,7 @@ export class TestProcess {
 
   #spawn(request: TestRequest): ChildProcess {
     const output = this.#options.stream ? "inherit" : openSync(this.#log, "a");
-    const node = this.#mode === "geth" ? { CONUN_TEST_NODE: "geth" } : {};
+    const node = VARIABLES[this.#mode];
     const child = spawn(...commandOf(this.#mode, request), {
       cwd: ROOT,
       env: { NODE_COMPILE_CACHE: at("cache", "node"), ...process.env, ...node, CONUN_TEST_OUTCOME: this.#outcomeFile },

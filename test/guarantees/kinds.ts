@@ -30,7 +30,7 @@ function command(
   [noun, verb, ...args]: string[],
   read = (bytes: Buffer) => `${bytes}`.trim(),
 ): Promise<Outcome> {
-  return outcomeOf(user.conun(noun, verb, "--out", "out", "--yes", "--output", "json", ...args), (json) => {
+  return outcomeOf(user.conun(noun, verb, "--out", user.path("out"), "--yes", "--output", "json", ...args), (json) => {
     const files = readdirSync(user.path("out")).filter((name) => /^\d/.test(name));
     return {
       outputs: files.sort().map((name) => read(readFileSync(user.path("out", name)))),

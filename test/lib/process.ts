@@ -1,6 +1,7 @@
 import { type ChildProcess, spawn } from "node:child_process";
 import { createWriteStream } from "node:fs";
 import { scriptOf } from "./command.ts";
+import { sharedCache } from "./shared-cache.ts";
 
 /** A process of ours: what it prints goes to files, and is at hand here. */
 export interface Program {
@@ -28,10 +29,10 @@ process.once("exit", () => {
 function environment(home: string): NodeJS.ProcessEnv {
   const { PATH, TMPDIR, NODE_COMPILE_CACHE } = process.env;
   const given = Object.entries({ PATH, TMPDIR, NODE_COMPILE_CACHE }).filter(([, value]) => value !== undefined);
-  return { ...Object.fromEntries(given), HOME: home, NO_COLOR: "1" };
+  return { ...Object.fromEntries(given), ...sharedCache(), HOME: home, NO_COLOR: "1" };
 }
 
-interface ProgramOptions {
+export interface ProgramOptions {
   /** Beginning of the names of its log files. */
   readonly name: string;
   /** Where its log files are, and its home. */
@@ -42,6 +43,9 @@ interface ProgramOptions {
   readonly input?: string | undefined;
 }
 
+/** While a simulation runs, it starts our programs. This module does not import it, because it takes over its process. */
+export const simulatedPrograms: { start?: typeof start | undefined } = {};
+
 /**
  * Starts a source file of this repository with the Node that runs us.
  *
@@ -50,9 +54,10 @@ interface ProgramOptions {
 export function start(
   source: string,
   args: readonly string[],
-  options: ProgramOptions & { readonly env?: Readonly<Record<string, string>> | undefined },
+  options: ProgramOptions & { readonly env?: NodeJS.ProcessEnv | undefined },
 ): Program {
   const env = { ...environment(options.folder), ...options.env };
+  if (simulatedPrograms.start !== undefined) return simulatedPrograms.start(source, args, { ...options, env });
   return startCommand(process.execPath, ["--conditions=conun-source", scriptOf(source), ...args], { ...options, env });
 }
 

@@ -1,15 +1,14 @@
 import { mkdirSync, writeFileSync } from "node:fs";
-import { cp } from "node:fs/promises";
 import { join } from "node:path";
 import type { Deployment } from "@conun/contracts";
 import type { Address } from "@conun/sdk";
-import { conunPaths, filePassword, writeKeystore } from "@conun/sdk/node";
+import { filePassword, writeKeystore } from "@conun/sdk/node";
 import type { WorkerStatus } from "@conun/worker-node";
 import type { HDNodeWallet } from "ethers";
-import { pinnedCodeIn } from "../../worker-node/src/config/paths.ts";
 import { readStatus } from "../../worker-node/src/services/status/status-file.ts";
-import type { Fault } from "./faulty-worker.ts";
 import { type Program, start } from "./process.ts";
+import { sharePinnedCode } from "./shared-cache.ts";
+import type { Fault } from "./worker-faults.ts";
 
 /** What a worker of a scenario is set to. */
 export interface WorkerSettings {
@@ -108,13 +107,8 @@ export class WorkerProcess {
     return readStatus(join(this.#folder, this.name, "state"))?.cores.running;
   }
 
-  /** Gives it the code that this machine has pinned, as if it had worked with those engines before. */
-  takePinnedCode(): Promise<void> {
-    const own = pinnedCodeIn(join(this.#folder, this.name, "state"));
-    return cp(conunPaths().pinnedCode, own, { recursive: true, filter: (path) => !path.includes(".block") });
-  }
-
   async start(): Promise<void> {
+    sharePinnedCode(join(this.#folder, this.name, "state"));
     const source = this.#fault ? "test/lib/faulty-worker.ts" : MAIN;
     const args = this.#fault
       ? [this.#config, this.#command, this.#fault]

@@ -2,10 +2,10 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import type { TaskResult } from "@conun/vm";
 import type { Wallet } from "ethers";
+import { msOf } from "../../../test/lib/simulation/waiting-program.ts";
 import { newKey, type TaskOrder, TestNode } from "../../../worker-node/test/lib/public-nodes.ts";
 import { spoiled } from "../../../worker-node/test/lib/seats.ts";
 import { seeded } from "../../../worker-node/test/lib/seeded.ts";
-import { msOf } from "../../scale/waiting.ts";
 import type { Challenger } from "./challenger.ts";
 import { program } from "./requester.ts";
 import { isHonest, ROLES, type Role } from "./roles.ts";

@@ -4,10 +4,11 @@ import { join } from "node:path";
 import type { Wallet } from "ethers";
 import { run } from "../../../cli/src/run.ts";
 import { ORDINARY_STEPS } from "../../../sdk/src/protocol/speeds.ts";
-import { counterInput, counterOutput, runCounter } from "../../guarantees/counter.ts";
+import { counterInput, counterOutput, runCounter } from "../../../test/lib/simulation/counter-program.ts";
+import { inputOf, outputOf, type SimulatedProgram, waitingTask } from "../../../test/lib/simulation/waiting-program.ts";
 import { LOCAL_THREADS, mapArguments, type Services } from "../../scale/command.ts";
 import { durationsOf } from "../../scale/scenario.ts";
-import { inputOf, outputOf, type SimulatedProgram, waitingRuntime, waitingTask } from "../../scale/waiting.ts";
+import { waitingRuntime } from "../../scale/waiting-runtime.ts";
 
 export const SHORT_SECONDS = 10;
 /** Three segments of the default length. */

@@ -1,6 +1,6 @@
 // The computing that nodes and coordinators spend on each short task.
 import { parseInputRegion } from "@conun/vm";
-import { msOf, type SimulatedProgram } from "../../scale/waiting.ts";
+import { msOf, type SimulatedProgram } from "../../../test/lib/simulation/waiting-program.ts";
 import { program } from "./requester.ts";
 import type { Role } from "./roles.ts";
 

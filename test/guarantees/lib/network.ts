@@ -4,11 +4,11 @@ import { parametersOf } from "@conun/contracts/deploy";
 import { addPoolMember, type Conun, con, createPool, fromUnits, getAccount } from "@conun/sdk";
 import { expect } from "chai";
 import { waitForPoolWorkers } from "../../../cli/src/local/pool-ready.ts";
-import type { Fault } from "../../lib/faulty-worker.ts";
 import { Market, STAKE } from "../../lib/market.ts";
 import { openWire, type Wire } from "../../lib/proxy.ts";
 import { StorageProcess } from "../../lib/storage.ts";
 import type { WorkerProcess } from "../../lib/worker.ts";
+import type { Fault } from "../../lib/worker-faults.ts";
 import { EQUAL_PRIORITY } from "./equal-priority.ts";
 
 /** The number of the first pool on a new chain. All workers are its members. */

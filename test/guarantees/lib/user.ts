@@ -3,8 +3,7 @@ import { dirname, join } from "node:path";
 import { con } from "@conun/sdk";
 import { conunPaths, filePassword, saveNetwork, writeKeystore } from "@conun/sdk/node";
 import type { HDNodeWallet } from "ethers";
-import { scriptOf } from "../../lib/command.ts";
-import { type Program, startCommand } from "../../lib/process.ts";
+import { type Program, type ProgramOptions, start, startCommand } from "../../lib/process.ts";
 import { openWire, type Wire } from "../../lib/proxy.ts";
 import { EQUAL_PRIORITY } from "./equal-priority.ts";
 import type { Network } from "./network.ts";
@@ -66,10 +65,7 @@ export class User {
   }
 
   start(file: string, args: readonly string[], env: NodeJS.ProcessEnv = {}): Program {
-    const name = `program-${this.#programs.length}`;
-    const program = startCommand(file, args, { name, folder: this.folder, env: { ...this.#env, ...env } });
-    this.#programs.push(program);
-    return program;
+    return this.#keep((options) => startCommand(file, args, { ...options, env: { ...this.#env, ...env } }));
   }
 
   node(...args: string[]): Program {
@@ -77,12 +73,18 @@ export class User {
   }
 
   conun(...args: string[]): Program {
-    return this.node(scriptOf("cli/src/main.ts"), ...args);
+    return this.#keep((options) => start("cli/src/main.ts", args, { ...options, env: this.#env }));
   }
 
   /** Ends all its programs with SIGKILL. */
   async kill(): Promise<void> {
     await Promise.all(this.#programs.map((program) => program.end("SIGKILL")));
+  }
+
+  #keep(begin: (options: ProgramOptions) => Program): Program {
+    const program = begin({ name: `program-${this.#programs.length}`, folder: this.folder });
+    this.#programs.push(program);
+    return program;
   }
 
   get #env(): NodeJS.ProcessEnv {

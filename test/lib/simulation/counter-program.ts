@@ -1,6 +1,6 @@
 // A simulated resumable program. It adds its steps to a number, so one wrong bit in any checkpoint spoils the result.
 import { hasResumeSeed, parseInputRegion, SegmentExit, type TaskLimits, type TaskResult } from "@conun/vm";
-import { CHECKPOINT_MAGIC, CHECKPOINT_TRAILER_BYTES, TRAILER } from "../../vm/src/formats/checkpoint.ts";
+import { CHECKPOINT_MAGIC, CHECKPOINT_TRAILER_BYTES, TRAILER } from "../../../vm/src/formats/checkpoint.ts";
 
 const STATE_BYTES = 16;
 const CHECKPOINT_BYTES = STATE_BYTES + CHECKPOINT_TRAILER_BYTES;
@@ -59,7 +59,7 @@ function advance({ value, left, done, segment }: State, { steps }: TaskLimits): 
   );
 }
 
-/** Runs one segment; undefined for an input that is not the benchmark's. */
+/** Runs one segment; undefined for an input that is not this program's. */
 export function runCounter(region: Uint8Array, limits: TaskLimits): TaskResult | undefined {
   const { stdin } = parseInputRegion(region);
   if (hasResumeSeed(region)) {

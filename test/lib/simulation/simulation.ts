@@ -1,0 +1,80 @@
+// The simulation: our real commands, workers and storage services in this process, on a virtual clock, with real contracts in
+// anvil and real sandboxes. See docs/contributing/simulation.md.
+import { syncBuiltinESMExports } from "node:module";
+import { run as runConun } from "../../../cli/src/run.ts";
+import { LocalRuntime } from "../../../sdk/src/node/local-runtime.ts";
+import { run as runWorker } from "../../../worker-node/src/run.ts";
+import { type Anvil, simulatedChains } from "../anvil.ts";
+import { request } from "../node.ts";
+import { simulatedPrograms } from "../process.ts";
+import { runFaultyWorker } from "../worker-faults.ts";
+import { SimulatedChain } from "./chain.ts";
+import { startClock } from "./clock.ts";
+import { Machine } from "./machine.ts";
+import { livingProcesses, SimulatedProcess } from "./process.ts";
+import { replaceProcessGlobals } from "./process-globals.ts";
+import { ownResources } from "./resources.ts";
+import { connectRpcDirectly, RpcEndpoint } from "./rpc-endpoint.ts";
+import { simulateSandboxProcesses } from "./sandbox-processes.ts";
+
+const PROGRAMS: Readonly<Record<string, (args: readonly string[]) => Promise<number>>> = {
+  // A task in the command's own thread would take no time on the clock.
+  "cli/src/main.ts": (args) => runConun(args, { runtime: new LocalRuntime(0) }),
+  "worker-node/src/main.ts": runWorker,
+  "test/lib/faulty-worker.ts": runFaultyWorker,
+};
+
+let isInstalled = false;
+
+function install(): void {
+  if (isInstalled) return;
+  isInstalled = true;
+  replaceProcessGlobals();
+  ownResources();
+  connectRpcDirectly();
+  simulateSandboxProcesses();
+  syncBuiltinESMExports();
+}
+
+async function startChain(...args: readonly string[]): Promise<Anvil> {
+  const chain = await SimulatedChain.start(args);
+  const endpoint = await RpcEndpoint.open((body) => chain.answer(body));
+  const { url } = endpoint;
+  const ask = (method: string, ...params: unknown[]) => request(url, method, params);
+  return {
+    url,
+    mnemonic: chain.mnemonic,
+    request: ask,
+    fund: async (account, wei) => void (await ask("anvil_setBalance", account, `0x${wei.toString(16)}`)),
+    save: () => ask("anvil_dumpState"),
+    restart: (saved) => chain.restart(saved),
+    stop: () => {
+      endpoint.close();
+      return chain.stop();
+    },
+  };
+}
+
+/**
+ * Until the result is disposed of, `startAnvil` and `start` of test/lib give simulated chains and processes, and so does all
+ * that uses them. Disposing of it kills the processes that still run.
+ *
+ * @param machineFor The machine on which a process of this name runs.
+ */
+export function startSimulation(machineFor: (name: string) => Machine = () => new Machine()): AsyncDisposable {
+  install();
+  const stopClock = startClock();
+  simulatedChains.start = startChain;
+  simulatedPrograms.start = (source, args, { env = {}, ...options }) => {
+    const main = PROGRAMS[source];
+    if (main === undefined) throw new Error(`The simulation cannot run ${source}.`);
+    return new SimulatedProcess(() => main(args), { ...options, env, spawn: machineFor(options.name).spawn });
+  };
+  return {
+    async [Symbol.asyncDispose]() {
+      await Promise.all([...livingProcesses().values()].map((one) => one.end("SIGKILL")));
+      simulatedChains.start = simulatedPrograms.start = undefined;
+      await stopClock();
+    },
+  };
+}
