@@ -5,12 +5,23 @@ import { suiteOf } from "./suites.ts";
 export const totalOf = (results: readonly JobResult[]): Outcome =>
   results.reduce((sum, { outcome }) => add(sum, outcome), NOTHING);
 
+/** Programs below this are left out of a job's report. */
+const LEAST_CPU_SECONDS = 0.1;
+
+function programLines(cpuByProgram: ReadonlyMap<string, number> = new Map()): string[] {
+  return [...cpuByProgram]
+    .filter(([, seconds]) => seconds >= LEAST_CPU_SECONDS)
+    .sort(([, a], [, b]) => b - a)
+    .map(([program, seconds]) => `${seconds.toFixed(1).padStart(22)} CPU    ${program}`);
+}
+
 /** One line per job, followed by its output if a test failed or was skipped. */
-export function jobReport({ job, outcome, seconds, cpu, output }: JobResult, verbose: boolean): string {
+export function jobReport({ job, outcome, seconds, cpu, cpuByProgram, output }: JobResult, verbose: boolean): string {
   const status = outcome.failed.length > 0 ? "FAILED" : outcome.skipped > 0 ? "skip" : "ok";
   const used = cpu === undefined ? "" : ` ${cpu.toFixed(1).padStart(6)} CPU`;
   const line = `${status.padEnd(6)} ${seconds.toFixed(1).padStart(6)} s${used}  ${job.name} (${summaryLine(outcome)})`;
-  return output === "" || (status === "ok" && !verbose) ? line : `${line}\n${output}`;
+  const summary = [line, ...programLines(cpuByProgram)].join("\n");
+  return output === "" || (status === "ok" && !verbose) ? summary : `${summary}\n${output}`;
 }
 
 const EXCERPT_LINES = 20;

@@ -42,7 +42,7 @@ export async function runAndReport(jobs: readonly TestJob[], options: ReportedRu
     await record?.(result);
     say(jobReport(result, options.verbose));
   };
-  await runJobs(jobs, { ...options, onResult, stream: jobs.length === 1 });
+  await runJobs(jobs, { ...options, onResult, splitsCpu: options.verbose, stream: jobs.length === 1 });
   say(finalReport(results, process.uptime()));
   return totalOf(results).failed.length === 0 ? 0 : 1;
 }

@@ -89,6 +89,15 @@ describe("running test files", function () {
     expect(second?.cpu).to.be.below(first?.cpu);
   });
 
+  it("splits a file's CPU time by program", async function () {
+    if (process.platform !== "linux") this.skip();
+    const starts = `import { execFileSync } from "node:child_process";
+      it("a", () => void execFileSync("sh", ["-c", "ulimit -S -t 1; trap 'exit 0' XCPU; while :; do :; done"]));`;
+    const [{ cpu, cpuByProgram }] = await resultsOf([starts], { splitsCpu: true });
+    expect([...cpuByProgram.keys()]).to.include.members(["test process", "sh"]);
+    expect([...cpuByProgram.values()].reduce((sum, seconds) => sum + seconds)).to.be.closeTo(cpu, 0.05);
+  });
+
   for (const [what, source, message] of [
     ["breaks off", 'it("a", () => process.exit(0));', "broke off"],
     ["cannot be loaded", 'import "./missing.mjs";', "missing.mjs"],
