@@ -1,4 +1,6 @@
 import { rmSync } from "node:fs";
+import { conunPaths } from "../../sdk/src/node/paths.ts";
+import { EXECUTOR } from "../lib/workspace.ts";
 import {
   prepareApp,
   prepareArtifacts,
@@ -7,6 +9,7 @@ import {
   preparePackages,
   prepareSubgraph,
 } from "../prepare.ts";
+import { dropOutdatedEngines } from "./engine-cache.ts";
 import { usesAny } from "./fixtures.ts";
 import type { TestJob } from "./jobs.ts";
 import { isCurrent, PROGRAM_BUNDLES } from "./programs.ts";
@@ -25,6 +28,7 @@ export async function prepareFor(jobs: readonly TestJob[]): Promise<void> {
   const some = (pattern: RegExp, among = files): boolean => among.some((file) => pattern.test(file));
   const uses = (...modules: string[]): boolean => files.some((file) => usesAny(file, modules));
   await Promise.all([prepareExecutor(), prepareContracts()]);
+  dropOutdatedEngines(conunPaths().cache, EXECUTOR);
   await Promise.all([
     some(/^test\/(solidity|contracts)\//) && prepareArtifacts(),
     (uses("subgraph/node/subgraph.ts", "subgraph/test/lib/indexed.ts") || some(/^(subgraph|cli|test)\//, endToEnd)) &&

@@ -1,8 +1,7 @@
 // A lab as docs/start/lab.md sets it up: a real validator, desktops and users, each with a home folder of its own.
 import { mkdirSync, mkdtempSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
-import { dirname, join } from "node:path";
-import { conunPaths } from "@conun/sdk/node";
+import { join } from "node:path";
 import { membersHere } from "../../network-node/test/lib/network.ts";
 import { at } from "../../scripts/lib/workspace.ts";
 import { type Program, start } from "./process.ts";
@@ -37,7 +36,6 @@ export class Computer {
     this.env = {
       CONUN_CONFIG_DIR: join(folder, "config"),
       CONUN_DATA_DIR: join(folder, "data"),
-      XDG_CACHE_HOME: dirname(conunPaths().cache),
     };
   }
 

@@ -4,11 +4,11 @@ import { type ChildProcess, execFileSync, spawn, spawnSync } from "node:child_pr
 import { once } from "node:events";
 import { globSync, readdirSync, readFileSync } from "node:fs";
 import { rmdir, writeFile } from "node:fs/promises";
-import { dirname, join } from "node:path";
-import { conunPaths } from "@conun/sdk/node";
+import { join } from "node:path";
 import { scriptOf } from "./command.ts";
 import { Computer, type Given, SOURCES } from "./lab.ts";
 import { type Program, startCommand } from "./process.ts";
+import { sharedCache } from "./shared-cache.ts";
 import { until } from "./until.ts";
 
 const NAMESPACES = ["--net", "--uts", "--pid", "--mount"];
@@ -117,7 +117,7 @@ export class Machine extends Computer {
       name: `${++this.#commands}-${args[0]}`,
       folder: this.folder,
       input,
-      env: { PATH, NODE_COMPILE_CACHE, HOME: this.folder, XDG_CACHE_HOME: dirname(conunPaths().cache), ...env },
+      env: { PATH, NODE_COMPILE_CACHE, HOME: this.folder, ...sharedCache(), ...env },
     });
   }
 }

@@ -2,7 +2,7 @@
 import { mkdirSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { Conun, con, type Hex, type LongRun, type LongRunState } from "@conun/sdk";
-import { conunPaths, filePassword, writeKeystore } from "@conun/sdk/node";
+import { filePassword, writeKeystore } from "@conun/sdk/node";
 import { compileProgram, inputRegion, pin, Runner } from "@conun/vm";
 import { expect } from "chai";
 import { forProofs } from "./dispute/stage.ts";
@@ -49,11 +49,7 @@ export function longTaskUser(stage: () => Stage) {
     const { market } = stage();
     const network = ["--rpc", market.node.url, "--deployment", path("deployment.json"), "--storage", storage];
     const wallet = ["--wallet", path("user.json"), "--password-file", path(PASSWORD_FILE)];
-    const place = {
-      name: `conun-${++commands}`,
-      folder: market.folder,
-      env: { XDG_CACHE_HOME: dirname(conunPaths().cache) },
-    };
+    const place = { name: `conun-${++commands}`, folder: market.folder };
     return start("cli/src/main.ts", [...args, ...network, ...wallet], place);
   }
 

@@ -26,7 +26,6 @@ describeScenarios(
       const script = "import numpy\nprint(numpy.linalg.det([[1, 2], [3, float(input())]]).round())";
       const program = await buildProgram(script, { language: "python" });
       const worker = await market.hire(forProofs("honest"));
-      await worker.takePinnedCode();
       await worker.start();
       const job = await requester.map(program, ["4"], { timeouts: { verify: WINDOW } });
       for await (const result of job.results({ final: false, check: false })) {

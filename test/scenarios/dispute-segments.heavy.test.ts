@@ -48,7 +48,6 @@ describeScenarios(
       const program = resumable((await buildProgram(WEATHER)).bytes);
       const job = await requester.map(program, ["1000000"], JOB);
       worker = await market.hire(forProofs("honest"));
-      await worker.takePinnedCode();
       await worker.start();
       await until("the first checkpoint", async () => (await eventsOf(job, "ResultRevealed")).length > 0, PATIENCE);
       worker.signal("SIGSTOP");
