@@ -7,7 +7,7 @@ import { expect } from "chai";
 import { useContainerNetwork } from "../../examples/test/lib/containers.ts";
 import { at } from "../../scripts/lib/workspace.ts";
 import { scriptOf } from "./command.ts";
-import { pythonWithRequirements } from "./python-requirements.ts";
+import { pythonWithRequirements, SAVES_BYTECODE } from "./python-requirements.ts";
 
 const run = promisify(execFile);
 const OPTIONS = 'pool="lab", native=True, allow_pickle=True';
@@ -38,6 +38,7 @@ export function usePythonPool(interpreter: () => Promise<string> = pythonWithReq
   async function python(...args: string[]) {
     const env = {
       ...process.env,
+      ...SAVES_BYTECODE,
       CONUN_CONFIG_DIR: path("config"),
       CONUN_DATA_DIR: path("data"),
       CONUN_COMMAND: path("conun"),

@@ -10,6 +10,10 @@ import { folderOnce } from "../../sdk/src/node/packages/folders.ts";
 
 const run = promisify(execFile);
 const REQUIREMENTS = at("python/tests/requirements.txt");
+
+/** The requirements are installed without bytecode. Python must save it, or every start compiles Snakemake or numpy again. */
+export const SAVES_BYTECODE = { PYTHONDONTWRITEBYTECODE: "" } as const;
+
 let installed: Promise<string> | undefined;
 
 async function install(): Promise<string> {

@@ -5,7 +5,7 @@ import { at } from "../../scripts/lib/workspace.ts";
 import { scriptOf } from "./command.ts";
 import type { Computer, Lab } from "./lab.ts";
 import { type Program, startCommand } from "./process.ts";
-import { pythonWithRequirements } from "./python-requirements.ts";
+import { pythonWithRequirements, SAVES_BYTECODE } from "./python-requirements.ts";
 import { until } from "./until.ts";
 
 export const ON_CONUN = ["-m", "snakemake", "--executor", "conun", "--jobs", "50"];
@@ -15,7 +15,13 @@ export async function startPython(laptop: Computer, cwd: string, args: readonly 
   const command = join(laptop.folder, "conun");
   const script = `#!/bin/sh\nexec "${process.execPath}" --conditions=conun-source "${scriptOf("cli/src/main.ts")}" "$@"\n`;
   writeFileSync(command, script, { mode: 0o700 });
-  const env = { ...process.env, ...laptop.env, PYTHONPATH: at("python/src"), CONUN_COMMAND: command };
+  const env = {
+    ...process.env,
+    ...SAVES_BYTECODE,
+    ...laptop.env,
+    PYTHONPATH: at("python/src"),
+    CONUN_COMMAND: command,
+  };
   return startCommand(await pythonWithRequirements(), args, { name: "python", folder: laptop.folder, cwd, env });
 }
 
