@@ -1,12 +1,17 @@
 import { isOnGeth } from "../chosen-node.ts";
 import { startSimulation } from "./simulation.ts";
 
+/** Files that Mocha runs together share one. */
+let simulation: AsyncDisposable | undefined;
+
 /** Runs all tests of the calling file in the simulation. Against geth they keep real processes and the system's clock. */
 export function useSimulation(): void {
   if (isOnGeth) return;
-  let simulation: AsyncDisposable;
   before(() => {
-    simulation = startSimulation();
+    simulation ??= startSimulation();
   });
-  after(() => simulation[Symbol.asyncDispose]());
+  after(async () => {
+    await simulation?.[Symbol.asyncDispose]();
+    simulation = undefined;
+  });
 }
