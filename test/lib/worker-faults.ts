@@ -2,8 +2,19 @@ import { once } from "node:events";
 import { filePassword, loadDeployment, unlockKeystore } from "@conun/sdk/node";
 import { createWorker, loadConfig, type WorkerModules } from "@conun/worker-node";
 import { firstHalf } from "../../cli/src/local/forger.ts";
-import { isRepeatable } from "../../worker-node/src/runtime/execute.ts";
+import { isRepeatable, type Task } from "../../worker-node/src/runtime/execute.ts";
 import { Duties } from "../../worker-node/src/services/duties/duties.ts";
+
+const forging = (isForged: (task: Task) => boolean): WorkerModules => ({
+  disputes: false,
+  execute: (honest) => async (task, signal) => {
+    if (!isForged(task)) return honest(task, signal);
+    if (!isRepeatable(task)) return honest({ ...task, input: firstHalf(task.input) }, signal);
+    const outcome = await honest(task, signal);
+    const middle = outcome.output.length >> 1;
+    return { ...outcome, output: outcome.output.map((byte, at) => (at === middle ? byte ^ 1 : byte)) };
+  },
+});
 
 const faultsOf = (recovery: AbortSignal) =>
   ({
@@ -15,15 +26,9 @@ const faultsOf = (recovery: AbortSignal) =>
       },
     },
     /** Changes one bit of every output, or gives a container half of its input. It answers no challenge. */
-    forges: {
-      disputes: false,
-      execute: (honest) => async (task, signal) => {
-        if (!isRepeatable(task)) return honest({ ...task, input: firstHalf(task.input) }, signal);
-        const outcome = await honest(task, signal);
-        const middle = outcome.output.length >> 1;
-        return { ...outcome, output: outcome.output.map((byte, at) => (at === middle ? byte ^ 1 : byte)) };
-      },
-    },
+    forges: forging(() => true),
+    /** The same for every third task, which a spot check can miss. */
+    "forges-some": forging(({ index }) => index % 3n === 1n),
     /** Its tasks hold their threads until they are aborted, or until SIGUSR2. The sample that precedes a claim ends. */
     stalls: {
       execute: (honest) => async (task, signal) => {

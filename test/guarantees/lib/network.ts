@@ -1,12 +1,11 @@
-import { writeFileSync } from "node:fs";
-import { join } from "node:path";
 import { parametersOf } from "@conun/contracts/deploy";
 import { addPoolMember, type Conun, con, createPool, fromUnits, getAccount } from "@conun/sdk";
 import { expect } from "chai";
 import { waitForPoolWorkers } from "../../../cli/src/local/pool-ready.ts";
 import { Market, STAKE } from "../../lib/market.ts";
 import { openWire, type Wire } from "../../lib/proxy.ts";
-import { StorageProcess } from "../../lib/storage.ts";
+import { relayOf } from "../../lib/relay.ts";
+import type { StorageProcess } from "../../lib/storage.ts";
 import type { WorkerProcess } from "../../lib/worker.ts";
 import type { Fault } from "../../lib/worker-faults.ts";
 import { EQUAL_PRIORITY } from "./equal-priority.ts";
@@ -60,15 +59,7 @@ export class Network {
     const market = await Market.open(chain, { ...parametersOf.own.gameParameters, ...GAMES });
     this.market = market;
     if (hasRpcWire) this.rpcWire = await openWire(market.node.url);
-    const deployment = join(market.folder, "deployment.json");
-    writeFileSync(deployment, JSON.stringify(market.deployment));
-    this.storage = new StorageProcess(market.folder, "relay", [
-      "--relay",
-      "--rpc",
-      this.rpc,
-      "--deployment",
-      deployment,
-    ]);
+    this.storage = relayOf(market, this.rpc);
     await Promise.all([market.storage.stop(), this.storage.start()]);
     this.observer = await market.requester(con(1), this.storage.url);
     await createPool(this.observer.client, { name: "lab" });

@@ -1,17 +1,20 @@
 // A development chain on the virtual clock. anvil executes the transactions; this decides when blocks are made and what time
 // they carry, and answers a repeated read from memory until the chain changes.
-import { Agent, request as httpRequest } from "node:http";
+import { randomUUID } from "node:crypto";
+import { rmSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
 import { parseArgs } from "node:util";
 import { type Anvil, startAnvilAt } from "../anvil.ts";
+import { type Answer, AnvilLink } from "./anvil-link.ts";
 import { everySecond } from "./clock.ts";
 import { holdClock } from "./idle.ts";
 import { outsideProcesses } from "./process.ts";
 
-/** An answer as JSON, without its braces, id and version: `"result":…` or `"error":…`. */
-type Answer = string;
-
 const READS = /^(eth_(?!send|sign|newFilter|getFilter)|net_|web3_|anvil_nodeInfo)/;
 const SENDS = /^eth_send/;
+/** The sender of a transaction waits for the next blocks, which decide lotteries. */
+const LIVELY_SECONDS = 3;
 const NULL: Answer = '"result":null';
 const MINING_OPTIONS = {
   "block-time": { type: "string" },
@@ -23,35 +26,43 @@ const unixSeconds = (): number => Math.floor(Date.now() / 1000);
 
 export class SimulatedChain {
   readonly #anvil: Anvil;
-  readonly #agent = new Agent({ keepAlive: true });
+  readonly #socketFile: string;
+  readonly #idleSeconds: number;
+  #link: AnvilLink | undefined;
+  /** Unix seconds of the last transaction. */
+  #sentAt = 0;
   readonly #answers = new Map<string, Promise<Answer>>();
   readonly #stopBlocks = everySecond((time) => this.#mineIfDue(time));
   /** Seconds between two blocks; undefined if only transactions or requests make them. */
   #interval: number | undefined;
   /** Whether each transaction gets a block at once. */
-  #isInstant: boolean;
+  #isInstant = false;
   /** Seconds by which tests have set the chain's time ahead. */
   #offset = 0;
   /** The time of the newest block. */
   #newest = 0;
   #last: Promise<unknown> = Promise.resolve();
 
-  private constructor(anvil: Anvil, interval: number | undefined, isInstant: boolean) {
-    this.#isInstant = isInstant;
+  private constructor(anvil: Anvil, socketFile: string, idleSeconds: number) {
     this.#anvil = anvil;
-    this.#interval = interval;
+    this.#socketFile = socketFile;
+    this.#idleSeconds = idleSeconds;
   }
 
-  /** @param args anvil's arguments. Its `--block-time` counts seconds of the virtual clock. */
-  static async start(args: readonly string[]): Promise<SimulatedChain> {
+  /**
+   * @param args anvil's arguments. Its `--block-time` counts seconds of the virtual clock.
+   * @param idleSeconds Seconds between two blocks while nobody sends a transaction.
+   */
+  static async start(args: readonly string[], idleSeconds: number): Promise<SimulatedChain> {
     const { values } = parseArgs({ args: [...args], options: MINING_OPTIONS, strict: false });
-    const interval = values["block-time"] === undefined ? undefined : Number(values["block-time"]);
-    const isInstant = values["mixed-mining"] === true || (interval === undefined && values["no-mining"] !== true);
     const isOfMining = (arg: string, at: number) => arg.slice(2) in MINING_OPTIONS || args[at - 1] === "--block-time";
-    const others = args.filter((arg, at) => !isOfMining(arg, at));
-    const anvil = await holdClock(startAnvilAt(0, ...others, "--no-mining", "--timestamp", `${unixSeconds()}`));
-    const chain = new SimulatedChain(anvil, interval, isInstant);
-    await chain.#inTurn(() => chain.#send("anvil_setBlockTimestampInterval", [0]));
+    const socketFile = join(tmpdir(), `conun-anvil-${randomUUID()}`);
+    const own = ["--no-mining", "--timestamp", `${unixSeconds()}`, "--ipc", socketFile];
+    const anvil = await holdClock(startAnvilAt(0, ...args.filter((arg, at) => !isOfMining(arg, at)), ...own));
+    const chain = new SimulatedChain(anvil, socketFile, idleSeconds);
+    await chain.#inTurn(() => chain.#connect());
+    chain.#interval = Number(values["block-time"]) || undefined;
+    chain.#isInstant = values["mixed-mining"] === true || (chain.#interval === undefined && !values["no-mining"]);
     return chain;
   }
 
@@ -71,14 +82,15 @@ export class SimulatedChain {
   restart(saved?: unknown): Promise<void> {
     return this.#change(async () => {
       await this.#anvil.restart(saved);
-      await this.#send("anvil_setBlockTimestampInterval", [0]);
+      await this.#connect();
     });
   }
 
   async stop(): Promise<void> {
     this.#stopBlocks();
     await this.#inTurn(() => this.#anvil.stop());
-    this.#agent.destroy();
+    this.#link?.close();
+    rmSync(this.#socketFile, { force: true });
   }
 
   #ask(method: string, params: unknown[]): Promise<Answer> {
@@ -115,6 +127,7 @@ export class SimulatedChain {
         if (number > 0) this.#offset = number - unixSeconds();
         return this.#mine(unixSeconds());
       default: {
+        if (SENDS.test(method)) this.#sentAt = unixSeconds();
         const answer = await this.#send(method, params);
         // anvil's own instant mining answers before the block exists.
         if (this.#isInstant && SENDS.test(method) && answer.startsWith('"result"')) await this.#mine(unixSeconds());
@@ -124,7 +137,9 @@ export class SimulatedChain {
   }
 
   async #mineIfDue(time: number): Promise<void> {
-    if (this.#interval !== undefined && time % this.#interval === 0) await this.#change(() => this.#mine(time));
+    const isWanted = time - this.#sentAt <= LIVELY_SECONDS || time % this.#idleSeconds === 0;
+    if (this.#interval === undefined || time % this.#interval !== 0 || !isWanted) return;
+    await this.#change(() => this.#mine(time));
   }
 
   #mine(time: number): Promise<Answer> {
@@ -145,16 +160,12 @@ export class SimulatedChain {
   }
 
   #send(method: string, params: unknown[]): Promise<Answer> {
-    return new Promise((resolve, reject) => {
-      const options = { method: "POST", agent: this.#agent, headers: { "content-type": "application/json" } };
-      const request = httpRequest(this.#anvil.url, options, (response) => {
-        let text = "";
-        response.setEncoding("utf8").on("data", (part: string) => {
-          text += part;
-        });
-        response.once("end", () => resolve(text.slice(text.search(/"(result|error)":/), -1)));
-      });
-      request.once("error", reject).end(JSON.stringify({ jsonrpc: "2.0", id: 0, method, params }));
-    });
+    return (this.#link as AnvilLink).send(method, params);
+  }
+
+  async #connect(): Promise<void> {
+    this.#link = await AnvilLink.open(this.#socketFile);
+    // Otherwise a block that no request dates would take the system's time.
+    await this.#send("anvil_setBlockTimestampInterval", [0]);
   }
 }

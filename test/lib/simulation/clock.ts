@@ -3,9 +3,11 @@
 import { syncBuiltinESMExports } from "node:module";
 import { type Clock, install } from "@sinonjs/fake-timers";
 import { holdClock, requireOneThread, runUntilIdle } from "./idle.ts";
-import { inCurrentProcess, outsideProcesses } from "./process.ts";
+import { currentProcess, inCurrentProcess, outsideProcesses } from "./process.ts";
 
 const STEP_MS = 25;
+/** Longer timers are too rare to cost anything. */
+const LONGEST_LATE_MS = 10_000;
 /** It lies in the past, so that no file looks old because the clock has run ahead of the system's. */
 const EPOCH = Date.UTC(2025, 0, 1);
 
@@ -14,6 +16,7 @@ type SecondListener = (unixSeconds: number) => Promise<unknown>;
 const listeners = new Set<SecondListener>();
 let clock: Clock | undefined;
 let stride = 1;
+let slackMs = 0;
 
 /**
  * From now on the clock runs through only one of so many seconds, and skips the others. Polling then costs that much less CPU
@@ -29,6 +32,14 @@ export function everySecond(listener: SecondListener): () => void {
   return () => listeners.delete(listener);
 }
 
+/** A process's timers of more than a step fire together, once in each period of slack, at a moment of its own. */
+function withSlack(ms = 0): number {
+  const owner = currentProcess();
+  if (owner === undefined || slackMs === 0 || ms <= STEP_MS || ms > LONGEST_LATE_MS) return ms;
+  const phase = (owner.pid * 7 * STEP_MS) % slackMs;
+  return Math.ceil((Date.now() + ms - phase) / slackMs) * slackMs + phase - Date.now();
+}
+
 function replaceTimers(): Clock {
   requireOneThread();
   const fake = install({
@@ -39,7 +50,8 @@ function replaceTimers(): Clock {
   syncBuiltinESMExports();
   for (const name of ["setTimeout", "setInterval"] as const) {
     const set = fake[name] as (callback: () => void, ...rest: unknown[]) => unknown;
-    const setInProcess = (callback: () => void, ...rest: unknown[]) => set(inCurrentProcess(callback), ...rest);
+    const setInProcess = (callback: () => void, ms?: number, ...rest: unknown[]) =>
+      set(inCurrentProcess(callback), name === "setTimeout" ? withSlack(ms) : ms, ...rest);
     Object.assign(fake, { [name]: Object.assign(setInProcess, set) });
   }
   AbortSignal.timeout = (ms) => {
@@ -59,8 +71,13 @@ async function advance(fake: Clock): Promise<void> {
   await runUntilIdle(() => (step === STEP_MS ? fake.tick(step) : fake.jump(step)));
 }
 
-/** Replaces this process's timers for good, and advances them until the returned function is called. */
-export function startClock(): () => Promise<void> {
+/**
+ * Replaces this process's timers for good, and advances them until the returned function is called.
+ *
+ * @param timerSlackMs By how much the timers of simulated processes may be late.
+ */
+export function startClock(timerSlackMs: number): () => Promise<void> {
+  slackMs = timerSlackMs;
   clock ??= replaceTimers();
   const fake = clock;
   let isRunning = true;

@@ -1,7 +1,7 @@
 // Ties servers, requests and databases to the simulated process that opened them, so that they end with it.
 import { Server, type Socket } from "node:net";
-import sqlite from "node:sqlite";
-import { currentProcess, inCurrentProcess, outsideProcesses, whenScheduled } from "./process.ts";
+import { DatabaseSync } from "node:sqlite";
+import { inCurrentProcess, outsideProcesses, whenScheduled } from "./process.ts";
 import { replaceMethod } from "./replace.ts";
 
 function ownServers(): void {
@@ -36,12 +36,14 @@ function ownRequests(): void {
 
 /** Closing a database rolls back its open transaction and drops its locks, as the end of a process does. */
 function ownDatabases(): void {
-  sqlite.DatabaseSync = class extends sqlite.DatabaseSync {
-    constructor(...given: ConstructorParameters<typeof sqlite.DatabaseSync>) {
-      super(...given);
-      currentProcess()?.resources.files.add(() => this.isOpen && this.close());
-    }
-  };
+  const owned = new WeakSet<DatabaseSync>();
+  for (const method of ["exec", "prepare"] as const) {
+    replaceMethod(DatabaseSync.prototype, method, function (this: DatabaseSync, { resources }, original) {
+      if (!owned.has(this)) resources.files.add(() => this.isOpen && this.close());
+      owned.add(this);
+      return original();
+    });
+  }
 }
 
 export function ownResources(): void {

@@ -31,6 +31,12 @@ export class RpcEndpoint {
     return endpoint;
   }
 
+  /** Another address of the same chain, which can be down on its own. */
+  static before(url: string): Promise<RpcEndpoint> {
+    const behind = endpoints.get(url) as RpcEndpoint;
+    return RpcEndpoint.open((body) => behind.answer(body));
+  }
+
   get url(): string {
     return `http://127.0.0.1:${(this.#server.address() as AddressInfo).port}`;
   }

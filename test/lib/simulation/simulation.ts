@@ -24,6 +24,16 @@ const PROGRAMS: Readonly<Record<string, (args: readonly string[]) => Promise<num
   "test/lib/faulty-worker.ts": runFaultyWorker,
 };
 
+const EXACT = { timerSlackMs: 0, idleSeconds: 1 } as const;
+const COARSE = { timerSlackMs: 1_000, idleSeconds: 5 } as const;
+
+export interface SimulationOptions {
+  /** Makes waiting cheap: the timers of simulated processes fire once a second, and an idle chain makes fewer blocks. */
+  readonly isCoarse?: boolean;
+  /** The machine on which a process of this name runs; one of ordinary speed by default. */
+  readonly machineFor?: (name: string) => Machine;
+}
+
 let isInstalled = false;
 
 function install(): void {
@@ -36,8 +46,8 @@ function install(): void {
   syncBuiltinESMExports();
 }
 
-async function startChain(...args: readonly string[]): Promise<Anvil> {
-  const chain = await SimulatedChain.start(args);
+async function startChain(args: readonly string[], idleSeconds: number): Promise<Anvil> {
+  const chain = await SimulatedChain.start(args, idleSeconds);
   const endpoint = await RpcEndpoint.open((body) => chain.answer(body));
   const { url } = endpoint;
   const ask = (method: string, ...params: unknown[]) => request(url, method, params);
@@ -58,13 +68,15 @@ async function startChain(...args: readonly string[]): Promise<Anvil> {
 /**
  * Until the result is disposed of, `startAnvil` and `start` of test/lib give simulated chains and processes, and so does all
  * that uses them. Disposing of it kills the processes that still run.
- *
- * @param machineFor The machine on which a process of this name runs.
  */
-export function startSimulation(machineFor: (name: string) => Machine = () => new Machine()): AsyncDisposable {
+export function startSimulation({
+  isCoarse,
+  machineFor = () => new Machine(),
+}: SimulationOptions = {}): AsyncDisposable {
+  const { timerSlackMs, idleSeconds } = isCoarse ? COARSE : EXACT;
   install();
-  const stopClock = startClock();
-  simulatedChains.start = startChain;
+  const stopClock = startClock(timerSlackMs);
+  simulatedChains.start = (...args) => startChain(args, idleSeconds);
   simulatedPrograms.start = (source, args, { env = {}, ...options }) => {
     const main = PROGRAMS[source];
     if (main === undefined) throw new Error(`The simulation cannot run ${source}.`);
