@@ -7,7 +7,7 @@ import { start } from "./process.ts";
 import { PASSWORD_FILE } from "./worker.ts";
 
 /** Cheap to open: the key is worth nothing. */
-const SCRYPT_N = 4096;
+const SCRYPT_N = 2;
 
 /** What a command came to. */
 export interface Ended {

@@ -4,7 +4,7 @@ import type { Deployment } from "@conun/contracts";
 import type { Address } from "@conun/sdk";
 import { filePassword, writeKeystore } from "@conun/sdk/node";
 import type { WorkerStatus } from "@conun/worker-node";
-import type { HDNodeWallet } from "ethers";
+import type { Wallet } from "ethers";
 import { readStatus } from "../../worker-node/src/services/status/status-file.ts";
 import { type Program, start } from "./process.ts";
 import { sharePinnedCode } from "./shared-cache.ts";
@@ -13,8 +13,8 @@ import type { Fault } from "./worker-faults.ts";
 /** What a worker of a scenario is set to. */
 export interface WorkerSettings {
   readonly name: string;
-  readonly owner: HDNodeWallet;
-  readonly operator: HDNodeWallet;
+  readonly owner: Wallet;
+  readonly operator: Wallet;
   readonly rpc: string;
   readonly deployment: Deployment;
   /** Lines of the configuration file, by table. */
@@ -39,7 +39,7 @@ export interface Why {
 
 export const PASSWORD_FILE = "operator.password";
 /** Cheap to open: the key is worth nothing. */
-const SCRYPT_N = 4096;
+const SCRYPT_N = 2;
 const MAIN = "worker-node/src/main.ts";
 
 /** A worker as its operator runs it: a process with a configuration file, an encrypted key and a folder. */

@@ -2,7 +2,7 @@ import { existsSync, mkdirSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { con } from "@conun/sdk";
 import { conunPaths, filePassword, saveNetwork, writeKeystore } from "@conun/sdk/node";
-import type { HDNodeWallet } from "ethers";
+import type { Wallet } from "ethers";
 import { type Program, type ProgramOptions, start, startCommand } from "../../lib/process.ts";
 import { openWire, type Wire } from "../../lib/proxy.ts";
 import { EQUAL_PRIORITY } from "./equal-priority.ts";
@@ -14,12 +14,12 @@ export const FUNDS = con(100);
 /** The requester of one cell: a wallet, and a machine on which `local` names the network. */
 export class User {
   readonly network: Network;
-  readonly key: HDNodeWallet;
+  readonly key: Wallet;
   readonly folder: string;
   readonly #programs: Program[] = [];
   #storageWire: Wire | undefined;
 
-  private constructor(network: Network, key: HDNodeWallet, folder: string) {
+  private constructor(network: Network, key: Wallet, folder: string) {
     this.network = network;
     this.key = key;
     this.folder = folder;
@@ -30,7 +30,7 @@ export class User {
     const user = new User(network, await market.account(), join(market.folder, name));
     await market.give(user.key.address, FUNDS);
     const password = filePassword(user.write("password", market.password));
-    await writeKeystore(user.path("wallet.json"), user.key.privateKey, [password], { scryptN: 4096 });
+    await writeKeystore(user.path("wallet.json"), user.key.privateKey, [password], { scryptN: 2 });
     await user.#saveNetwork();
     return user;
   }
