@@ -249,6 +249,31 @@ function managing(hardfork: Hardfork): void {
     await node.request("hardhat_setCode", TO, "0x");
   });
 
+  it("sends a transaction again whose inner call has run out of gas because the chain changed after the estimate", async () => {
+    const [outer, inner] = ["ac", "ad"].map((last) => `0x${last.padStart(40, "0")}` as Address);
+    // Calls the inner contract with all its gas, and reverts without data if that fails.
+    await node.request("hardhat_setCode", outer, "0x5f5f5f5f5f60ad5af1600f575f5ffd5b00");
+    const sender = await make();
+    const call = { ...CALL, to: outer, value: 0n };
+    const sendBeforeChange = async (options) => {
+      await node.request("hardhat_setCode", inner, "0x00");
+      const sent = sender.send(call, options).catch((error: unknown) => error);
+      await isInPool();
+      // Now it counts down from 2^16, for 1.7 million gas.
+      await node.request("hardhat_setCode", inner, "0x620100005b600190038060045700");
+      await mine();
+      return { sent };
+    };
+
+    const { sent } = await sendBeforeChange({});
+    await isInPool();
+    await mine();
+    expect(Number((await sent).gasUsed)).to.be.above(1_000_000);
+    const withReference = await sendBeforeChange({ ref: "only once" });
+    expect(await withReference.sent).to.include({ code: "CONTRACT_REVERTED" });
+    expect(sender.pending()).to.deep.equal([]);
+  });
+
   it("says by which error one reverted that lost a race in its own block, and which one ran out of gas", async () => {
     const to = "0x00000000000000000000000000000000000000ab" as Address;
     // Takes one call, and reverts each further one.

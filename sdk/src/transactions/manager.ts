@@ -11,7 +11,7 @@ import { GAS_JITTER, type Mined, TxChain } from "./chain.ts";
 import { firstFees, ownFees, raisedFees } from "./fees.ts";
 import { Nonces } from "./nonces.ts";
 import type { TxCall, TxOptions, TxReceipt, TxRecord } from "./record.ts";
-import { whyReverted } from "./reverted.ts";
+import { hasRunOutOfGas, whyReverted } from "./reverted.ts";
 import { broadcastsItself, emptyTransaction, findSent, sendByWallet, signAttempt } from "./signing.ts";
 import { MemoryTxStore, type TxStore } from "./store.ts";
 import { Tracked } from "./tracked.ts";
@@ -167,14 +167,24 @@ class Manager implements TransactionManager {
   }
 
   async send(call: TxCall, options: TxOptions = {}): Promise<TxReceipt> {
+    const first = await this.#begin(call, options);
+    options.onSent?.();
+    try {
+      return await abortable(first.outcome, options.signal);
+    } catch (error) {
+      // A transaction of somebody else has made the call dearer since its estimate. A reference is never sent twice.
+      if (options.gasLimit !== undefined || options.ref !== undefined || !hasRunOutOfGas(first.record)) throw error;
+      return abortable((await this.#begin(call, options)).outcome, options.signal);
+    }
+  }
+
+  #begin(call: TxCall, options: TxOptions): Promise<Tracked> {
     const started = this.#turns(async () => {
       options.signal?.throwIfAborted();
       this.#stopping.signal.throwIfAborted();
       return (await this.#known(options.ref)) ?? this.#submit(call, options);
     });
-    const tracked = await abortable(started, options.signal);
-    options.onSent?.();
-    return abortable(tracked.outcome, options.signal);
+    return abortable(started, options.signal);
   }
 
   /** What is already done or on its way under a reference. */

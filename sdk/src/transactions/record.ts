@@ -18,7 +18,7 @@ export interface TxOptions {
   readonly ref?: string | undefined;
   /** Blocks on top, its own included; the manager's default if left out. */
   readonly confirmations?: number | undefined;
-  /** Gas limit; estimated if left out. */
+  /** Gas limit; estimated if left out. Without a `ref`, a transaction whose estimate proves too low is sent once more. */
   readonly gasLimit?: bigint | undefined;
   /** Cap in wei for one unit of gas, for this transaction. */
   readonly maxFeePerGas?: bigint | undefined;

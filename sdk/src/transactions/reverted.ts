@@ -4,6 +4,14 @@ import { chainError, revertData } from "../errors/revert.ts";
 import type { TxReceipt, TxRecord } from "./record.ts";
 
 /**
+ * Whether a transaction with an estimated gas limit has reverted for lack of gas. Each level of calls keeps back 1/64 of its
+ * gas, so the limit need not be reached. It is a quarter above the estimate, so a revert for another reason uses less than this.
+ */
+export function hasRunOutOfGas({ status, receipt, gasLimit }: TxRecord): boolean {
+  return status === "reverted" && receipt !== undefined && receipt.gasUsed > gasLimit - gasLimit / 8n;
+}
+
+/**
  * Why a mined transaction reverted, found by running it again: first after its own block, which shows what those before it
  * in the block did, and the time at which it ran; then on the block before.
  */
