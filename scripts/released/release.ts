@@ -56,8 +56,9 @@ export class Release {
    *
    * @param home Where it runs and keeps what it has, in `config` and `data`: named from there, so that no file holds a path
    * of this machine.
+   * @param input What it reads from standard input.
    */
-  start(command: keyof typeof SOURCES, args: readonly string[], home: string): Running {
+  start(command: keyof typeof SOURCES, args: readonly string[], home: string, input?: string): Running {
     const { PATH, TMPDIR, NODE_COMPILE_CACHE } = process.env;
     const env = {
       PATH,
@@ -73,7 +74,7 @@ export class Release {
       ["--conditions=conun-source", this.#scriptOf(SOURCES[command]), ...args, "--output", "json"],
       { cwd: home, env, stdio: "pipe" },
     );
-    child.stdin.end();
+    child.stdin.end(input);
     this.#running.add(child);
     let [out, log] = ["", ""];
     child.stdout.on("data", (piece: Buffer) => {
@@ -115,8 +116,13 @@ export class Release {
   }
 
   /** Runs a command to its end, and gives the object that it prints. */
-  async run(command: keyof typeof SOURCES, args: readonly string[], home: string): Promise<Record<string, unknown>> {
-    const running = this.start(command, args, home);
+  async run(
+    command: keyof typeof SOURCES,
+    args: readonly string[],
+    home: string,
+    input?: string,
+  ): Promise<Record<string, unknown>> {
+    const running = this.start(command, args, home, input);
     const how = await running.ended;
     if (how !== 0) throw new Error(`${command} ${args.join(" ")} ended with ${how}:\n${running.out}\n${running.log}`);
     return JSON.parse(running.out) as Record<string, unknown>;

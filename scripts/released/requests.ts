@@ -1,3 +1,5 @@
+import { Wallet } from "ethers";
+
 /** A request to a storage service. */
 export interface ServiceRequest {
   /** Method and path, and what else makes it another request. `INPUTS` and `MANIFEST` stand for the CIDs below. */
@@ -42,6 +44,12 @@ const EXPECTED = {
   ends: 4_000_000_000,
   until: 4_000_000_000,
 };
+/** Signs requests. The signed texts are spelled out here, because clients of every release must be able to send them. */
+const SIGNER = new Wallet(`0x${"0d".repeat(32)}`);
+const ACCOUNT = SIGNER.address.toLowerCase();
+const FILES = [{ cid: CIDS.INPUTS, size: INPUTS.length }];
+/** An upload of one block of five bytes. */
+const BLOCKS = "\x05\0\0\0hello";
 
 /** In the order in which they are sent; each stands for a line of the table in docs/reference/storage.md, or for a refusal. */
 export const REQUESTS: readonly ServiceRequest[] = [
@@ -83,13 +91,46 @@ export const REQUESTS: readonly ServiceRequest[] = [
   { name: "POST /v0/peers/INPUTS from a second port", body: JSON.stringify({ port: 4002 }) },
   { name: "POST /v0/peers/INPUTS malformed", body: "{}" },
   { name: `PUT /v0/receipts/${JOB}/0/INPUTS malformed`, body: "{}" },
+  { name: "POST /v0/files/missing", body: JSON.stringify({ files: [{ cid: ABSENT, size: 100 }] }) },
+  { name: "POST /v0/files/room?bytes=100" },
+  { name: `POST /v0/files/room?bytes=${2 ** 50}` },
+  { name: `POST /v0/uploads?owner=${ACCOUNT}&job=uploads`, body: BLOCKS },
+  { name: `POST /v0/holds?owner=${ACCOUNT}&job=${JOB}`, body: JSON.stringify({ files: FILES, until: 4_000_000_000 }) },
+  { name: `GET /v0/holds?owner=${ACCOUNT}` },
+  { name: `POST /v0/files/free?owner=${ACCOUNT} unsigned`, body: JSON.stringify({ jobs: [JOB], time: 0 }) },
+  { name: `GET /v0/stops/${JOB}/${ACCOUNT} before the request` },
+  {
+    name: `PUT /v0/stops/${JOB}/${ACCOUNT}`,
+    body: JSON.stringify({ signature: SIGNER.signMessageSync(`CONUN stop 1 ${JOB}`) }),
+  },
+  { name: `GET /v0/stops/${JOB}/${ACCOUNT}` },
+  { name: `GET /v0/logs/${JOB} without a chain` },
+  { name: `POST /v0/logs/${JOB} without a chain`, body: "{}" },
+  { name: "GET /v0/group/releases?after=0" },
   { name: `GET /v0/results/${JOB}` },
   { name: "GET /v0/group/blocks/INPUTS" },
   { name: `GET /v0/group/results/${JOB}` },
   // A wrong method tells a route that finds nothing (400) from a route that is gone (404).
   { name: `DELETE /v0/results/${JOB}` },
+  { name: `DELETE /v0/logs/${JOB}` },
   { name: "DELETE /v0/group/" },
   { name: "DELETE /v0/pins/INPUTS" },
   { name: "GET /nowhere" },
   { name: "DELETE /healthz" },
 ];
+
+/** Requests that are valid only for a short time. @param nonce From `GET /v0/heartbeats`. @param time Unix seconds. */
+export function timedRequests(nonce: string, time: number): ServiceRequest[] {
+  const heartbeat = (text: string, more: object = {}): string =>
+    JSON.stringify({ operator: ACCOUNT, nonce, signature: SIGNER.signMessageSync(text), ...more });
+  return [
+    { name: "POST /v0/heartbeats", body: heartbeat(`CONUN heartbeat 1 ${nonce}`) },
+    { name: "POST /v0/heartbeats?report", body: heartbeat(`CONUN heartbeat 1 ${nonce} idle`, { report: "idle" }) },
+    { name: `GET /v0/heartbeats?operators=${ACCOUNT}&reports` },
+    {
+      name: `POST /v0/files/free?owner=${ACCOUNT}`,
+      headers: { "x-conun-signature": SIGNER.signMessageSync(`CONUN free 1 ${time} ${JOB}`) },
+      body: JSON.stringify({ jobs: [JOB], time }),
+    },
+  ];
+}

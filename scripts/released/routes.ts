@@ -1,5 +1,5 @@
 import { load } from "./checkout.ts";
-import { CIDS, INPUTS, REQUESTS, type ServiceRequest } from "./requests.ts";
+import { CIDS, INPUTS, REQUESTS, type ServiceRequest, timedRequests } from "./requests.ts";
 
 /** What a service answers to a request. */
 export interface AnswerOffer {
@@ -20,6 +20,10 @@ export async function routesOf(root: string): Promise<Record<string, AnswerOffer
   try {
     const answers: [string, AnswerOffer][] = [];
     for (const request of REQUESTS) answers.push([request.name, await ask(open.url, request)]);
+    const { nonce } = (await (await fetch(`${open.url}/v0/heartbeats`)).json()) as { readonly nonce: string };
+    for (const request of timedRequests(nonce, Math.floor(Date.now() / 1000))) {
+      answers.push([request.name, await ask(open.url, request)]);
+    }
     for (const [name, authorization] of [
       ["without the token", ""],
       ["with the token", "Bearer secret"],

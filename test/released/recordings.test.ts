@@ -7,8 +7,8 @@ import { DATA_FILES, RECORDINGS } from "./recordings.ts";
 describe("the recordings of the releases", () => {
   const cwd = import.meta.dirname;
 
-  it("are those of 25cce15, c25de997, c4cdf50f and b15f5527, at least", () => {
-    expect(RECORDINGS).to.include.all.keys("25cce15", "c25de997", "c4cdf50f", "b15f5527");
+  it("are those of 25cce15, c25de997, c4cdf50f, b15f5527 and 3ef99048, at least", () => {
+    expect(RECORDINGS).to.include.all.keys("25cce15", "c25de997", "c4cdf50f", "b15f5527", "3ef99048");
   });
 
   it("are exactly the files that the table lists", () => {

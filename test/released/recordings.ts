@@ -12,6 +12,8 @@ export const DATA_FILES = {
   pool: MARKET.map((file) => `pool/${file}`),
   images: ["images.json", "images.br"],
   closed: ["closed.json", "closed.br", "closed-user.br"],
+  lab: ["lab.json", "lab.br"],
+  market: [...MARKET, "second.br", "node.br"].map((file) => `market/${file}`),
 } as const;
 
 export type DataKind = keyof typeof DATA_FILES;
@@ -36,4 +38,5 @@ export const RECORDINGS: Readonly<Record<string, Recordings>> = {
     interfaces: [...CORE, "http", "python"],
     data: ["work", "pool", "images", "closed"],
   },
+  "3ef99048": { interfaces: [...CORE, "http", "python"], data: ["lab", "market"] },
 };

@@ -21,6 +21,8 @@ const METHODS = [
   "no_suchMethod",
 ];
 
+const call = (method: string): object => ({ jsonrpc: "2.0", id: 1, method, params: [] });
+
 /** Responses of a running validator's public port and of its monitor. */
 export async function validatorResponses({ url, folder }: Member): Promise<Record<string, Responses>> {
   const front = new Transcript(url, VOLATILE);
@@ -37,7 +39,6 @@ export async function validatorResponses({ url, folder }: Member): Promise<Recor
     await front.ask(path);
   }
   await front.ask(`/keeper-key/${SigningKey.computePublicKey(folder.keys.account)}`, {}, "/keeper-key/KEY");
-  const call = (method: string): object => ({ jsonrpc: "2.0", id: 1, method, params: [] });
   await front.ask("/", post([call("eth_chainId")]));
   for (const method of METHODS) await front.ask("/rpc", post(call(method)), `/rpc ${method}`);
 
@@ -49,13 +50,17 @@ export async function validatorResponses({ url, folder }: Member): Promise<Recor
 /** Responses of a closed network's validator to a stranger, and to the user with this secret. */
 export async function accessResponses(url: string, secret: string): Promise<Responses> {
   const front = new Transcript(url, VOLATILE);
-  const call = post({ jsonrpc: "2.0", id: 1, method: "eth_chainId", params: [] });
-  for (const path of ["/status", "/storage/healthz", "/access/usage"]) await front.ask(path);
-  await front.ask("/rpc", call);
-  for (const path of ["/status", "/storage/healthz", "/access/usage", "/access/usage?month=soon", "/access/uploads"]) {
+  const chainId = post(call("eth_chainId"));
+  for (const path of ["/status", "/storage/healthz", "/access/usage", "/access/directory"]) await front.ask(path);
+  await front.ask("/rpc", chainId);
+  const reports = ["/access/usage", "/access/usage?month=soon", "/access/uploads", "/access/directory"];
+  for (const path of ["/status", "/storage/healthz", ...reports]) {
     await front.ask(`/invite/${secret}${path}`, {}, `/invite/SECRET${path}`);
   }
-  await front.ask(`/invite/${secret}`, call, "/invite/SECRET");
+  await front.ask(`/invite/${secret}`, chainId, "/invite/SECRET");
+  for (const method of ["conun_join", "conun_load"]) {
+    await front.ask(`/invite/${secret}`, post(call(method)), `/invite/SECRET ${method}`);
+  }
   await front.ask("/status", { headers: { authorization: `Bearer ${secret}` } }, "/status with the secret");
   return front.responses;
 }

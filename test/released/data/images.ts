@@ -22,11 +22,11 @@ export const taskOf = (input: string): Execution => ({
   limits: { steps: 600_000_000n, pages: 1024, outputBytes: 2 ** 20 },
 });
 
-/** Writes an OCI layout whose only file is `task.c`, compiled. */
-async function writeImage(folder: string): Promise<string> {
+/** Writes an OCI layout whose only file is a C program of this folder, compiled. */
+export async function writeImage(folder: string, source: string): Promise<string> {
   const file = join(folder, "task");
   const flags = ["-Os", "-static", "-nostdlib", "-fno-stack-protector", "-s"];
-  execFileSync("gcc", [...flags, "-o", file, join(import.meta.dirname, "task.c")]);
+  execFileSync("gcc", [...flags, "-o", file, join(import.meta.dirname, source)]);
   const tar = await tarOf([{ name: "task", data: readFileSync(file) }], 0o755);
   const layer = memoryBlob(MEDIA_TYPES.tar, tar);
   const rootfs = { type: "layers", diff_ids: [layer.digest] };
@@ -50,7 +50,7 @@ export async function recordImages(release: Release, folder: string, out: string
   const { buildContainerProgram, ContainerRuntime } =
     await release.module<typeof import("@conun/sdk/node")>("sdk/src/node/index.ts");
   const { HeliaStorage } = await release.module<typeof import("@conun/storage-node")>("storage-node/src/index.ts");
-  const image = await writeImage(folder);
+  const image = await writeImage(folder, "task.c");
   const kept = join(folder, "kept");
   await using stack = new AsyncDisposableStack();
   const storage = stack.adopt(new HeliaStorage({ dataDir: join(kept, "storage"), listen: [] }), (one) => one.stop());

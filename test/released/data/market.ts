@@ -1,15 +1,17 @@
 // The chain, storage service, worker and requester that a release's jobs are recorded on.
-import { copyFileSync, mkdirSync, writeFileSync } from "node:fs";
+import { copyFileSync, existsSync, mkdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
+import type { Deployment } from "@conun/contracts";
 import { FREE_PORTS, type Release, type Running } from "../../../scripts/released/release.ts";
+import { until } from "../../lib/until.ts";
 import { RECORDINGS } from "../recordings.ts";
 import { pack, packChain } from "./archive.ts";
 
 const CHAIN_PORT = 24545;
 const RPC = `http://127.0.0.1:${CHAIN_PORT}`;
 /** Jobs name their storage service on chain, so its two ports are fixed. Each recording has its own, for parallel tests. */
-const STORAGE_PORTS = { work: 24550, pool: 24552 } as const;
+const STORAGE_PORTS = { work: 24550, pool: 24552, market: 24554 } as const;
 const PORTS_PER_RELEASE = 10;
 /** Flags of a storage service that continues long runs. */
 export const RELAY: readonly string[] = ["--relay", "--network", "released"];
@@ -18,7 +20,7 @@ const PASSWORD = "a password for tests";
  * Seconds by which the chain's clock is set forward: a worker takes a chain's time for its own as long as that is ahead, so
  * that nothing is overdue whenever a test runs.
  */
-const AHEAD = 30 * 365 * 86_400;
+export const AHEAD = 30 * 365 * 86_400;
 const PATIENCE_SECONDS = 300;
 
 const WORKER_TOML = `network = "released"
@@ -85,6 +87,10 @@ export async function happens(
   throw new Error(`${what} did not happen (${ended ?? "in time"})\n${by.out}\n${by.log.slice(-5000)}`);
 }
 
+/** The id of the job that a running command posts. */
+export const postedBy = (command: Running): Promise<string> =>
+  until("the job is posted", () => /job (0x[0-9a-f]{64})/i.exec(command.log)?.[1], { context: () => command.log });
+
 /** Gives the worker a moment to send a transaction, then mines it. */
 export const nextBlock = (): Promise<unknown> => sleep(1500).then(() => request("evm_mine"));
 
@@ -97,7 +103,12 @@ export function home(folder: string, name: string, files: Readonly<Record<string
   return place;
 }
 
-/** Starts a release's market. Its worker has stake, but does not run yet. A pool's storage service has a relay. */
+/** The folders of a market's machines. Only the `market` recording has a second worker and a public node. */
+export const HOMES = ["worker", "requester", "storage", "second", "node"] as const;
+/** Flags of a command that signs with the wallet of a worker's owner. */
+export const AS_OWNER: readonly string[] = ["--wallet-password-file", "config/password", "--yes"];
+
+/** Starts a release's market. Its workers have stake, but do not run yet. Except for `work`, storage has a relay. */
 export async function startMarket(release: Release, folder: string, part: keyof typeof STORAGE_PORTS) {
   const storagePort = STORAGE_PORTS[part] + PORTS_PER_RELEASE * Object.keys(RECORDINGS).indexOf(release.commit);
   const libp2pPort = storagePort + 1;
@@ -105,27 +116,30 @@ export async function startMarket(release: Release, folder: string, part: keyof 
   const wallet = ["--wallet", "config/wallet.json", "--password-file", "config/password"];
   const storage = home(folder, "storage", {});
   const requester = home(folder, "requester", { "conun.toml": CONUN_TOML });
-  const worker = home(folder, "worker", { "worker.toml": WORKER_TOML });
+  const newWorker = async (name: string) => {
+    const place = home(folder, name, { "worker.toml": WORKER_TOML });
+    const { address: owner } = await release.run("conun", ["wallet", "new", ...wallet], place);
+    const { operator } = await release.run("conun-worker", ["init"], place);
+    return { place, owner, operator };
+  };
   const { address: account } = await release.run("conun", ["wallet", "new", ...wallet], requester);
-  const { address: owner } = await release.run("conun", ["wallet", "new", ...wallet], worker);
-  const { operator } = await release.run("conun-worker", ["init"], worker);
-  const funded = [account, owner, operator].flatMap((address) => ["--fund", String(address)]);
+  const first = await newWorker("worker");
+  const { place: worker, owner, operator } = first;
+  const workers = part === "market" ? [first, await newWorker("second")] : [first];
+  const addresses = [account, ...workers.flatMap((one) => [one.owner, one.operator])];
+  const funded = addresses.flatMap((address) => ["--fund", String(address)]);
   const ports = ["--port", String(CHAIN_PORT), ...FREE_PORTS];
   const chain = release.start("conun", ["dev", "--workers", "0", ...ports, ...funded], home(folder, "network", {}));
   const { deployment } = await chain.first();
   const definition = { released: { rpc: [RPC], storage: [storageUrl], deployment } };
-  for (const place of [requester, worker, storage]) {
+  for (const place of [requester, storage, ...workers.map((one) => one.place)]) {
     writeFileSync(join(place, "config", "networks.json"), JSON.stringify(definition, undefined, 2), { mode: 0o600 });
   }
   const kept = ["--http-port", String(storagePort), "--libp2p-port", String(libp2pPort), "--retention", "87600"];
-  const relay = part === "pool" ? RELAY : [];
+  const relay = part === "work" ? [] : RELAY;
   const storing = release.start("conun", ["storage", "start", ...kept, ...relay], storage);
   await storing.first();
-  await release.run(
-    "conun-worker",
-    ["stake", "setup", "1000", "--wallet-password-file", "config/password", "--yes"],
-    worker,
-  );
+  for (const { place } of workers) await release.run("conun-worker", ["stake", "setup", "1000", ...AS_OWNER], place);
   await request("evm_increaseTime", AHEAD);
   await request("evm_mine");
   copyFileSync(release.path("examples/primes/primes.wasm"), join(requester, "primes.wasm"));
@@ -135,6 +149,12 @@ export async function startMarket(release: Release, folder: string, part: keyof 
     requester,
     worker,
     owner: String(owner),
+    owners: workers.map((one) => String(one.owner)),
+    account: String(account),
+    /** What the SDK needs to read this market. */
+    connection: { rpc: RPC, deployment: deployment as Deployment, storage: storageUrl },
+    /** A further port that only this recording uses. */
+    sparePort: libp2pPort + 1,
     topics: { ...contracts.eventTopics(contracts.jobMarketAbi), ...contracts.eventTopics(contracts.disputeGameAbi) },
 
     /** The arguments of a job that counts primes. Its key, its name and its results folder are `name`. */
@@ -155,7 +175,9 @@ export async function startMarket(release: Release, folder: string, part: keyof 
       mkdirSync(out, { recursive: true });
       writeFileSync(join(out, "facts.json"), `${JSON.stringify(facts, undefined, 2)}\n`);
       packChain(state, join(out, "chain.br"));
-      for (const name of ["worker", "requester", "storage"]) pack(join(folder, name), join(out, `${name}.br`));
+      for (const name of HOMES.filter((one) => existsSync(join(folder, one)))) {
+        pack(join(folder, name), join(out, `${name}.br`));
+      }
     },
   };
 }

@@ -4,8 +4,10 @@ import { tmpdir } from "node:os";
 import { join, resolve } from "node:path";
 import { Release } from "../../../scripts/released/release.ts";
 import { type DataKind, RECORDINGS } from "../recordings.ts";
+import { recordBusyMarket } from "./busy-market.ts";
 import { recordClosed } from "./closed.ts";
 import { recordImages } from "./images.ts";
+import { recordLab } from "./lab.ts";
 import { recordPayments } from "./payments.ts";
 import { recordPool } from "./pool.ts";
 import { recordSidecars } from "./sidecars.ts";
@@ -21,6 +23,8 @@ const RECORDERS: Readonly<Record<DataKind, (release: Release, folder: string, ou
   pool: recordPool,
   images: recordImages,
   closed: recordClosed,
+  lab: recordLab,
+  market: recordBusyMarket,
 };
 const [checkout, ...chosen] = process.argv.slice(2);
 if (checkout === undefined) throw new Error(`usage: take.ts CHECKOUT [${Object.keys(RECORDERS).join(" | ")}]`);

@@ -18,7 +18,7 @@ export interface ValidatorFacts {
 export const RECIPIENT = "0x00000000000000000000000000000000000000A1";
 export const RECORDED_PORT = 24500;
 /** Logs, and files that every start writes again. They name paths of the recording machine. */
-const TRANSIENT = ["data/logs/*", "data/**/LOG"];
+const TRANSIENT = ["**/data/logs/*", "**/data/**/LOG"];
 
 /** Starts a validator with the given version of the package. */
 export async function runValidator(
@@ -56,7 +56,7 @@ export async function createValidator(
   return path;
 }
 
-/** Writes the folder of a stopped validator to `NAME.br`, and its description to `NAME.json`. */
+/** Writes a folder that is or holds that of a stopped validator to `NAME.br`, and its description to `NAME.json`. */
 export function saveValidator(path: string, name: string, facts: object): void {
   for (const file of globSync(TRANSIENT, { cwd: path })) rmSync(join(path, file));
   pack(path, `${name}.br`);

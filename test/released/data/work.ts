@@ -1,13 +1,8 @@
 import { mkdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { FREE_PORTS, type Release, type Running } from "../../../scripts/released/release.ts";
-import { until } from "../../lib/until.ts";
+import { FREE_PORTS, type Release } from "../../../scripts/released/release.ts";
 import { pack } from "./archive.ts";
-import { happens, home, nextBlock, request, startMarket, stopClock } from "./market.ts";
-
-/** The id of the job that a running command posts. */
-const postedBy = (command: Running): Promise<string> =>
-  until("the job is posted", () => /job (0x[0-9a-f]{64})/i.exec(command.log)?.[1], { context: () => command.log });
+import { happens, home, nextBlock, postedBy, request, startMarket, stopClock } from "./market.ts";
 
 const say = (line: string) => process.stderr.write(`${line}\n`);
 

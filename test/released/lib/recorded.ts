@@ -1,4 +1,4 @@
-import { globSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { existsSync, globSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import type { Address, Hex } from "@conun/sdk";
@@ -6,7 +6,9 @@ import { Conun, filePassword, loadNetwork, unlockKeystore } from "@conun/sdk/nod
 import type { Anvil } from "../../lib/anvil.ts";
 import { type Program, start } from "../../lib/process.ts";
 import { unpack } from "../data/archive.ts";
+import { AHEAD, HOMES } from "../data/market.ts";
 import { type Fixture, resumeChain } from "./fixtures.ts";
+import { preloads } from "./preloads.ts";
 
 /** What the recorder says of its data. */
 export interface MarketFacts<Job extends string = string> {
@@ -25,9 +27,11 @@ export interface MarketFacts<Job extends string = string> {
 }
 
 /** Whose folders there are. */
-type Home = "worker" | "requester" | "storage";
+type Home = (typeof HOMES)[number];
 
 const SOURCES = { conun: "cli/src/main.ts", "conun-worker": "worker-node/src/main.ts" } as const;
+/** Between two of the test's own looks at the chain. The SDK's default of 100 ms costs more CPU time than the jobs. */
+const POLLING_MS = 500;
 
 /** What a release left on a machine, with its chain: today's commands run in its folders as they are. */
 export class Recorded<Facts extends MarketFacts> {
@@ -50,25 +54,33 @@ export class Recorded<Facts extends MarketFacts> {
   async resume(storageFlags: readonly string[] = []): Promise<{ chain: Anvil; conun: Conun }> {
     const { rpc, storage, libp2pPort, time } = this.facts;
     const chain = this.#stack.adopt(await resumeChain(join(this.#data, "chain.br"), time), (one) => one.stop());
-    for (const home of ["worker", "requester", "storage"] as const) {
+    for (const home of HOMES.filter((one) => existsSync(join(this.#data, `${one}.br`)))) {
       unpack(join(this.#data, `${home}.br`), join(this.folder, home));
       for (const file of globSync(join(this.folder, home, "config", "networks.json"))) {
         writeFileSync(file, readFileSync(file, "utf8").replace(rpc, chain.url));
       }
     }
     const ports = ["--http-port", new URL(storage).port, "--libp2p-port", String(libp2pPort)];
-    const service = this.start("conun", ["storage", "start", ...ports, ...storageFlags], "storage");
+    // On today's date, its files and logs might have expired.
+    const service = this.start("conun", ["storage", "start", ...ports, ...storageFlags], "storage", 0);
     const config = join(this.folder, "requester", "config");
     const { deployment } = await loadNetwork("released", { path: join(config, "networks.json") });
     const signer = await unlockKeystore(join(config, "wallet.json"), [filePassword(join(config, "password"))]);
-    const conun = this.#stack.use(await Conun.connect({ rpc: chain.url, deployment, signer, storage }));
+    const conun = this.#stack.use(
+      await Conun.connect({ rpc: chain.url, deployment, signer, storage, pollingMs: POLLING_MS }),
+    );
     await service.line();
     return { chain, conun };
   }
 
-  /** Starts one of today's commands in a folder. */
-  start(command: keyof typeof SOURCES, args: readonly string[], home: Home): Program {
-    const env = { CONUN_CONFIG_DIR: "config", CONUN_DATA_DIR: "data" };
+  /**
+   * Starts one of today's commands in a folder.
+   *
+   * @param daysLater Sets its clock to so many days after the recording.
+   */
+  start(command: keyof typeof SOURCES, args: readonly string[], home: Home, daysLater?: number): Program {
+    const time = daysLater === undefined ? undefined : this.facts.time - AHEAD + daysLater * 86_400;
+    const env = { CONUN_CONFIG_DIR: "config", CONUN_DATA_DIR: "data", ...preloads(time) };
     const name = `${home}-${this.#running.length}`;
     const cwd = join(this.folder, home);
     const program = start(SOURCES[command], [...args, "--output", "json"], { name, folder: this.folder, cwd, env });

@@ -1,0 +1,22 @@
+// Modules that Node loads before one of today's commands.
+
+/** At the lowest priority, tasks starve beside other tests, while every process that waits for them keeps polling. */
+const USUAL_PRIORITY = `
+import { syncBuiltinESMExports } from "node:module";
+import os from "node:os";
+os.setPriority = () => {};
+syncBuiltinESMExports();`;
+
+const shiftedClock = (offsetMs: number): string => `
+const { now } = Date;
+Date.now = () => now() + ${offsetMs};`;
+
+/**
+ * The environment of a command whose tasks run at the usual priority.
+ *
+ * @param time Unix seconds at which its `Date.now` starts; today's date if left out.
+ */
+export function preloads(time?: number): { readonly NODE_OPTIONS: string } {
+  const source = USUAL_PRIORITY + (time === undefined ? "" : shiftedClock(time * 1000 - Date.now()));
+  return { NODE_OPTIONS: `--import=data:text/javascript,${encodeURIComponent(source)}` };
+}
