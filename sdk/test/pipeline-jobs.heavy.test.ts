@@ -1,4 +1,5 @@
 import { readFileSync } from "node:fs";
+import { mock } from "node:test";
 import { expect } from "chai";
 import { until } from "../../test/lib/until.ts";
 import { echo } from "../../vm/test/lib/programs.ts";
@@ -141,7 +142,7 @@ describe("the jobs of a pipeline", function () {
     // On this clock the batches are soon overdue.
     const now = performance.now.bind(performance);
     const start = now();
-    performance.now = () => start + 10 * (now() - start);
+    mock.method(performance, "now", () => start + 10 * (now() - start));
     const stages = await run(2, steps, { store, check: { tried: [] } });
     expect(await Promise.all(stages.map(textsOf))).to.deep.equal([["1", "2"], ["12"]]);
     expect(stages.map(({ summary }) => summary.unfinished)).to.deep.equal([2, 1]);

@@ -1,5 +1,7 @@
 import { readFileSync } from "node:fs";
+import { mock } from "node:test";
 import { expect } from "chai";
+import { useSimulation } from "../../test/lib/simulation/mocha.ts";
 import { until } from "../../test/lib/until.ts";
 import { echo } from "../../vm/test/lib/programs.ts";
 import { con, createPool, runJob, setWorkerProfile } from "../src/index.ts";
@@ -17,6 +19,8 @@ import {
   rounding,
 } from "./support/pool-scene.ts";
 import { CAPACITY, containerProgram, printed } from "./support/scripted-pool.ts";
+
+useSimulation();
 
 const PRIMES = readFileSync(new URL("../../examples/primes/primes.wasm", import.meta.url));
 
@@ -248,7 +252,7 @@ describe("jobs in a pool", function () {
     const job = await post([{}], 1);
     const [stop, now] = [new AbortController(), performance.now.bind(performance)];
     let [reason, skipped] = [undefined, 0];
-    performance.now = () => now() + skipped;
+    mock.method(performance, "now", () => now() + skipped);
     const onEvent = (event) => {
       if (event.type === "waiting") reason = event.reason;
     };

@@ -1,5 +1,7 @@
+import { mock } from "node:test";
 import { expect } from "chai";
 import { Wallet } from "ethers";
+import { useSimulation } from "../../test/lib/simulation/mocha.ts";
 import { until } from "../../test/lib/until.ts";
 import { echo } from "../../vm/test/lib/programs.ts";
 import { runJob } from "../src/index.ts";
@@ -7,6 +9,8 @@ import { Families, postingsIn } from "../src/internal/status.ts";
 import { runChecked } from "../src/requester/pipeline/checked.ts";
 import { sendHeartbeat } from "../src/storage/http/heartbeats.ts";
 import { exact, garbage, honest, isRight, numbers, poolScene, refusal } from "./support/pool-scene.ts";
+
+useSimulation();
 
 describe("a pool's job with offline workers", function () {
   this.timeout(30_000);
@@ -203,7 +207,7 @@ describe("a pool's job with offline workers", function () {
     // Less than the usual patience passes in all.
     const clock = performance.now.bind(performance);
     const began = clock();
-    performance.now = () => clock() + Math.min(120_000, 10 * (clock() - began));
+    mock.method(performance, "now", () => clock() + Math.min(120_000, 10 * (clock() - began)));
     expect((await running).verdicts[0].outcome).to.equal("incomplete");
   });
 });

@@ -1,6 +1,7 @@
 import { parseInputRegion } from "@conun/vm";
 import { expect } from "chai";
 import { Wallet } from "ethers";
+import { useSimulation } from "../../test/lib/simulation/mocha.ts";
 import { until } from "../../test/lib/until.ts";
 import { encodePiece } from "../src/logs/chunk.ts";
 import { fetchLogPage, sendLogs } from "../src/logs/http.ts";
@@ -11,6 +12,8 @@ import { createStorageService } from "../src/storage/index.ts";
 import { outputWith } from "./support/outputs.ts";
 import { encode, honest, poolScene, refusal } from "./support/pool-scene.ts";
 import { containerProgram, printed } from "./support/scripted-pool.ts";
+
+useSimulation();
 
 describe("the logs of a pool's job", function () {
   this.timeout(60_000);

@@ -1,12 +1,16 @@
 import { readFileSync } from "node:fs";
+import { mock } from "node:test";
 import { expect } from "chai";
 import { openWire, type Wire } from "../../test/lib/proxy.ts";
+import { useSimulation } from "../../test/lib/simulation/mocha.ts";
 import { until } from "../../test/lib/until.ts";
 import { gasPriceOf } from "../src/dispute/actions/bonds.ts";
 import { type Conun, claim, con, runJob, workingCapital } from "../src/index.ts";
 import { Challenges } from "../src/requester/loop/challenges.ts";
 import { sendHeartbeat } from "../src/storage/http/heartbeats.ts";
 import { Bench, type TestWorker } from "./support/bench.ts";
+
+useSimulation();
 
 const PROGRAM = readFileSync(new URL("../../examples/primes/primes.wasm", import.meta.url));
 const PRIMES = { 10: "4\n", 20: "8\n", 30: "10\n" };
@@ -38,7 +42,7 @@ describe("runJob", function () {
   afterEach(() => {
     stop.abort();
     wire.mend();
-    delete performance.now;
+    mock.restoreAll();
   });
   after(async () => {
     await bench.stop();
@@ -114,7 +118,7 @@ describe("runJob", function () {
     const run = start(await conun.attach(job.id), {}, { store });
     await until("the first result is checked", () => run.of("checks").some(({ checks }) => checks.recomputed > 0));
     const now = performance.now.bind(performance);
-    performance.now = () => now() + 100_000; // the batch is overdue
+    mock.method(performance, "now", () => now() + 100_000); // the batch is overdue
     await run.next("complete");
     await bench.pass(WINDOW + 60);
     expect(await run.done).to.include({ results: 2, unfinished: 1, windowEnd: undefined });

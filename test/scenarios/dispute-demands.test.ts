@@ -36,7 +36,10 @@ import { travel } from "../lib/dispute/time.ts";
 import { Watcher } from "../lib/dispute/watcher.ts";
 import { eventsOf, whenEvents } from "../lib/market.ts";
 import { settleExactly } from "../lib/scenario.ts";
+import { useSimulation } from "../lib/simulation/mocha.ts";
 import { until } from "../lib/until.ts";
+
+useSimulation();
 
 const STAKE = con("100");
 const TASKS = 4;

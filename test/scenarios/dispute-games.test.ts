@@ -12,6 +12,9 @@ import { Watcher } from "../lib/dispute/watcher.ts";
 import { eventsOf, whenEvents } from "../lib/market.ts";
 import { mixerInput } from "../lib/programs.ts";
 import { settleExactly } from "../lib/scenario.ts";
+import { useSimulation } from "../lib/simulation/mocha.ts";
+
+useSimulation();
 
 const STAKE = con("100");
 /** Longer than all clocks of a game together. */

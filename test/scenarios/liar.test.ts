@@ -4,7 +4,10 @@ import { earnedOf, inUnits, priceOf, spentOn, termsOf } from "../lib/bill.ts";
 import { eventsOf, post, whenEvents } from "../lib/market.ts";
 import { mixed, mixerInput, readMixed } from "../lib/programs.ts";
 import { describeScenarios, settleExactly, stakeLost } from "../lib/scenario.ts";
+import { useSimulation } from "../lib/simulation/mocha.ts";
 import type { WorkerProcess } from "../lib/worker.ts";
+
+useSimulation();
 
 /** Every slot finds its worker: nobody waits for the time to fill, however busy the machine is. */
 const FILLED = { fillTimeout: 600 };

@@ -22,8 +22,11 @@ import {
 } from "../lib/long-runs.ts";
 import { eventsOf } from "../lib/market.ts";
 import { describeScenarios } from "../lib/scenario.ts";
+import { useSimulation } from "../lib/simulation/mocha.ts";
 import { until } from "../lib/until.ts";
 import type { WorkerProcess } from "../lib/worker.ts";
+
+useSimulation();
 
 describeScenarios(
   "long runs whose segments are confirmed",

@@ -9,7 +9,10 @@ import { OfflineWatch } from "../../sdk/src/requester/segments/offline.ts";
 import { Hand } from "../lib/dispute/hand.ts";
 import { BUDGET, forged, inputOf, LONG, PROGRAM, when } from "../lib/long-runs.ts";
 import { describeScenarios } from "../lib/scenario.ts";
+import { useSimulation } from "../lib/simulation/mocha.ts";
 import { until } from "../lib/until.ts";
+
+useSimulation();
 
 describeScenarios(
   "long runs that lose a worker or a checkpoint",

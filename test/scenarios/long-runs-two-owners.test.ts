@@ -4,7 +4,10 @@ import { expect } from "chai";
 import { Hand } from "../lib/dispute/hand.ts";
 import { BUDGET, endAtOnce, flipBit, followed, forged, inputOf, LONG, PROGRAM, when } from "../lib/long-runs.ts";
 import { describeScenarios } from "../lib/scenario.ts";
+import { useSimulation } from "../lib/simulation/mocha.ts";
 import { until } from "../lib/until.ts";
+
+useSimulation();
 
 const honest = (result) => result;
 

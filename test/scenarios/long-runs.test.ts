@@ -35,9 +35,12 @@ import {
 } from "../lib/long-runs.ts";
 import { mixerInput } from "../lib/programs.ts";
 import { describeScenarios } from "../lib/scenario.ts";
+import { useSimulation } from "../lib/simulation/mocha.ts";
 import type { StorageProcess } from "../lib/storage.ts";
 import { until } from "../lib/until.ts";
 import type { WorkerProcess } from "../lib/worker.ts";
+
+useSimulation();
 
 const errorOf = (work: Promise<unknown>) =>
   work.then(

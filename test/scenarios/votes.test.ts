@@ -10,8 +10,11 @@ import { Truth } from "../lib/dispute/truth.ts";
 import { eventsOf, post, STAKE, whenEvents } from "../lib/market.ts";
 import { mixed, mixerInput, readMixed } from "../lib/programs.ts";
 import { describeScenarios, type Stage, settleExactly } from "../lib/scenario.ts";
+import { useSimulation } from "../lib/simulation/mocha.ts";
 import { until } from "../lib/until.ts";
 import type { WorkerProcess } from "../lib/worker.ts";
+
+useSimulation();
 
 const LIMITS = { steps: 10_000_000n, memoryBytes: 2 ** 17, outputBytes: 64 };
 const TURNS = 1000;

@@ -4,6 +4,7 @@ import { encodeExtension } from "@conun/sdk/protocol";
 import { resumable } from "@conun/vm";
 import { expect } from "chai";
 import { pino } from "pino";
+import { useSimulation } from "../../test/lib/simulation/mocha.ts";
 import type { ConfigInput } from "../src/config/schema.ts";
 import { createWorker } from "../src/node.ts";
 import type { Task } from "../src/runtime/execute.ts";
@@ -11,6 +12,8 @@ import type { Worker, WorkerModules } from "../src/worker.ts";
 import { gatedWorker } from "./lib/gated.ts";
 import { PRIMES, primesUpTo, Stage } from "./lib/stage.ts";
 import { until } from "./lib/wait.ts";
+
+useSimulation();
 
 const [SLOW, BACKUP] = [1, 3];
 const BACKED_UP = { version: 2, extension: encodeExtension({ replaySpeed: 10n ** 9n, backupDelay: 1 }) };

@@ -1,7 +1,10 @@
 import { claim, close, createClient, getJobState } from "@conun/sdk";
+import { useSimulation } from "../../test/lib/simulation/mocha.ts";
 import { until } from "../../test/lib/until.ts";
 import { CHEAP, staffedMarket } from "./lib/job-shapes.ts";
 import { primesUpTo } from "./lib/stage.ts";
+
+useSimulation();
 
 describe("every job ends", function () {
   this.timeout(300_000);

@@ -8,6 +8,7 @@ import { pino } from "pino";
 import { describeLinks } from "../../sdk/src/requester/segments/links.ts";
 import { writeRecord } from "../../sdk/src/requester/segments/record.ts";
 import { mixer, mixerInput } from "../../test/lib/programs.ts";
+import { useSimulation } from "../../test/lib/simulation/mocha.ts";
 import { until } from "../../test/lib/until.ts";
 import type { ConfigInput } from "../src/config/schema.ts";
 import { createWorker } from "../src/node.ts";
@@ -15,6 +16,8 @@ import type { Worker, WorkerModules } from "../src/worker.ts";
 import { eventsOf, stakeOf } from "./lib/power.ts";
 import { word } from "./lib/samples.ts";
 import { primesUpTo, Stage } from "./lib/stage.ts";
+
+useSimulation();
 
 const HONEST = 1;
 const FORGER = 3;

@@ -3,10 +3,13 @@ import { encodeExtension } from "@conun/sdk/protocol";
 import { expect } from "chai";
 import { BUDGET, expectResults, followed, inputOf, LONG, PROGRAM } from "../../test/lib/long-runs.ts";
 import { whenEvents } from "../../test/lib/market.ts";
+import { useSimulation } from "../../test/lib/simulation/mocha.ts";
 import { until } from "../../test/lib/until.ts";
 import { endless } from "../../vm/test/lib/programs.ts";
 import { gatedWorker } from "./lib/gated.ts";
 import { primesUpTo, Stage } from "./lib/stage.ts";
+
+useSimulation();
 
 const ADA = 1;
 const BOB = 3;

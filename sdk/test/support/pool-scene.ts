@@ -1,3 +1,4 @@
+import { mock } from "node:test";
 import { expect } from "chai";
 import { con, runJob } from "../../src/index.ts";
 import { Bench } from "./bench.ts";
@@ -32,7 +33,7 @@ export function poolScene(storage = {}) {
     scene.program = await containerProgram(scene.bench);
   });
   afterEach(async () => {
-    delete performance.now;
+    mock.restoreAll();
     await scene.lab?.stop();
     scene.lab = undefined;
   });

@@ -136,11 +136,12 @@ export async function scriptedPool(bench: Bench, conun, workers, scripts) {
     }
   }
 
-  const fromBlock = await conun.client.provider.getBlockNumber();
+  let fromBlock = await conun.client.provider.getBlockNumber();
   const working = (async () => {
     while (!stopped.signal.aborted) {
       for await (const posted of conun.jobs({ fromBlock })) {
         if (!jobs.some(({ id }) => id === posted.jobId)) await serve(posted);
+        fromBlock = posted.log.blockNumber;
       }
       await settleAll();
       await sleep(50);
