@@ -14,7 +14,7 @@ import { outsideProcesses } from "./process.ts";
 const READS = /^(eth_(?!send|sign|newFilter|getFilter)|net_|web3_|anvil_nodeInfo)/;
 const SENDS = /^eth_send/;
 /** The sender of a transaction waits for the next blocks, which decide lotteries. */
-const LIVELY_SECONDS = 3;
+const LIVELY_BLOCKS = 3;
 const NULL: Answer = '"result":null';
 const MINING_OPTIONS = {
   "block-time": { type: "string" },
@@ -29,8 +29,10 @@ export class SimulatedChain {
   readonly #socketFile: string;
   readonly #idleSeconds: number;
   #link: AnvilLink | undefined;
-  /** Unix seconds of the last transaction. */
-  #sentAt = 0;
+  /** How many more blocks follow the last transaction without a rest. */
+  #wantedBlocks = 0;
+  /** Unix seconds of the last block that the clock has made. */
+  #timedAt = 0;
   readonly #answers = new Map<string, Promise<Answer>>();
   readonly #stopBlocks = everySecond((time) => this.#mineIfDue(time));
   /** Seconds between two blocks; undefined if only transactions or requests make them. */
@@ -127,7 +129,7 @@ export class SimulatedChain {
         if (number > 0) this.#offset = number - unixSeconds();
         return this.#mine(unixSeconds());
       default: {
-        if (SENDS.test(method)) this.#sentAt = unixSeconds();
+        if (SENDS.test(method)) this.#wantedBlocks = LIVELY_BLOCKS;
         const answer = await this.#send(method, params);
         // anvil's own instant mining answers before the block exists.
         if (this.#isInstant && SENDS.test(method) && answer.startsWith('"result"')) await this.#mine(unixSeconds());
@@ -137,8 +139,11 @@ export class SimulatedChain {
   }
 
   async #mineIfDue(time: number): Promise<void> {
-    const isWanted = time - this.#sentAt <= LIVELY_SECONDS || time % this.#idleSeconds === 0;
-    if (this.#interval === undefined || time % this.#interval !== 0 || !isWanted) return;
+    if (this.#interval === undefined) return;
+    const pause = this.#wantedBlocks > 0 ? this.#interval : Math.max(this.#interval, this.#idleSeconds);
+    if (time < this.#timedAt + pause) return;
+    this.#timedAt = time;
+    this.#wantedBlocks--;
     await this.#change(() => this.#mine(time));
   }
 
