@@ -59,12 +59,30 @@ function importsOf(text: string): Imported[] {
   return found;
 }
 
+/** The declaration files that the builds of this process have parsed. All builds have the same options. */
+const parsed = new Map<string, ts.SourceFile>();
+
+/** A compiler host that reuses parsed declaration files: most of a package's time would go into its libraries' types. */
+function reusingHost(): ts.CompilerHost {
+  const host = ts.createCompilerHost(OPTIONS);
+  const { getSourceFile } = host;
+  host.getSourceFile = (path, ...rest) => {
+    const known = parsed.get(path);
+    if (known !== undefined && known.text === host.readFile(path)) return known;
+    const source = getSourceFile(path, ...rest);
+    if (source?.isDeclarationFile) parsed.set(path, source);
+    return source;
+  };
+  return host;
+}
+
 /** The declarations of some sources, and of those that these declarations import, by the path of the source. */
 function declare(folder: string, sources: readonly string[]): Map<string, Declared> {
-  const program = programWith(OPTIONS, sources, (path) => {
+  const textOf = (path: string): string | undefined => {
     const text = resolve(path).startsWith(join(folder, "src")) ? ts.sys.readFile(path) : undefined;
     return text?.includes("} as const") ? withNamedParts(path, text) : undefined;
-  });
+  };
+  const program = programWith(OPTIONS, sources, textOf, reusingHost());
   const installed = dependenciesOf(folder);
   const found = new Map<string, Declared>();
   const paths = new Set(sources);

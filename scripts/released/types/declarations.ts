@@ -70,8 +70,8 @@ export function programWith(
   options: ts.CompilerOptions,
   entries: readonly string[],
   textOf: (path: string) => string | undefined,
+  host: ts.CompilerHost = ts.createCompilerHost(options),
 ): ts.Program {
-  const host = ts.createCompilerHost(options);
   const { getSourceFile, fileExists } = host;
   host.fileExists = (path) => textOf(path) !== undefined || fileExists(path);
   host.getSourceFile = (path, settings, ...rest) => {
