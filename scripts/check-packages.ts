@@ -23,14 +23,19 @@ const codeEntries = (manifest: Manifest): string[] =>
     .filter(([, target]) => typeof target !== "string")
     .map(([path]) => manifest.name + path.slice(1));
 
-/** Loads an entry as a user's module would, without the source condition, and counts what it exports. */
-async function load(folder: string, entry: string, how: "import" | "require"): Promise<string[]> {
-  const loaded = how === "import" ? `await import(${JSON.stringify(entry)})` : `require(${JSON.stringify(entry)})`;
-  const type = how === "import" ? "module" : "commonjs";
-  const args = [`--input-type=${type}`, "-e", `console.log(Object.keys(${loaded}).length)`];
-  const { code, stdout, stderr } = await run(process.execPath, args, { cwd: at(folder) });
-  if (code !== 0) return [`${how} of ${entry} fails:\n${stderr}`];
-  return Number(stdout) > 0 ? [] : [`${how} of ${entry} gives an empty module`];
+/**
+ * Loads an entry as a user's module would, without the source condition, and counts what it exports. Both forms lead to
+ * the same modules, so one process loads them. `require` comes first, because it also refuses a top-level await.
+ */
+async function load(folder: string, entry: string): Promise<string[]> {
+  const script = `
+    const entry = process.argv[1];
+    const check = (form, loaded) => assert(Object.keys(loaded).length > 0, form + " gives an empty module");
+    check("require", require(entry));
+    import(entry).then((loaded) => check("import", loaded));`;
+  const args = ["--input-type=commonjs", "-e", script, entry];
+  const { code, stderr } = await run(process.execPath, args, { cwd: at(folder) });
+  return code === 0 ? [] : [`${entry} does not load:\n${stderr}`];
 }
 
 async function startBin(folder: string, name: string, file: string): Promise<string[]> {
@@ -59,9 +64,7 @@ try {
   await mapAtOnce(2, PACKAGES, async (folder) => {
     const manifest = JSON.parse(readFileSync(at(folder, "package.json"), "utf8")) as Manifest;
     const problems = await inspectTarball(folder, manifest, scratch);
-    for (const entry of codeEntries(manifest)) {
-      for (const how of ["import", "require"] as const) problems.push(...(await load(folder, entry, how)));
-    }
+    for (const entry of codeEntries(manifest)) problems.push(...(await load(folder, entry)));
     for (const [name, file] of Object.entries(manifest.bin ?? {})) {
       for (const form of new Set([file, ...MAINS])) problems.push(...(await startBin(folder, name, form)));
     }
