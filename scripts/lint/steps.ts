@@ -4,12 +4,7 @@ import { at, bin, ROOT } from "../lib/workspace.ts";
 import { cycleProblems } from "./cycles.ts";
 import { layerProblems } from "./layers.ts";
 import { allManifestProblems, exampleProblems, importProblems, versionProblems } from "./packages.ts";
-
-/** One check: its name, and what it finds wrong ("" when all is well). With `fix`, it repairs what it can first. */
-export interface Step {
-  readonly name: string;
-  check(fix: boolean): Promise<string>;
-}
+import { remembered, type Step } from "./remembered.ts";
 
 const solidity = (pattern: string): string[] =>
   globSync(pattern, {
@@ -54,4 +49,19 @@ const packages: Step = {
 
 const layers: Step = { name: "layers", check: async () => [...layerProblems(), ...cycleProblems()].join("\n") };
 
-export const STEPS: readonly Step[] = [biome, prettier, contracts, packages, layers];
+/** What decides the checks of the Solidity, which take two thirds of the time: the sources, the settings and the tools. */
+const solidityInputs = (): string[] => [
+  ...solidity("contracts/**/*.sol"),
+  ...solidity("test/**/*.sol"),
+  ...globSync("{.,contracts,test,test/solidity}/.{editorconfig,gitignore,prettier*,solhint*}", { cwd: ROOT }).sort(),
+  "pnpm-lock.yaml",
+  "scripts/lint/steps.ts",
+];
+
+export const STEPS: readonly Step[] = [
+  biome,
+  remembered(prettier, solidityInputs),
+  remembered(contracts, solidityInputs),
+  packages,
+  layers,
+];

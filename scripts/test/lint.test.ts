@@ -1,8 +1,12 @@
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
 import { expect } from "chai";
 import { at } from "../lib/workspace.ts";
 import { cyclesIn } from "../lint/cycles.ts";
 import { upwardImports } from "../lint/layers.ts";
 import { importsOf, internalImports, manifestProblems, wrongImport } from "../lint/packages.ts";
+import { remembered } from "../lint/remembered.ts";
 
 describe("lint: packages", () => {
   it("finds every form of import", () => {
@@ -96,5 +100,32 @@ describe("lint: import cycles", () => {
       expect(cycles({ ...files, "p/b.py": source }), source).to.have.length(1);
     }
     expect(cycles({ ...files, "p/b.py": "import a\nfrom . import c as a\n# import p.a" })).to.deep.equal([]);
+  });
+});
+
+describe("lint: a remembered check", () => {
+  it("is skipped only for files that have passed it as they are", async () => {
+    using cleanUp = new DisposableStack();
+    const folder = cleanUp.adopt(mkdtempSync(join(tmpdir(), "conun-lint-")), (path) =>
+      rmSync(path, { recursive: true }),
+    );
+    const file = join(folder, "source");
+    let runs = 0;
+    async function check(fix) {
+      runs++;
+      if (fix) writeFileSync(file, "good");
+      return readFileSync(file, "utf8") === "bad" ? "problem" : "";
+    }
+    const step = remembered({ name: "check", check }, () => [file], folder);
+    for (const [text, fix, expected] of [
+      ["good", false, { problems: "", runs: 1 }],
+      ["good", false, { problems: "", runs: 1 }],
+      ["bad", false, { problems: "problem", runs: 2 }],
+      ["bad", true, { problems: "", runs: 3 }],
+      ["bad", false, { problems: "problem", runs: 4 }],
+    ]) {
+      writeFileSync(file, text);
+      expect({ problems: await step.check(fix), runs }).to.deep.equal(expected);
+    }
   });
 });
