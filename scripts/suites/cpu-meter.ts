@@ -4,7 +4,7 @@ import { programName } from "./program-names.ts";
 /** Linux reports CPU time in hundredths of a second on every architecture that Node supports. */
 const TICKS_PER_SECOND = 100;
 /** A split by program needs frequent samples, because many commands run for less than a second. */
-const SAMPLE_MS = { total: 1000, split: 200 } as const;
+const SAMPLE_MS = { total: 1000, split: 400 } as const;
 /** The part of the total that processes used after their last sample. */
 const UNSEEN = "between samples";
 

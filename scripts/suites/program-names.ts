@@ -17,7 +17,7 @@ export function programName([executable = "", ...args]: readonly string[]): stri
   if (script === undefined) return file;
   if (file.startsWith("python")) return args[0] === "-m" ? `python -m ${script}` : "python";
   if (file !== "node") return file;
-  if (args.includes("-e")) return "node -e";
+  if (args.includes("-e") || args.includes("--eval")) return "node --eval";
   const stem = basename(script).replace(/\.[cm]?[jt]s$/, "");
   const name = SOURCES.find(([source]) => source.test(script))?.[1] ?? SCRIPTS[stem] ?? stem;
   return name === "conun" ? `conun ${command}`.trim() : name;
