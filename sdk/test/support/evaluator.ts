@@ -24,7 +24,8 @@ export function evaluator(
   after(() => pool.stop());
   return async (source: string, task = 0) => {
     const region = inputRegion({ stdin: Buffer.from(source), args: ["task"], seed: taskSeed(task) });
-    const { kind, code, output, log } = await pool.run(loaded.programId, region, LIMITS);
+    // As on a worker, a short task runs without optimising the whole engine first.
+    const { kind, code, output, log } = await pool.run(loaded.programId, region, LIMITS, { triesQuickly: true });
     const { stdout, files } = splitOutput(output);
     return {
       ...{ kind, code, stdout: Buffer.from(stdout).toString(), stderr: Buffer.from(log).toString() },
