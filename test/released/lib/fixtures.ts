@@ -34,7 +34,7 @@ export const fixturesWith = <Facts>(kind: DataKind): Fixture<Facts>[] =>
 export async function resumeChain(file: string, time: number): Promise<Anvil> {
   const args = ["--chain-id", "31337", "--hardfork", "cancun", "--block-time", "1", "--mixed-mining"];
   const state = unpackChain(file);
-  const chain = await startAnvil(...args, "--timestamp", String(time + 1));
+  const chain = await startAnvil(...args, "--no-request-size-limit", "--timestamp", String(time + 1));
   await chain.request("anvil_loadState", state);
   return chain;
 }
