@@ -1,5 +1,6 @@
 import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
+import { setTimeout as sleep } from "node:timers/promises";
 import {
   type Client,
   con,
@@ -11,6 +12,7 @@ import {
   type JobId,
   type JobState,
   type MarketEvent,
+  watchMarketEvents,
 } from "@conun/sdk";
 import { type Conun, filePassword, unlockKeystore } from "@conun/sdk/node";
 import { expect } from "chai";
@@ -68,15 +70,12 @@ for (const fixture of fixturesWith<Facts>("work")) {
     let chain: Anvil;
 
     const stateOf = (job: keyof Facts["jobs"]): Promise<JobState> => getJobState(client, { jobId: jobs[job] as JobId });
-    const seen = (jobId: Hex, name: MarketEvent["name"]): Promise<true> =>
-      until(
-        `${jobId}: ${name}`,
-        async () => {
-          const { timeline } = await getJobState(client, { jobId: jobId as JobId });
-          return timeline.some((event) => event.name === name) || undefined;
-        },
-        { seconds: 300, context: () => recorded.logs },
-      );
+    const seen = async (jobId: Hex, name: MarketEvent["name"]): Promise<void> => {
+      const signal = AbortSignal.timeout(300_000);
+      for await (const { events } of watchMarketEvents(client, { jobId: jobId as JobId, names: [name], signal })) {
+        if (events.length > 0) return;
+      }
+    };
 
     before(async () => {
       ({ chain, conun } = await recorded.resume());
@@ -88,8 +87,8 @@ for (const fixture of fixturesWith<Facts>("work")) {
     });
 
     it("keystores unlock with their passwords", async () => {
+      expect(client.address, "the requester has connected with its own").to.equal(facts.account);
       const keys = [
-        ["requester", "wallet.json", facts.account],
         ["worker", "wallet.json", facts.owner],
         ["worker", "keystores/operator.json", facts.operator],
       ] as const;
@@ -173,6 +172,7 @@ for (const fixture of fixturesWith<Facts>("work")) {
       const committed = await until(
         "every batch has a slot for the worker",
         async () => {
+          await sleep(client.pollingMs);
           const batches = [...(await job.state()).batches.values()];
           return batches.filter((one) => one.committed > 0).length === 3 ? batches : undefined;
         },

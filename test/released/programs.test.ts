@@ -1,18 +1,25 @@
 import { spawn } from "node:child_process";
-import { cpSync, mkdirSync, mkdtempSync, rmSync } from "node:fs";
+import { cpSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
+import { pathToFileURL } from "node:url";
 import { expect } from "chai";
 import { at } from "../../scripts/lib/workspace.ts";
 import { scriptOf } from "../lib/command.ts";
 import { type Program, start } from "../lib/process.ts";
+import { preloads } from "./lib/preloads.ts";
+
+/** `hardhat test`, without the loader by which it would transpile all of the SDK's sources: Node runs them as they are. */
+const HARDHAT_TEST = `
+const { main } = await import("${pathToFileURL(at("node_modules/hardhat/dist/src/internal/cli/main.js"))}");
+await main(["test", "mocha", "test/prime-desk.ts"]);`;
 
 /** Runs a program in a folder of its own, with the home of the network. */
 function run(folder: string, name: string, command: readonly string[], options: { cwd?: string; env?: object } = {}) {
   const cwd = options.cwd ?? join(folder, name);
   mkdirSync(join(folder, name), { recursive: true });
   const { PATH, NODE_COMPILE_CACHE } = process.env;
-  const env = { PATH, NODE_COMPILE_CACHE, HOME: folder, NO_COLOR: "1", ...options.env };
+  const env = { PATH, NODE_COMPILE_CACHE, HOME: folder, NO_COLOR: "1", ...preloads(), ...options.env };
   const child = spawn(command[0] ?? "", command.slice(1), { cwd, env, stdio: ["ignore", "pipe", "pipe"] });
   let said = "";
   for (const stream of [child.stdout, child.stderr]) {
@@ -39,7 +46,7 @@ for (const commit of ["25cce15"]) {
     before(async () => {
       home = mkdtempSync(join(tmpdir(), "conun-programs-"));
       const args = ["dev", "--port", "0", "--storage-port", "0", "--output", "json"];
-      network = start("cli/src/main.ts", args, { name: "dev", folder: home });
+      network = start("cli/src/main.ts", args, { name: "dev", folder: home, env: preloads() });
       ({ rpc } = JSON.parse(await network.line()) as { rpc: string });
     });
     after(async () => {
@@ -64,14 +71,15 @@ for (const commit of ["25cce15"]) {
       mkdirSync(at("cache"), { recursive: true });
       const project = mkdtempSync(at("cache", "released-"));
       cpSync(join(programs, "contract"), project, { recursive: true });
-      const hardhat = at("node_modules/hardhat/dist/src/cli.js");
-      const command = [process.execPath, "--conditions=conun-source", hardhat, "test", "mocha", "test/prime-desk.ts"];
+      writeFileSync(join(project, "main.js"), HARDHAT_TEST);
+      const command = [process.execPath, "--conditions=conun-source", "main.js"];
       const { code, said } = await run(home, "contract", command, {
         cwd: project,
         env: { RPC: rpc, PROGRAM: primes, HARDHAT_DISABLE_TELEMETRY_PROMPT: "true" },
       });
       rmSync(project, { recursive: true, force: true });
       expect(code, said).to.equal(0);
+      expect(said).to.include("1 passing");
     });
   });
 }

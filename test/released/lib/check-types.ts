@@ -34,12 +34,21 @@ export async function changedTypes(
     ...sources,
   ]);
   await using compiler = new API({ cwd: ROOT });
-  const snapshot = await compiler.createSnapshot({ openProjects: [project], fileSystem });
+  const snapshot = await withRareCollections(() => compiler.createSnapshot({ openProjects: [project], fileSystem }));
   const program = snapshot.getConfiguredProject(project)?.program;
   if (program === undefined) throw new Error(`TypeScript did not open ${project}`);
   const problems = new Map<string, string[]>();
   for (const [path, check] of checks) problems.set(path, await problemsOf(program, path, check));
   return problems;
+}
+
+/** The compiler frees almost nothing, so Go's garbage collector wastes time. Its first request starts it with our environment. */
+async function withRareCollections<T>(start: () => Promise<T>): Promise<T> {
+  const { env } = process;
+  process.env = { ...env, GOGC: "400" };
+  return start().finally(() => {
+    process.env = env;
+  });
 }
 
 /** The packages' sources with methods written as properties, which the compiler compares more strictly. */
