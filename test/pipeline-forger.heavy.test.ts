@@ -4,6 +4,9 @@ import { expect } from "chai";
 import { startForgers } from "../cli/src/local/forgers.ts";
 import { at } from "../scripts/lib/workspace.ts";
 import { Market } from "./lib/market.ts";
+import { useSimulation } from "./lib/simulation/mocha.ts";
+
+useSimulation();
 
 const program = readFileSync(at("examples/primes/primes.wasm"));
 /** There are 168 and 303 primes below these, and 39 and 62 below those. The forger reads half of each input. */

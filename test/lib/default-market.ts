@@ -52,6 +52,7 @@ export function describeDefaultMarket(title: string, jobs: (requester: Requester
     let workers: WorkerProcess[];
     let ledger: Ledger;
     let person: Person;
+    const startFolder = process.cwd();
     /** What people's commands said, by what they asked for. */
     const said = new Map<string, Ended>();
 
@@ -76,9 +77,12 @@ export function describeDefaultMarket(title: string, jobs: (requester: Requester
       const names = ["ada", "grace", "emmy", "joan"];
       const hired = market.staff(...names.map((name) => ({ name, proofs: con("1000") })));
       [workers, person] = await Promise.all([hired, Person.create(market, "requester", con("1000"))]);
+      // A simulated command opens relative paths from the working folder of this process.
+      process.chdir(person.folder);
     });
 
     after(async () => {
+      process.chdir(startFolder);
       await market?.stop();
       market?.remove();
     });

@@ -1,6 +1,9 @@
 import type { Hex } from "@conun/sdk";
 import { expect } from "chai";
 import { describeDefaultMarket, INPUTS, OUTPUTS, PRIMES } from "../lib/default-market.ts";
+import { useSimulation } from "../lib/simulation/mocha.ts";
+
+useSimulation();
 
 describeDefaultMarket(
   "the market at a block a second, with the defaults that everybody has",

@@ -9,6 +9,9 @@ import { travel } from "../lib/dispute/time.ts";
 import { Watcher } from "../lib/dispute/watcher.ts";
 import { eventsOf } from "../lib/market.ts";
 import { settleExactly } from "../lib/scenario.ts";
+import { useSimulation } from "../lib/simulation/mocha.ts";
+
+useSimulation();
 
 const STAKE = con("100");
 const ROUNDS = [0, 1, 2, 3, 4, 5, 6] as const;

@@ -4,6 +4,9 @@ import { forProofs } from "../lib/dispute/stage.ts";
 import { longTaskUser, mixedWhole, QUICK } from "../lib/long-tasks.ts";
 import { mixer, mixerInput, readMixed } from "../lib/programs.ts";
 import { describeScenarios } from "../lib/scenario.ts";
+import { useSimulation } from "../lib/simulation/mocha.ts";
+
+useSimulation();
 
 describeScenarios("a long task that nobody attends", con("1"), (stage) => {
   const { path, file, onlyOutput, balance, conun, ended, json, jobIn, runOf, when, pass, firstWorker } =

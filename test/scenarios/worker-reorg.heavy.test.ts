@@ -5,6 +5,9 @@ import { eventsOf, post, whenEvents } from "../lib/market.ts";
 import { mixed, mixerInput, readMixed, TURNS_A_SECOND } from "../lib/programs.ts";
 import { Commitments, expectClean, undo } from "../lib/reorg.ts";
 import { describeScenarios, settleExactly, stakeLost } from "../lib/scenario.ts";
+import { useSimulation } from "../lib/simulation/mocha.ts";
+
+useSimulation();
 
 /** Who was killed, or reads the chain again, comes in time to vote, also on a busy machine. */
 const SETTING = { chain: { fillTimeout: 300 } };

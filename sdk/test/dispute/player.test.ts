@@ -1,10 +1,13 @@
 import { expect } from "chai";
+import { useSimulation } from "../../../test/lib/simulation/mocha.ts";
 import type { Finding } from "../../src/dispute/player/dispute-reader.ts";
 import type { DisputePlayer } from "../../src/dispute/player/player.ts";
 import { type Address, type Client, clockEnd, endedGame } from "../../src/index.ts";
 import { type Habit, liar, Opponent, silentFrom, wanderer } from "./lib/opponents.ts";
 import { GameStage, type Staged, sourceOf } from "./lib/stage.ts";
 import type { Telling } from "./lib/teller.ts";
+
+useSimulation();
 
 const TRUE: Telling = { turns: 30, value: 5 };
 /** What a worker may say in place of {@link TRUE}, and at which step it leaves the truth. */
