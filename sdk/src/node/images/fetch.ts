@@ -9,7 +9,8 @@ import { StorageError } from "../../storage/errors.ts";
 import { streamObject } from "../../storage/read/stream.ts";
 import type { Storage, Stored } from "../../storage/storage.ts";
 import { temporaryBeside } from "../atomic.ts";
-import { fileStream, measure, verified } from "./image.ts";
+import { noteStreamed } from "../garbage.ts";
+import { type ByteStream, fileStream, measure, verified } from "./image.ts";
 
 const RETRY_MS = 1_000;
 
@@ -49,6 +50,13 @@ export async function fetchImageBlob(blob: ImageBlob, file: string, options: Loa
   await rm(partial, { force: true });
 }
 
+async function* noted(content: ByteStream): ByteStream {
+  for await (const part of content) {
+    noteStreamed(part.length);
+    yield part;
+  }
+}
+
 /** Appends what a file lacks of an object. After a broken connection it tries again, as long as attempts make progress. */
 async function download(stored: Stored, path: string, options: LoadOptions): Promise<void> {
   const { storage, providers, signal, getImageBlock = (_, fetch) => fetch() } = options;
@@ -57,7 +65,7 @@ async function download(stored: Stored, path: string, options: LoadOptions): Pro
     const offset = await sizeOf(path);
     try {
       const rest = streamObject(stored, { get }, { offset, providers, signal });
-      return await writeFile(path, rest, { flag: "a", flush: true });
+      return await writeFile(path, noted(rest), { flag: "a", flush: true });
     } catch (error) {
       const isBroken = error instanceof StorageError && /_(UNREACHABLE|TIMEOUT)$/.test(error.code);
       if (!isBroken || (await sizeOf(path)) === offset) throw error;

@@ -4,6 +4,7 @@ import { createReadStream } from "node:fs";
 import { failure } from "../../errors/failure.ts";
 import { type ContainerProgram, type ImageBlob, MAX_LAYERS } from "../../runtimes/container-program.ts";
 import { totalSize } from "../../sizes.ts";
+import { noteStreamed } from "../garbage.ts";
 import { digestOf } from "../packages/download.ts";
 
 export type ByteStream = AsyncIterable<Uint8Array>;
@@ -86,6 +87,7 @@ export class Digester {
     for await (const part of content) {
       this.#hash.update(part);
       this.size += part.length;
+      noteStreamed(part.length);
       yield part;
     }
   }
