@@ -2,11 +2,14 @@ import { readFileSync } from "node:fs";
 import { MAX_CHECKPOINT_BYTES } from "@conun/vm";
 import { expect } from "chai";
 import { inputOf, JOB, PROGRAM as RESUMABLE } from "../../test/lib/long-runs.ts";
+import { useSimulation } from "../../test/lib/simulation/mocha.ts";
 import { until } from "../../test/lib/until.ts";
 import { type Conun, con } from "../src/index.ts";
 import { Downloads } from "../src/requester/track/downloads.ts";
 import { sendHeartbeat } from "../src/storage/http/heartbeats.ts";
 import { Bench, type TestWorker } from "./support/bench.ts";
+
+useSimulation();
 
 const PROGRAM = readFileSync(new URL("../../examples/primes/primes.wasm", import.meta.url));
 const RIGHT = ["4\n", "8\n"];

@@ -1,6 +1,7 @@
 import { readFileSync } from "node:fs";
 import { setTimeout as sleep } from "node:timers/promises";
 import { expect } from "chai";
+import { useSimulation } from "../../test/lib/simulation/mocha.ts";
 import {
   type Client,
   type Conun,
@@ -14,6 +15,8 @@ import {
   solvency,
 } from "../src/index.ts";
 import { Bench, runAll, type TestWorker } from "./support/bench.ts";
+
+useSimulation();
 
 const PROGRAM = readFileSync(new URL("../../examples/primes/primes.wasm", import.meta.url));
 const BUDGET = con("5");

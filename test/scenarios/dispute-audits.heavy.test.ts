@@ -5,6 +5,9 @@ import { travel } from "../lib/dispute/time.ts";
 import { eventsOf, whenEvents } from "../lib/market.ts";
 import { mixed, mixerInput, readMixed } from "../lib/programs.ts";
 import { settleExactly } from "../lib/scenario.ts";
+import { useSimulation } from "../lib/simulation/mocha.ts";
+
+useSimulation();
 
 describeDisputes(
   "a lie in a batch that is audited",

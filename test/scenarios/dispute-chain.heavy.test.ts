@@ -8,7 +8,10 @@ import { forging } from "../lib/dispute/story.ts";
 import { Watcher } from "../lib/dispute/watcher.ts";
 import { openWire } from "../lib/proxy.ts";
 import { undo } from "../lib/reorg.ts";
+import { useSimulation } from "../lib/simulation/mocha.ts";
 import { until } from "../lib/until.ts";
+
+useSimulation();
 
 const STAKE = con("100");
 const GWEI = 10n ** 9n;

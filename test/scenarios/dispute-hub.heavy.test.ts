@@ -7,7 +7,10 @@ import { describeDisputes, forProofs, postProvable, STAKE, WINDOW } from "../lib
 import { travel } from "../lib/dispute/time.ts";
 import { eventsOf, whenEvents } from "../lib/market.ts";
 import { settleExactly } from "../lib/scenario.ts";
+import { useSimulation } from "../lib/simulation/mocha.ts";
 import { until } from "../lib/until.ts";
+
+useSimulation();
 
 describeDisputes(
   "a hub that defends results of others",

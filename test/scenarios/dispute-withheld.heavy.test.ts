@@ -6,7 +6,10 @@ import { travel } from "../lib/dispute/time.ts";
 import { whenEvents } from "../lib/market.ts";
 import { mixerInput } from "../lib/programs.ts";
 import { type Stage, settleExactly } from "../lib/scenario.ts";
+import { useSimulation } from "../lib/simulation/mocha.ts";
 import { until } from "../lib/until.ts";
+
+useSimulation();
 
 const WATCHES = { watches: true, config: { watch: ["share = 1"] } };
 

@@ -3,6 +3,9 @@ import { expect } from "chai";
 import { eventsOf, post, whenEvents } from "../lib/market.ts";
 import { mixerInput, TURNS_A_SECOND } from "../lib/programs.ts";
 import { describeScenarios, settleExactly, stakeLost } from "../lib/scenario.ts";
+import { useSimulation } from "../lib/simulation/mocha.ts";
+
+useSimulation();
 
 /** Ten times what the task takes: a busy machine's workers refuse what they might not manage. */
 const COMMIT_SECONDS = 20;

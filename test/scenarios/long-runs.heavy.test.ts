@@ -18,8 +18,11 @@ import {
   withRelay,
 } from "../lib/long-runs.ts";
 import { describeScenarios } from "../lib/scenario.ts";
+import { useSimulation } from "../lib/simulation/mocha.ts";
 import { until } from "../lib/until.ts";
 import type { WorkerProcess } from "../lib/worker.ts";
+
+useSimulation();
 
 describeScenarios("long runs in trouble", con("1"), (stage) => {
   let conun: Conun;

@@ -5,7 +5,10 @@ import { forProofs } from "../lib/dispute/stage.ts";
 import { longTaskUser, mixedWhole, SHORTEST } from "../lib/long-tasks.ts";
 import { mixer, mixerInput, readMixed } from "../lib/programs.ts";
 import { describeScenarios } from "../lib/scenario.ts";
+import { useSimulation } from "../lib/simulation/mocha.ts";
 import { until } from "../lib/until.ts";
+
+useSimulation();
 
 describeScenarios("a long task with a dishonest worker", con("1"), (stage) => {
   const { path, file, onlyOutput, conun, ended, json, jobIn, runOf, when, pass, firstWorker } = longTaskUser(stage);

@@ -5,6 +5,9 @@ import { blocksOf } from "../lib/documents.ts";
 import { longTaskUser, mixedWhole } from "../lib/long-tasks.ts";
 import { mixer, mixerInput, readMixed } from "../lib/programs.ts";
 import { describeScenarios } from "../lib/scenario.ts";
+import { useSimulation } from "../lib/simulation/mocha.ts";
+
+useSimulation();
 
 const TURNS = 90_000_000;
 const GUIDE = blocksOf("docs/guides/pipelines.md").find(({ code }) => code.includes("checkpoints = true")).code;

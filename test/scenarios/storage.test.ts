@@ -7,9 +7,12 @@ import { openForger } from "../lib/forging-storage.ts";
 import { eventsOf, MIXER_JOB, post, whenEvents } from "../lib/market.ts";
 import { mixed, mixer, mixerInput, readMixed, TURNS_A_SECOND } from "../lib/programs.ts";
 import { describeScenarios, settleExactly, stakeLost } from "../lib/scenario.ts";
+import { useSimulation } from "../lib/simulation/mocha.ts";
 import { StorageProcess } from "../lib/storage.ts";
 import { until } from "../lib/until.ts";
 import type { WorkerProcess } from "../lib/worker.ts";
+
+useSimulation();
 
 describeScenarios("storage that fails", con("1000"), (stage) => {
   let worker: WorkerProcess;

@@ -4,6 +4,9 @@ import { eventsOf, post } from "../lib/market.ts";
 import { mixed, mixerInput, readMixed } from "../lib/programs.ts";
 import { openWire } from "../lib/proxy.ts";
 import { describeScenarios, settleExactly } from "../lib/scenario.ts";
+import { useSimulation } from "../lib/simulation/mocha.ts";
+
+useSimulation();
 
 /** Blocks of the lottery: four doublings. */
 const BLOCKS = 32;

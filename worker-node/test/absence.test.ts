@@ -15,6 +15,7 @@ import {
 } from "@conun/sdk";
 import { expect } from "chai";
 import { pino } from "pino";
+import { useSimulation } from "../../test/lib/simulation/mocha.ts";
 import { SeatBooks } from "../src/fleet/books.ts";
 import { createWorker } from "../src/node.ts";
 import { readDatabase } from "../src/store/database.ts";
@@ -22,6 +23,8 @@ import type { Worker } from "../src/worker.ts";
 import { attack, demandOf, trailOf } from "./lib/challenger.ts";
 import { primesUpTo, Stage } from "./lib/stage.ts";
 import { until } from "./lib/wait.ts";
+
+useSimulation();
 
 const GAMES = { answerFloor: 300, gameFloor: 600 };
 const [OWNER, OPERATOR, ATTACKER] = [1, 2, 6];

@@ -23,11 +23,14 @@ import { expect } from "chai";
 import { toBeHex } from "ethers";
 import { pino } from "pino";
 import { eventsOf } from "../../test/lib/market.ts";
+import { useSimulation } from "../../test/lib/simulation/mocha.ts";
 import { withheldRows } from "../src/commands/withheld-rows.ts";
 import { createWorker } from "../src/node.ts";
 import type { Worker, WorkerModules } from "../src/worker.ts";
 import { PRIMES, Stage } from "./lib/stage.ts";
 import { until } from "./lib/wait.ts";
+
+useSimulation();
 
 /** Accounts of owners; the next one is their operator. */
 const [ADA, GRACE, HAND] = [1, 3, 5];

@@ -11,11 +11,14 @@ import {
 } from "@conun/sdk";
 import { expect } from "chai";
 import { pino } from "pino";
+import { useSimulation } from "../../test/lib/simulation/mocha.ts";
 import { createWorker } from "../src/node.ts";
 import type { Worker } from "../src/worker.ts";
 import { attack } from "./lib/challenger.ts";
 import { primesUpTo, Stage } from "./lib/stage.ts";
 import { until } from "./lib/wait.ts";
+
+useSimulation();
 
 const GAMES = { answerFloor: 300, gameFloor: 600 };
 const [WINDOW, QUARANTINE] = [600, 3_000];

@@ -1,10 +1,13 @@
 import { con, getJobState } from "@conun/sdk";
 import { expect } from "chai";
 import { pino } from "pino";
+import { useSimulation } from "../../test/lib/simulation/mocha.ts";
 import { createWorker } from "../src/node.ts";
 import type { Worker } from "../src/worker.ts";
 import { primesUpTo, Stage } from "./lib/stage.ts";
 import { until } from "./lib/wait.ts";
+
+useSimulation();
 
 const OWNER = 1;
 const OPERATOR = 2;

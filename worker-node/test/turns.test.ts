@@ -4,10 +4,13 @@ import { expect } from "chai";
 import { Interface } from "ethers";
 import { pino } from "pino";
 import { reverted, transactionsOf } from "../../test/lib/rpc/sent.ts";
+import { useSimulation } from "../../test/lib/simulation/mocha.ts";
 import { createWorker } from "../src/node.ts";
 import type { Worker } from "../src/worker.ts";
 import { primesUpTo, Stage } from "./lib/stage.ts";
 import { until } from "./lib/wait.ts";
+
+useSimulation();
 
 const WORKERS = 3;
 const BATCHES = 8;

@@ -29,10 +29,13 @@ import {
 } from "@conun/vm";
 import { expect } from "chai";
 import { pino } from "pino";
+import { useSimulation } from "../../test/lib/simulation/mocha.ts";
 import { createWorker } from "../src/node.ts";
 import type { Worker } from "../src/worker.ts";
 import { PRIMES, primesUpTo, Stage } from "./lib/stage.ts";
 import { until } from "./lib/wait.ts";
+
+useSimulation();
 
 const GAMES = { answerFloor: 300, gameFloor: 600 };
 const [OWNER, LIAR, WATCHER] = [1, 2, 5];
