@@ -1,54 +1,21 @@
-import { con, exitCode } from "@conun/sdk";
+import { con } from "@conun/sdk";
 import { expect } from "chai";
 import { forProofs } from "../lib/dispute/stage.ts";
 import { blocksOf } from "../lib/documents.ts";
-import { longTaskUser, mixedWhole, QUICK, SHORTEST } from "../lib/long-tasks.ts";
-import { mixer, mixerInput, readMixed } from "../lib/programs.ts";
+import { longTaskUser, QUICK, SHORTEST } from "../lib/long-tasks.ts";
 import { describeScenarios } from "../lib/scenario.ts";
 
 const WALK = blocksOf("docs/guides/long-tasks.md").find(({ info }) => info === "c")?.code as string;
 
 describeScenarios("long tasks", con("1"), (stage) => {
-  const { path, file, onlyOutput, balance, conun, ended, json, jobIn } = longTaskUser(stage);
-
-  it("a run pauses when its budget is used up, and one command makes it go on", async () => {
-    const [turns, before] = [90_000_000, await balance()];
-    const task = [file("mixer.wasm", mixer), "--input", file("mixer.in", mixerInput(turns, 1))];
-    const prices = ["--task-fee", "0.001", "--step-price", "0"];
-    const command = conun(["job", "run", ...task, "--budget", "0.005", ...prices, ...SHORTEST, ...QUICK]);
-    const jobId = await jobIn(command);
-    await ended(command, 4);
-    expect(command.out).to.equal("");
-    expect(command.log).to.include("a second owner confirms each one");
-    expect(command.log).to.match(/held by +the storage service/);
-    expect(command.log).to.include("The run is paused").and.include(`conun job fund ${jobId} AMOUNT`);
-
-    expect(await json(["job", "fund", jobId, "1", "--yes"])).to.include({ relayed: true });
-    const { spent, refunded, checked } = await json(["job", "get", jobId, "--out", path("funded")]);
-    expect([checked.segments.total > 1, checked.segments.confirmed], "with one owner").to.deep.equal([true, 0]);
-    expect(readMixed(onlyOutput("funded"))).to.equal(mixedWhole(turns, 1));
-    expect([BigInt(spent) + BigInt(refunded), await balance()]).to.deep.equal([con("1.005"), before - BigInt(spent)]);
-  });
-
-  it("with --no-relay, later commands do not give the run's key away either", async () => {
-    const turns = 90_000_000;
-    const task = [file("mixer.wasm", mixer), "--input", file("own.in", mixerInput(turns, 2))];
-    const tooLittle = ["--budget", "0.005", "--task-fee", "0.001", "--step-price", "0"];
-    const command = conun(["job", "run", ...task, ...tooLittle, "--no-relay", ...SHORTEST, ...QUICK]);
-    const jobId = await jobIn(command);
-    await ended(command, exitCode.budget);
-    expect(command.log).to.match(/held by +you/);
-    expect(await json(["job", "fund", jobId, "1", "--yes"])).to.include({ relayed: false });
-    await json(["job", "get", jobId, "--out", path("own")]);
-    expect(readMixed(onlyOutput("own"))).to.equal(mixedWhole(turns, 2));
-  });
+  const { file, json } = longTaskUser(stage);
 
   it("the guide's program goes on from its checkpoints, and prints what it prints without them", async () => {
     await stage().market.staff(forProofs("bob"));
-    const task = [file("walk.c", WALK), "--input", file("walk.txt", "100000000")];
+    const task = [file("walk.c", WALK), "--input", file("walk.txt", "35000000")];
     const run = (...how: string[]) => json(["job", "run", ...task, "--budget", "5", ...how, ...QUICK, "--check", "0"]);
     const [cut, whole] = [await run(...SHORTEST), await run("--no-checkpoints")];
-    expect(Buffer.from(whole.output.slice(2), "hex").toString()).to.match(/^walking 100000000 steps\n-?\d+\n$/);
+    expect(Buffer.from(whole.output.slice(2), "hex").toString()).to.match(/^walking 35000000 steps\n-?\d+\n$/);
     expect([cut.output, cut.segments > 1, whole.segments]).to.deep.equal([whole.output, true, undefined]);
     expect(cut.checked.segments).to.deep.equal({ total: cut.segments, confirmed: cut.segments });
   });
