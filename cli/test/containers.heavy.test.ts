@@ -10,7 +10,7 @@ import { endOf } from "./lib/network.ts";
 
 describe("container jobs in an honest pool", function () {
   this.timeout(600_000);
-  const { conun, read, folderOf, path, image, network } = onContainerNetwork(0);
+  const { conun, poll, read, folderOf, path, image, network } = onContainerNetwork(0);
 
   it("has workers that offer containers as soon as the network has started", async () => {
     const { members } = JSON.parse((await conun("pool", "show", "lab", "--output", "json")).stdout);
@@ -110,7 +110,7 @@ describe("container jobs in an honest pool", function () {
 
     const endless = { image: true, command: ["sleep", "9999"], pool: "lab" };
     const running = await sdk.map(image(), [{ files: { same: path("reads.fq") } }], endless);
-    const free = (id) => conun("job", "storage", id.slice(0, 10), "--free", "--yes");
+    const free = (id) => poll("job", "storage", id.slice(0, 10), "--free", "--yes");
     const untilFreed = (id) =>
       until("the job has settled", async () => /^Freed .*/m.exec((await free(id)).stdout)?.[0]);
     expect((await free(running.id)).stderr).to.include("A running job needs the files");
@@ -135,10 +135,11 @@ describe("container jobs in an honest pool", function () {
       shown += text;
     });
     await until("its log shows", () => shown.includes("20%"));
-    await until("it is claimed", async () => BigInt((await json("cancel", jobId, "--dry-run")).reserved) > 0n);
+    const dryRun = async () => JSON.parse((await poll("job", "cancel", jobId, "--dry-run", "--output", "json")).stdout);
+    await until("it is claimed", async () => BigInt((await dryRun()).reserved) > 0n);
     expect((await conun("job", "explain", jobId, "0")).stdout).to.match(/claimed by +0x\w{8} \(busy\); deadline 20/);
     await until("it is reported", async () =>
-      /busy +1\/1 +[\d./]+ GiB +- +1 of 0x/.test((await conun("status")).stdout),
+      /busy +1\/1 +[\d./]+ GiB +- +1 of 0x/.test((await poll("status")).stdout),
     );
     expect(await json("cancel", jobId, "--now")).to.include({ running: 0, refunded: `${5n * 10n ** 18n}` });
     expect(await followed).to.include({ code: 0, stdout: "red\n20%\n" });

@@ -1,5 +1,6 @@
 import { mkdir, readFile, writeFile } from "node:fs/promises";
 import { testImage } from "../../../test/lib/podman.ts";
+import { conun as inThisProcess } from "./cli.ts";
 import { type DevNetwork, endOf, startDev } from "./network.ts";
 
 /** A local network whose workers run real containers, for the suite around the call. Needs Podman. */
@@ -7,6 +8,9 @@ export function onContainerNetwork(forgers: number) {
   let network: DevNetwork;
   let image: string;
   const conun = (...args: string[]) => endOf(network.start("src/main.ts", args));
+  /** For commands that are repeated until something happens: starting a process costs more than they do. */
+  const poll = (...args: string[]) =>
+    inThisProcess(args, { CONUN_CONFIG_DIR: network.path("config"), CONUN_DATA_DIR: network.path("data") });
   const read = (...parts: string[]) => readFile(network.path(...parts), "utf8");
   const folderOf = async (name: string, files: Record<string, string>) => {
     await mkdir(network.path(name), { recursive: true });
@@ -21,5 +25,5 @@ export function onContainerNetwork(forgers: number) {
   after(() => network?.stop());
 
   const path = (...parts: string[]) => network.path(...parts);
-  return { conun, read, folderOf, path, image: () => image, network: () => network };
+  return { conun, poll, read, folderOf, path, image: () => image, network: () => network };
 }
