@@ -1,7 +1,6 @@
 // The tests that CI runs from end to end for every change. `pnpm test:due` runs the other end-to-end tests.
 
 const browser = (name: string): string => `app/test/browser/${name}.heavy.test.ts`;
-const guarantees = (name: string): string => `test/guarantees/ci-${name}.heavy.test.ts`;
 const scenario = (name: string): string => `test/scenarios/${name}.heavy.test.ts`;
 
 /**
@@ -27,7 +26,7 @@ export const FEATURES: Readonly<Record<string, readonly string[]>> = {
     "sdk/test/environment-images.heavy.test.ts",
   ],
   "guides/disputes": ["cli/test/dispute.test.ts"],
-  "guides/failures": [...["workers", "outages", "users"].map(guarantees), "cli/test/journeys.heavy.test.ts"],
+  "guides/failures": ["test/guarantees/ci.heavy.test.ts", "cli/test/journeys.heavy.test.ts"],
   "guides/governance": ["cli/test/economy.test.ts"],
   "guides/inputs": ["cli/test/local.test.ts"],
   "guides/jobs": [`geth:${scenario("defaults")}`],
@@ -74,7 +73,11 @@ export const FEATURES: Readonly<Record<string, readonly string[]>> = {
   "operate/private-network": [scenario("own-network"), "cli/test/validator-service.heavy.test.ts"],
   "operate/public-fleet": [scenario("earn")],
   "operate/storage": ["test/scenarios/storage-group.test.ts", "sdk/test/storage/kubo.heavy.test.ts"],
-  "operate/upgrade": ["test/released/closed.heavy.test.ts", "worker-node/test/installation/update.heavy.test.ts"],
+  "operate/upgrade": [
+    "test/released/closed.heavy.test.ts",
+    "test/released/lab.heavy.test.ts",
+    "worker-node/test/installation/update.heavy.test.ts",
+  ],
   "operate/worker": ["test/scenarios/commands.test.ts", "worker-node/test/installation/update.heavy.test.ts"],
   "payments/channels": ["cli/test/demo-pay.heavy.test.ts"],
   "payments/payouts": ["cli/test/pay-list.test.ts"],

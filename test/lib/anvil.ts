@@ -21,12 +21,9 @@ export function asAnvil(node: ChainNode): Anvil {
   return node as Anvil;
 }
 
-/** While a simulation runs, it starts the chains. */
-export const simulatedChains: { start?: typeof startAnvil | undefined } = {};
-
 /** Starts anvil. @param args Further arguments, like `--no-mining`. */
 export function startAnvil(...args: readonly string[]): Promise<Anvil> {
-  return simulatedChains.start?.(...args) ?? startAnvilAt(0, ...args);
+  return startAnvilAt(0, ...args);
 }
 
 /** Starts anvil on a port, for data that names it. */

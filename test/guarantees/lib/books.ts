@@ -49,6 +49,14 @@ export class Books {
     return money;
   }
 
+  /** Wei that the registry has sent to the wallet out of forgers' stakes. */
+  async rewards(): Promise<bigint> {
+    const { token, registry } = this.#user.network.market.deployment;
+    const topics = [TRANSFER, ...[registry, this.#user.key.address].map((account) => zeroPadValue(account, 32))];
+    const transfers = await this.#observer.client.provider.getLogs({ fromBlock: 0, address: token, topics });
+    return transfers.reduce((sum, { data }) => sum + BigInt(data), 0n);
+  }
+
   /** Settles the wallet's jobs, as their user does after the last deadline. */
   async settle(signal: AbortSignal): Promise<void> {
     const { key, network } = this.#user;

@@ -103,7 +103,7 @@ export class Cell<S extends Subject = Subject> {
     await books.settle(AbortSignal.timeout(PATIENCE_SECONDS * 1000));
     await this.until("all that was not spent is back in the wallet", async () => {
       const { wallet, spent } = await books.money();
-      return wallet + spent === FUNDS;
+      return wallet + spent - (await books.rewards()) === FUNDS;
     });
     const fined = (await books.attempts(...blameless)).filter((one) => one.penaltyUnits || one.slashedUnits);
     expect(fined, "fines of blameless workers").to.deep.equal([]);

@@ -5,7 +5,7 @@ import { rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { parseArgs } from "node:util";
-import { type Anvil, startAnvilAt } from "../anvil.ts";
+import { type Anvil, startAnvil } from "../anvil.ts";
 import { type Answer, AnvilLink } from "./anvil-link.ts";
 import { everySecond } from "./clock.ts";
 import { holdClock } from "./idle.ts";
@@ -16,7 +16,11 @@ const SENDS = /^eth_send/;
 /** The sender of a transaction waits for the next blocks, which decide lotteries. */
 const LIVELY_BLOCKS = 3;
 const NULL: Answer = '"result":null';
-const MINING_OPTIONS = {
+/** These are not passed on: the simulation decides them, or `startAnvil` adds them again. */
+const OWN_OPTIONS = {
+  host: { type: "string" },
+  port: { type: "string" },
+  "max-persisted-states": { type: "string" },
   "block-time": { type: "string" },
   "mixed-mining": { type: "boolean" },
   "no-mining": { type: "boolean" },
@@ -26,9 +30,8 @@ const unixSeconds = (): number => Math.floor(Date.now() / 1000);
 
 export class SimulatedChain {
   readonly #anvil: Anvil;
-  readonly #socketFile: string;
   readonly #idleSeconds: number;
-  #link: AnvilLink | undefined;
+  readonly #link: AnvilLink;
   /** How many more blocks follow the last transaction without a rest. */
   #wantedBlocks = 0;
   /** Unix seconds of the last block that the clock has made. */
@@ -45,9 +48,9 @@ export class SimulatedChain {
   #newest = 0;
   #last: Promise<unknown> = Promise.resolve();
 
-  private constructor(anvil: Anvil, socketFile: string, idleSeconds: number) {
+  private constructor(anvil: Anvil, link: AnvilLink, idleSeconds: number) {
     this.#anvil = anvil;
-    this.#socketFile = socketFile;
+    this.#link = link;
     this.#idleSeconds = idleSeconds;
   }
 
@@ -56,13 +59,18 @@ export class SimulatedChain {
    * @param idleSeconds Seconds between two blocks while nobody sends a transaction.
    */
   static async start(args: readonly string[], idleSeconds: number): Promise<SimulatedChain> {
-    const { values } = parseArgs({ args: [...args], options: MINING_OPTIONS, strict: false });
-    const isOfMining = (arg: string, at: number) => arg.slice(2) in MINING_OPTIONS || args[at - 1] === "--block-time";
+    const { values, tokens } = parseArgs({ args: [...args], options: OWN_OPTIONS, strict: false, tokens: true });
+    const own = tokens.flatMap((token) =>
+      token.kind === "option" && token.name in OWN_OPTIONS ? [token.index, token.index + (token.value ? 1 : 0)] : [],
+    );
     const socketFile = join(tmpdir(), `conun-anvil-${randomUUID()}`);
-    const own = ["--no-mining", "--timestamp", `${unixSeconds()}`, "--ipc", socketFile];
-    const anvil = await holdClock(startAnvilAt(0, ...args.filter((arg, at) => !isOfMining(arg, at)), ...own));
-    const chain = new SimulatedChain(anvil, socketFile, idleSeconds);
-    await chain.#inTurn(() => chain.#connect());
+    const added = ["--no-mining", "--timestamp", `${unixSeconds()}`, "--ipc", socketFile];
+    const anvil = await startAnvil(...args.filter((_, at) => !own.includes(at)), ...added);
+    const link = await AnvilLink.open(socketFile);
+    rmSync(socketFile);
+    // Otherwise a block that no request dates would take the system's time.
+    await link.send("anvil_setBlockTimestampInterval", [0]);
+    const chain = new SimulatedChain(anvil, link, idleSeconds);
     chain.#interval = Number(values["block-time"]) || undefined;
     chain.#isInstant = values["mixed-mining"] === true || (chain.#interval === undefined && !values["no-mining"]);
     return chain;
@@ -76,29 +84,16 @@ export class SimulatedChain {
     return Array.isArray(given) ? `[${await Promise.all(given.map(answerOne))}]` : answerOne(given);
   }
 
-  get mnemonic(): string {
-    return this.#anvil.mnemonic;
-  }
-
-  /** See {@link Anvil.restart}. */
-  restart(saved?: unknown): Promise<void> {
-    return this.#change(async () => {
-      await this.#anvil.restart(saved);
-      await this.#connect();
-    });
-  }
-
   async stop(): Promise<void> {
     this.#stopBlocks();
     await this.#inTurn(() => this.#anvil.stop());
-    this.#link?.close();
-    rmSync(this.#socketFile, { force: true });
+    this.#link.close();
   }
 
   #ask(method: string, params: unknown[]): Promise<Answer> {
     if (!READS.test(method)) return this.#change(() => this.#execute(method, params));
     const key = method + JSON.stringify(params);
-    const answer = this.#answers.get(key) ?? this.#inTurn(() => this.#send(method, params));
+    const answer = this.#answers.get(key) ?? this.#inTurn(() => this.#link.send(method, params));
     this.#answers.set(key, answer);
     return answer;
   }
@@ -125,12 +120,18 @@ export class SimulatedChain {
         this.#offset = number - unixSeconds();
         return NULL;
       case "mine":
-        if (method !== "evm_mine") return this.#send(method, params);
+        if (method !== "evm_mine") return this.#link.send(method, params);
         if (number > 0) this.#offset = number - unixSeconds();
         return this.#mine(unixSeconds());
+      case "loadState": {
+        const answer = await this.#link.send(method, params);
+        const block = await this.#link.send("eth_getBlockByNumber", ["latest", false]);
+        this.#offset = Math.max(0, Number(JSON.parse(`{${block}}`).result.timestamp) - unixSeconds());
+        return answer;
+      }
       default: {
         if (SENDS.test(method)) this.#wantedBlocks = LIVELY_BLOCKS;
-        const answer = await this.#send(method, params);
+        const answer = await this.#link.send(method, params);
         // anvil's own instant mining answers before the block exists.
         if (this.#isInstant && SENDS.test(method) && answer.startsWith('"result"')) await this.#mine(unixSeconds());
         return answer;
@@ -149,7 +150,7 @@ export class SimulatedChain {
 
   #mine(time: number): Promise<Answer> {
     this.#newest = Math.max(this.#newest, time + this.#offset);
-    return this.#send("evm_mine", [this.#newest]);
+    return this.#link.send("evm_mine", [this.#newest]);
   }
 
   #change<T>(work: () => Promise<T>): Promise<T> {
@@ -162,15 +163,5 @@ export class SimulatedChain {
     const done = outsideProcesses(() => this.#last.then(work));
     this.#last = done.catch(() => undefined);
     return holdClock(done);
-  }
-
-  #send(method: string, params: unknown[]): Promise<Answer> {
-    return (this.#link as AnvilLink).send(method, params);
-  }
-
-  async #connect(): Promise<void> {
-    this.#link = await AnvilLink.open(this.#socketFile);
-    // Otherwise a block that no request dates would take the system's time.
-    await this.#send("anvil_setBlockTimestampInterval", [0]);
   }
 }

@@ -24,17 +24,16 @@ export class RpcEndpoint {
     this.#answer = answer;
   }
 
-  static async open(answer: Answerer): Promise<RpcEndpoint> {
+  static async open(answer: Answerer, port = 0): Promise<RpcEndpoint> {
     const endpoint = new RpcEndpoint(answer);
-    await once(endpoint.#server.listen(0, "127.0.0.1"), "listening");
+    await once(endpoint.#server.listen(port, "127.0.0.1"), "listening");
     endpoints.set(endpoint.url, endpoint);
     return endpoint;
   }
 
-  /** Another address of the same chain, which can be down on its own. */
-  static before(url: string): Promise<RpcEndpoint> {
-    const behind = endpoints.get(url) as RpcEndpoint;
-    return RpcEndpoint.open((body) => behind.answer(body));
+  /** The one at this address. */
+  static at(url: string): RpcEndpoint {
+    return endpoints.get(url) as RpcEndpoint;
   }
 
   get url(): string {

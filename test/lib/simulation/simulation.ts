@@ -4,17 +4,15 @@ import { syncBuiltinESMExports } from "node:module";
 import { run as runConun } from "../../../cli/src/run.ts";
 import { LocalRuntime } from "../../../sdk/src/node/local-runtime.ts";
 import { run as runWorker } from "../../../worker-node/src/run.ts";
-import { type Anvil, simulatedChains } from "../anvil.ts";
-import { request } from "../node.ts";
 import { simulatedPrograms } from "../process.ts";
 import { runFaultyWorker } from "../worker-faults.ts";
-import { SimulatedChain } from "./chain.ts";
+import { simulateChainProcesses } from "./chain-processes.ts";
 import { startClock } from "./clock.ts";
 import { Machine } from "./machine.ts";
 import { livingProcesses, SimulatedProcess } from "./process.ts";
 import { replaceProcessGlobals } from "./process-globals.ts";
 import { ownResources } from "./resources.ts";
-import { connectRpcDirectly, RpcEndpoint } from "./rpc-endpoint.ts";
+import { connectRpcDirectly } from "./rpc-endpoint.ts";
 import { simulateSandboxProcesses } from "./sandbox-processes.ts";
 
 const PROGRAMS: Readonly<Record<string, (args: readonly string[]) => Promise<number>>> = {
@@ -35,6 +33,7 @@ export interface SimulationOptions {
 }
 
 let isInstalled = false;
+let resolution: typeof EXACT | typeof COARSE = EXACT;
 
 function install(): void {
   if (isInstalled) return;
@@ -43,26 +42,8 @@ function install(): void {
   ownResources();
   connectRpcDirectly();
   simulateSandboxProcesses();
+  simulateChainProcesses(() => resolution.idleSeconds);
   syncBuiltinESMExports();
-}
-
-async function startChain(args: readonly string[], idleSeconds: number): Promise<Anvil> {
-  const chain = await SimulatedChain.start(args, idleSeconds);
-  const endpoint = await RpcEndpoint.open((body) => chain.answer(body));
-  const { url } = endpoint;
-  const ask = (method: string, ...params: unknown[]) => request(url, method, params);
-  return {
-    url,
-    mnemonic: chain.mnemonic,
-    request: ask,
-    fund: async (account, wei) => void (await ask("anvil_setBalance", account, `0x${wei.toString(16)}`)),
-    save: () => ask("anvil_dumpState"),
-    restart: (saved) => chain.restart(saved),
-    stop: () => {
-      endpoint.close();
-      return chain.stop();
-    },
-  };
 }
 
 /**
@@ -73,10 +54,9 @@ export function startSimulation({
   isCoarse,
   machineFor = () => new Machine(),
 }: SimulationOptions = {}): AsyncDisposable {
-  const { timerSlackMs, idleSeconds } = isCoarse ? COARSE : EXACT;
+  resolution = isCoarse ? COARSE : EXACT;
   install();
-  const stopClock = startClock(timerSlackMs);
-  simulatedChains.start = (...args) => startChain(args, idleSeconds);
+  const stopClock = startClock(resolution.timerSlackMs);
   simulatedPrograms.start = (source, args, { env = {}, ...options }) => {
     const main = PROGRAMS[source];
     if (main === undefined) throw new Error(`The simulation cannot run ${source}.`);
@@ -85,7 +65,7 @@ export function startSimulation({
   return {
     async [Symbol.asyncDispose]() {
       await Promise.all([...livingProcesses().values()].map((one) => one.end("SIGKILL")));
-      simulatedChains.start = simulatedPrograms.start = undefined;
+      simulatedPrograms.start = undefined;
       await stopClock();
     },
   };

@@ -1,4 +1,0 @@
-import { CI_CELLS } from "./ci.ts";
-import { describeGuarantees } from "./lib/suite.ts";
-
-describeGuarantees(CI_CELLS.users);

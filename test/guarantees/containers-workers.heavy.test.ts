@@ -1,0 +1,5 @@
+import { container } from "./kinds.ts";
+import { cross, describeGuarantees } from "./lib/suite.ts";
+import { GUARANTEES } from "./scenarios.ts";
+
+describeGuarantees(cross([...GUARANTEES.wrongResults, ...GUARANTEES.deadWorker], [container]));

@@ -1,0 +1,3 @@
+import { describeSimulated } from "./lib/simulated.ts";
+
+describeSimulated("options");
