@@ -22,7 +22,7 @@ describe("the simulation finds the fault if", function () {
         rmSync(folder, { recursive: true });
         if (finding.test(text)) break;
       }
-      expect(verdicts.join("\n")).to.match(finding);
+      expect(finding.test(verdicts.at(-1)), verdicts.join("\n")).to.equal(true);
     });
   }
 });

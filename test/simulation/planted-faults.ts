@@ -10,11 +10,11 @@ export interface PlantedFault {
 }
 
 export const PLANTED_FAULTS: Readonly<Record<string, PlantedFault>> = {
-  "a spot check keeps the wrong results that it finds": {
-    file: "sdk/src/requester/verify/spot-checker.ts",
-    right: "published, truth.corrections, isRight)",
-    wrong: "published, new Map(), isRight)",
-    seeds: [47, 129, 222],
+  "a spot check accepts whatever it recomputes": {
+    file: "sdk/src/requester/verify/local-results.ts",
+    right: 'known === hashOf(leaf) ? "equal" : "differs"',
+    wrong: '"equal"',
+    seeds: [3422, 6741, 7684],
     finding: /the wrong results of user/,
   },
   "a worker never tries a failed duty again": {
@@ -24,11 +24,11 @@ export const PLANTED_FAULTS: Readonly<Record<string, PlantedFault>> = {
     seeds: [381, 1700, 955],
     finding: /every job ends|which stayed online/,
   },
-  "a repeated command forgets the job that it has posted": {
-    file: "cli/src/commands/job/submit/post.ts",
-    right: "await posting.resume()",
-    wrong: "undefined",
-    seeds: [61, 3, 109],
+  "a repeated pipeline does not find the job that it has posted": {
+    file: "sdk/src/requester/track/salt.ts",
+    right: "if (key === undefined)",
+    wrong: "if (true)",
+    seeds: [3471, 6585, 7107],
     finding: /paid jobs of user/,
   },
   "the relay sends the rest of a budget to the wrong account": {

@@ -104,7 +104,7 @@ export class Requester {
     const needs = ["storage", `rpc of ${user}`];
     const seconds = this.#outages.secondsSince(needs, began);
     const isFollowing = program.log.includes("results in");
-    const text = `${name} has failed after ${seconds} s of outages:\n${program.log.slice(-1_000)}`;
+    const text = `every job ends: ${name} has failed after ${seconds} s of outages:\n${program.log.slice(-1_000)}`;
     if (isFollowing ? seconds < BEARABLE_SECONDS : !this.#outages.hasAnySince(needs, began)) throw new Error(text);
     while (this.#outages.hasAnySince(needs, Date.now())) await this.#pause();
     return undefined;
