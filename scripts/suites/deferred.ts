@@ -53,7 +53,6 @@ export const DEFERRED: readonly string[] = [
   "test/scenarios/long-runs.test.ts",
   "test/scenarios/market.test.ts",
   "test/scenarios/worker-lottery.test.ts",
-  "test/scenarios/worker-reorg.test.ts",
   "vm/test/fuzz/fuzz.test.ts",
   "vm/test/instrument/determinism.test.ts",
   "vm/test/instrument/random.test.ts",

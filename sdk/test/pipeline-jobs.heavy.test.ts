@@ -1,11 +1,14 @@
 import { readFileSync } from "node:fs";
 import { mock } from "node:test";
 import { expect } from "chai";
+import { useSimulation } from "../../test/lib/simulation/mocha.ts";
 import { until } from "../../test/lib/until.ts";
 import { echo } from "../../vm/test/lib/programs.ts";
 import { con } from "../src/index.ts";
 import { exact, numbers, poolScene, refusal } from "./support/pool-scene.ts";
 import { printed, scriptedPool } from "./support/scripted-pool.ts";
+
+useSimulation();
 
 describe("the jobs of a pipeline", function () {
   this.timeout(120_000);

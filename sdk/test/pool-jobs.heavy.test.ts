@@ -5,6 +5,7 @@ import { parseInputRegion } from "@conun/vm";
 import { expect } from "chai";
 import { Wallet } from "ethers";
 import { testImage } from "../../test/lib/podman.ts";
+import { useSimulation } from "../../test/lib/simulation/mocha.ts";
 import { echo, program } from "../../vm/test/lib/programs.ts";
 import { con } from "../src/index.ts";
 import { Conun as NodeConun } from "../src/node/conun.ts";
@@ -12,6 +13,8 @@ import { CONTAINER_LIMITS } from "../src/runtimes/container-result.ts";
 import { KEYS } from "./support/keys.ts";
 import { encode, exact, garbage, honest, isRight, numbers, poolScene, rootOf, unseeded } from "./support/pool-scene.ts";
 import { containerProgram, printed, scriptedPool } from "./support/scripted-pool.ts";
+
+useSimulation();
 
 describe("spot checks in a pool", function () {
   this.timeout(120_000);

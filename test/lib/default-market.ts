@@ -4,6 +4,7 @@ import { con, type Hex } from "@conun/sdk";
 import { expect } from "chai";
 import { startForgers } from "../../cli/src/local/forgers.ts";
 import { at } from "../../scripts/lib/workspace.ts";
+import { isOnGeth } from "./chosen-node.ts";
 import { type Entry, failuresIn, gasOf, Ledger } from "./ledger.ts";
 import { Market } from "./market.ts";
 import { type Ended, Person } from "./person.ts";
@@ -78,7 +79,7 @@ export function describeDefaultMarket(title: string, jobs: (requester: Requester
       const hired = market.staff(...names.map((name) => ({ name, proofs: con("1000") })));
       [workers, person] = await Promise.all([hired, Person.create(market, "requester", con("1000"))]);
       // A simulated command opens relative paths from the working folder of this process.
-      process.chdir(person.folder);
+      if (!isOnGeth) process.chdir(person.folder);
     });
 
     after(async () => {

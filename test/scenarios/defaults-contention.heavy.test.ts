@@ -1,5 +1,8 @@
 import { expect } from "chai";
 import { describeDefaultMarket, INPUTS, OUTPUTS, PRIMES } from "../lib/default-market.ts";
+import { useSimulation } from "../lib/simulation/mocha.ts";
+
+useSimulation();
 
 const SHORT_TASKS = 200;
 

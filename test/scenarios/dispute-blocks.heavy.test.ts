@@ -10,6 +10,9 @@ import { describeDisputes, postProvable } from "../lib/dispute/stage.ts";
 import { Truth } from "../lib/dispute/truth.ts";
 import { mixerInput } from "../lib/programs.ts";
 import { reverted, transactionsOf } from "../lib/rpc/sent.ts";
+import { useSimulation } from "../lib/simulation/mocha.ts";
+
+useSimulation();
 
 const STAKE = con("100");
 /** Lies that a step decides. */

@@ -1,20 +1,24 @@
 import { con } from "@conun/sdk";
 import { expect } from "chai";
-import { type EventNamed, eventsOf, post, whenEvents } from "../lib/market.ts";
-import { mixed, mixerInput, readMixed, TURNS_A_SECOND } from "../lib/programs.ts";
+import { type EventNamed, eventsOf, MIXER_JOB, post, whenEvents } from "../lib/market.ts";
 import { Commitments, expectClean, undo } from "../lib/reorg.ts";
 import { describeScenarios, settleExactly, stakeLost } from "../lib/scenario.ts";
+import { useSimulation } from "../lib/simulation/mocha.ts";
+import { inputOf, outputOf } from "../lib/simulation/waiting-program.ts";
+
+useSimulation();
 
 describeScenarios("a chain that is reorganised", con("1000"), (stage) => {
   const config = { work: ["cores = 1", "short_batch_seconds = 0"] };
-  const turns = 8 * TURNS_A_SECOND;
+  const input = new TextEncoder().encode(inputOf("slow", 6_000));
+  const limits = { ...MIXER_JOB.limits, outputBytes: 1024 };
 
   it("undoes claim, commitment and reveal, each once: the worker does them again, and never commits to another result", async () => {
     const { market, requester } = stage();
     const [worker] = await market.staff({ name: "steady", config });
     if (worker === undefined) throw new Error("nobody was hired");
     const timeouts = { execute: 120, verify: 6 };
-    const job = await post(requester, [mixerInput(turns, 1)], { batchSize: 1, timeouts });
+    const job = await post(requester, [input], { batchSize: 1, limits, timeouts });
     const commitments = new Commitments();
     type Step = "BatchClaimed" | "ResultCommitted" | "ResultRevealed";
     const undone = async (name: Step, event: EventNamed<Step> | undefined) => {
@@ -35,8 +39,9 @@ describeScenarios("a chain that is reorganised", con("1000"), (stage) => {
     commitments.see(await eventsOf(job, "ResultCommitted"));
     await undone("ResultRevealed", reveal);
 
-    const [result] = await job.gather({ timeouts: { total: 240 } });
-    expect(readMixed(result?.output ?? new Uint8Array(8))).to.equal(mixed(turns, 1));
+    // Only a sandbox knows the simulated program, so the requester cannot recompute it.
+    const [result] = await job.gather({ check: false, timeouts: { total: 240 } });
+    expect(result?.text()).to.equal(outputOf("slow"));
     commitments.see(await eventsOf(job, "ResultCommitted"));
     await settleExactly(requester, job);
     await expectClean(job);

@@ -1,4 +1,7 @@
+import { useSimulation } from "../../test/lib/simulation/mocha.ts";
 import { describeGaps, MOMENTS } from "./lib/gap-cases.ts";
+
+useSimulation();
 
 describeGaps(
   "a worker whose endpoint leaves out logs, at each moment",

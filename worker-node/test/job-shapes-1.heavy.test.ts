@@ -1,3 +1,6 @@
+import { useSimulation } from "../../test/lib/simulation/mocha.ts";
 import { describeJobShapes } from "./lib/job-shapes.ts";
+
+useSimulation();
 
 describeJobShapes(1);

@@ -1,11 +1,14 @@
 import { expect } from "chai";
 import { openWire } from "../../../test/lib/proxy.ts";
+import { useSimulation } from "../../../test/lib/simulation/mocha.ts";
 import { until } from "../../../test/lib/until.ts";
 import type { Address, Client } from "../../src/index.ts";
 import { challengeResults } from "../../src/requester/verify/challenge.ts";
 import { liar, Opponent } from "./lib/opponents.ts";
 import { GameStage, type Staged, sourceOf } from "./lib/stage.ts";
 import type { Telling } from "./lib/teller.ts";
+
+useSimulation();
 
 const TRUE: Telling = { turns: 30, value: 5 };
 const LIE: Telling = { ...TRUE, value: 6 };
