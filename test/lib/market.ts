@@ -28,7 +28,7 @@ import {
   transfer,
 } from "@conun/sdk";
 import { developmentSigner } from "@conun/sdk/node";
-import { hexlify, Wallet } from "ethers";
+import { HDNodeWallet } from "ethers";
 import type { Workplace } from "../../cli/src/local/market.ts";
 import { type Anvil, asAnvil } from "./anvil.ts";
 import { type NodeOptions, startChosenNode } from "./chosen-node.ts";
@@ -56,7 +56,7 @@ export type Hire = Pick<WorkerSettings, "name" | "config" | "lies" | "fault" | "
   /** CON that it stakes for jobs whose results are judged, in wei; none if left out. */
   readonly proofs?: bigint | undefined;
   /** Whose stake it works with; a new account's if left out. */
-  readonly owner?: Wallet | undefined;
+  readonly owner?: HDNodeWallet | undefined;
 };
 
 /** A market with everything real: a chain, contracts, storage and workers, each in processes of their own. */
@@ -166,8 +166,8 @@ export class Market {
   }
 
   /** A new account with coins, whose key nothing may print. */
-  async account(coins = COINS): Promise<Wallet> {
-    const wallet = new Wallet(hexlify(randomBytes(32)));
+  async account(coins = COINS): Promise<HDNodeWallet> {
+    const wallet = HDNodeWallet.fromSeed(randomBytes(32));
     this.keys.push(wallet.privateKey);
     await this.node.fund(wallet.address, coins);
     return wallet;

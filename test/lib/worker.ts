@@ -4,7 +4,7 @@ import type { Deployment } from "@conun/contracts";
 import type { Address } from "@conun/sdk";
 import { filePassword, writeKeystore } from "@conun/sdk/node";
 import type { WorkerStatus } from "@conun/worker-node";
-import type { Wallet } from "ethers";
+import type { HDNodeWallet } from "ethers";
 import { readStatus } from "../../worker-node/src/services/status/status-file.ts";
 import { type Program, start } from "./process.ts";
 import { sharePinnedCode } from "./shared-cache.ts";
@@ -13,8 +13,8 @@ import type { Fault } from "./worker-faults.ts";
 /** What a worker of a scenario is set to. */
 export interface WorkerSettings {
   readonly name: string;
-  readonly owner: Wallet;
-  readonly operator: Wallet;
+  readonly owner: HDNodeWallet;
+  readonly operator: HDNodeWallet;
   readonly rpc: string;
   readonly deployment: Deployment;
   /** Lines of the configuration file, by table. */

@@ -5,11 +5,11 @@ import { expect } from "chai";
 import { describeWithEngines } from "../../network-node/test/lib/network.ts";
 import { accessResponses } from "../../scripts/released/http/validator.ts";
 import { Computer } from "../lib/lab.ts";
+import { preloads } from "../lib/preloads.ts";
 import { unpack } from "./data/archive.ts";
 import { LAB_HTTP, type LabFacts, START_LAB } from "./data/lab.ts";
 import { changed } from "./lib/compare.ts";
 import { fixturesWith } from "./lib/fixtures.ts";
-import { preloads } from "./lib/preloads.ts";
 
 for (const { commit, path, facts } of fixturesWith<LabFacts>("lab")) {
   describeWithEngines(`the lab that ${commit} set up`, () => {

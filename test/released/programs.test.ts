@@ -6,8 +6,8 @@ import { pathToFileURL } from "node:url";
 import { expect } from "chai";
 import { at } from "../../scripts/lib/workspace.ts";
 import { scriptOf } from "../lib/command.ts";
+import { preloads } from "../lib/preloads.ts";
 import { type Program, start } from "../lib/process.ts";
-import { preloads } from "./lib/preloads.ts";
 
 /** `hardhat test`, without the loader by which it would transpile all of the SDK's sources: Node runs them as they are. */
 const HARDHAT_TEST = `

@@ -3,12 +3,12 @@ import { addPoolMember, type Conun, con, createPool, fromUnits, getAccount } fro
 import { expect } from "chai";
 import { waitForPoolWorkers } from "../../../cli/src/local/pool-ready.ts";
 import { Market, STAKE } from "../../lib/market.ts";
+import { preloads } from "../../lib/preloads.ts";
 import { openWire, type Wire } from "../../lib/proxy.ts";
 import { relayOf } from "../../lib/relay.ts";
 import type { StorageProcess } from "../../lib/storage.ts";
 import type { WorkerProcess } from "../../lib/worker.ts";
 import type { Fault } from "../../lib/worker-faults.ts";
-import { EQUAL_PRIORITY } from "./equal-priority.ts";
 
 /** The number of the first pool on a new chain. All workers are its members. */
 export const POOL = 1;
@@ -76,7 +76,7 @@ export class Network {
         fault,
         rpc: this.rpc,
         proofs: STAKE,
-        env: EQUAL_PRIORITY,
+        env: preloads(),
         config: { work, containers },
       });
       await addPoolMember(client, { pool: POOL, owner: worker.owner });

@@ -2,10 +2,10 @@ import { existsSync, mkdirSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { con } from "@conun/sdk";
 import { conunPaths, filePassword, saveNetwork, writeKeystore } from "@conun/sdk/node";
-import type { Wallet } from "ethers";
+import type { HDNodeWallet } from "ethers";
+import { preloads } from "../../lib/preloads.ts";
 import { type Program, type ProgramOptions, start, startCommand } from "../../lib/process.ts";
 import { openWire, type Wire } from "../../lib/proxy.ts";
-import { EQUAL_PRIORITY } from "./equal-priority.ts";
 import type { Network } from "./network.ts";
 
 /** Wei of CON that each user starts with. */
@@ -14,12 +14,12 @@ export const FUNDS = con(100);
 /** The requester of one cell: a wallet, and a machine on which `local` names the network. */
 export class User {
   readonly network: Network;
-  readonly key: Wallet;
+  readonly key: HDNodeWallet;
   readonly folder: string;
   readonly #programs: Program[] = [];
   #storageWire: Wire | undefined;
 
-  private constructor(network: Network, key: Wallet, folder: string) {
+  private constructor(network: Network, key: HDNodeWallet, folder: string) {
     this.network = network;
     this.key = key;
     this.folder = folder;
@@ -93,7 +93,7 @@ export class User {
       PATH,
       TMPDIR,
       NODE_COMPILE_CACHE,
-      ...EQUAL_PRIORITY,
+      ...preloads(),
       HOME: this.folder,
       XDG_CACHE_HOME: dirname(conunPaths().cache),
       CONUN_WALLET: this.path("wallet.json"),

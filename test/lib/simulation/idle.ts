@@ -7,7 +7,7 @@ const holds = new Set<Promise<unknown>>();
 
 /** Stops the clock until some work outside this process, or on one of V8's threads, has ended. */
 export function holdClock<T>(work: Promise<T>): Promise<T> {
-  const hold = work.catch(() => undefined).then(() => holds.delete(hold));
+  const hold: Promise<unknown> = work.catch(() => undefined).then(() => holds.delete(hold));
   holds.add(hold);
   return work;
 }

@@ -8,8 +8,11 @@ function ownServers(): void {
   replaceMethod(Server.prototype, "listen", function (this: Server, { resources }, original) {
     const emit = this.emit.bind(this) as (...given: unknown[]) => boolean;
     const deliver = inCurrentProcess(emit);
-    this.emit = (name: string, ...given: unknown[]) =>
-      name === "request" ? !deliver(name, ...given) : emit(name, ...given);
+    this.emit = (name: string, ...given: unknown[]) => {
+      if (name !== "request") return emit(name, ...given);
+      deliver(name, ...given);
+      return true;
+    };
     // This time-out would run on the system's clock.
     Object.assign(this, { keepAliveTimeout: 0 });
     resources.connections.add(() => this.close());

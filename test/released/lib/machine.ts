@@ -3,7 +3,7 @@ import { delimiter, join } from "node:path";
 import { conunPaths } from "@conun/sdk/node";
 import { withLock } from "../../../scripts/lib/lock.ts";
 import { buildCheckout } from "../../../scripts/released/checkout.ts";
-import { EQUAL_PRIORITY } from "../../guarantees/lib/equal-priority.ts";
+import { preloads } from "../../lib/preloads.ts";
 import { type Program, startCommand } from "../../lib/process.ts";
 
 const COMMIT = "b15f5527";
@@ -46,7 +46,7 @@ export class Machine {
       TMPDIR: process.env.TMPDIR,
       HOME: this.folder,
       XDG_CACHE_HOME: join(OLD, "cache", "user"),
-      ...EQUAL_PRIORITY,
+      ...preloads(),
       ...this.env,
     };
     const name = `logs/${++this.#commands}`;

@@ -4,11 +4,11 @@ import { join } from "node:path";
 import type { Address, Hex } from "@conun/sdk";
 import { Conun, filePassword, loadNetwork, unlockKeystore } from "@conun/sdk/node";
 import type { Anvil } from "../../lib/anvil.ts";
+import { preloads } from "../../lib/preloads.ts";
 import { type Program, start } from "../../lib/process.ts";
 import { unpack } from "../data/archive.ts";
 import { AHEAD, HOMES } from "../data/market.ts";
 import { type Fixture, resumeChain } from "./fixtures.ts";
-import { preloads } from "./preloads.ts";
 
 /** What the recorder says of its data. */
 export interface MarketFacts<Job extends string = string> {
