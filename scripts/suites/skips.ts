@@ -10,7 +10,7 @@ export const EXPECTED_SKIPS: Readonly<Record<string, number>> = {
   "storage-node/test/files.test.ts": 2,
   // It checks what root does.
   "subgraph/test/programs.test.ts": process.getuid?.() === 0 ? 0 : 1,
-  "test/scenarios/python.heavy.test.ts": CPYTHON_SKIPS,
+  "test/scenarios/python-executor-calls.heavy.test.ts": CPYTHON_SKIPS,
   "test/scenarios/python-executor.heavy.test.ts": CPYTHON_SKIPS,
   // Only x64 processors can lack SIMD.
   "vm/test/hash.test.ts": process.arch === "x64" ? 0 : 1,

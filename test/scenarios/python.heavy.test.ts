@@ -1,5 +1,5 @@
 import { expect } from "chai";
-import { HAS_CPYTHON_TESTS, installedPython } from "../lib/python.ts";
+import { installedPython } from "../lib/python.ts";
 
 describe("the package for Python", function () {
   this.timeout(600_000);
@@ -23,9 +23,4 @@ describe("the package for Python", function () {
   });
 
   it("runs the calls of an executor and of joblib", () => python.tests("network_parallel.py"));
-
-  it("passes CPython's tests of an executor's calls (needs libpython3.11-testsuite)", async function () {
-    if (!HAS_CPYTHON_TESTS) this.skip();
-    await python.tests("network_cpython_calls.py");
-  });
 });
