@@ -1,12 +1,13 @@
 import { isOnGeth } from "../chosen-node.ts";
+import { ANVIL_HARDFORK, HARDFORK } from "../hardfork.ts";
 import { type SimulationOptions, startSimulation } from "./simulation.ts";
 
 /** Files that Mocha runs together share one. */
 let simulation: AsyncDisposable | undefined;
 
-/** Runs all tests of the calling file in the simulation. Against geth they keep real processes and the system's clock. */
+/** Runs all tests of the calling file in the simulation. On another node than anvil they keep real processes and clocks. */
 export function useSimulation(options?: SimulationOptions): void {
-  if (isOnGeth) return;
+  if (isOnGeth || HARDFORK !== ANVIL_HARDFORK) return;
   before(() => {
     simulation ??= startSimulation(options);
   });
