@@ -2,6 +2,7 @@ import { readFileSync } from "node:fs";
 import { parseInputRegion, toHex } from "@conun/vm";
 import { expect } from "chai";
 import { mixer, mixerInput } from "../../test/lib/programs.ts";
+import { useSimulation } from "../../test/lib/simulation/mocha.ts";
 import { until } from "../../test/lib/until.ts";
 import { localRun } from "../src/dispute/recompute.ts";
 import type { CheckOptions, CheckProgress, Conun, Job, TaskResult, WrongResult } from "../src/index.ts";
@@ -11,6 +12,8 @@ import { checkingJobsOf } from "../src/requester/children/find.ts";
 import { leftOf } from "../src/requester/children/funds.ts";
 import { sendHeartbeat } from "../src/storage/http/heartbeats.ts";
 import { Bench, type TestWorker } from "./support/bench.ts";
+
+useSimulation();
 
 const PROGRAM = readFileSync(new URL("../../examples/primes/primes.wasm", import.meta.url));
 const INPUTS = Array.from({ length: 40 }, (_, task) => `${100 + task}`);

@@ -1,6 +1,7 @@
 import { isResumable, MAX_CHECKPOINT_BYTES, pin, resumable, TrapReason } from "@conun/vm";
 import { expect } from "chai";
 import { mixed, mixer, mixerInput, readMixed } from "../../test/lib/programs.ts";
+import { useSimulation } from "../../test/lib/simulation/mocha.ts";
 import { until } from "../../test/lib/until.ts";
 import { withCustomSection } from "../../vm/src/wasm/sections.ts";
 import { program } from "../../vm/test/lib/programs.ts";
@@ -11,6 +12,8 @@ import { decodeExtension, ORDINARY_STEPS, PROVABLE_STEPS } from "../src/protocol
 import { THREAD_RUNTIME } from "../src/requester/local/runtime.ts";
 import { gasFor } from "../src/requester/segments/funds.ts";
 import { Bench } from "./support/bench.ts";
+
+useSimulation();
 
 const NOTHING = new Uint8Array();
 const outOfSteps = (steps) => ({ kind: "trapped", code: TrapReason.outOfSteps, steps, output: NOTHING, log: NOTHING });

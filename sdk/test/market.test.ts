@@ -3,6 +3,7 @@ import { setTimeout as sleep } from "node:timers/promises";
 import { parseInputRegion } from "@conun/vm";
 import { expect } from "chai";
 import { type JsonRpcApiProvider, Wallet } from "ethers";
+import { useSimulation } from "../../test/lib/simulation/mocha.ts";
 import { until } from "../../test/lib/until.ts";
 import {
   type Address,
@@ -55,6 +56,8 @@ import {
 } from "../src/index.ts";
 import { Bench, runAll, type TestWorker } from "./support/bench.ts";
 import { KEYS } from "./support/keys.ts";
+
+useSimulation();
 
 const PROGRAM = readFileSync(new URL("../../examples/primes/primes.wasm", import.meta.url));
 const INPUTS = ["10", "100", "1000", "10000", "7"];

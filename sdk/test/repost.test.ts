@@ -1,7 +1,10 @@
 import { expect } from "chai";
 import { mixed, mixer, mixerInput, readMixed } from "../../test/lib/programs.ts";
+import { useSimulation } from "../../test/lib/simulation/mocha.ts";
 import { type Conun, con, type Job, type MapOptions, type Repost, runJob, type TaskResult } from "../src/index.ts";
 import { Bench, runAll, type TestWorker } from "./support/bench.ts";
+
+useSimulation();
 
 /** Turns of each task: one is far longer than all that are measured, and its input is no larger. */
 const turnsOf = (long: number): number[] => Array.from({ length: 11 }, (_, task) => (task === 9 ? long : 100));

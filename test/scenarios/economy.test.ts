@@ -49,7 +49,10 @@ import { windowSeconds } from "@conun/sdk/protocol";
 import { expect } from "chai";
 import { parseEther, parseUnits } from "ethers";
 import { Bench, runAll } from "../../sdk/test/support/bench.ts";
+import { useSimulation } from "../lib/simulation/mocha.ts";
 import { until } from "../lib/until.ts";
+
+useSimulation();
 
 const PROGRAM = readFileSync(new URL("../../examples/primes/primes.wasm", import.meta.url));
 const DAY = 86_400;

@@ -1,9 +1,13 @@
 import { con, getJobState, getMarketEvents } from "@conun/sdk";
 import { expect } from "chai";
 import { pino } from "pino";
+import { undo } from "../../test/lib/reorg.ts";
+import { useSimulation } from "../../test/lib/simulation/mocha.ts";
 import { createWorker } from "../src/node.ts";
 import { primesUpTo, Stage } from "./lib/stage.ts";
 import { until } from "./lib/wait.ts";
+
+useSimulation();
 
 const BATCHES = 280;
 
@@ -46,7 +50,7 @@ describe("workers that follow only a sample of a busy job", function () {
     const { jobId } = await stage.post({ inputs, ...stage.provable({ auditRate: 100_000 }) });
     await until("both sample", () => times("only a sample") === 2 || undefined);
     await reach(jobId, "ResultRevealed", 60);
-    await stage.anvil.request("anvil_reorg", 2, []);
+    await undo(stage.anvil, Number(await stage.anvil.request("eth_blockNumber")) - 1);
     await until("both see the reorg", () => times("blocks were reorganised") >= 2 || undefined);
     const small = await stage.post({ inputs: inputs.slice(0, 2), ...stage.provable() });
     await reach(small.jobId, "ResultRevealed", 2);

@@ -11,12 +11,15 @@ import {
 import { expect } from "chai";
 import { pino } from "pino";
 import { mixer, mixerInput } from "../../test/lib/programs.ts";
+import { useSimulation } from "../../test/lib/simulation/mocha.ts";
 import { replayRows } from "../src/commands/dispute-rows.ts";
 import { createWorker } from "../src/node.ts";
 import type { Worker } from "../src/worker.ts";
 import { attack, pursue } from "./lib/challenger.ts";
 import { Stage } from "./lib/stage.ts";
 import { until } from "./lib/wait.ts";
+
+useSimulation();
 
 const GAMES = { answerFloor: 300, gameFloor: 600 };
 const [OWNER, OPERATOR, ATTACKER] = [1, 2, 3];

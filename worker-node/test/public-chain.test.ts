@@ -5,6 +5,7 @@ import { expect } from "chai";
 import { pino } from "pino";
 import { itWithAnvil } from "../../test/lib/chosen-node.ts";
 import { tasksOf } from "../../test/lib/planned-chains.ts";
+import { useSimulation } from "../../test/lib/simulation/mocha.ts";
 import { type LoadedConfig, parseConfig } from "../src/config/load.ts";
 import { bonds } from "../src/doctor/bonds.ts";
 import { createWorker } from "../src/node.ts";
@@ -14,6 +15,8 @@ import type { Worker } from "../src/worker.ts";
 import { attack, pursue } from "./lib/challenger.ts";
 import { PRIMES, Stage } from "./lib/stage.ts";
 import { until } from "./lib/wait.ts";
+
+useSimulation();
 
 const { chainParameters, gameParameters, terms, seedTick } = parametersOf.baseSepolia;
 /** At this chain's tip of 1 gwei, gas then costs as many CON as on Base. */

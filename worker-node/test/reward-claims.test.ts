@@ -1,9 +1,12 @@
 import { claimReward, getBalance, getClaimable, getJobState, monthOf, readContract } from "@conun/sdk";
 import { expect } from "chai";
 import { pino } from "pino";
+import { useSimulation } from "../../test/lib/simulation/mocha.ts";
 import { createWorker } from "../src/node.ts";
 import { primesUpTo, Stage } from "./lib/stage.ts";
 import { until } from "./lib/wait.ts";
+
+useSimulation();
 
 const MONTH = 2_592_000;
 

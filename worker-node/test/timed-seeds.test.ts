@@ -5,6 +5,7 @@ import { expect } from "chai";
 import { Contract, id, toQuantity, ZeroHash } from "ethers";
 import { pino } from "pino";
 import { itWithAnvil } from "../../test/lib/chosen-node.ts";
+import { useSimulation } from "../../test/lib/simulation/mocha.ts";
 import { Account } from "../src/chain/account.ts";
 import { Audits } from "../src/chain/audits.ts";
 import { ChainClock } from "../src/chain/clock.ts";
@@ -14,6 +15,8 @@ import { createWorker } from "../src/node.ts";
 import type { Worker } from "../src/worker.ts";
 import { type JobOptions, primesUpTo, Stage } from "./lib/stage.ts";
 import { until } from "./lib/wait.ts";
+
+useSimulation();
 
 const [OWNER, OPERATOR, OTHER_OWNER, OTHER] = [1, 2, 3, 4];
 const [TICK, TICKS] = [2, 4];

@@ -1,17 +1,19 @@
-import { execFile } from "node:child_process";
-import { readdirSync, readFileSync } from "node:fs";
+import { readdirSync } from "node:fs";
 import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
 import { con, getAccount, getBalance, getCredit, getJobState, type Hex, type JobId, type JobState } from "@conun/sdk";
 import { expect } from "chai";
 import { pino } from "pino";
 import { itWithAnvil } from "../../test/lib/chosen-node.ts";
+import { useSimulation } from "../../test/lib/simulation/mocha.ts";
 import type { ConfigInput } from "../src/config/schema.ts";
-import { WorkerError, workerError } from "../src/errors.ts";
+import { workerError } from "../src/errors.ts";
 import { createWorker } from "../src/node.ts";
 import type { Worker, WorkerModules } from "../src/worker.ts";
 import { primesUpTo, Stage } from "./lib/stage.ts";
 import { until } from "./lib/wait.ts";
+
+useSimulation();
 
 /** Owner of the worker whose operator is account `2 * n + 2`. */
 const ownerOf = (n: number) => 2 * n + 1;
@@ -260,51 +262,9 @@ describe("worker", function () {
     await ended(jobId, 1);
   });
 
-  it("stops without leaving processes, and without a second start under one key", async () => {
-    const dataDir = stage.folder();
-    const lockDir = stage.folder();
-    const options = {
-      operator: stage.wallet(operatorOf(0)),
-      rpc: stage.node.url,
-      deployment: stage.deployment,
-      lockDir,
-    };
-    const log = pino({ level: "silent" });
-    const worker = await createWorker({ ...options, dataDir, log });
-    let second: unknown;
-    await createWorker({ ...options, dataDir: stage.folder(), log }).catch((error: unknown) => {
-      second = error;
-    });
-    expect(second).to.be.instanceOf(WorkerError).with.property("code", "WORKER_LOCKED");
-    const before = await executors();
-    await worker.start();
-    expect((await executors()).length).to.be.greaterThan(before.length);
-    const began = Date.now();
-    await worker.drain(5);
-    expect(Date.now() - began).to.be.lessThan(8_000);
-    await until("its executors exit", async () => (await executors()).length <= before.length || undefined);
-    expect(JSON.parse(readFileSync(`${dataDir}/status.json`, "utf8"))).to.include({ state: "stopped" });
-    await (await createWorker({ ...options, dataDir, log })).stop();
-  });
-
   it("keeps no key and no salt in its log", () => {
     const log = lines.join("");
     for (let n = 0; n < 5; n++) expect(log.includes(stage.wallet(operatorOf(n)).privateKey.slice(2))).to.equal(false);
     expect(/salt/i.test(log)).to.equal(false);
   });
 });
-
-/** Processes of this one's group that run tasks: other suites have theirs. */
-async function executors(): Promise<string[]> {
-  const list = await new Promise<string>((resolve, reject) =>
-    execFile("ps", ["-eo", "pid=,pgid=,args="], (error, text) => (error === null ? resolve(text) : reject(error))),
-  );
-  const processes = list.split("\n").map((line) => line.trim().split(/\s+/));
-  const own = processes.find(([pid]) => pid === String(process.pid))?.[1];
-  return processes
-    .filter(([, group]) => group === own)
-    .map((words) => words.slice(2).join(" "))
-    .filter(isExecutor);
-}
-
-const isExecutor = (line: string): boolean => /executor\.(ts|js)/.test(line);

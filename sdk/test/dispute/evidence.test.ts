@@ -1,9 +1,12 @@
 import { expect } from "chai";
+import { useSimulation } from "../../../test/lib/simulation/mocha.ts";
 import { type Evidence, parseEvidence } from "../../src/dispute/evidence/evidence.ts";
 import { traceEvidence, verifyEvidence } from "../../src/dispute/evidence/evidence-check.ts";
 import { type Address, type Client, collectEvidence, explainDispute, type Hex } from "../../src/index.ts";
 import { liar, Opponent } from "./lib/opponents.ts";
 import { GameStage, type Staged, sourceOf } from "./lib/stage.ts";
+
+useSimulation();
 
 /** In the loop of the program. */
 const FROM = 300;

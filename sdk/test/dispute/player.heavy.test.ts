@@ -1,10 +1,13 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import { expect } from "chai";
 import { openWire } from "../../../test/lib/proxy.ts";
+import { useSimulation } from "../../../test/lib/simulation/mocha.ts";
 import type { Address, Client, Hex } from "../../src/index.ts";
 import { getGameClock } from "../../src/index.ts";
 import { type Habit, hasTurn, liar, Opponent, type Side, wanderer } from "./lib/opponents.ts";
 import { GameStage, type Staged, sourceOf } from "./lib/stage.ts";
+
+useSimulation();
 
 const TRUE = { turns: 30, value: 5 };
 const LIE = { turns: 33, value: 8 };

@@ -1,8 +1,11 @@
 import { expect } from "chai";
+import { useSimulation } from "../../../test/lib/simulation/mocha.ts";
 import { abortable, sleep } from "../../src/abort.ts";
 import type { Address, DisputeSource } from "../../src/index.ts";
 import { Opponent, wanderer } from "./lib/opponents.ts";
 import { GameStage, type Staged, type StagedTask, sourceOf } from "./lib/stage.ts";
+
+useSimulation();
 
 const CORES = 2;
 
