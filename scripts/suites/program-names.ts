@@ -13,12 +13,13 @@ const SOURCES: readonly (readonly [RegExp, string])[] = [
  */
 export function programName([executable = "", ...args]: readonly string[]): string {
   const file = basename(executable.split(" ")[0] ?? "");
-  const [script, command = ""] = args.filter((arg) => !arg.startsWith("-"));
+  const script = args.find((arg) => !arg.startsWith("-"));
   if (script === undefined) return file;
   if (file.startsWith("python")) return args[0] === "-m" ? `python -m ${script}` : "python";
   if (file !== "node") return file;
   if (args.includes("-e") || args.includes("--eval")) return "node --eval";
   const stem = basename(script).replace(/\.[cm]?[jt]s$/, "");
   const name = SOURCES.find(([source]) => source.test(script))?.[1] ?? SCRIPTS[stem] ?? stem;
-  return name === "conun" ? `conun ${command}`.trim() : name;
+  const command = args[args.indexOf(script) + 1] ?? "";
+  return name === "conun" && /^[a-z]/.test(command) ? `conun ${command}` : name;
 }
