@@ -267,4 +267,23 @@ describe("jobs in a pool", function () {
     expect(reason).to.contain(`${scene.workers[0].operator.address.slice(0, 10)}: has not reported on this job.`);
     expect(reason).to.contain(`containers allow --pool ${scene.lab.pool} --requester ${scene.conun.address}`);
   });
+
+  it("posts its check once, although storage is down for a minute just then", async () => {
+    const job = await post([honest, honest], 1);
+    const { fetch } = globalThis;
+    const prepare = scene.conun.prepare.bind(scene.conun);
+    let downUntil: number | undefined;
+    mock.method(scene.conun, "prepare", (...given) => {
+      downUntil ??= Date.now() + 60_000;
+      return prepare(...given);
+    });
+    mock.method(globalThis, "fetch", (url, ...rest) =>
+      Date.now() < downUntil && String(url).includes("/v0/")
+        ? Promise.reject(new TypeError("fetch failed"))
+        : fetch(url, ...rest),
+    );
+    const { results, verdict } = await run(job);
+    expect(Date.now()).to.be.above(downUntil);
+    expect([results.every(isRight), verdict.outcome, purposes().length]).to.deep.equal([true, "passed", 2]);
+  });
 });

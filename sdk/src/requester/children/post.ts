@@ -20,15 +20,24 @@ export async function programOf(
   return conun.load(await job.program({ signal }), signal);
 }
 
-/** The signal does not interrupt the payment: a job that is on its way must be known, so that it is closed. */
-export async function postChild(
+/** No signal interrupts it: a job that is on its way must be known, so that it is closed. */
+type Payment = () => Promise<JobView>;
+type Attempt = <T>(action: () => Promise<T>, signal: AbortSignal | undefined) => Promise<T>;
+
+/** Stores a child's data. */
+async function prepareChild(
   conun: ChildPoster,
   program: LoadedProgram,
   inputs: TaskInputs,
   options: MapOptions & { readonly key: string },
-): Promise<JobView> {
+): Promise<Payment> {
   const { prepaid, maxFeePerGas } = options;
-  return conun.submit(await conun.prepare(program, inputs, options), { prepaid, maxFeePerGas });
+  const prepared = await conun.prepare(program, inputs, options);
+  return () => conun.submit(prepared, { prepaid, maxFeePerGas });
+}
+
+export async function postChild(...child: Parameters<typeof prepareChild>): Promise<JobView> {
+  return (await prepareChild(...child))();
 }
 
 const postings = new WeakMap<Connection, Map<string, Promise<JobView>>>();
@@ -59,16 +68,26 @@ export class ChildJobs {
     this.#parent = parent;
   }
 
-  /** Postings take turns, so that no two plans count on the same money or get the same key. */
-  post(tasks: readonly number[], plan: ChildPlan, signal: AbortSignal | undefined): Promise<JobView | undefined> {
-    const parent = this.#parent;
-    const posting = this.#turn.then(async () => {
-      this.#program ??= await programOf(this.#conun, parent, signal);
+  /**
+   * Postings take turns, so that no two plans count on the same money or get the same key.
+   *
+   * @param attempt Runs all that comes before the payment, and may repeat it.
+   */
+  post(
+    tasks: readonly number[],
+    plan: ChildPlan,
+    signal: AbortSignal | undefined,
+    attempt: Attempt = (action) => action(),
+  ): Promise<JobView | undefined> {
+    const [conun, parent] = [this.#conun, this.#parent];
+    const prepare = async (): Promise<Payment | undefined> => {
+      this.#program ??= await programOf(conun, parent, signal);
       const options = await plan(this.#program);
       if (options === undefined) return undefined;
       const key = checksKey(parent, (await childrenOf(parent, signal)).length);
-      return postChild(this.#conun, this.#program, sameInputs(parent, tasks, signal), { ...options, key, signal });
-    });
+      return prepareChild(conun, this.#program, sameInputs(parent, tasks, signal), { ...options, key, signal });
+    };
+    const posting = this.#turn.then(async () => (await attempt(prepare, signal))?.());
     this.#turn = posting.catch(() => undefined);
     return posting;
   }

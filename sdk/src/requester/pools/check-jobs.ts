@@ -21,6 +21,7 @@ import type { CostEstimate } from "../plan/cost.ts";
 import type { LoadedProgram } from "../plan/program.ts";
 import { wasPrepaid } from "../settle/was-prepaid.ts";
 import { strandedBatches, watchOffline } from "../track/liveness.ts";
+import { throughOutage } from "../track/outage.ts";
 import { isWorkedOn, type Progress } from "../track/progress.ts";
 import type { JobView } from "../types/job-view.ts";
 import { absentAmong } from "./absent.ts";
@@ -110,7 +111,7 @@ export class CheckJobs {
   /** Posts tasks again out of the job's budget. @returns Undefined if too little is left of it. */
   async post(record: CheckRecord, exclude: readonly Address[]): Promise<CheckJob | undefined> {
     const plan: ChildPlan = (program) => this.#plan(program, record, exclude);
-    const job = await this.#children?.post(record.tasks, plan, this.#signal);
+    const job = await this.#children?.post(record.tasks, plan, this.#signal, throughOutage);
     if (job === undefined) return undefined;
     const posted = { ...record, exclude, job };
     this.all.push(posted);
