@@ -6,10 +6,11 @@ import { layerProblems } from "./layers.ts";
 import { allManifestProblems, exampleProblems, importProblems, versionProblems } from "./packages.ts";
 import { remembered, type Step } from "./remembered.ts";
 
+/** TypeChain names some of its folders after Solidity files. */
 const solidity = (pattern: string): string[] =>
   globSync(pattern, {
     cwd: ROOT,
-    exclude: (path) => path.includes("node_modules") || path.includes("contracts/dist"),
+    exclude: (path) => /node_modules|contracts.dist|contracts.src.generated/.test(path),
   }).sort();
 
 async function tool(name: string, args: readonly string[]): Promise<string> {
