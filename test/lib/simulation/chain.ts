@@ -44,6 +44,8 @@ export class SimulatedChain {
   #isInstant = false;
   /** Seconds by which tests have set the chain's time ahead. */
   #offset = 0;
+  /** Seconds that each block adds to the chain's time whatever the clock says, if a test has asked for that. */
+  #fixedStep: number | undefined;
   /** The time of the newest block. */
   #newest = 0;
   #last: Promise<unknown> = Promise.resolve();
@@ -122,7 +124,10 @@ export class SimulatedChain {
       case "mine":
         if (method !== "evm_mine") return this.#link.send(method, params);
         if (number > 0) this.#offset = number - unixSeconds();
-        return this.#mine(unixSeconds());
+        return number > 0 ? this.#mineAt(number) : this.#mine(unixSeconds());
+      case "setBlockTimestampInterval":
+        this.#fixedStep = number;
+        return NULL;
       case "loadState": {
         const answer = await this.#link.send(method, params);
         const block = await this.#link.send("eth_getBlockByNumber", ["latest", false]);
@@ -149,7 +154,11 @@ export class SimulatedChain {
   }
 
   #mine(time: number): Promise<Answer> {
-    this.#newest = Math.max(this.#newest, time + this.#offset);
+    return this.#mineAt(this.#fixedStep === undefined ? time + this.#offset : this.#newest + this.#fixedStep);
+  }
+
+  #mineAt(chainTime: number): Promise<Answer> {
+    this.#newest = Math.max(this.#newest, chainTime);
     return this.#link.send("evm_mine", [this.#newest]);
   }
 
