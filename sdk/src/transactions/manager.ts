@@ -167,24 +167,19 @@ class Manager implements TransactionManager {
   }
 
   async send(call: TxCall, options: TxOptions = {}): Promise<TxReceipt> {
-    const first = await this.#begin(call, options);
-    options.onSent?.();
-    try {
-      return await abortable(first.outcome, options.signal);
-    } catch (error) {
-      // A transaction of somebody else has made the call dearer since its estimate. A reference is never sent twice.
-      if (options.gasLimit !== undefined || options.ref !== undefined || !hasRunOutOfGas(first.record)) throw error;
-      return abortable((await this.#begin(call, options)).outcome, options.signal);
-    }
-  }
-
-  #begin(call: TxCall, options: TxOptions): Promise<Tracked> {
-    const started = this.#turns(async () => {
-      options.signal?.throwIfAborted();
+    const { signal, ref } = options;
+    const begin = async (): Promise<Tracked> => {
+      signal?.throwIfAborted();
       this.#stopping.signal.throwIfAborted();
-      return (await this.#known(options.ref)) ?? this.#submit(call, options);
+      return (await this.#known(ref)) ?? this.#submit(call, options);
+    };
+    const first = await abortable(this.#turns(begin), signal);
+    options.onSent?.();
+    return abortable(first.outcome, signal).catch(async (error) => {
+      // Another transaction has made the call dearer since its estimate. Under a reference, the failure is found again.
+      if (options.gasLimit !== undefined || !hasRunOutOfGas(first.record)) throw error;
+      return abortable((await abortable(this.#turns(begin), signal)).outcome, signal);
     });
-    return abortable(started, options.signal);
   }
 
   /** What is already done or on its way under a reference. */

@@ -8,7 +8,7 @@ import type { TxReceipt, TxRecord } from "./record.ts";
  * gas, so the limit need not be reached. It is a quarter above the estimate, so a revert for another reason uses less than this.
  */
 export function hasRunOutOfGas({ status, receipt, gasLimit }: TxRecord): boolean {
-  return status === "reverted" && receipt !== undefined && receipt.gasUsed > gasLimit - gasLimit / 8n;
+  return status === "reverted" && 8n * (receipt as TxReceipt).gasUsed > 7n * gasLimit;
 }
 
 /**
@@ -22,7 +22,7 @@ export async function whyReverted(
 ): Promise<Error> {
   if (gasUsed >= gasLimit) {
     return failure("CONTRACT_REVERTED", `Transaction ${kind} ran out of gas: its limit was ${gasLimit}.`, {
-      hint: "Try again with a higher gas limit.",
+      hint: "Raise the gas limit.",
     });
   }
   let silent: Error | undefined;
@@ -37,8 +37,10 @@ export async function whyReverted(
       silent ??= reason;
     }
   }
-  const unknown = `Transaction ${kind} reverted in block ${blockNumber} for an unknown reason.`;
   return (
-    silent ?? failure("CONTRACT_REVERTED", unknown, { hint: "Another one in its block may be the cause: try again." })
+    silent ??
+    failure("CONTRACT_REVERTED", `Transaction ${kind} reverted in block ${blockNumber}.`, {
+      hint: "Another transaction may be the cause: try again.",
+    })
   );
 }
