@@ -55,11 +55,11 @@ const FILES = {
   "test/lib/child.ts": "exit(0);",
   "vm/src/index.ts": "/** The limit. */\nexport const limit: number = 1;",
   "vm/test/fixtures/sum.wasm": "sum",
-  "sdk/src/index.ts": 'export { limit } from "@conun/vm";\nconst help = "docs/guide.md";',
+  "sdk/src/index.ts": 'export { limit } from "@conun/vm";\nconst help = "docs/guides/jobs.md";',
   "sdk/src/unused.ts": "export const unused = 1;",
   "contracts/market/Market.sol": "contract Market {}",
-  "docs/figures.md": "42",
-  "docs/guide.md": "Run it.",
+  "docs/design/figures.md": "42",
+  "docs/guides/jobs.md": "Run it.",
   "app/src/page.ts": "export type Page = 1;",
   "worker-node/src/worker.ts": "work(1);",
 };
@@ -102,7 +102,7 @@ describe("a test of the VM that has passed", () => {
     "a fixture with a computed name": () => edit("vm/test/fixtures/sum.wasm", "sum", "product"),
     "its data, by a new file": () => write("test/onchain/cases/second.json", "[2]"),
     "its data, by a deleted file": () => rmSync(join(root, "test/onchain/cases/first.json")),
-    "a page that it reads": () => edit("docs/figures.md", "42", "43"),
+    "a page that it reads": () => edit("docs/design/figures.md", "42", "43"),
     "a contract": () => edit("contracts/market/Market.sol", "{}", "{ uint fee; }"),
     "the compiler's settings": () => edit("hardhat.config.ts", "200", "1"),
     "Mocha's settings": () => edit(".mocharc.json", "20000", "1"),
@@ -118,7 +118,7 @@ describe("a test of the VM that has passed", () => {
   }
 
   for (const [other, change] of Object.entries({
-    "a page that a message cites": () => edit("docs/guide.md", "Run", "Start"),
+    "a page that a message cites": () => edit("docs/guides/jobs.md", "Run", "Start"),
     "the app": () => edit("app/src/page.ts", "type", "const"),
     "the worker": () => edit("worker-node/src/worker.ts", "1", "2"),
     "a source that it does not import": () => edit("sdk/src/unused.ts", "1", "2"),
