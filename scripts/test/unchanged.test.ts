@@ -50,7 +50,7 @@ const FILES = {
     import "@conun/sdk";
     import type { Page } from "../../app/src/page.ts";
     fork(new URL("../lib/child.ts", import.meta.url), [process.env.CONUN_TEST_HARDFORK, process.env.CONUN_SEED]);
-    read(\`vm/test/fixtures/\${name}.wasm\`, at("docs", "figures.md"), "one");`,
+    read(\`vm/test/fixtures/\${name}.wasm\`, at("docs", "design", "figures.md"), "one");`,
   "test/onchain/cases/first.json": "[1]",
   "test/lib/child.ts": "exit(0);",
   "vm/src/index.ts": "/** The limit. */\nexport const limit: number = 1;",
