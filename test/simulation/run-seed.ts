@@ -39,7 +39,7 @@ async function play(world: World): Promise<FaultPlan[]> {
   await Promise.race([Promise.all(running), late]);
   await settle(world, requesters);
   await check({ world, requesters, outages });
-  return faults.struck;
+  return world.plan.faults.filter((fault) => faults.struck.includes(fault));
 }
 
 /**
