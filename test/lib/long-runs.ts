@@ -1,5 +1,3 @@
-import { writeFileSync } from "node:fs";
-import { join } from "node:path";
 import { type Conun, con, getJob, type Job, type JobOptions, type LongRun, type LongRunState } from "@conun/sdk";
 import { leavesOf } from "@conun/sdk/storage";
 import { compileProgram, inputRegion, MAX_CHECKPOINT_BYTES, pin, Runner, resumable, toHex } from "@conun/vm";
@@ -11,7 +9,7 @@ import { forProofs } from "./dispute/stage.ts";
 import type { Story } from "./dispute/story.ts";
 import type { Market } from "./market.ts";
 import { mixer, mixerInput } from "./programs.ts";
-import { StorageProcess } from "./storage.ts";
+import { relayOf } from "./relay.ts";
 import { until } from "./until.ts";
 
 export const PROGRAM = resumable(mixer);
@@ -93,15 +91,7 @@ export const when = (run: LongRun, what: string, holds: (state: LongRunState) =>
 
 /** Starts a storage service with a relay and a worker, and connects a requester that uses this service. */
 export async function withRelay(market: Market) {
-  const deployment = join(market.folder, "deployment.json");
-  writeFileSync(deployment, JSON.stringify(market.deployment));
-  const relay = new StorageProcess(market.folder, "relay", [
-    "--relay",
-    "--rpc",
-    market.node.url,
-    "--deployment",
-    deployment,
-  ]);
+  const relay = relayOf(market);
   market.defer(() => relay.stop());
   const [[worker]] = await Promise.all([market.staff(forProofs("ada")), relay.start()]);
   return { relay, worker, conun: await market.requester(con("1000"), relay.url) };
