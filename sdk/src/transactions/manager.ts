@@ -176,7 +176,8 @@ class Manager implements TransactionManager {
     const first = await abortable(this.#turns(begin), signal);
     options.onSent?.();
     return abortable(first.outcome, signal).catch(async (error) => {
-      // Another transaction has made the call dearer since its estimate. Under a reference, the failure is found again.
+      // Another transaction may have raised the call's gas cost since its estimate, so it is sent once more.
+      // A call with a reference is not: `begin` returns its recorded failure.
       if (options.gasLimit !== undefined || !hasRunOutOfGas(first.record)) throw error;
       return abortable((await abortable(this.#turns(begin), signal)).outcome, signal);
     });
