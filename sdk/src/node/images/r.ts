@@ -1,9 +1,7 @@
 // The image of an R script: its conda environment, its files, and the script with the files that it sources.
 import { existsSync } from "node:fs";
-import { readFile } from "node:fs/promises";
-import { basename, dirname, isAbsolute, join, posix } from "node:path";
+import { basename, dirname, join, relative } from "node:path";
 import { failure } from "../../errors/failure.ts";
-import { decodeText } from "../../scripts/text.ts";
 import { warn } from "../requirements/differences.ts";
 import { reviewSources } from "../upload/sources.ts";
 import { withLayers } from "./compose.ts";
@@ -13,9 +11,9 @@ import { readEnvironmentFile, unlessListed } from "./environment-file.ts";
 import { buildEnvironmentImage } from "./environment-image.ts";
 import type { LocalImage } from "./image.ts";
 import { type LayerEntries, memoryLayer, textEntry } from "./layers.ts";
-import { needsOf, type RNeeds } from "./r-source.ts";
+import type { RNeeds } from "./r-source.ts";
+import { sourcesOf } from "./r-sourced-files.ts";
 import { configOf } from "./read.ts";
-import { readScript } from "./script.ts";
 import { STARTUP_FOLDER } from "./startup.ts";
 import type { TargetedOptions } from "./target.ts";
 
@@ -61,17 +59,6 @@ const PROFILE = `if (Sys.getenv("CONUN_R_STARTED") == "") local({
 })
 `;
 
-interface Source extends RNeeds {
-  readonly bytes: Uint8Array;
-}
-
-/** R cannot parse the byte order mark that some editors write. */
-function sourceOf(bytes: Uint8Array): Source {
-  const text = decodeText(bytes);
-  const hasMark = /^(efbbbf|fffe|feff)/.test(Buffer.from(bytes.subarray(0, 3)).toString("hex"));
-  return { ...needsOf(text), bytes: hasMark ? Buffer.from(text) : bytes };
-}
-
 /** @throws ConunError as `buildContainerProgram`. */
 export async function buildRImage(path: string, options: TargetedOptions): Promise<LocalImage> {
   const refused = (["base", "python", "requirements"] as const).find((name) => options[name]);
@@ -83,7 +70,8 @@ export async function buildRImage(path: string, options: TargetedOptions): Promi
   const sources = await sourcesOf(path, options);
   const names = [...sources.keys()];
   if (names.length > 1) options.onModules?.(names.slice(1));
-  if (options.blobKey === undefined) await reviewSources(dirname(path), names, options);
+  const localNames = [...sources.values()].map((source) => relative(dirname(path), source.path));
+  if (options.blobKey === undefined) await reviewSources(dirname(path), localNames, options);
   const declared = await environmentOf(path, options);
   // The file may be meant for the folder's other tools.
   const used = declared.conda.some((spec) => R_PACKAGE.test(spec))
@@ -100,32 +88,6 @@ export async function buildRImage(path: string, options: TargetedOptions): Promi
     Env: [...((await configOf(image.config)).config?.Env ?? []), `R_PROFILE_USER=${PROFILE_PATH}`],
     Cmd: ["Rscript", `${SCRIPT_FOLDER}/${basename(path)}`],
   });
-}
-
-/** By their paths from the script's folder. The script is the first. */
-async function sourcesOf(path: string, options: TargetedOptions): Promise<Map<string, Source>> {
-  const found = new Map([[basename(path), sourceOf(await readScript(path))]]);
-  const add = async (name: string): Promise<boolean> => {
-    if (name.split(/[/\\]/).includes("..")) return false;
-    const bytes = await readFile(join(dirname(path), name)).catch(() => undefined);
-    if (bytes !== undefined && !found.has(name)) found.set(name, sourceOf(bytes));
-    return bytes !== undefined;
-  };
-  for (const [name, { computesSource, sources }] of found) {
-    const missing = computesSource ? ["a computed path"] : [];
-    for (const source of sources.filter((one) => !/^\/(data|in|mnt)\//.test(one))) {
-      // With `chdir = TRUE`, paths start from the sourcing file.
-      const folders = isAbsolute(source) ? [] : [".", posix.dirname(name)];
-      const added = await Promise.all(folders.map((folder) => add(posix.join(folder, source))));
-      if (!added.includes(true)) missing.push(source);
-    }
-    if (missing.length === 0 || options.files !== undefined) continue;
-    warn(
-      options,
-      `${name} sources ${missing.join(", ")}, which tasks will lack. Use a literal path below the script's folder, relative to it, or --files`,
-    );
-  }
-  return found;
 }
 
 function packagesOf(path: string, sources: readonly RNeeds[], options: TargetedOptions): string[] {
