@@ -3,32 +3,49 @@
 //   --- varies                 it is random: two runs must differ, natively and on CONUN
 //   --- reports: PATTERN       it differs, and a warning or an error must name the cause
 //   --- differs: REASON        it differs without a message: a known limit
+// The last two apply only to the runtime whose folder has the program. Those of containers/programs may also have:
+//   --- files: JSON object     what --files sends, as texts by path; a path that ends with "/" is an empty folder
+//   --- beside: JSON object    further files in the script's folder
+//   --- inputs: JSON object    the files of /in
+//   --- prints: JSON string    its output on a machine with one processor, in place of this machine's
+//   --- fails                  its exit code is not 0
 import { readdirSync, readFileSync } from "node:fs";
 import { at } from "../../scripts/lib/workspace.ts";
 
-const FOLDER = "test/differential/programs";
-const DIRECTIVE = /^--- (stdin|args|varies|reports|differs)(?:: (.*))?\n/gm;
+const DIRECTIVE = /^--- (stdin|args|varies|reports|differs|files|beside|inputs|prints|fails)(?:: (.*))?\n/gm;
 
-export const CASES = readdirSync(at(FOLDER))
-  .sort()
-  .flatMap((file) => {
-    const [language, topic] = file.split(/[-.]/);
-    const blocks = readFileSync(at(FOLDER, file), "utf8").split(/^=== /m).slice(1);
-    return blocks.map((block, index) => {
-      const [title, ...lines] = block.split("\n");
-      const text = lines.join("\n");
-      const given = Object.fromEntries([...text.matchAll(DIRECTIVE)].map(([, key, value]) => [key, value ?? ""]));
-      return {
-        ...{ language, topic, title, id: `${language}_${topic}_${index}` },
-        source: text.replace(DIRECTIVE, ""),
-        stdin: Buffer.from(JSON.parse(given.stdin ?? '""')),
-        args: JSON.parse(given.args ?? "[]"),
-        varies: "varies" in given,
-        reports: given.reports && new RegExp(given.reports),
-        differs: given.differs,
-      };
+/** Texts by their paths. */
+export type Files = Readonly<Record<string, string>>;
+
+export function readCases(folder: string) {
+  return readdirSync(folder)
+    .sort()
+    .flatMap((file) => {
+      const [language, topic] = file.split(/[-.]/);
+      const blocks = readFileSync(`${folder}/${file}`, "utf8").split(/^=== /m).slice(1);
+      return blocks.map((block, index) => {
+        const [title, ...lines] = block.split("\n");
+        const text = lines.join("\n");
+        const given = Object.fromEntries([...text.matchAll(DIRECTIVE)].map(([, key, value]) => [key, value ?? ""]));
+        return {
+          ...{ language, topic, title, id: `${language}_${topic}_${index}` },
+          source: text.replace(DIRECTIVE, ""),
+          stdin: Buffer.from(JSON.parse(given.stdin ?? '""')),
+          args: JSON.parse(given.args ?? "[]"),
+          varies: "varies" in given,
+          reports: given.reports && new RegExp(given.reports),
+          differs: given.differs,
+          files: JSON.parse(given.files ?? "{}") as Files,
+          beside: JSON.parse(given.beside ?? "{}") as Files,
+          inputs: JSON.parse(given.inputs ?? "{}") as Files,
+          prints: given.prints && (JSON.parse(given.prints) as string),
+          fails: "fails" in given,
+        };
+      });
     });
-  });
+}
+
+export const CASES = readCases(at("test/differential/programs"));
 
 export type Case = (typeof CASES)[number];
 

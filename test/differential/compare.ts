@@ -90,7 +90,7 @@ export function describeCases(isSelected: (one: Case) => boolean): void {
 
     for (const one of CASES.filter(isSelected)) {
       const name = `${one.language}, ${one.topic}: ${one.title}`;
-      if (one.varies) {
+      if (one.varies && !one.reports) {
         it(`${name} varies between runs and between tasks`, async () => {
           expect(await natively(one)).not.to.deep.equal(await natively(one));
           const [first, second] = [await onConun(one, 0), await onConun(one, 1)];

@@ -1,0 +1,89 @@
+// Runs ordinary programs on this machine and in containers, and compares exit code, standard output and files byte for byte.
+import { isDeepStrictEqual } from "node:util";
+import { expect } from "chai";
+import { at } from "../../../scripts/lib/workspace.ts";
+import { CASES, type Case, readCases } from "../cases.ts";
+import { isPython, jobOf, MODES, type Mode } from "./jobs.ts";
+import type { Result, Run } from "./local.ts";
+import { openWorkers, WORKERS, type Worker } from "./workers.ts";
+
+/** Programs about what surrounds a computation. */
+export const SURROUNDINGS: readonly Case[] = readCases(at("test/differential/containers/programs"));
+/** The programs of the sandbox, whose limits containers do not have. */
+export const COMPUTATIONS: readonly Case[] = CASES.map((one) => ({ ...one, reports: undefined, differs: undefined }));
+
+/** One way to run a program. */
+export interface Cell {
+  readonly one: Case;
+  readonly mode: Mode | undefined;
+  readonly worker: Worker;
+}
+
+export const cellsOf = (cases: readonly Case[]): Cell[] =>
+  cases.flatMap((one) =>
+    (isPython(one) ? MODES : [undefined]).flatMap((mode) => WORKERS.map((worker) => ({ one, mode, worker }))),
+  );
+
+export const nameOf = ({ language, topic, title }: Case): string => `${language}, ${topic}: ${title}`;
+
+const abridged = (result: Result): string =>
+  JSON.stringify(result, (_key, value) =>
+    typeof value === "string" && value.length > 300 ? `${value.slice(0, 60)}… (${value.length} bytes)` : value,
+  );
+
+/** @param notices What the user is told before paying. */
+export function expectAgreement(one: Case, local: Run, tasks: readonly Run[], notices: readonly string[]): void {
+  // Two programs that fail alike for a typing error would compare nothing.
+  if (one.fails) expect(local.result.exit).not.to.equal(0);
+  else if (one.topic !== "exit") expect(local.result.exit, local.messages).to.equal(0);
+  const expected = { ...local.result, stdout: one.prints ?? local.result.stdout };
+  for (const [index, { result, messages }] of tasks.entries()) {
+    const log = JSON.stringify(messages.slice(-300));
+    const both = `task ${index + 1} gives ${abridged(result)}, this machine ${abridged(expected)}; log: ${log}`;
+    if (one.varies) {
+      expect(result.exit, both).to.equal(0);
+      if (index > 0) expect(result, "two tasks give the same").not.to.deep.equal(tasks[0].result);
+    } else if (one.differs) {
+      expect(result, both).not.to.deep.equal(expected);
+    } else if (one.reports) {
+      expect(result, both).not.to.deep.equal(expected);
+      // Nobody reads the log of a task that succeeds.
+      expect([...notices, result.exit === 0 ? "" : messages].join("\n"), both).to.match(one.reports);
+    } else {
+      expect(isDeepStrictEqual(result, expected), both).to.equal(true);
+    }
+  }
+}
+
+export function describeCells(cells: readonly Cell[]): void {
+  describe("this machine and containers", function () {
+    this.timeout(600_000);
+    let workers: Awaited<ReturnType<typeof openWorkers>>;
+    const prepared = new Map<string, ReturnType<typeof prepare>>();
+
+    before(async () => {
+      workers = await openWorkers();
+    });
+    after(() => workers?.close());
+
+    async function prepare({ one, mode }: Cell) {
+      const job = jobOf(workers.folder, one, mode);
+      const local = await job.locally();
+      if (one.varies) expect((await job.locally()).result).not.to.deep.equal(local.result);
+      return { local, ...(await job.build()) };
+    }
+
+    for (const cell of cells) {
+      const { one, mode, worker } = cell;
+      const name = [nameOf(one), ...(mode ? [`reuse=${mode}`] : [])].join(", ");
+      it(`${name}, worker=${worker}`, async () => {
+        const preparing = prepared.get(name) ?? prepare(cell);
+        prepared.set(name, preparing);
+        const { local, program, task, notices } = await preparing;
+        const isReused = mode !== undefined && mode !== "nothing";
+        const tasks = await workers.run(worker, program, task, isReused || one.varies ? 2 : 1);
+        expectAgreement(one, local, tasks, notices);
+      });
+    }
+  });
+}

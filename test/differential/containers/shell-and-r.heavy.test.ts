@@ -1,0 +1,3 @@
+import { cellsOf, describeCells, SURROUNDINGS } from "./compare.ts";
+
+describeCells(cellsOf(SURROUNDINGS.filter(({ language }) => language === "shell" || language === "r")));
