@@ -1,6 +1,12 @@
 import { library } from "../scripts/lib/tsup.ts";
 
 export default library(
-  { index: "src/index.ts", pack: "src/pack/index.ts", pool: "src/pool/index.ts", executor: "src/pool/executor.ts" },
+  {
+    index: "src/index.ts",
+    pack: "src/pack/index.ts",
+    pool: "src/pool/index.ts",
+    internal: "src/internal.ts",
+    executor: "src/pool/executor.ts",
+  },
   { shims: true },
 );

@@ -1,11 +1,11 @@
 // The named files that a task gets or returns: docs/design/formats.md, "Files of container tasks".
+import { encodeName, isInnerPath, MAX_NAME_BYTES } from "@conun/vm/internal";
 import * as z from "zod/mini";
 import type { StoredFile } from "./stored-file.ts";
 
 /** Files and empty folders of one list. */
 export const MAX_FILES = 65_535;
 export const MAX_PATH_BYTES = 2048;
-const MAX_NAME_BYTES = 255;
 /** A container never sees a task's first argument, which therefore carries its list behind this prefix. */
 const ARGUMENT_PREFIX = "conun/files:";
 
@@ -17,12 +17,14 @@ export interface FileList {
   readonly folders: readonly string[];
 }
 
-const utf8 = new TextEncoder();
-const isName = (name: string): boolean => !/^\.{0,2}$/.test(name) && utf8.encode(name).length <= MAX_NAME_BYTES;
+/** Whether a path stays inside its folder, and Linux can create it. */
+export const isOutputPath = (path: string): boolean =>
+  isInnerPath(path) &&
+  encodeName(path).length <= MAX_PATH_BYTES &&
+  path.split("/").every((name) => encodeName(name).length <= MAX_NAME_BYTES);
 
-/** Whether a path stays inside its folder, and can be created and shown. */
-export const isFilePath = (path: string): boolean =>
-  !/[\\\p{Cc}\p{Cs}]/u.test(path) && utf8.encode(path).length <= MAX_PATH_BYTES && path.split("/").every(isName);
+/** Whether workers of every release accept a path for an input file. */
+export const isFilePath = (path: string): boolean => !/[\\\p{Cc}\p{Cs}]/u.test(path) && isOutputPath(path);
 
 /** A path that occurs twice, or also as the folder of another. */
 export function clashIn(paths: readonly string[]): string | undefined {
@@ -31,8 +33,8 @@ export function clashIn(paths: readonly string[]): string | undefined {
 }
 
 /** Reads a list of untrusted origin. Undefined if it is invalid. */
-export function decodeFileList(text: string): FileList | undefined {
-  const path = z.string().check(z.refine(isFilePath));
+export function decodeFileList(text: string, isPath: (path: string) => boolean = isFilePath): FileList | undefined {
+  const path = z.string().check(z.refine(isPath));
   const file = z.strictObject({
     cid: z.string().check(z.regex(/^b[a-z2-7]{58}$/)),
     size: z.int().check(z.nonnegative()),

@@ -26,10 +26,12 @@ export interface StoredOutput {
   /** Bytes of all of it. */
   readonly size: number;
   readonly stdout: StoredFile;
-  /** By their path in /out. */
+  /** By their path in /out. A byte that is not UTF-8 is the lone surrogate U+DC80 to U+DCFF there, as in Python. */
   readonly files: ReadonlyMap<string, StoredFile>;
   /** The empty ones. */
   readonly folders: readonly string[];
+  /** Only on Windows, if it forbids some of the paths: the original of each path that was changed. */
+  readonly renamed?: ReadonlyMap<string, string>;
   readonly source: FileSource;
   /** Streams one of its files, which is complete only if the stream ends without an error. Throws StorageError. */
   read(file: StoredFile, signal?: AbortSignal): AsyncIterable<Uint8Array>;

@@ -30,6 +30,7 @@ export { readLogin, saveLogin } from "../node/login.ts";
 export { usableMemory } from "../node/memory.ts";
 export { megabytes } from "../node/packages/progress.ts";
 export { unpackTarGzip } from "../node/packages/tar.ts";
+export { rawPath } from "../node/raw-path.ts";
 export { isInside, misencodedName } from "../node/upload/paths.ts";
 export { thisUser } from "../node/user.ts";
 export type { FileTask } from "../requester/plan/inputs.ts";

@@ -2,6 +2,7 @@ import { randomBytes } from "node:crypto";
 import { link, lstat, mkdir, readFile, rename, rm, stat, writeFile } from "node:fs/promises";
 import { dirname, join } from "node:path";
 import { failure } from "../errors/failure.ts";
+import { rawPath } from "./raw-path.ts";
 
 export type FileContent = string | Uint8Array | Iterable<string> | AsyncIterable<string>;
 
@@ -31,11 +32,11 @@ export async function writeAtomic(
   content: FileContent,
   { replace = true, mode = 0o666, flush = true }: AtomicOptions = {},
 ): Promise<boolean> {
-  const temporary = temporaryBeside(path);
+  const temporary = rawPath(temporaryBeside(path));
   try {
     await writeFile(temporary, content, { flag: "wx", mode, flush });
-    if (!replace) return await moveIfAbsent(temporary, path);
-    await rename(temporary, path);
+    if (!replace) return await moveIfAbsent(temporary, rawPath(path));
+    await rename(temporary, rawPath(path));
     return true;
   } finally {
     await rm(temporary, { force: true });
@@ -43,7 +44,7 @@ export async function writeAtomic(
 }
 
 /** Unlike a rename, a hard link never replaces a file, even one that another process has just created. */
-async function moveIfAbsent(from: string, to: string): Promise<boolean> {
+async function moveIfAbsent(from: string | Buffer, to: string | Buffer): Promise<boolean> {
   try {
     await link(from, to);
   } catch {

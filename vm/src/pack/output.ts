@@ -1,11 +1,16 @@
 import { FormatError } from "../errors.ts";
+import { decodeName, isInnerPath, printableName } from "../names/encoding.ts";
+import { withSafeNames } from "../names/renaming.ts";
 
 /** What a task left: its standard output, and its files below `/out` by their path there. */
 export interface TaskFiles {
   readonly stdout: Uint8Array;
+  /** In a path, a byte that is not UTF-8 is the lone surrogate U+DC80 to U+DCFF, as in Python. */
   readonly files: ReadonlyMap<string, Uint8Array>;
   /** Folders that hold nothing. */
   readonly folders: readonly string[];
+  /** Only on Windows, if it forbids some of the paths: the original of each path that was changed. */
+  readonly renamed?: ReadonlyMap<string, string>;
 }
 
 const END = 0x06054b50;
@@ -26,7 +31,7 @@ const STORED = 0;
 export function taskFiles(output: Uint8Array): TaskFiles {
   const end = output.length - END_BYTES - MARK.length;
   const view = new DataView(output.buffer, output.byteOffset, output.byteLength);
-  const text = (at: number, length: number): string => new TextDecoder().decode(output.subarray(at, at + length));
+  const text = (at: number, length: number): string => decodeName(output.subarray(at, at + length));
   if (end < 0 || view.getUint32(end, true) !== END || text(end + END_BYTES, MARK.length) !== MARK) {
     return { stdout: output, files: new Map(), folders: [] };
   }
@@ -44,14 +49,18 @@ export function taskFiles(output: Uint8Array): TaskFiles {
     if (content + size > end || view.getUint32(local, true) !== LOCAL) throw damaged(`${shown(name)} is cut`);
     if (view.getUint16(at + 10, true) !== STORED) throw damaged(`${shown(name)} is compressed`);
     const path = name.endsWith("/") ? name.slice(0, -1) : name;
-    checkPath(path);
+    if (!isInnerPath(path)) throw damaged(`${shown(path)} is not a valid file name`);
     if (files.has(path) || folders.has(path)) throw damaged(`${shown(name)} is there twice`);
     if (path === name) files.set(path, output.subarray(content, content + size));
     else folders.add(path);
     first = Math.min(first, local);
     at += CENTRAL_BYTES + length;
   }
-  return { stdout: output.subarray(0, first), files, folders: emptyOnes(folders, files.keys()) };
+  const parents = parentsAmong([...files.keys(), ...folders]);
+  const clash = [...parents].find((path) => files.has(path));
+  if (clash !== undefined) throw damaged(`${shown(clash)} is both a file and a folder`);
+  const empty = [...folders].filter((folder) => !parents.has(folder));
+  return { stdout: output.subarray(0, first), ...withSafeNames({ files, folders: empty }) };
 }
 
 /** As {@link taskFiles}; an output that only looks as if it held files is standard output. */
@@ -63,23 +72,14 @@ export function splitOutput(output: Uint8Array): TaskFiles {
   }
 }
 
-/** The folders that hold nothing. No name has a zero, which sorts first: what a folder holds stands right behind it. */
-function emptyOnes(folders: ReadonlySet<string>, files: Iterable<string>): string[] {
-  const sortable = (path: string): string => path.replaceAll("/", "\0");
-  const sorted = [...files, ...folders].map(sortable).sort();
-  const full = new Set(sorted.filter((path, at) => sorted[at + 1]?.startsWith(`${path}\0`)));
-  return [...folders].filter((folder) => !full.has(sortable(folder)));
+/** The paths below which another one lies. No name has a zero, which sorts first: what a folder holds stands right behind it. */
+function parentsAmong(paths: readonly string[]): Set<string> {
+  const sorted = paths.map((path) => path.replaceAll("/", "\0")).sort();
+  const parents = sorted.filter((path, at) => sorted[at + 1]?.startsWith(`${path}\0`));
+  return new Set(parents.map((path) => path.replaceAll("\0", "/")));
 }
 
-/** Refuses names that would lead out of the folder into which files are written, on any system. */
-function checkPath(path: string): void {
-  const names = path.split("/");
-  // biome-ignore lint/suspicious/noControlCharactersInRegex: these are what no file may be called
-  const isBad = names.some((name) => name === "" || name === "." || name === ".." || /[\\:\u0000-\u001f]/.test(name));
-  if (isBad) throw damaged(`${shown(path)} is not a valid file name`);
-}
-
-const shown = (name: string): string => JSON.stringify(name.slice(0, 80));
+const shown = (name: string): string => `"${printableName(name.slice(0, 80))}"`;
 
 function damaged(why: string): FormatError {
   return new FormatError("BAD_OUTPUT", `The task's files cannot be read: ${why}.`, "Take the output as it is.");

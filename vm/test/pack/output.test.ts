@@ -1,5 +1,10 @@
+import { win32 } from "node:path";
+import { decodeName, encodeName, PORTABLE_NAMES, printableName, withAllowedNames } from "@conun/vm/internal";
 import { taskFiles } from "@conun/vm/pack";
 import { expect } from "chai";
+import fc from "fast-check";
+import { asOnWindows, linuxPaths } from "../../../test/lib/file-names.ts";
+import { volume } from "../../../test/lib/volume.ts";
 import { javascriptHost } from "../lib/scripts.ts";
 
 /** An archive as a program writes it, with one empty file. */
@@ -45,9 +50,23 @@ describe("outputs with files", () => {
   });
 
   it("cannot lead out of the folder into which they are written", () => {
-    for (const name of ["../a", "/a", "a/../../b", "a\\b", "C:x", "a//b", "", ".", "a/\0"]) {
+    for (const name of ["../a", "/a", "a/../../b", "a//b", "", ".", "a/\0"]) {
       expect(() => taskFiles(archive(name)), JSON.stringify(name)).to.throw(/not a valid file name/);
     }
+  });
+
+  it("keep the names that Linux allows, which are renamed on Windows and cannot lead out there", async () => {
+    for (const name of ["a\\b", "C:x", "C:/x", "..\\..\\a", "\\\\host\\a", ".. /a", "a\nb"]) {
+      expect([...taskFiles(archive(name)).files.keys()]).to.deep.equal([name]);
+      const { files, renamed } = await asOnWindows(() => taskFiles(archive(name)));
+      const [local] = files.keys();
+      expect([...renamed]).to.deep.equal([[local, name]]);
+      expect(win32.resolve("D:\\out", local)).to.equal(`D:\\out\\${local.replace("/", "\\")}`);
+    }
+  });
+
+  it("keep a byte order mark at the start of a name", () => {
+    expect([...taskFiles(archive("\ufeffa")).files.keys()]).to.deep.equal(["\ufeffa"]);
   });
 
   it("that were cut or changed are refused, without reading beyond them", () => {
@@ -60,5 +79,47 @@ describe("outputs with files", () => {
         expect((error as Error).message).to.match(/cannot be read/);
       }
     }
+  });
+});
+
+describe("file names", () => {
+  const portable = (...paths) => [
+    ...withAllowedNames({ files: new Map(paths.map((path) => [path, 0])), folders: [] }, PORTABLE_NAMES).files.keys(),
+  ];
+
+  it("are escaped or numbered where a system forbids them, and allowed names go first", () => {
+    const cases = [
+      ["chr1:1-100.txt", "chr1%3A1-100.txt"],
+      ["a:b.tar.gz", "a%3Ab~2.tar.gz"],
+      ["a%3Ab.tar.gz", "a%3Ab.tar.gz"],
+      ["nul.txt", "%6Eul.txt"],
+      ["null", "null"],
+      ["end./end ", "end%2E/end%20"],
+      ["caf\udce9", "caf%E9"],
+      ["x/A/1", "x/A/1"],
+      ["x/a/2", "x/a~2/2"],
+      ["y/e\u0301", "y/e\u0301"],
+      ["y/\u00e9", "y/\u00e9~2"],
+      [`z/${"é".repeat(125)}:.csv`, `z/${"é".repeat(124)}~2.csv`],
+    ];
+    expect(portable(...cases.map(([given]) => given))).to.deep.equal(cases.map(([, local]) => local));
+  });
+
+  it("keep their bytes, can be printed, and become distinct names that Windows and macOS accept", () => {
+    const property = fc.property(linuxPaths, (raw) => {
+      const paths = raw.map((path) => decodeName(Buffer.from(path, "latin1")));
+      expect(paths.map((path) => Buffer.from(encodeName(path)).toString("latin1"))).to.deep.equal(raw);
+      expect(printableName(paths.join())).not.to.match(/\p{C}/u);
+      const local = portable(...paths);
+      expect(portable(...paths.toReversed()).toReversed()).to.deep.equal(local);
+      expect(portable(...local)).to.deep.equal(local);
+      for (const name of local.flatMap((path) => path.split("/"))) {
+        expect(name).not.to.match(/[<>:"\\|?*\p{Cc}\p{Cs}]|[. ]$|^$|^(con|nul|com1) *(\.|$)/iu);
+        expect(Buffer.byteLength(name)).to.be.at.most(255);
+      }
+      const entries = (some) => new Set(some.flatMap((path) => [path, path.split("/")[0]])).size;
+      expect(entries(local.map((path) => path.normalize("NFC").toUpperCase()))).to.equal(entries(paths));
+    });
+    fc.assert(property, { numRuns: volume(100, 3000) });
   });
 });

@@ -11,6 +11,7 @@ import { storageError } from "../../storage/errors.ts";
 import type { AbortOptions } from "../../storage/storage.ts";
 import { noteStreamed } from "../garbage.ts";
 import { readRecord, writeRecord } from "../images/records.ts";
+import { rawPath } from "../raw-path.ts";
 
 export interface TransferOptions extends AbortOptions {
   /** Called with increments, which add up to the size of the content. */
@@ -46,7 +47,7 @@ export function storedContent(
 ): AsyncIterable<Uint8Array> {
   async function* read(): AsyncGenerator<Uint8Array> {
     let left = size;
-    for await (const part of createReadStream(path, { highWaterMark: Math.min(LEAF_BYTES, size + 1) })) {
+    for await (const part of createReadStream(rawPath(path), { highWaterMark: Math.min(LEAF_BYTES, size + 1) })) {
       left -= part.length;
       if (left < 0) break;
       yield part;
@@ -78,7 +79,7 @@ export const hashFile = (path: string, options: DescribeOptions = {}): Promise<S
   describe(path, options, false);
 
 async function stateOf(path: string): Promise<{ size: number; stamp: string; isSettled: boolean }> {
-  const { dev, ino, size, mtimeNs, ctimeNs, ctimeMs } = await stat(path, { bigint: true });
+  const { dev, ino, size, mtimeNs, ctimeNs, ctimeMs } = await stat(rawPath(path), { bigint: true });
   const isSettled = Date.now() - Number(ctimeMs) > CLOCK_MS;
   return { size: Number(size), stamp: [dev, ino, size, mtimeNs, ctimeNs].join(), isSettled };
 }

@@ -1,8 +1,9 @@
 /** Results of container tasks whose output is stored as files. */
 import { concat, TrapReason, trapName } from "@conun/vm";
+import { encodeName, withOriginalNames, withSafeNames } from "@conun/vm/internal";
 import { mapAtOnce } from "../../concurrent.ts";
 import { type ArchiveEntry, withArchive } from "../../files/archive.ts";
-import { decodeFileList, filesOf } from "../../files/file-list.ts";
+import { decodeFileList, filesOf, isOutputPath } from "../../files/file-list.ts";
 import { type FileSource, readStoredFile, type StoredFile } from "../../files/stored-file.ts";
 import {
   isLost,
@@ -34,15 +35,14 @@ export function withStoredOutput(
   { diskBytes = DEFAULT_DISK_BYTES }: ProgramTraits,
   source: FileSource,
 ): TaskResult {
-  const list = decodeFileList(new TextDecoder().decode(published.output));
+  const list = decodeFileList(new TextDecoder().decode(published.output), isOutputPath);
   const result = withOutput(published, new Uint8Array(0));
   if (list?.stream === undefined || totalSize(filesOf(list)) > diskBytes)
     return undelivered(result, "Its worker published an invalid list of output files.");
   const stored: StoredOutput = {
     size: totalSize(filesOf(list)),
     stdout: list.stream,
-    files: new Map(list.files),
-    folders: list.folders,
+    ...withSafeNames({ files: new Map(list.files), folders: list.folders }),
     source,
     read: (file, signal) => readStoredFile(file, { ...source, signal }),
   };
@@ -85,17 +85,17 @@ export async function readOutput(
   signal: AbortSignal | undefined,
   isWanted: (path?: string) => boolean = () => true,
 ): Promise<Uint8Array> {
-  const utf8 = new TextEncoder();
+  const original = withOriginalNames(stored);
   const load = async (file: StoredFile, path?: string): Promise<Uint8Array> => {
     const pieces: Uint8Array[] = [];
     if (isWanted(path)) for await (const piece of stored.read(file, signal)) pieces.push(piece);
     return concat(pieces);
   };
   const entryOf = async ([path, file]: [string, StoredFile]): Promise<ArchiveEntry> => ({
-    name: utf8.encode(path),
+    name: encodeName(path),
     content: await load(file, path),
   });
-  const folders = stored.folders.map((path) => ({ name: utf8.encode(`${path}/`), content: new Uint8Array(0) }));
-  const files = await mapAtOnce(READ_AT_ONCE, stored.files, entryOf);
+  const folders = original.folders.map((path) => ({ name: encodeName(`${path}/`), content: new Uint8Array(0) }));
+  const files = await mapAtOnce(READ_AT_ONCE, original.files, entryOf);
   return withArchive(await load(stored.stdout), [...files, ...folders]);
 }

@@ -1,0 +1,15 @@
+// What the other packages of this repository share with the VM. Not for users: it can change in any release.
+
+export { decodeName, encodeName, isInnerPath, isUtf8Name, MAX_NAME_BYTES, printableName } from "./names/encoding.ts";
+export {
+  LINUX_NAMES,
+  type NamedFiles,
+  type NameRules,
+  NOT_ON_WINDOWS,
+  NOT_UNICODE,
+  nameKey,
+  PORTABLE_NAMES,
+  withAllowedNames,
+  withOriginalNames,
+  withSafeNames,
+} from "./names/renaming.ts";
