@@ -15,7 +15,7 @@ import type { Ending } from "./ending.ts";
 import { appendFolder, listOutFolder } from "./out-folder.ts";
 import type { ContainerLimits } from "./run-arguments.ts";
 import type { TransferringTask } from "./task-transfers.ts";
-import { misnamedIn, storeOutput } from "./task-transfers.ts";
+import { storeOutput } from "./task-transfers.ts";
 
 /** So much of a failed task's log is returned even if its output must be cut for it. */
 const RESERVED_LOG_BYTES = 4096;
@@ -66,13 +66,6 @@ export async function taskResult(run: Completed, limits: ContainerLimits, task: 
 
   // Sparse files and hard links are larger than the space that they occupy.
   if (stdout.bytes + totalSize(folder.entries) > (storedBytes ?? 0)) return exceeded("disk");
-  const misnamed = misnamedIn(folder);
-  if (misnamed !== undefined)
-    return failed(
-      "halted",
-      1,
-      unreturnable(misnamed, "its name is not UTF-8, or has a backslash or a control character"),
-    );
   const list = await storeOutput(stdout, folder, task);
   if (list.length > limits.outputBytes) return failed("halted", 1, TOO_MANY_FILES);
   return { kind: "trapped", code: STORED_OUTPUT_CODE, output: list, ...ended };

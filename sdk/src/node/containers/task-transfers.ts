@@ -1,7 +1,7 @@
 // Moves a task's files between storage and this machine. The time is neither billed nor limited.
-import { isUtf8 } from "node:buffer";
 import { type Hex, HostFailure, toBytes, toHex } from "@conun/vm";
-import { encodeFileList, type FileList, filesOf, isFilePath } from "../../files/file-list.ts";
+import { decodeName } from "@conun/vm/internal";
+import { encodeFileList, type FileList, filesOf } from "../../files/file-list.ts";
 import type { StoredFile } from "../../files/stored-file.ts";
 import { deriveKey } from "../../private/cipher.ts";
 import type { Execution } from "../../runtimes/runtime.ts";
@@ -57,10 +57,6 @@ export async function fetchInputs(
   };
 }
 
-/** The first entry whose name a list of files cannot hold. */
-export const misnamedIn = ({ entries }: OutFolder): string | undefined =>
-  entries.find(({ name }) => !isUtf8(name) || !isFilePath(String(name).replace(/\/$/, "")))?.name.toString();
-
 /** @returns The list of the stored files. @throws HostFailure; the signal's reason. */
 export async function storeOutput(
   stdout: OutputSpool,
@@ -69,8 +65,8 @@ export async function storeOutput(
 ): Promise<Buffer> {
   const { secret, signal, storeFiles } = task;
   if (storeFiles === undefined) throw new TypeError("The task has no place for its files.");
-  const files = entries.filter(({ path }) => path !== undefined);
-  const names = entries.map(({ name }) => String(name));
+  const files = entries.flatMap(({ name, path, size }) => (path === undefined ? [] : [{ name, path, size }]));
+  const names = entries.map(({ name }) => decodeName(name));
   const folders = names.filter((name, at) => name.endsWith("/") && !names[at + 1]?.startsWith(name));
   const total = stdout.bytes + totalSize(files);
   const show = progressLog("uploading the output", task);
@@ -81,13 +77,13 @@ export async function storeOutput(
   };
   // Equal outputs of a job and of its checks get equal hashes, and the image's key alone opens none of them.
   const keyOf = async (cid: string): Promise<Hex> => toHex(await deriveKey(toBytes(secret as Hex), `output/${cid}`));
-  const paths = [stdout.toFile(), ...files.map(({ path }) => String(path))];
+  const paths = [stdout.toFile(), ...files.map(({ path }) => decodeName(path))];
   const [stream, ...stored] = await storeFiles(paths, { keyOf: secret ? keyOf : undefined, onBytes, signal }).catch(
     asHostFailure("The output cannot be stored", task),
   );
   const list: FileList = {
     stream,
-    files: files.map(({ name }, at) => [String(name), stored[at] as StoredFile]),
+    files: files.map(({ name }, at) => [decodeName(name), stored[at] as StoredFile]),
     folders: folders.map((name) => name.slice(0, -1)),
   };
   return Buffer.from(encodeFileList(list));
