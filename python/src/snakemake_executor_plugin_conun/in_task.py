@@ -1,4 +1,4 @@
-"""Runs in a task: `run CALL PREFIX SUFFIX` for a `run:` block, and `benchmark FILE REPEATS COMMAND...`."""
+"""Runs in a task: `run CALL SHELL PREFIX SUFFIX` for a `run:` block, and `benchmark FILE REPEATS COMMAND...`."""
 
 import os
 import pickle
@@ -6,9 +6,10 @@ import subprocess
 import sys
 
 
-def run(call: str, prefix: str, suffix: str) -> None:
+def run(call: str, program: str, prefix: str, suffix: str) -> None:
     from snakemake.shell import shell
 
+    shell._process_args["executable"] = program
     shell._process_prefix = prefix
     shell._process_suffix = suffix
     with open(call, "rb") as file:

@@ -4,6 +4,7 @@ import glob
 import os
 from typing import Any
 
+from snakemake.common.tbdstring import TBDString
 from snakemake.io import is_flagged
 from snakemake_interface_common.exceptions import WorkflowError
 
@@ -38,6 +39,15 @@ def software_obstacle(job: Any) -> str | None:
     return f"the file {extras[0]}" if extras else None
 
 
+def waits_for_checkpoint_of_group(job: Any) -> bool:
+    """Snakemake learns a checkpoint's outputs only after the whole group, and has placeholders until then."""
+    earlier = [one for one in job.dag.dependencies[job] if one.is_checkpoint and job.dag.needrun(one)]
+    if job.group is None or all(one.group != job.group for one in earlier):
+        return False
+    has_placeholder = any(is_flagged(path, "checkpoint_target") for path in job.input)
+    return has_placeholder or any(isinstance(value, TBDString) for value in job.params)
+
+
 def obstacle(job: Any) -> str | None:
     if job.is_notebook or job.is_cwl or job.is_template_engine:
         return "`notebook:`, `cwl:` or `template_engine:`"
@@ -47,6 +57,8 @@ def obstacle(job: Any) -> str | None:
         return "a storage plugin"
     if any(is_flagged(path, flag) for path in job.output for flag in ("service", "update")):
         return "service() or update()"
+    if waits_for_checkpoint_of_group(job):
+        return "a function of a checkpoint that is in the same group"
     return software_obstacle(job)
 
 

@@ -23,7 +23,7 @@ def with_resource_names(message: str) -> str:
 
 def amount(job: Any, name: str, default: int = 0) -> int:
     value = job.resources.get(name)
-    # A default that depends on an input from the same group is still "<TBD>".
+    # A default for an input from the same task is still "<TBD>".
     if value is None or str(value) == "<TBD>":
         return default
     if not str(value).isdecimal():

@@ -32,12 +32,17 @@ def named(folder: str, paths: list[Any]) -> dict[str, Any]:
     }
 
 
-def declared_by(job: Any) -> Declared:
+def internal_files(job: Any) -> set[Any]:
+    """The outputs of a group that only its own jobs need."""
     jobs = members_of(job)
     consumed = {path for one in jobs for path in one.input}
     internal = {path for one in jobs for path in one.output if is_flagged(path, "pipe")}
     if not job.dag.workflow.storage_settings.notemp:
         internal |= consumed.intersection(job.dag.get_unneeded_temp_files(job))
+    return internal
+
+
+def declared_by(jobs: list[Any], internal: set[Any]) -> Declared:
     return Declared(
         named("outputs", [path for one in jobs for path in one.output if path not in internal]),
         named("logs", [path for one in jobs for path in [*one.log, one.benchmark] if path]),
@@ -49,6 +54,14 @@ def move(source: Path, target: Path) -> None:
         raise WorkflowError(f"The folder {target} is in the way of the job's output.")
     target.parent.mkdir(parents=True, exist_ok=True)
     shutil.move(source, target)
+
+
+def remove_files(paths: set[Any]) -> None:
+    for path in map(Path, paths):
+        if path.is_dir() and not path.is_symlink():
+            shutil.rmtree(path)
+        else:
+            path.unlink(missing_ok=True)
 
 
 def mark_programs(path: Path) -> None:

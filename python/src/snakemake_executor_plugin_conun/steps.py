@@ -7,6 +7,7 @@ import io
 import os
 import pkgutil
 import re
+import shlex
 import sys
 import zipfile
 from collections.abc import Callable
@@ -20,6 +21,7 @@ from snakemake.sourcecache import LocalSourceFile, SourceFile
 from snakemake.utils import format as format_command
 from snakemake_interface_common.exceptions import WorkflowError
 
+from .evaluation import resources_in_task
 from .paths import MOUNT, ROOT, TASK, relocated, sent_inputs, task_path
 from .pickling import pickled_call
 
@@ -71,7 +73,7 @@ def variables_of(job: Any) -> dict[str, Any]:
     lists = {"input": job.input, "output": job.output, "log": job.log, "params": job.params}
     return {
         **{name: type(items)(toclone=items, custom_map=relocate) for name, items in lists.items()},
-        "resources": type(job.resources)(fromdict={**dict(job.resources.items()), "tmpdir": "/tmp"}),
+        "resources": resources_in_task(job, job.resources),
         "wildcards": job.wildcards,
         "threads": job.threads,
         "rule": job.rule.name,
@@ -86,12 +88,30 @@ def arguments_for(function: Callable[..., Any], known: dict[str, Any]) -> dict[s
     return {one.name: known.get(one.name) for one in parameters if one.default is one.empty}
 
 
-def shell_step(job: Any, variables: dict[str, Any], file: str) -> Step:
+def with_task_paths(job: Any, command: str) -> str:
+    return re.sub(rf"(?<![\w/.])(?={re.escape(str(job.rule.workflow.basedir))}/)", ROOT, command)
+
+
+def shell_of(job: Any) -> tuple[str, str, str]:
+    """The shell's program, and what Snakemake puts before and after each of its commands."""
     program = os.path.basename(job.resources.get("shell_exec") or shell.get_executable())
-    text = format_command(job.rule.shellcmd, **{**job.rule.run_func.__globals__, **variables})
-    text = re.sub(rf"(?<![\w/.])(?={re.escape(str(job.rule.workflow.basedir))}/)", ROOT, text)
-    text = " ".join([shell._get_process_prefix(program), text, shell._process_suffix]).strip()
+    prefix, suffix = shell._get_process_prefix(program), shell._process_suffix
+    return program, with_task_paths(job, prefix), with_task_paths(job, suffix)
+
+
+def shell_step(job: Any, variables: dict[str, Any], file: str) -> Step:
+    program, prefix, suffix = shell_of(job)
+    command = format_command(job.rule.shellcmd, **{**job.rule.run_func.__globals__, **variables})
+    text = " ".join([prefix, with_task_paths(job, command), suffix]).strip()
     return Step([program, file], text.encode(), mounts=MOUNT.findall(text))
+
+
+def in_shell(job: Any, command: list[str]) -> list[str]:
+    """Without a prefix or suffix, the image need not have the workflow's shell."""
+    if not shell._process_prefix and not shell._process_suffix:
+        return command
+    program, prefix, suffix = shell_of(job)
+    return [program, "-c", " ".join([prefix, shlex.join(command), suffix]).strip()]
 
 
 def script_step(job: Any, variables: dict[str, Any], file: str) -> Step:
@@ -123,13 +143,14 @@ def script_step(job: Any, variables: dict[str, Any], file: str) -> Step:
     code = io.BytesIO()
     writer.write_script(writer.get_preamble(), code)
     siblings = sorted(str(one) for one in path.parent.glob(f"[!.]*{path.suffix}"))
-    return Step([*interpreter, file], code.getvalue(), siblings, ["python"] if language == "python" else [])
+    packages = ["python"] if language == "python" else []
+    return Step(in_shell(job, [*interpreter, file]), code.getvalue(), siblings, packages)
 
 
 def run_step(job: Any, variables: dict[str, Any], file: str) -> Step:
     call = pickled_call(job.rule, arguments_for(job.rule.run_func, variables))
     # Bytecode runs only on the version that compiled it.
-    return Step([*HELPER, "run", file, shell._get_process_prefix(), shell._process_suffix], call, packages=[PYTHON])
+    return Step([*HELPER, "run", file, *shell_of(job)], call, packages=[PYTHON])
 
 
 def step_of(job: Any, file: str) -> Step:
@@ -139,7 +160,7 @@ def step_of(job: Any, file: str) -> Step:
     variables = variables_of(job)
     build = shell_step if job.is_shell else run_step if job.is_run else script_step
     step = build(job, variables, file)
-    step.mounts += MOUNT.findall(f"{variables['input']} {variables['params']}")
+    step.mounts += MOUNT.findall(f"{variables['input']} {variables['params']} {shell_of(job)}")
     if job.benchmark:
         step.command = [*HELPER, "benchmark", task_path(job.benchmark), str(job.benchmark_repeats or 1), *step.command]
         step.packages += ["python", "psutil"]

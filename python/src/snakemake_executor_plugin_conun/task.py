@@ -58,10 +58,9 @@ def script_of(inputs: list[str], work: list[list[str]], declared: Declared) -> s
     return "\n".join([(HERE / "in_task.sh").read_text(), *return_logs, *map(shlex.join, commands), ""])
 
 
-def write_task(job: Any, declared: Declared, settings: ExecutorSettings, folder: Path) -> list[str]:
-    """Returns the arguments of `conun job map`."""
-    jobs = members_of(job)
-    if len({container_of(one) or environment_of(one, settings.env) for one in jobs}) > 1:
+def write_task(job: Any, jobs: list[Any], declared: Declared, settings: ExecutorSettings, folder: Path) -> list[str]:
+    """Returns the arguments of `conun job map`. jobs: the job itself, or those of the group that this task runs."""
+    if len({container_of(one) or environment_of(one, settings.env) for one in members_of(job)}) > 1:
         raise WorkflowError(f"The rules of group {job.name} run in one container, so they need the same environment.")
     steps = [step_of(one, f"{TASK}/step-{number}") for number, one in enumerate(jobs)]
     inputs = inputs_of(jobs, steps, settings)

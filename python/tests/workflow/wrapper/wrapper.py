@@ -1,3 +1,3 @@
 from snakemake.shell import shell
 
-shell("sort -r {snakemake.input} > {snakemake.output}")
+shell("(sort -r {snakemake.input}; echo $MODE) > {snakemake.output}")
