@@ -5,6 +5,7 @@
 //   --- differs: REASON        it differs without a message: a known limit
 // The last two apply only to the runtime whose folder has the program. Those of containers/programs may also have:
 //   --- files: JSON object     what --files sends, as texts by path; a path that ends with "/" is an empty folder
+//   --- filler: NUMBER         how many further files are sent: workers do not copy a large folder, but mount it
 //   --- beside: JSON object    further files in the script's folder
 //   --- inputs: JSON object    the files of /in
 //   --- prints: JSON string    its output on a machine with one processor, in place of this machine's
@@ -12,10 +13,13 @@
 import { readdirSync, readFileSync } from "node:fs";
 import { at } from "../../scripts/lib/workspace.ts";
 
-const DIRECTIVE = /^--- (stdin|args|varies|reports|differs|files|beside|inputs|prints|fails)(?:: (.*))?\n/gm;
+const DIRECTIVE = /^--- (stdin|args|varies|reports|differs|files|filler|beside|inputs|prints|fails)(?:: (.*))?\n/gm;
 
 /** Texts by their paths. */
 export type Files = Readonly<Record<string, string>>;
+
+const fillerOf = (length: number): Files =>
+  Object.fromEntries(Array.from({ length }, (_, index) => [`filler/${index}`, ""]));
 
 export function readCases(folder: string) {
   return readdirSync(folder)
@@ -35,7 +39,7 @@ export function readCases(folder: string) {
           varies: "varies" in given,
           reports: given.reports && new RegExp(given.reports),
           differs: given.differs,
-          files: JSON.parse(given.files ?? "{}") as Files,
+          files: { ...JSON.parse(given.files ?? "{}"), ...fillerOf(Number(given.filler ?? 0)) } as Files,
           beside: JSON.parse(given.beside ?? "{}") as Files,
           inputs: JSON.parse(given.inputs ?? "{}") as Files,
           prints: given.prints && (JSON.parse(given.prints) as string),

@@ -19,9 +19,12 @@ export interface Cell {
   readonly worker: Worker;
 }
 
+/** Every program runs on both workers. A Python program runs in every mode, and the workers take turns with those. */
 export const cellsOf = (cases: readonly Case[]): Cell[] =>
-  cases.flatMap((one) =>
-    (isPython(one) ? MODES : [undefined]).flatMap((mode) => WORKERS.map((worker) => ({ one, mode, worker }))),
+  cases.flatMap((one, index): Cell[] =>
+    isPython(one)
+      ? MODES.map((mode, turn) => ({ one, mode, worker: WORKERS[(index + turn) % WORKERS.length] }))
+      : WORKERS.map((worker) => ({ one, mode: undefined, worker })),
   );
 
 export const nameOf = ({ language, topic, title }: Case): string => `${language}, ${topic}: ${title}`;

@@ -26,10 +26,20 @@ const INPUT_BYTES = 256 * MIB;
 
 /**
  * Rootless Podman needs cgroup v2 and a login session, which test machines lack; `test/linux` has them. So this command gives a
- * task what a rootless worker does: user 0 without capabilities, who owns the worker's files.
+ * task what a rootless worker does: it is user 0 without capabilities, in a user namespace whose only id is an ordinary account.
  */
 const rootlessPodman = (podman: string): string => `#!/bin/bash
-PATH="${dirname(podman)}:$PATH" exec "${podman}" "\${@/#--user=65534:65534/--user=0:0}"
+words=()
+for word; do
+  [[ $word = --runroot=* ]] && state=\${word#*=}
+  if [ "$word" = --user=65534:65534 ]; then
+    chmod o+x "$state"
+    words+=(--user=0:0 --uidmap=0:65534:1 --gidmap=0:65534:1)
+  else
+    words+=("$word")
+  fi
+done
+PATH="${dirname(podman)}:$PATH" exec "${podman}" "\${words[@]}"
 `;
 
 export async function openWorkers() {
