@@ -2,7 +2,7 @@
 import childProcess, { type SpawnOptions } from "node:child_process";
 import { EventEmitter } from "node:events";
 import { Duplex, PassThrough } from "node:stream";
-import { FrameParser, frameOf, Kind } from "../../../vm/src/pool/frames.ts";
+import { FrameParser, frameOf, greeting } from "../../../vm/src/pool/frames.ts";
 import { executorCommand } from "../../../vm/src/pool/isolation.ts";
 import type { Executor } from "../../../vm/src/pool/process.ts";
 import { Machine } from "./machine.ts";
@@ -34,7 +34,7 @@ function childOf(executor: Executor): EventEmitter {
       done();
     },
   });
-  void executor.start().then(() => reply(frameOf(Kind.ready)));
+  void executor.start().then(() => reply(greeting()));
   void executor.ended.then(() => child.emit("close", null, "SIGKILL"));
   // A pool that cannot suspend a process starts its task again.
   const kill = (signal: NodeJS.Signals): boolean => {

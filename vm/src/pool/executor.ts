@@ -15,6 +15,7 @@ import {
   type Frame,
   FrameParser,
   frameOf,
+  greeting,
   HEADER_BYTES,
   joinParts,
   KEPT_IMAGES,
@@ -175,7 +176,7 @@ function receive(parser: FrameParser): Frame | undefined {
 }
 
 async function serve(): Promise<void> {
-  send(frameOf(Kind.ready));
+  send(greeting());
   let parser = new FrameParser();
   for (let frame = receive(parser); frame; frame = receive(parser)) {
     send(await answer(frame).catch(failure));

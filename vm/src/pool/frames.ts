@@ -1,10 +1,11 @@
+import { MACHINE_VERSION } from "../formats/limits.ts";
 import type { HostFailureCode } from "../run/failure.ts";
 import type { TaskLimits, TaskResult } from "../run/runner.ts";
 import type { ValidationReport } from "../validate.ts";
 
 /**
  * What pool and executor say to each other over one stream: `u32 length, u8 kind, payload` (length counts the payload),
- * integers little-endian. The executor says `ready` once; then every request has one answer, one at a time.
+ * integers little-endian. The executor says {@link greeting} once; then every request has one answer, one at a time.
  */
 export const Kind = {
   /** Request: {@link encodeLoad}. Answer: `ready`. */
@@ -47,6 +48,17 @@ export const Kind = {
   code: 135,
 } as const;
 
+/**
+ * After an upgrade in place, a running pool starts executors of the new release, and uses them only if this is the same. It is not
+ * the release's number, so that a worker can still finish and defend its claims after a compatible upgrade.
+ *
+ * Raise the first number when a frame's layout or meaning changes. Pools of 0.2.0 and earlier do not read it: when you leave 1,
+ * also give `Kind.ready` another value, which they refuse.
+ */
+export const PROTOCOL: string = `frames 1, machine ${MACHINE_VERSION}`;
+
+export const greeting = (): Uint8Array => frameOf(Kind.ready, new TextEncoder().encode(PROTOCOL));
+
 /** Lowered programs that an executor keeps; a new one takes the place of the oldest. */
 export const KEPT_IMAGES = 4;
 
@@ -61,7 +73,6 @@ export function keep<T>(entries: Map<string, T>, id: string, entry: T, most: num
 
 /** Bytes before a payload. */
 export const HEADER_BYTES = 5;
-/** Layouts must not change: after an upgrade in place, a running pool starts processes of the new version. */
 const RUN_BYTES = 32 + 8 + 4 + 8;
 /** Bytes of a result before its log. */
 export const RESULT_BYTES: number = 1 + 4 + 8 + 32 + 4 + 8;

@@ -3,7 +3,7 @@ import type { Socket } from "node:net";
 import { constants, setPriority } from "node:os";
 import type { Duplex } from "node:stream";
 import { HostFailure } from "../run/failure.ts";
-import { ANSWER_SLACK_BYTES, type Frame, FrameParser, HEADER_BYTES, Kind } from "./frames.ts";
+import { ANSWER_SLACK_BYTES, type Frame, FrameParser, HEADER_BYTES, Kind, PROTOCOL } from "./frames.ts";
 import type { Command } from "./isolation.ts";
 
 /** The process ended while somebody waited for it. */
@@ -22,6 +22,8 @@ interface Waiter {
 const START_MS = 180_000;
 /** End of what a process said on standard error, kept for error messages. */
 const NOTE_BYTES = 2000;
+
+const REPLACED = "another version of CONUN was installed while this one was running. Restart the worker or command.";
 
 /** How a process holds a program. */
 export interface Held {
@@ -108,8 +110,8 @@ export class ExecutorProcess {
   async start(): Promise<void> {
     const timer = setTimeout(() => this.kill(new Error("did not start in time")), START_MS);
     try {
-      const { kind } = await this.#answer(ANSWER_SLACK_BYTES);
-      if (kind !== Kind.ready) throw new Error(`said ${kind} instead of ready`);
+      const { kind, payload } = await this.#answer(ANSWER_SLACK_BYTES);
+      if (kind !== Kind.ready || new TextDecoder().decode(payload) !== PROTOCOL) throw new Error(REPLACED);
     } catch (error) {
       this.kill();
       throw new HostFailure("host-broken", `No executor could be started: ${(error as Error).message}`, {
