@@ -1,4 +1,5 @@
 import { expect } from "chai";
+import { withArchive } from "../../sdk/src/files/archive.ts";
 import { csv } from "../src/core/csv.ts";
 import { outputOf } from "../src/core/outputs.ts";
 import { namesIn, type Posted } from "../src/core/posted.ts";
@@ -20,6 +21,17 @@ describe("results as files", () => {
     expect(names(ended(7, "a,b\n1,=2+2\n"), 10)).to.deep.equal(["7.txt"]);
     expect(names(ended(7, '<svg xmlns="http://www.w3.org/2000/svg"/>'), 10)).to.deep.equal(["7.svg"]);
     expect(filesOf(ended(7, DATA), 10)).to.deep.equal([["7.out", DATA]]);
+  });
+
+  it("get names that the user's system can unpack, and a note with the original ones", () => {
+    const paths = ["chr1:1", "..\\..\\a", "b\xff", "STDOUT.txt/c"];
+    const entries = paths.map((path) => ({ name: Buffer.from(path, "latin1"), content: DATA }));
+    const result = ended(0, withArchive(Buffer.from("printed"), entries));
+    const everywhere = ["0/..%5C..%5Ca", "0/b%FF", "0/STDOUT.txt/c"];
+    expect(names(result, 1)).to.deep.equal(["0/chr1%3A1", ...everywhere, "0/_stdout.txt", "0.RENAMED.txt"]);
+    const onLinux = filesOf(result, 1, undefined, false, true);
+    expect(onLinux.map(([name]) => name)).to.deep.equal(["0/chr1:1", ...everywhere, "0/stdout.txt", "0.RENAMED.txt"]);
+    expect(`${Buffer.from(onLinux.at(-1)[1])}`).to.equal('"..\\..\\a" -> "..%5C..%5Ca"\n"b\\xFF" -> "b%FF"\n');
   });
 
   it("say in their name that they are suspect", () => {

@@ -1,6 +1,7 @@
 import type { TaskResult } from "@conun/sdk";
 import { inputFilesOf } from "@conun/sdk/internal/status";
 import { parseInputRegion } from "@conun/vm";
+import { printableName } from "@conun/vm/internal";
 import { splitOutput } from "@conun/vm/pack";
 import { bytes as sizeText } from "./format.ts";
 import { readTable, type Table } from "./table.ts";
@@ -121,6 +122,6 @@ export function outputOf(result: Ended, region?: Uint8Array): Output {
     ending: kind === "trapped" ? "trap" : code === 0 ? "well" : "code",
     ...(result.stored && { isStored: true }),
     printed: ("size" in stdout ? stdout.size : stdout.length) === 0 ? undefined : shown(stdout),
-    files: [...files].map(([path, content]) => ({ path, content: shown(content) })),
+    files: [...files].map(([path, content]) => ({ path: printableName(path), content: shown(content) })),
   };
 }

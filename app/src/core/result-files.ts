@@ -1,4 +1,13 @@
 import type { TaskResult } from "@conun/sdk";
+import {
+  LINUX_NAMES,
+  type NameRules,
+  NOT_UNICODE,
+  PORTABLE_NAMES,
+  renamingLines,
+  unusedName,
+  withAllowedNames,
+} from "@conun/vm/internal";
 import { splitOutput } from "@conun/vm/pack";
 import { contentOf } from "./outputs.ts";
 import { SUSPECT_SUFFIX } from "./suspects.ts";
@@ -13,6 +22,9 @@ const ENDINGS: Readonly<Record<string, string>> = {
   "image/avif": "avif",
   "image/bmp": "bmp",
 };
+
+/** A ZIP archive's names are UTF-8, and unpackers take a backslash for a slash and drop control characters. */
+const ZIP_ON_LINUX: NameRules = { ...LINUX_NAMES, forbidden: [NOT_UNICODE, /[\\\p{Cc}]/gu] };
 
 /** Text is `.txt` also where it looks like a table: a spreadsheet would compute what a stranger wrote into it. */
 function endingFor(bytes: Uint8Array): string {
@@ -38,20 +50,27 @@ export const noteOf = (task: number, tasks: number, text: string): [string, Uint
  * result: its name says so, as does that of a suspect result.
  *
  * @param path Of the file that was its input.
+ * @param isForLinux Otherwise names that Windows or macOS forbid are changed. A note beside the folder lists all changes.
  */
 export function filesOf(
   { index, output, kind, code }: Pick<TaskResult, "index" | "output" | "kind" | "code">,
   tasks: number,
   path?: string,
   isSuspect = false,
+  isForLinux = false,
 ): [string, Uint8Array][] {
   const suffix = (kind === "trapped" || code !== 0 ? ".failed" : "") + (isSuspect ? SUSPECT_SUFFIX : "");
-  const { stdout, files, folders } = splitOutput(output);
+  const rules = isForLinux ? ZIP_ON_LINUX : PORTABLE_NAMES;
+  const { stdout, ...given } = splitOutput(output);
+  const allowed = withAllowedNames(given, rules);
+  const { files, folders } = allowed;
   if (files.size + folders.length === 0) return [[fileNameOf(index, tasks, output, path) + suffix, output]];
   const folder = (path ?? padded(index, tasks)) + suffix;
-  let printed = `stdout.${endingFor(stdout)}`;
-  while (files.has(printed)) printed = `_${printed}`;
+  const printed = unusedName(`stdout.${endingFor(stdout)}`, allowed, rules);
   const all = stdout.length === 0 ? [...files] : [...files, [printed, stdout] as const];
   const empty = folders.map((name): [string, Uint8Array] => [`${folder}/${name}/`, new Uint8Array(0)]);
-  return [...all.map(([name, content]): [string, Uint8Array] => [`${folder}/${name}`, content]), ...empty];
+  const entries = [...all.map(([name, content]): [string, Uint8Array] => [`${folder}/${name}`, content]), ...empty];
+  const changes = renamingLines(allowed);
+  if (changes.length > 0) entries.push([`${folder}.RENAMED.txt`, new TextEncoder().encode(`${changes.join("\n")}\n`)]);
+  return entries;
 }

@@ -1,5 +1,5 @@
 // Renames the files of a task for a file system that is stricter than Linux: docs/guides/data.md, "File names".
-import { encodeName, escapeBytes, MAX_NAME_BYTES } from "./encoding.ts";
+import { encodeName, escapeBytes, MAX_NAME_BYTES, printableName } from "./encoding.ts";
 
 /** What a file system requires of names. */
 export interface NameRules {
@@ -43,7 +43,7 @@ export interface NamedFiles<File> {
 const EXTENSION = /(?<=.)(?:\.\w{1,8}){1,2}$/s;
 
 /** Equal for names that a file system takes for the same. */
-export function nameKey(name: string, { ignoresCase, ignoresNormalization }: NameRules): string {
+function nameKey(name: string, { ignoresCase, ignoresNormalization }: NameRules): string {
   const normalized = (text: string): string => (ignoresNormalization ? text.normalize("NFD") : text);
   return ignoresCase ? normalized(normalized(name).toLowerCase().toUpperCase()) : normalized(name);
 }
@@ -137,6 +137,18 @@ export function withAllowedNames<File>(given: NamedFiles<File>, rules: NameRules
   const renamed = new Map(paths.map((path) => [pathOf(path), path] as const).filter(([now, before]) => now !== before));
   return renamed.size === 0 ? original : { ...withPaths(original, pathOf), renamed };
 }
+
+/** The first of `name`, `_name`, `__name` and so on that can stand beside these files. */
+export function unusedName(name: string, { files, folders }: NamedFiles<unknown>, rules: NameRules): string {
+  const taken = new Set([...files.keys(), ...folders].map((path) => nameKey(path.split("/")[0] as string, rules)));
+  let unused = name;
+  while (taken.has(nameKey(unused, rules))) unused = `_${unused}`;
+  return unused;
+}
+
+/** One printable line for each renamed path. */
+export const renamingLines = ({ renamed }: NamedFiles<unknown>): string[] =>
+  [...(renamed ?? [])].map(([now, before]) => `"${printableName(before)}" -> "${printableName(now)}"`);
 
 /** The files as programs get them. On Windows, a backslash or a drive letter could lead out of the folder that they write to. */
 export function withSafeNames<File>(files: NamedFiles<File>): NamedFiles<File> {

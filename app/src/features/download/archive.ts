@@ -1,4 +1,5 @@
 import { Zip, ZipDeflate } from "fflate";
+import { systemOf } from "../../core/earn/files.ts";
 import { filesOf, noteOf } from "../../core/result-files.ts";
 import { recallPosted } from "../../data/posted.ts";
 import { downloadWords as t } from "../../text/download.ts";
@@ -54,13 +55,14 @@ class Archive {
 export async function write(download: Download): Promise<void> {
   const { job, take, suspect } = download;
   const { paths } = (await recallPosted(job.id)) ?? {};
+  const isForLinux = systemOf(navigator) === "linux-x64";
   let archive = new Archive();
   let number = 1;
   for await (const [, results] of walk(download)) {
     const files = results.flatMap((one) =>
       one.stored
         ? [noteOf(one.index, job.tasks, t.stored(job.id))]
-        : filesOf(one, job.tasks, paths?.[one.index], suspect.has(one.index)),
+        : filesOf(one, job.tasks, paths?.[one.index], suspect.has(one.index), isForLinux),
     );
     for (const [name, content] of files) {
       if (archive.isFull) {

@@ -13,6 +13,9 @@ export interface LocalEntry {
   readonly size: number | undefined;
 }
 
+/** The record of a results folder, and what interrupted writes and downloads leave there. */
+const OWN_FILE = /^\.conun-(results|[0-9a-f]+\.(tmp|partial|download))$/;
+
 const unreadable = (message: string, hint: string, cause?: unknown): Error =>
   failure("FILES_UNREADABLE", message, { hint, cause });
 
@@ -40,7 +43,7 @@ export async function listLocal(
     if (!stats.isDirectory()) throw unreadable(`The input ${path} is not a file or a folder.`, "Save it as a file.");
     if (parents.includes(real)) throw unreadable(`${path} is a link to a folder that contains it.`, "Remove the link.");
     const children = (await readdir(path, { withFileTypes: true }).catch(failed)).filter(
-      ({ name }) => !name.startsWith(".conun-"),
+      ({ name }) => !OWN_FILE.test(name),
     );
     const misencoded = await misencodedName(path, children);
     if (misencoded !== undefined) throw unreadable(misencoded.message, misencoded.hint);

@@ -1,4 +1,5 @@
 import { resolve } from "node:path";
+import { printableName } from "@conun/vm/internal";
 import { failure } from "../../errors/failure.ts";
 import { clashIn, type FileList, isFilePath, MAX_FILES } from "../../files/file-list.ts";
 import type { StoredFile } from "../../files/stored-file.ts";
@@ -56,7 +57,7 @@ function requireNames(names: readonly string[]): void {
   const bad = names.find((name) => !isFilePath(name));
   if (bad !== undefined) {
     const hint = "Use a relative path without `..`, backslashes and control characters.";
-    throw invalid(`${JSON.stringify(bad.slice(0, 200))} cannot be the name of a task's file.`, hint);
+    throw invalid(`"${printableName(bad.slice(0, 200))}" cannot be the name of a task's file.`, hint);
   }
   const clash = clashIn(names);
   if (clash !== undefined) throw invalid(`Two inputs of a task are both named ${clash}.`, "Rename one.");

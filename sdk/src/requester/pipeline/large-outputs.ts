@@ -1,5 +1,6 @@
 /** Downloads what a step reads of outputs that are stored as files. */
 
+import { withOriginalNames } from "@conun/vm/internal";
 import { failure } from "../../errors/failure.ts";
 import { isLost, type StoredOutput } from "../../files/stored-output.ts";
 import type { JobId } from "../../protocol/primitives.ts";
@@ -24,8 +25,10 @@ export async function loadedOutputs(
 ): Promise<Outputs> {
   const isRead = (path?: string): boolean =>
     path === undefined ? reads === "stdout" : reads === "/out" || reads === `/out/${path}`;
-  const bytesRead = ({ stdout, files }: StoredOutput): number =>
-    isRead() ? stdout.size : totalSize([...files].filter(([path]) => isRead(path)).map(([, file]) => file));
+  const bytesRead = (stored: StoredOutput): number =>
+    isRead()
+      ? stored.stdout.size
+      : totalSize([...withOriginalNames(stored).files].filter(([path]) => isRead(path)).map(([, file]) => file));
   const bytes = group.reduce((sum, [, { stored }]) => sum + (stored === undefined ? 0 : bytesRead(stored)), 0);
   const outputs: [number, Uint8Array][] = [];
   for (const [task, { jobId, output, stored }] of group) {

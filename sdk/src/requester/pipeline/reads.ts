@@ -1,6 +1,15 @@
 /** Which part of other steps' outputs a task gets as its standard input. */
 import { concat } from "@conun/vm";
-import { type TaskFiles, taskFiles } from "@conun/vm/pack";
+import {
+  encodeName,
+  isInnerPath,
+  isUtf8Name,
+  type NamedFiles,
+  printableName,
+  withOriginalNames,
+} from "@conun/vm/internal";
+import { taskFiles } from "@conun/vm/pack";
+import type { TarEntry } from "modern-tar";
 import { failure } from "../../errors/failure.ts";
 import { checkJoined, joinedOutputs } from "../../storage/outputs/join.ts";
 
@@ -15,7 +24,7 @@ const LISTED = 5;
 
 /** @throws ConunError `ARGUMENT_INVALID` */
 export function checkReads(reads: Reads): void {
-  if (/^(stdout|\/out(\/(?!\.\.?(\/|$))[^/\\:]+)*)$/.test(reads)) return;
+  if (reads === "stdout" || reads === "/out" || (/^\/out\//.test(reads) && isInnerPath(reads.slice(1)))) return;
   throw failure("ARGUMENT_INVALID", `reads: "${reads}" is not "stdout", "/out" or a file such as "/out/model.bin".`);
 }
 
@@ -40,7 +49,7 @@ function fileOf(task: number, output: Uint8Array, path: string): Uint8Array {
   const { files } = filesOf(task, output);
   const file = files.get(path.slice("/out/".length));
   if (file !== undefined) return file;
-  const names = [...files.keys()].slice(0, LISTED).map((name) => JSON.stringify(name));
+  const names = [...files.keys()].slice(0, LISTED).map((name) => `"${printableName(name)}"`);
   const written = names.length === 0 ? "It wrote no file" : `Its files include ${names.join(", ")}`;
   throw failure("PIPELINE_STOPPED", `Task ${task} of the earlier steps did not write ${path}. ${written}.`, {
     hint: 'Correct the name in `reads`, or read whatever files there are with "/out". The pipeline resumes at this step.',
@@ -59,17 +68,24 @@ async function archiveOf(outputs: Outputs, hasFolders: boolean): Promise<Uint8Ar
       ...[...files].map(([name, body]) => ({ header: { name: prefix + name, size: body.length, mtime }, body })),
     ];
   });
-  return packTar(entries);
+  return packTar(entries.flatMap(withExactName));
 }
 
-function filesOf(task: number, output: Uint8Array): TaskFiles {
+/** The tar library writes names as UTF-8. GNU's entry for long names holds any bytes, and applies to the next entry. */
+function withExactName(entry: TarEntry): TarEntry[] {
+  const { header } = entry;
+  if (isUtf8Name(header.name)) return [entry];
+  const body = encodeName(`${header.name}\0`);
+  return [
+    { header: { name: "././@LongLink", type: "gnu-long-name", size: body.length, mtime: header.mtime }, body },
+    { ...entry, header: { ...header, name: "long-name" } },
+  ];
+}
+
+function filesOf(task: number, output: Uint8Array): NamedFiles<Uint8Array> {
   try {
-    return taskFiles(output);
+    return withOriginalNames(taskFiles(output));
   } catch (cause) {
-    const hint = "Name files in /out without colons, backslashes and line breaks.";
-    throw failure("PIPELINE_STOPPED", `The files of task ${task} of the earlier steps cannot be read.`, {
-      cause,
-      hint,
-    });
+    throw failure("PIPELINE_STOPPED", `The files of task ${task} of the earlier steps cannot be read.`, { cause });
   }
 }
