@@ -3,8 +3,9 @@ import { access, constants, readFile, stat } from "node:fs/promises";
 import { dirname, sep } from "node:path";
 import { writeFailure } from "@conun/cli-kit";
 import { decodeText } from "@conun/sdk/internal";
-import { writeAtomic } from "@conun/sdk/internal/node";
+import { rawPath, writeAtomic } from "@conun/sdk/internal/node";
 import type { FileContent } from "@conun/sdk/node";
+import { printableName } from "@conun/vm/internal";
 import { cliError } from "./errors.ts";
 
 /** Reads a file that somebody named. Throws CliError USAGE. @param what Says what it should be: `program`. */
@@ -24,7 +25,10 @@ const SECTOR = 512;
 /** Awaits a write. A system error becomes `DISK_FULL` or `WRITE_FAILED`, and names the path. */
 export function writing<T>(path: string, write: Promise<T>): Promise<T> {
   return write.catch((cause: unknown) => {
-    throw cause instanceof Error && "syscall" in cause ? writeFailure(path, cause) : cause;
+    if (!(cause instanceof Error && "syscall" in cause)) throw cause;
+    // A worker may have chosen the name, which the system's message repeats.
+    cause.message = printableName(cause.message);
+    throw writeFailure(printableName(path), cause);
   });
 }
 
@@ -43,22 +47,23 @@ export async function writeNew(path: string, content: Uint8Array | string): Prom
   // No flush: a job can have a million results, and they can be fetched again.
   const write = (replace: boolean) => writing(path, writeAtomic(path, bytes, { replace, flush: false }));
   // Look first, so that files which are already complete need no free space.
-  let found = await stat(path).catch(() => undefined);
+  let found = await stat(rawPath(path)).catch(() => undefined);
   if (found === undefined && (await write(false))) return true;
-  found ??= await stat(path).catch(() => undefined);
+  found ??= await stat(rawPath(path)).catch(() => undefined);
   if (found?.isFile() !== true || found.size > bytes.length) return false;
-  const there = await readFile(path).catch(() => undefined);
+  const there = await readFile(rawPath(path)).catch(() => undefined);
   if (there === undefined || !there.equals(bytes.subarray(0, there.length))) return false;
   return there.length === bytes.length || (there.length % SECTOR === 0 && write(true));
 }
 
 /** Writes a file that somebody named. Throws CliError OUTPUT_EXISTS if it holds something else, USAGE; as {@link writing}. */
 export async function writeNamed(path: string, content: Uint8Array | string): Promise<void> {
-  await access(`${dirname(path)}${sep}`, constants.W_OK).catch((cause: unknown) => {
-    throw cliError("USAGE", `${path} cannot be written.`, { cause, hint: "Give a path in an existing folder." });
+  const shown = printableName(path);
+  await access(rawPath(`${dirname(path)}${sep}`), constants.W_OK).catch((cause: unknown) => {
+    throw cliError("USAGE", `${shown} cannot be written.`, { cause, hint: "Give a path in an existing folder." });
   });
   if (await writeNew(path, content)) return;
-  throw cliError("OUTPUT_EXISTS", `${path} already exists with different content.`);
+  throw cliError("OUTPUT_EXISTS", `${shown} already exists with different content.`);
 }
 
 /** The bearer token of a storage service, from its file. Throws CliError USAGE. */

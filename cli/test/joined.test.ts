@@ -1,6 +1,7 @@
 import { readFile, writeFile } from "node:fs/promises";
 import type { ConunError, TaskResult } from "@conun/sdk";
 import { expect } from "chai";
+import { withArchive } from "../../sdk/src/files/archive.ts";
 import { checkTable, rememberTable, writeTable } from "../src/commands/job/results/joined.ts";
 import { ResultFolder } from "../src/commands/job/results/results.ts";
 import { temporaryFolder } from "./lib/cli.ts";
@@ -18,7 +19,7 @@ describe("one table of inputs and results", () => {
 
   let jobs = 0;
   /** @param outputs A number is the exit code of a task that failed. */
-  const joined = async (outputs: readonly (string | number | undefined)[], separator = ",") => {
+  const joined = async (outputs: readonly (string | Uint8Array | number | undefined)[], separator = ",") => {
     const jobId = `0x${++jobs}`;
     const path = folder.path(`${jobId}.csv`);
     await rememberTable(jobId, path, { columns: ["n"], separator, read: () => outputs.map((_, n) => [`${n}`]) });
@@ -64,6 +65,19 @@ describe("one table of inputs and results", () => {
     await rememberTable("0xa", folder.path("a.csv"), { columns: ["n"], read: () => [["a\u2028b"]] });
     await writeTable("0xa", await ResultFolder.open(folder.path("a"), 1));
     expect(await readFile(folder.path("a.csv"), "utf8")).to.contain("\na\u2028b,,no result\n");
+  });
+
+  it("has what a task printed, and never a file of the task that has a name like that", async () => {
+    const outputOf = (printed, name) =>
+      withArchive(Buffer.from(printed), [{ name: Buffer.from(name), content: Buffer.from("a file") }]);
+    const outputs = [
+      outputOf("7", "_stdout"),
+      outputOf("8", "stdout/a"),
+      outputOf("9", "stdout"),
+      outputOf("", "stdout"),
+    ];
+    const { lines } = await joined(outputs);
+    expect(lines.slice(1).map((line) => line.split(",")[1])).to.deep.equal(["7", "8", "9", ""]);
   });
 
   it("is written anew, but never over what a person wrote", async () => {

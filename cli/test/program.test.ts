@@ -96,11 +96,13 @@ describe("conun program", function () {
     expect(stderr).to.contain("It printed: 3");
   });
 
-  it("check: warns of files in /out whose names not every system takes", async () => {
-    await writeFile(folder.path("x.js"), 'require("fs").writeFileSync("/out/12:00.csv", "a");');
-    const { code, stderr } = await run("check", folder.path("x.js"), "--input", folder.path("x.js"));
+  it("check: returns files in /out under any name, and shows those safely", async () => {
+    await writeFile(folder.path("x.js"), 'require("fs").writeFileSync("/out/12:00\\x1b.csv", "a");');
+    const flags = ["--input", folder.path("x.js"), "--out", folder.path("files")];
+    const { code, stdout, stderr } = await run("check", folder.path("x.js"), ...flags);
     expect(code, stderr).to.equal(exitCode.ok);
-    expect(stderr).to.match(/warning: .*"12:00\.csv" is not a valid file name\. Name files in \/out without colons/);
+    expect(stdout).to.contain("12:00\\x1B.csv");
+    expect(await readFile(folder.path("files", "12:00\x1b.csv"), "utf8")).to.equal("a");
   });
 
   it("check: runs a long task to its end, unless --steps says where to stop", async () => {

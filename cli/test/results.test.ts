@@ -74,7 +74,7 @@ describe("results", () => {
     expect(files.failures()[0]).to.deep.include({ index: 1, code: 1, output: "1.out", bytes: 4, steps: 1n });
   });
 
-  it("says why files of a task are in one piece with what it printed", async () => {
+  it("has a sandboxed task's file with a colon, and says why the files of a damaged output are in one piece", async () => {
     const { bytes } = await buildProgram('console.log(1);\nrequire("fs").writeFileSync("/out/12:00.csv", "a");', {
       language: "javascript",
     });
@@ -85,10 +85,12 @@ describe("results", () => {
       limits,
     );
     const files = await ResultFolder.open(folder.path("out"), 2);
-    await files.write(result(0, "1"));
+    await files.write({ ...result(0, ""), output: Buffer.from(ended.output) });
+    expect(await readFile(folder.path("out", "0.out", "12:00.csv"), "utf8")).to.equal("a");
     expect(files.unreadable).to.equal(undefined);
-    await files.write({ ...result(1, ""), output: Buffer.from(ended.output) });
-    expect(files.unreadable).to.match(/"12:00\.csv" .* without colons/);
+    const forged = Buffer.from(ended.output).toString("latin1").replaceAll("12:00.csv", "../\x1b0.csv");
+    await files.write({ ...result(1, ""), output: Buffer.from(forged, "latin1") });
+    expect(files.unreadable).to.contain('"../\\x1B0.csv" is not a valid file name');
     expect((await readFile(folder.path("out", "1.out"), "utf8")).slice(0, 2)).to.equal("1\n");
   });
 

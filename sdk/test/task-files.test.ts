@@ -65,6 +65,20 @@ describe("the files of container tasks", function () {
     await rejects(list(), /link to a folder that contains it/);
   });
 
+  it("sends local files under their names, or refuses them with a printable message", async () => {
+    const listed = (...names) => {
+      const sent = mkdtempSync(join(folder, "in"));
+      for (const name of names) writeFileSync(Buffer.from(`${sent}/${name}`, "latin1"), "");
+      return new TaskFiles(() => undefined).listOf({ files: { x: sent } }, () => 0);
+    };
+    const names = [".conun-notes", "CON", "a.", "a:b", "b ", "con", "n".repeat(255)];
+    const { files } = await listed(...names, ".conun-0123.partial");
+    expect(files.map(([name]) => name).sort()).to.eql(names.map((name) => `x/${name}`));
+    await rejects(listed("a\\b"), /"x\/a\\b" cannot be the name/);
+    await rejects(listed("a\n\xc2\x9b"), /"x\/a\\x0A\\xC2\\x9B" cannot be the name/);
+    await rejects(listed("a\xff"), /a\\xff is not encoded in UTF-8/);
+  });
+
   it("reads a stored output as a small one, and as a failure if it is missing, invalid or too large", async () => {
     const loaded = await loadOutput(resultOf(await store("printed"), { "a/b": await store("file") }, ["c"]));
     const { stdout, files, folders } = taskFiles(Buffer.from(loaded.output));

@@ -1,6 +1,7 @@
 import { conunPaths } from "@conun/sdk/node";
 import { ownWords } from "@conun/sdk/scripts";
 import { ProgramRefused } from "@conun/vm";
+import { printableName } from "@conun/vm/internal";
 import { splitOutput } from "@conun/vm/pack";
 import { createPool } from "@conun/vm/pool";
 import { cliError } from "../errors.ts";
@@ -9,6 +10,7 @@ import type { Context } from "../globals.ts";
 import { aboutCon } from "../output/money.ts";
 import { pairs } from "../output/output.ts";
 import { preview, quoted } from "../output/words.ts";
+import { announcedLayout } from "./job/results/layout.ts";
 import { trapOf } from "./job/results/outcomes.ts";
 import { outcome } from "./job/results/results.ts";
 import { whyUnreadable, writeFiles } from "./job/results/task-files.ts";
@@ -97,7 +99,7 @@ export async function validateCommand(
         ["size", `${bytes.length} bytes, ${module.length} with metering`],
         ["tried", tried && `${how}, ${tried.steps} steps, ${tried.outputLength} bytes`],
         ["costs", tried && `about ${aboutCon(usualPrice(tried.steps))} per task at typical prices`],
-        ["files", left.files.size === 0 ? undefined : [...left.files.keys()].join(", ")],
+        ["files", left.files.size === 0 ? undefined : [...left.files.keys()].map(printableName).join(", ")],
         ["native", report && summaryOf(report)],
         ["not tried", tried === undefined ? "add --input FILE to also run it locally" : undefined],
       ]),
@@ -107,7 +109,7 @@ export async function validateCommand(
   if (tried === undefined) return;
   const unreadable = whyUnreadable(output);
   if (unreadable !== undefined) context.out.note(`warning: ${unreadable}`);
-  if (out !== undefined) await writeFiles(out, left);
+  if (out !== undefined) await writeFiles(out, await announcedLayout(context.out, out, left));
   const words = quoted(tried.log);
   if (words !== "") context.out.note(words);
   const more = steps === undefined ? "split the work into more inputs" : "raise --steps";

@@ -50,6 +50,11 @@ class Ended(NamedTuple):
         return next((line for line in self.lines if "code" in line), {})
 
     @property
+    def renamings(self) -> list[str]:
+        """The warnings about files whose names this file system does not allow."""
+        return [line["note"] for line in self.lines if line.get("note", "").startswith("warning: renamed in ")]
+
+    @property
     def message(self) -> str:
         notes = [line["note"] for line in self.lines if "note" in line]
         match self.failure:
@@ -95,6 +100,8 @@ class Commands:
         self._awaited.add(job_id)
         while True:
             ended = self._waiting.submit(self._take_turn, words, folder).result()
+            for note in ended.renamings:
+                self._warn(as_text(note))
             if ended.is_ok or self.stopping.is_set():
                 break
             if ended.failure.get("code") in TEMPORARY_FAILURES:

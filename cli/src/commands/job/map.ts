@@ -35,6 +35,7 @@ import { repostOptions } from "./reposts.ts";
 import { collect, postingFailed, settleOne } from "./results/collect.ts";
 import { disputedFailure, guaranteeText } from "./results/guarantee.ts";
 import { rememberTable } from "./results/joined.ts";
+import { announcedLayout } from "./results/layout.ts";
 import { outcome, requireAllOk } from "./results/results.ts";
 import { writeStored } from "./results/stored-files.ts";
 import { evidenceText } from "./results/summary.ts";
@@ -217,7 +218,8 @@ async function showOutput(
   const { size } = (stored ?? left).files;
   if (size === 0) return;
   using shown = following(context);
-  await (stored === undefined ? writeFiles(folder, left) : writeStored(folder, stored.files, stored, shown));
+  if (stored === undefined) await writeFiles(folder, await announcedLayout(out, folder, left));
+  else await writeStored(folder, await announcedLayout(out, folder, stored), stored, shown);
   out.note(`${count(size, "file")} in ${folder}`);
 }
 

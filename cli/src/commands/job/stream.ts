@@ -4,6 +4,7 @@ import { getJob, guaranteeOf, type Job, type JobId, type Repost, type RunSummary
 import { readNames } from "@conun/sdk/internal/status";
 import type { Conun } from "@conun/sdk/node";
 import { decodeExtension, ratesOf } from "@conun/sdk/protocol";
+import { printableName } from "@conun/vm/internal";
 import { splitOutput } from "@conun/vm/pack";
 import { connect } from "../../connect.ts";
 import { cliError } from "../../errors.ts";
@@ -182,7 +183,7 @@ export function fileWarning({ out }: Context): (result: Pick<TaskResult, "output
     hasWarned = true;
     const advice = `return or print the data instead, or download the files with ${getCommandText(jobId ?? "JOB", undefined)}`;
     out.note(
-      `warning: a task wrote the file ${JSON.stringify(name)}, but files are not delivered with the results; ${advice}`,
+      `warning: a task wrote the file "${printableName(name)}", but files are not delivered with the results; ${advice}`,
     );
   };
 }

@@ -10,8 +10,9 @@ import { splitOutput } from "@conun/vm/pack";
 import { cliError } from "../../../errors.ts";
 import { quoted } from "../../../output/words.ts";
 import { readRecord, updateRecord } from "../record/record.ts";
+import { layoutOf } from "../results/layout.ts";
 import { writeStored } from "../results/stored-files.ts";
-import { layoutOf, writeFiles } from "../results/task-files.ts";
+import { writeFiles } from "../results/task-files.ts";
 import type { CompareOptions } from "./options.ts";
 
 const TIMEOUT_SECONDS = 600;
@@ -69,7 +70,7 @@ export async function comparerOf(
       for (const [i, { stored }] of [a, b].entries()) {
         const path = paths[i] as string;
         const writing = stored
-          ? writeStored(path, layoutOf(stored), stored, { signal })
+          ? writeStored(path, await layoutOf(path, stored), stored, { signal })
           : write(path, outputs[i] as Parts);
         await writing.catch((error: unknown) => (isLost(error) ? lost.push(error) : Promise.reject(error)));
       }
@@ -109,6 +110,7 @@ function withoutMessages(outputs: readonly Parts[]): readonly Parts[] {
   return answers.length === outputs.length ? answers : outputs;
 }
 
-async function write(path: string, { stdout, ...left }: Parts): Promise<void> {
-  await (left.files.size + left.folders.length > 0 ? writeFiles(path, left, stdout) : writeFile(path, stdout));
+async function write(path: string, parts: Parts): Promise<void> {
+  const layout = await layoutOf(path, parts);
+  await (layout.files.has("") ? writeFile(path, parts.stdout) : writeFiles(path, layout));
 }

@@ -19,6 +19,8 @@ const result = z.object({
   /** Tells this output from another one of the same task. */
   digest: z.string(),
   files,
+  /** Which of them is its standard output, if their names do not tell; empty if it printed nothing. */
+  printed: innerPath.optional(),
   /** The CID of its saved standard error. */
   log: z.string().optional(),
   /** The identity of the program that computed it, which a retry can change. */

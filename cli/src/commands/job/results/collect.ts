@@ -166,6 +166,7 @@ export async function writeResults(
   await writeLists(context, folder);
   if (!revealed) await forgetJob(job.id);
   if (folder.unreadable !== undefined) context.out.note(`warning: ${folder.unreadable}`);
+  if (folder.renamed.warning !== undefined) context.out.note(folder.renamed.warning);
   const { count: written, failed: failures } = folder.outcomes;
   const listed = folder.failures();
   const unnamed = names === undefined ? listed.map(({ index }) => index) : [];

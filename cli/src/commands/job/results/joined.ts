@@ -1,7 +1,7 @@
 import { isUtf8 } from "node:buffer";
 import { createReadStream } from "node:fs";
 import { mkdir, readFile, stat } from "node:fs/promises";
-import { dirname, resolve } from "node:path";
+import { dirname, join, resolve } from "node:path";
 import { createInterface } from "node:readline";
 import { spreadsheetText } from "@conun/sdk/internal";
 import { writePrivate } from "@conun/sdk/internal/node";
@@ -74,15 +74,20 @@ export async function writeTable(jobId: string, results: ResultFolder): Promise<
 
 async function* linesOf(
   { columns, separator, rows: file }: TableRecord,
-  results: Pick<ResultFolder, "written">,
+  results: Pick<ResultFolder, "written" | "printedName">,
 ): AsyncGenerator<string> {
   const rows = async function* (): AsyncGenerator<{ cells: string[]; output?: string; status: string }> {
     let task = 0;
     for await (const line of createInterface({ input: createReadStream(attachment(file)) })) {
+      const printed = results.printedName(task);
       const result = results.written(task++);
       const status = result === undefined ? "no result" : outcome(result);
       const path = status === "ok" ? result?.path : undefined;
-      const row = { cells: JSON.parse(line) as string[], status, ...(path !== undefined && (await outputAt(path))) };
+      const row = {
+        cells: JSON.parse(line) as string[],
+        status,
+        ...(path !== undefined && (await outputAt(path, printed))),
+      };
       yield result?.unverified ? { ...row, status: `unverified: ${row.status}` } : row;
     }
   };
@@ -103,10 +108,10 @@ async function* linesOf(
 }
 
 /** What a task printed, as text; where that is long or no text, or there are files too, the status says where it is. */
-async function outputAt(path: string): Promise<{ readonly output?: string; readonly status?: string }> {
+async function outputAt(path: string, name?: string): Promise<{ readonly output?: string; readonly status?: string }> {
   const found = await stat(path);
-  const printed = found.isDirectory() ? await printedIn(path) : undefined;
-  if (printed !== undefined) return { ...(await outputAt(printed)), status: `ok, in ${path}` };
+  const printed = found.isDirectory() && (name === undefined ? await printedIn(path) : name && join(path, name));
+  if (printed) return { ...(await outputAt(printed)), status: `ok, in ${path}` };
   const bytes = found.isFile() && found.size <= CELL_BYTES ? await readFile(path) : undefined;
   const isText = bytes !== undefined && isUtf8(bytes) && !bytes.includes(0);
   return isText ? { output: bytes.toString().replaceAll("\r\n", "\n").trimEnd() } : { status: `ok, in ${path}` };

@@ -1,8 +1,9 @@
 /** Tells the files that a command wrote from those that the user edited or added. */
 import { lstat, readdir, readFile, rm, rmdir } from "node:fs/promises";
 import { basename, join } from "node:path";
-import { describeFile } from "@conun/sdk/internal/node";
+import { describeFile, rawPath } from "@conun/sdk/internal/node";
 import { contentCid } from "@conun/sdk/storage";
+import { decodeName } from "@conun/vm/internal";
 import { cliError } from "../../../errors.ts";
 import { writing } from "../../../files.ts";
 import { listed } from "../inputs/reading.ts";
@@ -24,7 +25,7 @@ export interface Inspection {
 }
 
 export async function fileCid(path: string, size: number, signal?: AbortSignal): Promise<string> {
-  return size <= SMALL_BYTES ? contentCid(await readFile(path)) : (await describeFile(path, { signal })).cid;
+  return size <= SMALL_BYTES ? contentCid(await readFile(rawPath(path))) : (await describeFile(path, { signal })).cid;
 }
 
 /** Compares a result's file or folder with what was written there. Links are not followed. */
@@ -35,12 +36,12 @@ export async function inspect(root: string, files: ResultFiles = [], signal?: Ab
   const folders: string[] = [];
   const visit = async (path: string): Promise<void> => {
     signal?.throwIfAborted();
-    const found = await lstat(path).catch((error: NodeJS.ErrnoException) => {
+    const found = await lstat(rawPath(path)).catch((error: NodeJS.ErrnoException) => {
       if (error.code !== "ENOENT") edited.push(path);
     });
     if (found === undefined) return;
     if (found.isDirectory()) {
-      for (const name of await readdir(path)) await visit(join(path, name));
+      for (const name of await readdir(rawPath(path), "buffer")) await visit(join(path, decodeName(name)));
       folders.push(path);
       return;
     }
@@ -71,9 +72,9 @@ export function refuseEdited(paths: readonly string[]): void {
 export async function removeResults(results: readonly Inspection[]): Promise<void> {
   refuseEdited(results.flatMap(({ edited }) => edited));
   for (const { own, folders } of results) {
-    for (const path of own) await writing(path, rm(path, { force: true }));
+    for (const path of own) await writing(path, rm(rawPath(path), { force: true }));
     // A folder stays if a file has appeared in it since.
-    for (const path of folders) await rmdir(path).catch(() => undefined);
+    for (const path of folders) await rmdir(rawPath(path)).catch(() => undefined);
   }
 }
 

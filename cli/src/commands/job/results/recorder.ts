@@ -2,7 +2,7 @@ import { existsSync } from "node:fs";
 import { stat } from "node:fs/promises";
 import { join } from "node:path";
 import type { TaskResult } from "@conun/sdk";
-import { UNDELIVERED } from "@conun/sdk/internal/node";
+import { rawPath, type StoredFile, UNDELIVERED } from "@conun/sdk/internal/node";
 import { contentCid } from "@conun/sdk/storage";
 import { splitOutput } from "@conun/vm/pack";
 import { appendChange, isSetAside } from "../record/folder-record.ts";
@@ -19,10 +19,10 @@ import {
   runIndex,
 } from "../record/folder-state.ts";
 import { digestOf } from "../reuse/identity.ts";
+import { layoutOf } from "./layout.ts";
 import type { Computed } from "./outcomes.ts";
 import { fileCid, type Inspection, inspect, removeResults, removeUnedited } from "./own-files.ts";
 import type { TableVersions } from "./table-file.ts";
-import { layoutOf } from "./task-files.ts";
 
 /** In place of the CID of an encrypted file, until it is downloaded. */
 const UNKNOWN = "";
@@ -173,9 +173,11 @@ export class Recorder implements AsyncDisposable {
   async #describe(computed: Computed, hasFiles: boolean): Promise<RecordedResult> {
     const { index, kind, code, steps, output, stored, log, doubt } = computed;
     const files: ResultFiles = [];
-    const layout = stored === undefined ? layoutOf(splitOutput(output)) : layoutOf(stored);
+    const layout = hasFiles
+      ? await layoutOf<Uint8Array | StoredFile>(this.#pathOf(index), stored ?? splitOutput(output))
+      : undefined;
     const contents: string[] = [];
-    for (const [name, content] of hasFiles ? layout : []) {
+    for (const [name, content] of layout?.files ?? []) {
       const { cid, key } = content instanceof Uint8Array ? { cid: await contentCid(content), key: undefined } : content;
       files.push([name, key === undefined ? cid : UNKNOWN]);
       contents.push(name, cid);
@@ -186,6 +188,7 @@ export class Recorder implements AsyncDisposable {
       steps: String(steps),
       digest: digestOf([kind, code, contents]),
       files,
+      printed: layout?.printed,
       log: log?.length ? await contentCid(log) : undefined,
       program: this.#programs.get(this.#sources.get(index) ?? this.state.runs[this.#run]?.id ?? ""),
       unverified: doubt === "unverified" || undefined,
@@ -223,7 +226,7 @@ export class Recorder implements AsyncDisposable {
 
 /** Stays unknown if the file is edited while it is read. */
 async function downloadedCid(path: string, signal: AbortSignal): Promise<string> {
-  const { size, mtimeMs } = await stat(path);
+  const { size, mtimeMs } = await stat(rawPath(path));
   const cid = await fileCid(path, size, signal);
-  return (await stat(path)).mtimeMs === mtimeMs ? cid : UNKNOWN;
+  return (await stat(rawPath(path))).mtimeMs === mtimeMs ? cid : UNKNOWN;
 }

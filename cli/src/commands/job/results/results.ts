@@ -3,18 +3,21 @@ import { access, constants, mkdir, readdir, rm } from "node:fs/promises";
 import { dirname, join, resolve, sep } from "node:path";
 import { writeFailure } from "@conun/cli-kit";
 import { describeError, type TaskResult } from "@conun/sdk";
-import { UNDELIVERED } from "@conun/sdk/internal/node";
+import { rawPath, UNDELIVERED } from "@conun/sdk/internal/node";
 import type { Following } from "@conun/sdk/node";
+import { decodeName, encodeName } from "@conun/vm/internal";
 import { splitOutput } from "@conun/vm/pack";
 import { cliError } from "../../../errors.ts";
 import { replaceFile, writeNew, writing } from "../../../files.ts";
 import type { Row } from "../../../output/output.ts";
+import { type Layout, layoutOf } from "./layout.ts";
 import { type Computed, type Outcome, Outcomes } from "./outcomes.ts";
 import { refuseEdited, removeLog } from "./own-files.ts";
 import type { Recorder } from "./recorder.ts";
+import { RenamedFiles } from "./renamed-files.ts";
 import { hasContent, writeStored } from "./stored-files.ts";
 import { fileDigest } from "./table-file.ts";
-import { layoutOf, whyUnreadable, writeFiles } from "./task-files.ts";
+import { whyUnreadable, writeFiles } from "./task-files.ts";
 
 /** What a result of a container job comes with. */
 interface Remarks {
@@ -91,6 +94,9 @@ export class ResultFolder {
   readonly outcomes: Outcomes;
   /** Why files of a task are in one piece with what it printed; of the first one where that is so. */
   unreadable: string | undefined;
+  readonly renamed: RenamedFiles;
+  /** See {@link Layout.printed}. */
+  readonly #printed = new Map<number, string>();
   /** Shows and interrupts the downloads of large outputs. */
   downloads: Following = {};
 
@@ -98,6 +104,7 @@ export class ResultFolder {
     const entries = recorder?.state.entries;
     const inputs = entries?.flatMap(({ input }) => input ?? []) ?? names;
     this.#folder = folder;
+    this.renamed = new RenamedFiles(folder);
     this.#names = inputs?.length ? inputs : undefined;
     this.tasks = entries?.length ?? tasks;
     this.recorder = recorder;
@@ -169,6 +176,7 @@ export class ResultFolder {
     await this.#removeRemarks(index);
     if (this.recorder !== undefined) await this.recorder.remove(index);
     else if (path !== undefined) await rm(path, { recursive: true, force: true });
+    this.#printed.delete(index);
     this.outcomes.delete(index);
   }
 
@@ -190,6 +198,11 @@ export class ResultFolder {
     return ended && { ...ended, ...this.#placeOf(ended), ...this.#remarks.get(index) };
   }
 
+  /** The file in a task's folder that has what it printed, if the names there do not tell; "" if it printed nothing. */
+  printedName(index: number): string | undefined {
+    return this.recorder === undefined ? this.#printed.get(index) : this.recorder.resultAt(index)?.printed;
+  }
+
   /** The first tasks that failed, at most {@link LISTED}. */
   failures(): WrittenResult[] {
     return [...this.outcomes.failures().take(LISTED)].flatMap(({ index }) => this.written(index) ?? []);
@@ -198,7 +211,7 @@ export class ResultFolder {
   /** Whether a large output is in place, so that it need not be fetched again. */
   async #hasStored(path: string | undefined, { index, stored }: Computed): Promise<boolean> {
     if (path === undefined || stored === undefined || this.written(index) !== undefined) return false;
-    for (const [name, file] of layoutOf(stored)) {
+    for (const [name, file] of (await layoutOf(path, stored)).files) {
       if (!(await hasContent(join(path, name), file, this.downloads.signal))) return false;
     }
     return true;
@@ -223,16 +236,25 @@ export class ResultFolder {
 
   async #writeFile(path: string, { index, output, stored }: Computed): Promise<void> {
     if (this.#names !== undefined) await writing(path, mkdir(dirname(path), { recursive: true }));
-    if (stored !== undefined) return writeStored(path, layoutOf(stored), stored, this.downloads);
-    const { stdout, ...left } = splitOutput(output);
-    if (left.files.size + left.folders.length > 0) {
-      await writeFiles(path, left, stdout);
-      return;
+    if (stored !== undefined) {
+      const layout = await layoutOf(path, stored);
+      await writeStored(path, layout, stored, this.downloads);
+      return this.#noteNames(index, path, layout);
+    }
+    const layout = await layoutOf(path, splitOutput(output));
+    if (!layout.files.has("")) {
+      await writeFiles(path, layout);
+      return this.#noteNames(index, path, layout);
     }
     this.unreadable ??= whyUnreadable(output);
     if (await writeNew(path, output)) return;
     const message = `${path} already exists and differs from the output of task ${index}.`;
     throw cliError("OUTPUT_EXISTS", message, { hint: REPLACED });
+  }
+
+  async #noteNames(index: number, path: string, { printed, changes }: Layout<unknown>): Promise<void> {
+    if (printed !== undefined) this.#printed.set(index, printed);
+    if (changes.length > 0) await this.renamed.add(path, changes);
   }
 }
 
@@ -269,9 +291,10 @@ export function isUnused(folder: string, names: readonly string[] | undefined): 
 
 async function digestOf(path: string): Promise<string | undefined> {
   const hash = createHash("sha256");
-  const names = await readdir(path).catch(() => undefined);
-  if (names === undefined) return fileDigest(path);
-  for (const name of names.sort()) hash.update(`${name}/${await digestOf(join(path, name))}`);
+  const names = await readdir(rawPath(path), "buffer").catch(() => undefined);
+  if (names === undefined) return fileDigest(rawPath(path));
+  for (const name of names.map(decodeName).sort())
+    hash.update(encodeName(`${name}/${await digestOf(join(path, name))}`));
   return hash.digest("hex");
 }
 

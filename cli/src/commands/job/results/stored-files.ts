@@ -8,20 +8,24 @@ import {
   isLost,
   mapAtOnce,
   megabytes,
+  rawPath,
   type StoredFile,
   type StoredOutput,
 } from "@conun/sdk/internal/node";
 import type { Following } from "@conun/sdk/node";
+import { printableName } from "@conun/vm/internal";
 import { cliError } from "../../../errors.ts";
 import { writing } from "../../../files.ts";
+import type { Layout } from "./layout.ts";
 
 const FILES_AT_ONCE = 8;
 
-const exists = async (path: string): Promise<boolean> => (await lstat(path).catch(() => undefined)) !== undefined;
+const exists = async (path: string): Promise<boolean> =>
+  (await lstat(rawPath(path)).catch(() => undefined)) !== undefined;
 
 /** Whether a local file has the content of a stored one. */
 export async function hasContent(path: string, { cid, size, key }: StoredFile, signal?: AbortSignal): Promise<boolean> {
-  const found = await lstat(path).catch(() => undefined);
+  const found = await lstat(rawPath(path)).catch(() => undefined);
   if (found?.isFile() !== true || found.size !== size) return false;
   return (await describeFile(path, { keyOf: key && (async () => key), signal })).cid === cid;
 }
@@ -29,27 +33,22 @@ export async function hasContent(path: string, { cid, size, key }: StoredFile, s
 /**
  * Writes files of an output. They appear only when all are complete.
  *
- * @param files By their name below `path`; the empty name is `path` itself.
  * @throws CliError OUTPUT_EXISTS if another file is in the way; StorageError; as {@link writing}.
  */
 export async function writeStored(
   path: string,
-  files: ReadonlyMap<string, StoredFile>,
-  { folders, source }: StoredOutput,
+  { files, folders }: Layout<StoredFile>,
+  { source }: StoredOutput,
   { onProgress, signal }: Following,
 ): Promise<void> {
   const isInPlace = async (target: string, file: StoredFile): Promise<boolean> => {
     if (!(await exists(target))) return false;
     if (await hasContent(target, file, signal)) return true;
-    throw cliError("OUTPUT_EXISTS", `${target} already exists with different content.`);
+    throw cliError("OUTPUT_EXISTS", `${printableName(target)} already exists with different content.`);
   };
   const missing: { readonly name: string; readonly file: StoredFile; readonly draft: string }[] = [];
   const drafts = join(dirname(path), `.conun-${digestOf(basename(path))}.download`);
   for (const [name, file] of files) {
-    if (process.platform === "win32" && name.includes(":"))
-      throw cliError("USAGE", `Windows cannot create the task's file ${name}.`, {
-        hint: "Fetch the results elsewhere.",
-      });
     const draft = join(drafts, digestOf(JSON.stringify([name, file])));
     if (!(await isInPlace(join(path, name), file))) missing.push({ name, file, draft });
   }
@@ -70,10 +69,10 @@ export async function writeStored(
     });
     if (isLost(failed.signal.reason)) await rm(drafts, { recursive: true, force: true });
     options.signal.throwIfAborted();
-    for (const name of folders) await mkdir(join(path, name), { recursive: true });
+    for (const name of folders) await mkdir(rawPath(join(path, name)), { recursive: true });
     for (const { name, file, draft } of missing) {
-      await mkdir(dirname(join(path, name)), { recursive: true });
-      if (!(await isInPlace(join(path, name), file))) await rename(draft, join(path, name));
+      await mkdir(rawPath(dirname(join(path, name))), { recursive: true });
+      if (!(await isInPlace(join(path, name), file))) await rename(draft, rawPath(join(path, name)));
     }
     await rm(drafts, { recursive: true, force: true });
   };

@@ -11,7 +11,7 @@ export interface TableVersions {
 }
 
 /** SHA-256 of a file; undefined if it cannot be read. */
-export async function fileDigest(path: string): Promise<string | undefined> {
+export async function fileDigest(path: string | Buffer): Promise<string | undefined> {
   const hash = createHash("sha256");
   try {
     for await (const chunk of createReadStream(path)) hash.update(chunk as Buffer);

@@ -1,13 +1,12 @@
 import { mkdir, readdir, rename, rm, stat } from "node:fs/promises";
 import { dirname, join, relative } from "node:path";
-import { type StoredFile, temporaryBeside, writeAtomic } from "@conun/sdk/internal/node";
+import { rawPath, temporaryBeside, writeAtomic } from "@conun/sdk/internal/node";
 import { FormatError } from "@conun/vm";
-import { type TaskFiles, taskFiles } from "@conun/vm/pack";
+import { printableName } from "@conun/vm/internal";
+import { taskFiles } from "@conun/vm/pack";
 import { cliError } from "../../../errors.ts";
 import { writeNamed, writing } from "../../../files.ts";
-
-/** What a task printed, in its folder of files. */
-const STDOUT = "stdout";
+import { type Layout, STDOUT } from "./layout.ts";
 
 /** The file in a task's folder that has what it printed; undefined if there is none. */
 export async function printedIn(folder: string): Promise<string | undefined> {
@@ -25,46 +24,20 @@ export function whyUnreadable(output: Uint8Array): string | undefined {
     return undefined;
   } catch (error) {
     if (!(error instanceof FormatError)) throw error;
-    return `${error.message} Name files in /out without colons, backslashes and line breaks.`;
+    return `${error.message} Its output is kept in one piece.`;
   }
 }
 
-interface Parts<File> {
-  readonly files: ReadonlyMap<string, File>;
-  readonly folders: readonly string[];
-}
-
-function withStdout<File>({ files, folders }: Parts<File>, stdout: File | undefined): ReadonlyMap<string, File> {
-  const taken = new Set([...files.keys(), ...folders].map((path) => path.split("/")[0]));
-  let name = STDOUT;
-  while (taken.has(name)) name = `_${name}`;
-  return stdout === undefined ? files : new Map([...files, [name, stdout]]);
-}
-
-/** The files of an output by their name in its folder. One without a folder has one file, with the empty name. */
-export function layoutOf<File extends Uint8Array | StoredFile>(
-  parts: Parts<File> & { readonly stdout: File },
-): ReadonlyMap<string, File> {
-  const { stdout, files, folders } = parts;
-  if (files.size + folders.length === 0) return new Map([["", stdout]]);
-  return withStdout(parts, ("cid" in stdout ? stdout.size : stdout.length) > 0 ? stdout : undefined);
-}
-
 /**
- * Writes a task's files into a folder, with what it printed beside them. A new folder appears only when it is complete.
+ * Writes a task's files into a folder. A new folder appears only when it is complete.
  *
  * @throws CliError OUTPUT_EXISTS if another file is in the way; as {@link writing}.
  */
-export async function writeFiles(
-  folder: string,
-  { files, folders }: Pick<TaskFiles, "files" | "folders">,
-  stdout: Uint8Array = new Uint8Array(0),
-): Promise<void> {
-  const all = withStdout({ files, folders }, stdout.length > 0 ? stdout : undefined);
+export async function writeFiles(folder: string, { files, folders }: Layout<Uint8Array>): Promise<void> {
   const fill = async (root: string, write: (path: string, content: Uint8Array) => Promise<unknown>): Promise<void> => {
-    for (const path of folders) await mkdir(join(root, path), { recursive: true });
-    for (const [path, content] of all) {
-      await mkdir(dirname(join(root, path)), { recursive: true });
+    for (const path of folders) await mkdir(rawPath(join(root, path)), { recursive: true });
+    for (const [path, content] of files) {
+      await mkdir(rawPath(dirname(join(root, path))), { recursive: true });
       await write(join(root, path), content);
     }
   };
@@ -72,7 +45,7 @@ export async function writeFiles(
   const draft = temporaryBeside(folder);
   const create = async (path: string, content: Uint8Array): Promise<void> => {
     if (await writeAtomic(path, content, { replace: false, flush: false })) return;
-    const message = `${join(folder, relative(draft, path))} has the same name as another file of the task on this file system.`;
+    const message = `${printableName(join(folder, relative(draft, path)))} has the same name as another file of the task on this file system.`;
     throw cliError("OUTPUT_EXISTS", message, { hint: "Write the results to a file system that distinguishes case." });
   };
   try {

@@ -1,3 +1,4 @@
+import { printableName } from "@conun/vm/internal";
 import type { ProcessResult } from "./process.ts";
 
 /** What one run of a program produced. */
@@ -135,7 +136,7 @@ export function compareRuns(conun: Run, natives: readonly Run[]): Comparison {
   const namesVary = natives.some(({ files }) => files.size < written.size);
   if (namesVary) varying.push("file names");
   for (const name of [...new Set([...written, ...conun.files.keys()])].sort()) {
-    const [part, actual] = [`file ${name}`, conun.files.get(name)];
+    const [part, actual] = [`file ${printableName(name)}`, conun.files.get(name)];
     const contents = natives.flatMap(({ files }) => files.get(name) ?? []);
     if (namesVary && contents.length < natives.length) continue;
     if (actual !== undefined && contents.length > 0) check(part, actual, contents);

@@ -2,6 +2,8 @@ import { constants } from "node:fs";
 import { cp, lstat, mkdir, mkdtemp, readdir, readFile, rm, stat, symlink, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { basename, dirname, join, relative, resolve, sep } from "node:path";
+import { rawPath } from "@conun/sdk/internal/node";
+import { decodeName } from "@conun/vm/internal";
 import { cliError } from "../../../errors.ts";
 import { wordsOf } from "../../../output/words.ts";
 import type { Run } from "./compare.ts";
@@ -44,7 +46,7 @@ export async function runNatively(task: NativeTask): Promise<NativeRun> {
     const written = [...changed, ...(await filesIn(out))];
     if (written.reduce((sum, [, { size }]) => sum + size, 0) > MAX_OUTPUT_BYTES) throw tooMuchOutput();
     const files = new Map<string, Uint8Array>();
-    for (const [name, { path }] of written) files.set(name, await readFile(path));
+    for (const [name, { path }] of written) files.set(name, await readFile(rawPath(path)));
     return { exit, stdout, stderr, files };
   } finally {
     await rm(root, { recursive: true, force: true, maxRetries: 3 });
@@ -134,11 +136,15 @@ interface Found {
 /** The regular files below a folder, by their paths in it. */
 async function filesIn(folder: string): Promise<Map<string, Found>> {
   const found = new Map<string, Found>();
-  for (const entry of await readdir(folder, { recursive: true, withFileTypes: true })) {
-    if (!entry.isFile() || basename(entry.parentPath) === "__pycache__") continue;
-    const path = join(entry.parentPath, entry.name);
-    const { size, mtimeMs } = await stat(path);
-    found.set(relative(folder, path).replaceAll(sep, "/"), { path, size, stamp: `${size} ${mtimeMs}` });
+  const folders = [folder];
+  for (const parent of folders) {
+    for (const entry of await readdir(rawPath(parent), { withFileTypes: true, encoding: "buffer" })) {
+      const path = join(parent, decodeName(entry.name));
+      if (entry.isDirectory()) folders.push(path);
+      if (!entry.isFile() || basename(parent) === "__pycache__") continue;
+      const { size, mtimeMs } = await stat(rawPath(path));
+      found.set(relative(folder, path).replaceAll(sep, "/"), { path, size, stamp: `${size} ${mtimeMs}` });
+    }
   }
   return found;
 }
