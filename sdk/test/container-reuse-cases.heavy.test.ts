@@ -1,6 +1,7 @@
 import { rejects } from "node:assert/strict";
 import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
+import { pathToFileURL } from "node:url";
 import { decodeContainerProgram, encodeContainerProgram } from "@conun/sdk/runtimes";
 import { taskSeed } from "@conun/vm";
 import { expect } from "chai";
@@ -8,11 +9,14 @@ import { until } from "../../test/lib/until.ts";
 import { buildPythonImage } from "../src/node/images/python.ts";
 import { configOf } from "../src/node/images/read.ts";
 import { MIB, text } from "./support/containers.ts";
-import { countTasks, reusedContainers, SETUP } from "./support/reused-containers.ts";
+import { countTasks, PAGES, reusedContainers, SETUP } from "./support/reused-containers.ts";
+import { wheelOf } from "./support/wheel.ts";
+
+const childOf = (pid) => Number(readFileSync(`/proc/${pid}/task/${pid}/children`, "utf8").match(/\d+/)[0]);
 
 describe("special cases of a container that runs several tasks", function () {
   this.timeout(600_000);
-  const { scriptOf, sourceOf, build, load, containers, runtime } = reusedContainers();
+  const { folderOf, scriptOf, sourceOf, build, load, containers, runtime } = reusedContainers();
 
   for (const reuse of [undefined, "process"]) {
     it(`fails only the task that crashes or exceeds a limit, with reuse = ${reuse ?? "imports"}`, async () => {
@@ -44,20 +48,73 @@ print("whole")`;
       const name = await until("the task sleeps", () =>
         readdirSync(work).find((one) => existsSync(join(work, one, "tmp", signal))),
       );
-      const launcher = Number(readFileSync(join(work, name, "pid"), "utf8"));
+      const launcher = childOf(Number(readFileSync(join(work, name, "pid"), "utf8")));
       await until("the launcher waits", () => /^State:\tS/m.test(readFileSync(`/proc/${launcher}/status`, "utf8")));
-      if (signal === "SIGTERM") process.kill(launcher, signal);
-      const [task] = readFileSync(`/proc/${launcher}/task/${launcher}/children`, "utf8").match(/\d+/);
-      process.kill(Number(task), signal);
+      const task = childOf(launcher);
+      process.kill(task, "SIGSTOP");
+      process.kill(task, signal);
+      process.kill(...(signal === "SIGTERM" ? [launcher, signal] : [task, "SIGCONT"]));
       expect(await running, signal).to.include({ ending: 0, stdout: "whole\n" });
     }
+  });
+
+  it("warns if a task succeeds after it has handled a signal that nothing else got", async () => {
+    const run = await load(build(undefined, "import signal"));
+    const code = `stop = lambda *_: sys.exit(0)
+signal.signal(signal.SIGTERM, stop)
+print(signal.getsignal(signal.SIGTERM) is stop); os.system(f"kill {os.getpid()}"); time.sleep(600)`;
+    const result = await run(code);
+    expect(result).to.include({ ending: 0, stdout: "True\n" });
+    expect(result.log).to.include("conun: warning: the task got signal 15");
+  });
+
+  for (const reuse of [undefined, "process"]) {
+    it(`gives each task all of very many sent files, with reuse = ${reuse ?? "imports"}`, async () => {
+      const many = Array.from({ length: 1001 }, (_, at) => [`many/${at}`, ""]);
+      const files = folderOf({ "tables/a": "sent", ...Object.fromEntries(many) });
+      const run = await load(build(reuse, 'os.mkdir("plots")', { files }));
+      const show = 'print(sorted(os.listdir()), os.listdir("tables"), os.listdir("plots"), open("tables/a").read())\n';
+      const steps = [
+        ['open("tables/b", "w").close(); open("plots/c", "w").close()', { "tables/b": "", "plots/c": "" }, true],
+        ['with open("tables/a", "a") as file: file.write("+")', { "tables/a": "sent+" }, false],
+        ['os.remove("tables/a")', {}, false],
+        ['os.remove("tables/a"); os.rmdir("tables"); os.mkdir("tables")', {}, false],
+      ];
+      for (const [code, made, isKept] of steps) {
+        const [first, next] = [await run(show + code), await run(show)];
+        for (const { stdout, log } of [first, next]) {
+          expect(stdout, `${code}: ${log}`).to.equal("['many', 'plots', 'tables'] ['a'] [] sent\n");
+        }
+        expect([first.files, next.files], code).to.deep.equal([made, {}]);
+        expect(next.container === first.container, code).to.equal(isKept);
+      }
+    });
+  }
+
+  it("repeats the start-up of a package that seeds its own generator on import", async () => {
+    const { file, bytes } = wheelOf("dice", { "dice.py": 'import os\nstate = int.from_bytes(os.urandom(8), "big")' });
+    const packages = [`dice @ ${pathToFileURL(join(folderOf({ [file]: bytes }), file))}`];
+    const run = await load(build(undefined, "import dice", { packages }));
+    const [first, second] = [await run("print(dice.state)"), await run("print(dice.state)")];
+    expect(first.log).to.include("lets dice draw a random seed");
+    expect(second.stdout).to.not.equal(first.stdout);
+  });
+
+  it("keeps reusing a container with popular packages, and reseeds what the clock has seeded", async () => {
+    const setup = `import numpy as np, pandas, scipy.stats, sklearn.ensemble
+np.random.seed(int(time.time())); random.seed(time.time())`;
+    const run = await load(build("setup", setup, { packages: ["pandas", "scikit-learn"] }));
+    const draw = () => run("print(np.random.rand(), random.random())", { limits: { pages: 4 * PAGES } });
+    const [first, second] = [await draw(), await draw()];
+    expect(second.container, first.log).to.equal(first.container);
+    expect(new Set([first, second].flatMap(({ stdout }) => stdout.trim().split(" "))).size).to.equal(4);
   });
 
   it("imports packages once and the script's modules for each task, with new random numbers", async () => {
     const modules = { "own.py": "import numpy.random, os\nprocess = os.getpid()" };
     const setup = 'os.environ["A"] = "1"\nloaded = "numpy" in sys.modules\nimport own';
     const run = await load(build(undefined, setup, { modules, packages: ["numpy", "tqdm"], threads: 2 }));
-    const code = "print(loaded, own.process == os.getpid() != 1, own.numpy.random.rand())";
+    const code = "print(loaded, own.process == os.getpid() and os.getppid() != 1, own.numpy.random.rand())";
     const first = await run(code);
     const second = await run(code);
     expect(second.stdout)

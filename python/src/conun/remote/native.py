@@ -14,6 +14,8 @@ from .descriptors import Descriptors, flush
 from .loading import preload
 
 ENCODERS = {"logging": "logs", "numpy": "arrays", "pandas": "frames", "scipy.sparse": "sparse", "torch": "tensors"}
+# A task that is its child runs in a fork.
+_setup_process = os.getpid()
 
 
 @contextlib.contextmanager
@@ -57,13 +59,16 @@ def main(script: str) -> None:
             task.main(script, seed_torch, Descriptors)
     except SystemExit as ending:
         # Python's exit takes longer than a short task, and is needed only to complete the files that it has written.
-        if not ending.code and os.getppid() == 1 and os.environ.get("CONUN_REUSE") == "setup" and not has_files():
+        if not ending.code and os.getppid() == _setup_process and not has_files():
             os._exit(0)
         raise
 
 
 def has_files() -> bool:
-    return not all(os.path.islink(f"/out/{name}") for name in os.listdir("/out"))
+    """Whether the task has made a file, or still has one open."""
+    opened = (os.path.realpath(f"/proc/self/fd/{number}") for number in os.listdir("/proc/self/fd"))
+    is_new = (not os.path.lexists(f"/data/{name}") for name in os.listdir("/out") if name != "data")
+    return any(path.startswith("/out/") for path in opened) or any(is_new)
 
 
 def seed_torch() -> None:

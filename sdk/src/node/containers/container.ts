@@ -35,6 +35,7 @@ import { Stopwatch } from "./stopwatch.ts";
 import { Streams } from "./streams.ts";
 import { Supervisor } from "./supervisor.ts";
 import { TaskChannel } from "./task-channel.ts";
+import { WorkingFolder } from "./working-folder.ts";
 
 /** How long a process may be seen outside a cgroup of its own. One that is exiting also looks like that. */
 const NO_CGROUP_SECONDS = 5;
@@ -47,7 +48,7 @@ export interface Finished {
   readonly seconds: number;
   readonly peakMemoryBytes?: number | undefined;
   /** The folder with its files, to which no process can write. Undefined if it has none. */
-  readonly out: string | undefined;
+  readonly out: WorkingFolder | undefined;
 }
 
 const NOT_STARTED: Finished = {
@@ -69,6 +70,7 @@ export class Container {
   readonly #folder: string;
   readonly #name: string;
   readonly #spec: ContainerSpec;
+  readonly #out: WorkingFolder;
   readonly #disk: DiskWatch;
   readonly #process: Supervisor;
   readonly #createdAt = Date.now();
@@ -91,7 +93,8 @@ export class Container {
   constructor(podman: Podman, folder: string, spec: ContainerSpec) {
     this.limits = effectiveLimits(spec.limits);
     const checkpoint = spec.checkpoint ?? join(folder, "checkpoint");
-    this.mounts = { "/tmp": join(folder, "tmp"), "/out": join(folder, "out"), "/checkpoint": checkpoint };
+    this.#out = new WorkingFolder(folder, spec.sent);
+    this.mounts = { "/tmp": join(folder, "tmp"), "/out": this.#out.path, "/checkpoint": checkpoint };
     this.#podman = podman;
     this.#folder = folder;
     this.#name = basename(folder);
@@ -118,6 +121,7 @@ export class Container {
   async run(): Promise<Finished> {
     try {
       await Promise.all(Object.values(this.mounts).map(createMountFolder));
+      await this.#out.fill();
       await this.#setInputs(this.#spec.inputs);
       if (this.#spec.reuse) {
         this.#channel = await TaskChannel.create(join(this.#folder, "channel"), (error) => this.stop(error));
@@ -218,7 +222,7 @@ export class Container {
     if (ending instanceof Error) throw ending;
     // After a signal to Podman alone, the container runs on with its streams open until it is removed.
     const stdout = ending.kind === "exited" ? await streams.finish() : streams.drain();
-    return this.#finished(ending, stdout, streams.log, this.mounts["/out"]);
+    return this.#finished(ending, stdout, streams.log, this.#out);
   }
 
   async #untilTaskEnds(exit: Promise<Finished>, streams: Streams): Promise<Finished> {
@@ -231,14 +235,19 @@ export class Container {
     this.#isIdle = true;
     if (this.#cgroup === undefined) this.stop(noCgroup());
     // A running process could replace a folder with a link to the host's files while they are read or deleted.
-    const hasFiles = !isEmpty(this.mounts["/out"]) || !isEmpty(this.mounts["/checkpoint"]);
+    const hasFiles = !this.#out.isUntouched() || !isEmpty(this.mounts["/checkpoint"]);
     if (hasFiles) await this.freeze();
     this.#process.stopIfSignalled();
     if (this.#process.isEnding) return exit;
-    return this.#finished({ kind: "exited", code }, stdout, streams.log, hasFiles ? this.mounts["/out"] : undefined);
+    return this.#finished({ kind: "exited", code }, stdout, streams.log, hasFiles ? this.#out : undefined);
   }
 
-  async #finished(ending: Ending, stdout: OutputSpool, log: Uint8Array, out: string | undefined): Promise<Finished> {
+  async #finished(
+    ending: Ending,
+    stdout: OutputSpool,
+    log: Uint8Array,
+    out: WorkingFolder | undefined,
+  ): Promise<Finished> {
     if (ending.kind === "exited" && out !== undefined) await Promise.all(Object.values(this.mounts).map(restoreAccess));
     const confirmed = ending.kind === "exited" ? await this.#confirm(ending) : ending;
     return { ending: confirmed, stdout, log, seconds: this.#clock.seconds, peakMemoryBytes: this.#peak?.bytes, out };
@@ -259,11 +268,13 @@ export class Container {
         environment: join(this.#folder, "environment"),
         inputs: join(this.#folder, "in"),
       };
-      const { file, visible } = splitEnvironment(this.#spec.environment);
+      const { file, visible } = splitEnvironment([...this.#spec.environment, ...this.#out.variables]);
       writeFileSync(files.environment, file);
-      const args = runArguments({ ...this.#spec, environment: visible }, this.mounts, files, this.#channel?.folder);
+      const { "/out": _, ...volumes } = this.mounts;
+      const args = runArguments({ ...this.#spec, environment: visible }, volumes, files, this.#channel?.folder);
       const overlays = overlayArguments(this.#spec.mounted ?? [], join(this.#folder, "mnt"));
-      return this.#podman.start(this.#name, [...overlays, ...args], this.#folder, [...streams.descriptors]);
+      const all = [...overlays, ...this.#out.mountArguments, ...args];
+      return this.#podman.start(this.#name, all, this.#folder, [...streams.descriptors]);
     } finally {
       streams.handOver();
     }
@@ -315,7 +326,8 @@ export class Container {
     // In this order, a file that is deleted meanwhile is not counted twice.
     const deleted = this.#streams ? await deletedBytes(this.#cgroup?.pids() ?? [], this.#streams.input) : 0;
     const spooled = this.#streams?.stdout.fileBytes ?? 0;
-    return deleted + spooled + (await usedBytes(Object.values(this.mounts))) > this.limits.diskBytes;
+    const written = (await usedBytes(Object.values(this.mounts))) - this.#out.copiedBytes;
+    return deleted + spooled + written > this.limits.diskBytes;
   }
 
   #startClock(): void {

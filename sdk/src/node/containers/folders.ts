@@ -1,5 +1,6 @@
 // Folders that a task has written to. Their depth and permissions are the task's choice, so coreutils walk them.
-import { opendirSync } from "node:fs";
+import { createHash } from "node:crypto";
+import { createReadStream, opendirSync } from "node:fs";
 import { chmod, mkdir, readdir, stat, statfs } from "node:fs/promises";
 import { execute, isRoot } from "./host.ts";
 
@@ -9,9 +10,15 @@ export async function createMountFolder(path: string): Promise<void> {
   await chmod(path, 0o777);
 }
 
-/** Restores this user's access to everything in a folder that no container uses any more. It follows no links. */
+/**
+ * Restores this user's access to everything in a folder that no container uses any more. It follows no links. chmod alone would
+ * make every file look changed.
+ */
 export async function restoreAccess(path: string): Promise<void> {
-  if (!isRoot()) await execute("chmod", ["-R", "u+rwX", "--", path]).catch(() => undefined);
+  if (isRoot()) return;
+  const locked = ["(", "-type", "d", "!", "-perm", "-u=rwx", "-o", "!", "-perm", "-u=rw", ")"];
+  const found = await execute("find", [path, ...locked, "-print", "-quit"]).catch(() => undefined);
+  if (found?.stdout !== "") await execute("chmod", ["-R", "u+rwX", "--", path]).catch(() => undefined);
 }
 
 export async function removeFolder(path: string): Promise<void> {
@@ -19,18 +26,32 @@ export async function removeFolder(path: string): Promise<void> {
   await execute("rm", ["-rf", "--", path]);
 }
 
-/** False also if the folder cannot be read. */
-export function isEmpty(path: string): boolean {
+/** The number of a folder's entries, counted up to `most`. Undefined if it cannot be read. */
+export function entriesIn(path: string | Buffer, most: number): number | undefined {
   try {
-    const folder = opendirSync(path, { bufferSize: 1 });
+    const folder = opendirSync(path, { bufferSize: most });
     try {
-      return folder.readSync() === null;
+      let count = 0;
+      while (count < most && folder.readSync() !== null) count++;
+      return count;
     } finally {
       folder.closeSync();
     }
   } catch {
-    return false;
+    return undefined;
   }
+}
+
+/** False also if the folder cannot be read. */
+export const isEmpty = (path: string): boolean => entriesIn(path, 1) === 0;
+
+export async function haveEqualContent(first: Buffer, second: Buffer): Promise<boolean> {
+  const digestOf = async (path: Buffer): Promise<string> => {
+    const hash = createHash("sha256");
+    for await (const chunk of createReadStream(path)) hash.update(chunk);
+    return hash.digest("hex");
+  };
+  return (await digestOf(first)) === (await digestOf(second));
 }
 
 /** Removes what a folder holds, while no process can write to it. */

@@ -7,7 +7,13 @@ import type { ContainerProgram } from "../../runtimes/container-program.ts";
 /** Runs a program without a shell. */
 export const execute = promisify(execFile);
 
+/** The user and group of tasks if the worker is root. */
+export const NOBODY = 65_534;
+
 export const isRoot = (): boolean => process.getuid?.() === 0;
+
+export const isAtLeast = (version: string, least: string): boolean =>
+  version.localeCompare(least, "en", { numeric: true }) >= 0;
 
 /** The platform of the images that this machine can run, if any. */
 export function hostPlatform(): ContainerProgram["platform"] | undefined {

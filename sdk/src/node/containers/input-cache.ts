@@ -7,6 +7,7 @@ import { abortable } from "../../abort.ts";
 import type { FileSource, StoredFile } from "../../files/stored-file.ts";
 import { totalSize } from "../../sizes.ts";
 import { downloadFile } from "../files/download.ts";
+import { FILE_TIME } from "../images/image.ts";
 import { touch } from "../last-use.ts";
 import { digestOf } from "../packages/download.ts";
 import { megabytes } from "../packages/progress.ts";
@@ -18,8 +19,6 @@ const CHECKED_BYTES = 16 * 2 ** 20;
 const DOWNLOADS_AT_ONCE = 4;
 /** Unused files are evicted to keep this much of the disk free for its owner. */
 const SPARE_BYTES = 2 * 2 ** 30;
-/** Tools such as gzip copy an input's time into their output, so it is the same on every machine. */
-const FILE_TIME = new Date("2000-01-01T00:00:00Z");
 
 interface Entry {
   readonly folder: string;

@@ -31,6 +31,8 @@ export async function fillInputFolder(root: string, { files, folders }: InputFol
   for (const [path, content] of files) {
     await create(dirname(join(root, path)));
     await linkOrCopy(content, join(root, path));
+    // A task's copy inherits the mode. The folder is mounted read-only.
+    await chmod(join(root, path), 0o755);
   }
 }
 

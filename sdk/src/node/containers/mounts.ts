@@ -5,6 +5,7 @@ import { join, relative } from "node:path";
 import { HostFailure } from "@conun/vm";
 import { isInside } from "../upload/paths.ts";
 import { execute, isRoot } from "./host.ts";
+import { overlayArgument } from "./overlay.ts";
 
 /** A dead NFS server blocks its reader, so a process asks it. `stat -f` bypasses the client's cache. */
 const INSPECT = 'cd -P "$1" && stat -f . >/dev/null && stat -c %d:%i . && pwd && find . -mindepth 1 -printf x -quit';
@@ -127,9 +128,6 @@ export function overlayArguments(folders: readonly MountedFolder[], scratch: str
     for (const name of ["upper", "work"]) mkdirSync(layer(name), { recursive: true });
     chmodSync(layer("upper"), 0o755);
     symlinkSync(source, layer("lower"));
-    const layers = ["lower", "upper", "work"].map((name) => `${name}dir=${layer(name)}`).join(",");
-    const volume = ["type=overlay", "device=overlay", `o=${layers}`].map((one) => `volume-opt=${one}`);
-    const fields = ["type=volume", `dst=${target}`, "ro", "nosuid", "nodev", ...volume];
-    return `--mount=${fields.map((field) => `"${field.replaceAll('"', '""')}"`).join(",")}`;
+    return overlayArgument(target, "ro", { lower: [layer("lower")], upper: layer("upper"), work: layer("work") });
   });
 }

@@ -1,6 +1,7 @@
 // Reads a task's /out, in which no process can write any more.
-import { constants } from "node:fs";
+import { constants, type Stats } from "node:fs";
 import { lstat, opendir, readFile, readlink } from "node:fs/promises";
+import { basename } from "node:path";
 import { type ArchiveEntry, withArchive } from "../../files/archive.ts";
 import { MAX_FILES, MAX_PATH_BYTES } from "../../files/file-list.ts";
 
@@ -19,33 +20,42 @@ export interface OutFolder {
   readonly entries: readonly OutEntry[];
   /** The first entry that was left out: a link, a special file, or one whose path is too long. */
   readonly omitted?: string | undefined;
+  /** The first link into /data that has another name than its target. It is left out too, but fails no task. */
+  readonly renamedLink?: string | undefined;
 }
 
-/** Undefined if it has too many entries. */
-export async function listOutFolder(folder: string): Promise<OutFolder | undefined> {
+/**
+ * @param isSent Whether an entry, named in Latin-1, was there before the task. Such a folder is listed only for what it holds.
+ * @returns Undefined if it has too many entries.
+ */
+export async function listOutFolder(
+  folder: string,
+  isSent?: (name: string, stats: Stats) => Promise<boolean>,
+): Promise<OutFolder | undefined> {
   const root = Buffer.from(`${folder}/`);
   const entries: OutEntry[] = [];
   let seen = 0;
   let omitted: string | undefined;
+  let renamedLink: string | undefined;
   const folders = [Buffer.alloc(0)];
   for (const parent of folders) {
     for await (const child of await opendir(Buffer.concat([root, parent]), { encoding: "latin1" })) {
-      if (++seen > MAX_FILES) return undefined;
       const name = Buffer.concat([parent, Buffer.from(child.name, "latin1")]);
       const path = Buffer.concat([root, name]);
       const stats = name.length > MAX_PATH_BYTES ? undefined : await lstat(path);
-      if (stats?.isDirectory()) {
-        const withSlash = Buffer.concat([name, SLASH]);
-        folders.push(withSlash);
-        entries.push({ name: withSlash, path: undefined, size: 0 });
-      } else if (stats?.isFile()) entries.push({ name, path, size: stats.size });
-      else if (!(stats?.isSymbolicLink() && /^\/data(\/|$)/.test(await readlink(path)))) {
-        // Native scripts find their files by links to /data, which are not results.
-        omitted ??= name.toString();
-      }
+      const withSlash = Buffer.concat([name, SLASH]);
+      if (stats?.isDirectory()) folders.push(withSlash);
+      if (stats !== undefined && (await isSent?.(name.toString("latin1"), stats))) continue;
+      if (++seen > MAX_FILES) return undefined;
+      const target = stats?.isSymbolicLink() ? await readlink(path) : "";
+      if (stats?.isDirectory()) entries.push({ name: withSlash, path: undefined, size: 0 });
+      else if (stats?.isFile()) entries.push({ name, path, size: stats.size });
+      else if (!/^\/data(\/|$)/.test(target)) omitted ??= name.toString();
+      // Tools that write beside their input need a link to it, which is no result.
+      else if (basename(target) !== basename(name.toString())) renamedLink ??= name.toString();
     }
   }
-  return { entries: entries.sort((a, b) => Buffer.compare(a.name, b.name)), omitted };
+  return { entries: entries.sort((a, b) => Buffer.compare(a.name, b.name)), omitted, renamedLink };
 }
 
 /** Standard output, followed by an archive of the folder's entries if it has any. */

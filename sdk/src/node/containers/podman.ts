@@ -6,7 +6,7 @@ import { dirname, join, relative } from "node:path";
 import { HostFailure } from "@conun/vm";
 import { writeAtomic } from "../atomic.ts";
 import { digestOf } from "../packages/download.ts";
-import { execute, findProgram, hostPlatform, isRoot } from "./host.ts";
+import { execute, findProgram, hostPlatform, isAtLeast, isRoot } from "./host.ts";
 import { installPodman, NEWER_PODMAN } from "./host-fixes.ts";
 import { inScope, lowerPriority } from "./scope.ts";
 import { startSentinel } from "./sentinel.ts";
@@ -211,9 +211,6 @@ async function versionOf(path: string, env: NodeJS.ProcessEnv): Promise<string> 
   if (version === undefined) throw new Unavailable(`${path} does not print a version.`, installPodman());
   return version;
 }
-
-const isAtLeast = (version: string, least: string): boolean =>
-  version.localeCompare(least, "en", { numeric: true }) >= 0;
 
 function requireVersion(version: string, least: string, feature: string): void {
   if (isAtLeast(version, least)) return;

@@ -1,9 +1,10 @@
 import { readFileSync } from "node:fs";
-import { isRoot } from "./host.ts";
+import { isRoot, NOBODY } from "./host.ts";
 import type { InputFolder } from "./input-folder.ts";
 import { INPUT_FOLDER } from "./input-folder.ts";
 import type { LogSink } from "./log-file.ts";
 import type { MountedFolder } from "./mounts.ts";
+import type { SentFiles } from "./sent-files.ts";
 import { CHANNEL_FOLDER, type TaskRequest } from "./task-channel.ts";
 
 /** The OCI runtime itself needs this much to start a container. */
@@ -35,6 +36,8 @@ export interface ContainerSpec {
   /** The bytes, or the path of a file on the same disk. */
   readonly stdin: Uint8Array | string;
   readonly inputs?: InputFolder | undefined;
+  /** What its /out begins with. */
+  readonly sent?: SentFiles | undefined;
   readonly limits: ContainerLimits;
   /** CDI names. */
   readonly devices: readonly string[];
@@ -57,7 +60,7 @@ export const effectiveLimits = (limits: ContainerLimits): ContainerLimits => ({
 /**
  * The arguments of `podman run`: all of a task's isolation.
  *
- * @param mounts Folders of the host by their path in the container.
+ * @param mounts Folders of the host by their path in the container, except for /out.
  * @param files Where Podman writes the id of the first process, where it reads further variables, and the input folder.
  * @param channel The folder of its task channel, if it has one.
  */
@@ -81,7 +84,7 @@ export function runArguments(
     "--network=none",
     "--hostname=task",
     // Without root, the container's root is this user, who must be able to read and delete the task's files.
-    `--user=${isRoot() ? "65534:65534" : "0:0"}`,
+    `--user=${isRoot() ? `${NOBODY}:${NOBODY}` : "0:0"}`,
     "--cap-drop=all",
     "--security-opt=no-new-privileges",
     // SELinux would deny a confined container its standard streams, GPUs and a store outside the usual place.

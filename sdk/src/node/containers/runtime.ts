@@ -26,13 +26,14 @@ import { chooseGpus, type Gpu } from "./gpus.ts";
 import { hostPlatform } from "./host.ts";
 import { hostImage } from "./host-image.ts";
 import { type Allocation, IdleContainers, reservedBytes } from "./idle-containers.ts";
-import { ImageStore } from "./image-store.ts";
+import { type HeldImage, ImageStore } from "./image-store.ts";
 import { InputCache } from "./input-cache.ts";
 import { Mounts } from "./mounts.ts";
 import { ownedName } from "./owned-names.ts";
 import { Podman, type PodmanOptions } from "./podman.ts";
 import type { ContainerSpec } from "./run-arguments.ts";
 import { type ContainerCheck, failedCheck, type Probe, requireReadable, selfTest, tryGpu } from "./self-test.ts";
+import { findSentFiles, SENT_VARIABLE, type SentFiles } from "./sent-files.ts";
 import { KILLED } from "./task-channel.ts";
 import { taskResult, unstartedResult } from "./task-result.ts";
 import type { TaskSpec } from "./task-spec.ts";
@@ -174,6 +175,7 @@ export class ContainerRuntime implements Runtime {
       await image.release();
       throw failure("PROGRAM_REFUSED", "The image has no command.", { hint: "Give the job a command." });
     }
+    const sent = await this.#sentFilesOf(image);
     // A container may remember mounted data, which can change between jobs.
     const sharedWith = mounts.length === 0 ? options.requester : undefined;
     const scope = `${id} ${sharedWith ?? randomUUID()}`;
@@ -194,7 +196,12 @@ export class ContainerRuntime implements Runtime {
       using inputs = spec.files && (await fetchInputs(this.#inputs, spec.files, request, task));
       const transferring = { ...task, signal, secret: config.key };
       return await this.#mounts.during(mounts, (mounted, state) =>
-        this.#run({ ...spec, ...inputs?.spec, checkpoint, mounted }, traits.resources, scope + state, transferring),
+        this.#run(
+          { ...spec, ...inputs?.spec, checkpoint, mounted, sent },
+          traits.resources,
+          scope + state,
+          transferring,
+        ),
       );
     };
     const run = (task: Execution): Promise<Executed> =>
@@ -257,6 +264,16 @@ export class ContainerRuntime implements Runtime {
     await this.#idle.evict();
     while (this.#pending.size > 0) await Promise.allSettled(this.#pending);
     await this.#images.idle();
+  }
+
+  async #sentFilesOf(image: HeldImage): Promise<SentFiles | undefined> {
+    if (!image.settings.Env?.some((entry) => entry.startsWith(`${SENT_VARIABLE}=`))) return undefined;
+    try {
+      return await this.#track(findSentFiles(this.#podman, image.id));
+    } catch (error) {
+      await image.release();
+      throw asHostFailure(error);
+    }
   }
 
   #track<T>(work: Promise<T>): Promise<T> {

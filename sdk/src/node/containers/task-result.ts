@@ -30,16 +30,22 @@ export async function taskResult(run: Completed, limits: ContainerLimits, task: 
   const { ending, stdout, seconds, out } = run;
   const isAtLimit = ending.kind === "exceeded" && ending.limit === "memory";
   const peakMemoryBytes = isAtLimit ? limits.memoryBytes : run.peakMemoryBytes;
-  const folder = ending.kind === "exited" && out !== undefined ? await listOutFolder(out) : { entries: [] };
+  const folder =
+    ending.kind === "exited" && out !== undefined
+      ? await listOutFolder(out.path, (name, stats) => out.isSent(name, stats))
+      : { entries: [] };
   const fits = folder !== undefined && stdout.bytes + archiveBytes(folder.entries) <= limits.outputBytes;
   const output = fits ? await appendFolder(stdout.start, folder) : undefined;
   const measured = BigInt(Math.max(1, Math.round(seconds * CONTAINER_STEPS_PER_SECOND)));
   const steps = measured < maxSteps ? measured : maxSteps;
-  const failed = (kind: Executed["kind"], code: number, note?: string): Executed => {
+  const logWith = (note: string | undefined): Buffer => {
     const separator = run.log.length === 0 || run.log.at(-1) === 0x0a ? "" : "\n";
     const added = Buffer.from(note === undefined ? "" : `${separator}${note}\n`);
     task.onLog?.(added);
-    const log = Buffer.concat([run.log, added]);
+    return Buffer.concat([run.log, added]);
+  };
+  const failed = (kind: Executed["kind"], code: number, note?: string): Executed => {
+    const log = logWith(note);
     const room = Math.max(0, limits.outputBytes - LOG_TRAILER_BYTES - Math.min(log.length, RESERVED_LOG_BYTES));
     // An archive that is cut cannot be read, so it is dropped whole.
     const kept = output !== undefined && output.length <= room ? output : stdout.start.subarray(0, room);
@@ -61,7 +67,9 @@ export async function taskResult(run: Completed, limits: ContainerLimits, task: 
     return failed("halted", ending.code || 1, note);
   }
   if (ending.code !== 0) return failed("halted", ending.code);
-  const ended = { steps, log: run.log, seconds, peakMemoryBytes };
+  const warning =
+    folder.renamedLink && `conun: warning: ${unreturnable(folder.renamedLink, "it is a link. Copy the file instead")}`;
+  const ended = { steps, log: warning ? logWith(warning) : run.log, seconds, peakMemoryBytes };
   if (output !== undefined) return { kind: "halted", code: 0, output, ...ended };
 
   // Sparse files and hard links are larger than the space that they occupy.

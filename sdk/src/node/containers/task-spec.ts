@@ -15,6 +15,10 @@ const MAX_WORD_BYTES = 130_000;
 const MAX_COMMAND_BYTES = 2 ** 20;
 /** These libraries would otherwise start a thread for each of the machine's cores. */
 const THREAD_VARIABLES = ["OMP", "MKL", "OPENBLAS", "NUMEXPR", "NUMBA", "RAYON"].map((name) => `${name}_NUM_THREADS`);
+/** Python's count of processors, and the default of R's `mclapply`. */
+const PROCESSOR_VARIABLES = ["PYTHON_CPU_COUNT", "MC_CORES"];
+/** Without root, a task is user 0 but cannot change owners. tar then behaves as it does for every other user. */
+const TAR_OPTIONS = "TAR_OPTIONS=--no-same-owner --no-same-permissions";
 
 /** The program's command, or else the image's. */
 export const commandOf = ({ command }: ContainerProgram, { settings }: HeldImage): readonly string[] =>
@@ -37,10 +41,11 @@ export function taskSpec(
   const command = [...commandOf(program, image), ...args.slice(1)];
   const environment = [
     `PATH=${DEFAULT_PATH}`,
+    TAR_OPTIONS,
     ...(image.settings.Env ?? []),
     "HOME=/tmp",
     "USER=task",
-    ...THREAD_VARIABLES.map((name) => `${name}=${threads}`),
+    ...[...THREAD_VARIABLES, ...PROCESSOR_VARIABLES].map((name) => `${name}=${threads}`),
     ...Object.entries(program.environment).map(([name, value]) => `${name}=${value}`),
     `CONUN_SEED=${toHex(seed)}`,
   ];

@@ -3,9 +3,10 @@ import * as z from "zod/mini";
 import { failure } from "../../errors/failure.ts";
 import { SCANNED_BYTES, SecretScan } from "../../scripts/secrets.ts";
 import type { Following } from "../packages/progress.ts";
-import { listFiles } from "../scripts/folder.ts";
-import { type ByteStream, fileStream, MAX_IMAGE_BYTES, MEDIA_TYPES, measure } from "./image.ts";
-import { type Layer, packLayer } from "./layers.ts";
+import { type ListedFile, listFiles } from "../scripts/folder.ts";
+import type { Places } from "./file-places.ts";
+import { type ByteStream, FILE_TIME, fileStream, MAX_IMAGE_BYTES, MEDIA_TYPES, measure } from "./image.ts";
+import { type Layer, type LayerEntries, packLayer } from "./layers.ts";
 import { readRecord, writeRecord } from "./records.ts";
 
 const measuredSchema = z.object({ digest: z.string(), size: z.int() });
@@ -15,21 +16,29 @@ const measuredSchema = z.object({ digest: z.string(), size: z.int() });
  * it is not compressed: weights and media hardly shrink.
  *
  * @param isPublic Whether to warn of likely secrets.
+ * @param placesFor Given the paths of all files and folders, says where else the image has each. Those are hard links.
  * @throws ConunError `FILES_UNREADABLE`.
  */
-export async function dataLayer(place: string, isPublic: boolean, following: Following): Promise<Layer> {
+export async function dataLayer(
+  place: string,
+  isPublic: boolean,
+  following: Following,
+  placesFor?: (names: ReadonlySet<string>) => Places,
+): Promise<Layer> {
   const { onNotice, onProgress, signal } = following;
-  const files = await listFiles(place, MAX_IMAGE_BYTES, signal);
+  const folders: string[] = [];
+  const files = await listFiles(place, MAX_IMAGE_BYTES, signal, (name) => folders.push(name));
   if (isPublic && onNotice !== undefined) {
     const scan = new SecretScan();
     for (const { path } of files) scan.check(path, await buffer(fileStream(path, 0, SCANNED_BYTES)));
     if (scan.warning !== undefined) onNotice(scan.warning);
   }
-  const entries = new Map(files.map(({ name, path, stats }) => [`data/${name}`, { path, size: stats.size }]));
-  const record = ["data", files.map(({ name, stats }) => [name, stats.ino, stats.size, stats.mtimeMs, stats.ctimeMs])];
+  const entries = entriesOf(files, folders, placesFor?.(new Set([...folders, ...files.map(({ name }) => name)])));
+  const stamps = files.map(({ name, stats }) => [name, stats.ino, stats.size, stats.mtimeMs, stats.ctimeMs]);
+  const record = ["data", FILE_TIME.getTime(), [...entries.keys()], stamps];
   async function* pack(onShare?: (share: number) => void): ByteStream {
     try {
-      yield* packLayer(entries, onShare);
+      yield* packLayer(entries, onShare, FILE_TIME);
     } catch (cause) {
       const message = `A file of ${place} changed or cannot be read: ${(cause as Error).message}`;
       throw failure("FILES_UNREADABLE", message, { cause, hint: "Try again when nothing writes to these files." });
@@ -42,4 +51,17 @@ export async function dataLayer(place: string, isPublic: boolean, following: Fol
     await writeRecord(record, measured);
   }
   return { ...measured, mediaType: MEDIA_TYPES.tar, diffId: measured.digest, open: () => pack() };
+}
+
+function entriesOf(files: readonly ListedFile[], folders: readonly string[], placesOf?: Places): LayerEntries {
+  const entries: LayerEntries = new Map();
+  const othersOf = (name: string): string[] => (placesOf?.(name) ?? []).map((path) => path.slice(1));
+  for (const name of folders) {
+    for (const path of [`data/${name}`, ...othersOf(name)]) entries.set(path, { isFolder: true });
+  }
+  for (const { name, path, stats } of files) {
+    entries.set(`data/${name}`, { path, size: stats.size, isExecutable: (stats.mode & 0o100) !== 0 });
+    for (const other of othersOf(name)) entries.set(other, { sameAs: `data/${name}` });
+  }
+  return entries;
 }

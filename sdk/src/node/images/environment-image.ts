@@ -7,13 +7,9 @@ import { unlessListed } from "./environment-file.ts";
 import type { LocalImage } from "./image.ts";
 import { memoryLayer, textEntry } from "./layers.ts";
 import { packageLayers } from "./package-layers.ts";
-import { SITE } from "./pypi.ts";
-import { SITE_CUSTOMIZE, variablesOf } from "./startup.ts";
+import { PYTHON_STARTUP, SITE_CUSTOMIZE, variablesOf } from "./startup.ts";
 import { ACTIVATED } from "./system-layers.ts";
 import { platformFor, type TargetedOptions } from "./target.ts";
-
-/** The import path alone would not make Python read the wheels' .pth files. */
-const ADD_SITE = `import site\nsite.addsitedir("${SITE}")\n`;
 
 /** @throws ConunError as `buildContainerProgram`. */
 export async function buildEnvironmentImage(environment: Environment, options: TargetedOptions): Promise<LocalImage> {
@@ -23,8 +19,8 @@ export async function buildEnvironmentImage(environment: Environment, options: T
   const interpreter = hasWheels ? unlessListed(environment, "python") : [];
   const base = await condaBase(environment, { platform: platformFor(options), interpreter }, options);
   const packages = await packageLayers(environment, base, [], options);
-  const startup = hasWheels ? [await memoryLayer(new Map([[SITE_CUSTOMIZE, textEntry(ADD_SITE)]]))] : [];
-  return withLayers(base.image, [...packages.layers, ...startup, ...data], {
+  const startup = await memoryLayer(new Map([[SITE_CUSTOMIZE, textEntry(PYTHON_STARTUP)]]));
+  return withLayers(base.image, [...packages.layers, startup, ...data], {
     Env: await variablesOf(base.image, packages.variables),
     Entrypoint: [ACTIVATED],
     WorkingDir: "/out",

@@ -33,6 +33,8 @@ export const DEFAULT_PLATFORM: ImagePlatform = "linux/amd64";
 export const PLATFORMS: readonly ImagePlatform[] = [DEFAULT_PLATFORM, "linux/arm64"];
 /** The search path of an image that sets none. */
 export const DEFAULT_PATH = "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin";
+/** The time of a task's files. Tools such as gzip copy it into their output, and ZIP archives cannot hold one before 1980. */
+export const FILE_TIME: Date = new Date("2000-01-01T00:00:00Z");
 export const MAX_IMAGE_BYTES: number = 64 * 2 ** 30;
 /** The limit of an index, a manifest or a configuration. */
 export const MAX_JSON_BYTES: number = 4 * 2 ** 20;

@@ -1,4 +1,4 @@
-// Reproducible layers: sorted entries, owned by root, readable by all, with no times.
+// Reproducible layers: sorted entries, owned by root, readable by all, with one fixed time.
 import { readdir, readFile, readlink, stat } from "node:fs/promises";
 import { join, posix } from "node:path";
 import { type Duplex, pipeline, Readable } from "node:stream";
@@ -14,7 +14,13 @@ export interface SourceFile {
   readonly isExecutable?: boolean;
 }
 
-export type LayerEntry = SourceFile | { readonly bytes: Uint8Array } | { readonly link: string };
+export type LayerEntry =
+  | SourceFile
+  | { readonly bytes: Uint8Array }
+  | { readonly link: string }
+  /** A hard link to a file of the same layer. */
+  | { readonly sameAs: string }
+  | { readonly isFolder: true };
 
 /** By their paths in the image, without a leading slash. Folders follow from these paths. */
 export type LayerEntries = Map<string, LayerEntry>;
@@ -25,7 +31,7 @@ export interface Layer extends LocalBlob {
 }
 
 const CHUNK_BYTES = 2 ** 20;
-const mtime = new Date(0);
+const PACKAGE_TIME = new Date(0);
 
 export const textEntry = (text: string): LayerEntry => ({ bytes: Buffer.from(text) });
 
@@ -50,9 +56,13 @@ export async function entriesBelow(root: string, skips: (name: string) => boolea
 }
 
 /** @param onShare Called with the share of the bytes that are packed. */
-export async function* packLayer(entries: LayerEntries, onShare?: (share: number) => void): ByteStream {
+export async function* packLayer(
+  entries: LayerEntries,
+  onShare?: (share: number) => void,
+  mtime: Date = PACKAGE_TIME,
+): ByteStream {
   const { readable, controller } = createTarPacker();
-  addAll(controller, entries, onShare).catch((error: unknown) => controller.error(error));
+  addAll(controller, entries, mtime, onShare).catch((error: unknown) => controller.error(error));
   // The packer's chunks are as small as a header, and each costs a call in every later stage.
   let [parts, size]: [Uint8Array[], number] = [[], 0];
   for await (const part of readable as unknown as ByteStream) {
@@ -65,9 +75,9 @@ export async function* packLayer(entries: LayerEntries, onShare?: (share: number
   yield Buffer.concat(parts);
 }
 
-export async function memoryLayer(entries: LayerEntries): Promise<Layer> {
+export async function memoryLayer(entries: LayerEntries, mtime?: Date): Promise<Layer> {
   const plain = new Digester();
-  const packed = await buffer(gzipped(plain.through(packLayer(entries))));
+  const packed = await buffer(gzipped(plain.through(packLayer(entries, undefined, mtime))));
   return { ...memoryBlob(MEDIA_TYPES.gzip, packed), diffId: plain.digest };
 }
 
@@ -79,7 +89,12 @@ export const gzipped = (content: ByteStream): ByteStream =>
 export const transformed = (content: ByteStream, transform: Duplex): ByteStream =>
   pipeline(Readable.from(content, { objectMode: false }), transform, () => undefined);
 
-async function addAll(tar: TarPackController, entries: LayerEntries, onShare?: (share: number) => void): Promise<void> {
+async function addAll(
+  tar: TarPackController,
+  entries: LayerEntries,
+  mtime: Date,
+  onShare?: (share: number) => void,
+): Promise<void> {
   const folders = new Set(["."]);
   const addFolder = async (name: string): Promise<void> => {
     if (folders.has(name)) return;
@@ -88,15 +103,31 @@ async function addAll(tar: TarPackController, entries: LayerEntries, onShare?: (
     await tar.add({ name: `${name}/`, type: "directory", size: 0, mode: 0o755, mtime }).close();
   };
   const total = [...entries.values()].reduce((sum, entry) => sum + sizeOf(entry), 0);
+  const modes = new Map<string, number>();
   let done = 0;
-  for (const [name, entry] of [...entries].sort(([a], [b]) => (a < b ? -1 : 1))) {
+  const sorted = [...entries].sort(([a], [b]) => (a < b ? -1 : 1));
+  // A hard link must follow its file.
+  for (const [name, entry] of sorted.sort(([, a], [, b]) => Number("sameAs" in a) - Number("sameAs" in b))) {
     await addFolder(posix.dirname(name));
+    if ("isFolder" in entry) {
+      await addFolder(name);
+      continue;
+    }
+    if ("sameAs" in entry) {
+      // Unpacking applies the link's mode to the file.
+      const mode = modes.get(entry.sameAs);
+      await tar.add({ name, type: "link", linkname: entry.sameAs, size: 0, mode, mtime }).close();
+      continue;
+    }
     if ("link" in entry) {
       await tar.add({ name, type: "symlink", linkname: entry.link, size: 0, mode: 0o777, mtime }).close();
       continue;
     }
-    const open = (start: Uint8Array) =>
-      tar.add({ name, type: "file", size: sizeOf(entry), mode: modeOf(entry, start), mtime }).getWriter();
+    const open = (start: Uint8Array) => {
+      const mode = modeOf(entry, start);
+      modes.set(name, mode);
+      return tar.add({ name, type: "file", size: sizeOf(entry), mode, mtime }).getWriter();
+    };
     let writer: ReturnType<typeof open> | undefined;
     for await (const part of await partsOf(entry)) {
       writer ??= open(part);

@@ -9,16 +9,17 @@ import { reviewSources } from "../upload/sources.ts";
 import { inspectBase, type PythonBase } from "./base.ts";
 import { withLayers } from "./compose.ts";
 import { condaBase } from "./conda.ts";
-import { dataLayer } from "./data-layer.ts";
 import { type Environment, pythonVersionOf, readEnvironment } from "./environment.ts";
 import { readEnvironmentFile } from "./environment-file.ts";
-import type { LocalImage } from "./image.ts";
+import { FILE_TIME, type LocalImage } from "./image.ts";
 import { type JobEnvironment, readInstalled } from "./installed.ts";
 import { launcherFor, reuseOf } from "./launcher/launcher.ts";
 import { type LayerEntries, memoryLayer, textEntry } from "./layers.ts";
 import { packageLayers } from "./package-layers.ts";
 import { readScript } from "./script.ts";
-import { SITE_CUSTOMIZE, STARTUP, variablesOf } from "./startup.ts";
+import { HAS_SENT_FILES, scriptFileLayers } from "./script-files.ts";
+import { SCRIPT_STARTUP } from "./script-startup.ts";
+import { SITE_CUSTOMIZE, variablesOf } from "./startup.ts";
 import { platformFor, readTargetImage, type TargetedOptions } from "./target.ts";
 
 /** @throws ConunError as `buildContainerProgram`. */
@@ -30,7 +31,7 @@ export async function buildPythonImage(path: string, options: TargetedOptions): 
   const modules = await modulesBeside({ path, bytes, language: "python" }, undefined);
   if (modules.size > 0) options.onModules?.([...modules.keys()]);
   if (blobKey === undefined) await reviewSources(dirname(path), [basename(path), ...modules.keys()], options);
-  const data = files === undefined ? [] : [await dataLayer(files, blobKey === undefined, options)];
+  const data = await scriptFileLayers(path, new Map([[basename(path), bytes], ...modules]), options);
 
   const base = await baseOf(environment, options);
   const packages = await packageLayers(environment, base, foreignImports(bytes, modules, []), options);
@@ -41,11 +42,12 @@ export async function buildPythonImage(path: string, options: TargetedOptions): 
   );
   const sent = withoutHeaderSecrets(bytes);
   entries.set(script.slice(1), encodingOf(sent) === "utf-8" ? { bytes: sent } : textEntry(decodeText(sent)));
-  entries.set(SITE_CUSTOMIZE, textEntry(STARTUP));
+  entries.set(SITE_CUSTOMIZE, textEntry(SCRIPT_STARTUP));
   const launcher = launcherFor(reuse, base.version);
   for (const [name, text] of launcher.files) entries.set(name.slice(1), textEntry(text));
-  return withLayers(base.image, [...packages.layers, ...data, await memoryLayer(entries)], {
-    Env: await variablesOf(base.image, [...launcher.variables, ...packages.variables]),
+  const variables = [...launcher.variables, ...packages.variables, ...(files === undefined ? [] : [HAS_SENT_FILES])];
+  return withLayers(base.image, [...packages.layers, ...data, await memoryLayer(entries, FILE_TIME)], {
+    Env: await variablesOf(base.image, variables),
     Entrypoint: [],
     Cmd: [base.python, ...launcher.arguments, script],
     WorkingDir: "/out",

@@ -1,4 +1,3 @@
-import { DRIVER_CHECK } from "./cuda.ts";
 import { DEFAULT_PATH, type LocalImage } from "./image.ts";
 import { SITE } from "./pypi.ts";
 import { configOf } from "./read.ts";
@@ -18,72 +17,51 @@ export async function variablesOf(base: LocalImage, added: readonly string[]): P
     PYTHONHASHSEED: "0",
     ...given,
     PATH: `${SITE}/bin:${given.PATH ?? DEFAULT_PATH}`,
-    PYTHONPATH: [STARTUP_FOLDER, SITE, given.PYTHONPATH].filter(Boolean).join(":"),
+    PYTHONPATH: [STARTUP_FOLDER, given.PYTHONPATH].filter(Boolean).join(":"),
   };
   return Object.entries(variables).map((pair) => pair.join("="));
 }
 
-/**
- * The image's `sitecustomize`, which Python runs before the script. It gives the script what it has in WebAssembly: a seeded
- * `random`, and bare file names that are read from /data and written to /out.
- *
- * The working folder is /out, where links stand for the entries of /data, so native libraries find them too. Before Python
- * writes at or below a link, the link is replaced.
- */
-export const STARTUP: string = `import os, site, sys
-
-MAX_LINKS = 4096
+/** The start of every image's `sitecustomize`, which each Python process runs first. */
+export const PYTHON_STARTUP: string = `import os, site, sys
 
 
-def link_entries(source, target):
-    for name in os.listdir(source):
-        if not os.path.lexists(f"{target}/{name}"):
-            os.symlink(f"{source}/{name}", f"{target}/{name}")
+def add_wheels():
+    """Before the base's packages, and after the standard library, which an old backport must not replace."""
+    installed = {*site.getsitepackages(), site.getusersitepackages()}
+    if "${SITE}" not in sys.path:
+        sys.path.insert(next((at for at, path in enumerate(sys.path) if path in installed), len(sys.path)), "${SITE}")
+    site.addsitedir("${SITE}")
 
 
-def replace_links(path, keeps_content):
-    place = "/out"
-    for name in path.split("/")[2:]:
-        place += "/" + name
-        source = os.readlink(place) if os.path.islink(place) else ""
-        if not (source + "/").startswith("/data/"):
-            continue
-        os.unlink(place)
-        if os.path.isdir(source):
-            if place != path:
-                os.mkdir(place)
-                link_entries(source, place)
-        elif keeps_content:
-            import shutil
-            shutil.copyfile(source, place)
+def limit_processors(count):
+    """Python reads PYTHON_CPU_COUNT only since 3.13, and never for the affinity."""
+    affinity = os.sched_getaffinity
+
+    def cpu_count():
+        return count
+
+    def sched_getaffinity(pid):
+        return set(sorted(affinity(pid))[:count])
+
+    os.cpu_count, os.sched_getaffinity = cpu_count, sched_getaffinity
 
 
-def before_writing(event, args):
-    if event == "os.mkdir" or (event == "open" and args[2] & (os.O_WRONLY | os.O_RDWR)):
-        if not isinstance(args[0], int):
-            path = os.path.abspath(os.fsdecode(args[0]))
-            if event == "os.mkdir":
-                path += "/."
-            if path.startswith("/out/"):
-                replace_links(path, event == "os.mkdir" or not args[2] & os.O_TRUNC)
+def keep_owners():
+    """On a rootless worker, tarfile takes the task for root. When chown fails, it leaves out the mode and the time too."""
+    chown = os.chown
+
+    def unless_unpacking(*arguments, **named):
+        if sys._getframe(1).f_globals.get("__name__") != "tarfile":
+            chown(*arguments, **named)
+
+    os.chown = unless_unpacking
 
 
-${DRIVER_CHECK}
-
-site.addsitedir("${SITE}")
-has_links = os.path.isdir("/data") and len(os.listdir("/data")) <= MAX_LINKS
-# Processes that the script starts inherit this variable.
-if "CONUN_STARTED" not in os.environ:
-    os.environ["CONUN_STARTED"] = "1"
-    cuda = os.environ.get("CONUN_CUDA", "").split(".")[0]
-    if cuda.isdecimal() and os.path.exists("/dev/nvidiactl"):
-        require_driver(int(cuda))
-    import random
-    random.seed(os.environ.get("CONUN_SEED"))
-    if has_links:
-        link_entries("/data", "/out")
-        if not os.path.lexists("/out/data"):
-            os.symlink("/data", "/out/data")
-if has_links:
-    sys.addaudithook(before_writing)
+if os.path.isdir("${SITE}"):
+    add_wheels()
+if os.environ.get("PYTHON_CPU_COUNT", "").isdecimal():
+    limit_processors(int(os.environ["PYTHON_CPU_COUNT"]))
+if os.geteuid() == 0:
+    keep_owners()
 `;

@@ -27,7 +27,8 @@ activate() { for script in ${PREFIX}/etc/conda/activate.d/*.sh ${VARIABLES}; do 
 activate </dev/null >/dev/null 2>&1 || true
 `;
 const TEXTS = {
-  [ACTIVATED]: `${ACTIVATE}exec -- "$@"\n`,
+  // Process 1 ignores the signals that would end any other, so the command runs in a child.
+  [ACTIVATED]: `${ACTIVATE}[[ $$ == 1 ]] || exec -- "$@"\n(exec -- "$@")\nexit\n`,
   [ACTIVATED_PYTHON]: `${ACTIVATE}exec ${PREFIX}/bin/python3 "$@"\n`,
   "/etc/passwd": "root:x:0:0::/tmp:/bin/bash\nnobody:x:65534:65534::/tmp:/bin/bash\n",
   "/etc/group": "root:x:0:\nnobody:x:65534:\n",

@@ -38,8 +38,17 @@ export interface ListedFile {
   readonly stats: Stats;
 }
 
-/** The files that {@link readFiles} would read, which may have `maxBytes` together. It throws the same errors. */
-export async function listFiles(folder: string, maxBytes: number, signal?: AbortSignal): Promise<ListedFile[]> {
+/**
+ * The files that {@link readFiles} would read, which may have `maxBytes` together. It throws the same errors.
+ *
+ * @param onFolder Called with the path of each folder in it.
+ */
+export async function listFiles(
+  folder: string,
+  maxBytes: number,
+  signal?: AbortSignal,
+  onFolder?: (name: string) => void,
+): Promise<ListedFile[]> {
   const files: ListedFile[] = [];
   const root = await realpath(folder).catch((cause: unknown) => {
     throw refused(`The folder ${folder} cannot be read.`, "Name an existing folder or file.", cause);
@@ -56,6 +65,7 @@ export async function listFiles(folder: string, maxBytes: number, signal?: Abort
     files.push({ name, path: kind.isFile() ? folder : join(folder, name), stats });
   };
   const walk = async (place: string, name: string): Promise<void> => {
+    if (name !== "") onFolder?.(name.slice(0, -1));
     const entries = (await readdir(place, { withFileTypes: true })).filter((entry) => !isJunk(entry.name));
     const misencoded = await misencodedName(place, entries);
     if (misencoded !== undefined) throw refused(misencoded.message, misencoded.hint);

@@ -1,52 +1,93 @@
+import { CHANGES_FOLDER, SENT_FOLDER } from "../../containers/sent-files.ts";
+
 /** Gives each task the writable folders as the setup has left them. */
-export const FILES: string = `import contextlib, itertools, os, shutil, stat
+export const FILES: string = `import contextlib, itertools, os, shutil, stat, time
 
 MAX_MIB = 16
 MANY_FILES = 10_000
+# Longer than a tick of any file system's clock.
+TICK_SECONDS = 2
+HAS_OVERLAY = os.path.isdir("${CHANGES_FOLDER}")
+
+
+class CannotRestore(Exception):
+    """A file of the overlay has been changed or deleted."""
 
 
 def stamp_of(status):
-    return status.st_mode, None if stat.S_ISDIR(status.st_mode) else (status.st_ino, status.st_size, status.st_mtime_ns)
+    if stat.S_ISDIR(status.st_mode):
+        return status.st_mode, None
+    return status.st_mode, status.st_ino, status.st_size, status.st_mtime_ns, status.st_ctime_ns
+
+
+def original_of(path):
+    """Where the image has a sent file or folder of /out."""
+    original = "${SENT_FOLDER}" + path.removeprefix("/out")
+    return original if path.startswith("/out/") and os.path.lexists(original) else None
+
+
+def entries_in(folder):
+    """Paths with their status. Of an overlay, which may be huge, only those that tasks have touched."""
+    is_overlaid = HAS_OVERLAY and f"{folder}/".startswith("/out/")
+    listed = "${CHANGES_FOLDER}" + folder.removeprefix("/out") if is_overlaid else folder
+    for name in os.listdir(listed) if os.path.isdir(listed) else []:
+        path = f"{folder}/{name}"
+        if not os.path.lexists(path):
+            raise CannotRestore()
+        yield path, os.lstat(path)
 
 
 class Snapshot:
     def __init__(self, folders):
         self._folders, self._contents, self._stamps = folders, {}, {}
-        self.obstacle = None
-        size, pending = 0, list(folders)
+        try:
+            self.obstacle = self._take()
+        except CannotRestore:
+            self.obstacle = "deletes a sent file"
+
+    def _take(self):
+        size, pending = 0, list(self._folders)
         for folder in pending:
-            for entry in list(os.scandir(folder)):
-                status = entry.stat(follow_symlinks=False)
-                size += status.st_size
-                if entry.is_symlink():
-                    content = os.readlink(entry)
-                elif entry.is_dir() and os.access(entry, os.R_OK | os.X_OK):
+            for path, status in entries_in(folder):
+                original = original_of(path)
+                is_file = stat.S_ISREG(status.st_mode) and os.access(path, os.R_OK)
+                if stat.S_ISLNK(status.st_mode):
+                    content = os.readlink(path)
+                elif stat.S_ISDIR(status.st_mode) and os.access(path, os.R_OK | os.X_OK):
                     content = None
-                    pending.append(entry.path)
-                elif entry.is_file() and os.access(entry, os.R_OK) and size <= MAX_MIB * 2**20:
-                    with open(entry, "rb") as file:
+                    pending.append(path)
+                elif is_file and original and stamp_of(os.lstat(original))[2:4] == stamp_of(status)[2:4]:
+                    content = original
+                elif is_file and (size := size + status.st_size) <= MAX_MIB * 2**20:
+                    with open(path, "rb") as file:
                         content = file.read()
                 else:
-                    self.obstacle = f"writes a special file or more than {MAX_MIB} MiB"
-                    return
-                self._contents[entry.path] = status.st_mode, content
-                self._stamp(entry.path)
+                    return f"writes a special file or more than {MAX_MIB} MiB"
+                self._contents[path] = status.st_mode, content
+                self._stamp(path)
+        return None
 
     def _stamp(self, path):
         """File times are coarse: with one in the past, every later write shows."""
         status = os.lstat(path)
-        os.utime(path, (status.st_atime, status.st_mtime - 1), follow_symlinks=False)
+        if status.st_mtime > time.time() - TICK_SECONDS:
+            os.utime(path, (status.st_atime, status.st_mtime - TICK_SECONDS), follow_symlinks=False)
         self._stamps[path] = stamp_of(os.lstat(path))
 
     def restore(self):
         pending = list(self._folders)
         for folder in pending:
-            for entry in list(os.scandir(folder)):
-                is_folder = entry.is_dir(follow_symlinks=False)
-                if self._stamps.get(entry.path) != stamp_of(entry.stat(follow_symlinks=False)):
-                    (shutil.rmtree if is_folder else os.unlink)(entry.path)
+            for path, status in list(entries_in(folder)):
+                is_folder = stat.S_ISDIR(status.st_mode)
+                if HAS_OVERLAY and (original := original_of(path)) and (is_folder or path not in self._stamps):
+                    # A folder that was deleted and made again hides the sent one.
+                    if not is_folder or not os.path.isdir(original) or {*os.listdir(original)} - {*os.listdir(path)}:
+                        raise CannotRestore()
+                    pending.append(path)
+                elif self._stamps.get(path) != stamp_of(status):
+                    (shutil.rmtree if is_folder else os.unlink)(path)
                 elif is_folder:
-                    pending.append(entry.path)
+                    pending.append(path)
         for path, (mode, content) in self._contents.items():
             if not os.path.lexists(path):
                 create(path, mode, content)
@@ -58,6 +99,9 @@ def create(path, mode, content):
         os.symlink(content, path)
     elif stat.S_ISDIR(mode):
         os.mkdir(path, mode)
+    elif isinstance(content, str):
+        shutil.copy2(content, path)
+        os.chmod(path, mode)
     else:
         with open(os.open(path, os.O_WRONLY | os.O_CREAT, mode), "wb") as file:
             file.write(content)
@@ -73,8 +117,8 @@ def are_many(folders):
 
 def remove_data_links():
     """They are no results, and the worker need not pause a container whose /out is empty."""
-    with contextlib.suppress(OSError):
-        for entry in list(os.scandir("/out")):
-            if entry.is_symlink() and f"{os.readlink(entry)}/".startswith("/data/"):
-                os.unlink(entry)
+    with contextlib.suppress(OSError, CannotRestore):
+        for path, status in list(entries_in("/out")):
+            if stat.S_ISLNK(status.st_mode) and os.readlink(path) in ("/data", "/data" + path.removeprefix("/out")):
+                os.unlink(path)
 `;

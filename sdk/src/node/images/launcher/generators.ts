@@ -1,8 +1,12 @@
 /** Gives each task the random numbers of a new process: a fork would repeat those of every generator without a seed. */
-export const GENERATORS: string = `import contextlib, gc, os, pickle, random, sys
+export const GENERATORS: string = `import contextlib, gc, os, pickle, random, sys, time
 
 # PyTorch takes 64 bits from the system, and does not record whether it has been given a seed since.
 TORCH_SEED_BITS = 40
+# What numpy takes from the system for a generator without a seed.
+NUMPY_ENTROPY_BYTES = 16
+MERSENNE_WORDS = 624
+CLOCK_MARGIN_SECONDS = 3600
 
 
 @contextlib.contextmanager
@@ -22,40 +26,92 @@ def observed(holder, name, notice):
         setattr(holder, name, original)
 
 
+def is_from_clock(seed):
+    """In seconds or a smaller unit."""
+    is_number = isinstance(seed, (int, float)) and seed < 2**64
+    return is_number and any(abs(seed / 1000**power - time.time()) < CLOCK_MARGIN_SECONDS for power in range(4))
+
+
+def asking_package():
+    """The installed package whose import asks the system for random bytes. What it keeps of them is unknown."""
+    frame = sys._getframe(3)
+    while frame.f_globals.get("__name__") in ("random", "secrets"):
+        frame = frame.f_back
+    is_installed = frame.f_code.co_filename.startswith("/opt/site/") or "-packages/" in frame.f_code.co_filename
+    return frame.f_globals.get("__name__") if is_installed else None
+
+
 class Generators:
     @contextlib.contextmanager
     def watching(self):
         """Finds out which generators the setup seeds."""
         initial, entropy, seeds = random.getstate(), set(), {}
+        self.fork_obstacle = None
 
         def seeded(_, generator, a=None, version=2):
             seeds[id(generator)] = generator, a
 
+        def asked(data, _):
+            entropy.add(int.from_bytes(data, "big"))
+            is_for_numpy = len(data) == NUMPY_ENTROPY_BYTES and "numpy.random" in sys.modules
+            if not is_for_numpy and (package := asking_package()):
+                self.fork_obstacle = f"lets {package} draw a random seed"
+
         with contextlib.ExitStack() as stack:
             for holder, name, notice in [
-                (random, "_urandom", lambda data, _: entropy.add(int.from_bytes(data, "big"))),
+                (os, "urandom", asked),
+                (random, "_urandom", asked),
                 (random, "seed", lambda _, *given, **named: seeded(_, random, *given, **named)),
                 (random.Random, "seed", seeded),
                 (random.Random, "setstate", lambda _, generator, state: seeded(_, generator, state)),
             ]:
                 stack.enter_context(observed(holder, name, notice))
             yield
-        self.fork_obstacle = None
         self._state = None if random.getstate() == initial else random.getstate()
         self.used_seed = self._state is not None and id(random) not in seeds
-        self._reseeders = [generator.seed for generator, seed in seeds.values() if seed is None]
-        if kind := getattr(sys.modules.get("numpy.random"), "BitGenerator", None):
-            for one in [one for one in gc.get_objects() if issubclass(type(one), kind)]:
-                source = getattr(one._seed_seq, "entropy", None)
-                if isinstance(source, int) and source in entropy:
-                    # Another state may have been drawn from the system's seed, or have been assigned.
-                    if pickle.dumps(one.state) == pickle.dumps(type(one)(one._seed_seq).state):
-                        self._reseeders.append(one.__init__)
-                    else:
-                        self.fork_obstacle = "uses a numpy generator that has no seed"
+        self._reseeders = [generator.seed for generator, seed in seeds.values() if seed is None or is_from_clock(seed)]
+        if numpy := sys.modules.get("numpy.random"):
+            self._watch_numpy(numpy, entropy)
         torch = sys.modules.get("torch")
-        if hasattr(torch, "initial_seed") and torch.initial_seed().bit_length() > TORCH_SEED_BITS:
-            self._reseeders.append(torch.default_generator.seed)
+        if hasattr(torch, "initial_seed"):
+            if torch.initial_seed().bit_length() > TORCH_SEED_BITS or is_from_clock(torch.initial_seed()):
+                self._reseeders.append(torch.default_generator.seed)
+
+    def _watch_numpy(self, numpy, entropy):
+        if not hasattr(numpy, "BitGenerator"):
+            return
+        objects = [one for one in gc.get_objects() if issubclass(type(one), (numpy.BitGenerator, numpy.SeedSequence))]
+        generators = [one for one in objects if isinstance(one, numpy.BitGenerator)]
+
+        def is_unseeded(sequence):
+            source = getattr(sequence, "entropy", None)
+            return isinstance(source, int) and (source in entropy or is_from_clock(source))
+
+        for one in generators:
+            if one._seed_seq is None and isinstance(one, numpy.MT19937):
+                self._watch_legacy(numpy, one, entropy)
+            elif is_unseeded(one._seed_seq):
+                # Another state may have been drawn from the system's seed, or have been assigned.
+                if pickle.dumps(one.state) == pickle.dumps(type(one)(one._seed_seq).state):
+                    self._reseeders.append(one.__init__)
+                else:
+                    self.fork_obstacle = "uses a numpy generator that has no seed"
+        used = {id(one._seed_seq) for one in generators}
+        if any(is_unseeded(one) for one in objects if isinstance(one, numpy.SeedSequence) and id(one) not in used):
+            self.fork_obstacle = "keeps a numpy SeedSequence that has no seed"
+
+    def _watch_legacy(self, numpy, generator, entropy):
+        """numpy.random.seed leaves no record of its argument, but the state shows it."""
+        key = generator.state["state"]["key"]
+        if is_from_clock(int(key[0])) and (numpy.RandomState(int(key[0])).get_state()[1] == key).all():
+            self._reseeders.append(generator.__init__)
+        for source in entropy:
+            unseeded = numpy.MT19937(source)
+            if (unseeded.state["state"]["key"] == key).all():
+                self._reseeders.append(generator.__init__)
+            unseeded.random_raw(MERSENNE_WORDS)
+            if (unseeded.state["state"]["key"] == key).all():
+                self.fork_obstacle = "uses a numpy generator that has no seed"
 
     def reseed(self):
         if self._state is None:

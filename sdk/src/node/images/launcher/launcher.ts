@@ -4,6 +4,7 @@ import { failure } from "../../../errors/failure.ts";
 import { REUSE_VARIABLE } from "../../containers/task-channel.ts";
 import { findDeclaration } from "../../requirements/declared.ts";
 import { STARTUP_FOLDER } from "../startup.ts";
+import { ENDING } from "./ending.ts";
 import { FILES } from "./files.ts";
 import { GENERATORS } from "./generators.ts";
 import { IMPORTS } from "./imports.ts";
@@ -27,6 +28,7 @@ main()
 `;
 const MODULES = {
   __init__: "",
+  ending: ENDING,
   files: FILES,
   generators: GENERATORS,
   imports: IMPORTS,

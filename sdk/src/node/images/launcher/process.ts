@@ -5,6 +5,7 @@ STATELESS_DEVICES = "/dev/null", "/dev/random", "/dev/urandom"
 # The allocator of Arrow works in a fork without this thread.
 OPTIONAL_THREAD = "jemalloc_bg_thd"
 ENDING_SECONDS = 0.1
+POOL_WORK = "run", "concurrent.futures.thread"
 LIBC = ctypes.CDLL(None)
 
 
@@ -22,12 +23,13 @@ def flush():
 
 
 def kill_others():
-    """Only for process 1 of a container."""
+    """All of the container's processes except this one and process 1, which collects the orphans."""
     with contextlib.suppress(ProcessLookupError):
-        os.kill(-1, signal.SIGKILL)
-    with contextlib.suppress(ChildProcessError):
         while True:
-            os.wait()
+            os.kill(-1, signal.SIGKILL)
+            with contextlib.suppress(ChildProcessError):
+                os.wait()
+            time.sleep(0.001)
 
 
 def descriptors():
@@ -72,13 +74,30 @@ def awaited_threads():
     return {one for one in threading.enumerate() if not one.daemon and one not in pooled}
 
 
+def has_busy_pool():
+    """Whether a thread pool still has work, for which Python's exit would wait."""
+    pooled = getattr(sys.modules.get("concurrent.futures.thread"), "_threads_queues", {})
+    frames = sys._current_frames()
+    for thread, queue in list(pooled.items()):
+        frame = frames.get(thread.ident)
+        if frame and not queue.empty():
+            return True
+        while frame and (frame.f_code.co_name, frame.f_globals.get("__name__")) != POOL_WORK:
+            frame = frame.f_back
+        # A thread that has delivered its result is about to be idle.
+        future = getattr(frame and frame.f_locals.get("self"), "future", None)
+        if future and not future.done():
+            return True
+    return False
+
+
 def fork_obstacle():
     """Why forks of this process could block, fail or share state."""
     harmless, read = {*STATELESS_DEVICES, os.readlink("/proc/self/fd/2")}, offsets()
     for descriptor, path in descriptors().items():
         if descriptor not in read and path not in harmless:
             return f"leaves {path} open"
-    if sum(name.isdigit() for name in os.listdir("/proc")) > 1:
+    if sum(name.isdigit() for name in os.listdir("/proc")) > 2:
         return "starts a process"
     # A progress bar leaves a lock, which forks may share, and a thread, which the next bar starts again.
     bar_lock = getattr(getattr(sys.modules.get("tqdm.std"), "TqdmDefaultWriteLock", None), "mp_lock", None)

@@ -1,16 +1,17 @@
 import { CHANNEL_FOLDER, KILLED, REUSE_VARIABLE } from "../../containers/task-channel.ts";
 
 /** Takes tasks from the worker. Where reuse could change a result, the container ends with its first task. */
-export const SERVER: string = `import gc, json, os, signal, sys
+export const SERVER: string = `import json, os, sys
 
-from . import files, process
+import sitecustomize
+
+from . import ending, files, process
 from .script import NeedsStreams, Script
 
 CHANNEL = "${CHANNEL_FOLDER}"
 FOLDERS = ["/out", "/tmp", "/dev/shm"]
 # With this exit code, the worker runs the task again in a new container.
 RUN_AGAIN = ${KILLED}
-STOP_SIGNALS = {signal.SIGHUP, signal.SIGTERM}
 
 
 def main():
@@ -20,10 +21,11 @@ def main():
     del environment["CONUN_STARTED"]
     own = {name.removesuffix(".py") for name in os.listdir("/app") if f"/app/{name}" != sys.argv[0]}
     # Older workers have no channel. The script's own modules must take precedence over those that are loaded here.
-    if not os.path.isdir(CHANNEL) or os.getpid() != 1 or own & sys.modules.keys() or os.listdir("/checkpoint"):
+    if not os.path.isdir(CHANNEL) or os.getppid() != 1 or own & sys.modules.keys() or os.listdir("/checkpoint"):
         os.execve(sys.executable, command, environment)
     mode = os.environ["${REUSE_VARIABLE}"]
     untouched = files.Snapshot([*FOLDERS, "/checkpoint"])
+    ending.watch_exit_handlers()
     try:
         script = Script(sys.argv[0], mode)
     except BaseException as error:
@@ -31,7 +33,11 @@ def main():
         if isinstance(error, NeedsStreams):
             explain(error, environment)
         process.kill_others()
-        untouched.restore()
+        # If the setup has changed an overlay's file, no second start is possible here.
+        try:
+            untouched.restore()
+        except files.CannotRestore:
+            raise error from None
         os.chdir("/out")
         os.execve(sys.executable, command, environment)
     sys.exit(serve(script, forks=mode != "process"))
@@ -55,27 +61,32 @@ def serve(script, forks):
         return script.run()
     offsets = process.offsets() if forks else {}
     folder = os.getcwd()
+    own_id = os.getpid()
     if forks:
-        # Otherwise each fork's collector would copy the whole heap.
-        gc.freeze()
+        ending.freeze()
     while True:
         if not forks:
             script.generators.reseed()
             threads = process.awaited_threads()
+            ending.warn_of_exit_handlers()
+            handlers = len(ending.exit_handlers)
             code = script.run()
-            is_complete = script.flush() and not process.holds_results() and process.awaited_threads() <= threads
+            is_busy = not process.awaited_threads() <= threads or process.has_busy_pool()
+            is_complete = script.flush() and not (is_busy or process.holds_results() or ending.exit_handlers[handlers:])
             # Some errors leave a GPU unusable for the rest of the process.
-            if os.getpid() != 1 or not is_complete or (code and process.holds_device()):
+            if os.getpid() != own_id or not is_complete or (code and process.holds_device()):
                 return code
         elif child := os.fork():
             code = wait_for(child)
         else:
+            ending.finalize_at_exit()
             script.generators.reseed()
             return script.run()
         files.remove_data_links()
         try:
             script.assign(**exchange(code), stdin=f"{CHANNEL}/stdin")
             snapshot.restore()
+            sitecustomize.link_data_if_named()
             os.chdir(folder)
             for descriptor, offset in offsets.items():
                 os.lseek(descriptor, offset, os.SEEK_SET)
@@ -84,20 +95,10 @@ def serve(script, forks):
 
 
 def wait_for(child):
-    mask = signal.pthread_sigmask(signal.SIG_BLOCK, STOP_SIGNALS)
-    while (ended := os.wait())[0] != child:
-        pass
-    # A task may have handled a signal to every Python process. A sender outside the container has no id here.
-    while received := signal.sigtimedwait(STOP_SIGNALS, 0):
-        if received.si_pid == 0:
-            os._exit(RUN_AGAIN)
-    signal.pthread_sigmask(signal.SIG_SETMASK, mask)
-    code = os.waitstatus_to_exitcode(ended[1])
-    # It may have come from outside, as at a shutdown.
-    if -code in (signal.SIGKILL, signal.SIGTERM):
-        os._exit(RUN_AGAIN)
+    code = sitecustomize.wait_for(child)
     process.kill_others()
-    # A crash may leave a lock held, and the next task would pay for deleting many files.
+    # A crash may leave a lock held, and the next task would pay for deleting many files. After a signal that may have come from
+    # outside, the exit code makes the worker run the task again.
     if code < 0 or files.are_many(["/tmp", "/dev/shm"]):
         os._exit(code if code >= 0 else 128 - code)
     return code

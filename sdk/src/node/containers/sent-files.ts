@@ -1,0 +1,54 @@
+// The files that an image has for its tasks' working folder: docs/design/containers.md, "The working folder".
+import { lstat, opendir, realpath } from "node:fs/promises";
+import { join } from "node:path";
+import { execute, isRoot, NOBODY } from "./host.ts";
+import type { Podman } from "./podman.ts";
+
+/** Where an image has these files. */
+export const SENT_FOLDER = "/opt/conun/sent";
+/** An image with such files sets this variable to `links`. A worker that provides them replaces it with `copies` or `overlay`. */
+export const SENT_VARIABLE = "CONUN_FILES";
+/** Where a container with an overlay finds what it has made or changed in /out, read-only. */
+export const CHANGES_FOLDER = "/run/conun-changes";
+
+/** Only copies let a task rename a folder, but every container pays for them. */
+const MAX_COPIED = { bytes: 64 * 2 ** 20, entries: 1000 };
+
+export interface SentFiles {
+  /** Real paths in Podman's store. Of two files with the same name, the later folder's counts. */
+  readonly folders: readonly string[];
+  readonly areFew: boolean;
+}
+
+/** Finds the files in the layers of an image, and makes the tasks' user their owner. @throws HostFailure */
+export async function findSentFiles(podman: Podman, image: string): Promise<SentFiles> {
+  const driver = await podman.call(["image", "inspect", "--format={{json .GraphDriver.Data}}", image]);
+  const { UpperDir, LowerDir }: { UpperDir: string; LowerDir?: string } = JSON.parse(driver);
+  const folders: string[] = [];
+  for (const layer of [UpperDir, ...(LowerDir ? LowerDir.split(":") : [])].reverse()) {
+    const folder = join(await realpath(layer), SENT_FOLDER);
+    // A link in the image would lead to the files of this machine.
+    if ((await realpath(folder).catch(() => undefined)) !== folder) continue;
+    const stats = await lstat(folder);
+    if (!stats.isDirectory()) continue;
+    // chown changes a folder after its content, so the owner of the folder shows whether it has finished.
+    if (isRoot() && stats.uid !== NOBODY) await execute("chown", ["-RhP", `${NOBODY}:${NOBODY}`, "--", folder]);
+    folders.push(folder);
+  }
+  return { folders, areFew: await areFew(folders) };
+}
+
+async function areFew(roots: readonly string[]): Promise<boolean> {
+  const folders = roots.map((root) => Buffer.from(root));
+  let [bytes, entries] = [0, 0];
+  for (const folder of folders) {
+    for await (const { name } of await opendir(folder, { encoding: "latin1" })) {
+      const path = Buffer.concat([folder, Buffer.from(`/${name}`, "latin1")]);
+      const stats = await lstat(path);
+      if (stats.isDirectory()) folders.push(path);
+      else bytes += stats.size;
+      if (++entries > MAX_COPIED.entries || bytes > MAX_COPIED.bytes) return false;
+    }
+  }
+  return true;
+}

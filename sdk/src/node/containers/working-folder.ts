@@ -1,0 +1,115 @@
+// A container's /out, which may begin with the image's files: docs/design/containers.md, "The working folder".
+import { lstatSync, readdirSync, type Stats } from "node:fs";
+import { chmod, lstat, mkdir, realpath } from "node:fs/promises";
+import { release } from "node:os";
+import { join } from "node:path";
+import { entriesIn, haveEqualContent, usedBytes } from "./folders.ts";
+import { execute, isAtLeast, isRoot } from "./host.ts";
+import { overlayArgument } from "./overlay.ts";
+import { CHANGES_FOLDER, SENT_VARIABLE, type SentFiles } from "./sent-files.ts";
+
+const ROOTLESS_OVERLAY_SINCE = "5.11";
+/** Some kernels otherwise record a renamed file without its content. Without root, `userxattr` turns that off too. */
+const overlayOptions = (): string[] => (isRoot() ? ["redirect_dir=off", "metacopy=off", "index=off"] : ["userxattr"]);
+
+const stampOf = ({ ino, mtimeMs, ctimeMs }: Stats): string => `${ino} ${mtimeMs} ${ctimeMs}`;
+const below = (folder: string, name: string): Buffer =>
+  Buffer.concat([Buffer.from(folder), Buffer.from(`/${name}`, "latin1")]);
+
+/** Names are paths in the folder. They are in Latin-1, because their bytes need not be UTF-8. */
+export class WorkingFolder {
+  /** On the host. Of an overlay, it has only what tasks have made or changed. */
+  readonly path: string;
+  /** The disk space of the copies, which is not the task's. */
+  copiedBytes = 0;
+  readonly #scratch: string;
+  readonly #sources: readonly string[];
+  readonly #isOverlay: boolean;
+  /** The copied files, as they were when they last had the image's content. */
+  readonly #stamps = new Map<string, string>();
+  /** The number of entries that each folder began with. */
+  readonly #counts = new Map([["", 0]]);
+
+  /** @param parent The folder of the container's files. */
+  constructor(parent: string, sent: SentFiles | undefined) {
+    this.path = join(parent, "out");
+    this.#scratch = join(parent, "out-overlay");
+    this.#sources = sent?.folders ?? [];
+    this.#isOverlay = sent?.areFew === false && (isRoot() || isAtLeast(release(), ROOTLESS_OVERLAY_SINCE));
+  }
+
+  /** The arguments of `podman run` that mount it. */
+  get mountArguments(): string[] {
+    if (!this.#isOverlay) return [`--volume=${this.path}:/out:rw,nosuid,nodev`];
+    const layers = { lower: this.#sources.toReversed(), upper: this.path, work: this.#scratch };
+    return [
+      overlayArgument("/out", "rw", layers, overlayOptions()),
+      `--volume=${this.path}:${CHANGES_FOLDER}:ro,nosuid,nodev`,
+    ];
+  }
+
+  /** What tells the image that its files are in place. */
+  get variables(): string[] {
+    return this.#sources.length === 0 ? [] : [`${SENT_VARIABLE}=${this.#isOverlay ? "overlay" : "copies"}`];
+  }
+
+  /** Puts the image's files into the new, empty folder. */
+  async fill(): Promise<void> {
+    if (this.#isOverlay) await mkdir(this.#scratch);
+    else if (this.#sources.length > 0) await this.#copy();
+  }
+
+  /** Whether it has the image's files and nothing else. It opens no file, so the container may be running. */
+  isUntouched(): boolean {
+    try {
+      return (
+        [...this.#counts].every(([name, count]) => entriesIn(below(this.path, name), count + 1) === count) &&
+        [...this.#stamps].every(([name, stamp]) => stampOf(lstatSync(below(this.path, name))) === stamp)
+      );
+    } catch {
+      return false;
+    }
+  }
+
+  /** Whether an entry is the image's, or stands for the deletion of one. No process may be able to write to the folder. */
+  async isSent(name: string, stats: Stats): Promise<boolean> {
+    if (stats.isCharacterDevice()) return this.#isOverlay;
+    if (this.#stamps.get(name) === stampOf(stats)) return true;
+    const original = await this.#original(name);
+    if (original === undefined) return false;
+    if (stats.isDirectory()) return original.stats.isDirectory();
+    const mayBeEqual = [stats, original.stats].every(
+      (one) => one.isFile() && one.size === stats.size && one.mtimeMs === stats.mtimeMs,
+    );
+    // A copy of another sent file can have the same size and time.
+    if (!mayBeEqual || !(await haveEqualContent(original.path, below(this.path, name)))) return false;
+    if (this.#stamps.has(name)) this.#stamps.set(name, stampOf(stats));
+    return true;
+  }
+
+  async #original(name: string): Promise<{ path: Buffer; stats: Stats } | undefined> {
+    for (const source of this.#sources.toReversed()) {
+      const path = below(source, name);
+      const real = await realpath(path, "buffer").catch(() => undefined);
+      if (real?.equals(path)) return { path, stats: await lstat(path) };
+    }
+    return undefined;
+  }
+
+  async #copy(): Promise<void> {
+    // A link that one layer has must not redirect the files of the next.
+    const flags = ["-RPT", "--remove-destination", "--reflink=auto", "--preserve=mode,ownership,timestamps"];
+    for (const source of this.#sources) await execute("cp", [...flags, "--", source, this.path]);
+    await chmod(this.path, 0o777);
+    this.copiedBytes = await usedBytes([this.path]);
+    for (const folder of this.#counts.keys()) {
+      const names = readdirSync(below(this.path, folder), "latin1");
+      this.#counts.set(folder, names.length);
+      for (const name of names.map((one) => join(folder, one))) {
+        const stats = lstatSync(below(this.path, name));
+        if (stats.isDirectory()) this.#counts.set(name, 0);
+        else this.#stamps.set(name, stampOf(stats));
+      }
+    }
+  }
+}

@@ -1,0 +1,73 @@
+// The paths that a script names in its text. They decide where tasks find the sent files, and show which files are missing.
+import { existsSync, statSync } from "node:fs";
+import { dirname, join, posix } from "node:path";
+import { decodeText } from "../../scripts/text.ts";
+import { isInside } from "../upload/paths.ts";
+
+const LITERAL = /#.*|(["'])((?:\\.|(?!\1).){1,255})\1/g;
+const WRITING = /writ|sav|dump|out|to_|mkdir|makedirs|dir\.create|\b(png|pdf|svg|sink)\(|["'][wax][bt+]*["']/i;
+const OWN_FOLDER = /__file__|sys\.argv\[0\]|sys\.path\[0\]|--file=|this\.path/;
+const WALKING =
+  /walk\((["']\.\/?["']|os\.getcwd)|(Path\((["']\.["'])?\)|cwd\(\))\.(rglob|walk)|["'](\.\/)?\*\*\/|list\.files\(((["']\.["'],|\w+ *=).*)?recursive/;
+const SHOWN_PATHS = 5;
+/** The Python client adds this package to the modules of a function. */
+const CLIENT_PACKAGE = "conun/";
+
+interface NamedPath {
+  /** Relative and normalized. A pattern or template ends before its first variable part. */
+  readonly path: string;
+  /** Whether its line looks as if it wrote there. */
+  readonly isWritten: boolean;
+}
+
+export interface ScriptText {
+  readonly paths: readonly NamedPath[];
+  /** Whether the script looks for its own folder. */
+  readonly usesOwnFolder: boolean;
+  /** Whether it searches its working folder and all below. */
+  readonly walks: boolean;
+}
+
+/** @param sources The script and its modules, by their names. */
+export function readScriptText(sources: ReadonlyMap<string, Uint8Array>): ScriptText {
+  const own = [...sources].filter(([name]) => !name.startsWith(CLIENT_PACKAGE));
+  const lines = own.flatMap(([, bytes]) => decodeText(bytes).split("\n"));
+  const has = (pattern: RegExp): boolean => lines.some((line) => pattern.test(line));
+  return { paths: lines.flatMap(pathsIn), usesOwnFolder: has(OWN_FOLDER), walks: has(WALKING) };
+}
+
+function pathsIn(line: string): NamedPath[] {
+  const isWritten = WRITING.test(line.replace(/\bstdout\b/g, ""));
+  return [...line.matchAll(LITERAL)].flatMap(({ 0: whole, 2: text, index }) => {
+    const isKey = line[index - 1] === "[" || line[index + whole.length] === ":";
+    if (text === undefined || (isKey && !/[./]/.test(text))) return [];
+    const path = posix.normalize(text.replace(/[^/]*[*?%{].*/, ""));
+    return /^(\/|\.\/?$)|\0/.test(path) ? [] : [{ path, isWritten }];
+  });
+}
+
+/**
+ * Names the files of this machine that a script seems to read, and that tasks will lack. A script that treats one as optional
+ * would succeed with another result.
+ *
+ * @param isSent Whether tasks have a file or folder at a relative path.
+ */
+export function describeUnsent(
+  script: string,
+  { paths }: ScriptText,
+  isSent: (path: string) => boolean,
+): string | undefined {
+  const written = new Set(paths.filter(({ isWritten }) => isWritten).map(({ path }) => path));
+  const starts = [dirname(script), ...(isInside(".", script) ? ["."] : [])];
+  // A plain word is rarely meant as the folder that has its name.
+  const exists = (path: string): boolean =>
+    starts.some(
+      (start) => existsSync(join(start, path)) && (path.includes("/") || statSync(join(start, path)).isFile()),
+    );
+  const named = new Set(paths.map(({ path }) => path).filter((path) => /\w/.test(path) && !written.has(path)));
+  const unsent = [...named].filter((path) => !isSent(path.replace(/\/$/, "")) && exists(path));
+  if (unsent.length === 0) return undefined;
+  const more = unsent.length > SHOWN_PATHS ? ` and ${unsent.length - SHOWN_PATHS} more` : "";
+  const list = `${unsent.slice(0, SHOWN_PATHS).join(", ")}${more}`;
+  return `${script} names ${list}, which this machine has and tasks will lack. To send what it reads, give --files the folder from which these paths start`;
+}

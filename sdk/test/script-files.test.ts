@@ -1,0 +1,65 @@
+import { mkdirSync } from "node:fs";
+import { join } from "node:path";
+import { buffer } from "node:stream/consumers";
+import { expect } from "chai";
+import { unpackTar } from "modern-tar";
+import { scriptFileLayers } from "../src/node/images/script-files.ts";
+import { Bench } from "./storage/helpers.ts";
+import { fixturesOf } from "./support/images.ts";
+
+describe("where a native script finds its files", () => {
+  const bench = new Bench();
+  const { folderOf } = fixturesOf(bench);
+  after(() => bench.clean());
+
+  /** The script is main.py in a project with these files. `files` is a path in the project. */
+  async function build(text, project, files) {
+    const folder = folderOf({ "main.py": text, ...project });
+    const notices = [];
+    const options = { files: files && join(folder, files), onNotice: (notice) => notices.push(notice) };
+    const [layer] = await scriptFileLayers(join(folder, "main.py"), new Map([["main.py", Buffer.from(text)]]), options);
+    const entries = layer ? await unpackTar(await buffer(layer.open())) : [];
+    const links = entries.filter(({ header }) => header.type === "link").map(({ header }) => header.name);
+    return { places: links.map((name) => name.replace("opt/conun/sent", "out")), notices: notices.join("\n") };
+  }
+
+  for (const [text, files, places] of [
+    ['open("a.csv")', "data", ["out/a.csv"]],
+    ['print(frame["data"], {"data": 1})', "data", ["out/a.csv"]],
+    ['Path("data") / "a.csv"', "data", ["out/a.csv", "out/data/a.csv"]],
+    ['glob("./data/*.csv")', "inputs", ["out/a.csv", "out/data/a.csv"]],
+    ['open(f"data/{name}")', "inputs", ["out/a.csv", "out/data/a.csv"]],
+    ['os.makedirs("data"); open("data/new.csv", "w")', "inputs", ["out/a.csv"]],
+    ['Path(__file__).parent / "inputs"', "inputs", ["app/inputs/a.csv", "out/a.csv"]],
+    ['Path(__file__).parent / "a.csv"', "inputs", ["app/a.csv", "app/inputs/a.csv", "out/a.csv"]],
+  ]) {
+    it(`${text} with --files ${files}`, async () => {
+      expect(await build(text, { [`${files}/a.csv`]: "" }, files)).to.deep.equal({ places, notices: "" });
+    });
+  }
+
+  it("warns of the files that it reads at home and tasks lack, and not of its earlier results", async () => {
+    const project = { "settings.json": "", "tables/a.csv": "", "result.csv": "", "model/b": "" };
+    const text = `exists("settings.json"); glob('tables/*.csv'); kind = "model"  # "model/b"\nframe.to_csv("result.csv")`;
+    expect((await build(text, project)).notices).to.include("names settings.json, tables/, which this machine has");
+    expect((await build(text, project, "tables")).notices).to.include("names settings.json, tables/, which");
+    expect((await build(text, project, ".")).notices).to.equal("");
+  });
+
+  it("warns if a walk would find the files twice", async () => {
+    const walk = (call) => build(`open("data/a.csv")\n${call}`, { "data/a.csv": "" }, "data");
+    for (const call of ['os.walk(".")', 'Path().rglob("*")', 'glob("**/*.csv")', "list.files(recursive = TRUE)"]) {
+      expect((await walk(call)).notices, call).to.include("twice");
+    }
+    expect((await walk('os.walk("data"); Path("data").rglob("*")')).notices).to.equal("");
+  });
+
+  it("has empty folders, and dates that a ZIP archive can hold", async () => {
+    const files = folderOf({ a: "" });
+    mkdirSync(join(files, "plots"));
+    const [layer] = await scriptFileLayers("main.py", new Map(), { files });
+    const headers = (await unpackTar(await buffer(layer.open()))).map(({ header }) => header);
+    expect(headers.map(({ name }) => name)).to.include.members(["data/plots/", "opt/conun/sent/plots/"]);
+    expect(new Set(headers.map(({ mtime }) => mtime.getUTCFullYear()))).to.deep.equal(new Set([2000]));
+  });
+});
