@@ -67,6 +67,15 @@ describe("a draft of a job", () => {
     expect(await read({ from: "table", text: "sep=;\n1;2\n3;4;5" })).to.deep.equal(["1,2,", "3,4,5"]);
   });
 
+  it("takes every row of a table without a header, and says if the header is a guess", async () => {
+    const samples = { from: "table", text: "s1,a.fq\ns2,b.fq" } as const;
+    expect(await read(samples)).to.deep.equal(["s1,a.fq", "s2,b.fq"]);
+    expect(await read({ ...samples, headerLine: 1 })).to.deep.equal(["s2,b.fq"]);
+    const words = { from: "table", text: "Kim,Seoul\nLee,Busan" } as const;
+    expect((await seeInputs(words)).table).to.include({ namesLine: 1, isAssumed: true });
+    expect(await read({ ...words, headerLine: 0 })).to.deep.equal(["Kim,Seoul", "Lee,Busan"]);
+  });
+
   it("names the line in which a table is broken", async () => {
     const problem = (text: string, headerLine?: number) =>
       seeInputs({ from: "table", text, headerLine }).catch((error: TableError) => error.problem);

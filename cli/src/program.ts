@@ -382,8 +382,8 @@ function addInputs(command: Command): Command {
     )
     .option(
       "--header-line <n>",
-      "line number of the table's header (default: the first line below any titles)",
-      whole(1, 1_000_000),
+      "line number of the table's header, or 0 if it has none (default: the first line below any titles)",
+      whole(0, 1_000_000),
     )
     .option("--all-rows", "also treat rows of units and totals as tasks")
     .option(

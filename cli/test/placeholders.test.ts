@@ -1,12 +1,12 @@
 import { rejects } from "node:assert/strict";
 import { execFileSync } from "node:child_process";
-import { mkdirSync, symlinkSync, writeFileSync } from "node:fs";
+import { mkdirSync, symlinkSync, utimesSync, writeFileSync } from "node:fs";
 import { dirname } from "node:path";
 import { expect } from "chai";
 import Papa from "papaparse";
 import { namedFileWarnings } from "../src/commands/job/inputs/exposure.ts";
 import { openInputs } from "../src/commands/job/inputs/inputs.ts";
-import { mountsOf } from "../src/commands/job/placeholders/command.ts";
+import { mountsOf, namesColumn } from "../src/commands/job/placeholders/command.ts";
 import { fillPlaceholders } from "../src/commands/job/placeholders/fill.ts";
 import { temporaryFolder } from "./lib/cli.ts";
 
@@ -26,7 +26,8 @@ describe("placeholders", () => {
   /** With --env, unless the options say otherwise. */
   async function fill(source, words, options = {}) {
     const command = typeof words === "string" ? words.split(" ") : words;
-    const inputs = await openInputs(source, { program: "image", allowsFiles: true });
+    const isHeader = (cells) => namesColumn({ env: "e.yml", command, ...options }, cells);
+    const inputs = await openInputs(source, { program: "image", allowsFiles: true, isHeader });
     const notes = [];
     const note = (text) => notes.push(text);
     const filled = await fillPlaceholders(inputs, { env: "e.yml", command, name: "image", note, ...options });
@@ -71,11 +72,77 @@ describe("placeholders", () => {
     expect(tasks[0].files).to.eql({ "x.bam": a, "x.bam.bai": aIndex, "2/x.bam": b, "2/x.bai": bIndex, a: path("a") });
   });
 
+  it("leaves out an outdated index, and names one that copying may have made older", async () => {
+    const sheet = table("genome,index\nref/g.fa,ref/g.fa.fai");
+    const sent = async (bytes, olderSeconds, command = "cut {genome}", source = sheet) => {
+      utimesSync(write("ref/g.fa", Buffer.alloc(bytes)), 1e9, 1e9);
+      utimesSync(write("ref/g.fa.fai"), 1e9, 1e9 - olderSeconds);
+      const { tasks, notes } = await fill(source, command);
+      return [Object.keys(tasks[0].files).join(), /older than its file, and is ([\w ]+).*g\.fa\.fai/.exec(notes)?.[1]];
+    };
+    expect(await sent(9, -60)).to.eql(["g.fa,g.fa.fai", undefined]);
+    expect(await sent(9, 1)).to.eql(["g.fa,g.fa.fai", undefined]);
+    expect(await sent(9, 3)).to.eql(["g.fa", "not sent"]);
+    expect(await sent(20e6, 3)).to.eql(["g.fa,g.fa.fai", "sent"]);
+    expect(await sent(9, 3, "cut {genome} {index}")).to.eql(["g.fa,g.fa.fai", "sent"]);
+    expect(await sent(9, 3, "cut {}", { lines: write("list", "ref") })).to.eql(["ref", "sent"]);
+  });
+
+  it("warns if a file's folder is not the local one", async () => {
+    touch("alone/a.fq both/a.fq both/b.fq");
+    const notesOf = async (row, command) => (await fill(table(`f,g\nalone/a.fq,alone/a.fq\n${row}`), command)).notes;
+    expect(await notesOf("both/a.fq,x", "ls {f//}")).to.match(
+      /warning: \{f\/\/\} is not .*both, which has 2 .*\(a\.fq\)/,
+    );
+    expect(await notesOf("alone/a.fq,both/b.fq", "ls {f//} {g}")).to.match(/alone, which has 1 .*\(a\.fq, b\.fq\)/);
+    expect(await notesOf("both/a.fq,both/b.fq", "ls {f//} {g}")).to.not.include("warning");
+    expect(await notesOf("both/a.fq,x", "ls {f} /out/{f//}")).to.not.include("warning");
+  });
+
+  it("leaves out an empty file cell at the end of a command, and never moves another argument", async () => {
+    touch("a_1.fq a_2.fq b_1.fq");
+    const sheet = table("id,r1,r2,note\nA,a_1.fq,a_2.fq,\nB,b_1.fq,,\nC,,,");
+    const { commands, tasks, notes } = await fill(sheet, "cat {r1} {r2}");
+    expect(commands).to.eql([
+      ["cat", "/in/a_1.fq", "/in/a_2.fq"],
+      ["cat", "/in/b_1.fq"],
+      ["cat", "", ""],
+    ]);
+    expect(tasks[1].files).to.have.keys("b_1.fq");
+    expect(notes).to.match(/2 rows with an empty cell in place of a file; line 3 runs: cat \/in\/b_1.fq$/);
+    const middle = await fill(sheet, "x {r1} {r2} {r2//} {note}");
+    expect(middle.commands[1]).to.eql(["x", "/in/b_1.fq", "", "", ""]);
+    expect(middle.notes).to.include("{note} is empty in every row");
+    if (process.platform === "win32") return;
+    const script = "[ -n {r2} ] || echo single {r1} $#";
+    for (const [rest, printed] of [
+      [["sh", "{r1}", "{r2}"], 1],
+      [["{r2}"], 0],
+    ]) {
+      const [program, ...args] = (await fill(sheet, ["sh", "-c", script, ...rest])).commands[1];
+      expect(execFileSync(program, args, { encoding: "utf8" })).to.equal(`single /in/b_1.fq ${printed}\n`);
+    }
+  });
+
+  it("runs every row of a sheet without a header, or refuses it", async () => {
+    touch("a.fq b.fq");
+    await rejects(fill(table("2,a.fq\n3,b.fq"), "cat {2}"), { message: /found "a.fq"/, hint: /--header-line 0/ });
+    expect((await fill({ csv: path("table.csv"), headerLine: 0 }, "cat {2}")).lines).to.eql([
+      "cat /in/a.fq",
+      "cat /in/b.fq",
+    ]);
+    expect((await fill(table("s1,s2\ns3,s4"), "echo {s2}")).lines).to.eql(["echo s4"]);
+    const { lines, notes } = await fill({ ...table("2,x\nfirst,second"), headerLine: 1 }, "echo {2}");
+    expect(lines).to.eql(["echo first"]);
+    expect(notes).to.include("warning: {2} stands for column 1");
+  });
+
   it("refuses a missing file and an unknown column", async () => {
     touch("r/a.fq");
     await rejects(fill(table("f\nr/a.fq\nb.fq\nc.fq"), "cat {f}"), /Line 3: \{f\} names local files.*"b.fq"/);
     await rejects(fill(table("f\nr/b.fq"), "cat {f}"), /Line 2/);
-    await rejects(fill(table("f,g\nr/a.fq,x\n,y"), "cat {f}"), /Line 3/);
+    await rejects(fill(table("f,g\nr/a.fq,x\n,y\nr/b.fq,z"), "cat {f}"), /Line 4/);
+    await rejects(fill({ lines: write("list", "r/a.fq\n\nr/a.fq") }, "cat {}"), /Line 2: .* this line is empty/);
     for (const text of ["{raeds}", "{Reads/.}", "{4}", "{}", "{twice}"])
       await rejects(fill(table("reads,twice,twice\n1,2,3"), `cat ${text}`), /does not name one column.*reads/);
     await rejects(fill(table("f\nls"), "{f}"), /cannot name the command/);

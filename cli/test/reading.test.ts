@@ -1,4 +1,4 @@
-import { writeFile } from "node:fs/promises";
+import { mkdir, writeFile } from "node:fs/promises";
 import type { ConunError, TaskInput } from "@conun/sdk";
 import { expect } from "chai";
 import { type InputSource, openInputs } from "../src/commands/job/inputs/inputs.ts";
@@ -112,6 +112,53 @@ describe("files of inputs as people and programs write them", () => {
       expect(await refusal(table(words))).to.contain("The header seems to be in line 2: give --header-line 2.");
       expect((await table(words, { headerLine: 2 })).tasks).to.deep.equal(["Min,Kim"]);
       expect(await refusal(table(words, { headerLine: 9 }))).to.match(/no header in line 9/);
+    });
+
+    it("a first row that looks like data is refused, and is a task with --header-line 0", async () => {
+      for (const name of ["alpha", "beta"]) await mkdir(folder.path(name));
+      for (const rows of [
+        ["liver,reads/l.fq", "heart,reads/h.fq"],
+        ["liver,l_1.fq,", "heart,h_1.fq,h_2.fq"],
+        ["liver,L.FQ", "heart,h.fq"],
+        ["SRR1001", "SRR1002"],
+        ["Kim,100,2", "Lee,250.5,3"],
+        ["X,100,200", "1,300,400"],
+        ["Kim,2026-01-02", "Lee,2026-03-04"],
+        ["Kim,control", "Lee,treated", "Park,control"],
+        ["https://a.example/x", "https://a.example/y"],
+        ["alpha", "beta"],
+      ]) {
+        const text = rows.join("\n");
+        expect(await refusal(table(text)), text).to.match(/--header-line 0/);
+        expect(await table(text, { headerLine: 0 })).to.deep.equal({ tasks: rows, notes: "", variant: "names 0" });
+      }
+      const all = async (text: string) => (await table(text, { headerLine: 0 })).tasks;
+      expect(await all("a\t1,2,3\nb\t4,5,6")).to.deep.equal(['a,"1,2,3"', 'b,"4,5,6"']);
+      expect(await all("sep=;\n\na;1,5\nb;2,5")).to.deep.equal(['a,"1,5"', 'b,"2,5"']);
+      expect(await all("a;1,5\nb;2,5")).to.deep.equal(['a,"1,5"', 'b,"2,5"']);
+      expect((await all(`${"a,b\n".repeat(200)}a,b,c`)).slice(-2)).to.deep.equal(["a,b,", "a,b,c"]);
+      expect(await refusal(table("only,a.fq"))).to.match(/no rows below its header.*--header-line 0/);
+      expect(await refusal(table("a,1", { headerLine: 0, rows: "objects" }))).to.match(/needs column names/);
+    });
+
+    it("a header that only resembles data stays one, and one without evidence is named", async () => {
+      for (const text of [
+        "sample,fastq_1,fastq_2\ns1,a_1.fq,a_2.fq",
+        "country,2019,2020\nKorea,51,52",
+        "gene,0,10,20\nTP53,5,6,7",
+        "chr1,pos1,chr2,pos2\nchr1,5,chr2,6",
+        "probe,a.bam,b.bam\np,1,2",
+        "x1,x2\n1,2",
+        "Sepal.Length,Species\n5.1,setosa",
+      ]) {
+        expect((await table(text)).tasks, text).to.have.length(1);
+      }
+      expect((await table("Kim,Seoul\nLee,Busan")).notes).to.match(
+        /warning: .*line 1 is taken as the header.*Kim,Seoul/,
+      );
+      expect((await table("Kim,Seoul\nLee,Busan", { headerLine: 1 })).notes).to.not.include("warning");
+      expect((await table("name,town\nLee,Busan")).notes).to.not.include("warning");
+      expect((await table("s1,s2\ns3,s4", { rows: "objects" })).tasks).to.deep.equal(['{"s1":"s3","s2":"s4"}']);
     });
 
     it("units and totals are no tasks, which is told", async () => {

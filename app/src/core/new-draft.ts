@@ -27,7 +27,7 @@ export interface Program {
 
 /** What somebody has said of a table, as `conun job map` takes it. */
 export interface TableWishes {
-  /** The line that names the columns. */
+  /** The line that names the columns; 0 if none does. */
   readonly headerLine?: number | undefined;
   /** Whether rows of units and totals are tasks, too. */
   readonly allRows?: boolean | undefined;

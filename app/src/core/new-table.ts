@@ -10,6 +10,8 @@ export interface TableNotes extends SummaryLines {
   readonly namesLine: number;
   /** Whether titles above it were left out unasked. */
   readonly hasTitles: boolean;
+  /** Whether that line is the header only by default: it could as well be a task. */
+  readonly isAssumed: boolean;
 }
 
 const headOf = ({ text, headerLine }: Table): Promise<TableHead> =>
@@ -25,7 +27,7 @@ export async function* rowsOf(table: Table, onRead?: (notes: TableNotes) => void
   const rows = async function* (): AsyncGenerator<readonly string[]> {
     const head = await headOf(table);
     const found = yield* tableRows(() => linesOf(table.text), head, table.allRows);
-    onRead?.({ ...found, namesLine: head.names.line, hasTitles: head.isGuessed });
+    onRead?.({ ...found, namesLine: head.names.line, hasTitles: head.isGuessed, isAssumed: head.isAssumed === true });
   };
   try {
     for await (const cells of rows()) yield rowText(cells);
@@ -34,7 +36,7 @@ export async function* rowsOf(table: Table, onRead?: (notes: TableNotes) => void
   }
 }
 
-/** What a table calls its columns; nothing where it begins with figures. */
+/** What a table calls its columns; nothing if it has no header. */
 export async function columnNamesOf(table: Table): Promise<readonly string[]> {
   const { names } = await headOf(table);
   return names.line === 0 ? [] : names.cells;

@@ -5,6 +5,8 @@ export const tableWords = texts({
   en: {
     headerLine: "Header line number",
     allRows: "Include unit and total rows as tasks",
+    noHeader: "The table is read without a header, so every row is a task. If it has one, enter its line number.",
+    assumed: (line: number) => `Line ${line} is taken as the header, so it is no task. If there is no header, enter 0.`,
     titles: (line: number) => `Left out: the title above line ${line}.`,
     units: (line: string) => `Left out: the units in line ${line}.`,
     totals: (n: number, lines: string) => `Left out: the totals in ${n === 1 ? "line" : "lines"} ${lines}.`,
@@ -19,11 +21,14 @@ export const tableWords = texts({
     wide: (line: number, cells: number, columns: number) =>
       `Line ${line} has ${cells} cells, and the table has ${columns === 1 ? "one column" : `${columns} columns`}.`,
     wideHint: "A cell that contains a separator must be quoted. If this is not a table, choose “Lines”.",
-    doubt: (line: number) => `The header seems to be in line ${line}. Enter that number below the table.`,
+    doubt: (line: number) =>
+      `The header seems to be in line ${line}. Enter that number below the table, or 0 if there is no header.`,
   },
   ko: {
     headerLine: "열 이름이 있는 줄",
     allRows: "단위 행과 합계 행도 일감으로 만들기",
+    noHeader: "열 이름이 없는 표로 읽어 모든 행을 일감으로 만듭니다. 열 이름이 있다면 그 줄 번호를 적어 주세요.",
+    assumed: (line: number) => `${line}번째 줄은 열 이름으로 보고 일감에서 뺐습니다. 열 이름이 없다면 0을 적어 주세요.`,
     titles: (line: number) => `${line}번째 줄 위의 제목은 뺐습니다.`,
     units: (line: string) => `단위가 적힌 ${line}번째 줄은 뺐습니다.`,
     totals: (_: number, lines: string) => `합계가 적힌 줄은 뺐습니다: ${lines}`,
@@ -37,6 +42,7 @@ export const tableWords = texts({
     wide: (line: number, cells: number, columns: number) =>
       `표의 열은 ${columns}개인데 ${line}번째 줄에는 칸이 ${cells}개 있습니다.`,
     wideHint: "구분 문자가 들어 있는 칸은 따옴표로 감싸 주세요. 표가 아니라면 줄 단위 입력을 골라 주세요.",
-    doubt: (line: number) => `열 이름은 ${line}번째 줄에 있는 것 같습니다. 표 아래에 그 줄을 적어 주세요.`,
+    doubt: (line: number) =>
+      `열 이름은 ${line}번째 줄에 있는 것 같습니다. 표 아래에 그 줄을 적어 주세요. 열 이름이 없다면 0을 적어 주세요.`,
   },
 });

@@ -4,8 +4,8 @@ export type TableProblem =
   | { readonly kind: "empty"; readonly hasNames: boolean }
   /** The line that was said to hold the names has none. */
   | { readonly kind: "noNames"; readonly line: number }
-  /** Its first row holds numbers. */
-  | { readonly kind: "numbers"; readonly line: number }
+  /** Its first row holds numbers, or other data: `cell` then looks like the values below it. */
+  | { readonly kind: "numbers"; readonly line: number; readonly cell?: string }
   /** Quotes are broken, as `cause` says; `inNames`: in the first row. */
   | { readonly kind: "quotes"; readonly line: number; readonly cause: string; readonly inNames: boolean }
   /** A row has more `cells` than `namesLine` has `columns`; `doubt` is the line of another row that may hold the names. */

@@ -1,6 +1,7 @@
 import Papa from "papaparse";
 import { TableError } from "./error.ts";
-import { type CsvRecord, parseBlock, type TableLines } from "./records.ts";
+import { judgeFirstRow, YEAR } from "./first-row.ts";
+import { type CsvRecord, csvRecords, linesFrom, parseBlock, type TableLines } from "./records.ts";
 import { isNumberCell } from "./summaries.ts";
 
 /** Lines and characters below the names by which a table is judged. */
@@ -9,7 +10,6 @@ const SAMPLE_SIZE = 2 ** 20;
 /** Excel's own way to say what stands between cells, in a first line. */
 const SEPARATOR_LINE = /^"?sep=(.)"?$/i;
 const SEPARATORS = [",", ";", "\t"];
-const YEAR = /^(19|20)\d\d$/;
 
 /** How a table begins. */
 export interface TableHead {
@@ -20,16 +20,20 @@ export interface TableHead {
   readonly isGuessed: boolean;
   /** The line of another row that may hold the names. */
   readonly doubt: number | undefined;
+  /** @internal Whether the first row is the header only by default: nothing tells it from the rows below. */
+  readonly isAssumed?: boolean;
   /** The first rows below it. */
   readonly below: readonly CsvRecord[];
 }
 
 /** What is known of the names of a table's columns. */
 export interface HeadOptions {
-  /** Their line, if somebody has said that. */
+  /** Their line, if it is known; 0 if the table has no header. */
   readonly headerLine?: number | undefined;
-  /** Whether a table that begins with numbers is one without names; else it is refused. */
+  /** Whether a table whose first row looks like data is one without names; else it is refused. */
   readonly mayBeNameless?: boolean | undefined;
+  /** @internal Whether the caller knows these cells to be the header, even if they look like data. */
+  readonly isHeader?: ((cells: readonly string[]) => boolean) | undefined;
 }
 
 /**
@@ -42,23 +46,56 @@ export interface HeadOptions {
  * for await (const cells of tableRows(lines, head)) inputs.push(rowText(cells));
  */
 export async function tableHead(lines: TableLines, options: HeadOptions = {}): Promise<TableHead> {
-  const { headerLine, mayBeNameless = false } = options;
-  const { sample, separator } = await sampleOf(lines, headerLine ?? 1);
+  const { headerLine, mayBeNameless = false, isHeader } = options;
+  const { sample, separator } = await sampleOf(lines, headerLine || 1);
   const usual = Papa.parse(sample.replace(/^\n+/, ""), { newline: "\n", preview: 1 }).meta.delimiter;
   const heads = (separator === undefined ? [usual, ...SEPARATORS] : [separator]).flatMap(
     (one) => headBy(sample, one, headerLine === undefined) ?? [],
   );
   // Titles and empty lines mislead the usual guess: the best is that by which most rows have the columns that are named.
   const [head] = heads.toSorted((a, b) => fitOf(b) - fitOf(a));
-  if (headerLine !== undefined && head?.names.line !== headerLine) {
+  if (headerLine !== undefined && headerLine !== 0 && head?.names.line !== headerLine) {
     throw new TableError({ kind: "noNames", line: headerLine });
   }
   if (head === undefined) return refuseRowless(sample, separator ?? usual);
-  if (headerLine !== undefined || !head.names.cells.every((cell) => cell === "" || isNumberCell(cell))) return head;
-  if (!mayBeNameless) throw new TableError({ kind: "numbers", line: head.names.line });
-  const below = [head.names, ...head.below];
-  const width = Math.max(...below.map(({ cells }) => cells.length));
-  return { ...head, names: { line: 0, cells: Array<string>(width).fill("") }, below };
+  const nameless = (): Promise<TableHead> =>
+    withoutNames(lines, sample, separator ?? separatorOfData(sample) ?? head.separator);
+  if (headerLine !== undefined) return headerLine === 0 ? nameless() : head;
+  const { line, cells } = head.names;
+  if (cells.every((cell) => cell === "" || isNumberCell(cell))) {
+    if (mayBeNameless) return withoutNames(lines, sample, head.separator);
+    throw new TableError({ kind: "numbers", line });
+  }
+  if (isHeader?.(cells) === true) return head;
+  const first = judgeFirstRow(
+    cells,
+    head.below.map((row) => row.cells),
+  );
+  if (first.kind !== "data") return first.kind === "header" ? head : { ...head, isAssumed: true };
+  if (mayBeNameless) return nameless();
+  throw new TableError({ kind: "numbers", line, cell: first.cell });
+}
+
+/** Such a table is as wide as its widest row, which may be any: the others end with empty cells. */
+async function withoutNames(lines: TableLines, sample: string, separator: string): Promise<TableHead> {
+  const below = parseBlock(sample, separator).records;
+  let width = 0;
+  for await (const { cells } of csvRecords(linesFrom(lines, below[0]?.line ?? 1), separator)) {
+    width = Math.max(width, cells.length);
+  }
+  const names = { line: 0, cells: Array<string>(width).fill("") };
+  return { separator, names, isGuessed: false, doubt: undefined, below };
+}
+
+/** Without a header, commas within cells can pass for the separator. It is undefined if no other one is evident. */
+function separatorOfData(sample: string): string | undefined {
+  const isInMostRows = (separator: string): boolean => {
+    const { records, problem } = parseBlock(sample, separator);
+    return problem === undefined && 2 * records.filter(({ cells }) => cells.length > 1).length > records.length;
+  };
+  if (isInMostRows("\t")) return "\t";
+  const hasOnlyDecimalCommas = !/\D,|,\D/.test(sample);
+  return hasOnlyDecimalCommas && isInMostRows(";") ? ";" : undefined;
 }
 
 /** The first lines from one on; those above it are empty, so that all keep their numbers. */

@@ -72,3 +72,12 @@ export function parseBlock(text: string, separator: string, firstLine = 1, last 
   });
   return { records, rest: text.slice(taken), line, problem };
 }
+
+/** A text whose lines above one are empty: titles need not be CSV. */
+export function linesFrom(lines: TableLines, first: number): TableLines {
+  const emptied = async function* (): AsyncGenerator<string> {
+    let number = 0;
+    for await (const line of lines()) yield ++number < first ? "" : line;
+  };
+  return first === 1 ? lines : emptied;
+}

@@ -1,7 +1,7 @@
 import Papa from "papaparse";
 import { TableError } from "./error.ts";
 import type { TableHead } from "./head.ts";
-import { type CsvRecord, csvRecords, type TableLines } from "./records.ts";
+import { type CsvRecord, csvRecords, linesFrom, type TableLines } from "./records.ts";
 import { isUnits, Totals } from "./summaries.ts";
 
 /** Lines of rows that are no work, or may be none. */
@@ -37,7 +37,7 @@ export async function* tableRows(
   const totals = new Totals();
   const columns = names.cells.length;
   let last: CsvRecord | undefined;
-  for await (const { line, cells } of csvRecords(from(lines, names.line || (first?.line ?? 1)), separator)) {
+  for await (const { line, cells } of csvRecords(linesFrom(lines, names.line || (first?.line ?? 1)), separator)) {
     if (line === names.line || line === units[0]) continue;
     if (cells.length > columns) {
       throw new TableError({ kind: "wide", line, cells: cells.length, namesLine: names.line, columns, doubt });
@@ -55,12 +55,3 @@ export async function* tableRows(
 
 /** What a task reads of a row: its cells with commas, whatever the file has between them. */
 export const rowText = (cells: readonly string[]): string => Papa.unparse([cells]);
-
-/** A text whose lines above one are empty: titles need not be CSV. */
-function from(lines: TableLines, first: number): TableLines {
-  const emptied = async function* (): AsyncGenerator<string> {
-    let number = 0;
-    for await (const line of lines()) yield ++number < first ? "" : line;
-  };
-  return first === 1 ? lines : emptied;
-}

@@ -15,6 +15,9 @@ const MEANS = /^(average|mean|평균):?$/i;
 /** Whether a cell holds a number, with points or commas, as people write them. */
 export const isNumberCell = (cell: string): boolean => NUMBER.test(cell);
 
+/** Whether a cell stands for an unknown value, or for one that a column of numbers may have too. */
+export const isMissingCell = (cell: string): boolean => NO_VALUE.test(cell);
+
 /** Whether a row has units where those below it have numbers, and nothing else. */
 export function isUnits(row: readonly string[], below: readonly (readonly string[])[]): boolean {
   const hasNumbers = (column: number): boolean =>

@@ -14,8 +14,11 @@ function linesText(lines: readonly number[]): string {
   return lines.length > NAMED ? t.more(named, wholeNumber(lines.length - NAMED, language.value)) : named;
 }
 
-function notesOf({ hasTitles, namesLine, units, totals, doubtful, footnote }: TableNotes): readonly string[] {
+function notesOf(table: TableNotes): readonly string[] {
+  const { hasTitles, isAssumed, namesLine, units, totals, doubtful, footnote } = table;
   return [
+    ...(namesLine === 0 ? [t.noHeader] : []),
+    ...(isAssumed ? [t.assumed(namesLine)] : []),
     ...(hasTitles ? [t.titles(namesLine)] : []),
     ...(units.length === 0 ? [] : [t.units(linesText(units))]),
     ...(totals.length === 0 ? [] : [t.totals(totals.length, linesText(totals))]),
@@ -47,12 +50,12 @@ export function TablePart({ desk, inputs }: TableProps): JSX.Element {
         <input
           type="number"
           inputMode="numeric"
-          min="1"
+          min="0"
           value={headerLine ?? ""}
-          placeholder={String(table?.namesLine || "")}
+          placeholder={String(table?.namesLine ?? "")}
           onInput={({ currentTarget: { valueAsNumber: line } }) =>
             desk.change({
-              inputs: { ...inputs, headerLine: Number.isSafeInteger(line) && line > 0 ? line : undefined },
+              inputs: { ...inputs, headerLine: Number.isSafeInteger(line) && line >= 0 ? line : undefined },
             })
           }
         />

@@ -1,6 +1,9 @@
 import { TableError, type TableProblem } from "@conun/sdk/tables";
 import { cliError } from "../../../errors.ts";
 import { count } from "../../../output/output.ts";
+import { excerpt } from "./reading.ts";
+
+export const NO_HEADER_HINT = "If the table has no header, give --header-line 0.";
 
 /** Throws what reading a table threw; where it is none, as a CliError USAGE naming line and cause, or INPUTS_EMPTY. */
 export function refuseTable(name: string, error: unknown): never {
@@ -9,7 +12,9 @@ export function refuseTable(name: string, error: unknown): never {
 
 function refusalOf(name: string, problem: TableProblem): Error {
   if (problem.kind === "empty") {
-    return cliError("INPUTS_EMPTY", `${name} has no rows${problem.hasNames ? " below its header" : ""}.`);
+    return problem.hasNames
+      ? cliError("INPUTS_EMPTY", `${name} has no rows below its header.`, { hint: NO_HEADER_HINT })
+      : cliError("INPUTS_EMPTY", `${name} has no rows.`);
   }
   const { line } = problem;
   switch (problem.kind) {
@@ -17,10 +22,12 @@ function refusalOf(name: string, problem: TableProblem): Error {
       return cliError("USAGE", `${name} has no header in line ${line}.`, {
         hint: "Lines are counted from 1, including empty ones.",
       });
-    case "numbers":
-      return cliError("USAGE", `${name}, line ${line}: expected column names, but found numbers.`, {
-        hint: `Add a header row; if these are the column names, give --header-line ${line}.`,
+    case "numbers": {
+      const found = problem.cell === undefined ? "numbers" : `"${excerpt(problem.cell)}", like the values below it`;
+      return cliError("USAGE", `${name}, line ${line}: expected column names, but found ${found}.`, {
+        hint: `${NO_HEADER_HINT} If these are the column names, give --header-line ${line}.`,
       });
+    }
     case "quotes":
       return cliError("USAGE", `${name}, line ${line}: ${problem.cause}.`, {
         hint: problem.inNames
@@ -34,7 +41,9 @@ function refusalOf(name: string, problem: TableProblem): Error {
         doubt === undefined
           ? "The header must name all columns; select it with --header-line. Quote cells that contain the separator."
           : `The header seems to be in line ${doubt}: give --header-line ${doubt}.`;
-      return cliError("USAGE", `${name}, line ${line}: it has ${cells} cells, and ${named}.`, { hint });
+      return cliError("USAGE", `${name}, line ${line}: it has ${cells} cells, and ${named}.`, {
+        hint: `${hint} ${NO_HEADER_HINT}`,
+      });
     }
   }
 }

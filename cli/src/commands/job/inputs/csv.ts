@@ -1,6 +1,7 @@
-import { rowText, type SummaryLines, type TableHead, tableHead, tableRows } from "@conun/sdk/tables";
+import { rowText, type SummaryLines, TableError, type TableHead, tableHead, tableRows } from "@conun/sdk/tables";
 import Papa from "papaparse";
 import { cliError } from "../../../errors.ts";
+import { localPath } from "../placeholders/local-files.ts";
 import { refuseTable } from "./csv-refusal.ts";
 import { excerpt, type Reading, type Text } from "./reading.ts";
 
@@ -9,11 +10,14 @@ export type RowForm = "cells" | "header" | "objects";
 export interface TableOptions {
   /** What a task reads of its row: the `cells` alone, those below a `header` with their names, or JSON `objects`. */
   readonly rows?: RowForm | undefined;
-  /** The line that names the columns; the first one below the titles. */
+  /** The line that names the columns; the first one below the titles. With 0, there is none. */
   readonly headerLine?: number | undefined;
   /** Whether rows of units and totals are tasks, too. */
   readonly allRows?: boolean | undefined;
 }
+
+/** Whether a table's first row is known to be its header, whatever it looks like. */
+export type IsHeader = (cells: readonly string[]) => boolean;
 
 /** Lines that a note names. */
 const NAMED = 5;
@@ -24,10 +28,17 @@ const NAMED = 5;
  *
  * @throws CliError USAGE naming line and cause, INPUTS_EMPTY.
  */
-export async function readTable(text: Text, options: TableOptions): Promise<Reading> {
+export async function readTable(text: Text, options: TableOptions, isHeader?: IsHeader): Promise<Reading> {
   const { rows: form = "cells", headerLine, allRows = false } = options;
-  const head = await tableHead(text.lines, { headerLine }).catch((error: unknown) => refuseTable(text.name, error));
-  const columns = head.names.cells;
+  if (headerLine === 0 && form !== "cells") {
+    throw cliError("USAGE", `--rows ${form} needs column names, but --header-line 0 says that there are none.`, {
+      hint: "Add a header to the table, or use --rows cells.",
+    });
+  }
+  // Whoever asks for the columns' names has a header.
+  const head = await headOf(text, headerLine, form === "cells" ? isHeader : () => true);
+  const hasNames = head.names.line > 0;
+  const columns = hasNames ? head.names.cells : head.names.cells.map((_, column) => String(column + 1));
   const write = writerOf(form, columns, `${text.name}, line ${head.names.line}`);
   let found: SummaryLines = { units: [], totals: [], doubtful: [] };
   const rows = async function* (onLine?: (line: number) => void): AsyncGenerator<readonly string[]> {
@@ -45,7 +56,8 @@ export async function readTable(text: Text, options: TableOptions): Promise<Read
     rows: { columns, separator: head.separator, read: rows },
     notes: () => [
       ...(head.isGuessed ? [guessNote(text, head)] : []),
-      ...(options.rows === undefined && columns.length > 1 ? [cellsNote(columns)] : []),
+      ...(head.isAssumed ? [assumedNote(text, head)] : []),
+      ...(options.rows === undefined && hasNames && columns.length > 1 ? [cellsNote(columns)] : []),
       ...summaryNotes(found),
     ],
     variant: () => [
@@ -54,6 +66,23 @@ export async function readTable(text: Text, options: TableOptions): Promise<Read
       ...[...found.units, ...found.totals].map((line) => `without ${line}`),
     ],
   };
+}
+
+async function headOf(text: Text, headerLine: number | undefined, isHeader: IsHeader | undefined): Promise<TableHead> {
+  const head = await tableHead(text.lines, { headerLine, isHeader }).catch((error: unknown) =>
+    refuseTable(text.name, error),
+  );
+  if (!head.isAssumed || head.below.length === 0) return head;
+  // Names of folders look like any other words.
+  const isLocal = (cell: string | undefined): boolean => localPath(text.folder, cell ?? "") !== undefined;
+  const { line, cells } = head.names;
+  const cell = cells.find((name, column) => isLocal(name) && head.below.every((row) => isLocal(row.cells[column])));
+  return cell === undefined ? head : refuseTable(text.name, new TableError({ kind: "numbers", line, cell }));
+}
+
+function assumedNote({ name }: Text, { names: { line, cells } }: TableHead): string {
+  const choice = `--header-line 0 makes it a task, --header-line ${line} hides this`;
+  return `warning: ${name}: line ${line} is taken as the header, so it is no task: ${excerpt(rowText(cells))} (${choice})`;
 }
 
 /** What is said of rows that tasks read as cells, where nobody has asked for that. */

@@ -5,7 +5,7 @@ import { ChunkPlan, MAX_REGION_BYTES, regionBytes } from "@conun/sdk/storage";
 import { cliError } from "../../../errors.ts";
 import { COMMAND } from "../../../name.ts";
 import { taskOf, withArguments } from "./common-arguments.ts";
-import { type RowForm, readTable, type TableOptions } from "./csv.ts";
+import { type IsHeader, type RowForm, readTable, type TableOptions } from "./csv.ts";
 import { requireEncoding } from "./encoding.ts";
 import { fileWarnings, folderWarnings } from "./exposure.ts";
 import { FolderFiles } from "./folder.ts";
@@ -72,6 +72,8 @@ export interface OpenInputsOptions {
   readonly join?: string | undefined;
   /** Whether tasks may name local files, for `stageInputs`. Only containers can read those. */
   readonly allowsFiles?: boolean | undefined;
+  /** Without it, a table whose header looks like data is refused. */
+  readonly isHeader?: IsHeader | undefined;
   readonly signal?: AbortSignal | undefined;
   /** Called with the number of inputs that were looked at, now and then. */
   readonly onRead?: ((count: number) => void) | undefined;
@@ -151,7 +153,7 @@ async function byEnding(source: InputSource): Promise<InputSource> {
 }
 
 async function open(source: InputSource, options: OpenInputsOptions): Promise<Opened> {
-  const { program, out, join, allowsFiles = false, signal } = options;
+  const { out, join, allowsFiles = false, signal } = options;
   await requireFitting(source);
   const folder = source.folder ?? source.inputs;
   if (folder !== undefined) {
@@ -173,7 +175,7 @@ async function open(source: InputSource, options: OpenInputsOptions): Promise<Op
       close: async () => undefined,
     };
   }
-  const [kind, name, readerOf] = textOf(source, program);
+  const [kind, name, readerOf] = textOf(source, options);
   const { encoding } = source;
   const file = await openText(name, signal);
   const lines = () => textLines(file.path, { name, encoding, signal });
@@ -201,10 +203,10 @@ async function open(source: InputSource, options: OpenInputsOptions): Promise<Op
 
 type ReaderOf = (text: Text) => Reading | Promise<Reading>;
 
-function textOf(source: InputSource, program: string): readonly [TextKind, string, ReaderOf] {
+function textOf(source: InputSource, { program, isHeader }: OpenInputsOptions): readonly [TextKind, string, ReaderOf] {
   const { lines, csv, jsonl } = source;
   if (lines !== undefined) return ["lines", lines, readLines];
-  if (csv !== undefined) return ["csv", csv, (text) => readTable(text, source)];
+  if (csv !== undefined) return ["csv", csv, (text) => readTable(text, source, isHeader)];
   return ["jsonl", jsonl as string, (text) => readJson(text, program)];
 }
 

@@ -2,6 +2,7 @@ import { withoutCredentials } from "@conun/sdk/internal";
 import { isInside } from "@conun/sdk/internal/node";
 import { featuresOf, type JobRequest } from "@conun/sdk/internal/request";
 import type { Context } from "../../../globals.ts";
+import { type CommandOptions, namesColumn } from "../placeholders/command.ts";
 import { formlessNotes } from "../plan/row-form.ts";
 import { inputsBar } from "../submit/inputs-bar.ts";
 import { type InputSource, type MapInputs, openInputs } from "./inputs.ts";
@@ -11,6 +12,7 @@ export async function withInputs(
   context: Context,
   program: string,
   options: InputSource &
+    CommandOptions &
     JobRequest & { readonly out?: string; readonly join?: string; readonly files?: string | undefined },
   use: (inputs: MapInputs, bar: ReturnType<typeof inputsBar>) => Promise<void>,
 ): Promise<void> {
@@ -21,6 +23,7 @@ export async function withInputs(
     out,
     join,
     allowsFiles: featuresOf(options).container,
+    isHeader: (cells) => namesColumn(options, cells),
     signal: context.signal,
     onRead: bar.reading,
   });

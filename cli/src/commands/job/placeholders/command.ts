@@ -25,6 +25,15 @@ export function placeholderIn(options: CommandOptions): string | undefined {
   return parts.find(isPlaceholder)?.text ?? named[0];
 }
 
+/** Whether a placeholder has the name of one of these columns. A number may be a position, and does not count. */
+export function namesColumn(options: CommandOptions, columns: readonly string[]): boolean {
+  if (!usesPlaceholders(options)) return false;
+  const parts = wordsIn(options).flatMap((word) => parseWord(word, columns, () => undefined));
+  return parts.some(
+    (part) => isPlaceholder(part) && part.column !== undefined && !/^\{\d*[./]*(:text)?\}$/.test(part.text),
+  );
+}
+
 /** Whether a path below /mnt asks for a mount. A saved image may have files of its own there. */
 export const detectsMounts = ({ placeholders, env, base }: CommandOptions): boolean =>
   env !== undefined && base === undefined && placeholders !== false;

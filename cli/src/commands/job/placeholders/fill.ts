@@ -2,11 +2,14 @@
 import { resolve } from "node:path";
 import type { FileTask } from "@conun/sdk/internal/node";
 import { cliError } from "../../../errors.ts";
+import { count } from "../../../output/output.ts";
 import { argumentText } from "../../../output/words.ts";
 import { taskOf } from "../inputs/common-arguments.ts";
 import type { MapInputs } from "../inputs/inputs.ts";
 import { excerpt } from "../inputs/reading.ts";
 import { type CommandOptions, detectsMounts, mountsIn, mountsOf, usesPlaceholders, wordsIn } from "./command.ts";
+import { FolderComparison } from "./folders.ts";
+import { OldIndexes } from "./indexes.ts";
 import { ColumnSurvey, isPathLike, localPath, namesInTask } from "./local-files.ts";
 import { withSafeScripts } from "./scripts.ts";
 import {
@@ -15,6 +18,8 @@ import {
   fillWord,
   isPlaceholder,
   LITERAL_HINT,
+  numberedAmbiguously,
+  omittedWords,
   parseWord,
   textOf,
   unknownColumn,
@@ -52,25 +57,29 @@ export async function fillPlaceholders(inputs: Inputs, options: FillOptions): Pr
   const safe = withSafeScripts(words);
   const firstFilled = safe.findIndex((word) => word.some(isPlaceholder));
   const shared = Math.min(options.command?.length ?? 0, firstFilled < 0 ? safe.length : firstFilled);
-  const { mounts, pathsOf } = await findFiles(inputs, words, options);
+  const files = await findFiles(inputs, words, options);
+  const remarks = await reviewFiles(inputs, words, files, options);
   const hasCells = words.flat().some((part) => isPlaceholder(part) && part.column !== undefined);
   let isShown = false;
   const read = async function* (): AsyncGenerator<FileTask> {
     let number = 0;
     for await (const { input, cells } of withCells(inputs)) {
-      const local = pathsOf(cells);
-      const names = namesInTask([...local.values()]);
-      const paths = new Map([...local].map(([column, path]) => [column, `/in/${names.get(path)}`]));
-      const values = { number: ++number, cells, paths };
-      const args = safe.slice(shared).map((word) => checked(fillWord(word, values), number));
-      const keepsStdin = inputs.origin.kind === "files" ? local.size === 0 : options.keepsRows || !hasCells;
-      if (!isShown) showFirstTask(words, values, keepsStdin, options);
+      const { names, values } = rowOf(files, cells, ++number);
+      const omitted = omittedWords(words, values);
+      // A shell's parameters follow its name, which therefore stays.
+      const end = safe.findLastIndex((word) => !omitted.includes(word)) + 1;
+      const args = safe.slice(shared, end).map((word) => checked(fillWord(word, values), number));
+      const keepsStdin = inputs.origin.kind === "files" ? names.size === 0 : options.keepsRows || !hasCells;
+      if (!isShown) {
+        showFirstTask(words, values, keepsStdin, options);
+        for (const remark of remarks) options.note(remark);
+      }
       isShown = true;
-      const files = Object.fromEntries([...names].map(([path, name]) => [name, path]));
-      yield { ...(keepsStdin && input), args: [options.name, ...args], ...(names.size > 0 && { files }) };
+      const sent = Object.fromEntries([...names].map(([path, name]) => [name, path]));
+      yield { ...(keepsStdin && input), args: [options.name, ...args], ...(names.size > 0 && { files: sent }) };
     }
   };
-  return { command: safe.slice(0, shared).map(textOf), mounts, read };
+  return { command: safe.slice(0, shared).map(textOf), mounts: files.mounts, read };
 }
 
 const columnsOf = ({ origin, rows }: Inputs): Columns => (origin.kind === "csv" ? rows.columns : undefined);
@@ -114,6 +123,10 @@ function templateOf(inputs: Inputs, options: FillOptions): readonly Word[] | und
     if (columns !== undefined) throw unknownColumn(text, columns);
     note(`warning: ${excerpt(text)} is passed unchanged: only a table has columns, and {} is this task's input`);
   }
+  for (const { text, column = 0 } of numberedAmbiguously(words, columns ?? []))
+    note(
+      `warning: ${text} stands for column ${column + 1}, which has that name in the header, and not for the column at that position`,
+    );
   if (command.length > 0 && words[0]?.some(isPlaceholder))
     throw cliError("USAGE", "A placeholder cannot name the command.", {
       hint: "Put the program before it. For a pipe, write: -- bash -o pipefail -c 'cat {} | sort'",
@@ -123,6 +136,8 @@ function templateOf(inputs: Inputs, options: FillOptions): readonly Word[] | und
 
 interface Files {
   readonly mounts: readonly string[];
+  /** Those whose cells name local files. */
+  readonly columns: readonly number[];
   /** The local files of a row, by column. */
   readonly pathsOf: (cells: readonly string[]) => ReadonlyMap<number, string>;
 }
@@ -131,7 +146,11 @@ async function findFiles(inputs: Inputs, words: readonly Word[], options: FillOp
   const { kind, folder } = inputs.origin;
   const wanted = words.flat().flatMap((part) => (isPlaceholder(part) && part.takesFile ? (part.column ?? []) : []));
   if (kind === "files")
-    return { mounts: [], pathsOf: ([name = ""]) => new Map(wanted.map((column) => [column, resolve(folder, name)])) };
+    return {
+      mounts: [],
+      columns: wanted,
+      pathsOf: ([name = ""]) => new Map(wanted.map((column) => [column, resolve(folder, name)])),
+    };
   const mounts = new Set(mountsOf(options));
   const mountOf = (cell: string): string | undefined => (cell.startsWith("/mnt/") ? mountsIn(cell)[0] : undefined);
   const isMounted = (cell: string): boolean => mounts.has(mountOf(cell) ?? "");
@@ -149,7 +168,8 @@ async function findFiles(inputs: Inputs, words: readonly Word[], options: FillOp
       const mount = detectsMounts(options) ? mountOf(cell) : undefined;
       // A local disk below /mnt need not hold the same data as a mount of its name.
       if (mount !== undefined && localPath("/mnt", mount) === undefined) mounts.add(mount);
-      if (!isMounted(cell)) survey.add(cell, where);
+      if (cell === "" && kind === "csv") survey.addEmpty();
+      else if (!isMounted(cell)) survey.add(cell, where);
     }
   }
   const warn = (text: string): void => options.note(`warning: ${text}`);
@@ -157,10 +177,65 @@ async function findFiles(inputs: Inputs, words: readonly Word[], options: FillOp
   const pathsOf: Files["pathsOf"] = (cells) => {
     const named = columns
       .map((column) => [column, cells[column] ?? ""] as const)
-      .filter(([, cell]) => !isMounted(cell));
+      .filter(([, cell]) => cell !== "" && !isMounted(cell));
     return new Map(named.map(([column, cell]) => [column, localPath(folder, cell) ?? resolve(folder, cell)]));
   };
-  return { mounts: [...mounts], pathsOf };
+  return { mounts: [...mounts], columns, pathsOf };
+}
+
+interface Row {
+  /** The local files that its cells name, by column. */
+  readonly local: ReadonlyMap<number, string>;
+  /** The names below /in of all its files, by local path. */
+  readonly names: ReadonlyMap<string, string>;
+  readonly values: Values;
+}
+
+function rowOf({ columns, pathsOf }: Files, cells: readonly string[], number: number): Row {
+  const local = pathsOf(cells);
+  const names = namesInTask([...local.values()]);
+  const paths = new Map([...local].map(([column, path]) => [column, `/in/${names.get(path)}`]));
+  for (const column of columns) if (cells[column] === "") paths.set(column, "");
+  return { local, names, values: { number, cells, paths } };
+}
+
+/** Notes on where the tasks' files differ from the local ones: empty cells, old indexes and incomplete folders. */
+async function reviewFiles(
+  inputs: Inputs,
+  words: readonly Word[],
+  files: Files,
+  options: FillOptions,
+): Promise<string[]> {
+  if (files.columns.length === 0) return [];
+  const ofFolders = words
+    .flat()
+    .filter(isPlaceholder)
+    .filter(({ modifier, takesFile }) => modifier === "//" && takesFile);
+  const indexes = new OldIndexes();
+  const folders = new FolderComparison();
+  const folderWarnings = new Map<string, string>();
+  let firstWithEmpty: string | undefined;
+  let [number, line, withEmpty] = [0, 0, 0];
+  const onLine = (at: number): void => {
+    line = at;
+  };
+  for await (const cells of inputs.rows.read(onLine)) {
+    options.signal?.throwIfAborted();
+    const { local, names, values } = rowOf(files, cells, ++number);
+    indexes.add([...local.values()]);
+    for (const { text, column = -1 } of ofFolders) {
+      const file = folderWarnings.has(text) ? undefined : local.get(column);
+      const warning = file && folders.warning(text, file, names);
+      if (warning !== undefined) folderWarnings.set(text, warning);
+    }
+    if (!values.paths.values().some((path) => path === "")) continue;
+    withEmpty++;
+    firstWithEmpty ??= `line ${line} runs: ${commandText(words, values, options)}`;
+  }
+  return [
+    ...(withEmpty === 0 ? [] : [`${count(withEmpty, "row")} with an empty cell in place of a file; ${firstWithEmpty}`]),
+    ...[...indexes.warnings(), ...folderWarnings.values()].map((text) => `warning: ${text}`),
+  ];
 }
 
 async function* withCells({ read, rows }: Inputs): AsyncGenerator<{ input: FileTask; cells: readonly string[] }> {
@@ -185,11 +260,17 @@ function checked(argument: string, number: number): string {
   );
 }
 
+function commandText(words: readonly Word[], values: Values, { command = [], name }: FillOptions): string {
+  const filled = words
+    .slice(0, words.length - omittedWords(words, values).length)
+    .map((word) => fillWord(word, values));
+  return [...(command.length === 0 ? [name] : []), ...filled].map((word) => excerpt(argumentText(word))).join(" ");
+}
+
 function showFirstTask(words: readonly Word[], values: Values, keepsStdin: boolean, options: FillOptions): void {
-  const { command = [], name, note } = options;
+  const { note } = options;
   const filled = words.map((word) => fillWord(word, values));
-  const line = [...(command.length === 0 ? [name] : []), ...filled].map((word) => excerpt(argumentText(word)));
-  note(`the first task runs${keepsStdin ? "" : ", with empty standard input"}: ${line.join(" ")}`);
+  note(`the first task runs${keepsStdin ? "" : ", with empty standard input"}: ${commandText(words, values, options)}`);
   if (WRITES_TO_INPUTS.test(filled.join(" ")))
     note("warning: the command seems to write to /in, which is read-only; name outputs like /out/{/.}.txt");
   const isLocal = (word: string): boolean =>

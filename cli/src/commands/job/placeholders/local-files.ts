@@ -3,14 +3,8 @@ import { statSync } from "node:fs";
 import { basename, dirname, isAbsolute, resolve } from "node:path";
 import { cliError } from "../../../errors.ts";
 import { excerpt } from "../inputs/reading.ts";
+import { indexesToSend } from "./indexes.ts";
 
-/** Tools look for these beside a file, without being told. */
-const INDEXES: readonly (readonly [file: RegExp, indexes: readonly string[]])[] = [
-  [/\.bam$/, ["$&.bai", ".bai", "$&.csi"]],
-  [/\.cram$/, ["$&.crai", ".crai"]],
-  [/\.(b?gz|bcf|vcf)$/, ["$&.tbi", "$&.csi", "$&.gzi", "$&.idx"]],
-  [/\.(fa|fna|fasta)(\.gz)?$/, ["$&.fai", ".dict"]],
-];
 const EXTENSION = /\.[A-Za-z]\w{0,7}$/;
 
 export const isPathLike = (text: string): boolean => EXTENSION.test(text) || /[/\\]/.test(text);
@@ -38,6 +32,7 @@ export class ColumnSurvey {
   readonly #name: string;
   #cells = 0;
   #found = 0;
+  #empty = 0;
   #firstFound: string | undefined;
   #firstMissing: { readonly cell: string; readonly where: string } | undefined;
   /** Whether a cell is clearly a local path, and not a word that happens to be a file's name. */
@@ -47,6 +42,12 @@ export class ColumnSurvey {
   constructor(folder: string, name: string) {
     this.#folder = folder;
     this.#name = excerpt(name);
+  }
+
+  /** A table's empty cell names no file, as `fastq_2` of a single-end sample. */
+  addEmpty(): void {
+    this.#cells++;
+    this.#empty++;
   }
 
   add(cell: string, where: string): void {
@@ -68,35 +69,40 @@ export class ColumnSurvey {
     const asText = `To pass the values as text, write {${this.#name}:text}`;
     const missing = this.#firstMissing;
     const found = `"${excerpt(this.#firstFound ?? "")}"`;
-    if (missing === undefined) {
+    const namesFiles = this.#hasPath || 2 * this.#found >= this.#cells;
+    if (this.#empty > 0 && this.#empty === this.#cells)
+      warn(
+        `${column} is empty in every row, and is passed as empty text; if it stands for a file, remove it from the command`,
+      );
+    if (missing === undefined && namesFiles) {
       if (this.#found > 0 && !this.#hasPath)
         warn(`every value of ${column}, such as ${found}, names a local file or folder, so these are sent. ${asText}`);
       return this.#found > 0;
     }
-    const absent = `there is no "${excerpt(missing.cell)}"${isAbsolute(missing.cell) ? "" : ` in ${this.#folder}`}`;
-    if (this.#hasPath || 2 * this.#found >= this.#cells) {
-      throw cliError("INPUTS_UNREADABLE", `${missing.where}: ${column} names local files, but ${absent}.`, {
-        hint: `Correct the path. ${asText}.`,
+    if (missing !== undefined && namesFiles) {
+      const message = `${missing.where}: ${column} names local files, but ${this.#absenceOf(missing.cell)}.`;
+      throw cliError("INPUTS_UNREADABLE", message, {
+        hint: `${missing.cell === "" ? "Remove the line" : "Correct the path"}. ${asText}.`,
       });
     }
     if (this.#found > 0) warn(`${column} is passed as text, although ${found} is also a local name`);
-    else if (EXTENSION.test(missing.cell) && !missing.cell.startsWith("/data/"))
-      warn(`${column} is passed as text, and no file is sent: ${absent}`);
+    else if (missing !== undefined && EXTENSION.test(missing.cell) && !missing.cell.startsWith("/data/"))
+      warn(`${column} is passed as text, and no file is sent: ${this.#absenceOf(missing.cell)}`);
     return false;
   }
-}
 
-const indexesOf = (path: string): string[] =>
-  INDEXES.filter(([file]) => file.test(path))
-    .flatMap(([file, indexes]) => indexes.map((index) => path.replace(file, index)))
-    .filter(exists);
+  #absenceOf(cell: string): string {
+    if (cell === "") return "this line is empty";
+    return `there is no "${excerpt(cell)}"${isAbsolute(cell) ? "" : ` in ${this.#folder}`}`;
+  }
+}
 
 /**
  * The names below /in of one task's files and their indexes, by local path. Files keep their base names, and those of one
  * local folder stay together: in a numbered subfolder, if one of their names is taken.
  */
 export function namesInTask(paths: readonly string[]): Map<string, string> {
-  const all = [...new Set(paths.flatMap((path) => [path, ...indexesOf(path)]))];
+  const all = [...new Set(paths.flatMap((path) => [path, ...indexesToSend(path)]))];
   const baseNames = new Set(all.map((path) => basename(path)));
   const names = new Map<string, string>();
   let subfolder = 1;

@@ -97,15 +97,39 @@ export interface Values {
   /** From 1. */
   readonly number: number;
   readonly cells: readonly string[];
-  /** Where the task finds its files, by column. */
+  /** Where the task finds its files, by column. The path of an empty cell is empty. */
   readonly paths: ReadonlyMap<number, string>;
+}
+
+/**
+ * The words at the end of a command that stand only for files which the row does not have. They are left out, so that
+ * `cat {fastq_1} {fastq_2}` reads a single-end sample. Any other one stays as an empty argument, or those after it would move.
+ */
+export function omittedWords(words: readonly Word[], { paths }: Values): readonly Word[] {
+  // Without any file, a tool would read its empty standard input, and succeed.
+  if (paths.values().every((path) => path === "")) return [];
+  const isAbsent = (part: Word[number]): boolean =>
+    isPlaceholder(part) && part.takesFile && paths.get(part.column ?? -1) === "";
+  return words.slice(words.findLastIndex((word) => word.length === 0 || !word.every(isAbsent)) + 1);
+}
+
+/** The placeholders whose number is the name of one column, and the position of another. */
+export function numberedAmbiguously(words: readonly Word[], columns: readonly string[]): Placeholder[] {
+  return words
+    .flat()
+    .filter(isPlaceholder)
+    .filter(({ text, column = -1, modifier }) => {
+      const position = /^[1-9]\d*$/.test(columns[column] ?? "") ? Number(columns[column]) : 0;
+      return text === `{${position}${modifier}}` && position <= columns.length && position !== column + 1;
+    });
 }
 
 /** Values are never searched for placeholders. */
 export function fillWord(word: Word, { number, cells, paths }: Values): string {
   const fill = ({ column, modifier, takesFile }: Placeholder): string => {
     if (column === undefined) return String(number);
-    return MODIFIERS[modifier]((takesFile ? paths.get(column) : undefined) ?? cells[column] ?? "");
+    const path = takesFile ? paths.get(column) : undefined;
+    return path === "" ? "" : MODIFIERS[modifier](path ?? cells[column] ?? "");
   };
   return word.map((part) => (isPlaceholder(part) ? fill(part) : part)).join("");
 }

@@ -37,6 +37,10 @@ export async function describeInputs(given: Source, inputs: MapInputs): Promise<
   return { ...(stays && { source }), stamp: inputs.stamp(0, inputs.count) };
 }
 
+/** The job is posted, so its table's header is no longer in doubt. */
+const reopen = (source: Source, signal: AbortSignal): Promise<MapInputs> =>
+  openInputs(source, { ...source, allowsFiles: true, isHeader: () => true, signal });
+
 /** As {@link originsOf}, of a job that is posted; nothing unless its inputs lie where they were, unchanged. */
 export async function recallOrigins(
   jobId: string,
@@ -45,7 +49,7 @@ export async function recallOrigins(
 ): Promise<ReadonlyMap<number, string> | undefined> {
   const { source, stamp } = (await readRecord(jobId)).inputs ?? {};
   if (source === undefined || tasks.length === 0) return undefined;
-  const inputs = await openInputs(source, { ...source, allowsFiles: true, signal }).catch(() => undefined);
+  const inputs = await reopen(source, signal).catch(() => undefined);
   try {
     return inputs !== undefined && inputs.stamp(0, inputs.count) === stamp
       ? await originsOf(inputs.rows, tasks)
@@ -88,7 +92,7 @@ export async function joinLater(
       },
     );
   }
-  const inputs = await openInputs(source, { ...source, allowsFiles: true, signal });
+  const inputs = await reopen(source, signal);
   try {
     if (inputs.stamp(0, inputs.count) !== stamp) {
       throw cliError("USAGE", "--join needs the job's inputs, but they have changed since it was posted.", { hint });

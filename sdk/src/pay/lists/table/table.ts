@@ -135,7 +135,7 @@ async function headOf(
   lines: TableLines,
   headerLine: number | undefined,
 ): Promise<{ head: TableHead; names: CsvRecord }> {
-  const head = await tableHead(lines, { headerLine });
+  const head = await tableHead(lines, { headerLine, isHeader: () => true });
   const { line, cells } = head.names;
   const at = cells.findIndex((cell) => looksLikeReceiver(bareCell(cell)));
   if (at < 0) return { head, names: head.names };
