@@ -10,10 +10,11 @@
 //   --- inputs: JSON object    the files of /in
 //   --- prints: JSON string    its output on a machine with one processor, in place of this machine's
 //   --- fails                  its exit code is not 0
+//   --- in process: PATTERN    as "reports", but only with reuse = "process"
 import { readdirSync, readFileSync } from "node:fs";
 import { at } from "../../scripts/lib/workspace.ts";
 
-const DIRECTIVE = /^--- (stdin|args|varies|reports|differs|files|filler|beside|inputs|prints|fails)(?:: (.*))?\n/gm;
+const DIRECTIVE = /^--- (stdin|args|varies|reports|differs|files|filler|beside|inputs|prints|fails|in process)(?:: (.*))?\n/gm;
 
 /** Texts by their paths. */
 export type Files = Readonly<Record<string, string>>;
@@ -44,6 +45,7 @@ export function readCases(folder: string) {
           inputs: JSON.parse(given.inputs ?? "{}") as Files,
           prints: given.prints && (JSON.parse(given.prints) as string),
           fails: "fails" in given,
+          reportsInProcess: given["in process"] && new RegExp(given["in process"]),
         };
       });
     });

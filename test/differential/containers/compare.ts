@@ -27,6 +27,9 @@ export const cellsOf = (cases: readonly Case[]): Cell[] =>
       : WORKERS.map((worker) => ({ one, mode: undefined, worker })),
   );
 
+/** The other modes run a task in the container's own Python process. */
+export const isForked = ({ mode }: Cell): boolean => mode === "imports" || mode === "setup";
+
 export const nameOf = ({ language, topic, title }: Case): string => `${language}, ${topic}: ${title}`;
 
 const abridged = (result: Result): string =>
@@ -50,8 +53,9 @@ export function expectAgreement(one: Case, local: Run, tasks: readonly Run[], no
       expect(result, both).not.to.deep.equal(expected);
     } else if (one.reports) {
       expect(result, both).not.to.deep.equal(expected);
-      // Nobody reads the log of a task that succeeds.
-      expect([...notices, result.exit === 0 ? "" : messages].join("\n"), both).to.match(one.reports);
+      // Of a task that succeeds, users see only the warnings, which the job's summary repeats.
+      const shown = result.exit === 0 ? (messages.match(/^conun: warning: .*/gm) ?? []) : [messages];
+      expect([...notices, ...shown].join("\n"), both).to.match(one.reports);
     } else {
       expect(isDeepStrictEqual(result, expected), both).to.equal(true);
     }
@@ -85,7 +89,8 @@ export function describeCells(cells: readonly Cell[]): void {
         const { local, program, task, notices } = await preparing;
         const isReused = mode !== undefined && mode !== "nothing";
         const tasks = await workers.run(worker, program, task, isReused || one.varies ? 2 : 1);
-        expectAgreement(one, local, tasks, notices);
+        const reports = (mode === "process" && one.reportsInProcess) || one.reports;
+        expectAgreement({ ...one, reports }, local, tasks, notices);
       });
     }
   });

@@ -39,6 +39,10 @@ for word; do
     words+=("$word")
   fi
 done
+if [[ " $* " = *" run --name="* && " \${words[*]} " != *" --user=0:0 "* ]]; then
+  echo "The arguments of podman run no longer name the user that this wrapper replaces." >&2
+  exit 125
+fi
 PATH="${dirname(podman)}:$PATH" exec "${podman}" "\${words[@]}"
 `;
 
