@@ -7,7 +7,14 @@ import { requireAble } from "../src/commands/job/plan/warnings.ts";
 import { disputedFailure } from "../src/commands/job/results/guarantee.ts";
 import { NotFinalFolder } from "../src/commands/job/results/not-final.ts";
 import { ResultFolder } from "../src/commands/job/results/results.ts";
-import { disputesText, forgeriesText, runRows, speedOf, speedText } from "../src/commands/job/results/summary.ts";
+import {
+  disputesText,
+  evidenceText,
+  forgeriesText,
+  runRows,
+  speedOf,
+  speedText,
+} from "../src/commands/job/results/summary.ts";
 import { leavingText, type Standing } from "../src/commands/job/settle/leaving.ts";
 import { JobScreen, progressText } from "../src/commands/job/track/follow.ts";
 import { segmentsText, taskText } from "../src/commands/job/track/segments.ts";
@@ -121,6 +128,14 @@ describe("what is said while one waits", () => {
     expect(text(0.1, 12)).to.equal("1,000 tasks in 12 s on 16 workers, slower than one local thread");
     expect(text(undefined, 3_900)).to.equal("1,000 tasks in 1 h 5 min on 16 workers");
     expect(text(20_000, undefined)).to.equal("1,000 tasks on 16 workers");
+  });
+
+  it("the summary gives the largest difference that a pool's checks accepted", () => {
+    const text = (...verdicts) =>
+      evidenceText({ guarantee: { kind: "pool" }, checked: { recomputed: 0, unchecked: 0 }, bought: 3, verdicts });
+    const within = (relative) => ({ outcome: "passed", largestDifference: { relative } });
+    expect(text({ outcome: "passed" })).to.equal("passed; 3 results checked");
+    expect(text(within(2.04e-5), within(1e-7))).to.equal("passed; 3 results checked, equal within a relative 2.0e-5");
   });
 
   it("the summary says which forgeries were paid", () => {

@@ -1,44 +1,19 @@
 import { expect } from "chai";
+import { adviceFor } from "../src/requester/pools/advice.ts";
 import { differenceOf } from "../src/requester/pools/difference.ts";
 import { decodeRecord, encodeRecord, MOST_RANGES } from "../src/requester/pools/record.ts";
-import { DEFAULT_TOLERANCE } from "../src/requester/verify/compare.ts";
+import { DEFAULT_TOLERANCE } from "../src/requester/verify/comparison.ts";
 import { isIgnored } from "../src/requester/verify/ignored-files.ts";
 import { guaranteeOf } from "../src/runtimes/guarantee.ts";
+import { npy, safetensors } from "./support/array-files.ts";
 import { outputsAgree, outputWith } from "./support/outputs.ts";
 
 const bytes = (value) => (typeof value === "string" ? Buffer.from(value) : value);
-const agree = (a, b, tolerance = DEFAULT_TOLERANCE) => {
-  const found = outputsAgree(bytes(a), bytes(b), tolerance);
-  expect(outputsAgree(bytes(b), bytes(a), tolerance), "symmetry").to.equal(found);
+const agree = async (a, b, tolerance = DEFAULT_TOLERANCE) => {
+  const found = await outputsAgree(bytes(a), bytes(b), tolerance);
+  expect(await outputsAgree(bytes(b), bytes(a), tolerance), "symmetry").to.equal(found);
   return found;
 };
-const raw = (array) => Buffer.from(array.buffer);
-
-function npy(descr, array, shape = `(${array.length},)`) {
-  const header = Buffer.from(
-    `{'descr': '${descr}', 'fortran_order': False, 'shape': ${shape}, }`.padEnd(117).concat("\n"),
-  );
-  return Buffer.concat([
-    Buffer.from("\x93NUMPY\x01\x00", "latin1"),
-    raw(Uint16Array.of(header.length)),
-    header,
-    raw(array),
-  ]);
-}
-
-function safetensors(tensors, metadata = {}) {
-  let end = 0;
-  const entries = tensors.map(([name, dtype, array]) => {
-    end += array.byteLength;
-    return [name, { dtype, shape: [array.length], data_offsets: [end - array.byteLength, end] }];
-  });
-  const header = Buffer.from(JSON.stringify({ __metadata__: metadata, ...Object.fromEntries(entries) }));
-  return Buffer.concat([
-    raw(BigUint64Array.of(BigInt(header.length))),
-    header,
-    ...tensors.map(([, , array]) => raw(array)),
-  ]);
-}
 
 /** Standard output followed by the archive of /out. */
 function withFiles(stdout, files) {
@@ -70,8 +45,8 @@ describe("comparing two runs of a task", () => {
     ["a whole number printed without a point", "[1, 2]", "[0.99999994, 2]"],
     ["padding for a sign", "[ 0.000  0.500]", "[-0.000  0.500]"],
   ]) {
-    it(`accepts ${what}, unless the tolerance is 0`, () => {
-      expect([agree(a, b), agree(a, b, 0)]).to.deep.equal([true, false]);
+    it(`accepts ${what}, unless the tolerance is 0`, async () => {
+      expect([await agree(a, b), await agree(a, b, 0)]).to.deep.equal([true, false]);
     });
   }
 
@@ -89,42 +64,44 @@ describe("comparing two runs of a task", () => {
     ["no output", "0.0", ""],
     ["binary data", Buffer.from("\0 0.5000001"), Buffer.from("\0 0.5000002")],
   ]) {
-    it(`rejects ${what}`, () => expect(agree(a, b)).to.equal(false));
+    it(`rejects ${what}`, async () => expect(await agree(a, b)).to.equal(false));
   }
 
-  it("compares .npy arrays by their type", () => {
+  it("compares .npy arrays by their type", async () => {
     const floats = (...values) => npy("<f4", Float32Array.of(...values));
     const base = floats(100, 200, 300, 400, 500, 1e-6, Number.NaN);
-    expect(agree(base, floats(100.001, 200, 300, 400, 500, -1e-6, Number.NaN))).to.equal(true);
-    expect(agree(base, floats(101, 200, 300, 400, 500, 1e-6, Number.NaN))).to.equal(false);
-    expect(agree(base, floats(100, 200, 300, 400, 500, 1e-6, 0))).to.equal(false);
-    expect(agree(floats(1e30, 1, 2), floats(1e30, 1, 3))).to.equal(false);
-    expect(agree(npy("<c16", Float64Array.of(1, 2)), npy("<c16", Float64Array.of(1, 2.00001)))).to.equal(true);
-    expect(agree(npy("<i4", Int32Array.of(1e9)), npy("<i4", Int32Array.of(1e9 + 1)))).to.equal(false);
-    expect(agree(floats(1, 2), npy("<f4", Float32Array.of(1, 2), "(2, 1)"))).to.equal(false);
-    expect(agree(floats(1, 2), floats(1, 2).subarray(0, -4))).to.equal(false);
+    expect(await agree(base, floats(100.001, 200, 300, 400, 500, -1e-6, Number.NaN))).to.equal(true);
+    expect(await agree(base, floats(101, 200, 300, 400, 500, 1e-6, Number.NaN))).to.equal(false);
+    expect(await agree(base, floats(100, 200, 300, 400, 500, 1e-6, 0))).to.equal(false);
+    expect(await agree(floats(1e30, 1, 2), floats(1e30, 1, 3))).to.equal(false);
+    expect(await agree(npy("<c16", Float64Array.of(1, 2)), npy("<c16", Float64Array.of(1, 2.00001)))).to.equal(true);
+    expect(await agree(npy("<i4", Int32Array.of(1e9)), npy("<i4", Int32Array.of(1e9 + 1)))).to.equal(false);
+    expect(await agree(floats(1, 2), npy("<f4", Float32Array.of(1, 2), "(2, 1)"))).to.equal(false);
+    expect(await agree(floats(1, 2), floats(1, 2).subarray(0, -4))).to.equal(false);
   });
 
-  it("compares safetensors by name, and half floats to their precision", () => {
+  it("compares safetensors by name, and half floats to their precision", async () => {
     const weights = (w, half, brain) => [
       ["w", "F32", Float32Array.of(w, 2)],
       ["h", "F16", Uint16Array.of(half)],
       ["b", "BF16", Uint16Array.of(brain)],
     ];
     const base = safetensors(weights(1, 0x3c00, 0x3f80), { a: "1", b: "2" });
-    expect(agree(base, safetensors(weights(1.00001, 0x3c01, 0x3f81).reverse(), { b: "2", a: "1" }))).to.equal(true);
+    expect(await agree(base, safetensors(weights(1.00001, 0x3c01, 0x3f81).reverse(), { b: "2", a: "1" }))).to.equal(
+      true,
+    );
     for (const wrong of [weights(1.01, 0x3c00, 0x3f80), weights(1, 0x3c10, 0x3f80), weights(1, 0x3c00, 0x3f88)]) {
-      expect(agree(base, safetensors(wrong, { a: "1", b: "2" }))).to.equal(false);
+      expect(await agree(base, safetensors(wrong, { a: "1", b: "2" }))).to.equal(false);
     }
-    expect(agree(base, safetensors(weights(1, 0x3c00, 0x3f80), { a: "7", b: "2" }))).to.equal(false);
-    expect(agree(base, Buffer.concat([base, Buffer.of(0)]))).to.equal(false);
+    expect(await agree(base, safetensors(weights(1, 0x3c00, 0x3f80), { a: "7", b: "2" }))).to.equal(false);
+    expect(await agree(base, Buffer.concat([base, Buffer.of(0)]))).to.equal(false);
   });
 
-  it("compares file by file", () => {
+  it("compares file by file", async () => {
     const output = (loss, w, name = "w.npy") => withFiles(`loss ${loss}\n`, { [name]: npy("<f8", Float64Array.of(w)) });
-    expect(agree(output(0.5, 1), output(0.5000001, 1.00001))).to.equal(true);
+    expect(await agree(output(0.5, 1), output(0.5000001, 1.00001))).to.equal(true);
     for (const wrong of [output(0.6, 1), output(0.5, 2), output(0.5, 1, "v.npy"), "loss 0.5\n"]) {
-      expect(agree(output(0.5, 1), wrong)).to.equal(false);
+      expect(await agree(output(0.5, 1), wrong)).to.equal(false);
     }
   });
 });
@@ -159,9 +136,9 @@ describe("comparing results of Python tasks", () => {
   const floats = (...values) => npy("<f8", Float64Array.from(values));
   const weights = floats(1, 2, 3, 4, 5);
 
-  it("applies the tolerance to the answer and to each array", () => {
+  it("applies the tolerance to the answer and to each array", async () => {
     const honest = result("[0.5]", [weights, floats(1e-17)]);
-    expect(agree(honest, result("[0.500001]", [floats(1.00001, 2, 3, 4, 5), floats(-3e-17)]))).to.equal(true);
+    expect(await agree(honest, result("[0.500001]", [floats(1.00001, 2, 3, 4, 5), floats(-3e-17)]))).to.equal(true);
     for (const forged of [
       result("[0.6]", [weights, floats(1e-17)]),
       result("[0.5]", [weights, floats(1e-9)]),
@@ -169,16 +146,29 @@ describe("comparing results of Python tasks", () => {
       result("[0.5]", [weights, [floats(7)]]),
       honest.subarray(0, -9),
     ])
-      expect(agree(honest, forged)).to.equal(false);
-    expect(agree(result("[]", ["0.500001"]), result("[]", ["0.500002"])), "plain bytes").to.equal(false);
+      expect(await agree(honest, forged)).to.equal(false);
+    expect(await agree(result("[]", ["0.500001"]), result("[]", ["0.500002"])), "plain bytes").to.equal(false);
   });
 
-  it("ignores messages and durations, whatever the tolerance", () => {
-    expect(agree(result("[1]", [["12"]], '["at 10:00"]'), result("[1]", [["34"]], '["at 9:59"]'), 0)).to.equal(true);
-    expect(agree(result("[1]", []), result("[1]", [], '["only one member warns"]'), 0)).to.equal(true);
-    expect(agree("a,1\n", result("a,1\n", [], "b,999\n")), "rows added to another program's output").to.equal(false);
-    expect(agree(result("[1]", [["12"]]), result("[1]", [["123"]]))).to.equal(false);
-    expect(agree("conun-result ~3\n[1]", "conun-result ~3\n[2]")).to.equal(false);
+  it("keeps the items of a tuple, the values of a dict and the columns of a frame apart", async () => {
+    for (const write of [
+      (p) => result(`[["tuple",-0.52,0.11,0.37,0.8,${p}],null,""]`, []),
+      (p) => result(`[["dict","a",-0.52,"b",0.11,"c",0.37,"d",0.8,"p",${p}],null,""]`, []),
+      (p) => result("[]", [weights, floats(p)]),
+    ])
+      expect(await agree(write(2e-6), write(9e-6))).to.equal(false);
+  });
+
+  it("ignores messages and durations, whatever the tolerance", async () => {
+    expect(await agree(result("[1]", [["12"]], '["at 10:00"]'), result("[1]", [["34"]], '["at 9:59"]'), 0)).to.equal(
+      true,
+    );
+    expect(await agree(result("[1]", []), result("[1]", [], '["only one member warns"]'), 0)).to.equal(true);
+    expect(await agree("a,1\n", result("a,1\n", [], "b,999\n")), "rows added to another program's output").to.equal(
+      false,
+    );
+    expect(await agree(result("[1]", [["12"]]), result("[1]", [["123"]]))).to.equal(false);
+    expect(await agree("conun-result ~3\n[1]", "conun-result ~3\n[2]")).to.equal(false);
   });
 });
 
@@ -199,12 +189,30 @@ describe("files that are left out of a comparison", () => {
   it("may differ or be missing, unlike standard output and other files, which are named", async () => {
     const result = async (...output) => ({ index: 4, kind: "halted", code: 0, output: await outputWith(...output) });
     const one = await result("yes", { "a.log": "1", "b.log": "1", data: "1" });
-    expect(outputsAgree(one.output, await outputWith("yes", { "a.log": "2", data: "1" }), 0, "*.log")).to.equal(true);
+    expect(await outputsAgree(one.output, await outputWith("yes", { "a.log": "2", data: "1" }), 0, "*.log")).to.equal(
+      true,
+    );
     const other = await result("no", { data: "2", "new\u202e": "" });
-    expect(outputsAgree(one.output, other.output, 0, "*")).to.equal(false);
+    expect(await outputsAgree(one.output, other.output, 0, "*")).to.equal(false);
     expect((await differenceOf([one, other], 0, "*.log")).text).to.equal(
       'The runs of task 4 differ in standard output, "/out/data", "/out/new".',
     );
     expect((await differenceOf([one, { ...one, code: 3 }], 0, "")).text).to.contain("another with exit code 3");
   });
+});
+
+describe("the advice on runs that differ", () => {
+  for (const [name, one, other, first] of [
+    ["run.log", "took 1.5 s", "took 2.5 s", /^If such a file may differ.*--compare-ignore/],
+    ["model.npz", "PK\0a", "PK\0b", /^Binary files/],
+    ["table.csv", "on alpha", "on beta", /^The words or the layout differ/],
+    ["table.csv", "10.0", "11.0", /^Whole numbers differ/],
+    ["catalog.csv", "0.25", "0.75", /^Numbers differ.*now 0.0001/],
+  ]) {
+    it(`fits "${one}" in ${name}`, async () => {
+      const run = (text) => ({ index: 0, kind: "halted", code: 0, output: withFiles("", { [name]: text }) });
+      const difference = await differenceOf([run(one), run(other)], DEFAULT_TOLERANCE, "");
+      expect(adviceFor(difference, DEFAULT_TOLERANCE, "0x01")).to.match(first);
+    });
+  }
 });

@@ -144,6 +144,23 @@ describe("jobs in a pool", function () {
     expect((await refusal(job.replay(0))).code).to.equal("RUNTIME_MISSING");
   });
 
+  it("reports the largest accepted difference, also to a later reader, and none for equal runs", async () => {
+    const job = await post([honest, rounding], 1);
+    const { verdict } = await run(job);
+    expect(verdict.largestDifference).to.include({ task: 0 }).and.not.have.property("file");
+    expect(verdict.largestDifference.values).to.have.members([1, 1.000001]);
+    expect(verdict.largestDifference.relative).to.be.closeTo(1e-6, 1e-9);
+    expect(verdict.message).to.match(/only within the tolerance.* 1\.0e-6: .* in standard output of task 0\.$/);
+    const later = [];
+    await readAnew(job, { check: { onVerdict: (found) => later.push(found) } });
+    expect(later).to.deep.equal([verdict]);
+    await scene.lab.stop();
+
+    const { verdict: equal } = await run(await post([honest, honest], 1));
+    expect(equal).to.include({ outcome: "passed" }).and.not.have.property("largestDifference");
+    expect(equal.message).to.not.contain("tolerance");
+  });
+
   it("sizes batches without the trial's start-up, and leaves room for it in the time limit", async () => {
     let runs = 0;
     const warming = { run: () => printed("1", runs++ === 0 ? 20 : 0.5), joins: ({ name }) => name === "Trial" };

@@ -2,6 +2,7 @@ import { rejects } from "node:assert/strict";
 import { existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
+import { gzipSync } from "node:zlib";
 import { WASM_TRAITS } from "@conun/sdk/runtimes";
 import { HeliaStorage } from "@conun/storage-node";
 import { taskFiles } from "@conun/vm/pack";
@@ -10,7 +11,8 @@ import { decodeFileList, encodeFileList, filesArgument } from "../src/files/file
 import { InputCache } from "../src/node/containers/input-cache.ts";
 import { TaskFiles } from "../src/node/files/task-files.ts";
 import { loadingComparer, loadOutput, withStoredOutput } from "../src/requester/pools/stored-results.ts";
-import { resultDifferences } from "../src/requester/verify/compare-stored.ts";
+import { compareResults } from "../src/requester/verify/compare-stored.ts";
+import { isMismatch } from "../src/requester/verify/finding.ts";
 import { contentCid } from "../src/storage/blocks/write-file.ts";
 import { deriveSeed } from "../src/storage/publish/seeds.ts";
 
@@ -93,7 +95,10 @@ describe("the files of container tasks", function () {
   });
 
   describe("in spot checks", () => {
-    const differences = (a, b, ignored = "") => Array.fromAsync(resultDifferences(a, b, 1e-4, ignored));
+    const differences = async (a, b, ignored = "") =>
+      (await Array.fromAsync(compareResults(a, b, 1e-4, ignored)))
+        .filter(([, finding]) => isMismatch(finding))
+        .map(([path]) => path);
     const agree = async (a, b) => (await differences(resultOf(await store(a)), resultOf(await store(b)))).length === 0;
 
     it("applies the tolerance to long texts whose numbers differ in length", async () => {
@@ -103,6 +108,14 @@ describe("the files of container tasks", function () {
       expect(await agree(`${table("0.5")}1.5`, `${table("0.4999999")}1.6`)).to.equal(false);
       expect(await agree(table("0.5"), `${table("0.5")}more\n`)).to.equal(false);
       expect(await agree(table("0.5"), "")).to.equal(false);
+    });
+
+    it("compares stored gzip files by content, and accepts equal ones that are damaged", async () => {
+      const packed = gzipSync("0.5\n".repeat(1000));
+      expect(await agree(packed, gzipSync("0.4999999\n".repeat(1000), { level: 0 }))).to.equal(true);
+      expect(await agree(packed, gzipSync("0.6\n".repeat(1000)))).to.equal(false);
+      const cut = packed.subarray(0, -1);
+      expect(await differences(resultOf(await store(cut)), { output: cut })).to.eql([]);
     });
 
     it("never gives a user's comparison empty outputs in place of stored ones", async () => {

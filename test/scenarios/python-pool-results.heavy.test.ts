@@ -3,7 +3,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { expect } from "chai";
 import { at } from "../../scripts/lib/workspace.ts";
-import { DEFAULT_TOLERANCE } from "../../sdk/src/requester/verify/compare.ts";
+import { DEFAULT_TOLERANCE } from "../../sdk/src/requester/verify/comparison.ts";
 import { outputsAgree } from "../../sdk/test/support/outputs.ts";
 import { usePythonPool } from "../lib/python-pool.ts";
 
@@ -37,7 +37,7 @@ print(*conun.map(os.getenv, ["WORD"], pool="lab", native=True, env="e.yml"))`,
     }
     const exact = await fitted("0");
     const verdicts = async (noise: string) =>
-      (await fitted(noise)).map((output, i) => outputsAgree(exact[i], output, DEFAULT_TOLERANCE));
+      Promise.all((await fitted(noise)).map((output, i) => outputsAgree(exact[i], output, DEFAULT_TOLERANCE)));
     expect(await verdicts("1e-12")).to.deep.equal(Array(7).fill(true));
     expect(await verdicts("0.01")).to.deep.equal(Array(7).fill(false));
   });

@@ -17,9 +17,9 @@ export interface ArchiveEntry {
   readonly content: Uint8Array;
 }
 
-/** Browsers have no function for it. */
-function crc32(bytes: Uint8Array): number {
-  let crc = -1;
+/** Browsers have no function for it. @param before The checksum of the preceding bytes. */
+export function crc32(bytes: Uint8Array, before = 0): number {
+  let crc = ~before;
   for (let at = 0; at < bytes.length; at++)
     crc = (CRC_TABLE[(crc ^ (bytes[at] as number)) & 255] as number) ^ (crc >>> 8);
   return ~crc >>> 0;

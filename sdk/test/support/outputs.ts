@@ -2,7 +2,7 @@ import { mkdir, mkdtemp, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import { appendFolder, listOutFolder } from "../../src/node/containers/out-folder.ts";
-import { differencesOf } from "../../src/requester/verify/compare.ts";
+import { agreementOf } from "../../src/requester/verify/compare-stored.ts";
 
 /** The output of a container task that has printed a text and written files. */
 export async function outputWith(stdout: string, files: Record<string, string>): Promise<Uint8Array> {
@@ -18,4 +18,5 @@ export async function outputWith(stdout: string, files: Record<string, string>):
   }
 }
 
-export const outputsAgree = (a, b, tolerance, ignored = "") => differencesOf(a, b, tolerance, ignored).next().done;
+export const outputsAgree = async (a, b, tolerance, ignored = "") =>
+  (await agreementOf({ output: a }, { output: b }, tolerance, ignored)) !== undefined;

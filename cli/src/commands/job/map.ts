@@ -191,7 +191,8 @@ export async function runCommand(context: Context, program: string, given: RunCo
   if (isJson) {
     const { text: _text, stored: _stored, ...shown } = result;
     const ok = outcome(result) === "ok" && disputed === undefined;
-    context.out.result({ ok, jobId: job.id, ...shown, guarantee, checked, spent, refunded }, "");
+    const checks = { guarantee, ...(guarantee.kind === "pool" && { verdicts }), checked };
+    context.out.result({ ok, jobId: job.id, ...shown, ...checks, spent, refunded }, "");
   } else {
     const bill = settled && `, spent ${roughCon(settled.spent)}, refunded ${roughCon(settled.refunded)}`;
     const work =

@@ -8,7 +8,7 @@ import type { EstimateOptions } from "../options.ts";
 import { acceptOptions } from "../request/accept.ts";
 import { usesNetworkPool } from "../request/check.ts";
 import { silenceLimitOf } from "../track/patience.ts";
-import { requireComparison } from "../verify/compare.ts";
+import { requireComparison } from "../verify/comparison.ts";
 import { viewChain } from "./chain-view.ts";
 import { planSpace } from "./plan.ts";
 import { intendedPool } from "./pool-identity.ts";

@@ -3,7 +3,7 @@ import { hasStoredOutput } from "../../files/stored-output.ts";
 import { exceededLimit, splitLog } from "../../runtimes/container-result.ts";
 import type { ProgramTraits } from "../../runtimes/runtime.ts";
 import type { TaskResult } from "../track/outputs.ts";
-import { hasFailed } from "../verify/compare.ts";
+import { hasFailed } from "../verify/comparison.ts";
 import { withStoredOutput } from "./stored-results.ts";
 
 /**

@@ -12,8 +12,7 @@ import { connections } from "../children/connection.ts";
 import { isCutOff } from "../local/short-run.ts";
 import type { TaskResult } from "../track/outputs.ts";
 import type { ResultsOptions } from "../types/results-options.ts";
-import { areIdentical, DEFAULT_TOLERANCE, hasFailed, requireComparison } from "../verify/compare.ts";
-import { resultsAgree } from "../verify/compare-stored.ts";
+import { areIdentical, DEFAULT_TOLERANCE, hasFailed, requireComparison } from "../verify/comparison.ts";
 import type { CheckOptions, CheckProgress, PoolVerdict } from "../verify/options.ts";
 import { CHECKED_SHARE } from "../verify/sampling.ts";
 import type { Coverage } from "./backup-plan.ts";
@@ -21,6 +20,7 @@ import { Backups } from "./backups.ts";
 import { CheckJobs } from "./check-jobs.ts";
 import { backedUpBatch, coveredResults } from "./covered-results.ts";
 import { withDetails } from "./details.ts";
+import { Deviations } from "./deviations.ts";
 import { differenceOf } from "./difference.ts";
 import { ableWorkersFor, fitnessFor } from "./fitness.ts";
 import { Inquiry } from "./inquiry.ts";
@@ -132,10 +132,11 @@ class PoolChecks {
     const compareIgnore =
       options.compareIgnore ?? jobs.all.findLast((one) => one.compareIgnore !== undefined)?.compareIgnore;
     const ignored = comparison === "custom" || isDeterministic ? "" : (compareIgnore ?? "");
+    const deviations = new Deviations();
     const compare =
       comparison === "custom"
         ? options.compare && loadingComparer(options.compare, signal)
-        : (a: TaskResult, b: TaskResult) => resultsAgree(a, b, comparison, ignored, signal);
+        : (a: TaskResult, b: TaskResult) => deviations.agree(a, b, comparison, ignored, signal);
     const agree = isDeterministic
       ? areIdentical
       : compare &&
@@ -194,6 +195,7 @@ class PoolChecks {
       unchecked: unchecked.map(([member]) => member),
       slow: unchecked.map(([member]) => member).filter((member) => inquiry.slow.has(member)),
       confirmed: inquiry.confirmed.size,
+      largestDifference: deviations.largestAmong(inquiry.confirmed),
     };
     const verdict = verdictOf(findings, (owner) => names.member(owner));
     // Without the function that found a difference, its outcome is unknown.

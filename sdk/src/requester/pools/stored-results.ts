@@ -17,8 +17,8 @@ import type { ProgramTraits } from "../../runtimes/runtime.ts";
 import { totalSize } from "../../sizes.ts";
 import { size } from "../plan/pool-workers.ts";
 import type { TaskResult } from "../track/outputs.ts";
-import { DEFAULT_TOLERANCE, hasFailed } from "../verify/compare.ts";
-import { resultsAgree } from "../verify/compare-stored.ts";
+import { agreementOf } from "../verify/compare-stored.ts";
+import { DEFAULT_TOLERANCE, hasFailed } from "../verify/comparison.ts";
 import type { CheckOptions } from "../verify/options.ts";
 
 const READ_AT_ONCE = 8;
@@ -75,7 +75,7 @@ export function loadingComparer(compare: Comparer, signal: AbortSignal | undefin
     const one = await loadOutput(a, signal);
     const other = await loadOutput(b, signal);
     if (!hasFailed(one) && !hasFailed(other)) return compare(one, other, task);
-    return resultsAgree(a, b, DEFAULT_TOLERANCE, "", signal);
+    return (await agreementOf(a, b, DEFAULT_TOLERANCE, "", signal)) !== undefined;
   };
 }
 

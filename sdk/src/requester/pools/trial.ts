@@ -18,7 +18,7 @@ import { FEW_TASKS, namedLimit } from "../plan/timed.ts";
 import { costOf } from "../settle/cost-so-far.ts";
 import { strandedBatches, watchOffline } from "../track/liveness.ts";
 import type { TaskResult } from "../track/outputs.ts";
-import { hasFailed } from "../verify/compare.ts";
+import { hasFailed } from "../verify/comparison.ts";
 import { authorsOf } from "./authors.ts";
 import { coldStartSteps, revealedRuns } from "./cold-start.ts";
 import { earlyCloser } from "./early-close.ts";

@@ -1,7 +1,9 @@
 import { plainLine } from "../../logs/lines.ts";
 import type { Address } from "../../protocol/primitives.ts";
+import { STDOUT } from "../verify/compare-stored.ts";
 import type { PoolVerdict } from "../verify/options.ts";
-import type { Difference } from "./difference.ts";
+import { adviceFor } from "./advice.ts";
+import { type Difference, placeName } from "./difference.ts";
 import type { Comparison } from "./record.ts";
 
 /** Why differing results could not be decided. */
@@ -38,6 +40,7 @@ export interface Findings {
   /** The patterns of the files that were not compared. */
   readonly ignored: string;
   readonly difference: Difference | undefined;
+  readonly largestDifference: PoolVerdict["largestDifference"];
   /** Members with results of which none was checked. */
   readonly unchecked: readonly Address[];
   /** Those of them whose tasks all ran out of time, although another member finished one. */
@@ -67,25 +70,29 @@ const DEEDS: Readonly<Record<Violation | "outvoted", string>> = {
   undecryptable: "published results that do not decrypt, or billed other steps than they contain",
 };
 
-const ignoreAdvice = (jobId: string): string =>
-  `If such a file may differ, as a log does, leave it out with \`conun job get ${jobId.slice(0, 10)} --compare-ignore NAME\`.`;
-
 /** What a member is called in messages. */
 type NameOf = (owner: Address) => string;
 
 const counted = (count: number, noun: string): string => `${count} ${noun}${count === 1 ? "" : "s"}`;
 
-function describeDoubt(doubt: Doubt, comparison: Comparison, nameOf: NameOf): string {
-  const cure = comparison === "custom" ? "change the `compare` function" : `raise the tolerance (now ${comparison})`;
-  if (doubt.outcome === "unreproducible") {
-    return `Task ${doubt.task} gives different outputs from run to run, so the results are unverified. To have them checked, seed the program from CONUN_SEED, print no times or host names, or ${cure}.`;
-  }
-  return `${doubt.suspects.map(nameOf).join(" and ")} disagree about task ${doubt.task}, and no further run could decide it, so the results are unverified. Add a member or install Podman here (unless tasks read mounts), and fetch the results again; if honest runs can differ, ${cure}.`;
+function describeDoubt(doubt: Doubt, nameOf: NameOf): string {
+  if (doubt.outcome === "unreproducible")
+    return `Task ${doubt.task} gives different outputs from run to run, so the results are unverified.`;
+  return `${doubt.suspects.map(nameOf).join(" and ")} disagree about task ${doubt.task}, and no further run could decide it, so the results are unverified. Add a member or install Podman here (unless tasks read mounts), and fetch the results again.`;
+}
+
+function describeLargest({
+  task,
+  file = STDOUT,
+  values,
+  relative,
+}: NonNullable<Findings["largestDifference"]>): string {
+  return `Some runs agreed only within the tolerance. The largest difference is a relative ${relative.toExponential(1)}: ${values.join(" against ")} in ${placeName(file)} of task ${task}.`;
 }
 
 export function verdictOf(findings: Findings, nameOf: NameOf): PoolVerdict {
   const { pool, liars, violations, doubt, obstacle, unchecked, slow, confirmed, redone, refuted } = findings;
-  const { difference, ignored } = findings;
+  const { difference, ignored, largestDifference } = findings;
   const skipped = unchecked.filter((owner) => !slow.includes(owner));
   const why = OBSTACLES[obstacle];
   const sentences = [
@@ -96,9 +103,10 @@ export function verdictOf(findings: Findings, nameOf: NameOf): PoolVerdict {
     redone > 0 && `${counted(redone, "task")} had to be redone.`,
     refuted > 0 &&
       `${counted(refuted, "task")} could not be redone, and ${refuted === 1 ? "counts" : "count"} as failed: ${why}.`,
-    doubt !== undefined && describeDoubt(doubt, findings.comparison, nameOf),
+    doubt !== undefined && describeDoubt(doubt, nameOf),
     (doubt !== undefined || liars.length > 0) && difference !== undefined && difference.text,
-    doubt !== undefined && difference?.isInFiles === true && ignoreAdvice(findings.jobId),
+    doubt?.outcome === "disputed" && "The program may also be the cause.",
+    doubt !== undefined && adviceFor(difference, findings.comparison, findings.jobId),
     ...slow.map(
       (owner) =>
         `Member ${nameOf(owner)} exceeded the time limit or its output limit in all its tasks, although another member finished one of them, so its results are unchecked.`,
@@ -112,11 +120,14 @@ export function verdictOf(findings: Findings, nameOf: NameOf): PoolVerdict {
   const clean = liars.length > 0 ? "corrected" : unchecked.length > 0 || confirmed === 0 ? "unchecked" : "passed";
   const except = ignored === "" || confirmed === 0 ? "" : ` Files that match ${plainLine(ignored)} were not compared.`;
   const passed = `Spot checks confirmed ${counted(confirmed, "result")}, at least one from each member that took part.`;
+  const largest = doubt === undefined ? largestDifference : undefined;
+  const within = largest === undefined ? "" : ` ${describeLargest(largest)}`;
   const message = sentences.join(" ") || (confirmed === 0 ? "There was no finished task to check." : passed);
   return {
     outcome: doubt?.outcome ?? (isIncomplete ? "incomplete" : clean),
     liars,
     suspects: doubt?.outcome === "disputed" ? doubt.suspects : [],
-    message: message + except,
+    ...(largest !== undefined && { largestDifference: largest }),
+    message: message + within + except,
   };
 }

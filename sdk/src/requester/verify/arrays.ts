@@ -4,7 +4,15 @@ export interface FloatArray {
   readonly length: number;
   /** The relative distance of neighbouring values, at most. */
   readonly epsilon: number;
+  /** Set for a real array of two dimensions. `first` is the index at which this piece of it begins. */
+  readonly table: (Table & { readonly first: number }) | undefined;
   at(index: number): number;
+}
+
+interface Table {
+  readonly rows: number;
+  readonly columns: number;
+  readonly isByColumn: boolean;
 }
 
 export interface ArrayFile {
@@ -21,6 +29,8 @@ interface ArrayRange {
   readonly to: number;
   readonly dtype: unknown;
   readonly isLittle?: boolean;
+  readonly shape: unknown;
+  readonly isByColumn?: boolean;
 }
 
 export interface ArrayIndex extends Omit<ArrayFile, "arrays"> {
@@ -58,13 +68,23 @@ const FLOAT_TYPES: ReadonlyMap<unknown, FloatType> = new Map<string, FloatType>(
 const viewOf = (bytes: Uint8Array): DataView => new DataView(bytes.buffer, bytes.byteOffset, bytes.byteLength);
 const decode = (bytes: Uint8Array): string => new TextDecoder().decode(bytes);
 
-export function arrayOf(data: Uint8Array, { dtype, isLittle = true }: ArrayRange): FloatArray | Uint8Array {
+function tableOf({ shape, isByColumn = false }: ArrayRange): Table | undefined {
+  if (!Array.isArray(shape) || shape.length !== 2 || !shape.every((n) => Number.isInteger(n) && n > 0))
+    return undefined;
+  return { rows: shape[0], columns: shape[1], isByColumn };
+}
+
+/** @param skipped Bytes of the array that precede the data. */
+export function arrayOf(data: Uint8Array, range: ArrayRange, skipped = 0): FloatArray | Uint8Array {
+  const { dtype, isLittle = true } = range;
   const type = FLOAT_TYPES.get(dtype);
   if (type === undefined || data.length % type.bytes !== 0) return data;
   const view = viewOf(data);
+  const table = tableOf(range);
   return {
     length: data.length / type.bytes,
     epsilon: type.epsilon,
+    table: table && { ...table, first: skipped / type.bytes },
     at: (i) => type.read(view, i * type.bytes, isLittle),
   };
 }
@@ -78,11 +98,11 @@ export function readArrays(bytes: Uint8Array): ArrayFile | undefined {
   );
 }
 
-/** @param head The start of a file, with all of its header. */
-export const indexArrays = (head: Uint8Array, fileBytes: number): ArrayIndex | undefined =>
+/** @param head The start of a file, with all of its header. @param fileBytes If it is unknown, the header is believed. */
+export const indexArrays = (head: Uint8Array, fileBytes: number | undefined): ArrayIndex | undefined =>
   head.length < 12 ? undefined : (readNpy(head, fileBytes) ?? readSafetensors(head, fileBytes));
 
-function readNpy(bytes: Uint8Array, fileBytes: number): ArrayIndex | undefined {
+function readNpy(bytes: Uint8Array, fileBytes: number | undefined): ArrayIndex | undefined {
   if (bytes[0] !== 0x93 || decode(bytes.subarray(1, 6)) !== "NUMPY") return undefined;
   const view = viewOf(bytes);
   const [from, length] = bytes[6] === 1 ? [10, view.getUint16(8, true)] : [12, view.getUint32(8, true)];
@@ -92,11 +112,19 @@ function readNpy(bytes: Uint8Array, fileBytes: number): ArrayIndex | undefined {
   const [, order, kind, size] = /^\{'descr': '([<>])([fc])(\d+)'/.exec(header) ?? [];
   // A complex number is two floats.
   const type = `F${Number(size) * (kind === "c" ? 4 : 8)}`;
-  const range = { from: 0, to: fileBytes - start, dtype: type, isLittle: order === "<" };
+  const shape = (/'shape': \(([\d, ]*)\)/.exec(header)?.[1]?.match(/\d+/g) ?? []).map(Number);
+  const range = {
+    from: 0,
+    to: fileBytes === undefined ? shape.reduce((all, n) => all * n, Number(size ?? 0)) : fileBytes - start,
+    dtype: type,
+    isLittle: order === "<",
+    shape: kind === "f" ? shape : undefined,
+    isByColumn: header.includes("'fortran_order': True"),
+  };
   return { layout: `${header} ${range.to}`, metadata: "", start, ranges: [range] };
 }
 
-function readSafetensors(bytes: Uint8Array, fileBytes: number): ArrayIndex | undefined {
+function readSafetensors(bytes: Uint8Array, fileBytes: number | undefined): ArrayIndex | undefined {
   const start = 8 + Number(viewOf(bytes).getBigUint64(0, true));
   if (start > bytes.length || bytes[8] !== "{".charCodeAt(0)) return undefined;
   const byName = <T>(object: Record<string, T>): [string, T][] =>
@@ -112,7 +140,7 @@ function readSafetensors(bytes: Uint8Array, fileBytes: number): ArrayIndex | und
       if (from !== end || !Number.isInteger(to) || to < from) return undefined;
       end = to;
     }
-    if (start + end !== fileBytes) return undefined;
+    if (fileBytes !== undefined && start + end !== fileBytes) return undefined;
     return {
       layout: JSON.stringify(tensors.map(({ name, dtype, shape, from, to }) => [name, dtype, shape, to - from])),
       metadata: JSON.stringify(byName(metadata ?? {})),

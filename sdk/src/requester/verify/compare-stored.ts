@@ -6,15 +6,9 @@ import { isLost, MAX_LOADED_BYTES } from "../../files/stored-output.ts";
 import type { TaskResult } from "../track/outputs.ts";
 import { type ArrayIndex, arrayOf, indexArrays } from "./arrays.ts";
 import { ByteReader } from "./byte-reader.ts";
-import {
-  arraysAgree,
-  differencesOf,
-  filesAgree,
-  STDOUT,
-  stdoutsAgree,
-  textsAgree,
-  unmatchedFolders,
-} from "./compare.ts";
+import { compareArrays, compareFiles, compareStdouts, compareTexts } from "./compare.ts";
+import { type Deviation, type Finding, isMismatch, larger, type Mismatch, worstOfStream } from "./finding.ts";
+import { gunzip, isGzip, UnreadableGzip, unpackedLimit } from "./gzip.ts";
 import { isIgnored } from "./ignored-files.ts";
 import { isPythonResult } from "./python-result.ts";
 
@@ -22,45 +16,69 @@ const PIECE_BYTES = 2 ** 19;
 /** Characters at which texts that agree can be cut into pieces that agree. */
 const SEPARATORS = new TextEncoder().encode("\n,\t;");
 
+/** In place of a path, standard output. No file has this path. */
+export const STDOUT = "";
+
 type Compared = Pick<TaskResult, "output" | "stored">;
 
 interface Content {
   readonly size: number;
   /** Equal for equal stored files. */
   readonly id?: string;
+  /** Set if it is in memory. */
+  readonly bytes?: Uint8Array;
   read(): AsyncIterable<Uint8Array>;
 }
 
-/** As {@link differencesOf}. Stored files are downloaded only if their hashes differ, and only up to the first difference. */
-export async function* resultDifferences(
+/** Two runs that agree. */
+export interface Agreement {
+  /** Undefined if all their numbers are equal. */
+  readonly largest: (Deviation & { readonly path: string }) | undefined;
+}
+
+/**
+ * What is not equal in standard output, the files and the empty folders of two runs. Stored files are downloaded only if their
+ * hashes differ, and only up to the first mismatch.
+ */
+export async function* compareResults(
   a: Compared,
   b: Compared,
   tolerance: number,
   ignored: string,
   signal?: AbortSignal,
-): AsyncGenerator<string> {
-  if (a.stored === undefined && b.stored === undefined)
-    return yield* differencesOf(a.output, b.output, tolerance, ignored);
+): AsyncGenerator<readonly [path: string, finding: Mismatch | Deviation]> {
   const one = contentsOf(a, signal);
   const other = contentsOf(b, signal);
   for (const path of new Set([...one.files.keys(), ...other.files.keys()])) {
     if (path !== STDOUT && isIgnored(ignored, path)) continue;
     const own = one.files.get(path);
     const theirs = other.files.get(path);
-    if (own === undefined || theirs === undefined || !(await contentsAgree(own, theirs, tolerance, path))) yield path;
+    const finding = own && theirs ? await compareContents(own, theirs, tolerance, path) : "missing";
+    if (finding !== undefined) yield [path, finding];
   }
-  yield* unmatchedFolders(one.folders, other.folders, ignored);
+  const unmatched = new Set(one.folders);
+  for (const path of other.folders) if (!unmatched.delete(path)) unmatched.add(path);
+  for (const path of unmatched) if (!isIgnored(ignored, path)) yield [path, "missing"];
 }
 
-export const resultsAgree = async (...asked: Parameters<typeof resultDifferences>): Promise<boolean> =>
-  (await resultDifferences(...asked).next()).done === true;
+/** Undefined if the runs do not agree. */
+export async function agreementOf(...asked: Parameters<typeof compareResults>): Promise<Agreement | undefined> {
+  let largest: Agreement["largest"];
+  for await (const [path, finding] of compareResults(...asked)) {
+    if (isMismatch(finding)) return undefined;
+    largest = larger(largest, { ...finding, path });
+  }
+  return { largest };
+}
 
 function contentsOf(
   { output, stored }: Compared,
   signal: AbortSignal | undefined,
 ): { readonly files: ReadonlyMap<string, Content>; readonly folders: readonly string[] } {
   const contentOf = (file: Uint8Array | StoredFile): Content => ({
-    ...("cid" in file ? { size: file.size, id: `${file.cid} ${file.size} ${file.key}` } : { size: file.length }),
+    ...("cid" in file
+      ? { size: file.size, id: `${file.cid} ${file.size} ${file.key}` }
+      : { size: file.length, bytes: file }),
     async *read() {
       yield* "cid" in file ? (stored?.read(file, signal) ?? []) : [file];
     },
@@ -72,8 +90,12 @@ function contentsOf(
   };
 }
 
-async function contentsAgree(a: Content, b: Content, tolerance: number, path: string): Promise<boolean> {
-  if (a.id !== undefined && a.id === b.id) return true;
+async function compareContents(a: Content, b: Content, tolerance: number, path: string): Promise<Finding> {
+  if (a.id !== undefined && a.id === b.id) return undefined;
+  if (a.bytes !== undefined && b.bytes !== undefined) {
+    if (equalBytes(a.bytes, b.bytes)) return undefined;
+    if (!isGzip(a.bytes)) return (path === STDOUT ? compareStdouts : compareFiles)(a.bytes, b.bytes, tolerance);
+  }
   const one = new ByteReader(a.read());
   const other = new ByteReader(b.read());
   const heads = [one.peek(PIECE_BYTES), other.peek(PIECE_BYTES)] as const;
@@ -81,50 +103,96 @@ async function contentsAgree(a: Content, b: Content, tolerance: number, path: st
   await Promise.any(heads).catch(({ errors }: AggregateError) => Promise.reject(errors[0]));
   try {
     const [head, otherHead] = await Promise.all(heads);
-    if (path === STDOUT && isPythonResult(head) && Math.max(a.size, b.size) <= MAX_LOADED_BYTES)
-      return stdoutsAgree(await one.read(a.size), await other.read(b.size), tolerance);
-    const index = tolerance === 0 ? undefined : indexArrays(head, a.size);
-    const otherIndex = indexArrays(otherHead, b.size);
-    if (index !== undefined && otherIndex !== undefined)
-      return await arrayStreamsAgree(one, other, [index, otherIndex], tolerance);
-    return await textStreamsAgree(one, other, head.includes(0) ? 0 : tolerance);
+    const size = Math.max(a.size, b.size);
+    if (path === STDOUT && isPythonResult(head) && size <= MAX_LOADED_BYTES)
+      return compareStdouts(await one.read(a.size), await other.read(b.size), tolerance);
+    if (tolerance === 0 || !isGzip(head) || !isGzip(otherHead))
+      return await compareStreams(one, other, tolerance, [a.size, b.size]);
+    // Equal bytes agree, even if they cannot be unpacked.
+    const finding = await compareGzips(one, other, tolerance, unpackedLimit(size));
+    return finding === "gzip" && a.size === b.size && (await areEqual(a, b)) ? undefined : finding;
   } catch (error) {
     if (!isLost(error)) throw error;
-    return false;
+    return "missing";
   } finally {
     await Promise.allSettled([one.close(), other.close()]);
   }
 }
 
-async function arrayStreamsAgree(
+async function areEqual(a: Content, b: Content): Promise<boolean> {
+  const [one, other] = [new ByteReader(a.read()), new ByteReader(b.read())];
+  try {
+    return (await compareStreams(one, other, 0)) === undefined;
+  } finally {
+    await Promise.allSettled([one.close(), other.close()]);
+  }
+}
+
+async function compareGzips(a: ByteReader, b: ByteReader, tolerance: number, limit: number): Promise<Finding> {
+  try {
+    return await compareStreams(new ByteReader(gunzip(a, limit)), new ByteReader(gunzip(b, limit)), tolerance);
+  } catch (error) {
+    if (!(error instanceof UnreadableGzip)) throw error;
+    return "gzip";
+  }
+}
+
+/** @param sizes Unknown for unpacked content. */
+async function compareStreams(
+  a: ByteReader,
+  b: ByteReader,
+  tolerance: number,
+  sizes?: readonly [number, number],
+): Promise<Finding> {
+  const head = await a.peek(PIECE_BYTES);
+  const index = tolerance === 0 ? undefined : indexArrays(head, sizes?.[0]);
+  const otherIndex = indexArrays(await b.peek(PIECE_BYTES), sizes?.[1]);
+  return worstOfStream(
+    index !== undefined && otherIndex !== undefined
+      ? arrayPieces(a, b, [index, otherIndex], tolerance)
+      : textPieces(a, b, head.includes(0) ? 0 : tolerance),
+  );
+}
+
+async function* arrayPieces(
   a: ByteReader,
   b: ByteReader,
   [one, other]: readonly [ArrayIndex, ArrayIndex],
   tolerance: number,
-): Promise<boolean> {
-  if (one.layout !== other.layout || !textsAgree(one.metadata, other.metadata, tolerance)) return false;
-  if (one.ranges.some(({ from }, at) => from !== other.ranges[at]?.from)) return false;
+): AsyncGenerator<Finding> {
+  if (one.layout !== other.layout) yield "words";
+  yield compareTexts(one.metadata, other.metadata, tolerance);
+  if (one.ranges.some(({ from }, at) => from !== other.ranges[at]?.from)) yield "bytes";
   await Promise.all([a.read(one.start), b.read(other.start)]);
   for (const range of one.ranges.toSorted((x, y) => x.from - y.from)) {
-    for (let left = range.to - range.from; left > 0; left -= PIECE_BYTES) {
-      const own = await a.read(Math.min(left, PIECE_BYTES));
-      const theirs = await b.read(own.length);
-      if (!equalBytes(own, theirs) && !arraysAgree(arrayOf(own, range), arrayOf(theirs, range), tolerance, 0))
-        return false;
+    for (let at = range.from; at < range.to; ) {
+      // A short last piece would have too few values to show their scale.
+      const length = range.to - at < 2 * PIECE_BYTES ? range.to - at : PIECE_BYTES;
+      const own = await a.read(length);
+      const theirs = await b.read(length);
+      if (own.length < length || theirs.length < length) yield "bytes";
+      const skipped = at - range.from;
+      if (!equalBytes(own, theirs))
+        yield compareArrays(arrayOf(own, range, skipped), arrayOf(theirs, range, skipped), tolerance);
+      at += length;
     }
   }
-  return true;
+  yield* textPieces(a, b, 0);
 }
 
 /** Numbers that agree may differ in length, so both texts are cut after the same count of a separator. */
-async function textStreamsAgree(a: ByteReader, b: ByteReader, tolerance: number): Promise<boolean> {
+async function* textPieces(a: ByteReader, b: ByteReader, tolerance: number): AsyncGenerator<Finding> {
   for (;;) {
-    const own = await a.peek(PIECE_BYTES);
-    const theirs = await b.peek(2 * PIECE_BYTES);
-    if (own.length < PIECE_BYTES) return theirs.length < 2 * PIECE_BYTES && filesAgree(own, theirs, tolerance);
-    const separator = SEPARATORS.find((byte) => own.includes(byte));
+    const ahead = await a.peek(2 * PIECE_BYTES);
+    const theirs = await b.peek(4 * PIECE_BYTES);
+    if (ahead.length < 2 * PIECE_BYTES) {
+      yield theirs.length < 4 * PIECE_BYTES ? compareFiles(ahead, theirs, tolerance) : "words";
+      return;
+    }
+    const own = ahead.subarray(0, PIECE_BYTES);
+    const separator = tolerance === 0 ? undefined : SEPARATORS.find((byte) => own.includes(byte));
     const [length, otherLength] = separator === undefined ? [own.length, own.length] : cutsAt(separator, own, theirs);
-    if (length === 0 || !filesAgree(await a.read(length), await b.read(otherLength), tolerance)) return false;
+    yield length === 0 ? "words" : compareFiles(await a.read(length), await b.read(otherLength), tolerance);
   }
 }
 

@@ -99,6 +99,17 @@ export interface PoolVerdict {
   /** Owners whose results were discarded. */
   readonly liars: readonly Address[];
   readonly suspects: readonly Address[];
+  /** Set if runs agreed only within the tolerance: the two numbers that were furthest apart. */
+  readonly largestDifference?:
+    | {
+        readonly task: number;
+        /** Its path in /out; left out for standard output. */
+        readonly file?: string;
+        readonly values: readonly [number, number];
+        /** Relative to the larger value or, near zero, to the values around it. */
+        readonly relative: number;
+      }
+    | undefined;
   /** For the user: what was found, and what to do. */
   readonly message: string;
 }

@@ -57,7 +57,9 @@ export function evidenceText({ checked, bought, results, guarantee, verdicts }: 
   const not = unchecked === 0 ? "" : `; ${unchecked} could not be checked`;
   if (guarantee.kind === "pool") {
     const outcomes = [...new Set(verdicts.map(({ outcome }) => outcome))].join(", ");
-    return `${outcomes || "unchecked"}; ${count(Math.max(recomputed, bought), "result")} checked${not}`;
+    const largest = Math.max(0, ...verdicts.map(({ largestDifference }) => largestDifference?.relative ?? 0));
+    const within = largest === 0 ? "" : `, equal within a relative ${largest.toExponential(1)}`;
+    return `${outcomes || "unchecked"}; ${count(Math.max(recomputed, bought), "result")} checked${within}${not}`;
   }
   if (segments !== undefined) {
     const confirmed = `${segments.confirmed} of ${count(segments.total, "segment")} confirmed by a second owner`;
