@@ -3,10 +3,12 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { expect } from "chai";
 import { LineReader } from "../src/logs/lines.ts";
+import { WarningScanner } from "../src/logs/warnings.ts";
 import { Cgroup } from "../src/node/containers/cgroup.ts";
 import { LogFile } from "../src/node/containers/log-file.ts";
 import { PeakMemory } from "../src/node/containers/peak-memory.ts";
 import { RunText } from "../src/requester/logs/run-text.ts";
+import { loggedWarnings } from "../src/requester/run/logged.ts";
 
 const MIB = 2 ** 20;
 
@@ -103,4 +105,71 @@ describe("a task's log", () => {
       expect(peak.bytes).to.equal(25);
     });
   }
+});
+
+describe("warnings in a task's log", () => {
+  const scan = (...chunks) => {
+    const scanner = new WarningScanner();
+    for (const chunk of chunks) scanner.write(Buffer.from(chunk));
+    return scanner.finish();
+  };
+  const LINES = {
+    missingCommand: [
+      "bash: line 1: bc: command not found",
+      "/data/run.sh: 3: bc: not found",
+      "sh: bc: not found",
+      'In system("bc") : error in running command',
+      "bash: ./a.sh: /bin/zsh: bad interpreter: No such file or directory",
+    ],
+    missingFile: [
+      "bash: line 1: ./tool: No such file or directory",
+      "env: ‘bc’: No such file or directory",
+      "timeout: failed to run command 'bc': No such file or directory",
+      "FileNotFoundError: [Errno 2] No such file or directory: 'bc'",
+    ],
+    permissionDenied: [
+      "sh: 1: cannot create work.txt: Permission denied",
+      "chown: changing ownership of 'a': Operation not permitted",
+      "cannot open file 'a.csv': Permission denied",
+    ],
+    readOnly: ["OSError: [Errno 30] Read-only file system: '/in/a.fai'"],
+    crossDevice: ["ln: failed to create hard link 'b' => '/in/a': Invalid cross-device link"],
+    conun: ["conun: warning: something differs"],
+  };
+
+  it("finds each wording, wherever the log is cut", () => {
+    for (const [kind, lines] of Object.entries(LINES)) {
+      for (const line of lines) {
+        const log = Buffer.from(`first\n${line}\nlast`);
+        for (let at = 0; at < log.length; at++)
+          expect(scan(log.subarray(0, at), log.subarray(at)), line).to.eql({ [kind]: line });
+        expect(scan(line)).to.eql({ [kind]: line });
+      }
+    }
+  });
+
+  it("takes ordinary messages for none", () => {
+    const lines = [
+      "gene TP53: not found",
+      "hash: 5: x: not found in cache",
+      "conun: downloading",
+      "no conun: warning: x",
+    ];
+    expect(scan(lines.join("\n"))).to.equal(undefined);
+  });
+
+  it("gives a short example without control characters", () => {
+    expect(scan("\x1b[31m\u202ea: Permission denied\x1b[0m\r\n").permissionDenied).to.equal("a: Permission denied");
+    const { permissionDenied } = scan("x".repeat(MIB), "Permission ", `denied${"y".repeat(MIB)}`);
+    expect(permissionDenied).to.have.length(300).and.include("Permission denied");
+  });
+
+  it("reports what was read before the logs failed, as a lower bound", async () => {
+    const logs = async function* () {
+      yield { kind: "end", task: 7, exitCode: 0, warnings: { readOnly: "line" } };
+      throw new Error("Storage is down.");
+    };
+    const [{ message }] = await loggedWarnings({ logs }, {});
+    expect(message).to.equal("at least 1 successful task logged a write to a read-only folder");
+  });
 });

@@ -22,16 +22,20 @@ describe("the logs of a pool's job", function () {
   const { post, run, readAnew } = scene;
 
   /** Uploads a whole run of a task as a worker that names its claim of a batch. */
-  async function write(job, operator, { task, batch = task, text, hint = job.hint, signer = operator.signer }) {
+  async function write(job, operator, { task, batch = task, text, hint = job.hint, signer = operator.signer, end }) {
     const cipher = isPrivate(job.spec) ? await PrivateJob.open(operator, job.spec, await job.manifest()) : undefined;
-    const data = await encodePiece(task, { offset: 0, bytes: encode(text), end: { exitCode: 0, seconds: 1 } }, cipher);
+    const data = await encodePiece(
+      task,
+      { offset: 0, bytes: encode(text), end: { exitCode: 0, seconds: 1, ...end } },
+      cipher,
+    );
     const claim = { chainId: operator.chainId, market: operator.deployment.market, batch, slot: 0 };
     const chunks = [{ task, run: "0".repeat(16), index: 0, isEnd: true, data }];
     await sendLogs({ id: job.id, hint }, { claim, chunks }, signer);
   }
 
   /** Has the holder of each task of each job log its input, which is the original task's number plus one. */
-  async function logInputs() {
+  async function logInputs(endOf = () => undefined) {
     for (const { id } of scene.lab.jobs) {
       const job = await scene.conun.attach(id);
       for (const { batch, firstTask, count, assignments } of (await job.state()).batches.values()) {
@@ -41,7 +45,7 @@ describe("the logs of a pool's job", function () {
           Number(firstTask) + count,
         )) {
           const text = `input ${Buffer.from(parseInputRegion(region).stdin)}`;
-          await write(job, operator, { task: index, batch: Number(batch), text });
+          await write(job, operator, { task: index, batch: Number(batch), text, end: endOf(text) });
         }
       }
     }
@@ -63,6 +67,19 @@ describe("the logs of a pool's job", function () {
     expect(chunks.map(({ data }) => /input|seconds/.test(atob(data)))).to.eql([false, false]);
     const stranger = await scene.bench.conun(1, { deployment: scene.bench.deployment });
     expect((await refusal(linesOf(await stranger.attach(job.id)))).code).to.equal("JOB_PRIVATE");
+  });
+
+  it("sums up what the successful tasks of a private job have logged, once for each task", async () => {
+    const program = await containerProgram(scene.bench, {}, `0x${"2".repeat(64)}`);
+    const job = await post([honest, honest], 4, { private: true, program });
+    expect((await run(job)).summary).to.not.have.property("logged");
+    const warnings = { missingCommand: "\x1b[2Jbc: command not found\n", ofLaterRelease: "x" };
+    const ends = { "input 2": { warnings }, "input 3": { warnings, exitCode: 1 }, "input 4": { warnings } };
+    await logInputs((text) => ends[text]);
+    const message = "2 successful tasks logged a missing command";
+    expect((await run(job)).summary.logged).to.eql([
+      { kind: "missingCommand", tasks: 2, task: 1, line: "bc: command not found", message },
+    ]);
   });
 
   it("takes a task's log only from its holder, and reads all services that are up", async () => {

@@ -38,6 +38,7 @@ export {
   sendLogs,
   signerOfLogs,
 } from "../logs/http.ts";
+export { WarningScanner } from "../logs/warnings.ts";
 export { getNetworkPool } from "../pools/network-pool.ts";
 export { tasksHeldAfterStop } from "../requester/children/stop.ts";
 export { formerManagerOf } from "../requester/plan/pool-identity.ts";

@@ -5,6 +5,7 @@ import * as z from "zod/mini";
 import { hasStoredOutput } from "../files/stored-output.ts";
 import { CONTAINER_LIMITS, type ContainerLimit, limitOf } from "../runtimes/container-result.ts";
 import type { Executed } from "../runtimes/runtime.ts";
+import { exampleOf, LOG_WARNINGS, type LogWarnings } from "./warnings.ts";
 
 /** How a run ended. With neither `exitCode` nor `exceeded`, it was interrupted and has no result. */
 export interface TaskEnd {
@@ -14,6 +15,8 @@ export interface TaskEnd {
   readonly seconds?: number | undefined;
   /** Of all its processes and /dev/shm, without the file cache. Missing if it ended before it could be measured. */
   readonly peakMemoryBytes?: number | undefined;
+  /** The first line of each kind that suggests a wrong result, such as `missingCommand`. Older workers report none. */
+  readonly warnings?: LogWarnings | undefined;
 }
 
 export function taskEndOf(result: Executed): TaskEnd {
@@ -59,6 +62,7 @@ const headerSchema = z.object({
       exceeded: z.optional(z.enum(Object.keys(CONTAINER_LIMITS) as ContainerLimit[])),
       seconds: z.optional(z.number().check(z.nonnegative())),
       peakMemoryBytes: z.optional(count),
+      warnings: z.optional(z.record(z.string(), z.string())),
     }),
   ),
 });
@@ -77,8 +81,24 @@ export async function decodePiece({ task, data }: LogChunk, cipher?: LogCipher):
     if (plain === undefined) return undefined;
     const start = plain.indexOf(NEWLINE) + 1;
     const { offset, length, end } = headerSchema.parse(JSON.parse(new TextDecoder().decode(plain.subarray(0, start))));
-    return { offset, bytes: plain.subarray(start, start + length), end };
+    return { offset, bytes: plain.subarray(start, start + length), end: end && withSafeWarnings(end) };
   } catch {
     return undefined;
   }
+}
+
+/** A quick test of a chunk that is not encrypted: decoding all the end reports of a large job takes seconds. */
+export function mayHaveWarnings({ data }: LogChunk): boolean {
+  try {
+    return atob(data).includes('"warnings"');
+  } catch {
+    return false;
+  }
+}
+
+/** A worker may send any text, and a later release other kinds. */
+function withSafeWarnings({ warnings, ...end }: TaskEnd): TaskEnd {
+  if (warnings === undefined) return end;
+  const known = Object.entries(warnings).filter(([kind]) => Object.hasOwn(LOG_WARNINGS, kind));
+  return { ...end, warnings: Object.fromEntries(known.map(([kind, line]) => [kind, exampleOf(line)])) };
 }

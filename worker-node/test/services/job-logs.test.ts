@@ -38,6 +38,17 @@ describe("the logs that a worker uploads", () => {
     expect([head.offset, tail.offset, end.offset]).to.eql([0, 5_000_009 - KEPT_BYTES, 5_000_009]);
   });
 
+  it("reports a warning from the dropped middle of a log with the run's end", async () => {
+    const flood = Array(10).fill(`${"x".repeat(50_000)}\n`);
+    finish(0, ["fine\n"]);
+    expect(logs.hasWarnings).to.equal(false);
+    finish(1, [...flood, "sh: 1: bc: not", " found\n", ...flood]);
+    expect(logs.hasWarnings).to.equal(true);
+    const ends = (await uploads()).flat().filter(({ isEnd }) => isEnd);
+    const warnings = await Promise.all(ends.map(async (chunk) => (await decodePiece(chunk)).end.warnings));
+    expect(warnings).to.eql([undefined, { missingCommand: "sh: 1: bc: not found" }]);
+  });
+
   it("bounds a backlog, and still reports each task after an outage", async () => {
     for (let task = 0; task < 100; task++) finish(task, ["x".repeat(100_000)]);
     await rejects(logs.upload(() => Promise.reject(new Error("down"))));

@@ -19,6 +19,7 @@ import type { InputSource, MapInputs } from "./inputs/inputs.ts";
 import { singleInput } from "./inputs/single.ts";
 import { stageInputs } from "./inputs/stage.ts";
 import { withInputs } from "./inputs/with-inputs.ts";
+import { loggedIn } from "./logs/logged.ts";
 import { estimateOptions, type JobOptions, type WaitingOptions } from "./options.ts";
 import { estimateTold, withoutOutputs } from "./plan/budget.ts";
 import { describeEstimate } from "./plan/confirm.ts";
@@ -191,8 +192,9 @@ export async function runCommand(context: Context, program: string, given: RunCo
   if (isJson) {
     const { text: _text, stored: _stored, ...shown } = result;
     const ok = outcome(result) === "ok" && disputed === undefined;
+    const logged = summary.logged && (await loggedIn(job.id, summary));
     const checks = { guarantee, ...(guarantee.kind === "pool" && { verdicts }), checked };
-    context.out.result({ ok, jobId: job.id, ...shown, ...checks, spent, refunded }, "");
+    context.out.result({ ok, jobId: job.id, ...shown, logged, ...checks, spent, refunded }, "");
   } else {
     const bill = settled && `, spent ${roughCon(settled.spent)}, refunded ${roughCon(settled.refunded)}`;
     const work =

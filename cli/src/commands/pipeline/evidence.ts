@@ -3,6 +3,7 @@ import type { Guarantee, PipelineStage, RunSummary } from "@conun/sdk";
 import { readNames } from "@conun/sdk/internal/status";
 import type { Context } from "../../globals.ts";
 import { count } from "../../output/output.ts";
+import { loggedIn } from "../job/logs/logged.ts";
 import { readRecord, updateRecord } from "../job/record/record.ts";
 import { guaranteeText } from "../job/results/guarantee.ts";
 import { evidenceText, forgeriesText } from "../job/results/summary.ts";
@@ -10,7 +11,7 @@ import { evidenceText, forgeriesText } from "../job/results/summary.ts";
 /** What a step cost, and what stands behind its results. The counts are there if this command has checked it. */
 export interface StepReport
   extends Pick<PipelineStage, "spent" | "leftOut">,
-    Partial<Pick<RunSummary, "checked" | "verdicts" | "forgeries">> {
+    Partial<Pick<RunSummary, "checked" | "verdicts" | "forgeries" | "logged">> {
   /** From 1. */
   readonly step: number;
   readonly jobId: string;
@@ -48,6 +49,8 @@ export async function reportStep({ out, signal }: Context, place: number, stage:
   out.note(
     `step ${step}: ${guarantee ? `${guaranteeText(guarantee, job.spec, await readNames(job.client, undefined))}; ` : ""}checked: ${evidence}`,
   );
+  const logged = summary?.logged && (await loggedIn(job.id, summary));
+  for (const { message } of logged ?? []) out.note(`warning: step ${step}: ${message}`);
   const counts = summary && { checked: summary.checked, verdicts: summary.verdicts, forgeries: summary.forgeries };
-  return { step, jobId: job.id, spent, leftOut, guarantee, evidence, ...counts };
+  return { step, jobId: job.id, spent, leftOut, guarantee, evidence, ...counts, ...(logged && { logged }) };
 }

@@ -106,7 +106,8 @@ export class JobFamily {
       this.#runs.set(task, run);
       return run;
     };
-    const source = new LogSource({ job, purpose, tasks, cipher, onlyEnds: this.#options.text === false, numberRun });
+    const { text, isBrief = false } = this.#options;
+    const source = new LogSource({ job, purpose, tasks, cipher, onlyEnds: text === false, isBrief, numberRun });
     this.sources.push(source);
     return source;
   }

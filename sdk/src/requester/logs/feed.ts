@@ -26,9 +26,13 @@ export class LogFeed {
   readonly #query: Omit<LogQuery, "after">;
   readonly #services: readonly Service[];
   readonly #arrived: StoredLogChunk[] = [];
-  #patienceMs: number = PATIENCE_MS.first;
+  readonly #maxPages: number;
+  #patienceMs: number;
 
-  constructor(job: Pick<JobView, "id" | "hint">, query: Omit<LogQuery, "after">) {
+  /** @param isBrief As in `LogOptions`. */
+  constructor(job: Pick<JobView, "id" | "hint">, query: Omit<LogQuery, "after">, isBrief = false) {
+    this.#maxPages = isBrief ? 1 : MAX_PAGES;
+    this.#patienceMs = isBrief ? PATIENCE_MS.later : PATIENCE_MS.first;
     this.#job = job;
     this.#query = query;
     this.#services = logServicesOf(job).map((url) => ({ url, cursor: 0, hasMore: false }));
@@ -65,7 +69,7 @@ export class LogFeed {
     const onAnswer = (): void => {
       service.isAnswering = true;
     };
-    for (let pages = 0; pages < MAX_PAGES; pages++) {
+    for (let pages = 0; pages < this.#maxPages; pages++) {
       const after = service.cursor;
       const page = await fetchLogPage(service.url, this.#job.id, { ...this.#query, after }, { signal, onAnswer });
       for (const chunk of page.chunks) this.#arrived.push(chunk);

@@ -45,7 +45,7 @@ export async function* readLogs(
   try {
     const family = await JobFamily.of(job, access, { ...options, signal });
     const reader = new FamilyReader(job.client, family, signal);
-    yield* options.follow === true ? reader.follow() : reader.readAll();
+    yield* options.follow === true ? reader.follow() : reader.readAll(options.isBrief === true);
     for (const source of family.sources) yield* source.partials(Number.POSITIVE_INFINITY);
   } finally {
     left.abort();
@@ -72,9 +72,9 @@ class FamilyReader {
     this.#signal = signal;
   }
 
-  async *readAll(): AsyncGenerator<LogEntry, void, undefined> {
+  async *readAll(isBrief: boolean): AsyncGenerator<LogEntry, void, undefined> {
     yield* this.#read(true);
-    yield* this.#readLateEnds();
+    if (!isBrief) yield* this.#readLateEnds();
   }
 
   /** Once it has read anything, it waits for the end of any outage. */

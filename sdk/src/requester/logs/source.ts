@@ -1,4 +1,4 @@
-import { decodePiece, type LogCipher } from "../../logs/chunk.ts";
+import { decodePiece, type LogCipher, mayHaveWarnings } from "../../logs/chunk.ts";
 import type { StoredLogChunk } from "../../logs/http.ts";
 import { type Address, sameAddress } from "../../protocol/primitives.ts";
 import { batchOf } from "../../protocol/spec.ts";
@@ -19,6 +19,7 @@ export interface SourceParts {
   readonly tasks: ReadonlyMap<number, number> | undefined;
   readonly cipher: LogCipher | undefined;
   readonly onlyEnds: boolean;
+  readonly isBrief: boolean;
   readonly numberRun: (task: number) => number;
 }
 
@@ -52,9 +53,9 @@ export class LogSource {
   #waiting: Waiting[] = [];
 
   constructor(parts: SourceParts) {
-    const { job, tasks, onlyEnds } = parts;
+    const { job, tasks, onlyEnds, isBrief } = parts;
     this.parts = parts;
-    this.feed = new LogFeed(job, { task: tasks?.size === 1 ? [...tasks.keys()][0] : undefined, onlyEnds });
+    this.feed = new LogFeed(job, { task: tasks?.size === 1 ? [...tasks.keys()][0] : undefined, onlyEnds }, isBrief);
   }
 
   /** A task's number in the original job; undefined if it is not wanted. */
@@ -93,9 +94,9 @@ export class LogSource {
   }
 
   async #take(chunk: StoredLogChunk, operator: Address): Promise<LogEntry[]> {
-    const { cipher, job, numberRun, onlyEnds, purpose } = this.parts;
+    const { cipher, isBrief, job, numberRun, onlyEnds, purpose } = this.parts;
     const task = this.originalOf(chunk.task);
-    if (task === undefined) return [];
+    if (task === undefined || (isBrief && cipher === undefined && !mayHaveWarnings(chunk))) return [];
     const run = this.#runs.get(runKey(chunk)) ?? {
       origin: { task, purpose, jobId: job.id, operator, run: numberRun(task) },
       text: new RunText(),

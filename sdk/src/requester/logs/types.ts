@@ -8,6 +8,8 @@ export interface LogOptions {
   readonly follow?: boolean | undefined;
   /** With false, only `end` entries are read. */
   readonly text?: boolean | undefined;
+  /** @internal For a summary: waits neither for late logs nor for silent services, and may skip ends without warnings. */
+  readonly isBrief?: boolean | undefined;
   /** The job's retries, as in its `RunRecord`: the chain does not link them to it. */
   readonly retries?: readonly { readonly jobId: string; readonly tasks: readonly number[] }[] | undefined;
   readonly signal?: AbortSignal | undefined;

@@ -6,6 +6,7 @@ import type { MapOptions, Repost } from "../options.ts";
 import { throughOutage } from "../track/outage.ts";
 import { throughRestarts } from "../track/restarts.ts";
 import { type JobOutcome, JobRun } from "./job-run.ts";
+import { loggedWarnings } from "./logged.ts";
 import { summarise } from "./summary.ts";
 import type { RunConnection, RunNews, RunOptions, RunSummary } from "./types.ts";
 
@@ -102,5 +103,9 @@ export async function run(conun: RunConnection, original: Job, options: RunOptio
   const totals = { steps: steps.reduce((all, one) => all + one, 0), dishonest, signal };
   const summary = await throughOutage(() => summarise(original.client, [...outcomes.values()], totals), signal);
   const guarantee = await original.guarantee({ signal });
-  return { guarantee, results: endings.length - count(MISSING), failed: count(FAILED), lastJob, ...summary };
+  const retries = [...parts].flatMap(([jobId, { tasks }]) => (tasks === undefined ? [] : { jobId, tasks }));
+  const hasLogs = guarantee.kind === "pool" && endings.includes(SUCCEEDED);
+  const logged = hasLogs ? await loggedWarnings(original, { retries, signal }) : [];
+  const counts = { results: endings.length - count(MISSING), failed: count(FAILED) };
+  return { guarantee, ...counts, lastJob, ...summary, ...(logged.length > 0 && { logged }) };
 }

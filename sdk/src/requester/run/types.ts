@@ -146,6 +146,19 @@ export interface RunOptions {
   readonly onAnswer?: (() => void) | undefined;
 }
 
+/** Lines of one kind that successful container tasks have logged, and that suggest wrong results. */
+export interface LoggedWarning {
+  /** Such as `missingCommand` or `permissionDenied`. */
+  readonly kind: string;
+  /** How many tasks logged one. */
+  readonly tasks: number;
+  /** One of those tasks, and its line without control characters. */
+  readonly task: number;
+  readonly line: string;
+  /** As in "3 successful tasks logged a missing command". */
+  readonly message: string;
+}
+
 export interface RunSummary {
   readonly guarantee: Guarantee;
   /** One for the job and each of its reposts and retries, if it rests on trust in a pool. */
@@ -153,6 +166,8 @@ export interface RunSummary {
   /** Tasks that have a result, and those of them that ended with a trap or a non-zero exit code. */
   readonly results: number;
   readonly failed: number;
+  /** Only if successful container tasks have logged a missing command, a denied permission or the like. */
+  readonly logged?: readonly LoggedWarning[];
   /** The newest retry, or else the job itself. Its `unsolved` explains missing results. */
   readonly lastJob: Job;
   /** Workers that revealed a result. */

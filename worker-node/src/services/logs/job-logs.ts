@@ -31,6 +31,11 @@ export class JobLogs {
     return [...this.#runs.keys()].some(({ hasEnded }) => !hasEnded);
   }
 
+  /** Whether the end report of a run with warnings is waiting. */
+  get hasWarnings(): boolean {
+    return this.#runs.keys().some(({ hasWarnings }) => hasWarnings);
+  }
+
   begin(task: number, claimOf: ClaimOf): RunLog {
     const run = new RunLog(task);
     this.#runs.set(run, claimOf);

@@ -1,5 +1,5 @@
 import { randomBytes } from "node:crypto";
-import type { LogPiece, TaskEnd } from "@conun/sdk/internal/pools";
+import { type LogPiece, type TaskEnd, WarningScanner } from "@conun/sdk/internal/pools";
 
 /** Bytes that are kept of the start, and of the end, of what a run writes between two uploads. */
 export const KEPT_BYTES: number = 64 * 1024;
@@ -8,6 +8,7 @@ export const KEPT_BYTES: number = 64 * 1024;
 export class RunLog {
   readonly task: number;
   readonly id: string = randomBytes(8).toString("hex");
+  readonly #scanner = new WarningScanner();
   #keptBytes = KEPT_BYTES;
   /** Set once something has been dropped after it. */
   #head: LogPiece | undefined;
@@ -29,9 +30,14 @@ export class RunLog {
     return this.#end !== undefined;
   }
 
+  get hasWarnings(): boolean {
+    return this.#end?.warnings !== undefined;
+  }
+
   /** @param skipped Bytes before these that were not read. */
   write(bytes: Uint8Array, skipped = 0): void {
     if (this.hasEnded) return;
+    this.#scanner.write(bytes);
     if (skipped > 0) this.#cut(0);
     this.#tail.push(bytes);
     this.#tailBytes += bytes.length;
@@ -40,7 +46,7 @@ export class RunLog {
   }
 
   end(end: TaskEnd): void {
-    this.#end = end;
+    this.#end = { ...end, warnings: this.#scanner.finish() };
   }
 
   /** Keeps only so much of the start and of the end, until the next upload. */

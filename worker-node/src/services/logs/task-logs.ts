@@ -44,6 +44,15 @@ export class TaskLogs extends Component<Pick<Shared, "client" | "log">> {
     });
   }
 
+  /** Uploads a job's warnings now, because its requester reads them as soon as it has the results. It never rejects. */
+  async sendWarnings(jobId: string): Promise<void> {
+    const entry = this.#entries.get(jobId);
+    while (entry?.logs.hasWarnings === true && steadyNow() >= entry.dueAt) {
+      entry.uploading ??= this.#upload(entry);
+      if (!(await entry.uploading)) return;
+    }
+  }
+
   /** Call it after the containers have ended. */
   async stop(): Promise<void> {
     clearInterval(this.#timer);

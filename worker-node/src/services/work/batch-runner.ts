@@ -28,7 +28,7 @@ export class BatchRunner extends Component<
   Pick<Shared, "bundles" | "client" | "clock" | "config" | "journal" | "log" | "signal" | "wake"> & {
     readonly computer: Pick<Computes, "run" | "sampled">;
     readonly preparer: Preparer;
-    readonly taskLogs: Pick<TaskLogs, "attach">;
+    readonly taskLogs: Pick<TaskLogs, "attach" | "sendWarnings">;
     readonly doubts: Pick<Doubts, "computed" | "has">;
   }
 > {
@@ -43,7 +43,7 @@ export class BatchRunner extends Component<
   }
 
   async run(draft: Draft, prepared: PreparedJob): Promise<void> {
-    const { log, preparer, wake } = this.parts;
+    const { log, preparer, taskLogs, wake } = this.parts;
     draft.run();
     try {
       const early = this.#early.get(draft);
@@ -52,6 +52,7 @@ export class BatchRunner extends Component<
       draft.abort.signal.throwIfAborted();
       draft.finish(result);
       const { job, batch } = draft;
+      void taskLogs.sendWarnings(job.id);
       preparer.succeeded(job.id);
       log.debug({ job: job.id, batch: `${batch}`, totalSteps: `${result.totalSteps}` }, "batch is computed");
     } catch (error) {

@@ -21,6 +21,7 @@ import { COMMAND } from "../../../name.ts";
 import { pairs, type Row } from "../../../output/output.ts";
 import type { ProgressBar } from "../../../output/progress.ts";
 import { getCommandText, shortId } from "../job-id.ts";
+import { loggedIn } from "../logs/logged.ts";
 import type { WaitingOptions } from "../options.ts";
 import { readRecord, updateRecord } from "../record/record.ts";
 import { joinHint, recallOrigins } from "../record/source.ts";
@@ -132,6 +133,8 @@ export async function writeResults(
     const files = revealed ? undefined : await NotFinalFolder.open(job, out, folder, screen, isTrusted);
     const sink: ResultSink = {
       streams: true,
+      // Programs that read JSON, such as the Snakemake plugin, show warnings from the notes.
+      showsLogged: context.out.format !== "json" && !isEarlier,
       indexOf: (task) => folder.indexOf(task),
       write: async (delivered, from) => {
         if (from.id === job.id) source = from;
@@ -181,6 +184,7 @@ export async function writeResults(
     since === undefined || time === undefined ? undefined : (time - since) / 1000;
   const speed = run && speedOf(run, secondsUntil(screen.completedAt));
   const disputed = disputedFailure(job.id, summary, out);
+  const logged = await loggedIn(job.id, summary);
   const value = {
     ok: failures === 0 && missing === 0 && disputed === undefined,
     jobId: job.id,
@@ -192,6 +196,7 @@ export async function writeResults(
     reused,
     missing,
     failed,
+    ...(logged.length > 0 && { logged }),
     spent,
     refunded,
     checked: run?.checked,
@@ -206,6 +211,7 @@ export async function writeResults(
     ["results", `${written} of ${tasks} in ${out}${failures === 0 ? "" : `, ${failures} of them failed`}`],
     ["reused", reused === 0 ? undefined : `${reused} of ${tasks} results`],
     ...failed.slice(0, NAMED_TASKS).map(failureRow),
+    ...logged.map(({ message }): Row => ["warning", message]),
     ["guarantee", guaranteeText(guarantee, job.spec, poolNames)],
     ...(run === undefined ? [] : runRows(job.id, run, dishonest.length > 0)),
     ...(windowEnd === undefined ? [] : revealed ? windowRows(job, windowEnd) : [finalBy(windowEnd)]),

@@ -15,6 +15,7 @@ import type { Context } from "../../../globals.ts";
 import { quotedEnd } from "../../../output/words.ts";
 import { leftAlone } from "../../dispute/challenge.ts";
 import { comparisonOf } from "../containers/compare.ts";
+import { loggedIn } from "../logs/logged.ts";
 import type { WaitingOptions } from "../options.ts";
 import { records } from "../record/record.ts";
 import { describeRepost } from "../reposts.ts";
@@ -38,6 +39,8 @@ export interface ResultSink {
   readonly streams?: boolean;
   /** Whether it shows the logs of failed tasks itself. */
   readonly showsLogs?: boolean;
+  /** Whether its own summary has the warnings that successful tasks have logged. */
+  readonly showsLogged?: boolean;
   /** Spot checks in a pool have ended undecided. If the sink waits, the results concerned follow, marked `unverified`. */
   onDisputed?(): void;
   readonly retry?: RunPolicy["retry"];
@@ -145,7 +148,11 @@ export async function showRun(
   // Reading the results reports a failure of this.
   if ((await job.longRun({ signal }).catch(() => undefined)) !== undefined) screen.expectSegments(job);
   try {
-    return await runJob(conun, job, { policy, store: records, signal, onEvent, onAnswer: screen.heard });
+    const summary = await runJob(conun, job, { policy, store: records, signal, onEvent, onAnswer: screen.heard });
+    if (sink.showsLogged !== true) {
+      for (const { message } of await loggedIn(job.id, summary)) screen.note(`warning: ${message}`);
+    }
+    return summary;
   } catch (error) {
     for (const game of games.values()) screen.note(leftAlone(game));
     throw error;

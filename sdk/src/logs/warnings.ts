@@ -1,0 +1,86 @@
+/** Lines of a task's log that suggest a wrong result, although the task may succeed: docs/guides/containers.md, "Logs". */
+import { plainLine } from "./lines.ts";
+
+interface Warning {
+  /** Completes "3 successful tasks logged ...". */
+  readonly what: string;
+  /** They run on all that tasks write, so each begins with fixed text and has no unbounded repetition. */
+  readonly patterns: readonly RegExp[];
+}
+
+/** To report another line, add a pattern or a kind. Workers store the kinds' names, and clients skip those that they do not know. */
+export const LOG_WARNINGS: Readonly<Record<string, Warning>> = {
+  missingCommand: {
+    what: "a missing command",
+    patterns: [
+      // bash and zsh; R's `system`.
+      /: command not found|error in running command/,
+      // dash and BusyBox.
+      /: not found$(?<=(?:: \d{1,9}|: line \d{1,9}|\b(?:d?a)?sh): .{1,200})/m,
+      /: (?:bad interpreter|cannot execute: required file not found|error while loading shared libraries)/,
+    ],
+  },
+  missingFile: {
+    what: "a missing command or file",
+    patterns: [
+      // bash for a path, and the programs that start another one.
+      /(?:: line \d{1,9}|\benv|\bxargs|\bnice|: failed to run command):? [^\s:]{1,200}: No such file or directory/,
+      // Python's `subprocess` reports a command like a file, but that usually has a folder or an extension.
+      /\[Errno 2\] No such file or directory: '[\w+-]{1,100}'/,
+    ],
+  },
+  permissionDenied: {
+    what: "a denied permission",
+    patterns: [/[Pp]ermission denied|[Oo]peration not permitted|PermissionError[:(]/],
+  },
+  readOnly: { what: "a write to a read-only folder", patterns: [/[Rr]ead-only file system/] },
+  crossDevice: { what: "a failed rename or link across file systems", patterns: [/[Cc]ross-device link/] },
+  conun: { what: "a warning from CONUN", patterns: [/^conun: warning: /m] },
+};
+
+/** The first line of each kind that a run has logged. */
+export type LogWarnings = Readonly<Record<string, string>>;
+
+const MAX_EXAMPLE = 300;
+/** Characters that are kept before the match in a longer line. */
+const LEAD = 150;
+/** Of a line that has not ended, only so much is kept for the next bytes. */
+const MAX_OPEN = 1_024;
+
+/** Any text as an example that is safe to show. */
+export const exampleOf = (line: string): string => plainLine(line.slice(0, MAX_EXAMPLE)).trim();
+
+/** Searches a log while it is written. */
+export class WarningScanner {
+  readonly #decoder = new TextDecoder();
+  readonly #found = new Map<string, string>();
+  #open = "";
+
+  write(bytes: Uint8Array): void {
+    const text = this.#open + this.#decoder.decode(bytes, { stream: true });
+    const end = text.lastIndexOf("\n") + 1;
+    this.#search(text.length - end > MAX_OPEN ? text : text.slice(0, end));
+    this.#open = text.slice(end).slice(-MAX_OPEN);
+  }
+
+  /** @returns Undefined if there are none. */
+  finish(): LogWarnings | undefined {
+    this.#search(this.#open);
+    return this.#found.size === 0 ? undefined : Object.fromEntries(this.#found);
+  }
+
+  #search(text: string): void {
+    for (const [kind, { patterns }] of Object.entries(LOG_WARNINGS)) {
+      if (this.#found.has(kind)) continue;
+      const at = Math.min(...patterns.map((pattern) => text.search(pattern)).filter((index) => index >= 0));
+      if (Number.isFinite(at)) this.#found.set(kind, lineAround(text, at));
+    }
+  }
+}
+
+function lineAround(text: string, at: number): string {
+  const lineBreak = /[\r\n]/;
+  const before = text.slice(Math.max(0, at - LEAD), at).split(lineBreak);
+  const after = text.slice(at, at + MAX_EXAMPLE).split(lineBreak);
+  return exampleOf(`${before.at(-1)}${after[0]}`);
+}
