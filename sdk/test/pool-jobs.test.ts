@@ -4,6 +4,8 @@ import { expect } from "chai";
 import { useSimulation } from "../../test/lib/simulation/mocha.ts";
 import { until } from "../../test/lib/until.ts";
 import { echo } from "../../vm/test/lib/programs.ts";
+import { encodeFileList } from "../src/files/file-list.ts";
+import { STORED_OUTPUT_CODE } from "../src/files/stored-output.ts";
 import { con, createPool, runJob, setWorkerProfile } from "../src/index.ts";
 import { decodeExtension } from "../src/protocol/extension.ts";
 import { CONTAINER_LIMITS, withLog } from "../src/runtimes/container-result.ts";
@@ -222,6 +224,32 @@ describe("jobs in a pool", function () {
       expect(anew.filter(({ check }) => check === "corrected").map(({ index }) => index)).to.deep.equal([0, 3]);
     }
     expect((await job.resultsOf(0n)).map(isRight)).to.deep.equal([true]);
+    expect(scene.lab.jobs).to.have.length(posted);
+  });
+
+  it("gives the results of a job whose differing large outputs were freed, and neither blames nor pays anybody", async () => {
+    const cids = [];
+    const storing = ({ run: compute }) => ({
+      async run(stdin) {
+        const { output, ...result } = compute(stdin);
+        const stream = await scene.bench.storage.storage.put(output);
+        cids.push(stream.cid);
+        const list = encodeFileList({ stream, files: [], folders: [] });
+        return { ...result, kind: "trapped", code: STORED_OUTPUT_CODE, output: encode(list) };
+      },
+    });
+    const job = await post([honest, rounding].map(storing), 4);
+    expect((await run(job)).verdict.outcome).to.equal("passed");
+    const posted = scene.lab.jobs.length;
+    const { fetch } = globalThis;
+    mock.method(globalThis, "fetch", async (url, ...rest) =>
+      cids.some((cid) => String(url).includes(cid)) ? new Response(null, { status: 404 }) : fetch(url, ...rest),
+    );
+    const verdicts = [];
+    const results = await readAnew(job, { check: { onVerdict: (verdict) => verdicts.push(verdict) } });
+    expect(results.map(({ check }) => check)).to.deep.equal(Array(4).fill("unchecked"));
+    expect(verdicts[0]).to.deep.include({ outcome: "incomplete", liars: [] });
+    expect(verdicts[0].message).to.contain("no longer in storage");
     expect(scene.lab.jobs).to.have.length(posted);
   });
 

@@ -1,4 +1,5 @@
 /** Decides which members of a pool to believe. See docs/reference/verification.md, "Spot checks in a pool". */
+import { isLost } from "../../files/stored-output.ts";
 import type { Address } from "../../protocol/primitives.ts";
 import { limitOf } from "../../runtimes/container-result.ts";
 import { isOutOfTime } from "../local/short-run.ts";
@@ -44,6 +45,8 @@ export class Inquiry {
   readonly slow: Set<Address> = new Set();
   /** Two results that disagree: of the task in doubt, or else of the last one on which runs differed. */
   disagreement: readonly [TaskResult, TaskResult] | undefined;
+  /** Tasks whose runs cannot be compared, because the differing files of two of them have left storage. */
+  readonly freed: Set<number> = new Set();
   readonly #parts: Parts;
   /** By task: how many runs it had when they last agreed. */
   readonly #agreed = new Map<number, number>();
@@ -124,6 +127,8 @@ export class Inquiry {
 
   async #sampleOf(member: Address, own: readonly number[]): Promise<boolean> {
     const { opinions, share, stepsPerSecond } = this.#parts;
+    // A new run would be paid for, and would then count against outputs that were only freed.
+    if (own.some((task) => this.freed.has(task))) return false;
     const isChecked = this.isChecked(member, own);
     const open = own.filter((task) => !this.confirmed.has(task));
     const missing = Math.round(share * own.length) - (own.length - open.length);
@@ -199,6 +204,11 @@ export class Inquiry {
     this.confirmed.delete(task);
     for (;;) {
       const camps = await this.#campsOf(task);
+      if (camps === undefined) {
+        this.freed.add(task);
+        this.#agreed.set(task, key());
+        return [];
+      }
       const [best = [], ...others] = camps;
       const [majority, dissenters] = [authorsOf(best), authorsOf(others.flat())];
       if (others.length === 0) {
@@ -251,16 +261,21 @@ export class Inquiry {
     return late;
   }
 
-  /** The comparable runs of a task, grouped by agreement, the camp with the most authors first. */
-  async #campsOf(task: number): Promise<Camp[]> {
+  /** The comparable runs of a task, grouped by agreement, the camp with the most authors first. Undefined if files are gone. */
+  async #campsOf(task: number): Promise<Camp[] | undefined> {
     const { runs, agree } = this.#parts;
     let camps: { run: Run; result: TaskResult }[][] = [];
     for (const run of runs.of(task)) {
       const result = await run.result();
       if (!this.#isComparable(result)) continue;
       const joined = new Set<(typeof camps)[number]>();
-      for (const camp of camps) {
-        for (const other of camp) if (!joined.has(camp) && (await agree?.(other.result, result))) joined.add(camp);
+      try {
+        for (const camp of camps) {
+          for (const other of camp) if (!joined.has(camp) && (await agree?.(other.result, result))) joined.add(camp);
+        }
+      } catch (error) {
+        if (isLost(error)) return undefined;
+        throw error;
       }
       camps = [...camps.filter((camp) => !joined.has(camp)), [...[...joined].flat(), { run, result }]];
     }

@@ -1,6 +1,6 @@
 /** The checked results of a job that rests on trust in a pool. Loaded on demand. */
 import { failure } from "../../errors/failure.ts";
-import { OPEN_OUTPUT_LIMIT } from "../../files/stored-output.ts";
+import { isLost, OPEN_OUTPUT_LIMIT } from "../../files/stored-output.ts";
 import { getPoolMembers } from "../../pools/read.ts";
 import { isPrivate, taskLimitsOf, UNDECRYPTABLE } from "../../private/spec.ts";
 import { decodeExtension } from "../../protocol/extension.ts";
@@ -177,6 +177,7 @@ class PoolChecks {
     const obstacles: [Obstacle, boolean][] = [
       ["off", this.#share === 0 && refuted === 0],
       ["comparison", agree === undefined && refuted === 0],
+      ["outputs", inquiry.freed.size > 0 && refuted === 0],
       ["machine", isDeterministic],
       ["reader", !jobs.canPost],
       ["alone", isAlone],
@@ -190,7 +191,9 @@ class PoolChecks {
       ignored,
       difference:
         inquiry.disagreement &&
-        (await differenceOf(inquiry.disagreement, isDeterministic ? 0 : comparison, ignored, signal)),
+        (await differenceOf(inquiry.disagreement, isDeterministic ? 0 : comparison, ignored, signal).catch(
+          (error: unknown) => (isLost(error) ? undefined : Promise.reject(error)),
+        )),
       obstacle: obstacles.find(([, holds]) => holds)?.[0] ?? opinions.obstacle ?? "unanswered",
       unchecked: unchecked.map(([member]) => member),
       slow: unchecked.map(([member]) => member).filter((member) => inquiry.slow.has(member)),
@@ -198,9 +201,11 @@ class PoolChecks {
       largestDifference: deviations.largestAmong(inquiry.confirmed),
     };
     const verdict = verdictOf(findings, (owner) => names.member(owner));
-    // Without the function that found a difference, its outcome is unknown.
+    // Without the function or the files that showed a difference, its outcome is unknown.
     const isOpen =
-      agree === undefined && runs.ignored.size === 0 && jobs.all.some(({ purpose }) => purpose === "tiebreak");
+      (agree === undefined || inquiry.freed.size > 0) &&
+      runs.ignored.size === 0 &&
+      jobs.all.some(({ purpose }) => purpose === "tiebreak");
     const isDoubted = inquiry.doubt !== undefined || isOpen;
     const uncheckedMembers = new Set(unchecked.map(([member]) => member));
     const replace = async ({ index, batch, final }: Place): Promise<TaskResult> => {

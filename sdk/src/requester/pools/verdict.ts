@@ -18,6 +18,7 @@ export type Obstacle =
   | "reader"
   | "budget"
   | "freed"
+  | "outputs"
   | "unanswered"
   | "offline"
   | "comparison"
@@ -57,6 +58,7 @@ const OBSTACLES: Readonly<Record<Obstacle, string>> = {
   reader: "only the job's requester can pay for that",
   budget: "too little is left of the budget",
   freed: "the job's inputs are no longer in storage",
+  outputs: "the outputs to compare are no longer in storage",
   unanswered: "no other member answered. `conun job get` tries again",
   offline: "the other members are offline. `conun job get` tries again",
   comparison: "the job was checked with a `compare` function, which was not given now",
