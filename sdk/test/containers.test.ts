@@ -20,8 +20,9 @@ import { taskSeed } from "@conun/vm";
 import { expect } from "chai";
 import { unzipSync } from "fflate";
 import { until } from "../../test/lib/until.ts";
-import { decodeFileList, filesArgument } from "../src/files/file-list.ts";
+import { decodeFileList, filesArgument, isOutputPath } from "../src/files/file-list.ts";
 import { hasStoredOutput, OPEN_OUTPUT_LIMIT } from "../src/files/stored-output.ts";
+import { hashFile } from "../src/node/files/describe.ts";
 import { Cgroup } from "../src/node/containers/cgroup.ts";
 import { encryptedBlobSize } from "../src/private/blobs.ts";
 import { containerBench, layerOf, MIB, processesOf, readResult, shellTask, text } from "./support/containers.ts";
@@ -96,6 +97,16 @@ describe("the container runtime", function () {
         files: [["x/1:2", named(small)]],
         folders: ["y"],
       });
+    });
+
+    it("returns a file whose name has a colon, a backslash, a line break and Latin-1, in both forms", async () => {
+      const script = String.raw`: > "/out/$(printf 'a:\\\n\351')"`;
+      const name = "a:\\\n\udce9";
+      expect((await run(script, open, withFiles)).files).to.deep.equal({ [name]: "" });
+      const storeFiles = (paths) => Promise.all(paths.map((path) => hashFile(path)));
+      const large = shellTask(`${script}; head -c ${11 * MIB} /dev/zero`, { ...open, storeFiles });
+      const { files } = decodeFileList(text((await withFiles.run(large)).output), isOutputPath);
+      expect(files.map(([path]) => path)).to.deep.equal([name]);
     });
 
     it("limits standard output and files together by the disk, and keeps a failed task's exit code", async () => {

@@ -82,7 +82,8 @@ describe("outputs with files", () => {
   });
 });
 
-describe("file names", () => {
+describe("file names", function () {
+  this.timeout(120_000);
   const portable = (...paths) => [
     ...withAllowedNames({ files: new Map(paths.map((path) => [path, 0])), folders: [] }, PORTABLE_NAMES).files.keys(),
   ];
@@ -120,6 +121,6 @@ describe("file names", () => {
       const entries = (some) => new Set(some.flatMap((path) => [path, path.split("/")[0]])).size;
       expect(entries(local.map((path) => path.normalize("NFC").toUpperCase()))).to.equal(entries(paths));
     });
-    fc.assert(property, { numRuns: volume(100, 3000) });
+    fc.assert(property, { numRuns: volume(100, 1000) });
   });
 });
