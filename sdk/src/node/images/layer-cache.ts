@@ -12,6 +12,7 @@ import { conunPaths } from "../paths.ts";
 import { Digester, fileStream, MEDIA_TYPES, measure } from "./image.ts";
 import { gzipped, type Layer, type LayerEntries, packLayer, sizeOf } from "./layers.ts";
 import { findOrMake } from "./lock.ts";
+import { areUnchanged, digestsOf } from "./read-files.ts";
 import { readRecord, writeRecord } from "./records.ts";
 
 /** Changes whenever the same key would give other layers. */
@@ -23,6 +24,7 @@ const packedSchema = z.object({ digest: z.string(), size: z.int(), diffId: z.str
 const builtSchema = z.object({
   layers: z.array(z.extend(packedSchema, { isPublic: z.boolean() })),
   facts: z.unknown(),
+  read: z.optional(z.record(z.string(), z.string())),
 });
 type Built = z.infer<typeof builtSchema>;
 
@@ -32,12 +34,20 @@ export interface LayerContent {
 }
 
 export interface LayerRecipe<T> {
-  /** Everything that the layers depend on, as JSON. */
+  /** Everything that the layers depend on, as JSON, except the content of the files that `build` reports. */
   readonly key: unknown;
+  /** Where relative paths in the key start. Other folders share the layers only if no local file was read. */
+  readonly folder?: string;
   /** For progress messages. */
   readonly name: string;
-  /** Installs into an empty folder. `facts` are kept with the layers, as JSON. */
-  build(folder: string): Promise<{ readonly contents: readonly LayerContent[]; readonly facts: T }>;
+  /** Installs into an empty folder. */
+  build(folder: string): Promise<{
+    readonly contents: readonly LayerContent[];
+    /** Kept with the layers, as JSON. */
+    readonly facts: T;
+    /** The files of this machine that the installer has read. The layers are built again when one changes. */
+    readonly read?: readonly string[];
+  }>;
 }
 
 const layerFolder = (): string => join(conunPaths().cache, "images", "layers");
@@ -49,13 +59,16 @@ export async function cachedLayers<T>(
   following: Following,
 ): Promise<{ readonly layers: Layer[]; readonly facts: T }> {
   const key = ["layers", LAYER_FORMAT, recipe.key];
+  const ownKey = [...key, recipe.folder];
   const make = async (): Promise<Built> => {
     const built = await withFolder((staging) => build(recipe, staging, following));
-    await writeRecord(key, built);
+    await writeRecord(Object.keys(built.read ?? {}).length > 0 ? ownKey : key, built);
     await removeUnused(layerFolder());
     return built;
   };
-  const built = await findOrMake(key, { find: () => find(key), make }, following);
+  const findAny = async (): Promise<Built | undefined> =>
+    (await find(ownKey, following.signal)) ?? find(key, following.signal);
+  const built = await findOrMake(key, { find: findAny, make }, following);
   const layers = built.layers.map((layer) => ({
     ...layer,
     mediaType: MEDIA_TYPES.gzip,
@@ -68,15 +81,17 @@ export async function removeUnused(folder: string): Promise<void> {
   for (const old of await unusedIn(folder, KEPT_MS)) await rm(old, { recursive: true, force: true });
 }
 
-async function find(key: unknown): Promise<Built | undefined> {
+async function find(key: unknown, signal: AbortSignal | undefined): Promise<Built | undefined> {
   const built = await readRecord(key, builtSchema);
   const paths = built?.layers.map(({ digest }) => pathOf(digest)) ?? [];
   await Promise.all(paths.map(touch));
-  return paths.every(existsSync) ? built : undefined;
+  return paths.every(existsSync) && (await areUnchanged(built?.read ?? {}, signal)) ? built : undefined;
 }
 
 async function build<T>(recipe: LayerRecipe<T>, staging: string, { onProgress, signal }: Following): Promise<Built> {
-  const { contents, facts } = await recipe.build(staging);
+  const start = Date.now();
+  const { contents, facts, read = [] } = await recipe.build(staging);
+  const digests = await digestsOf(read, start, signal);
   await mkdir(layerFolder(), { recursive: true });
   const layers: Built["layers"] = [];
   for (const [index, { entries, isPublic }] of contents.entries()) {
@@ -85,7 +100,7 @@ async function build<T>(recipe: LayerRecipe<T>, staging: string, { onProgress, s
     await touch(pathOf(packed.digest));
     layers.push({ ...packed, isPublic });
   }
-  return { layers, facts };
+  return { layers, facts, read: digests };
 }
 
 /** Puts a layer into the cache. Hashing is much faster than compressing, so an earlier layer that looks the same is compared first. */

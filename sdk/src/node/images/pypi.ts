@@ -1,12 +1,14 @@
 // The layers of a script's PyPI packages.
-import { mkdtemp, readFile } from "node:fs/promises";
-import { join } from "node:path";
+import { mkdtemp, readdir, readFile, rm } from "node:fs/promises";
+import { basename, join, resolve } from "node:path";
 import { MAX_LAYERS } from "../../runtimes/container-program.ts";
 import type { Following } from "../packages/progress.ts";
 import { normalized, type Requirement, withoutSecrets } from "../requirements/declared.ts";
 import { checkLocalPaths } from "../requirements/differences.ts";
 import { withSources } from "../requirements/selection.ts";
-import { installWithUv, keyOf, LOCAL_FILES, type Site, type UvRequest } from "../requirements/uv-install.ts";
+import { installWithUv, LOCAL_FILES, type Site } from "../requirements/uv-install.ts";
+import { hashesOfWheels, keyOf, unpinnedWheels } from "../requirements/uv-key.ts";
+import type { UvRequest } from "../requirements/uv-run.ts";
 import { choosesTorch, readUvSettings } from "../requirements/uv-settings.ts";
 import { isSpecifier, satisfies } from "../requirements/versions.ts";
 import type { PythonBase } from "./base.ts";
@@ -112,6 +114,7 @@ export async function pypiLayers(
         return install(wanted, others);
       });
     const site = await (installed ? reproduce(installed, listed, install) : install(listed));
+    await removeBytecode(site.path);
     if (python !== undefined) await compileBytecode(python, site.path, SITE, following);
     const entries = await entriesOf(site.path, provided);
     const versions = Object.fromEntries([...site.distributions].map(([name, { version }]) => [name, version]));
@@ -119,11 +122,24 @@ export async function pypiLayers(
     return {
       contents: groups.map((group) => ({ entries: entriesOfGroup(group), isPublic: false })),
       facts: { versions, libraries: await systemLibrariesOf(entries), lacksBytecode: python === undefined },
+      read: site.read,
     };
   }
 
-  const key = [await keyOf(requestFor(listed, steerings[0])), installed?.map(({ identity }) => identity), maxLayers];
-  const recipe = { key, name: "the PyPI packages", build };
+  const request = requestFor(listed, steerings[0]);
+  // The identities of installed packages already tell their content.
+  const hasUnpinned = installed === undefined && unpinnedWheels(request).length > 0;
+  const hashes = async (): Promise<string[] | undefined> => {
+    const python = await interpreterFor(base.version, following);
+    return hashesOfWheels(request, { ...following, python, failed: DECLARED_FAILED });
+  };
+  const key = {
+    request: await keyOf(request, environment, following),
+    wheels: hasUnpinned ? await hashes() : undefined,
+    installed: installed?.map(({ identity }) => identity),
+    maxLayers,
+  };
+  const recipe = { key, folder: resolve(cwd), name: "the PyPI packages", build };
   let built = await cachedLayers(recipe, following);
   // An earlier job may have done without a package that this one needs.
   const { versions } = built.facts;
@@ -145,6 +161,12 @@ async function interpreterFor(version: string, following: Following): Promise<st
   const args = ["python", "find", "--no-project", `cpython@${version}`];
   const finding = runTool(await findUv(following), args, { failed: { message: "" } });
   return (await finding.catch(() => undefined))?.trim();
+}
+
+/** A wheel that was packed by hand can have the bytecode of earlier sources. */
+async function removeBytecode(site: string): Promise<void> {
+  const folders = (await readdir(site, { recursive: true })).filter((path) => basename(path) === "__pycache__");
+  for (const folder of folders) await rm(join(site, folder), { recursive: true, force: true });
 }
 
 /** The distributions' names, by the paths of their files in the image. */

@@ -1,6 +1,8 @@
 /** Finds and reads a script's requirements: its PEP 723 header, or a requirements.txt. */
+import { existsSync } from "node:fs";
 import { readFile, stat } from "node:fs/promises";
 import { dirname, join, resolve } from "node:path";
+import { fileURLToPath, pathToFileURL } from "node:url";
 import { failure } from "../../errors/failure.ts";
 import { decodeText } from "../../scripts/text.ts";
 import type { Following } from "../packages/progress.ts";
@@ -51,6 +53,10 @@ export const withoutSecrets = (text: string): string =>
       .replace(/\/\/[^/]*@/, "//")
       .replace(/([?&][\w-]*(?:token|key|sig|secret|password|credential|auth)[\w-]*=)[^&#]*/gi, "$1"),
   );
+
+/** Expands variables as pip and uv do in a requirements file. */
+export const withVariables = (text: string): string =>
+  text.replace(/\$\{(\w+)\}/g, (whole, name: string) => process.env[name] ?? whole);
 
 /** A script as workers get it. Only this machine needs the credentials of the indexes in its header. */
 export function withoutHeaderSecrets(script: Uint8Array): Uint8Array {
@@ -125,7 +131,7 @@ export async function parseRequirements(content: string, folder: string, depth =
   const text = content.replace(/(^|\s)#.*/gm, "").replace(/\\\r?\n/g, " ");
   for (const line of text.split("\n").map((one) => one.trim())) {
     const [, option = "", value = ""] = /^(--[\w-]+|-\w)[ =]*["']?(.*?)["']?$/.exec(line) ?? [];
-    const file = /^https?:/.test(value) ? undefined : resolve(folder, value);
+    const file = localPathOf(withVariables(value), folder);
     // The project's own modules are sent with the script.
     if (["-e", "--editable"].includes(option) && !/^\.\/?(\[.*)?$/.test(value)) ignored.push(line);
     if (line === "" || ["-e", "--editable", "--no-binary", "--require-hashes"].includes(option)) continue;
@@ -138,10 +144,19 @@ export async function parseRequirements(content: string, folder: string, depth =
       constraints.push(...(included.constraints ?? []));
     } else if (file && ["-c", "--constraint"].includes(option)) {
       options.push(`-c ${JSON.stringify(file)}`);
-      constraints.push(...(await readRequirements(file, depth + 1)).listed);
+      const included = await readRequirements(file, depth + 1);
+      constraints.push(...included.listed, ...(included.constraints ?? []));
+    } else if (file && ["-f", "--find-links"].includes(option) && existsSync(file)) {
+      // As with pip, a folder next to the file that names it comes first.
+      options.push(`-f ${pathToFileURL(file)}`);
     } else options.push(line);
   }
   return { listed, options, constraints, ignored };
+}
+
+function localPathOf(place: string, folder: string): string | undefined {
+  if (/^https?:/.test(place)) return undefined;
+  return place.startsWith("file:///") ? fileURLToPath(place) : resolve(folder, place);
 }
 
 const textAt = (path: string): Promise<string> =>

@@ -14,7 +14,8 @@ import { checkLocalPaths, hasMissingPath, warn } from "./differences.ts";
 import { distributionOf, interpreter, resolveWheels } from "./pip.ts";
 import { conflictHint, PROVIDED } from "./provided.ts";
 import { isProvided, withSources } from "./selection.ts";
-import { installWithUv, LOCAL_FILES, type UvRequest, unusedPipSettings } from "./uv-install.ts";
+import { installWithUv, LOCAL_FILES, unusedPipSettings } from "./uv-install.ts";
+import type { UvRequest } from "./uv-run.ts";
 import { hasAmbientIndex, readUvSettings } from "./uv-settings.ts";
 import { fileChecker, unpackWheels } from "./wheels.ts";
 

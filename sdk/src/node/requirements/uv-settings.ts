@@ -32,7 +32,7 @@ const SETTINGS = [
 const CONNECTION = ["keyring-provider", "allow-insecure-host", "native-tls", "system-certs", "offline"];
 /** Other keys could make uv build code, or write outside its cache. */
 const HEADER_KEYS = [...SETTINGS, ...CONNECTION, "sources"];
-const VARIABLES = [...SETTINGS, "constraint", "override", "exclude"];
+const VARIABLES = [...SETTINGS, "constraint", "override", "exclude", "no-config"];
 
 const isTable = (value: unknown): value is Table => Object.prototype.toString.call(value) === "[object Object]";
 const tableOf = (value: unknown): Table => (isTable(value) ? value : {});
@@ -57,11 +57,12 @@ export async function readUvSettings(header: Table | undefined, folder: string):
     "/etc/xdg",
   ];
   const paths = named ? [] : homes.map((home) => join(home, "uv", "uv.toml"));
-  const files = [project, ...(await Promise.all(paths.map(readTable)))].map(tableOf);
+  const others = await Promise.all(paths.map(async (path) => anchored(tableOf(await readTable(path)), dirname(path))));
+  const files = [project, ...others];
   const variables = VARIABLES.map((key) => [key, env[`UV_${key.toUpperCase().replaceAll("-", "_")}`]]);
   const ambient = [
     Object.fromEntries(variables.filter(([, value]) => value)),
-    ...files.map((file) => picked(withPipTable(file), SETTINGS)),
+    ...files.map((file) => picked(withPipTable(file), [...SETTINGS, "no-deps"])),
   ];
   if (header === undefined) return { script: undefined, ambient };
   const own = anchored(picked(header, HEADER_KEYS), folder);
