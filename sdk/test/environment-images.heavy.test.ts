@@ -1,5 +1,5 @@
 // Builds with the real micromamba from a channel in a folder, and fetches with the real crane from a registry on loopback.
-import { writeFile } from "node:fs/promises";
+import { readFile, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { expect } from "chai";
 import { writeChannel } from "../../test/lib/conda-channel.ts";
@@ -75,6 +75,26 @@ describe("the image of an environment.yml", function () {
     const after = await build("large, ./own::tool=1");
     expect(digestsOf(after).map((digest) => before.includes(digest))).to.eql([true, true, false, true]);
     expect((await run(after, "tool")).stdout).to.equal("new /opt/conda yes\n");
+  });
+
+  it("installs an explicit list, and refuses a wrong hash", async () => {
+    const env = join(folder, "explicit.txt");
+    const buildWith = async (hash) => {
+      await writeFile(env, `@EXPLICIT\nown/noarch/tool-2.0-0.tar.bz2${hash}\n`);
+      return buildContainerProgram(undefined, { env, command: ["sh", "-c"] });
+    };
+    expect((await run(await buildWith(""), "tool")).stdout).to.equal("2.0 /opt/conda yes\n");
+    expect(await refusal(buildWith(`#${"0".repeat(32)}`))).to.match(/^IMAGE_BUILD_FAILED.*MD5/s);
+  });
+
+  it("refuses a package that was rebuilt after its channel was indexed", async () => {
+    const index = join(folder, "own", "noarch", "repodata.json");
+    await build("tool=2");
+    const outdated = await readFile(index);
+    await writeChannel(join(folder, "own"), [tool("2.0", "2.1")]);
+    await writeFile(index, outdated);
+    expect(await refusal(build("tool=2"))).to.include("tool-2.0-0.tar.bz2 has changed");
+    await writeChannel(join(folder, "own"), [tool("1.0"), ...OTHERS]);
   });
 
   it("encrypts what is not from conda-forge", async () => {

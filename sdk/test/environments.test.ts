@@ -3,6 +3,7 @@ import { pathToFileURL } from "node:url";
 import { expect } from "chai";
 import { needsCompiler } from "../src/node/images/conda-prefix.ts";
 import { readEnvironmentFile } from "../src/node/images/environment-file.ts";
+import { requireGlibc } from "../src/node/images/explicit-list.ts";
 import { byPackage, groupPackages } from "../src/node/images/layer-groups.ts";
 import { installsContent } from "../src/node/images/link-scripts.ts";
 import { buildContainerProgram } from "../src/node/images/program.ts";
@@ -82,6 +83,59 @@ prefix: C:\\envs\\lab`;
     const downloading = ['installBiocDataPackage.sh "go.db-3.18"', 'echo "wait" && curl -L $URL > $TARBALL'];
     const talking = ['echo "a;\npip install b"', "cat << EOF >> m\nwget it\nEOF", "# curl\nfc-cache"];
     expect([...downloading, ...talking].filter(installsContent)).to.eql(downloading);
+  });
+});
+
+describe("an explicit list of conda", () => {
+  const FORGE = "https://conda.anaconda.org/conda-forge";
+  const listOf = (platform, ...lines) =>
+    [
+      "# This file may be used to create an environment using:",
+      `# platform: ${platform}`,
+      "@EXPLICIT",
+      ...lines,
+      "",
+    ].join("\r\n");
+
+  it("is read with or without hashes, and with conda-lock's wheels", async () => {
+    const urls = [
+      `${FORGE}/linux-64/r-base-4.5.1-h2_0.conda`,
+      `${FORGE}/linux-64/x264-1%21164.3095-h1_2.tar.bz2#${"a".repeat(32)}`,
+      `${FORGE}/noarch/six-1.17.0-pyh_1.conda#${"b".repeat(64)}`,
+      `${FORGE}/noarch/tzdata-2025b-h_0.conda#sha256:${"c".repeat(64)}`,
+    ];
+    const wheel = "idna @ https://files.example/idna-3.7-py3-none-any.whl#sha256=00";
+    const found = await read(Buffer.from(`\uFEFF${listOf("linux-64", ...urls, `# pip ${wheel}`)}`, "utf16le"));
+    expect(found.file.explicit).to.eql(urls);
+    expect(found.conda).to.eql(["r-base=4.5.1=h2_0", "x264=1!164.3095=h1_2", "six=1.17.0=pyh_1", "tzdata=2025b=h_0"]);
+    expect(found.listed.map(({ text }) => text)).to.eql([wheel]);
+  });
+
+  it("is refused for another platform", async () => {
+    const listFor = (subdir) => listOf(subdir, `${FORGE}/${subdir}/zlib-1.3-h_0.conda`);
+    expect(await refusal(read(listFor("osx-arm64")))).to.include("for osx-arm64, but the job runs on linux-64");
+    expect(await refusal(read(listOf("win-64", "./zlib-1.3-h_0.conda")))).to.include("for win-64");
+    expect((await read(listFor("linux-aarch64")).catch((error) => error)).hint).to.include("--platform linux/arm64");
+    expect(await refusal(readEnvironmentFile(fileOf(listFor("linux-aarch64")), { platform: "linux/arm64" }))).to.equal(
+      "accepted",
+    );
+    expect(await refusal(read(listOf("osx-arm64", `${FORGE}/noarch/six-1.17.0-pyh_1.conda`)))).to.equal("accepted");
+  });
+
+  it("is refused if a line is no package, or if it lacks the interpreter or needs a newer glibc", async () => {
+    for (const line of ["numpy=2", `${FORGE}/noarch/six-1.17.0-pyh_1.conda#abc`]) {
+      expect(await refusal(read(listOf("linux-64", line)))).to.include("line 4 is not the URL");
+    }
+    const env = fileOf(listOf("linux-64", `${FORGE}/linux-64/zlib-1.3-h_0.conda`));
+    expect(await refusal(buildContainerProgram(scriptOf(""), { env, native: true }))).to.include("needs python, which");
+    const needing = (name, version) => ({ name, depends: [`__glibc >=${version},<3.0.a0`] });
+    const packages = [
+      needing("old", "2.17"),
+      needing("same", "2.28"),
+      needing("new", "2.34"),
+      needing("sysroot_linux-64", "2.34"),
+    ];
+    expect(() => requireGlibc("list.txt", packages)).to.throw("builds of new that need a newer glibc");
   });
 });
 

@@ -2,6 +2,7 @@
 import { join } from "node:path";
 import { folderOnce } from "../packages/folders.ts";
 import type { Following } from "../packages/progress.ts";
+import { withoutSecrets } from "../requirements/declared.ts";
 import { GLIBC } from "./base.ts";
 import type { ImagePlatform } from "./image.ts";
 import { withLock } from "./lock.ts";
@@ -15,7 +16,11 @@ export const TARGETS: Readonly<Record<ImagePlatform, { readonly subdir: string; 
   "linux/arm64": { subdir: "linux-aarch64", machine: "aarch64" },
 };
 
+/** The settings of the user's .condarc and variables by which micromamba chooses other packages. */
+const SOLVER_SETTINGS = /^(channel_(alias|priority)|(custom|mirrored)_\w*channels|(pinned|create_default)_packages)$/;
+
 interface Installation {
+  /** Packages, or `--file=PATH` for an explicit list. */
   readonly specs: readonly string[];
   /** Default: conda-forge. */
   readonly channels?: readonly string[];
@@ -63,6 +68,21 @@ export function installForImage(prefix: string, installation: ImageInstallation,
   // The packages must suit every worker, not this machine.
   const overrides = { CONDA_OVERRIDE_GLIBC: GLIBC, CONDA_OVERRIDE_LINUX: "5.4", CONDA_OVERRIDE_ARCHSPEC: machine };
   return create(flags, installation, { ...overrides, CONDA_OVERRIDE_CUDA: cuda }, following);
+}
+
+/** Those that the user has set; undefined if there are none. @throws ConunError as {@link installForImage}. */
+export async function solverSettings(following: Following): Promise<string | undefined> {
+  let output = "";
+  await runTool(await findMicromamba(following), ["config", "list", "--json"], {
+    signal: following.signal,
+    failed: { message: "micromamba cannot read its settings.", hint: "Check your .condarc." },
+    onOutput: (text) => {
+      output += text;
+    },
+  });
+  const all: object = JSON.parse(/^\{.*^\}/ms.exec(output)?.[0] ?? "{}");
+  const set = Object.entries(all).filter(([name]) => SOLVER_SETTINGS.test(name));
+  return set.length === 0 ? undefined : withoutSecrets(JSON.stringify(set));
 }
 
 /** The folder of an environment with one package of conda-forge, for this machine. */

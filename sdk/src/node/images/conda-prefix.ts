@@ -20,6 +20,7 @@ export interface CondaPackage {
   readonly name: string;
   readonly version: string;
   readonly url: string;
+  readonly sha256?: string;
   readonly depends?: readonly string[];
   readonly files?: readonly string[] | null;
 }

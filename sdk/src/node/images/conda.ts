@@ -1,4 +1,5 @@
 // A base image with a conda environment.
+import { writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import type { Following } from "../packages/progress.ts";
 import { withoutSecrets } from "../requirements/declared.ts";
@@ -7,10 +8,11 @@ import { satisfies } from "../requirements/versions.ts";
 import { GLIBC, manylinux, type PythonBase } from "./base.ts";
 import { compileBytecode } from "./bytecode.ts";
 import { emptyImage, withLayers } from "./compose.ts";
-import { localChannelState } from "./conda-channels.ts";
-import { CONDA_FORGE, hostPython, installForImage, PREFIX, TARGETS } from "./conda-install.ts";
+import { localIndexes, localPackages } from "./conda-channels.ts";
+import { CONDA_FORGE, hostPython, installForImage, PREFIX, solverSettings, TARGETS } from "./conda-install.ts";
 import { contentsOf, distributionsIn, needsCompiler, packagesIn, pythonOf, variablesIn } from "./conda-prefix.ts";
 import type { Environment } from "./environment.ts";
+import { listText, requireGlibc, requireListed } from "./explicit-list.ts";
 import { DEFAULT_PATH, type ImagePlatform } from "./image.ts";
 import { cachedLayers } from "./layer-cache.ts";
 import { describeLinkScripts, requireComplete } from "./link-scripts.ts";
@@ -45,12 +47,20 @@ export async function condaBase(
   const { subdir, machine } = TARGETS[platform];
   const { channels = [CONDA_FORGE], failed = HEADER_FAILED, variables = [] } = file ?? {};
   const specs = [...new Set([...interpreter, ...conda.toSorted()])];
+  const explicit = file?.explicit;
+  if (file?.explicit) requireListed(file.path, file.explicit, specs);
+  const indexes = explicit ? [] : localIndexes([...channels, ...specs], subdir);
   const build = async (folder: string) => {
     const what = file === undefined ? `${specs.join(", ")} from conda-forge` : `the packages of ${file.path}`;
     following.onNotice?.(`installing ${what}, once for this machine`);
     const prefix = join(folder, "env");
-    await installForImage(prefix, { specs, channels, failed, platform, cuda, inside: PREFIX }, following);
+    const list = join(folder, "explicit.txt");
+    if (explicit) await writeFile(list, await listText(explicit));
+    const wanted = explicit ? { specs: [`--file=${list}`] } : { specs, channels };
+    await installForImage(prefix, { ...wanted, failed, platform, cuda, inside: PREFIX }, following);
     const packages = await packagesIn(prefix);
+    const read = [...indexes, ...(await localPackages(packages))];
+    if (file?.explicit) requireGlibc(file.path, packages);
     // Releases have accepted such packages in a script's header.
     if (file !== undefined) await requireComplete(prefix, packages);
     const version = pythonOf(packages) ?? "";
@@ -64,15 +74,18 @@ export async function condaBase(
       variables: await variablesIn(prefix),
       warning: describeLinkScripts(packages),
     };
-    return { contents, facts };
+    return { contents, facts, read };
   };
+  // Fields that are undefined do not count, so the layers of earlier releases stay valid unless they had local sources.
   const key = {
     platform,
     specs,
     channels: channels.map(withoutSecrets),
     cuda: conda.length > 0 ? cuda : undefined,
-    local: await localChannelState([...channels, ...specs], subdir),
+    local: indexes,
     isFromFile: file !== undefined,
+    explicit: explicit?.map(withoutSecrets),
+    settings: await solverSettings(following),
   };
   const { layers, facts } = await cachedLayers({ key, name: "the conda packages", build }, following);
   warn(following, facts.warning);

@@ -1,4 +1,4 @@
-// Reads conda's environment.yml.
+// Reads conda's environment.yml, or an explicit list.
 import { readFile } from "node:fs/promises";
 import { dirname, resolve } from "node:path";
 import * as z from "zod/mini";
@@ -6,9 +6,10 @@ import { failure } from "../../errors/failure.ts";
 import { secretsWarning } from "../../scripts/secrets.ts";
 import { decodeText } from "../../scripts/text.ts";
 import { parseRequirements, withoutSecrets } from "../requirements/declared.ts";
-import { channelOf, channelsOf } from "./conda-channels.ts";
+import { channelOf, channelsOf, packageUrlOf } from "./conda-channels.ts";
 import type { Environment } from "./environment.ts";
-import type { TargetedOptions } from "./target.ts";
+import { isExplicitList, parseExplicitList, requirePlatform } from "./explicit-list.ts";
+import { platformFor, type TargetedOptions } from "./target.ts";
 
 /** An export pins these to the exporting machine's system. They serve only compilers. */
 const HOST_PACKAGE = /^(sysroot|kernel-headers)_linux-/;
@@ -56,17 +57,20 @@ export async function readEnvironmentFile(path: string, options: TargetedOptions
     });
   });
   const folder = dirname(resolve(path));
-  const { channels, conda, pip, unused, variables } = await parseFile(text, folder).catch((error: Error) => {
+  const parsed = await parseFile(text, folder).catch((error: Error) => {
     const why = error instanceof z.core.$ZodError ? z.prettifyError(error) : error.message;
     throw failure("IMAGE_BUILD_FAILED", `${path} is not a valid environment file: ${withoutSecrets(why)}`, {
       hint: "Fix the file.",
     });
   });
+  const { channels = [], conda, pip, subdirs = [], unused = [], urls, variables = [] } = parsed;
+  requirePlatform(path, subdirs, platformFor(options));
   const warning = options.blobKey === undefined ? secretsWarning([[path, variables.join("\n")]]) : undefined;
   if (warning !== undefined) options.onNotice?.(warning);
   const requirements = await parseRequirements(pip.join("\n"), folder);
   const editable = pip.filter((one) => /^(-e|--editable)\b/.test(one));
-  const failed = { message: `micromamba cannot install the packages of ${path}.`, hint: RESOLVE_HINT };
+  const hint = urls === undefined ? RESOLVE_HINT : "Check the connection, and the URLs and hashes in the list.";
+  const failed = { message: `micromamba cannot install the packages of ${path}.`, hint };
   return {
     ...requirements,
     listed: requirements.listed.filter(({ name }) => name !== "conun"),
@@ -75,14 +79,15 @@ export async function readEnvironmentFile(path: string, options: TargetedOptions
     requiresPython: undefined,
     conda,
     cuda: process.env.CONDA_OVERRIDE_CUDA || options.target?.cuda,
-    file: { path, channels, variables, failed },
+    file: { path, channels, explicit: urls, variables, failed },
   };
 }
 
-async function parseFile(
-  text: string,
-  folder: string,
-): Promise<Record<"channels" | "conda" | "pip" | "unused" | "variables", string[]>> {
+type Parsed = Record<"conda" | "pip", string[]> &
+  Partial<Record<"channels" | "subdirs" | "unused" | "urls" | "variables", string[]>>;
+
+async function parseFile(text: string, folder: string): Promise<Parsed> {
+  if (isExplicitList(text)) return parseExplicitList(text, folder);
   const { default: yaml } = await import("yaml");
   const file = fileSchema.parse(yaml.parse(text, { schema: "failsafe", logLevel: "error" }));
   // conda ignores it too.
@@ -93,6 +98,7 @@ async function parseFile(
     channels: channelsOf(file.channels ?? [], folder),
     conda: specs
       .filter((spec) => !HOST_PACKAGE.test(nameOf(spec)))
+      .map((spec) => (/\.(conda|tar\.bz2)$/.test(spec) ? packageUrlOf(spec, folder) : spec))
       .map((spec) => spec.replace(/^.+(?=::)/, (channel) => channelOf(channel, folder))),
     pip: file.dependencies.flatMap((one) => (typeof one === "string" ? [] : (one.pip ?? []))),
     unused: PATH === undefined ? unknown : [...unknown, "variables.PATH"],
