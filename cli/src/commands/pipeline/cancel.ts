@@ -16,10 +16,11 @@ export async function cancelCommand(
   { now }: { readonly now?: boolean },
 ): Promise<void> {
   const { signal, out } = context;
-  const { inputs, key, load } = await readPipeline(context, path);
+  const { inputs, findKey, load } = await readPipeline(context, path);
   await inputs.close();
   await using conun = await connect(context, { signer: "required" });
   const steps = await load(conun);
+  const key = await findKey(conun, steps);
   if (context.dryRun) {
     const jobs = (await conun.pipelineJobs(steps, { key, signal })).flat().map(({ id }) => id);
     for (const { id } of await otherRunning(path, conun, jobs, signal)) jobs.push(id);

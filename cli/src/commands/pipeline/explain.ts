@@ -27,12 +27,14 @@ interface Step {
 /** `conun pipeline explain FILE`: where each step stands. */
 export async function explainCommand(context: Context, path: string): Promise<void> {
   const { signal, out } = context;
-  const { steps, names, inputs, key, load } = await readPipeline(context, path);
+  const { steps, names, inputs, findKey, load } = await readPipeline(context, path);
   await inputs.close();
   await using conun = await connect(context, { signer: "required" });
   const found: Step[] = [];
   const waiting: string[] = [];
-  const placed = await (await pipelines()).inspectPipeline(conun, await load(conun), { key, signal });
+  const loaded = await load(conun);
+  const key = await findKey(conun, loaded);
+  const placed = await (await pipelines()).inspectPipeline(conun, loaded, { key, signal });
   for (const [place, { job, retries, spent }] of placed.entries()) {
     const step = { step: place + 1, program: names[place], from: (steps[place]?.from ?? []).map((one) => one + 1) };
     if (job === undefined) {

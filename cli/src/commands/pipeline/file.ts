@@ -1,4 +1,3 @@
-import { createHash } from "node:crypto";
 import { dirname, resolve } from "node:path";
 import { problemsOf, readToml } from "@conun/cli-kit";
 import type { LoadedProgram, PipelineStep } from "@conun/sdk";
@@ -14,6 +13,7 @@ import { jobProgram } from "../job/containers/program.ts";
 import { checkedOptions } from "../job/containers/settings.ts";
 import { type MapInputs, openInputs } from "../job/inputs/inputs.ts";
 import { placeholderIn } from "../job/placeholders/command.ts";
+import { type KeyFinder, keyFinder } from "./key.ts";
 import { nameOf, sourcesOf } from "./sources.ts";
 import { fieldSchema, MISPLACED, requestOf, type StepKeys, settingsOf, stepSchema } from "./step-keys.ts";
 
@@ -31,7 +31,7 @@ const fileSchema = z.strictObject({
   jsonl: z.string().optional(),
   /** As the options of `conun job map`. */
   rows: z.enum(["cells", "header", "objects"]).optional(),
-  header_line: z.int().min(1).optional(),
+  header_line: z.int().min(0).optional(),
   all_rows: z.boolean().optional(),
   encoding: z.string().optional(),
   step: z.array(stepSchema).min(1, "is required: a pipeline needs at least one [[step]]"),
@@ -50,7 +50,7 @@ export type LoadedStep = Step & { readonly program: LoadedProgram };
 export interface Pipeline {
   readonly budget: bigint | undefined;
   readonly out: string | undefined;
-  readonly key: string;
+  readonly findKey: KeyFinder;
   readonly inputs: MapInputs;
   /** Steps as the file names them. */
   readonly names: readonly string[];
@@ -92,14 +92,10 @@ export async function readPipeline(context: Context, path: string): Promise<Pipe
     const read: ReadStep[] = [];
     for (const [place, step] of steps.entries())
       read.push(await readStep(context, step, sources[place] ?? [], resolved));
-    // Other inputs are another pipeline, and so are other files of the same name.
-    const stamp = createHash("sha256")
-      .update(`${key}\0${inputs.place}\0${inputs.stamp(0, inputs.count)}`)
-      .digest("hex");
     return {
       budget,
       out: at(out),
-      key: `pipeline ${stamp}`,
+      findKey: await keyFinder(key, inputs, signal),
       inputs,
       names: steps.map(nameOf),
       steps: read.map(({ step }) => step),

@@ -62,8 +62,10 @@ export async function runCommand(
       out.note(`warning: ${quorumSteps.length === 1 ? "step" : "steps"} ${quorumSteps.join(", ")}: ${QUORUM_WARNING}`);
     }
     const loaded = await pipeline.load(conun);
+    const key = await pipeline.findKey(conun, loaded);
+    await warnOfMounts(context, conun, loaded, key);
     if (context.dryRun) {
-      await (await pipelines()).planPipeline(conun, loaded, { budget, key: pipeline.key, signal: context.signal });
+      await (await pipelines()).planPipeline(conun, loaded, { budget, key, signal: context.signal });
       out.result(
         { ok: true, dryRun: true, steps: names, inputs: inputs.count, budget },
         `${what}\nnothing was sent (--dry-run)`,
@@ -72,7 +74,7 @@ export async function runCommand(
     }
     await confirmSpending(context, `Run ${what}?`);
     const stoppable = { ...context, signal: AbortSignal.any([context.signal, stop.signal]) };
-    const { stages, stopped } = await runSteps(stoppable, conun, pipeline, loaded, {
+    const { stages, stopped } = await runSteps(stoppable, conun, { ...pipeline, key }, loaded, {
       ...given,
       budget,
       out: target,
@@ -106,6 +108,18 @@ export async function runCommand(
   }
 }
 
+/** No key covers the data on workers. */
+async function warnOfMounts(context: Context, conun: Conun, steps: readonly LoadedStep[], key: string): Promise<void> {
+  if (steps.every(({ program }) => program.traits.mounts === undefined)) return;
+  const jobs = await conun.pipelineJobs(steps, { key, signal: context.signal });
+  for (const [place, { program }] of steps.entries()) {
+    if (program.traits.mounts === undefined || jobs[place]?.length === 0) continue;
+    context.out.note(
+      `warning: step ${place + 1} keeps its earlier results; if its mounted data has changed, set a new \`key\``,
+    );
+  }
+}
+
 interface Ended {
   /** The steps that are over, by their places. */
   readonly stages: ReadonlyMap<number, PipelineStage>;
@@ -116,7 +130,7 @@ interface Ended {
 async function runSteps(
   context: Context,
   conun: Conun,
-  { steps, names, inputs, key }: Pipeline,
+  { steps, names, inputs, key }: Pipeline & { readonly key: string },
   loaded: readonly LoadedStep[],
   {
     budget,
