@@ -85,7 +85,7 @@ describe("the names of a task's files", function () {
     forAnyNames(async (written) => {
       for (const form of Object.values(await taskWith(written))) {
         const { out, folder, tree } = await saved(form());
-        const printed = folder.printedName(0) ?? "stdout";
+        const printed = folder.written(0).printed ?? "stdout";
         expect(tree).to.deep.equal(new Map([...written, [printed, "printed"]]));
         expect(written.has(printed)).to.equal(false);
         expect(await folder.recorder.inspect(0)).to.deep.include({ isComplete: true, edited: [] });

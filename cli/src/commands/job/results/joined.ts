@@ -74,19 +74,18 @@ export async function writeTable(jobId: string, results: ResultFolder): Promise<
 
 async function* linesOf(
   { columns, separator, rows: file }: TableRecord,
-  results: Pick<ResultFolder, "written" | "printedName">,
+  results: Pick<ResultFolder, "written">,
 ): AsyncGenerator<string> {
   const rows = async function* (): AsyncGenerator<{ cells: string[]; output?: string; status: string }> {
     let task = 0;
     for await (const line of createInterface({ input: createReadStream(attachment(file)) })) {
-      const printed = results.printedName(task);
       const result = results.written(task++);
       const status = result === undefined ? "no result" : outcome(result);
       const path = status === "ok" ? result?.path : undefined;
       const row = {
         cells: JSON.parse(line) as string[],
         status,
-        ...(path !== undefined && (await outputAt(path, printed))),
+        ...(path !== undefined && (await outputAt(path, result?.printed))),
       };
       yield result?.unverified ? { ...row, status: `unverified: ${row.status}` } : row;
     }

@@ -37,6 +37,8 @@ export interface WrittenResult extends Outcome, Remarks {
   /** Its file in the folder; a task that failed has one only if it wrote something, and files have numbers. */
   readonly output: string | undefined;
   readonly path: string | undefined;
+  /** See {@link Layout.printed}. */
+  readonly printed?: string;
 }
 
 /** Failed tasks that a summary lists. */
@@ -95,7 +97,6 @@ export class ResultFolder {
   /** Why files of a task are in one piece with what it printed; of the first one where that is so. */
   unreadable: string | undefined;
   readonly renamed: RenamedFiles;
-  /** See {@link Layout.printed}. */
   readonly #printed = new Map<number, string>();
   /** Shows and interrupts the downloads of large outputs. */
   downloads: Following = {};
@@ -195,12 +196,14 @@ export class ResultFolder {
   /** What was written for a task, if anything was. */
   written(index: number): WrittenResult | undefined {
     const ended = this.outcomes.get(index);
-    return ended && { ...ended, ...this.#placeOf(ended), ...this.#remarks.get(index) };
-  }
-
-  /** The file in a task's folder that has what it printed, if the names there do not tell; "" if it printed nothing. */
-  printedName(index: number): string | undefined {
-    return this.recorder === undefined ? this.#printed.get(index) : this.recorder.resultAt(index)?.printed;
+    if (ended === undefined) return undefined;
+    const printed = this.recorder === undefined ? this.#printed.get(index) : this.recorder.resultAt(index)?.printed;
+    return {
+      ...ended,
+      ...this.#placeOf(ended),
+      ...this.#remarks.get(index),
+      ...(printed !== undefined && { printed }),
+    };
   }
 
   /** The first tasks that failed, at most {@link LISTED}. */
