@@ -77,7 +77,7 @@ function withExactName(entry: TarEntry): TarEntry[] {
   if (isUtf8Name(header.name)) return [entry];
   const body = encodeName(`${header.name}\0`);
   return [
-    { header: { name: "././@LongLink", type: "gnu-long-name", size: body.length, mtime: header.mtime }, body },
+    { header: { ...header, name: "././@LongLink", type: "gnu-long-name", size: body.length }, body },
     { ...entry, header: { ...header, name: "long-name" } },
   ];
 }
