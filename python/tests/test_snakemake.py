@@ -13,6 +13,7 @@ from snakemake.settings import types
 from snakemake_interface_common.exceptions import WorkflowError
 
 from snakemake_executor_plugin_conun import ExecutorSettings
+from snakemake_executor_plugin_conun.commands import Ended
 from snakemake_executor_plugin_conun.paths import sent_inputs
 from snakemake_executor_plugin_conun.resources import resource_flags
 from snakemake_executor_plugin_conun.results import Declared, named, take_logs, take_outputs
@@ -28,6 +29,16 @@ class Job:
         self.resources = resources
         workflow = SimpleNamespace(executor_settings=ExecutorSettings(mounts="genomes"))
         self.dag = SimpleNamespace(workflow=workflow, dependencies=defaultdict(dict))
+
+
+class Names(unittest.TestCase):
+    def test_declared_outputs_return_under_names_that_every_system_allows(self):
+        self.assertEqual(list(named("outputs", ["chr1:1.bed", "end."])), ["outputs/0-chr1_1.bed", "outputs/1-end_"])
+
+    def test_passes_on_the_warning_about_renamed_files(self):
+        warning = "warning: renamed in results/0.out, because the names are taken or not allowed there:"
+        ended = Ended(True, False, [{"note": "job 0x12"}, {"note": warning}, {"ok": True}])
+        self.assertEqual(ended.renamings, [warning])
 
 
 class Plugin(unittest.TestCase):

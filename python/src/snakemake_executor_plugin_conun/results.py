@@ -27,7 +27,7 @@ def members_of(job: Any) -> list[Any]:
 
 def named(folder: str, paths: list[Any]) -> dict[str, Any]:
     return {
-        f"{folder}/{number}-{re.sub(r'[^A-Za-z0-9.]', '_', Path(path).name[-100:])}": path
+        f"{folder}/{number}-{re.sub(r'[^A-Za-z0-9.]|[.]$', '_', Path(path).name[-100:])}": path
         for number, path in enumerate(sorted(set(paths), key=os.path.abspath))
     }
 
