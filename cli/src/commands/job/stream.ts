@@ -30,6 +30,7 @@ import { trapOf } from "./results/outcomes.ts";
 import { outcome } from "./results/results.ts";
 import { evidenceText, forgeriesText } from "./results/summary.ts";
 import { cancelJob } from "./settle/cancel.ts";
+import { base64Of, outputFields } from "./stream-output.ts";
 import { forgetCheckpoint } from "./submit/checkpoint.ts";
 import { type JobOrder, postJob } from "./submit/post.ts";
 import { forgetJob } from "./submit/unfinished.ts";
@@ -64,7 +65,10 @@ export async function streamCommand(given: Context, program: string, options: St
     const review: JobOrder["review"] = async ({ tried = [], trial }) => {
       for (const one of tried) warnOfFiles(one);
       if (options.review !== true) return;
-      const results = tried.map((one) => resultFields(one.task, { ...one, trap: trapOf(one) }));
+      const results = tried.map((one) => ({
+        ...resultFields(one.task, { ...one, trap: trapOf(one) }),
+        stdoutBase64: base64Of(splitOutput(one.output).stdout),
+      }));
       const running = trial && [...trial.running.keys()];
       await Promise.all([reader.approval(context.signal), tell(context, { event: "trial", results, running })]);
     };
@@ -136,9 +140,10 @@ export async function tellResults(
     // The reader would use it before it sees the error.
     if (isDisputed && result.doubt === "unverified") return;
     onResult(result, job.id);
-    await tell(context, { event: "result", ...resultFields(result.index, result) });
+    const output = await outputFields(result, (event) => tell(context, event), context.signal);
+    await tell(context, { event: "result", ...resultFields(result.index, result), ...output });
   };
-  const sink = { write, waits: true, onDisputed };
+  const sink = { write, waits: true, streams: true, onDisputed };
   const bar = {
     tell: (_: number, text: string) => void tell(context, { event: "progress", text }),
     end: () => undefined,
@@ -175,10 +180,10 @@ async function mostCost(job: Job, summary: RunSummary, hasReposted: boolean, sig
 }
 
 /** Warns once of a result with files: events carry only what a task printed. */
-export function fileWarning({ out }: Context): (result: Pick<TaskResult, "output">, jobId?: JobId) => void {
+export function fileWarning({ out }: Context): (result: Pick<TaskResult, "output" | "stored">, jobId?: JobId) => void {
   let hasWarned = false;
-  return ({ output }, jobId) => {
-    const [name] = hasWarned ? [] : splitOutput(output).files.keys();
+  return ({ output, stored }, jobId) => {
+    const [name] = hasWarned ? [] : (stored ?? splitOutput(output)).files.keys();
     if (name === undefined) return;
     hasWarned = true;
     const advice = `return or print the data instead, or download the files with ${getCommandText(jobId ?? "JOB", undefined)}`;
@@ -188,13 +193,9 @@ export function fileWarning({ out }: Context): (result: Pick<TaskResult, "output
   };
 }
 
-function resultFields(
-  index: number,
-  result: Pick<TaskResult, "kind" | "code" | "trap" | "steps" | "output" | "log" | "reason">,
-) {
-  const stdoutBase64 = Buffer.from(splitOutput(result.output).stdout).toString("base64");
+function resultFields(index: number, result: Pick<TaskResult, "kind" | "code" | "trap" | "steps" | "log" | "reason">) {
   const log = result.log?.length ? new TextDecoder().decode(result.log) : result.reason;
-  return { index, outcome: outcome(result), steps: result.steps, stdoutBase64, log };
+  return { index, outcome: outcome(result), steps: result.steps, log };
 }
 
 /** That nobody reads any more is heard by {@link watchReader}. */
