@@ -41,6 +41,7 @@ export function readCases(folder: string) {
           reports: given.reports && new RegExp(given.reports),
           differs: given.differs,
           files: { ...JSON.parse(given.files ?? "{}"), ...fillerOf(Number(given.filler ?? 0)) } as Files,
+          hasFiller: "filler" in given,
           beside: JSON.parse(given.beside ?? "{}") as Files,
           inputs: JSON.parse(given.inputs ?? "{}") as Files,
           prints: given.prints && (JSON.parse(given.prints) as string),

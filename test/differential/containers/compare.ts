@@ -19,11 +19,14 @@ export interface Cell {
   readonly worker: Worker;
 }
 
+/** The rootless worker's Podman is root's, which would mount a large folder in another way than a user's does. */
+const workerOf = (one: Case, turn: number): Worker => (one.hasFiller ? "root" : WORKERS[turn % WORKERS.length]);
+
 /** Every program runs on both workers. A Python program runs in every mode, and the workers take turns with those. */
 export const cellsOf = (cases: readonly Case[]): Cell[] =>
   cases.flatMap((one, index): Cell[] =>
     isPython(one)
-      ? MODES.map((mode, turn) => ({ one, mode, worker: WORKERS[(index + turn) % WORKERS.length] }))
+      ? MODES.map((mode, turn) => ({ one, mode, worker: workerOf(one, index + turn) }))
       : WORKERS.map((worker) => ({ one, mode: undefined, worker })),
   );
 

@@ -1,6 +1,6 @@
 // Runs a program as its author would: as an ordinary user, in a real folder.
 import { spawnSync } from "node:child_process";
-import { mkdirSync, mkdtempSync, readdirSync, readFileSync, readlinkSync, writeFileSync } from "node:fs";
+import { lstatSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, readlinkSync, writeFileSync } from "node:fs";
 import { dirname, join, relative } from "node:path";
 import type { Files } from "../cases.ts";
 
@@ -66,13 +66,17 @@ export function runLocally(root: string, folder: string, command: readonly strin
     LANG: "C.UTF-8",
     TZ: "UTC",
     PYTHONHASHSEED: "0",
+    // The environment of conda-forge's Python has been moved since its installation.
+    PYTHONTZPATH: "/usr/share/zoneinfo",
     PYTHONPYCACHEPREFIX: join(root, "bytecode"),
   };
   const before = contentOf(folder);
+  const timeOf = (name: string): number => (name.endsWith("/") ? 0 : lstatSync(join(folder, name)).mtimeMs);
+  const times = new Map(Object.keys(before).map((name) => [name, timeOf(name)]));
   const [file, ...args] = [...AS_USER, ...WITH_PIPES, input, ...command];
   const ran = spawnSync(file, args, { cwd: folder, env, timeout: 300_000, maxBuffer: 2 ** 24 });
   if (ran.error) throw ran.error;
-  const changed = Object.entries(contentOf(folder)).filter(([name, text]) => before[name] !== text);
+  const changed = Object.entries(contentOf(folder)).filter(([name, text]) => before[name] !== text || times.get(name) !== timeOf(name));
   const files = withoutParents(Object.fromEntries(changed));
   return { result: { exit: ran.status ?? "", stdout: bytesAsText(ran.stdout), files }, messages: String(ran.stderr) };
 }

@@ -17,11 +17,9 @@ const isForScripts = (one: Case): boolean =>
   Boolean(one.reports) ||
   /__main__|__file__|exit\(/.test(one.source);
 
-/** One large folder would change how the worker provides the files of all programs. */
-const sendsMany = ({ files }: Case): boolean => Object.keys(files).length > 100;
-
+// One large folder would change how the worker provides the files of all programs.
 const PROGRAMS = [...SURROUNDINGS, ...COMPUTATIONS]
-  .filter((one) => isPython(one) && !isForScripts(one) && !sendsMany(one))
+  .filter((one) => isPython(one) && !isForScripts(one) && !one.hasFiller)
   .map((one, index) => ({ ...one, id: `program_${index}` }));
 const functionOf = ({ id, source }: Case): string => `def ${id}():\n${indented(source)}`;
 
