@@ -29,8 +29,9 @@ for line in sys.stdin.readlines():
 
 class Calls:
     def __init__(self, initializer=None, *initargs, **options):
-        self.capturer = Capturer(initializer and Initializer(initializer, initargs, may_keep_process=True))
         self.options, self.streams = JobOptions.of(**options), Streams()
+        setup = initializer and Initializer(initializer, initargs, may_keep_process=True)
+        self.capturer = Capturer(setup, self.options.is_native)
         self.tasks, self.count = {}, 0
 
     def submit(self, function, *arguments):

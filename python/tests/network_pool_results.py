@@ -28,6 +28,15 @@ class PoolResults(unittest.TestCase):
         numpy.testing.assert_allclose(*results, numpy.arange(12_500_000))
         self.assertIn("spot checks: passed", self.shown.getvalue())
 
+    def test_a_result_above_256_mib_returns(self):
+        [result] = conun.map(lambda count: b"ab" * count + b"c", [135 * 2**20], options=["--check=0"], **NATIVE)
+        self.assertTrue(result == b"ab" * 135 * 2**20 + b"c")
+
+    def test_a_value_that_needed_allow_pickle_is_not_lost(self):
+        results = conun.map(re.compile, ["a+"], **NATIVE)
+        self.assertRaisesRegex(conun.TaskFailed, "cannot come back", list, results)
+        self.assertEqual(list(conun.attach(results.job, allow_pickle=True)), [re.compile("a+")])
+
     def test_a_limit_and_a_crash_are_explained(self):
         def fail(is_crash):
             if is_crash:

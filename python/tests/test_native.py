@@ -1,7 +1,9 @@
 """Options and tasks of jobs in containers."""
 
+import dataclasses
 import json
 import os
+import re
 import sys
 import tempfile
 import unittest
@@ -14,6 +16,7 @@ from tasks import outputs_of, results_of
 import conun
 from conun.options import JobOptions
 from conun.parcel import Parcel
+from conun.receiving import answer_of
 
 
 def thirds():
@@ -46,6 +49,36 @@ class Native(unittest.TestCase):
                 conun.map(abs, [1], **options)
             with self.assertRaisesRegex(TypeError, message):
                 conun.Executor(**options)
+
+    def test_a_result_may_fill_the_disk_and_has_250_mib_beside_a_small_one(self):
+        def limits(**options):
+            flags = JobOptions.of(pool="lab", native=True, **options).map_flags
+            return [one for one in flags if one.startswith("--max-output")]
+
+        self.assertEqual(limits() + limits(disk=4096), [])
+        self.assertEqual(limits(disk=100) + limits(options=["--disk", "100"]), ["--max-output=250"] * 2)
+        self.assertEqual(limits(disk=100, max_output=1), ["--max-output=1"])
+
+    def test_a_generator_function_is_refused_at_once(self):
+        def numbers(count):
+            yield count
+
+        with self.assertRaisesRegex(conun.CannotTravel, "return a list"):
+            conun.map(numbers, [1], pool="lab", native=True)
+        with conun.Executor(pool="lab", native=True) as executor:
+            self.assertRaisesRegex(conun.CannotTravel, "return a list", executor.submit, numbers, 1)
+
+    def test_a_value_that_needs_pickle_is_kept_for_attach(self):
+        parcel = Parcel(lambda size: (re.compile("a+"), bytes(size)), [(1,), (2**23,)], is_native=True)
+        trusting = dataclasses.replace(parcel.decoder, allow_pickle=True)
+        outputs = outputs_of(parcel)
+        # A failure stops a job at its trial. Only a success returns a large output.
+        self.assertEqual([outcome == "ok" for outcome, _ in outputs], [False, True])
+        for size, output in zip([1, 2**23], outputs, strict=True):
+            failure, _ = answer_of(0, *output, parcel.decoder)
+            self.assertIn("A Pattern cannot come back", str(failure))
+            self.assertIn("conun.attach(JOB, allow_pickle=True)", failure.__notes__[0])
+            self.assertTrue(answer_of(0, *output, trusting)[0] == (re.compile("a+"), bytes(size)))
 
     def test_a_comparison_script_gets_floats_as_numbers(self):
         [(_, output)] = outputs_of(Parcel(thirds(), [(2,)], is_native=True), has_sections=False)

@@ -31,8 +31,8 @@ def run_task(arguments, result):
         for name, path in task["files"].items():
             subprocess.run(["cp", "-R", path, f"{root}/in/{name}"], check=True)
         for file in Path(root, "in/task").iterdir():
-            # A longer path would corrupt a script's pickled values.
-            if file.suffix != ".zip" and b"pickle.loads" not in file.read_bytes():
+            # A longer path would corrupt pickled values.
+            if file.suffix != ".zip" and not re.search(rb"^\x80|pickle\.loads", file.read_bytes()):
                 file.write_text(re.sub(r"(?<![\w/.])/(in|out)\b", rf"{root}/\1", file.read_text()))
         environment = {"PATH": f"{Path(sys.executable).parent}:{os.defpath}"}
         ended = subprocess.run(["bash", f"{root}/in/task/run.sh"], env=environment, capture_output=True, text=True)
@@ -71,7 +71,7 @@ class Workflows(unittest.TestCase):
             snakemake.workflow(resources).dag(types.DAGSettings(forceall=True)).execute_workflow(
                 "conun",
                 executor_settings=ExecutorSettings(),
-                remote_execution_settings=types.RemoteExecutionSettings(seconds_between_status_checks=0),
+                remote_execution_settings=types.RemoteExecutionSettings(seconds_between_status_checks=1),
                 scheduling_settings=types.SchedulingSettings(scheduler="greedy"),
                 scheduler_settings=greedy.SchedulerSettings(),
             )

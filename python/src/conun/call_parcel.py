@@ -9,6 +9,7 @@ from typing import Any
 import cloudpickle
 
 from .capturing import Captured, Capturer
+from .computed import describe_changed
 from .context import Context
 from .generators import describe_initialized, describe_seeded, task_seed
 from .initializer import CHANGED
@@ -96,6 +97,7 @@ class CallParcel(Parcel):
             if (files := {file for one in task for file in one.task_files | one.context.task_files})
         }
         self._complete(seeds, pickles, [context.settings for context in contexts])
+        self.warnings += describe_changed(self.computed)
         self.seed_warning = describe_seeded(generators, self._names, self._sources)
         if initial:
             self.seed_warning = self.seed_warning or describe_initialized(initial.context.settings.names)

@@ -65,8 +65,8 @@ class CallSender(ChunkSender):
 class Capturer:
     """Not thread-safe. `edition` counts the reloads of modules: calls of different editions cannot share a job."""
 
-    def __init__(self, initializer: Initializer | None = None) -> None:
-        self.initializer = initializer
+    def __init__(self, initializer: Initializer | None = None, is_native: bool = False) -> None:
+        self.initializer, self._is_native = initializer, is_native
         # Captured with the first call, which is when a process pool starts its processes.
         self.initial: LiveContext | None = None
         self.edition = 0
@@ -116,7 +116,7 @@ class Capturer:
             self._contexts.clear()
 
     def _needs(self) -> Needs:
-        needs = Needs(self._own, loaded=self._loaded, initialized=self._initialized)
+        needs = Needs(self._own, loaded=self._loaded, initialized=self._initialized, is_native=self._is_native)
         if self.initial:
             needs.omitted = self.initial.context.needs.globals
         return needs

@@ -59,7 +59,7 @@ class Dispatcher:
         weakref.finalize(self, self._display.close)
         self._options, self._caller, self._stops_at_failure = options, caller, stops_at_failure
         self._budget = None if options.budget is None else Budget(options.budget, options.network_flags)
-        self._capturer = Capturer(initializer)
+        self._capturer = Capturer(initializer, options.is_native)
         self._streams = Streams()
         self._state = threading.Condition()
         self._waiting: list[Call] = []

@@ -1,5 +1,6 @@
 """`conun.Executor`."""
 
+import collections
 import concurrent.futures
 import itertools
 import operator
@@ -61,6 +62,7 @@ class Executor(concurrent.futures.Executor):
         caller = Caller()
         if max_workers == 1:
             caller.warn("max_workers=1 has no effect: calls run at once on all free workers, and share no state.")
+        self._is_native = job.is_native
         self._dispatcher = Dispatcher(job, caller, setup)
 
     @property
@@ -75,29 +77,47 @@ class Executor(concurrent.futures.Executor):
 
     def submit(self, fn: Callable[P, R], /, *args: P.args, **kwargs: P.kwargs) -> Future[R]:
         """The future can be cancelled until it has its result. A job is cancelled when no future waits for it."""
-        check_function(fn, "executor.submit(function, argument)")
+        check_function(fn, "executor.submit(function, argument)", self._is_native)
         call = self._dispatcher.call_of([self._dispatcher.capture((fn, args, kwargs))])
         self._dispatcher.submit([call])
         return call.future
 
     def map(
-        self, fn: Callable[..., R], *iterables: Iterable[Any], timeout: float | None = None, chunksize: int = 1
+        self,
+        fn: Callable[..., R],
+        *iterables: Iterable[Any],
+        timeout: float | None = None,
+        chunksize: int = 1,
+        buffersize: int | None = None,
     ) -> Iterator[R]:
-        """Submits all calls at once. Each task makes `chunksize` of them, and fails as a whole."""
-        check_function(fn, "executor.map(function, inputs)")
+        """Each task makes `chunksize` calls, and fails as a whole.
+
+        buffersize: submits only so many tasks ahead of the loop, and reads no further inputs. By default, all at once.
+        """
+        check_function(fn, "executor.map(function, inputs)", self._is_native)
         if chunksize < 1:
             raise ValueError("chunksize must be >= 1.")
+        if buffersize is not None and not isinstance(buffersize, int):
+            raise TypeError("buffersize must be an integer or None")
+        if buffersize is not None and buffersize < 1:
+            raise ValueError("buffersize must be None or > 0")
         deadline = None if timeout is None else time.monotonic() + timeout
         inputs = zip(*iterables, strict=False)
         capture = self._dispatcher.capture
-        if all(map(is_passive, iterables)):
+        # With a buffer, the loop's body runs between two tasks, and may change what the function uses.
+        if buffersize is None and all(map(is_passive, iterables)):
             chunks = enumerate(batched(inputs, chunksize))
-            tasks: Iterable[Any] = ([capture((call_chunk, (fn, chunk), {}), index > 0)] for index, chunk in chunks)
+            tasks: Iterator[Any] = ([capture((call_chunk, (fn, chunk), {}), index > 0)] for index, chunk in chunks)
         else:
             tasks = batched((capture((call_chunk, (fn, [one]), {})) for one in inputs), chunksize)
-        calls = [self._dispatcher.call_of(parts) for parts in tasks]
-        self._dispatcher.submit(calls)
-        return results_of([call.future for call in reversed(calls)], deadline)
+
+        def submit_next(count: int | None) -> list[Future[list[R]]]:
+            calls = [self._dispatcher.call_of(parts) for parts in itertools.islice(tasks, count)]
+            if calls or count is None:
+                self._dispatcher.submit(calls)
+            return [call.future for call in calls]
+
+        return results_of(collections.deque(submit_next(buffersize)), lambda: submit_next(1), deadline)
 
     def shutdown(self, wait: bool = True, *, cancel_futures: bool = False) -> None:
         """cancel_futures: also cancels jobs that are posted; work that has not started is refunded."""
@@ -120,15 +140,18 @@ def batched(values: Iterator[R], size: int) -> Iterator[list[R]]:
     return iter(lambda: list(itertools.islice(values, size)), [])
 
 
-def results_of(stack: list[Future[list[R]]], deadline: float | None) -> Generator[R, None, None]:
-    """stack: the first future is last. Those that are left when the loop ends are cancelled."""
+def results_of(
+    queue: collections.deque[Future[list[R]]], refill: Callable[[], list[Future[list[R]]]], deadline: float | None
+) -> Generator[R, None, None]:
+    """refill: submits the next task, if there is one. Those that are left when the loop ends are cancelled."""
     try:
-        while stack:
-            values = stack[-1].result(None if deadline is None else deadline - time.monotonic())
-            stack.pop()
+        while queue:
+            queue.extend(refill())
+            values = queue[0].result(None if deadline is None else deadline - time.monotonic())
+            queue.popleft()
             values.reverse()
             while values:
                 yield values.pop()
     finally:
-        for future in stack:
+        for future in reversed(queue):
             future.cancel()

@@ -102,7 +102,8 @@ def map(
     seed: makes random numbers reproducible; else each map draws new ones. "index" seeds as the first release did.
     trial: the function runs on the first two inputs in a fork of this process, side effects included, and a
         `ResultMayDiffer` warns if the sandbox gives other results: before paying, unless tasks take seconds and the
-        warning is not an error. False for none, or a time limit in seconds.
+        warning is not an error. False for none, or a time limit in seconds. A native job instead imports your
+        modules again in a new process, to find changed variables that tasks would not get.
     pool: the name or number of the pool whose members alone may run the tasks. Native and private jobs
         default to a closed network's own.
     private: encrypts the function, files, inputs and results to the pool.
@@ -111,7 +112,7 @@ def map(
     allow_pickle: returns any object, such as a fitted model. The pool's members can then run code on this machine.
     memory, replicas, gpus and others: as the options of `conun job map`; see docs/reference/job-options.md.
     """
-    check_function(function, "conun.map(function, inputs)")
+    check_function(function, "conun.map(function, inputs)", bool(request.get("native")))
     job = JobOptions.of(budget, network, files, progress, options, seed, trial, allow_pickle, **request)
     flags = job.map_flags
     if job.budget is not None:

@@ -2,6 +2,7 @@
 
 import dataclasses
 import inspect
+import itertools
 import operator
 import os
 import secrets
@@ -17,20 +18,24 @@ from .generators import Seed
 from .network_pool import require_network_pool
 from .packages import packages_for
 from .parcel import Parcel
+from .reimport import IMPORT_SECONDS, describe_unsent
 from .request import NEED_POOL, Request
 from .trial import DEFAULT_SECONDS
 
 SEED_BITS = 256
 MAX_TRIAL_SECONDS = 86_400
-# Workers take a limit of 256 MiB or more as a sign of a long task's segment.
+# A native result may be as large as the task's disk. Beside a smaller disk, this much is held in memory instead.
 NATIVE_OUTPUT_MIB = 250
 
 
-def check_function(function: object, usage: str) -> None:
+def check_function(function: object, usage: str, is_native: bool) -> None:
     if not callable(function):
         raise TypeError(f"The function comes first: {usage}.")
     if inspect.iscoroutinefunction(function):
         raise CannotTravel("Tasks have no event loop: define the function without `async`. The loop may keep it.")
+    # In the sandbox, the local trial finds this.
+    if is_native and inspect.isgeneratorfunction(function):
+        raise CannotTravel("A generator cannot come back from a task: return a list instead of using `yield`.")
 
 
 def chosen_seed(seed: Seed | None) -> Seed:
@@ -69,6 +74,8 @@ class JobOptions:
     seed: Seed
     is_seeded: bool
     trial_seconds: float
+    # The time limit for importing the requester's modules again; 0 for no such check.
+    import_seconds: float
     is_native: bool
     allow_pickle: bool
 
@@ -113,6 +120,7 @@ class JobOptions:
             is_seeded=seed is not None,
             # This machine may lack the packages and the hardware of a native job, and has no stream for "index".
             trial_seconds=0 if is_native or seed == "index" else DEFAULT_SECONDS if trial is True else float(trial),
+            import_seconds=0 if not is_native else IMPORT_SECONDS if trial is True else float(trial),
             is_native=is_native,
             allow_pickle=allow_pickle,
         )
@@ -120,8 +128,10 @@ class JobOptions:
     @property
     def map_flags(self) -> list[str]:
         """For `conun job map`, without the budget."""
-        has_limit = any(one.partition("=")[0] == "--max-output" for one in self.flags)
-        limit = [f"--max-output={NATIVE_OUTPUT_MIB}"] if self.is_native and not has_limit else []
+        given = dict(itertools.pairwise(word for flag in self.flags for word in flag.split("=", 1)))
+        disk = given.get("--disk", "")
+        has_small_disk = disk.isdecimal() and int(disk) < NATIVE_OUTPUT_MIB
+        limit = [f"--max-output={NATIVE_OUTPUT_MIB}"] if has_small_disk and "--max-output" not in given else []
         return [*self.flags, *limit, "--seed", str(self.seed), *self.network_flags]
 
     def warn_of(self, parcel: Parcel, caller: Caller) -> None:
@@ -132,5 +142,7 @@ class JobOptions:
             parcel.warnings.extend(packages.warnings)
             if self.progress:
                 packages.announce()
+        if self.import_seconds:
+            parcel.warnings.extend(describe_unsent(parcel.computed, parcel.loaded_modules(), self.import_seconds))
         for text in filter(None, [*parcel.warnings, None if self.is_seeded else parcel.seed_warning]):
             caller.warn(text)

@@ -7,6 +7,7 @@ import inspect
 import json
 import re
 import shutil
+import sys
 from collections.abc import Iterable
 from pathlib import Path
 from typing import Any
@@ -61,7 +62,7 @@ class Parcel:
     ) -> None:
         self._is_native = is_native
         self.function, self.files, self._modules = function, files, own_modules()
-        needs = self._needs = Needs({"__main__", *self._modules})
+        needs = self._needs = Needs({"__main__", *self._modules}, is_native=is_native)
         # Inputs that may be pickled again: each with its objects, and as it was first pickled.
         self._kept: dict[int, tuple[Call, dict[int, Any], bytes]] = {}
         self._own_files: dict[int, set[SentFile]] = {}
@@ -95,12 +96,16 @@ class Parcel:
         self.decoder = Decoder(needs.own, needs.classes)
         self.defaults = [default for one in settings[: TRIAL_INPUTS + 1] for default in one.defaults]
         self.unverified = list(dict.fromkeys(label for one in settings for label in one.unverified))
+        self.computed = [variable for one in settings for variable in one.computed]
         self._names = {name for one in settings for name in one.names}
         trees = [*needs.definitions, *[one.tree for one in self._sources]]
         environment = describe_environment(trees, [self._function, *pickles])
         others = filter(None, [environment, *map(describe_edit, self._sources)])
         of_settings = dict.fromkeys(text for one in settings for text in one.warnings)
         self.warnings = [*of_settings, *sorted(needs.warnings), *others]
+
+    def loaded_modules(self) -> list[str]:
+        return sorted(one.module for one in self._sources if one.module in sys.modules)
 
     def require_same_files(self) -> None:
         """The command reads them some time after their calls were made."""

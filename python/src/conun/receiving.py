@@ -15,7 +15,7 @@ LIMITS = {
     "outOfSteps": "step limit: raise steps= or seconds=",
     "timeLimit": "time limit: raise seconds=",
     "memoryLimit": "memory limit: raise memory=, in MiB",
-    "diskLimit": "disk limit: raise disk=, in MiB",
+    "diskLimit": "disk limit, which also covers its result: raise disk=, in MiB",
     "processLimit": "limit of processes and threads: raise processes=",
     "stackOverflow": "call stack, which has a fixed size: recurse less deeply",
     "outputLimit": "output limit: return or print less, or raise max_output=, in MiB. "
@@ -36,6 +36,10 @@ MISSING = {
     "writable": "Return what it would write.",
     "network": "Tasks have no network: fetch what they need locally, and pass it as input.",
 }
+KEPT = (
+    "The value is kept with its job. If you trust the pool, `conun.attach(JOB, allow_pickle=True)` reads it "
+    "without paying again. The job's id is in `results.job`, `executor.jobs` and `conun job list`."
+)
 
 
 def as_text(words: str) -> str:
@@ -90,11 +94,21 @@ def answer_of(index: int, outcome: str, output: bytes, decoder: Decoder) -> tupl
     try:
         answer, *sections, rest = sections_of(output)
         messages = messages_in(rest)
+
+        def read(written: Any, printed: str) -> tuple[Any, list[Any]]:
+            reader = Reader(decoder, written, sections, len(output))
+            value = reader.read()
+            return value, [["stdout", printed], *messages, *[["loss", one] for one in sorted(reader.losses)]]
+
         match parsed(answer):
             case written, None, str(printed) if outcome == "ok":
-                reader = Reader(decoder, written, sections, len(output))
-                value = reader.read()
-                return value, [["stdout", printed], *messages, *[["loss", one] for one in sorted(reader.losses)]]
+                return read(written, printed)
+            case ["kept", written], str(words), str(printed):
+                if decoder.allow_pickle:
+                    return read(written, printed)
+                failure = TaskFailed(index, as_text(words))
+                failure.add_note(KEPT)
+                return failure, messages
             case None | list() as raised, str(words), str(printed):
                 failure = TaskFailed(index, as_text(words))
                 failure.original = original_of(raised, decoder)

@@ -93,6 +93,8 @@ class Run:
         self.evidence: str | None = None
         # The standard error of tasks that failed in a container.
         self._logs: dict[int, str] = {}
+        # The pieces of large results that are still arriving.
+        self._pieces: dict[int, list[bytes]] = {}
         self.replaced: dict[int, Any] = {}
 
     @property
@@ -265,7 +267,10 @@ class Run:
                 case {"event": "result", "index": index, "outcome": outcome, "stdoutBase64": output}:
                     if "log" in event:
                         self._logs[index] = as_text(event["log"])
-                    self._arrived(index, outcome, base64.b64decode(output))
+                    pieces = self._pieces.pop(index, [])
+                    self._arrived(index, outcome, b"".join(pieces) if "pieces" in event else base64.b64decode(output))
+                case {"event": "piece", "index": index, "number": number, "stdoutBase64": piece}:
+                    self._pieces.setdefault(index, [])[number:] = [base64.b64decode(piece)]
                 case {"event": "trial", "results": results}:
                     self._tried_here(command, results, event.get("running"))
                 case {"event": "attached", "imports": paths}:

@@ -69,6 +69,7 @@ class Needs:
     initialized: Container[int] = ()
     # The names of the requester's loaded modules, if they are known.
     loaded: list[str] | None = None
+    is_native: bool = False
 
     def include(self, other: "Needs") -> None:
         """Adds what the program and the decoder need for the other's pickles."""

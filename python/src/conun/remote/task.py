@@ -14,6 +14,8 @@ from .values import MARK, Encoder, encoded
 
 LAST_FRAMES = 10
 MAX_EXCEPTION_CHARACTERS = 100_000
+# Of the 10 MiB that a failed container task returns, its log takes a part.
+MAX_FAILED_BYTES = 8 * 2**20
 _is_prepared = False
 
 
@@ -40,10 +42,19 @@ def described(error: BaseException) -> Any:
     return None if vars(error) else encoded((*name, (str(error)[:MAX_EXCEPTION_CHARACTERS],), {}), set())
 
 
+def kept(result: Any) -> tuple[Any, list[bytes]]:
+    """A value that needs `allow_pickle`, and its sections. It is paid for, and `attach` can still read it."""
+    encoder = Encoder(own_names(), True, HAS_SECTIONS)
+    try:
+        return ["kept", encoder.encode(result)], encoder.sections
+    except Exception:
+        return None, []
+
+
 def write_answer(
     file: Any, value: Any, words: str | None, sections: list[bytes], messages: list[Any], is_marked: bool = True
-) -> None:
-    """is_marked: also without sections and messages, because another run in a container may have messages."""
+) -> int:
+    """Returns its size. is_marked: also without sections and messages, which another run in a container may have."""
     answer = json.dumps([value, words, ""], separators=(",", ":")).encode()
     parts = [answer, *sections]
     sizes = " ".join(f"~{len(one)}" if type(one) is Unchecked else str(len(one)) for one in parts)
@@ -51,6 +62,7 @@ def write_answer(
         parts = [f"{MARK} {sizes}\n".encode(), *parts, json.dumps(messages, separators=(",", ":")).encode()]
     file.writelines(parts)
     file.flush()
+    return sum(map(len, parts))
 
 
 def prepare_process() -> None:
@@ -70,6 +82,7 @@ def main(script: str, on_seeded: Any = None, redirect: Any = None) -> None:
     """redirect: captures further output, until its result is closed."""
     stdout = sys.stdout
     value = words = None
+    is_kept = False
     sections: list[bytes] = []
     redirection = redirect and redirect()
     prepare_process()
@@ -88,6 +101,11 @@ def main(script: str, on_seeded: Any = None, redirect: Any = None) -> None:
             value = encoder.encode(result)
         except RecursionError:
             raise TypeError("The result cannot come back: it is nested too deeply.") from None
+        except TypeError:
+            if redirect and not ALLOW_PICKLE:
+                value, sections = kept(result)
+                is_kept = value is not None
+            raise
         sections = encoder.sections
         for loss in encoder.losses:
             capturing.messages.add("loss", loss)
@@ -101,5 +119,6 @@ def main(script: str, on_seeded: Any = None, redirect: Any = None) -> None:
     if redirection:
         redirection.close()
     stdout.flush()
-    write_answer(stdout.buffer, value, words, sections, capturing.take(), is_marked=bool(redirect))
-    sys.exit(words)
+    size = write_answer(stdout.buffer, value, words, sections, capturing.take(), is_marked=bool(redirect))
+    # A failure stops a job at its trial, but workers would cut a large output.
+    sys.exit(None if is_kept and size > MAX_FAILED_BYTES else words)

@@ -1,0 +1,76 @@
+"""Changes to variables that a module computes on import are reported before a job is posted."""
+
+import warnings
+
+from captures import Calls
+from tasks import Project
+
+import conun
+from conun.errors import Caller
+
+NATIVE = {"pool": "lab", "native": True, "base": "image"}
+MODELS = """
+    import functools, logging, os, threading
+    import numpy, yaml
+
+    class Network:
+        def __init__(self):
+            self.weights, self.lock = numpy.zeros(3, "i1, f8"), threading.Lock()
+
+        def __call__(self):
+            return self.weights
+
+    LOG = logging.getLogger(__name__)
+    NETWORK = Network()
+    # A large object of a library.
+    TABLE = yaml.ScalarToken(bytes(2**17), 0, 0, 0)
+    WORDS = set(map(str, range(20)))
+    POWER = functools.partial(pow, 2)
+    FOLDER = os.path.join("data", "a")
+
+    def use(_):
+        return LOG, NETWORK(), TABLE.value, WORDS, POWER, FOLDER
+"""
+
+
+def warnings_of(action):
+    with warnings.catch_warnings(record=True, action="always") as caught:
+        action()
+    return [str(one.message) for one in caught]
+
+
+class Computed(Project):
+    def said(self, function, **options):
+        return warnings_of(lambda: conun.map(function, [1], **NATIVE, **options))
+
+    def test_a_native_job_names_just_the_changed_variables(self):
+        models = self.module("models", MODELS)
+        self.assertEqual(self.said(models.use), [])
+        models.TABLE.plain, models.NETWORK.weights["f1"], models.FOLDER = 1, 0.5, "other"
+        said = [text.partition(" differs from a new import")[0] for text in self.said(models.use)]
+        self.assertEqual(said, ["models.FOLDER", "models.NETWORK", "models.TABLE"])
+        self.assertEqual(self.said(models.use, trial=False), [])
+
+    def test_an_executor_compares_the_value_that_a_call_had(self):
+        models, calls = self.module("models", MODELS), Calls(**NATIVE)
+        models.WORDS.add("new")
+        calls.submit(models.use, 1)
+        models.WORDS.remove("new")
+        [said] = warnings_of(lambda: calls.options.warn_of(calls.parcel(), Caller()))
+        self.assertIn("models.WORDS differs", said)
+
+    def test_a_large_object_that_changes_between_the_calls_of_a_job_is_named(self):
+        models, calls = self.module("models", MODELS), Calls()
+        calls.submit(models.use, 1)
+        self.assertEqual(calls.parcel().warnings, [])
+        for models.TABLE.plain in 0, 1:
+            calls.submit(models.use, 1)
+        self.assertRegex("\n".join(calls.parcel().warnings), "^models.TABLE has changed since a call was submitted")
+
+    def test_importing_again_overwrites_no_file(self):
+        log = self.folder / "log"
+        module = self.module("logged", f"open({str(log)!r}, 'w').close()\nNAME = str(1)")
+        log.write_text("kept")
+        [said] = self.said(lambda _: module.NAME)
+        self.assertRegex(said, "changes that you have made to logged.NAME.* unknown")
+        self.assertEqual(log.read_text(), "kept")
