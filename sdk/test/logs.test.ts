@@ -133,6 +133,11 @@ describe("warnings in a task's log", () => {
       "cannot open file 'a.csv': Permission denied",
     ],
     readOnly: ["OSError: [Errno 30] Read-only file system: '/in/a.fai'"],
+    killed: [
+      "main: line 3:    41 Killed                  sort big",
+      "bash: 41 Segmentation fault      tool",
+      "Terminated",
+    ],
     crossDevice: ["ln: failed to create hard link 'b' => '/in/a': Invalid cross-device link"],
     conun: ["conun: warning: something differs"],
   };

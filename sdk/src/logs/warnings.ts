@@ -35,6 +35,11 @@ export const LOG_WARNINGS: Readonly<Record<string, Warning>> = {
   },
   readOnly: { what: "a write to a read-only folder", patterns: [/[Rr]ead-only file system/] },
   crossDevice: { what: "a failed rename or link across file systems", patterns: [/[Cc]ross-device link/] },
+  // bash, when a signal has ended a command.
+  killed: {
+    what: "a killed command",
+    patterns: [/: {1,8}\d{1,9} (?:Killed|Segmentation fault|Aborted)\b/, /^Terminated\b/m],
+  },
   conun: { what: "a warning from CONUN", patterns: [/^conun: warning: /m] },
 };
 

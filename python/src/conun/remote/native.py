@@ -58,8 +58,8 @@ def main(script: str) -> None:
         with open(reserve_stdout(), "w", closefd=False) as stdout, contextlib.redirect_stdout(stdout):
             task.main(script, seed_torch, Descriptors)
     except SystemExit as ending:
-        # Python's exit takes longer than a short task, and is needed only to complete the files that it has written.
-        if not ending.code and os.getppid() == _setup_process and not has_files():
+        # Python's exit takes longer than a short task, and is needed only to complete its files and end its pools.
+        if not ending.code and os.getppid() == _setup_process and not has_files() and not has_children():
             os._exit(0)
         raise
 
@@ -69,6 +69,14 @@ def has_files() -> bool:
     opened = (os.path.realpath(f"/proc/self/fd/{number}") for number in os.listdir("/proc/self/fd"))
     is_new = (not os.path.lexists(f"/data/{name}") for name in os.listdir("/out") if name != "data")
     return any(path.startswith("/out/") for path in opened) or any(is_new)
+
+
+def has_children() -> bool:
+    try:
+        os.waitpid(-1, os.WNOHANG)
+    except ChildProcessError:
+        return False
+    return True
 
 
 def seed_torch() -> None:

@@ -115,7 +115,7 @@ async function addAll(
     }
     if ("sameAs" in entry) {
       // Unpacking applies the link's mode to the file.
-      const mode = modes.get(entry.sameAs);
+      const mode = modes.get(entry.sameAs) as number;
       await tar.add({ name, type: "link", linkname: entry.sameAs, size: 0, mode, mtime }).close();
       continue;
     }

@@ -1,6 +1,7 @@
 import { SENT_VARIABLE } from "../containers/sent-files.ts";
 import { KILLED } from "../containers/task-channel.ts";
 import { DRIVER_CHECK } from "./cuda.ts";
+import { AWAIT_IN_PYTHON } from "./lingering.ts";
 import { OLDER_WORKER } from "./script-files.ts";
 import { PYTHON_STARTUP } from "./startup.ts";
 
@@ -84,6 +85,8 @@ const LEAVING = `def wait_for(child):
         ended, status = os.waitpid(-1, os.WNOHANG)
         if ended == 0:
             check(signal.sigwaitinfo({*stopping, signal.SIGCHLD}))
+    if os.WIFEXITED(status):
+        await_others()
     while signal.sigpending() & stopping:
         check(signal.sigwaitinfo(stopping))
     signal.pthread_sigmask(signal.SIG_SETMASK, mask)
@@ -134,6 +137,8 @@ SEARCHED_BYTES = 2**20
 
 
 ${LINKS}
+
+${AWAIT_IN_PYTHON}
 
 ${LEAVING}
 

@@ -6,6 +6,7 @@ import { installForImage, PREFIX, TARGETS } from "./conda-install.ts";
 import type { ImagePlatform } from "./image.ts";
 import { cachedLayers } from "./layer-cache.ts";
 import { entriesBelow, type Layer, type LayerEntries, memoryLayer, textEntry } from "./layers.ts";
+import { AWAIT_IN_BASH } from "./lingering.ts";
 import { OPTIONAL_LIBRARIES } from "./system-libraries.ts";
 
 /** Runs a command in the activated environment. */
@@ -26,12 +27,19 @@ const ACTIVATE = `#!/bin/bash
 activate() { for script in ${PREFIX}/etc/conda/activate.d/*.sh ${VARIABLES}; do . "$script"; done; }
 activate </dev/null >/dev/null 2>&1 || true
 `;
+/** The first name of an id counts. So it is that of USER, whichever id the worker gives its tasks. */
+const ACCOUNTS = [
+  ["task", 65_534],
+  ["task", 0],
+  ["root", 0],
+  ["nobody", 65_534],
+] as const;
 const TEXTS = {
   // Process 1 ignores the signals that would end any other, so the command runs in a child.
-  [ACTIVATED]: `${ACTIVATE}[[ $$ == 1 ]] || exec -- "$@"\n(exec -- "$@")\nexit\n`,
+  [ACTIVATED]: `${ACTIVATE}[[ $$ == 1 ]] || exec -- "$@"\n(exec -- "$@")\ncode=$?\n${AWAIT_IN_BASH}\nexit $code\n`,
   [ACTIVATED_PYTHON]: `${ACTIVATE}exec ${PREFIX}/bin/python3 "$@"\n`,
-  "/etc/passwd": "root:x:0:0::/tmp:/bin/bash\nnobody:x:65534:65534::/tmp:/bin/bash\n",
-  "/etc/group": "root:x:0:\nnobody:x:65534:\n",
+  "/etc/passwd": ACCOUNTS.map(([name, id]) => `${name}:x:${id}:${id}::/tmp:/bin/bash\n`).join(""),
+  "/etc/group": ACCOUNTS.map(([name, id]) => `${name}:x:${id}:\n`).join(""),
   "/etc/nsswitch.conf": "passwd: files\ngroup: files\nhosts: files\n",
   "/etc/os-release": 'ID=linux\nNAME="Linux"\nPRETTY_NAME="Linux"\n',
 };

@@ -10,6 +10,7 @@ import { following } from "../../program/following.ts";
 import { modulesNote, programAt, type SourceOptions } from "../../program/source.ts";
 import type { JobOptions } from "../options.ts";
 import { mountsOf } from "../placeholders/command.ts";
+import { OldIndexes } from "../placeholders/indexes.ts";
 import { loadTold } from "../plan/preparing.ts";
 import type { ContainerOptions } from "./options.ts";
 
@@ -67,6 +68,9 @@ async function buildContainer(
 ): ReturnType<Conun["buildContainer"]> {
   const { native, image, env, command, base, python, files, requirements } = options;
   using shown = following(context);
+  const indexes = new OldIndexes();
+  indexes.add(files === undefined ? [] : [files]);
+  for (const warning of indexes.warnings()) shown.onNotice?.(`warning: ${warning}`);
   const built = await doing(context.out, image === undefined ? "building the image" : "reading the image", false, () =>
     conun.buildContainer(native ? place : undefined, {
       ...{ ...shown, native, image, env, command, base, python, files, requirements, ...resourcesOf(options) },

@@ -59,8 +59,12 @@ def offsets():
 
 
 def holds_results():
-    """Whether a file of the task is still open, and may be incomplete until Python exits."""
-    return any(path.startswith(("/out/", "/checkpoint/")) for path in descriptors().values())
+    """Whether any process still has a file of the task open, which may be incomplete until that exits."""
+    for path in glob.glob("/proc/[0-9]*/fd/*"):
+        with contextlib.suppress(OSError):
+            if os.readlink(path).startswith(("/out/", "/checkpoint/")):
+                return True
+    return False
 
 
 def holds_device():
@@ -68,10 +72,11 @@ def holds_device():
     return any(path not in STATELESS_DEVICES for path in devices)
 
 
-def awaited_threads():
-    """Those that Python's exit would wait for, except the workers of thread pools."""
+def awaited():
+    """The threads and processes that Python's exit would wait for, except the workers of thread pools."""
     pooled = getattr(sys.modules.get("concurrent.futures.thread"), "_threads_queues", ())
-    return {one for one in threading.enumerate() if not one.daemon and one not in pooled}
+    children = getattr(sys.modules.get("multiprocessing"), "active_children", list)()
+    return {one for one in [*threading.enumerate(), *children] if not one.daemon and one not in pooled}
 
 
 def has_busy_pool():

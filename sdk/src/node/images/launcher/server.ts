@@ -67,11 +67,11 @@ def serve(script, forks):
     while True:
         if not forks:
             script.generators.reseed()
-            threads = process.awaited_threads()
+            awaited = process.awaited()
             ending.warn_of_exit_handlers()
             handlers = len(ending.exit_handlers)
             code = script.run()
-            is_busy = not process.awaited_threads() <= threads or process.has_busy_pool()
+            is_busy = not process.awaited() <= awaited or process.has_busy_pool()
             is_complete = script.flush() and not (is_busy or process.holds_results() or ending.exit_handlers[handlers:])
             # Some errors leave a GPU unusable for the rest of the process.
             if os.getpid() != own_id or not is_complete or (code and process.holds_device()):

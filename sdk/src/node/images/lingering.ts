@@ -1,0 +1,46 @@
+// A container ends with its command, but at home a process that the command did not wait for, such as `>(gzip >a.gz)`, finishes.
+// So a task waits for such processes while they compute, and a little longer. A server that was left running must not hold it up.
+
+const POLL_SECONDS = 0.02;
+const MAX_POLLS = { idle: 50, all: 3000 };
+const WARNING = "conun: warning: the task left a process running, which was ended. Wait for it if it writes a result.";
+
+/** For process 1. */
+export const AWAIT_IN_BASH: string = `is_computing() {
+  for file in /proc/[0-9]*/stat; do
+    [[ $file != /proc/1/stat ]] && read -r status <"$file" && [[ \${status##*) } == [RD]* ]] && return
+  done 2>/dev/null
+}
+for ((polls = 0, idle = 0; ; polls++, idle++)); do
+  kill -0 -1 2>/dev/null || break
+  is_computing && idle=0
+  ((idle < ${MAX_POLLS.idle} && polls < ${MAX_POLLS.all})) || { echo "${WARNING}" >&2; break; }
+  /usr/bin/sleep ${POLL_SECONDS}
+done`;
+
+/** For process 1 or its child. */
+export const AWAIT_IN_PYTHON: string = `def states_of_others():
+    states = set()
+    for name in os.listdir("/proc"):
+        try:
+            if name.isdigit() and int(name) not in (1, os.getpid()):
+                with open(f"/proc/{name}/stat", "rb") as file:
+                    states.add(file.read().rpartition(b") ")[2][:1])
+        except OSError:
+            pass
+    return states - {b"Z"}
+
+
+def await_others():
+    import time
+    idle = 0
+    for _ in range(${MAX_POLLS.all}):
+        states = states_of_others()
+        if not states:
+            return
+        idle = 0 if states & {b"R", b"D"} else idle + 1
+        if idle > ${MAX_POLLS.idle}:
+            break
+        time.sleep(${POLL_SECONDS})
+    os.write(2, b"${WARNING}\\n")
+`;
