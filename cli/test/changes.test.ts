@@ -15,7 +15,6 @@ import { writeChannel } from "../../test/lib/conda-channel.ts";
 import { volume } from "../../test/lib/volume.ts";
 import { openInputs } from "../src/commands/job/inputs/inputs.ts";
 import { saveFolderState, withFolderState } from "../src/commands/job/record/folder-record.ts";
-import { earlierIdentity } from "../src/commands/job/reuse/identity.ts";
 import { planRerun } from "../src/commands/job/reuse/rerun.ts";
 import { postedOf } from "../src/commands/job/reuse/select.ts";
 import { keyFinder } from "../src/commands/pipeline/key.ts";
@@ -73,7 +72,7 @@ const KINDS = {
     });
     return {
       script: "main.py",
-      options: { base, files: at("files"), threads: v("threads"), gpus: v("GPUs") - 1 },
+      options: { base, files: at("files") },
       job: { seed: BigInt(v("seed")), arg: [`${v("argument")}`] },
       variables: { LAB_WHEELS: at("variable"), UV_OVERRIDE: at("lists/overridden.txt") },
       files: {
@@ -208,24 +207,24 @@ describe("a repeated container job", function () {
     });
   }
 
-  it("reuses the results of an earlier release only if they had the same threads", async () => {
+  it("reuses results that had other threads, with a warning", async () => {
     const [out, folder] = [join(bench.folder(), "out"), folderOf({ a: "" })];
     const image = await baseOf({ file: "" });
     const built = await buildContainerProgram(undefined, { image, command: ["ls"], threads: 4 });
-    const plan = async (resources, conun) => {
+    const { id } = await loadProgram(built);
+    const conun = { attach: async () => ({ spec: { programId: id }, program: async () => built.bytes }) };
+    const plan = async (resources) => {
+      const notes = [];
+      const noting = { signal, out: { ...context.out, note: (text) => notes.push(text) } };
       const program = await loadProgram({ ...built, bytes: withResources(built.bytes, resources) });
       const inputs = await openInputs({ folder }, { program: program.name, signal });
-      return { program, ...(await planRerun(context, conun, program, inputs, { folder, out, wait: true })) };
+      return { ...(await planRerun(noting, conun, program, inputs, { folder, out, wait: true })), notes };
     };
-    const first = await plan({});
-    await finish(out, { ...first, command: { ...first.command, program: earlierIdentity(first.program, {}) } });
-    const marketWith = (program) => ({ attach: async () => ({ spec: { programId: first.program.id }, program }) });
-    const [stored, expired] = [async () => built.bytes, () => Promise.reject(new Error("expired"))].map(marketWith);
-    const posted = async (...given) => postedOf((await plan(...given)).tasks);
-    expect(await posted({}, expired)).to.eql([]);
-    expect(await posted({ disk: 2 ** 31 }, stored)).to.eql([]);
-    expect(await posted({ threads: 1 }, stored)).to.eql([0]);
-    expect(await posted({ threads: 1 }, expired)).to.eql([0]);
+    await finish(out, await plan({}));
+    const [larger, fewer] = [await plan({ disk: 2 ** 31 }), await plan({ threads: 1 })];
+    expect([larger, fewer].flatMap(({ tasks }) => postedOf(tasks))).to.eql([]);
+    expect(larger.notes.join()).not.to.include("warning");
+    expect(fewer.notes.join()).to.include("computed with --threads 4");
   });
 });
 

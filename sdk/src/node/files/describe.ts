@@ -10,7 +10,7 @@ import { LEAF_BYTES } from "../../storage/cid.ts";
 import { storageError } from "../../storage/errors.ts";
 import type { AbortOptions } from "../../storage/storage.ts";
 import { noteStreamed } from "../garbage.ts";
-import { readRecord, writeRecord } from "../images/records.ts";
+import { hasSettled, readRecord, writeRecord } from "../images/records.ts";
 import { rawPath } from "../raw-path.ts";
 
 export interface TransferOptions extends AbortOptions {
@@ -27,8 +27,6 @@ type Unhashed = Omit<StoredFile, "cid">;
 
 /** Smaller files are read about as fast as a record. */
 const REMEMBERED_BYTES = 256 * 1024;
-/** The coarsest clock of a file system. A younger file could change again and keep its times. */
-const CLOCK_MS = 2_000;
 const recordSchema = z.object({ stamp: z.string(), cid: z.string() });
 
 export const changedError = (path: string): Error =>
@@ -80,7 +78,7 @@ export const hashFile = (path: string, options: DescribeOptions = {}): Promise<S
 
 async function stateOf(path: string): Promise<{ size: number; stamp: string; isSettled: boolean }> {
   const { dev, ino, size, mtimeNs, ctimeNs, ctimeMs } = await stat(rawPath(path), { bigint: true });
-  const isSettled = Date.now() - Number(ctimeMs) > CLOCK_MS;
+  const isSettled = hasSettled(Number(ctimeMs));
   return { size: Number(size), stamp: [dev, ino, size, mtimeNs, ctimeNs].join(), isSettled };
 }
 

@@ -7,7 +7,7 @@ import { type ListedFile, listFiles } from "../scripts/folder.ts";
 import type { Places } from "./file-places.ts";
 import { type ByteStream, FILE_TIME, fileStream, MAX_IMAGE_BYTES, MEDIA_TYPES, measure } from "./image.ts";
 import { type Layer, type LayerEntries, packLayer } from "./layers.ts";
-import { readRecord, writeRecord } from "./records.ts";
+import { hasSettled, readRecord, writeRecord } from "./records.ts";
 
 const measuredSchema = z.object({ digest: z.string(), size: z.int() });
 
@@ -44,11 +44,12 @@ export async function dataLayer(
       throw failure("FILES_UNREADABLE", message, { cause, hint: "Try again when nothing writes to these files." });
     }
   }
+  const isSettled = files.every(({ stats }) => hasSettled(stats.ctimeMs));
   let measured = await readRecord(record, measuredSchema);
   if (measured === undefined) {
     const tar = pack((share) => onProgress?.(`packing ${place}`, share));
     measured = await measure(tar, signal);
-    await writeRecord(record, measured);
+    if (isSettled) await writeRecord(record, measured);
   }
   return { ...measured, mediaType: MEDIA_TYPES.tar, diffId: measured.digest, open: () => pack() };
 }

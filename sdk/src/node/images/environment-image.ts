@@ -19,8 +19,9 @@ export async function buildEnvironmentImage(environment: Environment, options: T
   const interpreter = hasWheels ? unlessListed(environment, "python") : [];
   const base = await condaBase(environment, { platform: platformFor(options), interpreter }, options);
   const packages = await packageLayers(environment, base, [], options);
-  const startup = await memoryLayer(new Map([[SITE_CUSTOMIZE, textEntry(PYTHON_STARTUP)]]));
-  return withLayers(base.image, [...packages.layers, startup, ...data], {
+  const hasPython = base.version !== "";
+  const startup = hasPython ? [await memoryLayer(new Map([[SITE_CUSTOMIZE, textEntry(PYTHON_STARTUP)]]))] : [];
+  return withLayers(base.image, [...packages.layers, ...startup, ...data], {
     Env: await variablesOf(base.image, packages.variables),
     Entrypoint: [ACTIVATED],
     WorkingDir: "/out",

@@ -21,3 +21,9 @@ export async function writeRecord(key: unknown, value: unknown): Promise<void> {
     .then(() => writeAtomic(pathOf(key), JSON.stringify(value), { flush: false }))
     .catch(() => undefined);
 }
+
+/** The coarsest clock of a file system. */
+const CLOCK_MS = 2_000;
+
+/** Whether a record may rely on a file's times. A younger file could change again and keep them. */
+export const hasSettled = (ctimeMs: number): boolean => Date.now() - ctimeMs > CLOCK_MS;

@@ -19,23 +19,8 @@ export function digestOf(value: unknown, bytes: Uint8Array = new Uint8Array(0)):
     .slice(0, DIGEST_CHARACTERS);
 }
 
-/**
- * Limits and prices do not count. The kind of verification does, because a result must have the guarantee that is asked for. So do
- * a container's threads and GPUs, by which programs divide their work and their random numbers.
- */
-export function programIdentity(program: LoadedProgram, options: JobOptions): string {
-  const identity = earlierIdentity(program, options);
-  return program.traits.isDeterministic ? identity : digestOf([identity, processorsOf(program.bytes)]);
-}
-
-/** The threads and GPUs of a container program. */
-export function processorsOf(program: Uint8Array): number[] {
-  const { threads, gpus } = decodeContainerProgram(program);
-  return [threads, gpus];
-}
-
-/** {@link programIdentity} without threads and GPUs, as earlier releases recorded it. */
-export function earlierIdentity({ id, name, bytes, traits }: LoadedProgram, options: JobOptions): string {
+/** Limits and prices do not count. The kind of verification does, because a result must have the guarantee that is asked for. */
+export function programIdentity({ id, name, bytes, traits }: LoadedProgram, options: JobOptions): string {
   const { resolver = "proofs", replicas = 1 } = estimateOptions(options);
   const guarantee = [options.private === true, resolver, replicas];
   if (traits.isDeterministic) return digestOf([guarantee, id, name]);

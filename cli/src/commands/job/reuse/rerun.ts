@@ -28,9 +28,9 @@ import { inspect, refuseEdited } from "../results/own-files.ts";
 import { checkFolder, INDEX, isUnused, resultName } from "../results/results.ts";
 import { isEditedTable } from "../results/table-file.ts";
 import { isUnfinished } from "../submit/unfinished.ts";
-import { type ProgramTest, programTest } from "./earlier-identity.ts";
 import { refreshEarlier, refreshReused } from "./earlier-jobs.ts";
-import { digestOf, earlierIdentity, programIdentity, readTask, taskKey } from "./identity.ts";
+import { digestOf, programIdentity, readTask, taskKey } from "./identity.ts";
+import { describeOtherProcessors } from "./processors.ts";
 import { planClearance } from "./rearrange.ts";
 import { postedOf, type SelectedTask, selectTasks, type WantedTask } from "./select.ts";
 
@@ -92,26 +92,17 @@ export async function planRerun(
 
   const waiting = wait ? options : { ...options, early: true };
   const keyed = options.key === undefined ? undefined : await conun.find(options.key, { signal });
-  // An earlier release may have posted the job that this command resumes.
-  const isEarlier = latestRun(state).command?.program === earlierIdentity(program, options);
-  const posted = isEarlier ? identify(program, inputs, wanted, options, earlierIdentity) : command;
-  const resumed = await resumedJob(state, posted, keyed?.id);
+  const resumed = await resumedJob(state, command, keyed?.id);
   if (resumed !== undefined) {
     const earlier = await refreshReused(context, conun, out, waiting, resumed);
-    return { command: posted, out, state, earlier, resumed, tasks: recordedSelection(state, resumed) };
+    return { command, out, state, earlier, resumed, tasks: recordedSelection(state, resumed) };
   }
   // Posting compares the key's job with all inputs. If it is an earlier job of this folder, its results come back.
   if (keyed !== undefined) return runIndex(state, keyed.id) < 0 ? whole : { ...whole, out, state };
   await requireNoWriter(out);
   const mayReuse = program.traits.mounts === undefined || options.reuseMounted === true;
   if (!mayReuse) context.out.note("all tasks run again, because mounted data may have changed; see --reuse-mounted");
-  const isSameProgram = await programTest(conun, state, { program, options, command }, signal);
-  return planChanges(
-    context,
-    conun,
-    { out, options: waiting, command, wanted },
-    mayReuse ? isSameProgram : () => false,
-  );
+  return planChanges(context, conun, { out, options: waiting, command, wanted }, program, mayReuse);
 }
 
 async function wantedTasks(inputs: MapInputs, { seed }: JobOptions, signal: AbortSignal): Promise<WantedTask[]> {
@@ -133,10 +124,9 @@ function identify(
   all: MapInputs,
   wanted: readonly WantedTask[],
   options: RerunOptions,
-  identityOf = programIdentity,
 ): CommandIdentity {
   const { folder, inputs, lines, csv, jsonl } = options;
-  const program = identityOf(loaded, options);
+  const program = programIdentity(loaded, options);
   const source = folder ?? inputs ?? lines ?? csv ?? jsonl ?? "";
   // The results may move with their inputs, or alone. A pipe is known only by its content.
   const sources = /^(-$|\/dev\/(fd\/|stdin)|\/proc\/)/.test(source)
@@ -173,12 +163,14 @@ async function planChanges(
   context: Context,
   conun: Conun,
   comparison: Comparison,
-  mayReuse: ProgramTest,
+  program: LoadedProgram,
+  mayReuse: boolean,
 ): Promise<RerunPlan> {
   const { signal } = context;
   const { out, options, command, wanted } = comparison;
-  const keys = new Set<string | undefined>(wanted.map(({ key }) => key));
-  const isWanted = (entry: Entry, state: FolderState): boolean => keys.has(entry.key) && mayReuse(entry, state);
+  const keys = new Set<string | undefined>(mayReuse ? wanted.map(({ key }) => key) : []);
+  const isWanted = ({ key, run = -1, result }: Entry, { runs }: FolderState): boolean =>
+    keys.has(key) && (result ?? runs[run]?.command)?.program === command.program;
   const earlier = await refreshEarlier(context, conun, out, options, isWanted);
   const state = (await readFolderState(out, signal)) as FolderState;
   const candidates = allEntries(state).filter(
@@ -194,6 +186,8 @@ async function planChanges(
   await reviewChanges(context, comparison, state, tasks);
   const kept = tasks.flatMap(({ reused }) => (reused && edits.get(reused)) ?? []);
   if (kept.length > 0) context.out.note(`warning: keeping files that were edited or added: ${listed(kept)}`);
+  const warning = await describeOtherProcessors(conun, program, state, tasks, signal);
+  if (warning !== undefined) context.out.note(warning);
   return { command, tasks, out, table: options.join, state, earlier };
 }
 
