@@ -37,8 +37,6 @@ class Hasher(pickle.Pickler):
             if torch and isinstance(value, torch.Tensor):
                 content = value.detach().cpu().contiguous().reshape(-1).view(torch.uint8).numpy()
                 return tuple, (str(value.dtype), tuple(value.shape), value.requires_grad, content)
-            # A `partial` creates its `__dict__` on first use, which changes its state from None.
-            getattr(value, "__dict__", None)
             registered = copyreg.dispatch_table.get(type(value))
             reduction = registered(value) if registered else value.__reduce_ex__(5)
         except Exception:  # such as a lock: the rest of its owner is still compared
