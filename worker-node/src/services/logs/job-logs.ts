@@ -33,7 +33,7 @@ export class JobLogs {
 
   /** Whether the end report of a run with warnings is waiting. */
   get hasWarnings(): boolean {
-    return this.#runs.keys().some(({ hasWarnings }) => hasWarnings);
+    return [...this.#runs.keys()].some(({ hasWarnings }) => hasWarnings);
   }
 
   begin(task: number, claimOf: ClaimOf): RunLog {
