@@ -24,6 +24,7 @@ export const FEATURES: Readonly<Record<string, readonly string[]>> = {
     "cli/test/containers.heavy.test.ts",
     "sdk/test/container-reuse.heavy.test.ts",
     "sdk/test/environment-images.heavy.test.ts",
+    "test/differential/containers/ci.heavy.test.ts",
   ],
   "guides/disputes": ["cli/test/dispute.test.ts"],
   "guides/failures": ["test/guarantees/ci.heavy.test.ts", "cli/test/journeys.heavy.test.ts"],

@@ -3,7 +3,9 @@
 //   --- varies                 it is random: two runs must differ, natively and on CONUN
 //   --- reports: PATTERN       it differs, and a warning or an error must name the cause
 //   --- differs: REASON        it differs without a message: a known limit
-// The last two apply only to the runtime whose folder has the program. Those of containers/programs may also have:
+//   --- in map: PATTERN        as "reports", but only as a function in conun.map with native=True
+//   --- script only            it cannot be the body of such a function
+// "reports" and "differs" apply only to the runtime whose folder has the program. Those of containers/programs may also have:
 //   --- files: JSON object     what --files sends, as texts by path; a path that ends with "/" is an empty folder
 //   --- filler: NUMBER         how many further files are sent: workers do not copy a large folder, but mount it
 //   --- beside: JSON object    further files in the script's folder
@@ -14,7 +16,8 @@
 import { readdirSync, readFileSync } from "node:fs";
 import { at } from "../../scripts/lib/workspace.ts";
 
-const DIRECTIVE = /^--- (stdin|args|varies|reports|differs|files|filler|beside|inputs|prints|fails|in process)(?:: (.*))?\n/gm;
+const DIRECTIVE =
+  /^--- (stdin|args|varies|reports|differs|files|filler|beside|inputs|prints|fails|in process|in map|script only)(?:: (.*))?\n/gm;
 
 /** Texts by their paths. */
 export type Files = Readonly<Record<string, string>>;
@@ -46,6 +49,8 @@ export function readCases(folder: string) {
           inputs: JSON.parse(given.inputs ?? "{}") as Files,
           prints: given.prints && (JSON.parse(given.prints) as string),
           fails: "fails" in given,
+          isScriptOnly: "script only" in given,
+          reportsInMap: given["in map"] && new RegExp(given["in map"]),
           reportsInProcess: given["in process"] && new RegExp(given["in process"]),
         };
       });

@@ -76,7 +76,9 @@ export function runLocally(root: string, folder: string, command: readonly strin
   const [file, ...args] = [...AS_USER, ...WITH_PIPES, input, ...command];
   const ran = spawnSync(file, args, { cwd: folder, env, timeout: 300_000, maxBuffer: 2 ** 24 });
   if (ran.error) throw ran.error;
-  const changed = Object.entries(contentOf(folder)).filter(([name, text]) => before[name] !== text || times.get(name) !== timeOf(name));
+  const changed = Object.entries(contentOf(folder)).filter(
+    ([name, text]) => before[name] !== text || times.get(name) !== timeOf(name),
+  );
   const files = withoutParents(Object.fromEntries(changed));
   return { result: { exit: ran.status ?? "", stdout: bytesAsText(ran.stdout), files }, messages: String(ran.stderr) };
 }

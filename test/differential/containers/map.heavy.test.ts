@@ -12,6 +12,7 @@ import { folderWith, type Run, runLocally, withoutParents } from "./local.ts";
 /** A function has no script, arguments or standard input of its own, and does not end its process. */
 const isForScripts = (one: Case): boolean =>
   one.topic === "exit" ||
+  one.isScriptOnly ||
   one.fails ||
   one.stdin.length + one.args.length + Object.keys(one.beside).length > 0 ||
   Boolean(one.reports) ||
@@ -78,7 +79,7 @@ describe("this machine and conun.map with native=True", function () {
         result: { ...result, files: withoutParents(result.files) },
         messages,
       }));
-      expectAgreement(one, local, tasks, []);
+      expectAgreement({ ...one, reports: one.reportsInMap }, local, tasks, []);
     });
   }
 });
