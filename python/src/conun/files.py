@@ -15,20 +15,23 @@ def copy_files(source: Path, target: Path, is_native: bool = False) -> None:
     found: dict[Path, Path] = {}
     size = 0
     for name, file in files_in(source, Path(), [source]) if source.is_dir() else [(Path(source.name), source)]:
-        if not file.is_file():
+        if not file.is_file() and not file.is_dir():
             raise CannotTravel(f"{file} is neither a file nor a folder: leave it out of files=.")
-        size += file.stat().st_size
+        size += file.stat().st_size if file.is_file() else 0
         if size > MAX_BYTES and not is_native:
             advice = "give each task its own part as input, or leave out what no task needs"
             raise CannotTravel(f"{source} has more than {MAX_BYTES // 2**20} MiB: {advice}.")
         found[name] = file
     for name, file in found.items():
         (target / name).parent.mkdir(parents=True, exist_ok=True)
-        shutil.copyfile(file, target / name)
+        if file.is_dir():
+            (target / name).mkdir()
+        else:
+            shutil.copyfile(file, target / name)
 
 
 def files_in(folder: Path, name: Path, above: list[Path]) -> Iterator[tuple[Path, Path]]:
-    """Relative names with their resolved paths. above: the folders that lead here, from the named one on."""
+    """Files and empty folders, with their resolved paths. above: the folders that lead here, from the named one on."""
     for entry in sorted(folder.iterdir()):
         if not entry.exists():
             raise CannotTravel(f"{entry} is a broken link: repair or remove it.")
@@ -38,7 +41,7 @@ def files_in(folder: Path, name: Path, above: list[Path]) -> Iterator[tuple[Path
             raise CannotTravel(f"{entry} is a link out of the folder. {advice}")
         if path in above:
             raise CannotTravel(f"{entry} is a link to a folder above it: remove it.")
-        if path.is_dir():
+        if path.is_dir() and any(path.iterdir()):
             yield from files_in(path, name / entry.name, [*above, path])
         else:
             yield name / entry.name, path

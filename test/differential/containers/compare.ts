@@ -46,23 +46,20 @@ export function expectAgreement(one: Case, local: Run, tasks: readonly Run[], no
   if (one.fails) expect(local.result.exit).not.to.equal(0);
   else if (one.topic !== "exit") expect(local.result.exit, local.messages).to.equal(0);
   const expected = { ...local.result, stdout: one.prints ?? local.result.stdout };
-  for (const [index, { result, messages }] of tasks.entries()) {
-    const log = JSON.stringify(messages.slice(-300));
-    const both = `task ${index + 1} gives ${abridged(result)}, this machine ${abridged(expected)}; log: ${log}`;
-    if (one.varies) {
-      expect(result.exit, both).to.equal(0);
-      if (index > 0) expect(result, "two tasks give the same").not.to.deep.equal(tasks[0].result);
-    } else if (one.differs) {
-      expect(result, both).not.to.deep.equal(expected);
-    } else if (one.reports) {
-      expect(result, both).not.to.deep.equal(expected);
-      // Of a task that succeeds, users see only the warnings, which the job's summary repeats.
-      const shown = result.exit === 0 ? (messages.match(/^conun: warning: .*/gm) ?? []) : [messages];
-      expect([...notices, ...shown].join("\n"), both).to.match(one.reports);
-    } else {
-      expect(isDeepStrictEqual(result, expected), both).to.equal(true);
-    }
-  }
+  const isNamed = ({ result, messages }: Run): boolean => {
+    // Of a task that succeeds, users see only the warnings, which the job's summary repeats.
+    const shown = result.exit === 0 ? (messages.match(/^conun: warning: .*/gm) ?? []) : [messages];
+    return Boolean(one.reports?.test([...notices, ...shown].join("\n")));
+  };
+  const agrees = ({ result }: Run, index: number): boolean =>
+    one.varies
+      ? result.exit === 0 && (index === 0 || !isDeepStrictEqual(result, tasks[0].result))
+      : isDeepStrictEqual(result, expected);
+  const all = tasks.map(({ result, messages }) => `${abridged(result)}, log ${JSON.stringify(messages.slice(-300))}`);
+  const both = `this machine gives ${abridged(expected)}, the tasks ${all.join(" and ")}`;
+  // A named difference may begin with the second task of a container.
+  expect(tasks.every(agrees), both).to.equal(!one.differs && !one.reports);
+  if (one.reports) expect(tasks.every(isNamed), both).to.equal(true);
 }
 
 export function describeCells(cells: readonly Cell[]): void {

@@ -1,10 +1,10 @@
 /** Lets a task in a reused container end as a script does: with its files flushed and its exit handlers run. */
-export const ENDING: string = `import atexit, gc, io, sys, types
+export const ENDING: string = `import atexit, gc, io, sys, types, weakref
 
 from . import process
 
 # Those that the requester's own code has registered.
-exit_handlers = []
+exit_handlers, finalizers = [], []
 frozen = types.SimpleNamespace(needs_finalizing=False, descriptors={})
 
 
@@ -13,19 +13,34 @@ def is_own(code):
 
 
 def watch_exit_handlers():
-    register = atexit.register
+    register, initialize = atexit.register, weakref.finalize.__init__
 
     def watching(function, /, *arguments, **named):
         if is_own(sys._getframe(1).f_code):
             exit_handlers.append(function)
         return register(function, *arguments, **named)
 
-    atexit.register = watching
+    def watching_finalizer(self, /, *arguments, **named):
+        if is_own(sys._getframe(1).f_code):
+            finalizers.append(self)
+        initialize(self, *arguments, **named)
+
+    atexit.register, weakref.finalize.__init__ = watching, watching_finalizer
 
 
-def warn_of_exit_handlers():
+def has_own_destructor(one):
+    code = getattr(getattr(type(one), "__del__", None), "__code__", None)
+    return code is not None and is_own(code)
+
+
+def skipped_in_kept_process():
+    """What the script's end would run, or None."""
+    finalizers[:] = [one for one in finalizers if one.alive]
     if exit_handlers:
-        print('conun: warning: with reuse = "process", the atexit handlers of the setup do not run.', file=sys.stderr)
+        return "the atexit handlers of the setup do not run"
+    if finalizers or any(map(has_own_destructor, list(vars(sys.modules["__main__"]).values()))):
+        return "the finalizers of global objects do not run at a task's end"
+    return None
 
 
 def with_finalizers():
@@ -52,9 +67,9 @@ def freeze():
     standard += [getattr(one, "buffer", None) for one in standard]
     standard += [getattr(one, "raw", None) for one in standard]
     for one in with_finalizers():
-        code = getattr(one, "gi_code", None) or getattr(type(one).__del__, "__code__", None)
+        is_own_generator = isinstance(one, types.GeneratorType) and is_own(one.gi_code)
         is_stream = isinstance(one, io.IOBase) and not any(one is other for other in standard)
-        frozen.needs_finalizing |= is_stream or (code is not None and is_own(code))
+        frozen.needs_finalizing |= is_stream or is_own_generator or has_own_destructor(one)
     frozen.descriptors = process.descriptors()
     gc.freeze()
 

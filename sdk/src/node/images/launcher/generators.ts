@@ -70,8 +70,12 @@ class Generators:
         self._state = None if random.getstate() == initial else random.getstate()
         self.used_seed = self._state is not None and id(random) not in seeds
         self._reseeders = [generator.seed for generator, seed in seeds.values() if seed is None or is_from_clock(seed)]
+        own = [one for one, seed in seeds.values() if one is not random and one is not random._inst]
+        fixed = [one for one in own if one.seed not in self._reseeders and type(one) is not random.SystemRandom]
+        self._fixed, self._sequences = [one.getstate for one in fixed], []
         if numpy := sys.modules.get("numpy.random"):
             self._watch_numpy(numpy, entropy)
+        self._fixed_states = self._states()
         torch = sys.modules.get("torch")
         if hasattr(torch, "initial_seed"):
             if torch.initial_seed().bit_length() > TORCH_SEED_BITS or is_from_clock(torch.initial_seed()):
@@ -97,8 +101,13 @@ class Generators:
                 else:
                     self.fork_obstacle = "uses a numpy generator that has no seed"
         used = {id(one._seed_seq) for one in generators}
-        if any(is_unseeded(one) for one in objects if isinstance(one, numpy.SeedSequence) and id(one) not in used):
+        unused = [one for one in objects if isinstance(one, numpy.SeedSequence) and id(one) not in used]
+        self._sequences = [(one, one.n_children_spawned) for one in unused if is_unseeded(one)]
+        if self._sequences:
             self.fork_obstacle = "keeps a numpy SeedSequence that has no seed"
+        reseeded = {id(getattr(one, "__self__", None)) for one in self._reseeders}
+        fixed = [one for one in generators if id(one) not in reseeded and not is_unseeded(one._seed_seq)]
+        self._fixed += [lambda one=one: one.state for one in fixed]
 
     def _watch_legacy(self, numpy, generator, entropy):
         """numpy.random.seed leaves no record of its argument, but the state shows it."""
@@ -112,6 +121,17 @@ class Generators:
             unseeded.random_raw(MERSENNE_WORDS)
             if (unseeded.state["state"]["key"] == key).all():
                 self.fork_obstacle = "uses a numpy generator that has no seed"
+
+    def _states(self):
+        return [pickle.dumps(state_of()) for state_of in self._fixed]
+
+    def kept_state(self):
+        """How the next task of this process gets other random numbers than a new process would, or None."""
+        if self._states() != self._fixed_states:
+            return "a generator that the setup has seeded continues from task to task"
+        if any(one.n_children_spawned == count for one, count in self._sequences):
+            return "all tasks get the same numbers from the setup's SeedSequence"
+        return None
 
     def reseed(self):
         if self._state is None:

@@ -68,7 +68,6 @@ def serve(script, forks):
         if not forks:
             script.generators.reseed()
             awaited = process.awaited()
-            ending.warn_of_exit_handlers()
             handlers = len(ending.exit_handlers)
             code = script.run()
             is_busy = not process.awaited() <= awaited or process.has_busy_pool()
@@ -76,6 +75,7 @@ def serve(script, forks):
             # Some errors leave a GPU unusable for the rest of the process.
             if os.getpid() != own_id or not is_complete or (code and process.holds_device()):
                 return code
+            warn_of_kept_state(script)
         elif child := os.fork():
             code = wait_for(child)
         else:
@@ -92,6 +92,13 @@ def serve(script, forks):
                 os.lseek(descriptor, offset, os.SEEK_SET)
         except BaseException:
             os._exit(RUN_AGAIN)
+
+
+def warn_of_kept_state(script):
+    # The tasks of the Python client's executor share their process on purpose, as those of a process pool do.
+    if "conun.remote.native" not in sys.modules:
+        for difference in filter(None, [ending.skipped_in_kept_process(), script.generators.kept_state()]):
+            print(f'conun: warning: with reuse = "process", {difference}.', file=sys.stderr, flush=True)
 
 
 def wait_for(child):
