@@ -1,13 +1,20 @@
 import { rejects } from "node:assert/strict";
 import { existsSync, readdirSync, readFileSync } from "node:fs";
+import { writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { pathToFileURL } from "node:url";
 import { decodeContainerProgram, encodeContainerProgram } from "@conun/sdk/runtimes";
 import { taskSeed } from "@conun/vm";
 import { expect } from "chai";
 import { until } from "../../test/lib/until.ts";
+import { writeLayout } from "../src/node/containers/layout.ts";
+import { withLayers } from "../src/node/images/compose.ts";
+import { blobPath } from "../src/node/images/image.ts";
+import { buildContainerProgram } from "../src/node/images/program.ts";
 import { buildPythonImage } from "../src/node/images/python.ts";
+import { buildRImage } from "../src/node/images/r.ts";
 import { configOf } from "../src/node/images/read.ts";
+import { HAS_SENT_FILES } from "../src/node/images/script-files.ts";
 import { MIB, text } from "./support/containers.ts";
 import { countTasks, PAGES, reusedContainers, SETUP } from "./support/reused-containers.ts";
 import { wheelOf } from "./support/wheel.ts";
@@ -90,6 +97,46 @@ print(signal.getsignal(signal.SIGTERM) is stop); os.system(f"kill {os.getpid()}"
       }
     });
   }
+
+  for (const [name, source] of Object.entries({
+    "main.py": 'print(open("d/a").read(), open("data/d/a").read())\nopen("new", "w").write("n")',
+    "main.R": 'cat(readLines("d/a"), readLines("data/d/a")); cat("\\n"); cat("n", file = "new")',
+  })) {
+    it(`links the sent files of ${name} and warns, where a worker does not provide them, as older ones do`, async () => {
+      const built = await (name === "main.R" ? buildRImage : buildPythonImage)(
+        join(folderOf({ [name]: source }), name),
+        {
+          files: folderOf({ "d/a": "sent" }),
+        },
+      );
+      const Env = (await configOf(built.config)).config.Env.filter((entry) => entry !== HAS_SENT_FILES);
+      const { config, layers } = await withLayers(built, [], { Env });
+      const image = folderOf({});
+      await writeLayout(image, "older", config, layers);
+      for (const layer of layers) await writeFile(join(image, blobPath(layer.digest)), layer.open());
+      const program = await buildContainerProgram(undefined, { image });
+      await program.publish(containers().storage);
+      const environment = { CONUN_FILES: "links" };
+      const run = await load(encodeContainerProgram({ ...decodeContainerProgram(program.bytes), environment }));
+      const [first, second] = [await run(), await run()];
+      for (const result of [first, second]) {
+        expect(result, result.log).to.deep.include({ ending: 0, stdout: "sent sent\n", files: { new: "n" } });
+      }
+      expect(first.log).to.include("conun: warning: this worker is of an older release");
+    });
+  }
+
+  it("finds the sent files in data/ if only a task's input names it", async () => {
+    const run = await load(build(undefined, "", { files: folderOf({ a: "sent" }) }));
+    const codes = ['print(os.path.getsize("data/a"))', 'print(open("da" + "ta/a").read())', "print(os.listdir())"];
+    const results = [];
+    for (const code of codes) results.push(await run(code));
+    expect(results.map(({ stdout, files }) => [stdout, files])).to.eql([
+      ["4\n", {}],
+      ["sent\n", {}],
+      ["['a']\n", {}],
+    ]);
+  });
 
   it("repeats the start-up of a package that seeds its own generator on import", async () => {
     const { file, bytes } = wheelOf("dice", { "dice.py": 'import os\nstate = int.from_bytes(os.urandom(8), "big")' });

@@ -40,9 +40,16 @@ describe("where a native script finds its files", () => {
 
   it("warns of the files that it reads at home and tasks lack, and not of its earlier results", async () => {
     const project = { "settings.json": "", "tables/a.csv": "", "result.csv": "", "model/b": "" };
-    const text = `exists("settings.json"); glob('tables/*.csv'); kind = "model"  # "model/b"\nframe.to_csv("result.csv")`;
+    const text = `exists("settings.json"); glob('tables/*.csv')\nkind = "model"  # "model/b"\nframe.to_csv("result.csv")`;
     expect((await build(text, project)).notices).to.include("names settings.json, tables/, which this machine has");
     expect((await build(text, project, "tables")).notices).to.include("names settings.json, tables/, which");
+    expect((await build(text, project, ".")).notices).to.equal("");
+  });
+
+  it("warns of a folder or a pattern that would be empty, and reads any text quickly", async () => {
+    const project = { "tables/a.tsv": "", "b.csv": "" };
+    const text = `Path("tables").glob("*")\nglob("*.csv")\nit's ${"\\x".repeat(100_000)}`;
+    expect((await build(text, project)).notices).to.include("names tables, *.csv, which");
     expect((await build(text, project, ".")).notices).to.equal("");
   });
 

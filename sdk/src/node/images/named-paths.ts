@@ -1,23 +1,28 @@
 // The paths that a script names in its text. They decide where tasks find the sent files, and show which files are missing.
-import { existsSync, statSync } from "node:fs";
+import { existsSync, readdirSync, statSync } from "node:fs";
 import { dirname, join, posix } from "node:path";
 import { decodeText } from "../../scripts/text.ts";
 import { isInside } from "../upload/paths.ts";
 
-const LITERAL = /#.*|(["'])((?:\\.|(?!\1).){1,255})\1/g;
-const WRITING = /writ|sav|dump|out|to_|mkdir|makedirs|dir\.create|\b(png|pdf|svg|sink)\(|["'][wax][bt+]*["']/i;
+const LITERAL = /#.*|(["'])((?:\\.|(?!\1)[^\\])*)\1/g;
+const MAX_PATH_LENGTH = 255;
+const USING_PATH = /glob|listdir|scandir|walk|iterdir|isdir|exists|Path\(|path\.join|list\.files|file\.path/;
+const WRITING = /writ|sav|dump|\bout|_out|to_|mkdir|makedirs|dir\.create|\b(png|pdf|svg|sink)\(|["'][wax][bt+]*["']/i;
 const OWN_FOLDER = /__file__|sys\.argv\[0\]|sys\.path\[0\]|--file=|this\.path/;
 const WALKING =
   /walk\((["']\.\/?["']|os\.getcwd)|(Path\((["']\.["'])?\)|cwd\(\))\.(rglob|walk)|["'](\.\/)?\*\*\/|list\.files\(((["']\.["'],|\w+ *=).*)?recursive/;
+const EXTENSION = /^\*\.[\w.]+$/;
 const SHOWN_PATHS = 5;
 /** The Python client adds this package to the modules of a function. */
 const CLIENT_PACKAGE = "conun/";
 
 interface NamedPath {
-  /** Relative and normalized. A pattern or template ends before its first variable part. */
+  /** Relative and normalized. A pattern or template ends before its first variable part, unless it is like `*.csv`. */
   readonly path: string;
   /** Whether its line looks as if it wrote there. */
   readonly isWritten: boolean;
+  /** False for a plain word, which is rarely meant as the folder that has its name. */
+  readonly mayBeFolder: boolean;
 }
 
 export interface ScriptText {
@@ -38,11 +43,12 @@ export function readScriptText(sources: ReadonlyMap<string, Uint8Array>): Script
 
 function pathsIn(line: string): NamedPath[] {
   const isWritten = WRITING.test(line.replace(/\bstdout\b/g, ""));
+  const usesPath = USING_PATH.test(line);
   return [...line.matchAll(LITERAL)].flatMap(({ 0: whole, 2: text, index }) => {
     const isKey = line[index - 1] === "[" || line[index + whole.length] === ":";
-    if (text === undefined || (isKey && !/[./]/.test(text))) return [];
-    const path = posix.normalize(text.replace(/[^/]*[*?%{].*/, ""));
-    return /^(\/|\.\/?$)|\0/.test(path) ? [] : [{ path, isWritten }];
+    if (text === undefined || text.length > MAX_PATH_LENGTH || (isKey && !/[./]/.test(text))) return [];
+    const path = EXTENSION.test(text) ? text : posix.normalize(text.replace(/[^/]*[*?%{].*/, ""));
+    return /^(\/|\.\/?$)|\0/.test(path) ? [] : [{ path, isWritten, mayBeFolder: usesPath || path.includes("/") }];
   });
 }
 
@@ -50,22 +56,23 @@ function pathsIn(line: string): NamedPath[] {
  * Names the files of this machine that a script seems to read, and that tasks will lack. A script that treats one as optional
  * would succeed with another result.
  *
- * @param isSent Whether tasks have a file or folder at a relative path.
+ * @param sent The relative paths of the files and folders that tasks have.
  */
-export function describeUnsent(
-  script: string,
-  { paths }: ScriptText,
-  isSent: (path: string) => boolean,
-): string | undefined {
+export function describeUnsent(script: string, { paths }: ScriptText, sent: ReadonlySet<string>): string | undefined {
   const written = new Set(paths.filter(({ isWritten }) => isWritten).map(({ path }) => path));
   const starts = [dirname(script), ...(isInside(".", script) ? ["."] : [])];
-  // A plain word is rarely meant as the folder that has its name.
-  const exists = (path: string): boolean =>
-    starts.some(
-      (start) => existsSync(join(start, path)) && (path.includes("/") || statSync(join(start, path)).isFile()),
-    );
-  const named = new Set(paths.map(({ path }) => path).filter((path) => /\w/.test(path) && !written.has(path)));
-  const unsent = [...named].filter((path) => !isSent(path.replace(/\/$/, "")) && exists(path));
+  const isUnsent = ({ path, mayBeFolder }: NamedPath, start: string): boolean => {
+    if (EXTENSION.test(path)) {
+      const matches = (name: string): boolean => name.endsWith(path.slice(1));
+      return ![...sent, ...written].some(matches) && readdirSync(start).some(matches);
+    }
+    const local = join(start, path);
+    return !sent.has(path.replace(/\/$/, "")) && existsSync(local) && (mayBeFolder || statSync(local).isFile());
+  };
+  const read = paths.filter(({ path }) => /\w/.test(path) && !written.has(path));
+  const unsent = [
+    ...new Set(read.filter((one) => starts.some((start) => isUnsent(one, start))).map(({ path }) => path)),
+  ];
   if (unsent.length === 0) return undefined;
   const more = unsent.length > SHOWN_PATHS ? ` and ${unsent.length - SHOWN_PATHS} more` : "";
   const list = `${unsent.slice(0, SHOWN_PATHS).join(", ")}${more}`;

@@ -20,10 +20,17 @@ def link_data():
         os.symlink("/data", "/out/data")
 
 
+def unlink_data():
+    if os.path.islink("/out/data") and os.readlink("/out/data") == "/data":
+        os.unlink("/out/data")
+
+
 def link_data_if_named():
     """Native libraries open files without an event."""
     if not has_data:
         return
+    if has_only_links:
+        return link_data()
     text = " ".join(map(repr, sys.argv)).encode()
     try:
         text += b" " + os.pread(0, SEARCHED_BYTES, 0)
@@ -147,6 +154,8 @@ ${NOTING}
 ${DRIVER_CHECK}
 
 has_data = os.path.isdir("/data")
+is_on_older_worker = has_data and os.environ.get("${SENT_VARIABLE}") == "links"
+has_only_links = is_on_older_worker and len(os.listdir("/data")) <= MAX_LINKS
 # Processes that the script starts inherit this variable.
 if "CONUN_STARTED" not in os.environ:
     os.environ["CONUN_STARTED"] = "1"
@@ -158,11 +167,10 @@ if "CONUN_STARTED" not in os.environ:
         require_driver(int(cuda))
     import random
     random.seed(os.environ.get("CONUN_SEED"))
-    if has_data and os.environ.get("${SENT_VARIABLE}") == "links":
+    if is_on_older_worker:
         print("${OLDER_WORKER}", file=sys.stderr)
-        if len(os.listdir("/data")) <= MAX_LINKS:
-            link_entries("/data", "/out")
-            link_data()
+    if has_only_links:
+        link_entries("/data", "/out")
     link_data_if_named()
 if has_data:
     sys.addaudithook(before_opening)

@@ -50,7 +50,10 @@ def explain(obstacle, environment=os.environ):
 
 def serve(script, forks):
     """Returns the exit code of a task that ends with this process, or with a fork of it."""
+    # The link may be only for the first task.
+    sitecustomize.unlink_data()
     snapshot = files.Snapshot(FOLDERS if forks else ["/out"])
+    sitecustomize.link_data_if_named()
     obstacle = script.obstacle or snapshot.obstacle
     if forks:
         obstacle = obstacle or script.generators.fork_obstacle or process.fork_obstacle()
