@@ -138,6 +138,7 @@ describe("warnings in a task's log", () => {
       "bash: 41 Segmentation fault      tool",
       "Terminated",
     ],
+    skipped: ["gzip: /in/a.bed has 1 other link -- file ignored"],
     crossDevice: ["ln: failed to create hard link 'b' => '/in/a': Invalid cross-device link"],
     conun: ["conun: warning: something differs"],
   };

@@ -200,8 +200,7 @@ describe("Python images: on a base image", () => {
     const listed = entries.map(({ header }) => `${header.name} ${header.mode?.toString(8)}`);
     expect(listed.filter((line) => !line.startsWith("opt/conun/conun_launch"))).to.deep.equal([
       ...["data/ 755", "data/deep/ 755", "data/deep/run.sh 755", "data/empty 644", "data/large 644", "data/linked 644"],
-      ...["opt/ 755", "opt/conun/ 755", "opt/conun/sent/ 755", "opt/conun/sent/deep/ 755"],
-      ...["deep/run.sh 755", "empty 644", "large 644", "linked 644"].map((line) => `opt/conun/sent/${line}`),
+      ...["opt/ 755", "opt/conun/ 755", "opt/conun/sent 777"],
       ...["app/ 755", "app/lab/ 755", "app/lab/tools.py 644", "app/main.py 644"],
       ...["opt/ 755", "opt/conun/ 755", "opt/conun/sitecustomize.py 644"],
     ]);

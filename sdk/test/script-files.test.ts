@@ -20,16 +20,18 @@ describe("where a native script finds its files", () => {
     const [layer] = await scriptFileLayers(join(folder, "main.py"), new Map([["main.py", Buffer.from(text)]]), options);
     const entries = layer ? await unpackTar(await buffer(layer.open())) : [];
     const links = entries.filter(({ header }) => header.type === "link").map(({ header }) => header.name);
-    return { places: links.map((name) => name.replace("opt/conun/sent", "out")), notices: notices.join("\n") };
+    const isPlain = entries.some(({ header }) => header.name === "opt/conun/sent" && header.linkname === "../../data");
+    const places = isPlain ? ["out"] : links.map((name) => name.replace("opt/conun/sent", "out"));
+    return { places, notices: notices.join("\n") };
   }
 
   for (const [text, files, places] of [
-    ['open("a.csv")', "data", ["out/a.csv"]],
-    ['print(frame["data"], {"data": 1})', "data", ["out/a.csv"]],
+    ['open("a.csv")', "data", ["out"]],
+    ['print(frame["data"], {"data": 1})', "data", ["out"]],
     ['Path("data") / "a.csv"', "data", ["out/a.csv", "out/data/a.csv"]],
     ['glob("./data/*.csv")', "inputs", ["out/a.csv", "out/data/a.csv"]],
     ['open(f"data/{name}")', "inputs", ["out/a.csv", "out/data/a.csv"]],
-    ['os.makedirs("data"); open("data/new.csv", "w")', "inputs", ["out/a.csv"]],
+    ['os.makedirs("data"); open("data/new.csv", "w")', "inputs", ["out"]],
     ['Path(__file__).parent / "inputs"', "inputs", ["app/inputs/a.csv", "out/a.csv"]],
     ['Path(__file__).parent / "a.csv"', "inputs", ["app/a.csv", "app/inputs/a.csv", "out/a.csv"]],
   ]) {
@@ -48,7 +50,7 @@ describe("where a native script finds its files", () => {
 
   it("warns of a folder or a pattern that would be empty, and reads any text quickly", async () => {
     const project = { "tables/a.tsv": "", "b.csv": "" };
-    const text = `Path("tables").glob("*")\nglob("*.csv")\nit's ${"\\x".repeat(100_000)}`;
+    const text = `D = "tables"\nPath(D).glob("*")\nglob("*.csv")\nit's ${"\\x".repeat(100_000)}`;
     expect((await build(text, project)).notices).to.include("names tables, *.csv, which");
     expect((await build(text, project, ".")).notices).to.equal("");
   });
@@ -66,7 +68,7 @@ describe("where a native script finds its files", () => {
     mkdirSync(join(files, "plots"));
     const [layer] = await scriptFileLayers("main.py", new Map(), { files });
     const headers = (await unpackTar(await buffer(layer.open()))).map(({ header }) => header);
-    expect(headers.map(({ name }) => name)).to.include.members(["data/plots/", "opt/conun/sent/plots/"]);
+    expect(headers.map(({ name }) => name)).to.include("data/plots/");
     expect(new Set(headers.map(({ mtime }) => mtime.getUTCFullYear()))).to.deep.equal(new Set([2000]));
   });
 });

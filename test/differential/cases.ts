@@ -8,6 +8,7 @@
 // "reports" and "differs" apply only to the runtime whose folder has the program. Those of containers/programs may also have:
 //   --- files: JSON object     what --files sends, as texts by path; a path that ends with "/" is an empty folder
 //   --- filler: NUMBER         how many further files are sent: workers do not copy a large folder, but mount it
+//   --- script: PATH           the script is among the sent files, at this path
 //   --- beside: JSON object    further files in the script's folder
 //   --- inputs: JSON object    the files of /in
 //   --- prints: JSON string    its output on a machine with one processor, in place of this machine's
@@ -17,7 +18,7 @@ import { readdirSync, readFileSync } from "node:fs";
 import { at } from "../../scripts/lib/workspace.ts";
 
 const DIRECTIVE =
-  /^--- (stdin|args|varies|reports|differs|files|filler|beside|inputs|prints|fails|in process|in map|script only)(?:: (.*))?\n/gm;
+  /^--- (stdin|args|varies|reports|differs|files|filler|script|beside|inputs|prints|fails|in process|in map|script only)(?:: (.*))?\n/gm;
 
 /** Texts by their paths. */
 export type Files = Readonly<Record<string, string>>;
@@ -45,6 +46,7 @@ export function readCases(folder: string) {
           differs: given.differs,
           files: { ...JSON.parse(given.files ?? "{}"), ...fillerOf(Number(given.filler ?? 0)) } as Files,
           hasFiller: "filler" in given,
+          script: given.script,
           beside: JSON.parse(given.beside ?? "{}") as Files,
           inputs: JSON.parse(given.inputs ?? "{}") as Files,
           prints: given.prints && (JSON.parse(given.prints) as string),

@@ -64,5 +64,6 @@ export const loginKeys = (): Promise<typeof import("../node/login-key.ts")> => i
 /** Why the container runtime could not be opened, and the fix. Loaded on demand. */
 export const explainHostFailure = async (error: Error): Promise<ReturnType<typeof failedCheck>> =>
   (await import("../node/containers/self-test.ts")).failedCheck(error);
+export { namesDataFolder } from "../node/containers/sent-files.ts";
 export { referenceOf, resolveImage } from "../node/images/reference.ts";
 export { isRScript } from "../node/images/script.ts";

@@ -34,6 +34,11 @@ export const LOG_WARNINGS: Readonly<Record<string, Warning>> = {
     patterns: [/[Pp]ermission denied|[Oo]peration not permitted|PermissionError[:(]/],
   },
   readOnly: { what: "a write to a read-only folder", patterns: [/[Rr]ead-only file system/] },
+  // gzip, bzip2 and xz skip a file with hard links.
+  skipped: {
+    what: "a file that a compressor skipped",
+    patterns: [/ has \d{1,9} other link|: Input file has more than one hard link/],
+  },
   crossDevice: { what: "a failed rename or link across file systems", patterns: [/[Cc]ross-device link/] },
   // bash, when a signal has ended a command.
   killed: {

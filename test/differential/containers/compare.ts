@@ -27,7 +27,11 @@ export const cellsOf = (cases: readonly Case[]): Cell[] =>
   cases.flatMap((one, index): Cell[] =>
     isPython(one)
       ? MODES.map((mode, turn) => ({ one, mode, worker: workerOf(one, index + turn) }))
-      : WORKERS.map((worker) => ({ one, mode: undefined, worker })),
+      : WORKERS.filter((worker) => !one.hasFiller || worker === "root").map((worker) => ({
+          one,
+          mode: undefined,
+          worker,
+        })),
   );
 
 /** The other modes run a task in the container's own Python process. */

@@ -51,10 +51,14 @@ const sentBy = (root: string, { files }: Case): string | undefined =>
 
 /** A script for `--native`. At home, it is in one folder with the files that are sent. */
 function scriptJob(root: string, one: Case, name: string, text: string, interpreter: () => Promise<string>): Job {
-  const project = (): string => folderWith(root, { ...one.files, ...one.beside, [name]: text });
+  const path = one.script ?? name;
+  const project = (): string => folderWith(root, { ...one.files, ...one.beside, [path]: text });
   return {
-    locally: async () => runLocally(root, project(), [await interpreter(), name, ...one.args], one.stdin),
-    build: async () => ({ ...(await build(join(project(), name), { files: sentBy(root, one) })), task: one }),
+    locally: async () => runLocally(root, project(), [await interpreter(), path, ...one.args], one.stdin),
+    async build() {
+      const folder = project();
+      return { ...(await build(join(folder, path), { files: one.script ? folder : sentBy(root, one) })), task: one };
+    },
   };
 }
 
@@ -84,12 +88,20 @@ function environmentFor(root: string, one: Case): Promise<Built> {
   return environments.get(key) as Promise<Built>;
 }
 
-/** The script's arguments are the folders of the sent files and of the input files. */
+/** The script's arguments are the folders of the sent files and of the input files. One that has no use for them works among the files. */
 function shellJob(root: string, one: Case): Job {
-  const command = (...folders: string[]): string[] => ["bash", "-c", one.source, "main", ...folders];
+  const hasArguments = /\$\{?[12]/.test(one.source);
+  const command = (...folders: string[]): string[] => [
+    "bash",
+    "-c",
+    one.source,
+    "main",
+    ...(hasArguments ? folders : []),
+  ];
   const folders = (): string[] => [folderWith(root, one.files), folderWith(root, one.inputs)];
   return {
-    locally: async () => runLocally(root, folderWith(root, {}), command(...folders()), one.stdin),
+    locally: async () =>
+      runLocally(root, folderWith(root, hasArguments ? {} : one.files), command(...folders()), one.stdin),
     build: async () => ({ ...(await environmentFor(root, one)), task: { ...one, args: command("/data", "/in") } }),
   };
 }

@@ -1,6 +1,15 @@
 // Runs a program as its author would: as an ordinary user, in a real folder.
 import { spawnSync } from "node:child_process";
-import { lstatSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, readlinkSync, writeFileSync } from "node:fs";
+import {
+  lstatSync,
+  mkdirSync,
+  mkdtempSync,
+  readdirSync,
+  readFileSync,
+  readlinkSync,
+  utimesSync,
+  writeFileSync,
+} from "node:fs";
 import { dirname, join, relative } from "node:path";
 import type { Files } from "../cases.ts";
 
@@ -28,10 +37,12 @@ export const bytesAsText = (bytes: Uint8Array): string => Buffer.from(bytes).toS
 /** A new folder below `root`. Files that begin with `#!` are executable. */
 export function folderWith(root: string, files: Files): string {
   const folder = mkdtempSync(join(root, "folder-"));
-  for (const [name, text] of Object.entries(files)) {
+  for (const [index, [name, text]] of Object.entries(files).entries()) {
     const path = join(folder, name);
     mkdirSync(name.endsWith("/") ? path : dirname(path), { recursive: true });
     if (!name.endsWith("/")) writeFileSync(path, text, { mode: text.startsWith("#!") ? 0o755 : 0o644 });
+    // Every copy of a program's files has the same times, a quarter of a second apart.
+    utimesSync(path, 1e9, 1e9 + index / 4);
   }
   return folder;
 }

@@ -32,6 +32,7 @@ const rootlessPodman = (podman: string): string => `#!/bin/bash
 words=()
 for word; do
   [[ $word = --runroot=* ]] && state=\${word#*=}
+  [[ $word =~ ^--volume=(.*):/in: ]] && chown -R 65534:65534 "\${BASH_REMATCH[1]}"
   if [ "$word" = --user=65534:65534 ]; then
     chmod o+x "$state"
     words+=(--user=0:0 --uidmap=0:65534:1 --gidmap=0:65534:1)

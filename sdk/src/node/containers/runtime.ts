@@ -182,7 +182,7 @@ export class ContainerRuntime implements Runtime {
     const execute = async (task: Execution): Promise<Executed> => {
       let spec: TaskSpec;
       try {
-        spec = taskSpec(program, image, task);
+        spec = taskSpec(program, image, task, sent);
       } catch (error) {
         return unstartedResult((error as Error).message, task);
       }
@@ -196,12 +196,7 @@ export class ContainerRuntime implements Runtime {
       using inputs = spec.files && (await fetchInputs(this.#inputs, spec.files, request, task));
       const transferring = { ...task, signal, secret: config.key };
       return await this.#mounts.during(mounts, (mounted, state) =>
-        this.#run(
-          { ...spec, ...inputs?.spec, checkpoint, mounted, sent },
-          traits.resources,
-          scope + state,
-          transferring,
-        ),
+        this.#run({ ...spec, ...inputs?.spec, checkpoint, mounted }, traits.resources, scope + state, transferring),
       );
     };
     const run = (task: Execution): Promise<Executed> =>

@@ -4,15 +4,22 @@ import { join } from "node:path";
 import { execute, isRoot, NOBODY } from "./host.ts";
 import type { Podman } from "./podman.ts";
 
-/** Where an image has these files. */
+/** Where a layer has these files. It may be a link to the layer's /data. */
 export const SENT_FOLDER = "/opt/conun/sent";
-/** An image with such files sets this variable to `links`. A worker that provides them replaces it with `copies` or `overlay`. */
+/**
+ * An image with such files sets this variable: to `links` for a script, which otherwise makes links, and to `optional` for a
+ * command. A worker that provides the files replaces it with `copies` or `overlay`, and one that leaves them out with `none`.
+ */
 export const SENT_VARIABLE = "CONUN_FILES";
 /** Where a container with an overlay finds what it has made or changed in /out, read-only. */
 export const CHANGES_FOLDER = "/run/conun-changes";
 
 /** Only copies let a task rename a folder, but every container pays for them. */
 const MAX_COPIED = { bytes: 64 * 2 ** 20, entries: 1000 };
+
+/** A command that reads its files there expects an empty working folder. */
+export const namesDataFolder = (words: readonly string[]): boolean =>
+  words.some((word) => /(?<![\w./-])\/data(?![\w.-])/.test(word));
 
 export interface SentFiles {
   /** Real paths in Podman's store. Of two files with the same name, the later folder's counts. */
@@ -26,9 +33,10 @@ export async function findSentFiles(podman: Podman, image: string): Promise<Sent
   const { UpperDir, LowerDir }: { UpperDir: string; LowerDir?: string } = JSON.parse(driver);
   const folders: string[] = [];
   for (const layer of [UpperDir, ...(LowerDir ? LowerDir.split(":") : [])].reverse()) {
-    const folder = join(await realpath(layer), SENT_FOLDER);
-    // A link in the image would lead to the files of this machine.
-    if ((await realpath(folder).catch(() => undefined)) !== folder) continue;
+    const root = await realpath(layer);
+    const folder = await realpath(join(root, SENT_FOLDER)).catch(() => "");
+    // Any other link in the image could lead to the files of this machine.
+    if (folder !== join(root, SENT_FOLDER) && folder !== join(root, "data")) continue;
     const stats = await lstat(folder);
     if (!stats.isDirectory()) continue;
     // chown changes a folder after its content, so the owner of the folder shows whether it has finished.

@@ -6,6 +6,7 @@ import type { Execution } from "../../runtimes/runtime.ts";
 import { DEFAULT_PATH } from "../images/image.ts";
 import type { HeldImage } from "./image-store.ts";
 import type { ContainerSpec } from "./run-arguments.ts";
+import { namesDataFolder, SENT_VARIABLE, type SentFiles } from "./sent-files.ts";
 import { REUSE_VARIABLE } from "./task-channel.ts";
 
 /** An output is held in memory, and its archive has 32-bit offsets. */
@@ -34,6 +35,7 @@ export function taskSpec(
   program: ContainerProgram,
   image: HeldImage,
   { region, limits, onLog, storeFiles }: Execution,
+  sent?: SentFiles,
 ): TaskSpec {
   const { stdin, args, seed } = parseInputRegion(region);
   const { threads, processes, diskBytes } = program;
@@ -49,6 +51,8 @@ export function taskSpec(
     ...Object.entries(program.environment).map(([name, value]) => `${name}=${value}`),
     `CONUN_SEED=${toHex(seed)}`,
   ];
+  const isDeclined = environment.includes(`${SENT_VARIABLE}=optional`) && namesDataFolder([...command, ...environment]);
+  if (isDeclined) environment.push(`${SENT_VARIABLE}=none`);
   // Each word also costs a pointer, a zero byte and possibly an option's name.
   const sizes = [...command, ...environment].map((word) => Buffer.byteLength(word) + 16);
   if (sizes.some((size) => size > MAX_WORD_BYTES) || sizes.reduce((sum, size) => sum + size) > MAX_COMMAND_BYTES) {
@@ -68,6 +72,7 @@ export function taskSpec(
         ? { request, keepsState: reuse.endsWith("=process") }
         : undefined,
     image: image.id,
+    sent: isDeclined ? undefined : sent,
     command,
     environment,
     stdin,

@@ -1,10 +1,12 @@
+import { posix } from "node:path";
 import { buffer } from "node:stream/consumers";
 import * as z from "zod/mini";
 import { failure } from "../../errors/failure.ts";
 import { SCANNED_BYTES, SecretScan } from "../../scripts/secrets.ts";
+import { SENT_FOLDER } from "../containers/sent-files.ts";
 import type { Following } from "../packages/progress.ts";
 import { type ListedFile, listFiles } from "../scripts/folder.ts";
-import type { Places } from "./file-places.ts";
+import type { FileLayout } from "./file-places.ts";
 import { type ByteStream, FILE_TIME, fileStream, MAX_IMAGE_BYTES, MEDIA_TYPES, measure } from "./image.ts";
 import { type Layer, type LayerEntries, packLayer } from "./layers.ts";
 import { hasSettled, readRecord, writeRecord } from "./records.ts";
@@ -16,14 +18,14 @@ const measuredSchema = z.object({ digest: z.string(), size: z.int() });
  * it is not compressed: weights and media hardly shrink.
  *
  * @param isPublic Whether to warn of likely secrets.
- * @param placesFor Given the paths of all files and folders, says where else the image has each. Those are hard links.
+ * @param layoutFor It gets the paths of all files and folders. Without it, they are only in /data.
  * @throws ConunError `FILES_UNREADABLE`.
  */
 export async function dataLayer(
   place: string,
   isPublic: boolean,
   following: Following,
-  placesFor?: (names: ReadonlySet<string>) => Places,
+  layoutFor?: (names: ReadonlySet<string>) => FileLayout,
 ): Promise<Layer> {
   const { onNotice, onProgress, signal } = following;
   const folders: string[] = [];
@@ -33,9 +35,10 @@ export async function dataLayer(
     for (const { path } of files) scan.check(path, await buffer(fileStream(path, 0, SCANNED_BYTES)));
     if (scan.warning !== undefined) onNotice(scan.warning);
   }
-  const entries = entriesOf(files, folders, placesFor?.(new Set([...folders, ...files.map(({ name }) => name)])));
+  const layout = layoutFor?.(new Set([...folders, ...files.map(({ name }) => name)]));
+  const entries = entriesOf(files, folders, layout);
   const stamps = files.map(({ name, stats }) => [name, stats.ino, stats.size, stats.mtimeMs, stats.ctimeMs]);
-  const record = ["data", FILE_TIME.getTime(), [...entries.keys()], stamps];
+  const record = ["data", FILE_TIME.getTime(), layout?.keepsTimes, [...entries.keys()], stamps];
   async function* pack(onShare?: (share: number) => void): ByteStream {
     try {
       yield* packLayer(entries, onShare, FILE_TIME);
@@ -54,14 +57,20 @@ export async function dataLayer(
   return { ...measured, mediaType: MEDIA_TYPES.tar, diffId: measured.digest, open: () => pack() };
 }
 
-function entriesOf(files: readonly ListedFile[], folders: readonly string[], placesOf?: Places): LayerEntries {
+function entriesOf(files: readonly ListedFile[], folders: readonly string[], layout?: FileLayout): LayerEntries {
   const entries: LayerEntries = new Map();
-  const othersOf = (name: string): string[] => (placesOf?.(name) ?? []).map((path) => path.slice(1));
+  // Hard links are the exception, because gzip and others refuse to replace a file that has one.
+  const isPlain = files.every(({ name }) => layout?.placesOf(name).join() === `${SENT_FOLDER}/${name}`);
+  if (layout && isPlain)
+    entries.set(SENT_FOLDER.slice(1), { link: posix.relative(posix.dirname(SENT_FOLDER), "/data") });
+  const othersOf = (name: string): string[] =>
+    (layout && !isPlain ? layout.placesOf(name) : []).map((path) => path.slice(1));
   for (const name of folders) {
     for (const path of [`data/${name}`, ...othersOf(name)]) entries.set(path, { isFolder: true });
   }
   for (const { name, path, stats } of files) {
-    entries.set(`data/${name}`, { path, size: stats.size, isExecutable: (stats.mode & 0o100) !== 0 });
+    const mtimeMs = layout?.keepsTimes ? stats.mtimeMs : undefined;
+    entries.set(`data/${name}`, { path, size: stats.size, isExecutable: (stats.mode & 0o100) !== 0, mtimeMs });
     for (const other of othersOf(name)) entries.set(other, { sameAs: `data/${name}` });
   }
   return entries;

@@ -1,9 +1,11 @@
 // The image of a conda environment, for any command.
+import { SENT_VARIABLE } from "../containers/sent-files.ts";
 import { withLayers } from "./compose.ts";
 import { condaBase } from "./conda.ts";
 import { dataLayer } from "./data-layer.ts";
 import type { Environment } from "./environment.ts";
 import { unlessListed } from "./environment-file.ts";
+import { IN_WORKING_FOLDER } from "./file-places.ts";
 import type { LocalImage } from "./image.ts";
 import { memoryLayer, textEntry } from "./layers.ts";
 import { packageLayers } from "./package-layers.ts";
@@ -14,7 +16,8 @@ import { platformFor, type TargetedOptions } from "./target.ts";
 /** @throws ConunError as `buildContainerProgram`. */
 export async function buildEnvironmentImage(environment: Environment, options: TargetedOptions): Promise<LocalImage> {
   const { blobKey, files } = options;
-  const data = files === undefined ? [] : [await dataLayer(files, blobKey === undefined, options)];
+  const data =
+    files === undefined ? [] : [await dataLayer(files, blobKey === undefined, options, () => IN_WORKING_FOLDER)];
   const hasWheels = environment.listed.length > 0;
   const interpreter = hasWheels ? unlessListed(environment, "python") : [];
   const base = await condaBase(environment, { platform: platformFor(options), interpreter }, options);
@@ -22,7 +25,7 @@ export async function buildEnvironmentImage(environment: Environment, options: T
   const hasPython = base.version !== "";
   const startup = hasPython ? [await memoryLayer(new Map([[SITE_CUSTOMIZE, textEntry(PYTHON_STARTUP)]]))] : [];
   return withLayers(base.image, [...packages.layers, ...startup, ...data], {
-    Env: await variablesOf(base.image, packages.variables),
+    Env: await variablesOf(base.image, [...packages.variables, ...data.map(() => `${SENT_VARIABLE}=optional`)]),
     Entrypoint: [ACTIVATED],
     WorkingDir: "/out",
   });

@@ -1,6 +1,7 @@
 // Where a script finds the files of --files besides /data: docs/design/images.md, "Where a script finds its files".
 import { statSync } from "node:fs";
 import { basename, dirname, posix, relative, resolve, sep } from "node:path";
+import { isJunk } from "../../scripts/files.ts";
 import { SENT_FOLDER } from "../containers/sent-files.ts";
 import { isInside } from "../upload/paths.ts";
 import type { ScriptText } from "./named-paths.ts";
@@ -10,16 +11,30 @@ export const SCRIPT_FOLDER = "/app";
 /** The Python client sends a function as this file. */
 const FUNCTION_FILE = "conun-function.pickle";
 
-/** The further absolute paths of a sent file or folder. */
-export type Places = (name: string) => string[];
+export interface FileLayout {
+  /** The absolute paths of a sent file or folder, besides that in /data. */
+  placesOf(name: string): string[];
+  /** Whether files have their own times. A new time then makes a new image. */
+  readonly keepsTimes: boolean;
+}
+
+export const IN_WORKING_FOLDER: FileLayout = { placesOf: (name) => [`${SENT_FOLDER}/${name}`], keepsTimes: false };
+
+/** The path of a script in the folder of `--files`, if it lies there. Tasks then run that copy. */
+export function placeAmongFiles(script: string, files: string | undefined): string | undefined {
+  if (files === undefined || !isInside(resolve(files), dirname(resolve(script)))) return undefined;
+  const names = relative(files, script).split(sep);
+  return names.some(isJunk) ? undefined : names.join("/");
+}
 
 /**
  * @param files The folder or file of `--files`.
  * @param names The paths of its files and folders.
  */
-export function placesFor(script: string, text: ScriptText, files: string, names: ReadonlySet<string>): Places {
+export function layoutFor(script: string, text: ScriptText, files: string, names: ReadonlySet<string>): FileLayout {
   const folder = statSync(files).isFile() ? dirname(resolve(files)) : resolve(files);
-  const isAlsoInData = !names.has("data") && namesDataFolder(text, basename(folder) === "data", names);
+  const isAlsoInData = !names.has("data") && expectsDataFolder(text, basename(folder) === "data", names);
+  const isAlsoBeside = text.usesOwnFolder && placeAmongFiles(script, files) === undefined;
   const home = dirname(resolve(script));
   const named = new Set(text.paths.map(({ path }) => path.split("/")[0]));
 
@@ -27,22 +42,21 @@ export function placesFor(script: string, text: ScriptText, files: string, names
     const path = resolve(folder, name);
     const atHome = isInside(home, path) ? [relative(home, path).split(sep).join("/")] : [];
     // The script may also take the sent folder for its own.
-    const isNamed = !isInside(folder, home) && named.has(name.split("/")[0]) && !name.endsWith(".py");
+    const isNamed = named.has(name.split("/")[0]) && !name.endsWith(".py");
     return [...atHome, ...(isNamed ? [name] : [])].map((one) => posix.join(SCRIPT_FOLDER, one));
   }
 
-  return (name) =>
-    name === FUNCTION_FILE
-      ? []
-      : [
-          `${SENT_FOLDER}/${name}`,
-          ...(isAlsoInData ? [`${SENT_FOLDER}/data/${name}`] : []),
-          ...(text.usesOwnFolder ? besideScript(name) : []),
-        ];
+  function placesOf(name: string): string[] {
+    if (name === FUNCTION_FILE) return [];
+    const inData = isAlsoInData ? [`${SENT_FOLDER}/data/${name}`] : [];
+    return [...IN_WORKING_FOLDER.placesOf(name), ...inData, ...(isAlsoBeside ? besideScript(name) : [])];
+  }
+
+  return { placesOf, keepsTimes: text.usesTimes };
 }
 
 /** Whether a script expects the sent files in `data`. Other scripts must not see them twice. */
-function namesDataFolder({ paths }: ScriptText, hasThatName: boolean, names: ReadonlySet<string>): boolean {
+function expectsDataFolder({ paths }: ScriptText, hasThatName: boolean, names: ReadonlySet<string>): boolean {
   return paths.some(({ path, isWritten }) => {
     const [first, second = ""] = path.split("/");
     return first === "data" && (hasThatName || names.has(second) || (second === "" && !isWritten && path !== "data"));

@@ -4,7 +4,7 @@ import { join, posix } from "node:path";
 import { type Duplex, pipeline, Readable } from "node:stream";
 import { buffer } from "node:stream/consumers";
 import { createGzip } from "node:zlib";
-import { createTarPacker, type TarPackController } from "modern-tar";
+import { createTarPacker, type TarHeader, type TarPackController } from "modern-tar";
 import { type ByteStream, Digester, fileStream, type LocalBlob, MEDIA_TYPES, memoryBlob } from "./image.ts";
 
 /** A file on this machine. */
@@ -12,6 +12,8 @@ export interface SourceFile {
   readonly path: string;
   readonly size: number;
   readonly isExecutable?: boolean;
+  /** In place of the time of the whole layer. */
+  readonly mtimeMs?: number | undefined;
 }
 
 export type LayerEntry =
@@ -103,7 +105,7 @@ async function addAll(
     await tar.add({ name: `${name}/`, type: "directory", size: 0, mode: 0o755, mtime }).close();
   };
   const total = [...entries.values()].reduce((sum, entry) => sum + sizeOf(entry), 0);
-  const modes = new Map<string, number>();
+  const headers = new Map<string, TarHeader>();
   let done = 0;
   const sorted = [...entries].sort(([a], [b]) => (a < b ? -1 : 1));
   // A hard link must follow its file.
@@ -114,9 +116,8 @@ async function addAll(
       continue;
     }
     if ("sameAs" in entry) {
-      // Unpacking applies the link's mode to the file.
-      const mode = modes.get(entry.sameAs) as number;
-      await tar.add({ name, type: "link", linkname: entry.sameAs, size: 0, mode, mtime }).close();
+      // Unpacking applies the link's mode and time to the file.
+      await tar.add({ ...headers.get(entry.sameAs), name, type: "link", linkname: entry.sameAs, size: 0 }).close();
       continue;
     }
     if ("link" in entry) {
@@ -124,9 +125,10 @@ async function addAll(
       continue;
     }
     const open = (start: Uint8Array) => {
-      const mode = modeOf(entry, start);
-      modes.set(name, mode);
-      return tar.add({ name, type: "file", size: sizeOf(entry), mode, mtime }).getWriter();
+      const own = "mtimeMs" in entry && entry.mtimeMs ? { pax: { mtime: (entry.mtimeMs / 1000).toFixed(6) } } : {};
+      const header: TarHeader = { name, type: "file", size: sizeOf(entry), mode: modeOf(entry, start), mtime, ...own };
+      headers.set(name, header);
+      return tar.add(header).getWriter();
     };
     let writer: ReturnType<typeof open> | undefined;
     for await (const part of await partsOf(entry)) {

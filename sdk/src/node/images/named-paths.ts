@@ -9,6 +9,8 @@ const MAX_PATH_LENGTH = 255;
 const USING_PATH = /glob|listdir|scandir|walk|iterdir|isdir|exists|Path\(|path\.join|list\.files|file\.path/;
 const WRITING = /writ|sav|dump|\bout|_out|to_|mkdir|makedirs|dir\.create|\b(png|pdf|svg|sink)\(|["'][wax][bt+]*["']/i;
 const OWN_FOLDER = /__file__|sys\.argv\[0\]|sys\.path\[0\]|--file=|this\.path/;
+const USING_TIMES = /get[mc]time|st_[mc]time|file\.mtime|\$[mc]time|["']-[no]t["']|["']make["' ]/;
+const ASSIGNMENT = /^\s*([\w.]+) *(?:=|<-) *["']/;
 const WALKING =
   /walk\((["']\.\/?["']|os\.getcwd)|(Path\((["']\.["'])?\)|cwd\(\))\.(rglob|walk)|["'](\.\/)?\*\*\/|list\.files\(((["']\.["'],|\w+ *=).*)?recursive/;
 const EXTENSION = /^\*\.[\w.]+$/;
@@ -31,6 +33,8 @@ export interface ScriptText {
   readonly usesOwnFolder: boolean;
   /** Whether it searches its working folder and all below. */
   readonly walks: boolean;
+  /** Whether it asks when a file was modified. */
+  readonly usesTimes: boolean;
 }
 
 /** @param sources The script and its modules, by their names. */
@@ -38,12 +42,16 @@ export function readScriptText(sources: ReadonlyMap<string, Uint8Array>): Script
   const own = [...sources].filter(([name]) => !name.startsWith(CLIENT_PACKAGE));
   const lines = own.flatMap(([, bytes]) => decodeText(bytes).split("\n"));
   const has = (pattern: RegExp): boolean => lines.some((line) => pattern.test(line));
-  return { paths: lines.flatMap(pathsIn), usesOwnFolder: has(OWN_FOLDER), walks: has(WALKING) };
+  const inPaths = new Set(lines.filter((line) => USING_PATH.test(line)).flatMap((line) => line.split(/[^\w.]+/)));
+  const paths = lines.flatMap((line) =>
+    pathsIn(line, USING_PATH.test(line) || inPaths.has(ASSIGNMENT.exec(line)?.[1] ?? " ")),
+  );
+  return { paths, usesOwnFolder: has(OWN_FOLDER), walks: has(WALKING), usesTimes: has(USING_TIMES) };
 }
 
-function pathsIn(line: string): NamedPath[] {
+/** @param usesPath Whether the line, or the variable that it sets, has to do with paths. */
+function pathsIn(line: string, usesPath: boolean): NamedPath[] {
   const isWritten = WRITING.test(line.replace(/\bstdout\b/g, ""));
-  const usesPath = USING_PATH.test(line);
   return [...line.matchAll(LITERAL)].flatMap(({ 0: whole, 2: text, index }) => {
     const isKey = line[index - 1] === "[" || line[index + whole.length] === ":";
     if (text === undefined || text.length > MAX_PATH_LENGTH || (isKey && !/[./]/.test(text))) return [];

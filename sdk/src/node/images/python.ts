@@ -11,13 +11,14 @@ import { withLayers } from "./compose.ts";
 import { condaBase } from "./conda.ts";
 import { type Environment, pythonVersionOf, readEnvironment } from "./environment.ts";
 import { readEnvironmentFile } from "./environment-file.ts";
+import { placeAmongFiles } from "./file-places.ts";
 import { FILE_TIME, type LocalImage } from "./image.ts";
 import { type JobEnvironment, readInstalled } from "./installed.ts";
 import { launcherFor, reuseOf } from "./launcher/launcher.ts";
 import { type LayerEntries, memoryLayer, textEntry } from "./layers.ts";
 import { packageLayers } from "./package-layers.ts";
 import { readScript } from "./script.ts";
-import { HAS_SENT_FILES, scriptFileLayers } from "./script-files.ts";
+import { HAS_SENT_FILES, SCRIPT_VARIABLE, scriptFileLayers } from "./script-files.ts";
 import { SCRIPT_STARTUP } from "./script-startup.ts";
 import { SITE_CUSTOMIZE, variablesOf } from "./startup.ts";
 import { platformFor, readTargetImage, type TargetedOptions } from "./target.ts";
@@ -43,9 +44,12 @@ export async function buildPythonImage(path: string, options: TargetedOptions): 
   const sent = withoutHeaderSecrets(bytes);
   entries.set(script.slice(1), encodingOf(sent) === "utf-8" ? { bytes: sent } : textEntry(decodeText(sent)));
   entries.set(SITE_CUSTOMIZE, textEntry(SCRIPT_STARTUP));
+  // Python reads only UTF-8, which the original may not be.
+  const place = encodingOf(sent) === "utf-8" ? placeAmongFiles(path, files) : undefined;
   const launcher = launcherFor(reuse, base.version);
   for (const [name, text] of launcher.files) entries.set(name.slice(1), textEntry(text));
-  const variables = [...launcher.variables, ...packages.variables, ...(files === undefined ? [] : [HAS_SENT_FILES])];
+  const sentFiles = [...data.map(() => HAS_SENT_FILES), ...(place ? [`${SCRIPT_VARIABLE}=/out/${place}`] : [])];
+  const variables = [...launcher.variables, ...packages.variables, ...sentFiles];
   return withLayers(base.image, [...packages.layers, ...data, await memoryLayer(entries, FILE_TIME)], {
     Env: await variablesOf(base.image, variables),
     Entrypoint: [],

@@ -10,7 +10,7 @@ import { CONDA_FORGE } from "./conda-install.ts";
 import { type Environment, readEnvironment } from "./environment.ts";
 import { readEnvironmentFile, unlessListed } from "./environment-file.ts";
 import { buildEnvironmentImage } from "./environment-image.ts";
-import { SCRIPT_FOLDER } from "./file-places.ts";
+import { placeAmongFiles, SCRIPT_FOLDER } from "./file-places.ts";
 import { FILE_TIME, type LocalImage } from "./image.ts";
 import { type LayerEntries, memoryLayer, textEntry } from "./layers.ts";
 import type { RNeeds } from "./r-source.ts";
@@ -24,6 +24,8 @@ import type { TargetedOptions } from "./target.ts";
 const R_PACKAGE = /^(.*::)?(r|bioconductor)\b/;
 const ENVIRONMENT_FILES = ["environment.yml", "environment.yaml"];
 const PROFILE_PATH = `${STARTUP_FOLDER}/Rprofile`;
+/** On an older worker, the working folder is still empty when R opens the script. */
+const RUN_FIRST_FOUND = 'script=$1; shift; [[ -f $0 ]] && script=$0; exec Rscript "$script" "$@"';
 
 /** @throws ConunError as `buildContainerProgram`. */
 export async function buildRImage(path: string, options: TargetedOptions): Promise<LocalImage> {
@@ -49,12 +51,17 @@ export async function buildRImage(path: string, options: TargetedOptions): Promi
   const image = await buildEnvironmentImage({ ...declared, conda }, { ...options, files: undefined });
 
   const entries: LayerEntries = new Map([[PROFILE_PATH.slice(1), textEntry(R_STARTUP)]]);
-  for (const folder of [SCRIPT_FOLDER, SENT_FOLDER, LINKED_SOURCES]) {
-    for (const [name, bytes] of texts) entries.set(`${folder.slice(1)}/${name}`, { bytes });
+  const place = placeAmongFiles(path, options.files);
+  for (const [name, bytes] of texts) {
+    const sent = name === basename(path) ? (place ?? name) : name;
+    for (const copy of [`${SCRIPT_FOLDER}/${name}`, `${SENT_FOLDER}/${sent}`, `${LINKED_SOURCES}/${name}`]) {
+      entries.set(copy.slice(1), { bytes });
+    }
   }
+  const script = `${SCRIPT_FOLDER}/${basename(path)}`;
   return withLayers(image, [...data, await memoryLayer(entries, FILE_TIME)], {
     Env: [...((await configOf(image.config)).config?.Env ?? []), `R_PROFILE_USER=${PROFILE_PATH}`, HAS_SENT_FILES],
-    Cmd: ["Rscript", `${SCRIPT_FOLDER}/${basename(path)}`],
+    Cmd: place === undefined ? ["Rscript", script] : ["bash", "-c", RUN_FIRST_FOUND, `/out/${place}`, script],
   });
 }
 

@@ -3,16 +3,19 @@ import { posix } from "node:path";
 import { SENT_FOLDER, SENT_VARIABLE } from "../containers/sent-files.ts";
 import { warn } from "../requirements/differences.ts";
 import { dataLayer } from "./data-layer.ts";
-import { type Places, placesFor, SCRIPT_FOLDER } from "./file-places.ts";
+import { type FileLayout, layoutFor, SCRIPT_FOLDER } from "./file-places.ts";
 import type { Layer } from "./layers.ts";
 import { describeUnsent, readScriptText } from "./named-paths.ts";
 import type { TargetedOptions } from "./target.ts";
 
 /** Asks a worker for the files of the working folder. */
 export const HAS_SENT_FILES: string = `${SENT_VARIABLE}=links`;
+/** The path of the script in the working folder, if it is one of those files. */
+export const SCRIPT_VARIABLE = "CONUN_SCRIPT";
 /** What a task logs on a worker that ignores this. */
 export const OLDER_WORKER =
   "conun: warning: this worker is of an older release, so the sent files are links, and walks through their folders miss them. Upgrade it.";
+const KEPT_TIMES = "those of --files keep theirs, and input files are dated 2000-01-01";
 const FOUND_TWICE =
   "so a search of its whole working folder finds each sent file twice. Give --files the folder that contains data";
 
@@ -30,8 +33,9 @@ export async function scriptFileLayers(
   const { blobKey, files } = options;
   const text = readScriptText(sources);
   const sent = new Set(sources.keys());
-  const placesOfAll = (names: ReadonlySet<string>): Places => {
-    const placesOf = placesFor(script, text, files as string, names);
+  const layoutOf = (names: ReadonlySet<string>): FileLayout => {
+    const layout = layoutFor(script, text, files as string, names);
+    const { placesOf } = layout;
     for (const place of [...names].flatMap(placesOf)) {
       sent.add(posix.relative(place.startsWith(SENT_FOLDER) ? SENT_FOLDER : SCRIPT_FOLDER, place));
     }
@@ -42,10 +46,11 @@ export async function scriptFileLayers(
     ) {
       warn(options, `${script} names data/, ${FOUND_TWICE}`);
     }
-    return placesOf;
+    return layout;
   };
-  const layers = files === undefined ? [] : [await dataLayer(files, blobKey === undefined, options, placesOfAll)];
+  const layers = files === undefined ? [] : [await dataLayer(files, blobKey === undefined, options, layoutOf)];
   for (const folder of [...sent].flatMap(withFolders)) sent.add(folder);
+  if (text.usesTimes) options.onNotice?.(`${script} seems to read the times of files: ${KEPT_TIMES}`);
   warn(options, describeUnsent(script, text, sent));
   return layers;
 }

@@ -1,8 +1,9 @@
 import { SENT_VARIABLE } from "../containers/sent-files.ts";
 import { KILLED } from "../containers/task-channel.ts";
 import { DRIVER_CHECK } from "./cuda.ts";
+import { SCRIPT_FOLDER } from "./file-places.ts";
 import { AWAIT_IN_PYTHON } from "./lingering.ts";
-import { OLDER_WORKER } from "./script-files.ts";
+import { OLDER_WORKER, SCRIPT_VARIABLE } from "./script-files.ts";
 import { PYTHON_STARTUP } from "./startup.ts";
 
 /**
@@ -158,6 +159,12 @@ is_on_older_worker = has_data and os.environ.get("${SENT_VARIABLE}") == "links"
 has_only_links = is_on_older_worker and len(os.listdir("/data")) <= MAX_LINKS
 # Processes that the script starts inherit this variable.
 if "CONUN_STARTED" not in os.environ:
+    moved = os.environ.pop("${SCRIPT_VARIABLE}", "")
+    if os.path.isfile(moved):
+        original = "${SCRIPT_FOLDER}/" + os.path.basename(moved)
+        if original in sys.argv[:2]:
+            sys.argv[sys.argv.index(original)] = moved
+            os.execv(sys.executable, [sys.executable, *sys.argv])
     os.environ["CONUN_STARTED"] = "1"
     if os.getpid() == 1:
         leave_process_1()

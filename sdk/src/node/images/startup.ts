@@ -15,6 +15,8 @@ export async function variablesOf(base: LocalImage, added: readonly string[]): P
     PYTHONUTF8: "1",
     // Sets of strings must iterate in the same order in a task and in its spot check.
     PYTHONHASHSEED: "0",
+    // Bytecode beside a module in the working folder would be a result.
+    PYTHONDONTWRITEBYTECODE: "1",
     ...given,
     PATH: `${SITE}/bin:${given.PATH ?? DEFAULT_PATH}`,
     PYTHONPATH: [STARTUP_FOLDER, given.PYTHONPATH].filter(Boolean).join(":"),

@@ -1,5 +1,6 @@
 // What conda packages and wheels expect of a Linux system. It is resolved apart from them, so that their pins cannot conflict with it.
 import { join } from "node:path";
+import { SENT_VARIABLE } from "../containers/sent-files.ts";
 import type { Following } from "../packages/progress.ts";
 import { GLIBC } from "./base.ts";
 import { installForImage, PREFIX, TARGETS } from "./conda-install.ts";
@@ -27,6 +28,9 @@ const ACTIVATE = `#!/bin/bash
 activate() { for script in ${PREFIX}/etc/conda/activate.d/*.sh ${VARIABLES}; do . "$script"; done; }
 activate </dev/null >/dev/null 2>&1 || true
 `;
+/** A worker of an older release leaves this variable as it is. */
+const OLDER_WORKER_CHECK = `[[ $${SENT_VARIABLE} == optional && "$* $(export)" != */data* ]] &&
+  echo "conun: warning: this worker is of an older release, so the sent files are only in /data. Upgrade it." >&2`;
 /** The first name of an id counts. So it is that of USER, whichever id the worker gives its tasks. */
 const ACCOUNTS = [
   ["task", 65_534],
@@ -36,7 +40,7 @@ const ACCOUNTS = [
 ] as const;
 const TEXTS = {
   // Process 1 ignores the signals that would end any other, so the command runs in a child.
-  [ACTIVATED]: `${ACTIVATE}[[ $$ == 1 ]] || exec -- "$@"\n(exec -- "$@")\ncode=$?\n${AWAIT_IN_BASH}\nexit $code\n`,
+  [ACTIVATED]: `${ACTIVATE}[[ $$ == 1 ]] || exec -- "$@"\n${OLDER_WORKER_CHECK}\n(exec -- "$@")\ncode=$?\n${AWAIT_IN_BASH}\nexit $code\n`,
   [ACTIVATED_PYTHON]: `${ACTIVATE}exec ${PREFIX}/bin/python3 "$@"\n`,
   "/etc/passwd": ACCOUNTS.map(([name, id]) => `${name}:x:${id}:${id}::/tmp:/bin/bash\n`).join(""),
   "/etc/group": ACCOUNTS.map(([name, id]) => `${name}:x:${id}:\n`).join(""),

@@ -8,6 +8,7 @@ import { taskOf } from "../inputs/common-arguments.ts";
 import type { MapInputs } from "../inputs/inputs.ts";
 import { excerpt } from "../inputs/reading.ts";
 import { type CommandOptions, detectsMounts, mountsIn, mountsOf, usesPlaceholders, wordsIn } from "./command.ts";
+import { isInWorkingFolder } from "./file-notes.ts";
 import { FolderComparison } from "./folders.ts";
 import { OldIndexes } from "./indexes.ts";
 import { ColumnSurvey, isPathLike, localPath, namesInTask } from "./local-files.ts";
@@ -274,7 +275,10 @@ function showFirstTask(words: readonly Word[], values: Values, keepsStdin: boole
   if (WRITES_TO_INPUTS.test(filled.join(" ")))
     note("warning: the command seems to write to /in, which is read-only; name outputs like /out/{/.}.txt");
   const isLocal = (word: string): boolean =>
-    !word.startsWith("/") && isPathLike(word) && localPath(".", word) !== undefined;
+    !word.startsWith("/") &&
+    isPathLike(word) &&
+    localPath(".", word) !== undefined &&
+    !isInWorkingFolder(word, options);
   const unsent = filled.find((word, at) => words[at]?.some((part) => !isPlaceholder(part)) && isLocal(word));
   if (unsent !== undefined)
     note(`warning: ${excerpt(unsent)} is not sent; name it in a column, or put it in --files and read it below /data`);

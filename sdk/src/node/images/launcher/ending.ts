@@ -9,7 +9,7 @@ frozen = types.SimpleNamespace(needs_finalizing=False, descriptors={})
 
 
 def is_own(code):
-    return code.co_filename.startswith("/app/")
+    return code.co_filename.startswith(("/app/", "/out/"))
 
 
 def watch_exit_handlers():

@@ -70,7 +70,8 @@ class Snapshot:
     def _stamp(self, path):
         """File times are coarse: with one in the past, every later write shows."""
         status = os.lstat(path)
-        if status.st_mtime > time.time() - TICK_SECONDS:
+        is_sent = stat.S_ISREG(status.st_mode) and isinstance(self._contents[path][1], str)
+        if status.st_mtime > time.time() - TICK_SECONDS and not is_sent:
             os.utime(path, (status.st_atime, status.st_mtime - TICK_SECONDS), follow_symlinks=False)
         self._stamps[path] = stamp_of(os.lstat(path))
 

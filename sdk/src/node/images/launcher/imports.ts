@@ -1,5 +1,5 @@
 /** Imports a script's installed packages ahead of it. None of the requester's own code runs, since it may differ by task. */
-export const IMPORTS: string = `import ast, os, re
+export const IMPORTS: string = `import ast, os, re, sys
 
 # Statements that must come before an import, and do no harm when the script repeats them.
 SETTING = re.compile(
@@ -54,11 +54,12 @@ def imports_in(node, package):
 
 
 def load(statement, parts, names, seen):
-    if not os.path.exists(f"/app/{parts[0]}.py") and not os.path.isdir(f"/app/{parts[0]}"):
+    home = sys.path[0]
+    if not os.path.exists(f"{home}/{parts[0]}.py") and not os.path.isdir(f"{home}/{parts[0]}"):
         exec(ast.unparse(statement), names)
         return True
     for count in range(1, len(parts) + 1):
-        stem = os.path.join("/app", *parts[:count])
+        stem = os.path.join(home, *parts[:count])
         for path, package in (f"{stem}/__init__.py", parts[:count]), (f"{stem}.py", parts[: count - 1]):
             if os.path.isfile(path) and path not in seen:
                 seen.add(path)

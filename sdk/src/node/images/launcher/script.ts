@@ -2,7 +2,7 @@
 export const SCRIPT: string = `import __future__, ast, builtins, contextlib, io, os, sys, types
 from importlib.machinery import SourceFileLoader
 
-from . import imports, process
+from . import ending, imports, process
 from .generators import Generators, observed
 
 
@@ -83,7 +83,7 @@ class Script:
             while caller.f_globals.get("__name__") in ("os", "collections.abc", "_collections_abc"):
                 caller = caller.f_back
             # Libraries read every variable to find their own, or to start a process.
-            if caller.f_code.co_filename.startswith("/app/") or name in caller.f_code.co_consts:
+            if ending.is_own(caller.f_code) or name in caller.f_code.co_consts:
                 self.obstacle = "reads CONUN_SEED"
 
     @contextlib.contextmanager

@@ -19,7 +19,8 @@ def main():
     command = [sys.executable, *sys.argv]
     environment = dict(os.environ)
     del environment["CONUN_STARTED"]
-    own = {name.removesuffix(".py") for name in os.listdir("/app") if f"/app/{name}" != sys.argv[0]}
+    home, script_name = os.path.split(sys.argv[0])
+    own = {name.removesuffix(".py") for name in os.listdir(home) if name != script_name and is_module(home, name)}
     # Older workers have no channel. The script's own modules must take precedence over those that are loaded here.
     if not os.path.isdir(CHANNEL) or os.getppid() != 1 or own & sys.modules.keys() or os.listdir("/checkpoint"):
         os.execve(sys.executable, command, environment)
@@ -41,6 +42,11 @@ def main():
         os.chdir("/out")
         os.execve(sys.executable, command, environment)
     sys.exit(serve(script, forks=mode != "process"))
+
+
+def is_module(folder, name):
+    """A folder without __init__.py takes precedence over nothing."""
+    return name.endswith(".py") or os.path.isfile(f"{folder}/{name}/__init__.py")
 
 
 def explain(obstacle, environment=os.environ):
