@@ -32,7 +32,7 @@ describe("the files that an image has for the working folder", function () {
   this.timeout(300_000);
   let bench: Awaited<ReturnType<typeof containerBench>>;
   let runtime: Awaited<ReturnType<typeof bench.open>>;
-  let tools;
+  let tools: Awaited<ReturnType<typeof hostImage>>["layers"];
 
   before(async () => {
     bench = await containerBench();

@@ -22,8 +22,8 @@ import { unzipSync } from "fflate";
 import { until } from "../../test/lib/until.ts";
 import { decodeFileList, filesArgument, isOutputPath } from "../src/files/file-list.ts";
 import { hasStoredOutput, OPEN_OUTPUT_LIMIT } from "../src/files/stored-output.ts";
-import { hashFile } from "../src/node/files/describe.ts";
 import { Cgroup } from "../src/node/containers/cgroup.ts";
+import { hashFile } from "../src/node/files/describe.ts";
 import { encryptedBlobSize } from "../src/private/blobs.ts";
 import { containerBench, layerOf, MIB, processesOf, readResult, shellTask, text } from "./support/containers.ts";
 

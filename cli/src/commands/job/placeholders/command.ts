@@ -5,6 +5,7 @@ import { isPlaceholder, parseWord } from "./template.ts";
 export interface CommandOptions extends ContainerOptions {
   readonly arg?: readonly string[] | undefined;
   readonly placeholders?: boolean | undefined;
+  readonly files?: string | undefined;
 }
 
 /** A variable of a program whose command continues in its tasks' arguments, so that no other command fits those tasks. */
