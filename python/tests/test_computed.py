@@ -1,6 +1,9 @@
 """Changes to variables that a module computes on import are reported before a job is posted."""
 
+import os
+import types
 import warnings
+from pathlib import Path
 
 from captures import Calls
 from tasks import Project
@@ -33,6 +36,13 @@ MODELS = """
 """
 
 
+FOLDER = None
+
+
+def listing(_):
+    return FOLDER
+
+
 def warnings_of(action):
     with warnings.catch_warnings(record=True, action="always") as caught:
         action()
@@ -50,6 +60,12 @@ class Computed(Project):
         said = [text.partition(" differs from a new import")[0] for text in self.said(models.use)]
         self.assertEqual(said, ["models.FOLDER", "models.NETWORK", "models.TABLE"])
         self.assertEqual(self.said(models.use, trial=False), [])
+
+    def test_a_path_on_this_machine_is_named(self):
+        for folder, count in (Path.cwd(), 1), (os.getcwd(), 1), (Path("tables"), 0), ("/data", 0):
+            function = types.FunctionType(listing.__code__, {"FOLDER": folder, "__name__": "__main__"})
+            said = [text for text in self.said(function) if "FOLDER is a path on this machine" in text]
+            self.assertEqual(len(said), count, folder)
 
     def test_an_executor_compares_the_value_that_a_call_had(self):
         models, calls = self.module("models", MODELS), Calls(**NATIVE)

@@ -123,6 +123,7 @@ describe("warnings in a task's log", () => {
     ],
     missingFile: [
       "bash: line 1: ./tool: No such file or directory",
+      "grep: data/genes.bed: No such file or directory",
       "env: ‘bc’: No such file or directory",
       "timeout: failed to run command 'bc': No such file or directory",
       "FileNotFoundError: [Errno 2] No such file or directory: 'bc'",

@@ -22,6 +22,7 @@ from .excerpt import excerpt
 from .files import copy_files
 from .generators import Seed, describe_seeded, task_seed
 from .imports import Need, third_party_imports
+from .local_paths import describe_local_paths
 from .messages import log_levels
 from .modules import Source, imported_sources, own_modules
 from .native_script import native_script
@@ -100,7 +101,8 @@ class Parcel:
         self._names = {name for one in settings for name in one.names}
         trees = [*needs.definitions, *[one.tree for one in self._sources]]
         environment = describe_environment(trees, [self._function, *pickles])
-        others = filter(None, [environment, *map(describe_edit, self._sources)])
+        variables = [(name, value) for (_, name), value in needs.globals.items()] if self._is_native else []
+        others = filter(None, [environment, describe_local_paths(variables), *map(describe_edit, self._sources)])
         of_settings = dict.fromkeys(text for one in settings for text in one.warnings)
         self.warnings = [*of_settings, *sorted(needs.warnings), *others]
 

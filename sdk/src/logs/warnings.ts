@@ -25,6 +25,8 @@ export const LOG_WARNINGS: Readonly<Record<string, Warning>> = {
     patterns: [
       // bash for a path, and the programs that start another one.
       /(?:: line \d{1,9}|\benv|\bxargs|\bnice|: failed to run command):? [^\s:]{1,200}: No such file or directory/,
+      // cat, grep and most other tools.
+      /: No such file or directory$(?<=^(?!bash:)[a-z]{2,20}: [^\s:]{1,200}: No such file or directory)/m,
       // Python's `subprocess` reports a command like a file, but that usually has a folder or an extension.
       /\[Errno 2\] No such file or directory: '[\w+-]{1,100}'/,
     ],

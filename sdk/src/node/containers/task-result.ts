@@ -22,6 +22,8 @@ const RESERVED_LOG_BYTES = 4096;
 
 const TOO_MANY_FILES = "/out has more than 65,535 entries, or their list exceeds 10 MiB. Pack them into an archive.";
 
+const COPY_ADVICE = "Make a copy instead of a link, or delete it before the task ends";
+
 type Completed = Finished & { readonly ending: Exclude<Ending, { kind: "interrupted" }> };
 
 /** The result of a task that has ended, with its files, and with its log if it failed. */
@@ -63,7 +65,10 @@ export async function taskResult(run: Completed, limits: ContainerLimits, task: 
   if (output === undefined && storedBytes === undefined) return exceeded("output");
   if (folder === undefined) return failed("halted", ending.code || 1, TOO_MANY_FILES);
   if (folder.omitted !== undefined) {
-    const note = unreturnable(folder.omitted, "it is a link or a special file, or its path is too long");
+    const note = unreturnable(
+      folder.omitted,
+      `it is a link or a special file, or its path is too long. ${COPY_ADVICE}`,
+    );
     return failed("halted", ending.code || 1, note);
   }
   if (ending.code !== 0) return failed("halted", ending.code);

@@ -24,6 +24,7 @@ export class WorkingFolder {
   copiedBytes = 0;
   readonly #scratch: string;
   readonly #sources: readonly string[];
+  readonly #hasSentFiles: boolean;
   readonly #isOverlay: boolean;
   /** The copied files, as they were when they last had the image's content. */
   readonly #stamps = new Map<string, string>();
@@ -34,6 +35,7 @@ export class WorkingFolder {
   constructor(parent: string, sent: SentFiles | undefined) {
     this.path = join(parent, "out");
     this.#scratch = join(parent, "out-overlay");
+    this.#hasSentFiles = sent !== undefined;
     this.#sources = sent?.folders ?? [];
     this.#isOverlay = sent?.areFew === false && (isRoot() || isAtLeast(release(), ROOTLESS_OVERLAY_SINCE));
   }
@@ -50,7 +52,7 @@ export class WorkingFolder {
 
   /** What tells the image that its files are in place. */
   get variables(): string[] {
-    return this.#sources.length === 0 ? [] : [`${SENT_VARIABLE}=${this.#isOverlay ? "overlay" : "copies"}`];
+    return this.#hasSentFiles ? [`${SENT_VARIABLE}=${this.#isOverlay ? "overlay" : "copies"}`] : [];
   }
 
   /** Puts the image's files into the new, empty folder. */

@@ -7,6 +7,7 @@ import { SENT_FOLDER } from "../containers/sent-files.ts";
 import type { Following } from "../packages/progress.ts";
 import { type ListedFile, listFiles } from "../scripts/folder.ts";
 import type { FileLayout } from "./file-places.ts";
+import { describeKeptTimes, findReaderOfTimes } from "./file-times.ts";
 import { type ByteStream, FILE_TIME, fileStream, MAX_IMAGE_BYTES, MEDIA_TYPES, measure } from "./image.ts";
 import { type Layer, type LayerEntries, packLayer } from "./layers.ts";
 import { hasSettled, readRecord, writeRecord } from "./records.ts";
@@ -36,9 +37,12 @@ export async function dataLayer(
     if (scan.warning !== undefined) onNotice(scan.warning);
   }
   const layout = layoutFor?.(new Set([...folders, ...files.map(({ name }) => name)]));
-  const entries = entriesOf(files, folders, layout);
+  const reader = layout?.keepsTimes === false ? await findReaderOfTimes(files) : undefined;
+  if (reader !== undefined) onNotice?.(describeKeptTimes(reader));
+  const keepsTimes = layout?.keepsTimes || reader !== undefined;
+  const entries = entriesOf(files, folders, layout && { ...layout, keepsTimes });
   const stamps = files.map(({ name, stats }) => [name, stats.ino, stats.size, stats.mtimeMs, stats.ctimeMs]);
-  const record = ["data", FILE_TIME.getTime(), layout?.keepsTimes, [...entries.keys()], stamps];
+  const record = ["data", FILE_TIME.getTime(), keepsTimes, [...entries.keys()], stamps];
   async function* pack(onShare?: (share: number) => void): ByteStream {
     try {
       yield* packLayer(entries, onShare, FILE_TIME);

@@ -14,7 +14,7 @@ const FUNCTION_FILE = "conun-function.pickle";
 export interface FileLayout {
   /** The absolute paths of a sent file or folder, besides that in /data. */
   placesOf(name: string): string[];
-  /** Whether files have their own times. A new time then makes a new image. */
+  /** Whether files have their own times, also if no sent program reads any. */
   readonly keepsTimes: boolean;
 }
 

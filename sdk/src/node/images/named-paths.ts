@@ -3,13 +3,13 @@ import { existsSync, readdirSync, statSync } from "node:fs";
 import { dirname, join, posix } from "node:path";
 import { decodeText } from "../../scripts/text.ts";
 import { isInside } from "../upload/paths.ts";
+import { readsFileTimes } from "./file-times.ts";
 
 const LITERAL = /#.*|(["'])((?:\\.|(?!\1)[^\\])*)\1/g;
 const MAX_PATH_LENGTH = 255;
 const USING_PATH = /glob|listdir|scandir|walk|iterdir|isdir|exists|Path\(|path\.join|list\.files|file\.path/;
 const WRITING = /writ|sav|dump|\bout|_out|to_|mkdir|makedirs|dir\.create|\b(png|pdf|svg|sink)\(|["'][wax][bt+]*["']/i;
 const OWN_FOLDER = /__file__|sys\.argv\[0\]|sys\.path\[0\]|--file=|this\.path/;
-const USING_TIMES = /get[mc]time|st_[mc]time|file\.mtime|\$[mc]time|["']-[no]t["']|["']make["' ]/;
 const ASSIGNMENT = /^\s*([\w.]+) *(?:=|<-) *["']/;
 const WALKING =
   /walk\((["']\.\/?["']|os\.getcwd)|(Path\((["']\.["'])?\)|cwd\(\))\.(rglob|walk)|["'](\.\/)?\*\*\/|list\.files\(((["']\.["'],|\w+ *=).*)?recursive/;
@@ -46,7 +46,7 @@ export function readScriptText(sources: ReadonlyMap<string, Uint8Array>): Script
   const paths = lines.flatMap((line) =>
     pathsIn(line, USING_PATH.test(line) || inPaths.has(ASSIGNMENT.exec(line)?.[1] ?? " ")),
   );
-  return { paths, usesOwnFolder: has(OWN_FOLDER), walks: has(WALKING), usesTimes: has(USING_TIMES) };
+  return { paths, usesOwnFolder: has(OWN_FOLDER), walks: has(WALKING), usesTimes: lines.some(readsFileTimes) };
 }
 
 /** @param usesPath Whether the line, or the variable that it sets, has to do with paths. */
@@ -65,8 +65,14 @@ function pathsIn(line: string, usesPath: boolean): NamedPath[] {
  * would succeed with another result.
  *
  * @param sent The relative paths of the files and folders that tasks have.
+ * @param ownFolder That of the script among them.
  */
-export function describeUnsent(script: string, { paths }: ScriptText, sent: ReadonlySet<string>): string | undefined {
+export function describeUnsent(
+  script: string,
+  { paths }: ScriptText,
+  sent: ReadonlySet<string>,
+  ownFolder: string,
+): string | undefined {
   const written = new Set(paths.filter(({ isWritten }) => isWritten).map(({ path }) => path));
   const starts = [dirname(script), ...(isInside(".", script) ? ["."] : [])];
   const isUnsent = ({ path, mayBeFolder }: NamedPath, start: string): boolean => {
@@ -75,7 +81,9 @@ export function describeUnsent(script: string, { paths }: ScriptText, sent: Read
       return ![...sent, ...written].some(matches) && readdirSync(start).some(matches);
     }
     const local = join(start, path);
-    return !sent.has(path.replace(/\/$/, "")) && existsSync(local) && (mayBeFolder || statSync(local).isFile());
+    // A script that is among the sent files may change to its own folder.
+    const isSent = [".", ownFolder].some((folder) => sent.has(posix.join(folder, path).replace(/\/$/, "")));
+    return !isSent && existsSync(local) && (mayBeFolder || statSync(local).isFile());
   };
   const read = paths.filter(({ path }) => /\w/.test(path) && !written.has(path));
   const unsent = [

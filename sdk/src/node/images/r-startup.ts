@@ -1,4 +1,5 @@
 import { SENT_VARIABLE } from "../containers/sent-files.ts";
+import { MOVING_IN_R } from "./moving.ts";
 import { OLDER_WORKER } from "./script-files.ts";
 
 /** Older workers accept links in /out only if they lead into /data. */
@@ -51,8 +52,9 @@ const COUNTING = `if (nzchar(Sys.getenv("MC_CORES"))) setHook(packageEvent("para
   lockBinding("detectCores", space)
 })`;
 
-/** The profile of an R script's image. All but the count of processors is left out in the R processes that the script starts. */
+/** The profile of an R script's image. The R processes that the script starts are not seeded, and make no links. */
 export const R_STARTUP: string = `${COUNTING}
+${MOVING_IN_R}
 if (Sys.getenv("CONUN_R_STARTED") == "") local({
   Sys.setenv(CONUN_R_STARTED = "1")
   ${SEEDING}

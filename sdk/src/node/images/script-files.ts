@@ -3,7 +3,8 @@ import { posix } from "node:path";
 import { SENT_FOLDER, SENT_VARIABLE } from "../containers/sent-files.ts";
 import { warn } from "../requirements/differences.ts";
 import { dataLayer } from "./data-layer.ts";
-import { type FileLayout, layoutFor, SCRIPT_FOLDER } from "./file-places.ts";
+import { type FileLayout, layoutFor, placeAmongFiles, SCRIPT_FOLDER } from "./file-places.ts";
+import { describeKeptTimes } from "./file-times.ts";
 import type { Layer } from "./layers.ts";
 import { describeUnsent, readScriptText } from "./named-paths.ts";
 import type { TargetedOptions } from "./target.ts";
@@ -15,7 +16,6 @@ export const SCRIPT_VARIABLE = "CONUN_SCRIPT";
 /** What a task logs on a worker that ignores this. */
 export const OLDER_WORKER =
   "conun: warning: this worker is of an older release, so the sent files are links, and walks through their folders miss them. Upgrade it.";
-const KEPT_TIMES = "those of --files keep theirs, and input files are dated 2000-01-01";
 const FOUND_TWICE =
   "so a search of its whole working folder finds each sent file twice. Give --files the folder that contains data";
 
@@ -50,8 +50,8 @@ export async function scriptFileLayers(
   };
   const layers = files === undefined ? [] : [await dataLayer(files, blobKey === undefined, options, layoutOf)];
   for (const folder of [...sent].flatMap(withFolders)) sent.add(folder);
-  if (text.usesTimes) options.onNotice?.(`${script} seems to read the times of files: ${KEPT_TIMES}`);
-  warn(options, describeUnsent(script, text, sent));
+  if (text.usesTimes) options.onNotice?.(describeKeptTimes(script));
+  warn(options, describeUnsent(script, text, sent, posix.dirname(placeAmongFiles(script, files) ?? ".")));
   return layers;
 }
 

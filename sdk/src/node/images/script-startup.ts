@@ -1,4 +1,4 @@
-import { SENT_VARIABLE } from "../containers/sent-files.ts";
+import { SENT_FOLDER, SENT_VARIABLE } from "../containers/sent-files.ts";
 import { KILLED } from "../containers/task-channel.ts";
 import { DRIVER_CHECK } from "./cuda.ts";
 import { SCRIPT_FOLDER } from "./file-places.ts";
@@ -155,7 +155,7 @@ ${NOTING}
 ${DRIVER_CHECK}
 
 has_data = os.path.isdir("/data")
-is_on_older_worker = has_data and os.environ.get("${SENT_VARIABLE}") == "links"
+is_on_older_worker = os.path.isdir("${SENT_FOLDER}") and os.environ.get("${SENT_VARIABLE}") == "links"
 has_only_links = is_on_older_worker and len(os.listdir("/data")) <= MAX_LINKS
 # Processes that the script starts inherit this variable.
 if "CONUN_STARTED" not in os.environ:

@@ -1,4 +1,5 @@
 import { DEFAULT_PATH, type LocalImage } from "./image.ts";
+import { MOVING_IN_PYTHON } from "./moving.ts";
 import { SITE } from "./pypi.ts";
 import { configOf } from "./read.ts";
 
@@ -46,7 +47,10 @@ def limit_processors(count):
     def sched_getaffinity(pid):
         return set(sorted(affinity(pid))[:count])
 
-    os.cpu_count, os.sched_getaffinity = cpu_count, sched_getaffinity
+    for function in cpu_count, sched_getaffinity:
+        # With these names, a process pool can pickle it.
+        function.__module__, function.__qualname__ = "os", function.__name__
+        setattr(os, function.__name__, function)
 
 
 def keep_owners():
@@ -60,6 +64,7 @@ def keep_owners():
     os.chown = unless_unpacking
 
 
+${MOVING_IN_PYTHON}
 if os.path.isdir("${SITE}"):
     add_wheels()
 if os.environ.get("PYTHON_CPU_COUNT", "").isdecimal():

@@ -13,7 +13,7 @@ import { count } from "../../../output/output.ts";
 import { pathText } from "../../../output/words.ts";
 import { following } from "../../program/following.ts";
 import { type CommandOptions, mountsIn, PARTIAL_COMMAND, wordsIn } from "../placeholders/command.ts";
-import { TIMES_WARNING, usesFileTimes } from "../placeholders/file-notes.ts";
+import { fileWarnings } from "../placeholders/file-notes.ts";
 import { type Filled, fillPlaceholders } from "../placeholders/fill.ts";
 import { hidesFailures, PIPE_WARNING } from "../placeholders/pipes.ts";
 import { warnOnce } from "../plan/warnings.ts";
@@ -53,7 +53,7 @@ export async function stageInputs(
   const given = filled ? await conun.load({ ...loaded, bytes: programFor(filled, loaded, options) }, signal) : loaded;
   mountNotes(given, options).forEach(note);
   if (hidesFailures(options.command)) note(PIPE_WARNING);
-  if (usesFileTimes(options)) note(TIMES_WARNING);
+  fileWarnings(options).forEach(note);
 
   const { program, read, sizes } = await fitToTasks(context, conun, given, (filled ?? inputs).read, options);
   if (read === inputs.read) return { program, inputs };
