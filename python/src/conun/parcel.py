@@ -101,8 +101,8 @@ class Parcel:
         self._names = {name for one in settings for name in one.names}
         trees = [*needs.definitions, *[one.tree for one in self._sources]]
         environment = describe_environment(trees, [self._function, *pickles])
-        variables = [(name, value) for (_, name), value in needs.globals.items()] if self._is_native else []
-        others = filter(None, [environment, describe_local_paths(variables), *map(describe_edit, self._sources)])
+        paths = describe_local_paths(needs.local_paths) if self._is_native else None
+        others = filter(None, [environment, paths, *map(describe_edit, self._sources)])
         of_settings = dict.fromkeys(text for one in settings for text in one.warnings)
         self.warnings = [*of_settings, *sorted(needs.warnings), *others]
 

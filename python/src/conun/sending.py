@@ -26,6 +26,7 @@ from .edits import SourceChanged, nested
 from .errors import NO_SHARED_MEMORY, CannotTravel
 from .functions import definition_of, imports_in, text_of
 from .generators import module_generator
+from .local_paths import local_paths_in
 from .remote import making, restoring
 from .remote.code import compiled
 from .remote.loading import is_generator
@@ -65,6 +66,8 @@ class Needs:
     # The global variables of functions, each with the id of its dict; and those that are not sent.
     globals: set[tuple[int, str]] = dataclasses.field(default_factory=set)
     omitted: Container[tuple[int, str]] = ()
+    # Those that name a file or folder of the requester's project.
+    local_paths: dict[str, str] = dataclasses.field(default_factory=dict)
     # The ids of the objects that belong to an initializer.
     initialized: Container[int] = ()
     # The names of the requester's loaded modules, if they are known.
@@ -211,6 +214,7 @@ class Sender(cloudpickle.Pickler):  # type: ignore[misc]
             slots["__annotations__"] = self._hints(value)
             used = {(id(value.__globals__), name): one for name, one in slots["__globals__"].items()}
             self.needs.globals.update(used)
+            self.needs.local_paths.update(local_paths_in(slots["__globals__"]))
             slots["__globals__"] = {key[1]: one for key, one in used.items() if key not in self.needs.omitted}
             if "__file__" in names:
                 names["__file__"] = os.path.basename(names["__file__"])
