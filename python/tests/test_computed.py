@@ -61,6 +61,11 @@ class Computed(Project):
         self.assertEqual(said, ["models.FOLDER", "models.NETWORK", "models.TABLE"])
         self.assertEqual(self.said(models.use, trial=False), [])
 
+    def test_numpy_errors_that_tasks_would_not_raise_are_named(self):
+        models = self.module("models", MODELS)
+        with models.numpy.errstate(all="raise"):
+            self.assertIn("numpy.seterr", "".join(self.said(models.use)))
+
     def test_a_path_on_this_machine_is_named(self):
         for folder, count in (Path.cwd(), 1), (os.getcwd(), 1), (Path("tables"), 0), ("/data", 0):
             function = types.FunctionType(listing.__code__, {"FOLDER": folder, "__name__": "__main__"})

@@ -102,6 +102,11 @@ describe("the image of an environment.yml", function () {
     expect(layersOf(program).map(({ key }) => key !== undefined)).to.eql([false, true, true, true]);
   });
 
+  it("logs a missing command whose error the script discards, and a process that it leaves running", async () => {
+    const { log } = await run(await build(""), "absent 2>/dev/null; sleep 600 & exit 3");
+    expect(log).to.match(/^sh: absent: command not found\nconun: warning: the task left a process running/);
+  });
+
   it("can be empty", async () => {
     expect((await run(await build(""), "cat")).stdout).to.equal("in\n");
   });

@@ -43,16 +43,32 @@ describe("where a native script finds its files", () => {
   it("warns of the files that it reads at home and tasks lack, and not of its earlier results", async () => {
     const project = { "settings.json": "", "tables/a.csv": "", "result.csv": "", "model/b": "" };
     const text = `exists("settings.json"); glob('tables/*.csv')\nkind = "model"  # "model/b"\nframe.to_csv("result.csv")`;
-    expect((await build(text, project)).notices).to.include("names settings.json, tables/, which this machine has");
-    expect((await build(text, project, "tables")).notices).to.include("names settings.json, tables/, which");
+    expect((await build(text, project)).notices).to.include("may need settings.json, tables/, which this machine has");
+    expect((await build(text, project, "tables")).notices).to.include("may need settings.json, tables/, which");
     expect((await build(text, project, ".")).notices).to.equal("");
   });
 
   it("warns of a folder or a pattern that would be empty, and reads any text quickly", async () => {
     const project = { "tables/a.tsv": "", "b.csv": "" };
     const text = `D = "tables"\nPath(D).glob("*")\nglob("*.csv")\nit's ${"\\x".repeat(100_000)}`;
-    expect((await build(text, project)).notices).to.include("names tables, *.csv, which");
+    expect((await build(text, project)).notices).to.include("may need tables, *.csv, which");
     expect((await build(text, project, ".")).notices).to.equal("");
+  });
+
+  it("warns of the modules that a computed import would not find", async () => {
+    const text = "for name in names: importlib.import_module(name)";
+    expect((await build(text, { "ridge.py": "" })).notices).to.include("may need ridge.py, which");
+    expect((await build(text, { "ridge.py": "" }, ".")).notices).to.equal("");
+  });
+
+  it("keeps the times of files for whatever compares them", async () => {
+    const said = async (text, helper = "") => (await build(text, { "lib/helper.sh": helper }, "lib")).notices;
+    for (const text of ["filecmp.cmp(a, b)", "os.stat(a)[8]", "file.info(names)[, 4]", 'os.system("rsync -a a b")']) {
+      expect(await said(text), text).to.include("keep their modification times");
+    }
+    expect(await said("", "cp -pu a b")).to.include("helper.sh seems to read the times");
+    expect(await said("max(names, key=os.path.getctime)")).to.match(/warning: .* reads the ctime/);
+    expect(await said("print(statistics.mean(a), os.stat(a).st_size)", "cp -r a b; sort -u a")).to.equal("");
   });
 
   it("warns if a walk would find the files twice", async () => {

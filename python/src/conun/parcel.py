@@ -29,7 +29,7 @@ from .native_script import native_script
 from .packages import Selection, project
 from .remote.loading import FUNCTION, HELPERS, SEED_BYTES, is_generator
 from .sending import READS_HINTS, InputSender, Needs, Sender
-from .settings import ModuleSettings, interpreter_settings
+from .settings import ModuleSettings, describe_library_settings, interpreter_settings
 from .task_file import SentFile
 
 SCRIPT = "conun_map.py"
@@ -101,8 +101,9 @@ class Parcel:
         self._names = {name for one in settings for name in one.names}
         trees = [*needs.definitions, *[one.tree for one in self._sources]]
         environment = describe_environment(trees, [self._function, *pickles])
+        library = describe_library_settings(self.imports) if self._is_native else None
         paths = describe_local_paths(needs.local_paths) if self._is_native else None
-        others = filter(None, [environment, paths, *map(describe_edit, self._sources)])
+        others = filter(None, [environment, paths, library, *map(describe_edit, self._sources)])
         of_settings = dict.fromkeys(text for one in settings for text in one.warnings)
         self.warnings = [*of_settings, *sorted(needs.warnings), *others]
 

@@ -4,6 +4,7 @@ import { basename, dirname, posix, relative, resolve, sep } from "node:path";
 import { isJunk } from "../../scripts/files.ts";
 import { SENT_FOLDER } from "../containers/sent-files.ts";
 import { isInside } from "../upload/paths.ts";
+import { readsFileTimes } from "./file-times.ts";
 import type { ScriptText } from "./named-paths.ts";
 
 /** Where an image has its script. */
@@ -52,7 +53,7 @@ export function layoutFor(script: string, text: ScriptText, files: string, names
     return [...IN_WORKING_FOLDER.placesOf(name), ...inData, ...(isAlsoBeside ? besideScript(name) : [])];
   }
 
-  return { placesOf, keepsTimes: text.usesTimes };
+  return { placesOf, keepsTimes: readsFileTimes(text.code) };
 }
 
 /** Whether a script expects the sent files in `data`. Other scripts must not see them twice. */

@@ -2,12 +2,26 @@
 import { readFile } from "node:fs/promises";
 import type { ListedFile } from "../scripts/folder.ts";
 
-const IN_PYTHON_OR_R = /get[mc]time|st_[mc]time|file\.mtime|\$[mc]time|["']make["' ]/;
-const IN_SHELL = / -(nt|ot) | -(newer|mtime|mmin)\b|\bls +-\w*t|\bdate +-r|(^|[;&|] *)make( +-| +[\w./]+ *$| *$)/m;
+const READING_TIMES: readonly RegExp[] = [
+  // Python. filecmp takes files of one size and time for equal.
+  /get[acm]time|st_[acm]time|filecmp|stat\(.*\)\[-?\d\]/i,
+  // R.
+  /file\.(mtime|info)|file_(info|test)|dir_info|fileSnapshot/,
+  // Commands, also those that a script starts.
+  / -(nt|ot) | -(newer|mtime|mmin)\b|%T[@+]|\bls +-\w*t|\bdate +-r|\bstat +-|\b(cp|mv|zip|tar) +(-[a-z]*u|--update)|\brsync\b/,
+  /["']make["' ]|(^|[;&|] *)make( +-| +[\w./]+ *$| *$)/m,
+];
+/** Linux sets this time itself. */
+const READING_CHANGE_TIMES = /getctime|st_ctime|\$ctime/;
 const SOURCE_FILE = /\.(py|[Rr]|sh|bash)$/;
 const MAX_SEARCHED = { files: 1000, bytes: 2 ** 20 };
 
-export const readsFileTimes = (code: string): boolean => IN_PYTHON_OR_R.test(code) || IN_SHELL.test(code);
+export const readsFileTimes = (code: string): boolean => READING_TIMES.some((pattern) => pattern.test(code));
+
+export const describeChangeTimes = (script: string, code: string): string | undefined =>
+  READING_CHANGE_TIMES.test(code)
+    ? `${script} reads the ctime of files, which in a task is when its worker copied them. Use the mtime`
+    : undefined;
 
 /** The first source file that reads times. A task may import or run any of them. */
 export async function findReaderOfTimes(files: readonly ListedFile[]): Promise<string | undefined> {
@@ -19,4 +33,4 @@ export async function findReaderOfTimes(files: readonly ListedFile[]): Promise<s
 }
 
 export const describeKeptTimes = (reader: string): string =>
-  `${reader} seems to read the times of files: those of --files keep theirs, and input files are dated 2000-01-01`;
+  `${reader} seems to read the times of files: those of --files keep their modification times, and input files are dated 2000-01-01`;

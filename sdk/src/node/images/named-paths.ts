@@ -3,13 +3,13 @@ import { existsSync, readdirSync, statSync } from "node:fs";
 import { dirname, join, posix } from "node:path";
 import { decodeText } from "../../scripts/text.ts";
 import { isInside } from "../upload/paths.ts";
-import { readsFileTimes } from "./file-times.ts";
 
 const LITERAL = /#.*|(["'])((?:\\.|(?!\1)[^\\])*)\1/g;
 const MAX_PATH_LENGTH = 255;
 const USING_PATH = /glob|listdir|scandir|walk|iterdir|isdir|exists|Path\(|path\.join|list\.files|file\.path/;
 const WRITING = /writ|sav|dump|\bout|_out|to_|mkdir|makedirs|dir\.create|\b(png|pdf|svg|sink)\(|["'][wax][bt+]*["']/i;
 const OWN_FOLDER = /__file__|sys\.argv\[0\]|sys\.path\[0\]|--file=|this\.path/;
+const IMPORTING = /import_module|__import__|iter_modules|walk_packages/;
 const ASSIGNMENT = /^\s*([\w.]+) *(?:=|<-) *["']/;
 const WALKING =
   /walk\((["']\.\/?["']|os\.getcwd)|(Path\((["']\.["'])?\)|cwd\(\))\.(rglob|walk)|["'](\.\/)?\*\*\/|list\.files\(((["']\.["'],|\w+ *=).*)?recursive/;
@@ -33,8 +33,9 @@ export interface ScriptText {
   readonly usesOwnFolder: boolean;
   /** Whether it searches its working folder and all below. */
   readonly walks: boolean;
-  /** Whether it asks when a file was modified. */
-  readonly usesTimes: boolean;
+  /** The folders of its modules, if it imports others by computed names. */
+  readonly searchedFolders: readonly string[];
+  readonly code: string;
 }
 
 /** @param sources The script and its modules, by their names. */
@@ -46,7 +47,8 @@ export function readScriptText(sources: ReadonlyMap<string, Uint8Array>): Script
   const paths = lines.flatMap((line) =>
     pathsIn(line, USING_PATH.test(line) || inPaths.has(ASSIGNMENT.exec(line)?.[1] ?? " ")),
   );
-  return { paths, usesOwnFolder: has(OWN_FOLDER), walks: has(WALKING), usesTimes: lines.some(readsFileTimes) };
+  const searchedFolders = has(IMPORTING) ? [...new Set(own.map(([name]) => posix.dirname(name)))] : [];
+  return { paths, usesOwnFolder: has(OWN_FOLDER), walks: has(WALKING), searchedFolders, code: lines.join("\n") };
 }
 
 /** @param usesPath Whether the line, or the variable that it sets, has to do with paths. */
@@ -69,7 +71,7 @@ function pathsIn(line: string, usesPath: boolean): NamedPath[] {
  */
 export function describeUnsent(
   script: string,
-  { paths }: ScriptText,
+  { paths, searchedFolders }: ScriptText,
   sent: ReadonlySet<string>,
   ownFolder: string,
 ): string | undefined {
@@ -86,11 +88,13 @@ export function describeUnsent(
     return !isSent && existsSync(local) && (mayBeFolder || statSync(local).isFile());
   };
   const read = paths.filter(({ path }) => /\w/.test(path) && !written.has(path));
-  const unsent = [
-    ...new Set(read.filter((one) => starts.some((start) => isUnsent(one, start))).map(({ path }) => path)),
-  ];
+  const named = read.filter((one) => starts.some((start) => isUnsent(one, start))).map(({ path }) => path);
+  const modules = searchedFolders
+    .flatMap((folder) => readdirSync(join(dirname(script), folder)).map((name) => posix.join(folder, name)))
+    .filter((path) => path.endsWith(".py") && !sent.has(path) && !sent.has(posix.join(ownFolder, path)));
+  const unsent = [...new Set([...named, ...modules])];
   if (unsent.length === 0) return undefined;
   const more = unsent.length > SHOWN_PATHS ? ` and ${unsent.length - SHOWN_PATHS} more` : "";
   const list = `${unsent.slice(0, SHOWN_PATHS).join(", ")}${more}`;
-  return `${script} names ${list}, which this machine has and tasks will lack. To send what it reads, give --files the folder from which these paths start`;
+  return `${script} or its modules may need ${list}, which this machine has and tasks will lack. To send what it reads, give --files the folder from which these paths start`;
 }

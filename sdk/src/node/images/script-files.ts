@@ -4,7 +4,7 @@ import { SENT_FOLDER, SENT_VARIABLE } from "../containers/sent-files.ts";
 import { warn } from "../requirements/differences.ts";
 import { dataLayer } from "./data-layer.ts";
 import { type FileLayout, layoutFor, placeAmongFiles, SCRIPT_FOLDER } from "./file-places.ts";
-import { describeKeptTimes } from "./file-times.ts";
+import { describeChangeTimes, describeKeptTimes, readsFileTimes } from "./file-times.ts";
 import type { Layer } from "./layers.ts";
 import { describeUnsent, readScriptText } from "./named-paths.ts";
 import type { TargetedOptions } from "./target.ts";
@@ -50,7 +50,8 @@ export async function scriptFileLayers(
   };
   const layers = files === undefined ? [] : [await dataLayer(files, blobKey === undefined, options, layoutOf)];
   for (const folder of [...sent].flatMap(withFolders)) sent.add(folder);
-  if (text.usesTimes) options.onNotice?.(describeKeptTimes(script));
+  if (readsFileTimes(text.code)) options.onNotice?.(describeKeptTimes(script));
+  warn(options, describeChangeTimes(script, text.code));
   warn(options, describeUnsent(script, text, sent, posix.dirname(placeAmongFiles(script, files) ?? ".")));
   return layers;
 }

@@ -31,6 +31,13 @@ activate </dev/null >/dev/null 2>&1 || true
 /** A worker of an older release leaves this variable as it is. */
 const OLDER_WORKER_CHECK = `[[ $${SENT_VARIABLE} == optional && "$* $(export)" != */data* ]] &&
   echo "conun: warning: this worker is of an older release, so the sent files are only in /data. Upgrade it." >&2`;
+/** bash calls this function for a missing command. The task's log gets the error also if the script discards it. */
+const NOT_FOUND = `command_not_found_handle() {
+  echo "$0: line $BASH_LINENO: $1: command not found" >&2
+  [[ /dev/stderr -ef /proc/1/fd/2 ]] || echo "$0: $1: command not found" >>/proc/1/fd/2
+  return 127
+}
+export -f command_not_found_handle`;
 /** The first name of an id counts. So it is that of USER, whichever id the worker gives its tasks. */
 const ACCOUNTS = [
   ["task", 65_534],
@@ -40,7 +47,7 @@ const ACCOUNTS = [
 ] as const;
 const TEXTS = {
   // Process 1 ignores the signals that would end any other, so the command runs in a child.
-  [ACTIVATED]: `${ACTIVATE}[[ $$ == 1 ]] || exec -- "$@"\n${OLDER_WORKER_CHECK}\n(exec -- "$@")\ncode=$?\n${AWAIT_IN_BASH}\nexit $code\n`,
+  [ACTIVATED]: `${ACTIVATE}[[ $$ == 1 ]] || exec -- "$@"\n${OLDER_WORKER_CHECK}\n${NOT_FOUND}\n(exec -- "$@")\ncode=$?\n${AWAIT_IN_BASH}\nexit $code\n`,
   [ACTIVATED_PYTHON]: `${ACTIVATE}exec ${PREFIX}/bin/python3 "$@"\n`,
   "/etc/passwd": ACCOUNTS.map(([name, id]) => `${name}:x:${id}:${id}::/tmp:/bin/bash\n`).join(""),
   "/etc/group": ACCOUNTS.map(([name, id]) => `${name}:x:${id}:\n`).join(""),
