@@ -4,6 +4,10 @@ import { createReadStream, opendirSync } from "node:fs";
 import { chmod, mkdir, readdir, stat, statfs } from "node:fs/promises";
 import { execute, isRoot } from "./host.ts";
 
+/** @param name In Latin-1, because its bytes need not be UTF-8. */
+export const below = (folder: string | Buffer, name: string): Buffer =>
+  Buffer.concat([Buffer.from(folder), Buffer.from(`/${name}`, "latin1")]);
+
 /** Creates a folder in which the container's user can write. Its parent keeps other users of the machine out. */
 export async function createMountFolder(path: string): Promise<void> {
   await mkdir(path, { recursive: true });

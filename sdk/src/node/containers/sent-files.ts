@@ -1,6 +1,7 @@
 // The files that an image has for its tasks' working folder: docs/design/containers.md, "The working folder".
 import { lstat, opendir, realpath } from "node:fs/promises";
 import { join } from "node:path";
+import { below } from "./folders.ts";
 import { execute, isRoot, NOBODY } from "./host.ts";
 import type { Podman } from "./podman.ts";
 
@@ -14,7 +15,7 @@ export const SENT_VARIABLE = "CONUN_FILES";
 /** Where a container with an overlay finds what it has made or changed in /out, read-only. */
 export const CHANGES_FOLDER = "/run/conun-changes";
 
-/** Only copies let a task rename a folder, but every container pays for them. */
+/** Only among copies can the kernel rename a folder, but every container pays for them. */
 const MAX_COPIED = { bytes: 64 * 2 ** 20, entries: 1000 };
 
 /** A command that reads its files there expects an empty working folder. */
@@ -47,11 +48,11 @@ export async function findSentFiles(podman: Podman, image: string): Promise<Sent
 }
 
 async function areFew(roots: readonly string[]): Promise<boolean> {
-  const folders = roots.map((root) => Buffer.from(root));
+  const folders: (string | Buffer)[] = [...roots];
   let [bytes, entries] = [0, 0];
   for (const folder of folders) {
     for await (const { name } of await opendir(folder, { encoding: "latin1" })) {
-      const path = Buffer.concat([folder, Buffer.from(`/${name}`, "latin1")]);
+      const path = below(folder, name);
       const stats = await lstat(path);
       if (stats.isDirectory()) folders.push(path);
       else bytes += stats.size;

@@ -3,7 +3,7 @@ import { lstatSync, readdirSync, type Stats } from "node:fs";
 import { chmod, lstat, mkdir, realpath } from "node:fs/promises";
 import { release } from "node:os";
 import { join } from "node:path";
-import { entriesIn, haveEqualContent, usedBytes } from "./folders.ts";
+import { below, entriesIn, haveEqualContent, usedBytes } from "./folders.ts";
 import { execute, isAtLeast, isRoot } from "./host.ts";
 import { overlayArgument } from "./overlay.ts";
 import { CHANGES_FOLDER, SENT_VARIABLE, type SentFiles } from "./sent-files.ts";
@@ -13,8 +13,6 @@ const ROOTLESS_OVERLAY_SINCE = "5.11";
 const overlayOptions = (): string[] => (isRoot() ? ["redirect_dir=off", "metacopy=off", "index=off"] : ["userxattr"]);
 
 const stampOf = ({ ino, mtimeMs, ctimeMs }: Stats): string => `${ino} ${mtimeMs} ${ctimeMs}`;
-const below = (folder: string, name: string): Buffer =>
-  Buffer.concat([Buffer.from(folder), Buffer.from(`/${name}`, "latin1")]);
 
 /** Names are paths in the folder. They are in Latin-1, because their bytes need not be UTF-8. */
 export class WorkingFolder {
@@ -80,9 +78,8 @@ export class WorkingFolder {
     const original = await this.#original(name);
     if (original === undefined) return false;
     if (stats.isDirectory()) return original.stats.isDirectory();
-    const mayBeEqual = [stats, original.stats].every(
-      (one) => one.isFile() && one.size === stats.size && one.mtimeMs === stats.mtimeMs,
-    );
+    const { size, mtimeMs } = original.stats;
+    const mayBeEqual = stats.isFile() && original.stats.isFile() && stats.size === size && stats.mtimeMs === mtimeMs;
     // A copy of another sent file can have the same size and time.
     if (!mayBeEqual || !(await haveEqualContent(original.path, below(this.path, name)))) return false;
     if (this.#stamps.has(name)) this.#stamps.set(name, stampOf(stats));

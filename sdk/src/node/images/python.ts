@@ -11,7 +11,7 @@ import { withLayers } from "./compose.ts";
 import { condaBase } from "./conda.ts";
 import { type Environment, pythonVersionOf, readEnvironment } from "./environment.ts";
 import { readEnvironmentFile } from "./environment-file.ts";
-import { placeAmongFiles } from "./file-places.ts";
+import { placeAmongFiles, SCRIPT_FOLDER } from "./file-places.ts";
 import { FILE_TIME, type LocalImage } from "./image.ts";
 import { type JobEnvironment, readInstalled } from "./installed.ts";
 import { launcherFor, reuseOf } from "./launcher/launcher.ts";
@@ -37,9 +37,12 @@ export async function buildPythonImage(path: string, options: TargetedOptions): 
   const base = await baseOf(environment, options);
   const packages = await packageLayers(environment, base, foreignImports(bytes, modules, []), options);
 
-  const script = `/app/${basename(path)}`;
+  const script = `${SCRIPT_FOLDER}/${basename(path)}`;
   const entries: LayerEntries = new Map(
-    [...withoutModuleSecrets(modules)].map(([name, content]) => [`app/${name}`, { bytes: content }]),
+    [...withoutModuleSecrets(modules)].map(([name, content]) => [
+      `${SCRIPT_FOLDER.slice(1)}/${name}`,
+      { bytes: content },
+    ]),
   );
   const sent = withoutHeaderSecrets(bytes);
   entries.set(script.slice(1), encodingOf(sent) === "utf-8" ? { bytes: sent } : textEntry(decodeText(sent)));

@@ -5,23 +5,26 @@ import { namesDataFolder, readsFileTimes } from "@conun/sdk/internal/node";
 import { type CommandOptions, wordsIn } from "./command.ts";
 
 export function fileWarnings(options: CommandOptions): string[] {
-  const [text, { files }] = [wordsIn(options).join("\n"), options];
-  const name = files === undefined ? "" : basename(resolve(files));
-  const namesFolder =
-    files !== undefined &&
-    !options.native &&
-    text.split(/[\s"'=<(]+/).some((word) => join(word).startsWith(`${name}${sep}`));
-  const isDropped = namesFolder && !existsSync(join(files, name));
-  return [
-    ...(readsFileTimes(text)
-      ? ["the command seems to read the times of files, but sent files are dated 2000-01-01"]
-      : []),
-    ...(isDropped
-      ? [
-          `the command names ${name}/, but tasks get the content of --files without that folder; leave it out of the paths`,
-        ]
-      : []),
-  ].map((warning) => `warning: ${warning}`);
+  const text = wordsIn(options).join("\n");
+  const folder = droppedFolderIn(text, options);
+  const warnings: string[] = [];
+  if (readsFileTimes(text)) {
+    warnings.push("warning: the command seems to read the times of files, but sent files are dated 2000-01-01");
+  }
+  if (folder !== undefined) {
+    warnings.push(
+      `warning: the command names ${folder}/, but tasks get the content of --files without that folder; leave it out of the paths`,
+    );
+  }
+  return warnings;
+}
+
+/** The name of the folder of --files, if a path of the command begins with it and tasks have no such folder. */
+function droppedFolderIn(text: string, { files, native }: CommandOptions): string | undefined {
+  if (files === undefined || native) return undefined;
+  const name = basename(resolve(files));
+  const isNamed = text.split(/[\s"'=<(]+/).some((word) => join(word).startsWith(`${name}${sep}`));
+  return isNamed && !existsSync(join(files, name)) ? name : undefined;
 }
 
 /** Whether a task finds a file of --files by its relative path. */
