@@ -84,6 +84,27 @@ describe("a validator's limits for clients", () => {
       ),
     ));
 
+  it("read each block's gas once while the chain grows, and divide as without a cache", () =>
+    fc.assert(
+      fc.asyncProperty(fc.array(fc.tuple(fc.nat(700), fc.nat(1_500)), { minLength: 2 }), async (queries) => {
+        const blocks = (first, count) => Array.from({ length: count }, (_, index) => first + index);
+        const shares = async (first, count) => blocks(first, count).map((block) => (block % 7) / 8);
+        const asked = [];
+        const read = (first, count) => {
+          asked.push(...blocks(first, count));
+          return shares(first, count);
+        };
+        const ranges = new LogRanges();
+        let head = 0;
+        for (const [growth, depth] of queries) {
+          head += growth;
+          const query = { from: Math.max(0, head - depth), to: head, head };
+          expect(await ranges.cuts(query, read)).to.deep.equal(await new LogRanges().cuts(query, shares));
+        }
+        expect(new Set(asked).size).to.equal(asked.length);
+      }),
+    ));
+
   describe("on time", () => {
     const stage = (caps) => {
       const clock = { now: 0 };

@@ -37,9 +37,13 @@ export class LogRanges {
   /** Of blocks within one page. */
   async #shares(first: number, count: number, head: number, read: ReadShares): Promise<Float32Array> {
     const start = first - (first % PAGE);
-    if (start + PAGE - 1 > head) return Float32Array.from(await read(first, count));
-    const page = this.#pages.get(start) ?? Float32Array.from(await read(start, PAGE));
-    this.#pages.set(start, page);
+    let page = this.#pages.get(start) ?? new Float32Array();
+    // The newest page grows with the chain.
+    const next = start + page.length;
+    if (next < first + count) {
+      page = Float32Array.from([...page, ...(await read(next, Math.min(start + PAGE, head + 1) - next))]);
+      this.#pages.set(start, page);
+    }
     if (this.#pages.size > KEPT_PAGES) this.#pages.delete(this.#pages.keys().next().value as number);
     return page.subarray(first - start, first - start + count);
   }
