@@ -5,6 +5,7 @@ import { mock } from "node:test";
 import { con } from "@conun/sdk";
 import { createPool } from "@conun/vm/pool";
 import { expect } from "chai";
+import { until } from "../../../test/lib/until.ts";
 import { wat } from "../../../vm/test/lib/programs.ts";
 import { createLog } from "../../src/log.ts";
 import { Computer } from "../../src/runtime/computer.ts";
@@ -57,6 +58,19 @@ describe("a machine's test of itself", function () {
     const execute = poolExecute(pool);
     expect(await passesSelfTest(pool, execute, signal)).to.equal(true);
     expect(await passesSelfTest(pool, async (...asked) => spoiled(await execute(...asked)), signal)).to.equal(false);
+  });
+
+  it("starts only one process when it is repeated", async () => {
+    await using pool = createPool({ size: 2, idleMs: 100 });
+    await passesSelfTest(pool, poolExecute(pool), signal);
+    await until("the idle processes have ended", () => pool.pids.length === 0);
+    const before = [];
+    const execute = (...asked) => {
+      before.push(pool.pids.length);
+      return poolExecute(pool)(...asked);
+    };
+    expect(await passesSelfTest(pool, execute, signal)).to.equal(true);
+    expect([...before, pool.pids.length]).to.deep.equal([0, 1]);
   });
 
   it("comes at the start and then after work; a machine that failed is not believed until it is repaired", async () => {

@@ -1,4 +1,4 @@
-import { inputRegion } from "@conun/vm";
+import { inputRegion, type ProgramId } from "@conun/vm";
 import type { Pool } from "@conun/vm/pool";
 import type { Execute } from "../execute.ts";
 
@@ -14,17 +14,21 @@ const ANSWER = "456f2daa580c917efb0ee33ca36e0c422e0ec052";
 const LIMITS = { steps: 10n ** 9n, pages: 256n, outputBytes: 64n };
 const TIMEOUT_SECONDS = 60;
 
+/** Known once any pool has loaded the program. */
+let programId: ProgramId | undefined;
+
 /**
  * Whether this machine gets an answer right that takes memory, integers and floats. It runs as tasks do, also while they stand still.
  *
  * @throws what keeps the program from running: that says nothing about how the machine computes.
  */
 export async function passesSelfTest(
-  pool: Pick<Pool, "load">,
+  pool: Pick<Pool, "has" | "load">,
   execute: Execute,
   signal: AbortSignal,
 ): Promise<boolean> {
-  const { programId } = await pool.load(PROGRAM, { signal });
+  // Loading starts a process for every thread, and the test needs only one.
+  if (programId === undefined || !pool.has(programId)) ({ programId } = await pool.load(PROGRAM, { signal }));
   const input = inputRegion({ stdin: new Uint8Array() });
   const task = {
     jobId: "",
