@@ -6,6 +6,11 @@ export const IDLE_MS = 5_000;
 const IDLE_SHARE = 0.1;
 /** Growth since the last collection that is worth another: one takes a tenth of a second. */
 const GROWTH = 1.06;
+/**
+ * The least time between two collections. A worker that waits for its tasks looks idle, and each collection also discards
+ * compiled code that it needs again at once.
+ */
+const PAUSE_MS = 30_000;
 
 /** Collects all garbage and shrinks the heap, as the engine does by itself only when the system has no memory left. */
 function collectAll(): void {
@@ -20,12 +25,16 @@ export function spareMemory(signal: AbortSignal): void {
   let cpu = process.cpuUsage();
   /** Bytes after the last collection; undefined until the system has taken back what that freed. */
   let least: number | undefined = 0;
+  let pausedMs = PAUSE_MS;
   const timer = setInterval(() => {
+    pausedMs += IDLE_MS;
     const { user, system } = process.cpuUsage(cpu);
     const resident = process.memoryUsage.rss();
     least = Math.min(least ?? resident, resident);
-    if ((user + system) / 1000 < IDLE_SHARE * IDLE_MS && resident > least * GROWTH) {
+    const isIdle = (user + system) / 1000 < IDLE_SHARE * IDLE_MS;
+    if (isIdle && pausedMs >= PAUSE_MS && resident > least * GROWTH) {
       collectAll();
+      pausedMs = 0;
       least = undefined;
     }
     cpu = process.cpuUsage();
