@@ -57,10 +57,8 @@ export const END_TO_END: readonly string[] = ["test/lib/browsers.ts", "network-n
 /** Files that repeat at volume, or for every case, what another tier checks once. */
 export const SOAK: readonly string[] = [
   "cli/test/million.heavy.test.ts",
-  "examples/test/classify.heavy.test.ts",
-  "examples/test/embed.heavy.test.ts",
   "examples/test/ffmpeg.heavy.test.ts",
-  "examples/test/sweep.heavy.test.ts",
+  "examples/test/pytorch.heavy.test.ts",
   "pay-node/test/crowd.heavy.test.ts",
   "sdk/test/reader-1.heavy.test.ts",
   "sdk/test/reader-2.heavy.test.ts",

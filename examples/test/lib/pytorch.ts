@@ -5,6 +5,7 @@ import { conunPaths } from "@conun/sdk/node";
 import { withLock } from "../../../scripts/lib/lock.ts";
 import { at } from "../../../scripts/lib/workspace.ts";
 import { digestOf } from "../../../sdk/src/node/packages/download.ts";
+import { SAVES_BYTECODE } from "../../../test/lib/python-requirements.ts";
 import { run, useContainerNetwork } from "./containers.ts";
 
 const CONDA = ["python=3.12", "pytorch-cpu", "torchvision", "pip"];
@@ -13,7 +14,7 @@ const PYPI = ["timm", "transformers"];
 const PREFIX = join(conunPaths().cache, "tests", digestOf(JSON.stringify([CONDA, PYPI])).slice(0, 16));
 
 const host = (command: string, args: string[], input?: string | Buffer, env = {}) =>
-  run("micromamba", ["run", "--prefix", PREFIX, command, ...args], input, env);
+  run("micromamba", ["run", "--prefix", PREFIX, command, ...args], input, { ...SAVES_BYTECODE, ...env });
 
 async function install(): Promise<void> {
   const marker = join(PREFIX, "complete");
@@ -39,14 +40,19 @@ export const jsonLines = (text: Buffer | string) =>
 export const distance = (a: number[], b: number[]) =>
   Math.max(...a.map((value, i) => Math.abs(value - (b[i] as number))));
 
-/** A container network with a copy of an example, and PyTorch on this machine, for the enclosing suite. */
-export function usePyTorchExample(example: string) {
+/** A container network, and PyTorch on this machine, for the enclosing suite. */
+export function usePyTorchExamples() {
   before(pythonWithTorch);
   const { path, map } = useContainerNetwork();
-  before(() => cp(at("examples", example), path(example), { recursive: true }));
 
-  const python = (script: string, input?: string | Buffer, args: string[] = []) =>
-    host("python", [path(example, script), ...args], input, { DATA: path(example, "model"), OMP_NUM_THREADS: "1" });
-  const download = (...words: string[]) => host("hf", ["download", ...words, "--local-dir", path(example, "model")]);
-  return { path, map, python, download };
+  /** Copies an example into the network's folder. */
+  async function copyOf(example: string) {
+    await cp(at("examples", example), path(example), { recursive: true });
+    const model = path(example, "model");
+    const python = (script: string, input?: string | Buffer, args: string[] = []) =>
+      host("python", [path(example, script), ...args], input, { DATA: model, OMP_NUM_THREADS: "1" });
+    const download = (...words: string[]) => host("hf", ["download", ...words, "--local-dir", model]);
+    return { python, download };
+  }
+  return { path, map, copyOf };
 }
