@@ -43,6 +43,7 @@ function wheel(name, files, { tag = "py3-none-any", requires = [], commands = ""
 const GREET = wheel("greet", { "greet.py": "def main(): print('hello')" }, { commands: "greet = greet:main" });
 const WHEELS = {
   ...GREET,
+  ...wheel("backport", { "zoneinfo.py": "raise ImportError('a wheel hides the standard library')" }),
   ...wheel("fitting", { "fitting.py": "" }, { requires: ["numpy>=2", 'absent; sys_platform != "linux"'] }),
   ...wheel("dated", { "dated.py": "" }, { requires: ["numpy<2"] }),
   ...wheel("speedy", { "x86.py": "" }, { tag: "cp312-cp312-manylinux_2_28_x86_64" }),
@@ -133,6 +134,7 @@ if __name__ == "__main__":
     os.makedirs("deep/more", exist_ok=True)
     open("deep/more/é", "w").write(str(random.random()))`,
       "greet",
+      "backport",
     );
     const run = await load(script, { files: folderOf({ kept: "k", replaced: "old", appended: "a", "deep/b": "b" }) });
     const [first, again, other] = [1, 1, 2].map((seed) => ({ args: ["x y"], stdin: "in", seed: taskSeed(seed) }));
