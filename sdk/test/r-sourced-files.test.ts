@@ -80,6 +80,14 @@ describe("the files that an R script sources", () => {
     expect((await sentWith("", { ".Rprofile": "" })).warning).to.match(/tasks do not read .*\.Rprofile/);
   });
 
+  it("are named if they replace one of --files, and so is the profile of a project above the script", async () => {
+    const said = async (beside) =>
+      (await sentWith('source("config.R")', beside, { name: "code/fit.R", files: "." })).warning;
+    expect(await said({ "config.R": "n <- 1", "code/config.R": "n <- 2" })).to.include("as config.R, and not");
+    expect(await said({ "config.R": "n <- 1", "code/config.R": "n <- 1" })).to.equal("");
+    expect(await said({ "config.R": "", ".Rprofile": "" })).to.match(/tasks do not read .*\.Rprofile/);
+  });
+
   it("are named unless --files really has them", async () => {
     const given = { "given/lib/a.R": 'source("b.R")' };
     const withFiles = (script, beside) => sentWith(script, { ...given, ...beside }, { files: "given" });

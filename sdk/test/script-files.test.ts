@@ -61,6 +61,24 @@ describe("where a native script finds its files", () => {
     expect((await build(text, { "ridge.py": "" }, ".")).notices).to.equal("");
   });
 
+  it("warns of the settings that matplotlib would read", async () => {
+    const text = "import matplotlib.pyplot as plt";
+    expect((await build(text, { matplotlibrc: "" })).notices).to.include("may need matplotlibrc, which");
+    expect((await build(text, { matplotlibrc: "" }, ".")).notices).to.equal("");
+  });
+
+  it("warns of the data files beside a module of a package", async () => {
+    const module = 'Path(__file__).with_name("defaults.json")';
+    const folder = folderOf({ "main.py": "", "lib/core.py": module, "lib/defaults.json": "" });
+    const sources = new Map([["lib/core.py", Buffer.from(module)]]);
+    const notices = [];
+    for (const files of [undefined, folder]) {
+      await scriptFileLayers(join(folder, "main.py"), sources, { files, onNotice: (text) => notices.push(text) });
+      expect(notices).to.have.length(1);
+    }
+    expect(notices[0]).to.include("may need lib/defaults.json, which");
+  });
+
   it("keeps the times of files for whatever compares them", async () => {
     const said = async (text, helper = "") => (await build(text, { "lib/helper.sh": helper }, "lib")).notices;
     for (const text of ["filecmp.cmp(a, b)", "os.stat(a)[8]", "file.info(names)[, 4]", 'os.system("rsync -a a b")']) {

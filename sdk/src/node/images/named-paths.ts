@@ -9,7 +9,10 @@ const MAX_PATH_LENGTH = 255;
 const USING_PATH = /glob|listdir|scandir|walk|iterdir|isdir|exists|Path\(|path\.join|list\.files|file\.path/;
 const WRITING = /writ|sav|dump|\bout|_out|to_|mkdir|makedirs|dir\.create|\b(png|pdf|svg|sink)\(|["'][wax][bt+]*["']/i;
 const OWN_FOLDER = /__file__|sys\.argv\[0\]|sys\.path\[0\]|--file=|this\.path/;
+const PACKAGE_DATA = /__file__|importlib.*resources|pkg_resources|pkgutil/;
 const IMPORTING = /import_module|__import__|iter_modules|walk_packages/;
+/** matplotlib reads its settings from the working folder, without being told. */
+const PLOTTING = /\b(import|from) +(matplotlib|pylab|seaborn)\b/;
 const ASSIGNMENT = /^\s*([\w.]+) *(?:=|<-) *["']/;
 const WALKING =
   /walk\((["']\.\/?["']|os\.getcwd)|(Path\((["']\.["'])?\)|cwd\(\))\.(rglob|walk)|["'](\.\/)?\*\*\/|list\.files\(((["']\.["'],|\w+ *=).*)?recursive/;
@@ -44,11 +47,21 @@ export function readScriptText(sources: ReadonlyMap<string, Uint8Array>): Script
   const lines = own.flatMap(([, bytes]) => decodeText(bytes).split("\n"));
   const has = (pattern: RegExp): boolean => lines.some((line) => pattern.test(line));
   const inPaths = new Set(lines.filter((line) => USING_PATH.test(line)).flatMap((line) => line.split(/[^\w.]+/)));
-  const paths = lines.flatMap((line) =>
-    pathsIn(line, USING_PATH.test(line) || inPaths.has(ASSIGNMENT.exec(line)?.[1] ?? " ")),
-  );
+  const paths = [
+    ...lines.flatMap((line) => pathsIn(line, USING_PATH.test(line) || inPaths.has(ASSIGNMENT.exec(line)?.[1] ?? " "))),
+    ...own.flatMap(([name, bytes]) => pathsBeside(name, decodeText(bytes))),
+  ];
+  if (has(PLOTTING)) paths.push({ path: "matplotlibrc", isWritten: false, mayBeFolder: false });
   const searchedFolders = has(IMPORTING) ? [...new Set(own.map(([name]) => posix.dirname(name)))] : [];
   return { paths, usesOwnFolder: has(OWN_FOLDER), walks: has(WALKING), searchedFolders, code: lines.join("\n") };
+}
+
+/** A module of a package may mean its own folder as the start of its paths. */
+function pathsBeside(module: string, code: string): NamedPath[] {
+  const folder = posix.dirname(module);
+  if (folder === "." || !PACKAGE_DATA.test(code)) return [];
+  const paths = code.split("\n").flatMap((line) => pathsIn(line, USING_PATH.test(line)));
+  return paths.map((one) => ({ ...one, path: posix.join(folder, one.path) }));
 }
 
 /** @param usesPath Whether the line, or the variable that it sets, has to do with paths. */

@@ -1,5 +1,5 @@
 // Finds the files that an R script sources, and warns of those that tasks will lack.
-import { existsSync, readdirSync, statSync } from "node:fs";
+import { existsSync, readdirSync, readFileSync, statSync } from "node:fs";
 import { readFile } from "node:fs/promises";
 import { homedir } from "node:os";
 import { basename, dirname, isAbsolute, join, posix, resolve } from "node:path";
@@ -83,10 +83,19 @@ export async function sourcesOf(script: string, options: ContainerOptions): Prom
     const got = [...followed.keys()].slice(1);
     if (lacking.length > 0 || options.files === undefined) warn(options, describeComputed(name, got, lacking));
   }
-  for (const name of START_UP_FILES.filter((one) => existsSync(join(folder, one)) && !sent.has(one))) {
-    warn(options, `tasks do not read ${join(dirname(script), name)}. Move what they need of it into the script`);
+  for (const [name, source] of [...sent].slice(1)) warn(options, describeReplaced(name, source, options.files));
+  for (const name of START_UP_FILES.filter((one) => !sent.has(one))) {
+    const path = [dirname(script), options.files ?? ".", "."].map((start) => join(start, name)).find(existsSync);
+    warn(options, path && `tasks do not read ${path}. Move what they need of it into the script`);
   }
   return sent;
+}
+
+/** At home, the folder from which R is started decides which of two files with one name is sourced. */
+function describeReplaced(name: string, { path }: Source, files: string | undefined): string | undefined {
+  const given = givenPlace(name, files);
+  if (given?.name !== name || readFileSync(given.path).equals(readFileSync(path))) return undefined;
+  return `tasks source ${path} as ${name}, and not ${resolve(given.path)} of --files. Rename one of them`;
 }
 
 /** R cannot parse the byte order mark that some editors write. */
