@@ -1,9 +1,14 @@
 """Changes to variables that a module computes on import are reported before a job is posted."""
 
+import contextlib
+import datetime
+import glob
 import os
+import tempfile
 import types
 import warnings
 from pathlib import Path
+from unittest import mock
 
 from captures import Calls
 from tasks import Project
@@ -71,6 +76,33 @@ class Computed(Project):
             function = types.FunctionType(listing.__code__, {"FOLDER": folder, "__name__": "__main__"})
             said = [text for text in self.said(function) if "FOLDER is a path on this machine" in text]
             self.assertEqual(len(said), count, folder)
+
+    def said_by_executor(self, function, argument):
+        calls = Calls(**NATIVE)
+        calls.submit(function, argument)
+        return "".join(calls.parcel().warnings)
+
+    def test_an_executor_names_such_a_path_too(self):
+        function = types.FunctionType(listing.__code__, {"FOLDER": Path.cwd(), "__name__": "__main__"})
+        self.assertIn("FOLDER is a path on this machine", self.said_by_executor(function, 1))
+
+    def test_a_search_of_an_unsent_folder_is_named(self):
+        def in_code(number):
+            return glob.glob(f"runs/{number}/*")
+
+        with tempfile.TemporaryDirectory() as folder, contextlib.chdir(folder):
+            os.makedirs("runs/1")
+            self.assertIn("may look for runs/,", "".join(self.said(in_code, trial=False)))
+            self.assertEqual(self.said(in_code, files=".", trial=False), [])
+            for path in Path("runs/1"), os.path.abspath("runs"):
+                self.assertIn(f"may look for {path},", self.said_by_executor(lambda one: os.path.exists(one), path))
+            self.assertEqual(self.said_by_executor(lambda one: len(one), "runs/1"), "")
+
+    def test_file_times_and_local_time_are_named(self):
+        self.assertIn("times of files", self.said_by_executor(lambda one: os.path.getmtime(one), "a"))
+        with mock.patch("time.timezone", 3600):
+            self.assertIn("is UTC", self.said_by_executor(lambda one: datetime.datetime.fromtimestamp(one), 1))
+            self.assertEqual(self.said_by_executor(lambda one: one.astimezone(datetime.UTC), 1), "")
 
     def test_an_executor_compares_the_value_that_a_call_had(self):
         models, calls = self.module("models", MODELS), Calls(**NATIVE)

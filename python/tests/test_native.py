@@ -59,6 +59,16 @@ class Native(unittest.TestCase):
         self.assertEqual(limits(disk=100) + limits(options=["--disk", "100"]), ["--max-output=250"] * 2)
         self.assertEqual(limits(disk=100, max_output=1), ["--max-output=1"])
 
+    def test_a_compiled_function_whose_type_has_no_module_name_is_sent(self):
+        class Compiled:
+            __module__ = property(lambda _: "numpy.random")
+
+            def __reduce__(self):
+                return int, ("3",)
+
+        self.assertEqual(len(Parcel(abs, [(Compiled(),)], is_native=True).inputs), 1)
+        Calls().submit(abs, Compiled())
+
     def test_a_generator_function_is_refused_at_once(self):
         def numbers(count):
             yield count

@@ -30,6 +30,7 @@ from .packages import Selection, project
 from .remote.loading import FUNCTION, HELPERS, SEED_BYTES, is_generator
 from .sending import READS_HINTS, InputSender, Needs, Sender
 from .settings import ModuleSettings, describe_library_settings, interpreter_settings
+from .surroundings import describe_file_times, describe_local_time, describe_searched, texts_in
 from .task_file import SentFile
 
 SCRIPT = "conun_map.py"
@@ -101,11 +102,21 @@ class Parcel:
         self._names = {name for one in settings for name in one.names}
         trees = [*needs.definitions, *[one.tree for one in self._sources]]
         environment = describe_environment(trees, [self._function, *pickles])
-        library = describe_library_settings(self.imports) if self._is_native else None
-        paths = describe_local_paths(needs.local_paths) if self._is_native else None
-        others = filter(None, [environment, paths, library, *map(describe_edit, self._sources)])
+        native = self._native_warnings(pickles) if self._is_native else []
+        others = filter(None, [environment, *native, *map(describe_edit, self._sources)])
         of_settings = dict.fromkeys(text for one in settings for text in one.warnings)
         self.warnings = [*of_settings, *sorted(needs.warnings), *others]
+
+    def _native_warnings(self, pickles: list[bytes]) -> list[str | None]:
+        """A native job has no local trial that would show these differences."""
+        needs = self._needs
+        texts = texts_in(needs.definitions, [self._function, *pickles[:TRIAL_INPUTS]])
+        return [
+            describe_local_paths(needs.local_paths) or describe_searched(texts, self._names, needs.own, self.files),
+            describe_file_times(self._names),
+            describe_local_time(needs.definitions),
+            describe_library_settings(self.imports),
+        ]
 
     def loaded_modules(self) -> list[str]:
         return sorted(one.module for one in self._sources if one.module in sys.modules)

@@ -30,7 +30,7 @@ from .local_paths import local_paths_in
 from .remote import making, restoring
 from .remote.code import compiled
 from .remote.loading import is_generator
-from .remote.objects import attributes_of, is_plain_own, library_parts
+from .remote.objects import attributes_of, is_plain_own, library_parts, package_of
 from .task_file import File, SentFile
 
 READS_HINTS = {"fields", "__dataclass_fields__", "__annotations__", "get_annotations", "get_type_hints", "signature"}
@@ -81,6 +81,7 @@ class Needs:
         self.classes |= other.classes
         self.definitions |= other.definitions
         self.warnings |= other.warnings
+        self.local_paths |= other.local_paths
 
     def packages(self) -> set[str]:
         return {re.split(r"[ .,]", statement)[1] for statement, _ in self.imports}
@@ -276,8 +277,7 @@ class InputSender(Sender):
             has_identity = reduced is not NotImplemented
         else:
             has_identity = (
-                inspect.getattr_static(kind, "__eq__") is vars(object)["__eq__"]
-                or kind.__module__.partition(".")[0] in self.needs.own
+                inspect.getattr_static(kind, "__eq__") is vars(object)["__eq__"] or package_of(kind) in self.needs.own
             )
         if has_identity and not isinstance(value, (enum.Enum, Reference, types.CellType, types.ModuleType)):
             self.objects[id(value)] = value

@@ -13,6 +13,7 @@ from cloudpickle.cloudpickle import _extract_code_globals, _should_pickle_by_ref
 from .chunks import ChunkFile, ChunkStore
 from .classes import is_generated
 from .remote.loading import is_generator
+from .remote.objects import package_of
 from .sending import plainly
 
 
@@ -64,7 +65,7 @@ class Snapshot(cloudpickle.Pickler):  # type: ignore[misc]
 
     def _data(self, value: Any) -> Any:
         kind = type(value)
-        if kind is object or kind.__module__.partition(".")[0] in self._own:
+        if kind is object or package_of(kind) in self._own:
             self._identities.append(id(value))
         if (numpy := sys.modules.get("numpy")) and kind is numpy.memmap:
             return int, (), numpy.asarray(value)

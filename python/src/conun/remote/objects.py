@@ -27,10 +27,15 @@ def name_of(kind: type) -> tuple[str, str]:
     return kind.__module__, vars(kind).get(SENT_NAME, kind.__qualname__)
 
 
+def package_of(kind: type) -> str:
+    """In the type of Cython 3.0's functions, which pickles of numpy's generators name, `__module__` is no string."""
+    return str(kind.__module__).partition(".")[0]
+
+
 def base_of(kind: type, own: set[str]) -> str | None:
     """The one of BASES that a class is, or that only the requester's classes extend."""
     harmless = {*own, "abc", "typing"}
-    foreign = tuple(base for base in kind.__mro__ if base.__module__.partition(".")[0] not in harmless)
+    foreign = tuple(base for base in kind.__mro__ if package_of(base) not in harmless)
     base = BASES.get(foreign[0].__name__)
     is_plain = base and foreign == base.__mro__ and not hasattr(kind, "__del__")
     return foreign[0].__name__ if is_plain else None
@@ -43,7 +48,7 @@ def is_special(name: object) -> bool:
 
 def is_plain_own(kind: type, own: set[str]) -> bool:
     """Whether a class is the requester's, and its objects are no more than their attributes."""
-    bases = [base for base in kind.__mro__ if base.__module__.partition(".")[0] not in own]
+    bases = [base for base in kind.__mro__ if package_of(base) not in own]
     is_plain = issubclass(kind, enum.Enum) or all(
         base in (object, tuple) or base.__module__ in ("abc", "typing") for base in bases
     )
