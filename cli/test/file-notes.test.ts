@@ -1,5 +1,15 @@
+import { mkdirSync, writeFileSync } from "node:fs";
+import { dirname } from "node:path";
 import { expect } from "chai";
+import { readCode } from "../src/commands/job/expectations/code.ts";
+import { commandWarnings } from "../src/commands/job/expectations/commands.ts";
+import { fontNotes } from "../src/commands/job/expectations/fonts.ts";
+import { inputWarnings } from "../src/commands/job/expectations/inputs.ts";
+import { localeWarnings } from "../src/commands/job/expectations/locale.ts";
+import { openInputs } from "../src/commands/job/inputs/inputs.ts";
 import { fileWarnings, isInWorkingFolder } from "../src/commands/job/placeholders/file-notes.ts";
+import { fillPlaceholders } from "../src/commands/job/placeholders/fill.ts";
+import { temporaryFolder } from "./lib/cli.ts";
 
 describe("what a command may wrongly expect of its files", () => {
   const files = import.meta.dirname;
@@ -16,5 +26,89 @@ describe("what a command may wrongly expect of its files", () => {
   it("is in the working folder unless the command names /data", () => {
     const has = (script) => isInWorkingFolder("file-notes.test.ts", shell(script));
     expect(["cat a", "cat /in/data/a", "cat /data/a"].map(has)).to.eql([true, true, false]);
+  });
+});
+
+describe("what a program may wrongly expect of its surroundings", () => {
+  const { path } = temporaryFolder();
+  const write = (name, text = "") => {
+    mkdirSync(dirname(path(name)), { recursive: true });
+    writeFileSync(path(name), text);
+    return path(name);
+  };
+  const start = process.cwd();
+  beforeEach(() => process.chdir(path(".")));
+  afterEach(() => process.chdir(start));
+
+  const optionsFor = (name) =>
+    name.endsWith(".sh") ? { env: "e.yml", files: name, command: ["bash", name] } : { native: true };
+
+  async function said(name, text, line, more = {}) {
+    const options = { ...optionsFor(name), placeholders: true, ...more };
+    const inputs = await openInputs({ lines: write("lines", line) }, { program: name, allowsFiles: true });
+    const filled = await fillPlaceholders(inputs, { ...options, name, note: () => undefined });
+    return (await inputWarnings(readCode(write(name, text), options), inputs, filled, options)).join();
+  }
+
+  it("a line break after its line", async () => {
+    expect(await said("a.sh", "while IFS= read -r id; do\n:\ndone", "s1")).to.include("without a line break");
+    for (const text of [
+      'while read id || [ -n "$id" ]; do :; done',
+      "seq 3 | while read n; do :; done",
+      "while read n; do\n:\ndone < list",
+    ]) {
+      expect(await said("a.sh", text, "s1"), text).to.equal("");
+    }
+  });
+
+  it("the folder of its input, and the files beside that", async () => {
+    for (const name of ["a_R1.fq", "a_R2.fq", "a_R1.json", "b_R1.fq"]) write(`reads/${name}`);
+    const withInput = (text) => said("a.py", text, "reads/a_R1.fq", { arg: ["{}"] });
+    expect(await withInput('mate = path.replace("R1", "R2")')).to.include("a_R2.fq beside its input");
+    expect(await withInput('path.with_suffix(".json")')).to.include("a_R1.json beside its input");
+    expect(await withInput("sample = path.parent.name")).to.include("without its folder's name");
+    expect(await withInput('Path(__file__).parent\nname.removesuffix("_R1.fq")\nf"{fastq_R2}"\n# _R2')).to.equal("");
+  });
+
+  it("an optional file, and a path in its input", async () => {
+    write("site/local.conf");
+    const optional = "[ -f site/local.conf ] && . site/local.conf";
+    expect(await said("a.sh", optional, "1")).to.include("may need site/local.conf, which");
+    expect(await said("a.sh", optional, "1", { files: "." })).to.equal("");
+    expect(await said("a.py", "", "site/")).to.include("may need site/, which");
+    expect(await said("a.py", "", "site/", { files: "." })).to.equal("");
+  });
+
+  it("a desktop's commands", () => {
+    const warned = (script, environment = "") =>
+      commandWarnings(readCode("e.yml", { command: ["bash", "-c", script] }), environment).join();
+    expect(warned("echo $(echo 10/4 | bc -l)")).to.include("Add bc");
+    expect(warned("rev | tr ACGT TGCA")).to.include("Add util-linux");
+    expect(warned("rev", "dependencies: [util-linux]")).to.equal("");
+    expect(warned("bc=ACGT; bcftools view a.zip | gzip; echo column")).to.equal("");
+  });
+
+  it("the user's fonts", () => {
+    const noted = (name, text) => fontNotes(readCode(write(name, text), { native: true })).length;
+    expect([noted("a.R", 'png("a.png")'), noted("a.py", 'rcParams["font.family"] = "Arial"')]).to.eql([1, 1]);
+    expect([noted("a.R", 'pdf("a.pdf")'), noted("a.py", 'savefig("a.png")')]).to.eql([0, 0]);
+  });
+
+  it("the user's time zone and order of text", () => {
+    const korean = { zone: "Asia/Seoul", collation: "ko_KR.UTF-8" };
+    const warned = (name, text, environment = "", locale = korean) =>
+      localeWarnings(readCode(write(name, text), optionsFor(name)), environment, locale).join();
+    for (const [name, text, words] of [
+      ["a.py", "datetime.fromtimestamp(t).hour", "Asia/Seoul"],
+      ["a.R", "as.POSIXct(t)", "Asia/Seoul"],
+      ["a.sh", 'date -d "$1" +%s', "Asia/Seoul"],
+      ["a.R", "Sys.glob(pattern)", "ko_KR"],
+      ["a.sh", "cut -f4 | sort", "ko_KR"],
+    ]) {
+      expect(warned(name, text), text).to.include(words);
+      expect(warned(name, text, "variables: {TZ: Asia/Seoul, LC_ALL: C}"), text).to.equal("");
+      expect(warned(name, text, "", { zone: "UTC", collation: "C.UTF-8" }), text).to.equal("");
+    }
+    expect(warned("a.py", "sorted(datetime.fromtimestamp(t, tz=zone) for t in times)")).to.equal("");
   });
 });

@@ -83,7 +83,8 @@ export async function mapCommand(
     const failed = (error: unknown): never => {
       throw postingFailed(context, conun, error);
     };
-    const prepare = async (): Promise<PreparedMap> => prepareMap(context, conun, await load(conun), opened, options);
+    const prepare = async (): Promise<PreparedMap> =>
+      prepareMap(context, conun, program, await load(conun), opened, options);
     const { inputs, form, plan, posted } = await prepare().catch(failed);
     const remember = async (id: string): Promise<void> => {
       const source = await describeInputs({ ...options, program, rows: form ?? options.rows }, inputs);
@@ -131,12 +132,13 @@ interface PreparedMap extends Formed {
 async function prepareMap(
   context: Context,
   conun: Conun,
+  place: string,
   loaded: LoadedProgram,
   opened: MapInputs,
   options: MapCommandOptions,
 ): Promise<PreparedMap> {
   const formed = await findRowForm(context, conun, loaded, opened, options);
-  const { program, inputs: all } = await stageInputs(context, conun, loaded, formed.inputs, options);
+  const { program, inputs: all } = await stageInputs(context, conun, place, loaded, formed.inputs, options);
   const plan = await planRerun(context, conun, program, all, options);
   const inputs = plan === undefined ? all : await postedInputs(all, plan.tasks, program.name, options.seed);
   // An interrupted posting is stored under the path that the folder had then.
@@ -174,7 +176,7 @@ export async function runCommand(context: Context, program: string, given: RunCo
     requireAllOk(results);
   };
   const post = async (): Promise<Job | undefined> => {
-    const { program: loaded, inputs } = await stageInputs(context, conun, await load(conun), single, options);
+    const { program: loaded, inputs } = await stageInputs(context, conun, program, await load(conun), single, options);
     const order = { program: loaded, inputs, options, out: undefined, takeOwn };
     return postJob(context, conun, order, inputsBar(context)).finally(() => forgetCheckpoint(inputs, loaded.name));
   };
@@ -242,7 +244,7 @@ export async function estimateCommand(
     const { signal } = context;
     const loaded = await load(conun);
     const formed = await findRowForm(context, conun, loaded, opened, options);
-    const { program: staged, inputs } = await stageInputs(context, conun, loaded, formed.inputs, options);
+    const { program: staged, inputs } = await stageInputs(context, conun, program, loaded, formed.inputs, options);
     const chosen = { ...estimateOptions(options), taskCount: inputs.count, onWarning: warnOnce(context) };
     const estimate = await estimateTold(context, conun, staged, inputs.read(), chosen);
     const prices = await conun.history.prices({ signal }).catch((error: unknown) => {

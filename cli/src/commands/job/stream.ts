@@ -60,7 +60,7 @@ export async function streamCommand(given: Context, program: string, options: St
     const load = await jobProgram(context, program, options, (paths) => imports.push(...paths));
     const loaded = await load(conun);
     const formed = await findRowForm(context, conun, loaded, opened, options);
-    const { program: staged, inputs } = await stageInputs(context, conun, loaded, formed.inputs, options);
+    const { program: staged, inputs } = await stageInputs(context, conun, program, loaded, formed.inputs, options);
     const warnOfFiles = fileWarning(context);
     const review: JobOrder["review"] = async ({ tried = [], trial }) => {
       for (const one of tried) warnOfFiles(one);

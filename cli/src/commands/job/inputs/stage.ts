@@ -12,6 +12,8 @@ import type { Context } from "../../../globals.ts";
 import { count } from "../../../output/output.ts";
 import { pathText } from "../../../output/words.ts";
 import { following } from "../../program/following.ts";
+import { readCode } from "../expectations/code.ts";
+import { inputWarnings } from "../expectations/inputs.ts";
 import { type CommandOptions, mountsIn, PARTIAL_COMMAND, wordsIn } from "../placeholders/command.ts";
 import { fileWarnings } from "../placeholders/file-notes.ts";
 import { type Filled, fillPlaceholders } from "../placeholders/fill.ts";
@@ -31,11 +33,13 @@ export interface StagedJob {
 /**
  * Nothing is uploaded. A job without placeholders and files stays as it is.
  *
+ * @param place The program as the user has named it.
  * @throws CliError USAGE, INPUTS_UNREADABLE; as `stageFiles`.
  */
 export async function stageInputs(
   context: Context,
   conun: Conun,
+  place: string,
   loaded: LoadedProgram,
   inputs: MapInputs,
   options: CommandOptions & TableOptions,
@@ -56,6 +60,7 @@ export async function stageInputs(
   fileWarnings(options).forEach(note);
 
   const { program, read, sizes } = await fitToTasks(context, conun, given, (filled ?? inputs).read, options);
+  (await inputWarnings(readCode(place, options), inputs, filled, options)).forEach(note);
   if (read === inputs.read) return { program, inputs };
   if (sizes.size > 0) {
     const paths = [...sizes.keys()];

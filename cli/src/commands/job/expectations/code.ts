@@ -1,0 +1,58 @@
+/** The text of a container's program, which shows what it expects of its surroundings. */
+import { readFileSync, statSync } from "node:fs";
+import { basename, dirname, join } from "node:path";
+import { isRScript } from "@conun/sdk/internal/node";
+import { type CommandOptions, wordsIn } from "../placeholders/command.ts";
+
+const MAX_BYTES = 2 ** 20;
+const MAX_SCRIPTS = 100;
+/** A longer line holds data, and would make the searches slow. */
+const MAX_LINE = 2_000;
+const SCRIPT_NAME = /\.(py|[Rr]|sh|bash)$/;
+
+export interface CodeLine {
+  readonly language: "python" | "r" | "shell";
+  readonly text: string;
+}
+
+/** Empty for what is no small, readable file. Any word of a command is tried as a path. */
+export function textAt(path: string): string {
+  try {
+    const stats = statSync(path);
+    return stats.isFile() && stats.size <= MAX_BYTES ? readFileSync(path, "utf8") : "";
+  } catch {
+    return "";
+  }
+}
+
+const linesOf = (code: string, language: CodeLine["language"]): CodeLine[] =>
+  code
+    .split("\n")
+    .map((text) => ({ language, text: text.trim() }))
+    .filter(({ text }) => text.length <= MAX_LINE && !text.startsWith("#"));
+
+const scriptLines = (path: string): CodeLine[] =>
+  linesOf(textAt(path), isRScript(path) ? "r" : path.endsWith(".py") ? "python" : "shell");
+
+/**
+ * A native script, or a command with the scripts of --files that it names.
+ *
+ * @param modules Those of a native script, by their paths from its folder.
+ */
+export function readCode(place: string, options: CommandOptions, modules: readonly string[] = []): CodeLine[] {
+  const { files, native } = options;
+  if (native) return [place, ...modules.map((name) => join(dirname(place), name))].flatMap(scriptLines);
+  const parts = [linesOf(wordsIn(options).join(" "), "shell")];
+  if (files === undefined) return parts.flat();
+  const tried = new Set<string>();
+  for (const part of parts) {
+    for (const word of part.flatMap(({ text }) => text.split(/[\s"';|&()]+/))) {
+      const name = word.replace(/^(\/data|\.)\//, "");
+      const path = name === basename(files) ? files : join(files, name);
+      if (tried.has(path) || parts.length > MAX_SCRIPTS) continue;
+      tried.add(path);
+      if (SCRIPT_NAME.test(path) || textAt(path).startsWith("#!")) parts.push(scriptLines(path));
+    }
+  }
+  return parts.flat();
+}

@@ -1,0 +1,52 @@
+/** Tasks have UTC and the C locale on every worker, and most users have neither. */
+import { excerpt } from "../inputs/reading.ts";
+import type { CodeLine } from "./code.ts";
+
+type Patterns = Partial<Record<CodeLine["language"], RegExp>>;
+
+const USING_LOCAL_TIME: Patterns = {
+  python: /\b(fromtimestamp|mktime|localtime|ctime)\b|\.(timestamp|astimezone)\(\)/,
+  r: /\b(as\.POSIX[cl]t|strptime|ISOdatetime)\b/,
+  shell: /\bdate\b.* (-d|-f|--date)|\b(mktime|strftime)\(/,
+};
+const NAMING_ZONE = /\btz(info)? *=|\butc\b|\bdate +-u/i;
+const SORTING: Patterns = {
+  // R's other functions sort with ICU, also in tasks.
+  r: /\bSys\.glob\(/,
+  // The shell sorts the names that match a pattern.
+  shell: /\bsort\b(?! +-[a-z]*[ngV])|\b(ls|join|comm)\b|\/\*|\*\.\w/,
+};
+
+interface Locale {
+  readonly zone: string | undefined;
+  readonly collation: string;
+}
+
+function ownLocale(): Locale {
+  const { LC_ALL, LC_COLLATE, LANG } = process.env;
+  const { timeZone, locale } = Intl.DateTimeFormat().resolvedOptions();
+  return { zone: timeZone, collation: LC_ALL || LC_COLLATE || LANG || (process.platform === "win32" ? locale : "C") };
+}
+
+/** @param environment The text of the file of --env, which may set variables. */
+export function localeWarnings(
+  code: readonly CodeLine[],
+  environment: string,
+  { zone = "UTC", collation }: Locale = ownLocale(),
+): string[] {
+  const sets = (pattern: RegExp): boolean => pattern.test(environment) || code.some(({ text }) => pattern.test(text));
+  const timed = code.find(({ language, text }) => USING_LOCAL_TIME[language]?.test(text) && !NAMING_ZONE.test(text));
+  const sorting = code.find(({ language, text }) => SORTING[language]?.test(text));
+  const warnings: string[] = [];
+  if (timed && !/^(Etc\/)?(UTC|GMT)$/.test(zone) && !sets(/\bTZ\b/)) {
+    warnings.push(
+      `warning: local time is UTC in tasks and ${zone} here, which may change \`${excerpt(timed.text)}\`. Name the zone in the code, or set TZ in the variables of --env`,
+    );
+  }
+  if (sorting && !/^(C|POSIX)\b/.test(collation) && !sets(/\b(LC_ALL|LC_COLLATE)\b/)) {
+    warnings.push(
+      `warning: tasks sort text by character codes (Z before a) and not as ${collation} does, which may change \`${excerpt(sorting.text)}\`. For the same order in both places, set LC_ALL=C.UTF-8 on this machine`,
+    );
+  }
+  return warnings;
+}
