@@ -1,11 +1,11 @@
 import { mkdirSync, writeFileSync } from "node:fs";
 import { dirname } from "node:path";
 import { expect } from "chai";
-import { readCode } from "../src/commands/job/expectations/code.ts";
-import { commandWarnings } from "../src/commands/job/expectations/commands.ts";
-import { fontNotes } from "../src/commands/job/expectations/fonts.ts";
+import { readCode } from "../../sdk/src/node/images/expectations/code.ts";
+import { commandWarnings } from "../../sdk/src/node/images/expectations/commands.ts";
+import { fontWarnings } from "../../sdk/src/node/images/expectations/fonts.ts";
+import { localeWarnings } from "../../sdk/src/node/images/expectations/locale.ts";
 import { inputWarnings } from "../src/commands/job/expectations/inputs.ts";
-import { localeWarnings } from "../src/commands/job/expectations/locale.ts";
 import { openInputs } from "../src/commands/job/inputs/inputs.ts";
 import { fileWarnings, isInWorkingFolder } from "../src/commands/job/placeholders/file-notes.ts";
 import { fillPlaceholders } from "../src/commands/job/placeholders/fill.ts";
@@ -89,7 +89,7 @@ describe("what a program may wrongly expect of its surroundings", () => {
   });
 
   it("the user's fonts", () => {
-    const noted = (name, text) => fontNotes(readCode(write(name, text), { native: true })).length;
+    const noted = (name, text) => fontWarnings(readCode(write(name, text), { native: true })).length;
     expect([noted("a.R", 'png("a.png")'), noted("a.py", 'rcParams["font.family"] = "Arial"')]).to.eql([1, 1]);
     expect([noted("a.R", 'pdf("a.pdf")'), noted("a.py", 'savefig("a.png")')]).to.eql([0, 0]);
   });

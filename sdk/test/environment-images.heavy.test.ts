@@ -5,8 +5,10 @@ import { expect } from "chai";
 import { writeChannel } from "../../test/lib/conda-channel.ts";
 import { startRegistry } from "../../test/lib/image-registry.ts";
 import { buildContainerProgram, buildForTarget } from "../src/node/images/program.ts";
+import { Conun } from "../src/node/index.ts";
 import { decodeContainerProgram } from "../src/runtimes/container-program.ts";
 import { Bench } from "./storage/helpers.ts";
+import { Bench as Network } from "./support/bench.ts";
 import { containerBench, MIB, readResult, shellTask } from "./support/containers.ts";
 import { Layout, refusal, sha256 } from "./support/images.ts";
 
@@ -67,6 +69,20 @@ describe("the image of an environment.yml", function () {
       stdout: "1.0 /opt/conda yes\n7 it's $(text)\n/opt/conda/bin/tool\n",
       files: { result: "on\n" },
     });
+  });
+
+  it("warns a user of the SDK of a command that the image lacks", async () => {
+    await using opened = new AsyncDisposableStack();
+    const { anvil, deployment, storage } = opened.adopt(await Network.start(), (one) => one.stop());
+    const conun = await Conun.connect({ rpc: anvil.url, deployment, storage: storage.url });
+    opened.defer(() => conun.close());
+    const env = join(folder, "empty.yml");
+    await writeFile(env, "dependencies: []");
+    const warnings = [];
+    const onWarning = (text) => warnings.push(text);
+    await conun.buildContainer(env, { env: true, command: ["sh", "-c", "echo 10/4 | bc"], onWarning });
+    expect(warnings).to.have.length(1);
+    expect(warnings[0]).to.match(/^tasks may lack the command bc/);
   });
 
   it("follows a rebuilt package, and changes only its small layer", async () => {

@@ -65,6 +65,7 @@ export const loginKeys = (): Promise<typeof import("../node/login-key.ts")> => i
 export const explainHostFailure = async (error: Error): Promise<ReturnType<typeof failedCheck>> =>
   (await import("../node/containers/self-test.ts")).failedCheck(error);
 export { namesDataFolder } from "../node/containers/sent-files.ts";
+export { type CodeLine, readCode } from "../node/images/expectations/code.ts";
 export { readsFileTimes } from "../node/images/file-times.ts";
 export { referenceOf, resolveImage } from "../node/images/reference.ts";
 export { isRScript } from "../node/images/script.ts";

@@ -13,6 +13,7 @@ import type { Estimate } from "../requester/plan/estimate.ts";
 import type { FileTask, TaskInput, TaskInputs } from "../requester/plan/inputs.ts";
 import { namesLocalFiles } from "../requester/plan/inputs.ts";
 import type { NamedProgram, Program, ProgramLoader } from "../requester/plan/program.ts";
+import { warn } from "../requester/request/accept.ts";
 import type { PreparedJob } from "../requester/submit/prepare.ts";
 import { takeTurnsBy } from "../requester/submit/turns.ts";
 import { openStorages, type StorageSource } from "../storage/storages.ts";
@@ -91,7 +92,8 @@ export class Conun extends BrowserConun {
 
   /**
    * Makes a container program, as {@link buildContainerProgram} does. With `private`, its image is encrypted with keys that follow
-   * from a signature of the signer. Its platform and CUDA version default to those of the pool's machines.
+   * from a signature of the signer. Its platform and CUDA version default to those of the pool's machines. Without `onNotice`,
+   * the warnings of the build go to `onWarning`, or else to the console.
    */
   async buildContainer(place: string | undefined, options: WithContainer<MapOptions> = {}): Promise<NamedProgram> {
     const { buildForTarget } = await import("./images/program.ts");
@@ -100,7 +102,8 @@ export class Conun extends BrowserConun {
       ? await (await import("../private/index.ts")).stableAccountKeyOf(this.client)
       : undefined;
     const target = await poolTarget(this.client, options);
-    return buildForTarget(place, { ...options, target, blobKey: key && ((digest) => key.blobKey(digest)) });
+    const { onNotice = (text: string): void => warn(options, /^warning: (.*)/s.exec(text)?.[1]) } = options;
+    return buildForTarget(place, { ...options, onNotice, target, blobKey: key && ((digest) => key.blobKey(digest)) });
   }
 
   override async estimate(

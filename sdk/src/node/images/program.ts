@@ -5,8 +5,10 @@ import { checkPrivateOption } from "../../private/option.ts";
 import type { NamedProgram } from "../../requester/plan/program.ts";
 import { encodeContainerProgram } from "../../runtimes/container-program.ts";
 import { resourcesOf } from "../../runtimes/container-resources.ts";
+import { warn } from "../requirements/differences.ts";
 import { withLayers } from "./compose.ts";
 import { dataLayer } from "./data-layer.ts";
+import { unmetExpectations } from "./expectations/warnings.ts";
 import type { LocalImage } from "./image.ts";
 import type { ContainerBuildOptions } from "./options.ts";
 import { describeImage, publishImage } from "./publish.ts";
@@ -44,7 +46,13 @@ export async function buildForTarget(
   const { blobKey, command = [], env, onProgress, signal } = options;
   const resources = resourcesOf(options);
   const path = pathOf(place, options);
-  const image = await imageOf(path, { ...options, gpus: resources.gpus });
+  const modules: string[] = [];
+  const onModules: TargetedOptions["onModules"] = (paths) => {
+    modules.push(...paths);
+    options.onModules?.(paths);
+  };
+  const image = await imageOf(path, { ...options, gpus: resources.gpus, onModules });
+  for (const text of unmetExpectations(path, options, modules)) warn(options, text);
   const activation = env && command.length > 0 ? [ACTIVATED] : [];
   const stored = await describeImage(image, { blobKey, onProgress, signal });
   const program = { kind: "conun/container", version: 1, ...stored, environment: await cudaVariableOf(image) } as const;

@@ -8,10 +8,6 @@ import { doing } from "../../../output/activity.ts";
 import { loadOnce } from "../../../resident.ts";
 import { following } from "../../program/following.ts";
 import { modulesNote, programAt, type SourceOptions } from "../../program/source.ts";
-import { readCode, textAt } from "../expectations/code.ts";
-import { commandWarnings } from "../expectations/commands.ts";
-import { fontNotes } from "../expectations/fonts.ts";
-import { localeWarnings } from "../expectations/locale.ts";
 import type { JobOptions } from "../options.ts";
 import { mountsOf } from "../placeholders/command.ts";
 import { OldIndexes } from "../placeholders/indexes.ts";
@@ -75,7 +71,6 @@ async function buildContainer(
   const indexes = new OldIndexes();
   indexes.add(files === undefined ? [] : [files]);
   for (const warning of indexes.warnings()) shown.onNotice?.(`warning: ${warning}`);
-  const modules: string[] = [];
   const built = await doing(context.out, image === undefined ? "building the image" : "reading the image", false, () =>
     conun.buildContainer(native ? place : undefined, {
       ...{ ...shown, native, image, env, command, base, python, files, requirements, ...resourcesOf(options) },
@@ -84,17 +79,11 @@ async function buildContainer(
       pool: options.pool,
       limits: { memoryBytes: inBytes(options.memory) },
       onModules: (paths) => {
-        modules.push(...paths);
         onModules?.(paths);
         context.out.note(modulesNote(place, paths), "status");
       },
     }),
   );
-  // A saved image has its own commands, locale and fonts.
-  const code = image === undefined ? readCode(place, options, modules) : [];
-  const environment = env === undefined ? "" : textAt(env);
-  const notes = [...commandWarnings(code, environment), ...localeWarnings(code, environment), ...fontNotes(code)];
-  for (const note of notes) shown.onNotice?.(note);
   return {
     ...built,
     publish: async (...args) => {

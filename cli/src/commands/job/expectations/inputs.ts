@@ -1,5 +1,6 @@
 /** Where a program would take its inputs for something else than they are, and still succeed. */
 import { isAbsolute } from "node:path";
+import type { CodeLine } from "@conun/sdk/internal/node";
 import { isInside } from "@conun/sdk/internal/node";
 import type { MapInputs } from "../inputs/inputs.ts";
 import { excerpt, listed } from "../inputs/reading.ts";
@@ -7,7 +8,6 @@ import type { CommandOptions } from "../placeholders/command.ts";
 import { isInWorkingFolder } from "../placeholders/file-notes.ts";
 import type { Filled } from "../placeholders/fill.ts";
 import { isPathLike, localPath } from "../placeholders/local-files.ts";
-import type { CodeLine } from "./code.ts";
 import { neighbourWarnings } from "./neighbours.ts";
 
 const EXAMINED_TASKS = 20;

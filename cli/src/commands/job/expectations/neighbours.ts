@@ -1,9 +1,9 @@
 /** An input file arrives in /in, without its folder and the files beside it. */
 import { readdirSync, statSync } from "node:fs";
 import { basename, dirname, join } from "node:path";
+import type { CodeLine } from "@conun/sdk/internal/node";
 import { pathText } from "../../../output/words.ts";
 import { excerpt } from "../inputs/reading.ts";
-import type { CodeLine } from "./code.ts";
 
 const TAKING_FOLDER =
   /\.(parents?|parts)\b|\b(dirname|with_name|path_dir)\b|%\/\*|split\(.*["']\/["']|cut +-d *["']?\//;

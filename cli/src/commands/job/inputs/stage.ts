@@ -1,7 +1,7 @@
 /** Turns a container job's inputs into the tasks that are posted: fills in placeholders, and hashes local files. */
 import { createHash } from "node:crypto";
 import type { LoadedProgram, TaskInputs } from "@conun/sdk";
-import { stageFiles } from "@conun/sdk/internal/node";
+import { readCode, stageFiles } from "@conun/sdk/internal/node";
 import { sizeText } from "@conun/sdk/internal/pools";
 import { inBytes } from "@conun/sdk/internal/request";
 import type { Conun } from "@conun/sdk/node";
@@ -12,7 +12,6 @@ import type { Context } from "../../../globals.ts";
 import { count } from "../../../output/output.ts";
 import { pathText } from "../../../output/words.ts";
 import { following } from "../../program/following.ts";
-import { readCode } from "../expectations/code.ts";
 import { inputWarnings } from "../expectations/inputs.ts";
 import { type CommandOptions, mountsIn, PARTIAL_COMMAND, wordsIn } from "../placeholders/command.ts";
 import { fileWarnings } from "../placeholders/file-notes.ts";
@@ -60,7 +59,8 @@ export async function stageInputs(
   fileWarnings(options).forEach(note);
 
   const { program, read, sizes } = await fitToTasks(context, conun, given, (filled ?? inputs).read, options);
-  (await inputWarnings(readCode(place, options), inputs, filled, options)).forEach(note);
+  const code = readCode(place, { ...options, command: wordsIn(options) });
+  (await inputWarnings(code, inputs, filled, options)).forEach(note);
   if (read === inputs.read) return { program, inputs };
   if (sizes.size > 0) {
     const paths = [...sizes.keys()];

@@ -1,6 +1,5 @@
 /** An image has only the fonts of its packages, and plotting libraries replace a missing one without an error. */
-import { excerpt } from "../inputs/reading.ts";
-import type { CodeLine } from "./code.ts";
+import { type CodeLine, quotedLine } from "./code.ts";
 
 const USING_SYSTEM_FONTS: Partial<Record<CodeLine["language"], RegExp>> = {
   r: /\b(png|jpeg|tiff|bmp|svg|cairo_pdf|ggsave)\(/,
@@ -8,10 +7,10 @@ const USING_SYSTEM_FONTS: Partial<Record<CodeLine["language"], RegExp>> = {
   python: /font\.(family|sans-serif|serif)|\bfont(name|family) *=|\brc\(["']font["'].*family/,
 };
 
-export function fontNotes(code: readonly CodeLine[]): string[] {
+export function fontWarnings(code: readonly CodeLine[]): string[] {
   const drawing = code.find(({ language, text }) => USING_SYSTEM_FONTS[language]?.test(text));
   if (drawing === undefined) return [];
   return [
-    `tasks lack this machine's fonts, so the text of \`${excerpt(drawing.text)}\` may look different or miss characters. List the fonts that it needs in the file of --env`,
+    `tasks lack this machine's fonts, so the text of ${quotedLine(drawing)} may look different or miss characters. List the fonts that it needs in the file of --env`,
   ];
 }

@@ -1,18 +1,25 @@
 /** The text of a container's program, which shows what it expects of its surroundings. */
 import { readFileSync, statSync } from "node:fs";
 import { basename, dirname, join } from "node:path";
-import { isRScript } from "@conun/sdk/internal/node";
-import { type CommandOptions, wordsIn } from "../placeholders/command.ts";
+import type { ContainerOptions } from "../options.ts";
+import { isRScript } from "../script.ts";
 
 const MAX_BYTES = 2 ** 20;
 const MAX_SCRIPTS = 100;
 /** A longer line holds data, and would make the searches slow. */
 const MAX_LINE = 2_000;
+const MAX_QUOTED = 200;
 const SCRIPT_NAME = /\.(py|[Rr]|sh|bash)$/;
 
 export interface CodeLine {
   readonly language: "python" | "r" | "shell";
   readonly text: string;
+}
+
+/** A line for a message, without control characters. */
+export function quotedLine({ text }: CodeLine): string {
+  const start = text.slice(0, MAX_QUOTED).replace(/[\p{C}\s]+/gu, " ");
+  return `\`${start}${text.length > MAX_QUOTED ? " ..." : ""}\``;
 }
 
 /** Empty for what is no small, readable file. Any word of a command is tried as a path. */
@@ -39,10 +46,13 @@ const scriptLines = (path: string): CodeLine[] =>
  *
  * @param modules Those of a native script, by their paths from its folder.
  */
-export function readCode(place: string, options: CommandOptions, modules: readonly string[] = []): CodeLine[] {
-  const { files, native } = options;
+export function readCode(
+  place: string,
+  { command = [], files, native }: Pick<ContainerOptions, "command" | "files" | "native">,
+  modules: readonly string[] = [],
+): CodeLine[] {
   if (native) return [place, ...modules.map((name) => join(dirname(place), name))].flatMap(scriptLines);
-  const parts = [linesOf(wordsIn(options).join(" "), "shell")];
+  const parts = [linesOf(command.join(" "), "shell")];
   if (files === undefined) return parts.flat();
   const tried = new Set<string>();
   for (const part of parts) {

@@ -1,6 +1,5 @@
 /** Tasks have UTC and the C locale on every worker, and most users have neither. */
-import { excerpt } from "../inputs/reading.ts";
-import type { CodeLine } from "./code.ts";
+import { type CodeLine, quotedLine } from "./code.ts";
 
 type Patterns = Partial<Record<CodeLine["language"], RegExp>>;
 
@@ -40,12 +39,12 @@ export function localeWarnings(
   const warnings: string[] = [];
   if (timed && !/^(Etc\/)?(UTC|GMT)$/.test(zone) && !sets(/\bTZ\b/)) {
     warnings.push(
-      `warning: local time is UTC in tasks and ${zone} here, which may change \`${excerpt(timed.text)}\`. Name the zone in the code, or set TZ in the variables of --env`,
+      `local time is UTC in tasks and ${zone} here, which may change ${quotedLine(timed)}. Name the zone in the code, or set TZ in the variables of --env`,
     );
   }
   if (sorting && !/^(C|POSIX)\b/.test(collation) && !sets(/\b(LC_ALL|LC_COLLATE)\b/)) {
     warnings.push(
-      `warning: tasks sort text by character codes (Z before a) and not as ${collation} does, which may change \`${excerpt(sorting.text)}\`. For the same order in both places, set LC_ALL=C.UTF-8 on this machine`,
+      `tasks sort text by character codes (Z before a) and not as ${collation} does, which may change ${quotedLine(sorting)}. For the same order in both places, set LC_ALL=C.UTF-8 on this machine`,
     );
   }
   return warnings;

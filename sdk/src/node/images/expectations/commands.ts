@@ -10,6 +10,6 @@ export function commandWarnings(code: readonly CodeLine[], environment: string):
   return Object.entries(PACKAGES).flatMap(([command, name]) => {
     const calling = new RegExp(`(^|[|;&\`]|[$<]\\(| -c |\\b(do|then) ) *${command}(?! *[-+]?=)([ |;)\`]|$)`);
     if (new RegExp(`\\b${name}\\b`).test(environment) || !shell.some(({ text }) => calling.test(text))) return [];
-    return `warning: tasks may lack the command ${command}. Add ${name} to the dependencies in the file of --env`;
+    return `tasks may lack the command ${command}. Add ${name} to the dependencies in the file of --env`;
   });
 }
