@@ -121,7 +121,10 @@ describe("container jobs on the command line", () => {
     await folder.write({ ...result, index: 0, code: 3, log: bytes("no such model"), reason: "Why." });
     await folder.write({ ...result, index: 1, doubt: "unverified" });
     const log = path("out", ".stderr", "0.txt");
-    expect(failureRow(folder.failures()[0])).to.eql(["task 0 (a)", `exit code 3; standard error in ${log}; Why.`]);
+    expect(failureRow(folder.failures()[0])).to.eql([
+      "task 0 (a)",
+      `exit code 3; its output is not saved; standard error in ${log}; Why.`,
+    ]);
     expect(await readFile(log, "utf8")).to.equal("no such model");
     await writeIndex(
       path("out"),

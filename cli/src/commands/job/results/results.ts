@@ -335,9 +335,10 @@ function taskName({ index, input, origin }: Pick<WrittenResult, "index" | "input
 }
 
 /** A task that failed, in a summary. A row's text may be long, and stands last. */
-export function failureRow({ origin, ...result }: Ended): Row {
-  const { reason, stderr } = result;
-  const parts = [outcome(result), stderr && `standard error in ${stderr}`, origin, reason];
+export function failureRow({ origin, ...result }: Ended & Partial<Pick<WrittenResult, "bytes" | "output">>): Row {
+  const { bytes = 0, output, reason, stderr } = result;
+  const unsaved = bytes > 0 && output === undefined ? "its output is not saved" : undefined;
+  const parts = [outcome(result), unsaved, stderr && `standard error in ${stderr}`, origin, reason];
   return [`task ${taskName(result)}`, parts.filter((part) => part !== undefined).join("; ")];
 }
 
