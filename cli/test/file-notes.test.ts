@@ -83,6 +83,7 @@ describe("what a program may wrongly expect of its surroundings", () => {
     const warned = (script, environment = "") =>
       commandWarnings(readCode("e.yml", { command: ["bash", "-c", script] }), environment).join();
     expect(warned("echo $(echo 10/4 | bc -l)")).to.include("Add bc");
+    expect(warned("cat a | perl -lane 1")).to.include("Add perl");
     expect(warned("rev | tr ACGT TGCA")).to.include("Add util-linux");
     expect(warned("rev", "dependencies: [util-linux]")).to.equal("");
     expect(warned("bc=ACGT; bcftools view a.zip | gzip; echo column")).to.equal("");

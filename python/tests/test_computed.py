@@ -71,6 +71,13 @@ class Computed(Project):
         with models.numpy.errstate(all="raise"):
             self.assertIn("numpy.seterr", "".join(self.said(models.use)))
 
+    def test_print_options_that_tasks_would_lack_are_named(self):
+        tables = self.module("tables", "import numpy, pandas\ndef use(n): return str(pandas.Series(numpy.ones(n)))")
+        self.assertEqual(self.said(tables.use), [])
+        with tables.numpy.printoptions(precision=2), tables.pandas.option_context("display.precision", 2):
+            self.assertIn("numpy.set_printoptions and pandas.set_option", "".join(self.said(tables.use)))
+            self.assertNotIn("settings", "".join(self.said(abs)))
+
     def test_a_path_on_this_machine_is_named(self):
         for folder, count in (Path.cwd(), 1), (os.getcwd(), 1), (Path("tables"), 0), ("/data", 0):
             function = types.FunctionType(listing.__code__, {"FOLDER": folder, "__name__": "__main__"})

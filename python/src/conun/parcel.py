@@ -22,6 +22,7 @@ from .excerpt import excerpt
 from .files import copy_files
 from .generators import Seed, describe_seeded, task_seed
 from .imports import Need, third_party_imports
+from .library_settings import describe_library_settings
 from .local_paths import describe_local_paths
 from .messages import log_levels
 from .modules import Source, imported_sources, own_modules
@@ -29,7 +30,7 @@ from .native_script import native_script
 from .packages import Selection, project
 from .remote.loading import FUNCTION, HELPERS, SEED_BYTES, is_generator
 from .sending import READS_HINTS, InputSender, Needs, Sender
-from .settings import ModuleSettings, describe_library_settings, interpreter_settings
+from .settings import ModuleSettings, interpreter_settings
 from .surroundings import describe_file_times, describe_local_time, describe_searched, texts_in
 from .task_file import SentFile
 

@@ -1,8 +1,16 @@
 /** Commands that most Linux desktops have and a built image lacks. A shell script often goes on without them. */
 import type { CodeLine } from "./code.ts";
 
-/** Packages of conda-forge by command. Other packages seldom depend on these. */
-const PACKAGES = { bc: "bc", column: "util-linux", rev: "util-linux", rsync: "rsync", unzip: "unzip", zip: "zip" };
+/** Packages of conda-forge by command. The image may still get one as a dependency. */
+const PACKAGES = {
+  bc: "bc",
+  column: "util-linux",
+  perl: "perl",
+  rev: "util-linux",
+  rsync: "rsync",
+  unzip: "unzip",
+  zip: "zip",
+};
 
 /** @param environment The text of the file of --env. */
 export function commandWarnings(code: readonly CodeLine[], environment: string): string[] {
