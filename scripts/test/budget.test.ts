@@ -38,7 +38,8 @@ describe("the time budget", () => {
   });
 
   it("gives a file five CPU minutes, unless it is one build", () => {
-    const oneBuild = /\/(pytorch|recipe-highs|recipe-llama|git-install-npm|git-install-pip)\.heavy/;
+    const oneBuild =
+      /\/(pytorch|python-programs-torch|recipe-highs|recipe-llama|git-install-npm|git-install-pip)\.heavy/;
     const long = Object.keys(durations).filter((name) => durations[name].cpu > 300 && !oneBuild.test(name));
     expect(long, "split these files").to.deep.equal([]);
   });
