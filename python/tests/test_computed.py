@@ -72,10 +72,10 @@ class Computed(Project):
             self.assertIn("numpy.seterr", "".join(self.said(models.use)))
 
     def test_print_options_that_tasks_would_lack_are_named(self):
-        tables = self.module("tables", "import numpy, pandas\ndef use(n): return str(pandas.Series(numpy.ones(n)))")
-        self.assertEqual(self.said(tables.use), [])
-        with tables.numpy.printoptions(precision=2), tables.pandas.option_context("display.precision", 2):
-            self.assertIn("numpy.set_printoptions and pandas.set_option", "".join(self.said(tables.use)))
+        series = self.module("series", "import numpy, pandas\ndef use(n): return str(pandas.Series(numpy.ones(n)))")
+        self.assertEqual(self.said(series.use), [])
+        with series.numpy.printoptions(precision=2), series.pandas.option_context("display.precision", 2):
+            self.assertIn("numpy.set_printoptions and pandas.set_option", "".join(self.said(series.use)))
             self.assertNotIn("settings", "".join(self.said(abs)))
 
     def test_a_path_on_this_machine_is_named(self):
