@@ -105,11 +105,13 @@ describe("what a program may wrongly expect of its surroundings", () => {
       ["a.sh", 'date -d "$1" +%s', "Asia/Seoul"],
       ["a.R", "Sys.glob(pattern)", "ko_KR"],
       ["a.sh", "cut -f4 | sort", "ko_KR"],
+      ["a.sh", "sort -k2,2n -k1,1", "ko_KR"],
     ]) {
       expect(warned(name, text), text).to.include(words);
       expect(warned(name, text, "variables: {TZ: Asia/Seoul, LC_ALL: C}"), text).to.equal("");
       expect(warned(name, text, "", { zone: "UTC", collation: "C.UTF-8" }), text).to.equal("");
     }
     expect(warned("a.py", "sorted(datetime.fromtimestamp(t, tz=zone) for t in times)")).to.equal("");
+    expect(warned("a.sh", "sort -k1,1V -k2,2nr > peaks.bed")).to.equal("");
   });
 });

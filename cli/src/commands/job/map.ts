@@ -254,6 +254,7 @@ export async function estimateCommand(
     const paid = "unknown" in prices ? prices : withoutCursor(prices);
     const value = { ok: true, ...withoutOutputs(estimate), prices: paid };
     const long = await longPlan(context, conun, estimate, estimate.spec.budget, options);
-    context.out.result(value, await describeEstimate(estimate, conun.client, readerOf(context), prices, long));
+    const shown = { ...estimate, isDeterministic: staged.traits.isDeterministic };
+    context.out.result(value, await describeEstimate(shown, conun.client, readerOf(context), prices, long));
   });
 }

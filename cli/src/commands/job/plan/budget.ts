@@ -92,6 +92,7 @@ export async function agreeOnBudget(
   { taskCount, reused, rows, takeOwn, onWarning, mayPostEarly = false }: Known,
 ): Promise<Agreed | undefined> {
   const { client } = conun;
+  const { isDeterministic } = program.traits;
   const warn = (text: string | undefined) => text !== undefined && context.out.note(`warning: ${text}`);
   warn(describeHurry(options.matchTimeout));
   // Reused results show that the program works, and the tasks that remain may be just those that always fail.
@@ -142,7 +143,7 @@ export async function agreeOnBudget(
       },
       onPlanned: async (prepared) => {
         const { spec, measured, cost, runBudget = 0n } = prepared;
-        const plan = { spec, measured, expected: cost.expected, check: options.check };
+        const plan = { spec, measured, expected: cost.expected, check: options.check, isDeterministic };
         const budget = spec.budget + runBudget;
         const usual = context.verbose ? pairs(timeRows(plan)) : short(plan, budget);
         const trusted = poolPlan({ ...prepared, ...plan }, await readNames(client, context.signal), budget, ...money());
@@ -162,7 +163,7 @@ export async function agreeOnBudget(
   // With a key the job may be posted, and paid, already.
   const require = options.prepaid ? requirePrepaid : checkBalance;
   if (options.key === undefined) await require(client, budget, signal);
-  const shown = { ...estimate, check: options.check };
+  const shown = { ...estimate, check: options.check, isDeterministic };
   const trusted = poolPlan(shown, await readNames(client, context.signal), budget, ...money());
   if (trusted === undefined && estimate.spec.resolver === NOBODY) warn(QUORUM_WARNING);
   const shortfall = describeShortfall(estimate.spec, estimate, estimate.measured);

@@ -26,7 +26,7 @@ import { aboutCon, type Reader } from "../../../output/money.ts";
 import { count, pairs, type Row } from "../../../output/output.ts";
 import { guaranteeText } from "../results/guarantee.ts";
 import { type Checking, planLines } from "./plan-lines.ts";
-import { poolPlan } from "./pool-plan.ts";
+import { type ProgramKind, poolPlan } from "./pool-plan.ts";
 import {
   describeEmptiness,
   describeFailures,
@@ -58,7 +58,7 @@ const SOURCES = { named: "--step-price", median: "the network's median", referen
 
 /** The plan with all that is behind it. @param prices What the market paid of late, if that is to be told, too. */
 export async function describeEstimate(
-  estimate: Estimate & Checking,
+  estimate: Estimate & Checking & ProgramKind,
   client: Client,
   reader: Reader,
   prices?: Prices,

@@ -1,4 +1,4 @@
-import { batchCount, type Estimate } from "@conun/sdk";
+import { batchCount, type Estimate, type LoadedProgram } from "@conun/sdk";
 import { OPEN_OUTPUT_LIMIT } from "@conun/sdk/internal/node";
 import type { Names } from "@conun/sdk/internal/status";
 import { taskLimitsOf } from "@conun/sdk/private";
@@ -11,7 +11,13 @@ import { type Checking, startUpText, taskTimeText } from "./plan-lines.ts";
 
 type Plan = Pick<Estimate, "spec" | "measured" | "expected" | "unknown" | "readers"> &
   Partial<Pick<Estimate, "guarantee">> &
-  Checking;
+  Checking &
+  ProgramKind;
+
+export type ProgramKind = Pick<LoadedProgram["traits"], "isDeterministic">;
+
+/** These depend on the worker's processor, C library and file system, whatever the program's text says. */
+const MAY_DIFFER = "from this machine: the last digits of floating-point results, and the order of unsorted file lists";
 
 /** What an amount buys at the reference price. A GPU counts as several threads. */
 function threadHours(wei: bigint): string {
@@ -61,6 +67,7 @@ export function poolPlan(plan: Plan, names: Names, budget: bigint, rates: Rates,
   return pairs([
     ["tasks", `${spec.taskCount.toLocaleString("en")}${sizes}, for pool ${names.pool(pool)}`],
     ["limits", `${memory} of memory and ${output} per task`],
+    ["may differ", plan.isDeterministic ? undefined : MAY_DIFFER],
     ...terms,
     ["encrypted to", owners.length === 0 ? undefined : `you and the workers of ${owners.join(", ")}`],
   ]);

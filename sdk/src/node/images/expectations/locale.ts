@@ -13,7 +13,7 @@ const SORTING: Patterns = {
   // R's other functions sort with ICU, also in tasks.
   r: /\bSys\.glob\(/,
   // The shell sorts the names that match a pattern.
-  shell: /\bsort\b(?! +-[a-z]*[ngV])|\b(ls|join|comm)\b|\/\*|\*\.\w/,
+  shell: /\bsort\b(?! +-[a-z]*[ngV]|( +-k *[\d,]+r?[ngV]r?)+( +[^- ]| *$))|\b(ls|join|comm)\b|\/\*|\*\.\w/,
 };
 
 interface Locale {
