@@ -5,6 +5,7 @@ import { readCode } from "../../sdk/src/node/images/expectations/code.ts";
 import { commandWarnings } from "../../sdk/src/node/images/expectations/commands.ts";
 import { fontWarnings } from "../../sdk/src/node/images/expectations/fonts.ts";
 import { localeWarnings } from "../../sdk/src/node/images/expectations/locale.ts";
+import { processorWarnings } from "../../sdk/src/node/images/expectations/processors.ts";
 import { inputWarnings } from "../src/commands/job/expectations/inputs.ts";
 import { openInputs } from "../src/commands/job/inputs/inputs.ts";
 import { fileWarnings, isInWorkingFolder } from "../src/commands/job/placeholders/file-notes.ts";
@@ -89,6 +90,20 @@ describe("what a program may wrongly expect of its surroundings", () => {
     expect(warned("bc=ACGT; bcftools view a.zip | gzip; echo column")).to.equal("");
   });
 
+  it("the user's number of processors", () => {
+    const warned = (name, text, threads) =>
+      processorWarnings(readCode(write(name, text), optionsFor(name)), threads, 8).join();
+    for (const [name, text] of [
+      ["a.R", "mclapply(x, f, mc.cores = detectCores())"],
+      ["a.py", "np.array_split(x, os.cpu_count())"],
+      ["a.sh", "split -n $(nproc)"],
+    ]) {
+      expect(warned(name, text, 1), text).to.include("1 in tasks and 8 here");
+      expect(warned(name, text, 8), text).to.equal("");
+    }
+    expect(warned("a.R", "mclapply(x, f, mc.cores = 4)", 1)).to.equal("");
+  });
+
   it("the user's fonts", () => {
     const noted = (name, text) => fontWarnings(readCode(write(name, text), { native: true })).length;
     expect([noted("a.R", 'png("a.png")'), noted("a.py", 'rcParams["font.family"] = "Arial"')]).to.eql([1, 1]);
@@ -105,6 +120,8 @@ describe("what a program may wrongly expect of its surroundings", () => {
       ["a.sh", 'date -d "$1" +%s', "Asia/Seoul"],
       ["a.R", "Sys.glob(pattern)", "ko_KR"],
       ["a.sh", "cut -f4 | sort", "ko_KR"],
+      ["a.sh", `printf "%'d" 2404`, "numbers and dates"],
+      ["a.R", "weekdays(day)", "numbers and dates"],
       ["a.sh", "sort -k2,2n -k1,1", "ko_KR"],
     ]) {
       expect(warned(name, text), text).to.include(words);

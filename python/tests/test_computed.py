@@ -111,6 +111,32 @@ class Computed(Project):
             self.assertIn("is UTC", self.said_by_executor(lambda one: datetime.datetime.fromtimestamp(one), 1))
             self.assertEqual(self.said_by_executor(lambda one: one.astimezone(datetime.UTC), 1), "")
 
+    def test_counting_processors_is_named(self):
+        self.assertIn("counts processors", self.said_by_executor(lambda one: one // os.cpu_count(), 8))
+
+    def test_values_that_are_collected_for_the_caller_are_named(self):
+        found, table, count = [], {}, 0
+
+        def appending(one):
+            found.append(one)
+
+        def storing(one):
+            table[one] = 1
+
+        def counting(one):
+            nonlocal count
+            count += 1
+
+        def caching(one):
+            own = []
+            own.append(one)
+            table[one] = 1
+            return table[one]
+
+        for function, name in (appending, "found"), (storing, "table"), (counting, "count"):
+            self.assertIn(f"changes {name},", self.said_by_executor(function, 1))
+        self.assertEqual(self.said_by_executor(caching, 1), "")
+
     def test_an_executor_compares_the_value_that_a_call_had(self):
         models, calls = self.module("models", MODELS), Calls(**NATIVE)
         models.WORDS.add("new")

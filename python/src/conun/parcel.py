@@ -24,6 +24,7 @@ from .generators import Seed, describe_seeded, task_seed
 from .imports import Need, third_party_imports
 from .library_settings import describe_library_settings
 from .local_paths import describe_local_paths
+from .lost_changes import describe_lost_changes
 from .messages import log_levels
 from .modules import Source, imported_sources, own_modules
 from .native_script import native_script
@@ -31,7 +32,7 @@ from .packages import Selection, project
 from .remote.loading import FUNCTION, HELPERS, SEED_BYTES, is_generator
 from .sending import READS_HINTS, InputSender, Needs, Sender
 from .settings import ModuleSettings, interpreter_settings
-from .surroundings import describe_file_times, describe_local_time, describe_searched, texts_in
+from .surroundings import describe_file_times, describe_local_time, describe_processors, describe_searched, texts_in
 from .task_file import SentFile
 
 SCRIPT = "conun_map.py"
@@ -117,6 +118,8 @@ class Parcel:
             describe_file_times(self._names),
             describe_local_time(needs.definitions),
             describe_library_settings(self.imports),
+            describe_processors(self._names),
+            describe_lost_changes(needs.definitions),
         ]
 
     def loaded_modules(self) -> list[str]:

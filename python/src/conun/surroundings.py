@@ -11,6 +11,7 @@ from .local_paths import ADVICE, is_in_project
 
 SEARCHING = {"glob", "iglob", "rglob", "walk", "exists", "isfile", "isdir", "is_file", "is_dir", "FileNotFoundError"}
 READING_TIMES = {"getmtime", "getctime", "st_mtime", "st_mtime_ns", "st_ctime", "filecmp"}
+COUNTING_PROCESSORS = {"cpu_count", "process_cpu_count", "sched_getaffinity"}
 # Calls that use the local zone, each with the number of arguments up to which it does.
 USING_LOCAL_TIME = {"fromtimestamp": 1, "mktime": 1, "localtime": 1, "timestamp": 0, "astimezone": 0}
 SEARCHED_BYTES = 2**18
@@ -49,6 +50,12 @@ def describe_file_times(names: set[str]) -> str | None:
     if not names & READING_TIMES:
         return None
     return "The function seems to read the times of files, but sent files lose theirs. Pass the times as values."
+
+
+def describe_processors(names: set[str]) -> str | None:
+    if not names & COUNTING_PROCESSORS:
+        return None
+    return "The function counts processors, and a task has only those of threads=. Pass the number as a value."
 
 
 def describe_local_time(trees: Iterable[ast.AST]) -> str | None:

@@ -70,6 +70,7 @@ export async function stageInputs(
     note(
       `${count(sizes.size, "input file")}, ${sizeText(bytes)}, sent unless already stored: ${listed(paths.map(pathText))}`,
     );
+    if (filled) note("tasks get these files read-only in /in, so paths in their output differ from yours");
     warnings.forEach(note);
   }
   return { program, inputs: await withTasks(inputs, read, loaded.name) };

@@ -15,6 +15,16 @@ const SORTING: Patterns = {
   // The shell sorts the names that match a pattern.
   shell: /\bsort\b(?! +-[a-z]*[ngV]|( +-k *[\d,]+r?[ngV]r?)+( +[^- ]| *$))|\b(ls|join|comm)\b|\/\*|\*\.\w/,
 };
+const FORMATTING: Patterns = {
+  python: /\bsetlocale\(.*(""|'')/,
+  r: /\b(format|strftime)\(.*%[cxX]/,
+  shell: /%'|--grouping|\bdate\b.*%[cxX]/,
+};
+/** These differ from the C locale in other languages than English. */
+const TRANSLATING: Patterns = {
+  r: /\b(weekdays|months)\(|%[aAbB]\b/,
+  shell: /\bdate\b.*%[aAbB]|\bprintf\b.*%[\d.]*f/,
+};
 
 interface Locale {
   readonly zone: string | undefined;
@@ -36,15 +46,23 @@ export function localeWarnings(
   const sets = (pattern: RegExp): boolean => pattern.test(environment) || code.some(({ text }) => pattern.test(text));
   const timed = code.find(({ language, text }) => USING_LOCAL_TIME[language]?.test(text) && !NAMING_ZONE.test(text));
   const sorting = code.find(({ language, text }) => SORTING[language]?.test(text));
+  const formats = collation.startsWith("en") ? [FORMATTING] : [FORMATTING, TRANSLATING];
+  const formatting = code.find(({ language, text }) => formats.some((patterns) => patterns[language]?.test(text)));
+  const hasOtherLocale = !/^(C|POSIX)\b/.test(collation);
   const warnings: string[] = [];
   if (timed && !/^(Etc\/)?(UTC|GMT)$/.test(zone) && !sets(/\bTZ\b/)) {
     warnings.push(
       `local time is UTC in tasks and ${zone} here, which may change ${quotedLine(timed)}. Name the zone in the code, or set TZ in the variables of --env`,
     );
   }
-  if (sorting && !/^(C|POSIX)\b/.test(collation) && !sets(/\b(LC_ALL|LC_COLLATE)\b/)) {
+  if (sorting && hasOtherLocale && !sets(/\b(LC_ALL|LC_COLLATE)\b/)) {
     warnings.push(
       `tasks sort text by character codes (Z before a) and not as ${collation} does, which may change ${quotedLine(sorting)}. For the same order in both places, set LC_ALL=C.UTF-8 on this machine`,
+    );
+  }
+  if (formatting && hasOtherLocale && !sets(/\bLC_ALL *[=:]/)) {
+    warnings.push(
+      `tasks write numbers and dates as the C locale does and not as ${collation} does, which may change ${quotedLine(formatting)}`,
     );
   }
   return warnings;

@@ -3,6 +3,7 @@ import { readCode, textAt } from "./code.ts";
 import { commandWarnings } from "./commands.ts";
 import { fontWarnings } from "./fonts.ts";
 import { localeWarnings } from "./locale.ts";
+import { processorWarnings } from "./processors.ts";
 
 /**
  * What a program seems to expect of this machine, and will not find in a built image.
@@ -11,10 +12,15 @@ import { localeWarnings } from "./locale.ts";
  * @param modules The script's own, by their paths from its folder.
  */
 export function unmetExpectations(path: string, options: ContainerOptions, modules: readonly string[]): string[] {
-  const { command = [], env, files, image } = options;
+  const { command = [], env, files, image, threads = 1 } = options;
   // A saved image has its own commands, locale and fonts.
   if (image) return [];
   const code = readCode(path, { command, files, native: command.length === 0 }, modules);
   const environment = env ? textAt(env === true ? path : env) : "";
-  return [...commandWarnings(code, environment), ...localeWarnings(code, environment), ...fontWarnings(code)];
+  return [
+    ...commandWarnings(code, environment),
+    ...localeWarnings(code, environment),
+    ...fontWarnings(code),
+    ...processorWarnings(code, threads),
+  ];
 }
