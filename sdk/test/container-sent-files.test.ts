@@ -86,6 +86,30 @@ describe("the files that an image has for the working folder", function () {
         expect(next).to.deep.include({ ending: 0, stdout: `14${way}\n`, files: {}, folders: [] });
       });
 
+      it("come back through a link, as do the task's own files", async () => {
+        const script = `mkdir run; ln -s ../d/e/b run/sent; ln -s /out/a upper; printf 6 >b; ln -s b changed
+          printf 7 >d/é; ln -s d/e/.././é own; ln -s own chain`;
+        const files = { "run/sent": "4", upper: "1", b: "6", changed: "6", "d/é": "7", own: "7", chain: "7" };
+        expect(await run(script)).to.deep.include({ ending: 0, files, log: "" });
+      });
+
+      it("do not come back through a link that leads to none of the task's files", async () => {
+        writeFileSync(join(bench.folder, "outside"), "the worker's");
+        const targets = [
+          "a",
+          "d/a",
+          "f",
+          "b/",
+          "b/../b",
+          "loop",
+          "host/outside",
+          `${"../".repeat(20)}${bench.folder}/outside`,
+        ];
+        const links = targets.map((target, at) => `ln -s ${target} link${at}`).join(";");
+        const result = await run(`rm -r a d; ln -s loop loop; ln -s ${bench.folder} host; ${links}`);
+        expect(result).to.deep.include({ ending: 1, files: {} });
+      });
+
       it("behave as files at home, and whatever differs from them comes back", async () => {
         const steps = fc.array(STEP, { minLength: 4, maxLength: 12 });
         const property = fc.asyncProperty(steps, async (chosen) => {
@@ -108,6 +132,12 @@ describe("the files that an image has for the working folder", function () {
     expect((await run("cp large copy")).ending).to.equal("diskLimit");
   });
 
+  it("do not displace a failed task's own files through a link", async () => {
+    const run = await load(entriesOf({ large: "x".repeat(12 * MIB) }));
+    const result = await run("ln -s large link; echo x >small; exit 2");
+    expect(result).to.deep.include({ ending: 2, files: { small: "x\n" } });
+  });
+
   it("are never those of the worker's machine", async () => {
     const own = mkdtempSync(join(bench.folder, "own-"));
     writeFileSync(join(own, "secret"), "kept");
@@ -118,7 +148,7 @@ describe("the files that an image has for the working folder", function () {
     expect(readFileSync(join(own, "secret"), "utf8")).to.equal("kept");
   });
 
-  it("are returned by no link, and a link of another name is reported", async () => {
+  it("are returned by no link into /data, and one of another name is reported", async () => {
     const run = await load(entriesOf(SENT));
     expect(await run("ln -s /data/ref.fa ref.fa")).to.deep.include({ ending: 0, files: {}, log: "" });
     expect((await run("ln -s /data/ref.fa copy.fa")).log).to.match(

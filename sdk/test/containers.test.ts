@@ -113,7 +113,9 @@ describe("the container runtime", function () {
       const zeros = (mib) => `head -c ${mib * MIB} /dev/zero`;
       expect((await run("cat /dev/zero", open, withFiles)).ending).to.equal("diskLimit");
       expect((await run(`${zeros(13)}; ${zeros(13)} > /tmp/a`, open, withFiles)).ending).to.equal("diskLimit");
-      expect((await run(`${zeros(11)}; exit 3`, open, withFiles)).ending).to.equal(3);
+      const failed = await run(`${zeros(11)}; exit 3`, open, withFiles);
+      expect(failed.ending).to.equal(3);
+      expect(failed.log).to.include("too large for a failed task");
       const chosen = { storeFiles, limits: { outputBytes: 10 * MIB } };
       expect((await run(zeros(11), chosen, withFiles)).ending).to.equal("outputLimit");
     });

@@ -93,7 +93,7 @@ export class Container {
   constructor(podman: Podman, folder: string, spec: ContainerSpec) {
     this.limits = effectiveLimits(spec.limits);
     const checkpoint = spec.checkpoint ?? join(folder, "checkpoint");
-    this.#out = new WorkingFolder(folder, spec.sent);
+    this.#out = new WorkingFolder(folder, spec.sent, join(folder, "in"));
     this.mounts = { "/tmp": join(folder, "tmp"), "/out": this.#out.path, "/checkpoint": checkpoint };
     this.#podman = podman;
     this.#folder = folder;

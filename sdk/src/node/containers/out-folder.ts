@@ -4,6 +4,7 @@ import { lstat, opendir, readFile, readlink } from "node:fs/promises";
 import { basename } from "node:path";
 import { type ArchiveEntry, withArchive } from "../../files/archive.ts";
 import { MAX_FILES, MAX_PATH_BYTES } from "../../files/file-list.ts";
+import type { TaskLinks } from "./task-links.ts";
 
 const SLASH = Buffer.from("/");
 
@@ -13,12 +14,14 @@ interface OutEntry {
   /** On the host; undefined for a folder. */
   readonly path: Buffer | undefined;
   readonly size: number;
+  /** Whether path and size are those of a link's target. */
+  readonly isLink?: true;
 }
 
 export interface OutFolder {
   /** Sorted by name. */
   readonly entries: readonly OutEntry[];
-  /** The first entry that was left out: a link, a special file, or one whose path is too long. */
+  /** The first entry that was left out: a link to no file of the task, a special file, or one whose path is too long. */
   readonly omitted?: string | undefined;
   /** The first link into /data that has another name than its target. It is left out too, but fails no task. */
   readonly renamedLink?: string | undefined;
@@ -31,6 +34,7 @@ export interface OutFolder {
 export async function listOutFolder(
   folder: string,
   isSent?: (name: string, stats: Stats) => Promise<boolean>,
+  links?: TaskLinks,
 ): Promise<OutFolder | undefined> {
   const root = Buffer.from(`${folder}/`);
   const entries: OutEntry[] = [];
@@ -48,8 +52,10 @@ export async function listOutFolder(
       if (stats !== undefined && (await isSent?.(name.toString("latin1"), stats))) continue;
       if (++seen > MAX_FILES) return undefined;
       const target = stats?.isSymbolicLink() ? await readlink(path) : "";
+      const linked = target === "" ? undefined : await links?.fileAt(name.toString("latin1"));
       if (stats?.isDirectory()) entries.push({ name: withSlash, path: undefined, size: 0 });
       else if (stats?.isFile()) entries.push({ name, path, size: stats.size });
+      else if (linked !== undefined) entries.push({ name, ...linked, isLink: true });
       else if (!/^\/data(\/|$)/.test(target)) omitted ??= name.toString();
       // Tools that write beside their input need a link to it, which is no result.
       else if (basename(target) !== basename(name.toString())) renamedLink ??= name.toString();

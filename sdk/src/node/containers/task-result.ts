@@ -12,7 +12,7 @@ import type { Executed, Execution } from "../../runtimes/runtime.ts";
 import { totalSize } from "../../sizes.ts";
 import type { Finished } from "./container.ts";
 import type { Ending } from "./ending.ts";
-import { appendFolder, listOutFolder } from "./out-folder.ts";
+import { appendFolder, listOutFolder, type OutFolder } from "./out-folder.ts";
 import type { ContainerLimits } from "./run-arguments.ts";
 import type { TransferringTask } from "./task-transfers.ts";
 import { storeOutput } from "./task-transfers.ts";
@@ -22,9 +22,17 @@ const RESERVED_LOG_BYTES = 4096;
 
 const TOO_MANY_FILES = "/out has more than 65,535 entries, or their list exceeds 10 MiB. Pack them into an archive.";
 
+const TOO_LARGE =
+  "conun: this output is too large for a failed task, so only the start of what it printed is returned.";
+
 const COPY_ADVICE = "Make a copy instead of a link, or delete it before the task ends";
 
 type Completed = Finished & { readonly ending: Exclude<Ending, { kind: "interrupted" }> };
+
+const withoutLinks = (folder: OutFolder): OutFolder => ({
+  ...folder,
+  entries: folder.entries.filter(({ isLink }) => !isLink),
+});
 
 /** The result of a task that has ended, with its files, and with its log if it failed. */
 export async function taskResult(run: Completed, limits: ContainerLimits, task: TransferringTask): Promise<Executed> {
@@ -32,12 +40,15 @@ export async function taskResult(run: Completed, limits: ContainerLimits, task: 
   const { ending, stdout, seconds, out } = run;
   const isAtLimit = ending.kind === "exceeded" && ending.limit === "memory";
   const peakMemoryBytes = isAtLimit ? limits.memoryBytes : run.peakMemoryBytes;
-  const folder =
+  const listed: OutFolder | undefined =
     ending.kind === "exited" && out !== undefined
-      ? await listOutFolder(out.path, (name, stats) => out.isSent(name, stats))
+      ? await listOutFolder(out.path, (name, stats) => out.isSent(name, stats), out.links())
       : { entries: [] };
-  const fits = folder !== undefined && stdout.bytes + archiveBytes(folder.entries) <= limits.outputBytes;
-  const output = fits ? await appendFolder(stdout.start, folder) : undefined;
+  const fits = ({ entries }: OutFolder): boolean => stdout.bytes + archiveBytes(entries) <= limits.outputBytes;
+  // A failed task's output is never stored, so a link to a large file would cost it all its files.
+  const hasFailed = ending.kind !== "exited" || ending.code !== 0 || listed?.omitted !== undefined;
+  const folder = listed && hasFailed && !fits(listed) ? withoutLinks(listed) : listed;
+  const output = folder && fits(folder) ? await appendFolder(stdout.start, folder) : undefined;
   const measured = BigInt(Math.max(1, Math.round(seconds * CONTAINER_STEPS_PER_SECOND)));
   const steps = measured < maxSteps ? measured : maxSteps;
   const logWith = (note: string | undefined): Buffer => {
@@ -67,17 +78,17 @@ export async function taskResult(run: Completed, limits: ContainerLimits, task: 
   if (folder.omitted !== undefined) {
     const note = unreturnable(
       folder.omitted,
-      `it is a link or a special file, or its path is too long. ${COPY_ADVICE}`,
+      `it is a special file or a link to no file in /out or /in, or its path is too long. ${COPY_ADVICE}`,
     );
     return failed("halted", ending.code || 1, note);
   }
-  if (ending.code !== 0) return failed("halted", ending.code);
+  if (ending.code !== 0) return failed("halted", ending.code, output === undefined ? TOO_LARGE : undefined);
   const warning =
     folder.renamedLink && `conun: warning: ${unreturnable(folder.renamedLink, "it is a link. Copy the file instead")}`;
   const ended = { steps, log: warning ? logWith(warning) : run.log, seconds, peakMemoryBytes };
   if (output !== undefined) return { kind: "halted", code: 0, output, ...ended };
 
-  // Sparse files and hard links are larger than the space that they occupy.
+  // Sparse files and links are larger than the space that they occupy.
   if (stdout.bytes + totalSize(folder.entries) > (storedBytes ?? 0)) return exceeded("disk");
   const list = await storeOutput(stdout, folder, task);
   if (list.length > limits.outputBytes) return failed("halted", 1, TOO_MANY_FILES);

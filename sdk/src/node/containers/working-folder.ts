@@ -7,6 +7,7 @@ import { below, entriesIn, haveEqualContent, usedBytes } from "./folders.ts";
 import { execute, isAtLeast, isRoot } from "./host.ts";
 import { overlayArgument } from "./overlay.ts";
 import { CHANGES_FOLDER, SENT_VARIABLE, type SentFiles } from "./sent-files.ts";
+import { TaskLinks } from "./task-links.ts";
 
 const ROOTLESS_OVERLAY_SINCE = "5.11";
 /** Some kernels otherwise record a renamed file without its content. Without root, `userxattr` turns that off too. */
@@ -21,6 +22,7 @@ export class WorkingFolder {
   /** The disk space of the copies, which is not the task's. */
   copiedBytes = 0;
   readonly #scratch: string;
+  readonly #inputs: string;
   readonly #sources: readonly string[];
   readonly #hasSentFiles: boolean;
   readonly #isOverlay: boolean;
@@ -29,8 +31,9 @@ export class WorkingFolder {
   /** The number of entries that each folder began with. */
   readonly #counts = new Map([["", 0]]);
 
-  /** @param parent The folder of the container's files. */
-  constructor(parent: string, sent: SentFiles | undefined) {
+  /** @param parent The folder of the container's files. @param inputs The one that is its /in. */
+  constructor(parent: string, sent: SentFiles | undefined, inputs: string) {
+    this.#inputs = inputs;
     this.path = join(parent, "out");
     this.#scratch = join(parent, "out-overlay");
     this.#hasSentFiles = sent !== undefined;
@@ -84,6 +87,12 @@ export class WorkingFolder {
     if (!mayBeEqual || !(await haveEqualContent(original.path, below(this.path, name)))) return false;
     if (this.#stamps.has(name)) this.#stamps.set(name, stampOf(stats));
     return true;
+  }
+
+  /** Resolves the links of the task that has just ended. */
+  links(): TaskLinks {
+    const lower = this.#isOverlay ? this.#sources.toReversed() : [];
+    return new TaskLinks({ out: [this.path, ...lower], in: [this.#inputs] });
   }
 
   async #original(name: string): Promise<{ path: Buffer; stats: Stats } | undefined> {
