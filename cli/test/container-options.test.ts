@@ -123,7 +123,7 @@ describe("container jobs on the command line", () => {
     const log = path("out", ".stderr", "0.txt");
     expect(failureRow(folder.failures()[0])).to.eql([
       "task 0 (a)",
-      `exit code 3; its output is not saved; standard error in ${log}; Why.`,
+      `exit code 3; output in ${path("out", ".failed", "a")}; standard error in ${log}; Why.`,
     ]);
     expect(await readFile(log, "utf8")).to.equal("no such model");
     await writeIndex(
@@ -133,10 +133,10 @@ describe("container jobs on the command line", () => {
       { spec: { batchSize: 1, taskCount: 2n }, batches: new Map() },
       "trust",
     );
-    expect(await readFile(path("out", "index.csv"), "utf8")).to.match(/,guarantee\na,.*,trust\nb,.*,unverified\n$/);
+    expect(await readFile(path("out", "index.csv"), "utf8")).to.match(/,guarantee\na,,3,.*,trust\nb,.*,unverified\n$/);
     expect(await hasOwnIndex(path("out"))).to.equal(true);
     await folder.remove(0);
-    expect((await failureOf(readFile(log))).code).to.equal("ENOENT");
+    for (const gone of [log, path("out", ".failed")]) expect((await failureOf(readFile(gone))).code).to.equal("ENOENT");
   });
 
   it("names --native where WebAssembly lacks a package", () => {

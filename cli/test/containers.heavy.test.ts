@@ -67,6 +67,35 @@ describe("container jobs in an honest pool", function () {
     expect((await conun("job", "logs", partial, "1")).stdout).to.match(/^filling 2M/);
   });
 
+  it("saves a silent failure's files, also with `job get`, and returns links to inputs as files", async () => {
+    const large = "0\n".padEnd(11_000_000, "x");
+    const samples = await folderOf("samples", { bad: "2\n", good: large });
+    const script = 'read code <"$0"; echo checked; ln -s "$0" /out/sample; ln -s sample /out/latest; exit $code';
+    const options = ["--pool", "lab", "--check", "0", "--out", path("qc"), "--placeholders", "--yes"];
+    const { stdout, stderr } = await conun(
+      "job",
+      "map",
+      "--image",
+      image(),
+      ...options,
+      samples,
+      "--",
+      "sh",
+      "-c",
+      script,
+      "{}",
+    );
+    expect(stdout, stderr).to.include(`exit code 2; output in ${path("qc", ".failed", "bad")}`);
+    expect(stderr).to.include("shows a task's log").and.not.include("--replay");
+    await conun("job", "get", /^job (0x\w+)/m.exec(stderr)[1], "--out", path("fetched"));
+    for (const out of ["qc", "fetched"]) {
+      expect(await read(out, ".failed", "bad", "stdout")).to.equal("checked\n");
+      expect(await read(out, ".failed", "bad", "latest")).to.equal("2\n");
+      expect(await read(out, "good", "latest")).to.have.length(large.length);
+      expect(await read(out, "index.csv")).to.include("\nbad,,2,");
+    }
+  });
+
   it("passes large outputs through a pipeline", async () => {
     const step = (script) => `[[step]]\nimage = '${image()}'\npool = "lab"\ncommand = ["sh", "-c", '${script}']\n`;
     const steps = `${step("head -c $(cat) /dev/zero")}${step("cat > /out/all; wc -c < /out/all")}group = "all"`;

@@ -17,6 +17,7 @@ import { Recorder } from "../src/commands/job/results/recorder.ts";
 import { ResultFolder } from "../src/commands/job/results/results.ts";
 import { readTask, taskKey } from "../src/commands/job/reuse/identity.ts";
 import { postedInputs } from "../src/commands/job/reuse/posted-inputs.ts";
+import { rearrange } from "../src/commands/job/reuse/rearrange.ts";
 import { postedOf, selectTasks } from "../src/commands/job/reuse/select.ts";
 import { temporaryFolder } from "./lib/cli.ts";
 
@@ -118,6 +119,47 @@ describe("the record of a results folder", () => {
     await second.recorder.end("checked");
     applyChange(state, { type: "accepted", run: 0 });
     expect(state.entries.map((entry) => entry.result.status)).to.eql([undefined, "final", undefined]);
+  });
+
+  describe("with a failed task that is named after its input", () => {
+    const name = "day1/a.txt";
+    const failure = (text) => ({ ...result(0, text), code: 2 });
+    const textOf = (folder) => codeOf(readFile(path(folder, name), "utf8"));
+    let state: ReturnType<typeof stateOf>;
+    const write = async (computed) => (await open(state)).write(computed, true);
+    beforeEach(async () => {
+      state = stateOf(name);
+      state.entries[0].input = name;
+      await write(failure("first"));
+    });
+
+    it("has the latest output in a hidden folder until the task succeeds", async () => {
+      expect([await textOf("."), await textOf(".failed")]).to.eql(["ENOENT", "first"]);
+      await write(failure("second"));
+      expect(await textOf(".failed")).to.equal("second");
+      await write(result(0, "right"));
+      expect(await readdir(path())).to.eql(["day1"]);
+    });
+
+    it("keeps an edited output, and saves another one beside it", async () => {
+      await writeFile(path(".failed", name), "mine");
+      await write(failure("first"));
+      expect(await textOf(".failed-2")).to.equal("ENOENT");
+      await write(failure("second"));
+      expect(await textOf(".failed-2")).to.equal("second");
+      await write(result(0, "right"));
+      expect([await textOf(".failed"), await textOf(".failed-2")]).to.eql(["mine", "ENOENT"]);
+    });
+
+    it("adds the output to an earlier release's folder, and removes it before a new run", async () => {
+      delete state.entries[0].result.failedOutput;
+      await rm(path(".failed"), { recursive: true });
+      await (await open(state)).write(failure("first"));
+      expect(await textOf(".failed")).to.equal("first");
+      await save(state);
+      await rearrange(path(), await read(), { tasks: [{ name, input: name, seedIndex: 0 }] }, { id: "0x2" }, signal);
+      expect(await textOf(".failed")).to.equal("ENOENT");
+    });
   });
 
   it("tells edited, added and lost files in a task's folder", async () => {

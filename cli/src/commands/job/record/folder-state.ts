@@ -11,6 +11,7 @@ const index = z.int().nonnegative();
 /** The folder may come from somebody else. */
 const innerPath = z.string().refine((path) => !path.replaceAll(sep, "/").split("/").includes(".."));
 const files = z.array(z.tuple([innerPath, z.string()]));
+const failedOutput = z.object({ name: innerPath.min(1), files });
 
 const result = z.object({
   kind: z.enum(["halted", "trapped"]),
@@ -23,6 +24,8 @@ const result = z.object({
   printed: innerPath.optional(),
   /** The CID of its saved standard error. */
   log: z.string().optional(),
+  /** Where a failed task's output is, if the entry's name is that of its input. `digest` does not cover it. */
+  failedOutput: failedOutput.optional(),
   /** The identity of the program that computed it, which a retry can change. */
   program: z.string().optional(),
   unverified: z.literal(true).optional(),
@@ -87,6 +90,7 @@ export const folderChange = z.discriminatedUnion("type", [
 /** Path and CID of each file of a result. The path is empty if the result is a single file. */
 export type ResultFiles = z.infer<typeof files>;
 export type RecordedResult = z.infer<typeof result>;
+export type FailedOutput = z.infer<typeof failedOutput>;
 export type Entry = z.infer<typeof entry>;
 export type CommandIdentity = z.infer<typeof commandIdentity>;
 export type Roots = z.infer<typeof roots>;

@@ -217,7 +217,7 @@ export async function writeResults(
     ...(windowEnd === undefined ? [] : revealed ? windowRows(job, windowEnd) : [finalBy(windowEnd)]),
   ];
   const [first] = failed;
-  const notOk = first && tasksFailed(first, failures, written, { jobId: job.id });
+  const notOk = first && tasksFailed(first, failures, written, { jobId: job.id }, folder.hasLogs);
   const unsolved = computed < own ? await summary.lastJob.unsolved(own - computed, { signal }) : undefined;
   const failure = unsolved ?? (missing > 0 ? missingOthers(out, missing) : (disputed ?? notOk));
   const headline = speed && speedText(computed, speed) + disputesText(speed, secondsUntil(screen.disputedUntil));

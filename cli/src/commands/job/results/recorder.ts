@@ -9,6 +9,7 @@ import { appendChange, isSetAside } from "../record/folder-record.ts";
 import {
   applyChange,
   type Entry,
+  type FailedOutput,
   type FolderChange,
   type FolderState,
   isConfirmed,
@@ -135,6 +136,12 @@ export class Recorder implements AsyncDisposable {
     }
     await this.#set(index, { ...result, files: await this.#withCids(index, result.files) });
     this.#delivered.add(index);
+  }
+
+  /** Adds to a recorded result where its output is. */
+  noteFailedOutput(index: number, failedOutput: FailedOutput | undefined): Promise<void> {
+    const result = this.resultAt(index);
+    return this.#set(index, result && { ...result, failedOutput });
   }
 
   /** @throws CliError OUTPUT_EXISTS if the user has edited the result. */

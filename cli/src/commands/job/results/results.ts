@@ -10,6 +10,8 @@ import { splitOutput } from "@conun/vm/pack";
 import { cliError } from "../../../errors.ts";
 import { replaceFile, writeNew, writing } from "../../../files.ts";
 import type { Row } from "../../../output/output.ts";
+import type { FailedOutput } from "../record/folder-state.ts";
+import { removeFailedOutput, saveFailedOutput } from "./failed-output.ts";
 import { type Layout, layoutOf } from "./layout.ts";
 import { type Computed, type Outcome, Outcomes } from "./outcomes.ts";
 import { refuseEdited, removeLog } from "./own-files.ts";
@@ -37,6 +39,8 @@ export interface WrittenResult extends Outcome, Remarks {
   /** Its file in the folder; a task that failed has one only if it wrote something, and files have numbers. */
   readonly output: string | undefined;
   readonly path: string | undefined;
+  /** The path of a failed task's output, where results are named after their inputs. */
+  readonly failedOutput?: string;
   /** See {@link Layout.printed}. */
   readonly printed?: string;
 }
@@ -98,6 +102,10 @@ export class ResultFolder {
   unreadable: string | undefined;
   readonly renamed: RenamedFiles;
   readonly #printed = new Map<number, string>();
+  /** Only without a recorder. */
+  readonly #failedOutputs = new Map<number, FailedOutput>();
+  /** Whether a result came with a log, even an empty one, as only those of containers do. */
+  hasLogs = false;
   /** Shows and interrupts the downloads of large outputs. */
   downloads: Following = {};
 
@@ -153,6 +161,7 @@ export class ResultFolder {
   async write(result: Computed, replaces = false): Promise<void> {
     const { path } = this.#placeOf({ ...result, bytes: result.output.length });
     const { index, reason, log, doubt } = result;
+    const earlier = this.#failedOutputAt(index);
     const save = path === undefined ? undefined : () => this.#writeFile(path, result);
     if (this.recorder === undefined) {
       if (replaces && !(await this.#hasStored(path, result))) await this.remove(index);
@@ -161,6 +170,8 @@ export class ResultFolder {
       await this.#removeRemarks(index);
       await this.recorder.write(result, save, replaces);
     }
+    await this.#replaceFailedOutput(result, earlier);
+    this.hasLogs ||= log !== undefined;
     const stderr = log?.length ? logPath(this.#folder, index) : undefined;
     if (stderr !== undefined) {
       await writing(stderr, mkdir(dirname(stderr), { recursive: true }));
@@ -175,6 +186,8 @@ export class ResultFolder {
   async remove(index: number): Promise<void> {
     const { path } = this.#placeOf({ index, kind: "halted", code: 0, bytes: 0 });
     await this.#removeRemarks(index);
+    await removeFailedOutput(this.#folder, this.#failedOutputAt(index));
+    this.#failedOutputs.delete(index);
     if (this.recorder !== undefined) await this.recorder.remove(index);
     else if (path !== undefined) await rm(path, { recursive: true, force: true });
     this.#printed.delete(index);
@@ -198,11 +211,13 @@ export class ResultFolder {
     const ended = this.outcomes.get(index);
     if (ended === undefined) return undefined;
     const printed = this.recorder === undefined ? this.#printed.get(index) : this.recorder.resultAt(index)?.printed;
+    const failed = this.#failedOutputAt(index);
     return {
       ...ended,
       ...this.#placeOf(ended),
       ...this.#remarks.get(index),
       ...(printed !== undefined && { printed }),
+      ...(failed !== undefined && { failedOutput: join(this.#folder, failed.name) }),
     };
   }
 
@@ -218,6 +233,23 @@ export class ResultFolder {
       if (!(await hasContent(join(path, name), file, this.downloads.signal))) return false;
     }
     return true;
+  }
+
+  #failedOutputAt(index: number): FailedOutput | undefined {
+    return this.recorder?.resultAt(index)?.failedOutput ?? this.#failedOutputs.get(index);
+  }
+
+  async #replaceFailedOutput(result: Computed, earlier: FailedOutput | undefined): Promise<void> {
+    const { index, output, trap } = result;
+    const input = this.#names?.[index];
+    if (input === undefined || trap === UNDELIVERED) return;
+    let saved: FailedOutput | undefined;
+    if (outcome(result) === "ok" || output.length === 0) await removeFailedOutput(this.#folder, earlier);
+    else
+      saved = await saveFailedOutput(this.#folder, { input, output }, earlier, (path) => this.#writeFile(path, result));
+    if (this.recorder !== undefined) await this.recorder.noteFailedOutput(index, saved);
+    else if (saved === undefined) this.#failedOutputs.delete(index);
+    else this.#failedOutputs.set(index, saved);
   }
 
   async #removeRemarks(index: number): Promise<void> {
@@ -335,10 +367,10 @@ function taskName({ index, input, origin }: Pick<WrittenResult, "index" | "input
 }
 
 /** A task that failed, in a summary. A row's text may be long, and stands last. */
-export function failureRow({ origin, ...result }: Ended & Partial<Pick<WrittenResult, "bytes" | "output">>): Row {
-  const { bytes = 0, output, reason, stderr } = result;
-  const unsaved = bytes > 0 && output === undefined ? "its output is not saved" : undefined;
-  const parts = [outcome(result), unsaved, stderr && `standard error in ${stderr}`, origin, reason];
+export function failureRow({ origin, ...result }: Ended & Pick<WrittenResult, "failedOutput">): Row {
+  const { failedOutput, reason, stderr } = result;
+  const saved = failedOutput && `output in ${failedOutput}`;
+  const parts = [outcome(result), saved, stderr && `standard error in ${stderr}`, origin, reason];
   return [`task ${taskName(result)}`, parts.filter((part) => part !== undefined).join("; ")];
 }
 
@@ -350,12 +382,17 @@ type Ended = Pick<WrittenResult, "index" | "input" | "origin" | "kind" | "code" 
 export function requireAllOk(results: readonly Ended[], details: Record<string, unknown> = {}): void {
   const failed = results.filter((result) => outcome(result) !== "ok");
   const [first] = failed;
-  if (first !== undefined) throw tasksFailed(first, failed.length, results.length, details);
+  if (first !== undefined) throw tasksFailed(first, failed.length, results.length, details, first.log !== undefined);
 }
 
 /** The error for tasks that did not end well. @param first One of them. */
-export function tasksFailed(first: Ended, failed: number, tasks: number, details: Record<string, unknown>): Error {
-  const isContainer = (first.reason ?? first.stderr ?? first.log) !== undefined;
+export function tasksFailed(
+  first: Ended,
+  failed: number,
+  tasks: number,
+  details: Record<string, unknown>,
+  isContainer: boolean,
+): Error {
   const usual = isContainer ? CONTAINER_FAILED : first.trap === "outOfSteps" ? OUT_OF_STEPS : undefined;
   const hint = first.trap === UNDELIVERED ? "Run the job's original command again to compute them anew." : usual;
   const more = { details, ...(hint !== undefined && { hint }) };

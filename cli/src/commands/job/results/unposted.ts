@@ -73,7 +73,7 @@ export async function writeUnposted(
     ]),
   );
   if (missing > 0) throw missingOthers(out, missing);
-  if (failed[0] !== undefined) throw tasksFailed(failed[0], failed.length, written, {});
+  if (failed[0] !== undefined) throw tasksFailed(failed[0], failed.length, written, {}, folder.hasLogs);
 }
 
 /** The folder's latest run, if it was for the same tasks and all their results are in place. */

@@ -6,6 +6,7 @@ import { join } from "node:path";
 import { writing } from "../../../files.ts";
 import { isSetAside, saveFolderState, setAside } from "../record/folder-record.ts";
 import { allEntries, type Entry, entryId, type FolderState, hasSucceeded, type Run } from "../record/folder-state.ts";
+import { removeFailedOutput } from "../results/failed-output.ts";
 import { unmark } from "../results/not-final.ts";
 import { type Inspection, inspect, removeLog, removeResults } from "../results/own-files.ts";
 import { INDEX, logPath } from "../results/results.ts";
@@ -61,7 +62,10 @@ export async function rearrange(
   const { runs = [], tables = [], entries: before = [] } = state ?? {};
   const { intact, outdated, leftovers } = await planClearance(out, state, tasks, signal);
   await removeResults(outdated);
-  for (const [index, { result }] of before.entries()) await removeLog(logPath(out, index), result?.log);
+  for (const [index, { result }] of before.entries()) {
+    await removeLog(logPath(out, index), result?.log);
+    await removeFailedOutput(out, result?.failedOutput);
+  }
   for (const path of [join(out, INDEX), table]) {
     if (path !== undefined && !(await isEditedTable(path, tables))) await writing(path, rm(path, { force: true }));
   }

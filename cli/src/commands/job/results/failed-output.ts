@@ -1,0 +1,52 @@
+/** Keeps the output of a failed task whose result is named after its input, where nothing takes it for a result. */
+import { existsSync } from "node:fs";
+import { rmdir } from "node:fs/promises";
+import { dirname, join } from "node:path";
+import { isDeepStrictEqual } from "node:util";
+import { contentCid } from "@conun/sdk/storage";
+import { splitOutput } from "@conun/vm/pack";
+import type { FailedOutput, ResultFiles } from "../record/folder-state.ts";
+import { layoutOf } from "./layout.ts";
+import { inspect, removeUnedited } from "./own-files.ts";
+
+/** Hidden, so that it never becomes an input. */
+const FAILED = ".failed";
+
+/**
+ * Saves an output in `.failed`, or in `.failed-2` and so on if the user's files are in the way.
+ *
+ * @param earlier What was saved for the task before. If it is the same output, it stays as it is.
+ */
+export async function saveFailedOutput(
+  out: string,
+  { input, output }: { readonly input: string; readonly output: Uint8Array },
+  earlier: FailedOutput | undefined,
+  write: (path: string) => Promise<void>,
+): Promise<FailedOutput> {
+  const layout = await layoutOf(join(out, FAILED, input), splitOutput(output));
+  const files: ResultFiles = [];
+  for (const [name, content] of layout.files) files.push([name, await contentCid(content)]);
+  const isSame = earlier !== undefined && isDeepStrictEqual(earlier.files, files);
+  if (isSame && (await inspect(join(out, earlier.name), files)).isComplete) return earlier;
+  await removeFailedOutput(out, earlier);
+  for (let number = 1; ; number++) {
+    const folder = number === 1 ? FAILED : `${FAILED}-${number}`;
+    const name = `${folder}/${input}`;
+    if (existsSync(join(out, folder)) && !(await isFree(join(out, name), files))) continue;
+    await write(join(out, name));
+    return { name, files };
+  }
+}
+
+async function isFree(path: string, files: ResultFiles): Promise<boolean> {
+  const { edited, folders } = await inspect(path, files);
+  return edited.length === 0 && !files.some(([name]) => folders.includes(join(path, name)));
+}
+
+/** Removes a saved output unless it was edited, and the folders that this leaves empty. */
+export async function removeFailedOutput(out: string, saved: FailedOutput | undefined): Promise<void> {
+  if (saved === undefined) return;
+  await removeUnedited(join(out, saved.name), saved.files);
+  for (let folder = dirname(saved.name); folder !== dirname(folder); folder = dirname(folder))
+    await rmdir(join(out, folder)).catch(() => undefined);
+}
