@@ -34,6 +34,8 @@ export interface Directory {
   readonly block: number;
   /** False once the network is open again. */
   readonly closed: boolean;
+  /** Whether the administrator has declared that the machines of its pool are trusted. Never true while it is open. */
+  readonly trusted?: boolean;
   /** The network's own pool. */
   readonly pool?: { readonly id: number; readonly name: string; readonly manager: Address } | undefined;
   /** People. Invitations for machines cannot post jobs, and are not listed. */
