@@ -180,6 +180,19 @@ describe("a closed network's gateways", function () {
     await ended;
   });
 
+  it("list the machines as trusted only by a validator's decision, and only while the network is closed", async () => {
+    const trustedAfter = async (record) => {
+      await decide(record);
+      return (await directoryOf(validators[1].access)).trusted;
+    };
+    await sendRecord(await clientOf(anvil.url), { kind: "trust", isTrusted: true });
+    expect(await trustedAfter({ kind: "network", closed: true })).to.equal(false);
+    expect(await trustedAfter({ kind: "trust", isTrusted: true })).to.equal(true);
+    expect(await trustedAfter({ kind: "network", closed: false })).to.equal(false);
+    expect(await trustedAfter({ kind: "network", closed: true })).to.equal(true);
+    expect(await trustedAfter({ kind: "trust", isTrusted: false })).to.equal(false);
+  });
+
   it("refuse every route without an invitation, and serve an invited user", async () => {
     const [{ url }] = validators;
     const [invited] = await invite("reader");

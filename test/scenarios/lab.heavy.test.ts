@@ -61,6 +61,16 @@ describeWithEngines("a lab that follows its page of the manual", () => {
     expect(usage.out).to.match(/admin +active +1 .*desktops +active, for 10 machines.*student +active +1 /s);
   });
 
+  it("trusts its machines until the administrator undoes that, which a repeated start respects", async () => {
+    expect(lab.validator.out).to.match(/machines +trusted/);
+    await lab.server.run("conun network trust --undo");
+    const again = await lab.server.run(START);
+    expect(again.out).to.match(/machines +not declared trusted/);
+    expect(again.log).to.contain("conun network trust");
+    await lab.server.run("conun network trust");
+    expect((await laptop.run("conun status")).out).to.contain("machines are trusted");
+  });
+
   it("shows the administrator machines, jobs, logs and thread-hours by name in the web app", async function () {
     if (!hasBrowser) return this.skip();
     await using browser = await launch();

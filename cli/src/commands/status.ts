@@ -20,6 +20,7 @@ import { COMMAND } from "../name.ts";
 import { count, table } from "../output/output.ts";
 import { shortId } from "./job/job-id.ts";
 import { readRecord } from "./job/record/record.ts";
+import { trustText } from "./network/closed/trust-text.ts";
 import { ownAddress } from "./wallet.ts";
 
 /** Pools whose machines are listed without being asked for. */
@@ -64,12 +65,13 @@ async function withLocalName(job: QueuedJob): Promise<QueuedJob> {
   return { ...job, name: job.name ?? (program && shortLine(program, 40)) };
 }
 
-async function describeStatus({ time, machines, queue, omittedJobs }: NetworkStatus): Promise<string> {
+async function describeStatus({ time, trusted, machines, queue, omittedJobs }: NetworkStatus): Promise<string> {
   const jobs = await Promise.all(queue.flatMap((user) => user.jobs).map(withLocalName));
   return [
     machines.length === 0 ? "no machines" : describeMachines(machines),
     jobs.length === 0 ? "no job is waiting or running" : describeQueue(jobs, time),
     ...(omittedJobs === 0 ? [] : [`Not listed: ${count(omittedJobs, "older open job")}.`]),
+    ...(trusted ? [`The lab's machines are ${trustText(true)}.`] : []),
   ].join("\n\n");
 }
 

@@ -28,11 +28,17 @@ export function reportFor(folder: MemberFolder, options: Parameters<typeof getUs
   return getUsage([ownGatewayOf(folder), ...othersOf(folder).map(({ url }) => url)], options);
 }
 
-/** The directory of the first validator that serves one, and the names of those whose release has none. */
-export async function directoriesFor(
-  folder: MemberFolder,
-  signal: AbortSignal,
-): Promise<{ readonly directory: Directory | undefined; readonly outdated: readonly string[] }> {
+interface Directories {
+  /** That of the first validator that serves one. */
+  readonly directory: Directory | undefined;
+  /** The names of the validators whose release has no directory. */
+  readonly outdated: readonly string[];
+  /** The names of the validators whose release does not know trusted labs. */
+  readonly withoutTrust: readonly string[];
+}
+
+/** Asks all validators for their directories. */
+export async function directoriesFor(folder: MemberFolder, signal: AbortSignal): Promise<Directories> {
   authenticate(folder, new Roster(folder).seats);
   const validators = [{ name: folder.settings.name, url: ownGatewayOf(folder) }, ...othersOf(folder)];
   const answers = await Promise.allSettled(validators.map(({ url }) => fetchDirectory([url], { signal })));
@@ -40,7 +46,10 @@ export async function directoriesFor(
   const served = answers.map((answer) => (answer.status === "fulfilled" ? answer.value : null));
   if (served.every((one) => one === null)) throw (answers[0] as PromiseRejectedResult).reason;
   const outdated = validators.filter((_, index) => served[index] === undefined).map(({ name }) => name);
-  return { directory: served.find((one) => one != null), outdated };
+  const withoutTrust = validators
+    .filter((_, index) => served[index] !== null && served[index]?.trusted === undefined)
+    .map(({ name }) => name);
+  return { directory: served.find((one) => one != null), outdated, withoutTrust };
 }
 
 /** Records a decision on chain. @returns The validators that have not confirmed that they apply it. */

@@ -41,6 +41,7 @@ export async function directoryOf(access: Access, market: string = access.deploy
   return {
     block: state.next - 1,
     closed: state.closed,
+    trusted: state.closed && state.isTrusted,
     pool,
     stopped: [...state.stopped.keys()],
     users: people.map((user) => ({

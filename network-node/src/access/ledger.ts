@@ -13,6 +13,7 @@ interface State {
   /** The first block that was not read yet. */
   next: number;
   closed: boolean;
+  isTrusted: boolean;
   /** Accounts whose records count at that block. All addresses here are in lower case. */
   readonly validators: Set<string>;
   readonly users: Map<string, User>;
@@ -46,6 +47,7 @@ function initialState({ genesis }: MemberFolder, outdated: State | undefined): S
   return {
     next: 0,
     closed: outdated?.closed ?? genesis.closed ?? false,
+    isTrusted: false,
     validators: new Set(genesis.founders.map(({ account }) => account.toLowerCase())),
     users: new Map(),
     hashes: new Map(),
@@ -82,6 +84,7 @@ export class Ledger {
   apply(record: AccessRecord, amount: bigint, ms: number): void {
     const { state } = this;
     if (record.kind === "network") state.closed = record.closed;
+    else if (record.kind === "trust") state.isTrusted = record.isTrusted;
     else if (record.kind === "user") this.#setTerms(record.name, record.terms);
     else if (record.kind === "pool") state.pool = { name: record.pool, manager: record.manager };
     else if (record.kind === "machine-removed") this.#removeMachines(({ owner }) => owner === record.owner);

@@ -54,6 +54,8 @@ export type Terms = z.output<typeof termsSchema>;
 
 const recordSchema = z.discriminatedUnion("kind", [
   z.object({ kind: z.literal("network"), closed: z.boolean() }),
+  /** Whether the machines of the network's pool are trusted. */
+  z.object({ kind: z.literal("trust"), isTrusted: z.boolean() }),
   /** Creates a user if the terms are complete, or changes some terms. */
   z.object({ kind: z.literal("user"), name, terms: termsSchema.partial() }),
   /** From now on, this account's jobs count against this user. */

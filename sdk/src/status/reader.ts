@@ -61,7 +61,7 @@ export class StatusReader {
   read(signal?: AbortSignal): Promise<NetworkStatus> {
     return this.#inTurn(async () => {
       const snapshot = await this.#look(signal);
-      const { now, workers, queued, omittedJobs } = snapshot;
+      const { now, names, workers, queued, omittedJobs } = snapshot;
       const jobs = await mapAtOnce(READS_AT_ONCE, [...queued], ([root, states]) =>
         this.#describeFamily(root, states, snapshot, signal),
       );
@@ -70,6 +70,7 @@ export class StatusReader {
       const held = heldTasks(jobs, snapshot);
       return {
         time: now,
+        ...(names.directory?.trusted === true && { trusted: true as const }),
         machines: workers.map((worker) => machineOf(worker, held.get(worker.operator))),
         queue: users.map((user) => ({ user, jobs: jobs.filter((job) => job.user === user) })),
         omittedJobs,

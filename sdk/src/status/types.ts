@@ -115,6 +115,8 @@ export interface UserQueue {
 export interface NetworkStatus {
   /** The chain's time, in Unix seconds. */
   readonly time: number;
+  /** Set in a lab whose administrator has declared that its machines are trusted. */
+  readonly trusted?: true;
   /** By name. */
   readonly machines: readonly Machine[];
   /** By user. A job is listed while it or one of its children has tasks that wait or run. */

@@ -47,6 +47,7 @@ export function addNetworkCommands(program: Command, act: Actions<Context>): voi
     .option("--external-engines", "geth and CometBFT run in their own containers, as in the folder's compose.yaml")
     .option("--no-index", "do not run the index; lists are read from the chain, which is slower")
     .option("--closed", "create a closed network of this name if there is none, with its pool and you as administrator")
+    .option("--trusted", "for a new closed network: trust its machines, so that results do not wait for spot checks")
     .option("--host <host>", "for a new network: this machine's name or IPv4 address (default: its main address)")
     .option("--port <n>", "for a new network: the first of its ten ports (default: 8600)", whole(1024, 65000))
     .option("--service", "run it as a systemd service that starts at boot, and return once it is ready")

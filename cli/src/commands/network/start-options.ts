@@ -7,6 +7,7 @@ export interface StartOptions {
   readonly externalEngines?: boolean;
   readonly service?: boolean;
   readonly closed?: boolean;
+  readonly trusted?: boolean;
   readonly host?: string;
   readonly port?: number;
 }

@@ -123,7 +123,7 @@ async function startAsService(context: Context, folders: Some<MemberFolder>, opt
   const service = await startService(context, folders, options);
   const { name } = folders[0].genesis;
   const members = folders.map(({ settings }) => ({ name: settings.name, url: urlOf(settings) }));
-  const setup = options.closed ? await setUpClosed(context, folders[0]) : undefined;
+  const setup = options.closed ? await setUpClosed(context, folders[0], options) : undefined;
   const lines = setup?.lines ?? [pairs(members.map((member) => [member.name, member.url]))];
   const text = [...lines, "", ...serviceLines(service, name)];
   context.out.result({ ok: true, name, members, service, ...setup?.value }, text.join("\n"));
@@ -136,10 +136,15 @@ export async function startCommand(context: Context, path: string | undefined, o
   if (!options.closed && (options.host ?? options.port) !== undefined) {
     throw cliError("USAGE", "--host and --port apply only to a network that --closed creates.");
   }
+  if (options.trusted && !options.closed) {
+    throw cliError("USAGE", "--trusted applies only to a network that --closed creates.", {
+      hint: `For an existing lab, run \`${COMMAND} network trust\`.`,
+    });
+  }
   const folders = await foldersIn(options.closed ? await closedFolder(context, path, options) : path);
   if (options.service) return startAsService(context, folders, options);
   if (options.closed && (await askOwnStatus(folders[0], signal)) !== undefined) {
-    const { value, lines } = await setUpClosed(context, folders[0]);
+    const { value, lines } = await setUpClosed(context, folders[0], options);
     return out.result({ ok: true, ...value }, [...lines, "", "It is already running."].join("\n"));
   }
   // The founders of a network that took over a token have no CON for their workers' stake.
@@ -169,7 +174,7 @@ export async function startCommand(context: Context, path: string | undefined, o
     const network = await remember(members);
     if (dependsOnOthers(members)) await reportStage(folders[0], "waiting");
     await untilFounded(context, members);
-    const setup = options.closed ? await setUpClosed(context, folders[0]) : undefined;
+    const setup = options.closed ? await setUpClosed(context, folders[0], options) : undefined;
     if (workers + forgers > 0) {
       out.note(`contracts deployed; starting ${count(workers + forgers, "worker")}`);
       const staff = await (await import("./staff.ts")).startStaff(context, members[0], { workers, forgers });

@@ -86,6 +86,10 @@ export function addAccessCommands(group: Command, act: Actions<Context>): void {
   memberCommand(group, "open")
     .description("admit everybody again, without quotas; invitations are kept")
     .action(act(async () => (await decisions()).openCommand));
+  memberCommand(group, "trust")
+    .description("trust a lab's machines, so that results do not wait for spot checks")
+    .option("--undo", "have jobs wait for their spot checks again")
+    .action(act(async () => (await import("./trust.ts")).trustCommand));
   withTerms(memberCommand(group, "invite"), {
     compute: `${DEFAULT_TERMS.computeCon}, or ${POOL_TERMS.computeCon} on a network with its own pool`,
     storage: `${DEFAULT_TERMS.storageGb}GB, or ${POOL_TERMS.storageGb}GB on a network with its own pool`,

@@ -1,4 +1,5 @@
 import { decide, type MemberFolder, newSecretPair, reportFor, urlOf } from "@conun/network-node";
+import { directoriesFor } from "@conun/network-node/internal";
 import { pinOf } from "@conun/sdk/internal";
 import { loadInvitations, readLogin } from "@conun/sdk/internal/node";
 import { secretFor } from "@conun/sdk/members";
@@ -10,11 +11,13 @@ import { pairs } from "../../../output/output.ts";
 import { logIn } from "../../login.ts";
 import { browserNote } from "../access/encryption-notes.ts";
 import { usualTerms } from "../access/terms.ts";
+import type { StartOptions } from "../start-options.ts";
 import { ensurePool } from "./pool.ts";
+import { trustText } from "./trust-text.ts";
 
 export interface ClosedSetup {
   /** For the JSON result. `invitation` is the administrator's, if it is new. */
-  readonly value: { readonly pool: string; readonly invitation: string | undefined };
+  readonly value: { readonly pool: string; readonly trusted: boolean; readonly invitation: string | undefined };
   readonly lines: readonly string[];
 }
 
@@ -44,7 +47,7 @@ async function followAddress(context: Context, { path, settings }: MemberFolder)
 }
 
 /** Gives a running closed network its pool and its administrator, unless it has them. */
-export async function setUpClosed(context: Context, folder: MemberFolder): Promise<ClosedSetup> {
+export async function setUpClosed(context: Context, folder: MemberFolder, options: StartOptions): Promise<ClosedSetup> {
   const { name } = folder.genesis;
   const { closed, users } = await reportFor(folder, { signal: context.signal });
   if (!closed) {
@@ -55,6 +58,12 @@ export async function setUpClosed(context: Context, folder: MemberFolder): Promi
   const pool = await ensurePool(context, folder);
   const known = users.find((user) => user.isAdministrator);
   const isNew = known === undefined;
+  // Only the first start decides, so that repeating the command does not undo `network trust --undo`.
+  if (isNew && options.trusted) await decide(folder, { kind: "trust", isTrusted: true }, context.signal);
+  const trusted = (await directoriesFor(folder, context.signal)).directory?.trusted === true;
+  if (options.trusted && !trusted) {
+    context.out.note(`warning: --trusted does not change an existing lab. To switch it: ${COMMAND} network trust`);
+  }
   const administrator = known?.name ?? freeName(users);
   const newLink = `${COMMAND} network invite ${administrator} --replace`;
   const invitation = isNew ? await createAdministrator(context, folder, administrator) : undefined;
@@ -65,6 +74,7 @@ export async function setUpClosed(context: Context, folder: MemberFolder): Promi
   const lines = [
     pairs([
       ["network", `${name}, closed; other machines need TCP port ${port} of ${host}`],
+      ["machines", trustText(trusted)],
       ["folder", folder.path],
       ["you", isLoggedIn ? "logged in" : `not logged in; to log in as the administrator: ${newLink}`],
       ["web app", invitation ?? `for a new link: ${newLink}`],
@@ -77,5 +87,5 @@ export async function setUpClosed(context: Context, folder: MemberFolder): Promi
     `  ${COMMAND} network invite NAME      # for each user`,
     `  ${COMMAND} status`,
   ];
-  return { value: { pool, invitation }, lines };
+  return { value: { pool, trusted, invitation }, lines };
 }
