@@ -27,9 +27,13 @@ describe("a machine's test of itself", function () {
   after(() => rmSync(dataDir, { recursive: true, force: true }));
 
   /** A machine whose tasks take no time. */
-  function machine() {
+  function machine(testEnds?: Promise<void>) {
     const state = { now: 0, tests: 0, runs: 0, isSound: true };
-    const passes = async () => ++state.tests > 0 && state.isSound;
+    const passes = async () => {
+      state.tests++;
+      await testEnds;
+      return state.isSound;
+    };
     const soundness = new Soundness({
       ...{ passes, dataDir, signal, log: createLog("silent"), wake: () => undefined, clock: () => state.now },
     });
@@ -39,10 +43,10 @@ describe("a machine's test of itself", function () {
     };
     const computer = new TestedComputer({ soundness, computer: new Computer(soundness.repeating(execute), 1) });
     soundness.start();
-    const run = (count: number, pay = 0n) => {
+    const run = (count: number, pay = 0n, task = {}) => {
       const work = { job: jobOf(), batch: 0n, program: new Uint8Array(), pay: () => pay };
       return computer
-        .run({ tasks: Array.from({ length: count }, () => ({}) as Task), signal, work, taskSeconds: 0 })
+        .run({ tasks: Array.from({ length: count }, () => ({ ...task }) as Task), signal, work, taskSeconds: 0 })
         .then(
           () => "done",
           (error: Error) => error.message,
@@ -88,6 +92,20 @@ describe("a machine's test of itself", function () {
       expect((await run(1)) === "done").to.equal(isSound);
     }
     expect([state.runs, state.tests]).to.deep.equal([1, 2]);
+  });
+
+  it("is neither awaited nor caused by containers, which only a known fault stops", async () => {
+    const firstTest = Promise.withResolvers<void>();
+    const { state, soundness, run } = machine(firstTest.promise);
+    const runContainer = () => run(1, 0n, { executable: { traits: { isDeterministic: false } } });
+    expect(await runContainer()).to.equal("done");
+    firstTest.resolve();
+    await soundness.require();
+    state.now = 60_000;
+    expect([await runContainer(), state.tests]).to.deep.equal(["done", 1]);
+    const running = runContainer();
+    soundness.fail("a task");
+    expect(await running).to.match(/computed a wrong result/);
   });
 
   it("repeats a long task on an idle core, gives way to paid work, and repeats at once when far behind", async () => {

@@ -138,7 +138,7 @@ describe("a container job", () => {
     const execute = replaying(async () => ({ steps: 1n }), { share: 1, replay: () => expect.fail("replayed") });
     await execute(task, signal);
     const tested = new TestedComputer({
-      soundness: { require: () => undefined, confirm: () => undefined },
+      soundness: { require: () => undefined, confirm: () => undefined, requireNoFault: () => undefined },
       computer: { run: ({ tasks }) => ({ outcomes: [], twice: tasks.filter(({ twice }) => twice).length }) },
     });
     const twice = async (one) => (await tested.run({ tasks: Array(100).fill(one), work: { job: poolJob() } })).twice;

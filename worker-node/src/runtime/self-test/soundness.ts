@@ -43,7 +43,7 @@ export class Soundness extends Component<SoundnessParts> {
   /** Resolves when no test is under way. @throws WorkerError `HOST_FAILURE` if this machine is not believed. */
   async require(): Promise<void> {
     await this.#testing;
-    this.#refuse();
+    this.requireNoFault();
   }
 
   /** The same after a new test, unless the last one is recent. */
@@ -87,7 +87,7 @@ export class Soundness extends Component<SoundnessParts> {
       if (!task.twice) return outcome;
       const { group: _, ...alone } = task;
       if (!isSame(outcome, await execute(alone, signal))) this.fail(taskText(task));
-      this.#refuse();
+      this.requireNoFault();
       return outcome;
     };
   }
@@ -122,7 +122,8 @@ export class Soundness extends Component<SoundnessParts> {
     return this.#testing;
   }
 
-  #refuse(): void {
+  /** Does not wait for a test. @throws WorkerError `HOST_FAILURE` if this machine is known to compute wrongly. */
+  requireNoFault(): void {
     const { hold } = this;
     if (hold !== undefined) throw workerError("HOST_FAILURE", `${hold.text}.`);
   }

@@ -12,7 +12,7 @@ const LONG_SECONDS = 2;
 /** Runs batches as another one does, and lets no result through unless this machine has shown that it computes rightly. */
 export class TestedComputer extends ComputerAround<{
   readonly computer: Computes;
-  readonly soundness: Pick<Soundness, "confirm" | "require">;
+  readonly soundness: Pick<Soundness, "confirm" | "require" | "requireNoFault">;
 }> {
   /** Wei that the tasks since the start bring. */
   #credit = 0n;
@@ -23,6 +23,7 @@ export class TestedComputer extends ComputerAround<{
     const { computer, soundness } = this.parts;
     // Outputs that were lost are held against their commitment: even a machine that is not believed may try.
     if (run.tasks.every(({ urgent }) => urgent)) return computer.run(run);
+    if (!run.tasks.every(isRepeatable)) return this.#runContainers(run);
     await soundness.require();
     const computed = await computer.run({ ...run, tasks: this.#marked(run) });
     await soundness.confirm();
@@ -30,10 +31,18 @@ export class TestedComputer extends ComputerAround<{
     return computed;
   }
 
+  /** The self-test is a WebAssembly program, so containers neither cause one nor wait for one. */
+  async #runContainers(run: Run): Promise<Computed> {
+    const { computer, soundness } = this.parts;
+    soundness.requireNoFault();
+    const computed = await computer.run(run);
+    soundness.requireNoFault();
+    return computed;
+  }
+
   /** By the rule for those who compute for a worker, but a twentieth of that: the machine is its own. */
   #marked({ tasks, taskSeconds, work }: Run): readonly Task[] {
     if (work === undefined || ROOM * (taskSeconds ?? 0) > work.job.spec.commitTimeout) return tasks;
-    if (!tasks.every(isRepeatable)) return tasks;
     const share = LEAST_CHECKED * checkedShare(stakeOf(work.job.spec), this.#credit);
     const repeatsWhenIdle = (taskSeconds ?? Infinity) >= LONG_SECONDS;
     return tasks.map((task) => {
