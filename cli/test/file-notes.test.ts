@@ -6,6 +6,7 @@ import { commandWarnings } from "../../sdk/src/node/images/expectations/commands
 import { fontWarnings } from "../../sdk/src/node/images/expectations/fonts.ts";
 import { localeWarnings } from "../../sdk/src/node/images/expectations/locale.ts";
 import { processorWarnings } from "../../sdk/src/node/images/expectations/processors.ts";
+import { shellWarnings } from "../../sdk/src/node/images/expectations/shell.ts";
 import { inputWarnings } from "../src/commands/job/expectations/inputs.ts";
 import { openInputs } from "../src/commands/job/inputs/inputs.ts";
 import { fileWarnings, isInWorkingFolder } from "../src/commands/job/placeholders/file-notes.ts";
@@ -102,6 +103,12 @@ describe("what a program may wrongly expect of its surroundings", () => {
       expect(warned(name, text, 8), text).to.equal("");
     }
     expect(warned("a.R", "mclapply(x, f, mc.cores = 4)", 1)).to.equal("");
+  });
+
+  it("the echo of the user's sh", () => {
+    const noted = (first, ...command) =>
+      shellWarnings(readCode("e.yml", { command, files: write("a.sh", `${first}\necho "a\\tb"`) })).length;
+    expect([noted("", "sh", "a.sh"), noted("#!/bin/sh", "./a.sh"), noted("#!/bin/bash", "./a.sh")]).to.eql([1, 1, 0]);
   });
 
   it("the user's fonts", () => {

@@ -134,8 +134,34 @@ class Computed(Project):
             return table[one]
 
         for function, name in (appending, "found"), (storing, "table"), (counting, "count"):
-            self.assertIn(f"changes {name},", self.said_by_executor(function, 1))
+            self.assertIn(f"changes `{name}`,", self.said_by_executor(function, 1))
         self.assertEqual(self.said_by_executor(caching, 1), "")
+
+    def test_an_input_that_is_changed_in_place_is_named(self):
+        def centering(trial):
+            signal = trial["signal"]
+            signal -= signal.mean()
+
+        def copying(trial, count=0):
+            trial = trial.copy()
+            trial["seen"] = True
+            count += 1
+
+        def returning(trial):
+            trial["seen"] = True
+            return trial
+
+        self.assertIn("input `signal` in place", self.said_by_executor(centering, {}))
+        self.assertEqual([self.said_by_executor(one, {}) for one in (copying, returning)], ["", ""])
+
+    def test_a_warning_that_is_caught_as_an_error_is_named(self):
+        def fitting(one):
+            try:
+                return abs(one)
+            except RuntimeWarning:
+                return None
+
+        self.assertIn("warning filters", self.said_by_executor(fitting, 1))
 
     def test_an_executor_compares_the_value_that_a_call_had(self):
         models, calls = self.module("models", MODELS), Calls(**NATIVE)

@@ -1,5 +1,6 @@
 """Finds changed settings of libraries. A task imports each library afresh, with its defaults."""
 
+import ast
 import sys
 from collections.abc import Callable, Iterable, Iterator
 
@@ -32,3 +33,13 @@ def describe_library_settings(imports: Callable[[], Iterable[str]]) -> str | Non
     if not names:
         return None
     return f"Tasks do not get the settings of {' and '.join(names)}. If the function needs them, set them in it."
+
+
+def describe_warning_filters(definitions: Iterable[ast.AST]) -> str | None:
+    """A function that catches a warning relies on a filter that makes it an error."""
+    nodes = [node for one in definitions for node in ast.walk(one)]
+    caught = [ast.unparse(one.type) for one in nodes if isinstance(one, ast.ExceptHandler) and one.type]
+    sets_filter = any(isinstance(one, ast.Constant) and one.value == "error" for one in nodes)
+    if sets_filter or not any("Warning" in one for one in caught):
+        return None
+    return "The function catches a warning, but tasks do not get your warning filters. Set the filter in the function."

@@ -1,23 +1,30 @@
-"""Finds outer variables in which a function collects something for its caller. A task changes only its own copy."""
+"""Finds changes that a function makes for its caller. A task changes only its own copies of variables and inputs."""
 
 import ast
 from collections.abc import Iterable
 
-COLLECTING = {"append", "extend", "insert", "add", "update"}
+CHANGING = {"append", "extend", "insert", "add", "update", "sort", "fit"}
+
+
+def root_of(node: ast.AST) -> ast.Name | None:
+    """The variable in `trial["signal"].values`."""
+    while isinstance(node, (ast.Subscript, ast.Attribute)):
+        node = node.value
+    return node if isinstance(node, ast.Name) else None
 
 
 def changed_by(statement: ast.AST) -> ast.Name | None:
     """The variable in `found.append(x)`, `totals[key] = x` or `count += 1`."""
     match statement:
-        case ast.Expr(ast.Call(ast.Attribute(target, method))) if method in COLLECTING:
+        case ast.Expr(ast.Call(ast.Attribute(target, method))) if method in CHANGING:
+            pass
+        case ast.Expr(ast.Call(ast.Attribute(target), _, keywords)) if any(one.arg == "inplace" for one in keywords):
             pass
         case ast.AugAssign(target) | ast.Assign([target]):
             pass
         case _:
             return None
-    while isinstance(target, ast.Subscript):
-        target = target.value
-    return target if isinstance(target, ast.Name) else None
+    return root_of(target)
 
 
 def local_names(nodes: list[ast.AST]) -> set[str]:
@@ -34,8 +41,37 @@ def describe_lost_changes(definitions: Iterable[ast.AST]) -> str | None:
     for definition in definitions:
         nodes = list(ast.walk(definition))
         targets = set(filter(None, map(changed_by, nodes)))
-        changed |= {one.id for one in targets} - local_names(nodes)
+        # `plt.rcParams[key] = x` sets up a library for the task.
+        holders = {one.value for one in nodes if isinstance(one, ast.Attribute) and one.attr not in CHANGING}
+        changed |= {one.id for one in targets - holders} - local_names(nodes)
         read |= {one.id for one in nodes if isinstance(one, ast.Name) and one not in targets}
     if lost := changed - read:
-        return f"The function changes {min(lost)}, but each task has its own copy. Return what you need instead."
+        return f"The function changes `{min(lost)}`, but each task has its own copy. Return what you need instead."
+    return None
+
+
+def changed_inputs(function: ast.FunctionDef) -> set[str]:
+    """Its parameters, and variables that hold parts of them, that it changes in place and does not return."""
+    nodes = list(ast.walk(function))
+    inputs = {one.arg for one in function.args.args}
+    # `n += 1` changes an array in place, but not a number.
+    objects = {root.id for one in nodes if not isinstance(one, ast.Name) and (root := root_of(one))}
+    changed: set[str] = set()
+    for statement in sorted((one for one in nodes if isinstance(one, ast.stmt)), key=lambda one: one.lineno):
+        match statement:
+            case ast.Assign([ast.Name(name)], value):
+                source = root_of(value)
+                (inputs.add if source and source.id in inputs else inputs.discard)(name)
+            case ast.Return(ast.Name(name)):
+                changed.discard(name)
+            case _ if target := changed_by(statement):
+                changed |= {target.id} & inputs & objects
+    return changed
+
+
+def describe_changed_inputs(definitions: Iterable[ast.AST], names: set[str]) -> str | None:
+    """names: those that the code uses. A function that another one calls gets its arguments within the task."""
+    functions = [one for one in definitions if isinstance(one, ast.FunctionDef) and one.name not in names]
+    if changed := {name for one in functions for name in changed_inputs(one)} - {"self", "cls"}:
+        return f"The function changes its input `{min(changed)}` in place, but yours stays as it is. Return it instead."
     return None

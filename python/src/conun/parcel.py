@@ -22,9 +22,9 @@ from .excerpt import excerpt
 from .files import copy_files
 from .generators import Seed, describe_seeded, task_seed
 from .imports import Need, third_party_imports
-from .library_settings import describe_library_settings
+from .library_settings import describe_library_settings, describe_warning_filters
 from .local_paths import describe_local_paths
-from .lost_changes import describe_lost_changes
+from .lost_changes import describe_changed_inputs, describe_lost_changes
 from .messages import log_levels
 from .modules import Source, imported_sources, own_modules
 from .native_script import native_script
@@ -120,6 +120,8 @@ class Parcel:
             describe_library_settings(self.imports),
             describe_processors(self._names),
             describe_lost_changes(needs.definitions),
+            describe_changed_inputs(needs.definitions, self._names),
+            describe_warning_filters(needs.definitions),
         ]
 
     def loaded_modules(self) -> list[str]:

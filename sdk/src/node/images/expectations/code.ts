@@ -34,6 +34,7 @@ export function textAt(path: string): string {
 
 const linesOf = (code: string, language: CodeLine["language"]): CodeLine[] =>
   code
+    .replace(/^#!.*\bsh\b.*/, "sh")
     .split("\n")
     .map((text) => ({ language, text: text.trim() }))
     .filter(({ text }) => text.length <= MAX_LINE && !text.startsWith("#"));

@@ -4,6 +4,7 @@ import { commandWarnings } from "./commands.ts";
 import { fontWarnings } from "./fonts.ts";
 import { localeWarnings } from "./locale.ts";
 import { processorWarnings } from "./processors.ts";
+import { shellWarnings } from "./shell.ts";
 
 /**
  * What a program seems to expect of this machine, and will not find in a built image.
@@ -21,6 +22,7 @@ export function unmetExpectations(path: string, options: ContainerOptions, modul
     ...commandWarnings(code, environment),
     ...localeWarnings(code, environment),
     ...fontWarnings(code),
+    ...shellWarnings(code),
     ...processorWarnings(code, threads),
   ];
 }
