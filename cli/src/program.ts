@@ -18,6 +18,7 @@ import { EXAMPLES, OVERVIEW } from "./examples.ts";
 import { addGlobalOptions, type Context, collect, contextOf } from "./globals.ts";
 import { VERSION } from "./installed.ts";
 import type { ServeSubgraph } from "./local/subgraph.ts";
+import { survivingOutages } from "./outages.ts";
 
 const jobs = () => import("./commands/job/map.ts");
 const wallets = () => import("./commands/wallet.ts");
@@ -83,7 +84,7 @@ export function createProgram(
     )
     .option("--arg <text>", "argument for the program (repeatable)", collect)
     .option("--out <folder>", "folder for the files that the program writes to /out")
-    .action(act(async () => (await jobs()).runCommand));
+    .action(act(async () => survivingOutages((await jobs()).runCommand)));
   const map = addFollowing(addInputs(addSeedOption(addPosting(job.command("map")))))
     .description("run a program on many inputs")
     .argument("[program]", POSTED_PROGRAM)
@@ -113,7 +114,7 @@ export function createProgram(
         review: true,
       }),
     )
-    .action(act(async () => (await jobs()).mapCommand));
+    .action(act(async () => survivingOutages((await jobs()).mapCommand)));
   const estimate = addInputs(addSeedOption(addPosting(job.command("estimate"))))
     .description("estimate the cost of `job map`")
     .argument("[program]", POSTED_PROGRAM)
@@ -152,14 +153,14 @@ export function createProgram(
         ["out", "join", "revealed"],
       ),
     )
-    .action(act(async () => (await import("./commands/job/get.ts")).getCommand));
+    .action(act(async () => survivingOutages((await import("./commands/job/get.ts")).getCommand)));
   const retry = addFollowing(addPosting(job.command("retry")))
     .description("repost a job's tasks that have no result, and merge the new results with the others")
     .argument("<job>", JOB)
     .argument("[program]", "a fixed program to run instead of the job's original")
     .option("--failed", "also retry tasks that ended with a trap or a non-zero exit code")
     .option("--out <folder>", "folder for the results (default: the folder used last time)")
-    .action(act(async () => (await import("./commands/job/retry.ts")).retryCommand));
+    .action(act(async () => survivingOutages((await import("./commands/job/retry.ts")).retryCommand)));
   for (const command of [run, map, estimate]) acceptImageCommand(command, "required");
   acceptImageCommand(retry, "optional");
   for (const command of [run, map, estimate]) {

@@ -18,7 +18,7 @@ import {
 import { leavingText, type Standing } from "../src/commands/job/settle/leaving.ts";
 import { JobScreen, progressText } from "../src/commands/job/track/follow.ts";
 import { segmentsText, taskText } from "../src/commands/job/track/segments.ts";
-import { SILENT, watchSilence } from "../src/commands/job/track/silence.ts";
+import { watchSilence } from "../src/commands/job/track/silence.ts";
 import { standingOfRun } from "../src/commands/job/track/standing.ts";
 import { secondsLeft } from "../src/commands/job/track/time-left.ts";
 import { activity } from "../src/output/activity.ts";
@@ -244,25 +244,27 @@ describe("what is said while one waits", () => {
     expect(line).to.equal("");
   });
 
+  const noting = (said: string[]) => ({ onWait: () => said.push("wait"), onEnd: () => said.push("end") });
+
   it("a network that is silent is told of once, and when it is back", async () => {
     const said: string[] = [];
-    using silence = watchSilence(100, (line) => said.push(line), 1);
+    using silence = watchSilence(100, noting(said), 1);
     silence.heard();
     await until("it is told", () => said.length > 0);
     silence.heard();
-    expect(said).to.deep.equal([SILENT, "The network is responding again."]);
+    expect(said).to.deep.equal(["wait", "end"]);
   });
 
   it("a pause is no silence, and the network is watched again after it", async () => {
     const [said, unpaused] = [[], []];
-    using silence = watchSilence(100, (line) => said.push(line), 1);
-    using _ = watchSilence(5_000, (line) => unpaused.push(line), 1);
+    using silence = watchSilence(100, noting(said), 1);
+    using _ = watchSilence(5_000, noting(unpaused), 1);
     silence.pause();
     await until("twice its limit has passed", () => unpaused.length > 0);
     expect(said).to.deep.equal([]);
     silence.heard();
     await until("it is told", () => said.length > 0);
-    expect(said).to.deep.equal([SILENT]);
+    expect(said).to.deep.equal(["wait"]);
   });
 
   it("the line that lets one go promises only what is so", () => {

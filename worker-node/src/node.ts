@@ -1,11 +1,11 @@
 import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
 import { type Address, describeError, type Hex } from "@conun/sdk";
-import { steadyNow } from "@conun/sdk/internal";
+import { steadyNow, throughOutage } from "@conun/sdk/internal";
 import { Alerts } from "./alerts/alerts.ts";
 import { connect } from "./chain/connect.ts";
+import { withoutLimit } from "./chain/outages.ts";
 import { tellLeft } from "./chain/transaction-log.ts";
-import { untilAnswered } from "./chain/until-answered.ts";
 import { untilMined } from "./chain/until-mined.ts";
 import { compose } from "./composition.ts";
 import { withCoinRate } from "./config/coin-rate.ts";
@@ -118,10 +118,13 @@ export async function createWorker(options: WorkerOptions, modules: WorkerModule
     // What they claim or commit to is not taken on anew; all that is owed begins at once.
     const known = async () => {
       await untilMined(client, left, log, signal);
-      await follower.reached(await untilAnswered(() => client.provider.getBlockNumber(), log, signal), signal);
+      await follower.reached(
+        await throughOutage(() => client.provider.getBlockNumber(), signal, withoutLimit(log)),
+        signal,
+      );
     };
     if (left.length > 0) parts.producer.wait(known());
-    const answered = <T>(ask: () => Promise<T>) => untilAnswered(ask, log, until);
+    const answered = <T>(ask: () => Promise<T>) => throughOutage(ask, until, withoutLimit(log));
     await answered(() => Promise.all([account.refresh(until), budget.refresh(until)]));
     await answered(async () => parts?.nodePay?.start());
     rounds.takeUp();

@@ -20,7 +20,10 @@ def require_network_pool(option: str, flags: list[str]) -> None:
     try:
         listed = ask("list", *choice, group="pool")
     except ConunError as error:
-        if error.code in ("INVITATION_REFUSED", "NETWORK_UNREACHABLE", "NETWORK_CHANGED", "CHAIN_UNAVAILABLE"):
+        # The job's command waits for the end of an outage, or reports it.
+        if error.code == "CHAIN_UNAVAILABLE":
+            return
+        if error.code in ("INVITATION_REFUSED", "NETWORK_UNREACHABLE", "NETWORK_CHANGED"):
             raise
         raise refusal from error
     if listed.get("default") is None:

@@ -1,6 +1,7 @@
 import * as z from "zod/mini";
+import { transferLimit } from "../outages/limit.ts";
+import { isOutage, throughOutage } from "../outages/retry.ts";
 import { encryptedBlobSize } from "../private/blobs.ts";
-import { isOutage, throughOutage } from "../requester/track/outage.ts";
 import { storageError } from "../storage/errors.ts";
 import { type HttpEndpoint, type HttpRequest, readJson, send } from "../storage/http/requests.ts";
 import { SIGNATURE_HEADER } from "../storage/outputs/push.ts";
@@ -8,7 +9,7 @@ import type { Room } from "../storage/service/room.ts";
 import { within } from "../storage/signals.ts";
 import type { AbortOptions, Storage, Stored } from "../storage/storage.ts";
 import { type Claim, encodeBlocks, FILE_REQUEST, type FileOwner, type HeldStorage } from "./protocol.ts";
-import { RESTART_MS, type StoredFile } from "./stored-file.ts";
+import type { StoredFile } from "./stored-file.ts";
 
 /** Who stores. A worker adds its claim, and its signature of that. */
 export interface Writer extends FileOwner {
@@ -17,7 +18,7 @@ export interface Writer extends FileOwner {
 
 export interface ServiceOptions extends AbortOptions {
   /** How long a service may be down. */
-  readonly patienceMs?: number | undefined;
+  readonly outageSeconds?: number | undefined;
   /** Counts uploads as a worker's outputs. */
   readonly outputs?: boolean | undefined;
 }
@@ -32,7 +33,7 @@ interface ServiceStatus {
 const REQUEST_MS = 300_000;
 const STATUS_MS = 15_000;
 /** After this, another service of the group takes over, and gets the unfinished files again. */
-const FAILOVER_MS = 60_000;
+const FAILOVER_SECONDS = 60;
 const MAX_ANSWER_BYTES = 2 * 2 ** 20;
 /** Files are named in lists of about this size, which a service walks in a second or two. */
 const LIST_BYTES = 8 * 2 ** 30;
@@ -87,12 +88,12 @@ function writing(route: string, { owner, job, claim }: Writer): Pick<HttpRequest
 export class FileService {
   readonly #endpoint: HttpEndpoint;
   readonly #signal: AbortSignal | undefined;
-  readonly #patienceMs: number;
+  readonly #outageSeconds: number;
 
-  constructor(endpoint: HttpEndpoint, { signal, patienceMs = 0, outputs }: ServiceOptions) {
+  constructor(endpoint: HttpEndpoint, { signal, outageSeconds = 0, outputs }: ServiceOptions) {
     this.#endpoint = { ...endpoint, outputs };
     this.#signal = signal;
-    this.#patienceMs = patienceMs;
+    this.#outageSeconds = outageSeconds;
   }
 
   /** Whether it takes the other requests, and the rest of its group. */
@@ -163,7 +164,7 @@ export class FileService {
   }
 
   #patiently<T>(action: () => Promise<T>): Promise<T> {
-    return this.#patienceMs === 0 ? action() : throughOutage(action, this.#signal, this.#patienceMs);
+    return this.#outageSeconds === 0 ? action() : throughOutage(action, this.#signal, { seconds: this.#outageSeconds });
   }
 }
 
@@ -174,10 +175,11 @@ export class FileService {
  */
 export async function atFileService(
   storage: Storage,
-  options: Omit<ServiceOptions, "patienceMs">,
+  options: Omit<ServiceOptions, "outageSeconds">,
   work: (service: FileService, others: readonly FileService[]) => Promise<void>,
 ): Promise<boolean> {
   const { signal } = options;
+  const seconds = transferLimit(storage);
   const find = async () => {
     // A group's client moves on to a service that answers.
     await storage.limits?.({ signal });
@@ -185,11 +187,11 @@ export async function atFileService(
     return endpoint && { endpoint, ...(await new FileService(endpoint, { signal }).status()) };
   };
   for (let attempt = 0; ; attempt++) {
-    const found = await throughOutage(find, signal, RESTART_MS);
+    const found = await throughOutage(find, signal, { seconds });
     if (!found?.holdsFiles) return false;
     const others = found.others.filter(({ away }) => !away).map(({ url }) => new FileService({ url }, { signal }));
     const isLast = attempt >= others.length;
-    const waiting = { ...options, patienceMs: isLast ? RESTART_MS : FAILOVER_MS };
+    const waiting = { ...options, outageSeconds: isLast ? seconds : FAILOVER_SECONDS };
     try {
       await work(new FileService(found.endpoint, waiting), others);
       return true;

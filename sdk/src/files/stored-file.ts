@@ -1,7 +1,8 @@
 // A task's input or output file in storage: docs/design/formats.md, "Files of container tasks".
 import type { Hex } from "@conun/vm";
 import { eitherSignal } from "../abort.ts";
-import { throughOutage } from "../requester/track/outage.ts";
+import { transferLimit } from "../outages/limit.ts";
+import { throughOutage } from "../outages/retry.ts";
 import { LEAF_BYTES } from "../storage/cid.ts";
 import { StorageError, storageError } from "../storage/errors.ts";
 import { streamObject } from "../storage/read/stream.ts";
@@ -20,9 +21,6 @@ export interface FileSource extends Pick<GetOptions, "providers" | "signal"> {
   readonly storage: Storage;
 }
 
-/** How long a transfer waits for a storage service that is down. */
-export const RESTART_MS = 300_000;
-
 /** Says what a missing block means. Other errors are returned as they are. */
 export function explainIfGone(error: unknown): unknown {
   if (!(error instanceof StorageError) || error.code !== "STORAGE_NOT_FOUND") return error;
@@ -38,7 +36,8 @@ export async function* readStoredFile(
 ): AsyncGenerator<Uint8Array> {
   const ended = new AbortController();
   const signal = eitherSignal(ended, given);
-  const get: Storage["get"] = (block, options) => throughOutage(() => storage.get(block, options), signal, RESTART_MS);
+  const seconds = transferLimit(storage);
+  const get: Storage["get"] = (block, options) => throughOutage(() => storage.get(block, options), signal, { seconds });
   const read = (stored: number, from: number): AsyncGenerator<Uint8Array> =>
     streamObject({ cid, size: stored }, { get }, { providers, signal, offset: from });
   try {

@@ -12,6 +12,10 @@ export { basicAuthorization, fetchWithCredentials, withoutCredentials } from "..
 export { hasCode } from "../errors/has-code.ts";
 export { plainLog } from "../logs/lines.ts";
 export { plainText } from "../members/list.ts";
+export { runOperation, stopWaitingOn } from "../outages/context.ts";
+export { outageLimit } from "../outages/limit.ts";
+export { waitingText } from "../outages/log.ts";
+export { type RetryOptions, throughOutage } from "../outages/retry.ts";
 export { max, min, sum, totalSteps } from "../protocol/amounts.ts";
 export { reservedStake, SMALL_STAKE, stakeToReserve, type TypicalBatch } from "../protocol/stake-needs.ts";
 export { isBatchOver } from "../protocol/state.ts";

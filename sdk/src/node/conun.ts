@@ -1,8 +1,13 @@
 import { join } from "node:path";
 import type { Eip1193Provider, Signer } from "ethers";
-import { LOCAL_CHAIN_ID } from "../client/client.ts";
+import { type Client, LOCAL_CHAIN_ID } from "../client/client.ts";
 import { createClient } from "../client/create.ts";
 import { failure } from "../errors/failure.ts";
+import { enableOperations } from "../outages/context.ts";
+import { isOfClosedNetwork, OUTAGE_SECONDS } from "../outages/limit.ts";
+import { asOperation } from "../outages/operation.ts";
+import { holdRequest, holdRequestsOf } from "../outages/requests.ts";
+import { isOutage } from "../outages/retry.ts";
 import { pinBy } from "../pinning.ts";
 import { checkPrivateOption } from "../private/option.ts";
 import { Conun as BrowserConun, type ConnectOptions as RpcOptions } from "../requester/conun.ts";
@@ -41,6 +46,11 @@ export interface NetworkConnectOptions extends Omit<RpcOptions, "rpc" | "deploym
   readonly rpc?: RpcOptions["rpc"] | undefined;
 }
 
+interface Resolved extends RpcOptions {
+  /** Whether the addresses are those of a closed network that has answered this machine before, and so not mistyped. */
+  readonly isJoined?: boolean;
+}
+
 type NodeInputs = TaskInputs | readonly (TaskInput | FileTask)[];
 type WithContainer<T> = T & ContainerOptions;
 
@@ -71,15 +81,18 @@ export class Conun extends BrowserConun {
     given: NodeConnectOptions | Omit<NetworkConnectOptions, "network" | "rpc"> = {},
   ): Promise<Conun> {
     await useProxy();
+    enableOperations();
     const options = "network" in given || "rpc" in given ? given : await withLogin(given);
     const resolved = "network" in options ? await resolve(options) : options;
     const signer: Signer | Eip1193Provider | undefined = resolved.signer;
-    const client = await createClient(resolved);
+    const open = (): Promise<Client> => openClient(resolved);
+    const isNamed = "network" in options && typeof options.network === "string";
+    const client = await (isNamed ? asOperation(options, open) : open());
     try {
       if (signer !== undefined && client.address !== undefined) assertKeyAllowed(client.address, client.chainId);
       if (client.address !== undefined) takeTurnsBy(client, paymentTurn(client));
       pinBy(pinCached, isQuickToPin);
-      const storages = openStorages(resolved.storage, resolved.storageToken);
+      const storages = holdRequestsOf(client, openStorages(resolved.storage, resolved.storageToken));
       const conun = new Conun(client, storages, resolved.loader ?? fileLoader);
       chosenRuntimes.set(client, resolved.runtime ?? conun.#runtime);
       nativeRuntimes.set(client, resolved.nativeRuntimes ?? [conun.#containers]);
@@ -101,7 +114,7 @@ export class Conun extends BrowserConun {
     const key = checkPrivateOption(options)
       ? await (await import("../private/index.ts")).stableAccountKeyOf(this.client)
       : undefined;
-    const target = await poolTarget(this.client, options);
+    const target = await asOperation(options, () => poolTarget(this.client, options));
     const { onNotice = (text: string): void => warn(options, /^warning: (.*)/s.exec(text)?.[1]) } = options;
     return buildForTarget(place, { ...options, onNotice, target, blobKey: key && ((digest) => key.blobKey(digest)) });
   }
@@ -140,7 +153,9 @@ export class Conun extends BrowserConun {
     const program = await this.#built(given, options);
     if (!Array.isArray(inputs) || !inputs.some(namesLocalFiles)) return [program, inputs];
     const { stageFiles } = await import("./files/stage.ts");
-    const staged = await stageFiles(this, await this.load(program, options.signal), () => inputs, options);
+    const staged = await asOperation(options, async () =>
+      stageFiles(this, await this.load(program, options.signal), () => inputs, options),
+    );
     const tasks: TaskInput[] = [];
     for await (const task of staged.read()) tasks.push(task);
     return [staged.program, tasks];
@@ -174,7 +189,7 @@ async function withLogin(options: Omit<NetworkConnectOptions, "network">): Promi
   return { ...options, network, signer: await unlockKeystore(keystore, passwords) };
 }
 
-async function resolve({ network, ...options }: NetworkConnectOptions): Promise<RpcOptions> {
+async function resolve({ network, ...options }: NetworkConnectOptions): Promise<Resolved> {
   const asking = { onNotice: options.pool?.onNotice, signal: options.signal };
   const definition = typeof network === "string" ? await openNetwork(network, asking) : network;
   const { deployment } = definition;
@@ -184,5 +199,14 @@ async function resolve({ network, ...options }: NetworkConnectOptions): Promise<
   const signer = options.signer ?? (deployment.chainId === LOCAL_CHAIN_ID ? developmentSigner(0) : undefined);
   const rpc = options.rpc ?? definition.rpc;
   const money = { ...definition.money, ...options.money };
-  return { ...options, rpc, deployment, storage, subgraph, money, signer };
+  const isJoined =
+    options.rpc === undefined && definition.members !== undefined && definition.rpc.some(isOfClosedNetwork);
+  return { ...options, rpc, deployment, storage, subgraph, money, signer, isJoined };
+}
+
+function openClient(options: Resolved): Promise<Client> {
+  const open = (): Promise<Client> => createClient(options);
+  if (options.isJoined !== true) return open();
+  const probe = async (): Promise<void> => (await createClient({ ...options, signer: undefined })).close();
+  return holdRequest({ probe, mayExplain: isOutage, seconds: OUTAGE_SECONDS.closedNetwork }, open, options.signal);
 }

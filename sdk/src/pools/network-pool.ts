@@ -3,15 +3,23 @@ import { type Directory, getDirectory } from "../access/directory.ts";
 import { isInvitationRefused } from "../access/refusals.ts";
 import type { Client } from "../client/client.ts";
 import { failure } from "../errors/failure.ts";
+import { outageLimit } from "../outages/limit.ts";
+import { holdRequest } from "../outages/requests.ts";
+import { isOutage } from "../outages/retry.ts";
 
 /** A network that was opened again serves a client whose invitation has ended, but not its directory. */
-export const directoryIfInvited = (client: Client, signal?: AbortSignal): Promise<Directory | undefined> =>
+const readDirectory = (client: Client, signal?: AbortSignal): Promise<Directory | undefined> =>
   getDirectory(client, { signal }).catch((error: unknown) => {
     if (isInvitationRefused(error)) return undefined;
     signal?.throwIfAborted();
     // By this code, callers know an outage that is worth waiting out.
     throw failure("CHAIN_UNAVAILABLE", (error as Error).message, { cause: error });
   });
+
+export function directoryIfInvited(client: Client, signal?: AbortSignal): Promise<Directory | undefined> {
+  const read = (): Promise<Directory | undefined> => readDirectory(client, signal);
+  return holdRequest({ probe: read, mayExplain: isOutage, seconds: outageLimit(client) }, read, signal);
+}
 
 /** The pool of container jobs and private jobs that name none. @throws ConunError `CHAIN_UNAVAILABLE` */
 export async function getNetworkPool(client: Client, signal?: AbortSignal): Promise<Directory["pool"]> {

@@ -17,6 +17,7 @@ import type { DisputePlayer } from "../dispute/player/player.ts";
 import { storageSource } from "../dispute/source.ts";
 import { failure } from "../errors/failure.ts";
 import { History } from "../history/history.ts";
+import { asOperation } from "../outages/operation.ts";
 import { checkPrivateOption } from "../private/option.ts";
 import { isPrivate } from "../private/spec.ts";
 import type { JobSpec } from "../protocol/market.ts";
@@ -103,10 +104,11 @@ export class Conun {
    */
   static async connect(options: ConnectOptions): Promise<Conun> {
     const storages = openStorages(options.storage, options.storageToken);
+    const requests = globalThis.process && (await import("../outages/requests.ts"));
     const client = await createClient(options);
     chosenRuntimes.set(client, options.runtime);
     nativeRuntimes.set(client, options.nativeRuntimes);
-    return new Conun(client, storages, options.loader);
+    return new Conun(client, requests?.holdRequestsOf(client, storages) ?? storages, options.loader);
   }
 
   /** The signer's account; undefined without signer. */
@@ -123,7 +125,9 @@ export class Conun {
   async estimate(program: Program, inputs: TaskInputs, options: EstimateOptions = {}): Promise<Estimate> {
     checkPrivateOption(options);
     const { estimateJob } = await onDemand();
-    return estimateJob(this.client, await this.load(program, options.signal), inputs, options);
+    return asOperation(options, async () =>
+      estimateJob(this.client, await this.load(program, options.signal), inputs, options),
+    );
   }
 
   /**
@@ -139,7 +143,9 @@ export class Conun {
     const { prepareJob, saltOf, withRetryLink } = await onDemand();
     const requireKey = async (): Promise<void> => (await longRuns()).requireStableKey(this.client);
     const linked = withRetryLink(saltOf(requester, options.key), { ...options, checkpoints });
-    return prepareJob(this.client, storage, loaded, inputs, linked.options, linked.salt, requireKey);
+    return asOperation(options, () =>
+      prepareJob(this.client, storage, loaded, inputs, linked.options, linked.salt, requireKey),
+    );
   }
 
   /**
@@ -153,9 +159,14 @@ export class Conun {
   async submit(job: Submission, options: SubmitOptions = {}): Promise<Job> {
     const { spec, hint, tried, comparing } = job;
     const { submitJob } = await onDemand();
-    return submitJob(this, job, options, (jobId, follower) => {
-      return new Job(this.client, this.#storages, { jobId, spec, hint, comparing }, tried, follower);
-    });
+    return asOperation(options, () =>
+      submitJob(
+        this,
+        job,
+        options,
+        (jobId, follower) => new Job(this.client, this.#storages, { jobId, spec, hint, comparing }, tried, follower),
+      ),
+    );
   }
 
   /**
@@ -200,7 +211,8 @@ export class Conun {
     const { key, signal } = options;
     const post = async (): Promise<Job> => {
       const { Posting } = await onDemand();
-      return new Posting(this, { program: await this.load(program, signal), inputs: () => inputs, options }).post();
+      const work = { program: await this.load(program, signal), inputs: () => inputs, options };
+      return asOperation(options, () => new Posting(this, work).post());
     };
     if (key === undefined) return post();
     // Calls with one key take turns, so that each later one finds the job and compares it with its own request.
@@ -244,7 +256,7 @@ export class Conun {
     }
     const { checkedOutputs } = await pipelines();
     const joining = { ...options, group, reads, onLeftOut };
-    const source = await checkedOutputs(this, sources, this.#requireStorages(), joining);
+    const source = await asOperation(options, () => checkedOutputs(this, sources, this.#requireStorages(), joining));
     return this.map(program, source.read(), { ...source.stored, ...options });
   }
 
@@ -263,7 +275,7 @@ export class Conun {
     options: PipelineOptions,
   ): Promise<readonly PipelineStage[]> {
     const { runPipeline } = await pipelines();
-    return runPipeline(this, this.#requireStorages(), inputs, steps, options);
+    return asOperation(options, () => runPipeline(this, this.#requireStorages(), inputs, steps, options));
   }
 
   /**
@@ -294,9 +306,9 @@ export class Conun {
     const { chainId, deployment } = this.client;
     const jobId = jobIdOf({ chainId, market: deployment.market, spec: job.spec });
     const { isPosted, startRun } = await onDemand();
-    if (!(await isPosted(this.client, job.spec, jobId, options.signal))) return undefined;
+    if (!(await asOperation(options, () => isPosted(this.client, job.spec, jobId, options.signal)))) return undefined;
     const posted = new Job(this.client, this.#storages, { jobId, ...job });
-    await startRun(this, posted, job, options.signal);
+    await asOperation(options, () => startRun(this, posted, job, options.signal));
     return posted;
   }
 

@@ -1,4 +1,5 @@
 import type { Client } from "../client/client.ts";
+import { asOperation, iterateAsOperation } from "../outages/operation.ts";
 import type { Storages } from "../storage/storages.ts";
 import type { Reposts } from "./children/repost/reposts.ts";
 import { Job } from "./job.ts";
@@ -17,10 +18,10 @@ export class RepostingJob extends Job {
   }
 
   override results(options: ResultsOptions = {}): AsyncGenerator<TaskResult, void, undefined> {
-    return this.#reposts.results(super.results(options), options);
+    return iterateAsOperation(options, this.#reposts.results(super.results(options), options));
   }
 
   override async settle(options: SettleOptions = {}): Promise<Settled> {
-    return this.#reposts.settle(await super.settle(options), options);
+    return asOperation(options, async () => this.#reposts.settle(await super.settle(options), options));
   }
 }

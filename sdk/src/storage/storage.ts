@@ -127,6 +127,8 @@ export interface Storage {
   expectOutputs?(job: ExpectedJob, options?: AbortOptions): Promise<void>;
   /** @internal The service that is written to, and whether it has just reported that it has no allowances. */
   endpoint?(): { readonly url: string; readonly token?: string | undefined; readonly hasNoAllowances?: boolean };
+  /** @internal Repeats an action after an outage of the service. The upload of a stream cannot repeat itself. */
+  hold?<T>(action: () => Promise<T>, signal: AbortSignal | undefined): Promise<T>;
   /** What a storage service can take. */
   limits?(options?: AbortOptions): Promise<ServiceLimits>;
   /** Where storage signs receipts for outputs: the address by which a job names it as its keeper. */

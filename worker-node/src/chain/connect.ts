@@ -10,14 +10,15 @@ import {
   type TxRecord,
   type TxStatusEvent,
 } from "@conun/sdk";
+import { throughOutage } from "@conun/sdk/internal";
 import type { MemberNotice } from "@conun/sdk/members";
 import type { NetworkMoney } from "@conun/sdk/protocol";
 import type { Signer } from "ethers";
 import type { Logger } from "pino";
 import { beginChain } from "../store/chain-mark.ts";
 import { sqliteTxStore } from "../store/tx-store.ts";
+import { withoutLimit } from "./outages.ts";
 import { tellTransaction } from "./transaction-log.ts";
-import { untilAnswered } from "./until-answered.ts";
 
 export interface ConnectParts {
   readonly rpc: RpcSource;
@@ -47,15 +48,15 @@ export async function connect(parts: ConnectParts, signal: AbortSignal): Promise
     tellTransaction(event, log);
   };
   const onNotice = ({ kind, url, message }: MemberNotice) => log.warn({ member: new URL(url).origin, kind }, message);
-  return untilAnswered(
+  return throughOutage(
     async () => {
       await checkChain(parts, signal);
       const onForgotten = (record: TxRecord) => tellTransaction({ type: "forgotten", record }, log);
       const tx = { store: sqliteTxStore(database, confirmed), maxFeePerGas, onStatus, onForgotten };
       return createClient({ rpc, signer, deployment, money, tx, pool: { onNotice, headersOnly: true }, signal });
     },
-    log,
     signal,
+    withoutLimit(log),
   );
 }
 

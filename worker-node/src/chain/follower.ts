@@ -12,7 +12,7 @@ import {
   type TxReceipt,
   watchMarketEvents,
 } from "@conun/sdk";
-import { steadyNow } from "@conun/sdk/internal";
+import { steadyNow, throughOutage } from "@conun/sdk/internal";
 import { isInvitationRefused } from "@conun/sdk/members";
 import { BlockPace, hasMembers, isBatchEvent } from "@conun/sdk/protocol";
 import type { Logger } from "pino";
@@ -22,8 +22,8 @@ import type { Clock } from "./clock.ts";
 import { EndpointLog } from "./endpoint-log.ts";
 import type { Head } from "./head-line.ts";
 import type { MarketView } from "./market-view.ts";
+import { withoutLimit } from "./outages.ts";
 import type { PollingSchedule } from "./polling-schedule.ts";
-import { untilAnswered } from "./until-answered.ts";
 
 export interface ChainState {
   readonly block: number;
@@ -123,7 +123,7 @@ export class Follower extends Component<FollowerOptions> {
   /** Resolves when the view has caught up with the chain as it is now. Waits for an endpoint that does not answer. */
   async start(signal: AbortSignal): Promise<void> {
     const { client, log } = this.parts;
-    this.#head = await untilAnswered(() => client.provider.getBlockNumber(), log, signal);
+    this.#head = await throughOutage(() => client.provider.getBlockNumber(), signal, withoutLimit(log));
     this.#loop = this.#run();
     await this.reached(this.#head, signal);
   }
@@ -271,7 +271,11 @@ export class Follower extends Component<FollowerOptions> {
   async #batchEvents({ block }: Cursor, rewoundTo: number | undefined): Promise<readonly MarketEvent[]> {
     const { batchReader, log } = this.parts;
     const { signal } = this.#stopping;
-    const events = await untilAnswered(() => batchReader.readTo(block, rewoundTo !== undefined, signal), log, signal);
+    const events = await throughOutage(
+      () => batchReader.readTo(block, rewoundTo !== undefined, signal),
+      signal,
+      withoutLimit(log),
+    );
     return events.filter((event) => event.log.blockNumber > (rewoundTo ?? -1));
   }
 

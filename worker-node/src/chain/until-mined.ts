@@ -1,7 +1,8 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import type { Client, TxRecord } from "@conun/sdk";
+import { throughOutage } from "@conun/sdk/internal";
 import type { Logger } from "pino";
-import { untilAnswered } from "./until-answered.ts";
+import { withoutLimit } from "./outages.ts";
 
 /**
  * Waits until the chain's state tells what became of transactions: when their nonces are used. Their receipts may come much
@@ -18,7 +19,7 @@ export async function untilMined(
     const open = (tx?.pending() ?? []).filter(({ id }) => ids.has(id));
     const [first] = open;
     if (first === undefined) return;
-    const used = await untilAnswered(() => provider.getTransactionCount(first.from), log, signal);
+    const used = await throughOutage(() => provider.getTransactionCount(first.from), signal, withoutLimit(log));
     if (open.every(({ nonce }) => nonce < used)) return;
     await sleep(pollingMs, undefined, { signal });
   }

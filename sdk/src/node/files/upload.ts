@@ -4,9 +4,10 @@ import { signing } from "../../client/write.ts";
 import { mapAtOnce } from "../../concurrent.ts";
 import { type Claim, claimMessage, NO_JOB } from "../../files/protocol.ts";
 import { atFileService, type FileService, objectsOf, type Writer } from "../../files/service.ts";
-import { RESTART_MS, type StoredFile } from "../../files/stored-file.ts";
+import type { StoredFile } from "../../files/stored-file.ts";
 import { logServicesOf } from "../../logs/http.ts";
-import { throughOutage } from "../../requester/track/outage.ts";
+import { transferLimit } from "../../outages/limit.ts";
+import { throughOutage } from "../../outages/retry.ts";
 import { sizeText, totalSize } from "../../sizes.ts";
 import { LEAF_BYTES } from "../../storage/cid.ts";
 import { StorageError, storageError } from "../../storage/errors.ts";
@@ -180,7 +181,7 @@ function putEach(
   const { signal } = options;
   return sendEach(files, options, async ({ path, file }, reading) => {
     const put = () => putMissing(() => storedContent(path, file, reading), storage, { until, signal, cid: file.cid });
-    return (await throughOutage(put, signal, RESTART_MS)).cid;
+    return (await throughOutage(put, signal, { seconds: transferLimit(storage) })).cid;
   });
 }
 

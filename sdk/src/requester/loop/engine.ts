@@ -42,11 +42,11 @@ export class JobEngine {
     this.#run = new OwnRun(job, this.#forgeries);
   }
 
-  async results(options: ResultsOptions): Promise<AsyncIterable<TaskResult>> {
+  async *results(options: ResultsOptions): AsyncGenerator<TaskResult, void, undefined> {
     const { check = {} } = options;
     const verifier = await this.#verifier(options.signal);
     const onlyReads = check === false || !this.#parts.data.isRequester;
-    return onlyReads ? verifier.results(options, false) : this.#run.results(verifier, options, check);
+    yield* onlyReads ? verifier.results(options, false) : this.#run.results(verifier, options, check);
   }
 
   async resultsOf(

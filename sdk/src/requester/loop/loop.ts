@@ -1,11 +1,11 @@
 import { sleep } from "../../abort.ts";
 import type { WriteOptions } from "../../client/write.ts";
+import { throughOutage } from "../../outages/retry.ts";
 import type { BatchState, JobState } from "../../protocol/state.ts";
-import { silenceLimitOf } from "../track/patience.ts";
 import type { Progress } from "../track/progress.ts";
 import { clock } from "../track/tracker.ts";
 import type { WaitTimeouts } from "../track/waiting.ts";
-import { Silence } from "../track/waiting.ts";
+import { retryOptionsOf } from "../track/waiting.ts";
 import type { JobView } from "../types/job-view.ts";
 import type { ChainFacts, Collected, RunAction, RunEnd, RunFacts, RunGoal, RunState, Transition } from "./states.ts";
 import { afterFailure, awaitedBatches, COLLECTING, decide, hasEnded, isQuiet } from "./states.ts";
@@ -97,10 +97,8 @@ export class RunLoop {
     if (action === undefined) return to;
     const perform = (): Promise<RunState> => this.#perform(action).then(() => to);
     if (action === "reportComplete") return perform();
-    const silence = new Silence(timeouts?.chain ?? (await silenceLimitOf(job.client)), true);
     try {
-      while ((await silence.bear(perform(), clock)) === undefined) await sleep(job.client.pollingMs, write.signal);
-      return to;
+      return await throughOutage(perform, write.signal, retryOptionsOf(job.client, timeouts));
     } catch (error) {
       if (write.signal.aborted || !goal.stays) throw error;
       onTrouble(error);

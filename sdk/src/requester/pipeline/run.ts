@@ -1,7 +1,7 @@
 import { ConunError } from "../../errors/error.ts";
+import { throughOutage } from "../../outages/retry.ts";
 import type { Job } from "../job.ts";
 import type { TaskInputs } from "../plan/inputs.ts";
-import { throughOutage } from "../track/outage.ts";
 import { ensureOutputs } from "./again.ts";
 import type { CheckedJob } from "./checked.ts";
 import type { TaskSpan } from "./groups.ts";

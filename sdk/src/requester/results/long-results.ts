@@ -3,11 +3,11 @@
 import { isSuspended, SegmentExit } from "@conun/vm";
 import { LONGEST_TIMER_MS } from "../../abort.ts";
 import { failure } from "../../errors/failure.ts";
+import { throughOutage } from "../../outages/retry.ts";
 import { StorageError } from "../../storage/errors.ts";
 import { runtimeOf } from "../local/runtime.ts";
 import { endedWith, stoppedRun, taskContinues } from "../plan/segment-errors.ts";
 import { evidenceOf } from "../segments/evidence.ts";
-import { throughOutage } from "../track/outage.ts";
 import type { TaskResult } from "../track/outputs.ts";
 import type { LongRun, LongRunState, LongTask } from "../types/long-run.ts";
 import type { ResultsOptions } from "../types/results-options.ts";

@@ -1,3 +1,4 @@
+import { asOperation } from "../../outages/operation.ts";
 import type { Job } from "../job.ts";
 import type { RunConnection, RunOptions, RunSummary } from "./types.ts";
 
@@ -13,5 +14,6 @@ import type { RunConnection, RunOptions, RunSummary } from "./types.ts";
  * });
  */
 export async function runJob(conun: RunConnection, job: Job, options: RunOptions = {}): Promise<RunSummary> {
-  return (await import("./run.ts")).run(conun, job, options);
+  const { run } = await import("./run.ts");
+  return asOperation({ signal: options.signal, timeouts: options.policy?.timeouts }, () => run(conun, job, options));
 }

@@ -1,10 +1,12 @@
 import { isLost, undelivered } from "../../files/stored-output.ts";
+import { OUTAGE_SECONDS, outageLimit } from "../../outages/limit.ts";
+import { operations } from "../../outages/operation.ts";
+import { afterOutages } from "../../outages/requests.ts";
+import { isOutage, throughOutage } from "../../outages/retry.ts";
 import type { Address, JobId } from "../../protocol/primitives.ts";
 import type { Job } from "../job.ts";
 import { isCutOff } from "../local/short-run.ts";
 import type { MapOptions, Repost } from "../options.ts";
-import { throughOutage } from "../track/outage.ts";
-import { throughRestarts } from "../track/restarts.ts";
 import { type JobOutcome, JobRun } from "./job-run.ts";
 import { loggedWarnings } from "./logged.ts";
 import { summarise } from "./summary.ts";
@@ -35,8 +37,16 @@ export async function run(conun: RunConnection, original: Job, options: RunOptio
   const retriedBy = new Map<number, JobId>();
   let lastJob = original;
 
+  const { client } = original;
+  const seconds = outageLimit(client);
+  // A browser cannot hold single requests, so on a closed network it repeats the step that an outage has broken off.
+  const repeatsSteps =
+    operations.run === undefined &&
+    seconds === OUTAGE_SECONDS.closedNetwork &&
+    (policy.timeouts?.chain ?? policy.timeouts?.total) === undefined;
+  const server = { seconds, probe: () => client.provider.getBlockNumber(), mayExplain: isOutage };
   const resuming = <T>(action: () => Promise<T>): Promise<T> =>
-    throughRestarts(original.client, action, { signal, timeouts: policy.timeouts });
+    repeatsSteps ? afterOutages(server, action, signal) : action();
   const addPart = async (job: Job, reposting: MapOptions | undefined, tasks?: readonly number[]): Promise<Part> => {
     const onRepost = (news: Repost): void => {
       reposting?.onRepost?.(news);
@@ -101,7 +111,7 @@ export async function run(conun: RunConnection, original: Job, options: RunOptio
   }
 
   const totals = { steps: steps.reduce((all, one) => all + one, 0), dishonest, signal };
-  const summary = await throughOutage(() => summarise(original.client, [...outcomes.values()], totals), signal);
+  const summary = await throughOutage(() => summarise(client, [...outcomes.values()], totals), signal, { seconds });
   const guarantee = await original.guarantee({ signal });
   const retries = [...parts].flatMap(([jobId, { tasks }]) => (tasks === undefined ? [] : { jobId, tasks }));
   const hasLogs = guarantee.kind === "pool" && endings.includes(SUCCEEDED);

@@ -9,6 +9,7 @@ import { eventsNamed } from "../../client/events/logs.ts";
 import { signing, type Written } from "../../client/write.ts";
 import { ConunError } from "../../errors/error.ts";
 import { failure } from "../../errors/failure.ts";
+import { throughOutage } from "../../outages/retry.ts";
 import { type Address, type Hex, type JobId, NOBODY, sameAddress, ZERO_HASH } from "../../protocol/primitives.ts";
 import { nextLook } from "../../rpc/poll.ts";
 import { StorageError } from "../../storage/errors.ts";
@@ -21,7 +22,6 @@ import { closeOnce, refundAll, Settling } from "../settle/settling.ts";
 import { requireBalance } from "../submit/pay.ts";
 import { othersMined } from "../submit/pending.ts";
 import { fetchResults } from "../track/fetch-results.ts";
-import { throughOutage } from "../track/outage.ts";
 import { Places, type TaskResult } from "../track/outputs.ts";
 import { isDone } from "../track/progress.ts";
 import type {

@@ -1,14 +1,14 @@
-import { abortable, sleep } from "../../abort.ts";
+import { abortable } from "../../abort.ts";
 import type { Client } from "../../client/client.ts";
 import { chainTime } from "../../client/time.ts";
 import type { WriteOptions } from "../../client/write.ts";
+import { throughOutage } from "../../outages/retry.ts";
 import { keeperOf } from "../../protocol/keeper.ts";
 import type { JobState } from "../../protocol/state.ts";
 import type { Storages } from "../../storage/storages.ts";
-import { silenceLimitOf } from "../track/patience.ts";
-import { clock, type JobTracker } from "../track/tracker.ts";
+import type { JobTracker } from "../track/tracker.ts";
 import type { WaitOptions } from "../track/waiting.ts";
-import { Silence } from "../track/waiting.ts";
+import { retryOptionsOf } from "../track/waiting.ts";
 import type { ClaimOptions } from "./claims.ts";
 import { Claims } from "./claims.ts";
 import { bringReceipts } from "./receipts.ts";
@@ -32,17 +32,14 @@ export class Settlement {
   async finish({ timeouts, onAnswer, onClaim, ...write }: WaitOptions & ClaimOptions): Promise<JobState> {
     const settling = new Settling(this.#client, write);
     const claims = new Claims(this.#client, { ...write, onClaim });
-    const silence = new Silence(timeouts?.chain ?? (await silenceLimitOf(this.#client)), true);
+    const retrying = retryOptionsOf(this.#client, timeouts);
     const looks = this.#tracker.follow({ timeouts, onAnswer, signal: write.signal });
     for await (const { state, now, progress } of looks) {
       // At the end the payers' money goes first.
       const claim = (): unknown => progress.done || claims.moveOn(state);
-      await silence.bear(settling.moveOn(state, now).then(claim), clock);
+      await throughOutage(() => settling.moveOn(state, now).then(claim), write.signal, retrying);
     }
-    for (; ; await sleep(this.#client.pollingMs, write.signal)) {
-      const state = await silence.bear(this.end(write, claims), clock);
-      if (state !== undefined) return state;
-    }
+    return throughOutage(() => this.end(write, claims), write.signal, retrying);
   }
 
   /** Closes the job, settles what is due, and refunds what is free. @returns The state after that. */
@@ -62,8 +59,10 @@ export class Settlement {
   async claimRewards(options: WaitOptions & ClaimOptions & { readonly wait?: boolean }): Promise<void> {
     const claims = new Claims(this.#client, options);
     if (options.wait !== true) return claims.moveOn(await this.#tracker.state(options));
-    const silence = new Silence(options.timeouts?.chain ?? (await silenceLimitOf(this.#client)), true);
-    for await (const { state } of this.#tracker.follow(options)) await silence.bear(claims.moveOn(state), clock);
+    const retrying = retryOptionsOf(this.#client, options.timeouts);
+    for await (const { state } of this.#tracker.follow(options)) {
+      await throughOutage(() => claims.moveOn(state), options.signal, retrying);
+    }
   }
 
   #inTurn({ signal }: WriteOptions, end: () => Promise<JobState>): Promise<JobState> {

@@ -5,6 +5,7 @@ import type { PostedJob } from "../../client/events/jobs.ts";
 import { blockAt, newestBlock } from "../../client/head.ts";
 import type { WriteOptions } from "../../client/write.ts";
 import { ConunError } from "../../errors/error.ts";
+import { throughOutage } from "../../outages/retry.ts";
 import { hasMembers } from "../../protocol/own-chain.ts";
 import type { JobId } from "../../protocol/primitives.ts";
 import { ZERO_HASH } from "../../protocol/primitives.ts";
@@ -13,12 +14,11 @@ import { nextLook, pollUntilFound, TOGETHER_MS } from "../../rpc/poll.ts";
 import { getJobState } from "./job-state.ts";
 import type { Candidate } from "./outputs.ts";
 import { candidatesOf, Places } from "./outputs.ts";
-import { silenceLimitOf } from "./patience.ts";
 import type { Progress } from "./progress.ts";
 import { progressOf } from "./progress.ts";
 import { Sponsoring } from "./sponsoring.ts";
 import type { WaitOptions } from "./waiting.ts";
-import { Silence, StallTimeouts } from "./waiting.ts";
+import { retryOptionsOf, StallTimeouts } from "./waiting.ts";
 
 /** What a look at the chain tells of a job; the same object as long as that is the same. */
 export interface Look {
@@ -109,13 +109,12 @@ export class JobTracker {
   async *follow(options: WaitOptions, goesOn = false): AsyncGenerator<Look, void, undefined> {
     const { signal, timeouts = {} } = options;
     const stalls = new StallTimeouts(timeouts, clock());
-    const labLimit = await silenceLimitOf(this.#client);
-    const silence = new Silence(timeouts.chain ?? labLimit, labLimit !== undefined);
+    const retrying = retryOptionsOf(this.#client, timeouts);
     const end = clock() + (timeouts.total ?? Infinity);
     const began = clock();
     const pause = (): number => pollingPause(this.#client.pollingMs, this.#found?.progress, clock() - began);
     for (; ; await nextLook(pause(), signal)) {
-      const look = await silence.bear(this.#lookTogether(signal), clock).catch((error: unknown) => {
+      const look = await throughOutage(() => this.#lookTogether(signal), signal, retrying).catch((error: unknown) => {
         // Members undo no block. One that lacks the job's is behind, and stays so while their network stands still.
         const isBehind =
           error instanceof ConunError && error.code === "JOB_UNKNOWN" && hasMembers(this.#client.deployment);

@@ -1,7 +1,9 @@
+import type { Client } from "../../client/client.ts";
 import type { ConunError } from "../../errors/error.ts";
 import { failure } from "../../errors/failure.ts";
 import type { SdkErrorCode } from "../../errors/registry.ts";
-import { silenceOf } from "../../errors/revert.ts";
+import { outageLimit } from "../../outages/limit.ts";
+import type { RetryOptions } from "../../outages/retry.ts";
 import type { JobState } from "../../protocol/state.ts";
 import type { Progress } from "./progress.ts";
 
@@ -15,47 +17,10 @@ export interface WaitTimeouts {
   readonly verify?: number | undefined;
   /** While outputs of a result are not served: the storage's error. 120 if left out. */
   readonly outputs?: number | undefined;
-  /** While the chain does not answer any more: `CHAIN_UNAVAILABLE`. 120 if left out, or 1,800 on a network with its own pool. */
+  /** While the chain does not answer any more: `CHAIN_UNAVAILABLE`. 120 if left out, or 1,800 on a closed network. */
   readonly chain?: number | undefined;
   /** In all: `TIMED_OUT`. */
   readonly total?: number | undefined;
-}
-
-const SILENCE_SECONDS = 120;
-
-/** A chain that answered before, and does not for a while: whoever waits for a job loses nothing by waiting on. */
-export class Silence {
-  readonly #longest: number;
-  #isKnown: boolean;
-  #since: number | undefined;
-
-  /**
-   * @param longest Seconds.
-   * @param isKnown Whether the chain has answered already.
-   */
-  constructor(longest: number = SILENCE_SECONDS, isKnown = false) {
-    this.#longest = longest;
-    this.#isKnown = isKnown;
-  }
-
-  /**
-   * What the chain was asked for; undefined while it is silent. Throws what is no silence, and one that lasts too long.
-   *
-   * @param clock Gives seconds, from any start.
-   */
-  async bear<T>(asked: Promise<T>, clock: () => number): Promise<T | undefined> {
-    try {
-      const answer = await asked;
-      this.#isKnown = true;
-      this.#since = undefined;
-      return answer;
-    } catch (error) {
-      if (!this.#isKnown || silenceOf(error) === undefined) throw error;
-      this.#since ??= clock();
-      if (clock() - this.#since >= this.#longest) throw error;
-      return undefined;
-    }
-  }
 }
 
 /** Watches that a job makes progress. */
@@ -116,6 +81,12 @@ export function rejections(state: JobState): string {
     ? "; none was ever given back"
     : `; attempts that ended without a result: ${words.join(", ")}`;
 }
+
+/** The steps of a wait are repeated during an outage, for `timeouts.chain` or else the client's limit. */
+export const retryOptionsOf = (client: Client, timeouts: WaitTimeouts | undefined): RetryOptions => ({
+  seconds: timeouts?.chain ?? outageLimit(client),
+  pauseMs: client.pollingMs,
+});
 
 /** How to wait for a job. */
 export interface WaitOptions {

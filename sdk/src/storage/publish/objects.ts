@@ -41,10 +41,12 @@ export async function publishProgram(
 
 /** Sends only the blocks that a service lacks, or all of them if it drops one of the others meanwhile. */
 export function putMissing(open: () => Content, storage: Storage, options: PutOptions): Promise<Stored> {
-  return storage.put(open(), { ...options, onlyMissing: true }).catch((error: unknown) => {
-    if (!(error instanceof StorageError) || error.code !== "STORAGE_NOT_FOUND") throw error;
-    return storage.put(open(), { ...options, onlyMissing: false, cid: undefined });
-  });
+  const put = (): Promise<Stored> =>
+    storage.put(open(), { ...options, onlyMissing: true }).catch((error: unknown) => {
+      if (!(error instanceof StorageError) || error.code !== "STORAGE_NOT_FOUND") throw error;
+      return storage.put(open(), { ...options, onlyMissing: false, cid: undefined });
+    });
+  return storage.hold?.(put, options.signal) ?? put();
 }
 
 /** Bytes as a stream, which a storage reads as fast as it stores them. */

@@ -1,10 +1,10 @@
 import { isOwn, readApp } from "@conun/cli-kit/internal";
 import type { Address, Client } from "@conun/sdk";
-import { DAY_MS, isClearText } from "@conun/sdk/internal";
+import { DAY_MS, isClearText, throughOutage } from "@conun/sdk/internal";
 import { getDirectory } from "@conun/sdk/internal/pools";
 import { servicesOf } from "@conun/sdk/members";
 import type { Logger } from "pino";
-import { untilAnswered } from "../../chain/until-answered.ts";
+import { withoutLimit } from "../../chain/outages.ts";
 import type { Config } from "../../config/schema.ts";
 import { workerError } from "../../errors.ts";
 import { withoutSecrets } from "../../phones/address.ts";
@@ -43,7 +43,7 @@ export function publicUrlOf({ host, proxies = [], url = "" }: Settings): string 
 export async function openPublicPort(given: Given, signal: AbortSignal): Promise<PublicPort> {
   const { accounts, client, log, network, registry, settings } = given;
   const url = publicUrlOf(settings);
-  if ((await untilAnswered(() => getDirectory(client, { signal }), log, signal))?.closed) {
+  if ((await throughOutage(() => getDirectory(client, { signal }), signal, withoutLimit(log)))?.closed) {
     throw workerError("CONFIG_INVALID", "A closed network cannot have a public fleet: strangers would see its jobs.", {
       hint: "Start without --public and public.enabled. For your own machines, use --fleet.",
     });

@@ -1,10 +1,11 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import { duration, roughCon } from "@conun/cli-kit";
 import type { CheckProgress, Job, LongRunState, Progress, WrongResult } from "@conun/sdk";
-import { LONGEST_TIMER_MS } from "@conun/sdk/internal";
+import { LONGEST_TIMER_MS, outageLimit, waitingText } from "@conun/sdk/internal";
 import type { Conun } from "@conun/sdk/node";
 import type { Context } from "../../../globals.ts";
 import { COMMAND } from "../../../name.ts";
+import { outageNotes } from "../../../outages.ts";
 import { count, mibText } from "../../../output/output.ts";
 import { PATIENCE_MS, type ProgressBar, waitingBar } from "../../../output/progress.ts";
 import { obstaclesOf } from "./obstacles.ts";
@@ -60,8 +61,10 @@ export class JobScreen implements Disposable {
     this.#out = out;
     this.#bar = bar ?? waitingBar(out, () => this.finalAt !== undefined, verbose ? undefined : REMINDER_MS);
     this.#isSparse = bar === undefined && !out.live && !verbose;
-    this.#silence = watchSilence(conun.client.pollingMs, (line) => this.note(line));
     this.context = { ...context, out: { ...out, note: (line, kind) => this.note(line, kind) } };
+    const { onWait, onEnd } = outageNotes(this.context);
+    const text = waitingText(outageLimit(conun.client));
+    this.#silence = watchSilence(conun.client.pollingMs, { onWait: () => onWait(text), onEnd });
   }
 
   /** The chain has answered. */

@@ -1,0 +1,59 @@
+// Operations, by Node's asynchronous context.
+import { OutageLog } from "./log.ts";
+import { type Items, type Operation, type OperationOptions, operations } from "./operation.ts";
+
+const hooks = globalThis.process?.getBuiltinModule?.("node:async_hooks");
+const context = hooks && new hooks.AsyncLocalStorage<Operation>();
+
+export function enableOperations(): void {
+  if (context !== undefined) Object.assign(operations, { current: currentOperation, run: runOperation, iterate });
+}
+
+export function currentOperation(): Operation | undefined {
+  const operation = context?.getStore();
+  return operation?.calls === 0 ? undefined : operation;
+}
+
+/** Ends the waits of the current operation at a further signal. Its requests then fail with their outage. */
+export function stopWaitingOn(signal: AbortSignal): void {
+  const operation = currentOperation();
+  signal.addEventListener("abort", () => operation?.ended.abort(), { once: true });
+}
+
+// biome-ignore lint/suspicious/noConsole: the caller has given no other place for it
+const warnOnConsole = (message: string): void => console.warn(`CONUN: ${message}`);
+
+/** A call within an operation becomes part of it, unless it brings timeouts or a listener. */
+function operationFor({ signal, timeouts, onWarning = warnOnConsole, listener }: OperationOptions): Operation {
+  const holdsRequests = (timeouts?.chain ?? timeouts?.outputs ?? timeouts?.total) === undefined;
+  const outer = listener === undefined ? currentOperation() : undefined;
+  if (outer !== undefined && holdsRequests) return outer;
+  const outages = outer?.outages ?? new OutageLog(listener ?? { onWait: onWarning });
+  return { outages, signal, holdsRequests, calls: 0, ended: new AbortController() };
+}
+
+const runIn = <T>(operation: Operation, work: () => T): T => (context ? context.run(operation, work) : work());
+
+export async function runOperation<T>(options: OperationOptions, work: () => Promise<T>): Promise<T> {
+  const operation = operationFor(options);
+  operation.calls++;
+  try {
+    return await runIn(operation, work);
+  } finally {
+    if (--operation.calls === 0) operation.ended.abort();
+  }
+}
+
+async function* iterate<T>(options: OperationOptions, items: Items<T>): Items<T> {
+  const operation = operationFor(options);
+  const iterator: AsyncIterator<T, void, undefined> = {
+    next: () => runIn(operation, () => items.next()),
+    return: () => items.return(),
+  };
+  operation.calls++;
+  try {
+    for await (const item of { [Symbol.asyncIterator]: () => iterator }) yield item;
+  } finally {
+    if (--operation.calls === 0) operation.ended.abort();
+  }
+}

@@ -1,0 +1,17 @@
+import { accessHeaders } from "../access/invitations.ts";
+import type { Client } from "../client/client.ts";
+import type { Storage } from "../storage/storage.ts";
+
+/** A closed network usually has one server, whose reboot can take many minutes. */
+export const OUTAGE_SECONDS = { usual: 120, transfer: 300, closedNetwork: 1_800 } as const;
+
+/** Whether a URL is a validator's for which this process has a credential. It asks nobody, so it works during an outage. */
+export const isOfClosedNetwork = (url: string): boolean => accessHeaders(url).authorization !== undefined;
+
+/** Seconds for which a client waits for a service that is down. */
+export const outageLimit = ({ rpc }: Pick<Client, "rpc">): number =>
+  rpc?.health().some(({ url }) => isOfClosedNetwork(url)) ? OUTAGE_SECONDS.closedNetwork : OUTAGE_SECONDS.usual;
+
+/** The same for the transfer of a file, by a requester or a worker. */
+export const transferLimit = (storage: Storage): number =>
+  isOfClosedNetwork(storage.endpoint?.().url ?? "") ? OUTAGE_SECONDS.closedNetwork : OUTAGE_SECONDS.transfer;

@@ -1,0 +1,52 @@
+import { sleep } from "../abort.ts";
+import { hasCode } from "../errors/has-code.ts";
+import { silenceOf } from "../errors/revert.ts";
+import { OUTAGE_SECONDS } from "./limit.ts";
+import { operations } from "./operation.ts";
+
+export interface RetryOptions {
+  /** How long the outage may last. */
+  readonly seconds?: number | undefined;
+  readonly pauseMs?: number;
+  readonly onRetry?: (error: unknown) => void;
+}
+
+const isStorageOutage = (error: unknown): boolean => hasCode(error, "STORAGE_UNREACHABLE", "STORAGE_TIMEOUT");
+
+/** Whether a service gave no answer. A refusal is an answer. */
+export const isOutage = (error: unknown): boolean =>
+  isStorageOutage(error) || hasCode(error, "NETWORK_UNREACHABLE") || silenceOf(error) !== undefined;
+
+/**
+ * Repeats an action while the chain or the storage does not answer. The action must be safe to repeat.
+ *
+ * @throws The action's last error once the limit has passed, or the signal's reason.
+ */
+export async function throughOutage<T>(
+  action: () => Promise<T>,
+  signal: AbortSignal | undefined,
+  { seconds = OUTAGE_SECONDS.usual, pauseMs = 1_000, onRetry }: RetryOptions = {},
+): Promise<T> {
+  const outages = operations.current?.()?.outages;
+  const failed = new Set<"storage" | "chain">();
+  let since = Number.POSITIVE_INFINITY;
+  for (;;) {
+    const askedAt = performance.now();
+    try {
+      const answer = await action();
+      for (const service of failed) outages?.end(service);
+      return answer;
+    } catch (error) {
+      if (!isOutage(error)) throw error;
+      const service = isStorageOutage(error) ? "storage" : "chain";
+      failed.add(service);
+      since = Math.min(since, outages?.noteFailure(service, askedAt) ?? performance.now());
+      if (performance.now() - since >= 1_000 * seconds) throw error;
+      signal?.throwIfAborted();
+      outages?.announce(since, seconds);
+      onRetry?.(error);
+    }
+    // Node warns of many listeners on one signal.
+    await sleep(pauseMs, signal && AbortSignal.any([signal]));
+  }
+}
