@@ -279,7 +279,7 @@ export function compose({
   const retries = new Retries({ ...shared, preparer });
   const profit = new Profit({ ...shared, preparer });
   const publisher = new Publisher({ ...shared, runner });
-  const committer = new Committer({ ...shared, doubts, profit, publisher, retries });
+  const committer = new Committer({ ...shared, doubts, preparer, profit, publisher, retries });
   const jobs = new JobChoice({
     ...shared,
     containers,

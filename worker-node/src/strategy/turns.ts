@@ -94,6 +94,28 @@ export function placesOf(
   };
 }
 
+/**
+ * Deals the batches of a pool's job to its members in rotation. Tickets give some workers fewer batches than they have threads, and
+ * need them to have seen one another at work. Among the workers of one member, the tickets decide.
+ *
+ * @param excluded As for {@link rivalsIn}.
+ * @returns Whether a batch is this worker's; undefined if there are too few for all members, of which some may be off.
+ */
+export function dealtTo(
+  job: JobView,
+  { operator, owner }: Pick<Self, "operator" | "owner">,
+  atWork: readonly AtWork[],
+  excluded: readonly string[] = [],
+): ((batch: bigint) => boolean) | undefined {
+  const members = [...(job.members ?? [])].filter((member) => !excluded.includes(member)).sort();
+  const place = members.indexOf(owner.toLowerCase());
+  if (job.sample || place < 0 || batchCount(job.spec) < members.length) return undefined;
+  const colleagues = atWork.filter((one) => sameAddress(one.owner, owner));
+  const turns = turnsOf(job, operator, colleagues);
+  const offset = BigInt(job.id);
+  return (batch) => Number((batch + offset) % BigInt(members.length)) === place && turns(batch) === 0;
+}
+
 /** Pauses that a worker makes behind so many others: with each, four times as many workers may claim. */
 export const waitOf = (ahead: number): number => (ahead === 0 ? 0 : 1 + Math.floor(Math.log2(ahead) / 2));
 

@@ -3,6 +3,7 @@ import { encodeExtension, OPEN_LOTTERY } from "@conun/sdk/protocol";
 import { MAX_CHECKPOINT_BYTES } from "@conun/vm";
 import { expect } from "chai";
 import { turnaroundSeconds } from "../../src/fleet/public/check-rules.ts";
+import { batchesAhead } from "../../src/services/work/claim-ahead.ts";
 import { ClaimOrder } from "../../src/services/work/claim-order.ts";
 import { Drafts } from "../../src/services/work/drafts.ts";
 import { LateClaims } from "../../src/services/work/late-claims.ts";
@@ -40,6 +41,7 @@ function network(count: number, tasks: number, batches: readonly BatchView[] = [
     order.offer(prepared, job.batches.keys());
     return {
       job,
+      prepared,
       picks: (want = 1) => order.long(prepared, self, { ...search, want }, 1).picks.map(({ batch }) => batch),
       short: (cursor) => order.short(prepared, self, { ...search, cursor, want: 3 }, 1).picks.map(({ batch }) => batch),
       audits: (isBusy = false) => order.audits(prepared, self, [0n], isBusy, FILL).size > 0,
@@ -57,6 +59,29 @@ describe("the order of claims", () => {
   it("fills 128 workers of 8 cores at once, without a collision", () => {
     const all = network(128, 10_000).flatMap(({ picks }) => picks(8));
     expect([all.length, new Set(all).size]).to.deep.equal([1_024, 1_024]);
+  });
+
+  it("deals container batches evenly to a pool's members, and an absent member's to the others soon after", () => {
+    const workers = network(4, 16);
+    workers[0].job.members = new Set(workers.map((_, n) => selfOf(n).owner.toLowerCase()));
+    for (const { prepared } of workers) prepared.needs = { threads: 1 };
+    const dealt = workers.map(({ picks }) => picks(8));
+    expect(dealt.map(({ length }) => length)).to.deep.equal([4, 4, 4, 4]);
+    expect(new Set(dealt.flat()).size).to.equal(16);
+    time.tick(TURN * 500);
+    expect(workers[0].picks(16)).to.have.length(16);
+  });
+
+  it("claims container batches ahead only while tasks prove short, and leaves the others their part", () => {
+    const job = Object.assign(jobOf({ taskCount: 400n, batchSize: 2 }), { members: new Set("abcd") });
+    const drafts = new Drafts();
+    drafts.add({ job, batch: 0n, tasks: 2, mode: "claim-first" }).taskStarted();
+    const ahead = (taskSeconds, timedBatches) => batchesAhead({ job, taskSeconds, timedBatches }, drafts.all, 3, TURN);
+    expect([ahead(20, 99), ahead(0.5, 0), ahead(0.5, 3), ahead(0.5, 99), ahead(0, 99)]).to.deep.equal([
+      0, 0, 3, 16, 49,
+    ]);
+    time.tick(TURN * 1001);
+    expect(ahead(0.5, 99)).to.equal(0);
   });
 
   it("has all but one home worker leave a shared segment for a confirmation, and fewer once it is overdue", () => {

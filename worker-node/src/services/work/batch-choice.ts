@@ -23,6 +23,7 @@ import { isReserved, type JobView } from "../../strategy/view.ts";
 import type { BlockMaker } from "../block-maker.ts";
 import type { ReplayLoad } from "../disputes/replay-load.ts";
 import type { Shared } from "../service.ts";
+import { batchesAhead } from "./claim-ahead.ts";
 import type { ClaimOrder } from "./claim-order.ts";
 import { batchesDespiteLoss, claimsBeforeComputing, claimsSharedBatches, expectedSeconds } from "./claim-risk.ts";
 import type { Draft } from "./draft.ts";
@@ -197,10 +198,10 @@ export class BatchChoice extends Component<
 
   /**
    * The same as {@link #plan} for tasks that reserve their resources. A batch is claimed only when it can start, and only if it
-   * ends in time even when each task reaches its time limit.
+   * ends in time even when each task reaches its time limit. Once tasks have proved short, further batches come with it.
    */
   #planReserved(prepared: PreparedJob, needs: Needs, least: number, scope: Scope): Plan | Refusal {
-    const { clock, preparer, reservations } = this.parts;
+    const { clock, config, drafts, preparer, reservations } = this.parts;
     const { job, postedAt } = prepared;
     const { commitTimeout, postingDeadline } = job.spec;
     const pace = preparer.paceOf(prepared);
@@ -222,7 +223,13 @@ export class BatchChoice extends Component<
     let batches = Math.min(AT_ONCE, Math.max(least, scope === "fewest" ? 1 : Math.ceil(free / tasks)));
     while (batches > 0 && !isInTime(batches)) batches--;
     if (batches === 0) return refuse("waiting", "too few resources are free to finish a batch in time");
-    return { ...pace, isBusy: false, mayClaim: true, batches };
+    const ahead = batchesAhead(
+      prepared,
+      drafts.all,
+      free,
+      Math.min(config.work.lookahead_seconds, preparer.longSeconds),
+    );
+    return { ...pace, isBusy: false, mayClaim: true, batches: Math.min(AT_ONCE, batches + ahead) };
   }
 
   /**

@@ -5,7 +5,7 @@ import { dueBackups, overdueAfter } from "../../strategy/backups.ts";
 import { openClaims, roundsLeft } from "../../strategy/claims.ts";
 import { type Picked, pickBatches, pickTakeovers, type Search, type Pick as Slot } from "../../strategy/pick.ts";
 import { batchSeconds } from "../../strategy/timing.ts";
-import { eligibleIn, lotteryTurnsOf, placesOf, rivalsIn, turnsOf, waitOf } from "../../strategy/turns.ts";
+import { dealtTo, eligibleIn, lotteryTurnsOf, placesOf, rivalsIn, turnsOf, waitOf } from "../../strategy/turns.ts";
 import { type BatchView, isReserved, type JobView, type Self } from "../../strategy/view.ts";
 import type { Shared } from "../service.ts";
 import { expectedSeconds } from "./claim-risk.ts";
@@ -143,10 +143,20 @@ export class ClaimOrder extends Component<
     return roundsLeft(job, live.length) < slowness - 1;
   }
 
-  #places({ job, material }: PreparedJob, self: Self): ReturnType<typeof placesOf> {
+  #places({ job, material, needs }: PreparedJob, self: Self): ReturnType<typeof placesOf> {
     const { market } = this.parts;
     const busy = () => new Set([...market.jobs].flatMap(openClaims).map(({ operator }) => operator));
-    return placesOf(job, self.operator, rivalsIn(job, market.atWork, material.manifest.exclude), busy);
+    const { exclude } = material.manifest;
+    const places = placesOf(job, self.operator, rivalsIn(job, market.atWork, exclude), busy);
+    const isFirst = needs && dealtTo(job, self, market.atWork, exclude);
+    if (isFirst === undefined) return places;
+    return {
+      isFirst,
+      place(batch) {
+        const { ahead, ticket } = places.place(batch);
+        return { ahead: Math.max(1, ahead), ticket };
+      },
+    };
   }
 
   /** Seconds to wait behind so many workers. A claim is seen half a turn after it was sent. */

@@ -27,6 +27,7 @@ import { KeyedThrottle } from "../keyed-throttle.ts";
 import type { Service, Shared } from "../service.ts";
 import type { Doubts } from "./doubts.ts";
 import type { Draft, HeldSlot } from "./draft.ts";
+import type { Preparer } from "./preparer.ts";
 import type { Profit } from "./profit.ts";
 import type { Retries } from "./retries.ts";
 
@@ -41,6 +42,7 @@ export class Committer
       "account" | "clock" | "config" | "drafts" | "draws" | "journal" | "log" | "outbox" | "results" | "signal" | "wake"
     > & {
       readonly doubts: Pick<Doubts, "has">;
+      readonly preparer: Pick<Preparer, "known" | "longSeconds">;
       readonly profit: Profit;
       readonly publisher: Pick<Publisher, "publish">;
       readonly retries: Retries;
@@ -108,9 +110,13 @@ export class Committer
   }
 
   #begin(job: JobView, kind: string, due: readonly Draft[], send: (drafts: readonly Draft[]) => Promise<void>): void {
-    const { drafts, retries, wake } = this.parts;
+    const { drafts, preparer, retries, wake } = this.parts;
     const key = `${job.id}/${kind}`;
-    const isComing = (draft: Draft) => draft.job === job && draft.stage === "running" && !draft.isLong;
+    const { needs, taskSeconds = 0 } = preparer.known(job) ?? {};
+    // Container batches always count as long, because they are claimed first.
+    const hasShortTasks = needs !== undefined && taskSeconds < preparer.longSeconds;
+    const isComing = (draft: Draft) =>
+      draft.job === job && (hasShortTasks ? draft.isActive : draft.stage === "running" && !draft.isLong);
     const more = due.length < GROUP && drafts.all.some(isComing);
     if (due.length === 0 || !this.#throttle.free(key, more)) return;
     const group = due.slice(0, GROUP);
