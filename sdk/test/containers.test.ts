@@ -5,10 +5,12 @@ import { once } from "node:events";
 import {
   existsSync,
   mkdirSync,
+  mkdtempSync,
   readdirSync,
   readFileSync,
   readlinkSync,
   rmSync,
+  symlinkSync,
   utimesSync,
   writeFileSync,
 } from "node:fs";
@@ -22,7 +24,7 @@ import { unzipSync } from "fflate";
 import { until } from "../../test/lib/until.ts";
 import { decodeFileList, filesArgument, isOutputPath } from "../src/files/file-list.ts";
 import { hasStoredOutput, OPEN_OUTPUT_LIMIT } from "../src/files/stored-output.ts";
-import { Cgroup } from "../src/node/containers/cgroup.ts";
+import { findProgram } from "../src/node/containers/host.ts";
 import { hashFile } from "../src/node/files/describe.ts";
 import { encryptedBlobSize } from "../src/private/blobs.ts";
 import { containerBench, layerOf, MIB, processesOf, readResult, shellTask, text } from "./support/containers.ts";
@@ -37,6 +39,8 @@ describe("the container runtime", function () {
   let bench: Awaited<ReturnType<typeof containerBench>>;
   let runtime: ContainerRuntime;
   let shell: Executable;
+  /** Its runtime has had no self-test. */
+  let withPodman: Executable;
   let cdiDirectories: string[];
 
   const run = async (script, options, program = shell) => readResult(await program.run(shellTask(script, options)));
@@ -55,6 +59,15 @@ describe("the container runtime", function () {
   const longTime = () => `600.${randomInt(1e9)}`;
   const sleeper = (time) => until("the task sleeps", () => processesOf("sleep", time)[0]);
 
+  /** A Podman whose folder has a crun that runs this script before it starts a container from a template. */
+  function podmanBesideCrun(script) {
+    const folder = mkdtempSync(join(bench.folder, "bin-"));
+    const crun = `case "$*" in *" run --keep "*) ${script} ;; esac\nexec ${findProgram("crun")} "$@"`;
+    writeFileSync(join(folder, "crun"), `#!/bin/sh\n${crun}\n`, { mode: 0o755 });
+    symlinkSync(findPodman(), join(folder, "podman"));
+    return join(folder, "podman");
+  }
+
   before(async () => {
     bench = await containerBench();
     cdiDirectories = [join(bench.folder, "cdi")];
@@ -67,7 +80,8 @@ describe("the container runtime", function () {
       join(cdiDirectories[0], "dummy.json"),
       JSON.stringify({ cdiVersion: "0.5.0", kind: "example.org/gpu", devices }),
     );
-    runtime = await bench.open("main", { gpus: GPUS, cdiDirectories });
+    runtime = await bench.openTested("main", { gpus: GPUS, cdiDirectories });
+    withPodman = await bench.load(await bench.open("main"));
     shell = await bench.load(runtime);
   });
   afterEach(() => runtime.resume());
@@ -160,7 +174,7 @@ describe("the container runtime", function () {
       using program = await bench.load(runtime, { config, environment, threads: 2 });
       const script = `env >/out/env; cat /proc/self/status >/out/status; cat /proc/net/route >/out/routes
         cat /sys/fs/cgroup/cpu.max /sys/fs/cgroup/cpu/cpu.cfs_quota_us >/out/cpu
-        for folder in / /bin /etc /dev /volume /tmp /dev/shm /checkpoint; do (: >$folder/x) && echo $folder; done; id -u`;
+        for folder in / /bin /etc /dev /sys/fs/cgroup /volume /tmp /dev/shm /checkpoint; do (: >$folder/x) && echo $folder; done; id -u`;
       const { stdout, files } = await run(script, {}, program);
       expect(stdout).to.equal(`/tmp\n/dev/shm\n/checkpoint\n${process.getuid() === 0 ? 65534 : 0}\n`);
       expect(files.status)
@@ -175,6 +189,28 @@ describe("the container runtime", function () {
       expect(files.env).to.not.match(/CONTAINERS_CONF|XDG|mine/);
     });
 
+    it("starts without Podman after the self-test, and sees what it would with Podman", async () => {
+      const config = { WorkingDir: "/new/folder" };
+      using direct = await bench.load(runtime, { config });
+      using usual = await bench.load(await bench.open("main"), { config });
+      const script = `env; id; umask; ls -A / /etc /run /proc/self/fd; cat /etc/passwd /proc/self/limits /proc/keys
+        cat /proc/mounts >/out/mounts`;
+      const runs = [await run(script, {}, direct), await run(script, {}, usual)];
+      expect(runs.map(({ files }) => files.mounts.includes("upperdir=bundle/"))).to.deep.equal([true, false]);
+      expect(runs[0].stdout.split("\n")).to.have.members(runs[1].stdout.split("\n"));
+    });
+
+    it("shares no files, processes or namespaces with another task of its program", async () => {
+      const look = "echo /proc/[0-9]* /tmp/* /out/* /dev/shm/*; cd /proc/self/ns; ls -iL ipc mnt net pid uts";
+      const running = run(`${look}; for d in out dev/shm tmp; do : >/$d/neighbour; done; ${WAIT}`);
+      const tmp = await reached("neighbour");
+      const second = (await run(look)).stdout.trim().split("\n");
+      proceed(tmp);
+      const first = (await running).stdout.split("\n");
+      expect(second).to.have.length(6);
+      expect(second.filter((line) => first.includes(line))).to.deep.equal(["/proc/1 /tmp/* /out/* /dev/shm/*"]);
+    });
+
     it("runs the image's own command, without a shell", async () => {
       const config = { Entrypoint: ["/bin/tr"], Cmd: ["a-z"] };
       using program = await bench.load(runtime, { config, command: [], layers: [await layerOf("bin/.wh.sh", "")] });
@@ -183,8 +219,10 @@ describe("the container runtime", function () {
     });
 
     it("returns its standard error when it fails, even with an exit code that Podman also uses", async () => {
-      const failed = await run("echo out; echo part >/out/f; echo why >&2; exit 125");
-      expect(failed).to.deep.include({ ending: 125, stdout: "out\n", log: "why\n", files: { f: "part\n" } });
+      for (const program of [shell, withPodman]) {
+        const failed = await run("echo out; echo part >/out/f; echo why >&2; exit 125", {}, program);
+        expect(failed).to.deep.include({ ending: 125, stdout: "out\n", log: "why\n", files: { f: "part\n" } });
+      }
     });
 
     it("fails if its command is missing or too long", async () => {
@@ -253,12 +291,14 @@ describe("the container runtime", function () {
     }
 
     it("notices a killed child although the task exits with 0 while this process is blocked", async () => {
-      const running = run(`: >/tmp/blocked; ${WAIT}; (${GROW}); exit 0`);
-      const tmp = await reached("blocked");
-      const cgroup = Cgroup.of(Number(readFileSync(join(tmp, "..", "pid"), "utf8")));
-      proceed(tmp);
-      while (!Number.isNaN(cgroup.oomKills())) Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 50);
-      expect((await running).ending).to.equal("memoryLimit");
+      for (const [name, program] of Object.entries({ shell, withPodman })) {
+        const running = run(`: >/tmp/${name}; ${WAIT}; (${GROW}); exit 0`, {}, program);
+        const tmp = await reached(name);
+        const sentinel = sentinelOf(tmp);
+        proceed(tmp);
+        while (existsSync(`/proc/${sentinel}/cwd`)) Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 50);
+        expect((await running).ending, name).to.equal("memoryLimit");
+      }
     });
 
     it("allows an output of exactly the limit, and an input above the disk limit", async () => {
@@ -305,13 +345,31 @@ describe("the container runtime", function () {
 
     it("a signal to Podman does not reach the task, and Podman's arguments show no variables", async () => {
       const script = `trap exit TERM; cat /checkpoint/row && exit; echo 2 >/checkpoint/row; : >/tmp/proxy; ${WAIT}`;
-      const running = run(script, { key: "proxy" });
+      const running = run(script, { key: "proxy" }, withPodman);
       const [podman] = childrenOf(sentinelOf(await reached("proxy")));
       expect(readFileSync(`/proc/${podman}/cmdline`, "utf8"))
         .to.include("--env-file")
         .and.not.include("CONUN_SEED");
       process.kill(podman, "SIGTERM");
       expect(await running).to.include({ ending: 0, stdout: "2\n" });
+    });
+
+    it("a task whose crun is killed runs again", async () => {
+      const time = longTime();
+      const script = `cat /checkpoint/row && exit; echo 2 >/checkpoint/row; : >/tmp/${time}; sleep ${time}`;
+      const running = run(script, { key: "crun" });
+      const [_guard, crun] = childrenOf(sentinelOf(await reached(time)));
+      process.kill(crun, "SIGKILL");
+      expect(await running).to.include({ ending: 0, stdout: "2\n" });
+      expect(processesOf("sleep", time)).to.deep.equal([]);
+    });
+
+    it("a container that crun refuses is left to Podman", async () => {
+      const refused = join(bench.folder, "refused-by-crun");
+      const podman = podmanBesideCrun(`grep -q unlucky bundle/config.json && : >${refused} && exit 1`);
+      using program = await bench.load(await bench.openTested("main", { podman }));
+      expect(await run("echo unlucky", {}, program)).to.include({ ending: 0, stdout: "unlucky\n" });
+      expect(existsSync(refused)).to.equal(true);
     });
 
     it("a device that Podman does not know", async () => {
@@ -406,48 +464,50 @@ describe("the container runtime", function () {
       }
     });
 
-    for (const killsGuard of [false, true]) {
-      it(
-        killsGuard ? "removes a leftover container at the next start" : "ends the container of a killed process",
-        async () => {
-          const time = longTime();
-          const code = `
+    const deaths = ["Podman", "crun"].flatMap((starter) =>
+      [false, true].map((killsGuard) => ({ starter, killsGuard })),
+    );
+    for (const { starter, killsGuard } of deaths) {
+      it(`${killsGuard ? "removes a leftover container at the next start" : "ends the container of a killed process"}, with ${starter}`, async () => {
+        const time = longTime();
+        const code = `
           import { ContainerRuntime } from ${JSON.stringify(import.meta.resolve("../src/node/containers/runtime.ts"))};
           const [directory, program, region] = process.argv.slice(1);
-          const loaded = await (await ContainerRuntime.open({ directory })).load(Buffer.from(program), {});
+          const runtime = await ContainerRuntime.open({ directory });
+          if (${starter === "crun"}) await runtime.selfTest();
+          const loaded = await runtime.load(Buffer.from(program), {});
           await loaded.run({ region: Buffer.from(region, "hex"), limits: { steps: 10n ** 9n, pages: 1024, outputBytes: 99 } });`;
-          const program = text(encodeContainerProgram(await bench.program()));
-          const region = Buffer.from(shellTask(`exec sleep ${time}`).region).toString("hex");
-          const args = [
-            "--conditions=conun-source",
-            "--input-type=module",
-            "-e",
-            code,
-            join(bench.folder, "main"),
-            program,
-            region,
-          ];
-          const worker = spawn(process.execPath, args, { stdio: ["ignore", "ignore", "inherit"] });
-          try {
-            await sleeper(time);
-            await bench.open("main");
-            expect(processesOf("sleep", time), "a live process keeps its container").to.have.length(1);
-            // Stopped, it cannot react to the death of its children.
-            worker.kill("SIGSTOP");
-            for (const pid of killsGuard ? childrenOf(worker.pid) : []) process.kill(pid, "SIGKILL");
-          } finally {
-            worker.kill("SIGKILL");
-            await once(worker, "exit");
-          }
-          if (killsGuard) expect(processesOf("sleep", time)).to.have.length(1);
-          else await until("the guard removes the container", () => processesOf("sleep", time).length === 0);
+        const program = text(encodeContainerProgram(await bench.program()));
+        const region = Buffer.from(shellTask(`exec sleep ${time}`).region).toString("hex");
+        const args = [
+          "--conditions=conun-source",
+          "--input-type=module",
+          "-e",
+          code,
+          join(bench.folder, "main"),
+          program,
+          region,
+        ];
+        const worker = spawn(process.execPath, args, { stdio: ["ignore", "ignore", "inherit"] });
+        try {
+          await sleeper(time);
           await bench.open("main");
-          expect(processesOf("sleep", time)).to.deep.equal([]);
-          expect(
-            [...listed("work"), ...listed("leases")].filter((path) => path.includes(`/${worker.pid}-`)),
-          ).to.deep.equal([]);
-        },
-      );
+          expect(processesOf("sleep", time), "a live process keeps its container").to.have.length(1);
+          // Stopped, it cannot react to the death of its children.
+          worker.kill("SIGSTOP");
+          for (const pid of killsGuard ? childrenOf(worker.pid) : []) process.kill(-pid, "SIGKILL");
+        } finally {
+          worker.kill("SIGKILL");
+          await once(worker, "exit");
+        }
+        if (killsGuard) expect(processesOf("sleep", time)).to.have.length(1);
+        else await until("the guard removes the container", () => processesOf("sleep", time).length === 0);
+        await bench.open("main");
+        expect(processesOf("sleep", time)).to.deep.equal([]);
+        expect(
+          [...listed("work"), ...listed("leases")].filter((path) => path.includes(`/${worker.pid}-`)),
+        ).to.deep.equal([]);
+      });
     }
   });
 
@@ -566,6 +626,14 @@ describe("the container runtime", function () {
       await runtime.pause();
       const check = await runtime.selfTest();
       expect(check.ok, check.cause).to.equal(true);
+    });
+
+    it("leaves tasks to Podman if crun alone does not enforce a limit", async () => {
+      const podman = podmanBesideCrun(`sed -i 's/"memory":{[^}]*}/"memory":{}/' bundle/config.json`);
+      const other = await bench.open("main", { podman });
+      expect((await other.selfTest()).detail).to.match(/start slowly.*memory limit is not enforced/);
+      using program = await bench.load(other);
+      expect((await run("dd if=/dev/zero of=/dev/null bs=99M count=1", {}, program)).ending).to.equal("memoryLimit");
     });
 
     it("says what to do without Podman", async () => {

@@ -89,6 +89,13 @@ export async function containerBench() {
       runtimes.push(await ContainerRuntime.open({ directory: join(folder, name), ...options }));
       return runtimes.at(-1);
     },
+    /** As a worker has it: after the self-test, its tasks start without Podman. */
+    async openTested(name, options) {
+      const runtime = await this.open(name, options);
+      const { ok, cause, detail } = await runtime.selfTest();
+      if (!ok || detail.includes("slowly")) throw new Error(cause ?? detail);
+      return runtime;
+    },
     async close() {
       for (const runtime of runtimes) await runtime.close();
       await storage.stop();

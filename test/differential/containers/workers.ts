@@ -1,4 +1,5 @@
-// The container runtimes of a worker that runs as root and of a rootless one. They share their images.
+// The container runtimes of a worker that runs as root and of a rootless one. They share their images. The first starts its
+// containers with crun, and the second with Podman.
 import { randomBytes } from "node:crypto";
 import { writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
@@ -52,7 +53,7 @@ export async function openWorkers() {
   const { storage } = bench;
   const podman = join(bench.folder, "podman");
   writeFileSync(podman, rootlessPodman(findPodman() ?? "podman"), { mode: 0o755 });
-  const runtimes = { root: await bench.open("store"), rootless: await bench.open("store", { podman }) };
+  const runtimes = { root: await bench.openTested("store"), rootless: await bench.open("store", { podman }) };
   const published = new WeakSet();
   const stored = new Map();
 

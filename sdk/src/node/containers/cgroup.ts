@@ -1,10 +1,12 @@
-import { type FSWatcher, readFileSync, watch } from "node:fs";
+import { type FSWatcher, readFileSync, watch, writeFileSync } from "node:fs";
 import { basename, dirname, join } from "node:path";
+import { setTimeout as sleep } from "node:timers/promises";
 
-const ROOT = "/sys/fs/cgroup";
+export const CGROUP_ROOT = "/sys/fs/cgroup";
+const MAX_FREEZE_WAIT_MS = 10_000;
 
 /** A file's text; empty once the process or the group is gone. */
-function read(...path: string[]): string {
+export function read(...path: string[]): string {
   try {
     return readFileSync(join(...path), "utf8");
   } catch {
@@ -24,14 +26,16 @@ export class Cgroup {
   readonly #isUnified: boolean;
   readonly #memory: string;
   readonly #cpu: string;
+  readonly #freezer: string | undefined;
   /** The container's own group first. crun nests it in a systemd scope, and either may count a refused process. */
   readonly #pids: readonly [string, ...string[]];
 
-  private constructor(isUnified: boolean, memory: string, cpu: string, pids: string) {
+  private constructor(isUnified: boolean, memory: string, cpu: string, pids: string, freezer: string | undefined) {
     const outer = (folder: string): string => (basename(folder) === "container" ? dirname(folder) : folder);
     this.#isUnified = isUnified;
     this.#memory = outer(memory);
     this.#cpu = outer(cpu);
+    this.#freezer = freezer;
     this.#pids = [pids, outer(pids)];
   }
 
@@ -41,7 +45,7 @@ export class Cgroup {
   }
 
   /** @param text The content of /proc/PID/cgroup. */
-  static parse(text: string, root: string = ROOT): Cgroup | undefined {
+  static parse(text: string, root: string = CGROUP_ROOT): Cgroup | undefined {
     const folders = new Map<string, string>();
     for (const [, controllers = "", path = ""] of text.matchAll(
       /^\d+:([^:]*):(.*\/libpod-(?:payload-)?[0-9a-f]{64}.*)$/gm,
@@ -50,7 +54,8 @@ export class Cgroup {
     }
     const isUnified = !/[:,]memory[:,]/.test(text);
     const [memory, cpu, pids] = ["memory", "cpuacct", "pids"].map((name) => folders.get(isUnified ? "" : name));
-    return memory && cpu && pids ? new Cgroup(isUnified, memory, cpu, pids) : undefined;
+    const freezer = folders.get(isUnified ? "" : "freezer");
+    return memory && cpu && pids ? new Cgroup(isUnified, memory, cpu, pids, freezer) : undefined;
   }
 
   /** How many processes the kernel has killed for lack of memory. NaN once the group is gone. */
@@ -103,6 +108,25 @@ export class Cgroup {
       usedBytes: counterIn(text, this.#isUnified ? "anon" : "total_rss") + shared,
       cacheBytes: counterIn(text, this.#isUnified ? "file" : "total_cache") - shared,
     };
+  }
+
+  /** Resolves once all processes are in that state. @throws Error if they cannot be frozen; they then run on. */
+  async setFrozen(isFrozen: boolean): Promise<void> {
+    const folder = this.#freezer;
+    if (folder === undefined) throw new Error("This machine has no cgroup freezer.");
+    const [file, frozen, thawed] = this.#isUnified
+      ? (["cgroup.freeze", "1", "0"] as const)
+      : (["freezer.state", "FROZEN", "THAWED"] as const);
+    const hasFrozen = (): boolean =>
+      this.#isUnified ? counter(folder, "cgroup.events", "frozen") === 1 : read(folder, file).trim() === frozen;
+    for (let wait = 1; isFrozen && wait < MAX_FREEZE_WAIT_MS; wait *= 2) {
+      // Version 1 can miss a process that is being created, unless the request is repeated.
+      writeFileSync(join(folder, file), frozen);
+      await sleep(wait);
+      if (hasFrozen()) return;
+    }
+    writeFileSync(join(folder, file), thawed);
+    if (isFrozen) throw new Error("A container's processes did not freeze.");
   }
 
   pids(): string[] {

@@ -1,40 +1,34 @@
 import type { ChildProcess } from "node:child_process";
-import { type FSWatcher, writeFileSync } from "node:fs";
+import type { FSWatcher } from "node:fs";
 import { rename } from "node:fs/promises";
-import { basename, join } from "node:path";
+import { join } from "node:path";
 import { HostFailure } from "@conun/vm";
 import type { ContainerLimit } from "../../runtimes/container-result.ts";
 import { touch } from "../last-use.ts";
-import { Cgroup } from "./cgroup.ts";
+import type { Cgroup } from "./cgroup.ts";
 import { DiskWatch } from "./disk-watch.ts";
-import { type Ending, endingOf, INTERRUPTED, inspect } from "./ending.ts";
-import { splitEnvironment } from "./environment.ts";
+import { type Ending, INTERRUPTED, SIGNALLED } from "./ending.ts";
 import {
   createMountFolder,
   deletedBytes,
   emptyFolder,
   isEmpty,
-  removeFolder,
+  removeOwnFolder,
   restoreAccess,
   usedBytes,
 } from "./folders.ts";
 import type { InputFolder } from "./input-folder.ts";
-import { fillInputFolder } from "./input-folder.ts";
-import { overlayArguments } from "./mounts.ts";
+import { fillInputFolder, INPUT_FOLDER } from "./input-folder.ts";
+import { type Launch, type LaunchSpec, PID_FILE } from "./launch.ts";
+import { overlayVolumes } from "./mounts.ts";
 import { OutputSpool } from "./output-spool.ts";
 import { PeakMemory } from "./peak-memory.ts";
-import type { Podman } from "./podman.ts";
-import {
-  type ContainerLimits,
-  type ContainerSpec,
-  effectiveLimits,
-  REUSE_SECONDS,
-  runArguments,
-} from "./run-arguments.ts";
+import { type ContainerLimits, type ContainerSpec, effectiveLimits, REUSE_SECONDS } from "./run-arguments.ts";
 import { Stopwatch } from "./stopwatch.ts";
 import { Streams } from "./streams.ts";
 import { Supervisor } from "./supervisor.ts";
-import { TaskChannel } from "./task-channel.ts";
+import { CHANNEL_FOLDER, TaskChannel } from "./task-channel.ts";
+import type { Volume } from "./volumes.ts";
 import { WorkingFolder } from "./working-folder.ts";
 
 /** How long a process may be seen outside a cgroup of its own. One that is exiting also looks like that. */
@@ -66,14 +60,14 @@ export class Container {
   /** The folders of the host that the container sees. */
   readonly mounts: Record<"/tmp" | "/out" | "/checkpoint", string>;
   cpuSeconds = 0;
-  readonly #podman: Podman;
+  readonly #prepare: (spec: LaunchSpec) => Promise<Launch>;
   readonly #folder: string;
-  readonly #name: string;
   readonly #spec: ContainerSpec;
   readonly #out: WorkingFolder;
   readonly #disk: DiskWatch;
   readonly #process: Supervisor;
   readonly #createdAt = Date.now();
+  #launch: Launch | undefined;
   #streams: Streams | undefined;
   #channel: TaskChannel | undefined;
   /** Settles when the container has ended. */
@@ -90,19 +84,17 @@ export class Container {
   #clock = new Stopwatch();
 
   /** @param folder A new folder for the container's files. Its name is also the container's. */
-  constructor(podman: Podman, folder: string, spec: ContainerSpec) {
+  constructor(prepare: (spec: LaunchSpec) => Promise<Launch>, folder: string, spec: ContainerSpec) {
     this.limits = effectiveLimits(spec.limits);
     const checkpoint = spec.checkpoint ?? join(folder, "checkpoint");
     this.#out = new WorkingFolder(folder, spec.sent, join(folder, "in"));
     this.mounts = { "/tmp": join(folder, "tmp"), "/out": this.#out.path, "/checkpoint": checkpoint };
-    this.#podman = podman;
+    this.#prepare = prepare;
     this.#folder = folder;
-    this.#name = basename(folder);
     this.#spec = { ...spec, limits: this.limits };
     this.#disk = new DiskWatch(folder, () => this.#isOverDiskLimit());
-    this.#process = new Supervisor(podman, {
-      name: this.#name,
-      pidFile: join(folder, "pid"),
+    this.#process = new Supervisor({
+      pidFile: join(folder, PID_FILE),
       wantsPause: () => this.#isHeld || this.#isFrozen,
       onPoll: () => this.#observe(),
       onRunning: (isRunning) => (isRunning ? this.#startClock() : this.#clock.stop()),
@@ -126,19 +118,20 @@ export class Container {
       if (this.#spec.reuse) {
         this.#channel = await TaskChannel.create(join(this.#folder, "channel"), (error) => this.stop(error));
       }
+      this.#launch = await this.#prepare(this.#launchSpec());
       this.#streams = await Streams.create(this.#folder, this.#spec.stdin, this.limits);
       this.#streams.onLog = this.#spec.onLog;
     } catch (error) {
       this.#close();
       throw error;
     }
-    this.#exit = this.#untilExit(this.#streams).finally(() => this.#close());
+    this.#exit = this.#untilExit(this.#launch, this.#streams).finally(() => this.#close());
     return this.#untilTaskEnds(this.#exit, this.#streams);
   }
 
   /** Whether it waits for a task, and can enforce these limits. */
   canRun(limits: ContainerLimits): boolean {
-    if (!this.#isIdle || this.#process.isEnding || this.#channel?.isBlocked) return false;
+    if (!this.#isIdle || this.#process.isEnding || this.#channel?.isBlocked || !this.#launch?.hasImage) return false;
     const first = this.#spec.limits;
     const secondsLeft = first.seconds + REUSE_SECONDS - (Date.now() - this.#createdAt) / 1000;
     return effectiveLimits(limits).memoryBytes === first.memoryBytes && limits.seconds <= secondsLeft;
@@ -201,8 +194,8 @@ export class Container {
   async remove(): Promise<void> {
     this.stop(INTERRUPTED);
     await this.#exit?.catch(() => undefined);
-    await this.#podman.remove(this.#name);
-    await removeFolder(this.#folder);
+    await this.#launch?.remove();
+    await removeOwnFolder(this.#folder);
   }
 
   async #setInputs(inputs: InputFolder | undefined): Promise<void> {
@@ -216,11 +209,11 @@ export class Container {
     await touch(path);
   }
 
-  async #untilExit(streams: Streams): Promise<Finished> {
-    const status = await this.#process.untilExit(this.#start(streams));
-    const ending = this.#process.stopReason ?? (await this.#explain(status, streams));
+  async #untilExit(launch: Launch, streams: Streams): Promise<Finished> {
+    const status = await this.#process.untilExit(launch, this.#start(launch, streams));
+    const ending = this.#process.stopReason ?? (await this.#explain(launch, status, streams));
     if (ending instanceof Error) throw ending;
-    // After a signal to Podman alone, the container runs on with its streams open until it is removed.
+    // After a signal to its sentinel alone, the container runs on with its streams open until it is removed.
     const stdout = ending.kind === "exited" ? await streams.finish() : streams.drain();
     return this.#finished(ending, stdout, streams.log, this.#out);
   }
@@ -228,7 +221,7 @@ export class Container {
   async #untilTaskEnds(exit: Promise<Finished>, streams: Streams): Promise<Finished> {
     const code = await Promise.race([exit, this.#channel?.reply() ?? exit]);
     if (typeof code !== "number") return exit;
-    await this.#process.findProcess();
+    this.#process.findProcess();
     const stdout = streams.drain();
     this.#observe();
     this.#clock.stop();
@@ -261,20 +254,22 @@ export class Container {
     this.#channel?.destroy();
   }
 
-  #start(streams: Streams): ChildProcess {
+  #launchSpec(): LaunchSpec {
+    const folder = this.#folder;
+    const volumes: Volume[] = [
+      ...overlayVolumes(this.#spec.mounted ?? [], join(folder, "mnt")),
+      ...this.#out.volumes,
+      { source: this.mounts["/tmp"], target: "/tmp", access: "rw" },
+      { source: this.mounts["/checkpoint"], target: "/checkpoint", access: "rw" },
+    ];
+    if (this.#channel) volumes.push({ source: this.#channel.folder, target: CHANNEL_FOLDER, access: "ro" });
+    if (this.#spec.inputs) volumes.push({ source: join(folder, "in"), target: INPUT_FOLDER, access: "ro" });
+    return { ...this.#spec, environment: [...this.#spec.environment, ...this.#out.variables], folder, volumes };
+  }
+
+  #start(launch: Launch, streams: Streams): ChildProcess {
     try {
-      const files = {
-        pid: join(this.#folder, "pid"),
-        environment: join(this.#folder, "environment"),
-        inputs: join(this.#folder, "in"),
-      };
-      const { file, visible } = splitEnvironment([...this.#spec.environment, ...this.#out.variables]);
-      writeFileSync(files.environment, file);
-      const { "/out": _, ...volumes } = this.mounts;
-      const args = runArguments({ ...this.#spec, environment: visible }, volumes, files, this.#channel?.folder);
-      const overlays = overlayArguments(this.#spec.mounted ?? [], join(this.#folder, "mnt"));
-      const all = [...overlays, ...this.#out.mountArguments, ...args];
-      return this.#podman.start(this.#name, all, this.#folder, [...streams.descriptors]);
+      return launch.start(streams.descriptors);
     } finally {
       streams.handOver();
     }
@@ -284,7 +279,7 @@ export class Container {
   #observe(): void {
     if (this.#process.pid === undefined || this.#process.hasExited) return;
     if (this.#cgroup === undefined) {
-      this.#cgroup = Cgroup.of(this.#process.pid);
+      this.#cgroup = this.#launch?.cgroup(this.#process.pid);
       this.#watchers = this.#cgroup?.watch(() => this.#observe()) ?? [];
       this.#peak = this.#cgroup && new PeakMemory(this.#cgroup);
     }
@@ -334,9 +329,9 @@ export class Container {
     if (!this.#process.hasExited && !this.#isIdle && !this.#process.isPaused) this.#clock.start();
   }
 
-  async #explain(status: number | null, streams: Streams): Promise<Ending | HostFailure> {
+  async #explain(launch: Launch, status: number | null, streams: Streams): Promise<Ending | HostFailure> {
     if (status === 0 && this.#hadNoKills) return { kind: "exited", code: 0 };
-    return endingOf(status, status === null ? {} : await inspect(this.#podman, this.#name), streams.log.toString());
+    return status === null ? SIGNALLED : launch.ending(status, streams.log.toString());
   }
 
   /** Checks the limits that a task can exceed between the last poll and its end. */

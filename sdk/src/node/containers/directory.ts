@@ -7,6 +7,7 @@ import { DAY_MS } from "../../time-units.ts";
 import { fetchImageBlob } from "../images/fetch.ts";
 import { unusedIn } from "../last-use.ts";
 import { digestOf } from "../packages/download.ts";
+import { removeUnguarded } from "./crun-launch.ts";
 import { removeFolder } from "./folders.ts";
 import { isAbandoned } from "./owned-names.ts";
 import type { Podman } from "./podman.ts";
@@ -28,7 +29,10 @@ export async function createDirectory(path: string): Promise<string> {
 export async function sweep(directory: string, podman: Podman): Promise<void> {
   for (const folder of ["work", "leases"]) {
     const abandoned = (await readdir(join(directory, folder))).filter(isAbandoned);
-    if (folder === "work" && abandoned.length > 0) await podman.remove(...abandoned);
+    if (folder === "work" && abandoned.length > 0) {
+      await podman.remove(...abandoned);
+      for (const name of abandoned) await removeUnguarded(podman, join(directory, folder, name));
+    }
     for (const name of abandoned) await removeFolder(join(directory, folder, name));
   }
   for (const [folder, keptMs] of Object.entries(KEPT_MS)) {

@@ -38,8 +38,8 @@ export function inspect(podman: Podman, name: string): Promise<State> {
 }
 
 /** Podman's exit code is either the task's or its own, and a task can exit with 0 although a child was killed. */
-export function endingOf(status: number | null, state: State, log: string): Ending | HostFailure {
-  if (status === null || state.Running || state.Paused) return SIGNALLED;
+export function endingOf(status: number, state: State, log: string): Ending | HostFailure {
+  if (state.Running || state.Paused) return SIGNALLED;
   const said = state.Error || log.trim().slice(-1000);
   const hasRun = state.StartedAt?.startsWith("0001") === false;
   if (!hasRun && (status === 126 || status === 127) && BAD_COMMAND.test(said)) return { kind: "exited", code: status };

@@ -1,7 +1,8 @@
 // Folders that a task has written to. Their depth and permissions are the task's choice, so coreutils walk them.
 import { createHash } from "node:crypto";
-import { createReadStream, opendirSync } from "node:fs";
-import { chmod, mkdir, readdir, stat, statfs } from "node:fs/promises";
+import { createReadStream, opendirSync, statSync } from "node:fs";
+import { chmod, mkdir, readdir, rmdir, stat, statfs, unlink } from "node:fs/promises";
+import { join } from "node:path";
 import { execute, isRoot } from "./host.ts";
 
 /** @param name In Latin-1, because its bytes need not be UTF-8. */
@@ -19,15 +20,29 @@ export async function createMountFolder(path: string): Promise<void> {
  * make every file look changed.
  */
 export async function restoreAccess(path: string): Promise<void> {
-  if (isRoot()) return;
+  if (isRoot() || (isEmpty(path) && (statSync(path).mode & 0o700) === 0o700)) return;
   const locked = ["(", "-type", "d", "!", "-perm", "-u=rwx", "-o", "!", "-perm", "-u=rw", ")"];
   const found = await execute("find", [path, ...locked, "-print", "-quit"]).catch(() => undefined);
   if (found?.stdout !== "") await execute("chmod", ["-R", "u+rwX", "--", path]).catch(() => undefined);
 }
 
+/** Removes a folder that no container uses any more. */
 export async function removeFolder(path: string): Promise<void> {
-  await restoreAccess(path);
-  await execute("rm", ["-rf", "--", path]);
+  await rmdir(path).catch(async () => {
+    await restoreAccess(path);
+    await execute("rm", ["-rf", "--", path]);
+  });
+}
+
+/** As {@link removeFolder}, for one to which only this process adds entries. It starts no process if its subfolders are empty. */
+export async function removeOwnFolder(path: string): Promise<void> {
+  try {
+    const entries = await readdir(path, { withFileTypes: true });
+    await Promise.all(entries.map((entry) => (entry.isDirectory() ? rmdir : unlink)(join(path, entry.name))));
+    await rmdir(path);
+  } catch {
+    await removeFolder(path);
+  }
 }
 
 /** The number of a folder's entries, counted up to `most`. Undefined if it cannot be read. */

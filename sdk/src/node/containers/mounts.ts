@@ -5,7 +5,7 @@ import { join, relative } from "node:path";
 import { HostFailure } from "@conun/vm";
 import { isInside } from "../upload/paths.ts";
 import { execute, isRoot } from "./host.ts";
-import { overlayArgument } from "./overlay.ts";
+import type { Volume } from "./volumes.ts";
 
 /** A dead NFS server blocks its reader, so a process asks it. `stat -f` bypasses the client's cache. */
 const INSPECT = 'cd -P "$1" && stat -f . >/dev/null && stat -c %d:%i . && pwd && find . -mindepth 1 -printf x -quit';
@@ -106,28 +106,31 @@ export class Mounts {
   }
 }
 
+export const unescapeMountField = (field: string): string =>
+  field.replace(/\\([0-7]{3})/g, (_, code: string) => String.fromCharCode(Number.parseInt(code, 8)));
+
 /** The mount points of a table in the format of fstab. */
 async function mountPoints(file: string): Promise<string[]> {
   const table = await readFile(file, "utf8").catch(() => "");
   const points = [...table.matchAll(/^[ \t]*[^#\s]\S*[ \t]+(\/\S+?)\/*[ \t]/gm)].map(([, point = ""]) =>
-    point.replace(/\\([0-7]{3})/g, (_, code: string) => String.fromCharCode(Number.parseInt(code, 8))),
+    unescapeMountField(point),
   );
   return [...new Set(points)];
 }
 
 /**
- * Podman's arguments for read-only overlays of the folders. A read-only bind mount would still let a task talk to the
+ * Read-only overlays of the folders. A read-only bind mount would still let a task talk to the
  * machine's programs through their sockets and named pipes.
  *
  * @param scratch A new folder. Its links keep the punctuation of a source's path out of the arguments.
  */
-export function overlayArguments(folders: readonly MountedFolder[], scratch: string): string[] {
+export function overlayVolumes(folders: readonly MountedFolder[], scratch: string): Volume[] {
   return folders.map(({ source, target }, index) => {
     const layer = (name: string): string => join(scratch, `${name}-${index}`);
     // Podman 4 changes the owner of a volume's root, which needs a writable layer. The task cannot write to it.
     for (const name of ["upper", "work"]) mkdirSync(layer(name), { recursive: true });
     chmodSync(layer("upper"), 0o755);
     symlinkSync(source, layer("lower"));
-    return overlayArgument(target, "ro", { lower: [layer("lower")], upper: layer("upper"), work: layer("work") });
+    return { source: { lower: [layer("lower")], upper: layer("upper"), work: layer("work") }, target, access: "ro" };
   });
 }

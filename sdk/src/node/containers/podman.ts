@@ -9,7 +9,7 @@ import { digestOf } from "../packages/download.ts";
 import { execute, findProgram, hostPlatform, isAtLeast, isRoot } from "./host.ts";
 import { installPodman, NEWER_PODMAN } from "./host-fixes.ts";
 import { inScope, lowerPriority } from "./scope.ts";
-import { startSentinel } from "./sentinel.ts";
+import { shellCommand, startSentinel } from "./sentinel.ts";
 
 const COMMAND_TIMEOUT_MS = 120_000;
 const IMPORT_TIMEOUT_MS = 3_600_000;
@@ -36,13 +36,23 @@ export interface PodmanOptions {
   readonly cdiDirectories?: readonly string[] | undefined;
 }
 
+/** What Podman says about a container that is ready to run its command. */
+export interface CreatedContainer {
+  readonly Id: string;
+  readonly Name: string;
+  readonly OCIConfigPath: string;
+  readonly State: { readonly Pid: number; readonly ConmonPid: number };
+}
+
 /** The Podman command, with a store and a configuration of its own. */
 export class Podman {
+  readonly env: NodeJS.ProcessEnv;
+  readonly usesSystemd: boolean;
+  /** The command of crun for containers that Podman does not manage. Undefined if it is not installed. */
+  readonly crun: readonly string[] | undefined;
   readonly #path: string;
   readonly #flags: readonly string[];
-  readonly #env: NodeJS.ProcessEnv;
   readonly #directory: string;
-  readonly #usesSystemd: boolean;
 
   private constructor(
     path: string,
@@ -50,12 +60,14 @@ export class Podman {
     env: NodeJS.ProcessEnv,
     directory: string,
     usesSystemd: boolean,
+    crun: readonly string[] | undefined,
   ) {
+    this.crun = crun;
     this.#path = path;
     this.#flags = flags;
-    this.#env = env;
+    this.env = env;
     this.#directory = directory;
-    this.#usesSystemd = usesSystemd;
+    this.usesSystemd = usesSystemd;
   }
 
   /** @throws HostFailure if this machine has no Podman that can use the directory, which must be absolute. */
@@ -120,22 +132,43 @@ export class Podman {
       "--log-level=error",
       ...cdiDirectories.map((folder) => `--cdi-spec-dir=${folder}`),
     ];
-    return new Podman(path, flags, env, directory, usesSystemd);
+    const crunPath = findProgram("crun", PATH);
+    const crun = crunPath ? [crunPath, `--root=${join(state, "crun")}`, "--cgroup-manager=cgroupfs"] : undefined;
+    return new Podman(path, flags, env, directory, usesSystemd, crun);
   }
 
   /** Runs a command to its end and returns its output. @throws HostFailure */
-  async call(
-    args: readonly string[],
+  call(args: readonly string[], timeout?: number, more?: NodeJS.ProcessEnv): Promise<string> {
+    return this.#execute(`podman ${args[0]}`, this.#command(args), timeout, more);
+  }
+
+  /** Runs another program as the owner of all files of images and containers. @throws HostFailure */
+  async asOwner(command: readonly string[]): Promise<void> {
+    await this.#execute(`${command[0]}`, isRoot() ? command : this.#command(["unshare", ...command]));
+  }
+
+  /** The command that runs its further arguments where the container `name` belongs. It is empty without systemd. */
+  inScope(name: string): string[] {
+    return this.usesSystemd ? inScope(name) : [];
+  }
+
+  #command(args: readonly string[]): string[] {
+    return [this.#path, ...this.#flags, ...args];
+  }
+
+  async #execute(
+    title: string,
+    [program = "", ...args]: readonly string[],
     timeout: number = COMMAND_TIMEOUT_MS,
     more: NodeJS.ProcessEnv = {},
   ): Promise<string> {
     try {
-      const options = { env: { ...this.#env, ...more }, cwd: this.#directory, timeout, killSignal: "SIGKILL" } as const;
-      return (await execute(this.#path, [...this.#flags, ...args], options)).stdout;
+      const options = { env: { ...this.env, ...more }, cwd: this.#directory, timeout, killSignal: "SIGKILL" } as const;
+      return (await execute(program, args, options)).stdout;
     } catch (cause) {
       const { stderr, code, signal } = cause as { stderr?: string; code?: unknown; signal?: string };
       const why = stderr?.trim().slice(-1000) || String(code ?? signal);
-      throw new HostFailure("host-broken", `podman ${args[0]} failed: ${why}`, { cause });
+      throw new HostFailure("host-broken", `${title} failed: ${why}`, { cause });
     }
   }
 
@@ -159,18 +192,37 @@ export class Podman {
    * @returns The sentinel of `podman run`.
    */
   start(name: string, args: readonly string[], cwd: string, stdio: StdioOptions): ChildProcess {
-    const options = { env: this.#env, cwd, detached: true };
-    const cgroups = this.#usesSystemd ? ["--cgroups=split"] : [];
-    const run = [this.#path, ...this.#flags, "run", `--name=${name}`, ...cgroups, ...args];
-    const client = startSentinel(this.#usesSystemd ? inScope(name) : [], run, { ...options, stdio });
+    const run = shellCommand(this.#command(["run", ...this.#placement(name), ...args]));
+    const client = startSentinel(this.inScope(name), run, { env: this.env, cwd, stdio });
     if (client.pid === undefined) return client;
-    // `read` returns when this process's end of the pipe closes. The container may not exist yet, hence the retries.
-    const script = `trap '' HUP TERM; read _; for _ in 1 2 3 4 5 6 7 8; do "$@"; kill -0 ${client.pid} || exit; sleep 2; done`;
-    const command = ["-c", script, "conun-container-guard", this.#path, ...this.#flags, ...removal([name])];
-    const guard = spawn("/bin/sh", command, { ...options, stdio: ["pipe", "ignore", "ignore"] });
-    guard.on("error", (error) => client.emit("error", error));
+    const guard = this.#guard(name, client.pid).on("error", (error) => client.emit("error", error));
     client.once("exit", () => guard.kill("SIGKILL"));
     return client;
+  }
+
+  /** Sets up a container without running its command, lets `read` look at it, and removes it. @throws HostFailure */
+  async withCreated<T>(name: string, args: readonly string[], read: (created: CreatedContainer) => T): Promise<T> {
+    const guard = this.#guard(name, process.pid).on("error", () => undefined);
+    try {
+      await this.call(["create", ...this.#placement(name), "--log-driver=none", ...args]);
+      await this.#execute("podman init", [...this.inScope(name), ...this.#command(["init", name])]);
+      return read(JSON.parse(await this.call(["container", "inspect", name]))[0]);
+    } finally {
+      await this.remove(name).finally(() => guard.kill("SIGKILL"));
+    }
+  }
+
+  #placement(name: string): string[] {
+    return [`--name=${name}`, ...(this.usesSystemd ? ["--cgroups=split"] : [])];
+  }
+
+  /** Starts a process that removes a container if this one dies. @param creator The process that creates the container. */
+  #guard(name: string, creator: number): ChildProcess {
+    // `read` returns when this process's end of the pipe closes. The container may not exist yet, hence the retries.
+    const script = `trap '' HUP TERM; read _; for _ in 1 2 3 4 5 6 7 8; do "$@"; kill -0 ${creator} || exit; sleep 2; done`;
+    const command = ["-c", script, "conun-container-guard", ...this.#command(removal([name]))];
+    const options = { env: this.env, cwd: this.#directory, detached: true };
+    return spawn("/bin/sh", command, { ...options, stdio: ["pipe", "ignore", "ignore"] });
   }
 }
 

@@ -1,17 +1,16 @@
 import { readFileSync } from "node:fs";
 import { isRoot, NOBODY } from "./host.ts";
 import type { InputFolder } from "./input-folder.ts";
-import { INPUT_FOLDER } from "./input-folder.ts";
 import type { LogSink } from "./log-file.ts";
 import type { MountedFolder } from "./mounts.ts";
 import type { SentFiles } from "./sent-files.ts";
-import { CHANNEL_FOLDER, type TaskRequest } from "./task-channel.ts";
+import type { TaskRequest } from "./task-channel.ts";
+import { type Volume, volumeArgument } from "./volumes.ts";
 
 /** The OCI runtime itself needs this much to start a container. */
 const MIN_MEMORY_BYTES = 32 * 2 ** 20;
 const MIN_PROCESSES = 16;
 const MAX_OPEN_FILES = 65_536;
-/** Podman's own time-out counts paused time. It ends a container whose worker and guard process were both killed. */
 const MAX_PAUSED_SECONDS = 86_400;
 /** How long a container can take further tasks that have the time limit of its first. */
 export const REUSE_SECONDS = 86_400;
@@ -57,28 +56,16 @@ export const effectiveLimits = (limits: ContainerLimits): ContainerLimits => ({
   processes: Math.max(limits.processes, MIN_PROCESSES),
 });
 
-/**
- * The arguments of `podman run`: all of a task's isolation.
- *
- * @param mounts Folders of the host by their path in the container, except for /out.
- * @param files Where Podman writes the id of the first process, where it reads further variables, and the input folder.
- * @param channel The folder of its task channel, if it has one.
- */
-export function runArguments(
-  spec: ContainerSpec,
-  mounts: Readonly<Record<string, string>>,
-  files: { readonly pid: string; readonly environment: string; readonly inputs: string },
-  channel?: string,
-): string[] {
-  const { seconds, memoryBytes, diskBytes, processes, threads } = spec.limits;
-  const lifetime = Math.ceil(seconds) + MAX_PAUSED_SECONDS + (channel === undefined ? 0 : REUSE_SECONDS);
+/** After this time, which includes pauses, a container ends even if its worker does not end it. */
+export const lifetimeSeconds = ({ limits, reuse }: ContainerSpec): number =>
+  Math.min(Math.ceil(limits.seconds) + MAX_PAUSED_SECONDS + (reuse ? REUSE_SECONDS : 0), 2 ** 31 - 1);
+
+/** The last arguments of `podman run` and `podman create`: all of a task's isolation. */
+export function containerArguments(spec: ContainerSpec, volumes: readonly Volume[]): string[] {
+  const { memoryBytes, diskBytes, processes, threads } = spec.limits;
   const processIds = Number(readFileSync("/proc/sys/kernel/pid_max", "utf8"));
   return [
-    `--pidfile=${files.pid}`,
     "--pull=never",
-    "--interactive",
-    "--sig-proxy=false",
-    "--log-driver=passthrough",
     "--sdnotify=ignore",
     "--systemd=false",
     "--network=none",
@@ -93,15 +80,12 @@ export function runArguments(
     "--read-only-tmpfs=false",
     "--ipc=none",
     `--tmpfs=/dev/shm:rw,nosuid,nodev,mode=1777,size=${memoryBytes}`,
-    ...Object.entries(mounts).map(([target, source]) => `--volume=${source}:${target}:rw,nosuid,nodev`),
-    ...(channel === undefined ? [] : [`--volume=${channel}:${CHANNEL_FOLDER}:ro,nosuid,nodev`]),
-    ...(spec.inputs === undefined ? [] : [`--volume=${files.inputs}:${INPUT_FOLDER}:ro,nosuid,nodev`]),
+    ...volumes.map(volumeArgument),
     ...spec.devices.map((device) => `--device=${device}`),
     `--memory=${memoryBytes}`,
     `--memory-swap=${memoryBytes}`,
     `--cpus=${threads}`,
     `--pids-limit=${processes}`,
-    `--timeout=${Math.min(lifetime, 2 ** 31 - 1)}`,
     // This also bounds files in /dev/shm. A file that reaches it is over the disk limit.
     `--ulimit=fsize=${Math.max(diskBytes, memoryBytes) + 2 ** 20}`,
     `--ulimit=nofile=${Math.min(ownLimit("open files") ?? MAX_OPEN_FILES, MAX_OPEN_FILES)}`,
@@ -110,7 +94,6 @@ export function runArguments(
     "--ulimit=core=0",
     "--http-proxy=false",
     "--unsetenv-all",
-    `--env-file=${files.environment}`,
     ...spec.environment.map((entry) => `--env=${entry}`),
     "--",
     spec.image,

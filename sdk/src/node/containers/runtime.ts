@@ -17,6 +17,7 @@ import type { Executable, Executed, Execution, LoadOptions, Resources, Runtime }
 import { touch } from "../last-use.ts";
 import { Admission } from "./admission.ts";
 import { Container, type Finished } from "./container.ts";
+import { CrunLauncher } from "./crun-launcher.ts";
 import { checkpointName, createDirectory, fetchResuming, hasCheckpoint, sweep } from "./directory.ts";
 import { DiskFull, MIN_FREE_BYTES } from "./disk-watch.ts";
 import { type Ending, INTERRUPTED, isSignalCode } from "./ending.ts";
@@ -28,11 +29,21 @@ import { hostImage } from "./host-image.ts";
 import { type Allocation, IdleContainers, reservedBytes } from "./idle-containers.ts";
 import { type HeldImage, ImageStore } from "./image-store.ts";
 import { InputCache } from "./input-cache.ts";
+import type { LaunchSpec } from "./launch.ts";
 import { Mounts } from "./mounts.ts";
 import { ownedName } from "./owned-names.ts";
 import { Podman, type PodmanOptions } from "./podman.ts";
+import { podmanLaunch } from "./podman-launch.ts";
 import type { ContainerSpec } from "./run-arguments.ts";
-import { type ContainerCheck, failedCheck, type Probe, requireReadable, selfTest, tryGpu } from "./self-test.ts";
+import {
+  type ContainerCheck,
+  crunProblem,
+  failedCheck,
+  type Probe,
+  requireReadable,
+  selfTest,
+  tryGpu,
+} from "./self-test.ts";
 import { findSentFiles, SENT_VARIABLE, type SentFiles } from "./sent-files.ts";
 import { KILLED } from "./task-channel.ts";
 import { taskResult, unstartedResult } from "./task-result.ts";
@@ -85,6 +96,8 @@ export class ContainerRuntime implements Runtime {
   readonly #pending = new Set<Promise<unknown>>();
   readonly #closing = new AbortController();
   readonly #sweeper: NodeJS.Timeout;
+  /** Set once the self-test has passed with it. */
+  #launcher: CrunLauncher | undefined;
   #endedCpuSeconds = 0;
 
   private constructor(directory: string, podman: Podman, options: ContainerRuntimeOptions) {
@@ -223,9 +236,23 @@ export class ContainerRuntime implements Runtime {
     await Promise.all([...this.#running.keys()].map((container) => container.setPaused(false)));
   }
 
-  /** Observes the memory limit, the process limit, the missing network and a pause in real containers. */
+  /**
+   * Observes the memory limit, the process limit, the missing network and a pause in real containers. If crun alone passes too,
+   * later tasks start without Podman, which is much faster.
+   */
   selfTest(): Promise<ContainerCheck> {
-    return this.#track(selfTest(this.#podman, this.#probe));
+    return this.#track(this.#selfTest());
+  }
+
+  async #selfTest(): Promise<ContainerCheck> {
+    const check = await selfTest(this.#podman, this.#probe);
+    if (!check.ok || this.#launcher !== undefined) return check;
+    const launcher = new CrunLauncher(this.#podman);
+    const problem = await crunProblem(this.#podman, launcher, this.#probe);
+    if (problem === undefined) this.#launcher ??= launcher;
+    if (this.#launcher !== launcher) launcher.close();
+    if (problem === undefined) return check;
+    return { ok: true, detail: `${check.detail} They start slowly, because crun cannot be used directly: ${problem}` };
   }
 
   /** Starts a container with a GPU, even while a task has it. */
@@ -258,6 +285,7 @@ export class ContainerRuntime implements Runtime {
     for (const container of this.#running.keys()) container.stop(INTERRUPTED);
     await this.#idle.evict();
     while (this.#pending.size > 0) await Promise.allSettled(this.#pending);
+    this.#launcher?.close();
     await this.#images.idle();
   }
 
@@ -328,7 +356,8 @@ export class ContainerRuntime implements Runtime {
     const admitted = this.#admission.enter(resources, signal);
     if (this.#admission.needsGpus) void this.#idle.evict(hasGpus);
     const gpus = await admitted;
-    return { container: this.#container({ ...spec, devices: gpus.map(({ device }) => device) }), gpus, scope };
+    const devices = gpus.map(({ device }) => device);
+    return { container: this.#container({ ...spec, devices }, this.#launcher), gpus, scope };
   }
 
   /**
@@ -389,8 +418,9 @@ export class ContainerRuntime implements Runtime {
     await container.remove().catch(() => this.#removeLater(container, 2 * delay));
   }
 
-  #container(spec: ContainerSpec): Container {
-    return new Container(this.#podman, join(this.#directory, "work", ownedName()), spec);
+  #container(spec: ContainerSpec, launcher: CrunLauncher | undefined): Container {
+    const prepare = async (ready: LaunchSpec) => (await launcher?.prepare(ready)) ?? podmanLaunch(this.#podman, ready);
+    return new Container(prepare, join(this.#directory, "work", ownedName()), spec);
   }
 
   readonly #probe: Probe = async ({
@@ -400,20 +430,14 @@ export class ContainerRuntime implements Runtime {
     limits,
     devices = [],
     mounted,
+    launcher,
     during,
   }): Promise<Finished> => {
     const source = await hostImage(programs);
     const image = await this.#images.acquire({ ...source, fetch: (blob, file) => writeFile(file, blob.open()) });
     const [command, environment] = [["sh", "-c", script], image.settings.Env ?? []];
-    const container = this.#container({
-      image: image.id,
-      command,
-      environment,
-      stdin: Buffer.from(stdin),
-      limits,
-      devices,
-      mounted,
-    });
+    const spec = { image: image.id, command, environment, stdin: Buffer.from(stdin), limits, devices, mounted };
+    const container = this.#container(spec, launcher);
     try {
       const watching = during?.(container).catch((error) => container.stop(asHostFailure(error) as Error));
       return await container.run().finally(() => watching);

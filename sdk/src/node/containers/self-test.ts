@@ -3,6 +3,7 @@ import { readlink, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
 import type { Container, Finished } from "./container.ts";
+import type { CrunLauncher } from "./crun-launcher.ts";
 import type { Gpu } from "./gpus.ts";
 import { findProgram } from "./host.ts";
 import { fixFor } from "./host-fixes.ts";
@@ -22,6 +23,8 @@ export type Probe = (trial: {
   readonly limits: ContainerLimits;
   readonly devices?: readonly string[];
   readonly mounted?: readonly MountedFolder[];
+  /** Without this, Podman starts the container. */
+  readonly launcher?: CrunLauncher;
   readonly during?: (container: Container) => Promise<void>;
 }) => Promise<Finished>;
 
@@ -41,6 +44,13 @@ export async function selfTest(podman: Podman, probe: Probe): Promise<ContainerC
   const cause = await firstProblem(probe).catch((error: Error) => error.message);
   if (cause !== undefined) return { ok: false, ...(await diagnose(podman, cause)) };
   return { ok: true, detail: "Containers have no network, obey their memory and process limits, and can be paused." };
+}
+
+/** Repeats the self-test with containers that crun starts. @returns Why tasks cannot start in that way, if they cannot. */
+export async function crunProblem(podman: Podman, launcher: CrunLauncher, probe: Probe): Promise<string | undefined> {
+  if (podman.crun === undefined) return "It is not installed.";
+  const cause = await firstProblem((trial) => probe({ ...trial, launcher })).catch((error: Error) => error.message);
+  return launcher.problem ?? cause;
 }
 
 async function firstProblem(probe: Probe): Promise<string | undefined> {

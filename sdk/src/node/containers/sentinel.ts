@@ -1,4 +1,4 @@
-// A task can survive a signal and exit with 0, but the shell that waits for its `podman run` cannot. So the death of
+// A task can survive a signal and exit with 0, but the shell that waits for its container cannot. So the death of
 // that shell, the sentinel, shows a signal that was sent to the container's scope, the user or the whole machine.
 import { type ChildProcess, type SpawnOptions, spawn } from "node:child_process";
 import { readFileSync, writeFileSync } from "node:fs";
@@ -13,18 +13,20 @@ const SCRIPT = "conun-task.sh";
 
 const quoted = (word: string): string => `'${word.replaceAll("'", "'\\''")}'`;
 
+export const shellCommand = (words: readonly string[]): string => words.map(quoted).join(" ");
+
 /**
- * Runs a command below a sentinel, which exits with its code. They have a process group of their own.
+ * Starts a sentinel that runs a script, and exits with the code of its last command. It has a process group of its own.
  *
  * @param prefix A command that replaces itself with its arguments.
  */
 export function startSentinel(
   prefix: readonly string[],
-  command: readonly string[],
+  script: string,
   options: SpawnOptions & { readonly cwd: string },
 ): ChildProcess {
   // In a file, because some versions of systemd-run expand variables in arguments.
-  writeFileSync(join(options.cwd, SCRIPT), `#!/bin/sh\n${command.map(quoted).join(" ")}\nexit $?\n`);
+  writeFileSync(join(options.cwd, SCRIPT), `#!/bin/sh\n${script}\nexit $?\n`);
   const [program, ...args] = [...prefix, "/bin/sh", SCRIPT];
   const sentinel = spawn(program, args, { ...options, detached: true });
   return sentinel.once("exit", (code) => {

@@ -1,9 +1,9 @@
 import type { ChildProcess } from "node:child_process";
 import { existsSync } from "node:fs";
-import { readFile } from "node:fs/promises";
 import { HostFailure } from "@conun/vm";
+import { read } from "./cgroup.ts";
 import { type Ending, INTERRUPTED, SIGNALLED } from "./ending.ts";
-import type { Podman } from "./podman.ts";
+import type { Launch } from "./launch.ts";
 import { wasSignalled } from "./sentinel.ts";
 
 const POLL_MS = { starting: 10, running: 50, paused: 1000 };
@@ -12,7 +12,6 @@ const START_TIMEOUT_MS = 300_000;
 const MAX_ATTEMPTS = 5;
 
 interface Supervised {
-  readonly name: string;
   readonly pidFile: string;
   wantsPause(): boolean;
   /** Called regularly, and once more at the exit. */
@@ -21,7 +20,7 @@ interface Supervised {
   onRunning(isRunning: boolean): void;
 }
 
-/** Follows a container's process from start to exit, and has Podman pause, resume or remove it. */
+/** Follows a container's process from start to exit, and pauses, resumes or removes it. */
 export class Supervisor {
   /** Of the container's first process, once that exists. */
   pid: number | undefined;
@@ -29,15 +28,13 @@ export class Supervisor {
   isPaused = false;
   /** The first reason to end the container early. */
   stopReason: Ending | Error | undefined;
-  readonly #podman: Podman;
   readonly #container: Supervised;
   #sentinel: ChildProcess | undefined;
   #failedAttempts = 0;
   #onSettled: (() => void)[] = [];
   #wake: () => void = () => undefined;
 
-  constructor(podman: Podman, container: Supervised) {
-    this.#podman = podman;
+  constructor(container: Supervised) {
     this.#container = container;
   }
 
@@ -49,10 +46,11 @@ export class Supervisor {
     return this.hasExited || this.stopReason !== undefined;
   }
 
-  /** @returns Podman's exit code; null if it was killed. */
-  async untilExit(sentinel: ChildProcess): Promise<number | null> {
+  /** @returns The sentinel's exit code; null if it was killed. */
+  async untilExit(launch: Launch, sentinel: ChildProcess): Promise<number | null> {
     const { onPoll, onRunning, wantsPause } = this.#container;
     const onExit = (): void => {
+      this.findProcess();
       onPoll();
       onRunning(false);
       this.hasExited = true;
@@ -60,27 +58,28 @@ export class Supervisor {
     };
     this.#sentinel = sentinel;
     sentinel.once("exit", onExit).on("error", (cause) => {
-      this.stop(new HostFailure("host-broken", `Podman could not be started: ${cause.message}`, { cause }));
+      this.stop(new HostFailure("host-broken", `A container could not be started: ${cause.message}`, { cause }));
       if (sentinel.pid === undefined) onExit();
     });
     const deadline = performance.now() + START_TIMEOUT_MS;
     while (!this.hasExited) {
-      await this.findProcess();
+      this.findProcess();
       if (this.pid === undefined && performance.now() > deadline) {
-        this.stop(new HostFailure("host-timeout", `Podman did not start a container in ${START_TIMEOUT_MS / 1000} s.`));
+        this.stop(new HostFailure("host-timeout", `A container did not start in ${START_TIMEOUT_MS / 1000} s.`));
       }
       onPoll();
-      if (this.stopReason !== undefined) await this.#kill(sentinel);
-      else if (wantsPause() !== this.isPaused && this.pid !== undefined) await this.#switchPause();
+      if (this.stopReason !== undefined) await this.#kill(launch, sentinel);
+      else if (wantsPause() !== this.isPaused && this.pid !== undefined) await this.#switchPause(launch);
       if (this.stopReason === undefined && wantsPause() === this.isPaused) this.#settle();
       await this.#nextPoll();
     }
     return sentinel.exitCode;
   }
 
-  async findProcess(): Promise<void> {
-    if (this.pid !== undefined) return;
-    const pid = Number(await readFile(this.#container.pidFile, "utf8").catch(() => ""));
+  findProcess(): void {
+    const { pidFile } = this.#container;
+    if (this.pid !== undefined || !existsSync(pidFile)) return;
+    const pid = Number(read(pidFile));
     if (!(pid > 0)) return;
     this.pid = pid;
     this.#container.onRunning(true);
@@ -122,10 +121,10 @@ export class Supervisor {
     });
   }
 
-  async #switchPause(): Promise<void> {
+  async #switchPause(launch: Launch): Promise<void> {
     const pauses = this.#container.wantsPause();
     try {
-      await this.#podman.call([pauses ? "pause" : "unpause", this.#container.name]);
+      await launch.setPaused(pauses);
     } catch {
       if (this.isAlive && ++this.#failedAttempts >= MAX_ATTEMPTS) this.stop(INTERRUPTED);
       return;
@@ -135,10 +134,10 @@ export class Supervisor {
     this.#container.onRunning(!pauses);
   }
 
-  async #kill(sentinel: ChildProcess): Promise<void> {
+  async #kill(launch: Launch, sentinel: ChildProcess): Promise<void> {
     this.#container.onRunning(false);
     try {
-      await this.#podman.remove(this.#container.name);
+      await launch.remove();
       if (!(this.stopReason instanceof HostFailure && this.stopReason.code === "host-timeout")) return;
     } catch (error) {
       if (++this.#failedAttempts < MAX_ATTEMPTS) return;

@@ -5,9 +5,9 @@ import { release } from "node:os";
 import { join } from "node:path";
 import { below, entriesIn, haveEqualContent, usedBytes } from "./folders.ts";
 import { execute, isAtLeast, isRoot } from "./host.ts";
-import { overlayArgument } from "./overlay.ts";
 import { CHANGES_FOLDER, SENT_VARIABLE, type SentFiles } from "./sent-files.ts";
 import { TaskLinks } from "./task-links.ts";
+import type { Volume } from "./volumes.ts";
 
 const ROOTLESS_OVERLAY_SINCE = "5.11";
 /** Some kernels otherwise record a renamed file without its content. Without root, `userxattr` turns that off too. */
@@ -41,13 +41,12 @@ export class WorkingFolder {
     this.#isOverlay = sent?.areFew === false && (isRoot() || isAtLeast(release(), ROOTLESS_OVERLAY_SINCE));
   }
 
-  /** The arguments of `podman run` that mount it. */
-  get mountArguments(): string[] {
-    if (!this.#isOverlay) return [`--volume=${this.path}:/out:rw,nosuid,nodev`];
+  get volumes(): Volume[] {
+    if (!this.#isOverlay) return [{ source: this.path, target: "/out", access: "rw" }];
     const layers = { lower: this.#sources.toReversed(), upper: this.path, work: this.#scratch };
     return [
-      overlayArgument("/out", "rw", layers, overlayOptions()),
-      `--volume=${this.path}:${CHANGES_FOLDER}:ro,nosuid,nodev`,
+      { source: { ...layers, options: overlayOptions() }, target: "/out", access: "rw" },
+      { source: this.path, target: CHANGES_FOLDER, access: "ro" },
     ];
   }
 

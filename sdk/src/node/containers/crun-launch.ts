@@ -1,0 +1,127 @@
+import type { ChildProcess } from "node:child_process";
+import { existsSync } from "node:fs";
+import type { Socket } from "node:net";
+import { basename, dirname, join } from "node:path";
+import { CGROUP_ROOT, type Cgroup } from "./cgroup.ts";
+import { type Ending, INTERRUPTED, SIGNALLED } from "./ending.ts";
+import { type Launch, type LaunchSpec, PID_FILE } from "./launch.ts";
+import type { Podman } from "./podman.ts";
+import { lifetimeSeconds } from "./run-arguments.ts";
+import { shellCommand, startSentinel } from "./sentinel.ts";
+import { BUNDLE_FOLDER, type Bundle, ROOT_FOLDER, type Template } from "./template.ts";
+
+/** What is mounted or unmounted under this command does not affect the machine, and ends with its processes. */
+const WITH_OWN_MOUNTS = ["unshare", "--mount", "--propagation=slave"];
+/** With hybrid cgroups, all limits are in version 1. crun supports that only if it does not see version 2 as well. */
+const HIDE_HYBRID = `[ ! -e ${CGROUP_ROOT}/unified/cgroup.procs ] || umount -nl ${CGROUP_ROOT}/unified`;
+/** The guard waits so many tenths of a second for a container that is still starting. */
+const GUARD_ATTEMPTS = 1200;
+
+const deletion = (crun: readonly string[], folder: string): string =>
+  shellCommand([...crun, "delete", "--force", basename(folder)]);
+
+const removal = (crun: readonly string[], folder: string): string =>
+  `${deletion(crun, folder)} && exec ${shellCommand(["rm", "-rf", join(folder, BUNDLE_FOLDER)])}`;
+
+/** Removes the container of this folder, if crun started it and its guard has not removed it. */
+export async function removeUnguarded(podman: Podman, folder: string): Promise<void> {
+  if (podman.crun === undefined || !existsSync(join(folder, BUNDLE_FOLDER))) return;
+  await podman.asOwner([...WITH_OWN_MOUNTS, "/bin/sh", "-c", `${HIDE_HYBRID}\n${removal(podman.crun, folder)}`]);
+}
+
+interface CrunSetting {
+  readonly podman: Podman;
+  readonly crun: readonly string[];
+  /** The command that runs its further arguments in Podman's user namespace. It is empty for root. */
+  readonly inUserNamespace: readonly string[];
+  readonly template: Template;
+  /** Called if crun cannot start the container, whose task then runs again. */
+  onFailure(log: string): void;
+}
+
+/** A container that crun starts from a template, without Podman. */
+export class CrunLaunch implements Launch {
+  readonly #setting: CrunSetting;
+  readonly #spec: LaunchSpec;
+  readonly #bundle: Bundle;
+  #guard: { readonly socket: Socket; readonly ended: Promise<unknown> } | undefined;
+
+  constructor(setting: CrunSetting, spec: LaunchSpec) {
+    this.#setting = setting;
+    this.#spec = spec;
+    this.#bundle = setting.template.writeBundle(spec);
+  }
+
+  get hasImage(): boolean {
+    return this.#setting.template.hasImage;
+  }
+
+  start(streams: readonly number[]): ChildProcess {
+    const { podman, inUserNamespace } = this.#setting;
+    const cwd = this.#spec.folder;
+    const prefix = [...podman.inScope(basename(cwd)), ...inUserNamespace, ...WITH_OWN_MOUNTS];
+    const sentinel = startSentinel(prefix, this.#script(), { env: podman.env, cwd, stdio: [...streams, "pipe"] });
+    if (sentinel.pid === undefined) return sentinel;
+    const socket = (sentinel.stdio[3] as Socket).on("error", () => undefined).resume();
+    this.#guard = { socket, ended: new Promise((resolve) => socket.once("close", resolve)) };
+    return sentinel;
+  }
+
+  /** It stays until the container is removed, so no event in a task's last moment is missed. */
+  cgroup(): Cgroup | undefined {
+    const { cgroup } = this.#bundle;
+    return Number.isNaN(cgroup.oomKills()) ? undefined : cgroup;
+  }
+
+  setPaused(isPaused: boolean): Promise<void> {
+    return this.#bundle.cgroup.setFrozen(isPaused);
+  }
+
+  async ending(status: number, log: string): Promise<Ending> {
+    if (!existsSync(join(this.#spec.folder, PID_FILE))) {
+      this.#setting.onFailure(log);
+      return INTERRUPTED;
+    }
+    // Processes are left if crun was killed, and the cgroup is gone if the guard was signalled.
+    return this.cgroup()?.pids().length === 0 ? { kind: "exited", code: status } : SIGNALLED;
+  }
+
+  async remove(): Promise<void> {
+    this.#guard?.socket.end();
+    await this.#guard?.ended;
+    await removeUnguarded(this.#setting.podman, this.#spec.folder);
+  }
+
+  #script(): string {
+    const { podman, crun } = this.#setting;
+    const { folder } = this.#spec;
+    const { rootOptions, cgroupsPath } = this.#bundle;
+    const helpers = shellCommand([join(CGROUP_ROOT, dirname(cgroupsPath), "runtime")]);
+    const run = ["run", "--keep", `--bundle=${BUNDLE_FOLDER}`, `--pid-file=${join(folder, PID_FILE)}`];
+    return [
+      "set -e",
+      // A cgroup that has processes cannot give limits to those below it.
+      ...(podman.usesSystemd ? [`mkdir ${helpers}`, `echo $$ >${helpers}/cgroup.procs`] : []),
+      HIDE_HYBRID,
+      // The kernel's newer interface refuses a list of layers above 256 bytes.
+      `LIBMOUNT_FORCE_MOUNT2=always mount -nit overlay -o ${shellCommand([rootOptions])} overlay ${ROOT_FOLDER}`,
+      "set +e",
+      `(${this.#guardScript()}) <&3 >/dev/null 2>&1 &`,
+      `${shellCommand([...crun, ...run, basename(folder)])} 3<&-`,
+    ].join("\n");
+  }
+
+  /** Removes the container when this process closes its end of the socket or dies. `$$` is the sentinel. */
+  #guardScript(): string {
+    const { crun } = this.#setting;
+    const { folder } = this.#spec;
+    return `trap '' HUP TERM
+timeout --foreground ${lifetimeSeconds(this.#spec)} /bin/sh -c 'read _'
+attempts=0
+while [ /proc/$$/cwd -ef . ] && [ $((attempts += 1)) -le ${GUARD_ATTEMPTS} ]; do
+  [ -e ${PID_FILE} ] || [ ! -e ${BUNDLE_FOLDER} ] && ${deletion(crun, folder)}
+  sleep 0.1
+done
+${removal(crun, folder)}`;
+  }
+}

@@ -1,0 +1,38 @@
+import { writeFileSync } from "node:fs";
+import { basename, join } from "node:path";
+import { Cgroup } from "./cgroup.ts";
+import { endingOf, inspect } from "./ending.ts";
+import { splitEnvironment } from "./environment.ts";
+import { type Launch, type LaunchSpec, PID_FILE } from "./launch.ts";
+import type { Podman } from "./podman.ts";
+import { containerArguments, lifetimeSeconds } from "./run-arguments.ts";
+
+/** A container that `podman run` starts. */
+export function podmanLaunch(podman: Podman, spec: LaunchSpec): Launch {
+  const { folder } = spec;
+  const name = basename(folder);
+  return {
+    // Podman refuses to remove the image of one of its containers.
+    hasImage: true,
+    start(streams) {
+      const { file, visible } = splitEnvironment(spec.environment);
+      writeFileSync(join(folder, "environment"), file);
+      const args = [
+        `--pidfile=${join(folder, PID_FILE)}`,
+        "--interactive",
+        "--sig-proxy=false",
+        "--log-driver=passthrough",
+        `--timeout=${lifetimeSeconds(spec)}`,
+        `--env-file=${join(folder, "environment")}`,
+        ...containerArguments({ ...spec, environment: visible }, spec.volumes),
+      ];
+      return podman.start(name, args, folder, [...streams]);
+    },
+    cgroup: Cgroup.of,
+    async setPaused(isPaused) {
+      await podman.call([isPaused ? "pause" : "unpause", name]);
+    },
+    ending: async (status, log) => endingOf(status, await inspect(podman, name), log),
+    remove: () => podman.remove(name),
+  };
+}
