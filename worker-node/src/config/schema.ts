@@ -1,6 +1,7 @@
-import { availableParallelism, totalmem } from "node:os";
+import { availableParallelism } from "node:os";
 import { listOf } from "@conun/cli-kit";
 import { con } from "@conun/sdk";
+import { usableMemory } from "@conun/sdk/internal/node";
 import { BOND_RISK, GAS_RESERVE } from "@conun/sdk/protocol";
 import { z } from "zod";
 import { parseHours } from "../idle/hours.ts";
@@ -164,8 +165,8 @@ export const configSchema = z
         requesters: listOf(address).default([]).transform(lower),
         /** On a closed network, also run the containers that any user with a valid invitation posts to the network's pool. Default: `false`. */
         invited: flag.optional(),
-        /** Memory for all container tasks together. Default: half of the machine's. */
-        memory_mib: count.default(Math.floor(totalmem() / MIB / 2)),
+        /** Memory for all container tasks together. Default: half of the machine's, or of the worker's cgroup limit. */
+        memory_mib: count.default(Math.floor(usableMemory() / MIB / 2)),
         /** Maximum disk limit of a container task. */
         max_disk_gib: positive.default(10),
         /** Maximum time limit of a container task. */
