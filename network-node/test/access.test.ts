@@ -17,7 +17,7 @@ import {
   requireBalance,
   transfer,
 } from "@conun/sdk";
-import { fetchLiveness, joinStatement, sendHeartbeat } from "@conun/sdk/internal/pools";
+import { accountStatement, fetchLiveness, joinStatement, sendHeartbeat, setUpAccount } from "@conun/sdk/internal/pools";
 import { getUsage, useInvitation } from "@conun/sdk/members";
 import { developmentSigner } from "@conun/sdk/node";
 import { httpStorage } from "@conun/sdk/storage";
@@ -542,6 +542,40 @@ describe("a closed network's gateways", function () {
     await untilMember(second, false);
     await change({ hash: newSecretPair().hash });
     expect((await fetch(`${urlOf(second)}/status`)).status, "after a revocation").to.equal(401);
+  });
+
+  it("advance CON in a lab, so that jobs need no transfer, and leave the whole quota to any account", async () => {
+    await inviteMachines("bench", 1);
+    const [url] = await invite("regular");
+    const balanceOf = (client) => getBalance(client, { address: client.address });
+    const sent = () => anvil.request("eth_getTransactionCount", administrator.address, "latest");
+    const clients = [];
+    for (const _ of [1, 2, 3]) {
+      clients.push(await clientOf(`${url}/rpc`));
+      await setUpAccount(clients.at(-1), "regular");
+    }
+    expect(await Promise.all(clients.map(balanceOf))).to.deep.equal([con("10") + 1n, con("10"), 1n]);
+    const [first, , last] = clients;
+    const before = await sent();
+    await setUpAccount(first, "regular");
+    await requireBalance(first, con("4"));
+    await postDirectly(first, "4");
+    await requireBalance(first, con("6"));
+    expect(await sent()).to.equal(before);
+
+    expect(await fundsOf(last, {})).to.equal(con("96"));
+    await requireBalance(last, con("96"));
+    expect(await balanceOf(last)).to.equal(con("96"));
+    await postDirectly(last, "96");
+    expect((await failureOf(postDirectly(first, "1"))).code).to.equal("QUOTA_EXCEEDED");
+  });
+
+  it("record an account ahead of its jobs only if it has signed for that user", async () => {
+    const [url] = await invite("neighbour");
+    const signer = Wallet.createRandom();
+    const signature = signer.signMessageSync(accountStatement(deployment.chainId, "regular"));
+    const request = { account: signer.address, purpose: "job", amount: "0x0", signature };
+    expect((await call(url, "conun_allowance", request)).error.message).to.equal("invalid signature");
   });
 
   it("read the chain again after an older release has skipped records", async () => {

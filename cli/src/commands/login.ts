@@ -7,6 +7,7 @@ import { cliError } from "../errors.ts";
 import type { Context } from "../globals.ts";
 import { COMMAND } from "../name.ts";
 import { lineOf } from "./economy/act.ts";
+import { prepareLoginAccount } from "./login-account.ts";
 
 /** Makes a key unless there is one. */
 async function ensureKey({ config, out }: Context): Promise<void> {
@@ -61,6 +62,7 @@ export async function loginCommand(context: Context): Promise<void> {
   }
   if (dryRun) return out.result({ ok: true, dryRun }, "the invitation is valid; nothing was saved (--dry-run)");
   const network = await logIn(context, invitation, { validators });
+  if (user !== undefined) await prepareLoginAccount(context, network, user.name);
   out.result(
     { ok: true, network, user: user?.name },
     `Logged in to ${new URL(network).host} as ${lineOf(user?.name ?? "")}. Commands, Python and the SDK now use this network.`,

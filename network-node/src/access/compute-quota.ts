@@ -1,19 +1,21 @@
 import { payAddressesOf, X402_ADDRESSES } from "@conun/contracts";
 import { type Address, type Client, CON, formatCon, getBalance } from "@conun/sdk";
 import { MAX_MACHINES, min } from "@conun/sdk/internal";
-import { JOIN_METHOD, MACHINE_GAS_CON } from "@conun/sdk/internal/pools";
+import { accountStatement, JOIN_METHOD, MACHINE_GAS_CON } from "@conun/sdk/internal/pools";
 import { ALLOWANCE_METHOD, type AllowanceGrant } from "@conun/sdk/protocol";
 import { keccak256, Transaction, toQuantity } from "ethers";
 import pLimit, { type LimitFunction } from "p-limit";
 import { z } from "zod";
 import { type Call, CODES, Refusal } from "../gateway/calls.ts";
 import type { Access, Standing } from "./access.ts";
+import { advanceFor, jobAllowance } from "./advance.ts";
 import { denied } from "./denied.ts";
 import { totalOf, type User } from "./ledger.ts";
 import { joinMachine } from "./machine-join.ts";
 import { periodOf, renewalText } from "./periods.ts";
 import { MARKET, marketsOf } from "./read-ledger.ts";
 import { type AccessRecord, PEER_ID, sendRecord } from "./records.ts";
+import { signerOf } from "./signer.ts";
 
 /** Wei for gas and challenge bonds: in one grant, in one period, and with the stake of a worker or of a machine. */
 const GAS = { grant: CON, period: 10n * CON, worker: 2n * CON, machine: BigInt(MACHINE_GAS_CON + 2) * CON } as const;
@@ -21,6 +23,8 @@ const GAS = { grant: CON, period: 10n * CON, worker: 2n * CON, machine: BigInt(M
 const RECORDS = { count: 200, ms: 3_600_000 } as const;
 /** Milliseconds in which an admitted transaction reaches geth. */
 const ARRIVAL_MS = 45_000;
+/** A validator that could not pay so many advances keeps its CON for jobs that need it. */
+const ADVANCES_KEPT = 100n;
 const SET_CODE_TYPE = 4;
 
 const allowanceParams = z.tuple([
@@ -29,6 +33,7 @@ const allowanceParams = z.tuple([
     purpose: z.enum(["job", "stake", "gas"]),
     amount: z.string().regex(/^0x[\da-f]{1,24}$/i),
     dryRun: z.boolean().optional(),
+    signature: z.string().optional(),
   }),
 ]);
 const followParams = z.tuple([z.string().regex(PEER_ID)]);
@@ -103,6 +108,8 @@ export class ComputeQuota {
       if (request === undefined) throw new Refusal(CODES.params, "an allowance has account, purpose and amount");
       const isForWork = request.purpose !== "job" && machine !== undefined;
       if (user.machines !== undefined && !isForWork) throw denied(`${ONLY_WORK} Use \`conun-worker join\`.`);
+      if (request.signature !== undefined && !request.dryRun)
+        await this.#bindSigner(user, request.account, request.signature);
       return this.#inTurn(user, (pending) => this.#grant(user, pending, request, machine?.owner));
     }
     if (method === JOIN_METHOD) {
@@ -116,6 +123,12 @@ export class ComputeQuota {
     if (peer === undefined) throw new Refusal(CODES.params, "a node id has 40 hexadecimal digits");
     await this.#inTurn(user, (pending) => this.#follow(user, pending, peer));
     return {};
+  }
+
+  async #bindSigner(user: User, account: string, signature: string): Promise<void> {
+    const signer = signerOf(accountStatement(this.#access.deployment.chainId, user.name), signature);
+    if (signer !== account.toLowerCase()) throw new Refusal(CODES.params, "invalid signature");
+    await this.bind(user, account);
   }
 
   #inTurn<T>({ name }: User, work: (pending: Pending) => Promise<T>): Promise<T> {
@@ -214,13 +227,17 @@ export class ComputeQuota {
     const machine = this.#access.ledger.state.machines.get(owner ?? "");
     const drawn = purpose === "stake" ? (machine?.staked ?? totalOf(user, purpose)) : totalOf(user, purpose, period);
     let amount = GAS.grant;
+    let advance = 0n;
     let limit = GAS.period * BigInt(user.machines ?? 1);
     if (purpose === "job") {
       const left = await this.#requireRoom(user, pending, BigInt(request.amount));
       if (left === undefined || user.compute === null) return {};
-      [amount, limit] = [BigInt(request.amount) - balance, BigInt(user.compute)];
+      const quota = BigInt(user.compute);
+      [amount, limit] = [BigInt(request.amount) - balance, jobAllowance(user, quota, period)];
       const fundable = drawn < limit ? balance + limit - drawn : balance;
       if (amount <= 0n) return { available: toQuantity(min(left, fundable)) };
+      const totals = { sent: drawn + amount, used: quota - left + BigInt(request.amount) };
+      if (this.#access.ledger.state.pool !== undefined) advance = advanceFor(quota, totals);
     } else if (purpose === "stake") {
       if (user.stake === null) throw denied("This invitation does not allow workers.");
       const gas = machine === undefined ? GAS.worker : GAS.machine;
@@ -235,14 +252,16 @@ export class ComputeQuota {
       );
     }
     if (request.dryRun) return { wouldSend: true };
-    if ((await getBalance(client, { address: client.address as Address })) < amount) {
+    const own = await getBalance(client, { address: client.address as Address });
+    if (own < amount + ADVANCES_KEPT * advance) advance = 0n;
+    if (own < amount) {
       // With this code, clients ask the next validator.
       throw new Refusal(CODES.down, "allowances are temporarily unavailable: this validator's account is out of CON");
     }
     const { hash } = await sendRecord(
       client,
-      { kind: "grant", name: user.name, purpose, owner },
-      { transfer: [account, amount] },
+      { kind: "grant", name: user.name, purpose, owner, advance: String(advance) },
+      { transfer: [account, amount + advance] },
     );
     return { hash };
   }

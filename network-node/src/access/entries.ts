@@ -2,8 +2,8 @@
 import type { AllowancePurpose } from "@conun/sdk/protocol";
 import type { Terms } from "./records.ts";
 
-/** Wei that a user has put into jobs on one day, less refunds, and wei that it was sent for each purpose. */
-export type Day = Record<"compute" | AllowancePurpose, bigint> & { jobs: number };
+/** Wei that a user has put into jobs on one day, less refunds, and wei that it was sent for each purpose. `advance` is part of `job`. */
+export type Day = Record<"compute" | "advance" | AllowancePurpose, bigint> & { jobs: number };
 
 export interface User extends Terms {
   readonly name: string;

@@ -98,6 +98,7 @@ export class Ledger {
       else if (record.kind === "machine") this.#setMachine(user, record);
       else {
         dayIn(user, ms)[record.purpose] += amount;
+        dayIn(user, ms).advance += BigInt(record.advance ?? 0);
         const machine = state.machines.get(record.owner ?? "");
         if (machine !== undefined && record.purpose === "stake") machine.staked += amount;
       }
@@ -165,7 +166,7 @@ export class Ledger {
 }
 
 function dayIn({ days }: User, ms: number): Day {
-  days[dayOf(ms)] ??= { compute: 0n, job: 0n, stake: 0n, gas: 0n, jobs: 0 };
+  days[dayOf(ms)] ??= { compute: 0n, job: 0n, advance: 0n, stake: 0n, gas: 0n, jobs: 0 };
   return days[dayOf(ms)] as Day;
 }
 

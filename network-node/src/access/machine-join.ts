@@ -1,5 +1,4 @@
 import { joinStatement, MACHINE_NAME } from "@conun/sdk/internal/pools";
-import { verifyMessage } from "ethers";
 import { z } from "zod";
 import { CODES, Refusal } from "../gateway/calls.ts";
 import type { Access } from "./access.ts";
@@ -7,6 +6,7 @@ import { denied } from "./denied.ts";
 import type { User } from "./ledger.ts";
 import { freeName, whyNoPlace } from "./machine-places.ts";
 import type { AccessRecord } from "./records.ts";
+import { signerOf } from "./signer.ts";
 
 /** Records that are sent for one request: another validator may give away the same name at the same time. */
 const ATTEMPTS = 4;
@@ -20,14 +20,6 @@ const joinParams = z.tuple([
     operatorSignature: z.string(),
   }),
 ]);
-
-function signerOf(statement: string, signature: string): string {
-  try {
-    return verifyMessage(statement, signature).toLowerCase();
-  } catch {
-    throw new Refusal(CODES.params, "invalid signature");
-  }
-}
 
 /** Answers `conun_join`, once the ledger has the machine. Its accounts are those that have signed. @throws Refusal */
 export async function joinMachine(

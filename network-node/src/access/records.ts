@@ -63,7 +63,14 @@ const recordSchema = z.discriminatedUnion("kind", [
   /** The user's node may follow the chain. */
   z.object({ kind: z.literal("follower"), name, peer: z.string().regex(PEER_ID) }),
   /** The transfer that carries this record is drawn from the allowance of the user, or of its machine with this `owner`. */
-  z.object({ kind: z.literal("grant"), name, purpose: z.enum(["job", "stake", "gas"]), owner: account.optional() }),
+  z.object({
+    kind: z.literal("grant"),
+    name,
+    purpose: z.enum(["job", "stake", "gas"]),
+    owner: account.optional(),
+    /** The part of it that no job needed yet. */
+    advance: wei.optional(),
+  }),
   /** The network's pool, on every market: the one of this name that this validator manages. */
   z.object({ kind: z.literal("pool"), pool: z.string(), manager: account }),
   /** A machine takes a place of an invitation, or changes its entry. `hash` is that of its own secret. */

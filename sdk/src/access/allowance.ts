@@ -35,14 +35,15 @@ export async function availableQuota(client: Client, signal?: AbortSignal): Prom
   return available === undefined ? undefined : BigInt(available);
 }
 
-async function askAllowance(
+/** With the `signature` of an `accountStatement`, the validator also records the account as the user's. */
+export async function askAllowance(
   client: Client,
-  { purpose, amount, dryRun, signal }: AllowanceRequest,
+  { purpose, amount, dryRun, signature, signal }: AllowanceRequest & { readonly signature?: string },
 ): Promise<AllowanceGrant> {
   const { provider, rpc, pollingMs } = client;
   const isInvited = rpc?.health().some(({ url }) => secretFor(url) !== undefined);
   if (!isInvited || !(provider instanceof JsonRpcApiProvider)) return {};
-  const request = { account: signing(client).address, purpose, amount: toQuantity(amount), dryRun };
+  const request = { account: signing(client).address, purpose, amount: toQuantity(amount), dryRun, signature };
   try {
     const grant: AllowanceGrant = await abortable(provider.send(ALLOWANCE_METHOD, [request]), signal);
     const { hash } = grant;

@@ -1,5 +1,6 @@
 // Like index.ts. It is separate because it loads ethers, which commands that only read their configuration do not need.
 
+export { accountStatement, setUpAccount } from "../access/account-set-up.ts";
 export { availableQuota } from "../access/allowance.ts";
 export {
   DIRECTORY_PATH,
@@ -42,7 +43,6 @@ export { WarningScanner } from "../logs/warnings.ts";
 export { getNetworkPool } from "../pools/network-pool.ts";
 export { tasksHeldAfterStop } from "../requester/children/stop.ts";
 export { formerManagerOf } from "../requester/plan/pool-identity.ts";
-export { throughRestarts } from "../requester/track/restarts.ts";
 export { type Metering, mayBePublicContainer, meteringOf } from "../runtimes/metering.ts";
 export { timedHourPrice } from "../runtimes/price.ts";
 export { sizeText } from "../sizes.ts";

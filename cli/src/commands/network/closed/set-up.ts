@@ -9,6 +9,7 @@ import type { Context } from "../../../globals.ts";
 import { COMMAND } from "../../../name.ts";
 import { pairs } from "../../../output/output.ts";
 import { logIn } from "../../login.ts";
+import { prepareLoginAccount } from "../../login-account.ts";
 import { browserNote } from "../access/encryption-notes.ts";
 import { usualTerms } from "../access/terms.ts";
 import type { StartOptions } from "../start-options.ts";
@@ -33,7 +34,8 @@ async function createAdministrator(context: Context, folder: MemberFolder, name:
   const terms = { ...usualTerms({ hasPool: true }), isAdministrator: true, hash };
   await decide(folder, { kind: "user", name, terms }, context.signal);
   const invitation = `${urlOf(folder.settings)}/invite/${secret}`;
-  await logIn(context, invitation, { folder: folder.path });
+  const network = await logIn(context, invitation, { folder: folder.path });
+  await prepareLoginAccount(context, network, name);
   return invitation;
 }
 

@@ -1,0 +1,21 @@
+import type { Client } from "../client/client.ts";
+import { signing } from "../client/write.ts";
+import { askAllowance } from "./allowance.ts";
+
+/** What an account signs to have its jobs count against an invitation. */
+export const accountStatement = (chainId: number, user: string): string =>
+  `This account posts jobs on CONUN network ${chainId} with the invitation "${user}".`;
+
+/**
+ * Does what would delay an account's first job in a lab by a block each: it draws an advance, gets gas, and has the account
+ * recorded as the user's. Repeating it sends nothing.
+ *
+ * @throws ConunError `QUOTA_EXCEEDED`, `INVITATION_REFUSED`, `CHAIN_UNAVAILABLE`, `RELAY_REFUSED`.
+ */
+export async function setUpAccount(client: Client, user: string, signal?: AbortSignal): Promise<void> {
+  const { signer, tx } = signing(client);
+  const signature = await signer.signMessage(accountStatement(client.chainId, user));
+  // Any transfer for a job includes the advance.
+  await askAllowance(client, { purpose: "job", amount: 1n, signal });
+  await Promise.all([askAllowance(client, { purpose: "job", amount: 0n, signature, signal }), tx.topUp?.(0n, signal)]);
+}
