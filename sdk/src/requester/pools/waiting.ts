@@ -115,8 +115,11 @@ export class WaitingWatch {
     const reasons = queued === undefined ? [] : await this.#reasonsOf(queued);
     signal.throwIfAborted();
     if (queued === own && own.timeline.length !== this.#state?.timeline.length) return;
+    const isFirstLook = this.#queuedId !== queued?.jobId;
     this.#queuedId = queued?.jobId;
-    this.#tell(reasons.map(describeReason).join("; ") || undefined);
+    // Workers report every few seconds, so one that says nothing of a job at the first look may only be late.
+    const shown = reasons.filter(({ cause }) => !isFirstLook || cause !== "no-report");
+    this.#tell(shown.map(describeReason).join("; ") || undefined);
     const causes = reasons.map(({ cause }) => cause).join();
     if (this.#stall?.causes !== causes) this.#stall = { causes, since: performance.now(), isReported: false };
     if (queued === undefined || this.#stall.isReported) return;
