@@ -79,6 +79,8 @@ class Run:
         self._command: Command | None = None
         self._error: ConunError | None = None
         self._is_stopped = False
+        # Whether all results are checked, and the command only closes the job.
+        self._is_complete = False
         self.is_detached = False
         self.job: str | None = None
         if isinstance(work, Posted):
@@ -134,7 +136,7 @@ class Run:
     def stop(self) -> None:
         """Ends the command, which cancels a job that this run owns."""
         self._is_stopped = True
-        if self._command and not self.is_detached:
+        if self._command and not self.is_detached and not self._is_complete:
             self._command.cancel()
         if self._trial:
             self._trial.stop()
@@ -169,7 +171,7 @@ class Run:
             # The warning comes before the first result, unless the command has failed.
             is_comparing = self._tried is not None and not (is_over and (self._error or self._awaited != set()))
             # `zip` never asks for more than the last one, which so waits for the last checks.
-            is_held = is_comparing or (self._arrivals.given == self.total - 1 and not is_over)
+            is_held = is_comparing or (self._arrivals.given == self.total - 1 and not (is_over or self._is_complete))
             if not is_held and (taken := self._arrivals.take()):
                 index, answer = taken
                 value, messages = answer_of(index, *answer, self._decoder)
@@ -285,6 +287,7 @@ class Run:
                     self._trust(bool(event.get("pool")))
                     self._display.posted(self._progress, job)
                 case {"event": "progress", "text": text}:
+                    self._is_complete |= event.get("complete", False)
                     self.status = as_text(text)
                     self._display.progress(self._progress, self.status)
                 case {"event": "done", "evidence": evidence} if self.cost:

@@ -32,6 +32,11 @@ export class Names {
     return this.#machines.some((one) => sameAddress(one.operator, operator) && one.isDraining);
   }
 
+  /** Whether a pool is that of a trusted lab. */
+  isTrusted(pool: number): boolean {
+    return this.directory?.trusted === true && this.directory.pool?.id === pool;
+  }
+
   isStopped(job: { readonly id: JobState["jobId"]; readonly spec: JobState["spec"] }): boolean {
     return isStoppedByAdministrator(this.directory, job);
   }

@@ -55,6 +55,7 @@ let pools = 0;
  * @param scripts For each member `run(stdin, job, replay)`, `joins(job)` if it leaves some jobs alone, `intrudes(job)` if it takes
  * all of a job that excludes it, `garbles(task, job)` if it does not encrypt a result, and `surcharge` if it adds steps to a batch's bill.
  * `stalls(job)` is "waiting", "claimed", "released" or "committed" where it gets no further; after a claim, `onStalled()` is called.
+ * With `pauseMs` after each batch, members serve a job's checks while it runs.
  */
 export async function scriptedPool(bench: Bench, conun, workers, scripts) {
   const all = scripts.map((script, at) => ({ ...script, worker: workers[at], owner: workers[at].owner.address }));
@@ -125,6 +126,15 @@ export async function scriptedPool(bench: Bench, conun, workers, scripts) {
     const count = Math.ceil(Number(job.spec.taskCount) / job.spec.batchSize);
     const worstCase = await getWorstCase(conun.client, { spec: job.spec, batch: 0n });
     const isTight = job.spec.budget < BigInt(count) * worstCase;
+    if (takers.some(({ pauseMs }) => pauseMs) && !seen.description) {
+      for (let batch = 0; batch < count && !stopped.signal.aborted; batch++) {
+        const member = takers[batch % takers.length];
+        await answer(member, seen, [BigInt(batch)], inputs);
+        await sleep(member.pauseMs);
+        await serveNew();
+      }
+      return;
+    }
     for (const [turn, member] of takers.entries()) {
       const batches = Array.from({ length: count }, (_, batch) => BigInt(batch));
       const own = batches.filter((batch) => Number(batch) % takers.length === turn);
@@ -137,13 +147,16 @@ export async function scriptedPool(bench: Bench, conun, workers, scripts) {
   }
 
   let fromBlock = await conun.client.provider.getBlockNumber();
+  async function serveNew() {
+    for await (const posted of conun.jobs({ fromBlock })) {
+      if (!jobs.some(({ id }) => id === posted.jobId)) await serve(posted);
+      fromBlock = posted.log.blockNumber;
+    }
+    await settleAll();
+  }
   const working = (async () => {
     while (!stopped.signal.aborted) {
-      for await (const posted of conun.jobs({ fromBlock })) {
-        if (!jobs.some(({ id }) => id === posted.jobId)) await serve(posted);
-        fromBlock = posted.log.blockNumber;
-      }
-      await settleAll();
+      await serveNew();
       await sleep(50);
     }
   })();

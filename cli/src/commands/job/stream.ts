@@ -1,6 +1,7 @@
 /** `conun job map --stream`: a map for another program, which reads lines of JSON and holds our standard input. */
 
 import { getJob, guaranteeOf, type Job, type JobId, type Repost, type RunSummary, type TaskResult } from "@conun/sdk";
+import { stopWaitingOn } from "@conun/sdk/internal";
 import { readNames } from "@conun/sdk/internal/status";
 import type { Conun } from "@conun/sdk/node";
 import { decodeExtension, ratesOf } from "@conun/sdk/protocol";
@@ -143,7 +144,13 @@ export async function tellResults(
     const output = await outputFields(result, (event) => tell(context, event), context.signal);
     await tell(context, { event: "result", ...resultFields(result.index, result), ...output });
   };
-  const sink = { write, waits: true, streams: true, onDisputed };
+  // Without fraud proofs, no result changes while the job closes.
+  const complete = async (): Promise<void> => {
+    if (isDisputed || hasReposted || told.size < job.spec.taskCount) return;
+    const { kind } = await job.guarantee({ signal: context.signal });
+    if (kind === "pool") await tell(context, { event: "progress", text: "closing the job", complete: true });
+  };
+  const sink = { write, complete, waits: true, streams: true, onDisputed };
   const bar = {
     tell: (_: number, text: string) => void tell(context, { event: "progress", text }),
     end: () => undefined,
@@ -211,6 +218,7 @@ interface Reader extends Disposable {
 /** Hears when the reader wants no more, or has died. A broken pipe does not end this command, which has a job to cancel. */
 export function watchReader(): Reader {
   const gone = new AbortController();
+  stopWaitingOn(gone.signal);
   const leave = (): void => gone.abort(cliError("INTERRUPTED", "Cancelled through standard input; nothing was spent."));
   let approve: (() => void) | undefined;
   const hear = (data: Buffer): void => {

@@ -1,7 +1,7 @@
 /** The settings and the money of a backup job. */
 import { getWorstCase } from "../../client/actions/market/jobs.ts";
-import { sum } from "../../protocol/amounts.ts";
-import { batchRange } from "../../protocol/spec.ts";
+import { max, min, sum } from "../../protocol/amounts.ts";
+import { batchCount, batchRange } from "../../protocol/spec.ts";
 import { ORDINARY_STEPS } from "../../protocol/speeds.ts";
 import type { ProgramTraits } from "../../runtimes/runtime.ts";
 import type { MapOptions } from "../options.ts";
@@ -36,7 +36,10 @@ async function mostCostOf(job: JobView, signal: AbortSignal | undefined): Promis
   const unfinished = BigInt(claimed + committed + (state.closed ? 0 : waiting));
   const worstCase = await getWorstCase(client, { spec, batch: 0n, signal });
   const batchTasks = BigInt(batchRange(spec, 0n).count);
-  return (await costOf(client, state, signal)) + (unfinished * worstCase) / (RESERVED_SLOTS * batchTasks);
+  const atLimit = (await costOf(client, state, signal)) + (unfinished * worstCase) / (RESERVED_SLOTS * batchTasks);
+  // The batch that is claimed last needs both slots too, so one slot of the smallest batch is never spent.
+  const smallest = await getWorstCase(client, { spec, batch: batchCount(spec) - 1n, signal });
+  return min(atLimit, max(0n, state.funded - smallest / RESERVED_SLOTS));
 }
 
 /**

@@ -4,6 +4,8 @@ import type { Address } from "../../protocol/primitives.ts";
 import { limitOf } from "../../runtimes/container-result.ts";
 import { isOutOfTime } from "../local/short-run.ts";
 import type { TaskResult } from "../track/outputs.ts";
+import { secret } from "../verify/secret.ts";
+import { type Draw, takeRandom } from "./draws.ts";
 import type { Opinions } from "./opinions.ts";
 import { type Author, HERE, type Run, type Runs } from "./runs.ts";
 import type { Doubt } from "./verdict.ts";
@@ -24,6 +26,8 @@ interface Parts {
   /** Undefined if results cannot be compared. */
   readonly agree: ((a: TaskResult, b: TaskResult) => boolean | Promise<boolean>) | undefined;
   readonly share: number;
+  /** Those that were made while the job ran. */
+  readonly draws?: readonly Draw[];
   /** Undefined for a deterministic program, whose run on this machine is the truth. */
   readonly stepsPerSecond: number | undefined;
   /** Whether large outputs go to storage. Workers of earlier releases report the output limit instead. */
@@ -35,7 +39,6 @@ type Camp = readonly Run[];
 
 const authorsOf = (runs: readonly Run[]): Set<Author> => new Set(runs.map(({ author }) => author));
 const membersOf = (authors: Iterable<Author>): Address[] => [...authors].filter((author) => author !== HERE);
-const secret = (bound: number): number => (crypto.getRandomValues(new Uint32Array(1))[0] as number) % bound;
 
 export class Inquiry {
   doubt: Doubt | undefined;
@@ -48,6 +51,7 @@ export class Inquiry {
   /** Tasks whose runs cannot be compared, because the differing files of two of them have left storage. */
   readonly freed: Set<number> = new Set();
   readonly #parts: Parts;
+  readonly #sampled = new Set<Address>();
   /** By task: how many runs it had when they last agreed. */
   readonly #agreed = new Map<number, number>();
 
@@ -132,7 +136,10 @@ export class Inquiry {
     const isChecked = this.isChecked(member, own);
     const open = own.filter((task) => !this.confirmed.has(task));
     const missing = Math.round(share * own.length) - (own.length - open.length);
-    let tasks = await this.#draw(open, Math.max(missing, isChecked ? 0 : 1));
+    const late = this.#lateAmong(member, open);
+    // Earlier checks may have filled the member's share, which must not make its last results safe.
+    const owed = late === undefined ? 0 : Math.floor(share * late.length + secret());
+    let tasks = await this.#draw(late ?? open, Math.max(missing, owed, isChecked ? 0 : 1));
     // A trial may have confirmed all that the member has finished.
     if (tasks.length === 0 && !isChecked) tasks = await this.#draw([...own], 1);
     if (tasks.length === 0) return !isChecked && this.#checkTimeLimit(member, own);
@@ -144,12 +151,24 @@ export class Inquiry {
     return !isChecked && ask(tasks.slice(0, 1), (author) => author === HERE);
   }
 
+  /** The tasks that no confirmed draw could have chosen, once for each member. Undefined if those are all of them, or none. */
+  #lateAmong(member: Address, open: readonly number[]): number[] | undefined {
+    if (this.#sampled.has(member)) return undefined;
+    this.#sampled.add(member);
+    const { draws = [] } = this.#parts;
+    const own = draws.filter(({ members }) => members.includes(member));
+    const confirmed = own.filter(({ tasks }) => tasks.every((task) => this.confirmed.has(task)));
+    const passed = new Set(confirmed.flatMap(({ among }) => among));
+    const late = open.filter((task) => !passed.has(task));
+    return late.length > 0 && late.length < open.length ? late : undefined;
+  }
+
   /** Has another member run one task of a member whose tasks all ran out of time. */
   async #checkTimeLimit(member: Address, own: readonly number[]): Promise<boolean> {
     const checks = own.flatMap((task) => this.#checksOf(member, task));
     for (const run of checks) if (this.#isComparable(await run.result())) this.slow.add(member);
     if (checks.length > 0) return false;
-    const tasks = [own[secret(own.length)] as number];
+    const tasks = [takeRandom([...own])];
     const mayAnswer = (author: Author): boolean => author !== member && author !== HERE;
     return this.#parts.opinions.ask({ purpose: "check", tasks, mayAnswer });
   }
@@ -158,10 +177,7 @@ export class Inquiry {
   async #draw(open: number[], count: number): Promise<number[]> {
     const drawn: number[] = [];
     while (drawn.length < count && open.length > 0) {
-      const at = secret(open.length);
-      const task = open[at] as number;
-      open[at] = open.at(-1) as number;
-      open.pop();
+      const task = takeRandom(open);
       if (this.#isComparable(await this.#parts.runs.of(task)[0]?.result())) drawn.push(task);
     }
     return drawn.sort((a, b) => a - b);

@@ -1,21 +1,15 @@
 /** Gets further runs of tasks: from other members of the pool, or from this machine. */
-import { HostFailure } from "@conun/vm";
-import { ConunError } from "../../errors/error.ts";
 import type { PoolWorker } from "../../pools/workers.ts";
 import { isPrivate, UNDECRYPTABLE } from "../../private/spec.ts";
-import { type Address, type ResultRoot, ZERO_HASH } from "../../protocol/primitives.ts";
-import { batchOf } from "../../protocol/spec.ts";
-import type { Executable } from "../../runtimes/runtime.ts";
+import type { Address, JobId } from "../../protocol/primitives.ts";
 import { StorageError } from "../../storage/errors.ts";
-import { sameTasks } from "../children/same.ts";
 import { wasStopped } from "../children/stop.ts";
-import { runTask, runtimeOf } from "../local/runtime.ts";
 import { offlineAmong } from "../track/liveness.ts";
-import { taskResults } from "../track/outputs.ts";
+import type { TaskResult } from "../track/outputs.ts";
 import type { CheckOptions, PostedCheck } from "../verify/options.ts";
 import type { CheckJob, CheckJobs } from "./check-jobs.ts";
-import { withDetails } from "./details.ts";
 import type { PoolJob } from "./job.ts";
+import { LocalRuns } from "./local-runs.ts";
 import { type Comparison, inParts } from "./record.ts";
 import { type Author, HERE, type Runs } from "./runs.ts";
 import type { Obstacle } from "./verdict.ts";
@@ -55,6 +49,15 @@ const MESSAGES: Readonly<Record<PostedCheck["purpose"], (tasks: string) => strin
   redo: (tasks) => `Other members redo ${tasks} of a member whose results were discarded.`,
 };
 
+export function announce(
+  { onPosted }: CheckOptions,
+  jobId: JobId,
+  purpose: PostedCheck["purpose"],
+  tasks: number,
+): void {
+  onPosted?.({ jobId, purpose, tasks, message: MESSAGES[purpose](`${tasks} task${tasks === 1 ? "" : "s"}`) });
+}
+
 function asFreed(error: unknown): "freed" {
   if (error instanceof StorageError && error.code === "STORAGE_NOT_FOUND") return "freed";
   throw error;
@@ -69,16 +72,17 @@ export class Opinions {
   /** Members that let a check pass by; they are not waited for again, except for a redo. */
   readonly #absent = new Set<Address>();
   #lostJobs = 0;
-  #executable: Promise<Executable | undefined> | undefined;
+  readonly #local: LocalRuns;
 
   constructor(parts: Parts) {
     this.#parts = parts;
+    this.#local = new LocalRuns(parts.pool, parts.options, parts.signal);
   }
 
   /** Waits for a job, and adds its answers to the runs. @returns Its tasks that have none, and whether a member that claimed some has failed. */
-  async collect(check: CheckJob): Promise<{ readonly open: number[]; readonly isLost: boolean }> {
+  async collect(check: CheckJob, waits = true): Promise<{ readonly open: number[]; readonly isLost: boolean }> {
     const { jobs, runs, able, options } = this.#parts;
-    const { patience = PATIENCE_SECONDS } = options;
+    const patience = waits ? (options.patience ?? PATIENCE_SECONDS) : 0;
     // A redo is worth waiting for a member to return.
     const { authors, intruders, isStranded } =
       check.purpose === "redo"
@@ -98,6 +102,11 @@ export class Opinions {
     return { open, isLost: isStranded || intruders.length + unreadable.size > 0 };
   }
 
+  readonly addLocal = (result: TaskResult): void => {
+    this.#parts.runs.add(result.index, { author: HERE, source: "here", result: async () => result });
+    this.ranHere++;
+  };
+
   /** @returns Whether anything new is known: a run, or a violation. */
   async ask(question: Question): Promise<boolean> {
     if (await this.#isStopped()) return false;
@@ -116,7 +125,7 @@ export class Opinions {
 
   /** Releases the program, if it was loaded on this machine. */
   close(): void {
-    this.#executable?.then((executable) => executable?.[Symbol.dispose]()).catch(() => undefined);
+    this.#local.close();
   }
 
   /** A stop ends paid checks, unless the reader has asked for a share. */
@@ -153,8 +162,7 @@ export class Opinions {
       }
       this.obstacle = check === undefined ? "budget" : "unanswered";
       if (check === undefined) break;
-      const message = MESSAGES[purpose](`${open.length} task${open.length === 1 ? "" : "s"}`);
-      options.onPosted?.({ jobId: check.job.id, purpose, tasks: open.length, message });
+      announce(options, check.job.id, purpose, open.length);
       const collected = await this.collect(check);
       const isUnanswered = collected.open.length === open.length;
       open = collected.open;
@@ -169,36 +177,8 @@ export class Opinions {
 
   /** @returns Whether any task has run. */
   async #runHere(tasks: readonly number[]): Promise<boolean> {
-    const { pool, runs, mayRunHere, options, signal } = this.#parts;
-    if (!mayRunHere) return false;
-    const { job, source, load } = pool;
-    const unable = (error: unknown): undefined => {
-      const isMissing = error instanceof ConunError && error.code === "RUNTIME_MISSING";
-      if (!isMissing && !(error instanceof HostFailure)) throw error;
-    };
-    const { spec, program } = await source.job(job.id, { signal });
-    this.#executable ??= load(program, signal).catch(unable);
-    const executable = await this.#executable;
-    if (executable === undefined) return false;
-    // A native task may fill this machine.
-    const lanes = executable.traits.isDeterministic ? runtimeOf(job.client).threads : 1;
-    const [before, inputs] = [this.ranHere, sameTasks(job, tasks, signal)];
-    const lane = async (): Promise<void> => {
-      for await (const { index, region } of inputs) {
-        options.onRecompute?.(index);
-        const ended = await runTask(executable, spec, region, signal).catch(unable);
-        if (ended === undefined) return;
-        const place = {
-          batch: { batch: batchOf(job.spec, index), firstTask: BigInt(index) },
-          root: ZERO_HASH as ResultRoot,
-          final: true,
-        };
-        const [result] = taskResults(place, [ended]).map((one) => withDetails(one, executable.traits, pool.files));
-        runs.add(index, { author: HERE, source: "here", result: async () => result });
-        this.ranHere++;
-      }
-    };
-    await Promise.all(Array.from({ length: lanes }, lane));
+    const before = this.ranHere;
+    if (this.#parts.mayRunHere) await this.#local.run(tasks, this.addLocal);
     return this.ranHere > before;
   }
 }

@@ -11,17 +11,20 @@ import { readNames } from "../../status/names.ts";
 import { connections } from "../children/connection.ts";
 import { isCutOff } from "../local/short-run.ts";
 import type { TaskResult } from "../track/outputs.ts";
+import { isAllRevealed, progressOf } from "../track/progress.ts";
 import type { ResultsOptions } from "../types/results-options.ts";
-import { areIdentical, DEFAULT_TOLERANCE, hasFailed, requireComparison } from "../verify/comparison.ts";
+import { areIdentical, hasFailed, requireComparison } from "../verify/comparison.ts";
 import type { CheckOptions, CheckProgress, PoolVerdict } from "../verify/options.ts";
 import { CHECKED_SHARE } from "../verify/sampling.ts";
 import type { Coverage } from "./backup-plan.ts";
 import { Backups } from "./backups.ts";
-import { CheckJobs } from "./check-jobs.ts";
+import { type CheckJob, CheckJobs } from "./check-jobs.ts";
 import { backedUpBatch, coveredResults } from "./covered-results.ts";
 import { withDetails } from "./details.ts";
 import { Deviations } from "./deviations.ts";
 import { differenceOf } from "./difference.ts";
+import { shareOfEachMember, shareOfJob } from "./draws.ts";
+import { EarlyChecks } from "./early-checks.ts";
 import { ableWorkersFor, fitnessFor } from "./fitness.ts";
 import { Inquiry } from "./inquiry.ts";
 import type { PoolJob } from "./job.ts";
@@ -49,6 +52,23 @@ interface Outcome {
   readonly apply: (result: TaskResult) => Promise<TaskResult>;
 }
 
+interface JobFacts {
+  readonly traits: ProgramTraits;
+  /** Whether the rules of a trusted lab apply. */
+  readonly isTrusted: boolean;
+  readonly isRunning: boolean;
+}
+
+async function factsOf({ job }: PoolJob, { share }: CheckOptions, signal: AbortSignal | undefined): Promise<JobFacts> {
+  const [traits, state, names] = await Promise.all([
+    job.traits({ signal }),
+    job.state({ signal }),
+    share === undefined ? readNames(job.client, signal) : undefined,
+  ]);
+  const isTrusted = names?.isTrusted(decodeExtension(job.spec).pool) === true;
+  return { traits, isTrusted, isRunning: !isAllRevealed(progressOf(state, Number.NEGATIVE_INFINITY)) };
+}
+
 /** The checks of one job by one reader. */
 class PoolChecks {
   /** Tasks whose results were found not to decrypt. */
@@ -59,9 +79,18 @@ class PoolChecks {
   readonly #signal: AbortSignal | undefined;
   readonly #jobs: CheckJobs;
   readonly #traits: ProgramTraits;
+  /** Of the checks that are waited for. */
   readonly #share: number;
+  readonly #isTrusted: boolean;
+  readonly #wasRunning: boolean;
+  #early: EarlyChecks | undefined;
 
-  private constructor(pool: PoolJob, traits: ProgramTraits, options: CheckOptions, signal: AbortSignal | undefined) {
+  private constructor(
+    pool: PoolJob,
+    { traits, isTrusted, isRunning }: JobFacts,
+    options: CheckOptions,
+    signal: AbortSignal | undefined,
+  ) {
     const { client, spec } = pool.job;
     const mayPost = options.post !== false && sameAddress(client.address, spec.requester);
     this.#pool = pool;
@@ -73,7 +102,9 @@ class PoolChecks {
     });
     this.backups = new Backups(pool.job, this.#jobs, options);
     this.#traits = traits;
-    this.#share = options.share ?? CHECKED_SHARE;
+    this.#share = options.share ?? (isTrusted ? 0 : CHECKED_SHARE);
+    this.#isTrusted = isTrusted;
+    this.#wasRunning = isRunning;
   }
 
   /** @throws ConunError `ARGUMENT_INVALID` */
@@ -82,10 +113,11 @@ class PoolChecks {
     if (!(share >= 0 && share <= 1)) throw failure("ARGUMENT_INVALID", `check.share: ${share} is not from 0 to 1.`);
     if (!(patience >= 0)) throw failure("ARGUMENT_INVALID", `check.patience: ${patience} is not a number of seconds.`);
     requireComparison(options);
-    const traits = await pool.job.traits({ signal });
+    const facts = await factsOf(pool, options, signal);
+    const { traits } = facts;
     const published: PoolJob["published"] = async (...asked) =>
       (await pool.published(...asked))?.map((result) => withDetails(result, traits, pool.files));
-    const checks = new PoolChecks({ ...pool, published }, traits, options, signal);
+    const checks = new PoolChecks({ ...pool, published }, facts, options, signal);
     if (!traits.isDeterministic) await checks.#jobs.findTrials();
     await checks.#jobs.findChecks();
     return checks;
@@ -93,11 +125,15 @@ class PoolChecks {
 
   /** Whether earlier checks may have refuted results, or backups added some. */
   get hasHistory(): boolean {
-    return (this.#options.liars?.length ?? 0) > 0 || this.#jobs.all.some(({ purpose }) => purpose !== "trial");
+    // The samples of a running job have not been compared yet.
+    const isHistory = ({ purpose }: CheckJob): boolean =>
+      purpose === "check" ? !this.#wasRunning : purpose !== "trial";
+    return (this.#options.liars?.length ?? 0) > 0 || this.#jobs.all.some(isHistory);
   }
 
-  /** Whether a member may still be named. One sample can discard all its results, so none is safe before the last check. */
-  get mayRefute(): boolean {
+  /** Whether a reader that waits for checks has any. One sample can discard all of a member's results, so none is safe before the last. */
+  get holdsResults(): boolean {
+    if (this.#isTrusted) return false;
     return this.#share > 0 || this.#jobs.all.length > 0 || isPrivate(this.#pool.job.spec);
   }
 
@@ -113,6 +149,18 @@ class PoolChecks {
     );
   }
 
+  /** Draws checks as results arrive, until the signal aborts. */
+  async drawEarly(signal: AbortSignal): Promise<void> {
+    const [pool, jobs, options] = [this.#pool, this.#jobs, this.#options];
+    const { isDeterministic } = this.#traits;
+    // Which results an earlier process has drawn from is unknown, so the inquiry draws the rest of a share.
+    const mayDraw = this.#isTrusted || (this.#share > 0 && jobs.samples.length === 0);
+    if (!mayDraw || !(isDeterministic || jobs.canPost)) return;
+    const tasks = Number(pool.job.spec.taskCount);
+    this.#early = new EarlyChecks({ pool, jobs, options, isDeterministic });
+    await this.#early.run(this.#isTrusted ? shareOfJob(tasks) : shareOfEachMember(tasks, this.#share), signal);
+  }
+
   /** Checks the revealed results. @param timeout Seconds for which outputs are waited for. */
   async run(coverage: Coverage, timeout: number): Promise<Outcome> {
     const [pool, options, signal, jobs] = [this.#pool, this.#options, this.#signal, this.#jobs];
@@ -125,12 +173,7 @@ class PoolChecks {
     const members = asksMembers ? await getPoolMembers(job.client, { pool: id, signal }) : [];
     const authors = [...coverage.authors.values(), ...[...coverage.backups.values()].map(({ author }) => author)];
     const isAlone = asksMembers && new Set([...able.map(({ owner }) => owner), ...authors]).size < 2;
-    const last = jobs.all.findLast(({ tolerance }) => tolerance !== undefined)?.tolerance;
-    // Naming files to leave out asks for the built-in comparison.
-    const recorded = last === "custom" && options.compareIgnore !== undefined ? undefined : last;
-    const comparison = options.compare ? "custom" : (options.tolerance ?? recorded ?? DEFAULT_TOLERANCE);
-    const compareIgnore =
-      options.compareIgnore ?? jobs.all.findLast((one) => one.compareIgnore !== undefined)?.compareIgnore;
+    const { tolerance: comparison, compareIgnore } = jobs.comparisonFor(options);
     const ignored = comparison === "custom" || isDeterministic ? "" : (compareIgnore ?? "");
     const deviations = new Deviations();
     const compare =
@@ -163,10 +206,14 @@ class PoolChecks {
       options,
       signal,
     });
-    for (const check of jobs.all.filter(({ purpose }) => purpose !== "backup")) await opinions.collect(check);
+    if (this.#isTrusted) await jobs.stopSamples();
+    for (const check of jobs.all.filter(({ purpose }) => purpose !== "backup"))
+      await opinions.collect(check, !this.#isTrusted || check.purpose !== "check");
+    const { draws = [], localResults = [] } = this.#early ?? {};
+    for (const result of localResults) opinions.addLocal(result);
     const share = isAlone ? 0 : this.#share;
     const storesOutputs = Number(taskLimitsOf(job.spec).outputBytes) === OPEN_OUTPUT_LIMIT;
-    const inquiry = new Inquiry({ runs, opinions, agree, share, stepsPerSecond, storesOutputs });
+    const inquiry = new Inquiry({ runs, opinions, agree, share, draws, stepsPerSecond, storesOutputs });
     await inquiry.run().finally(() => opinions.close());
 
     const contributions = await inquiry.contributions();
@@ -195,7 +242,8 @@ class PoolChecks {
           (error: unknown) => (isLost(error) ? undefined : Promise.reject(error)),
         )),
       obstacle: obstacles.find(([, holds]) => holds)?.[0] ?? opinions.obstacle ?? "unanswered",
-      unchecked: unchecked.map(([member]) => member),
+      isTrusted: this.#isTrusted,
+      unchecked: this.#isTrusted ? [] : unchecked.map(([member]) => member),
       slow: unchecked.map(([member]) => member).filter((member) => inquiry.slow.has(member)),
       confirmed: inquiry.confirmed.size,
       largestDifference: deviations.largestAmong(inquiry.confirmed),
@@ -250,7 +298,7 @@ function refutedResult(place: Place, author: Address | undefined): TaskResult {
   };
 }
 
-/** As `Job.results`. The checks begin when all batches are revealed. Even without checks, nothing refuted earlier is handed out. */
+/** As `Job.results`. The checks are judged when all batches are revealed. Even without checks, nothing refuted earlier is handed out. */
 export async function* poolResults(
   pool: PoolJob,
   options: ResultsOptions,
@@ -264,15 +312,18 @@ export async function* poolResults(
     for await (const result of pool.unchecked(reading(final))) yield checks.detailed(result);
     return;
   }
-  const waits = final || (check.wait === true && checks.mayRefute) || checks.hasHistory;
+  const waits = final || (check.wait === true && checks.holdsResults) || checks.hasHistory;
   const expectsChecks = !waits && (await checks.willCheck());
   /** Results that will be replaced, and tasks that may be posted again with a higher limit once the checks have their budget. */
   const held = new Map<number, TaskResult>();
   // Only reading all results of a private job shows whether they decrypt.
   const readsAll = !waits || (isPrivate(job.spec) && options.check !== false);
   const left = new AbortController();
+  const running = AbortSignal.any([left.signal, ...(signal === undefined ? [] : [signal])]);
+  const drawing = checks.drawEarly(running);
+  drawing.catch((error: unknown) => left.abort(error));
   const covering = checks.backups.wait({
-    signal: AbortSignal.any([left.signal, ...(signal === undefined ? [] : [signal])]),
+    signal: running,
     // The reader applies the other timeouts, after it has handed out what was revealed in time.
     ...(readsAll ? { timeouts: { chain: timeouts.chain } } : { timeouts, onAnswer }),
   });
@@ -290,6 +341,7 @@ export async function* poolResults(
     coverage = await covering;
   } finally {
     left.abort();
+    await drawing;
   }
   const backedUp = [...coverage.backups.keys()].map((task) => Number(batchOf(job.spec, task)));
   for (const batch of new Set(backedUp)) check.onBackup?.(batch);

@@ -37,6 +37,7 @@ export interface Findings {
   readonly violations: ReadonlyMap<string, Violation>;
   readonly doubt: Doubt | undefined;
   readonly obstacle: Obstacle;
+  readonly isTrusted?: boolean;
   readonly comparison: Comparison;
   /** The patterns of the files that were not compared. */
   readonly ignored: string;
@@ -92,9 +93,16 @@ function describeLargest({
   return `Some runs agreed only within the tolerance. The largest difference is a relative ${relative.toExponential(1)}: ${values.join(" against ")} in ${placeName(file)} of task ${task}.`;
 }
 
+function describeAgreement({ confirmed, isTrusted }: Findings): string {
+  const results = counted(confirmed, "result");
+  if (isTrusted) return `The lab's machines are trusted. Spot checks confirmed ${results} while the job ran.`;
+  if (confirmed === 0) return "There was no finished task to check.";
+  return `Spot checks confirmed ${results}, at least one from each member that took part.`;
+}
+
 export function verdictOf(findings: Findings, nameOf: NameOf): PoolVerdict {
   const { pool, liars, violations, doubt, obstacle, unchecked, slow, confirmed, redone, refuted } = findings;
-  const { difference, ignored, largestDifference } = findings;
+  const { difference, ignored, largestDifference, isTrusted } = findings;
   const skipped = unchecked.filter((owner) => !slow.includes(owner));
   const why = OBSTACLES[obstacle];
   const sentences = [
@@ -121,15 +129,15 @@ export function verdictOf(findings: Findings, nameOf: NameOf): PoolVerdict {
   const isIncomplete = refuted > 0 || (unchecked.length > 0 && !isExpected);
   const clean = liars.length > 0 ? "corrected" : unchecked.length > 0 || confirmed === 0 ? "unchecked" : "passed";
   const except = ignored === "" || confirmed === 0 ? "" : ` Files that match ${plainLine(ignored)} were not compared.`;
-  const passed = `Spot checks confirmed ${counted(confirmed, "result")}, at least one from each member that took part.`;
   const largest = doubt === undefined ? largestDifference : undefined;
   const within = largest === undefined ? "" : ` ${describeLargest(largest)}`;
-  const message = sentences.join(" ") || (confirmed === 0 ? "There was no finished task to check." : passed);
+  const message = sentences.join(" ") || describeAgreement(findings);
   return {
     outcome: doubt?.outcome ?? (isIncomplete ? "incomplete" : clean),
     liars,
     suspects: doubt?.outcome === "disputed" ? doubt.suspects : [],
     ...(largest !== undefined && { largestDifference: largest }),
+    ...(isTrusted && { isTrusted }),
     message: message + within + except,
   };
 }

@@ -45,7 +45,7 @@ export interface JobView {
     options: Pick<VerifyOptions, "atOnce" | "play" | "onProgress" | "signal">,
   ): Promise<unknown>;
   leave(options?: WriteOptions & { readonly closeOnly?: boolean }): Promise<void>;
-  cancel(options?: ClaimOptions): Promise<Cancelled>;
+  cancel(options?: ClaimOptions & { readonly now?: boolean }): Promise<Cancelled>;
   settle(options?: SettleOptions): Promise<Settled>;
 }
 

@@ -42,7 +42,8 @@ export interface CheckOptions {
   readonly running?: ReadonlyMap<number, Promise<TriedTask | undefined>> | undefined;
   /**
    * With `final: false`, holds a batch back until its drawn checks and the earlier ones of its worker have passed. For readers
-   * that cannot take a result back. Final results always wait.
+   * that cannot take a result back. Final results always wait. In a trusted lab, a container job or a private one waits
+   * only if `share` is given.
    */
   readonly wait?: boolean | undefined;
   /**
@@ -96,6 +97,8 @@ export interface PoolVerdict {
    * - `incomplete`: some checks or tasks to redo found no member or no budget, or a member finished no task in time.
    */
   readonly outcome: "passed" | "corrected" | "unchecked" | "unreproducible" | "disputed" | "incomplete";
+  /** Set in a trusted lab, unless a share was named. There, `passed` needs only one agreeing check, and `unchecked` is usual. */
+  readonly isTrusted?: true;
   /** Owners whose results were discarded. */
   readonly liars: readonly Address[];
   readonly suspects: readonly Address[];

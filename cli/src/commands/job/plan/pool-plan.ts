@@ -25,6 +25,11 @@ function threadHours(wei: bigint): string {
   return `${hours.toLocaleString("en", { maximumSignificantDigits: 2 })} thread-hours`;
 }
 
+function checksText({ check }: Checking, isTrusted: boolean): string {
+  if (isTrusted && check === undefined) return "one task in 50 is spot-checked while the job runs";
+  return `results are ${check === 0 ? "not checked" : "spot-checked"}`;
+}
+
 /** The plan of a job that rests on trust in a pool; undefined for other jobs. @param budget Wei. */
 export function poolPlan(plan: Plan, names: Names, budget: bigint, rates: Rates, reader: Reader): string | undefined {
   const { spec, measured, expected, guarantee, unknown, readers = [] } = plan;
@@ -48,10 +53,7 @@ export function poolPlan(plan: Plan, names: Names, budget: bigint, rates: Rates,
         ["usage", `${bound} ${threadHours(expected)}; only the time used counts against your quota`],
         ["", unknown?.replace(/^[^.]*\. /, "")],
         ["reserved", `${threadHours(budget)} (${aboutCon(budget)}), until the job ends`],
-        [
-          "guarantee",
-          `The lab's machines are trusted, and results are ${plan.check === 0 ? "not checked" : "spot-checked"}.`,
-        ],
+        ["guarantee", `The lab's machines are trusted, and ${checksText(plan, names.isTrusted(pool))}.`],
         [
           "data",
           guarantee.isPrivate ? guarantee.privacy : "Other invited users can read it, unless the job is private.",

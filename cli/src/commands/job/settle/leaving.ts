@@ -19,11 +19,11 @@ export interface Standing extends Pick<Extract<RunEvent, { type: "released" }>, 
 }
 
 /** "All 12 results are here and checked", as far as that is so. */
-function hereText({ results, recomputed, unchecked, segments }: CheckProgress): string {
+function hereText({ results, recomputed, bought = 0, unchecked, segments }: CheckProgress): string {
   const here = results === 1 ? "The result has arrived" : `All ${results} results have arrived`;
   if (unchecked > 0) return `${here}; ${unchecked} could not be checked`;
   if (segments !== undefined) return `${here}; ${segments.confirmed} of ${segments.total} segments are confirmed`;
-  if (recomputed === 0) return `${here}, unchecked`;
+  if (recomputed === 0) return bought === 0 ? `${here}, unchecked` : `${here}; ${bought} checked by other workers`;
   return recomputed < results
     ? `${here} and passed spot checks (${recomputed} recomputed)`
     : `${here} and passed a full check`;

@@ -87,7 +87,7 @@ export function runNotes(context: Context, client: Client): (event: RunEvent) =>
       case "checking":
         return out.note(event.posted.message, event.posted.purpose === "check" ? "status" : undefined);
       case "verdict":
-        return event.verdict.outcome === "passed"
+        return event.verdict.outcome === "passed" || (event.verdict.isTrusted && event.verdict.outcome === "unchecked")
           ? out.note(event.verdict.message, "status")
           : out.note(`warning: ${event.verdict.message}`);
       case "replaced":
