@@ -151,6 +151,18 @@ class Computed(Project):
             trial["seen"] = True
             return trial
 
+        class Station:
+            def clean(self):
+                self.dropped = 1
+
+        def cleaning(station):
+            station.clean()
+
+        def delegating(trial):
+            centering(trial)
+
+        self.assertIn("input `station` in place", self.said_by_executor(cleaning, Station()))
+        self.assertIn("input `trial` in place", self.said_by_executor(delegating, {}))
         self.assertIn("input `signal` in place", self.said_by_executor(centering, {}))
         self.assertEqual([self.said_by_executor(one, {}) for one in (copying, returning)], ["", ""])
 

@@ -50,7 +50,19 @@ def describe_lost_changes(definitions: Iterable[ast.AST]) -> str | None:
     return None
 
 
-def changed_inputs(function: ast.FunctionDef) -> set[str]:
+def passed_to(changing: set[str], statement: ast.stmt) -> set[str]:
+    """The variables in `clean(table)` and `table.clean()`, if `clean` is one of these functions."""
+    passed: list[ast.expr] = []
+    for node in ast.walk(statement):
+        match node:
+            case ast.Call(ast.Attribute(holder, name)) if name in changing:
+                passed.append(holder)
+            case ast.Call(ast.Name(name), arguments) if name in changing:
+                passed += arguments
+    return {root.id for root in map(root_of, passed) if root}
+
+
+def changed_inputs(function: ast.FunctionDef, changing: set[str]) -> set[str]:
     """Its parameters, and variables that hold parts of them, that it changes in place and does not return."""
     nodes = list(ast.walk(function))
     inputs = {one.arg for one in function.args.args}
@@ -58,6 +70,8 @@ def changed_inputs(function: ast.FunctionDef) -> set[str]:
     objects = {root.id for one in nodes if not isinstance(one, ast.Name) and (root := root_of(one))}
     changed: set[str] = set()
     for statement in sorted((one for one in nodes if isinstance(one, ast.stmt)), key=lambda one: one.lineno):
+        if not hasattr(statement, "body"):
+            changed |= passed_to(changing, statement) & inputs
         match statement:
             case ast.Assign([ast.Name(name)], value):
                 source = root_of(value)
@@ -71,7 +85,12 @@ def changed_inputs(function: ast.FunctionDef) -> set[str]:
 
 def describe_changed_inputs(definitions: Iterable[ast.AST], names: set[str]) -> str | None:
     """names: those that the code uses. A function that another one calls gets its arguments within the task."""
-    functions = [one for one in definitions if isinstance(one, ast.FunctionDef) and one.name not in names]
-    if changed := {name for one in functions for name in changed_inputs(one)} - {"self", "cls"}:
+    functions = [one for one in definitions if isinstance(one, ast.FunctionDef) and not one.name.startswith("__")]
+    changing: set[str] = set()
+    while more := {one.name for one in functions if changed_inputs(one, changing)} - changing:
+        changing |= more
+    called = names | {node.id for one in functions for node in ast.walk(one) if isinstance(node, ast.Name)}
+    outermost = [one for one in functions if one.name not in called]
+    if changed := {name for one in outermost for name in changed_inputs(one, changing)} - {"self", "cls"}:
         return f"The function changes its input `{min(changed)}` in place, but yours stays as it is. Return it instead."
     return None
