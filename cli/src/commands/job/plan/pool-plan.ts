@@ -17,7 +17,8 @@ type Plan = Pick<Estimate, "spec" | "measured" | "expected" | "unknown" | "reade
 export type ProgramKind = Pick<LoadedProgram["traits"], "isDeterministic">;
 
 /** These depend on the worker's processor, C library and file system, whatever the program's text says. */
-const MAY_DIFFER = "from this machine: the last digits of floating-point results, and the order of unsorted file lists";
+const MAY_DIFFER =
+  "from this machine: the last digits of floating-point results, the order of unsorted file lists, and details of the system";
 
 /** What an amount buys at the reference price. A GPU counts as several threads. */
 function threadHours(wei: bigint): string {
