@@ -19,6 +19,7 @@ export const startRows = ({ signal }: BenchContext): Promise<Row[]> =>
     stage.defer(() => storage.stop());
     const runtime = await ContainerRuntime.open({ directory: join(folder, "engine") });
     stage.defer(() => runtime.close());
+    await runtime.selfTest();
     const image = await testImage(join(folder, "image"), ["cat"]);
     const program = await buildContainerProgram(undefined, { image, command: ["cat"], signal });
     await program.publish(storage);
