@@ -32,7 +32,7 @@ jobs:
       - name: Allow the user namespaces that tests create
         run: sudo sysctl kernel.apparmor_restrict_unprivileged_userns=0
       - name: Remove Podman 4, so that .ci/tools installs Podman 5
-        run: sudo apt-get remove -y podman
+        run: sudo apt-get remove -y podman crun
       - name: Give rootless containers a user session with CPU limits
         run: |
           sudo mkdir -p /etc/systemd/system/user@.service.d

@@ -8,6 +8,8 @@ const MIB = 2 ** 20;
 const USER = "ldap";
 const SLICE = "/sys/fs/cgroup/user.slice/user-1001.slice/user@1001.service/conun.slice";
 const SAVED = "cat /home/ldap/containers/checkpoints/*/row";
+/** Succeeds in a container that crun has started without Podman. */
+const IS_DIRECT = "case $(cat /proc/mounts) in *upperdir=bundle/*) ;; *) false ;; esac";
 
 describe("rootless containers on stock Debian", function () {
   this.timeout(0);
@@ -38,12 +40,46 @@ describe("rootless containers on stock Debian", function () {
     expect(result.cpuSeconds).to.be.above(0);
   });
 
+  it("start without Podman, isolated and limited, and leave nothing behind", async () => {
+    const folders = "/ /etc /dev /sys/fs/cgroup /tmp /dev/shm";
+    const tasks = [
+      `for folder in ${folders}; do (: >$folder/x) && echo $folder; done; sleep 3000 & ${IS_DIRECT}`,
+      "echo /proc/[0-9]* /tmp/* /dev/shm/*; cat /proc/self/status",
+      "dd if=/dev/zero of=/dev/null bs=300M count=1; exit 0",
+    ];
+    const [first, second, large] = resultsOf(await machine.as(USER, driver("shell", ...tasks)));
+    expect(first).to.include({ code: 0, output: "/tmp\n/dev/shm\n" });
+    expect(second.output.split("\n")).to.include.members([
+      "/proc/1 /tmp/* /dev/shm/*",
+      "CapBnd:\t0000000000000000",
+      "NoNewPrivs:\t1",
+      "Seccomp:\t2",
+    ]);
+    expect(large.output).to.include("memory limit");
+    expect(await machine.as(USER, "ls containers/work")).to.equal("");
+    await machine.waitFor(`! ls -d ${SLICE}/*.scope`);
+  });
+
+  it("end when their worker is killed", async () => {
+    await machine.as(USER, `systemd-run --user --unit=killed ${driver("shell", `${IS_DIRECT} && sleep 3001`)}`);
+    await machine.waitFor("pgrep -fx 'sleep 3001'");
+    await machine.as(USER, "systemctl --user kill --signal=KILL killed");
+    await machine.waitFor(`! ls -d ${SLICE}/*.scope`);
+  });
+
+  it("get no more memory than a slice above their worker has", async () => {
+    const limited = `systemctl --user set-property --runtime small.slice MemoryMax=900M
+      systemd-run --user --quiet --scope --slice=small.slice ${driver("memory")}`;
+    expect(await machine.as(USER, limited)).to.equal(`${900 * MIB}`);
+  });
+
   it("still run after a restart of a service with private temporary folders", async () => {
     const service = "systemd-run -q --wait --pipe -p User=ada -p WorkingDirectory=/home/ada -p PrivateTmp=yes";
     await machine.as("ada", "true");
     await machine.as("root", `${service} ${driver("shell")}`);
     const [check] = resultsOf(await machine.as("root", `${service} ${driver()}`));
     expect(check.ok, check.cause).to.equal(true);
+    expect(check.detail).to.not.include("slowly");
   });
 
   it("can read an NFS share, and notice that it is not mounted", async () => {
@@ -56,6 +92,9 @@ describe("rootless containers on stock Debian", function () {
       mount -t nfs -o vers=3,nolock 127.0.0.1:/srv/data /srv/share`,
     );
     expect(await check()).to.include({ ok: true });
+    const task = `cat /mnt/share/ref && ! (: >/mnt/share/new) && ${IS_DIRECT}`;
+    const [result] = resultsOf(await machine.as(USER, driver("mounting", task)));
+    expect(result, result.log).to.include({ code: 0, output: "ACGT\n" });
   });
 
   it("are reused for Python, and a task that handles a signal runs again", async () => {

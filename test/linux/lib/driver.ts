@@ -1,15 +1,18 @@
 // Runs in the emulated machine, in place of a worker: `driver.cjs [PROGRAM TASK...]`. Prints a line for each task, or
-// the result of the self-test, or with `share` of that mount's check.
+// the result of the self-test, or with `share` of that mount's check, or with `memory` the usable memory.
 // A task is its standard input, which is also its key.
 import { readFile } from "node:fs/promises";
 import { inputRegion } from "@conun/vm";
 import { ContainerRuntime } from "../../../sdk/src/node/containers/runtime.ts";
+import { usableMemory } from "../../../sdk/src/node/memory.ts";
 
 const LIMITS = { steps: 3_600_000_000n, pages: 4096, outputBytes: 2 ** 20 };
 
 const print = (value) => process.stdout.write(`${JSON.stringify(value)}\n`);
 
 async function runTasks(runtime, name, tasks) {
+  const check = await runtime.selfTest();
+  if (!check.ok) throw new Error(check.cause);
   const storage = { get: (cid) => readFile(`/mnt/blocks/${cid}`) };
   using program = await runtime.load(await readFile(`/mnt/${name}`), { storage });
   for (const key of tasks) {
@@ -32,6 +35,7 @@ async function main(name, ...tasks) {
   try {
     if (name === undefined) print(await runtime.selfTest());
     else if (name === "share") print(await runtime.tryMount(name));
+    else if (name === "memory") print(usableMemory());
     else await runTasks(runtime, name, tasks);
   } finally {
     await runtime.close();

@@ -18,7 +18,7 @@ export const driver = (...args) => typed(["/mnt/node", "/mnt/driver.cjs", ...arg
 
 export const resultsOf = (printed) => printed.split("\n").map((line) => JSON.parse(line));
 
-/** Writes the driver, and the programs `shell` and `python` with their blocks. */
+/** Writes the driver, and the programs `shell`, `mounting` and `python` with their blocks. */
 export async function writeRuntime(folder) {
   copyFileSync(process.execPath, join(folder, "node"));
   await bundleOf("test/linux/lib/driver.ts", join(folder, "driver.cjs"));
@@ -34,7 +34,8 @@ export async function writeRuntime(folder) {
     const python = await buildContainerProgram(join(bench.folder, "task.py"), {});
     await python.publish(bench.storage);
     const shell = encodeContainerProgram(await bench.program({ command: ["sh"] }));
-    for (const [name, bytes] of Object.entries({ shell, python: python.bytes })) {
+    const mounting = encodeContainerProgram(await bench.program({ command: ["sh"], mounts: ["share"] }));
+    for (const [name, bytes] of Object.entries({ shell, mounting, python: python.bytes })) {
       writeFileSync(join(folder, name), bytes);
       const { config, layers } = decodeContainerProgram(bytes);
       for (const blob of [config, ...layers])

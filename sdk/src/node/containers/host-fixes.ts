@@ -14,7 +14,7 @@ const DELEGATION = "/etc/systemd/system/user@.service.d/delegate.conf";
 
 export const NEWER_PODMAN: string =
   "Upgrade the distribution. Or get micromamba from https://mamba.readthedocs.io, " +
-  "run `sudo $(which micromamba) create -y -p /opt/podman -c conda-forge podman`, " +
+  "run `sudo $(which micromamba) create -y -p /opt/podman -c conda-forge podman crun`, " +
   'and set containers.podman to "/opt/podman/bin/podman".';
 
 /** What `podman info` says. */
