@@ -9,8 +9,8 @@ import type { Outages } from "./outages.ts";
 import type { JobPlan } from "./plan.ts";
 import type { World } from "./world.ts";
 
-/** A command that follows its job waits for two minutes of outage. One that has not got so far may fail at once. */
-const BEARABLE_SECONDS = 100;
+/** A command waits for two minutes of outage. The rest is left for the coarse clock. */
+const BEARABLE_SECONDS = 110;
 
 export class Requester {
   readonly plan: JobPlan;
@@ -103,9 +103,14 @@ export class Requester {
     if (isExcused() || this.isUnsolved) return undefined;
     const needs = ["storage", `rpc of ${user}`];
     const seconds = this.#outages.secondsSince(needs, began);
-    const isFollowing = program.log.includes("results in");
+    // A service that has never answered may have a mistyped address, and a cancellation reports an outage at once.
+    const mayFailAtOnce = needs.some(
+      (part) =>
+        this.#outages.hasAnySince([part], began) &&
+        (args[1] === "cancel" || !this.#world.traffic.hasReached(program, part === "storage" ? part : "chain")),
+    );
     const text = `every job ends: ${name} has failed after ${seconds} s of outages:\n${program.log.slice(-1_000)}`;
-    if (isFollowing ? seconds < BEARABLE_SECONDS : !this.#outages.hasAnySince(needs, began)) throw new Error(text);
+    if (!mayFailAtOnce && seconds < BEARABLE_SECONDS) throw new Error(text);
     while (this.#outages.hasAnySince(needs, Date.now())) await this.#pause();
     return undefined;
   }

@@ -7,7 +7,7 @@ import { Machine } from "../lib/simulation/machine.ts";
 import { startSimulation } from "../lib/simulation/simulation.ts";
 import { Faults } from "./faults.ts";
 import { Outages } from "./outages.ts";
-import { type FaultPlan, planOf } from "./plan.ts";
+import { type FaultPlan, type Plan, planOf } from "./plan.ts";
 import { Requester } from "./requester.ts";
 import { RULES, type Run } from "./rules.ts";
 import { settle } from "./settlement.ts";
@@ -46,12 +46,15 @@ async function play(world: World): Promise<FaultPlan[]> {
  * @returns The faults that have struck.
  * @throws Error that names the folder with the plan, the trace and the logs and files of all processes.
  */
-export async function runSeed(seed: number): Promise<FaultPlan[]> {
-  const plan = planOf(seed);
+export const runSeed = (seed: number): Promise<FaultPlan[]> => runPlan(planOf(seed));
+
+/** @param prepare Gets the world before anything runs in it. */
+export async function runPlan(plan: Plan, prepare?: (world: World) => void): Promise<FaultPlan[]> {
   // A process is named after its worker, and the number of its start.
   const machineFor = (name: string) => new Machine(plan.workers.find((one) => name.startsWith(one.name))?.slowness);
   await using _simulation = startSimulation({ isCoarse: true, machineFor });
   const world = await World.open(plan);
+  prepare?.(world);
   const { folder } = world.market;
   writeFileSync(join(folder, "plan.json"), JSON.stringify(plan, undefined, 2));
   try {

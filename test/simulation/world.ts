@@ -15,6 +15,7 @@ import type { StorageProcess } from "../lib/storage.ts";
 import type { WorkerProcess } from "../lib/worker.ts";
 import { Pace } from "./pace.ts";
 import type { Plan, WorkerPlan } from "./plan.ts";
+import { Traffic } from "./traffic.ts";
 
 /** Disputes end after a minute or two instead of ten, which saves most of a seed's CPU time. */
 const GAMES = { answerFloor: 30, gameFloor: 120 };
@@ -31,6 +32,7 @@ export class World {
   readonly users = new Map<string, User>();
   /** The way to the chain of each worker and user, and of `storage`. */
   readonly endpoints = new Map<string, RpcEndpoint>();
+  readonly traffic = new Traffic();
   readonly pace = new Pace();
   readonly #closing = new AbortController();
   #began = Date.now();
@@ -86,6 +88,7 @@ export class World {
   async close(): Promise<void> {
     this.#closing.abort();
     this.pace.stop();
+    this.traffic.stop();
     await Promise.all([this.storage?.stop("SIGKILL"), ...this.users.values().map((user) => user.kill())]);
     for (const endpoint of this.endpoints.values()) endpoint.close();
     await this.market.stop();
@@ -95,7 +98,7 @@ export class World {
     const chain = RpcEndpoint.at(this.market.node.url);
     const endpoint = await RpcEndpoint.open((body) => {
       if (body.includes("eth_sendRawTransaction")) this.pace.noteActivity();
-      return chain.answer(body);
+      return this.traffic.toChain(body, () => chain.answer(body));
     });
     this.endpoints.set(name, endpoint);
     return endpoint.url;

@@ -1,4 +1,5 @@
 // Operations, by Node's asynchronous context.
+import { hasCode } from "../errors/has-code.ts";
 import { OutageLog } from "./log.ts";
 import { type Items, type Operation, type OperationOptions, operations } from "./operation.ts";
 
@@ -39,6 +40,10 @@ export async function runOperation<T>(options: OperationOptions, work: () => Pro
   operation.calls++;
   try {
     return await runIn(operation, work);
+  } catch (error) {
+    // A request whose wait was aborted fails with its outage. A job's id must reach the caller in any case.
+    if (hasCode(error, "CHAIN_UNAVAILABLE") && error.details.jobId === undefined) options.signal?.throwIfAborted();
+    throw error;
   } finally {
     if (--operation.calls === 0) operation.ended.abort();
   }

@@ -12,6 +12,8 @@ export const isOfClosedNetwork = (url: string): boolean => accessHeaders(url).au
 export const outageLimit = ({ rpc }: Pick<Client, "rpc">): number =>
   rpc?.health().some(({ url }) => isOfClosedNetwork(url)) ? OUTAGE_SECONDS.closedNetwork : OUTAGE_SECONDS.usual;
 
-/** The same for the transfer of a file, by a requester or a worker. */
-export const transferLimit = (storage: Storage): number =>
-  isOfClosedNetwork(storage.endpoint?.().url ?? "") ? OUTAGE_SECONDS.closedNetwork : OUTAGE_SECONDS.transfer;
+/** The same for the transfer of a file. A worker must not prolong it by naming a provider that never answers. */
+export const transferLimit = (storage: Storage, providers: readonly string[] = []): number =>
+  [storage.endpoint?.().url ?? "", ...providers].every(isOfClosedNetwork)
+    ? OUTAGE_SECONDS.closedNetwork
+    : OUTAGE_SECONDS.transfer;

@@ -1,3 +1,5 @@
+import { StorageError } from "../storage/errors.ts";
+
 /** A request that is sent within this time after a failure, and fails too, has met the same outage. */
 const SAME_OUTAGE_MS = 15_000;
 /** A shorter outage is not announced. */
@@ -14,6 +16,8 @@ export function waitingText(seconds: number): string {
   return `The network is not responding. Retrying for up to ${limit}.`;
 }
 
+const serviceOf = (error: unknown): string => (error instanceof StorageError ? "storage" : "chain");
+
 /** The outages that one operation has met. Its requests share them, so that their limits do not add up. */
 export class OutageLog {
   readonly #listener: OutageListener;
@@ -25,11 +29,11 @@ export class OutageLog {
   }
 
   /** @returns When the service's outage began. All times are those of `performance.now`. */
-  noteFailure(service: string, askedAt: number): number {
+  noteFailure(error: unknown, askedAt: number): number {
     const last = performance.now();
-    const known = this.#byService.get(service);
+    const known = this.#byService.get(serviceOf(error));
     const since = known !== undefined && askedAt - known.last < SAME_OUTAGE_MS ? known.since : last;
-    this.#byService.set(service, { since, last });
+    this.#byService.set(serviceOf(error), { since, last });
     return since;
   }
 
@@ -39,8 +43,9 @@ export class OutageLog {
     this.#listener.onWait(waitingText(seconds));
   }
 
-  end(service: string): void {
-    this.#byService.delete(service);
+  /** The service that caused this error has answered. */
+  end(error: unknown): void {
+    this.#byService.delete(serviceOf(error));
     const isAnyDown = [...this.#byService.values()].some(({ last }) => performance.now() - last < SAME_OUTAGE_MS);
     if (!this.#isAnnounced || isAnyDown) return;
     this.#isAnnounced = false;

@@ -1,5 +1,6 @@
 // An operation is a call or command that takes a job forward. Its requests wait for the end of an outage, while other
 // requests of the same connection fail at once. See docs/design/requester.md, "Outages".
+import type { Client } from "../client/client.ts";
 import type { OutageListener, OutageLog } from "./log.ts";
 
 export type Items<T> = AsyncGenerator<T, void, undefined>;
@@ -25,10 +26,12 @@ export interface OperationOptions {
   readonly listener?: OutageListener;
 }
 
-/** Filled by `enableOperations`. Browsers have no asynchronous context, so there it stays empty. */
+/** Filled when a requester connects. Browsers have no asynchronous context, so there it stays empty. */
 export const operations: {
   current?: () => Operation | undefined;
   run?: typeof asOperation;
+  /** Awaits a read that several callers share. One with its own timeouts gets the outage while another holds the read. */
+  share?: <T>(client: Client, read: Promise<T>) => Promise<T>;
   iterate?: typeof iterateAsOperation;
 } = {};
 

@@ -8,6 +8,7 @@ import type { AbortOptions, Storage } from "../storage/storage.ts";
 import type { Storages } from "../storage/storages.ts";
 import { currentOperation, enableOperations } from "./context.ts";
 import { isOfClosedNetwork, outageLimit } from "./limit.ts";
+import { operations } from "./operation.ts";
 import { isOutage, throughOutage } from "./retry.ts";
 
 type Hold = NonNullable<Storage["hold"]>;
@@ -72,7 +73,7 @@ export function holdRequest<T>(service: Service, request: () => Promise<T>, sign
     if (!service.mayExplain(error) || ends.aborted) throw error;
     return afterOutages(service, request, ends).catch((last: unknown) => {
       // Another caller may share the request, and must see an outage instead of this operation's end.
-      throw operation.ended.signal.aborted ? error : last;
+      throw ends.aborted && !signal?.aborted ? error : last;
     });
   });
 }
@@ -86,16 +87,32 @@ export const holdForStorage = <T>(client: Client, action: () => Promise<T>, sign
 /** Applies {@link holdRequest} to a requester's connection. A provider or storage adapter of the caller's stays as it is. */
 export function holdRequestsOf(client: Client, storages: Storages | undefined): Storages | undefined {
   enableOperations();
+  operations.share = share;
   if (client.rpc !== undefined) holdChainRequests(client, client.provider as JsonRpcApiProvider);
   if (storages === undefined || storages.providers.length === 0) return storages;
   return { ...storages, storage: holdingStorage(client, storages) };
+}
+
+const impatientReaders = new Set<{ readonly provider: unknown; readonly reject: (error: unknown) => void }>();
+
+function share<T>({ provider }: Client, read: Promise<T>): Promise<T> {
+  if (currentOperation()?.holdsRequests !== false) return read;
+  return new Promise((resolve, reject) => {
+    const reader = { provider, reject };
+    impatientReaders.add(reader);
+    void read.then(resolve, reject).finally(() => impatientReaders.delete(reader));
+  });
 }
 
 function holdChainRequests(client: Client, provider: JsonRpcApiProvider): void {
   const send = provider.send.bind(provider);
   const chain: Service = {
     seconds: outageLimit(client),
-    probe: () => send("eth_blockNumber", []),
+    probe: () =>
+      send("eth_blockNumber", []).catch((error: unknown) => {
+        for (const reader of impatientReaders) if (reader.provider === provider) reader.reject(error);
+        throw error;
+      }),
     mayExplain: (error) =>
       hasCode(error, "CHAIN_UNAVAILABLE") && ["down", "unanswered"].includes(String(error.details.meaning)),
   };

@@ -11,11 +11,9 @@ export interface RetryOptions {
   readonly onRetry?: (error: unknown) => void;
 }
 
-const isStorageOutage = (error: unknown): boolean => hasCode(error, "STORAGE_UNREACHABLE", "STORAGE_TIMEOUT");
-
 /** Whether a service gave no answer. A refusal is an answer. */
 export const isOutage = (error: unknown): boolean =>
-  isStorageOutage(error) || hasCode(error, "NETWORK_UNREACHABLE") || silenceOf(error) !== undefined;
+  hasCode(error, "STORAGE_UNREACHABLE", "STORAGE_TIMEOUT", "NETWORK_UNREACHABLE") || silenceOf(error) !== undefined;
 
 /**
  * Repeats an action while the chain or the storage does not answer. The action must be safe to repeat.
@@ -28,19 +26,18 @@ export async function throughOutage<T>(
   { seconds = OUTAGE_SECONDS.usual, pauseMs = 1_000, onRetry }: RetryOptions = {},
 ): Promise<T> {
   const outages = operations.current?.()?.outages;
-  const failed = new Set<"storage" | "chain">();
+  let last: unknown;
   let since = Number.POSITIVE_INFINITY;
   for (;;) {
     const askedAt = performance.now();
     try {
       const answer = await action();
-      for (const service of failed) outages?.end(service);
+      if (last !== undefined) outages?.end(last);
       return answer;
     } catch (error) {
       if (!isOutage(error)) throw error;
-      const service = isStorageOutage(error) ? "storage" : "chain";
-      failed.add(service);
-      since = Math.min(since, outages?.noteFailure(service, askedAt) ?? performance.now());
+      last = error;
+      since = Math.min(since, outages?.noteFailure(error, askedAt) ?? performance.now());
       if (performance.now() - since >= 1_000 * seconds) throw error;
       signal?.throwIfAborted();
       outages?.announce(since, seconds);

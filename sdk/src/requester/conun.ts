@@ -275,7 +275,9 @@ export class Conun {
     options: PipelineOptions,
   ): Promise<readonly PipelineStage[]> {
     const { runPipeline } = await pipelines();
-    return asOperation(options, () => runPipeline(this, this.#requireStorages(), inputs, steps, options));
+    return asOperation({ signal: options.signal }, () =>
+      runPipeline(this, this.#requireStorages(), inputs, steps, options),
+    );
   }
 
   /**

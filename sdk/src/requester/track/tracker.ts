@@ -5,6 +5,7 @@ import type { PostedJob } from "../../client/events/jobs.ts";
 import { blockAt, newestBlock } from "../../client/head.ts";
 import type { WriteOptions } from "../../client/write.ts";
 import { ConunError } from "../../errors/error.ts";
+import { operations } from "../../outages/operation.ts";
 import { throughOutage } from "../../outages/retry.ts";
 import { hasMembers } from "../../protocol/own-chain.ts";
 import type { JobId } from "../../protocol/primitives.ts";
@@ -136,7 +137,8 @@ export class JobTracker {
   #lookTogether(signal: AbortSignal | undefined): Promise<Look> {
     const at = performance.now();
     if (this.#look === undefined || at - this.#look.at >= TOGETHER_MS) this.#look = { at, found: this.#lookOnce() };
-    return abortable(this.#look.found, signal);
+    const { found } = this.#look;
+    return abortable(operations.share?.(this.#client, found) ?? found, signal);
   }
 
   async #lookOnce(): Promise<Look> {
