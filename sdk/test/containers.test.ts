@@ -59,10 +59,10 @@ describe("the container runtime", function () {
   const longTime = () => `600.${randomInt(1e9)}`;
   const sleeper = (time) => until("the task sleeps", () => processesOf("sleep", time)[0]);
 
-  /** A Podman whose folder has a crun that runs this script before it starts a container from a template. */
+  /** A Podman whose folder has a crun that runs this script first, unless Podman calls it. */
   function podmanBesideCrun(script) {
     const folder = mkdtempSync(join(bench.folder, "bin-"));
-    const crun = `case "$*" in *" run --keep "*) ${script} ;; esac\nexec ${findProgram("crun")} "$@"`;
+    const crun = `case "$*" in *"/crun --cgroup-manager="*) ${script} ;; esac\nexec ${findProgram("crun")} "$@"`;
     writeFileSync(join(folder, "crun"), `#!/bin/sh\n${crun}\n`, { mode: 0o755 });
     symlinkSync(findPodman(), join(folder, "podman"));
     return join(folder, "podman");
@@ -634,6 +634,13 @@ describe("the container runtime", function () {
       expect((await other.selfTest()).detail).to.match(/start slowly.*memory limit is not enforced/);
       using program = await bench.load(other);
       expect((await run("dd if=/dev/zero of=/dev/null bs=99M count=1", {}, program)).ending).to.equal("memoryLimit");
+    });
+
+    it("passes and leaves no files if crun alone does not work", async () => {
+      const podman = podmanBesideCrun("echo too old >&2; exit 1");
+      const directory = join(bench.folder, "old-crun");
+      expect((await checkContainers({ directory, podman })).detail).to.match(/start slowly.*too old/);
+      expect(readdirSync(join(directory, "work"))).to.deep.equal([]);
     });
 
     it("says what to do without Podman", async () => {

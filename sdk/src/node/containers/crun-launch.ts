@@ -25,8 +25,14 @@ const removal = (crun: readonly string[], folder: string): string =>
 
 /** Removes the container of this folder, if crun started it and its guard has not removed it. */
 export async function removeUnguarded(podman: Podman, folder: string): Promise<void> {
-  if (podman.crun === undefined || !existsSync(join(folder, BUNDLE_FOLDER))) return;
-  await podman.asOwner([...WITH_OWN_MOUNTS, "/bin/sh", "-c", `${HIDE_HYBRID}\n${removal(podman.crun, folder)}`]);
+  const has = (name: string): boolean => existsSync(join(folder, name));
+  if (podman.crun === undefined || !has(BUNDLE_FOLDER)) return;
+  try {
+    await podman.asOwner([...WITH_OWN_MOUNTS, "/bin/sh", "-c", `${HIDE_HYBRID}\n${removal(podman.crun, folder)}`]);
+  } catch (error) {
+    // Where crun does not work at all, it has started nothing.
+    if (has(PID_FILE) && has(BUNDLE_FOLDER)) throw error;
+  }
 }
 
 interface CrunSetting {

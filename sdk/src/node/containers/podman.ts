@@ -208,7 +208,11 @@ export class Podman {
       await this.#execute("podman init", [...this.inScope(name), ...this.#command(["init", name])]);
       return read(JSON.parse(await this.call(["container", "inspect", name]))[0]);
     } finally {
-      await this.remove(name).finally(() => guard.kill("SIGKILL"));
+      // The guard repeats a removal that fails.
+      await this.remove(name).then(
+        () => guard.kill("SIGKILL"),
+        () => guard.stdin?.end(),
+      );
     }
   }
 
