@@ -24,10 +24,9 @@ describe("the advice of job map", function () {
     expect(stderr).to.include("the job was cancelled").and.not.include("larger --budget");
   });
 
-  it("on a failed trial task is a command that shows its log", async () => {
+  it("shows the log of a program that always fails, and does not call its job running, also with --no-wait", async () => {
     const script = 'read code; echo "leaving with $code" >&2; exit $code';
-    const { stderr } = await map("tried", `${"0\n".repeat(39)}42\n`, script, "--no-wait");
-    const [, advice] = /trial tasks failed; task 39 .*`conun (.+)` shows why/.exec(stderr) ?? expect.fail(stderr);
-    expect((await conun(...advice.split(" "))).stdout).to.include("leaving with 42");
+    const { stderr } = await map("broken", "42\n".repeat(40), script, "--no-wait");
+    expect(stderr).to.include("was cancelled").and.include("leaving with 42").and.not.include("job get");
   });
 });

@@ -51,7 +51,7 @@ describe("the jobs of a pipeline", function () {
     expect(scene.lab.jobs).to.deep.equal([]);
   });
 
-  it("bill trials, checks and prepaid steps to the one budget, also when they resume", async () => {
+  it("bill checks and prepaid steps to the one budget, also when they resume", async () => {
     const member = { run: (stdin, job, replay) => (job.envelope ? replay() : printed(stdin)) };
     const pool = await poolOf(member, member);
     await scene.conun.deposit(con("5"));
@@ -61,7 +61,7 @@ describe("the jobs of a pipeline", function () {
       { program: echo, pool, private: true, prepaid: true, group: 33 },
     ];
     const stages = await run(33, steps);
-    expect(scene.purposes()).to.include.members(["trial", "check"]);
+    expect(scene.purposes()).to.include("check");
     expect(await textsOf(stages[1])).to.deep.equal([numbers(33).join("")]);
     expect(stages.map(({ summary }) => [summary.guarantee.isPrivate, summary.verdicts[0].outcome])).to.deep.equal([
       [false, "passed"],

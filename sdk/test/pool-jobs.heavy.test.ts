@@ -143,9 +143,9 @@ describe("spot checks in a pool", function () {
     expect(before - (await scene.conun.balance())).to.equal(summary.settled.spent);
   });
 
-  it("settles and bills a job's trial and checks with it", async () => {
+  it("settles and bills a job's checks and an earlier release's trial with it", async () => {
     const before = await scene.conun.balance();
-    const job = await post([honest, honest], 40);
+    const job = await scene.postAfterTrial([honest, honest]);
     await job.gather();
     const { spent, receipt } = await job.settle();
     expect([spent, spent > receipt.spent]).to.deep.equal([before - (await scene.conun.balance()), true]);

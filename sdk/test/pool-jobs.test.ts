@@ -8,6 +8,8 @@ import { encodeFileList } from "../src/files/file-list.ts";
 import { STORED_OUTPUT_CODE } from "../src/files/stored-output.ts";
 import { con, createPool, runJob, setWorkerProfile } from "../src/index.ts";
 import { decodeExtension } from "../src/protocol/extension.ts";
+import { resolveOptions } from "../src/requester/plan/resolve.ts";
+import { planWithCost } from "../src/requester/plan/work.ts";
 import { CONTAINER_LIMITS, withLog } from "../src/runtimes/container-result.ts";
 import {
   encode,
@@ -20,7 +22,7 @@ import {
   refusal,
   rounding,
 } from "./support/pool-scene.ts";
-import { CAPACITY, containerProgram, printed } from "./support/scripted-pool.ts";
+import { CAPACITY, containerProgram, printed, scriptedPool } from "./support/scripted-pool.ts";
 
 useSimulation();
 
@@ -72,6 +74,32 @@ describe("jobs in a pool", function () {
       expect([estimate.spec.batchSize, estimate.spec.limits.steps]).to.deep.equal([20, 60_000_000n]);
       expect(estimate.suggestedBudget > estimate.expected + 16n * estimate.worstCase).to.equal(true);
       expect(estimate.suggestedBudget < con("10")).to.equal(true);
+    });
+
+    it("plans unmeasured tasks so that many run at once, and the same with the suggested budget", async () => {
+      const { traits } = await scene.conun.load(scene.program);
+      const { options, chain } = await resolveOptions(scene.conun.client, traits, { pool });
+      const { spec: draft } = await scene.conun.estimate(scene.program, ["1"], { pool });
+      for (const [taskCount, isLab, given, batchSize, minutes, atOnce] of [
+        [160, true, {}, 1, 240, 160],
+        [400, true, {}, 3, 240, 400],
+        [5_000, true, {}, 11, 45, 2_490],
+        [100_000, true, {}, 52, 2.5, 49_000],
+        [400, true, { trial: false }, 1, 240, 400],
+        [400, true, { limits: { seconds: 7_200 } }, 1, 120, 400],
+        [400, true, { budget: con("33") }, 2, 30, 100],
+        [400, false, {}, 2, 81, 100],
+      ]) {
+        const view = { ...chain, isLab, funds: con("10000") };
+        const plan = (more) =>
+          planWithCost({ ...options, ...given, ...more }, { ...draft, taskCount, traits }, view, draft);
+        const { spec, cost } = plan();
+        expect(spec.batchSize).to.equal(batchSize);
+        expect(Number(spec.limits.steps) / 60e6).to.be.closeTo(minutes, minutes / 20);
+        expect(Number(spec.budget / cost.worstCase) * batchSize).to.be.at.least(atOnce);
+        expect(spec.budget < con(isLab ? "1500" : "95")).to.equal(true);
+        expect(plan({ budget: spec.budget }).spec).to.deep.equal(spec);
+      }
     });
 
     it("prices threads and GPUs, and counts the reasons why no worker fits", async () => {
@@ -126,15 +154,15 @@ describe("jobs in a pool", function () {
     });
   });
 
-  it("measures with a trial, checks each member through another, and stays within the budget", async () => {
-    const [budget, before] = [con("3"), await scene.conun.balance()];
+  it("posts no trial, checks each member through another, and stays within the budget", async () => {
+    const [budget, before] = [con("110"), await scene.conun.balance()];
     const job = await post([honest, rounding], 40, { budget });
-    expect([job.spec.batchSize, job.spec.limits.steps, job.spec.budget < budget]).to.deep.equal([5, 60_000_000n, true]);
+    expect([job.spec.batchSize, job.spec.budget]).to.deep.equal([1, budget]);
     const { summary, results, verdict } = await run(job);
     expect(results.filter(isRight)).to.have.length(40);
     expect([verdict.outcome, summary.guarantee.kind]).to.deep.equal(["passed", "pool"]);
-    expect(purposes()).to.deep.equal(["trial", "job", "check", "check"]);
-    expect(scene.lab.jobs.slice(2).flatMap(({ exclude }) => exclude)).to.have.members(
+    expect(purposes()).to.deep.equal(["job", "check", "check"]);
+    expect(scene.lab.jobs.slice(1).flatMap(({ exclude }) => exclude)).to.have.members(
       scene.lab.owners.map((one) => one.toLowerCase()),
     );
     expect(before - (await scene.conun.balance())).to.equal(summary.settled.spent);
@@ -163,21 +191,6 @@ describe("jobs in a pool", function () {
     expect(equal.message).to.not.contain("tolerance");
   });
 
-  it("sizes batches without the trial's start-up, and leaves room for it in the time limit", async () => {
-    let runs = 0;
-    const warming = { run: () => printed("1", runs++ === 0 ? 20 : 0.5), joins: ({ name }) => name === "Trial" };
-    const program = await containerProgram(scene.bench, { processes: 65 });
-    const cold = await post([warming], 80, { program });
-    const warm = await scene.conun.map(program, numbers(80), { pool: scene.lab.pool, budget: con("100") });
-    for (const { spec } of [cold, warm]) expect([spec.batchSize, spec.limits.steps]).to.deep.equal([10, 200_000_000n]);
-  });
-
-  it("posts a job unmeasured if its trial may fail and does", async () => {
-    const broken = { run: () => ({ ...printed(""), code: 1 }), joins: ({ name }) => name === "Trial" };
-    const { spec } = await post([broken], 40, { trialMayFail: true });
-    expect([purposes()[0], spec.batchSize]).to.deep.equal(["trial", 1]);
-  });
-
   it("holds no result back if nothing will be checked", async () => {
     const job = await post([honest, { ...honest, stalls: () => "waiting" }], 2);
     const results = job.results({ final: false, check: { share: 0, wait: true } });
@@ -185,30 +198,51 @@ describe("jobs in a pool", function () {
     await results.return();
   });
 
-  it("posts a job with a key after its trials were interrupted", async () => {
-    const key = "interrupted trials";
-    await post([{}], 1);
-    const map = (options) => scene.conun.map(scene.program, numbers(40), { pool: scene.lab.pool, key, ...options });
-    const trials = new Set();
-    for (const count of [1, 2]) {
-      const stop = new AbortController();
-      await refusal(
-        map({ signal: stop.signal, onTrial: ({ jobId }) => trials.add(jobId).size === count && stop.abort() }),
-      );
-      expect(trials.size).to.equal(count);
-    }
-    expect((await map({})).spec.taskCount).to.equal(40n);
-  });
-
-  it("posts no job whose trial fails on two members, and shows the log", async () => {
+  describe("whose first tasks fail", () => {
     const broken = {
       run: () => ({ ...printed(""), code: 1, output: withLog(encode(""), encode("No module torch"), 99) }),
     };
-    const late = { ...broken, joins: ({ exclude }) => exclude !== undefined };
-    const error = await refusal(post([broken, late], 40));
-    expect(error.code).to.equal("TRIAL_FAILED");
-    expect(error.message).to.contain("exit code 1").and.contain("No module torch");
-    expect(purposes()).to.deep.equal(["trial", "trial"]);
+    const idle = { ...honest, stalls: () => "waiting" };
+    const options = { batchSize: 11, limits: { seconds: 60 } };
+
+    /** Returns at once, unlike `map`. */
+    async function submit(scripts, more = {}) {
+      const { bench, conun, program, workers } = scene;
+      scene.lab = await scriptedPool(bench, conun, workers, scripts);
+      const settings = { ...options, pool: scene.lab.pool, trial: true, ...more };
+      return conun.submit(await conun.prepare(program, numbers(33), settings));
+    }
+
+    it("are cancelled if two members agree, and `map` throws with the log", async () => {
+      const error = await refusal(post([broken, broken, idle], 33, options));
+      expect(error.code).to.equal("TRIAL_FAILED");
+      expect(error.message).to.contain("first 22 tasks").and.contain("exit code 1").and.contain("No module torch");
+      expect(await (await scene.conun.attach(error.details.jobId)).state()).to.include({ closed: true });
+    });
+
+    it("throw while they are run, also if the only member has finished all tasks", async () => {
+      expect((await refusal(run(await submit([broken])))).code).to.equal("TRIAL_FAILED");
+    });
+
+    for (const [what, scripts, ended, more] of [
+      ["on one member only", [broken, idle], 22],
+      ["while others still run", [{ ...honest, stalls: () => "claimed" }, broken, broken], 22],
+      ["but for one", [broken, { run: (stdin) => (stdin === "20" ? honest : broken).run(stdin) }, idle], 22],
+      [
+        "only in appearance, as large outputs do",
+        [{ run: () => ({ ...printed(""), kind: "trapped", code: STORED_OUTPUT_CODE }) }],
+        33,
+      ],
+      ["with `trialMayFail`", [broken], 33, { trialMayFail: true }],
+      ["without `trial`", [broken], 33, { trial: false }],
+    ]) {
+      it(`go on if they fail ${what}`, async () => {
+        const job = await submit(scripts, more);
+        expect(await job.wait({ until: ({ revealed, settled }) => revealed + settled === ended })).to.include({
+          closed: false,
+        });
+      });
+    }
   });
 
   it("names a member that returns garbage, has its tasks redone, and gives a new process the same", async () => {

@@ -167,9 +167,8 @@ describe("a pool's job with offline workers", function () {
     await reading;
   });
 
-  it("plans with the part of a trial that was delivered", async () => {
-    const job = await post([dying(0, "trial"), honest], 33);
-    expect(job.spec.limits.steps).to.equal(60_000_000n);
+  it("lists an earlier release's trial under its job", async () => {
+    const job = await scene.postAfterTrial([honest]);
     expect(await rolesUnder(job)).to.deep.equal(["trial"]);
   });
 

@@ -110,10 +110,10 @@ describe("the logs of a pool's job", function () {
     expect((await refusal(feedOf(hintOf(services[2])).read(signal))).message).to.contain("keeps no logs");
   });
 
-  it("has a trial and a repost under their tasks", async () => {
+  it("has an earlier release's trial and a repost under their tasks", async () => {
     const late = { ...printed("", 60), kind: "trapped", code: CONTAINER_LIMITS.time.code };
     const slow = { run: (stdin, { spec }) => (stdin === "20" && spec.taskCount > 1n ? late : honest.run(stdin)) };
-    const job = await post([slow], 33);
+    const job = await scene.postAfterTrial([slow]);
     await job.gather();
     await logInputs();
     expect(await linesOf(job)).to.include.members(["32 trial: input 33", "19 retry: input 20"]);

@@ -2,7 +2,7 @@ import { cpuStopwatch, TrapReason } from "@conun/vm";
 import { expect } from "chai";
 import { discounted } from "../src/requester/plan/calibration.ts";
 import { SpeedMeter } from "../src/requester/plan/speed.ts";
-import { timingOfSamples, timingOfTrial } from "../src/requester/plan/start-up.ts";
+import { timingOfSamples } from "../src/requester/plan/start-up.ts";
 
 const SLICE = 2_000_000_000n;
 const WHOLE = 2n ** 39n;
@@ -89,12 +89,5 @@ describe("start-up", () => {
     const ended = Promise.resolve({ seconds: 12, meanSteps: 4n * SLICE });
     const { trial } = await meter.timed({ seconds: 9, meanSteps: SLICE, trial: { ended } });
     expect((await trial.ended).timing).to.deep.equal({ taskSeconds: 2, startSeconds: 10 });
-  });
-
-  it("of containers is known only if a worker's later task was faster than every first one", () => {
-    const timing = (workers, times) => timingOfTrial(times.map((seconds, at) => ({ worker: workers[at], seconds })));
-    expect(timing("aba", [4, 5, 0.5])).to.deep.equal({ taskSeconds: 0.5, startSeconds: 4 });
-    expect(timing("abc", [4, 5, 0.5])).to.equal(undefined);
-    expect(timing("aba", [1, 30, 2])).to.equal(undefined);
   });
 });

@@ -65,7 +65,7 @@ describeWithEngines("a lab that several users share", () => {
 
   for (const [what, tasks, options] of [
     ["a private job", 3, "--private"],
-    ["a trial", 40, ""],
+    ["a job with waiting tasks", 40, ""],
   ]) {
     it(`lets only the administrator stop ${what}, and tells its user`, async () => {
       const { lab, ann, bob } = scene;

@@ -50,8 +50,8 @@ export const sdkErrors = {
       "Ask for less, add members, or have an owner turn containers on. `conun status` and `conun pool show` list what the workers offer, such as memory and mounts.",
     ],
     TRIAL_FAILED: [
-      "All tasks of a container job's trial failed, so the job was not posted. Only the trial was paid.",
-      "Fix the program or raise the limit that the message names. `--allow-failures` (`trial: false`) posts the job anyway.",
+      "The first tasks of a container job all failed, so the job was cancelled. Only finished tasks were paid.",
+      "Fix the program or raise the limit that the message names. `--allow-failures` (`trial: false`) runs all tasks anyway.",
     ],
     RUNTIME_MISSING: [
       "This machine cannot run the job's program.",

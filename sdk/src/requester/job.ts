@@ -25,7 +25,7 @@ import type { LogEntry, LogOptions } from "./logs/types.ts";
 import type { JobEngine } from "./loop/engine.ts";
 import type { ClaimOptions } from "./settle/claims.ts";
 import { type JobReceipt, receiptOf } from "./settle/receipt.ts";
-import type { TrialFollower } from "./submit/early.ts";
+import type { JobGuard } from "./submit/early.ts";
 import { payAndFund } from "./submit/pay.ts";
 import type { ChunkOptions, RequestedData } from "./track/data-request.ts";
 import { type Explanation, explainTask } from "./track/explain.ts";
@@ -67,7 +67,7 @@ export class Job {
   readonly #storages: Storages | undefined;
   readonly #posted: Posted;
   readonly #tried: readonly TriedTask[] | undefined;
-  readonly #trial: TrialFollower | undefined;
+  readonly #trial: JobGuard | undefined;
   readonly #tracker: JobTracker;
   readonly #data: JobData;
   #loaded: JobEngine | undefined;
@@ -78,7 +78,7 @@ export class Job {
     storages: Storages | undefined,
     posted: Posted,
     tried?: readonly TriedTask[],
-    trial?: TrialFollower,
+    trial?: JobGuard,
   ) {
     const { jobId, spec, hint } = posted;
     this.#posted = posted;
@@ -90,7 +90,7 @@ export class Job {
     this.spec = spec;
     this.hint = hint;
     this.#tracker = new JobTracker(client, posted, async () => {
-      await trial?.throwIfRefused();
+      await trial?.throwIfRefused(async (...asked) => (await this.#engine()).reader.batch(...asked));
       if (!this.#data.isRequester || !hasMembers(client.deployment)) return;
       await (await import("./on-demand.ts")).cancelIfStopped(this, () => this.cancel({ now: true }));
     });
@@ -108,7 +108,7 @@ export class Job {
   /** What a job was made of, for a subclass that stands for the same one. */
   protected static originOf(
     job: Job,
-  ): [posted: Posted, tried: readonly TriedTask[] | undefined, trial: TrialFollower | undefined] {
+  ): [posted: Posted, tried: readonly TriedTask[] | undefined, trial: JobGuard | undefined] {
     return [job.#posted, job.#tried, job.#trial];
   }
 

@@ -26,7 +26,7 @@ export interface LimitOptions {
    * Time on a machine of 200 million steps a second, after which tasks are cut off, here and at workers. If left out, a task
    * may take what the market allows, 2^40 steps; 300 where none could be measured.
    *
-   * For a container, seconds of running time. If left out, ten times the longest trial task, or up to four hours without one.
+   * For a container, seconds of running time. If left out, four hours, or less if the budget is small for the job.
    */
   readonly seconds?: number | undefined;
 }
@@ -86,17 +86,18 @@ export interface JobOptions extends Pick<CheckOptions, "tolerance" | "compare" |
   /** Owners in the pool that are asked not to claim. The market does not enforce it. */
   readonly exclude?: readonly Address[] | undefined;
   /**
-   * Whether a container job of more than 32 tasks is preceded by a paid trial on a member, which shows how long tasks take and
-   * whether the program works. True for `map`, false for `prepare`; an estimate has none.
+   * Whether a container job of more than 32 tasks is cancelled with `TRIAL_FAILED` if its first tasks all fail. `map` waits up to
+   * a minute for them; after that, reading the job throws. True for `map`, false for `prepare`. Given as false, it also plans for
+   * long tasks, with a batch for each.
    */
   readonly trial?: boolean | undefined;
-  /** @internal Posts the job, unmeasured, even if all tasks of that trial fail. The default time limit is then 10 minutes or more. */
+  /** @internal Plans as with `trial`, but lets the job go on even if its first tasks all fail. */
   readonly trialMayFail?: boolean | undefined;
   /** The `state()` of the signer's job whose tasks this one runs again. It is then listed under that job. */
   readonly retryOf?: { readonly jobId: JobId; readonly postedBlock: number } | undefined;
-  /** Called with the reason why no task of the trial runs whenever that changes, and with undefined once one does. */
+  /** @deprecated Never called: no separate trial is posted. Use the `queued` event of `runJob`. */
   readonly onTrialQueued?: ((reason: string | undefined) => void) | undefined;
-  /** Called when the trial is posted, and when no member will take it for now, with the reason. */
+  /** @deprecated Never called: no separate trial is posted. Use the `waiting` event of `runJob`. */
   readonly onTrial?:
     | ((trial: { readonly jobId: JobId; readonly tasks: number; readonly waiting?: string }) => void)
     | undefined;

@@ -1,6 +1,9 @@
 import { mock } from "node:test";
 import { expect } from "chai";
 import { con, runJob } from "../../src/index.ts";
+import { trialKey } from "../../src/requester/children/keys.ts";
+import { encodeRecord } from "../../src/requester/pools/record.ts";
+import { saltOf } from "../../src/requester/track/salt.ts";
 import { Bench } from "./bench.ts";
 import { containerProgram, members, printed, scriptedPool } from "./scripted-pool.ts";
 
@@ -24,7 +27,7 @@ export const isRight = (result) => Math.abs(Number(result.text()) - rootOf(resul
 
 /** A chain, a requester, three workers and a container program for a suite. Each test makes a pool of its own, `lab`. */
 export function poolScene(storage = {}) {
-  const scene = { post, run, readAnew, purposes };
+  const scene = { post, postAfterTrial, run, readAnew, purposes };
 
   before(async () => {
     scene.bench = await Bench.startWith(storage);
@@ -45,6 +48,23 @@ export function poolScene(storage = {}) {
       scene.conun.map(program, numbers(count), { pool: scene.lab.pool, budget: con("100"), ...options }),
       scene.lab.failed,
     ]);
+  }
+
+  /** Posts 33 tasks as earlier releases did, after a paid trial of the last one. */
+  async function postAfterTrial(scripts) {
+    const { conun, program } = scene;
+    scene.lab = await scriptedPool(scene.bench, conun, scene.workers, scripts);
+    const { pool } = scene.lab;
+    const key = `tried in ${pool}`;
+    const trial = await conun.map(program, ["33"], {
+      pool,
+      key: trialKey(saltOf(conun.address, key), 0),
+      description: encodeRecord({ purpose: "trial", tasks: [32] }),
+    });
+    await trial.wait({ until: ({ revealed, settled }) => revealed + settled > 0 });
+    await trial.leave();
+    const measured = { tasks: 1, maxSteps: 1_000_000n, meanSteps: 1_000_000n, seconds: 1, cut: false };
+    return conun.map(program, numbers(33), { pool, key, measured, budget: con("100") });
   }
 
   async function run(job, policy = {}, by = scene.conun) {

@@ -100,7 +100,7 @@ export function addJobOptions(command: Command): Command {
   const names = FIELD_NAMES.filter((name) => name !== "seed" && !COMPARISON.includes(name));
   return addFlags(command, names).option(
     "--allow-failures",
-    "with --yes: post even if every task failed in the local trial run",
+    "go on even if all tasks of the local trial (with --yes), or a container job's first tasks, fail",
   );
 }
 

@@ -6,7 +6,7 @@ import type { LogSpan } from "../../client/events/logs.ts";
 import { eventsNamed } from "../../client/events/logs.ts";
 import { mayRestOnPool } from "../../runtimes/guarantee.ts";
 import type { AbortOptions } from "../../storage/storage.ts";
-import { FEW_TASKS } from "../plan/timed.ts";
+import { FEW_TASKS } from "../plan/unmeasured.ts";
 import { saltOf } from "../track/salt.ts";
 import type { JobView } from "../types/job-view.ts";
 import { checksKey, repostKey, TRIAL_ATTEMPTS, TRIAL_BLOCKS, trialKey } from "./keys.ts";
@@ -42,12 +42,13 @@ export async function checksOf(job: JobView, signal: AbortSignal | undefined): P
 }
 
 /** The requester's recent jobs, up to the block of this one. */
-export async function earlierJobsOf(job: JobView, signal: AbortSignal | undefined): Promise<PostedJob[]> {
+async function earlierJobsOf(job: JobView, signal: AbortSignal | undefined): Promise<PostedJob[]> {
   const { postedBlock: toBlock } = await job.state({ signal });
   const fromBlock = Math.max(job.client.deployment.block, toBlock - TRIAL_BLOCKS);
   return postedBy(job, { fromBlock, toBlock, signal });
 }
 
+/** The paid trials that earlier releases posted before a container job. */
 export async function trialsOf(job: JobView, signal: AbortSignal | undefined): Promise<PostedJob[]> {
   const { spec } = job;
   if (spec.taskCount <= FEW_TASKS) return [];

@@ -4,7 +4,7 @@ import type { JobView } from "../types/job-view.ts";
 /** The key of the job that runs tasks of another one again: there is one at most, whoever comes back to it. */
 export const repostKey = ({ id }: Pick<JobView, "id">): string => `repost:${id}`;
 
-/** The key of a trial, which is posted before its job has an id. Attempts are numbered from 0. */
+/** The key of a trial, which earlier releases posted before its job had an id. Attempts are numbered from 0. */
 export const trialKey = (salt: Hex, attempt: number): string => `trial:${salt}:${attempt}`;
 
 /** The key of a job that checks tasks of another one. They are numbered from 0. */
@@ -16,7 +16,7 @@ export const segmentsKey = (run: Hex, number: number): string => `segments:${run
 /** Blocks before a job in which its trial is looked for. */
 export const TRIAL_BLOCKS = 100_000;
 
-/** A trial that fails is repeated by another member, so that one member cannot block a job. */
+/** A trial that failed was repeated by another member. */
 export const TRIAL_ATTEMPTS = 2;
 
 /** The key of a job that restores expired outputs of a pipeline's step. They are numbered from 1. */

@@ -1,4 +1,4 @@
-/** Posts child jobs: reposts, checks, backups and trials. */
+/** Posts child jobs: reposts, checks and backups. */
 
 import type { MapOptions } from "../options.ts";
 import type { TaskInputs } from "../plan/inputs.ts";

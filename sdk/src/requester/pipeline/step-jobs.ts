@@ -72,7 +72,6 @@ export class StepJobs {
       onMeasuring,
       onWarning: onWarning && ((text) => onWarning(place, text)),
       onCheckpointsRefused: ({ message }) => warn(this.#settings, `The tasks run without checkpoints. ${message}`),
-      onTrial: ({ waiting }) => warn(this.#settings, waiting),
       signal,
     };
     this.#posted = [postedJobOf(one) ?? [], one.again, one.retries].flat();
@@ -131,8 +130,8 @@ export class StepJobs {
   }
 
   async post(read: () => TaskInputs, own: EstimateOptions): Promise<Job> {
-    const { conun, options, signal } = this.#context;
-    const { program, trials } = this.#one;
+    const { conun, options } = this.#context;
+    const { program } = this.#one;
     const posting = { ...this.#settings, ...own, repost: false };
     options.onPlanning?.(this.#place);
     // Only a plan with a budget has checkpoints.
@@ -140,9 +139,7 @@ export class StepJobs {
     const estimate = await this.#unattended(() => conun.estimate(program, read(), { ...posting, budget: most }));
     options.onPlanned?.(this.#place, estimate);
     const { measured, tiedUp } = estimate;
-    const taken = await (measured?.segments ? this.#takeShare(tiedUp) : this.funds.take(wishedBudget(estimate)));
-    // The step already holds the cost of an interrupted trial, which is deducted from its job's budget.
-    const budget = taken + (this.isPosted ? 0n : (await readBill(conun, trials, signal)).committed);
+    const budget = await (measured?.segments ? this.#takeShare(tiedUp) : this.funds.take(wishedBudget(estimate)));
     const job = await this.#unattended(() => conun.map(program, read(), { ...posting, measured, budget }));
     this.#posted.push(job);
     return job;

@@ -109,7 +109,7 @@ export async function estimateJob(
   const isUnknown = stepsPerSecond !== undefined && measured === undefined;
   return {
     ...cost,
-    ...(isUnknown && { unknown: describeUnknown(spec, stepsPerSecond, options.trial !== false) }),
+    ...(isUnknown && { unknown: describeUnknown(spec, stepsPerSecond) }),
     guarantee: guaranteeOf(spec, { ...program.traits, isPrivate: options.private }),
     ...(readers && { readers }),
     notices: noticesOf(options, { spec, cost }, measured, chain),

@@ -52,6 +52,8 @@ export interface ChainView {
   readonly workers?: number | undefined;
   /** Members of the job's pool that can run it. */
   readonly members?: number | undefined;
+  /** Whether that pool is the network's own, where a budget only reserves quota. */
+  readonly isLab?: boolean | undefined;
   /** Wei of CON that the requester has; plenty if left out. */
   readonly funds?: bigint | undefined;
   /** Seconds until the project that pays for it may do so. */

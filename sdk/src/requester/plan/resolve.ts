@@ -63,5 +63,5 @@ export async function resolveOptions(
   };
   if (trust && pool === shared?.id) await untilFirstProfile(client, pool, signal);
   const members = await requireAbleWorker(client, needs);
-  return { options, chain: { ...chain, members } };
+  return { options, chain: { ...chain, members, isLab: pool === shared?.id } };
 }

@@ -22,34 +22,3 @@ export function timingAtSpeed({ timing, seconds, meanSteps }: Measurement, steps
   const taskSeconds = Math.min(sampled, Number(meanSteps) / stepsPerSecond);
   return { taskSeconds, startSeconds: startSeconds + sampled - taskSeconds };
 }
-
-/**
- * For containers, where a worker's first task may include the imports.
- *
- * @param runs In the order in which they were claimed.
- * @returns Undefined unless some worker ran a second task, and all such tasks were faster than all first ones.
- */
-export function timingOfTrial(
-  runs: readonly { readonly worker: string; readonly seconds: number }[],
-): Timing | undefined {
-  const first: number[] = [];
-  const later: number[] = [];
-  const started = new Set<string>();
-  for (const { worker, seconds } of runs) {
-    (started.has(worker) ? later : first).push(seconds);
-    started.add(worker);
-  }
-  if (later.length === 0 || Math.max(...later) >= Math.min(...first)) return undefined;
-  return { taskSeconds: mean(later), startSeconds: mean(first) - mean(later) };
-}
-
-/**
- * A container job's mean task, if the job has as many start-ups as its trial had tasks. `maxSteps` keeps the start-up, and so
- * does the time limit: any task may be the first of its container.
- */
-export function amortised(measured: Measurement, taskCount: number, stepsPerSecond: number): Measurement {
-  const { timing, tasks } = measured;
-  if (timing === undefined) return measured;
-  const seconds = timing.taskSeconds + (timing.startSeconds * tasks) / taskCount;
-  return { ...measured, seconds, meanSteps: BigInt(Math.ceil(seconds * stepsPerSecond)) };
-}

@@ -104,8 +104,9 @@ function planWithBudget(options: EstimateOptions, exact: Work, chain: ChainView,
   const { stepsPerSecond } = work.traits;
   const { funds } = chain;
   if (stepsPerSecond !== undefined) {
-    const plan = planJob(timedOptions(options, { ...work.traits, stepsPerSecond }, work, chain), work, chain, identity);
-    const cost = timedCost(plan, estimateCost(plan, work.measured, chain.terms), work.measured, funds);
+    const { ceiling, ...timed } = timedOptions(options, { ...work.traits, stepsPerSecond }, work, chain);
+    const plan = planJob(timed, work, chain, identity);
+    const cost = timedCost(plan, estimateCost(plan, work.measured, chain.terms), work.measured, funds, ceiling);
     return { spec: { ...plan, budget: options.budget ?? cost.suggestedBudget }, cost };
   }
   const planOf = (measured: Measurement | undefined) => planJob(options, { ...work, measured }, chain, identity);

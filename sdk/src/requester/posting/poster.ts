@@ -6,6 +6,7 @@ import type { TaskInputs } from "../plan/inputs.ts";
 import type { LoadedProgram } from "../plan/program.ts";
 import type { FollowedJob } from "../submit/early.ts";
 import type { PreparedJob } from "../submit/prepare.ts";
+import type { JobView } from "../types/job-view.ts";
 import type { LongRun, LongRunOptions, StartLongRunOptions } from "../types/long-run.ts";
 
 /** What a user asks for. */
@@ -25,11 +26,12 @@ export interface SubmitOptions extends WriteOptions {
 export type Submission = Pick<
   PreparedJob,
   "spec" | "hint" | "tried" | "trial" | "runBudget" | "checkpoints" | "comparing" | "payment"
->;
+> & {
+  /** @internal As in {@link PreparedJob}. */
+  readonly watchesFirstTasks?: boolean | undefined;
+};
 
-export interface Posted extends FollowedJob, Pick<PreparedJob, "spec" | "hint"> {
-  readonly client: Client;
-}
+export type Posted = JobView & Pick<FollowedJob, "fund">;
 
 /** The methods of `Conun` that posting uses. */
 export interface Poster<Job extends Posted> {

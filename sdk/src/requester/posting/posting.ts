@@ -6,10 +6,11 @@ import { failure } from "../../errors/failure.ts";
 import type { JobId } from "../../protocol/primitives.ts";
 import type { EstimateOptions } from "../options.ts";
 import { warn } from "../request/accept.ts";
+import { firstTaskWatches } from "../submit/first-tasks.ts";
 import type { PreparedJob } from "../submit/prepare.ts";
 import type { Posted, Poster, Submission, Work } from "./poster.ts";
 import { reuseJob } from "./reuse.ts";
-import { idOf } from "./submit.ts";
+import { afterPosting, idOf } from "./submit.ts";
 
 /** A job that is about to be posted, or was posted and not followed to its end. */
 export interface StoredPosting extends Pick<PreparedJob, "spec" | "hint" | "runBudget" | "checkpoints"> {
@@ -45,6 +46,8 @@ export interface PostingHooks {
   readonly review?: ((prepared: PreparedJob) => Promise<void>) | undefined;
   /** Awaited just before the transaction is sent. */
   readonly onSending?: ((jobId: JobId, job: Submission) => Promise<void>) | undefined;
+  /** Whether the caller follows the job at once. Otherwise the posting waits for a container job's first tasks. */
+  readonly follows?: boolean | undefined;
   /** Interrupts the transaction, in place of the options' signal: a caller that will cancel the job must learn its id. */
   readonly signal?: AbortSignal | undefined;
 }
@@ -117,11 +120,24 @@ export class Posting<Job extends Posted> {
       await hooks.review?.(prepared);
       const job = await this.#save(prepared);
       await hooks.onSending?.(idOf(this.#conun.client, job.spec), job);
-      return await this.#submit(job, hooks.signal ?? this.#work.options.signal);
+      const posted = await this.#submit(job, hooks.signal ?? this.#work.options.signal);
+      await this.#watchFirstTasks(posted, hooks);
+      return posted;
     } catch (error) {
       prepared.trial?.stop();
       throw error;
     }
+  }
+
+  async #watchFirstTasks(job: Job, { follows }: PostingHooks): Promise<void> {
+    const watch = firstTaskWatches.get(job);
+    if (watch === undefined) return;
+    watch.onRefused = () => this.#recovery?.store.remove(job.id);
+    if (follows) return;
+    const { signal } = this.#work.options;
+    await watch.wait(job, signal).catch((error: unknown) => {
+      throw signal?.aborted ? afterPosting(error, job.id, signal) : error;
+    });
   }
 
   /** @returns The job to post: if two processes make the same request at once, both post that of the first. */

@@ -11,7 +11,8 @@ import type { JobId } from "../../protocol/primitives.ts";
 import { jobIdOf } from "../../protocol/spec.ts";
 import { warn } from "../request/accept.ts";
 import { writeNoRelay } from "../segments/record.ts";
-import { TrialFollower } from "../submit/early.ts";
+import { type JobGuard, TrialFollower } from "../submit/early.ts";
+import { FirstTaskWatch, firstTaskWatches } from "../submit/first-tasks.ts";
 import { attemptRefs, payAndPost } from "../submit/pay.ts";
 import type { PreparedJob } from "../submit/prepare.ts";
 import { requireReachable } from "../submit/reach.ts";
@@ -25,7 +26,7 @@ export async function submitJob<Job extends Posted>(
   conun: Poster<Job>,
   job: Submission,
   given: SubmitOptions,
-  open: (jobId: JobId, follower: TrialFollower | undefined) => Job,
+  open: (jobId: JobId, guard: JobGuard | undefined) => Job,
 ): Promise<Job> {
   const { client } = conun;
   const { spec, trial, payment, runBudget, checkpoints } = job;
@@ -41,7 +42,9 @@ export async function submitJob<Job extends Posted>(
       if (checkpoints && checkpoints.relay === false) await writeNoRelay({ client, id, spec }, signal);
     }
     await send(client, id, job, { ...given, prepaid, maxFeePerGas });
-    const posted = open(id, follower);
+    const watch = job.watchesFirstTasks ? new FirstTaskWatch(open(id, undefined), maxFeePerGas) : undefined;
+    const posted = open(id, follower ?? watch);
+    if (watch !== undefined) firstTaskWatches.set(posted, watch);
     await startRun(conun, posted, job, signal);
     void follower?.follow(posted, maxFeePerGas);
     return posted;
@@ -84,7 +87,7 @@ async function wasSent({ tx }: Client, ref: string): Promise<boolean> {
 }
 
 /** A failure after a posting was sent: what it was, the job's id, and how to come back to it. */
-function afterPosting(error: unknown, jobId: JobId, signal: AbortSignal | undefined): ConunError {
+export function afterPosting(error: unknown, jobId: JobId, signal: AbortSignal | undefined): ConunError {
   const stopped = signal?.aborted === true && !isTimeout(error);
   const said = describeError(error);
   const { code, message, hint, exitCode } = stopped ? failure("DETACHED", said.message) : said;

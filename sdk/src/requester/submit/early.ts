@@ -7,6 +7,7 @@ import type { JobId } from "../../protocol/primitives.ts";
 import type { JobState } from "../../protocol/state.ts";
 import type { Measurement, Trial } from "../local/measure.ts";
 import type { MapOptions } from "../options.ts";
+import type { TaskResult } from "../track/outputs.ts";
 
 /** The trial of a prepared job. */
 export interface PreparedTrial extends Trial {
@@ -37,8 +38,17 @@ export interface FollowedJob {
   cancel(options: WriteOptions): Promise<unknown>;
 }
 
+/** Downloads a batch's results as their worker has published them. */
+export type ReadBatch = (batch: bigint, signal: AbortSignal) => Promise<readonly TaskResult[] | undefined>;
+
+/** What a job asks after each poll, and the tasks that run here meanwhile. */
+export interface JobGuard {
+  readonly running?: Trial["running"];
+  throwIfRefused(read: ReadBatch): Promise<void>;
+}
+
 /** Acts on a trial for the job that was posted beside it: tops up its budget, or cancels it. */
-export class TrialFollower {
+export class TrialFollower implements JobGuard {
   readonly running: Trial["running"];
   readonly #trial: PreparedTrial;
   #refusal: Promise<ConunError> | undefined;

@@ -32,9 +32,9 @@ import { describeOverpricing } from "../plan/prices.ts";
 import type { LoadedProgram } from "../plan/program.ts";
 import { resolveOptions } from "../plan/resolve.ts";
 import { allowsSegments, withUsableMeasurement } from "../plan/segments.ts";
+import { FEW_TASKS } from "../plan/unmeasured.ts";
 import type { Plan } from "../plan/work.ts";
 import { earlyRule, measuringFor, plannedProgram, planWork } from "../plan/work.ts";
-import { PoolTrial } from "../pools/trial.ts";
 import { warn } from "../request/accept.ts";
 import { OUTPUTS_KEPT_SECONDS } from "../track/outputs.ts";
 import type { CheckOptions } from "../verify/options.ts";
@@ -65,6 +65,8 @@ export interface PreparedJob {
   readonly tried?: readonly TriedTask[];
   /** The tasks that still run here, with `postEarly`. Pass it on to `submit`. */
   readonly trial?: PreparedTrial | undefined;
+  /** @internal Whether the job is cancelled if its first tasks all fail. */
+  readonly watchesFirstTasks?: boolean | undefined;
   /** Wei of the budget that are held for later segments, if the tasks have checkpoints. Pass it on to `submit`. */
   readonly runBudget?: bigint | undefined;
   /** How those segments are checked. Pass it on to `submit`. */
@@ -96,13 +98,7 @@ export async function prepareJob(
   if (options.budget !== undefined) await requireFunds(client, options.budget, options); // before anything is uploaded
   const encryption = await beginEncryption(client, program, options);
   const planned = given.limits?.steps !== undefined && given.batchSize !== undefined && given.bond !== undefined;
-  const { stepsPerSecond } = program.traits;
-  const measuring =
-    stepsPerSecond !== undefined && options.trial === true && options.measured === undefined
-      ? new PoolTrial(client, program, stepsPerSecond, { ...options, pool: given.pool }, salt)
-      : planned
-        ? undefined
-        : measuringFor(client, program, options, chain, requireKey);
+  const measuring = planned ? undefined : measuringFor(client, program, options, chain, requireKey);
   try {
     const order = {
       program,
@@ -153,9 +149,8 @@ async function storeAndPlan(
     return measured;
   };
   const plan = async (work: WorkView): Promise<Plan> => {
-    const budget = options.budget && options.budget - (measuring instanceof PoolTrial ? measuring.spent : 0n);
-    const { spec, cost } = await planWork(client, { ...options, budget }, { ...work, traits }, chain, identity);
-    if (budget === undefined) await requireFunds(client, spec.budget, options);
+    const { spec, cost } = await planWork(client, options, { ...work, traits }, chain, identity);
+    if (options.budget === undefined) await requireFunds(client, spec.budget, options);
     else requireEnough({ spec, cost }, work.measured);
     return { spec, cost };
   };
@@ -163,7 +158,6 @@ async function storeAndPlan(
   const count = options.taskCount ?? (Array.isArray(inputs) ? inputs.length : first.length);
   const draft = { programId: given.id, tasksRoot: ZERO_HASH, manifestDigest: ZERO_HASH, taskCount: count, traits };
   const isPlannedFirst = mayBeTooSmall(options, { ...draft, measured: soFar }, chain, identity) && (await readAhead());
-  // A trial is paid, so it must not begin before storage has taken all files.
   await upload(storage, signal);
   const known = isPlannedFirst ? await measureAll() : soFar;
   if (isPlannedFirst) await plan({ ...draft, taskCount: sizes().count, measured: known });
@@ -226,6 +220,8 @@ async function storeAndPlan(
   const tried = (measured ?? options.measured)?.results?.filter(({ steps }) => steps <= spec.limits.steps) ?? [];
   const costOf = (ended: Measurement): bigint => estimateCost(spec, ended, chain.terms).expected;
   const trial = measured?.trial && prepareTrial(measured.trial, isLong ? 0n : rest, costOf, options);
+  const isUntried = traits.stepsPerSecond !== undefined && options.measured === undefined && taskCount > FEW_TASKS;
+  const watchesFirstTasks = isUntried && options.trial === true && options.trialMayFail !== true;
   return {
     spec,
     hint: manifest.hint,
@@ -238,6 +234,7 @@ async function storeAndPlan(
     ...((tolerance ?? compare ?? compareIgnore) !== undefined && { comparing: { tolerance, compare, compareIgnore } }),
     ...((prepaid ?? maxFeePerGas) !== undefined && { payment: { prepaid, maxFeePerGas } }),
     ...(trial && { trial }),
+    ...(watchesFirstTasks && { watchesFirstTasks }),
     ...(isLong && { runBudget: rest, checkpoints: options.checkpoints }),
   };
 }

@@ -2,7 +2,6 @@ import {
   checkBalance,
   type Estimate,
   type EstimateOptions,
-  type JobId,
   type LoadedProgram,
   type Measurement,
   type MeasuringProgress,
@@ -16,7 +15,7 @@ import type { Conun } from "@conun/sdk/node";
 import { ratesOf } from "@conun/sdk/protocol";
 import type { Context } from "../../../globals.ts";
 import { aboutCon } from "../../../output/money.ts";
-import { conText, count, pairs } from "../../../output/output.ts";
+import { conText, pairs } from "../../../output/output.ts";
 import type { InputRows } from "../inputs/reading.ts";
 import { estimateOptions, type JobOptions, type WaitingOptions } from "../options.ts";
 import { originsOf } from "../results/origins.ts";
@@ -35,7 +34,6 @@ import {
   describeFailures,
   describeHurry,
   describeNoCheckpoints,
-  describePoolFailures,
   describeRefusal,
   describeSameness,
   describeSlowness,
@@ -46,15 +44,7 @@ import {
 export interface Agreed
   extends Pick<
     EstimateOptions,
-    | "postEarly"
-    | "trial"
-    | "trialMayFail"
-    | "onTrial"
-    | "onTrialAwaited"
-    | "onTrialEnded"
-    | "onTrialQueued"
-    | "onTopUpError"
-    | "onCheckpointsRefused"
+    "postEarly" | "trial" | "trialMayFail" | "onTrialAwaited" | "onTrialEnded" | "onTopUpError" | "onCheckpointsRefused"
   > {
   readonly budget: bigint;
   /** What the estimate found: no task is run here twice. */
@@ -102,19 +92,11 @@ export async function agreeOnBudget(
     for (const text of [describeEmptiness(measured), describeSameness(measured), ...(measured?.warnings ?? [])])
       warn(text);
   };
-  let trialId: JobId | undefined;
   const early = {
     postEarly: mayPostEarly && !context.dryRun && (options.budget === undefined ? "starter" : "whole"),
-    // Python's executor always allows failures. Without a trial, each of its calls would be a batch.
+    // Python's executor always allows failures. Without `trial`, each of its calls would be a batch.
     trial: options.allowFailures !== true || (options.stream === true && options.native === true),
     trialMayFail: mayFail,
-    onTrial: ({ jobId, tasks, waiting }) => {
-      trialId = jobId;
-      if (waiting !== undefined) context.out.note(waiting);
-      else context.out.note(`first trying ${count(tasks, "task")} in the pool, as job ${jobId}`, "status");
-    },
-    onTrialQueued: (reason) =>
-      context.out.note(reason === undefined ? "the trial is running" : `the trial is waiting: ${reason}`, "status"),
     onTrialAwaited: (needed) => context.out.note(describeTrialWait(needed, options.budget !== undefined), "status"),
     onTrialEnded: (measured, expected) => {
       requireAble(measured, isUnseen, "posted");
@@ -139,7 +121,7 @@ export async function agreeOnBudget(
       onMeasuring: showMeasuring(context, mayPostEarly, options),
       onMeasured: (measured) => {
         requireAble(measured, isUnseen);
-        warn(trialId === undefined ? describeFailures(measured) : describePoolFailures(measured, trialId));
+        warn(describeFailures(measured));
       },
       onPlanned: async (prepared) => {
         const { spec, measured, cost, runBudget = 0n } = prepared;
@@ -188,11 +170,7 @@ export async function agreeOnBudget(
   const all = isSound ? "" : " anyway";
   const amount = options.budget === undefined ? `up to ${aboutCon(budget)}` : conText(budget);
   const question = `Post this job${all} with a budget of ${amount}? (--dry-run shows details)`;
-  const onPlanned: Agreed["onPlanned"] = async ({ measured, cost }) => {
-    if (estimate.measured === undefined && measured !== undefined)
-      context.out.note(describeTrialEnd(measured, cost.expected), "plan");
-  };
-  const agreed = { ...early, budget, measured: estimate.measured, onPlanned };
+  const agreed = { ...early, budget, measured: estimate.measured };
   const own = doneHere(estimate);
   const canChoose = own !== undefined && takeOwn !== undefined && process.stdin.isTTY === true;
   if (isSound && !context.yes && !canChoose && (await isCoveredByQuota(client, signal))) return agreed;

@@ -1,5 +1,5 @@
 import { duration, roughCon } from "@conun/cli-kit";
-import type { Client, ConunError, JobId, JobSpec, Measurement } from "@conun/sdk";
+import type { Client, ConunError, JobSpec, Measurement } from "@conun/sdk";
 import { missingIn } from "@conun/sdk/scripts";
 import type { RefusalReason } from "@conun/worker-node";
 import { defaultTaskSeconds, refusedByDefault } from "@conun/worker-node/cli";
@@ -7,7 +7,6 @@ import { cliError } from "../../../errors.ts";
 import type { Context } from "../../../globals.ts";
 import { quoted, wordsOf } from "../../../output/words.ts";
 import { adviceOn } from "../../program/advice.ts";
-import { shortId } from "../job-id.ts";
 import { outcome } from "../results/results.ts";
 
 /** The accepted limit of quorum jobs, shown before one is paid for. */
@@ -27,15 +26,6 @@ export function warnOnce({ out }: Pick<Context, "out">): (text: string) => void 
 }
 
 const ENDLESS = "look for an infinite loop; if the task is just slow, omit --seconds and --steps";
-
-/** What went wrong in a pool's trial. It quotes no log: the task runs again in the job, whose result shows it. */
-export function describePoolFailures({ failures = [], tasks }: Measurement, trialId: JobId): string | undefined {
-  const [first] = failures;
-  if (first === undefined) return undefined;
-  // Without a task: the trial numbers its few tasks differently.
-  const logs = `\`conun job logs ${shortId(trialId)}\` shows why`;
-  return `${failures.length} of ${tasks} trial tasks failed; task ${first.task} ended with ${outcome(first)}, and ${logs}`;
-}
 
 /**
  * What went wrong with tasks that were run here, with the words of the first one; undefined if all ended well.

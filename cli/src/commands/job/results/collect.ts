@@ -272,6 +272,7 @@ export function left(error: unknown, job: Job, ours: boolean): ConunError {
     WRITE_FAILED: kept,
     UNEXPECTED: back,
     JOB_PRIVATE: hint,
+    TRIAL_FAILED: hint,
     INVITATION_REFUSED: `${hint} With a valid one, fetch what has finished with ${get}.`,
   };
   const details = { ...(error instanceof ConunError ? error.details : {}), jobId: job.id };
@@ -298,7 +299,12 @@ export function postingFailed(
 ): unknown {
   const known = error instanceof ConunError ? error : undefined;
   const jobId = known?.details.jobId;
-  if (known !== undefined && known.code !== "KEY_REUSED" && typeof jobId === "string") {
+  if (
+    known !== undefined &&
+    known.code !== "KEY_REUSED" &&
+    known.code !== "TRIAL_FAILED" &&
+    typeof jobId === "string"
+  ) {
     const [get, cancel] = ["get", "cancel"].map((verb) => `\`${COMMAND} job ${verb} ${jobId}\``);
     return withHint(known, `If the job was posted, ${get} fetches its results and ${cancel} cancels it.`);
   }

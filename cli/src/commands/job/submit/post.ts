@@ -23,7 +23,7 @@ export interface JobOrder
     Pick<EstimateOptions, "retryOf"> {
   readonly program: LoadedProgram;
   readonly inputs: Omit<MapInputs, "rows" | "origin" | "notes" | "close">;
-  readonly options: JobOptions;
+  readonly options: JobOptions & { readonly wait?: boolean | undefined };
   /** Folder that takes the results; undefined if it is named after the job, or nobody waits for them. */
   readonly out: string | undefined;
   /** File that takes inputs and results as one table. */
@@ -82,6 +82,7 @@ export async function postJob(
   };
   const hooks: PostingHooks = {
     signal: order.sending,
+    follows: options.wait !== false,
     review: async (prepared) => {
       bar.end();
       await agreed.onPlanned?.(prepared);

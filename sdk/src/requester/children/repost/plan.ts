@@ -1,6 +1,6 @@
 import { max, min } from "../../../protocol/amounts.ts";
 import type { MapOptions } from "../../options.ts";
-import { TIME_LIMIT, tasksAtLimit } from "../../plan/timed.ts";
+import { TIME_LIMIT, tasksAtLimit } from "../../plan/unmeasured.ts";
 import type { JobView } from "../../types/job-view.ts";
 import type { Connection } from "../connection.ts";
 import { sameSettings } from "../same.ts";
