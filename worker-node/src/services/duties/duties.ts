@@ -17,6 +17,7 @@ import { Component } from "../../component.ts";
 import { promiseCap } from "../../config/coin-rate.ts";
 import type { Commitment } from "../../store/journal.ts";
 import { type Duty, dutyOf, type Unshown, unshownOf } from "../../strategy/duty.ts";
+import { restsOnPool } from "../../strategy/policy.ts";
 import { batchKey, type JobView } from "../../strategy/view.ts";
 import type { BlockMaker } from "../block-maker.ts";
 import { KeyedThrottle } from "../keyed-throttle.ts";
@@ -155,6 +156,8 @@ export class Duties extends Component<DutiesParts> implements Service {
     let dueAt = NEVER;
     for (const [job, items] of commitments.byJob()) {
       const due = new Map<Duty["kind"], OpenCommitment[]>();
+      /** The blocks of commitments whose receipts are on their way. */
+      const asking = new Set<number>();
       for (const item of items) {
         const { batch, entry, mine } = item;
         const key = keyOf(item);
@@ -170,6 +173,7 @@ export class Duties extends Component<DutiesParts> implements Service {
         if (duty.kind === "over") continue;
         // Members would make the block that ends the wait only after their rest, and gas counts for nothing there.
         if (hasMembers(client.deployment) && duty.kind === "wait" && (duty.at ?? NEVER) <= clock.now()) blocks.make();
+        if (duty.kind === "receipt" && mine.status === "committed" && restsOnPool(job.spec)) asking.add(batch.block);
         if (AT_KEEPER.includes(duty.kind)) deliveries.awaits(item);
         const owed = deliveries.undelivered(item);
         if (owed !== undefined) undelivered.push(owed);
@@ -190,6 +194,8 @@ export class Duties extends Component<DutiesParts> implements Service {
         due.set(duty.kind, [...(due.get(duty.kind) ?? []), item]);
       }
       if (timing.rests(due.get("settle") ?? [])) due.delete("settle");
+      // What was committed together is revealed together. Otherwise the first receipt gets a transaction of its own.
+      if (due.get("reveal")?.every(({ batch }) => asking.has(batch.block))) due.delete("reveal");
       this.#begin(job, due);
     }
     this.#waiting = waiting;

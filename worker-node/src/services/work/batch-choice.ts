@@ -42,6 +42,8 @@ export interface Choice {
   readonly mode: Mode;
   readonly isLong: boolean;
   readonly slots: readonly Slot[];
+  /** Whether no other worker is expected to claim a batch. */
+  readonly isDealt?: ((batch: bigint) => boolean) | undefined;
 }
 
 interface Plan extends Pace {
@@ -149,7 +151,7 @@ export class BatchChoice extends Component<
       refusals.refused(job.id, slots);
       return [];
     }
-    if (mode === "claim-first") return [{ mode, isLong, slots }];
+    if (mode === "claim-first") return [{ mode, isLong, slots, isDealt: order.dealt(prepared, self) }];
     if (isLong && claimsSharedBatches(config)) return this.#sharedFirst(job, slots, seconds);
     const hurried = await this.#hurried(job, slots, seconds);
     const rest = slots.filter((slot) => !hurried.includes(slot));

@@ -143,12 +143,17 @@ export class ClaimOrder extends Component<
     return roundsLeft(job, live.length) < slowness - 1;
   }
 
-  #places({ job, material, needs }: PreparedJob, self: Self): ReturnType<typeof placesOf> {
+  /** Which batches of a container job others leave to this worker for as long as they have their own. */
+  dealt({ job, material, needs }: PreparedJob, self: Self): ReturnType<typeof dealtTo> {
+    return needs && dealtTo(job, self, this.parts.market.atWork, material.manifest.exclude);
+  }
+
+  #places(prepared: PreparedJob, self: Self): ReturnType<typeof placesOf> {
+    const { job, material } = prepared;
     const { market } = this.parts;
     const busy = () => new Set([...market.jobs].flatMap(openClaims).map(({ operator }) => operator));
-    const { exclude } = material.manifest;
-    const places = placesOf(job, self.operator, rivalsIn(job, market.atWork, exclude), busy);
-    const isFirst = needs && dealtTo(job, self, market.atWork, exclude);
+    const places = placesOf(job, self.operator, rivalsIn(job, market.atWork, material.manifest.exclude), busy);
+    const isFirst = this.dealt(prepared, self);
     if (isFirst === undefined) return places;
     return {
       isFirst,

@@ -133,7 +133,8 @@ export class Producer extends Component<ProducerParts> implements Service {
     return refusals.lacksRoom(prepared.job.id) && !isStillShort(prepared) ? "waiting" : "satisfied";
   }
 
-  #begin(prepared: PreparedJob, { mode, isLong, slots }: Choice, self: Self): void {
+  #begin(prepared: PreparedJob, choice: Choice, self: Self): void {
+    const { mode, isLong, slots } = choice;
     const { drafts, runner } = this.parts;
     if (slots.length === 0) return;
     const { job } = prepared;
@@ -141,12 +142,12 @@ export class Producer extends Component<ProducerParts> implements Service {
     const begun = slots.map(({ batch }) =>
       drafts.add({ job, batch, tasks: batchRange(job.spec, batch).count, mode, isLong }),
     );
-    if (mode === "claim-first") void this.#claim(prepared, begun, slots, self);
+    if (mode === "claim-first") void this.#claim(prepared, begun, choice, self);
     else for (const draft of begun) void runner.run(draft, prepared);
   }
 
   /** Claims batches whose inputs are here and were checked, and runs them: long ones as soon as the claim is sent. */
-  async #claim(prepared: PreparedJob, begun: readonly Draft[], slots: Choice["slots"], self: Self): Promise<void> {
+  async #claim(prepared: PreparedJob, begun: readonly Draft[], { slots, isDealt }: Choice, self: Self): Promise<void> {
     const { claims, committer, drafts, runner, signal, wake } = this.parts;
     const long = begun.filter(({ isLong }) => isLong);
     const seen = long.map(({ job, batch }) => job.batches.get(batch)?.block ?? 0);
@@ -161,6 +162,10 @@ export class Producer extends Component<ProducerParts> implements Service {
     try {
       for (const { batch } of begun) await prepared.material.inputs(batch, signal);
       claims.add(slots.map(({ batch, slot }) => ({ job: prepared.job.id, batch, slot, allotment: self.allotmentId })));
+      // The claim may have to wait for this worker's other transactions to be sent. If claims already lag behind their
+      // tasks, starting sooner would only queue more of them in front of the commitments.
+      const lags = drafts.all.some(({ stage, done, tasks }) => stage === "claiming" && done === tasks);
+      for (const draft of long) if (!lags && isDealt?.(draft.batch)) runner.startEarly(draft, prepared);
       const claimed = this.#draining ? [] : await committer.claim(prepared.job, begun, slots, onSent);
       if (claimed.length < begun.length) tryOthers();
       for (const draft of claimed) if (draft.stage === "claiming") void runner.run(draft, prepared);
