@@ -128,6 +128,8 @@ describe("what a program may wrongly expect of its surroundings", () => {
       ["a.R", "Sys.glob(pattern)", "ko_KR"],
       ["a.sh", "cut -f4 | sort", "ko_KR"],
       ["a.sh", `printf "%'d" 2404`, "numbers and dates"],
+      ["a.sh", "grep -oE '[a-z]+'", "letters"],
+      ["a.R", 'read.csv(path, colClasses = "POSIXct")', "Asia/Seoul"],
       ["a.R", "weekdays(day)", "numbers and dates"],
       ["a.sh", "sort -k2,2n -k1,1", "ko_KR"],
     ]) {

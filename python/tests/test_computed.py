@@ -161,6 +161,12 @@ class Computed(Project):
         def delegating(trial):
             centering(trial)
 
+        def scaling(row):
+            row /= 2
+
+        self.assertIn(
+            "input `row` in place", self.said_by_executor(scaling, self.module("models", MODELS).numpy.ones(2))
+        )
         self.assertIn("input `station` in place", self.said_by_executor(cleaning, Station()))
         self.assertIn("input `trial` in place", self.said_by_executor(delegating, {}))
         self.assertIn("input `signal` in place", self.said_by_executor(centering, {}))

@@ -67,6 +67,12 @@ describe("where a native script finds its files", () => {
     expect((await build(text, { matplotlibrc: "" }, ".")).notices).to.equal("");
   });
 
+  it("warns of the settings that have the script's own name", async () => {
+    const text = 'Path(__file__).with_suffix(".yaml").exists()';
+    expect((await build(text, { "main.yaml": "" })).notices).to.include("may need main.yaml, which");
+    expect((await build(text, { "main.yaml": "" }, ".")).notices).to.equal("");
+  });
+
   it("warns of the data files beside a module of a package", async () => {
     const module = 'Path(__file__).with_name("defaults.json")';
     const folder = folderOf({ "main.py": "", "lib/core.py": module, "lib/defaults.json": "" });

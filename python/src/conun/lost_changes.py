@@ -62,7 +62,7 @@ def passed_to(changing: set[str], statement: ast.stmt) -> set[str]:
     return {root.id for root in map(root_of, passed) if root}
 
 
-def changed_inputs(function: ast.FunctionDef, changing: set[str]) -> set[str]:
+def changed_inputs(function: ast.FunctionDef, changing: set[str], has_arrays: bool) -> set[str]:
     """Its parameters, and variables that hold parts of them, that it changes in place and does not return."""
     nodes = list(ast.walk(function))
     inputs = {one.arg for one in function.args.args}
@@ -78,19 +78,19 @@ def changed_inputs(function: ast.FunctionDef, changing: set[str]) -> set[str]:
                 (inputs.add if source and source.id in inputs else inputs.discard)(name)
             case ast.Return(ast.Name(name)):
                 changed.discard(name)
-            case _ if target := changed_by(statement):
-                changed |= {target.id} & inputs & objects
+            case _ if (target := changed_by(statement)) and (has_arrays or target.id in objects):
+                changed |= {target.id} & inputs
     return changed
 
 
-def describe_changed_inputs(definitions: Iterable[ast.AST], names: set[str]) -> str | None:
+def describe_changed_inputs(definitions: Iterable[ast.AST], names: set[str], has_arrays: bool) -> str | None:
     """names: those that the code uses. A function that another one calls gets its arguments within the task."""
     functions = [one for one in definitions if isinstance(one, ast.FunctionDef) and not one.name.startswith("__")]
     changing: set[str] = set()
-    while more := {one.name for one in functions if changed_inputs(one, changing)} - changing:
+    while more := {one.name for one in functions if changed_inputs(one, changing, has_arrays)} - changing:
         changing |= more
     called = names | {node.id for one in functions for node in ast.walk(one) if isinstance(node, ast.Name)}
     outermost = [one for one in functions if one.name not in called]
-    if changed := {name for one in outermost for name in changed_inputs(one, changing)} - {"self", "cls"}:
-        return f"The function changes its input `{min(changed)}` in place, but yours stays as it is. Return it instead."
+    if changed := {name for one in outermost for name in changed_inputs(one, changing, has_arrays)} - {"self", "cls"}:
+        return f"The function may change its input `{min(changed)}` in place, but yours stays as it is. Return it."
     return None

@@ -120,7 +120,9 @@ class Parcel:
             describe_library_settings(self.imports),
             describe_processors(self._names),
             describe_lost_changes(needs.definitions),
-            describe_changed_inputs(needs.definitions, self._names),
+            describe_changed_inputs(
+                needs.definitions, self._names, bool(needs.packages() & {"numpy", "pandas", "torch"})
+            ),
             describe_warning_filters(needs.definitions),
         ]
 

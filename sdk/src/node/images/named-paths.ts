@@ -1,6 +1,6 @@
 // The paths that a script names in its text. They decide where tasks find the sent files, and show which files are missing.
 import { existsSync, readdirSync, statSync } from "node:fs";
-import { dirname, join, posix } from "node:path";
+import { dirname, join, parse, posix } from "node:path";
 import { decodeText } from "../../scripts/text.ts";
 import { isInside } from "../upload/paths.ts";
 
@@ -84,7 +84,7 @@ function pathsIn(line: string, usesPath: boolean): NamedPath[] {
  */
 export function describeUnsent(
   script: string,
-  { paths, searchedFolders }: ScriptText,
+  { paths, searchedFolders, usesOwnFolder }: ScriptText,
   sent: ReadonlySet<string>,
   ownFolder: string,
 ): string | undefined {
@@ -100,7 +100,10 @@ export function describeUnsent(
     const isSent = [".", ownFolder].some((folder) => sent.has(posix.join(folder, path).replace(/\/$/, "")));
     return !isSent && existsSync(local) && (mayBeFolder || statSync(local).isFile());
   };
-  const read = paths.filter(({ path }) => /\w/.test(path) && !written.has(path));
+  // As in `Path(__file__).with_suffix(".yaml")`.
+  const suffixes = usesOwnFolder ? paths.filter(({ path }) => /^\.\w+$/.test(path) && !script.endsWith(path)) : [];
+  const namesakes = suffixes.flatMap((one) => (one.isWritten ? [] : { ...one, path: parse(script).name + one.path }));
+  const read = [...paths, ...namesakes].filter(({ path }) => /\w/.test(path) && !written.has(path));
   const named = read.filter((one) => starts.some((start) => isUnsent(one, start))).map(({ path }) => path);
   const modules = searchedFolders
     .flatMap((folder) => readdirSync(join(dirname(script), folder)).map((name) => posix.join(folder, name)))

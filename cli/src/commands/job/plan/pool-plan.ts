@@ -16,9 +16,11 @@ type Plan = Pick<Estimate, "spec" | "measured" | "expected" | "unknown" | "reade
 
 export type ProgramKind = Pick<LoadedProgram["traits"], "isDeterministic">;
 
-/** These depend on the worker's processor, C library and file system, whatever the program's text says. */
-const MAY_DIFFER =
-  "from this machine: the last digits of floating-point results, the order of unsorted file lists, and details of the system";
+/** A program's text need not show that it depends on these. */
+const MAY_DIFFER: readonly Row[] = [
+  ["may differ", "from this machine: the last digits of floating-point results, and the order of unsorted file lists"],
+  ["", "By default, tasks run on their own Linux system, in the folder /out, with UTC and the C locale."],
+];
 
 /** What an amount buys at the reference price. A GPU counts as several threads. */
 function threadHours(wei: bigint): string {
@@ -70,7 +72,7 @@ export function poolPlan(plan: Plan, names: Names, budget: bigint, rates: Rates,
   return pairs([
     ["tasks", `${spec.taskCount.toLocaleString("en")}${sizes}, for pool ${names.pool(pool)}`],
     ["limits", `${memory} of memory and ${output} per task`],
-    ["may differ", plan.isDeterministic ? undefined : MAY_DIFFER],
+    ...(plan.isDeterministic ? [] : MAY_DIFFER),
     ...terms,
     ["encrypted to", owners.length === 0 ? undefined : `you and the workers of ${owners.join(", ")}`],
   ]);

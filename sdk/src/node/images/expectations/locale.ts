@@ -5,7 +5,7 @@ type Patterns = Partial<Record<CodeLine["language"], RegExp>>;
 
 const USING_LOCAL_TIME: Patterns = {
   python: /\b(fromtimestamp|mktime|localtime|ctime)\b|\.(timestamp|astimezone)\(\)/,
-  r: /\b(as\.POSIX[cl]t|strptime|ISOdatetime)\b/,
+  r: /\b(POSIX[cl]t|strptime|ISOdatetime)\b/,
   shell: /\bdate\b.* (-d|-f|--date)|\b(mktime|strftime)\(/,
 };
 const NAMING_ZONE = /\btz(info)? *=|\butc\b|\bdate +-u/i;
@@ -17,8 +17,8 @@ const SORTING: Patterns = {
 };
 const FORMATTING: Patterns = {
   python: /\bsetlocale\(.*(""|'')/,
-  r: /\b(format|strftime)\(.*%[cxX]/,
-  shell: /%'|--grouping|\bdate\b.*%[cxX]/,
+  r: /\b(format|strftime)\(.*%[cxX]|\bpostscript\((?!.*paper)/,
+  shell: /%'|--grouping|\bdate\b.*%[cxX]|\b(grep|sed)\b.*\[[^\]]*(a-z|A-Z)/,
 };
 /** These differ from the C locale in other languages than English. */
 const TRANSLATING: Patterns = {
@@ -62,7 +62,7 @@ export function localeWarnings(
   }
   if (formatting && hasOtherLocale && !sets(/\bLC_ALL *[=:]/)) {
     warnings.push(
-      `tasks write numbers and dates as the C locale does and not as ${collation} does, which may change ${quotedLine(formatting)}`,
+      `tasks treat letters, paper sizes, numbers and dates as the C locale does and not as ${collation} does, which may change ${quotedLine(formatting)}`,
     );
   }
   return warnings;
