@@ -109,6 +109,13 @@ class Executing(WithJobs):
             future = pool.submit(abs, 1)
         self.assertEqual(future.exception().code, "SEGMENT_FORGED")
 
+    def test_the_last_result_comes_before_a_complete_job_has_closed(self):
+        complete = {"event": "progress", "text": "closing the job", "complete": True}
+        self.enterContext(tampered("posted", lambda event: [event, result_event(0, b'[1,null,""]'), complete]))
+        results = conun.map(abs, [-1], progress=False, trial=False, **UNTAKEN)
+        for value in results:
+            self.assertEqual((value, refunded(results.detach())), (1, 0))
+
     def test_long_tasks_are_not_held_up_by_the_local_trial(self):
         def endless_here(x):
             while "conun.trial" in sys.modules:
