@@ -1,9 +1,17 @@
-// A lab's container jobs with default options, beside HyperQueue: `pnpm bench lab [job] [killed] [shares]`.
-import { jobRows, killedRows } from "./lab/job-time.ts";
+// A lab's container jobs with default options, beside HyperQueue: `pnpm bench lab [job] [round] [short] [start] [killed] [shares]`.
+import { jobRows, killedRows, roundRows, shortRows } from "./lab/job-time.ts";
 import { sharingRows } from "./lab/sharing.ts";
+import { taskStartRows } from "./lab/task-start.ts";
 import { runParts } from "./lib/parts.ts";
 import type { Bench } from "./lib/report.ts";
 
-const PARTS = { job: jobRows, killed: killedRows, shares: sharingRows };
+const PARTS = {
+  job: jobRows,
+  round: roundRows,
+  short: shortRows,
+  start: taskStartRows,
+  killed: killedRows,
+  shares: sharingRows,
+};
 
 export const run: Bench = (context) => runParts(context.args, Object.entries(PARTS), context);

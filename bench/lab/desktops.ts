@@ -15,8 +15,12 @@ export interface StaffedLab {
 
 export const numberLines = (count: number): string => [...Array(count).keys()].join("\n");
 
-export async function withDesktops<T>(signal: AbortSignal, work: (staffed: StaffedLab) => Promise<T>): Promise<T> {
-  await using lab = await startLab();
+export async function withDesktops<T>(
+  signal: AbortSignal,
+  work: (staffed: StaffedLab) => Promise<T>,
+  isTrusted = true,
+): Promise<T> {
+  await using lab = await startLab(`conun network start lab --closed${isTrusted ? " --trusted" : ""}`);
   signal.addEventListener("abort", () => void lab[Symbol.asyncDispose](), { once: true });
   const invitation = await lab.invite(`desktops --worker --machines ${CASE.workers}`);
   const env = { CONUN_WORK_CORES: `${CASE.threads}` };

@@ -1,55 +1,99 @@
-// One job from its submission to its last result, here and on HyperQueue. Its tasks only wait, so both run at the same time.
+// Jobs from their submission to their last result, here and on HyperQueue. The two take turns on the machine.
 import { execFile } from "node:child_process";
 import { readdir, readFile } from "node:fs/promises";
 import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
 import { promisify } from "node:util";
 import { at } from "../../scripts/lib/workspace.ts";
-import { round } from "../lib/figures.ts";
+import { median, round } from "../lib/figures.ts";
 import { nativePython } from "../lib/native-python.ts";
 import type { BenchContext, Row } from "../lib/report.ts";
-import { CASE, numberLines, withDesktops } from "./desktops.ts";
+import { CASE, numberLines, type StaffedLab, withDesktops } from "./desktops.ts";
 
-const SCRIPT = `sleep ${CASE.seconds}; cat`;
+interface Shape {
+  readonly name: string;
+  readonly tasks: number;
+  readonly seconds: number;
+  readonly goal: number;
+  /** Whether a worker is killed. */
+  readonly kills?: boolean;
+}
+
+const LONG: Shape = { name: "over_hyperqueue", tasks: CASE.tasks, seconds: CASE.seconds, goal: 1.12 };
+const ROUND: Shape = { name: "round_over_hyperqueue", tasks: 16, seconds: 10, goal: 1.8 };
+const SHORT: Shape = { name: "short_over_hyperqueue", tasks: 400, seconds: 0.2, goal: 7 };
+const KILLED: Shape = { ...LONG, name: "over_hyperqueue_killed", goal: 1.4, kills: true };
+const RUNS = 3;
 /** Seconds from the submission to the kill. */
 const KILL_SECONDS = 70;
 /** HyperQueue's local cluster cannot be told to listen on loopback only, so it gets a network namespace. */
 const ISOLATED = ["-rnu", "sh", "-c", 'ip link set lo up && hostname localhost && exec "$@"', "sh"];
 
-async function onHyperQueue(python: string, kills: boolean, signal: AbortSignal): Promise<number> {
-  const settings = JSON.stringify({ ...CASE, script: SCRIPT, kill: kills ? KILL_SECONDS : null });
+const scriptOf = ({ seconds }: Shape): string => `sleep ${seconds}; cat`;
+
+async function onHyperQueue(python: string, shape: Shape, signal: AbortSignal): Promise<number> {
+  const { tasks, kills } = shape;
+  const settings = JSON.stringify({ ...CASE, tasks, script: scriptOf(shape), kill: kills ? KILL_SECONDS : null });
   const command = [python, at("bench", "lab", "hq_cluster.py"), settings];
   const { stdout } = await promisify(execFile)("unshare", [...ISOLATED, ...command], { signal });
   return Number(stdout.trimEnd().split("\n").at(-1));
 }
 
-async function requireResults(folder: string): Promise<void> {
+async function requireResults(folder: string, tasks: number): Promise<void> {
   const files = (await readdir(folder)).filter((name) => /^\d/.test(name));
   files.sort((a, b) => Number.parseInt(a, 10) - Number.parseInt(b, 10));
   const outputs = await Promise.all(files.map(async (name) => (await readFile(join(folder, name), "utf8")).trim()));
-  if (outputs.join("\n") !== numberLines(CASE.tasks)) throw new Error(`wrong results: ${outputs.join()}`);
+  if (outputs.join("\n") !== numberLines(tasks)) throw new Error(`wrong results: ${outputs.join()}`);
 }
 
-async function compare({ signal, log }: BenchContext, kills: boolean): Promise<Omit<Row, "name" | "goal">> {
+/** Seconds of each run, after a job that brings the image to the workers. */
+async function inLab(
+  { lab, workers, mapCommand }: StaffedLab,
+  shape: Shape,
+  runs: number,
+  { signal, log }: BenchContext,
+): Promise<number[]> {
+  const user = await lab.user("student");
+  await user.run(mapCommand("sleep 5", "--out", "first"), { input: numberLines(CASE.workers * CASE.threads) });
+  const times: number[] = [];
+  for (let run = 0; run < runs; run++) {
+    const out = `out-${run}`;
+    const began = performance.now();
+    const kill =
+      shape.kills && sleep(KILL_SECONDS * 1000, undefined, { signal }).then(() => workers[0]?.signal("SIGKILL"));
+    const command = mapCommand(scriptOf(shape), "--early", "--out", out);
+    const [ended] = await Promise.all([user.run(command, { input: numberLines(shape.tasks) }), kill]);
+    times.push((performance.now() - began) / 1000);
+    log(ended.log + ended.out);
+    await requireResults(join(user.folder, out), shape.tasks);
+  }
+  return times;
+}
+
+const listed = (times: readonly number[]): string => `${times.map((one) => one.toFixed(1)).join(", ")} s`;
+
+/** @param settings For each row, whether its lab is trusted. */
+async function compare(context: BenchContext, shape: Shape, settings: readonly boolean[]): Promise<Row[]> {
+  const { signal } = context;
   const python = await nativePython(signal);
-  return withDesktops(signal, async ({ lab, workers, mapCommand }) => {
-    const user = await lab.user("student");
-    const here = async (): Promise<number> => {
-      const began = performance.now();
-      log((await user.run(mapCommand(SCRIPT, "--out", "out"), { input: numberLines(CASE.tasks) })).log);
-      return (performance.now() - began) / 1000;
-    };
-    const kill = kills && sleep(KILL_SECONDS * 1000, undefined, { signal }).then(() => workers[0]?.signal("SIGKILL"));
-    const [own, peer] = await Promise.all([here(), onHyperQueue(python, kills, signal), kill]);
-    await requireResults(join(user.folder, "out"));
-    return { value: round(own / peer), unit: "times", note: `${own.toFixed(0)} s against ${peer.toFixed(0)} s` };
-  });
+  const runs = shape.kills ? 1 : RUNS;
+  const peer: number[] = [];
+  for (let run = 0; run < runs; run++) peer.push(await onHyperQueue(python, shape, signal));
+  const rows: Row[] = [];
+  for (const isTrusted of settings) {
+    const own = await withDesktops(signal, (staffed) => inLab(staffed, shape, runs, context), isTrusted);
+    rows.push({
+      name: isTrusted ? shape.name : `${shape.name}_untrusted`,
+      goal: isTrusted ? shape.goal : null,
+      value: round(median(own) / median(peer)),
+      unit: "times",
+      note: `${listed(own)} against ${listed(peer)}`,
+    });
+  }
+  return rows;
 }
 
-export async function jobRows(context: BenchContext): Promise<Row[]> {
-  return [{ name: "over_hyperqueue", goal: 1.25, ...(await compare(context, false)) }];
-}
-
-export async function killedRows(context: BenchContext): Promise<Row[]> {
-  return [{ name: "over_hyperqueue_killed", goal: 1.4, ...(await compare(context, true)) }];
-}
+export const jobRows = (context: BenchContext): Promise<Row[]> => compare(context, LONG, [true, false]);
+export const roundRows = (context: BenchContext): Promise<Row[]> => compare(context, ROUND, [true, false]);
+export const shortRows = (context: BenchContext): Promise<Row[]> => compare(context, SHORT, [true]);
+export const killedRows = (context: BenchContext): Promise<Row[]> => compare(context, KILLED, [true]);
