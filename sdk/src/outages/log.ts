@@ -1,4 +1,4 @@
-import { StorageError } from "../storage/errors.ts";
+import { hasCode } from "../errors/has-code.ts";
 
 /** A request that is sent within this time after a failure, and fails too, has met the same outage. */
 const SAME_OUTAGE_MS = 15_000;
@@ -16,7 +16,8 @@ export function waitingText(seconds: number): string {
   return `The network is not responding. Retrying for up to ${limit}.`;
 }
 
-const serviceOf = (error: unknown): string => (error instanceof StorageError ? "storage" : "chain");
+const serviceOf = (error: unknown): string =>
+  hasCode(error, "STORAGE_UNREACHABLE", "STORAGE_TIMEOUT") ? "storage" : "chain";
 
 /** The outages that one operation has met. Its requests share them, so that their limits do not add up. */
 export class OutageLog {
