@@ -38,7 +38,7 @@ describe("a worker's mounts", function () {
     chmodSync(share, 0o777);
     writeFileSync(join(share, "ref"), "ACGT\n");
     chmodSync(join(share, "ref"), 0o666);
-    const runtime = await bench.open("worker", { mounts: { genomes: share, other: share, own: bench.folder } });
+    const runtime = await bench.openTested("worker", { mounts: { genomes: share, other: share, own: bench.folder } });
     const shell = await bench.load(runtime, { mounts: ["genomes"], ...settings });
     const run = async (script, options = {}) => readResult(await shell.run(shellTask(script, options))).stdout;
     return { share, runtime, run };

@@ -36,7 +36,7 @@ describe("the files that an image has for the working folder", function () {
 
   before(async () => {
     bench = await containerBench();
-    runtime = await bench.open("worker");
+    runtime = await bench.openTested("worker");
     tools = (await hostImage(["cp", "find", "mv", "sort"])).layers;
   });
   after(() => bench.close());

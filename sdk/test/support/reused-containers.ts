@@ -31,7 +31,7 @@ export function reusedContainers() {
     const devices = [{ name: "0", containerEdits: { deviceNodes: [{ path: "/dev/gpu0", hostPath: "/dev/zero" }] } }];
     mkdirSync(cdi);
     writeFileSync(join(cdi, "dummy.json"), JSON.stringify({ cdiVersion: "0.5.0", kind: "example.org/gpu", devices }));
-    runtime = await containers.open("main", {
+    runtime = await containers.openTested("main", {
       gpus: [{ device: "example.org/gpu=0", model: "Dummy", memoryBytes: MIB }],
       cdiDirectories: [cdi],
       maxMemoryBytes: 2 * PAGES * 65_536,
