@@ -4,7 +4,7 @@ import { type Client, LOCAL_CHAIN_ID } from "../client/client.ts";
 import { createClient } from "../client/create.ts";
 import { failure } from "../errors/failure.ts";
 import { enableOperations } from "../outages/context.ts";
-import { isOfClosedNetwork, OUTAGE_SECONDS } from "../outages/limit.ts";
+import { isOfClosedNetwork, LAB_OUTAGE_SECONDS } from "../outages/limit.ts";
 import { asOperation } from "../outages/operation.ts";
 import { holdRequest, holdRequestsOf } from "../outages/requests.ts";
 import { isOutage } from "../outages/retry.ts";
@@ -208,5 +208,5 @@ function openClient(options: Resolved): Promise<Client> {
   const open = (): Promise<Client> => createClient(options);
   if (options.isJoined !== true) return open();
   const probe = async (): Promise<void> => (await createClient({ ...options, signer: undefined })).close();
-  return holdRequest({ probe, mayExplain: isOutage, seconds: OUTAGE_SECONDS.closedNetwork }, open, options.signal);
+  return holdRequest({ probe, mayExplain: isOutage, seconds: LAB_OUTAGE_SECONDS }, open, options.signal);
 }

@@ -1,7 +1,7 @@
 import { sleep } from "../abort.ts";
 import { hasCode } from "../errors/has-code.ts";
 import { silenceOf } from "../errors/revert.ts";
-import { OUTAGE_SECONDS } from "./limit.ts";
+import { USUAL_OUTAGE_SECONDS } from "./limit.ts";
 import { operations } from "./operation.ts";
 
 export interface RetryOptions {
@@ -23,7 +23,7 @@ export const isOutage = (error: unknown): boolean =>
 export async function throughOutage<T>(
   action: () => Promise<T>,
   signal: AbortSignal | undefined,
-  { seconds = OUTAGE_SECONDS.usual, pauseMs = 1_000, onRetry }: RetryOptions = {},
+  { seconds = USUAL_OUTAGE_SECONDS, pauseMs = 1_000, onRetry }: RetryOptions = {},
 ): Promise<T> {
   const outages = operations.current?.()?.outages;
   let last: unknown;

@@ -1,5 +1,5 @@
 import { isLost, undelivered } from "../../files/stored-output.ts";
-import { OUTAGE_SECONDS, outageLimit } from "../../outages/limit.ts";
+import { LAB_OUTAGE_SECONDS, outageLimit } from "../../outages/limit.ts";
 import { operations } from "../../outages/operation.ts";
 import { afterOutages } from "../../outages/requests.ts";
 import { isOutage, throughOutage } from "../../outages/retry.ts";
@@ -42,7 +42,7 @@ export async function run(conun: RunConnection, original: Job, options: RunOptio
   // A browser cannot hold single requests, so on a closed network it repeats the step that an outage has broken off.
   const repeatsSteps =
     operations.run === undefined &&
-    seconds === OUTAGE_SECONDS.closedNetwork &&
+    seconds === LAB_OUTAGE_SECONDS &&
     (policy.timeouts?.chain ?? policy.timeouts?.total) === undefined;
   const server = { seconds, probe: () => client.provider.getBlockNumber(), mayExplain: isOutage };
   const resuming = <T>(action: () => Promise<T>): Promise<T> =>
