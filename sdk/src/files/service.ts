@@ -179,7 +179,7 @@ export async function atFileService(
   work: (service: FileService, others: readonly FileService[]) => Promise<void>,
 ): Promise<boolean> {
   const { signal } = options;
-  const seconds = transferLimit(storage);
+  const seconds = transferLimit([storage.endpoint?.().url]);
   const find = async () => {
     // A group's client moves on to a service that answers.
     await storage.limits?.({ signal });

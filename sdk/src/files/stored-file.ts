@@ -36,7 +36,7 @@ export async function* readStoredFile(
 ): AsyncGenerator<Uint8Array> {
   const ended = new AbortController();
   const signal = eitherSignal(ended, given);
-  const seconds = transferLimit(storage, providers);
+  const seconds = transferLimit(providers);
   const get: Storage["get"] = (block, options) => throughOutage(() => storage.get(block, options), signal, { seconds });
   const read = (stored: number, from: number): AsyncGenerator<Uint8Array> =>
     streamObject({ cid, size: stored }, { get }, { providers, signal, offset: from });

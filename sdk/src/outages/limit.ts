@@ -1,6 +1,5 @@
 import { accessHeaders } from "../access/invitations.ts";
 import type { Client } from "../client/client.ts";
-import type { Storage } from "../storage/storage.ts";
 
 /** A closed network usually has one server, whose reboot can take many minutes. */
 export const LAB_OUTAGE_SECONDS = 1_800;
@@ -15,7 +14,5 @@ export const outageLimit = ({ rpc }: Pick<Client, "rpc">): number =>
   rpc?.health().some(({ url }) => isOfClosedNetwork(url)) ? LAB_OUTAGE_SECONDS : USUAL_OUTAGE_SECONDS;
 
 /** The same for the transfer of a file. A worker must not prolong it by naming a provider that never answers. */
-export const transferLimit = (storage: Storage, providers: readonly string[] = []): number =>
-  [storage.endpoint?.().url ?? "", ...providers].every(isOfClosedNetwork)
-    ? LAB_OUTAGE_SECONDS
-    : TRANSFER_OUTAGE_SECONDS;
+export const transferLimit = (urls: readonly (string | undefined)[] = []): number =>
+  urls.length > 0 && urls.every((url = "") => isOfClosedNetwork(url)) ? LAB_OUTAGE_SECONDS : TRANSFER_OUTAGE_SECONDS;

@@ -181,7 +181,7 @@ function putEach(
   const { signal } = options;
   return sendEach(files, options, async ({ path, file }, reading) => {
     const put = () => putMissing(() => storedContent(path, file, reading), storage, { until, signal, cid: file.cid });
-    return (await throughOutage(put, signal, { seconds: transferLimit(storage) })).cid;
+    return (await throughOutage(put, signal, { seconds: transferLimit([storage.endpoint?.().url]) })).cid;
   });
 }
 
