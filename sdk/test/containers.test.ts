@@ -197,6 +197,9 @@ describe("the container runtime", function () {
         cat /proc/mounts >/out/mounts`;
       const runs = [await run(script, {}, direct), await run(script, {}, usual)];
       expect(runs.map(({ files }) => files.mounts.includes("upperdir=bundle/"))).to.deep.equal([true, false]);
+      // Of several mounts on one path, the last is in effect.
+      const access = new Map([...runs[0].files.mounts.matchAll(/ (\/sys\S*) \S+ (r[ow])/g)].map((one) => one.slice(1)));
+      expect([...new Set(access.values())]).to.deep.equal(["ro"]);
       expect(runs[0].stdout.split("\n")).to.have.members(runs[1].stdout.split("\n"));
     });
 

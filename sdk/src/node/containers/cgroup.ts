@@ -1,9 +1,11 @@
-import { type FSWatcher, readFileSync, watch, writeFileSync } from "node:fs";
+import { existsSync, type FSWatcher, readFileSync, watch, writeFileSync } from "node:fs";
 import { basename, dirname, join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
 
 export const CGROUP_ROOT = "/sys/fs/cgroup";
 const MAX_FREEZE_WAIT_MS = 10_000;
+
+export const hasUnifiedCgroups = (): boolean => existsSync(join(CGROUP_ROOT, "cgroup.controllers"));
 
 /** A file's text; empty once the process or the group is gone. */
 export function read(...path: string[]): string {

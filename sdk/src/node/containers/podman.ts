@@ -6,6 +6,7 @@ import { dirname, join, relative } from "node:path";
 import { HostFailure } from "@conun/vm";
 import { writeAtomic } from "../atomic.ts";
 import { digestOf } from "../packages/download.ts";
+import { hasUnifiedCgroups } from "./cgroup.ts";
 import { execute, findProgram, hostPlatform, isAtLeast, isRoot } from "./host.ts";
 import { installPodman, NEWER_PODMAN } from "./host-fixes.ts";
 import { inScope, lowerPriority } from "./scope.ts";
@@ -83,7 +84,7 @@ export class Podman {
       throw new Unavailable(`Podman cannot use ${directory}.`, "Choose a folder whose path has no colon and no comma.");
     }
     const PATH = [dirname(path), process.env.PATH, "/usr/bin:/usr/sbin:/bin:/sbin"].filter(Boolean).join(":");
-    const isUnified = existsSync("/sys/fs/cgroup/cgroup.controllers");
+    const isUnified = hasUnifiedCgroups();
     // crun starts faster, but refuses hybrid cgroups.
     const runtime = (isUnified ? ["crun", "runc"] : ["runc", "crun"])
       .map((name) => findProgram(name, PATH))

@@ -1,8 +1,17 @@
 // What Podman has configured for one container, as the pattern for others: docs/design/containers.md, "Starting a container".
 import { randomBytes } from "node:crypto";
-import { chmodSync, existsSync, lstatSync, mkdirSync, readFileSync, symlinkSync, writeFileSync } from "node:fs";
+import {
+  chmodSync,
+  existsSync,
+  lstatSync,
+  mkdirSync,
+  readdirSync,
+  readFileSync,
+  symlinkSync,
+  writeFileSync,
+} from "node:fs";
 import { basename, dirname, isAbsolute, join } from "node:path";
-import { CGROUP_ROOT, Cgroup } from "./cgroup.ts";
+import { CGROUP_ROOT, Cgroup, hasUnifiedCgroups } from "./cgroup.ts";
 import { latestEntries } from "./environment.ts";
 import type { LaunchSpec } from "./launch.ts";
 import { unescapeMountField } from "./mounts.ts";
@@ -44,6 +53,10 @@ export function templateArguments(spec: LaunchSpec, placeholder: string): string
   const volumes = spec.volumes.map((volume) => ({ ...volume, source: placeholder }));
   return containerArguments({ ...spec, command: spec.command.slice(0, 1), environment }, volumes);
 }
+
+/** Under cgroup v1, crun leaves the folder of the controllers writable. Protecting only that one would make them writable. */
+const version1Folders = (): string[] =>
+  hasUnifiedCgroups() ? [] : ["", ...readdirSync(CGROUP_ROOT)].map((name) => join(CGROUP_ROOT, name));
 
 /** It is held in memory, and outlives the container from which it was read. */
 export class Template {
@@ -105,8 +118,7 @@ export class Template {
         const volume = spec.volumes.find(({ target }) => target === mount.destination);
         return volume ? volumeMount(volume, mount) : this.#withOwnFile(mount, bundle);
       }),
-      // Under cgroup v1, crun would let a task write to the folder that holds the controllers.
-      linux: { ...linux, cgroupsPath, readonlyPaths: [...linux.readonlyPaths, CGROUP_ROOT] },
+      linux: { ...linux, cgroupsPath, readonlyPaths: [...linux.readonlyPaths, ...version1Folders()] },
     };
     writeFileSync(join(bundle, "config.json"), JSON.stringify(config));
     return { rootOptions: this.#rootOptions, cgroupsPath, cgroup };
