@@ -29,6 +29,7 @@ describe("status", () => {
     for (const [one, state, reason] of [
       [worker(BUSY), "busy", "busy with jobs of ada"],
       [worker(refusing("preparing")), "idle", "loading the image or program"],
+      [worker(refusing("preparing", "unpacking 9 MiB")), "loading", "loading the image or program (unpacking 9 MiB)"],
       [worker({ ...BUSY, state: "owner-present" }), "owner-present", "owner present"],
       [worker({ state: "paused", detail: "on battery" }), "paused", "paused (on battery)"],
       [worker({ state: "paused", ...refusing("containers-off") }), "paused", "requester not allowed"],

@@ -11,6 +11,7 @@ import {
   removePoolMember,
 } from "@conun/sdk";
 import { fetchLiveness } from "@conun/sdk/internal/pools";
+import { StatusReader } from "@conun/sdk/internal/status";
 import { encodeExtension } from "@conun/sdk/protocol";
 import { containerProgramId, encodeContainerProgram } from "@conun/sdk/runtimes";
 import { fetchOutputs, httpStorage } from "@conun/sdk/storage";
@@ -18,6 +19,7 @@ import { expect } from "chai";
 import { pino } from "pino";
 import { publishImage } from "../../sdk/src/node/images/publish.ts";
 import { readImage } from "../../sdk/src/node/images/read.ts";
+import { parseCid } from "../../sdk/src/storage/cid.ts";
 import { sendStopRequest } from "../../sdk/src/storage/http/stops.ts";
 import { testImage } from "../../test/lib/podman.ts";
 import { loadConfig } from "../src/config/load.ts";
@@ -46,12 +48,16 @@ describe("a worker in a pool, with containers", function () {
   let containers: object;
   const logged = [];
 
-  async function start(changes = {}): Promise<void> {
-    worker = await createWorker({
-      ...{ operator: stage.wallet(OPERATOR), rpc: stage.node.url, deployment: stage.deployment },
-      ...{ dataDir, lockDir: dataDir, log: pino({}, { write: (line) => logged.push(JSON.parse(line)) }) },
-      config: { work: { cores: 2, claim: "after" }, containers: { ...containers, ...changes } },
-    });
+  async function start(changes = {}, isLocal = false): Promise<void> {
+    worker = await createWorker(
+      {
+        ...{ operator: stage.wallet(OPERATOR), rpc: stage.node.url, deployment: stage.deployment },
+        ...{ dataDir, lockDir: dataDir, log: pino({}, { write: (line) => logged.push(JSON.parse(line)) }) },
+        config: { work: { cores: 2, claim: "after" }, containers: { ...containers, ...changes } },
+        storage: isLocal ? [stage.storage.url] : [],
+      },
+      { isLocal },
+    );
     await worker.start();
   }
 
@@ -134,6 +140,45 @@ describe("a worker in a pool, with containers", function () {
       ["downloading and loading the container image", size],
       ["container image is loaded", size],
     ]);
+  });
+
+  it("works on other jobs while two images download, and says how far those are", async () => {
+    // On an open network, reports have no details.
+    await worker.stop();
+    await start({}, true);
+    const published = async (extra: string) =>
+      publishImage(
+        await readImage(await testImage(stage.folder(), ["sh", extra])),
+        httpStorage({ url: stage.storage.url }),
+      );
+    const slow = [await published("cat"), await published("wc")];
+    const quick = await published("rm");
+    const { storage } = stage.storage;
+    const { readBlock } = storage;
+    const held = slow.map(({ layers }) => String(parseCid(layers[0].stored.cid).multihash.bytes));
+    const download = Promise.withResolvers<void>();
+    using restore = new DisposableStack();
+    restore.defer(() => delete storage.readBlock);
+    restore.defer(download.resolve);
+    storage.readBlock = async (cid) => {
+      if (held.includes(String(cid.multihash.bytes))) await download.promise;
+      return readBlock.call(storage, cid);
+    };
+    const waiting = [await post(["echo late"], slow[0]), await post(["echo late"], slow[1])];
+    const progress = async () => (await Promise.all(waiting.map((jobId) => refused(jobId, "preparing")))).join();
+    const stalled = /^downloaded 0% of \d+ MiB,downloaded 0% of \d+ MiB$/;
+    await until("both downloads", async () => stalled.exec(await progress())?.[0]);
+    const status = new StatusReader(stage.requester, { storage: [stage.storage.url] });
+    const loading = await until("its state", async () =>
+      (await status.read()).machines.find(({ state, detail }) => state === "loading" && detail.includes("%")),
+    );
+    expect(loading.detail).to.contain("downloaded 0% of");
+    await seen((await stage.post({ ...inPool(), inputs: primesUpTo(50) })).jobId, "ResultRevealed");
+    for (const other of [image, quick])
+      expect((await results(await post(["echo now"], other)))[0].text).to.equal("now\n");
+    expect(await progress()).to.match(stalled);
+    download.resolve();
+    for (const jobId of waiting) expect((await results(jobId))[0].text).to.equal("late\n");
   });
 
   it("uploads its outputs before it commits, so that its death cannot strand a revealed batch", async () => {

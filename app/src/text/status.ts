@@ -116,6 +116,7 @@ export const stateWords = texts({
   en: {
     busy: "Busy",
     idle: "Idle",
+    loading: "Loading an image",
     "owner-present": "Owner present",
     paused: "Paused",
     draining: "Draining",
@@ -127,6 +128,7 @@ export const stateWords = texts({
   ko: {
     busy: "실행 중",
     idle: "쉬는 중",
+    loading: "이미지를 불러오는 중",
     "owner-present": "소유자 사용 중",
     paused: "일시 정지",
     draining: "비우는 중",

@@ -79,6 +79,8 @@ export interface LoadOptions {
     | undefined;
   /** Called before and after a container image is downloaded and unpacked, with the size of its layers. Not for a cached image. */
   readonly onImage?: ((stage: "loading" | "loaded", bytes: number) => void) | undefined;
+  /** @internal Called as soon as an image turns out not to be cached, with a function that says how far it is. */
+  readonly onImageMissing?: ((progress: () => string) => void) | undefined;
   readonly signal?: AbortSignal | undefined;
 }
 

@@ -1,6 +1,6 @@
 import type { WorkerReport } from "./report.ts";
 import type { HeardWorker } from "./roster.ts";
-import { shortLine } from "./text.ts";
+import { shortLine, someNames } from "./text.ts";
 import type { Amount, HeldTasks, Machine, MachineState } from "./types.ts";
 
 export const isOff = ({ liveness, report }: HeardWorker): boolean =>
@@ -8,6 +8,12 @@ export const isOff = ({ liveness, report }: HeardWorker): boolean =>
 
 export const currentReport = (worker: HeardWorker): WorkerReport | undefined =>
   isOff(worker) ? undefined : worker.report;
+
+/** How far the images are that a worker loads; empty if it loads none. */
+function imageProgress(report: WorkerReport | undefined): string {
+  const details = report?.jobs.flatMap(({ refusal, detail }) => (refusal === "preparing" && detail ? [detail] : []));
+  return someNames([...new Set(details)]);
+}
 
 /** @param hasClaims Whether the chain shows it at work. */
 export function stateOf(worker: HeardWorker, hasClaims = false): MachineState {
@@ -17,6 +23,7 @@ export function stateOf(worker: HeardWorker, hasClaims = false): MachineState {
   if (report?.containerFault !== undefined) return "containers-broken";
   if (report?.state === "owner-present" || report?.state === "paused") return report.state;
   if (hasClaims || report?.jobs.some(({ running }) => running !== undefined)) return "busy";
+  if (imageProgress(report) !== "") return "loading";
   if (liveness.status === "unknown") return "unknown";
   return report?.state === "ready" ? "idle" : "online";
 }
@@ -33,6 +40,7 @@ export function machineOf(worker: HeardWorker, running: readonly HeldTasks[] = [
   const details: Partial<Record<MachineState, string | undefined>> = {
     "containers-broken": current?.containerFault,
     paused: current?.detail,
+    loading: imageProgress(current),
   };
   const gpus = amountOf("gpus", offer?.gpus.length);
   return {

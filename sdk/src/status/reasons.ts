@@ -69,6 +69,7 @@ function causeAt(worker: HeardWorker, jobId: string): { cause: WaitingCause; det
   if (report?.state === "owner-present" || report?.state === "paused") {
     return { cause: report.state, detail: report.detail };
   }
+  if (cause === "loading") return { cause, detail: entry?.detail };
   if (cause === "starting" && entry?.running !== undefined) return { cause: "busy" };
   return { cause: cause ?? (state === "busy" ? "busy" : "no-report") };
 }

@@ -12,6 +12,7 @@ export interface ReportedJob {
   readonly running?: { readonly tasks: number; readonly requester: string } | undefined;
   /** Why it takes no further task, as a code of `conun-worker why`. */
   readonly refusal?: string | undefined;
+  /** With the refusal `preparing`: how far the job's image is loaded. */
   readonly detail?: string | undefined;
 }
 

@@ -2,12 +2,14 @@
 import type { Address, JobId } from "../protocol/primitives.ts";
 
 /**
+ * `loading`: it holds no task, and downloads or unpacks an image.
  * `online`: it runs and holds no task, but does not say whether it would take one (an older worker, or an open network).
  * `unknown`: no storage service has a heartbeat of it.
  */
 export type MachineState =
   | "busy"
   | "idle"
+  | "loading"
   | "owner-present"
   | "paused"
   | "draining"
@@ -36,7 +38,7 @@ export interface Machine {
   readonly owner: Address;
   readonly operator: Address;
   readonly state: MachineState;
-  /** Why it is paused or its containers are broken, in English. */
+  /** Why it is paused or its containers are broken, or how far its images are loaded, in English. */
   readonly detail: string | undefined;
   readonly secondsSinceHeartbeat: number | undefined;
   readonly threads: Amount | undefined;

@@ -47,6 +47,11 @@ export interface Material extends Parts, Pick<OpenedJob, "isPrivate" | "sealResu
 
 export type MaterialJob = Pick<JobView, "id" | "spec" | "hint">;
 
+interface MaterialOptions extends Pick<WorkerLoadOptions, "onImageMissing"> {
+  /** Who would claim the job; its manifest may exclude that owner. */
+  readonly owner?: Address | undefined;
+}
+
 /** A runtime as the worker uses it. */
 export interface WorkerRuntime extends Runtime {
   /** Why this worker does not run a job of this runtime. It is asked before anything else is downloaded. */
@@ -168,17 +173,20 @@ export class JobLibrary {
   /**
    * The same with the program loaded and its id checked.
    *
-   * @param owner Who would claim the job; its manifest may exclude that owner.
    * @throws MaterialError, or the signal's reason.
    */
-  async material(job: MaterialJob, signal: AbortSignal, owner?: Address): Promise<Material> {
+  async material(
+    job: MaterialJob,
+    signal: AbortSignal,
+    { owner, onImageMissing }: MaterialOptions = {},
+  ): Promise<Material> {
     const parts = await this.parts(job, signal);
     if (parts.manifest.exclude?.some((one) => sameAddress(one as Address, owner))) {
       throw new MaterialError(refuse("excluded", `owner ${owner}`), undefined);
     }
     const opened = await this.#open(job, parts, signal);
     const { program } = opened;
-    const loading = attempt("program-invalid", signal, () => this.#load(job, program, parts, signal));
+    const loading = attempt("program-invalid", signal, () => this.#load(job, program, parts, signal, onImageMissing));
     const executable = await (opened.isPrivate ? loading.catch(withoutProgramDetails) : loading);
     if (!opened.checkId(executable.id)) {
       executable[Symbol.dispose]();
@@ -204,7 +212,13 @@ export class JobLibrary {
     return attempt("content-wrong", signal, () => decryptedJob(privateJob, program));
   }
 
-  async #load(job: MaterialJob, program: Uint8Array, { providers }: Parts, signal: AbortSignal): Promise<Executable> {
+  async #load(
+    job: MaterialJob,
+    program: Uint8Array,
+    { providers }: Parts,
+    signal: AbortSignal,
+    onImageMissing: MaterialOptions["onImageMissing"],
+  ): Promise<Executable> {
     const { log, runtimes = [], sharing, storages } = this.#parts;
     const runtime: WorkerRuntime = runtimes.find((one) => one.accepts(program)) ?? this.#wasm;
     const refusal = await runtime.refusalOf?.(job.spec, program);
@@ -217,7 +231,7 @@ export class JobLibrary {
     const options: WorkerLoadOptions = { storage: storages.reader(providers), providers, signal, onLongPin, onImage };
     using _hold = this.hold(job.spec.programId);
     const load = (getImageBlock?: WorkerLoadOptions["getImageBlock"]): Promise<Executable> =>
-      runtime.load(program, { ...options, requester: job.spec.requester, getImageBlock });
+      runtime.load(program, { ...options, requester: job.spec.requester, getImageBlock, onImageMissing });
     if (sharing === undefined || !isContainerProgram(program)) return await load();
     const layers = decodeContainerProgram(program).layers.map(({ stored }) => stored);
     return await sharing.loadImage(layers, providers, signal, load);

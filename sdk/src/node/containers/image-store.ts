@@ -12,11 +12,14 @@ import { writeAtomic } from "../atomic.ts";
 import { blobPath, type Descriptor, MAX_JSON_BYTES } from "../images/image.ts";
 import { touch } from "../last-use.ts";
 import { digestOf } from "../packages/download.ts";
+import { describeDownload, describeUnpacking, WAITING } from "./image-progress.ts";
 import { imageConfig, writeLayout } from "./layout.ts";
 import { isAbandoned, ownedName } from "./owned-names.ts";
 import type { Podman } from "./podman.ts";
 
 const PARALLEL_FETCHES = 3;
+/** Images that are downloaded at once. Each needs disk space for its packed layers. */
+const PARALLEL_IMAGES = 3;
 
 const text = z.string().check(z.refine((value) => !value.includes("\0"), "contains a zero byte"));
 const words = z.nullish(z.array(text));
@@ -29,7 +32,7 @@ const configSchema = z.object({
 
 type Blob = Descriptor & { readonly key?: string | undefined };
 
-export interface ImageSource<B extends Blob> extends Pick<LoadOptions, "onImage"> {
+export interface ImageSource<B extends Blob> extends Pick<LoadOptions, "onImage" | "onImageMissing"> {
   readonly config: B;
   readonly layers: readonly B[];
   /** Writes a blob to a file, and checks its digest. */
@@ -58,8 +61,13 @@ export class ImageStore {
   readonly #directory: string;
   readonly #maxBytes: number;
   readonly #onFull: () => Promise<void>;
-  /** One import at a time, so that the next one finds the layers that they share. */
-  readonly #queue = pLimit(1);
+  readonly #downloads = pLimit(PARALLEL_IMAGES);
+  /** One at a time, because each may evict layers that the next one needs. */
+  readonly #imports = pLimit(1);
+  /** The loads under way, each with the digests of the blobs that it lacks. */
+  readonly #loads = new Map<Promise<unknown>, readonly string[]>();
+  /** By key. */
+  readonly #progress = new Map<string, () => string>();
 
   /** @param onFull Called before images are evicted. */
   constructor(podman: Podman, directory: string, maxBytes: number, onFull: () => Promise<void>) {
@@ -79,11 +87,7 @@ export class ImageStore {
       await rm(lease, { force: true });
     };
     try {
-      const imported = async (): Promise<ImageRecord> => {
-        signal?.throwIfAborted();
-        return (await this.#find(key)) ?? (await this.#import(key, source));
-      };
-      return { ...((await this.#find(key)) ?? (await abortable(this.#queue(imported), signal))), release };
+      return { ...((await this.#find(key)) ?? (await this.#load(key, source, signal))), release };
     } catch (error) {
       await release();
       throw error;
@@ -92,7 +96,7 @@ export class ImageStore {
 
   /** Resolves when no import is under way, including one whose caller has given up. */
   async idle(): Promise<void> {
-    await this.#queue(() => undefined);
+    await Promise.allSettled(this.#loads.keys());
   }
 
   #path(...parts: string[]): string {
@@ -112,10 +116,25 @@ export class ImageStore {
   async #find(key: string): Promise<ImageRecord | undefined> {
     const record = await this.#record(key);
     if (record === undefined) return undefined;
-    return this.#podman.call(["image", "exists", record.id]).then(
-      () => record,
-      () => undefined,
-    );
+    const images = await this.#listed<{ id: string }>("images");
+    return images.some(({ id }) => id === record.id) ? record : undefined;
+  }
+
+  /** Waits for the loads that lack one of the same blobs, so that no blob is fetched twice. */
+  async #load<B extends Blob>(key: string, source: ImageSource<B>, signal?: AbortSignal): Promise<ImageRecord> {
+    source.onImageMissing?.(() => this.#progress.get(key)?.() ?? WAITING);
+    const lacking = [source.config, ...(await this.#missing(source.layers))].map(({ digest }) => digest);
+    const earlier = [...this.#loads].filter(([, digests]) => digests.some((digest) => lacking.includes(digest)));
+    const imported = async (): Promise<ImageRecord> => {
+      signal?.throwIfAborted();
+      return (await this.#find(key)) ?? (await this.#import(key, source));
+    };
+    signal?.throwIfAborted();
+    const load: Promise<ImageRecord> = Promise.allSettled(earlier.map(([other]) => other))
+      .then(() => this.#downloads(imported))
+      .finally(() => this.#loads.delete(load));
+    this.#loads.set(load, lacking);
+    return abortable(load, signal);
   }
 
   async #import<B extends Blob>(key: string, source: ImageSource<B>): Promise<ImageRecord> {
@@ -125,6 +144,8 @@ export class ImageStore {
     const layout = this.#path("work", ownedName());
     try {
       await mkdir(layout);
+      const missing = await this.#missing(source.layers);
+      this.#progress.set(key, () => describeDownload(layout, missing));
       const { config, rootfs } = await readConfig(source, join(layout, "config"));
       const settings = config ?? {};
       // The label gives each source its own id, even if two claim the same content.
@@ -134,19 +155,23 @@ export class ImageStore {
       });
       const name = `localhost/conun:${key}`;
       await writeLayout(layout, name, own, source.layers);
-      await fetchAll(await this.#missing(source.layers), (layer) =>
-        source.fetch(layer, join(layout, blobPath(layer.digest))),
-      );
+      const fetch = (layer: B): Promise<void> => source.fetch(layer, join(layout, blobPath(layer.digest)));
+      await fetchAll(missing, fetch);
       const record = { id: own.digest.slice("sha256:".length), settings, layers: source.layers.map(blobName) };
-      await writeAtomic(this.#path("images", key), JSON.stringify(record));
-      await this.#podman.import(layout, name);
-      if (!(await this.#evict(key))) {
+      await this.#imports(async () => {
+        const evicted = (await this.#missing(source.layers)).filter((layer) => !missing.includes(layer));
+        await fetchAll(evicted, fetch);
+        this.#progress.set(key, () => describeUnpacking(missing));
+        await writeAtomic(this.#path("images", key), JSON.stringify(record));
+        await this.#podman.import(layout, name);
+        if (await this.#evict(key)) return;
         await this.#remove(key);
         throw this.#tooLarge();
-      }
+      });
       source.onImage?.("loaded", bytes);
       return record;
     } finally {
+      this.#progress.delete(key);
       await rm(layout, { recursive: true, force: true });
     }
   }
@@ -162,9 +187,13 @@ export class ImageStore {
     return [...new Map(missing.map((layer) => [blobName(layer), layer])).values()];
   }
 
-  /** No Podman command lists layers with their digests and sizes, so this reads the store's own list. */
-  async #layers(): Promise<{ "compressed-diff-digest"?: string; "diff-digest"?: string; "diff-size"?: number }[]> {
-    const list = await readFile(this.#path("store", "overlay-layers", "layers.json"), "utf8").catch((error) => {
+  #layers(): Promise<{ "compressed-diff-digest"?: string; "diff-digest"?: string; "diff-size"?: number }[]> {
+    return this.#listed("layers");
+  }
+
+  /** Reads the store's own list, which needs no lock. No Podman command lists layers with their digests and sizes. */
+  async #listed<Entry>(kind: "images" | "layers"): Promise<Entry[]> {
+    const list = await readFile(this.#path("store", `overlay-${kind}`, `${kind}.json`), "utf8").catch((error) => {
       if (error.code === "ENOENT") return "[]";
       throw error;
     });

@@ -179,6 +179,7 @@ export class ContainerRuntime implements Runtime {
         {
           ...program,
           onImage: options.onImage,
+          onImageMissing: options.onImageMissing,
           fetch: (blob, file) => fetchResuming(this.#directory, blob, file, fetching),
         },
         signal,

@@ -15,7 +15,7 @@ import type { JobRefusals } from "../work/refusal-book.ts";
 interface OwnReportParts
   extends Pick<Shared, "client" | "computer" | "directory" | "drafts" | "gate" | "market" | "refusals"> {
   readonly containers: Pick<Containers, "available" | "capacity" | "status">;
-  readonly preparer: Pick<Preparer, "known">;
+  readonly preparer: Pick<Preparer, "imageProgress" | "known">;
   readonly isDraining: () => boolean;
   /** Whether the whole network runs on this machine. */
   readonly isLocal: boolean;
@@ -70,12 +70,14 @@ export class OwnReport extends Component<OwnReportParts> {
 
   /** Those in hand come first, because a long list is cut off. */
   #jobs(jobs: readonly JobView[]): ReportedJob[] {
-    const { drafts, refusals } = this.parts;
+    const { drafts, preparer, refusals } = this.parts;
     const verdicts = new Map(refusals.jobs.map((verdict) => [verdict.job, verdict]));
     const reported = jobs.flatMap((job): ReportedJob[] => {
       const tasks = drafts.unfinished((draft) => draft.job === job);
       const verdict = verdicts.get(job.id);
       if (tasks === 0 && (verdict === undefined || verdict.reason === "not-in-pool" || job.closed)) return [];
+      const progress = verdict?.reason === "preparing" ? preparer.imageProgress(job) : undefined;
+      if (progress !== undefined) return [{ id: reportedId(job.id), refusal: "preparing", detail: progress }];
       const running = tasks === 0 ? undefined : { tasks, requester: job.spec.requester };
       const isStuck = drafts.all.some((draft) => draft.job === job && draft.waitsForStorage);
       const why = isStuck ? { refusal: "storage-full" } : verdict && refusalOf(job, verdict);

@@ -10,6 +10,7 @@ import {
 } from "@conun/sdk";
 import { steadyNow, totalSteps } from "@conun/sdk/internal";
 import { keeperOf, lotteryBlocksOf } from "@conun/sdk/protocol";
+import type { LoadOptions } from "@conun/sdk/runtimes";
 import { isResumable } from "@conun/vm";
 import PQueue from "p-queue";
 import { Newcomers } from "../../chain/newcomers.ts";
@@ -86,7 +87,7 @@ export interface PreparedJob {
 const RETIMING_MS = 5_000;
 /** How much longer each pause is between two timings of a job that seems too slow. */
 const RETIMING_FACTOR = 4;
-/** Jobs that are fetched and checked at once. */
+/** Jobs that are fetched and checked at once, besides those that wait for their image. */
 const AT_ONCE = 2;
 /** Steps of a task that are run to judge its job: a third of a second on an ordinary core. */
 export const SLICE_STEPS = 1_000_000_000n;
@@ -122,6 +123,7 @@ export class Preparer extends Component<
   readonly #setbacks = new Setbacks();
   readonly #segments = new SegmentTimings();
   readonly #queue = new PQueue({ concurrency: AT_ONCE });
+  readonly #imageProgress = new Map<Hex, () => string>();
   /** Whole tasks that are run to time them. */
   readonly #timings = new PQueue({ concurrency: 1 });
   readonly #timingAborts = new WeakMap<JobView, AbortController>();
@@ -172,7 +174,12 @@ export class Preparer extends Component<
     const known = this.known(job);
     if (known !== undefined) return this.#withRevealed(known);
     if (!this.#jobs.has(job.id)) this.#begin(job);
-    return refuse("preparing", "program and inputs are being fetched and checked");
+    return refuse("preparing", this.imageProgress(job) ?? "program and inputs are being fetched and checked");
+  }
+
+  /** How far a job's image is, while this machine loads it. */
+  imageProgress(job: JobView): string | undefined {
+    return this.#imageProgress.get(job.id)?.();
   }
 
   /** The job as it was prepared, also while it is put aside. */
@@ -310,30 +317,40 @@ export class Preparer extends Component<
 
   #begin(job: JobView): void {
     this.#jobs.set(job.id, "pending");
-    void this.#queue.add(async () => {
-      const { log, signal, wake } = this.parts;
-      try {
-        if (signal.aborted) return;
-        const prepared = await this.#prepare(job);
-        // The job was forgotten meanwhile, or a later attempt was faster.
-        if (this.#jobs.get(job.id) !== "pending") return prepared.material[Symbol.dispose]();
-        this.#jobs.set(job.id, prepared);
-        log.info(
-          { job: job.id, taskSeconds: prepared.taskSeconds, steps: prepared.sample.steps },
-          "job is ready to work on",
-        );
-      } catch (error) {
-        if (signal.aborted) return;
-        const refusal = refusalOf(error);
-        if (this.#jobs.get(job.id) !== "pending") return;
-        this.#jobs.delete(job.id);
-        this.#setbacks.add(job.id, refusal);
-        const { reason, detail } = refusal;
-        if (DECLINED.has(reason)) log.debug({ job: job.id, reason, detail }, "job is declined");
-        else log.warn({ job: job.id, reason, error: describeError(error) }, "job cannot be worked on");
-      }
-      wake();
-    });
+    // An image may take many minutes, so its job leaves the queue to others.
+    const place = Promise.withResolvers<void>();
+    const onImageMissing = (progress: () => string): void => {
+      this.#imageProgress.set(job.id, progress);
+      place.resolve();
+    };
+    void this.#queue.add(() => Promise.race([this.#attempt(job, onImageMissing), place.promise]));
+  }
+
+  async #attempt(job: JobView, onImageMissing: LoadOptions["onImageMissing"]): Promise<void> {
+    const { log, signal, wake } = this.parts;
+    try {
+      if (signal.aborted) return;
+      const prepared = await this.#prepare(job, onImageMissing);
+      // The job was forgotten meanwhile, or a later attempt was faster.
+      if (this.#jobs.get(job.id) !== "pending") return prepared.material[Symbol.dispose]();
+      this.#jobs.set(job.id, prepared);
+      log.info(
+        { job: job.id, taskSeconds: prepared.taskSeconds, steps: prepared.sample.steps },
+        "job is ready to work on",
+      );
+    } catch (error) {
+      if (signal.aborted) return;
+      const refusal = refusalOf(error);
+      if (this.#jobs.get(job.id) !== "pending") return;
+      this.#jobs.delete(job.id);
+      this.#setbacks.add(job.id, refusal);
+      const { reason, detail } = refusal;
+      if (DECLINED.has(reason)) log.debug({ job: job.id, reason, detail }, "job is declined");
+      else log.warn({ job: job.id, reason, error: describeError(error) }, "job cannot be worked on");
+    } finally {
+      this.#imageProgress.delete(job.id);
+    }
+    wake();
   }
 
   /** Work for a keeper that nobody can reach would not be paid. */
@@ -348,14 +365,14 @@ export class Preparer extends Component<
     throw new MaterialError(refuse("keeper-not-found", `${own.join(" ")} takes no outputs of it`), undefined);
   }
 
-  async #prepare(job: JobView): Promise<PreparedJob> {
+  async #prepare(job: JobView, onImageMissing: LoadOptions["onImageMissing"]): Promise<PreparedJob> {
     const { account, library, signal, storages } = this.parts;
     const places = storages.placesOf(job);
     if (!(await storages.takesOutputs(job.id, places))) {
       const detail = places.join(" ") || "the job's manifest URI names no place";
       throw new MaterialError(refuse("outputs-refused", detail), undefined);
     }
-    const loading = library.material(job, signal, account.state.owner);
+    const loading = library.material(job, signal, { owner: account.state.owner, onImageMissing });
     return this.#measure(job, places, loading).catch((error: unknown) => {
       release(loading);
       throw error;
