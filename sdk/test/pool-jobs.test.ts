@@ -102,6 +102,15 @@ describe("jobs in a pool", function () {
       }
     });
 
+    it("gives ten minutes to each of many tasks that may all fail", async () => {
+      const { spec } = await scene.conun.estimate(scene.program, ["1"], {
+        pool,
+        taskCount: 100_000,
+        trialMayFail: true,
+      });
+      expect(spec.limits.steps).to.equal(600_000_000n);
+    });
+
     it("prices threads and GPUs, and counts the reasons why no worker fits", async () => {
       const gpus = [{ model: "dummy", memory: 8 * 2 ** 30 }];
       const profiles = [

@@ -65,7 +65,9 @@ export function timedOptions(
   const isAmple = chain.isLab === true && available === ceiling;
   const parts = mayBeShort ? budgetParts(work.taskCount, isAmple) : tasksAtLimit(work.taskCount);
   const named = namedLimit(options, stepsPerSecond);
-  const steps = named ?? planLimit(work.measured, second, cost, available, parts);
+  const limitFor = (tasks: bigint): bigint => planLimit(work.measured, second, cost, available, tasks);
+  const lenient = options.trialMayFail === true ? BigInt(TIME_LIMIT.lenient) * second : 0n;
+  const steps = named ?? max(limitFor(parts), min(lenient, limitFor(tasksAtLimit(work.taskCount))));
   const seconds = Number(steps) / stepsPerSecond;
   const atOnce = mayBeShort
     ? max(tasksAtLimit(work.taskCount), BigInt(4 * (chain.members ?? 0)))

@@ -8,8 +8,8 @@ import type { ChainView } from "./plan.ts";
 
 /** A job of at most this many tasks is never stopped early, and its budget pays for each task at its time limit. */
 export const FEW_TASKS = 32;
-/** Seconds of a task's default time limit: without a measurement, and at least. */
-export const TIME_LIMIT = { unknown: 4 * 3_600, least: 60 } as const;
+/** Seconds of a task's default time limit: without a measurement, at least, and at least if all first tasks may fail. */
+export const TIME_LIMIT = { unknown: 4 * 3_600, least: 60, lenient: 600 } as const;
 /** Seconds of each task that a default budget pays for, however many there are. */
 const PAID_SECONDS = 150n;
 /** In a lab, a default budget may reserve one such part of the remaining quota, so that several jobs can start together. */

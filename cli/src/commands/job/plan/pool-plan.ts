@@ -38,7 +38,6 @@ export function poolPlan(plan: Plan, names: Names, budget: bigint, rates: Rates,
   const { spec, measured, expected, guarantee, unknown, readers = [] } = plan;
   if (guarantee?.kind !== "pool") return undefined;
   const batches = count(Number(batchCount(spec)), "batch", "batches");
-  // Without a measurement, a trial may still change the batches.
   const sizes =
     measured === undefined
       ? ""
