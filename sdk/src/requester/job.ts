@@ -7,6 +7,7 @@ import { signing, type WriteOptions, type Written } from "../client/write.ts";
 import type { PlayedGame } from "../dispute/player/player-types.ts";
 import type { ConunError } from "../errors/error.ts";
 import { failure } from "../errors/failure.ts";
+import { asOperation, iterateAsOperation } from "../outages/operation.ts";
 import { isPrivate } from "../private/spec.ts";
 import type { AssignmentRef } from "../protocol/dispute.ts";
 import type { JobSpec } from "../protocol/market.ts";
@@ -187,7 +188,7 @@ export class Job {
    */
   async *results(options: ResultsOptions = {}): AsyncGenerator<TaskResult, void, undefined> {
     const engine = await this.#engine();
-    yield* await engine.results(options);
+    yield* iterateAsOperation(options, engine.results(options));
   }
 
   /** Throws `JOB_NOT_PROVABLE` for a container job or a private one. */
@@ -252,7 +253,7 @@ export class Job {
   /** How far this job alone is, now and whenever that changes; ends when it is done. Throws as {@link results}. */
   async *progress(options: WaitOptions = {}): AsyncGenerator<Progress, void, undefined> {
     let last = "";
-    for await (const { progress } of this.#tracker.follow(options)) {
+    for await (const { progress } of iterateAsOperation(options, this.#tracker.follow(options))) {
       const { block: _, ...shown } = progress;
       const text = Object.values(shown).join(" ");
       if (text !== last) yield progress;
@@ -268,13 +269,13 @@ export class Job {
     options: WaitOptions & { readonly until?: (progress: Progress, state: JobState) => boolean } = {},
   ): Promise<Progress> {
     let last: Progress | undefined;
-    for await (const { progress, state } of this.#tracker.follow(options)) {
+    for await (const { progress, state } of iterateAsOperation(options, this.#tracker.follow(options))) {
       last = progress;
       if (options.until?.(progress, state) === true) break;
     }
     if (last === undefined) throw failure("UNEXPECTED", "The job was never read.");
-    const run = options.until === undefined ? await this.longRun(options) : undefined;
-    if (run !== undefined) await (await this.#engine()).runEnded(run, options);
+    const run = options.until === undefined ? await asOperation(options, () => this.longRun(options)) : undefined;
+    if (run !== undefined) await asOperation(options, async () => (await this.#engine()).runEnded(run, options));
     return last;
   }
 
@@ -292,7 +293,7 @@ export class Job {
    */
   async settle(options: WaitOptions & ClaimOptions & { readonly checks?: boolean } = {}): Promise<Settled> {
     signing(this.#client);
-    return (await this.#engine()).settle(options);
+    return asOperation(options, async () => (await this.#engine()).settle(options));
   }
 
   /** Its run, if it has one that the client's account controls. */

@@ -1,5 +1,6 @@
 import { chainTime } from "../../client/time.ts";
 import { failure } from "../../errors/failure.ts";
+import { throughOutage } from "../../outages/retry.ts";
 import { isPrivate } from "../../private/spec.ts";
 import { formatCon, max, min } from "../../protocol/amounts.ts";
 import { decodeExtension } from "../../protocol/extension.ts";
@@ -17,7 +18,6 @@ import { intendedPool } from "../plan/pool-identity.ts";
 import { HELD_SEGMENTS } from "../plan/segments.ts";
 import { warn } from "../request/accept.ts";
 import type { RunEvent, RunPolicy } from "../run/types.ts";
-import { throughOutage } from "../track/outage.ts";
 import type { LongRun, LongRunState } from "../types/long-run.ts";
 import { CHECKED_SHARE } from "../verify/sampling.ts";
 import { readBill, withChildren } from "./bill.ts";

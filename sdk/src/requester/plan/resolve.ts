@@ -7,7 +7,6 @@ import type { ProgramTraits } from "../../runtimes/runtime.ts";
 import type { EstimateOptions } from "../options.ts";
 import { acceptOptions } from "../request/accept.ts";
 import { usesNetworkPool } from "../request/check.ts";
-import { silenceLimitOf } from "../track/patience.ts";
 import { requireComparison } from "../verify/comparison.ts";
 import { viewChain } from "./chain-view.ts";
 import { planSpace } from "./plan.ts";
@@ -37,8 +36,6 @@ export async function resolveOptions(
   requireComparison(given);
   const isDefault = usesNetworkPool({ container, private: given.private === true, pool: given.pool !== undefined });
   const shared = await networkPoolOf(client, signal);
-  // It cannot be found out during an outage.
-  if (shared) await silenceLimitOf(client);
   const reference = isDefault ? shared?.id : given.pool;
   acceptOptions({ ...given, pool: reference }, { container, quorum: chain.resolver === undefined });
   const patient = shared && { timeouts: { ...given.timeouts, match: given.timeouts?.match ?? LAB_MATCH_SECONDS } };

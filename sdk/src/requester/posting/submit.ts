@@ -6,6 +6,8 @@ import { isContractError } from "../../errors/contracts.ts";
 import { describeError, isTimeout } from "../../errors/describe.ts";
 import { ConunError } from "../../errors/error.ts";
 import { failure } from "../../errors/failure.ts";
+import { asOperation } from "../../outages/operation.ts";
+import { holdForStorage } from "../../outages/requests.ts";
 import type { JobSpec } from "../../protocol/market.ts";
 import type { JobId } from "../../protocol/primitives.ts";
 import { jobIdOf } from "../../protocol/spec.ts";
@@ -46,7 +48,7 @@ export async function submitJob<Job extends Posted>(
     const posted = open(id, follower ?? watch);
     if (watch !== undefined) firstTaskWatches.set(posted, watch);
     await startRun(conun, posted, job, signal);
-    void follower?.follow(posted, maxFeePerGas);
+    if (follower !== undefined) void asOperation({}, () => follower.follow(posted, maxFeePerGas));
     return posted;
   } catch (error) {
     trial?.stop();
@@ -70,8 +72,8 @@ export async function startRun<Job extends Posted>(
 
 async function send(client: Client, jobId: JobId, { spec, hint }: Submission, options: SubmitOptions): Promise<void> {
   const { ref = `post:${jobId}`, signal } = options;
-  if (!(await wasSent(client, ref)))
-    await requireReachable(client, { hint, manifestDigest: spec.manifestDigest }, signal);
+  const reach = (): Promise<void> => requireReachable(client, { hint, manifestDigest: spec.manifestDigest }, signal);
+  if (!(await wasSent(client, ref))) await holdForStorage(client, reach, signal);
   const { prepaid, ...write } = { ...options, ref };
   const posting = prepaid ? postPrepaid(client, { spec, hint, ...write }) : payAndPost(client, { spec, hint }, write);
   await posting.catch(async (error: unknown) => {

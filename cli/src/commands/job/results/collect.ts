@@ -12,7 +12,6 @@ import {
   sameAddress,
   type TaskResult,
 } from "@conun/sdk";
-import { throughRestarts } from "@conun/sdk/internal/pools";
 import { readNames } from "@conun/sdk/internal/status";
 import type { Conun } from "@conun/sdk/node";
 import { cliError } from "../../../errors.ts";
@@ -98,9 +97,7 @@ export async function writeResults(
   const signs = options.settle !== false && !revealed;
   const ours = signs && sameAddress(conun.address, job.spec.requester);
   const { names: postedNames, dishonest = [] } = await readRecord(job.id);
-  const guarantee = await throughRestarts(job.client, () => job.guarantee(context), context).catch((error: unknown) =>
-    Promise.reject(left(error, job, ours)),
-  );
+  const guarantee = await job.guarantee(context).catch((error: unknown) => Promise.reject(left(error, job, ours)));
   const isTrusted = guarantee.kind === "pool";
   const poolNames = await readNames(job.client, undefined);
   const trust = isTrusted ? guaranteeText(guarantee, job.spec, poolNames) : undefined;
@@ -155,7 +152,7 @@ export async function writeResults(
     const isFinal = isTrusted ? !isDisputed : summary.windowEnd === undefined;
     if (isFinal) await files?.end();
     if (recorder !== undefined && !revealed) {
-      const state = await throughRestarts(job.client, () => source.state({ signal }), context);
+      const state = await source.state({ signal });
       const status = isFinal ? "final" : "checked";
       await recorder.end(isDisputed ? undefined : status, trust, (task, steps) => costIn(state, task, steps));
     }
