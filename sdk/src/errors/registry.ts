@@ -50,7 +50,7 @@ export const sdkErrors = {
       "Ask for less, add members, or have an owner turn containers on. `conun status` and `conun pool show` list what the workers offer, such as memory and mounts.",
     ],
     TRIAL_FAILED: [
-      "The first tasks of a container job all failed, so the job was cancelled. Only finished tasks were paid.",
+      "A container job was cancelled, because its first tasks all failed.",
       "Fix the program or raise the limit that the message names. `--allow-failures` (`trial: false`) runs all tasks anyway.",
     ],
     RUNTIME_MISSING: [

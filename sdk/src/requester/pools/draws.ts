@@ -65,7 +65,7 @@ export function shareOfJob(taskCount: number): DrawRule {
   const { least, most, checksEach } = TRUSTED_ROUNDS;
   const count = total === 0 ? 0 : Math.min(most, Math.max(least, Math.floor(total / checksEach)));
   return {
-    rounds: Array.from({ length: count }, (_, round) => ((round + 1) * taskCount) / (count + 2)),
+    rounds: Array.from({ length: count }, (_, round) => taskCount * ((round + 1) / (count + 1)) ** 2),
     draw(arrived, earlier, round) {
       const drawn = new Set(earlier.flatMap(({ tasks }) => tasks));
       const chosen = [...arrived]

@@ -63,7 +63,8 @@ export class EarlyChecks {
           signal,
           until: ({ revealed, settled }) => revealed + settled >= results,
         });
-        if (isAllRevealed(progress)) return;
+        // Once the last task has started, a further check would hardly end before the job.
+        if (isAllRevealed(progress) || (round > 0 && progress.waiting === 0)) return;
         const arrived = arrivedIn(await pool.job.state({ signal }), !isDeterministic);
         for (const draw of rule.draw(arrived, this.draws, round)) {
           await (isDeterministic ? this.#runHere(draw, local) : this.#post(draw, signal)).catch(tolerate);

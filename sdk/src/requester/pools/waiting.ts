@@ -158,6 +158,8 @@ export class WaitingWatch {
     };
     // Whoever has handed a batch back may not take it again, so only its backup shows the cause.
     if (isQueued(own) && reopenedBatches(own).length === 0) return own;
+    // A check that waits behind the job's own tasks holds nothing up.
+    if (taskCounts(own, now).waiting > 0 && reopenedBatches(own).length + this.#offline.size === 0) return undefined;
     await this.#findChildren(own, head);
     let isChildRunning = false;
     for (const [jobId, from] of [...this.#children].reverse()) {

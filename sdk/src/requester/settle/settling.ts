@@ -15,9 +15,10 @@ import { hasMembers } from "../../protocol/own-chain.ts";
 import { BlockPace } from "../../protocol/pace.ts";
 import { type Address, type Hex, sameAddress } from "../../protocol/primitives.ts";
 import type { BatchState, JobState } from "../../protocol/state.ts";
+import { mayRestOnPool } from "../../runtimes/guarantee.ts";
 import { unlessDone } from "../track/late.ts";
 import { Overdue } from "../track/overdue.ts";
-import { isLeft, isOver } from "../track/progress.ts";
+import { isLeft, isOver, stageOf } from "../track/progress.ts";
 import { Standstill } from "../track/standstill.ts";
 import { Patience } from "./patience.ts";
 import { Refusals } from "./refusals.ts";
@@ -67,10 +68,16 @@ export class Settling {
     this.#pace.see(moment);
     let last = 0;
     if (this.#seenAt !== state.blockHash) {
+      // With one replica and no disputes, a batch that can be settled stays so until it changes.
+      const isSingle = mayRestOnPool(state.spec) && state.spec.maxReplicas === 1;
       const held = [...state.batches.values()].filter((batch) => {
-        return (batch.status === "open" || batch.status === "revealed") && current(batch).some(isHeld);
+        const isComputing = isSingle && stageOf(batch, now) === "claimed";
+        return !isComputing && (batch.status === "open" || batch.status === "revealed") && current(batch).some(isHeld);
       });
-      const reasons = await mapAtOnce(AT_ONCE, held, (batch) => this.#whyNotYet(state, batch, now));
+      const ready = new Set(isSingle ? this.#ready : []);
+      const reasons = await mapAtOnce(AT_ONCE, held, async (batch) =>
+        ready.has(batch) ? undefined : this.#whyNotYet(state, batch, now),
+      );
       if (reasons.includes("BATCH_CONTESTED")) last = await this.#overdue.end(state, now, this.#options);
       this.#ready = held.filter((_, i) => reasons[i] === undefined);
       this.#seenAt = state.blockHash;

@@ -35,6 +35,8 @@ import type { Exchange, SegmentTurns } from "./segment-turns.ts";
 
 /** How much longer than expected a batch may take. */
 const SURPRISE = 2;
+/** Turns for which one claim of short container tasks should last. */
+const CONTAINER_TURNS_AHEAD = 2;
 /** Milliseconds after which a budget that was short is looked at again, where no event has told that some came back. */
 const SHORT_MS = 16_000;
 
@@ -229,7 +231,7 @@ export class BatchChoice extends Component<
       prepared,
       drafts.all,
       free,
-      Math.min(config.work.lookahead_seconds, preparer.longSeconds),
+      Math.min(config.work.lookahead_seconds, CONTAINER_TURNS_AHEAD * preparer.longSeconds),
     );
     return { ...pace, isBusy: false, mayClaim: true, batches: Math.min(AT_ONCE, batches + ahead) };
   }

@@ -33,6 +33,8 @@ import type { Retries } from "./retries.ts";
 
 /** Slots in one transaction, at most. */
 const GROUP = 16;
+/** Milliseconds within which container batches count as started together, and for which a result waits for the others. */
+const SIBLING_MS = 500;
 
 /** Sends claims, commitments and releases; the journal knows every commitment before the chain does. */
 export class Committer
@@ -50,6 +52,8 @@ export class Committer
   >
   implements Service
 {
+  /** In steady time. */
+  readonly #dueSince = new WeakMap<Draft, number>();
   readonly #throttle = new KeyedThrottle();
 
   round(): void {
@@ -109,6 +113,16 @@ export class Committer
     }
   }
 
+  /** Batches that started together often end together. The first would take a block for itself, and the others the next. */
+  #awaitsSibling([first]: readonly Draft[]): boolean {
+    if (first === undefined) return false;
+    const since = this.#dueSince.get(first) ?? steadyNow();
+    this.#dueSince.set(first, since);
+    const isSibling = ({ job, isActive, lastStartedAt }: Draft): boolean =>
+      job === first.job && isActive && Math.abs(lastStartedAt - first.lastStartedAt) < SIBLING_MS;
+    return steadyNow() < since + SIBLING_MS && this.parts.drafts.all.some(isSibling);
+  }
+
   #begin(job: JobView, kind: string, due: readonly Draft[], send: (drafts: readonly Draft[]) => Promise<void>): void {
     const { drafts, preparer, retries, wake } = this.parts;
     const key = `${job.id}/${kind}`;
@@ -119,6 +133,7 @@ export class Committer
       draft.job === job && (hasShortTasks ? draft.isActive : draft.stage === "running" && !draft.isLong);
     const more = due.length < GROUP && drafts.all.some(isComing);
     if (due.length === 0 || !this.#throttle.free(key, more)) return;
+    if (needs !== undefined && this.#awaitsSibling(due)) return;
     const group = due.slice(0, GROUP);
     for (const draft of group) draft.send();
     this.#throttle.take(key);
