@@ -12,7 +12,8 @@ import type { Output } from "../src/output/output.ts";
 async function notesBeforePosting(options: JobOptions): Promise<string[]> {
   const notes: string[] = [];
   const context = { yes: true, dryRun: false, out: { note: (line: string) => notes.push(line) } } as unknown as Context;
-  await agreeOnBudget(context, {} as Conun, {} as LoadedProgram, () => [], { budget: CON, ...options }, {});
+  const program = { traits: { isDeterministic: true } } as LoadedProgram;
+  await agreeOnBudget(context, {} as Conun, program, () => [], { budget: CON, ...options }, {});
   return notes;
 }
 
