@@ -90,7 +90,9 @@ describe("the files that an image has for the working folder", function () {
         const script = `mkdir run; ln -s ../d/e/b run/sent; ln -s /out/a upper; printf 6 >b; ln -s b changed
           printf 7 >d/é; ln -s d/e/.././é own; ln -s own chain`;
         const files = { "run/sent": "4", upper: "1", b: "6", changed: "6", "d/é": "7", own: "7", chain: "7" };
-        expect(await run(script)).to.deep.include({ ending: 0, files, log: "" });
+        const result = await run(script);
+        expect(result).to.deep.include({ ending: 0, files });
+        expect(result.log).to.match(/^conun: warning: .* is returned as a copy of its target\.\n$/);
       });
 
       it("do not come back through a link that leads to none of the task's files", async () => {

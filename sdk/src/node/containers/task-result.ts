@@ -68,8 +68,8 @@ export async function taskResult(run: Completed, limits: ContainerLimits, task: 
     const { code } = CONTAINER_LIMITS[limit];
     return failed("trapped", code, exceededLimit({ kind: "trapped", code }, describe(limit, limits)));
   };
-  const unreturnable = (path: string, why: string): string =>
-    `${JSON.stringify(`/out/${path.slice(0, 200)}`)} cannot be returned: ${why}.`;
+  const quoted = (path: string): string => JSON.stringify(`/out/${path.slice(0, 200)}`);
+  const unreturnable = (path: string, why: string): string => `${quoted(path)} cannot be returned: ${why}.`;
 
   const { storedBytes } = limits;
   if (ending.kind === "exceeded") return exceeded(ending.limit);
@@ -83,8 +83,13 @@ export async function taskResult(run: Completed, limits: ContainerLimits, task: 
     return failed("halted", ending.code || 1, note);
   }
   if (ending.code !== 0) return failed("halted", ending.code, output === undefined ? TOO_LARGE : undefined);
-  const warning =
-    folder.renamedLink && `conun: warning: ${unreturnable(folder.renamedLink, "it is a link. Copy the file instead")}`;
+  const copied = folder.entries.find(({ isLink }) => isLink);
+  const warning = [
+    folder.renamedLink && unreturnable(folder.renamedLink, "it is a link. Copy the file instead"),
+    copied && `${quoted(copied.name.toString())} is a link, and is returned as a copy of its target.`,
+  ]
+    .flatMap((text) => (text ? `conun: warning: ${text}` : []))
+    .join("\n");
   const ended = { steps, log: warning ? logWith(warning) : run.log, seconds, peakMemoryBytes };
   if (output !== undefined) return { kind: "halted", code: 0, output, ...ended };
 
