@@ -9,6 +9,7 @@ import { keyOf } from "../../dispute/game/words.ts";
 import { ConunError } from "../../errors/error.ts";
 import { failure } from "../../errors/failure.ts";
 import { silenceOf } from "../../errors/revert.ts";
+import { asOperation } from "../../outages/operation.ts";
 import type { JobSpec } from "../../protocol/market.ts";
 import type { JobId } from "../../protocol/primitives.ts";
 import type { AssignmentState, JobState } from "../../protocol/state.ts";
@@ -276,7 +277,8 @@ export class Challenges {
     const { client, emit, signal } = this.#parts;
     for (let failures = 0; ; failures++) {
       try {
-        return await action();
+        // With a timeout, its requests fail during an outage instead of waiting, so that the listener hears of it.
+        return await asOperation({ signal, timeouts: { chain: 0 } }, action);
       } catch (error) {
         if (signal.aborted || !isTransient(error)) throw error;
         if (failures === 0) emit({ type: "trouble", doing: "challenging", error });
