@@ -27,6 +27,7 @@ describe("the advice of job map", function () {
   it("shows the log of a program that always fails, and does not call its job running, also with --no-wait", async () => {
     const script = 'read code; echo "leaving with $code" >&2; exit $code';
     const { stderr } = await map("broken", "42\n".repeat(40), script, "--no-wait");
-    expect(stderr).to.include("was cancelled").and.include("leaving with 42").and.not.include("job get");
+    const [, error] = stderr.split("TRIAL_FAILED");
+    expect(error).to.include("was cancelled").and.include("leaving with 42").and.not.include("job get");
   });
 });
