@@ -62,7 +62,7 @@ describe("where a native script finds its files", () => {
   });
 
   it("warns of the settings that matplotlib would read", async () => {
-    const text = "import matplotlib.pyplot as plt";
+    const text = "import numpy as np, matplotlib.pyplot as plt";
     expect((await build(text, { matplotlibrc: "" })).notices).to.include("may need matplotlibrc, which");
     expect((await build(text, { matplotlibrc: "" }, ".")).notices).to.equal("");
   });

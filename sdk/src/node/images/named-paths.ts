@@ -12,7 +12,7 @@ const OWN_FOLDER = /__file__|sys\.argv\[0\]|sys\.path\[0\]|--file=|this\.path/;
 const PACKAGE_DATA = /__file__|importlib.*resources|pkg_resources|pkgutil/;
 const IMPORTING = /import_module|__import__|iter_modules|walk_packages/;
 /** matplotlib reads its settings from the working folder, without being told. */
-const PLOTTING = /\b(import|from) +(matplotlib|pylab|seaborn)\b/;
+const PLOTTING = /\b(import|from) +([\w., ]{1,200}, *)?(matplotlib|pylab|seaborn)\b/;
 const ASSIGNMENT = /^\s*([\w.]+) *(?:=|<-) *["']/;
 const WALKING =
   /walk\((["']\.\/?["']|os\.getcwd)|(Path\((["']\.["'])?\)|cwd\(\))\.(rglob|walk)|["'](\.\/)?\*\*\/|list\.files\(((["']\.["'],|\w+ *=).*)?recursive/;
