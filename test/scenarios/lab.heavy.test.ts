@@ -48,7 +48,7 @@ describeWithEngines("a lab that follows its page of the manual", () => {
     const login = await laptop.run(LOGIN, { input: forStudent });
     const job = await countBytes(laptop);
     expect(job).to.contain("for pool lab").and.contain("trust in pool lab");
-    expect(job).to.contain("Spot checks confirmed 0 results while the job ran").and.not.contain("were not checked");
+    expect(job).to.contain("trusted, and no result was checked").and.not.contain("were not checked");
     expect(job).to.match(/may differ .* last digits of floating-point results/);
     const shown = [lab.validator.out, joined, login.log, login.out, job].join("\n");
     expect(shown).not.to.match(/\b(wallet|gas|stake|password|USD|pool 1|0x[\da-f]{40})\b/i);

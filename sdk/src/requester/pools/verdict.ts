@@ -95,6 +95,7 @@ function describeLargest({
 
 function describeAgreement({ confirmed, isTrusted }: Findings): string {
   const results = counted(confirmed, "result");
+  if (isTrusted && confirmed === 0) return "The lab's machines are trusted, and no result was checked.";
   if (isTrusted) return `The lab's machines are trusted. Spot checks confirmed ${results} while the job ran.`;
   if (confirmed === 0) return "There was no finished task to check.";
   return `Spot checks confirmed ${results}, at least one from each member that took part.`;

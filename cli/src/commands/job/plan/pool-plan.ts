@@ -29,7 +29,7 @@ function threadHours(wei: bigint): string {
 }
 
 function checksText({ check }: Checking, isTrusted: boolean): string {
-  if (isTrusted && check === undefined) return "one task in 50 is spot-checked while the job runs";
+  if (isTrusted && check === undefined) return "jobs of 50 tasks or more are spot-checked as they run";
   return `results are ${check === 0 ? "not checked" : "spot-checked"}`;
 }
 
