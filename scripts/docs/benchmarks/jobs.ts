@@ -117,14 +117,26 @@ export const JOBS: Benchmarks = {
   lab: {
     title: "A lab beside HyperQueue",
     about:
-      "A closed network with one real validator and four workers of four threads, all on one machine, with Podman as root. Tasks are containers that wait 20 s. A job is timed from the start of `conun job map` to its end, with the first upload of a small image, the trial and the spot checks. HyperQueue 0.27 runs the same shell commands at the same time, without containers or checks. The kill comes 70 s after the submission. The share counts the tasks that start in the 100 s after the last of four jobs was posted, and the log is followed while those jobs fill the lab. Each figure is one run; those two ran beside other load.\n\nThe trial before the job and the spot checks after it each take one task and about 10 s more. Starting containers and claiming add about 3 s to each of the ten rounds.",
+      "A lab with `--trusted`, one real validator and four workers of four threads, all on one machine, with Podman and crun as root. Tasks are containers that wait. A job is timed from the start of `conun job map --early` to its end, with the image on the workers. HyperQueue 0.27 runs the same shell commands beforehand, without containers or checks. A figure is the median of three runs. The kill comes 70 s after the submission. The share counts the tasks that start in the 100 s after the last of four jobs was posted, and the log is followed while those jobs fill the lab.\n\nA job takes about 4 s to start, and three blocks to commit, reveal and close. Short tasks are limited by the two cores, which all workers and the validator share.\n\nThe figures of 2027-01-01 are single runs without `--trusted`. They include the upload of a small image, a paid trial and Podman's slower start, and HyperQueue ran at the same time.",
     labels: {
-      over_hyperqueue: "160 tasks: time, compared with HyperQueue",
+      round_over_hyperqueue: "16 tasks of 10 s: time, compared with HyperQueue",
+      round_over_hyperqueue_untrusted: "The same without `--trusted`",
+      short_over_hyperqueue: "400 tasks of 0.2 s: time, compared with HyperQueue",
+      over_hyperqueue: "160 tasks of 20 s: time, compared with HyperQueue",
       over_hyperqueue_killed: "The same, with one worker killed in both",
+      over_hyperqueue_untrusted: "160 tasks of 20 s without `--trusted`",
+      task_start_cpu_s: "CPU time of all processes for one more empty task",
       fair_share: "Share of a user with one job, against a user with three",
       log_delay_s: "Longest time from a line being written to `job logs -f`, of 30 lines",
     },
-    defaults: ["over_hyperqueue", "over_hyperqueue_killed", "fair_share", "log_delay_s"],
+    defaults: [
+      "round_over_hyperqueue",
+      "short_over_hyperqueue",
+      "over_hyperqueue",
+      "over_hyperqueue_killed",
+      "fair_share",
+      "log_delay_s",
+    ],
   },
   data: {
     title: "Large files, reruns and images",
