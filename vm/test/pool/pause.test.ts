@@ -35,8 +35,9 @@ describe("pool: pause", function () {
 
     pool.resume();
     expect((await running).steps).to.equal(limits.steps);
+    // The pool now ends this process, as it has one too many. Its counters stay until the event loop reaps it.
+    expect(cpuTicks(pid)).to.be.above(before);
     expect(await waiting).to.equal("ran");
-    expect(pool.pids).to.include(pid);
   });
 
   it("loading and spare tasks do not wait for a running task, and other tasks do", async () => {
