@@ -114,64 +114,6 @@ class Computed(Project):
     def test_counting_processors_is_named(self):
         self.assertIn("counts processors", self.said_by_executor(lambda one: one // os.cpu_count(), 8))
 
-    def test_values_that_are_collected_for_the_caller_are_named(self):
-        found, table, count = [], {}, 0
-
-        def appending(one):
-            found.append(one)
-
-        def storing(one):
-            table[one] = 1
-
-        def counting(one):
-            nonlocal count
-            count += 1
-
-        def caching(one):
-            own = []
-            own.append(one)
-            table[one] = 1
-            return table[one]
-
-        for function, name in (appending, "found"), (storing, "table"), (counting, "count"):
-            self.assertIn(f"changes `{name}`,", self.said_by_executor(function, 1))
-        self.assertEqual(self.said_by_executor(caching, 1), "")
-
-    def test_an_input_that_is_changed_in_place_is_named(self):
-        def centering(trial):
-            signal = trial["signal"]
-            signal -= signal.mean()
-
-        def copying(trial, count=0):
-            trial = trial.copy()
-            trial["seen"] = True
-            count += 1
-
-        def returning(trial):
-            trial["seen"] = True
-            return trial
-
-        class Station:
-            def clean(self):
-                self.dropped = 1
-
-        def cleaning(station):
-            station.clean()
-
-        def delegating(trial):
-            centering(trial)
-
-        def scaling(row):
-            row /= 2
-
-        self.assertIn(
-            "input `row` in place", self.said_by_executor(scaling, self.module("models", MODELS).numpy.ones(2))
-        )
-        self.assertIn("input `station` in place", self.said_by_executor(cleaning, Station()))
-        self.assertIn("input `trial` in place", self.said_by_executor(delegating, {}))
-        self.assertIn("input `signal` in place", self.said_by_executor(centering, {}))
-        self.assertEqual([self.said_by_executor(one, {}) for one in (copying, returning)], ["", ""])
-
     def test_a_warning_that_is_caught_as_an_error_is_named(self):
         def fitting(one):
             try:

@@ -38,7 +38,7 @@ class UnreadableResult(TaskFailed):
 
 
 class ResultMayDiffer(UserWarning):
-    """Tasks may not give what the function gives in this process. Nothing has been paid yet."""
+    """Tasks may not give what the function gives in this process."""
 
 
 class Caller:
@@ -47,6 +47,8 @@ class Caller:
     def __init__(self) -> None:
         frame = sys._getframe(2)
         self._place = frame.f_code.co_filename, frame.f_lineno, frame.f_globals.get("__name__")
+        # An executor warns of a lost change once for all its jobs.
+        self.knows_of_change = False
 
     def warn(self, text: str) -> None:
         warnings.warn_explicit(text, ResultMayDiffer, *self._place)

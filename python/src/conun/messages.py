@@ -66,6 +66,12 @@ class Messenger:
                     advice = "Convert it in the function, or give allow_pickle=True for a pool that you trust."
                     self._caller.warn(f"{short(text)}. {advice}")
                     self._losses.add(short(text))
+                case "change", str(path) if not self._caller.knows_of_change:
+                    self._caller.warn(
+                        f"The function changed `{short(path)}`, but each task has its own copy, so yours is unchanged. "
+                        "Return the new value if you need it, or else change a copy."
+                    )
+                    self._caller.knows_of_change = True
 
     def _warning(self, text: str, classes: list[Any]) -> Warning:
         """Of its own class, or else of the nearest base that is loaded here and safe to create."""

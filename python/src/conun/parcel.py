@@ -24,7 +24,6 @@ from .generators import Seed, describe_seeded, task_seed
 from .imports import Need, third_party_imports
 from .library_settings import describe_library_settings, describe_warning_filters
 from .local_paths import describe_local_paths
-from .lost_changes import describe_changed_inputs, describe_lost_changes
 from .messages import log_levels
 from .modules import Source, imported_sources, own_modules
 from .native_script import native_script
@@ -119,10 +118,6 @@ class Parcel:
             describe_local_time(needs.definitions),
             describe_library_settings(self.imports),
             describe_processors(self._names),
-            describe_lost_changes(needs.definitions),
-            describe_changed_inputs(
-                needs.definitions, self._names, bool(needs.packages() & {"numpy", "pandas", "torch"})
-            ),
             describe_warning_filters(needs.definitions),
         ]
 

@@ -4,18 +4,16 @@ import sys
 from collections.abc import Callable, Iterable
 from typing import Any
 
-
-def call(function: Callable[..., Any], arguments: tuple[Any, ...], named: dict[str, Any]) -> Any:
-    return function(*arguments, **named)
+from .changes import observer
 
 
 def call_chunk(function: Callable[..., Any], chunk: Iterable[tuple[Any, ...]]) -> list[Any]:
-    return [function(*arguments) for arguments in chunk]
+    return [observer.call(function, arguments, {}) for arguments in chunk]
 
 
 def call_batch(_check: object, calls: Iterable[tuple[Any, ...]]) -> list[Any]:
     """_check: a value that is unpickled before any of the calls, such as a reference to `require_sklearn`."""
-    return [call(*one) for one in calls]
+    return [observer.call(*one) for one in calls]
 
 
 def require_sklearn(version: str) -> None:

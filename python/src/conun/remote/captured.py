@@ -5,6 +5,7 @@ import io
 from typing import Any
 
 from . import restoring
+from .changes import observer
 from .loading import Loader, Unpickler, forget_classes, seed_generator, seed_generators
 
 # A pickle, as its own bytes and ranges of the job's common data.
@@ -53,10 +54,10 @@ class Runner(Loader):
 
         # If there are several calls, each returns a list.
         def run() -> Any:
-            result = function(*arguments, **named)
+            result = observer.call(function, arguments, named)
             for number, call in enumerate(calls[1:]):
                 later, its_arguments, its_named = self._load_call(seed + number.to_bytes(4), *call)
-                result += later(*its_arguments, **its_named)
+                result += observer.call(later, its_arguments, its_named)
             return result
 
         return run, ()

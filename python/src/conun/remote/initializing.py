@@ -12,6 +12,7 @@ from typing import Any
 
 from . import restoring
 from .captured import Pieces, Runner, Sent
+from .changes import observer
 from .loading import is_generator, seed_generator, seed_generators
 from .task import own_names
 
@@ -51,6 +52,7 @@ class InitializedRunner(Runner):
         return super().load(seed, calls)
 
     def _initialize(self) -> None:
+        observer.has_variables = False
         self._enter(self._initializer)
         self._objects = self._memo()
         function, arguments = self._roots

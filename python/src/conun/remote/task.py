@@ -7,6 +7,7 @@ import traceback
 from typing import Any
 
 from . import capturing
+from .changes import observer
 from .loading import load_call
 from .parts import Unchecked
 from .preferences import ALLOW_PICKLE, HAS_SECTIONS
@@ -91,12 +92,14 @@ def main(script: str, on_seeded: Any = None, redirect: Any = None) -> None:
         function, arguments = load_call(script)
         if on_seeded:
             on_seeded()
+        own = own_names()
+        observer.start(own, is_native=bool(redirect))
         try:
-            result = function(*arguments)
+            result = observer.call(function, arguments, {})
         except Exception as error:
             value = described(error)
             raise
-        encoder = Encoder(own_names(), ALLOW_PICKLE, HAS_SECTIONS)
+        encoder = Encoder(own, ALLOW_PICKLE, HAS_SECTIONS)
         try:
             value = encoder.encode(result)
         except RecursionError:
