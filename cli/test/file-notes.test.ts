@@ -132,12 +132,25 @@ describe("what a program may wrongly expect of its surroundings", () => {
       ["a.R", 'read.csv(path, colClasses = "POSIXct")', "Asia/Seoul"],
       ["a.R", "weekdays(day)", "numbers and dates"],
       ["a.sh", "sort -k2,2n -k1,1", "ko_KR"],
+      ["a.sh", 'cat "$1"/*.csv', "ko_KR"],
+      ["a.sh", 'echo "first: $(ls | head -1)"', "ko_KR"],
+      ["a.sh", "bash -c 'sort -n a | sort -t n'", "ko_KR"],
+      ["a.sh", "find . -name '*.csv' | xargs sort", "ko_KR"],
     ]) {
       expect(warned(name, text), text).to.include(words);
       expect(warned(name, text, "variables: {TZ: Asia/Seoul, LC_ALL: C}"), text).to.equal("");
       expect(warned(name, text, "", { zone: "UTC", collation: "C.UTF-8" }), text).to.equal("");
     }
     expect(warned("a.py", "sorted(datetime.fromtimestamp(t, tz=zone) for t in times)")).to.equal("");
-    expect(warned("a.sh", "sort -k1,1V -k2,2nr > peaks.bed")).to.equal("");
+    for (const text of [
+      "sort -k1,1V -k2,2nr > peaks.bed",
+      "ls -1v frames/*.png",
+      "sort -t, -k2 -n a | sort -t '|' -k 3,3gr | sort -r --numeric-sort",
+      `find . -name '*.csv' -o -path "runs/*"`,
+      "ls *.csv | wc -l; rm -f parts/*",
+      "samtools sort a.bam # then join them",
+    ]) {
+      expect(warned("a.sh", text), text).to.equal("");
+    }
   });
 });

@@ -1,5 +1,6 @@
 /** Tasks have UTC and the C locale on every worker, and most users have neither. */
 import { type CodeLine, quotedLine } from "./code.ts";
+import { sortsText } from "./sorting.ts";
 
 type Patterns = Partial<Record<CodeLine["language"], RegExp>>;
 
@@ -9,12 +10,6 @@ const USING_LOCAL_TIME: Patterns = {
   shell: /\bdate\b.* (-d|-f|--date)|\b(mktime|strftime)\(/,
 };
 const NAMING_ZONE = /\btz(info)? *=|\butc\b|\bdate +-u/i;
-const SORTING: Patterns = {
-  // R's other functions sort with ICU, also in tasks.
-  r: /\bSys\.glob\(/,
-  // The shell sorts the names that match a pattern.
-  shell: /\bsort\b(?! +-[a-z]*[ngV]|( +-k *[\d,]+r?[ngV]r?)+( +[^- ]| *$))|\b(ls|join|comm)\b|\/\*|\*\.\w/,
-};
 const FORMATTING: Patterns = {
   python: /\bsetlocale\(.*(""|'')/,
   r: /\b(format|strftime)\(.*%[cxX]|\bpostscript\((?!.*paper)/,
@@ -45,7 +40,7 @@ export function localeWarnings(
 ): string[] {
   const sets = (pattern: RegExp): boolean => pattern.test(environment) || code.some(({ text }) => pattern.test(text));
   const timed = code.find(({ language, text }) => USING_LOCAL_TIME[language]?.test(text) && !NAMING_ZONE.test(text));
-  const sorting = code.find(({ language, text }) => SORTING[language]?.test(text));
+  const sorting = code.find(sortsText);
   const formats = collation.startsWith("en") ? [FORMATTING] : [FORMATTING, TRANSLATING];
   const formatting = code.find(({ language, text }) => formats.some((patterns) => patterns[language]?.test(text)));
   const hasOtherLocale = !/^(C|POSIX)\b/.test(collation);
