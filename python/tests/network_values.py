@@ -40,9 +40,3 @@ class Values(unittest.TestCase):
             patterns = executor.map(re.compile, "ab")
         self.assertRaisesRegex(conun.TaskFailed, "A Pattern cannot come back", list, patterns)
         self.assertEqual(executor.jobs, [])
-
-    def test_a_changed_input_is_named_before_payment(self):
-        results = conun.map(lambda row: row.pop(), [[1]], progress=False)
-        with warnings.catch_warnings(action="error", category=conun.ResultMayDiffer):
-            self.assertRaisesRegex(conun.ResultMayDiffer, "changed `row`", list, results)
-        self.assertIsNone(results.job)

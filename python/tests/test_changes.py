@@ -61,7 +61,7 @@ SCRIPT = """
 
 def changed(function, *arguments, **named):
     observer = ChangeObserver()
-    observer.start({"__main__", __name__}, is_native=True)
+    observer.start({"__main__", __name__})
     observer.call(function, arguments, named)
     return "".join(path for kind, path, *_ in messages.take() if kind == "change")
 
@@ -85,18 +85,18 @@ class Changes(Scripts):
         super().setUp()
         self.own = self.script(SCRIPT)
 
-    def test_a_map_warns_once(self):
-        for is_native in False, True:
+    def test_a_native_map_warns_once(self):
+        for is_native, expected in (False, []), (True, ["self.levels"]):
             parcel = Parcel(self.own.Lake.simulate, [(self.own.Lake(),)] * 2, is_native=is_native)
-            self.assertEqual(warnings_of(parcel), ["self.levels"])
+            self.assertEqual(warnings_of(parcel), expected)
 
     def test_an_executor_and_joblib_warn_unless_an_initializer_owns_the_variables(self):
         collect = self.own.collect
         for calls, call, expected in [
-            (Calls(), (collect, 1), ["found"]),
-            (Calls(), (call_chunk, collect, [(1,)]), ["found"]),
-            (Calls(), (functools.partial(call_batch, None), [(collect, (1,), {})]), ["found"]),
-            (Calls(collect, 0), (collect, 1), []),
+            (Calls(native=True), (collect, 1), ["found"]),
+            (Calls(native=True), (call_chunk, collect, [(1,)]), ["found"]),
+            (Calls(native=True), (functools.partial(call_batch, None), [(collect, (1,), {})]), ["found"]),
+            (Calls(collect, 0, native=True), (collect, 1), []),
         ]:
             calls.submit(*call)
             self.assertEqual(warnings_of(calls.parcel()), expected)

@@ -11,8 +11,8 @@ from typing import Any
 from .capturing import messages
 from .contents import SCALARS, Contents, contents_of
 
-# For each task, in the unit of `Contents.cost`. The sandbox is slower, and its steps are paid for.
-NATIVE_BUDGET, SANDBOX_BUDGET = 1000, 200
+# In the unit of `Contents.cost`.
+TASK_BUDGET, RESULT_BUDGET = 1000, 200
 CALL_COST = 20
 # This package's wrappers observe the calls within them, and scikit-learn's loops pass clones.
 UNOBSERVED = "conun.remote.", "sklearn.utils.parallel"
@@ -120,16 +120,16 @@ def roots_of(function: Any, arguments: tuple[Any, ...], named: dict[str, Any]) -
 
 
 class ChangeObserver:
-    """Outside a task it has no budget, and only calls the function."""
+    """Outside a native task it has no budget, and only calls the function."""
 
     def __init__(self) -> None:
         self._budget = 0
         # False after an initializer, whose variables are meant to belong to the worker's process.
         self.has_variables = True
 
-    def start(self, own: set[str], is_native: bool) -> None:
+    def start(self, own: set[str]) -> None:
         self._own = own - {"conun"}
-        self._budget = NATIVE_BUDGET if is_native else SANDBOX_BUDGET
+        self._budget = TASK_BUDGET
 
     def call(self, function: Callable[..., Any], arguments: tuple[Any, ...], named: dict[str, Any]) -> Any:
         if self._budget <= 0 or not (roots := roots_of(function, arguments, named)):
@@ -144,7 +144,7 @@ class ChangeObserver:
     def _report(self, before: State, roots: dict[str, Any], result: Any) -> None:
         # Most calls change nothing, and their results need not be read.
         if before.first_change(roots, set(), result is not None):
-            returned = State({"result": result}, self._own, SANDBOX_BUDGET, has_variables=False).ids
+            returned = State({"result": result}, self._own, RESULT_BUDGET, has_variables=False).ids
             if path := before.first_change(roots, returned, result is not None):
                 messages.add("change", path)
                 self._budget = 0

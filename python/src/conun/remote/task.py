@@ -93,7 +93,9 @@ def main(script: str, on_seeded: Any = None, redirect: Any = None) -> None:
         if on_seeded:
             on_seeded()
         own = own_names()
-        observer.start(own, is_native=bool(redirect))
+        # In the sandbox, the comparison would count against a step limit that the user may have set.
+        if redirect:
+            observer.start(own)
         try:
             result = observer.call(function, arguments, {})
         except Exception as error:
