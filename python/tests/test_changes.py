@@ -93,10 +93,10 @@ class Changes(Scripts):
     def test_an_executor_and_joblib_warn_unless_an_initializer_owns_the_variables(self):
         collect = self.own.collect
         for calls, call, expected in [
-            (Calls(native=True), (collect, 1), ["found"]),
-            (Calls(native=True), (call_chunk, collect, [(1,)]), ["found"]),
-            (Calls(native=True), (functools.partial(call_batch, None), [(collect, (1,), {})]), ["found"]),
-            (Calls(collect, 0, native=True), (collect, 1), []),
+            (Calls(native=True, pool=1), (collect, 1), ["found"]),
+            (Calls(native=True, pool=1), (call_chunk, collect, [(1,)]), ["found"]),
+            (Calls(native=True, pool=1), (functools.partial(call_batch, None), [(collect, (1,), {})]), ["found"]),
+            (Calls(collect, 0, native=True, pool=1), (collect, 1), []),
         ]:
             calls.submit(*call)
             self.assertEqual(warnings_of(calls.parcel()), expected)
