@@ -1,12 +1,11 @@
-import { closeSync, constants, fstatSync, openSync, readSync, type Stats } from "node:fs";
-import { rm } from "node:fs/promises";
+import { closeSync, fstatSync, openSync, readSync, type Stats, unlinkSync } from "node:fs";
 import { Socket } from "node:net";
 import { join } from "node:path";
-import { execute } from "./host.ts";
 import { writeStdin } from "./input-folder.ts";
 import { LogFile, type LogSink } from "./log-file.ts";
 import type { OutputLimits } from "./output-spool.ts";
 import { OutputSpool } from "./output-spool.ts";
+import { type Pipe, takePipes } from "./pipes.ts";
 
 const MAX_LOG_BYTES = 65_536;
 /** The most that an unprivileged process can make a pipe hold. */
@@ -14,7 +13,7 @@ const MAX_PIPE_BYTES = 2 ** 20;
 const scratch = Buffer.allocUnsafe(MAX_PIPE_BYTES);
 
 /**
- * A container's standard streams. Input is a deleted file and the outputs are named pipes, because a program cannot
+ * A container's standard streams. Input is a deleted file and the outputs are real pipes, because a program cannot
  * open /dev/stdin or /dev/stdout if they are sockets, as Node's pipes are.
  */
 export class Streams {
@@ -34,19 +33,19 @@ export class Streams {
   readonly #spoolPath: string;
   #error: Error | undefined;
 
-  private constructor(folder: string, limits: OutputLimits) {
+  private constructor(folder: string, limits: OutputLimits, [output, errors]: readonly [Pipe, Pipe]) {
     this.#spoolPath = join(folder, "spool");
     this.stdout = new OutputSpool(this.#spoolPath, limits);
     this.#logFile = new LogFile(join(folder, "tmp"), (bytes, skipped) => this.#addToLog(bytes, skipped));
     const stdin = openSync(join(folder, "stdin"), "r");
-    const stdout = this.#pipe(join(folder, "stdout"), (chunk) => {
+    const stdout = this.#pipe(output, (chunk) => {
       try {
         this.stdout.write(chunk);
       } catch (error) {
         this.#error = error as Error;
       }
     });
-    const stderr = this.#pipe(join(folder, "stderr"), (chunk) => {
+    const stderr = this.#pipe(errors, (chunk) => {
       this.#logFile.read({ ifComplete: true });
       this.#addToLog(chunk);
     });
@@ -55,12 +54,9 @@ export class Streams {
   }
 
   static async create(folder: string, stdin: Uint8Array | string, limits: OutputLimits): Promise<Streams> {
-    await Promise.all([
-      writeStdin(join(folder, "stdin"), stdin),
-      execute("mkfifo", ["-m", "622", "stdout", "stderr"], { cwd: folder }),
-    ]);
-    const streams = new Streams(folder, limits);
-    await rm(join(folder, "stdin"));
+    await writeStdin(join(folder, "stdin"), stdin);
+    const streams = new Streams(folder, limits, await takePipes(folder));
+    unlinkSync(join(folder, "stdin"));
     return streams;
   }
 
@@ -76,9 +72,7 @@ export class Streams {
     this.#logFile.read();
   }
 
-  #pipe(path: string, onData: (chunk: Buffer) => void): number {
-    const fd = openSync(path, constants.O_RDONLY | constants.O_NONBLOCK);
-    const writer = openSync(path, constants.O_WRONLY);
+  #pipe({ reader: fd, writer }: Pipe, onData: (chunk: Buffer) => void): number {
     const reader = new Socket({ fd, writable: false }).on("data", onData).on("error", (error) => {
       this.#error = error;
     });
