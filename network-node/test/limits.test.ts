@@ -106,9 +106,13 @@ describe("a validator's limits for clients", () => {
     ));
 
   describe("on time", () => {
-    const stage = (caps) => {
+    const stage = (caps, speedup = 1) => {
       const clock = { now: 0 };
-      const scheduler = new Scheduler(caps, () => clock.now);
+      const scheduler = new Scheduler(
+        caps,
+        () => speedup,
+        () => clock.now,
+      );
       const running = [];
       const start = (client) => scheduler.run(client, () => new Promise((end) => running.push({ client, end })));
       const use = (client, seconds) => scheduler.run(client, async () => (clock.now += seconds));
@@ -131,6 +135,14 @@ describe("a validator's limits for clients", () => {
       for (let call = 0; call < 200; call++) await use("fleet", 0.05);
       for (const client of ["a", "b", "fleet", "idle"].flatMap((one) => [one, one])) start(client);
       expect(await clients()).to.deep.equal(["a", "fleet", "idle", "idle"]);
+    });
+
+    it("queue only long calls on a closed network", async () => {
+      const { start, use, clients } = stage({ perClient: 2, total: 8 }, LIMITS.closedSpeedup);
+      await use("long", 20);
+      for (let call = 0; call < 200; call++) await use("desktops", 0.05);
+      for (const client of ["long", "long", "desktops", "desktops"]) start(client);
+      expect(await clients()).to.deep.equal(["long", "desktops", "desktops"]);
     });
 
     it("pause the lane after a long call, and free the turn of a call that fails", async () => {

@@ -3,7 +3,7 @@ import { type Address, type Client, CON, formatCon, getBalance } from "@conun/sd
 import { MAX_MACHINES, min } from "@conun/sdk/internal";
 import { accountStatement, JOIN_METHOD, MACHINE_GAS_CON } from "@conun/sdk/internal/pools";
 import { ALLOWANCE_METHOD, type AllowanceGrant } from "@conun/sdk/protocol";
-import { keccak256, Transaction, toQuantity } from "ethers";
+import { type FunctionFragment, keccak256, Transaction, toQuantity } from "ethers";
 import pLimit, { type LimitFunction } from "p-limit";
 import { z } from "zod";
 import { type Call, CODES, Refusal } from "../gateway/calls.ts";
@@ -310,10 +310,14 @@ function senderOf(tx: Transaction): string {
   }
 }
 
+/** By selector. ethers would hash every function's signature for each search. */
+const MARKET_FUNCTIONS = new Map<string, FunctionFragment>();
+MARKET.forEachFunction((one) => MARKET_FUNCTIONS.set(one.selector, one));
+
 /** The market's function that calldata names, and the wei that it adds to a job's budget. */
 function marketCallOf(data: string): { name: string; amount?: bigint } | undefined {
-  const called = data.length < 10 ? null : MARKET.getFunction(data.slice(0, 10));
-  if (called === null) return undefined;
+  const called = MARKET_FUNCTIONS.get(data.slice(0, 10).toLowerCase());
+  if (called === undefined) return undefined;
   const { name } = called;
   if (!/^(post|fund$)/.test(name)) return { name };
   try {

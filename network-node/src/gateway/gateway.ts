@@ -69,7 +69,9 @@ export async function startGateway(options: GatewayOptions): Promise<Serving> {
   const meter = new Meter();
   const disk = new DiskBudget(newReceipts(chain));
   const self = accountOf(folder.keys);
-  const geth = new GethCalls(ownRpcOf(folder), disk, () => roster.seats.some(({ account }) => account === self));
+  const speedup = (): number => (access?.isClosed ? LIMITS.closedSpeedup : 1);
+  const isValidator = (): boolean => roster.seats.some(({ account }) => account === self);
+  const geth = new GethCalls(ownRpcOf(folder), disk, isValidator, speedup);
   const indexScheduler = new Scheduler(LIMITS.indexQueries);
   const signer = lazyClient(folder);
   const relay = new Relay(folder, disk, signer.connect);
@@ -120,8 +122,7 @@ export async function startGateway(options: GatewayOptions): Promise<Serving> {
       // A caching proxy must not hand a closed network's content to others.
       if (admitted && access?.isClosed) response.setHeader("cache-control", "private, no-cache");
       const to = new URL(`http://127.0.0.1:${ports.storage}${path.slice(8)}${search}`);
-      const speedup = access?.isClosed ? LIMITS.closedStorageSpeedup : 1;
-      const payer = { client: usage.client, transfer: (bytes: number) => usage.transfer(bytes / speedup) };
+      const payer = { client: usage.client, transfer: (bytes: number) => usage.transfer(bytes / speedup()) };
       if (admitted) forward(request, response, to, payer, admitted.body);
     } else if (path === "/status") sendJson(response, 200, JSON.stringify(options.status()));
     else if (path === "/genesis.json") await sendGenesis(response, folder, spend);

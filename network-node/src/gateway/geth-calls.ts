@@ -60,11 +60,13 @@ export class GethCalls {
   readonly #disk: DiskBudget;
   readonly #isValidator: () => boolean;
   /** Apart, so that transactions and receipts never wait for simulations and searches. */
-  readonly #simple = new Scheduler(LIMITS.simpleCalls);
-  readonly #costly = new Scheduler(LIMITS.costlyCalls);
+  readonly #simple: Scheduler;
+  readonly #costly: Scheduler;
   readonly #ranges = new LogRanges();
 
-  constructor(url: string, disk: DiskBudget, isValidator: () => boolean) {
+  constructor(url: string, disk: DiskBudget, isValidator: () => boolean, speedup: () => number) {
+    this.#simple = new Scheduler(LIMITS.simpleCalls, speedup);
+    this.#costly = new Scheduler(LIMITS.costlyCalls, speedup);
     this.#url = url;
     this.#disk = disk;
     this.#isValidator = isValidator;

@@ -28,8 +28,8 @@ export const LIMITS = {
   bytesPerPoint: 4 * KIB,
   /** Bytes to and from the storage service and the index. Beyond this, streams slow down. */
   transfer: { perSecond: 32 * MIB, burst: 512 * MIB },
-  /** How many times as much storage traffic a closed network allows, whose clients are all known. */
-  closedStorageSpeedup: 32,
+  /** How many times as much storage traffic, and time for short calls, a closed network allows: its clients are all known. */
+  closedSpeedup: 32,
   /** Seconds spent on one client's calls of one kind. Beyond this, they wait in one of the scheduler's lanes. */
   time: { perSecond: 0.2, burst: 5 },
   /** Bytes that transactions add to the chain at the lowest tip: those of one client, and those of all together. */

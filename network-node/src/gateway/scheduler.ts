@@ -27,6 +27,7 @@ interface Queue {
  */
 export class Scheduler {
   readonly #caps: Caps;
+  readonly #speedup: () => number;
   readonly #now: () => number;
   readonly #time: Allowances;
   readonly #longTime: Allowances;
@@ -34,8 +35,10 @@ export class Scheduler {
   readonly #taken = new Set<Lane | undefined>();
   #running = 0;
 
-  constructor(caps: Caps, now = (): number => performance.now() / 1000) {
+  /** @param speedup Multiplies the share for short calls. */
+  constructor(caps: Caps, speedup = (): number => 1, now = (): number => performance.now() / 1000) {
     this.#caps = caps;
+    this.#speedup = speedup;
     this.#now = now;
     this.#time = new Allowances(LIMITS.time, now);
     this.#longTime = new Allowances(LIMITS.time, now);
@@ -55,7 +58,7 @@ export class Scheduler {
     } finally {
       const ownDelay = Math.min(performance.eventLoopUtilization(busy).active / 1000, OWN_DELAY_SECONDS);
       const seconds = Math.max(0, this.#now() - began - ownDelay);
-      charge(this.#time, client, seconds);
+      charge(this.#time, client, seconds / this.#speedup());
       charge(this.#longTime, client, seconds - SHORT_SECONDS);
       this.#running--;
       if (--queue.running === 0 && queue.waiting.length === 0) this.#queues.delete(client);

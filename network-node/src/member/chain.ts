@@ -82,6 +82,7 @@ export async function startChain(options: ChainOptions): Promise<Chain> {
     void askComet(settings, "broadcast_tx_async", { tx: transaction.toString("base64") }).catch(() => undefined);
   waker = new Waker(head.number, clock, wake);
   started.defer(() => waker?.stop());
+  const account = accountOf(folder.keys);
   const first = new FirstBlocks(genesis);
   const application = new ChainApplication(
     {
@@ -89,7 +90,7 @@ export async function startChain(options: ChainOptions): Promise<Chain> {
       head,
       members: genesis.deployment.members,
       // The founder's coins are no CON: what it pays goes where coins wait to become that.
-      prepare: async () => ((await first.feed(execution.rpc)) ? genesis.deployment.exchange : accountOf(folder.keys)),
+      prepare: async () => ((await first.feed(execution.rpc)) ? genesis.deployment.exchange : account),
       onBlock: (block, transactions) => {
         head = block;
         waker?.onBlock(block.number, transactions);
