@@ -1,12 +1,11 @@
-import { mock } from "node:test";
 import { expect } from "chai";
 import { useSimulation } from "../../test/lib/simulation/mocha.ts";
+import { invitedRpc, openTrustedLab } from "../../test/lib/trusted-lab.ts";
 import { echo } from "../../vm/test/lib/programs.ts";
 import { con, runJob } from "../src/index.ts";
 import { shareOfEachMember, shareOfJob } from "../src/requester/pools/draws.ts";
 import { decodeRecord } from "../src/requester/pools/record.ts";
-import { Names } from "../src/status/names.ts";
-import { exact, garbage, honest, isRight, poolScene } from "./support/pool-scene.ts";
+import { exact, garbage, honest, isRight, numbers, poolScene } from "./support/pool-scene.ts";
 
 useSimulation();
 
@@ -80,8 +79,13 @@ describe("checks beside a job", function () {
   });
 
   describe("in a trusted lab", () => {
-    // The simulation has no validator. test/scenarios/lab.heavy.test.ts reads the setting from a real one.
-    beforeEach(() => mock.method(Names.prototype, "isTrusted", () => true));
+    before(async () => {
+      const { bench } = scene;
+      scene.trustedLab = await openTrustedLab(bench.anvil, scene.conun.client);
+      const rpc = invitedRpc(scene.trustedLab.url);
+      scene.conun = await bench.conun(0, { rpc, deployment: bench.deployment, pollingMs: 200 });
+    });
+    after(() => scene.trustedLab.stop());
 
     it("leave a small job unchecked, unless a share is named", async () => {
       const job = await post([honest, honest], 49);
@@ -121,6 +125,13 @@ describe("checks beside a job", function () {
     it("run on this machine for private WebAssembly", async () => {
       const { verdict, summary } = await run(await post([exact, exact], 50, { program: echo, private: true }));
       expect([verdict.outcome, summary.checked.recomputed, checked()]).to.deep.equal(["passed", 1, []]);
+    });
+
+    it("have a faulty machine's private results replaced", async () => {
+      const job = await post([garbage, exact], 50, { program: echo, private: true });
+      const { verdict, results } = await run(job);
+      expect(verdict).to.deep.include({ outcome: "corrected", liars: [scene.lab.owners[0]] });
+      expect(results.map((result) => result.text())).to.deep.equal(numbers(50));
     });
   });
 });

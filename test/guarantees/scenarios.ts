@@ -15,13 +15,13 @@ const OUTAGE_MS = 60_000;
 const isClaimed = ({ status }) => status === "claimed";
 const isCommitted = ({ status }) => status === "committed";
 
-export const wrongResults: Scenario = {
-  title: "a worker returns wrong results",
+const forgery = (title: string, options: Options = {}): Scenario => ({
+  title,
   // The window leaves time to challenge on a busy machine.
   setting: { fault: "forges", honestWorkers: 2, minWindow: 30 },
   async play(cell) {
     const { faulty, honest } = cell.network;
-    await cell.post();
+    await cell.post(options);
     await cell.giveToFaulty(({ commitment }) => commitment !== undefined);
     await cell.resumeHonest();
     await cell.timed("until the results", cell.expectRightResults());
@@ -34,6 +34,23 @@ export const wrongResults: Scenario = {
       forged.some(({ slashedUnits }) => slashedUnits),
       "the forger loses stake",
     ).to.equal(true);
+  },
+});
+
+export const wrongResults = forgery("a worker returns wrong results");
+export const checkedOnRequest = forgery("a worker returns wrong results, and a check is requested", { check: 0.02 });
+
+/** A trusted lab does not check a small job, so a wrong result must at least not pass as checked. */
+export const uncheckedByDefault: Scenario = {
+  title: "a worker returns wrong results, and the summary says that none was checked",
+  setting: { fault: "forges", honestWorkers: 0 },
+  async play(cell) {
+    cell.start();
+    const { error, outputs, summary } = await cell.outcome();
+    expect(error).to.equal(undefined);
+    expect(outputs).not.to.deep.equal(cell.subject.expected(cell.user));
+    expect(summary.verdicts[0]).to.include({ outcome: "unchecked", isTrusted: true });
+    expect(summary.verdicts[0].message).to.include("no result was checked");
   },
 };
 
@@ -247,6 +264,14 @@ export const noPool = impossible(
 );
 export const unknownPool = impossible("an unknown pool is given", { pool: 99 }, /pool/i);
 export const tinyBudget = impossible("too small a budget is given", { budget: "0.000000001" }, /budget/i);
+
+/** For the jobs that rest on a pool. Trust changes nothing for those with fraud proofs. */
+export const inTrustedLab = (scenarios: readonly Scenario[]): Scenario[] =>
+  scenarios.map(({ title, setting, play }) => ({
+    title: `in a trusted lab, ${title}`,
+    setting: { ...setting, isTrusted: true },
+    play,
+  }));
 
 /** The scenarios of each guarantee. */
 export const GUARANTEES = {

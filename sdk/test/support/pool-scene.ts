@@ -1,6 +1,6 @@
 import { mock } from "node:test";
 import { expect } from "chai";
-import { con, runJob } from "../../src/index.ts";
+import { type Conun, con, runJob } from "../../src/index.ts";
 import { trialKey } from "../../src/requester/children/keys.ts";
 import { encodeRecord } from "../../src/requester/pools/record.ts";
 import { saltOf } from "../../src/requester/track/salt.ts";
@@ -28,10 +28,13 @@ export const isRight = (result) => Math.abs(Number(result.text()) - rootOf(resul
 /** A chain, a requester, three workers and a container program for a suite. Each test makes a pool of its own, `lab`. */
 export function poolScene(storage = {}) {
   const scene = { post, postAfterTrial, run, readAnew, purposes };
+  /** The scripted members keep this connection if a suite gives the requester another one. */
+  let manager: Conun;
 
   before(async () => {
     scene.bench = await Bench.startWith(storage);
     scene.conun = await scene.bench.conun(0, { deployment: scene.bench.deployment, pollingMs: 50 });
+    manager = scene.conun;
     scene.workers = await members(scene.bench, 3);
     scene.program = await containerProgram(scene.bench);
   });
@@ -43,7 +46,8 @@ export function poolScene(storage = {}) {
   after(() => scene.bench.stop());
 
   async function post(scripts, count, { program = scene.program, ...options } = {}) {
-    scene.lab = await scriptedPool(scene.bench, scene.conun, scene.workers, scripts);
+    scene.lab = await scriptedPool(scene.bench, manager, scene.workers, scripts);
+    await scene.trustedLab?.adoptPool(scene.lab.pool);
     return Promise.race([
       scene.conun.map(program, numbers(count), { pool: scene.lab.pool, budget: con("100"), ...options }),
       scene.lab.failed,

@@ -26,6 +26,7 @@ export class Cell<S extends Subject = Subject> {
   /** Measured times, for the report. Nothing asserts them. */
   readonly times: string[] = [];
   #run: { outcome?: Outcome } = {};
+  #options: Options = {};
 
   constructor(subject: S, user: User, together: Together) {
     this.subject = subject;
@@ -49,6 +50,7 @@ export class Cell<S extends Subject = Subject> {
   start(options: Options = {}): void {
     const run: { outcome?: Outcome } = {};
     this.#run = run;
+    this.#options = options;
     void this.subject
       .run(this.user, options)
       .catch((error: Error) => ({ error: `the test could not run it: ${error.stack}`, isBroken: true }))
@@ -56,9 +58,9 @@ export class Cell<S extends Subject = Subject> {
   }
 
   /** Starts the job while all workers are suspended, and waits until it is on chain. */
-  async post(): Promise<void> {
+  async post(options: Options = {}): Promise<void> {
     await this.together("suspend", () => signal(this.network.workers, "SIGSTOP"));
-    this.start();
+    this.start(options);
     await this.#whileRunning("the job is posted", async () => (await this.books.jobs()).length > 0);
   }
 
@@ -85,6 +87,10 @@ export class Cell<S extends Subject = Subject> {
     const outcome = await this.outcome();
     if (outcome.error !== undefined) expect.fail(`the job has failed: ${outcome.error}`);
     expect(outcome.outputs).to.deep.equal(this.subject.expected(this.user));
+    if (this.network.trustedLab !== undefined) {
+      const { isTrusted = false } = outcome.summary.verdicts[0];
+      expect(isTrusted, "the rules of a trusted lab have applied").to.equal(this.#options.check === undefined);
+    }
     return outcome;
   }
 

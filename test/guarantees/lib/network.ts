@@ -1,5 +1,5 @@
 import { parametersOf } from "@conun/contracts/deploy";
-import { addPoolMember, type Conun, con, createPool, fromUnits, getAccount } from "@conun/sdk";
+import { addPoolMember, type Client, type Conun, con, createPool, fromUnits, getAccount } from "@conun/sdk";
 import { expect } from "chai";
 import { waitForPoolWorkers } from "../../../cli/src/local/pool-ready.ts";
 import { Market, STAKE } from "../../lib/market.ts";
@@ -7,6 +7,7 @@ import { preloads } from "../../lib/preloads.ts";
 import { openWire, type Wire } from "../../lib/proxy.ts";
 import { relayOf } from "../../lib/relay.ts";
 import type { StorageProcess } from "../../lib/storage.ts";
+import { invitedRpc, openTrustedLab, type TrustedLab } from "../../lib/trusted-lab.ts";
 import type { WorkerProcess } from "../../lib/worker.ts";
 import type { Fault } from "../../lib/worker-faults.ts";
 
@@ -28,6 +29,8 @@ export interface Setting {
   readonly minWindow?: number;
   /** Whether all processes reach the chain through a wire that can be cut. */
   readonly hasRpcWire?: boolean;
+  /** Whether the network is closed, and its administrator has declared the pool's machines trusted. */
+  readonly isTrusted?: boolean;
 }
 
 /** A chain with the rules of a private network, a storage service with a relay, and a pool of workers. */
@@ -35,21 +38,25 @@ export class Network {
   market: Market;
   storage: StorageProcess;
   rpcWire: Wire | undefined;
-  /** Manages the pool, and reads the chain also during an outage. */
+  trustedLab: TrustedLab | undefined;
+  /** Reads the chain also during an outage. */
   observer: Conun;
   faulty: WorkerProcess | undefined;
   honest: WorkerProcess[] = [];
+  /** Of the pool. */
+  #manager: Client;
   readonly #shared = new Map<string, Promise<unknown>>();
 
   get rpc(): string {
-    return this.rpcWire?.url ?? this.market.node.url;
+    const { url } = this.rpcWire ?? this.trustedLab ?? this.market.node;
+    return this.trustedLab === undefined ? url : invitedRpc(url);
   }
 
   get workers(): WorkerProcess[] {
     return this.faulty === undefined ? this.honest : [this.faulty, ...this.honest];
   }
 
-  async open({ minWindow, hasRpcWire }: Setting): Promise<void> {
+  async open({ minWindow, hasRpcWire, isTrusted }: Setting): Promise<void> {
     const chain = {
       ...parametersOf.own.chainParameters,
       ...(minWindow && { minWindow }),
@@ -58,23 +65,27 @@ export class Network {
     };
     const market = await Market.open(chain, { ...parametersOf.own.gameParameters, ...GAMES });
     this.market = market;
-    if (hasRpcWire) this.rpcWire = await openWire(market.node.url);
+    this.#manager = (await market.requester(con(1))).client;
+    await createPool(this.#manager, { name: "lab" });
+    if (isTrusted) this.trustedLab = await openTrustedLab(market.node, this.#manager);
+    await this.trustedLab?.adoptPool(POOL);
+    if (hasRpcWire) this.rpcWire = await openWire((this.trustedLab ?? market.node).url);
     this.storage = relayOf(market, this.rpc);
     await Promise.all([market.storage.stop(), this.storage.start()]);
     this.observer = await market.requester(con(1), this.storage.url);
-    await createPool(this.observer.client, { name: "lab" });
   }
 
   /** Starts the workers. @param requesters Those whose containers they run. */
   async staff({ fault, honestWorkers }: Setting, requesters: readonly string[]): Promise<void> {
-    const { client } = this.observer;
+    const client = this.#manager;
     const containers =
       requesters.length === 0 ? [] : [`pools = [${POOL}]`, `requesters = ${JSON.stringify(requesters)}`];
     const hire = async (name: string, work: readonly string[], fault?: Fault) => {
       const worker = await this.market.hire({
         name,
         fault,
-        rpc: this.rpc,
+        // Trust changes nothing for workers, so they are spared the gate.
+        rpc: this.rpcWire === undefined ? undefined : this.rpc,
         proofs: STAKE,
         env: preloads(),
         config: { work, containers },
@@ -107,6 +118,7 @@ export class Network {
 
   async close(): Promise<void> {
     await this.storage?.stop("SIGKILL");
+    await this.trustedLab?.stop();
     await this.market?.stop();
     await this.rpcWire?.stop();
   }

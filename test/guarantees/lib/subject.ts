@@ -7,6 +7,8 @@ export interface Options {
   readonly pool?: number | undefined;
   /** CON, as a decimal number. */
   readonly budget?: string | undefined;
+  /** The share of results to check. Only the kinds of job take it. */
+  readonly check?: number | undefined;
 }
 
 /** What a user gets in the end. */
