@@ -2,6 +2,7 @@ import { con } from "@conun/sdk";
 import { Conun } from "@conun/sdk/node";
 import { expect } from "chai";
 import { PRIMES } from "../lib/default-market.ts";
+import { inputOf, LONG, PROGRAM } from "../lib/long-runs.ts";
 import { Market } from "../lib/market.ts";
 import { currentProcess, type SimulatedProcess } from "../lib/simulation/process.ts";
 import { RpcEndpoint } from "../lib/simulation/rpc-endpoint.ts";
@@ -130,6 +131,18 @@ describe("the SDK during an outage", function () {
       job.wait({ timeouts: { chain: 60 } }),
     ];
     expect(await Promise.all(calls.map(minutesOf))).to.deep.equal([2, 2, 1]);
+  });
+
+  it("follows a long run through an outage that is longer than the limit", async () => {
+    const job = await conun.map(PROGRAM, [inputOf(1.5)], LONG);
+    const run = await conun.startLongRun(job, { budget: con(5) });
+    const end = Date.now() + 180_000;
+    const onTrouble = (): void => {
+      endpoint.isDown = Date.now() < end;
+    };
+    endpoint.isDown = true;
+    const { value } = await run.follow({ onTrouble }).next();
+    expect([value.status, endpoint.isDown]).to.deep.equal(["running", false]);
   });
 
   it("stops waiting at the caller's signal", async () => {

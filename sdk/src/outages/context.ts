@@ -7,13 +7,16 @@ const hooks = globalThis.process?.getBuiltinModule?.("node:async_hooks");
 const context = hooks && new hooks.AsyncLocalStorage<Operation>();
 
 export function enableOperations(): void {
-  if (context !== undefined) Object.assign(operations, { current: currentOperation, run: runOperation, iterate });
+  if (context !== undefined) Object.assign(operations, { log, run: runOperation, iterate });
 }
 
 export function currentOperation(): Operation | undefined {
   const operation = context?.getStore();
   return operation?.calls === 0 ? undefined : operation;
 }
+
+/** A wait without a limit may repeat other failures too, which must not use up the limits of other waits. */
+const log = (seconds: number): OutageLog | undefined => (seconds < Infinity ? currentOperation()?.outages : undefined);
 
 /** Ends the waits of the current operation at a further signal. Its requests then fail with their outage. */
 export function stopWaitingOn(signal: AbortSignal): void {
@@ -24,9 +27,10 @@ export function stopWaitingOn(signal: AbortSignal): void {
 // biome-ignore lint/suspicious/noConsole: the caller has given no other place for it
 const warnOnConsole = (message: string): void => console.warn(`CONUN: ${message}`);
 
-/** A call within an operation becomes part of it, unless it brings timeouts or a listener. */
-function operationFor({ signal, timeouts, onWarning = warnOnConsole, listener }: OperationOptions): Operation {
-  const holdsRequests = (timeouts?.chain ?? timeouts?.outputs ?? timeouts?.total) === undefined;
+/** A call within an operation becomes part of it, unless it brings timeouts, a deadline or a listener. */
+function operationFor(options: OperationOptions): Operation {
+  const { signal, timeouts, hasDeadline, onWarning = warnOnConsole, listener } = options;
+  const holdsRequests = !hasDeadline && (timeouts?.chain ?? timeouts?.outputs ?? timeouts?.total) === undefined;
   const outer = listener === undefined ? currentOperation() : undefined;
   if (outer !== undefined && holdsRequests) return outer;
   const outages = outer?.outages ?? new OutageLog(listener ?? { onWait: onWarning });

@@ -8,7 +8,7 @@ export type Items<T> = AsyncGenerator<T, void, undefined>;
 export interface Operation {
   readonly outages: OutageLog;
   readonly signal: AbortSignal | undefined;
-  /** False if the caller has timeouts of its own, which a waiting request would overrun. */
+  /** False if the caller has timeouts or a deadline, which a waiting request would overrun. */
   readonly holdsRequests: boolean;
   /** The calls that run in it. Background work that outlasts them all no longer waits. */
   calls: number;
@@ -21,6 +21,8 @@ export interface OperationOptions {
   readonly timeouts?:
     | Readonly<Partial<Record<"chain" | "outputs" | "total" | "match", number | undefined>>>
     | undefined;
+  /** Its requests fail during an outage, as with `timeouts`, and the caller repeats them. */
+  readonly hasDeadline?: boolean;
   readonly onWarning?: ((message: string) => void) | undefined;
   /** Takes the place of `onWarning`. */
   readonly listener?: OutageListener;
@@ -28,7 +30,8 @@ export interface OperationOptions {
 
 /** Filled when a requester connects. Browsers have no asynchronous context, so there it stays empty. */
 export const operations: {
-  current?: () => Operation | undefined;
+  /** The current operation's log, for a wait with this limit. */
+  log?: (seconds: number) => OutageLog | undefined;
   run?: typeof asOperation;
   /** Awaits a read that several callers share. One with its own timeouts gets the outage while another holds the read. */
   share?: <T>(client: Client, read: Promise<T>) => Promise<T>;

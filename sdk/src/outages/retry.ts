@@ -5,10 +5,13 @@ import { USUAL_OUTAGE_SECONDS } from "./limit.ts";
 import { operations } from "./operation.ts";
 
 export interface RetryOptions {
-  /** How long the outage may last. */
+  /** How long the outage may last. A wait without a limit is not announced: its caller reports it. */
   readonly seconds?: number | undefined;
   readonly pauseMs?: number;
-  readonly onRetry?: (error: unknown) => void;
+  /** For a caller that must outlast more than outages. */
+  readonly isTransient?: (error: unknown) => boolean;
+  /** Awaited before the pause, so it can prolong that. */
+  readonly onRetry?: (error: unknown) => unknown;
 }
 
 /** Whether a service gave no answer. A refusal is an answer. */
@@ -23,9 +26,9 @@ export const isOutage = (error: unknown): boolean =>
 export async function throughOutage<T>(
   action: () => Promise<T>,
   signal: AbortSignal | undefined,
-  { seconds = USUAL_OUTAGE_SECONDS, pauseMs = 1_000, onRetry }: RetryOptions = {},
+  { seconds = USUAL_OUTAGE_SECONDS, pauseMs = 1_000, isTransient = isOutage, onRetry }: RetryOptions = {},
 ): Promise<T> {
-  const outages = operations.current?.()?.outages;
+  const outages = operations.log?.(seconds);
   let last: unknown;
   let since = Number.POSITIVE_INFINITY;
   for (;;) {
@@ -35,13 +38,13 @@ export async function throughOutage<T>(
       if (last !== undefined) outages?.end(last);
       return answer;
     } catch (error) {
-      if (!isOutage(error)) throw error;
+      if (!isTransient(error)) throw error;
       last = error;
       since = Math.min(since, outages?.noteFailure(error, askedAt) ?? performance.now());
       if (performance.now() - since >= 1_000 * seconds) throw error;
       signal?.throwIfAborted();
       outages?.announce(since, seconds);
-      onRetry?.(error);
+      await onRetry?.(error);
     }
     // Node warns of many listeners on one signal.
     await sleep(pauseMs, signal && AbortSignal.any([signal]));

@@ -8,8 +8,8 @@ import { workingCapital } from "../../dispute/actions/bonds.ts";
 import { keyOf } from "../../dispute/game/words.ts";
 import { ConunError } from "../../errors/error.ts";
 import { failure } from "../../errors/failure.ts";
-import { silenceOf } from "../../errors/revert.ts";
 import { asOperation } from "../../outages/operation.ts";
+import { isOutage, throughOutage } from "../../outages/retry.ts";
 import type { JobSpec } from "../../protocol/market.ts";
 import type { JobId } from "../../protocol/primitives.ts";
 import type { AssignmentState, JobState } from "../../protocol/state.ts";
@@ -24,7 +24,6 @@ import type { ChallengeCost, ChallengeNews, ChallengePolicy } from "./challenge-
 /** Failures that another attempt cannot cure. */
 const PERMANENT = new Set(["ARGUMENT_INVALID", "SIGNER_MISSING", "RESOLVER_MISSING", "STORAGE_MISSING"]);
 const isCurable = (error: unknown): boolean => !(error instanceof ConunError && PERMANENT.has(error.code));
-const isOutage = (error: unknown): boolean => silenceOf(error) !== undefined;
 const LONGEST_PAUSE_MS = 1_000;
 const READS_AT_ONCE = 8;
 
@@ -272,19 +271,22 @@ export class Challenges {
     return standing.filter((_, at) => isOpen[at]);
   }
 
-  /** Repeats an action until it succeeds. Only its first failure is reported. */
-  async #persist<T>(action: () => Promise<T>, isTransient = isOutage): Promise<T> {
+  /**
+   * Repeats an action until it succeeds, because a window can outlast any outage limit. Only its first failure is reported.
+   * No request is held: one that waited for the storage could keep a move from the chain.
+   */
+  #persist<T>(action: () => Promise<T>, isTransient = isOutage): Promise<T> {
     const { client, emit, signal } = this.#parts;
-    for (let failures = 0; ; failures++) {
-      try {
-        // With a timeout, its requests fail during an outage instead of waiting, so that the listener hears of it.
-        return await asOperation({ signal, timeouts: { chain: 0 } }, action);
-      } catch (error) {
-        if (signal.aborted || !isTransient(error)) throw error;
+    let failures = 0;
+    return throughOutage(() => asOperation({ signal, hasDeadline: true }, action), signal, {
+      seconds: Infinity,
+      pauseMs: 0,
+      isTransient,
+      onRetry(error) {
         if (failures === 0) emit({ type: "trouble", doing: "challenging", error });
-        await sleep(backoffDelay(failures, client.pollingMs, LONGEST_PAUSE_MS), signal);
-      }
-    }
+        return sleep(backoffDelay(failures++, client.pollingMs, LONGEST_PAUSE_MS), signal);
+      },
+    });
   }
 
   async #isApproved(results: readonly WrongResult[], cost: ChallengeCost): Promise<boolean> {

@@ -7,9 +7,9 @@ import type { Client } from "../../client/client.ts";
 import type { PostedJob } from "../../client/events/jobs.ts";
 import { eventsNamed } from "../../client/events/logs.ts";
 import { signing, type Written } from "../../client/write.ts";
-import { ConunError } from "../../errors/error.ts";
 import { failure } from "../../errors/failure.ts";
-import { throughOutage } from "../../outages/retry.ts";
+import { outageLimit } from "../../outages/limit.ts";
+import { isOutage, throughOutage } from "../../outages/retry.ts";
 import { type Address, type Hex, type JobId, NOBODY, sameAddress, ZERO_HASH } from "../../protocol/primitives.ts";
 import { nextLook } from "../../rpc/poll.ts";
 import { StorageError } from "../../storage/errors.ts";
@@ -49,7 +49,7 @@ export { gasFor, requireStableKey };
 
 /** A follower that drives makes sure this often that a relay still has the run. */
 const HAND_OVER_MS = 60_000;
-/** A follower gives up after the storage has failed for this long. */
+/** A follower gives up after the storage has failed for this long, or after a lab's longer outage limit. */
 const STORAGE_PATIENCE_MS = 600_000;
 /** A follower that drives waits this long for the next step of a finished run's refund, which may lack gas or a relay. */
 const REFUND_PATIENCE_MS = 90_000;
@@ -204,21 +204,11 @@ class Run implements LongRun {
     const driver = drive ? this.#joinDriver(onTrouble) : undefined;
     const signal = AbortSignal.any([options.signal, driver?.over.signal].filter((one) => one !== undefined));
     try {
-      let [last, readAt, changedAt] = ["", performance.now(), 0];
+      let [last, changedAt] = ["", 0];
       let summarised: LongRunState | undefined;
       for (; ; await nextLook(this.job.client.pollingMs, signal)) {
-        const read = await this.#read(signal).catch((error: unknown) => {
-          const isPassing =
-            error instanceof StorageError
-              ? performance.now() < readAt + STORAGE_PATIENCE_MS
-              : error instanceof ConunError && error.code === "CHAIN_UNAVAILABLE";
-          if (!isPassing) throw error;
-          onTrouble?.(error);
-          return sleep(10 * this.job.client.pollingMs, signal);
-        });
-        if (read === undefined) continue;
-        readAt = performance.now();
-        const { view, state } = read;
+        const { view, state } = await this.#readThroughOutage(signal, onTrouble);
+        const readAt = performance.now();
         if (state.status === "running") await cancelIfStopped(this.job, () => this.cancel({ now: true, wait: false }));
         const summary = state === summarised ? last : summaryOf(state);
         summarised = state;
@@ -368,6 +358,23 @@ class Run implements LongRun {
     }
   }
 
+  /** A run can take days, so the chain is awaited without a limit. */
+  #readThroughOutage(signal: AbortSignal, onTrouble: DriveOptions["onTrouble"]) {
+    const { client } = this.job;
+    const began = performance.now();
+    return throughOutage(() => this.#read(signal), signal, {
+      seconds: Infinity,
+      pauseMs: 10 * client.pollingMs,
+      isTransient(error) {
+        if (!(error instanceof StorageError)) return isOutage(error);
+        return (
+          performance.now() < began + Math.max(STORAGE_PATIENCE_MS, isOutage(error) ? 1000 * outageLimit(client) : 0)
+        );
+      },
+      onRetry: (error) => void onTrouble?.(error),
+    });
+  }
+
   #joinDriver(onTrouble: DriveOptions["onTrouble"]): Driver {
     if (this.#driver === undefined || this.#driver.over.signal.aborted) {
       const driver: Driver = { followers: 0, over: new AbortController() };
@@ -389,7 +396,9 @@ class Run implements LongRun {
         },
       );
       if (isRelayed === true) continue;
-      driver.loop = throughOutage(() => this.#loop({ signal, onTrouble }), signal);
+      driver.loop = throughOutage(() => this.#loop({ signal, onTrouble }), signal, {
+        seconds: outageLimit(this.job.client),
+      });
       await driver.loop;
     }
   }
