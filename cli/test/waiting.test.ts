@@ -2,6 +2,7 @@ import { readdir, readFile, writeFile } from "node:fs/promises";
 import type { Job, TaskResult } from "@conun/sdk";
 import { SegmentExit } from "@conun/vm";
 import { expect } from "chai";
+import { chainTime } from "../../sdk/src/client/time.ts";
 import { until } from "../../test/lib/until.ts";
 import { requireAble } from "../src/commands/job/plan/warnings.ts";
 import { disputedFailure } from "../src/commands/job/results/guarantee.ts";
@@ -15,7 +16,7 @@ import {
   speedOf,
   speedText,
 } from "../src/commands/job/results/summary.ts";
-import { leavingText, type Standing } from "../src/commands/job/settle/leaving.ts";
+import { leavingText, type Standing, settledBy } from "../src/commands/job/settle/leaving.ts";
 import { JobScreen, progressText } from "../src/commands/job/track/follow.ts";
 import { segmentsText, taskText } from "../src/commands/job/track/segments.ts";
 import { watchSilence } from "../src/commands/job/track/silence.ts";
@@ -265,6 +266,17 @@ describe("what is said while one waits", () => {
     silence.heard();
     await until("it is told", () => said.length > 0);
     expect(said).to.deep.equal(["wait"]);
+  });
+
+  it("a window's end is given by this machine's clock while a lab's chain catches up after its downtime", async () => {
+    const minutesLeft = async (lag: number, deployment: object) => {
+      const block = { number: 1, hash: "0x01", timestamp: Date.now() / 1000 - lag };
+      const client = { chainId: 31337, deployment, provider: { getBlock: async () => block } };
+      return Math.round((settledBy(client, (await chainTime(client)) + 90) - Date.now() / 1000) / 60);
+    };
+    expect(await minutesLeft(0, { members: "0x01" })).to.equal(2);
+    expect(await minutesLeft(3600, { members: "0x01" })).to.equal(2);
+    expect(await minutesLeft(60, {}), "an idle development chain keeps time without blocks").to.equal(1);
   });
 
   it("the line that lets one go promises only what is so", () => {

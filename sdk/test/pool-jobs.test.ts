@@ -10,6 +10,7 @@ import { con, createPool, runJob, setWorkerProfile } from "../src/index.ts";
 import { decodeExtension } from "../src/protocol/extension.ts";
 import { resolveOptions } from "../src/requester/plan/resolve.ts";
 import { planWithCost } from "../src/requester/plan/work.ts";
+import { firstTaskWatches } from "../src/requester/submit/first-tasks.ts";
 import { CONTAINER_LIMITS, withLog } from "../src/runtimes/container-result.ts";
 import {
   encode,
@@ -227,6 +228,17 @@ describe("jobs in a pool", function () {
       expect(error.code).to.equal("TRIAL_FAILED");
       expect(error.message).to.contain("first 22 tasks").and.contain("exit code 1").and.contain("No module torch");
       expect(await (await scene.conun.attach(error.details.jobId)).state()).to.include({ closed: true });
+    });
+
+    it("do not make the chain seem silent while they are being cancelled", async () => {
+      const job = await submit([broken]);
+      let answers = 0;
+      firstTaskWatches.get(job).onRefused = () => {
+        answers = 0;
+        return until("the listener hears the chain", () => answers > 2, { seconds: 5 });
+      };
+      const { message } = await refusal(job.wait({ onAnswer: () => answers++ }));
+      expect(message).to.contain("so it was cancelled");
     });
 
     it("throw while they are run, also if the only member has finished all tasks", async () => {

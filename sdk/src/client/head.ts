@@ -71,6 +71,10 @@ interface Look {
 }
 
 const looks = new WeakMap<Provider, Look>();
+const lags = new WeakMap<Provider, number>();
+
+/** Seconds by which the newest block's time was behind this machine's clock when it was last read. */
+export const chainLag = ({ provider }: Client): number => lags.get(provider) ?? 0;
 
 /**
  * The chain's newest block. Several who follow the chain over one connection can do with one look, unless a newer block
@@ -97,5 +101,6 @@ async function look(provider: Provider): Promise<BlockHead> {
   });
   if (head === undefined) throw failure("CHAIN_UNAVAILABLE", "The node knows no newest block.");
   sawBlock(provider, head.number);
+  lags.set(provider, Date.now() / 1000 - head.timestamp);
   return head;
 }

@@ -7,6 +7,7 @@ export { MAX_MACHINES, STORAGE_TIP } from "../access/limits.ts";
 export { LOAD_METHOD } from "../access/methods.ts";
 export { fetchWithPin, isClearText, pinOf, pinPath } from "../access/pin.ts";
 export { backoffDelay } from "../backoff.ts";
+export { chainLag } from "../client/head.ts";
 export { bareAddress, clientNetwork } from "../client-network.ts";
 export { basicAuthorization, fetchWithCredentials, withoutCredentials } from "../credentials.ts";
 export { hasCode } from "../errors/has-code.ts";

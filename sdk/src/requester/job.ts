@@ -90,10 +90,14 @@ export class Job {
     this.id = jobId;
     this.spec = spec;
     this.hint = hint;
-    this.#tracker = new JobTracker(client, posted, async () => {
-      await trial?.throwIfRefused(async (...asked) => (await this.#engine()).reader.batch(...asked));
-      if (!this.#data.isRequester || !hasMembers(client.deployment)) return;
-      await (await import("./on-demand.ts")).cancelIfStopped(this, () => this.cancel({ now: true }));
+    this.#tracker = new JobTracker(client, posted, async (options) => {
+      const mayBeStopped = this.#data.isRequester && hasMembers(client.deployment);
+      if (!trial && !mayBeStopped) return;
+      const { answeringDuring, cancelIfStopped } = await import("./on-demand.ts");
+      await answeringDuring(client, options, async () => {
+        await trial?.throwIfRefused(async (...asked) => (await this.#engine()).reader.batch(...asked));
+        if (mayBeStopped) await cancelIfStopped(this, () => this.cancel({ now: true }));
+      });
     });
     this.#data = new JobData(client, storages, posted, async (...task) => {
       const { runOn, runtimeOf } = await import("./on-demand.ts");

@@ -19,6 +19,7 @@ export { cancelIfStopped } from "./settle/administrator-stop.ts";
 export { findByKey, isPosted, isSameWork } from "./submit/key.ts";
 export { prepareJob } from "./submit/prepare.ts";
 export { prepareRepost } from "./submit/prepare-repost.ts";
+export { answeringDuring } from "./track/answering.ts";
 export { requestData } from "./track/data-request.ts";
 export { saltOf } from "./track/salt.ts";
 export { challengeResults } from "./verify/challenge.ts";

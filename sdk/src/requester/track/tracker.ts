@@ -45,7 +45,7 @@ export class JobTracker {
   /** The first block that can be about the job, if that is known. */
   readonly #fromBlock: number | undefined;
   readonly #sponsoring: Sponsoring | undefined;
-  readonly #onPoll: () => unknown;
+  readonly #onPoll: (options: WaitOptions) => unknown;
   #state: JobState | undefined;
   /** The last poll, and when it began, in milliseconds from any start. */
   #look: { readonly at: number; readonly found: Promise<Look> } | undefined;
@@ -55,7 +55,7 @@ export class JobTracker {
   constructor(
     client: Client,
     { jobId, spec, log }: Pick<PostedJob, "jobId" | "spec"> & Partial<Pick<PostedJob, "log">>,
-    onPoll: () => unknown,
+    onPoll: (options: WaitOptions) => unknown,
   ) {
     this.#client = client;
     this.#id = jobId;
@@ -121,7 +121,7 @@ export class JobTracker {
           error instanceof ConunError && error.code === "JOB_UNKNOWN" && hasMembers(this.#client.deployment);
         if (!isBehind || clock() > end) throw error;
       });
-      await this.#onPoll();
+      await this.#onPoll(options);
       if (look === undefined) continue;
       options.onAnswer?.();
       yield look;

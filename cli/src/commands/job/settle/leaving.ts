@@ -1,6 +1,7 @@
 import { type CheckProgress, LOCAL_CHAIN_ID, type RunEvent } from "@conun/sdk";
+import { chainLag } from "@conun/sdk/internal";
 import type { Conun } from "@conun/sdk/node";
-import { hasMembers } from "@conun/sdk/protocol";
+import { hasMembers, OWN_CHAIN } from "@conun/sdk/protocol";
 import { COMMAND } from "../../../name.ts";
 import { count } from "../../../output/output.ts";
 
@@ -46,8 +47,12 @@ export function leavingText(standing: Standing, now: Date = new Date()): string 
 }
 
 /** The one time that people are told of a window that ends: results are final by then, and paid. Unix seconds. */
-export function settledBy({ chainId, deployment }: Conun["client"], windowEnd: number): number {
-  return windowEnd + (chainId === LOCAL_CHAIN_ID || hasMembers(deployment) ? SETTLING.quick : SETTLING.elsewhere);
+export function settledBy(client: Conun["client"], windowEnd: number): number {
+  const { chainId, deployment } = client;
+  if (!hasMembers(deployment)) return windowEnd + (chainId === LOCAL_CHAIN_ID ? SETTLING.quick : SETTLING.elsewhere);
+  // A private network's time stands still while it is down, and catches up slowly. A small lag is only a block's age.
+  const lag = chainLag(client);
+  return windowEnd + SETTLING.quick + (lag > OWN_CHAIN.longestStep ? lag : 0);
 }
 
 /** A time on this machine's clock, to the next minute; with its day unless that is today. */
