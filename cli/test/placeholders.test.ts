@@ -88,6 +88,12 @@ describe("placeholders", () => {
     expect(await sent(9, 3, "cut {}", { lines: write("list", "ref") })).to.eql(["ref", "sent"]);
   });
 
+  it("keeps the slash at the end of a folder's name", async () => {
+    touch("plate/well/z.txt");
+    const { lines } = await fill(table("dir\nplate/well/\nplate/well/.\nplate/well"), "ls {dir}");
+    expect(lines).to.eql(["ls /in/well/", "ls /in/well/.", "ls /in/well"]);
+  });
+
   it("warns if a file's folder is not the local one", async () => {
     touch("alone/a.fq both/a.fq both/b.fq");
     const notesOf = async (row, command) => (await fill(table(`f,g\nalone/a.fq,alone/a.fq\n${row}`), command)).notes;

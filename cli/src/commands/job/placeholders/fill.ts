@@ -195,7 +195,9 @@ interface Row {
 function rowOf({ columns, pathsOf }: Files, cells: readonly string[], number: number): Row {
   const local = pathsOf(cells);
   const names = namesInTask([...local.values()]);
-  const paths = new Map([...local].map(([column, path]) => [column, `/in/${names.get(path)}`]));
+  // Scripts append names to "folder/", and cp and rsync copy its content instead of the folder.
+  const endingOf = (column: number): string => /\/\.?$/.exec(cells[column] ?? "")?.[0] ?? "";
+  const paths = new Map([...local].map(([column, path]) => [column, `/in/${names.get(path)}${endingOf(column)}`]));
   for (const column of columns) if (cells[column] === "") paths.set(column, "");
   return { local, names, values: { number, cells, paths } };
 }
