@@ -49,7 +49,7 @@ export function heldWindowSeconds(
   return Math.min(LONGEST_WINDOW, windowSeconds(spec, steps, batch) + added);
 }
 
-/** When the window of a batch ends in a job with holds, in Unix seconds; zero unless all its results are revealed. */
+/** When the window of a batch ends in a job with holds or without disputes, in Unix seconds; zero unless all its results are revealed. */
 export function windowEndOf(
   spec: WindowRules,
   parameters: Pick<ChainParameters, "revealFloor">,

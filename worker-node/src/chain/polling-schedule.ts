@@ -76,9 +76,9 @@ export class PollingSchedule extends Component<PollingOptions> {
   /** Ends the pause that runs, or else the next one at once: something is known to have happened. */
   readonly hurry = (): void => this.#hurry.abort();
 
-  /** Ends a rest in which nothing had happened: a node has told of something. */
+  /** A node has announced transactions. That ends a rest, and on a validators' chain any pause of a worker with a free core. */
   readonly rouse = (): void => {
-    if (this.#rests) this.hurry();
+    if (this.#rests || (this.parts.isOwn && !this.parts.isCalm())) this.hurry();
   };
 
   /** Resolves when it is time for the next look. */

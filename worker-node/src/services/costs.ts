@@ -1,6 +1,6 @@
 import { type Client, getGasTariff } from "@conun/sdk";
 import { steadyNow } from "@conun/sdk/internal";
-import type { GasTariff } from "@conun/sdk/protocol";
+import { type GasTariff, hasMembers } from "@conun/sdk/protocol";
 import type { Follower } from "../chain/follower.ts";
 import { Component } from "../component.ts";
 import { type CostBasis, countsCosts } from "../strategy/reckoning.ts";
@@ -38,9 +38,9 @@ export class Costs extends Component<CostsParts> {
     return this.#readAfter(this.lookMs);
   }
 
-  /** Has {@link tariff} be that of the newest block. */
+  /** Has {@link tariff} be that of the newest block. On a validators' chain, gas is too cheap for that to be worth a request. */
   now(): Promise<void> {
-    return this.#readAfter(0);
+    return hasMembers(this.parts.client.deployment) ? this.look() : this.#readAfter(0);
   }
 
   /** Whether something is sent at the price of now. A no is taken from an older price: waiting takes few requests. */

@@ -58,6 +58,15 @@ describe("polling schedule", () => {
     expect(polling.every(10_000)).to.equal(10_000);
   });
 
+  it("reads a block that a validator announces at once, unless all cores have work", async () => {
+    for (const calm of [false, true]) {
+      const polling = scheduleOf({ isOwn: true, isCalm: () => calm }, 60_000);
+      const pause = polling.pause();
+      polling.rouse();
+      expect(await isOver(pause)).to.equal(!calm);
+    }
+  });
+
   it("ends for all at once, and early when something is known to have happened", async () => {
     const polling = scheduleOf({}, 60_000);
     const all = [polling.pause(), polling.pause()];

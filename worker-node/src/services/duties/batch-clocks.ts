@@ -2,6 +2,7 @@ import { type AllotmentId, getAuditStatus, getBatch, getWindowEnd, type JobId } 
 import { allotmentsOnHold, hasHolds, isAudited, isFilled, mayBeDrawn, windowEndOf } from "@conun/sdk/protocol";
 import { Component } from "../../component.ts";
 import type { BatchClock } from "../../strategy/duty.ts";
+import { restsOnPool } from "../../strategy/policy.ts";
 import type { BatchView, JobView } from "../../strategy/view.ts";
 import type { Shared } from "../service.ts";
 
@@ -20,9 +21,10 @@ export class BatchClocks extends Component<Pick<Shared, "account" | "client" | "
     const { account, client, clock, signal } = this.parts;
     const at = { jobId: job.id as JobId, batch: batch.batch, signal };
     const parameters = await account.parameters();
+    const mayBeShortened = !hasHolds(job.spec) && !restsOnPool(job.spec);
     const [times, windowEnd] = await Promise.all([
       getBatch(client, at),
-      hasHolds(job.spec) ? undefined : getWindowEnd(client, { spec: job.spec, batch: batch.batch, signal }),
+      mayBeShortened ? getWindowEnd(client, { spec: job.spec, batch: batch.batch, signal }) : undefined,
     ]);
     const { hash } = batch.seed ?? {};
     const asks = hash !== undefined && mayBeDrawn(job.spec, at.jobId, batch, hash);
