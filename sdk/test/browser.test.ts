@@ -6,7 +6,7 @@ import { build, type Metafile } from "esbuild";
 
 const KIB = 1024;
 /** Everything but ethers, which most web apps have anyway. */
-const LIMIT = 276 * KIB;
+const LIMIT = 277 * KIB;
 /** With all of ethers that is used. Whoever plays games needs the machine: that is 40 KiB. */
 const LIMIT_WITH_ETHERS = 372 * KIB;
 
@@ -78,7 +78,7 @@ describe("browser entry", function () {
       external: ["ethers"],
       logLevel: "silent",
     });
-    expect(gzipSync(outputFiles[0]?.contents ?? "").length).to.be.below(50 * KIB);
+    expect(gzipSync(outputFiles[0]?.contents ?? "").length).to.be.below(51 * KIB);
   });
 
   it("shares its internal helpers without Node built-ins", async () => {

@@ -14,7 +14,7 @@ const WITHOUT_BODY = [204, 205, 304];
 
 const agents = new Map<string, Agent>();
 
-function agentFor(pin: string): Agent {
+export function agentFor(pin: string): Agent {
   if (agents.size >= MAX_AGENTS) agents.clear();
   const agent = agents.get(pin) ?? pinnedAgent(pin);
   agents.set(pin, agent);

@@ -1,6 +1,7 @@
 import type { Agent, IncomingMessage } from "node:http";
 import { abortable } from "../abort.ts";
 import { accessHeaders } from "../access/invitations.ts";
+import { pinOf } from "../access/pin.ts";
 import { fetchWithCredentials } from "../credentials.ts";
 
 /** What came back over HTTP. */
@@ -14,13 +15,22 @@ export interface Posted {
 /** Addresses of this machine. */
 const HERE = /^http:\/\/(127\.0\.0\.1|localhost|\[::1\])[:/]/;
 
+let localAgent: Agent | undefined;
+
 /**
- * Sends JSON. Chains on this machine are asked many times a second: in Node its own client does that with a third of the work
- * of `fetch`.
+ * Sends JSON. Chains on this machine and validators with a pin are asked many times a second: in Node its own client does that
+ * with a third of the work of `fetch`.
  */
-export function postJson(url: string, body: string, signal: AbortSignal): Promise<Posted> {
-  const http = HERE.test(url) ? globalThis.process?.getBuiltinModule?.("node:http") : undefined;
-  return http === undefined ? postByFetch(url, body, signal) : postByNode(http, url, body, signal);
+export async function postJson(url: string, body: string, signal: AbortSignal): Promise<Posted> {
+  const http = globalThis.process?.getBuiltinModule?.("node:http");
+  if (http !== undefined && HERE.test(url)) {
+    localAgent ??= new http.Agent({ keepAlive: true });
+    return postByNode(http, localAgent, url, body, signal);
+  }
+  const pin = pinOf(url);
+  if (http === undefined || pin === undefined || !/^https:[^@]*$/.test(url)) return postByFetch(url, body, signal);
+  const { agentFor } = await import("../access/pinned-fetch.ts");
+  return postByNode(http, agentFor(pin), url, body, signal);
 }
 
 const HEADERS = { "content-type": "application/json" };
@@ -31,10 +41,13 @@ async function postByFetch(url: string, body: string, signal: AbortSignal): Prom
   return { status: response.status, text, header: (name) => response.headers.get(name) ?? undefined };
 }
 
-let agent: Agent | undefined;
-
-function postByNode(http: typeof import("node:http"), url: string, body: string, signal: AbortSignal): Promise<Posted> {
-  agent ??= new http.Agent({ keepAlive: true });
+function postByNode(
+  http: typeof import("node:http"),
+  agent: Agent,
+  url: string,
+  body: string,
+  signal: AbortSignal,
+): Promise<Posted> {
   const headers = { ...HEADERS, ...accessHeaders(url), "content-length": new TextEncoder().encode(body).length };
   return new Promise((resolve, reject) => {
     const read = (response: IncomingMessage): void => {
@@ -46,7 +59,8 @@ function postByNode(http: typeof import("node:http"), url: string, body: string,
       response.once("error", reject);
       response.once("end", () => resolve({ status, text, header: (name) => headers[name]?.toString() }));
     };
-    const request = http.request(url, { method: "POST", agent, headers, signal }, read);
+    const options = { method: "POST", agent, headers, signal, connectSignal: signal };
+    const request = http.request(url, options, read);
     request.once("error", (error) => reject(signal.aborted ? signal.reason : error)).end(body);
   });
 }

@@ -91,7 +91,7 @@ const describeUnfit = (pool: string, { reasons }: Fitness): string =>
 const PROFILE_WAIT = { tries: 60, ms: 1_000 } as const;
 
 /** The first job of a new network may come while its machines still test their containers. */
-export async function untilFirstProfile(client: Client, pool: number, signal?: AbortSignal): Promise<void> {
+async function untilFirstProfile(client: Client, pool: number, signal?: AbortSignal): Promise<void> {
   if ((await getPoolMembers(client, { pool, signal })).length === 0) return;
   for (let tries = 0; tries < PROFILE_WAIT.tries; tries++) {
     if ((await getPoolWorkers(client, { pool, signal })).length > 0) return;
@@ -99,9 +99,18 @@ export async function untilFirstProfile(client: Client, pool: number, signal?: A
   }
 }
 
-/** @returns The number of members that can run the job. @throws ConunError `POOL_UNFIT` if there is none. */
-export async function requireAbleWorker(client: Client, needs: Needs): Promise<number> {
+/**
+ * @param awaitsProfile Whether to wait while no member has published a profile.
+ * @returns The number of members that can run the job.
+ * @throws ConunError `POOL_UNFIT` if there is none.
+ */
+export async function requireAbleWorker(client: Client, needs: Needs, awaitsProfile: boolean): Promise<number> {
   const fitness = await fitnessOf(client, needs);
+  const hasSeenProfile = fitness.owners.length > 0 && needs.traits.platform !== undefined;
+  if (awaitsProfile && !hasSeenProfile) {
+    await untilFirstProfile(client, needs.pool, needs.signal);
+    return requireAbleWorker(client, needs, false);
+  }
   if (fitness.owners.length > 0) return fitness.owners.length;
   const names = await (await import("../../status/names.ts")).readNames(client, needs.signal);
   throw failure("POOL_UNFIT", describeUnfit(names.pool(needs.pool), fitness), { details: { pool: needs.pool } });

@@ -11,7 +11,7 @@ import { requireComparison } from "../verify/comparison.ts";
 import { viewChain } from "./chain-view.ts";
 import { planSpace } from "./plan.ts";
 import { intendedPool } from "./pool-identity.ts";
-import { requireAbleWorker, untilFirstProfile } from "./pool-workers.ts";
+import { requireAbleWorker } from "./pool-workers.ts";
 import { leastBond } from "./timed.ts";
 
 /** The default memory of a native program, whose libraries count too. */
@@ -58,7 +58,6 @@ export async function resolveOptions(
     exclude: options.exclude,
     signal,
   };
-  if (trust && pool === shared?.id) await untilFirstProfile(client, pool, signal);
-  const members = await requireAbleWorker(client, needs);
+  const members = await requireAbleWorker(client, needs, trust !== undefined && pool === shared?.id);
   return { options, chain: { ...chain, members, isLab: pool === shared?.id } };
 }

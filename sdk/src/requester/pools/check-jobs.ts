@@ -120,13 +120,14 @@ export class CheckJobs {
     return this.#post(record, exclude, true, signal);
   }
 
-  /** Has workers abandon the samples that they have not answered. */
+  /** Closes all samples together, and has workers abandon those that they have not answered. */
   async stopSamples(): Promise<void> {
     const write = { signal: this.#signal, maxFeePerGas: this.#maxFeePerGas };
     const stop = async ({ job }: CheckJob): Promise<void> => {
       const state = await job.state(write);
-      if (!state.closed && BigInt(authorsOf(state).size) < batchCount(job.spec))
-        await job.cancel({ ...write, now: true });
+      if (state.closed) return;
+      if (BigInt(authorsOf(state).size) < batchCount(job.spec)) await job.cancel({ ...write, now: true });
+      else await job.leave(write);
     };
     if (this.canPost) await Promise.all(this.samples.map(stop));
   }

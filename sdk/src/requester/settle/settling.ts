@@ -40,6 +40,8 @@ export class Settling {
   readonly #settled: Patience;
   /** Has workers go first who take over what others have left. */
   readonly #left: Patience;
+  /** Delays asking whether a batch can be settled. */
+  readonly #asked: Patience;
   readonly #pace: BlockPace;
   readonly #standstill: Standstill;
   #ready: readonly BatchState[] = [];
@@ -53,6 +55,7 @@ export class Settling {
     this.#standstill = new Standstill(this.#pace);
     this.#overdue = new Overdue(client, this.#pace);
     this.#settled = new Patience(client.pollingMs, this.#pace);
+    this.#asked = new Patience(client.pollingMs, this.#pace);
     this.#left = new Patience(client.pollingMs, this.#pace);
   }
 
@@ -70,10 +73,14 @@ export class Settling {
     if (this.#seenAt !== state.blockHash) {
       // With one replica and no disputes, a batch that can be settled stays so until it changes.
       const isSingle = mayRestOnPool(state.spec) && state.spec.maxReplicas === 1;
-      const held = [...state.batches.values()].filter((batch) => {
-        const isComputing = isSingle && stageOf(batch, now) === "claimed";
-        return !isComputing && (batch.status === "open" || batch.status === "revealed") && current(batch).some(isHeld);
-      });
+      const open = [...state.batches.values()].filter(
+        (batch) => (batch.status === "open" || batch.status === "revealed") && current(batch).some(isHeld),
+      );
+      const computed = open.filter((batch) => !isSingle || stageOf(batch, now) !== "claimed");
+      const overdue = this.#asked.over(computed);
+      // While tasks run, their workers settle nearly every batch before it is worth a request. Other chains may make
+      // no later block at which to ask.
+      const held = computed.length < open.length && hasMembers(this.#client.deployment) ? overdue : computed;
       const ready = new Set(isSingle ? this.#ready : []);
       const reasons = await mapAtOnce(AT_ONCE, held, async (batch) =>
         ready.has(batch) ? undefined : this.#whyNotYet(state, batch, now),
