@@ -68,7 +68,7 @@ describe("placeholders", () => {
   it("keeps an index beside its file, also if base names are equal", async () => {
     const [a, aIndex, b, bIndex] = touch("a/x.bam a/x.bam.bai b/x.bam b/x.bai");
     const { lines, tasks } = await fill(table("t,n,d\na/x.bam,b/x.bam,a/"), "call {t} {n} {t} {d}");
-    expect(lines).to.eql(["call /in/x.bam /in/2/x.bam /in/x.bam /in/a"]);
+    expect(lines).to.eql(["call /in/x.bam /in/2/x.bam /in/x.bam /in/a/"]);
     expect(tasks[0].files).to.eql({ "x.bam": a, "x.bam.bai": aIndex, "2/x.bam": b, "2/x.bai": bIndex, a: path("a") });
   });
 
