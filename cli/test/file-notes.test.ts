@@ -81,6 +81,11 @@ describe("what a program may wrongly expect of its surroundings", () => {
     expect(await said("a.py", "", "site/", { files: "." })).to.equal("");
   });
 
+  it("the commands of a Makefile", () => {
+    write("Makefile", "all:\n\tcat names | rev");
+    expect(commandWarnings(readCode("e.yml", { files: ".", command: ["make"] }), "").join()).to.include("rev");
+  });
+
   it("a desktop's commands", () => {
     const warned = (script, environment = "") =>
       commandWarnings(readCode("e.yml", { command: ["bash", "-c", script] }), environment).join();

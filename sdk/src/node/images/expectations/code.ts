@@ -9,7 +9,8 @@ const MAX_SCRIPTS = 100;
 /** A longer line holds data, and would make the searches slow. */
 const MAX_LINE = 2_000;
 const MAX_QUOTED = 200;
-const SCRIPT_NAME = /\.(py|[Rr]|sh|bash)$/;
+const SCRIPT_NAME = /\.(py|[Rr]|sh|bash|mk)$|[Mm]akefile$/;
+const MAKEFILES = ["GNUmakefile", "makefile", "Makefile"];
 
 export interface CodeLine {
   readonly language: "python" | "r" | "shell";
@@ -57,7 +58,8 @@ export function readCode(
   if (files === undefined) return parts.flat();
   const tried = new Set<string>();
   for (const part of parts) {
-    for (const word of part.flatMap(({ text }) => text.split(/[\s"';|&()]+/))) {
+    const words = part.flatMap(({ text }) => text.split(/[\s"';|&()]+/));
+    for (const word of words.includes("make") ? [...words, ...MAKEFILES] : words) {
       const name = word.replace(/^(\/data|\.)\//, "");
       const path = name === basename(files) ? files : join(files, name);
       if (tried.has(path) || parts.length > MAX_SCRIPTS) continue;
