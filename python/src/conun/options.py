@@ -93,6 +93,8 @@ class JobOptions:
     ) -> "JobOptions":
         if isinstance(options, str):
             raise TypeError('Give options as a list of words: options=["--memory", "2048"].')
+        if not isinstance(files, str | os.PathLike | None):
+            raise TypeError('Give files as one file or one folder: files="tables".')
         flags = [str(one) for one in options]
         if any(one.partition("=")[0] == "--seed" for one in flags):
             raise TypeError("Give the seed as an argument of its own: seed=7.")
