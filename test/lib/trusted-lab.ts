@@ -54,7 +54,12 @@ export async function openTrustedLab(node: ChainNode, administrator: Client): Pr
   const gate = new Gate(access);
   const disk = new DiskBudget(newReceipts({ current: undefined }));
   // With the slash, a simulated chain is asked through a socket. The gateway needs a real response stream.
-  const geth = new GethCalls(`${node.url}/`, disk, () => true);
+  const geth = new GethCalls(
+    `${node.url}/`,
+    disk,
+    () => true,
+    () => 1,
+  );
   const chain = { head: () => ({ number: access.ledger.state.next - 1 }), isCaughtUp: async () => true };
   const serve = async (request: IncomingMessage, response: ServerResponse): Promise<void> => {
     // All clients share one address, so each request gets an allowance of its own.
