@@ -8,7 +8,11 @@ const TABLE = /^\| Measurement \| Result \|\n(\|.*\n)+/m;
 
 /** What was measured, by which benchmark, and the result. `{row}` stands for a figure, and `{row%}` for a percentage. */
 const HEADLINES: readonly (readonly [measurement: string, benchmark: string, result: string])[] = [
-  ["160 container tasks that wait 20 s, on a lab's 16 threads", "lab", "{over_hyperqueue}× the time of HyperQueue"],
+  [
+    "160 container tasks that wait 20 s, on a trusted lab's 16 threads",
+    "lab",
+    "{over_hyperqueue}× the time of HyperQueue",
+  ],
   [
     "64 Python tasks that compute for 0.3 s each, on two workers",
     "python",
