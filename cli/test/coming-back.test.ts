@@ -218,6 +218,8 @@ describe("leaving a job and coming back to it", function () {
     expect((await command("job", "describe", id)).stdout).to.match(
       new RegExp(`1 stopped without a result\n.*\nretry +${first}, 1 task\nretry +${second}, 1 task\n$`),
     );
-    for (const one of jobs) await one.cancel();
+    const nested = await own.map(PRIMES, ["10"], { ...UNTAKEN, retryOf: await jobs[0].state(), key: "nested" });
+    expect((await command("job", "describe", first)).stdout).to.match(new RegExp(`retry +${nested.id.slice(0, 10)}`));
+    for (const one of [...jobs, nested]) await one.cancel();
   });
 });

@@ -53,7 +53,7 @@ describe("a pool's job with offline workers", function () {
     const { client } = await scene.bench.conun(1, { deployment: scene.bench.deployment });
     const postings = await postingsIn(client, undefined, { fromBlock: 0 });
     const families = new Families(client, [scene.bench.storage.url]);
-    families.add(postings);
+    families.tree.add(postings);
     const kin = await Promise.all(postings.map((one) => families.kinshipOf(one)));
     return kin.flatMap(({ root, role }) => (root.jobId === job.id && role) || []);
   }

@@ -6,6 +6,7 @@ import { until } from "../../test/lib/until.ts";
 import { encodePiece } from "../src/logs/chunk.ts";
 import { fetchLogPage, sendLogs } from "../src/logs/http.ts";
 import { isPrivate, PrivateJob } from "../src/private/index.ts";
+import { sameInputs } from "../src/requester/children/same.ts";
 import { LogFeed } from "../src/requester/logs/feed.ts";
 import { CONTAINER_LIMITS } from "../src/runtimes/container-result.ts";
 import { createStorageService } from "../src/storage/index.ts";
@@ -118,6 +119,18 @@ describe("the logs of a pool's job", function () {
     await logInputs();
     expect(await linesOf(job)).to.include.members(["32 trial: input 33", "19 retry: input 20"]);
     expect(await linesOf(job, { task: 19 })).to.eql(["19 task: input 20", "19 retry: input 20"]);
+  });
+
+  it("has a retry under its task once, with or without the local record", async () => {
+    const job = await post([honest], 3);
+    await job.gather();
+    const options = { pool: scene.lab.pool, retryOf: await job.state() };
+    const retry = await scene.conun.map(scene.program, sameInputs(job, [2]), options);
+    await retry.gather();
+    await logInputs();
+    for (const retries of [undefined, [{ jobId: retry.id, tasks: [2] }]]) {
+      expect((await linesOf(job, { retries })).slice(2)).to.eql(["2 task: input 3", "2 retry: input 3"]);
+    }
   });
 
   it("names a log file that fails the spot checks, and passes them without it, also for later readers", async () => {

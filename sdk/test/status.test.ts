@@ -1,12 +1,12 @@
 import { expect } from "chai";
 import { encodeExtension } from "../src/protocol/extension.ts";
-import { checksKey } from "../src/requester/children/keys.ts";
+import { checksKey, repostKey } from "../src/requester/children/keys.ts";
+import { DEPENDENT_ROLES, JobTree } from "../src/requester/children/tree.ts";
 import { saltOf } from "../src/requester/track/salt.ts";
 import { machineOf } from "../src/status/machines.ts";
 import { Names } from "../src/status/names.ts";
 import { describeReason, waitingReasons } from "../src/status/reasons.ts";
 import { decodeReport, encodeReport, reportedId } from "../src/status/report.ts";
-import { SaltLinks } from "../src/status/salt-links.ts";
 import { stallWarning } from "../src/status/stall.ts";
 import { MAX_REPORT_BYTES } from "../src/storage/service/heartbeat.ts";
 
@@ -66,17 +66,39 @@ describe("status", () => {
     expect(decodeReport(noisy).detail).to.equal("a [2J b");
     for (const bad of ["", "null", '{"state":"ready"}']) expect(decodeReport(bad)).to.equal(undefined);
   });
+});
+
+describe("the job tree", () => {
+  let posted = 0;
+  const jobWith = (key) => ({ jobId: `0x${++posted}`, spec: { requester: ADA, salt: saltOf(ADA, key) } });
+  const checkOf = (job, number) => jobWith(checksKey({ id: job.jobId }, number));
+  const jobsIn = (links) => links.map(({ job }) => job);
+  const parent = jobWith("parent");
 
   it("links checks to their job in any order, but not another account's job with the same salt", () => {
-    const parent = { jobId, spec: { requester: ADA, salt: jobId } };
-    const checks = [7, 5, 3, 1].map((number) => ({
-      jobId: `0x${number}`,
-      spec: { requester: ADA, salt: saltOf(ADA, checksKey({ id: jobId }, number)) },
-    }));
+    const checks = [7, 5, 3, 1].map((number) => checkOf(parent, number));
     const foreign = { jobId: "0xf", spec: { ...checks[0].spec, requester: BOB } };
-    const links = new SaltLinks();
-    for (const job of [foreign, ...checks, parent]) links.add(job);
-    for (const check of checks) expect(links.linkOf(check)).to.include({ parent, role: "check" });
-    expect(links.linkOf(foreign)).to.equal(undefined);
+    const tree = new JobTree().add([foreign, ...checks]);
+    expect(tree.linkOf(checks[0])).to.equal(undefined);
+    tree.add([parent]);
+    for (const check of checks) expect(tree.linkOf(check)).to.include({ parent, role: "check" });
+    expect(tree.linkOf(foreign)).to.equal(undefined);
+  });
+
+  it("finds a check after the gap that several processes leave by taking the same number", () => {
+    const children = [jobWith(repostKey({ id: parent.jobId })), ...[1, 1, 1, 1, 1, 6].map((at) => checkOf(parent, at))];
+    const tree = new JobTree().add([parent, ...children]);
+    expect(jobsIn(tree.childrenOf(parent))).to.eql(children);
+    expect(tree.linkOf(children.at(-1))).to.include({ parent });
+  });
+
+  it("follows only the wanted roles, through attached jobs too, and ends in a circle", () => {
+    const [retry, repost] = [jobWith("retry"), jobWith(repostKey({ id: parent.jobId }))];
+    const [ofRetry, ofRepost] = [checkOf(retry, 0), checkOf(repost, 0)];
+    const tree = new JobTree().add([parent, retry, ofRetry, repost, ofRepost]);
+    tree.attach({ job: retry, role: "retry", parent });
+    tree.attach({ job: parent, role: "retry", parent: retry });
+    expect(jobsIn(tree.descendantsOf(parent))).to.eql([retry, ofRetry, repost, ofRepost]);
+    expect(jobsIn(tree.descendantsOf(parent, DEPENDENT_ROLES))).to.eql([repost, ofRepost]);
   });
 });

@@ -1,6 +1,7 @@
 import { Conun, con, getAccount, ZERO_HASH } from "@conun/sdk";
 import { encodeExtension } from "@conun/sdk/protocol";
 import { expect } from "chai";
+import { checksKey, repostKey } from "../../sdk/src/requester/children/keys.ts";
 import { BUDGET, expectResults, followed, inputOf, LONG, PROGRAM } from "../../test/lib/long-runs.ts";
 import { whenEvents } from "../../test/lib/market.ts";
 import { useSimulation } from "../../test/lib/simulation/mocha.ts";
@@ -83,6 +84,22 @@ describe("a job that its requester stops", function () {
     await free(bob);
     await stage.pass(201);
     await whenEvents(job, "AssignmentPaid");
+  });
+
+  it("closes the checks and reposts of a job with or without a long run, but not its retry", async () => {
+    await using conun = await connect();
+    const map = (options) => conun.map(PROGRAM, [inputOf(3)], { ...LONG, ...options });
+    for (const isLong of [false, true]) {
+      const job = await map();
+      if (isLong) await conun.startLongRun(job, { budget: BUDGET });
+      const repost = await map({ key: repostKey(job) });
+      const checks = [await map({ key: checksKey(job, 1) }), await map({ key: checksKey(repost, 0) })];
+      const retry = await map({ retryOf: await job.state() });
+      await job.cancel({ now: true });
+      const states = await Promise.all([job, repost, ...checks, retry].map((one) => one.state()));
+      expect(states.map(({ closed }) => closed)).to.eql([true, true, true, true, false]);
+      await retry.cancel();
+    }
   });
 
   it("ends the confirmation of a segment", async () => {

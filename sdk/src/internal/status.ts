@@ -2,7 +2,6 @@
 
 export { chainTime } from "../client/time.ts";
 export { inputFilesOf } from "../files/file-list.ts";
-export { TRIAL_BLOCKS } from "../requester/children/keys.ts";
 export { Families } from "../status/families.ts";
 export { readWaitingReasons } from "../status/job-waiting.ts";
 export { describeMachineState, machineOf, stateOf } from "../status/machines.ts";

@@ -333,9 +333,10 @@ export class Job {
     const { signal } = options;
     const run = await this.#ownRun(options);
     let { returned = 0n, unstopped } = (await run?.cancel({ signal, wait: false, now: stops })) ?? {};
-    if (stops && run === undefined) {
+    if (stops) {
       const { stopWithChildren } = await import("./on-demand.ts");
-      unstopped = await stopWithChildren(this, (posted) => new Job(this.#client, this.#storages, posted), options);
+      const open = (posted: Posted): Job => new Job(this.#client, this.#storages, posted);
+      unstopped = (unstopped ?? 0) + (await stopWithChildren(this, open, run !== undefined, options));
     }
     const state = await (await this.#engine()).settlement.end(options);
     const now = await chainTime(this.#client);

@@ -1,16 +1,18 @@
-/** Which job a check, trial, backup, retry or segment belongs to. It needs no key and no local record. */
+/** Completes the job tree from manifests and older blocks, for readers that have no key and no local record. */
 import type { Client } from "../client/client.ts";
 import { newestBlock } from "../client/head.ts";
 import { isPrivate } from "../private/spec.ts";
 import { type JobId, sameAddress } from "../protocol/primitives.ts";
+import type { JobState } from "../protocol/state.ts";
+import { TRIAL_BLOCKS } from "../requester/children/keys.ts";
 import { retriedByDescription, retriedBySalt } from "../requester/children/retry-link.ts";
+import { JobTree, type Link, type TreeJob } from "../requester/children/tree.ts";
 import { readRecord } from "../requester/segments/record.ts";
 import type { JobManifest } from "../storage/codec/manifest.ts";
 import { httpStorage } from "../storage/http/http-storage.ts";
 import { isHttpAddress, parseManifestUri } from "../storage/manifest-uri.ts";
 import { fetchJobManifest } from "../storage/read/objects.ts";
 import { findPosting, postingsIn } from "./postings.ts";
-import { type Posting, SaltLinks } from "./salt-links.ts";
 import { shortLine } from "./text.ts";
 import type { JobRole } from "./types.ts";
 
@@ -19,24 +21,20 @@ const MANIFEST_MS = { timeout: 4_000, retry: 60_000 } as const;
 const MAX_DEPTH = 8;
 /** Checks that a job may have had before the blocks that were read. */
 const UNSEEN_CHECKS = 64;
+/** Later jobs with the same program whose manifests are read, because they may be retries with a key. */
+const MAX_DESCRIBED = 32;
 const LATER_SEGMENTS = /^Continues the long run (0x[0-9a-f]{64})\./;
 
 export interface Kinship {
   readonly role: JobRole | undefined;
   /** The job that the user posted; the job itself if it belongs to no other. */
-  readonly root: Posting;
-}
-
-interface Link {
-  readonly role: JobRole;
-  readonly parent: Posting | undefined;
+  readonly root: TreeJob;
 }
 
 export class Families {
+  readonly tree: JobTree = new JobTree();
   readonly #client: Client;
   readonly #storage: readonly string[];
-  readonly #jobs = new Map<JobId, Posting>();
-  readonly #salts = new SaltLinks();
   readonly #manifests = new Map<JobId, { readonly manifest: JobManifest | undefined; readonly at: number }>();
 
   /** @param storage The network's services. Those that a stranger's job names are not asked. */
@@ -45,39 +43,30 @@ export class Families {
     this.#storage = storage.filter(isHttpAddress);
   }
 
-  add(jobs: Iterable<Posting>, unseenChecks = 0): void {
-    for (const job of jobs) {
-      if (this.#jobs.has(job.jobId)) continue;
-      this.#jobs.set(job.jobId, job);
-      this.#salts.add(job, unseenChecks);
-    }
-  }
-
   /** Adds a job by its id, unless it is known. */
-  async load(jobId: JobId, signal: AbortSignal | undefined): Promise<Posting | undefined> {
-    const job = this.#jobs.get(jobId) ?? (await findPosting(this.#client, jobId, signal));
-    if (job !== undefined) this.add([job], UNSEEN_CHECKS);
+  async load(jobId: JobId, signal: AbortSignal | undefined): Promise<TreeJob | undefined> {
+    const job = this.tree.get(jobId) ?? (await findPosting(this.#client, jobId, signal));
+    if (job !== undefined) this.tree.add([job], UNSEEN_CHECKS);
     return job;
   }
 
-  /** Whether its salt shows that a job belongs to another one. This reads nothing. */
-  hasLinkedSalt(job: Posting): boolean {
-    return (this.#salts.linkOf(job) ?? retriedBySalt(job.spec.salt)) !== undefined;
+  /** Reads all jobs of the same requester that work for this one. */
+  async descendantsOf(job: JobState, signal: AbortSignal | undefined): Promise<TreeJob[]> {
+    const { spec, postedBlock } = job;
+    const postings = await postingsIn(this.#client, spec.requester, { fromBlock: postedBlock - TRIAL_BLOCKS, signal });
+    this.tree.add(postings);
+    const unlinked = postings.filter(
+      (one) => one.spec.programId === spec.programId && one.log.blockNumber > postedBlock && !this.tree.linkOf(one),
+    );
+    await Promise.all(unlinked.slice(0, MAX_DESCRIBED).map((one) => this.#linkOf(one, signal)));
+    return this.tree.descendantsOf(job).map((link) => link.job);
   }
 
-  /** Whether a job is this ancestor, or descends from it by salts. This reads nothing. */
-  isSaltedFrom(job: Posting, ancestor: Posting): boolean {
-    let next: Posting | undefined = job;
-    while (next !== undefined && next.jobId !== ancestor.jobId)
-      next = this.#salts.linkOf(next)?.parent ?? this.#retriedBy(next);
-    return next !== undefined;
-  }
-
-  async nameOf(job: Posting): Promise<string | undefined> {
+  async nameOf(job: TreeJob): Promise<string | undefined> {
     return shortLine((await this.#manifestOf(job))?.name ?? "", 80) || undefined;
   }
 
-  async kinshipOf(job: Posting, signal: AbortSignal | undefined): Promise<Kinship> {
+  async kinshipOf(job: TreeJob, signal: AbortSignal | undefined): Promise<Kinship> {
     const link = await this.#linkOf(job, signal);
     let root = job;
     let parent = link?.parent;
@@ -86,16 +75,27 @@ export class Families {
       root = parent;
       parent = (await this.#linkOf(root, signal))?.parent;
     }
-    return { role: link?.role, root };
+    return { role: await this.#roleOf(job, link), root };
   }
 
-  async #linkOf(job: Posting, signal: AbortSignal | undefined): Promise<Link | undefined> {
-    const link = this.#salts.linkOf(job);
-    if (link?.role === "check" && (await this.#isBackup(job, link.parent))) return { ...link, role: "backup" };
-    return link ?? (await this.#retryLink(job, signal)) ?? this.#describedLink(job, signal);
+  async #linkOf(job: TreeJob, signal: AbortSignal | undefined): Promise<Link | undefined> {
+    const { tree } = this;
+    tree.add([job]);
+    if (tree.linkOf(job) === undefined) await this.#loadRetried(job, signal);
+    if (tree.linkOf(job) === undefined) await this.#attachByDescription(job, signal);
+    return tree.linkOf(job);
   }
 
-  async #isBackup(job: Posting, parent: Posting): Promise<boolean> {
+  async #roleOf(job: TreeJob, link: Link | undefined): Promise<JobRole | undefined> {
+    if (link === undefined) {
+      // A trial is posted before its parent.
+      return (await this.#manifestOf(job))?.description.startsWith('{"purpose":"trial"') ? "trial" : undefined;
+    }
+    if (link.role === "check" && (await this.#isBackup(job, link.parent))) return "backup";
+    return link.role === "repost" ? "retry" : link.role;
+  }
+
+  async #isBackup(job: TreeJob, parent: TreeJob): Promise<boolean> {
     const manifest = await this.#manifestOf(job);
     if (manifest === undefined) return false;
     if (!isPrivate(job.spec)) return manifest.description.includes('"purpose":"backup"');
@@ -104,39 +104,27 @@ export class Families {
     return (manifest.exclude ?? []).every((owner) => inherited.includes(owner));
   }
 
-  #retriedBy({ spec }: Posting): Posting | undefined {
-    const prefix = retriedBySalt(spec.salt)?.idPrefix;
-    if (prefix === undefined) return undefined;
-    return [...this.#jobs.values()].find(
-      (one) => one.jobId.startsWith(prefix) && one.spec.requester === spec.requester,
-    );
-  }
-
-  async #retryLink(job: Posting, signal: AbortSignal | undefined): Promise<Link | undefined> {
-    const block = retriedBySalt(job.spec.salt)?.block;
-    if (block === undefined) return undefined;
-    if (this.#retriedBy(job) === undefined && block <= (await newestBlock(this.#client, 0, signal)).number) {
-      this.add(await postingsIn(this.#client, job.spec.requester, { fromBlock: block, toBlock: block, signal }));
-    }
-    const parent = this.#retriedBy(job);
-    return parent && { role: "retry", parent };
+  async #loadRetried({ spec }: TreeJob, signal: AbortSignal | undefined): Promise<void> {
+    const block = retriedBySalt(spec.salt)?.block;
+    if (block === undefined || block > (await newestBlock(this.#client, 0, signal)).number) return;
+    this.tree.add(await postingsIn(this.#client, spec.requester, { fromBlock: block, toBlock: block, signal }));
   }
 
   /** Anybody can write a description, so it only says where to look. */
-  async #describedLink(job: Posting, signal: AbortSignal | undefined): Promise<Link | undefined> {
+  async #attachByDescription(job: TreeJob, signal: AbortSignal | undefined): Promise<void> {
     const { description = "" } = (await this.#manifestOf(job)) ?? {};
-    if (description.startsWith('{"purpose":"trial"')) return { role: "trial", parent: undefined };
     const run = LATER_SEGMENTS.exec(description)?.[1] as JobId | undefined;
     const id = run ?? retriedByDescription(description);
     const parent = id && (await this.load(id, signal));
-    if (parent === undefined) return undefined;
-    if (run === undefined) return parent.spec.requester === job.spec.requester ? { role: "retry", parent } : undefined;
-    const record = await readRecord({ client: this.#client, id: run, spec: parent.spec }, { signal });
-    return sameAddress(record?.account, job.spec.requester) ? { role: "segments", parent } : undefined;
+    if (parent === undefined) return;
+    const account = run
+      ? (await readRecord({ client: this.#client, id: run, spec: parent.spec }, { signal }))?.account
+      : parent.spec.requester;
+    if (sameAddress(account, job.spec.requester)) this.tree.attach({ job, parent, role: run ? "segments" : "retry" });
   }
 
   /** Undefined if it has expired, or is stored elsewhere. */
-  async #manifestOf(job: Posting): Promise<JobManifest | undefined> {
+  async #manifestOf(job: TreeJob): Promise<JobManifest | undefined> {
     const kept = this.#manifests.get(job.jobId);
     if (kept !== undefined && (kept.manifest !== undefined || performance.now() < kept.at + MANIFEST_MS.retry))
       return kept.manifest;
@@ -145,7 +133,7 @@ export class Families {
     return manifest;
   }
 
-  async #fetchManifest({ hint, spec }: Posting): Promise<JobManifest | undefined> {
+  async #fetchManifest({ hint, spec }: TreeJob): Promise<JobManifest | undefined> {
     const [url, ...providers] = this.#storage;
     if (url === undefined) return undefined;
     const options = { providers, signal: AbortSignal.timeout(MANIFEST_MS.timeout) };

@@ -84,7 +84,7 @@ export class StatusReader {
       const snapshot = this.#last ?? (await this.#look(signal));
       const { jobs, now, queued } = snapshot;
       const newest = this.#inScope(jobs).slice(-RECENT_POSTINGS);
-      this.#families.add(jobs.posted);
+      this.#families.tree.add(jobs.posted);
       const finished = [...(await this.#byRoot(newest, signal))].filter(([root]) => !queued.has(root));
       return mapAtOnce(READS_AT_ONCE, finished.reverse().slice(0, count), async ([root, members]) => {
         const states = await Promise.all(members.map(({ jobId }) => jobs.stateOf(jobId, now, signal)));
@@ -109,7 +109,7 @@ export class StatusReader {
     const { states, omitted } = await jobs.unfinished(this.#inScope(jobs), now, signal);
     const active = states.filter((state) => isInQueue(names.withStop(state), now));
     const requesters = new Set(active.map(({ spec }) => spec.requester));
-    this.#families.add(jobs.posted.filter(({ spec }) => requesters.has(spec.requester)));
+    this.#families.tree.add(jobs.posted.filter(({ spec }) => requesters.has(spec.requester)));
     const older = active.length === 0 ? [] : jobs.closedOlder.slice(-READS_AT_ONCE);
     await Promise.all(older.map((jobId) => this.#families.load(jobId, signal)));
     const workers = await this.#hear(active, names, signal);

@@ -10,6 +10,7 @@ import type { MapOptions } from "../options.ts";
 import { fundsOf } from "../plan/chain-view.ts";
 import type { JobView } from "../types/job-view.ts";
 import { childrenOf } from "./find.ts";
+import { DEPENDENT_ROLES } from "./tree.ts";
 
 /**
  * Wei that a job's budget has left for a second job. Where what is needed is held for its batches, these are waited for.
@@ -48,7 +49,7 @@ export async function leftOf(
   const [{ batches, spent, payers }, worstCase, others, funds = 0n] = await Promise.all([
     job.state({ signal }),
     getWorstCase(client, { spec, batch: 0n, signal }),
-    childrenOf(job, signal),
+    childrenOf(job, DEPENDENT_ROLES, signal),
     fundsOf(client, options),
   ]);
   const mostOf = (batch: BatchState): bigint => {

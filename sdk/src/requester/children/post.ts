@@ -8,6 +8,7 @@ import type { ChildPoster, Connection } from "./connection.ts";
 import { childrenOf } from "./find.ts";
 import { checksKey } from "./keys.ts";
 import { sameInputs } from "./same.ts";
+import { DEPENDENT_ROLES } from "./tree.ts";
 
 /** Gives a child's options with its budget; undefined if it is not to be posted. */
 export type ChildPlan = (program: LoadedProgram) => Promise<MapOptions | undefined>;
@@ -84,7 +85,7 @@ export class ChildJobs {
       this.#program ??= await programOf(conun, parent, signal);
       const options = await plan(this.#program);
       if (options === undefined) return undefined;
-      const key = checksKey(parent, (await childrenOf(parent, signal)).length);
+      const key = checksKey(parent, (await childrenOf(parent, DEPENDENT_ROLES, signal)).length);
       return prepareChild(conun, this.#program, sameInputs(parent, tasks, signal), { ...options, key, signal });
     };
     const posting = this.#turn.then(async () => (await attempt(prepare, signal))?.());

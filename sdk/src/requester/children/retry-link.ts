@@ -6,15 +6,17 @@ import type { MapOptions } from "../options.ts";
 /** "retry" in ASCII, the block of the job's posting, and the beginning of its id. Eleven random bytes follow. */
 const RETRY_SALT = /^0x7265747279([0-9a-f]{12})([0-9a-f]{20})/;
 
+export const idPrefixOf = (jobId: JobId): string => jobId.slice(2, 22);
+
 /** The link is in the salt, because the description of a private job is encrypted. */
 function retrySalt({ jobId, postedBlock }: Pick<JobState, "jobId" | "postedBlock">, random: Hex): Hex {
   const block = postedBlock.toString(16).padStart(12, "0");
-  return `0x7265747279${block}${jobId.slice(2, 22)}${random.slice(-22)}`;
+  return `0x7265747279${block}${idPrefixOf(jobId)}${random.slice(-22)}`;
 }
 
 export function retriedBySalt(salt: Hex): { readonly block: number; readonly idPrefix: string } | undefined {
   const match = RETRY_SALT.exec(salt);
-  return match === null ? undefined : { block: Number(`0x${match[1]}`), idPrefix: `0x${match[2]}` };
+  return match === null ? undefined : { block: Number(`0x${match[1]}`), idPrefix: match[2] as string };
 }
 
 /** The salt and the options of a job that may be a retry. If a key has decided the salt, the link is the default description. */

@@ -9,7 +9,8 @@ import type { JobState } from "../../protocol/state.ts";
 import { nextLook } from "../../rpc/poll.ts";
 import { hasStopRequest, sendStopRequest } from "../../storage/http/stops.ts";
 import type { JobView } from "../types/job-view.ts";
-import { childrenOf } from "./find.ts";
+import { descendantsOf } from "./find.ts";
+import { DEPENDENT_ROLES } from "./tree.ts";
 
 /** Milliseconds for which workers' hand-backs are waited for. */
 const HAND_BACK_MS = 20_000;
@@ -61,32 +62,31 @@ export async function tasksHeldAfterStop(
   return (await Promise.all(jobs.map(handedBack))).reduce((all, tasks) => all + tasks, 0);
 }
 
-/** Stops a job with its checks, backups and reposts, and has those refunded. @returns As {@link stopJobs}. */
+/**
+ * Stops a job with its checks, backups and reposts, and has those refunded.
+ *
+ * @param isStopped Whether the job itself has been stopped already, with its long run.
+ * @returns As {@link stopJobs}.
+ */
 export async function stopWithChildren(
   job: JobView,
   jobOf: (posted: PostedJob) => JobView,
+  isStopped: boolean,
   options: WriteOptions,
 ): Promise<number> {
   const { signal } = options;
-  const children = new Map<string, JobView>();
-  const findBelow = async (parent: JobView): Promise<void> => {
-    for (const posted of await childrenOf(parent, signal)) {
-      const child = children.get(posted.jobId) ?? jobOf(posted);
-      children.set(child.id, child);
-      await findBelow(child);
-    }
-  };
+  const findChildren = async (): Promise<JobView[]> => (await descendantsOf(job, DEPENDENT_ROLES, signal)).map(jobOf);
+  let children: JobView[] = [];
   const list = async (): Promise<OwnJob[]> => {
-    await findBelow(job);
-    return [job, ...children.values()].map((one) => ({ job: one, requester: job.client }));
+    children = await findChildren();
+    return (isStopped ? children : [job, ...children]).map((one) => ({ job: one, requester: job.client }));
   };
   const close = async (): Promise<void> => {
-    await job.leave(options);
-    await findBelow(job);
-    await Promise.all([...children.values()].map((child) => child.leave(options)));
+    if (!isStopped) await job.leave(options);
+    await Promise.all((await findChildren()).map((child) => child.leave(options)));
   };
   const unstopped = await stopJobs({ list, close, signal });
-  await Promise.all([...children.values()].map((child) => child.cancel(options)));
+  await Promise.all(children.map((child) => child.cancel(options)));
   return unstopped;
 }
 

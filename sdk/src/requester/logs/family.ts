@@ -1,15 +1,15 @@
 import { keccak, toHex } from "@conun/vm";
 import type { PostedJob } from "../../client/events/jobs.ts";
+import { ConunError } from "../../errors/error.ts";
 import type { LogCipher } from "../../logs/chunk.ts";
 import { isPrivate } from "../../private/spec.ts";
 import type { JobId } from "../../protocol/primitives.ts";
-import { childrenOf, trialsOf } from "../children/find.ts";
-import { repostKey } from "../children/keys.ts";
+import { readTree, treeJobOf } from "../children/find.ts";
 import { sameTasks } from "../children/same.ts";
+import { BILLED_ROLES, DEPENDENT_ROLES, type JobTree, type Role } from "../children/tree.ts";
 import type { Backup } from "../pools/backup-plan.ts";
 import { type CheckRecord, decodeRecord } from "../pools/record.ts";
 import { getJobState } from "../track/job-state.ts";
-import { saltOf } from "../track/salt.ts";
 import type { JobView } from "../types/job-view.ts";
 import { isNotFound } from "./feed.ts";
 import { LogSource } from "./source.ts";
@@ -38,9 +38,8 @@ export class JobFamily {
   readonly #known = new Set<string>();
   /** Of trials, checks and backups, which have no children of their own. */
   readonly #records = new Map<LogSource, CheckRecord & { readonly parent: LogSource }>();
-  /** The block up to which a job's children are known. */
-  readonly #searched = new Map<LogSource, number | undefined>();
   readonly #runs = new Map<number, number>();
+  #searched: { readonly tree: JobTree<PostedJob>; readonly block: number | undefined } | undefined;
 
   private constructor(access: LogAccess, options: LogOptions) {
     this.#access = access;
@@ -55,6 +54,7 @@ export class JobFamily {
       const { spec, hint } = await getJobState(job.client, { jobId: jobId as JobId, signal });
       const retry = access.open({ jobId: jobId as JobId, spec, hint });
       await family.#add(retry, "retry", wantedOf(original, tasks.entries()));
+      family.#known.add(jobId);
     }
     return family;
   }
@@ -69,27 +69,31 @@ export class JobFamily {
     );
   }
 
-  /** Appends the new children of a job that has been read. */
+  /** Appends the new children of a job that has been read. The original's turn reads the tree for all. */
   async findChildren(parent: LogSource): Promise<void> {
-    const { signal } = this.#options;
-    const { job } = parent.parts;
+    if (this.#records.has(parent)) return;
+    const { isBrief, signal } = this.#options;
+    const { job, purpose } = parent.parts;
     const block = parent.state?.block;
-    if (this.#records.has(parent) || this.#searched.get(parent) === block) return;
-    const trials = this.#searched.has(parent) ? [] : await trialsOf(job, signal);
-    for (const posted of [...trials, ...(await childrenOf(job, signal))]) {
+    let searched = this.#searched;
+    if (searched === undefined || (purpose === "task" && searched.block !== block)) {
+      searched = { block, tree: await readTree(job, searched ? DEPENDENT_ROLES : BILLED_ROLES, signal) };
+    }
+    // A summary covers only the retries whose results the run has delivered.
+    for (const { job: posted, role } of searched.tree.childrenOf(treeJobOf(job), isBrief ? BILLED_ROLES : undefined)) {
       if (this.#known.has(posted.jobId)) continue;
-      await this.#addChild(parent, this.#access.open(posted)).catch((error: unknown) => {
-        // Its manifest has expired.
-        if (!isNotFound(error)) throw error;
+      await this.#addChild(parent, this.#access.open(posted), role).catch((error: unknown) => {
+        // Its manifest has expired, or it is a private retry of a public job.
+        if (!isNotFound(error) && !(error instanceof ConunError && error.code === "JOB_PRIVATE")) throw error;
       });
       this.#known.add(posted.jobId);
     }
-    this.#searched.set(parent, block);
+    this.#searched = searched;
   }
 
-  async #addChild(parent: LogSource, child: JobView): Promise<void> {
+  async #addChild(parent: LogSource, child: JobView, role: Role): Promise<void> {
     const { signal } = this.#options;
-    if (child.spec.salt === saltOf(child.spec.requester, repostKey(parent.parts.job))) {
+    if (role === "repost" || role === "retry") {
       await this.#add(child, "retry", wantedOf(parent, await repostedTasks(parent, child, signal)));
       return;
     }
@@ -123,7 +127,7 @@ function wantedOf(parent: LogSource, tasks: Iterable<[number, number]>): Map<num
   return wanted;
 }
 
-/** A repost does not name its tasks, so they are recognized by their inputs. The likely ones are read first. */
+/** Reposts and retries do not name their tasks, so the inputs are compared. The likely ones are read first. */
 async function repostedTasks(parent: LogSource, repost: JobView, signal?: AbortSignal): Promise<Map<number, number>> {
   const allOf = ({ spec }: JobView): Iterable<number> => Array(Number(spec.taskCount)).keys();
   const { job, tasks } = parent.parts;

@@ -10,7 +10,7 @@ export interface LogOptions {
   readonly text?: boolean | undefined;
   /** @internal For a summary: waits neither for late logs nor for silent services, and may skip ends without warnings. */
   readonly isBrief?: boolean | undefined;
-  /** The job's retries, as in its `RunRecord`: the chain does not link them to it. */
+  /** The job's retries, as in its `RunRecord`. Others are found on chain, unless they were posted with a key. */
   readonly retries?: readonly { readonly jobId: string; readonly tasks: readonly number[] }[] | undefined;
   readonly signal?: AbortSignal | undefined;
 }

@@ -1,6 +1,7 @@
 import { max, sum } from "../../protocol/amounts.ts";
 import type { JobId } from "../../protocol/primitives.ts";
-import { childrenOf, trialsOf } from "../children/find.ts";
+import { descendantsOf } from "../children/find.ts";
+import { BILLED_ROLES } from "../children/tree.ts";
 import type { Job } from "../job.ts";
 import type { Requester } from "./options.ts";
 
@@ -20,8 +21,8 @@ export async function withChildren(
   signal: AbortSignal | undefined,
 ): Promise<Job[]> {
   const all = new Map<JobId, Job>(jobs.map((job) => [job.id, job]));
-  for (const job of all.values()) {
-    for (const { jobId, log } of [...(await trialsOf(job, signal)), ...(await childrenOf(job, signal))]) {
+  for (const job of jobs) {
+    for (const { jobId, log } of await descendantsOf(job, BILLED_ROLES, signal)) {
       if (!all.has(jobId)) all.set(jobId, await conun.attach(jobId, { fromBlock: log.blockNumber, signal }));
     }
   }

@@ -3,7 +3,7 @@ import { signing } from "../../client/write.ts";
 import type { JobSpec } from "../../protocol/market.ts";
 import { NOBODY, sameAddress } from "../../protocol/primitives.ts";
 import { batchCount } from "../../protocol/spec.ts";
-import { repostOf } from "../children/find.ts";
+import { childrenOf } from "../children/find.ts";
 import { againKey, retryKey, trialKey } from "../children/keys.ts";
 import type { Job } from "../job.ts";
 // Through this file, bundlers split the SDK's entry into fewer parts.
@@ -92,7 +92,7 @@ async function findOthers(
 }
 
 export async function findReposts(conun: Finder, job: Job, signal: AbortSignal | undefined): Promise<readonly Job[]> {
-  const posted = await repostOf(job, signal);
+  const [posted] = await childrenOf(job, ["repost"], signal);
   if (posted === undefined) return [];
   const repost = await conun.attach(posted.jobId, { fromBlock: posted.log.blockNumber, signal });
   return [repost, ...(await findReposts(conun, repost, signal))];

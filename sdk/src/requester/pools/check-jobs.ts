@@ -9,7 +9,7 @@ import { type Address, address } from "../../protocol/primitives.ts";
 import { batchCount } from "../../protocol/spec.ts";
 import type { JobState } from "../../protocol/state.ts";
 import type { Connection } from "../children/connection.ts";
-import { checksOf, trialsOf } from "../children/find.ts";
+import { childrenOf } from "../children/find.ts";
 import type { ChildPlan } from "../children/post.ts";
 import { ChildJobs } from "../children/post.ts";
 import type { MapOptions } from "../options.ts";
@@ -87,7 +87,7 @@ export class CheckJobs {
   }
 
   async findTrials(): Promise<void> {
-    for (const posted of await trialsOf(this.#pool.job, this.#signal)) {
+    for (const posted of await childrenOf(this.#pool.job, ["trial"], this.#signal)) {
       // A trial is older than its job, and expires first.
       await this.#add(posted).catch(() => this.#signal?.throwIfAborted());
     }
@@ -95,7 +95,7 @@ export class CheckJobs {
 
   /** Finds the other jobs that were posted so far. @throws StorageError if one's manifest is gone: its findings would be lost. */
   async findChecks(): Promise<void> {
-    for (const posted of await checksOf(this.#pool.job, this.#signal)) {
+    for (const posted of await childrenOf(this.#pool.job, ["check"], this.#signal)) {
       if (!this.all.some(({ job }) => job.id === posted.jobId)) await this.#add(posted);
     }
   }

@@ -1,5 +1,6 @@
 /** Tells whoever follows a job why it is held up. */
 import type { Client } from "../../client/client.ts";
+import type { PostedJob } from "../../client/events/jobs.ts";
 import { newestBlock } from "../../client/head.ts";
 import { decodeExtension } from "../../protocol/extension.ts";
 import type { Address, JobId } from "../../protocol/primitives.ts";
@@ -11,11 +12,11 @@ import { postingsIn } from "../../status/postings.ts";
 import { describeReason } from "../../status/reasons.ts";
 import { reportedId } from "../../status/report.ts";
 import { hearWorkers, Roster } from "../../status/roster.ts";
-import { SaltLinks } from "../../status/salt-links.ts";
 import { stallWarning } from "../../status/stall.ts";
 import { reportedTasks, taskCounts } from "../../status/tasks.ts";
 import type { WaitingReason } from "../../status/types.ts";
 import { parseManifestUri } from "../../storage/manifest-uri.ts";
+import { DEPENDENT_ROLES, JobTree } from "../children/tree.ts";
 import { getJobState } from "../track/job-state.ts";
 import { holdersIn, LIVENESS_POLL_MS, watchOffline } from "../track/liveness.ts";
 import { isDone } from "../track/progress.ts";
@@ -42,7 +43,7 @@ export class WaitingWatch {
   readonly #roster: Roster;
   readonly #offlineIn: (state: JobState) => ReadonlySet<Address>;
   readonly #children = new Map<JobId, JobState | undefined>();
-  readonly #links = new SaltLinks();
+  readonly #tree = new JobTree<PostedJob>();
   /** The first block that was not searched for children. */
   #nextBlock: number | undefined;
   #state: JobState | undefined;
@@ -173,12 +174,10 @@ export class WaitingWatch {
   }
 
   async #findChildren(own: JobState, toBlock: number): Promise<void> {
-    if (this.#nextBlock === undefined) this.#links.add(own);
     const span = { fromBlock: this.#nextBlock ?? own.postedBlock, toBlock, signal: this.#over.signal };
-    for (const posted of await postingsIn(this.#client, own.spec.requester, span)) {
-      if (this.#links.linkOf(posted) === undefined) continue;
-      this.#links.add(posted);
-      this.follow(posted.jobId);
+    this.#tree.add(await postingsIn(this.#client, own.spec.requester, span));
+    for (const { job } of this.#tree.descendantsOf(own, DEPENDENT_ROLES)) {
+      if (job.log.blockNumber >= span.fromBlock) this.follow(job.jobId);
     }
     this.#nextBlock = toBlock + 1;
   }

@@ -29,7 +29,7 @@ async function postedHolders(
 ): Promise<Holder[]> {
   const postings = await postingsIn(client, owner, { fromBlock: 0, signal });
   const families = new Families(client, storage);
-  families.add(postings);
+  families.tree.add(postings);
   const now = await chainTime(client, signal);
   const kin = await mapAtOnce(READS_AT_ONCE, held, async (one) => {
     const posted = postings.find(({ jobId }) => jobId === one.job);
@@ -39,10 +39,8 @@ async function postedHolders(
     !progressOf(await getJobState(client, { jobId, fromBlock: log.blockNumber, signal }), now).done;
   const holders: Holder[] = [];
   for (const [root, members] of Map.groupBy(kin.flat(), (member) => member.root)) {
-    const family = new Set([
-      ...members.map(({ posted }) => posted),
-      ...postings.filter((one) => families.isSaltedFrom(one, root)),
-    ]);
+    const ids = new Set([root.jobId, ...families.tree.descendantsOf(root).map(({ job }) => job.jobId)]);
+    const family = postings.filter(({ jobId }) => ids.has(jobId));
     const runs = (await mapAtOnce(READS_AT_ONCE, family, isRunning)).includes(true);
     const awaitsJob = members.some(({ posted, role }) => role === "trial" && posted === root);
     const state = runs ? "running" : awaitsJob ? "not posted" : "ended";

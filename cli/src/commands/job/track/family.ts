@@ -1,11 +1,8 @@
 /** The checks, trials, backups and retries of jobs, as anybody can find them. */
 import type { Address, Client, JobId, JobState, PastJob } from "@conun/sdk";
-import { Families, type JobRole, LOOK_BACK_BLOCKS, postingsIn, TRIAL_BLOCKS } from "@conun/sdk/internal/status";
+import { Families, type JobRole, LOOK_BACK_BLOCKS, postingsIn } from "@conun/sdk/internal/status";
 import { networkOf } from "../../../connect.ts";
 import type { Context } from "../../../globals.ts";
-
-/** Later jobs with the same program whose manifests are read, because they may be retries with a key. */
-const MAX_DESCRIBED = 32;
 
 export interface Relation {
   readonly role?: JobRole | undefined;
@@ -37,18 +34,7 @@ async function relationOf(families: Families, job: Posting, signal: AbortSignal)
 export async function familyOf(context: Context, client: Client, job: JobState): Promise<Family> {
   const { signal } = context;
   const families = await familiesOf(context, client);
-  const postings = await postingsIn(client, job.spec.requester, { fromBlock: job.postedBlock - TRIAL_BLOCKS, signal });
-  families.add(postings);
-  const alike = postings
-    .filter(({ spec, log }) => spec.programId === job.spec.programId && log.blockNumber > job.postedBlock)
-    .filter((one) => !families.hasLinkedSalt(one))
-    .slice(0, MAX_DESCRIBED);
-  const relations = await Promise.all(alike.map((one) => relationOf(families, one, signal)));
-  const heads = [job, ...alike.filter((_, index) => relations[index]?.parent === job.jobId)];
-  const related = postings.filter(
-    (one) => one.jobId !== job.jobId && heads.some((head) => families.isSaltedFrom(one, head)),
-  );
-  const children = related.map(async (one) => {
+  const children = (await families.descendantsOf(job, signal)).map(async (one) => {
     const { role } = await relationOf(families, one, signal);
     return { jobId: one.jobId, role, tasks: Number(one.spec.taskCount) };
   });
@@ -66,8 +52,8 @@ export async function relationsOf(
   const { signal } = context;
   const families = await familiesOf(context, client);
   const toBlock = Math.min(...jobs.map(({ block }) => block));
-  families.add(await postingsIn(client, requester, { fromBlock: toBlock - LOOK_BACK_BLOCKS, toBlock, signal }));
-  families.add(jobs);
+  families.tree.add(await postingsIn(client, requester, { fromBlock: toBlock - LOOK_BACK_BLOCKS, toBlock, signal }));
+  families.tree.add(jobs);
   return new Map(
     await Promise.all(jobs.map(async (job) => [job.jobId, await relationOf(families, job, signal)] as const)),
   );

@@ -10,7 +10,7 @@ import type { ResultsOptions } from "../../types/results-options.ts";
 import type { CheckProgress } from "../../verify/options.ts";
 import { withRepost } from "../bill.ts";
 import type { Connection } from "../connection.ts";
-import { repostOf } from "../find.ts";
+import { childrenOf } from "../find.ts";
 import { leftFor } from "../funds.ts";
 import { repostKey } from "../keys.ts";
 import { findOrPost, postChild, programOf } from "../post.ts";
@@ -164,7 +164,7 @@ export class Reposts {
   }
 
   async #postedBefore(signal: AbortSignal | undefined): Promise<JobView | undefined> {
-    const posted = await repostOf(this.#job, signal);
+    const [posted] = await childrenOf(this.#job, ["repost"], signal);
     return posted && this.#conun.attach(posted.jobId, { fromBlock: posted.log.blockNumber, signal });
   }
 }
