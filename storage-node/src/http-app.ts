@@ -31,6 +31,7 @@ import {
 import { describeJob, expectJob, takeOutputs } from "./job-routes.ts";
 import { describeOutputs, joinOutputs } from "./join-routes.ts";
 import { LogRoutes } from "./log-routes.ts";
+import { exchangeLeases, listLeases, sendResults, takeClosing } from "./mailbox/routes.ts";
 import { storeAs } from "./quota-shares.ts";
 import { findOutputs, findOwnOutputs, signOutputs } from "./receipt-routes.ts";
 import { describeRun, resumeOutput, takeRun } from "./run-routes.ts";
@@ -55,6 +56,7 @@ const ROUTES_HINT = "See docs/reference/storage.md for the requests of a storage
 export function createApp(): Hono<Env> {
   const [blocks, files, group] = [admit(REQUESTS.blocks), admit(REQUESTS.files), admit(REQUESTS.group)];
   const holds = admit(REQUESTS.holds);
+  const leases = admit(REQUESTS.leases);
   const holders = new Holders();
   const stops = new StopRequests();
   const logs = new LogRoutes();
@@ -89,6 +91,10 @@ export function createApp(): Hono<Env> {
     .put("/v0/stops/:rest{.*}", (c) => stops.take(c))
     .get("/v0/logs/:rest{.*}", noHead, admit(REQUESTS.logReads), (c) => logs.send(c))
     .post("/v0/logs/:rest{.*}", admit(REQUESTS.logUploads), (c) => logs.take(c))
+    .get("/v0/mailbox/:rest/leases", noHead, listLeases)
+    .post("/v0/mailbox/:rest/leases", leases, exchangeLeases)
+    .get("/v0/mailbox/:rest/results", noHead, admit(REQUESTS.streams), sendResults)
+    .post("/v0/mailbox/:rest/closing", leases, takeClosing)
     .get("/v0/results/:rest{.*}", noHead, blocks, findOutputs)
     .get("/v0/group/blocks/:rest{.*}", noHead, group, sendOwnBlock)
     .get("/v0/group/results/:rest{.*}", noHead, findOwnOutputs)

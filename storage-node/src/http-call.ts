@@ -17,6 +17,7 @@ import type { HeartbeatBook } from "./heartbeat-book.ts";
 import type { HeliaStorage } from "./helia-storage.ts";
 import type { Keeper } from "./keeper.ts";
 import type { LogBook } from "./log-book.ts";
+import type { Mailboxes } from "./mailbox/mailboxes.ts";
 import type { OutputUploads } from "./output-uploads.ts";
 import type { Relay } from "./relay.ts";
 
@@ -36,6 +37,8 @@ export interface HttpServerOptions {
   readonly heartbeats: HeartbeatBook;
   /** Undefined where the service cannot ask the chain who may write logs. */
   readonly logs: { readonly book: LogBook; readonly lookup: AssignmentLookup } | undefined;
+  /** Undefined where the service cannot ask the chain who may lease. */
+  readonly mailboxes: Mailboxes | undefined;
   /** Signs receipts; undefined where nobody does. */
   readonly keeper: Keeper | undefined;
   /** Undefined where the service drives no long runs. */

@@ -10,7 +10,7 @@ import type { LogBook } from "./log-book.ts";
 const RATE = { uploads: 256, periodMs: 5_000 } as const;
 const CHAIN_TIMEOUT_MS = 10_000;
 
-/** `/v0/logs/JOB`: the standard error of a job's tasks, from the operators that have claimed a batch of it. */
+/** `/v0/logs/JOB`: the standard error of a job's tasks, from the operators that have claimed or leased a batch of it. */
 export class LogRoutes {
   #period = { endsAt: 0, uploads: new Map<string, number>() };
 
@@ -23,7 +23,9 @@ export class LogRoutes {
     const signer = signerOfLogs(jobId, body, c.req.header(SIGNATURE_HEADER) ?? "");
     const isAllowed =
       signer !== undefined &&
-      (book.hasWriter(jobId, signer) || signer === (await holderOf(lookup, jobId, claim, c.env.signal)));
+      (book.hasWriter(jobId, signer) ||
+        c.env.mailboxes?.hasWorker(jobId, signer) ||
+        signer === (await holderOf(lookup, jobId, claim, c.env.signal)));
     if (!isAllowed) {
       const message = `The logs are not signed by the holder of slot ${claim.slot} of batch ${claim.batch}.`;
       throw storageError("STORAGE_DENIED", message, undefined, "Sign them with the operator's key, after its claim.");

@@ -21,6 +21,7 @@ import { Keeper } from "./keeper.ts";
 import { type KeeperKey, openKeeperKey } from "./keeper-key.ts";
 import { LateJobs } from "./late-jobs.ts";
 import { LOG_LIMITS, LogBook } from "./log-book.ts";
+import { Mailboxes } from "./mailbox/mailboxes.ts";
 import { OutputUploads } from "./output-uploads.ts";
 import { Relay } from "./relay.ts";
 import { DEFAULT_QUOTA, silent } from "./settings.ts";
@@ -141,6 +142,7 @@ class Service implements StorageService {
         uploads,
         heartbeats: this.#heartbeats,
         logs: this.#openLogs(),
+        mailboxes: this.#chain && new Mailboxes(this.#chain, () => this.#options.group?.isOpenNetwork?.() !== true),
         keeper: this.#key && new Keeper(this.#node, { key: this.#key, group, ...signing }),
         relay,
         group,

@@ -40,6 +40,23 @@ export {
   signerOfLogs,
 } from "../logs/http.ts";
 export { WarningScanner } from "../logs/warnings.ts";
+export { askMailbox } from "../mailbox/http.ts";
+export type { JobParties } from "../mailbox/parties.ts";
+export {
+  closingMessage,
+  type HeldLease,
+  LEASE_SECONDS,
+  type LeaseAnswer,
+  type LeaseMessage,
+  type LeaseReport,
+  type LeaseRequest,
+  LONG_POLL_MS,
+  MAILBOX_LIMITS,
+  type ResultPage,
+  resultMessage,
+  type SignedResult,
+  ticketMessage,
+} from "../mailbox/protocol.ts";
 export { getNetworkPool } from "../pools/network-pool.ts";
 export { tasksHeldAfterStop } from "../requester/children/stop.ts";
 export { formerManagerOf } from "../requester/plan/pool-identity.ts";
@@ -59,5 +76,5 @@ export {
   MAX_REPORT_BYTES,
   signerOfHeartbeat,
 } from "../storage/service/heartbeat.ts";
-export { loadEscrows, NetworkLookup } from "../storage/service/network-lookup.ts";
+export { loadEscrows, loadParties, NetworkLookup } from "../storage/service/network-lookup.ts";
 export { escrowFor, type Room } from "../storage/service/room.ts";

@@ -1,0 +1,28 @@
+/** What a mailbox asks the chain. Loaded on demand. */
+import { getJobSpec } from "../client/actions/market/getJobSpec.ts";
+import type { Client } from "../client/client.ts";
+import { getPoolWorkers } from "../pools/workers.ts";
+import { decodeExtension } from "../protocol/extension.ts";
+import type { JobId } from "../protocol/primitives.ts";
+
+export interface JobParties {
+  /** In lower case. */
+  readonly requester: string;
+  readonly pool: number;
+}
+
+export async function partiesOf(
+  client: Client,
+  signal: AbortSignal,
+  jobId: string,
+  fromBlock: number,
+): Promise<JobParties> {
+  const { spec } = await getJobSpec(client, { jobId: jobId as JobId, fromBlock, signal });
+  return { requester: spec.requester.toLowerCase(), pool: decodeExtension(spec).pool };
+}
+
+/** In lower case. */
+export async function operatorsOf(client: Client, signal: AbortSignal, pool: number): Promise<Set<string>> {
+  const workers = pool === 0 ? [] : await getPoolWorkers(client, { pool, signal });
+  return new Set(workers.map(({ operator }) => operator.toLowerCase()));
+}
