@@ -31,6 +31,7 @@ import type { PoolJob } from "./job.ts";
 import { Opinions } from "./opinions.ts";
 import { OUTPUTS_SECONDS, Runs } from "./runs.ts";
 import { loadingComparer } from "./stored-results.ts";
+import { StreamedResults } from "./streamed-results.ts";
 import { type Findings, type Obstacle, verdictOf } from "./verdict.ts";
 
 /** Reads what earlier checks have found, and waits for nothing. */
@@ -74,6 +75,8 @@ class PoolChecks {
   /** Tasks whose results were found not to decrypt. */
   readonly undecryptable = new Set<number>();
   readonly backups: Backups;
+  /** Only a running job of a trusted lab has them. */
+  readonly streamed: StreamedResults | undefined;
   readonly #pool: PoolJob;
   readonly #options: CheckOptions;
   readonly #signal: AbortSignal | undefined;
@@ -105,6 +108,7 @@ class PoolChecks {
     this.#share = options.share ?? (isTrusted ? 0 : CHECKED_SHARE);
     this.#isTrusted = isTrusted;
     this.#wasRunning = isRunning;
+    this.streamed = isTrusted && isRunning ? new StreamedResults(pool) : undefined;
   }
 
   /** @throws ConunError `ARGUMENT_INVALID` */
@@ -234,6 +238,11 @@ class PoolChecks {
       ...{ pool: names.pool(id), comparison, doubt: inquiry.doubt, refuted, redone: discarded.length - refuted },
       liars: [...runs.ignored] as Address[],
       violations: runs.violations,
+      replaced: [...(this.streamed?.replaced ?? [])].map(([task, member]) => ({
+        task,
+        member,
+        author: runs.authorOf(task),
+      })),
       jobId: job.id,
       ignored,
       difference:
@@ -327,12 +336,18 @@ export async function* poolResults(
     // The reader applies the other timeouts, after it has handed out what was revealed in time.
     ...(readsAll ? { timeouts: { chain: timeouts.chain } } : { timeouts, onAnswer }),
   });
-  const published = async function* (isFinal: boolean): AsyncGenerator<TaskResult, void, undefined> {
-    for await (const result of coveredResults(pool, covering, reading(isFinal))) yield checks.detailed(result);
+  const published = async function* (
+    isFinal: boolean,
+    streamed?: StreamedResults,
+  ): AsyncGenerator<TaskResult, void, undefined> {
+    const source: PoolJob = { ...pool, unchecked: (given) => pool.unchecked(given, streamed?.known) };
+    const recorded = (limited: AbortSignal | undefined) =>
+      coveredResults(source, covering, { ...reading(isFinal), signal: limited });
+    for await (const result of streamed?.merge(recorded, signal) ?? recorded(signal)) yield checks.detailed(result);
   };
   let coverage: Coverage;
   try {
-    for await (const result of readsAll ? published(false) : []) {
+    for await (const result of readsAll ? published(false, waits ? undefined : checks.streamed) : []) {
       if (result.trap === UNDECRYPTABLE) checks.undecryptable.add(result.index);
       if (waits) continue;
       if (isCutOff(result) || result.trap === UNDECRYPTABLE) held.set(result.index, result);

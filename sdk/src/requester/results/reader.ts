@@ -4,7 +4,7 @@ import { runtimeOf } from "../local/runtime.ts";
 import { fetchWithoutOutputs } from "../track/fetch-leaves.ts";
 import { fetchResults } from "../track/fetch-results.ts";
 import type { JobData } from "../track/job-data.ts";
-import type { Candidate, TaskResult } from "../track/outputs.ts";
+import type { Candidate, KnownResults, TaskResult } from "../track/outputs.ts";
 import { mayHaveSegments } from "../track/outputs.ts";
 import type { JobTracker } from "../track/tracker.ts";
 import type { JobView } from "../types/job-view.ts";
@@ -35,7 +35,7 @@ export class ResultReader {
    *
    * @param checksEarly Whether final results are checked as soon as they are revealed, in time for a challenge.
    */
-  read(options: ResultsOptions, checksEarly = false): AsyncIterable<TaskResult> {
+  read(options: ResultsOptions, checksEarly = false, known?: KnownResults): AsyncIterable<TaskResult> {
     const { job, tracker, data, tried, trial } = this.#parts;
     const { final = true, check = {}, untilRevealed = false, signal, timeouts = {} } = options;
     const followed: FollowedJob = {
@@ -44,7 +44,12 @@ export class ResultReader {
       source: data.source(),
       runtime: runtimeOf(job.client),
       looks: (either) => tracker.follow({ ...options, signal: either }, true),
-      fetch: (candidate, hints, either) => this.#fetch(candidate, hints, options.outputs !== false, either),
+      fetch: (candidate, hints, either) => {
+        const published = known?.(candidate);
+        return published
+          ? this.decrypt(candidate, published, either)
+          : this.#fetch(candidate, hints, options.outputs !== false, either);
+      },
     };
     const checking = check && { ...check, tried: check.tried ?? tried, running: check.running ?? trial?.running };
     return readResults(followed, {
@@ -63,6 +68,17 @@ export class ResultReader {
     return place && this.#fetch(...place, true, signal ?? new AbortController().signal);
   }
 
+  /** The results of a job that is not private stay as they are. */
+  async decrypt(
+    candidate: Candidate,
+    published: readonly TaskResult[],
+    signal: AbortSignal,
+  ): Promise<readonly TaskResult[]> {
+    const { job, data } = this.#parts;
+    if (!isPrivate(job.spec)) return published;
+    return (await import("../../private/index.ts")).decryptResults(await data.keys(signal), candidate, published);
+  }
+
   /** Checkpoints are not downloaded where the storage allows it, nor other outputs unless they are wanted. */
   async #fetch(
     candidate: Candidate,
@@ -73,9 +89,9 @@ export class ResultReader {
     const { job, data } = this.#parts;
     const storages = data.storages();
     if (isPrivate(job.spec)) {
-      const keys = await data.keys(signal);
-      const published = await fetchResults(job.spec, candidate, hints, storages, signal);
-      return (await import("../../private/index.ts")).decryptResults(keys, candidate, published);
+      // Whoever cannot read the job learns that before any download.
+      await data.keys(signal);
+      return this.decrypt(candidate, await fetchResults(job.spec, candidate, hints, storages, signal), signal);
     }
     if (!wanted || mayHaveSegments(job.spec)) {
       const described = await fetchWithoutOutputs(candidate, hints, storages.storage, signal);

@@ -95,7 +95,8 @@ function poolVerifier({ job, data, comparing, open, readerOf }: VerifierParts, r
     files: data.inputStorages(),
     open,
     published: async (other, batch, signal) => (await readerOf(other)).batch(batch, signal),
-    unchecked: (options) => reader.read({ ...options, check: false, outputs: true }),
+    unchecked: (options, known) => reader.read({ ...options, check: false, outputs: true }, false, known),
+    decrypt: (...published) => reader.decrypt(...published),
     load: (program, signal) => loadHere(job.client, program, { ...data.inputStorages(), job: keeping, signal }),
   });
   return {

@@ -6,6 +6,7 @@ import { throughOutage } from "../../outages/retry.ts";
 import { keeperOf } from "../../protocol/keeper.ts";
 import type { JobState } from "../../protocol/state.ts";
 import type { Storages } from "../../storage/storages.ts";
+import { awaitClaims } from "../track/leases.ts";
 import type { JobTracker } from "../track/tracker.ts";
 import type { WaitOptions } from "../track/waiting.ts";
 import { retryOptionsOf } from "../track/waiting.ts";
@@ -51,7 +52,7 @@ export class Settlement {
 
   async close(options: WriteOptions): Promise<void> {
     await this.#inTurn(options, async () => {
-      const closedAt = await closeOnce(this.#client, await this.#tracker.state(options), options);
+      const closedAt = await closeOnce(this.#client, await this.#stateToClose(options), options);
       return this.#tracker.stateSince(closedAt, options);
     });
   }
@@ -71,9 +72,15 @@ export class Settlement {
     return ended;
   }
 
+  async #stateToClose(options: WriteOptions): Promise<JobState> {
+    const state = await this.#tracker.state(options);
+    await awaitClaims(this.#client, state, () => this.#tracker.state(options), options.signal);
+    return state;
+  }
+
   async #endNow(options: WriteOptions): Promise<JobState> {
     const settling = new Settling(this.#client, options);
-    let state = await this.#tracker.state(options);
+    let state = await this.#stateToClose(options);
     for (let movedAt = 1; movedAt > 0; ) {
       // Of a job that was posted out of the prepaid balance, this brings back there what came free since.
       state = await this.#tracker.stateSince(await closeOnce(this.#client, state, options), options);

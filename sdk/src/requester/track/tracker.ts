@@ -12,11 +12,12 @@ import type { JobId } from "../../protocol/primitives.ts";
 import { ZERO_HASH } from "../../protocol/primitives.ts";
 import type { JobState } from "../../protocol/state.ts";
 import { nextLook, pollUntilFound, TOGETHER_MS } from "../../rpc/poll.ts";
+import { mayRestOnPool } from "../../runtimes/guarantee.ts";
 import { getJobState } from "./job-state.ts";
 import type { Candidate } from "./outputs.ts";
 import { candidatesOf, Places } from "./outputs.ts";
 import type { Progress } from "./progress.ts";
-import { progressOf } from "./progress.ts";
+import { progressWithLeases } from "./progress.ts";
 import { Sponsoring } from "./sponsoring.ts";
 import type { WaitOptions } from "./waiting.ts";
 import { retryOptionsOf, StallTimeouts } from "./waiting.ts";
@@ -50,6 +51,9 @@ export class JobTracker {
   /** The last poll, and when it began, in milliseconds from any start. */
   #look: { readonly at: number; readonly found: Promise<Look> } | undefined;
   #found: Look | undefined;
+  #leasesIn: ((state: JobState) => Promise<readonly bigint[]>) | undefined;
+  /** The leased batches that `#found` counts. */
+  #leased = "";
 
   /** @param onPoll Awaited after each poll. What it throws ends all following. */
   constructor(
@@ -147,8 +151,11 @@ export class JobTracker {
     // By a later time what was done in between would seem to have run out.
     const block = newest.number === state.block ? newest : await blockAt(this.#client, state.block);
     const now = block?.timestamp ?? this.#found?.now ?? newest.timestamp;
-    if (this.#found?.state !== state || this.#found.now !== now) {
-      this.#found = { state, now, progress: progressOf(state, now) };
+    if (mayRestOnPool(state.spec)) this.#leasesIn ??= (await import("./leases.ts")).watchLeases(this.#client);
+    const leased = (await this.#leasesIn?.(state)) ?? [];
+    if (this.#found?.state !== state || this.#found.now !== now || this.#leased !== leased.join()) {
+      this.#leased = leased.join();
+      this.#found = { state, now, progress: progressWithLeases(state, now, leased) };
     }
     return this.#found;
   }

@@ -90,7 +90,7 @@ export interface PostedCheck {
 export interface PoolVerdict {
   /**
    * - `passed`: every member that contributed was checked, and agreed.
-   * - `corrected`: the `liars` were outvoted, and their tasks redone.
+   * - `corrected`: the `liars` were outvoted, and their tasks redone; or the chain's results have replaced streamed ones.
    * - `unchecked`: checks are off, or no other member can run the job.
    * - `unreproducible`: outputs differ from run to run, so checks say nothing.
    * - `disputed`: the `suspects` disagree, and no further run could decide it.
