@@ -60,6 +60,8 @@ import { Treasurer } from "./services/duties/treasurer.ts";
 import { Heartbeats } from "./services/heartbeats.ts";
 import { JobKeeper } from "./services/job-keeper.ts";
 import { JobUsers } from "./services/job-users.ts";
+import { LeaseChoice } from "./services/leases/lease-choice.ts";
+import { Leases } from "./services/leases/leases.ts";
 import { TaskLogs } from "./services/logs/task-logs.ts";
 import { Loop } from "./services/loop.ts";
 import { MemberWatch } from "./services/member-watch.ts";
@@ -274,7 +276,8 @@ export function compose({
       results: new ChainResults({ ...shared, doubts, preparer, defended: () => disputes.defended }),
     });
   const taskLogs = new TaskLogs(shared);
-  const runner = new BatchRunner({ ...shared, doubts, preparer, taskLogs });
+  const leases = new Leases({ ...shared, containers });
+  const runner = new BatchRunner({ ...shared, doubts, leases, preparer, taskLogs });
   const doubtCheck = new DoubtCheck({ ...shared, doubts, preparer, runner, soundness });
   const retries = new Retries({ ...shared, preparer });
   const profit = new Profit({ ...shared, preparer });
@@ -297,10 +300,12 @@ export function compose({
   const batches = new BatchChoice({
     ...{ ...shared, order, preparer, profit, blocks, lotteries, replays, reservations, helped },
     ownWork,
+    leases,
+    leaseChoice: new LeaseChoice(shared),
     turns: new SegmentTurns({ ...shared, preparer }),
   });
   const windDown = new WindDown({ ...shared, containers, preparer });
-  const lateClaims = new LateClaims({ ...shared, batches, claims, committer, preparer, profit });
+  const lateClaims = new LateClaims({ ...shared, batches, claims, committer, leases, preparer, profit });
   const producer = new Producer({
     ...shared,
     jobs,
@@ -403,6 +408,8 @@ export function compose({
         windDown,
         shares,
         producer,
+        leases,
+        lateClaims,
         new ClaimCheck({ ...shared, pace, preparer, retries, stateCheck }),
       ],
       ...[new StandDown({ ...shared, preparer, soundness }), doubtCheck, committer],
@@ -437,6 +444,7 @@ export function compose({
     disputes,
     budget,
     reporter,
+    leases,
     taskLogs,
     heartbeats,
     sweep: () => sweep(stores),

@@ -148,7 +148,7 @@ export async function createWorker(options: WorkerOptions, modules: WorkerModule
     await disputes.stop();
     await follower.stop();
     await Promise.all([pool.stop(), traces.stop(), stopped.containers.stop()]);
-    await stopped.taskLogs.stop();
+    await Promise.all([stopped.taskLogs.stop(), stopped.leases.stop()]);
     await storages.stop();
     await client.close();
     // A start that did not get so far knows nothing of what is open: what the last run wrote stays.

@@ -70,7 +70,9 @@ export class TaskLogs extends Component<Pick<Shared, "client" | "log">> {
     const { chainId, deployment } = this.parts.client;
     let claim: LogUpload["claim"] | undefined;
     return () => {
-      claim ??= draft.held && { chainId, market: deployment.market, batch: Number(draft.batch), slot: draft.held.slot };
+      // The mailbox's service takes the logs of a lease at once.
+      const slot = draft.held?.slot ?? (draft.lease && 0);
+      if (slot !== undefined) claim ??= { chainId, market: deployment.market, batch: Number(draft.batch), slot };
       return claim ?? (draft.stage === "ended" ? "lost" : undefined);
     };
   }

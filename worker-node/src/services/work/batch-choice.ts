@@ -22,11 +22,13 @@ import {
 import { isReserved, type JobView } from "../../strategy/view.ts";
 import type { BlockMaker } from "../block-maker.ts";
 import type { ReplayLoad } from "../disputes/replay-load.ts";
+import type { LeaseChoice } from "../leases/lease-choice.ts";
+import type { Leases } from "../leases/leases.ts";
 import type { Shared } from "../service.ts";
 import { batchesAhead } from "./claim-ahead.ts";
 import type { ClaimOrder } from "./claim-order.ts";
 import { batchesDespiteLoss, claimsBeforeComputing, claimsSharedBatches, expectedSeconds } from "./claim-risk.ts";
-import type { Draft } from "./draft.ts";
+import type { Draft, LeaseKind } from "./draft.ts";
 import type { LotteryOpener } from "./lottery-opener.ts";
 import { longestSeconds, type PreparedJob, type Preparer } from "./preparer.ts";
 import type { Profit } from "./profit.ts";
@@ -37,6 +39,8 @@ import type { Exchange, SegmentTurns } from "./segment-turns.ts";
 const SURPRISE = 2;
 /** Turns for which one claim of short container tasks should last. */
 const CONTAINER_TURNS_AHEAD = 2;
+/** The same in seconds for one request to a mailbox. */
+const LEASE_SECONDS_AHEAD = 1.5;
 /** Milliseconds after which a budget that was short is looked at again, where no event has told that some came back. */
 const SHORT_MS = 16_000;
 
@@ -44,6 +48,7 @@ export interface Choice {
   readonly mode: Mode;
   readonly isLong: boolean;
   readonly slots: readonly Slot[];
+  readonly lease?: LeaseKind;
   /** Whether no other worker is expected to claim a batch. */
   readonly isDealt?: ((batch: bigint) => boolean) | undefined;
 }
@@ -56,8 +61,8 @@ interface Plan extends Pace {
   readonly mayClaim: boolean;
 }
 
-/** What a job may take: only its audits, the fewest container batches that pay, or all that fit. */
-type Scope = "audits" | "fewest" | "all";
+/** What a job may take: only its audits, the fewest container batches that pay, all that fit, or others' overdue leases. */
+type Scope = "audits" | "fewest" | "all" | "repeats";
 
 const NONE: ReadonlySet<bigint> = new Set();
 
@@ -66,6 +71,8 @@ export class BatchChoice extends Component<
   Pick<Shared, "account" | "client" | "clock" | "computer" | "config" | "drafts" | "draws" | "refusals" | "signal"> & {
     readonly preparer: Preparer;
     readonly order: ClaimOrder;
+    readonly leases: Pick<Leases, "isContended" | "of">;
+    readonly leaseChoice: LeaseChoice;
     readonly turns: SegmentTurns;
     readonly profit: Profit;
     readonly blocks: BlockMaker;
@@ -112,10 +119,19 @@ export class BatchChoice extends Component<
     const least = profit.least(prepared, await profit.stepPrice(prepared));
     const hasLateAudit = () => order.audits(prepared, self, drawn, true, fillTimeout).size > 0;
     const { needs } = prepared;
+    // A mailbox may grant any number of batches, so each has to pay by itself.
+    const leases = least === 1 ? this.parts.leases.of(prepared) : undefined;
     const plan = needs
-      ? this.#planReserved(prepared, needs, least, scope)
+      ? this.#planReserved(prepared, needs, least, scope, leases !== undefined)
       : this.#plan(prepared, least, hasLateAudit, exchange?.draft);
     const limit = "reason" in plan ? plan : this.#room(prepared, held, plan.batches);
+    if (leases !== undefined) {
+      const repeats = scope === "repeats";
+      const slots = await this.parts.leaseChoice.take(prepared, self, leases, { room: limit, repeats });
+      return "reason" in plan
+        ? []
+        : [{ mode: "run-first", isLong: plan.isLong, slots, lease: repeats ? "repeat" : "first" }];
+    }
     if ("reason" in plan || "reason" in limit) {
       refusals.refused(job.id, limit as Refusal);
       return [];
@@ -172,8 +188,10 @@ export class BatchChoice extends Component<
 
   /** Overdue batches of other workers to run on idle cores. Nothing is claimed until there is a result. */
   async backups(prepared: PreparedJob, held: Allocation): Promise<Choice | undefined> {
-    const { order, preparer, profit } = this.parts;
+    const { leases, order, preparer, profit } = this.parts;
     const { job } = prepared;
+    if (leases.of(prepared)?.isWorthAsking(true) && !leases.isContended)
+      return (await this.#choose(prepared, held, "repeats", undefined))[0];
     if (backupDelayOf(job.spec) === 0) return undefined;
     const idle = this.#freeCores(job, () => true);
     if (idle <= 0) return undefined;
@@ -204,7 +222,7 @@ export class BatchChoice extends Component<
    * The same as {@link #plan} for tasks that reserve their resources. A batch is claimed only when it can start, and only if it
    * ends in time even when each task reaches its time limit. Once tasks have proved short, further batches come with it.
    */
-  #planReserved(prepared: PreparedJob, needs: Needs, least: number, scope: Scope): Plan | Refusal {
+  #planReserved(prepared: PreparedJob, needs: Needs, least: number, scope: Scope, isLeased: boolean): Plan | Refusal {
     const { clock, config, drafts, preparer, reservations } = this.parts;
     const { job, postedAt } = prepared;
     const { commitTimeout, postingDeadline } = job.spec;
@@ -227,12 +245,11 @@ export class BatchChoice extends Component<
     let batches = Math.min(AT_ONCE, Math.max(least, scope === "fewest" ? 1 : Math.ceil(free / tasks)));
     while (batches > 0 && !isInTime(batches)) batches--;
     if (batches === 0) return refuse("waiting", "too few resources are free to finish a batch in time");
-    const ahead = batchesAhead(
-      prepared,
-      drafts.all,
-      free,
-      Math.min(config.work.lookahead_seconds, CONTAINER_TURNS_AHEAD * preparer.longSeconds),
-    );
+    const seconds = isLeased ? LEASE_SECONDS_AHEAD : CONTAINER_TURNS_AHEAD * preparer.longSeconds;
+    const ahead =
+      scope === "repeats"
+        ? 0
+        : batchesAhead(prepared, drafts.all, free, Math.min(config.work.lookahead_seconds, seconds));
     return { ...pace, isBusy: false, mayClaim: true, batches: Math.min(AT_ONCE, batches + ahead) };
   }
 

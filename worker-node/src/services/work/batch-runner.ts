@@ -13,6 +13,7 @@ import type { Commitment } from "../../store/journal.ts";
 import { taskPay } from "../../strategy/price.ts";
 import { refuse } from "../../strategy/refusal.ts";
 import type { JobView } from "../../strategy/view.ts";
+import type { Leases } from "../leases/leases.ts";
 import type { TaskLogs } from "../logs/task-logs.ts";
 import type { Shared } from "../service.ts";
 import type { Doubts } from "./doubts.ts";
@@ -28,6 +29,7 @@ export class BatchRunner extends Component<
   Pick<Shared, "bundles" | "client" | "clock" | "config" | "journal" | "log" | "signal" | "wake"> & {
     readonly computer: Pick<Computes, "run" | "sampled">;
     readonly preparer: Preparer;
+    readonly leases: Pick<Leases, "deliver">;
     readonly taskLogs: Pick<TaskLogs, "attach" | "sendWarnings">;
     readonly doubts: Pick<Doubts, "computed" | "has">;
   }
@@ -170,6 +172,8 @@ export class BatchRunner extends Component<
     const name = bundleName(job.id, batch, resultRoot);
     await this.#withRoom(() => bundles.put(name, bundle), ROOM_MS.first, abort.signal);
     doubts.computed(name);
+    if (draft.lease !== undefined && !doubts.has(job.id, batch, name))
+      await this.parts.leases.deliver(draft, { resultRoot, totalSteps, bundle });
     return { resultRoot, totalSteps, bundle: name };
   }
 

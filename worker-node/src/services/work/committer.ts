@@ -127,7 +127,7 @@ export class Committer
     const { drafts, preparer, retries, wake } = this.parts;
     const key = `${job.id}/${kind}`;
     const { needs, taskSeconds = 0 } = preparer.known(job) ?? {};
-    // Container batches always count as long, because they are claimed first.
+    // Container batches always count as long, because they are claimed or leased first.
     const hasShortTasks = needs !== undefined && taskSeconds < preparer.longSeconds;
     const isComing = (draft: Draft) =>
       draft.job === job && (hasShortTasks ? draft.isActive : draft.stage === "running" && !draft.isLong);
@@ -171,6 +171,7 @@ export class Committer
     if (entries.length === 0) return;
     if (!paysFor(chosen)) return retries.unpaid(chosen, profit.waitsForMore(job, chosen));
     journal.commit(...entries);
+    if (chosen.some(({ lease }) => lease !== undefined)) await this.#uploadFirst(job, entries);
     const claims = entries.map(({ batch, slot, turn, commitment }) => ({ batch, slot, turn, commitment }));
     const facts = { job: job.id, batches: claims.length };
     const { events } = await outbox.send(
@@ -214,7 +215,10 @@ export class Committer
    */
   async #uploadFirst(job: JobView, entries: readonly Commitment[]): Promise<void> {
     const { clock, drafts, publisher, signal } = this.parts;
-    const deadlines = drafts.all.flatMap((draft) => (draft.job === job && draft.held ? [draft.held.deadline] : []));
+    const ofLease = Math.min(job.spec.postingDeadline, clock.now() + job.spec.commitTimeout);
+    const deadlines = drafts.all
+      .filter((draft) => draft.job === job)
+      .flatMap(({ held, lease }) => held?.deadline ?? (lease ? ofLease : []));
     const seconds = (Math.min(...deadlines) - clock.now() - margin(job.spec.commitTimeout)) / 2;
     if (seconds <= 0) return;
     const uploads = entries.filter(({ stored }) => !stored).map((entry) => publisher.publish(job, entry));

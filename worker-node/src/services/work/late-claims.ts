@@ -6,6 +6,7 @@ import { Component } from "../../component.ts";
 import { freeSlot } from "../../strategy/pick.ts";
 import { AT_ONCE } from "../../strategy/reckoning.ts";
 import type { JobView } from "../../strategy/view.ts";
+import type { Leases } from "../leases/leases.ts";
 import type { Shared } from "../service.ts";
 import type { BatchChoice } from "./batch-choice.ts";
 import { claimsSharedBatches } from "./claim-risk.ts";
@@ -20,6 +21,7 @@ interface LateClaimsParts extends Pick<Shared, "account" | "config" | "drafts" |
   readonly batches: Pick<BatchChoice, "claimable">;
   readonly claims: Pick<NotedClaims, "add">;
   readonly committer: Pick<Committer, "claim">;
+  readonly leases: Pick<Leases, "mustClaim">;
   readonly preparer: Pick<Preparer, "known" | "longSeconds" | "paceOf">;
   readonly profit: Pick<Profit, "isWorth">;
 }
@@ -36,6 +38,13 @@ export class LateClaims extends Component<LateClaimsParts> {
       const untouched = drafts.filter(({ batch }) => !job.batches.has(batch));
       if (this.#claimsUntouched(job, untouched.length)) await this.#claim(job, untouched);
     }
+  }
+
+  /** Leased batches are claimed also while the worker takes no new work. */
+  async round(): Promise<void> {
+    const { drafts, leases } = this.parts;
+    const due = drafts.all.filter((draft) => draft.lease && this.#isUnclaimed(draft) && leases.mustClaim(draft));
+    for (const [job, some] of Map.groupBy(due, (draft) => draft.job)) await this.#claim(job, some);
   }
 
   #isUnclaimed(draft: Draft): boolean {

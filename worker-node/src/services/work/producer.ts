@@ -52,23 +52,24 @@ export class Producer extends Component<ProducerParts> implements Service {
       .catch(() => undefined); // The worker stops.
   }
 
-  /** From now on nothing new is begun, and what is not promised on chain is dropped. */
+  /** From now on nothing new is begun, and what is neither leased nor promised on chain is dropped. */
   drain(): void {
     const { drafts, gate, windDown } = this.parts;
     this.#draining = true;
     // What stands still will not be finished in time. A hub that was just started has no seats yet: it goes on when it is back.
     const standsStill = gate.hold !== undefined && gate.hold.reason !== "no-seat";
     for (const draft of drafts.all) {
-      const isVain = draft.held === undefined || (standsStill && !windDown.keeps(draft));
+      const isVain = (draft.held ?? draft.lease) === undefined || (standsStill && !windDown.keeps(draft));
       if (isVain && draft.stage === "running") draft.drop("the worker stops");
     }
   }
 
-  /** Whether a batch is held on chain or about to be, or has a result that may still be committed. */
+  /** Whether a batch is leased, is held on chain or about to be, or has a result that may still be committed. */
   get unfinished(): boolean {
     return this.parts.drafts.all.some(
       // What waits for the job's budget may wait for a whole window.
-      ({ held, stage, waitsForJob }) => held !== undefined || (stage !== "running" && !waitsForJob),
+      ({ held, lease, stage, waitsForJob }) =>
+        held !== undefined || (stage === "running" ? lease !== undefined : !waitsForJob),
     );
   }
 
@@ -134,13 +135,13 @@ export class Producer extends Component<ProducerParts> implements Service {
   }
 
   #begin(prepared: PreparedJob, choice: Choice, self: Self): void {
-    const { mode, isLong, slots } = choice;
+    const { mode, isLong, lease, slots } = choice;
     const { drafts, runner } = this.parts;
     if (slots.length === 0) return;
     const { job } = prepared;
     prepared.servedAt = steadyNow();
     const begun = slots.map(({ batch }) =>
-      drafts.add({ job, batch, tasks: batchRange(job.spec, batch).count, mode, isLong }),
+      drafts.add({ job, batch, tasks: batchRange(job.spec, batch).count, mode, isLong, lease }),
     );
     if (mode === "claim-first") void this.#claim(prepared, begun, choice, self);
     else for (const draft of begun) void runner.run(draft, prepared);

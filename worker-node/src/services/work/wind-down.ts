@@ -44,7 +44,7 @@ export class WindDown
   }
 
   /**
-   * While the worker stops: drops what is not claimed, and releases the claims whose results would not be revealed in time.
+   * While the worker stops: drops what is neither claimed nor leased, and gives back the batches whose results would not be revealed in time.
    * A release costs at most a quarter of what an expired claim does, and an unrevealed commitment the whole bond.
    *
    * @param seconds Left to compute and commit.
@@ -55,8 +55,9 @@ export class WindDown
     const keepsClaims = config.fleet.enabled || intentSince(dataDir, "restart") >= startedAt;
     for (const draft of drafts.all) {
       if (draft.stage !== "running" && draft.stage !== "computed") continue;
-      if (draft.held === undefined || !(keepsClaims || this.keeps(draft) || this.#endsWithin(draft, seconds)))
-        draft.drop("the worker stops");
+      const isKept = draft.held !== undefined && (keepsClaims || this.keeps(draft));
+      const isAwaited = (draft.held ?? draft.lease) !== undefined;
+      if (!isKept && !(isAwaited && this.#endsWithin(draft, seconds))) draft.drop("the worker stops");
     }
   }
 

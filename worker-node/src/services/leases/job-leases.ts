@@ -1,0 +1,174 @@
+import { describeError } from "@conun/sdk";
+import { steadyNow } from "@conun/sdk/internal";
+import {
+  type HeldLease,
+  LEASE_SECONDS,
+  type LeaseAnswer,
+  type LeaseRequest,
+  MAILBOX_LIMITS,
+  type SignedResult,
+} from "@conun/sdk/internal/pools";
+import { Component } from "../../component.ts";
+import { openClaims } from "../../strategy/claims.ts";
+import { isReserved, type JobView } from "../../strategy/view.ts";
+import type { Shared } from "../service.ts";
+import type { Draft } from "../work/draft.ts";
+import type { MailboxLink } from "./mailbox-link.ts";
+
+/** A mailbox that fails for longer is given up for the chain. Running batches are claimed before their leases lapse. */
+const OUTAGE_MS = 15_000;
+/** A batch without a draft is still reported for so long: until its draft begins, or until the view shows its claim. */
+const LINGER_MS = { granted: 2_000, finished: 15_000 } as const;
+/** While a job has nothing to lease, the mailbox is asked again after this share of the time for which that has lasted. */
+const PAUSE = { share: 0.25, leastMs: 500, mostMs: 15_000 } as const;
+/** The results in one report leave the other half of it to the lists. */
+const RESULT_BYTES = MAILBOX_LIMITS.messageBytes / 2;
+
+interface Held {
+  readonly since: number;
+  lingersUntil: number;
+  draft?: Draft;
+}
+
+interface JobLeasesParts extends Pick<Shared, "drafts" | "gate" | "log" | "market" | "signal" | "wake"> {
+  readonly job: JobView;
+  readonly link: MailboxLink;
+}
+
+/** This worker's leases in one job. One report is on its way at a time, and what comes up meanwhile shares the next. */
+export class JobLeases extends Component<JobLeasesParts> {
+  readonly #held = new Map<number, Held>();
+  readonly #finished = new WeakSet<Draft>();
+  #results: SignedResult[] = [];
+  #request: LeaseRequest | undefined;
+  #next: Promise<LeaseAnswer | undefined> | undefined;
+  #last: Promise<unknown> = Promise.resolve();
+  #answer: LeaseAnswer | undefined;
+  #sentAt = 0;
+  /** When the mailbox counts as unavailable, while it fails. */
+  #givenUpAt: number | undefined;
+  #exhausted: { readonly since: number; readonly askedAt: number; readonly changedAt: number } | undefined;
+  #hasOverdue = false;
+
+  /** Whether batches have to be claimed on chain instead. */
+  get isUnavailable(): boolean {
+    return this.#givenUpAt !== undefined && steadyNow() >= this.#givenUpAt;
+  }
+
+  /** Whether the last request has left no free batch. */
+  get isExhausted(): boolean {
+    return this.#exhausted !== undefined;
+  }
+
+  /** Whether a request may bring anything now. A mailbox that fails is tried only by {@link renew}, for which nothing waits. */
+  isWorthAsking(repeats: boolean): boolean {
+    if (this.#givenUpAt !== undefined) return false;
+    if (repeats) return this.#hasOverdue;
+    if (this.#exhausted?.changedAt !== this.parts.job.changedAt) return true;
+    const { since, askedAt } = this.#exhausted;
+    return steadyNow() >= askedAt + Math.min(PAUSE.mostMs, Math.max(PAUSE.leastMs, PAUSE.share * (askedAt - since)));
+  }
+
+  /** Whether the mailbox's last answer has a draft in one of its lists. */
+  isListed(list: "spare" | "claim", { batch }: Draft): boolean {
+    return this.#answer?.[list].includes(Number(batch)) === true;
+  }
+
+  /** @returns The batches that were granted. */
+  async request(request: LeaseRequest): Promise<readonly number[]> {
+    const { changedAt } = this.parts.job;
+    this.#request = request;
+    const answer = await this.#report();
+    if (answer === undefined) return [];
+    const { granted, left } = answer;
+    const now = steadyNow();
+    const since = granted.length > 0 ? now : (this.#exhausted?.since ?? now);
+    this.#exhausted = left === "free" ? undefined : { since, askedAt: now, changedAt };
+    this.#hasOverdue = left === "overdue";
+    return granted.slice(0, request.count);
+  }
+
+  /** Reports that a batch is computed. @returns False if another worker's result came first. */
+  async finish(draft: Draft, result: SignedResult | undefined): Promise<boolean> {
+    this.#finished.add(draft);
+    if (this.#givenUpAt !== undefined) return true;
+    if (result !== undefined && bytesOf([...this.#results, result]) <= RESULT_BYTES) this.#results.push(result);
+    return (await this.#report())?.lost.includes(Number(draft.batch)) !== true;
+  }
+
+  renew(): void {
+    const { drafts, job } = this.parts;
+    if (steadyNow() < this.#sentAt + 1000 * LEASE_SECONDS.renewal) return;
+    const isProbing = this.#givenUpAt !== undefined && !job.closed;
+    if (isProbing || this.#held.size + drafts.batches(job.id).size > 0) void this.#report();
+  }
+
+  /** Gives back all that is not finished, so that other workers need not wait for it to lapse. */
+  async release(signal: AbortSignal): Promise<void> {
+    if (this.#held.size === 0) return;
+    const held = this.#holdings().filter(({ state }) => state === "finished");
+    await this.parts.link.send({ block: this.parts.market.block, held, claimers: [], results: [] }, signal);
+  }
+
+  #report(): Promise<LeaseAnswer | undefined> {
+    this.#next ??= this.#last.then(() => this.#send());
+    this.#last = this.#next;
+    return this.#next;
+  }
+
+  async #send(): Promise<LeaseAnswer | undefined> {
+    const { job, link, log, market, signal, wake } = this.parts;
+    const claimers = [...new Set(openClaims(job).map(({ operator }) => operator.toLowerCase()))];
+    const report = {
+      block: market.block,
+      held: this.#holdings(),
+      claimers,
+      request: this.#request,
+      results: this.#results,
+    };
+    this.#next = undefined;
+    this.#request = undefined;
+    this.#results = [];
+    this.#sentAt = steadyNow();
+    try {
+      this.#answer = await link.send(report, signal);
+    } catch (cause) {
+      const error = describeError(cause);
+      if (this.#givenUpAt === undefined && !signal.aborted)
+        log.info({ job: job.id, error }, "the mailbox is unavailable");
+      const isRefused = error.code === "STORAGE_NOT_FOUND" || error.code === "STORAGE_DENIED";
+      this.#givenUpAt ??= this.#sentAt + (isRefused ? 0 : OUTAGE_MS);
+      if (isRefused) wake();
+      return undefined;
+    }
+    const now = steadyNow();
+    this.#givenUpAt = undefined;
+    for (const batch of this.#answer.granted)
+      this.#held.set(batch, { since: now, lingersUntil: now + LINGER_MS.granted });
+    if (this.#answer.claim.length > 0) wake();
+    return this.#answer;
+  }
+
+  /** All drafts of the job are reported, also those from before a restart or an outage. */
+  #holdings(): HeldLease[] {
+    const { drafts, gate, job } = this.parts;
+    const now = steadyNow();
+    for (const draft of drafts.all.filter((one) => one.job.id === job.id)) {
+      const { since = draft.startedAt ?? now } = this.#held.get(Number(draft.batch)) ?? {};
+      this.#held.set(Number(draft.batch), { since, draft, lingersUntil: now + LINGER_MS.finished });
+    }
+    const holdings: HeldLease[] = [];
+    for (const [batch, { since, draft, lingersUntil }] of this.#held) {
+      const isFinished = draft !== undefined && (draft.result !== undefined || this.#finished.has(draft));
+      const isOver =
+        draft?.stage === "ended" && (draft.failure !== undefined || !isFinished || isReserved(job, draft.batch));
+      const state = isFinished ? "finished" : gate.hold === undefined ? "running" : "paused";
+      if (isOver || now >= lingersUntil) this.#held.delete(batch);
+      else holdings.push({ batch, seconds: Math.round(now - since) / 1000, state });
+    }
+    return holdings;
+  }
+}
+
+const bytesOf = (results: readonly SignedResult[]): number =>
+  results.reduce((sum, { bundle, signature }) => sum + bundle.length + 2 * signature.length, 0);

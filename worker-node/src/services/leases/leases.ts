@@ -1,0 +1,126 @@
+import { batchCount } from "@conun/sdk";
+import { MAILBOX_LIMITS, resultMessage } from "@conun/sdk/internal/pools";
+import { decodeExtension } from "@conun/sdk/protocol";
+import type { Signer } from "ethers";
+import { Component } from "../../component.ts";
+import { isCoordinator } from "../../config/policy.ts";
+import type { Containers } from "../../runtime/containers.ts";
+import type { Result } from "../../runtime/result.ts";
+import { restsOnPool } from "../../strategy/policy.ts";
+import type { JobView } from "../../strategy/view.ts";
+import type { Service, Shared } from "../service.ts";
+import type { Draft } from "../work/draft.ts";
+import type { PreparedJob } from "../work/preparer.ts";
+import { JobLeases } from "./job-leases.ts";
+import { MailboxLink } from "./mailbox-link.ts";
+
+/** Nothing can be claimed after a job's posting deadline, so running batches are claimed this long before it. */
+const DEADLINE_SECONDS = 600;
+/** A task that has run for less is cheap to start again, whatever it has saved. */
+const CHECKPOINT_SECONDS = 5;
+const TICK_MS = 500;
+/** How long a stopping worker tries to give its leases back. */
+const STOP_MS = 2_000;
+
+interface LeasesParts
+  extends Pick<
+    Shared,
+    "client" | "clock" | "config" | "directory" | "drafts" | "gate" | "log" | "market" | "refusals" | "signal" | "wake"
+  > {
+  readonly containers: Pick<Containers, "hasCheckpoint">;
+}
+
+/** In a trusted lab, batches are leased from their job's mailbox and claimed with their results: docs/design/leases.md. */
+export class Leases extends Component<LeasesParts> implements Service {
+  readonly #jobs = new Map<JobView, JobLeases>();
+  /** Rounds wait for the chain, and leases must not lapse meanwhile. */
+  #timer: NodeJS.Timeout | undefined;
+
+  /** Undefined if the job's batches are to be claimed on chain now. */
+  of({ job, material }: PreparedJob): JobLeases | undefined {
+    // A check must be answered by another member, and its requester waits only so long for a claim.
+    if (!this.#isLeasable(job) || (material.manifest.exclude ?? []).length > 0) return undefined;
+    const leases = this.#jobs.get(job) ?? this.#open(job);
+    return leases.isUnavailable ? undefined : leases;
+  }
+
+  /** Whether a job waits for room here. Then nothing is repeated for other workers. */
+  get isContended(): boolean {
+    const { market, refusals } = this.parts;
+    return [...market.jobs].some(({ id }) => refusals.lacksRoom(id));
+  }
+
+  /** Whether a leased batch cannot wait for its result to be claimed. */
+  mustClaim(draft: Draft): boolean {
+    const { job, batch, busySeconds, needsClaim } = draft;
+    const leases = this.#jobs.get(job);
+    if (needsClaim || leases === undefined || leases.isUnavailable || leases.isListed("claim", draft)) return true;
+    if (leases.isListed("spare", draft)) return false;
+    if (!this.#isLeasable(job)) return true;
+    // A checkpoint is on this machine alone, and only a claim brings its batch back here after a restart.
+    return busySeconds >= CHECKPOINT_SECONDS && this.parts.containers.hasCheckpoint(job, batch);
+  }
+
+  /** Streams the result of a leased batch, and drops its draft if another worker's result came first. */
+  async deliver(draft: Draft, { bundle, resultRoot }: Result): Promise<void> {
+    const batch = Number(draft.batch);
+    const result =
+      bundle.length > MAILBOX_LIMITS.bundleBytes
+        ? undefined
+        : {
+            batch,
+            bundle: Buffer.from(bundle).toString("base64"),
+            signature: await this.#operator.signMessage(resultMessage(draft.job.id, batch, resultRoot)),
+          };
+    const isFirst = (await this.#jobs.get(draft.job)?.finish(draft, result)) !== false;
+    if (!isFirst && isUnclaimed(draft)) draft.drop("another worker has finished the batch first");
+  }
+
+  round(): void {
+    const { drafts, gate, market, wake } = this.parts;
+    for (const job of this.#jobs.keys()) if (market.job(job.id) !== job) this.#jobs.delete(job);
+    if (this.#jobs.size === 0) {
+      clearInterval(this.#timer);
+      this.#timer = undefined;
+    }
+    const isCopy = (draft: Draft): boolean => this.#jobs.get(draft.job)?.isListed("spare", draft) === true;
+    const copies = drafts.all.filter(
+      (draft) => draft.lease === "repeat" && draft.done < draft.tasks && isCopy(draft) && isUnclaimed(draft),
+    );
+    if (copies.length === 0 || gate.hold !== undefined || !this.isContended) return;
+    for (const draft of copies) draft.drop("another job needs the threads of a repeated batch");
+    wake();
+  }
+
+  async stop(): Promise<void> {
+    clearInterval(this.#timer);
+    const signal = AbortSignal.timeout(STOP_MS);
+    await Promise.allSettled([...this.#jobs.values()].map((leases) => leases.release(signal)));
+  }
+
+  get #operator(): Signer {
+    return this.parts.client.signer as Signer;
+  }
+
+  #isLeasable({ spec, sample }: JobView): boolean {
+    const { clock, config, directory } = this.parts;
+    const { trusted, pool } = directory.current ?? {};
+    if (trusted !== true || pool?.id !== decodeExtension(spec).pool || !restsOnPool(spec)) return false;
+    // What other machines compute for this one may be in doubt until it is committed to.
+    if (isCoordinator(config) || config.phones.enabled) return false;
+    const isSmall = sample === undefined && batchCount(spec) <= MAILBOX_LIMITS.batches;
+    return isSmall && clock.now() < spec.postingDeadline - DEADLINE_SECONDS;
+  }
+
+  #open(job: JobView): JobLeases {
+    const leases = new JobLeases({ ...this.parts, job, link: new MailboxLink(job, this.#operator) });
+    this.#jobs.set(job, leases);
+    this.#timer ??= setInterval(() => {
+      for (const one of this.#jobs.values()) one.renew();
+    }, TICK_MS).unref();
+    return leases;
+  }
+}
+
+const isUnclaimed = ({ stage, held, awaitsClaim }: Draft): boolean =>
+  stage === "running" && held === undefined && !awaitsClaim;
