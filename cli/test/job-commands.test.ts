@@ -247,6 +247,7 @@ describe("the options of job commands", function () {
     const explained = await json("job", "explain", value.jobId, "0");
     expect(explained.value).to.include({ stage: "waiting" });
     expect(explained.value.waitsFor).to.match(/^Nothing: /);
+    expect((await command("job", "explain", value.jobId, "0")).stdout).to.match(/because +the job was closed before/);
     expect(String(explained.value.obstacles)).to.match(/too much memory.*too short for any worker/s);
   });
 
@@ -275,7 +276,9 @@ describe("the options of job commands", function () {
     const budget = formatCon((BigInt(String(value.worstCase)) * 3n) / 2n);
     const out = ["--out", path("by-one")];
     const ended = await json("job", "map", PRIMES, ...inputs, ...chosen, "--budget", budget, "--yes", ...out);
-    expect(ended.stderr).to.match(/Some tasks are waiting: 0\.\d+ CON of the budget.*larger --budget/);
+    expect(ended.stderr).to.match(
+      /Some tasks are waiting: the budget is reserved .*\(0\.\d+ CON is free.*larger --budget/,
+    );
     expect(ended.value).to.include({ ok: true, written: 2 });
   });
 
@@ -284,14 +287,16 @@ describe("the options of job commands", function () {
     const { value } = await json("job", "estimate", ...job);
     const budget = ["--budget", formatCon(BigInt(String(value.worstCase)))];
     const child = start("job", "map", ...job, ...budget, "--yes", "--out", path("used-up"));
-    const cancel = await until("it says so", () => /used up: .* job cancel (0x\w+)/.exec(child.log)?.[1], {
+    const cancel = await until("it says so", () => /used up .* job cancel (0x\w+)/.exec(child.log)?.[1], {
       seconds: 90,
       context: () => child.log,
     });
     expect(child.log).to.match(/warning: the budget will run out before the last batch: .*give at least 0\.\d+ CON/);
     let explained = "";
     for (const task of ["0", "1"]) explained += (await command("job", "explain", cancel, task)).stdout;
-    expect(explained).to.include("the budget is used up");
+    const [reason] = /the budget is used up \(.*?\)/.exec(child.log);
+    expect(explained.split(reason)).to.have.length(2);
+    expect((await command("status")).stdout).to.include(reason);
     await json("job", "cancel", cancel, "--yes");
     await child.ended;
     expect(child.log).to.include("1 of 2 tasks");

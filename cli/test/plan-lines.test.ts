@@ -1,7 +1,9 @@
 import { con, type Estimate, NOBODY } from "@conun/sdk";
+import { Names } from "@conun/sdk/internal/status";
 import { encodeExtension, ratesOf } from "@conun/sdk/protocol";
 import { expect } from "chai";
 import { describeTrialEnd, describeTrialWait, planLines, shortPlan } from "../src/commands/job/plan/plan-lines.ts";
+import { poolPlan } from "../src/commands/job/plan/pool-plan.ts";
 import { describeNoCheckpoints, describeSlowness } from "../src/commands/job/plan/warnings.ts";
 import { describeShortfall } from "../src/commands/job/track/short.ts";
 import { aboutCon } from "../src/output/money.ts";
@@ -32,6 +34,14 @@ describe("the plan before a job", () => {
     expect(describeNoCheckpoints({ code: "STATE_TOO_LARGE", message: "Too large.", details: {} })).to.match(
       /Too large/,
     );
+  });
+
+  it("gives a lab the time limit of unmeasured tasks, without the sentence about paying", () => {
+    const limits = { steps: 90_000n, pages: 16n, outputBytes: 1024n };
+    const spec = { ...SPEC, programId: `0x${"1".repeat(64)}`, extension: encodeExtension({ pool: 1 }), limits };
+    const plan = { spec, expected: 1n, guarantee: { kind: "pool" }, unknown: "You pay.", stepsPerSecond: 1000 };
+    const names = new Names({ closed: true, pool: { id: 1, name: "lab" }, machines: [], formerMachines: [] });
+    expect(poolPlan(plan, names, 1n, PRICE.rates, ENGLISH)).to.match(/your quota\n +Each task may run for 90 s\.\n/);
   });
 
   it("has four lines with few digits: price, when results come and are final, what may go wrong", () => {

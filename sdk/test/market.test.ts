@@ -54,6 +54,7 @@ import {
   withdrawUnbonded,
   worstCaseOf,
 } from "../src/index.ts";
+import { Names, readWaitingReasons } from "../src/internal/status.ts";
 import { Bench, runAll, type TestWorker } from "./support/bench.ts";
 import { KEYS } from "./support/keys.ts";
 
@@ -414,6 +415,25 @@ describe("SDK on a real chain", function () {
     const { stage, waitsFor } = await job.explain(0);
     expect(stage).to.equal("refunded");
     expect(waitsFor).to.include("No 2 of its workers agreed.");
+  });
+
+  it("names the budget as the reason if only the smaller last batch, which is taken, would fit", async () => {
+    const terms = { batchSize: 4, replicas: 1, retries: 0 };
+    const ample = await map(terms);
+    const job = await map({ ...terms, budget: await getWorstCase(conun.client, { spec: ample.spec, batch: 0n }) });
+    const shortages = async () => {
+      const reasons = await readWaitingReasons(conun.client, await job.state(), { workers: [], names: new Names() });
+      return reasons.map(({ shortage }) => shortage);
+    };
+    expect(await shortages()).to.eql([]);
+    await workers[0].commit(posted(job), 1n, 0);
+    expect(await shortages()).to.eql(["reserved"]);
+    await workers[0].reveal(job.id, 1n, 0);
+    await bench.pass(2);
+    await settle(conun.client, { spec: job.spec, batches: [1n] });
+    expect(await shortages()).to.eql(["used-up"]);
+    for (const one of [ample, job]) await one.cancel();
+    expect(await shortages()).to.eql([]);
   });
 
   it("tells tasks that workers claimed and gave up from those that ended without a result", async () => {

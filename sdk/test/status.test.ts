@@ -22,7 +22,7 @@ const worker = (report, more = {}) => ({
 });
 const refusing = (refusal, detail) => ({ jobs: [{ id: reportedId(jobId), refusal, detail }] });
 const BUSY = { jobs: [...refusing("waiting").jobs, { id: "other", running: { tasks: 2, requester: ADA } }] };
-const reasonsOf = (...workers) => waitingReasons({ jobId, isBudgetSpent: false }, workers, names);
+const reasonsOf = (...workers) => waitingReasons(jobId, workers, names);
 
 describe("status", () => {
   it("gives each machine's state, and its reason for not taking a job", () => {

@@ -6,7 +6,7 @@ import { BUDGET, expectResults, followed, inputOf, LONG, PROGRAM } from "../../t
 import { whenEvents } from "../../test/lib/market.ts";
 import { useSimulation } from "../../test/lib/simulation/mocha.ts";
 import { until } from "../../test/lib/until.ts";
-import { endless } from "../../vm/test/lib/programs.ts";
+import { echo, endless } from "../../vm/test/lib/programs.ts";
 import { gatedWorker } from "./lib/gated.ts";
 import { primesUpTo, Stage } from "./lib/stage.ts";
 
@@ -88,9 +88,9 @@ describe("a job that its requester stops", function () {
 
   it("closes the checks and reposts of a job with or without a long run, but not its retry", async () => {
     await using conun = await connect();
-    const map = (options) => conun.map(PROGRAM, [inputOf(3)], { ...LONG, ...options });
+    const map = (options) => conun.map(echo, ["1"], { budget: con("1"), ...options });
     for (const isLong of [false, true]) {
-      const job = await map();
+      const job = await (isLong ? conun.map(PROGRAM, [inputOf(3)], LONG) : map());
       if (isLong) await conun.startLongRun(job, { budget: BUDGET });
       const repost = await map({ key: repostKey(job) });
       const checks = [await map({ key: checksKey(job, 1) }), await map({ key: checksKey(repost, 0) })];

@@ -34,6 +34,7 @@ export { rawPath } from "../node/raw-path.ts";
 export { isInside, misencodedName } from "../node/upload/paths.ts";
 export { thisUser } from "../node/user.ts";
 export type { FileTask } from "../requester/plan/inputs.ts";
+export { describeTimeLimit } from "../requester/plan/time-limit.ts";
 export { checkedSections } from "../requester/verify/python-result.ts";
 export { cudaObstacle, type Nvidia } from "../runtimes/cuda.ts";
 

@@ -2,8 +2,9 @@
 
 export { chainTime } from "../client/time.ts";
 export { inputFilesOf } from "../files/file-list.ts";
+export { whyUnclaimable } from "../requester/track/explain.ts";
 export { Families } from "../status/families.ts";
-export { readWaitingReasons } from "../status/job-waiting.ts";
+export { readBudgetReason, readWaitingReasons } from "../status/job-waiting.ts";
 export { describeMachineState, machineOf, stateOf } from "../status/machines.ts";
 export { Names, readNames } from "../status/names.ts";
 export { LOOK_BACK_BLOCKS, postingsIn } from "../status/postings.ts";
@@ -11,7 +12,7 @@ export { type StatusOptions, StatusReader } from "../status/reader.ts";
 export { causeOfRefusal, describeReason, isRoutine } from "../status/reasons.ts";
 export { encodeReport, type ReportedJob, reportedId, type WorkerReport } from "../status/report.ts";
 export { type HeardWorker, hearWorkers, knowsAllWorkers, Roster } from "../status/roster.ts";
-export { waitingAdvice } from "../status/stall.ts";
+export { budgetAdvice, waitingAdvice } from "../status/stall.ts";
 export { liveClaims, stageText, taskCounts } from "../status/tasks.ts";
 export { shortLine, someNames } from "../status/text.ts";
 export type * from "../status/types.ts";

@@ -335,8 +335,12 @@ export class Job {
     let { returned = 0n, unstopped } = (await run?.cancel({ signal, wait: false, now: stops })) ?? {};
     if (stops) {
       const { stopWithChildren } = await import("./on-demand.ts");
-      const open = (posted: Posted): Job => new Job(this.#client, this.#storages, posted);
-      unstopped = (unstopped ?? 0) + (await stopWithChildren(this, open, run !== undefined, options));
+      unstopped = await stopWithChildren(
+        this,
+        (posted) => new Job(this.#client, this.#storages, posted),
+        options,
+        unstopped,
+      );
     }
     const state = await (await this.#engine()).settlement.end(options);
     const now = await chainTime(this.#client);

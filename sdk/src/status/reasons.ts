@@ -4,7 +4,7 @@ import type { Names } from "./names.ts";
 import { reportedId } from "./report.ts";
 import type { HeardWorker } from "./roster.ts";
 import { someNames } from "./text.ts";
-import type { WaitingCause, WaitingReason } from "./types.ts";
+import type { BudgetShortage, WaitingCause, WaitingReason } from "./types.ts";
 
 /** In the order in which reasons are listed. */
 const WORDS: Readonly<Record<WaitingCause, string>> = {
@@ -27,6 +27,12 @@ const WORDS: Readonly<Record<WaitingCause, string>> = {
   "no-report": "has not reported on this job",
 };
 const ORDER = Object.keys(WORDS);
+
+const SHORTAGES: Readonly<Record<BudgetShortage, string>> = {
+  reserved: "the budget is reserved for batches that are not paid yet",
+  unfunded: "the job's project has not paid enough yet",
+  "used-up": "the budget is used up",
+};
 
 /** The workers' refusal codes of each cause. Any other code is `declined`. */
 const REFUSALS: readonly (readonly [WaitingCause, readonly string[]])[] = [
@@ -76,13 +82,11 @@ function causeAt(worker: HeardWorker, jobId: string): { cause: WaitingCause; det
 
 /** @param workers Those that may claim the job. */
 export function waitingReasons(
-  { jobId, isBudgetSpent }: { readonly jobId: string; readonly isBudgetSpent: boolean },
+  jobId: string,
   workers: readonly HeardWorker[],
   names: Pick<Names, "user">,
 ): WaitingReason[] {
-  if (isBudgetSpent || workers.length === 0) {
-    return [{ cause: isBudgetSpent ? "budget" : "no-machines", machines: [], users: [], detail: undefined }];
-  }
+  if (workers.length === 0) return [{ cause: "no-machines", machines: [], users: [], detail: undefined }];
   const reasons = new Map<string, WaitingReason>();
   for (const worker of workers) {
     const { cause, detail } = causeAt(worker, jobId);
@@ -96,8 +100,9 @@ export function waitingReasons(
   return [...reasons.values()].sort((a, b) => ORDER.indexOf(a.cause) - ORDER.indexOf(b.cause));
 }
 
-export function describeReason({ cause, machines, users, detail }: WaitingReason): string {
+export function describeReason({ cause, shortage, machines, users, detail }: WaitingReason): string {
   const where = machines.length === 0 ? "" : `${someNames(machines)}: `;
   const whose = users.length === 0 ? "" : ` with jobs of ${someNames(users)}`;
-  return `${where}${WORDS[cause]}${whose}${detail === undefined ? "" : ` (${detail})`}`;
+  const words = shortage === undefined ? WORDS[cause] : SHORTAGES[shortage];
+  return `${where}${words}${whose}${detail === undefined ? "" : ` (${detail})`}`;
 }

@@ -10,13 +10,21 @@ const PATIENCE_SECONDS = { refused: 10, unexplained: 180 } as const;
 
 type Job = Pick<JobState, "jobId" | "spec">;
 
+export function budgetAdvice({ jobId, spec }: Job, { shortage }: WaitingReason): string {
+  if (shortage === "unfunded") return `\`conun research show ${spec.project}\` lists the announced payments.`;
+  const fund = `\`conun job fund ${jobId} AMOUNT\` adds to the budget`;
+  if (shortage === "used-up") return `${fund}, and \`conun job cancel ${jobId}\` ends the job.`;
+  return `${fund}. A larger --budget runs more batches at once, and the unspent part is refunded.`;
+}
+
 export function waitingAdvice({ jobId, spec }: Job, reasons: readonly WaitingReason[], { directory }: Names): string[] {
   const { pool } = decodeExtension(spec);
   const has = (wanted: WaitingCause): boolean => reasons.some(({ cause }) => cause === wanted);
   const whom = directory?.pool?.id === pool ? "--invited" : `--pool ${pool} --requester ${spec.requester}`;
   const allow = `conun-worker containers allow ${whom}`;
+  const budget = reasons.find(({ cause }) => cause === "budget");
   return [
-    has("budget") && `\`conun job fund ${jobId} AMOUNT\` adds to the budget.`,
+    budget !== undefined && budgetAdvice({ jobId, spec }, budget),
     (has("no-report") || has("declined")) && "`conun-worker why` on a machine says more.",
     pool !== 0 &&
       (has("not-allowed") || has("no-report")) &&

@@ -70,14 +70,19 @@ export type WaitingCause =
   | "declined"
   | "no-report";
 
+/** `reserved` passes when other batches are paid, and `unfunded` when the job's project pays. */
+export type BudgetShortage = "reserved" | "unfunded" | "used-up";
+
 /** Why some machines do not take a job's waiting tasks. */
 export interface WaitingReason {
   readonly cause: WaitingCause;
+  /** For `budget`, unless only a machine reports it. */
+  readonly shortage?: BudgetShortage;
   /** Their names; empty if the cause is the job's own. */
   readonly machines: readonly string[];
   /** For `busy`: whose jobs they run. */
   readonly users: readonly string[];
-  /** The worker's figures or words, in English. */
+  /** Figures, or the worker's words, in English. */
   readonly detail: string | undefined;
 }
 

@@ -254,7 +254,8 @@ export async function estimateCommand(
     const paid = "unknown" in prices ? prices : withoutCursor(prices);
     const value = { ok: true, ...withoutOutputs(estimate), prices: paid };
     const long = await longPlan(context, conun, estimate, estimate.spec.budget, options);
-    const shown = { ...estimate, isDeterministic: staged.traits.isDeterministic };
+    const { isDeterministic, stepsPerSecond } = staged.traits;
+    const shown = { ...estimate, isDeterministic, stepsPerSecond };
     context.out.result(value, await describeEstimate(shown, conun.client, readerOf(context), prices, long));
   });
 }

@@ -65,15 +65,16 @@ export async function tasksHeldAfterStop(
 /**
  * Stops a job with its checks, backups and reposts, and has those refunded.
  *
- * @param isStopped Whether the job itself has been stopped already, with its long run.
+ * @param unstoppedSegments Given if the job itself has been stopped with its long run: what workers still hold of that.
  * @returns As {@link stopJobs}.
  */
 export async function stopWithChildren(
   job: JobView,
   jobOf: (posted: PostedJob) => JobView,
-  isStopped: boolean,
   options: WriteOptions,
+  unstoppedSegments: number | undefined,
 ): Promise<number> {
+  const isStopped = unstoppedSegments !== undefined;
   const { signal } = options;
   const findChildren = async (): Promise<JobView[]> => (await descendantsOf(job, DEPENDENT_ROLES, signal)).map(jobOf);
   let children: JobView[] = [];
@@ -87,7 +88,7 @@ export async function stopWithChildren(
   };
   const unstopped = await stopJobs({ list, close, signal });
   await Promise.all(children.map((child) => child.cancel(options)));
-  return unstopped;
+  return unstopped + (unstoppedSegments ?? 0);
 }
 
 /** Whether the administrator has stopped a job, or its requester, perhaps from another process. It then gets no further child job. */

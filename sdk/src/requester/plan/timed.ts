@@ -15,6 +15,7 @@ import { BATCHES_AT_ONCE, type CostEstimate, type CostView, FUNDS_PARTS, stepsHe
 import { wantedBatchSeconds } from "./lengths.ts";
 import type { ChainView, WorkView } from "./plan.ts";
 import { planPrices } from "./prices.ts";
+import { describeTimeLimit } from "./time-limit.ts";
 import { budgetCeiling, budgetParts, FEW_TASKS, TIME_LIMIT, tasksAtLimit, unmeasuredBatchSize } from "./unmeasured.ts";
 
 /** The time limit in multiples of the longest measured task: by default, and at least where the budget is small. */
@@ -163,7 +164,7 @@ export function timedCost(
 }
 
 /** What an estimate cannot say of such a job, for the user. */
-export function describeUnknown({ limits }: JobSpec, stepsPerSecond: number): string {
-  const limit = `Each task may run for ${Number(limits.steps) / stepsPerSecond} s.`;
+export function describeUnknown(spec: JobSpec, stepsPerSecond: number): string {
+  const limit = describeTimeLimit(spec, stepsPerSecond);
   return `How long a task takes is unknown until a member has run one; you pay for the time used, up to the budget. ${limit}`;
 }

@@ -82,16 +82,22 @@ const WAITS_FOR: Readonly<Record<Stage, string>> = {
   refunded: "Nothing: it ended without a result.",
 };
 
-function waitsFor(stage: Stage, batch: BatchState, { closed, spec }: JobState, now: number): string {
+/** Why the chain lets nobody claim a waiting batch any more; undefined if it still does. */
+export function whyUnclaimable(state: JobState, batch: BatchState, now: number): string | undefined {
+  if (!isOver(state, now)) return undefined;
+  const { closed } = state;
+  const isLate = closed ? "the job was closed" : "the time to claim it was over";
+  const came = batch.assignments.length === 0 ? "anyone claimed it" : "anyone who claimed it had a result";
+  return `${isLate} before ${came}.${closed ? "" : " Its requester gets the budget back by ending the job."}`;
+}
+
+function waitsFor(stage: Stage, batch: BatchState, state: JobState, now: number): string {
   if (current(batch).some(({ status, contests }) => status === "revealed" && contests > 0)) {
     return "The end of the open challenges and data requests.";
   }
-  if (stage === "waiting" && isOver({ closed, spec }, now)) {
-    const isLate = closed ? "the job was closed" : "the time to claim it was over";
-    const came = batch.assignments.length === 0 ? "anyone claimed it" : "anyone who claimed it had a result";
-    return `Nothing: ${isLate} before ${came}.${closed ? "" : " Its requester gets the budget back by ending the job."}`;
-  }
-  return stage === "refunded" ? `${WAITS_FOR.refunded} ${whyUnsolved(spec, batch)}` : WAITS_FOR[stage];
+  const unclaimable = stage === "waiting" && whyUnclaimable(state, batch, now);
+  if (unclaimable) return `Nothing: ${unclaimable}`;
+  return stage === "refunded" ? `${WAITS_FOR.refunded} ${whyUnsolved(state.spec, batch)}` : WAITS_FOR[stage];
 }
 
 type Sentences = { readonly [N in MarketEvent["name"]]?: (event: MarketEvent<N>, judged?: boolean) => string };

@@ -24,14 +24,17 @@ const natural = new Intl.Collator("en", { numeric: true });
 const byName = (a: string, b: string) => natural.compare(a.normalize(), b.normalize()) || (a < b ? -1 : 1);
 
 /** What is reported about entries, by the reason. */
+const WARNINGS = {
+  broken: "skipped broken links",
+  linkedFolder: "skipped links to folders",
+  special: "skipped pipes, sockets and devices",
+  subfolder: "skipped subfolders (to include them, give the folder without --inputs)",
+  results: "skipped results of earlier jobs (to use them as inputs, name their folder)",
+  numbered: "these folders look like results of earlier jobs, but are used as inputs",
+  notFinal: "the inputs are results that are not final yet, as this file says",
+} as const;
 const NOTES = {
-  broken: "warning: skipped broken links",
-  linkedFolder: "warning: skipped links to folders",
-  special: "warning: skipped pipes, sockets and devices",
-  subfolder: "warning: skipped subfolders (to include them, give the folder without --inputs)",
-  results: "warning: skipped results of earlier jobs (to use them as inputs, name their folder)",
-  numbered: "warning: these folders look like results of earlier jobs, but are used as inputs",
-  notFinal: "warning: the inputs are results that are not final yet, as this file says",
+  ...WARNINGS,
   output: "skipped this command's own output",
   index: "skipped the index of an earlier job",
   junk: "skipped system, lock and backup files",
@@ -61,11 +64,13 @@ export async function listInputs(folder: string, options: ListingOptions): Promi
   const real = (path: string) => realpath(path).catch(() => resolve(path));
   const outputs = new Set(await Promise.all((options.outputs ?? []).flatMap((path) => path ?? []).map(real)));
   const source = { folder, root, outputs, recursive: options.recursive };
-  let listing = await new Walk(source, true).run();
-  // A folder that holds nothing but folders of results was named for them.
-  if (listing.names.length === 0) listing = await new Walk(source, false).run();
+  const listing = await new Walk(source, true).run();
   if (listing.names.length > 0) return listing;
-  const notes = listing.notes.map((note) => `; ${note.replace(/^warning: /, "")}`).join("");
+  // A folder that holds nothing but folders of results was named for them.
+  const walk = new Walk(source, false);
+  const withResults = await walk.run();
+  if (withResults.names.length > 0) return withResults;
+  const notes = ["", ...walk.notes("")].join("; ");
   if (options.recursive) throw cliError("INPUTS_EMPTY", `The folder ${folder} contains no files${notes}.`);
   throw cliError("INPUTS_EMPTY", `The folder ${folder} has no files at its top level${notes}.`, {
     hint: "To include subfolders, give the folder after the program, without --inputs.",
@@ -92,9 +97,15 @@ class Walk {
     this.#skipsResults = skipsResults;
   }
 
+  notes(warningPrefix: string): string[] {
+    return [...this.#noted].map(
+      ([reason, names]) => `${reason in WARNINGS ? warningPrefix : ""}${NOTES[reason]}: ${listed(names)}`,
+    );
+  }
+
   async run(): Promise<Listing> {
     await this.#folder("");
-    const notes = [...this.#noted].map(([reason, names]) => `${NOTES[reason]}: ${listed(names)}`);
+    const notes = this.notes("warning: ");
     return { names: this.#source.recursive ? this.#names : this.#names.sort(), outside: this.#outside, notes };
   }
 

@@ -82,7 +82,7 @@ export async function agreeOnBudget(
   { taskCount, reused, rows, takeOwn, onWarning, mayPostEarly = false }: Known,
 ): Promise<Agreed | undefined> {
   const { client } = conun;
-  const { isDeterministic } = program.traits;
+  const { isDeterministic, stepsPerSecond } = program.traits;
   const warn = (text: string | undefined) => text !== undefined && context.out.note(`warning: ${text}`);
   warn(describeHurry(options.matchTimeout));
   // Reused results show that the program works, and the tasks that remain may be just those that always fail.
@@ -145,7 +145,7 @@ export async function agreeOnBudget(
   // With a key the job may be posted, and paid, already.
   const require = options.prepaid ? requirePrepaid : checkBalance;
   if (options.key === undefined) await require(client, budget, signal);
-  const shown = { ...estimate, check: options.check, isDeterministic };
+  const shown = { ...estimate, check: options.check, isDeterministic, stepsPerSecond };
   const trusted = poolPlan(shown, await readNames(client, context.signal), budget, ...money());
   if (trusted === undefined && estimate.spec.resolver === NOBODY) warn(QUORUM_WARNING);
   const shortfall = describeShortfall(estimate.spec, estimate, estimate.measured);

@@ -1,5 +1,5 @@
 import { batchCount, type Estimate, type LoadedProgram } from "@conun/sdk";
-import { OPEN_OUTPUT_LIMIT } from "@conun/sdk/internal/node";
+import { describeTimeLimit, OPEN_OUTPUT_LIMIT } from "@conun/sdk/internal/node";
 import type { Names } from "@conun/sdk/internal/status";
 import { taskLimitsOf } from "@conun/sdk/private";
 import { decodeExtension, pricePerHour, type Rates, referencePriceOf } from "@conun/sdk/protocol";
@@ -14,7 +14,9 @@ type Plan = Pick<Estimate, "spec" | "measured" | "expected" | "unknown" | "reade
   Checking &
   ProgramKind;
 
-export type ProgramKind = Pick<LoadedProgram["traits"], "isDeterministic">;
+export type ProgramKind = Pick<LoadedProgram["traits"], "isDeterministic"> & {
+  readonly stepsPerSecond?: number | undefined;
+};
 
 /** A program's text need not show that it depends on these. */
 const MAY_DIFFER: readonly Row[] = [
@@ -35,7 +37,7 @@ function checksText({ check }: Checking, isTrusted: boolean): string {
 
 /** The plan of a job that rests on trust in a pool; undefined for other jobs. @param budget Wei. */
 export function poolPlan(plan: Plan, names: Names, budget: bigint, rates: Rates, reader: Reader): string | undefined {
-  const { spec, measured, expected, guarantee, unknown, readers = [] } = plan;
+  const { spec, measured, expected, guarantee, unknown, stepsPerSecond, readers = [] } = plan;
   if (guarantee?.kind !== "pool") return undefined;
   const batches = count(Number(batchCount(spec)), "batch", "batches");
   const sizes =
@@ -53,7 +55,7 @@ export function poolPlan(plan: Plan, names: Names, budget: bigint, rates: Rates,
   const terms: Row[] = isLab
     ? [
         ["usage", `${bound} ${threadHours(expected)}; only the time used counts against your quota`],
-        ["", unknown?.replace(/^[^.]*\. /, "")],
+        ["", unknown && stepsPerSecond ? describeTimeLimit(spec, stepsPerSecond) : undefined],
         ["reserved", `${threadHours(budget)} (${aboutCon(budget)}), until the job ends`],
         ["guarantee", `The lab's machines are trusted, and ${checksText(plan, names.isTrusted(pool))}.`],
         [

@@ -1,6 +1,6 @@
 import { roughCon } from "@conun/cli-kit";
 import { OPEN_OUTPUT_LIMIT } from "@conun/sdk/internal/node";
-import { readNames } from "@conun/sdk/internal/status";
+import { describeReason, readNames } from "@conun/sdk/internal/status";
 import { taskLimitsOf } from "@conun/sdk/private";
 import { isSuspended } from "@conun/vm";
 import { connect } from "../../../connect.ts";
@@ -17,10 +17,6 @@ import { outcome } from "../results/results.ts";
 import { obstaclesOf } from "./obstacles.ts";
 import { segmentsTable, taskText, taskValue } from "./segments.ts";
 import { whereaboutsOf } from "./whereabouts.ts";
-
-/** The chain knows every cause but the administrator's stop. */
-const whyStopped = (waitsFor: string): string =>
-  /^Nothing: (.*)/.exec(waitsFor)?.[1] ?? "the administrator has stopped the job or revoked its user.";
 
 /**
  * `conun job explain JOB TASK`: what happened to a task, with transactions, times and cost.
@@ -42,8 +38,8 @@ export async function explainCommand(
   const { batch, stage, waitsFor, timeline: entries, paid } = explanation;
   const replayed = replay ? await job.replay(task, { signal: context.signal }) : undefined;
   const { rows, ...whereabouts } = await whereaboutsOf(context, job, batch);
-  const obstacles = stage === "waiting" ? await obstaclesOf(conun, job, batch.batch, context.signal) : [];
-  const { stopped } = whereabouts;
+  const obstacles = stage === "waiting" ? await obstaclesOf(conun, job, context.signal) : [];
+  const { stopped, reasons } = whereabouts;
   const chain = (await (await job.longRun(context))?.state(context))?.tasks[task];
   const ending = replayed && chain && isSuspended(replayed) ? "its first segment saved a checkpoint" : undefined;
   const isCut = replayed?.trap === "outputLimit" && Number(taskLimitsOf(job.spec).outputBytes) === OPEN_OUTPUT_LIMIT;
@@ -55,7 +51,7 @@ export async function explainCommand(
       ok: true,
       ...explanation,
       guarantee,
-      obstacles,
+      obstacles: [...obstacles, ...reasons.filter(({ shortage }) => shortage !== undefined).map(describeReason)],
       ...whereabouts,
       timeline: told,
       ...(finished.runs.length > 0 && { runs: finished.runs }),
@@ -73,7 +69,7 @@ export async function explainCommand(
         ],
         ["guarantee", guarantee && guaranteeText(guarantee, job.spec, await readNames(job.client, context.signal))],
         ["stage", stopped ? "stopped" : stage],
-        stopped ? ["because", whyStopped(waitsFor)] : ["waiting for", waitsFor],
+        ["waiting for", stopped ? undefined : waitsFor],
         ...rows,
         ...(stopped ? [] : obstacles).map((text, i) => [i === 0 ? "may deter workers" : "", text] as const),
         ...finished.rows,

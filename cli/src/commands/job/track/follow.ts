@@ -2,6 +2,7 @@ import { setTimeout as sleep } from "node:timers/promises";
 import { duration, roughCon } from "@conun/cli-kit";
 import type { CheckProgress, Job, LongRunState, Progress, WrongResult } from "@conun/sdk";
 import { LONGEST_TIMER_MS, outageLimit, waitingText } from "@conun/sdk/internal";
+import { type BudgetShortage, budgetAdvice, describeReason, readBudgetReason } from "@conun/sdk/internal/status";
 import type { Conun } from "@conun/sdk/node";
 import type { Context } from "../../../globals.ts";
 import { COMMAND } from "../../../name.ts";
@@ -10,7 +11,6 @@ import { count, mibText } from "../../../output/output.ts";
 import { PATIENCE_MS, type ProgressBar, waitingBar } from "../../../output/progress.ts";
 import { obstaclesOf } from "./obstacles.ts";
 import { segmentsText } from "./segments.ts";
-import { shortText, usedUpText } from "./short.ts";
 import { watchSilence } from "./silence.ts";
 import { type Arrival, secondsLeft } from "./time-left.ts";
 
@@ -39,7 +39,7 @@ export class JobScreen implements Disposable {
   readonly #isSparse: boolean;
   readonly #silence: ReturnType<typeof watchSilence>;
   readonly #over = new AbortController();
-  readonly #hints = new Set([shortText, usedUpText]);
+  readonly #notedShortages = new Set<BudgetShortage>();
   #shown: { readonly job: Job; readonly since: number; readonly before: number; progress: Progress } | undefined;
   #checked: Pick<CheckProgress, "results" | "recomputed"> = { results: 0, recomputed: 0 };
   /** Only workers' results: those of the local trial say nothing about the workers' rate. */
@@ -103,7 +103,10 @@ export class JobScreen implements Disposable {
     // No more polls of this job follow.
     if (progress.done) this.#silence.pause();
     // A batch that was computed locally still waits on the chain, but holds nothing up.
-    else if (this.#checked.results < progress.tasks) void this.#hint(job, progress);
+    else if (this.#checked.results < progress.tasks && isInterrupted(progress)) {
+      // If the chain does not answer, the next change of progress asks again.
+      this.#explainBudget(job).catch(() => undefined);
+    }
     this.#draw();
   }
 
@@ -221,13 +224,17 @@ export class JobScreen implements Disposable {
     return this.#isSparse && this.#tenth === before;
   }
 
-  /** Says once that the budget holds the job up. Where the chain is silent, it is tried again at the next change. */
-  async #hint(job: Job, progress: Progress): Promise<void> {
+  /** Notes each kind of shortage once. @returns Whether the budget holds the job up. */
+  async #explainBudget(job: Job): Promise<boolean> {
     const { signal } = this.#over;
-    for (const hint of [...this.#hints]) {
-      const text = await hint(this.#conun, job, progress, signal).catch(() => undefined);
-      if (text !== undefined && !signal.aborted && this.#hints.delete(hint)) this.note(text);
+    const state = await job.state({ signal });
+    const reason = await readBudgetReason(job.client, state, signal);
+    if (reason?.shortage === undefined) return false;
+    if (!signal.aborted && !this.#notedShortages.has(reason.shortage)) {
+      this.#notedShortages.add(reason.shortage);
+      this.note(`Some tasks are waiting: ${describeReason(reason)}. ${budgetAdvice(state, reason)}`);
     }
+    return true;
   }
 
   async #explainUnclaimed(job: Job): Promise<void> {
@@ -242,8 +249,9 @@ export class JobScreen implements Disposable {
     if (isUnclaimed()) this.detail(workersText(manifest?.program.size));
     await sleep(UNCLAIMED_MS, undefined, { signal });
     if (!isUnclaimed()) return;
-    const obstacles = await obstaclesOf(this.#conun, job, 0n, signal);
-    if (obstacles.length === 0 && this.#queued !== undefined) return;
+    const isShort = await this.#explainBudget(job);
+    const obstacles = await obstaclesOf(this.#conun, job, signal);
+    if (obstacles.length === 0 && (isShort || this.#queued !== undefined)) return;
     const isTrusted = (await job.guarantee({ signal })).kind === "pool";
     const usual = `workers ${isTrusted ? "download the program" : "compute"} before they claim, or none is available. For details: ${COMMAND} job explain ${job.id} 0`;
     this.note(
@@ -252,6 +260,10 @@ export class JobScreen implements Disposable {
     );
   }
 }
+
+/** Whether work has begun, but tasks wait and none is claimed. */
+const isInterrupted = ({ waiting, claimed, committed, revealed, spent }: Progress): boolean =>
+  waiting > 0 && claimed === 0 && (committed + revealed > 0 || spent > 0n);
 
 /** Why nothing is claimed at first. @param bytes Of the program, if that is known. */
 export function workersText(bytes = 0): string {

@@ -15,6 +15,7 @@ import {
   stateOf,
   type WaitingReason,
   waitingAdvice,
+  whyUnclaimable,
 } from "@conun/sdk/internal/status";
 import { decodeExtension } from "@conun/sdk/protocol";
 import { networkOf } from "../../../connect.ts";
@@ -46,10 +47,14 @@ export async function whereaboutsOf(
     chainTime(client, signal),
   ]);
   const stage = stageText(names.withStop(state), batch, now);
+  if (stage === "stopped") {
+    const why = whyUnclaimable(state, batch, now) ?? "the administrator has stopped the job or revoked its user.";
+    return { stopped: true, claims: [], reasons: [], rows: [["because", why]] };
+  }
   if (stage === "waiting") {
     const known = await new Roster(client).workersOf(decodeExtension(state.spec).pool, names, signal);
     const workers = await hearWorkers(known, names, storage, signal);
-    const reasons = await readWaitingReasons(client, state, { workers, names }, signal);
+    const reasons = await readWaitingReasons(client, state, { workers, names, batch: batch.batch }, signal);
     const rows = [
       ...labelled("because", reasons.map(describeReason)),
       ...labelled("what to do", waitingAdvice(state, reasons, names)),
@@ -68,5 +73,5 @@ export async function whereaboutsOf(
     (claim) =>
       `${claim.name} (${describeMachineState(claim)}); deadline ${timeText(claim.deadline)}, in ${duration(claim.deadline - now)}`,
   );
-  return { stopped: stage === "stopped", claims, reasons: [], rows: labelled("claimed by", lines) };
+  return { stopped: false, claims, reasons: [], rows: labelled("claimed by", lines) };
 }
