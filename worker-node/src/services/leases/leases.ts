@@ -25,7 +25,18 @@ const STOP_MS = 2_000;
 interface LeasesParts
   extends Pick<
     Shared,
-    "client" | "clock" | "config" | "directory" | "drafts" | "gate" | "log" | "market" | "refusals" | "signal" | "wake"
+    | "client"
+    | "clock"
+    | "computer"
+    | "config"
+    | "directory"
+    | "drafts"
+    | "gate"
+    | "log"
+    | "market"
+    | "refusals"
+    | "signal"
+    | "wake"
   > {
   readonly containers: Pick<Containers, "hasCheckpoint">;
 }
@@ -46,7 +57,11 @@ export class Leases extends Component<LeasesParts> implements Service {
 
   /** Whether a job waits for room here. Then nothing is repeated for other workers. */
   get isContended(): boolean {
-    const { market, refusals } = this.parts;
+    const { computer, drafts, market, refusals } = this.parts;
+    // Behind batches that are expected to be short, a job is not refused but queued.
+    const isQueued = (draft: Draft): boolean =>
+      draft.lease !== "repeat" && draft.isActive && draft.started < draft.tasks;
+    if (drafts.unfinished() > computer.cores && drafts.all.some(isQueued)) return true;
     return [...market.jobs].some(({ id }) => refusals.lacksRoom(id));
   }
 

@@ -124,9 +124,12 @@ export class BatchChoice extends Component<
     const plan = needs
       ? this.#planReserved(prepared, needs, least, scope, leases !== undefined)
       : this.#plan(prepared, least, hasLateAudit, exchange?.draft);
-    const limit = "reason" in plan ? plan : this.#room(prepared, held, plan.batches);
+    const repeats = scope === "repeats";
+    // A batch is repeated only once, so its copy must not wait in a queue.
+    const most =
+      repeats && !needs ? Math.max(1, Math.ceil(this.#freeCores(job, () => true) / job.spec.batchSize)) : Infinity;
+    const limit = "reason" in plan ? plan : this.#room(prepared, held, Math.min(most, plan.batches));
     if (leases !== undefined) {
-      const repeats = scope === "repeats";
       const slots = await this.parts.leaseChoice.take(prepared, self, leases, { room: limit, repeats });
       return "reason" in plan
         ? []
@@ -190,7 +193,8 @@ export class BatchChoice extends Component<
   async backups(prepared: PreparedJob, held: Allocation): Promise<Choice | undefined> {
     const { leases, order, preparer, profit } = this.parts;
     const { job } = prepared;
-    if (leases.of(prepared)?.isWorthAsking(true) && !leases.isContended)
+    const mayStart = (): boolean => prepared.needs !== undefined || this.#freeCores(job, () => true) > 0;
+    if (leases.of(prepared)?.isWorthAsking(true) && !leases.isContended && mayStart())
       return (await this.#choose(prepared, held, "repeats", undefined))[0];
     if (backupDelayOf(job.spec) === 0) return undefined;
     const idle = this.#freeCores(job, () => true);
