@@ -304,6 +304,26 @@ describe("the container runtime", function () {
       }
     });
 
+    it("shares the allowed threads among more tasks, and slows their clocks equally", async () => {
+      const deleted = join(bench.folder, "deleted-by-crun");
+      const podman = podmanBesideCrun(`[ "$3" != delete ] || : >${deleted}`);
+      const limited = await bench.openTested("main", { podman, maxThreads: 1 });
+      rmSync(deleted, { force: true });
+      using program = await bench.load(limited);
+      const quota = "cat /sys/fs/cgroup/cpu.max /sys/fs/cgroup/cpu/cpu.cfs_quota_us 2>/dev/null | head -c 5";
+      const untilQuota = (digits) => `until [ "$(${quota})" = ${digits} ]; do sleep 0.05; done`;
+      const first = run(`: >/tmp/alone; ${untilQuota(50000)}; : >/tmp/halved; ${untilQuota(10000)}`, {}, program);
+      await reached("alone");
+      const began = performance.now();
+      const second = program.run(shellTask(`${untilQuota(50000)}; : >/tmp/beside; sleep 0.5; ${WAIT}`));
+      await reached("halved");
+      proceed(await reached("beside"));
+      expect(Number((await second).steps) / 1000).to.be.below(0.6 * (performance.now() - began));
+      expect((await first).ending).to.equal(0);
+      await until("both are removed", () => listed("work").length === 0);
+      expect(existsSync(deleted), "a container that has exited needs no `crun delete`").to.equal(false);
+    });
+
     it("allows an output of exactly the limit, and an input above the disk limit", async () => {
       const options = { stdin: Buffer.alloc(9 * MIB, "x"), limits: { outputBytes: 5 } };
       expect(await run("sleep 0.7; head -c 5", options)).to.include({ ending: 0, stdout: "xxxxx" });
@@ -348,11 +368,16 @@ describe("the container runtime", function () {
 
     it("a signal to Podman does not reach the task, and Podman's arguments show no variables", async () => {
       const script = `trap exit TERM; cat /checkpoint/row && exit; echo 2 >/checkpoint/row; : >/tmp/proxy; ${WAIT}`;
-      const running = run(script, { key: "proxy" }, withPodman);
+      const untested = await bench.open("main");
+      using program = await bench.load(untested);
+      const running = run(script, { key: "proxy" }, program);
       const [podman] = childrenOf(sentinelOf(await reached("proxy")));
       expect(readFileSync(`/proc/${podman}/cmdline`, "utf8"))
         .to.include("--env-file")
         .and.not.include("CONUN_SEED");
+      // A task can run before Podman has recorded its start, but it cannot be paused before.
+      await untested.pause();
+      await untested.resume();
       process.kill(podman, "SIGTERM");
       expect(await running).to.include({ ending: 0, stdout: "2\n" });
     });
@@ -365,6 +390,16 @@ describe("the container runtime", function () {
       process.kill(crun, "SIGKILL");
       expect(await running).to.include({ ending: 0, stdout: "2\n" });
       expect(processesOf("sleep", time)).to.deep.equal([]);
+    });
+
+    it("tasks go on when the shell that starts them is killed", async () => {
+      const running = run(`: >/tmp/starter; ${WAIT}; echo first`);
+      const tmp = await reached("starter");
+      const starter = childrenOf(process.pid).find((pid) => processesOf("/bin/sh", "-s").includes(`${pid}`));
+      process.kill(starter, "SIGKILL");
+      await until("the shell is gone", () => !existsSync(`/proc/${starter}`));
+      proceed(tmp);
+      expect([(await running).stdout, (await run("echo next")).stdout]).to.deep.equal(["first\n", "next\n"]);
     });
 
     it("a container that crun refuses is left to Podman", async () => {
@@ -498,7 +533,9 @@ describe("the container runtime", function () {
           expect(processesOf("sleep", time), "a live process keeps its container").to.have.length(1);
           // Stopped, it cannot react to the death of its children.
           worker.kill("SIGSTOP");
-          for (const pid of killsGuard ? childrenOf(worker.pid) : []) process.kill(-pid, "SIGKILL");
+          const sentinels = sentinelsIn(join(bench.folder, "main", "work", `${worker.pid}-`));
+          for (const pid of killsGuard ? new Set([...childrenOf(worker.pid), ...sentinels]) : [])
+            process.kill(-pid, "SIGKILL");
         } finally {
           worker.kill("SIGKILL");
           await once(worker, "exit");
@@ -681,8 +718,18 @@ describe("the container runtime", function () {
 
 const childrenOf = (pid) => readFileSync(`/proc/${pid}/task/${pid}/children`, "utf8").trim().split(" ").map(Number);
 
-/** The shell that waits for the container with this /tmp. */
-const sentinelOf = (tmp) =>
+/** The shells that wait for the containers whose folders begin with this path. Unlike their guards, they lead a process group. */
+const sentinelsIn = (path) =>
   processesOf("/bin/sh", "conun-task.sh")
     .map(Number)
-    .find((pid) => childrenOf(process.pid).includes(pid) && readlinkSync(`/proc/${pid}/cwd`) === join(tmp, ".."));
+    .filter((pid) => {
+      try {
+        const group = Number(readFileSync(`/proc/${pid}/stat`, "utf8").split(" ")[4]);
+        return group === pid && readlinkSync(`/proc/${pid}/cwd`).startsWith(path);
+      } catch {
+        return false;
+      }
+    });
+
+/** That of the container with this /tmp. */
+const sentinelOf = (tmp) => sentinelsIn(join(tmp, ".."))[0];

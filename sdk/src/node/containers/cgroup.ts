@@ -4,6 +4,8 @@ import { setTimeout as sleep } from "node:timers/promises";
 
 export const CGROUP_ROOT = "/sys/fs/cgroup";
 const MAX_FREEZE_WAIT_MS = 10_000;
+/** The period of the quota that Podman sets for `--cpus`. */
+const CPU_PERIOD_MICROSECONDS = 100_000;
 
 export const hasUnifiedCgroups = (): boolean => existsSync(join(CGROUP_ROOT, "cgroup.controllers"));
 
@@ -28,15 +30,17 @@ export class Cgroup {
   readonly #isUnified: boolean;
   readonly #memory: string;
   readonly #cpu: string;
+  readonly #quota: string | undefined;
   readonly #freezer: string | undefined;
   /** The container's own group first. crun nests it in a systemd scope, and either may count a refused process. */
   readonly #pids: readonly [string, ...string[]];
 
-  private constructor(isUnified: boolean, memory: string, cpu: string, pids: string, freezer: string | undefined) {
+  private constructor(isUnified: boolean, memory: string, cpu: string, pids: string, freezer?: string, quota?: string) {
     const outer = (folder: string): string => (basename(folder) === "container" ? dirname(folder) : folder);
     this.#isUnified = isUnified;
     this.#memory = outer(memory);
     this.#cpu = outer(cpu);
+    this.#quota = quota && outer(quota);
     this.#freezer = freezer;
     this.#pids = [pids, outer(pids)];
   }
@@ -56,8 +60,8 @@ export class Cgroup {
     }
     const isUnified = !/[:,]memory[:,]/.test(text);
     const [memory, cpu, pids] = ["memory", "cpuacct", "pids"].map((name) => folders.get(isUnified ? "" : name));
-    const freezer = folders.get(isUnified ? "" : "freezer");
-    return memory && cpu && pids ? new Cgroup(isUnified, memory, cpu, pids, freezer) : undefined;
+    const [freezer, quota] = ["freezer", "cpu"].map((name) => folders.get(isUnified ? "" : name));
+    return memory && cpu && pids ? new Cgroup(isUnified, memory, cpu, pids, freezer, quota) : undefined;
   }
 
   /** How many processes the kernel has killed for lack of memory. NaN once the group is gone. */
@@ -95,6 +99,18 @@ export class Cgroup {
     return this.#isUnified
       ? counter(this.#cpu, "cpu.stat", "usage_usec") / 1e6
       : counter(this.#cpu, "cpuacct.usage") / 1e9;
+  }
+
+  /** Sets the CPU quota, which may be a fraction of a thread. @returns False once the group is gone. */
+  limitThreads(threads: number): boolean {
+    if (this.#quota === undefined) return false;
+    try {
+      const file = join(this.#quota, this.#isUnified ? "cpu.max" : "cpu.cfs_quota_us");
+      writeFileSync(file, `${Math.floor(threads * CPU_PERIOD_MICROSECONDS)}`);
+      return true;
+    } catch {
+      return false;
+    }
   }
 
   /** The kernel's high-water mark of the group's memory. */

@@ -1,4 +1,3 @@
-import type { ChildProcess } from "node:child_process";
 import type { FSWatcher } from "node:fs";
 import { rename } from "node:fs/promises";
 import { join } from "node:path";
@@ -24,6 +23,7 @@ import { overlayVolumes } from "./mounts.ts";
 import { OutputSpool } from "./output-spool.ts";
 import { PeakMemory } from "./peak-memory.ts";
 import { type ContainerLimits, type ContainerSpec, effectiveLimits, REUSE_SECONDS } from "./run-arguments.ts";
+import type { Sentinel } from "./sentinel.ts";
 import { Stopwatch } from "./stopwatch.ts";
 import { Streams } from "./streams.ts";
 import { Supervisor } from "./supervisor.ts";
@@ -82,6 +82,8 @@ export class Container {
   #isHeld = false;
   #isFrozen = false;
   #clock = new Stopwatch();
+  /** The part of its threads that it may use, and the part that its cgroup enforces. */
+  readonly #cpuShare = { wanted: 1, enforced: 1 };
 
   /** @param folder A new folder for the container's files. Its name is also the container's. */
   constructor(prepare: (spec: LaunchSpec) => Promise<Launch>, folder: string, spec: ContainerSpec) {
@@ -112,7 +114,7 @@ export class Container {
   /** Runs the first task. @throws HostFailure; what was given to {@link stop}. */
   async run(): Promise<Finished> {
     try {
-      await Promise.all(Object.values(this.mounts).map(createMountFolder));
+      for (const folder of Object.values(this.mounts)) createMountFolder(folder);
       await this.#out.fill();
       await this.#setInputs(this.#spec.inputs);
       if (this.#spec.reuse) {
@@ -169,6 +171,7 @@ export class Container {
     await this.#channel.send(reuse.request, stdin);
     this.#isIdle = false;
     this.#clock = new Stopwatch();
+    this.#clock.setRate(this.#cpuShare.enforced);
     this.#startClock();
     return this.#untilTaskEnds(this.#exit, this.#streams);
   }
@@ -177,6 +180,12 @@ export class Container {
   setPaused(isPaused: boolean): Promise<void> {
     this.#isHeld = isPaused;
     return this.#process.settled();
+  }
+
+  /** Limits it to a part of its threads. Its clock slows down equally, so the task loses none of its time limit. */
+  setCpuShare(share: number): void {
+    this.#cpuShare.wanted = share;
+    this.#enforceCpuShare();
   }
 
   /** Pauses the container until its next task, whatever {@link setPaused} says. */
@@ -210,7 +219,7 @@ export class Container {
   }
 
   async #untilExit(launch: Launch, streams: Streams): Promise<Finished> {
-    const status = await this.#process.untilExit(launch, this.#start(launch, streams));
+    const status = await this.#process.untilExit(launch, await this.#start(launch, streams));
     const ending = this.#process.stopReason ?? (await this.#explain(launch, status, streams));
     if (ending instanceof Error) throw ending;
     // After a signal to its sentinel alone, the container runs on with its streams open until it is removed.
@@ -267,9 +276,9 @@ export class Container {
     return { ...this.#spec, environment: [...this.#spec.environment, ...this.#out.variables], folder, volumes };
   }
 
-  #start(launch: Launch, streams: Streams): ChildProcess {
+  async #start(launch: Launch, streams: Streams): Promise<Sentinel> {
     try {
-      return launch.start(streams.descriptors);
+      return await launch.start(streams.descriptors);
     } finally {
       streams.handOver();
     }
@@ -283,6 +292,7 @@ export class Container {
       this.#watchers = this.#cgroup?.watch(() => this.#observe()) ?? [];
       this.#peak = this.#cgroup && new PeakMemory(this.#cgroup);
     }
+    this.#enforceCpuShare();
     if (!this.#isIdle) {
       this.#peak?.sample();
       this.#streams?.pollLog();
@@ -305,6 +315,13 @@ export class Container {
       (isExceeded) => isExceeded && this.#exceed("disk"),
       (error: Error) => this.stop(error),
     );
+  }
+
+  #enforceCpuShare(): void {
+    const { wanted, enforced } = this.#cpuShare;
+    if (wanted === enforced || !this.#cgroup?.limitThreads(wanted * this.limits.threads)) return;
+    this.#cpuShare.enforced = wanted;
+    this.#clock.setRate(wanted);
   }
 
   get #exceededByOutput(): ContainerLimit | undefined {

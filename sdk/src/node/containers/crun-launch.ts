@@ -1,14 +1,17 @@
-import type { ChildProcess } from "node:child_process";
-import { existsSync } from "node:fs";
-import type { Socket } from "node:net";
+import { closeSync, existsSync } from "node:fs";
+import { Socket } from "node:net";
 import { basename, dirname, join } from "node:path";
 import { CGROUP_ROOT, type Cgroup } from "./cgroup.ts";
+import { DetachedSentinel, REPORT_DESCRIPTOR } from "./detached-sentinel.ts";
 import { type Ending, INTERRUPTED, SIGNALLED } from "./ending.ts";
+import { removeSmallFolder } from "./folders.ts";
 import { type Launch, type LaunchSpec, PID_FILE } from "./launch.ts";
-import type { Podman } from "./podman.ts";
+import { takePipes } from "./pipes.ts";
+import type { Crun, Podman } from "./podman.ts";
 import { lifetimeSeconds } from "./run-arguments.ts";
-import { shellCommand, startSentinel } from "./sentinel.ts";
-import { BUNDLE_FOLDER, type Bundle, ROOT_FOLDER, type Template } from "./template.ts";
+import type { Sentinel } from "./sentinel.ts";
+import { shellCommand } from "./shell.ts";
+import { BUNDLE_FOLDER, type Bundle, ROOT_FOLDER, removeCgroup, type Template } from "./template.ts";
 
 /** What is mounted or unmounted under this command does not affect the machine, and ends with its processes. */
 const WITH_OWN_MOUNTS = ["unshare", "--mount", "--propagation=slave"];
@@ -17,10 +20,10 @@ const HIDE_HYBRID = `[ ! -e ${CGROUP_ROOT}/unified/cgroup.procs ] || umount -nl 
 /** The guard waits so many tenths of a second for a container that is still starting. */
 const GUARD_ATTEMPTS = 1200;
 
-const deletion = (crun: readonly string[], folder: string): string =>
-  shellCommand([...crun, "delete", "--force", basename(folder)]);
+const deletion = (crun: Crun, folder: string): string =>
+  shellCommand([...crun.command, "delete", "--force", basename(folder)]);
 
-const removal = (crun: readonly string[], folder: string): string =>
+const removal = (crun: Crun, folder: string): string =>
   `${deletion(crun, folder)} && exec ${shellCommand(["rm", "-rf", join(folder, BUNDLE_FOLDER)])}`;
 
 /** Removes the container of this folder, if crun started it and its guard has not removed it. */
@@ -37,7 +40,7 @@ export async function removeUnguarded(podman: Podman, folder: string): Promise<v
 
 interface CrunSetting {
   readonly podman: Podman;
-  readonly crun: readonly string[];
+  readonly crun: Crun;
   /** The command that runs its further arguments in Podman's user namespace. It is empty for root. */
   readonly inUserNamespace: readonly string[];
   readonly template: Template;
@@ -51,6 +54,8 @@ export class CrunLaunch implements Launch {
   readonly #spec: LaunchSpec;
   readonly #bundle: Bundle;
   #guard: { readonly socket: Socket; readonly ended: Promise<unknown> } | undefined;
+  /** Whether crun has ended by itself. */
+  #hasExited = false;
 
   constructor(setting: CrunSetting, spec: LaunchSpec) {
     this.#setting = setting;
@@ -62,15 +67,38 @@ export class CrunLaunch implements Launch {
     return this.#setting.template.hasImage;
   }
 
-  start(streams: readonly number[]): ChildProcess {
+  async start([stdin, stdout, stderr]: readonly [number, number, number]): Promise<Sentinel> {
     const { podman, inUserNamespace } = this.#setting;
     const cwd = this.#spec.folder;
-    const prefix = [...podman.inScope(basename(cwd)), ...inUserNamespace, ...WITH_OWN_MOUNTS];
-    const sentinel = startSentinel(prefix, this.#script(), { env: podman.env, cwd, stdio: [...streams, "pipe"] });
-    if (sentinel.pid === undefined) return sentinel;
-    const socket = (sentinel.stdio[3] as Socket).on("error", () => undefined).resume();
-    this.#guard = { socket, ended: new Promise((resolve) => socket.once("close", resolve)) };
-    return sentinel;
+    const { report, toGuard, fromGuard } = await takePipes(cwd, "report", "toGuard", "fromGuard");
+    const presence = new Socket({ fd: fromGuard.reader, writable: false }).on("error", () => undefined).resume();
+    this.#guard = {
+      socket: new Socket({ fd: toGuard.writer, readable: false }).on("error", () => undefined),
+      ended: new Promise((resolve) => presence.once("close", resolve)),
+    };
+    try {
+      const sentinel = await DetachedSentinel.start({
+        prefix: [...podman.inScope(basename(cwd)), ...inUserNamespace, ...WITH_OWN_MOUNTS],
+        script: this.#script(),
+        cwd,
+        env: podman.env,
+        descriptors: [
+          ["<", stdin],
+          [">", stdout],
+          [">", stderr],
+          ["<", toGuard.reader],
+          [">", fromGuard.writer],
+        ],
+        report,
+      });
+      void sentinel.ended.then((code) => {
+        this.#hasExited = code !== null;
+      });
+      return sentinel;
+    } finally {
+      closeSync(toGuard.reader);
+      closeSync(fromGuard.writer);
+    }
   }
 
   /** It stays until the container is removed, so no event in a task's last moment is missed. */
@@ -93,9 +121,24 @@ export class CrunLaunch implements Launch {
   }
 
   async remove(): Promise<void> {
-    this.#guard?.socket.end();
+    if (this.#hasExited && (await this.#removeExited())) this.#guard?.socket.write("\n");
+    this.#guard?.socket.destroy();
     await this.#guard?.ended;
     await removeUnguarded(this.#setting.podman, this.#spec.folder);
+  }
+
+  /** Starting `crun delete` and `rm` costs much more than their work. @returns False if they are needed after all. */
+  async #removeExited(): Promise<boolean> {
+    const { folder } = this.#spec;
+    try {
+      await removeCgroup(this.#bundle);
+      if (this.cgroup() !== undefined) return false;
+      removeSmallFolder(join(this.#setting.crun.root, basename(folder)));
+      removeSmallFolder(join(folder, BUNDLE_FOLDER));
+      return true;
+    } catch {
+      return false;
+    }
   }
 
   #script(): string {
@@ -104,25 +147,25 @@ export class CrunLaunch implements Launch {
     const { rootOptions, cgroupsPath } = this.#bundle;
     const helpers = shellCommand([join(CGROUP_ROOT, dirname(cgroupsPath), "runtime")]);
     const run = ["run", "--keep", `--bundle=${BUNDLE_FOLDER}`, `--pid-file=${join(folder, PID_FILE)}`];
-    return [
-      "set -e",
+    const setUp = [
       // A cgroup that has processes cannot give limits to those below it.
       ...(podman.usesSystemd ? [`mkdir ${helpers}`, `echo $$ >${helpers}/cgroup.procs`] : []),
-      HIDE_HYBRID,
+      `{ ${HIDE_HYBRID}; }`,
       // The kernel's newer interface refuses a list of layers above 256 bytes.
       `LIBMOUNT_FORCE_MOUNT2=always mount -nit overlay -o ${shellCommand([rootOptions])} overlay ${ROOT_FOLDER}`,
-      "set +e",
-      `(${this.#guardScript()}) <&3 >/dev/null 2>&1 &`,
-      `${shellCommand([...crun, ...run, basename(folder)])} 3<&-`,
-    ].join("\n");
+    ];
+    return `${setUp.join(" && ")} && {
+(${this.#guardScript()}) <&3 >/dev/null 2>&1 ${REPORT_DESCRIPTOR}>&- &
+${shellCommand([...crun.command, ...run, basename(folder)])} 3<&- 4>&- ${REPORT_DESCRIPTOR}>&-
+}`;
   }
 
-  /** Removes the container when this process closes its end of the socket or dies. `$$` is the sentinel. */
+  /** Removes the container when this process dies, or closes the pipe without writing a line. `$$` is the sentinel. */
   #guardScript(): string {
     const { crun } = this.#setting;
     const { folder } = this.#spec;
     return `trap '' HUP TERM
-timeout --foreground ${lifetimeSeconds(this.#spec)} /bin/sh -c 'read _'
+timeout --foreground ${lifetimeSeconds(this.#spec)} /bin/sh -c 'read _' && exit
 attempts=0
 while [ /proc/$$/cwd -ef . ] && [ $((attempts += 1)) -le ${GUARD_ATTEMPTS} ]; do
   [ -e ${PID_FILE} ] || [ ! -e ${BUNDLE_FOLDER} ] && ${deletion(crun, folder)}

@@ -1,7 +1,16 @@
 // Folders that a task has written to. Their depth and permissions are the task's choice, so coreutils walk them.
 import { createHash } from "node:crypto";
-import { createReadStream, opendirSync, statSync } from "node:fs";
-import { chmod, mkdir, readdir, rmdir, stat, statfs, unlink } from "node:fs/promises";
+import {
+  chmodSync,
+  createReadStream,
+  mkdirSync,
+  opendirSync,
+  readdirSync,
+  rmdirSync,
+  statSync,
+  unlinkSync,
+} from "node:fs";
+import { readdir, rmdir, stat, statfs, unlink } from "node:fs/promises";
 import { join } from "node:path";
 import { execute, isRoot } from "./host.ts";
 
@@ -10,9 +19,9 @@ export const below = (folder: string | Buffer, name: string): Buffer =>
   Buffer.concat([Buffer.from(folder), Buffer.from(`/${name}`, "latin1")]);
 
 /** Creates a folder in which the container's user can write. Its parent keeps other users of the machine out. */
-export async function createMountFolder(path: string): Promise<void> {
-  await mkdir(path, { recursive: true });
-  await chmod(path, 0o777);
+export function createMountFolder(path: string): void {
+  mkdirSync(path, { recursive: true });
+  chmodSync(path, 0o777);
 }
 
 /**
@@ -37,12 +46,24 @@ export async function removeFolder(path: string): Promise<void> {
 /** As {@link removeFolder}, for one to which only this process adds entries. It starts no process if its subfolders are empty. */
 export async function removeOwnFolder(path: string): Promise<void> {
   try {
-    const entries = await readdir(path, { withFileTypes: true });
-    await Promise.all(entries.map((entry) => (entry.isDirectory() ? rmdir : unlink)(join(path, entry.name))));
-    await rmdir(path);
+    for (const entry of readdirSync(path, { withFileTypes: true })) {
+      if (entry.isDirectory()) rmdirSync(join(path, entry.name));
+      // A file can be large, and take long to delete.
+      else await unlink(join(path, entry.name));
+    }
+    rmdirSync(path);
   } catch {
     await removeFolder(path);
   }
+}
+
+/** Removes a folder to which no task could write. An overlay's work folders are created without any permissions. */
+export function removeSmallFolder(path: string): void {
+  if (!isRoot()) chmodSync(path, 0o700);
+  for (const entry of readdirSync(path, { withFileTypes: true })) {
+    (entry.isDirectory() ? removeSmallFolder : unlinkSync)(join(path, entry.name));
+  }
+  rmdirSync(path);
 }
 
 /** The number of a folder's entries, counted up to `most`. Undefined if it cannot be read. */

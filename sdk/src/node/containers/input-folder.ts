@@ -1,9 +1,12 @@
+import { chmodSync, writeFileSync } from "node:fs";
 import { chmod, cp, link, mkdir, writeFile } from "node:fs/promises";
 import { dirname, join } from "node:path";
 import { emptyFolder, isEmpty } from "./folders.ts";
 
 /** Where a task finds its input files, read-only. */
 export const INPUT_FOLDER = "/in";
+/** Up to this size, handing the write to another thread costs more than the write. */
+const SMALL_STDIN_BYTES = 65_536;
 
 export interface InputFolder {
   /** Each file's path in the folder, and that of its content on the same disk. */
@@ -39,6 +42,7 @@ export async function fillInputFolder(root: string, { files, folders }: InputFol
 /** Creates the file from which a task reads standard input. @param stdin Its bytes, or the path of a cached file. */
 export async function writeStdin(path: string, stdin: Uint8Array | string): Promise<void> {
   if (typeof stdin === "string") return linkOrCopy(stdin, path);
-  await writeFile(path, stdin);
-  await chmod(path, 0o444);
+  if (stdin.length <= SMALL_STDIN_BYTES) writeFileSync(path, stdin);
+  else await writeFile(path, stdin);
+  chmodSync(path, 0o444);
 }

@@ -1,8 +1,8 @@
-import type { ChildProcess } from "node:child_process";
 import type { HostFailure } from "@conun/vm";
 import type { Cgroup } from "./cgroup.ts";
 import type { Ending } from "./ending.ts";
 import type { ContainerSpec } from "./run-arguments.ts";
+import type { Sentinel } from "./sentinel.ts";
 import type { Volume } from "./volumes.ts";
 
 /** The file in a container's folder that gets the id of its first process. */
@@ -19,8 +19,8 @@ export interface LaunchSpec extends ContainerSpec {
 export interface Launch {
   /** False once another process has evicted the container's image. */
   readonly hasImage: boolean;
-  /** @returns The container's sentinel. */
-  start(streams: readonly number[]): ChildProcess;
+  /** The descriptors of its standard streams must stay open until this settles. */
+  start(streams: readonly [number, number, number]): Promise<Sentinel>;
   /** @param pid The id of the container's first process. */
   cgroup(pid: number): Cgroup | undefined;
   setPaused(isPaused: boolean): Promise<void>;

@@ -4,6 +4,7 @@ import { lstat, opendir, readFile, readlink } from "node:fs/promises";
 import { basename } from "node:path";
 import { type ArchiveEntry, withArchive } from "../../files/archive.ts";
 import { MAX_FILES, MAX_PATH_BYTES } from "../../files/file-list.ts";
+import { isEmpty } from "./folders.ts";
 import type { TaskLinks } from "./task-links.ts";
 
 const SLASH = Buffer.from("/");
@@ -36,6 +37,7 @@ export async function listOutFolder(
   isSent?: (name: string, stats: Stats) => Promise<boolean>,
   links?: TaskLinks,
 ): Promise<OutFolder | undefined> {
+  if (isEmpty(folder)) return { entries: [] };
   const root = Buffer.from(`${folder}/`);
   const entries: OutEntry[] = [];
   let seen = 0;

@@ -1,9 +1,12 @@
 // Node cannot create a pipe, and starting mkfifo is expensive beside a short task. So one call serves several containers.
+import { randomUUID } from "node:crypto";
 import { closeSync, constants, openSync, unlinkSync } from "node:fs";
 import { join } from "node:path";
 import { execute } from "./host.ts";
+import { runInShell, shellCommand, shellVariables } from "./shell.ts";
 
-const PIPES_PER_CALL = 16;
+const PIPES_PER_CALL = 20;
+const MKFIFO_OPTIONS = ["-m", "622", "--"];
 /** Spare pipes keep their file system busy, so they are closed after this time without a new container. */
 const KEEP_MS = 5_000;
 
@@ -23,20 +26,29 @@ function closeSpare(): void {
   }
 }
 
+async function createNamed(folder: string): Promise<string[]> {
+  const newPaths = (): string[] => Array.from({ length: PIPES_PER_CALL }, () => join(folder, `pipe-${randomUUID()}`));
+  const paths = newPaths();
+  const command = shellCommand(["mkfifo", ...MKFIFO_OPTIONS, ...paths]);
+  if (await runInShell(`${shellVariables({ PATH: process.env.PATH })} ${command}`)) return paths;
+  // Either the shell was killed, or this fails too and gives the reason.
+  const others = newPaths();
+  await execute("mkfifo", [...MKFIFO_OPTIONS, ...others]);
+  return others;
+}
+
 async function addSpare(folder: string): Promise<void> {
-  const paths = Array.from({ length: PIPES_PER_CALL }, (_, index) => join(folder, `pipe-${index}`));
-  await execute("mkfifo", ["-m", "622", "--", ...paths]);
-  for (const path of paths) {
+  for (const path of await createNamed(folder)) {
     const reader = openSync(path, constants.O_RDONLY | constants.O_NONBLOCK);
     spare.push({ reader, writer: openSync(path, constants.O_WRONLY) });
     unlinkSync(path);
   }
 }
 
-/** Two pipes, which the caller must close. @param folder A private folder in which new ones can be created. */
-export async function takePipes(folder: string): Promise<[Pipe, Pipe]> {
-  while (spare.length < 2) await addSpare(folder);
+/** A pipe for each use, which the caller must close. @param folder A private folder in which new ones can be created. */
+export async function takePipes<Use extends string>(folder: string, ...uses: Use[]): Promise<Record<Use, Pipe>> {
+  while (spare.length < uses.length) await addSpare(folder);
   clearTimeout(expiry);
   expiry = setTimeout(closeSpare, KEEP_MS).unref();
-  return spare.splice(0, 2) as [Pipe, Pipe];
+  return Object.fromEntries(uses.map((use) => [use, spare.pop()])) as Record<Use, Pipe>;
 }

@@ -6,6 +6,7 @@ import { splitEnvironment } from "./environment.ts";
 import { type Launch, type LaunchSpec, PID_FILE } from "./launch.ts";
 import type { Podman } from "./podman.ts";
 import { containerArguments, lifetimeSeconds } from "./run-arguments.ts";
+import { asSentinel } from "./sentinel.ts";
 
 /** A container that `podman run` starts. */
 export function podmanLaunch(podman: Podman, spec: LaunchSpec): Launch {
@@ -14,7 +15,7 @@ export function podmanLaunch(podman: Podman, spec: LaunchSpec): Launch {
   return {
     // Podman refuses to remove the image of one of its containers.
     hasImage: true,
-    start(streams) {
+    async start(streams) {
       const { file, visible } = splitEnvironment(spec.environment);
       writeFileSync(join(folder, "environment"), file);
       const args = [
@@ -26,7 +27,7 @@ export function podmanLaunch(podman: Podman, spec: LaunchSpec): Launch {
         `--env-file=${join(folder, "environment")}`,
         ...containerArguments({ ...spec, environment: visible }, spec.volumes),
       ];
-      return podman.start(name, args, folder, [...streams]);
+      return asSentinel(podman.start(name, args, folder, [...streams]));
     },
     cgroup: Cgroup.of,
     async setPaused(isPaused) {

@@ -10,7 +10,8 @@ import { hasUnifiedCgroups } from "./cgroup.ts";
 import { execute, findProgram, hostPlatform, isAtLeast, isRoot } from "./host.ts";
 import { installPodman, NEWER_PODMAN } from "./host-fixes.ts";
 import { inScope, lowerPriority } from "./scope.ts";
-import { shellCommand, startSentinel } from "./sentinel.ts";
+import { startSentinel } from "./sentinel.ts";
+import { shellCommand } from "./shell.ts";
 
 const COMMAND_TIMEOUT_MS = 120_000;
 const IMPORT_TIMEOUT_MS = 3_600_000;
@@ -45,12 +46,19 @@ export interface CreatedContainer {
   readonly State: { readonly Pid: number; readonly ConmonPid: number };
 }
 
+/** crun, for containers that Podman does not manage. */
+export interface Crun {
+  readonly command: readonly string[];
+  /** Has a folder with the state of each container, under its name. */
+  readonly root: string;
+}
+
 /** The Podman command, with a store and a configuration of its own. */
 export class Podman {
   readonly env: NodeJS.ProcessEnv;
   readonly usesSystemd: boolean;
-  /** The command of crun for containers that Podman does not manage. Undefined if it is not installed. */
-  readonly crun: readonly string[] | undefined;
+  /** Undefined if it is not installed. */
+  readonly crun: Crun | undefined;
   readonly #path: string;
   readonly #flags: readonly string[];
   readonly #directory: string;
@@ -61,7 +69,7 @@ export class Podman {
     env: NodeJS.ProcessEnv,
     directory: string,
     usesSystemd: boolean,
-    crun: readonly string[] | undefined,
+    crun: Crun | undefined,
   ) {
     this.crun = crun;
     this.#path = path;
@@ -134,7 +142,8 @@ export class Podman {
       ...cdiDirectories.map((folder) => `--cdi-spec-dir=${folder}`),
     ];
     const crunPath = findProgram("crun", PATH);
-    const crun = crunPath ? [crunPath, `--root=${join(state, "crun")}`, "--cgroup-manager=cgroupfs"] : undefined;
+    const root = join(state, "crun");
+    const crun = crunPath ? { command: [crunPath, `--root=${root}`, "--cgroup-manager=cgroupfs"], root } : undefined;
     return new Podman(path, flags, env, directory, usesSystemd, crun);
   }
 

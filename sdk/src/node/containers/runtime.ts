@@ -73,6 +73,8 @@ export interface ContainerRuntimeOptions extends PodmanOptions {
   readonly mounts?: Readonly<Record<string, string>> | undefined;
   /** A new container evicts idle ones until the memory limits of all fit in this. Default: 0, which evicts them all. */
   readonly maxMemoryBytes?: number | undefined;
+  /** @internal While running tasks have more threads together, all are slowed down evenly to this many. Default: no limit. */
+  readonly maxThreads?: number | undefined;
 }
 
 /** Runs container programs with Podman: docs/design/containers.md. The caller schedules threads and memory. */
@@ -91,6 +93,7 @@ export class ContainerRuntime implements Runtime {
   readonly #running = new Map<Container, boolean>();
   readonly #idle = new IdleContainers((allocation) => this.#remove(allocation));
   readonly #maxMemoryBytes: number;
+  readonly #maxThreads: number;
   readonly #checkpoints = new Set<string>();
   /** What {@link close} waits for. */
   readonly #pending = new Set<Promise<unknown>>();
@@ -109,6 +112,7 @@ export class ContainerRuntime implements Runtime {
     );
     this.#inputs = new InputCache(join(directory, "inputs"), options.maxInputBytes ?? DEFAULT_INPUT_BYTES);
     this.#maxMemoryBytes = options.maxMemoryBytes ?? 0;
+    this.#maxThreads = options.maxThreads ?? Number.POSITIVE_INFINITY;
     this.#admission = new Admission(this.gpus);
     this.#gpuHealth = new GpuHealth(this.gpus, (gpu) => this.tryGpu(gpu));
     this.#mounts = new Mounts(options.mounts ?? {}, directory, (name, mounted) =>
@@ -139,6 +143,11 @@ export class ContainerRuntime implements Runtime {
   /** @internal */
   get maxInputBytes(): number {
     return this.#inputs.maxBytes;
+  }
+
+  /** @internal Whether `maxThreads` is certain to hold: crun has set limits with no more rights than this process has. */
+  get canShareThreads(): boolean {
+    return this.#launcher !== undefined;
   }
 
   /** @internal The disk space that a task and its input files could have now. */
@@ -374,6 +383,7 @@ export class ContainerRuntime implements Runtime {
     const { signal } = task;
     const interrupt = (): void => container.stop(INTERRUPTED);
     this.#running.set(container, hasGpus(allocation));
+    this.#shareThreads();
     signal?.addEventListener("abort", interrupt);
     if (signal?.aborted || this.#closing.signal.aborted) interrupt();
     void (this.#admission.isPaused ? hold(container, hasGpus(allocation)) : container.setPaused(false));
@@ -395,6 +405,7 @@ export class ContainerRuntime implements Runtime {
     } finally {
       signal?.removeEventListener("abort", interrupt);
       this.#running.delete(container);
+      this.#shareThreads();
       if (hasGpus(allocation) && this.#admission.needsGpus) interrupt();
       if (this.#admission.withholdsAny(allocation.gpus)) interrupt();
       if (result !== undefined && container.canRun(container.limits)) this.#idle.add(allocation);
@@ -402,6 +413,12 @@ export class ContainerRuntime implements Runtime {
       // The container may still be writing to its checkpoint.
       else await this.#remove(allocation);
     }
+  }
+
+  #shareThreads(): void {
+    const containers = [...this.#running.keys()];
+    const threads = containers.reduce((sum, { limits }) => sum + limits.threads, 0);
+    for (const container of containers) container.setCpuShare(Math.min(1, this.#maxThreads / threads));
   }
 
   /** Resolves after the first attempt. The container keeps its GPUs until it is gone. */

@@ -11,36 +11,55 @@ export const STOP_SIGNALS: readonly number[] = [SIGHUP, SIGINT, SIGQUIT, SIGKILL
 
 const SCRIPT = "conun-task.sh";
 
-const quoted = (word: string): string => `'${word.replaceAll("'", "'\\''")}'`;
+/** It has a process group of its own, which is killed with it. */
+export interface Sentinel {
+  /** The exit code of its script's last command; null if it was killed. Rejects if a process could not be started. */
+  readonly ended: Promise<number | null>;
+  /** This is true from the moment of the signal, before {@link ended} resolves. */
+  wasSignalled(): boolean;
+  kill(): void;
+}
 
-export const shellCommand = (words: readonly string[]): string => words.map(quoted).join(" ");
+/** The script is in a file, because some versions of systemd-run expand variables in arguments. @returns Its command. */
+export function writeSentinelScript(cwd: string, script: string): [string, string] {
+  writeFileSync(join(cwd, SCRIPT), `#!/bin/sh\n${script}\nexit $?\n`);
+  return ["/bin/sh", SCRIPT];
+}
 
-/**
- * Starts a sentinel that runs a script, and exits with the code of its last command. It has a process group of its own.
- *
- * @param prefix A command that replaces itself with its arguments.
- */
+/** Starts a sentinel as a child of this process. @param prefix A command that replaces itself with its arguments. */
 export function startSentinel(
   prefix: readonly string[],
   script: string,
   options: SpawnOptions & { readonly cwd: string },
 ): ChildProcess {
-  // In a file, because some versions of systemd-run expand variables in arguments.
-  writeFileSync(join(options.cwd, SCRIPT), `#!/bin/sh\n${script}\nexit $?\n`);
-  const [program, ...args] = [...prefix, "/bin/sh", SCRIPT];
-  const sentinel = spawn(program, args, { ...options, detached: true });
-  return sentinel.once("exit", (code) => {
-    try {
-      if (code === null && sentinel.pid !== undefined) process.kill(-sentinel.pid, "SIGKILL");
-    } catch {
-      // The signal has ended the command too.
-    }
-  });
+  const [program, ...args] = [...prefix, ...writeSentinelScript(options.cwd, script)];
+  const child = spawn(program, args, { ...options, detached: true });
+  return child.once("exit", (code) => code === null && killGroup(child.pid));
+}
+
+export function asSentinel(child: ChildProcess): Sentinel {
+  return {
+    ended: new Promise((resolve, reject) => {
+      child.once("exit", resolve).on("error", (error) => {
+        killGroup(child.pid);
+        reject(error);
+      });
+    }),
+    wasSignalled: () => child.signalCode !== null || (child.exitCode === null && hasStopSignal(child.pid)),
+    kill: () => child.kill("SIGKILL"),
+  };
+}
+
+export function killGroup(leader: number | undefined): void {
+  try {
+    if (leader !== undefined) process.kill(-leader, "SIGKILL");
+  } catch {
+    // All its processes have ended.
+  }
 }
 
 /** The kernel lists a fatal signal as pending from the moment it is sent until the process is reaped. */
-export function wasSignalled({ pid, exitCode, signalCode }: ChildProcess): boolean {
-  if (exitCode !== null || signalCode !== null) return signalCode !== null;
+export function hasStopSignal(pid: number | undefined): boolean {
   try {
     const pending = BigInt(`0x${/^ShdPnd:\s*(\w+)/m.exec(readFileSync(`/proc/${pid}/status`, "utf8"))?.[1] ?? 0}`);
     return STOP_SIGNALS.some((signal) => (pending >> BigInt(signal - 1)) & 1n);

@@ -2,13 +2,14 @@
 export class Stopwatch {
   #earlierMs = 0;
   #since: number | undefined;
+  #rate = 1;
 
   get isRunning(): boolean {
     return this.#since !== undefined;
   }
 
   get seconds(): number {
-    return (this.#earlierMs + (this.#since === undefined ? 0 : performance.now() - this.#since)) / 1000;
+    return (this.#earlierMs + (this.#since === undefined ? 0 : this.#rate * (performance.now() - this.#since))) / 1000;
   }
 
   start(): void {
@@ -16,7 +17,15 @@ export class Stopwatch {
   }
 
   stop(): void {
-    if (this.#since !== undefined) this.#earlierMs += performance.now() - this.#since;
+    this.#earlierMs = 1000 * this.seconds;
     this.#since = undefined;
+  }
+
+  /** From now on, a second counts as so many. */
+  setRate(rate: number): void {
+    const { isRunning } = this;
+    this.stop();
+    this.#rate = rate;
+    if (isRunning) this.start();
   }
 }

@@ -33,7 +33,7 @@ export class Streams {
   readonly #spoolPath: string;
   #error: Error | undefined;
 
-  private constructor(folder: string, limits: OutputLimits, [output, errors]: readonly [Pipe, Pipe]) {
+  private constructor(folder: string, limits: OutputLimits, { output, errors }: Record<"output" | "errors", Pipe>) {
     this.#spoolPath = join(folder, "spool");
     this.stdout = new OutputSpool(this.#spoolPath, limits);
     this.#logFile = new LogFile(join(folder, "tmp"), (bytes, skipped) => this.#addToLog(bytes, skipped));
@@ -55,7 +55,7 @@ export class Streams {
 
   static async create(folder: string, stdin: Uint8Array | string, limits: OutputLimits): Promise<Streams> {
     await writeStdin(join(folder, "stdin"), stdin);
-    const streams = new Streams(folder, limits, await takePipes(folder));
+    const streams = new Streams(folder, limits, await takePipes(folder, "output", "errors"));
     unlinkSync(join(folder, "stdin"));
     return streams;
   }

@@ -1,10 +1,9 @@
-import type { ChildProcess } from "node:child_process";
 import { existsSync } from "node:fs";
 import { HostFailure } from "@conun/vm";
 import { read } from "./cgroup.ts";
 import { type Ending, INTERRUPTED, SIGNALLED } from "./ending.ts";
 import type { Launch } from "./launch.ts";
-import { wasSignalled } from "./sentinel.ts";
+import type { Sentinel } from "./sentinel.ts";
 
 const POLL_MS = { starting: 10, running: 50, paused: 1000 };
 const START_TIMEOUT_MS = 300_000;
@@ -29,7 +28,7 @@ export class Supervisor {
   /** The first reason to end the container early. */
   stopReason: Ending | Error | undefined;
   readonly #container: Supervised;
-  #sentinel: ChildProcess | undefined;
+  #sentinel: Sentinel | undefined;
   #failedAttempts = 0;
   #onSettled: (() => void)[] = [];
   #wake: () => void = () => undefined;
@@ -47,7 +46,7 @@ export class Supervisor {
   }
 
   /** @returns The sentinel's exit code; null if it was killed. */
-  async untilExit(launch: Launch, sentinel: ChildProcess): Promise<number | null> {
+  async untilExit(launch: Launch, sentinel: Sentinel): Promise<number | null> {
     const { onPoll, onRunning, wantsPause } = this.#container;
     const onExit = (): void => {
       this.findProcess();
@@ -57,10 +56,11 @@ export class Supervisor {
       this.#wake();
     };
     this.#sentinel = sentinel;
-    sentinel.once("exit", onExit).on("error", (cause) => {
+    const onError = (cause: Error): null => {
       this.stop(new HostFailure("host-broken", `A container could not be started: ${cause.message}`, { cause }));
-      if (sentinel.pid === undefined) onExit();
-    });
+      return null;
+    };
+    const status = sentinel.ended.catch(onError).finally(onExit);
     const deadline = performance.now() + START_TIMEOUT_MS;
     while (!this.hasExited) {
       this.findProcess();
@@ -73,7 +73,7 @@ export class Supervisor {
       if (this.stopReason === undefined && wantsPause() === this.isPaused) this.#settle();
       await this.#nextPoll();
     }
-    return sentinel.exitCode;
+    return status;
   }
 
   findProcess(): void {
@@ -94,7 +94,7 @@ export class Supervisor {
 
   /** A container that stays can report its task's end before this process learns of the sentinel's. */
   stopIfSignalled(): void {
-    if (this.#sentinel !== undefined && wasSignalled(this.#sentinel)) this.stop(SIGNALLED);
+    if (this.#sentinel?.wasSignalled()) this.stop(SIGNALLED);
   }
 
   /** Resolves once the container is paused or running as it is wanted, or has ended. */
@@ -134,7 +134,7 @@ export class Supervisor {
     this.#container.onRunning(!pauses);
   }
 
-  async #kill(launch: Launch, sentinel: ChildProcess): Promise<void> {
+  async #kill(launch: Launch, sentinel: Sentinel): Promise<void> {
     this.#container.onRunning(false);
     try {
       await launch.remove();
@@ -143,7 +143,7 @@ export class Supervisor {
       if (++this.#failedAttempts < MAX_ATTEMPTS) return;
       this.stopReason = error as HostFailure;
     }
-    sentinel.kill("SIGKILL");
+    sentinel.kill();
   }
 
   #settle(): void {

@@ -7,9 +7,11 @@ import {
   mkdirSync,
   readdirSync,
   readFileSync,
+  realpathSync,
   symlinkSync,
   writeFileSync,
 } from "node:fs";
+import { rmdir } from "node:fs/promises";
 import { basename, dirname, isAbsolute, join } from "node:path";
 import { CGROUP_ROOT, Cgroup, hasUnifiedCgroups } from "./cgroup.ts";
 import { latestEntries } from "./environment.ts";
@@ -57,6 +59,14 @@ export function templateArguments(spec: LaunchSpec, placeholder: string): string
 /** Under cgroup v1, crun leaves the folder of the controllers writable. Protecting only that one would make them writable. */
 const version1Folders = (): string[] =>
   hasUnifiedCgroups() ? [] : ["", ...readdirSync(CGROUP_ROOT)].map((name) => join(CGROUP_ROOT, name));
+
+/** Removes the cgroup of a container in all hierarchies. @throws Error if it still has a process. */
+export async function removeCgroup({ cgroupsPath }: Bundle): Promise<void> {
+  const hierarchies = hasUnifiedCgroups() ? [CGROUP_ROOT] : version1Folders();
+  const folders = hierarchies.map((hierarchy) => join(hierarchy, cgroupsPath)).filter(existsSync);
+  // Some hierarchies have several names.
+  await Promise.all([...new Set(folders.map((folder) => realpathSync.native(folder)))].map((folder) => rmdir(folder)));
+}
 
 /** It is held in memory, and outlives the container from which it was read. */
 export class Template {
