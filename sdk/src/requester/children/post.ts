@@ -83,9 +83,9 @@ export class ChildJobs {
     const [conun, parent] = [this.#conun, this.#parent];
     const prepare = async (): Promise<Payment | undefined> => {
       this.#program ??= await programOf(conun, parent, signal);
-      const options = await plan(this.#program);
+      const [options, earlier] = await Promise.all([plan(this.#program), childrenOf(parent, DEPENDENT_ROLES, signal)]);
       if (options === undefined) return undefined;
-      const key = checksKey(parent, (await childrenOf(parent, DEPENDENT_ROLES, signal)).length);
+      const key = checksKey(parent, earlier.length);
       return prepareChild(conun, this.#program, sameInputs(parent, tasks, signal), { ...options, key, signal });
     };
     const posting = this.#turn.then(async () => (await attempt(prepare, signal))?.());

@@ -57,13 +57,16 @@ function obstaclesOf(offer: ContainerCapacity | undefined, { traits, memoryBytes
 export async function fitnessOf(client: Client, needs: Needs): Promise<Fitness> {
   const { pool, traits, exclude = [], signal } = needs;
   const excluded = new Set(exclude.map((owner) => owner.toLowerCase()));
-  const all = await getPoolMembers(client, { pool, signal });
+  const [all, published] = await Promise.all([
+    getPoolMembers(client, { pool, signal }),
+    traits.platform === undefined ? [] : getPoolWorkers(client, { pool, signal }),
+  ]);
   const members = all.filter((owner) => !excluded.has(owner.toLowerCase()));
   if (members.length === 0)
     return { owners: [], reasons: all.length === 0 ? "it has no members" : "all its members are excluded" };
   // A program for every platform runs on every worker, with or without a profile.
   if (traits.platform === undefined) return { owners: members, reasons: "" };
-  const workers = (await getPoolWorkers(client, { pool, signal })).filter(({ owner }) => members.includes(owner));
+  const workers = published.filter(({ owner }) => members.includes(owner));
   const judged = workers.map(({ owner, profile }) => ({ owner, obstacles: obstaclesOf(profile.containers, needs) }));
   const counted = (count: number, what: string): string => `${count} ${what}${count === 1 ? " has" : "s have"}`;
   const byReason = Map.groupBy(
@@ -105,12 +108,11 @@ async function untilFirstProfile(client: Client, pool: number, signal?: AbortSig
  * @throws ConunError `POOL_UNFIT` if there is none.
  */
 export async function requireAbleWorker(client: Client, needs: Needs, awaitsProfile: boolean): Promise<number> {
-  const fitness = await fitnessOf(client, needs);
-  const hasSeenProfile = fitness.owners.length > 0 && needs.traits.platform !== undefined;
-  if (awaitsProfile && !hasSeenProfile) {
-    await untilFirstProfile(client, needs.pool, needs.signal);
-    return requireAbleWorker(client, needs, false);
-  }
+  // Only a container job's fitness shows whether there is a profile.
+  const known = needs.traits.platform === undefined ? undefined : await fitnessOf(client, needs);
+  const waits = awaitsProfile && !known?.owners.length;
+  if (waits) await untilFirstProfile(client, needs.pool, needs.signal);
+  const fitness = known === undefined || waits ? await fitnessOf(client, needs) : known;
   if (fitness.owners.length > 0) return fitness.owners.length;
   const names = await (await import("../../status/names.ts")).readNames(client, needs.signal);
   throw failure("POOL_UNFIT", describeUnfit(names.pool(needs.pool), fitness), { details: { pool: needs.pool } });

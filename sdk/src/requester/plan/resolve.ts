@@ -32,10 +32,9 @@ export async function resolveOptions(
   const { signal } = given;
   const container = !traits.isDeterministic;
   const trust = container || given.private === true ? ({ resolver: "votes", replicas: 1 } as const) : undefined;
-  const chain = await viewChain(client, { ...given, ...trust });
+  const [chain, shared] = await Promise.all([viewChain(client, { ...given, ...trust }), networkPoolOf(client, signal)]);
   requireComparison(given);
   const isDefault = usesNetworkPool({ container, private: given.private === true, pool: given.pool !== undefined });
-  const shared = await networkPoolOf(client, signal);
   const reference = isDefault ? shared?.id : given.pool;
   acceptOptions({ ...given, pool: reference }, { container, quorum: chain.resolver === undefined });
   const patient = shared && { timeouts: { ...given.timeouts, match: given.timeouts?.match ?? LAB_MATCH_SECONDS } };

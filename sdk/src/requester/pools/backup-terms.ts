@@ -3,6 +3,7 @@ import { getWorstCase } from "../../client/actions/market/jobs.ts";
 import { max, min, sum } from "../../protocol/amounts.ts";
 import { batchCount, batchRange } from "../../protocol/spec.ts";
 import { ORDINARY_STEPS } from "../../protocol/speeds.ts";
+import type { JobState } from "../../protocol/state.ts";
 import type { ProgramTraits } from "../../runtimes/runtime.ts";
 import type { MapOptions } from "../options.ts";
 import { costOf } from "../settle/cost-so-far.ts";
@@ -29,32 +30,40 @@ export function backupSettings({ id, spec }: JobView, { isDeterministic }: Progr
 }
 
 /** Wei that a job costs if all its unfinished tasks are delivered at their limit. */
-async function mostCostOf(job: JobView, signal: AbortSignal | undefined): Promise<bigint> {
-  const { client, spec } = job;
-  const state = await job.state({ signal });
+async function mostCostOf(
+  { client, spec }: JobView,
+  state: JobState,
+  signal: AbortSignal | undefined,
+): Promise<bigint> {
   const { waiting, claimed, committed } = progressOf(state, Number.NEGATIVE_INFINITY);
   const unfinished = BigInt(claimed + committed + (state.closed ? 0 : waiting));
-  const worstCase = await getWorstCase(client, { spec, batch: 0n, signal });
+  const [cost, worstCase, smallest] = await Promise.all([
+    costOf(client, state, signal),
+    getWorstCase(client, { spec, batch: 0n, signal }),
+    getWorstCase(client, { spec, batch: batchCount(spec) - 1n, signal }),
+  ]);
   const batchTasks = BigInt(batchRange(spec, 0n).count);
-  const atLimit = (await costOf(client, state, signal)) + (unfinished * worstCase) / (RESERVED_SLOTS * batchTasks);
+  const atLimit = cost + (unfinished * worstCase) / (RESERVED_SLOTS * batchTasks);
   // The batch that is claimed last needs both slots too, so one slot of the smallest batch is never spent.
-  const smallest = await getWorstCase(client, { spec, batch: batchCount(spec) - 1n, signal });
   return min(atLimit, max(0n, state.funded - smallest / RESERVED_SLOTS));
 }
 
 /**
- * Whether a job stays within its budget even if its offline workers return and are paid too.
+ * The most wei that a new backup may reserve, so that the job stays within its budget even if its offline workers return and
+ * are paid too.
  *
  * @param others The jobs that were posted out of its budget.
- * @param reserved Wei that the new backup would reserve.
  */
-export async function budgetCoversBackup(
+export async function reservableBeside(
   job: JobView,
+  state: JobState,
   others: readonly JobView[],
-  reserved: bigint,
   signal: AbortSignal | undefined,
-): Promise<boolean> {
-  const { funded } = await job.state({ signal });
-  const costs = await Promise.all([job, ...others].map((one) => mostCostOf(one, signal)));
-  return sum(costs) + reserved / RESERVED_SLOTS <= funded;
+): Promise<bigint> {
+  const costs = await Promise.all([
+    mostCostOf(job, state, signal),
+    ...others.map(async (other) => mostCostOf(other, await other.state({ signal }), signal)),
+  ]);
+  // The price of a slot is rounded down.
+  return RESERVED_SLOTS * (state.funded - sum(costs) + 1n) - 1n;
 }

@@ -15,7 +15,7 @@ import { wasPrepaid } from "../settle/was-prepaid.ts";
 import { isWorkedOn } from "../track/progress.ts";
 import type { JobView } from "../types/job-view.ts";
 import { authorsOf } from "./authors.ts";
-import { backupSettings, budgetCoversBackup } from "./backup-terms.ts";
+import { backupSettings, reservableBeside } from "./backup-terms.ts";
 import type { PoolJob } from "./job.ts";
 import { type CheckRecord, encodeRecord } from "./record.ts";
 
@@ -73,44 +73,56 @@ export class CheckTerms {
       });
       return { options, ...(await conun.estimate(program, [""], { ...options, taskCount: record.tasks.length })) };
     };
-    if (record.purpose === "backup") return this.#planBackup(record, plan);
-    return isBeside ? this.#planBeside(record, plan) : this.#planCheck(record, plan, prepaid);
-  }
-
-  /** @returns The options with their budget; undefined if the money is short. */
-  async #planBackup({ tasks }: CheckRecord, plan: Planner): Promise<MapOptions | undefined> {
-    const { job } = this.#pool;
-    const signal = this.#signal;
-    return this.#fundBeside(await plan(backupSettings(job, await job.traits({ signal }), tasks.length)));
+    const isBackup = record.purpose === "backup";
+    if (!isBackup && !isBeside) return this.#planCheck(record, state, plan, prepaid);
+    const choices = isBackup
+      ? [backupSettings(job, await job.traits({ signal }), record.tasks.length)]
+      : await this.#settingsBeside(record, state);
+    return this.#fundBeside(choices, state, plan, prepaid);
   }
 
   /** Little of a running job's budget is certain to be left, so the time limit follows the results so far. */
-  async #planBeside(record: CheckRecord, planner: Planner): Promise<MapOptions | undefined> {
+  async #settingsBeside(record: CheckRecord, state: JobState): Promise<MapOptions[]> {
     const [{ job }, signal] = [this.#pool, this.#signal];
     const { stepsPerSecond = 0 } = await job.traits({ signal });
-    const longest = longestOf(await job.state({ signal }));
-    const batchSize = await this.#batchSizeOf(record);
-    for (const margin of [BESIDE.margin, LEAST_MARGIN]) {
-      const steps = min(job.spec.limits.steps, max(BigInt(BESIDE.leastSeconds * stepsPerSecond), margin * longest));
-      const funded = await this.#fundBeside(await planner(this.#settingsOf(record, batchSize, steps)));
-      if (funded !== undefined) return funded;
+    const batchSize = await this.#batchSizeOf(record, state);
+    const limits = [BESIDE.margin, LEAST_MARGIN].map((margin) =>
+      min(job.spec.limits.steps, max(BigInt(BESIDE.leastSeconds * stepsPerSecond), margin * longestOf(state))),
+    );
+    return [...new Set(limits)].map((steps) => this.#settingsOf(record, batchSize, steps));
+  }
+
+  /** @returns The first choice that can be paid, with its budget; undefined if the money is short. */
+  async #fundBeside(
+    choices: readonly MapOptions[],
+    state: JobState,
+    planner: Planner,
+    prepaid: boolean,
+  ): Promise<MapOptions | undefined> {
+    const [{ job }, signal] = [this.#pool, this.#signal];
+    const money = Promise.all([
+      fundsOf(job.client, { prepaid, signal }),
+      reservableBeside(job, state, this.#checks, signal),
+    ]);
+    for (const settings of choices) {
+      const [{ options, tiedUp, worstCase }, [funds = 0n, reservable]] = await Promise.all([planner(settings), money]);
+      const budget = min(tiedUp, funds);
+      if (budget >= worstCase && tiedUp <= reservable) return { ...options, budget };
     }
     return undefined;
   }
 
-  async #fundBeside({ options, tiedUp, worstCase }: Awaited<ReturnType<Planner>>): Promise<MapOptions | undefined> {
-    const [{ job }, signal] = [this.#pool, this.#signal];
-    const budget = min(tiedUp, (await fundsOf(job.client, options)) ?? 0n);
-    const isCovered = budget >= worstCase && (await budgetCoversBackup(job, this.#checks, tiedUp, signal));
-    return isCovered ? { ...options, budget } : undefined;
-  }
-
-  /** As {@link #planBackup}. With little money left, batches get smaller, and then the time limit lower. */
-  async #planCheck(record: CheckRecord, planner: Planner, prepaid: boolean): Promise<MapOptions | undefined> {
+  /** With little money left, batches get smaller, and then the time limit lower. @returns Undefined if the money is short. */
+  async #planCheck(
+    record: CheckRecord,
+    state: JobState,
+    planner: Planner,
+    prepaid: boolean,
+  ): Promise<MapOptions | undefined> {
     const plan = (batchSize: number, steps: bigint): ReturnType<Planner> =>
       planner(this.#settingsOf(record, batchSize, steps));
     const { steps } = this.#pool.job.spec.limits;
-    let planned = await plan(await this.#batchSizeOf(record), steps);
+    let planned = await plan(await this.#batchSizeOf(record, state), steps);
     let left = await this.#left(prepaid);
     if (left < planned.tiedUp) {
       await this.#settleAnswered();
@@ -132,16 +144,16 @@ export class CheckTerms {
     return { name, batchSize, limits: { steps }, price: { stepPrice: spec.maxStepPrice } };
   }
 
-  async #batchSizeOf({ purpose, tasks }: CheckRecord): Promise<number> {
-    const together = purpose === "check" ? Math.min(tasks.length, await this.#tasksPerShortBatch()) : 1;
+  async #batchSizeOf({ purpose, tasks }: CheckRecord, state: JobState): Promise<number> {
+    const together = purpose === "check" ? Math.min(tasks.length, await this.#tasksPerShortBatch(state)) : 1;
     return Math.min(this.#pool.job.spec.batchSize, Math.max(together, Math.ceil(tasks.length / LEAST_BATCHES)));
   }
 
-  async #tasksPerShortBatch(): Promise<number> {
+  async #tasksPerShortBatch(state: JobState): Promise<number> {
     const { job } = this.#pool;
     const signal = this.#signal;
     const { stepsPerSecond = 0 } = await job.traits({ signal });
-    const longest = max(1n, longestOf(await job.state({ signal })));
+    const longest = max(1n, longestOf(state));
     return Math.floor((SHORT_BATCH_SECONDS * stepsPerSecond) / Number(longest));
   }
 
