@@ -49,6 +49,8 @@ describe("checks beside a job", function () {
   const isCheck = ({ description }) => description.includes('"check"');
   const checked = () =>
     scene.lab.jobs.filter(isCheck).map(({ id, description }) => decodeRecord(id, description).tasks);
+  const inBackground = () =>
+    scene.lab.jobs.filter(isCheck).filter(({ id, description }) => decodeRecord(id, description).background);
   const post = (scripts, count, options = {}) =>
     scene.post(
       scripts.map((script) => ({ ...script, pauseMs: 1_000 })),
@@ -76,6 +78,7 @@ describe("checks beside a job", function () {
     ).to.have.length.above(0);
     expect(verdict).to.deep.include({ outcome: "corrected", liars: [scene.lab.owners[0]] });
     expect(results.filter(isRight)).to.have.length(70);
+    expect(inBackground()).to.deep.equal([]);
   });
 
   describe("in a trusted lab", () => {
@@ -106,6 +109,7 @@ describe("checks beside a job", function () {
       expect([verdict.outcome, summary.bought]).to.deep.equal(["passed", 2]);
       expect(before - (await scene.conun.balance())).to.equal(summary.settled.spent);
       expect((await run(job)).summary.bought).to.equal(2);
+      expect(inBackground()).to.have.length(2);
       expect(checked()).to.have.length(2);
     });
 

@@ -1,5 +1,5 @@
 import { workerError } from "../errors.ts";
-import { addUsage, type Capacity, type Needs, NO_USAGE, tasksThatFit } from "../strategy/resources.ts";
+import { addUsage, type Capacity, type Needs, NO_USAGE, tasksThatFit, unreservedUsage } from "../strategy/resources.ts";
 import type { JobView } from "../strategy/view.ts";
 import type { Execute, Outcome, Task } from "./execute.ts";
 
@@ -165,7 +165,7 @@ export class Computer implements Computes {
   }
 
   #pump(): void {
-    while (this.#running < this.#width) {
+    while (this.#running - (this.#reserved.backgroundThreads ?? 0) < this.#width) {
       const idle = this.#queue.length === 0;
       if (idle && this.#idleRunning >= this.#idleWidth) return;
       const queue = idle ? this.#idleQueue : this.#queue;
@@ -180,7 +180,7 @@ export class Computer implements Computes {
 
   /** The first batch whose next task can start. */
   #next(queue: readonly Entry[]): Entry | undefined {
-    let used = { ...this.#reserved, threads: this.#running };
+    let used = addUsage(this.#reserved, unreservedUsage(this.#running - this.#reserved.threads));
     for (const entry of queue) {
       const { needs, tasks } = entry.run;
       if (needs === undefined) {

@@ -18,6 +18,7 @@ import { isCoordinator } from "../config/policy.ts";
 import type { Config } from "../config/schema.ts";
 import { workerError } from "../errors.ts";
 import type { DirectoryWatch } from "../services/directory-watch.ts";
+import { backgroundThreadsOf } from "../strategy/background-checks.ts";
 import { allowsContainers, judgeContainerJob, judgeContainerProgram } from "../strategy/container-policy.ts";
 import type { Policy } from "../strategy/policy.ts";
 import { type Refusal, refuse } from "../strategy/refusal.ts";
@@ -75,6 +76,7 @@ export async function openContainers(
       ...{ maxImageBytes: containers.image_cache_gib * 1024 * MIB, cdiDirectories: containers.cdi_dirs },
       maxInputBytes: containers.input_cache_gib && Math.floor(containers.input_cache_gib * 1024 * MIB),
       maxMemoryBytes: containers.memory_mib * MIB,
+      maxThreads: config.work.cores,
       mounts: mountedFolders(containers.mounts),
     });
     const check = await runtime.selfTest();
@@ -112,7 +114,8 @@ export class Containers extends Component<ContainersParts> implements WorkerRunt
   get capacity(): Capacity {
     const { containers, work } = this.parts.config;
     const gpuMemoryBytes = (this.#runtime?.gpus ?? []).map(({ memoryBytes }) => memoryBytes);
-    return { threads: work.cores, memoryBytes: containers.memory_mib * MIB, gpuMemoryBytes };
+    const backgroundThreads = this.#runtime?.canShareThreads ? backgroundThreadsOf(work.cores) : 0;
+    return { threads: work.cores, backgroundThreads, memoryBytes: containers.memory_mib * MIB, gpuMemoryBytes };
   }
 
   /** What new claims can count on: the capacity without GPUs that are broken or in use by other programs. */

@@ -7,6 +7,10 @@ export interface Usage {
   readonly threads: number;
   readonly memoryBytes: number;
   readonly gpus: number;
+  /** Of the threads, those of background checks. They may exceed the capacity, and then slow all containers down. */
+  readonly backgroundThreads?: number;
+  /** Of the threads, those of tasks that reserve nothing. These cannot be slowed down. */
+  readonly unreservedThreads?: number;
 }
 
 /** What one task reserves for as long as it runs. */
@@ -18,6 +22,8 @@ export interface Capacity {
   readonly memoryBytes: number;
   /** The memory of each GPU. */
   readonly gpuMemoryBytes: readonly number[];
+  /** The most threads of background checks. */
+  readonly backgroundThreads?: number;
 }
 
 export const NO_USAGE: Usage = { threads: 0, memoryBytes: 0, gpus: 0 };
@@ -33,14 +39,26 @@ export function addUsage(usage: Usage, more: Usage, times = 1): Usage {
     threads: usage.threads + times * more.threads,
     memoryBytes: usage.memoryBytes + times * more.memoryBytes,
     gpus: usage.gpus + times * more.gpus,
+    backgroundThreads: (usage.backgroundThreads ?? 0) + times * (more.backgroundThreads ?? 0),
+    unreservedThreads: (usage.unreservedThreads ?? 0) + times * (more.unreservedThreads ?? 0),
   };
+}
+
+export const unreservedUsage = (threads: number): Usage => ({ ...NO_USAGE, threads, unreservedThreads: threads });
+
+function freeThreadsFor(needs: Needs, capacity: Capacity, used: Usage): number {
+  const { threads, backgroundThreads = 0, unreservedThreads = 0 } = used;
+  const own = needs.backgroundThreads
+    ? (capacity.backgroundThreads ?? 0) - backgroundThreads
+    : capacity.threads - (threads - backgroundThreads);
+  return unreservedThreads > 0 ? Math.min(own, capacity.threads - threads) : own;
 }
 
 /** How many such tasks can start beside what is in use. Any GPU in use is assumed to be one that they could have had. */
 export function tasksThatFit(needs: Needs, capacity: Capacity, used: Usage = NO_USAGE): number {
   const gpus = capacity.gpuMemoryBytes.filter((bytes) => bytes >= needs.gpuMemoryBytes).length;
   const fitting = Math.min(
-    (capacity.threads - used.threads) / needs.threads,
+    freeThreadsFor(needs, capacity, used) / needs.threads,
     (capacity.memoryBytes - used.memoryBytes) / Math.max(1, needs.memoryBytes),
     needs.gpus === 0 ? Number.POSITIVE_INFINITY : (gpus - used.gpus) / needs.gpus,
   );

@@ -2,6 +2,7 @@ import { setTimeout as sleep } from "node:timers/promises";
 import { expect } from "chai";
 import { Computer } from "../../src/runtime/computer.ts";
 import type { Execute, Outcome, Task } from "../../src/runtime/execute.ts";
+import { needsInTrustedLab } from "../../src/strategy/background-checks.ts";
 import { specOf } from "../lib/samples.ts";
 
 const OUTCOME: Outcome = { kind: "halted", code: 0, output: new Uint8Array(), steps: 1n };
@@ -95,7 +96,7 @@ describe("computer", () => {
       const ends = new Map<string, () => void>();
       const execute: Execute = ({ jobId, index }) =>
         new Promise((resolve) => ends.set(`${jobId}${index}`, () => resolve(OUTCOME)));
-      const capacity = { threads: 4, memoryBytes: 4 * GIB, gpuMemoryBytes: [8 * GIB, 24 * GIB] };
+      const capacity = { threads: 4, backgroundThreads: 1, memoryBytes: 4 * GIB, gpuMemoryBytes: [8 * GIB, 24 * GIB] };
       const computer = new Computer(execute, 5, undefined, 1, 4, () => capacity);
       return {
         run: (name, count, more = {}) => computer.run({ tasks: tasks(count, name), signal: never, ...more }),
@@ -132,6 +133,42 @@ describe("computer", () => {
         await end("c0");
         expect(running()).to.deep.equal(["w0", "w1", "c1", "w2"]);
       }
+    });
+
+    describe("and background checks", () => {
+      const small = needs({ memoryBytes: GIB / 2 });
+      const description = JSON.stringify({ purpose: "check", background: true });
+      const check = needsInTrustedLab(small, description, { backgroundThreads: 1 });
+
+      it("runs one beside a full set of containers, and gives it no task's thread", async () => {
+        const { run, running, end } = machine();
+        run("check", 2, { needs: check });
+        run("a", 6, { needs: small });
+        expect(running()).to.deep.equal(["check0", "a0", "a1", "a2", "a3"]);
+        await end("a0");
+        expect(running()).to.deep.equal(["check0", "a1", "a2", "a3", "a4"]);
+        await end("check0");
+        expect(running()).to.deep.equal(["a1", "a2", "a3", "a4", "check1"]);
+      });
+
+      it("exceeds neither the memory, nor the threads beside WebAssembly, in either order", () => {
+        for (const others of [{ needs: needs() }, {}]) {
+          const [before, after] = [machine(), machine()];
+          before.run("check", 1, { needs: check });
+          for (const { run } of [before, after]) run("a", 4, others);
+          after.run("check", 1, { needs: check });
+          expect(before.running()).to.deep.equal(["check0", "a0", "a1", "a2"]);
+          expect(after.running()).to.deep.equal(["a0", "a1", "a2", "a3"]);
+        }
+      });
+
+      it("takes a wide check, and one that is waited for, as an ordinary task", () => {
+        const [wide, capacity] = [needs({ threads: 2 }), { backgroundThreads: 1 }];
+        expect(needsInTrustedLab(wide, description, capacity)).to.equal(wide);
+        for (const other of ['{"purpose":"check"}', "null", ""]) {
+          expect(needsInTrustedLab(small, other, capacity)).to.equal(small);
+        }
+      });
     });
 
     it("frees the place of a wide batch that is given up, and refuses one that can never start", async () => {

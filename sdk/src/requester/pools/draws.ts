@@ -21,6 +21,8 @@ export interface Draw {
 export interface DrawRule {
   /** The numbers of results after which checks are drawn, ascending. */
   readonly rounds: readonly number[];
+  /** Set if the job does not wait for its checks. */
+  readonly background?: true;
   /** @param earlier The draws whose checks were started. */
   draw(arrived: Arrived, earlier: readonly Draw[], round: number): Draw[];
 }
@@ -65,6 +67,7 @@ export function shareOfJob(taskCount: number): DrawRule {
   const { least, most, checksEach } = TRUSTED_ROUNDS;
   const count = total === 0 ? 0 : Math.min(most, Math.max(least, Math.floor(total / checksEach)));
   return {
+    background: true,
     rounds: Array.from({ length: count }, (_, round) => taskCount * ((round + 1) / (count + 1)) ** 2),
     draw(arrived, earlier, round) {
       const drawn = new Set(earlier.flatMap(({ tasks }) => tasks));

@@ -57,17 +57,22 @@ export class EarlyChecks {
     const tolerate = (error: unknown): void => {
       if (!signal.aborted && !(error instanceof ConunError)) throw error;
     };
+    let startedWhilePosting = 0;
     try {
       for (const [round, results] of rule.rounds.entries()) {
         const progress = await pool.job.wait({
           signal,
           until: ({ revealed, settled }) => revealed + settled >= results,
         });
-        // Once the last task has started, a further check would hardly end before the job.
-        if (isAllRevealed(progress) || (round > 0 && progress.waiting === 0)) return;
+        // A further check that is posted after the last task has started would hardly end before the job.
+        if (isAllRevealed(progress) || (round > 0 && progress.waiting <= startedWhilePosting)) return;
         const arrived = arrivedIn(await pool.job.state({ signal }), !isDeterministic);
         for (const draw of rule.draw(arrived, this.draws, round)) {
-          await (isDeterministic ? this.#runHere(draw, local) : this.#post(draw, signal)).catch(tolerate);
+          await (isDeterministic ? this.#runHere(draw, local) : this.#post(draw, rule, signal)).catch(tolerate);
+        }
+        if (rule.background && !isDeterministic) {
+          const { waiting } = await pool.job.wait({ signal, until: () => true });
+          startedWhilePosting = Math.max(0, progress.waiting - waiting);
         }
       }
     } catch (error) {
@@ -82,23 +87,32 @@ export class EarlyChecks {
     await local.run(draw.tasks, (result) => this.localResults.push(result));
   }
 
-  async #post(draw: Draw, signal: AbortSignal): Promise<void> {
+  async #post(draw: Draw, { background }: DrawRule, signal: AbortSignal): Promise<void> {
     const { pool, jobs, options } = this.#parts;
     const { job } = pool;
     const liars = (options.liars ?? []).map((owner) => address(owner, "liars"));
     const exclude = [...new Set([...draw.members, ...liars])];
-    const others = (await ableWorkersFor(job, signal)).filter(({ owner }) => !exclude.includes(owner));
-    const operators = others.map(({ operator }) => operator);
-    if ((await absentAmong(job, operators, signal)).size === operators.length || (await wasStopped(job, signal)))
-      return;
+    const [canBeAnswered, isStopped] = await Promise.all([
+      this.#canBeAnswered(exclude, signal),
+      wasStopped(job, signal),
+    ]);
+    if (!canBeAnswered || isStopped) return;
     for (const [part, tasks] of inParts(draw.tasks).entries()) {
-      const check = await jobs.postBeside({ purpose: "check", tasks, ...jobs.comparisonFor(options) }, exclude, signal);
+      const record = { purpose: "check", tasks, background, ...jobs.comparisonFor(options) } as const;
+      const check = await jobs.postBeside(record, exclude, signal);
       if (check === undefined) return;
       if (part === 0) this.draws.push(draw);
       announce(options, check.job.id, "check", tasks.length);
       // The inquiry closes what is still open.
       this.#closeWhenAnswered(check, signal).catch(() => undefined);
     }
+  }
+
+  async #canBeAnswered(exclude: readonly Address[], signal: AbortSignal): Promise<boolean> {
+    const { job } = this.#parts.pool;
+    const others = (await ableWorkersFor(job, signal)).filter(({ owner }) => !exclude.includes(owner));
+    const operators = others.map(({ operator }) => operator);
+    return (await absentAmong(job, operators, signal)).size < operators.length;
   }
 
   async #closeWhenAnswered({ job }: CheckJob, signal: AbortSignal): Promise<void> {

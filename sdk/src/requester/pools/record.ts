@@ -15,6 +15,8 @@ export interface CheckRecord {
   readonly tasks: readonly number[];
   readonly tolerance?: Comparison | undefined;
   readonly compareIgnore?: string | undefined;
+  /** Set in a check that nothing waits for. Workers of a trusted lab run it beside a full set of tasks. */
+  readonly background?: true | undefined;
   /** In a redo: the owners whose tasks it has. */
   readonly liars?: readonly Address[] | undefined;
   /** In a redo: the members that have agreed with the requester's own machine, whose runs are stored nowhere. */

@@ -18,6 +18,7 @@ import { Component } from "../../component.ts";
 import { isOwnFailure } from "../../errors.ts";
 import { type Outcome, type Task, taskOf } from "../../runtime/execute.ts";
 import { type Material, MaterialError, release } from "../../runtime/library.ts";
+import { needsInTrustedLab } from "../../strategy/background-checks.ts";
 import { judgeSpec, type Policy, policyFor, policyForTimed, type Sample } from "../../strategy/policy.ts";
 import { type Refusal, refuse } from "../../strategy/refusal.ts";
 import { type Capacity, type Needs, needsOf, tasksThatFit } from "../../strategy/resources.ts";
@@ -108,6 +109,7 @@ export class Preparer extends Component<
     | "client"
     | "computer"
     | "config"
+    | "directory"
     | "follower"
     | "library"
     | "log"
@@ -403,12 +405,19 @@ export class Preparer extends Component<
     const pauseMs = Math.max(RETIMING_MS, timing.timing === "bounded" ? 0 : timing.taskSeconds * 1000);
     return {
       ...{ job, material, postedAt, providerFee, cursor, ...timing, timedBatches: 0 },
-      needs: needsOf(spec, material.executable.traits),
+      needs: this.#needsOf(job, material),
       worstCase: (batch) => (batch === last ? ofLast : full),
       retiming: { at: timing.timing === "unknown" ? 0 : steadyNow() + pauseMs, pauseMs },
       recent: [],
       ...{ notBefore: 0, short: undefined, idleSince: undefined, servedAt: undefined },
     };
+  }
+
+  #needsOf({ spec }: JobView, { executable, manifest, privateJob }: Material): Needs | undefined {
+    const { capacity, directory } = this.parts;
+    const needs = needsOf(spec, executable.traits);
+    if (needs === undefined || directory.current?.trusted !== true) return needs;
+    return needsInTrustedLab(needs, (privateJob?.labels ?? manifest).description, capacity());
   }
 
   /** Times a job by a slice of one task. A segment of a program that was timed before needs neither a run nor its input. */

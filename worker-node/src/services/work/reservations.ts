@@ -1,5 +1,13 @@
 import { Component } from "../../component.ts";
-import { addUsage, type Capacity, type Needs, NO_USAGE, tasksThatFit, type Usage } from "../../strategy/resources.ts";
+import {
+  addUsage,
+  type Capacity,
+  type Needs,
+  NO_USAGE,
+  tasksThatFit,
+  type Usage,
+  unreservedUsage,
+} from "../../strategy/resources.ts";
 import type { JobView } from "../../strategy/view.ts";
 import type { Shared } from "../service.ts";
 import type { Draft } from "./draft.ts";
@@ -40,7 +48,7 @@ export class Reservations extends Component<ReservationsParts> {
     // Short batches are about to leave their threads, unless their job is owed more.
     const stays = (draft: Draft): boolean => draft.isLong || owed.some((other) => other.job === draft.job);
     const threads = drafts.unfinished((draft) => !this.reserves(draft) && stays(draft));
-    const used = addUsage(this.#held(), { ...NO_USAGE, threads });
+    const used = addUsage(this.#held(), unreservedUsage(threads));
     const kept = owed.reduce((sum, other) => addUsage(sum, this.#keptFor(other.job, other.needs, used)), used);
     return { fitting: tasksThatFit(needs, capacity, used), allowed: tasksThatFit(needs, capacity, kept) };
   }
