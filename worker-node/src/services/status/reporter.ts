@@ -142,6 +142,7 @@ export class Reporter
       drafts: stages,
       claimed: due.length === 0 ? undefined : { batches: due.length, due: Math.min(...due), bonds: String(bonds) },
       stopCost: this.parts.stopCost.wei?.toString(),
+      leased: drafts.all.filter(({ held, lease }) => lease !== undefined && held === undefined).length || undefined,
       waitingTasks,
       commitments: duties.waiting,
       unopened: duties.unopened,

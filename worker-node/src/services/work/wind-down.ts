@@ -55,9 +55,9 @@ export class WindDown
     const keepsClaims = config.fleet.enabled || intentSince(dataDir, "restart") >= startedAt;
     for (const draft of drafts.all) {
       if (draft.stage !== "running" && draft.stage !== "computed") continue;
-      const isKept = draft.held !== undefined && (keepsClaims || this.keeps(draft));
       const isAwaited = (draft.held ?? draft.lease) !== undefined;
-      if (!isKept && !(isAwaited && this.#endsWithin(draft, seconds))) draft.drop("the worker stops");
+      if (!isAwaited || !(keepsClaims || this.keeps(draft) || this.#endsWithin(draft, seconds)))
+        draft.drop("the worker stops");
     }
   }
 
