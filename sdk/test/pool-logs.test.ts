@@ -10,6 +10,7 @@ import { sameInputs } from "../src/requester/children/same.ts";
 import { LogFeed } from "../src/requester/logs/feed.ts";
 import { CONTAINER_LIMITS } from "../src/runtimes/container-result.ts";
 import { createStorageService } from "../src/storage/index.ts";
+import { inTrustedLab, reportLeases } from "./support/leases.ts";
 import { outputWith } from "./support/outputs.ts";
 import { encode, honest, poolScene, refusal } from "./support/pool-scene.ts";
 import { containerProgram, printed } from "./support/scripted-pool.ts";
@@ -121,6 +122,17 @@ describe("the logs of a pool's job", function () {
     expect(await linesOf(job, { task: 19 })).to.eql(["19 task: input 20", "19 retry: input 20"]);
   });
 
+  it("follows a task into its backup", async () => {
+    const job = await post([{ ...honest, stalls: ({ description }) => (description ? undefined : "released") }], 1);
+    await job.wait({ until: (_, { batches }) => batches.size > 0 });
+    await logInputs();
+    const ends = job.logs({ follow: true, text: false });
+    expect((await ends.next()).value).to.include({ purpose: "task" });
+    await run(job, { check: { share: 0 } });
+    await logInputs();
+    expect((await Array.fromAsync(ends))[0]).to.include({ task: 0, run: 2, purpose: "backup" });
+  });
+
   it("has a retry under its task once, with or without the local record", async () => {
     const job = await post([honest], 3);
     await job.gather();
@@ -145,5 +157,34 @@ describe("the logs of a pool's job", function () {
     const job = await post([timed, timed], 1, { compareIgnore: "*.log" });
     expect((await run(job)).verdict.message).to.match(/confirmed 1 result.*\*\.log were not compared/);
     expect((await readAnew(job)).map(({ check }) => check)).to.eql(["sampled"]);
+  });
+
+  describe("in a trusted lab", () => {
+    inTrustedLab(scene);
+
+    it("has the runs of a task that nobody has claimed", async () => {
+      const job = await post([{}, {}], 1);
+      for (const [at, { operator }] of scene.workers.slice(0, 2).entries()) {
+        await reportLeases(job, operator, [0]);
+        await write(job, operator, { task: 0, text: `run ${at}` });
+        await write(job, operator, { task: 1, text: "beyond the job" });
+      }
+      const { errors } = await refusal(write(job, scene.workers[2].operator, { task: 0, text: "not a member" }));
+      expect(errors[0].code).to.equal("STORAGE_DENIED");
+      expect(await linesOf(job)).to.eql(["0 task: run 0", "0 task: run 1"]);
+    });
+
+    it("counts neither the end nor the warnings of a copy that has lost", async () => {
+      const job = await post([honest, {}], 1);
+      const [winner, loser] = scene.workers.map(({ operator }) => operator);
+      await reportLeases(job, loser, []);
+      await write(job, loser, { task: 0, text: "", end: { warnings: { missingCommand: "bc: command not found" } } });
+      expect((await run(job)).summary).to.not.have.property("logged");
+      const ends = job.logs({ text: false });
+      expect((await ends.next()).value).to.include({ operator: loser.address, isDiscarded: true });
+      await logInputs();
+      const [late] = await Array.fromAsync(ends);
+      expect(late).to.include({ operator: winner.address }).and.not.have.property("isDiscarded");
+    });
   });
 });

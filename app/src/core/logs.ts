@@ -17,7 +17,8 @@ export interface RunLog extends Pick<LogEntry, "task" | "run" | "purpose" | "ope
 /** What a page keeps. `conun job logs` prints everything. */
 export const KEPT = { runs: 100, lines: 1_000, characters: 100_000 } as const;
 
-export const hasFailed = ({ end }: RunLog): boolean => end?.exceeded !== undefined || (end?.exitCode ?? 0) !== 0;
+export const hasFailed = ({ end }: RunLog): boolean =>
+  !end?.isDiscarded && (end?.exceeded !== undefined || (end?.exitCode ?? 0) !== 0);
 
 const rankOf = (run: RunLog): number => (hasFailed(run) ? 0 : run.end === undefined ? 1 : 2);
 

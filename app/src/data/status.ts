@@ -1,5 +1,5 @@
 import { getDirectory, isStoppedByAdministrator } from "@conun/sdk/internal/pools";
-import { type NetworkStatus, type QueuedJob, StatusReader } from "@conun/sdk/internal/status";
+import { leasedBatches, type NetworkStatus, type QueuedJob, StatusReader } from "@conun/sdk/internal/status";
 import { getUsage } from "@conun/sdk/members";
 import type { UsageReport } from "@conun/sdk/protocol";
 import { chainClient } from "./client.ts";
@@ -33,6 +33,15 @@ export function useIsStopped(id: string): boolean {
   const isStopped = async (signal: AbortSignal): Promise<boolean> =>
     isStoppedByAdministrator(await getDirectory(await chainClient(), { signal }), await jobHandle(id));
   return useQuery(`stopped ${id}`, isStopped, { every: EVERY_MS.recent }).known.value.data === true;
+}
+
+/** The batches that a trusted lab's workers run without a claim. @param id Undefined if there can be none. */
+export function useLeased(id: string | undefined): readonly bigint[] | undefined {
+  const read = async (signal: AbortSignal): Promise<readonly bigint[]> => {
+    const job = await jobHandle(id as string);
+    return leasedBatches(job.client, await job.state({ signal }), signal);
+  };
+  return useQuery(id && `leased ${id}`, read, { every: EVERY_MS.status }).known.value.data;
 }
 
 /** The reader's own usage, or everybody's for the administrator: of a month, or else of the current quota period. */

@@ -2,7 +2,10 @@
 
 export { chainTime } from "../client/time.ts";
 export { inputFilesOf } from "../files/file-list.ts";
-export { whyUnclaimable } from "../requester/track/explain.ts";
+export type { Lease } from "../mailbox/http.ts";
+export { whyUnclaimable } from "../requester/track/explain-task.ts";
+export { leasedBatches, leasesOf } from "../requester/track/leases.ts";
+export { progressWithLeases } from "../requester/track/progress.ts";
 export { Families } from "../status/families.ts";
 export { readBudgetReason, readWaitingReasons } from "../status/job-waiting.ts";
 export { describeMachineState, machineOf, stateOf } from "../status/machines.ts";
@@ -13,6 +16,6 @@ export { causeOfRefusal, describeReason, isRoutine } from "../status/reasons.ts"
 export { encodeReport, type ReportedJob, reportedId, type WorkerReport } from "../status/report.ts";
 export { type HeardWorker, hearWorkers, knowsAllWorkers, Roster } from "../status/roster.ts";
 export { budgetAdvice, waitingAdvice } from "../status/stall.ts";
-export { liveClaims, stageText, taskCounts } from "../status/tasks.ts";
+export { liveClaims, liveLeases, stageText, taskCounts } from "../status/tasks.ts";
 export { shortLine, someNames } from "../status/text.ts";
 export type * from "../status/types.ts";

@@ -2,6 +2,7 @@
 import type { Signer } from "ethers";
 import * as z from "zod/mini";
 import { logServicesOf } from "../logs/http.ts";
+import { type Address, address } from "../protocol/primitives.ts";
 import { readJson, send } from "../storage/http/requests.ts";
 import { within } from "../storage/signals.ts";
 import { closingMessage, LONG_POLL_MS, MAILBOX_LIMITS, type ResultPage } from "./protocol.ts";
@@ -11,6 +12,12 @@ const TIMEOUT_MS = 5_000;
 export interface MailboxJob {
   readonly id: string;
   readonly hint: string;
+}
+
+/** A batch that is being repeated has several. */
+export interface Lease {
+  readonly batch: bigint;
+  readonly operator: Address;
 }
 
 interface MailboxRequest {
@@ -34,14 +41,18 @@ export function askMailbox<T>(
   });
 }
 
-const leasesSchema = z.object({ batches: z.array(z.int().check(z.nonnegative())) });
+const leasesSchema = z.object({ batches: z.record(z.string(), z.array(z.int().check(z.nonnegative()))) });
 const pageSchema = z.object({
   results: z.array(z.object({ batch: z.int(), bundle: z.string(), signature: z.string() })),
   cursor: z.int(),
 });
 
-export async function fetchLeased(job: MailboxJob, signal?: AbortSignal): Promise<bigint[]> {
-  return (await askMailbox(job, { path: "leases", signal }, leasesSchema)).batches.map(BigInt);
+export async function fetchLeased(job: MailboxJob, signal?: AbortSignal): Promise<Lease[]> {
+  const { batches } = await askMailbox(job, { path: "leases", signal }, leasesSchema);
+  return Object.entries(batches).flatMap(([holder, held]) => {
+    const operator = address(holder);
+    return held.map((batch) => ({ batch: BigInt(batch), operator }));
+  });
 }
 
 /** @param after The cursor of the previous page, or 0. */

@@ -29,7 +29,7 @@ import { type JobReceipt, receiptOf } from "./settle/receipt.ts";
 import type { JobGuard } from "./submit/early.ts";
 import { payAndFund } from "./submit/pay.ts";
 import type { ChunkOptions, RequestedData } from "./track/data-request.ts";
-import { type Explanation, explainTask } from "./track/explain.ts";
+import type { Explanation } from "./track/explain.ts";
 import { fetchResults } from "./track/fetch-results.ts";
 import { JobData } from "./track/job-data.ts";
 import { mayHaveSegments, type TaskResult } from "./track/outputs.ts";
@@ -90,7 +90,8 @@ export class Job {
     this.id = jobId;
     this.spec = spec;
     this.hint = hint;
-    this.#tracker = new JobTracker(client, posted, async (options) => {
+    const watchLeases = async () => (await import("./on-demand.ts")).watchLeases(client);
+    this.#tracker = new JobTracker(client, posted, watchLeases, async (options) => {
       const mayBeStopped = this.#data.isRequester && hasMembers(client.deployment);
       if (!trial && !mayBeStopped) return;
       const { answeringDuring, cancelIfStopped } = await import("./on-demand.ts");
@@ -376,6 +377,7 @@ export class Job {
   async explain(task: number, options: { signal?: AbortSignal | undefined } = {}): Promise<Explanation> {
     this.#requireTask(task);
     const state = await this.#tracker.stateOf(batchOf(this.spec, task), options.signal);
+    const { explainTask } = await import("./on-demand.ts");
     return explainTask(this.#client, state, task, options.signal);
   }
 

@@ -21,6 +21,8 @@ export { prepareJob } from "./submit/prepare.ts";
 export { prepareRepost } from "./submit/prepare-repost.ts";
 export { answeringDuring } from "./track/answering.ts";
 export { requestData } from "./track/data-request.ts";
+export { explainTask } from "./track/explain-task.ts";
+export { watchLeases } from "./track/leases.ts";
 export { saltOf } from "./track/salt.ts";
 export { challengeResults } from "./verify/challenge.ts";
 export { challengerOf } from "./verify/challenger.ts";

@@ -4,10 +4,14 @@ import type { PostedJob } from "../client/events/jobs.ts";
 import { type BlockHead, newestBlock, requireBlock } from "../client/head.ts";
 import { mapAtOnce } from "../concurrent.ts";
 import { firstBlockSince } from "../history/first-block.ts";
+import { logServicesOf } from "../logs/http.ts";
+import type { Lease } from "../mailbox/http.ts";
 import { directoryIfInvited } from "../pools/network-pool.ts";
 import { decodeExtension } from "../protocol/extension.ts";
 import { type Address, type JobId, sameAddress } from "../protocol/primitives.ts";
 import type { JobState } from "../protocol/state.ts";
+import { leasesOf } from "../requester/track/leases.ts";
+import { buildManifestUri, parseManifestUri } from "../storage/manifest-uri.ts";
 import { Families } from "./families.ts";
 import { readWaitingReasons } from "./job-waiting.ts";
 import { isOff, machineOf } from "./machines.ts";
@@ -37,6 +41,7 @@ interface Snapshot {
   readonly workers: readonly HeardWorker[];
   /** The jobs with tasks that wait or run, by the job that they belong to. */
   readonly queued: ReadonlyMap<JobId, readonly JobState[]>;
+  readonly leases: ReadonlyMap<JobId, readonly Lease[]>;
   readonly omittedJobs: number;
 }
 
@@ -114,8 +119,24 @@ export class StatusReader {
     await Promise.all(older.map((jobId) => this.#families.load(jobId, signal)));
     const workers = await this.#hear(active, names, signal);
     const pending = active.filter((state) => !isLeftBehind(names.withStop(state), workers, now));
-    this.#last = { now, names, jobs, workers, queued: await this.#byRoot(pending, signal), omittedJobs: omitted };
+    const queued = await this.#byRoot(pending, signal);
+    const leases = new Map<JobId, readonly Lease[]>();
+    await mapAtOnce(READS_AT_ONCE, pending, async (state) => {
+      // A job may have a malformed hint.
+      leases.set(state.jobId, await this.#leasesOf(names.withStop(state), signal).catch(() => []));
+    });
+    this.#last = { now, names, jobs, workers, queued, leases, omittedJobs: omitted };
     return this.#last;
+  }
+
+  /** Only the network's services are asked, whichever another user's job names. */
+  async #leasesOf(state: JobState, signal: AbortSignal | undefined): Promise<readonly Lease[]> {
+    const own = {
+      ...state,
+      hint: buildManifestUri({ ...parseManifestUri(state.hint), providers: this.#options.storage }),
+    };
+    const [mailbox = ""] = logServicesOf(state);
+    return leasesOf(this.#client, parseManifestUri(own.hint).providers.includes(mailbox) ? state : own, signal);
   }
 
   #inScope({ posted }: OpenJobs): PostedJob[] {
@@ -184,7 +205,8 @@ export class StatusReader {
     const { now, names } = snapshot;
     const { jobId, spec, postedBlock } = state;
     const { pool } = decodeExtension(spec);
-    const tasks = taskCounts(names.withStop(state), now);
+    const leases = snapshot.leases.get(jobId);
+    const tasks = taskCounts(names.withStop(state), now, leases);
     const eligible = tasks.waiting === 0 ? [] : await this.#roster.workersOf(pool, names, signal);
     const workers = snapshot.workers.filter(({ operator }) => eligible.some((one) => one.operator === operator));
     const postedAt =
@@ -199,7 +221,7 @@ export class StatusReader {
       pool,
       postedAt,
       tasks,
-      machines: [...tasksInHand(state, workers, now).keys()].map((operator) => names.label(operator)).sort(),
+      machines: [...tasksInHand(state, workers, now, leases).keys()].map((operator) => names.label(operator)).sort(),
       waitingFor: tasks.waiting === 0 ? [] : await readWaitingReasons(this.#client, state, { workers, names }, signal),
       children: [],
     };
@@ -207,10 +229,10 @@ export class StatusReader {
 }
 
 /** By operator. */
-function heldTasks(jobs: readonly QueuedJob[], { queued, workers, now }: Snapshot): Map<Address, HeldTasks[]> {
+function heldTasks(jobs: readonly QueuedJob[], { queued, leases, workers, now }: Snapshot): Map<Address, HeldTasks[]> {
   const held = new Map<Address, HeldTasks[]>();
   for (const { jobId, user } of jobs) {
-    const counts = (queued.get(jobId) ?? []).map((state) => tasksInHand(state, workers, now));
+    const counts = (queued.get(jobId) ?? []).map((state) => tasksInHand(state, workers, now, leases.get(state.jobId)));
     for (const { operator } of workers) {
       const tasks = counts.reduce((sum, byOperator) => sum + (byOperator.get(operator) ?? 0), 0);
       if (tasks > 0) held.set(operator, [...(held.get(operator) ?? []), { jobId, user, tasks }]);

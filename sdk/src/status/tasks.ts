@@ -1,10 +1,12 @@
-/** Where a job's tasks are, by the chain and the workers' reports. Pure. */
+/** Where a job's tasks are, by the chain, its leases and the workers' reports. Pure. */
 
-import { current } from "../protocol/batch.ts";
+import type { Lease } from "../mailbox/http.ts";
+import { current, untouched } from "../protocol/batch.ts";
 import type { Address } from "../protocol/primitives.ts";
+import { batchRange } from "../protocol/spec.ts";
 import type { AssignmentState, BatchState, JobState } from "../protocol/state.ts";
 import { holdersIn } from "../requester/track/liveness.ts";
-import { isOver, progressOf, type Stage, stageOf } from "../requester/track/progress.ts";
+import { isOver, progressWithLeases, type Stage, stageOf } from "../requester/track/progress.ts";
 import { currentReport, isOff } from "./machines.ts";
 import { reportedId } from "./report.ts";
 import type { HeardWorker } from "./roster.ts";
@@ -23,13 +25,28 @@ export function stageText(state: JobState, batch: BatchState, now: number): Stag
   return stage === "waiting" && isOver(state, now) ? "stopped" : stage;
 }
 
+/** The leases of the batches that wait by the chain alone. */
+export function liveLeases(state: JobState, leases: readonly Lease[], now: number): Lease[] {
+  const isWaiting = ({ batch }: Lease): boolean =>
+    stageText(state, state.batches.get(batch) ?? untouched(state.spec, batch), now) === "waiting";
+  return leases.filter(isWaiting);
+}
+
 /** How many of a job's tasks each operator has in hand. Short tasks are computed before they are claimed. */
-export function tasksInHand(state: JobState, workers: readonly HeardWorker[], now: number): Map<Address, number> {
+export function tasksInHand(
+  state: JobState,
+  workers: readonly HeardWorker[],
+  now: number,
+  leases: readonly Lease[] = [],
+): Map<Address, number> {
   const held = new Map<Address, number>();
   for (const batch of state.batches.values()) {
     for (const { operator } of liveClaims(batch, now)) held.set(operator, (held.get(operator) ?? 0) + batch.count);
   }
-  const unclaimed = taskCounts(state, now).waiting;
+  for (const { batch, operator } of liveLeases(state, leases, now)) {
+    held.set(operator, (held.get(operator) ?? 0) + batchRange(state.spec, batch).count);
+  }
+  const unclaimed = taskCounts(state, now, leases).waiting;
   for (const worker of workers) {
     const tasks = Math.min(unclaimed, reportedTasks(worker, state.jobId));
     if (tasks > 0 && !held.has(worker.operator)) held.set(worker.operator, tasks);
@@ -37,9 +54,10 @@ export function tasksInHand(state: JobState, workers: readonly HeardWorker[], no
   return held;
 }
 
-/** By the chain alone, so that no report can hide a waiting task. */
-export function taskCounts(state: JobState, now: number): QueuedJob["tasks"] {
-  const { tasks, waiting, claimed, committed, revealed, settled } = progressOf(state, now);
+/** By the chain and the leases alone, so that no report can hide a waiting task. */
+export function taskCounts(state: JobState, now: number, leases: readonly Lease[] = []): QueuedJob["tasks"] {
+  const leased = leases.map(({ batch }) => batch);
+  const { tasks, waiting, claimed, committed, revealed, settled } = progressWithLeases(state, now, leased);
   return {
     total: tasks,
     waiting: isOver(state, now) ? 0 : waiting,

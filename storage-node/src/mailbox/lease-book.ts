@@ -52,9 +52,10 @@ export class LeaseBook {
     return this.#heardAt;
   }
 
-  leased(now: number): number[] {
-    const live = [...this.#holders.values()].filter(({ lapsesAt }) => now < lapsesAt);
-    return [...new Set(live.flatMap(({ leases }) => [...leases.keys()]))];
+  /** The leased batches, by operator. */
+  leased(now: number): Record<string, number[]> {
+    const live = [...this.#holders].filter(([, { lapsesAt, leases }]) => now < lapsesAt && leases.size > 0);
+    return Object.fromEntries(live.map(([operator, { leases }]) => [operator, [...leases.keys()]]));
   }
 
   announceClosing(now: number): void {

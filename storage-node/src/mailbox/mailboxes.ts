@@ -53,8 +53,8 @@ export class Mailboxes {
     return this.#boxes.get(jobId)?.tickets.has(operator) === true;
   }
 
-  leased(jobId: string): number[] {
-    return this.#boxes.get(jobId)?.book.leased(seconds()) ?? [];
+  leased(jobId: string): Record<string, number[]> {
+    return this.#boxes.get(jobId)?.book.leased(seconds()) ?? {};
   }
 
   /** @throws StorageError `STORAGE_DENIED` */

@@ -33,6 +33,7 @@ function factsOf(run: RunLog): string {
     run.purpose !== "task" && roleWords[run.purpose],
     nameOf(run.operator) ?? shortHex(run.operator),
     outcomeOf(run),
+    run.end?.isDiscarded && t.discarded,
     seconds !== undefined && duration(seconds, language.value),
     peakMemoryBytes !== undefined && t.peak(wholeNumber(Math.ceil(peakMemoryBytes / 2 ** 20), language.value)),
   ];

@@ -11,6 +11,7 @@ import { useJobName } from "../../data/job-name.ts";
 import { matches } from "../../data/job-suspicions.ts";
 import { network } from "../../data/network.ts";
 import { now } from "../../data/now.ts";
+import { useLeased } from "../../data/status.ts";
 import { Logs } from "../../features/status/logs.tsx";
 import { Account } from "../../parts/account.tsx";
 import { GuaranteeLabel } from "../../parts/guarantee.tsx";
@@ -58,7 +59,8 @@ function useSame<T>(list: readonly T[]): readonly T[] {
 
 export function JobBody({ job, reload }: JobProps): JSX.Element {
   const over = isOver(job, now.value);
-  const states = useSame(useMemo(() => statesOf(job, now.value), [job, over]));
+  const leased = useLeased(network().closed && job.pool && !over ? job.id : undefined);
+  const states = useSame(useMemo(() => statesOf(job, now.value, leased), [job, over, leased]));
   const situation = situationOf(countTasks(job, states));
   const guarantee = useGuarantee(job, job.postedBlock);
   const canRecompute = guarantee !== undefined && guarantee.kind !== "pool";

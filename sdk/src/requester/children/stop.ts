@@ -8,6 +8,7 @@ import { current } from "../../protocol/batch.ts";
 import type { JobState } from "../../protocol/state.ts";
 import { nextLook } from "../../rpc/poll.ts";
 import { hasStopRequest, sendStopRequest } from "../../storage/http/stops.ts";
+import { leasedTasks } from "../track/leases.ts";
 import type { JobView } from "../types/job-view.ts";
 import { descendantsOf } from "./find.ts";
 import { DEPENDENT_ROLES } from "./tree.ts";
@@ -55,7 +56,9 @@ export async function tasksHeldAfterStop(
   const end = performance.now() + HAND_BACK_MS;
   const handedBack = async (job: (typeof jobs)[number]): Promise<number> => {
     for (; ; await nextLook(job.client.pollingMs, signal)) {
-      const tasks = claimedTasks(await job.state({ signal }), await chainTime(job.client, signal));
+      const state = await job.state({ signal });
+      const leased = await leasedTasks(job.client, state, signal);
+      const tasks = leased + claimedTasks(state, await chainTime(job.client, signal));
       if (tasks === 0 || !wasAnnounced(job.id) || performance.now() >= end) return tasks;
     }
   };

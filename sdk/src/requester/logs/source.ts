@@ -1,9 +1,10 @@
 import { decodePiece, type LogCipher, mayHaveWarnings } from "../../logs/chunk.ts";
 import type { StoredLogChunk } from "../../logs/http.ts";
-import { type Address, sameAddress } from "../../protocol/primitives.ts";
+import { type Address, address, sameAddress } from "../../protocol/primitives.ts";
 import { batchOf } from "../../protocol/spec.ts";
-import type { JobState } from "../../protocol/state.ts";
+import type { AssignmentState, JobState } from "../../protocol/state.ts";
 import { tasksOf } from "../pools/backup-plan.ts";
+import { mayBeLeased } from "../track/leases.ts";
 import type { JobView } from "../types/job-view.ts";
 import { LogFeed } from "./feed.ts";
 import { RunText } from "./run-text.ts";
@@ -34,10 +35,17 @@ type Waiting = StoredLogChunk & { readonly reads?: number };
 
 const runKey = ({ operator, task, run }: StoredLogChunk): string => `${operator} ${task} ${run}`;
 
-/** The chunk's operator, if that has ever claimed its task. */
-function holderOf({ batches, spec }: JobState, { operator, task }: StoredLogChunk): Address | undefined {
-  if (task >= spec.taskCount) return undefined;
-  return batches.get(batchOf(spec, task))?.assignments.find((one) => sameAddress(one.operator, operator))?.operator;
+const endKey = (operator: Address, task: number): string => `${operator} ${task}`;
+
+const claimsOf = ({ batches, spec }: JobState, task: number): readonly AssignmentState[] =>
+  batches.get(batchOf(spec, task))?.assignments ?? [];
+
+/** Whether the chain shows that a task's result does not come from this operator. */
+function isDiscarded(state: JobState, task: number, operator: Address): boolean {
+  const claims = claimsOf(state, task);
+  const results = claims.filter(({ status, resultRoot }) => status === "committed" || resultRoot !== undefined);
+  const isOwn = (claim: AssignmentState): boolean => claim.operator === operator;
+  return results.length > 0 ? !results.some(isOwn) : state.closed && !claims.some(isOwn);
 }
 
 /** The logs of one job on the chain: the original one, or one that runs some of its tasks again. */
@@ -48,9 +56,10 @@ export class LogSource {
   state: JobState | undefined;
   /** Tasks that have exceeded their time limit. */
   readonly timedOut: Set<number> = new Set();
-  readonly #finished = new Set<number>();
+  readonly #finished = new Set<string>();
   readonly #runs = new Map<string, Run>();
   #waiting: Waiting[] = [];
+  #mayBeLeased = false;
 
   constructor(parts: SourceParts) {
     const { job, tasks, onlyEnds, isBrief } = parts;
@@ -63,12 +72,13 @@ export class LogSource {
     return this.parts.tasks === undefined ? task : this.parts.tasks.get(task);
   }
 
-  /** Whether a task has a result, but the end of its log has not come. */
+  /** Whether a task has a result, but the end of its author's log has not come. */
   get lacksEnds(): boolean {
-    return [...(this.state?.batches.values() ?? [])]
-      .filter(({ assignments }) => assignments.some(({ resultRoot }) => resultRoot !== undefined))
-      .flatMap(tasksOf)
-      .some((task) => this.originalOf(task) !== undefined && !this.#finished.has(task));
+    return [...(this.state?.batches.values() ?? [])].some((batch) => {
+      const authors = batch.assignments.filter(({ resultRoot }) => resultRoot !== undefined);
+      const hasEnd = (task: number): boolean => authors.some((one) => this.#finished.has(endKey(one.operator, task)));
+      return authors.length > 0 && tasksOf(batch).some((task) => this.originalOf(task) !== undefined && !hasEnd(task));
+    });
   }
 
   /** What is new, by task and run. */
@@ -79,8 +89,8 @@ export class LogSource {
     const byTask = this.#waiting.splice(0).sort((a, b) => a.task - b.task);
     for (const chunks of Map.groupBy(byTask, runKey).values()) {
       for (const { reads = 0, ...chunk } of chunks.sort((a, b) => a.index - b.index)) {
-        const operator = holderOf(state, chunk);
-        if (operator !== undefined) yield* await this.#take(chunk, operator);
+        const operator = await this.#writerOf(state, chunk);
+        if (operator !== undefined) yield* await this.#take(state, chunk, operator);
         else if (reads < CLAIM_READS) this.#waiting.push({ ...chunk, reads: reads + 1 });
       }
     }
@@ -93,7 +103,16 @@ export class LogSource {
     }
   }
 
-  async #take(chunk: StoredLogChunk, operator: Address): Promise<LogEntry[]> {
+  /** The chunk's operator, if that has ever claimed its task. Leases leave no record, so for those the service's check counts. */
+  async #writerOf(state: JobState, { operator, task }: StoredLogChunk): Promise<Address | undefined> {
+    if (task >= state.spec.taskCount) return undefined;
+    const claim = claimsOf(state, task).find((one) => sameAddress(one.operator, operator));
+    if (claim !== undefined) return claim.operator;
+    this.#mayBeLeased ||= await mayBeLeased(this.parts.job.client, state.spec);
+    return this.#mayBeLeased ? address(operator.toLowerCase()) : undefined;
+  }
+
+  async #take(state: JobState, chunk: StoredLogChunk, operator: Address): Promise<LogEntry[]> {
     const { cipher, isBrief, job, numberRun, onlyEnds, purpose } = this.parts;
     const task = this.originalOf(chunk.task);
     if (task === undefined || (isBrief && cipher === undefined && !mayHaveWarnings(chunk))) return [];
@@ -109,8 +128,12 @@ export class LogSource {
     run.index = chunk.index;
     const contents: LogContent[] = run.text.add(piece, performance.now());
     if (piece.end !== undefined) run.text = undefined;
-    if (piece.end?.seconds !== undefined) this.#finished.add(chunk.task);
+    if (piece.end?.seconds !== undefined) this.#finished.add(endKey(operator, chunk.task));
     if (piece.end?.exceeded === "time") this.timedOut.add(chunk.task);
-    return contents.filter(({ kind }) => kind === "end" || !onlyEnds).map((content) => ({ ...run.origin, ...content }));
+    const entryOf = (content: LogContent): LogEntry =>
+      content.kind === "end" && isDiscarded(state, chunk.task, operator)
+        ? { ...run.origin, ...content, isDiscarded: true }
+        : { ...run.origin, ...content };
+    return contents.filter(({ kind }) => kind === "end" || !onlyEnds).map(entryOf);
   }
 }

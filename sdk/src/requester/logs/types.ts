@@ -32,7 +32,8 @@ export type LogContent =
   | { readonly kind: "line"; readonly text: string; readonly isPartial: boolean }
   /** A part of the log that was dropped at a limit, or that only an unreachable service has. */
   | { readonly kind: "gap"; readonly bytes: number }
-  | ({ readonly kind: "end" } & TaskEnd);
+  /** With `isDiscarded`, the chain already shows that the task's result does not come from this worker. */
+  | ({ readonly kind: "end"; readonly isDiscarded?: true } & TaskEnd);
 
 /** What a worker reports of a task. Spot checks do not cover it. */
 export type LogEntry = LogOrigin & LogContent;

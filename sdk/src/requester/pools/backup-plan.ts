@@ -44,6 +44,8 @@ export interface Availability {
   readonly offline: ReadonlySet<Address>;
   /** The owners whose workers could claim now. */
   readonly owners: readonly Address[];
+  /** The batches that workers run without a claim. */
+  readonly leased?: readonly bigint[];
 }
 
 /** The batches that were claimed before, and that nobody holds. */
@@ -95,8 +97,9 @@ export function planBackups(state: JobState, posted: readonly Backup[], availabl
   const reopened = reopenedBatches(state);
   const barred = reopened.filter((batch) => isBarredForAll(batch, available));
   const hasUntouched = BigInt(state.batches.size) < batchCount(state.spec);
+  const hasFree = new Set([...state.batches.keys(), ...(available.leased ?? [])]).size < batchCount(state.spec);
   // While the job has free batches, members are busy with those. A closed job was cancelled, or has its results.
-  const stranded = state.closed || hasUntouched ? [] : [...strandedBatches(state, available.offline), ...barred];
+  const stranded = state.closed || hasFree ? [] : [...strandedBatches(state, available.offline), ...barred];
   const wanted = new Set(stranded.flatMap(tasksOf).filter(lacksResult));
   const attempts = Map.groupBy(
     posted.flatMap((backup) => attemptsOf(backup, available)),

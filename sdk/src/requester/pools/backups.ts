@@ -7,6 +7,7 @@ import { ConunError } from "../../errors/error.ts";
 import { type Address, address } from "../../protocol/primitives.ts";
 import type { JobState } from "../../protocol/state.ts";
 import { wasStopped } from "../children/stop.ts";
+import { leasedBatches } from "../track/leases.ts";
 import { holdersIn, LIVENESS_POLL_MS, offlineAmong, strandedBatches, watchOffline } from "../track/liveness.ts";
 import { isAllRevealed } from "../track/progress.ts";
 import type { WaitOptions } from "../track/waiting.ts";
@@ -85,7 +86,8 @@ export class Backups {
     const states: JobState[] = [state, ...posted.map((backup) => backup.state)];
     const offline = await offlineAmong(this.#job, states.flatMap(holdersIn), signal);
     const owners = states.flatMap(reopenedBatches).length > 0 ? await this.#availableOwners(signal) : [];
-    const plan = planBackups(state, posted, { offline, owners });
+    const leased = await leasedBatches(this.#job.client, state, signal);
+    const plan = planBackups(state, posted, { offline, owners, leased });
     if (plan.isComplete) return true;
     await this.#close(plan.close, signal);
     if (plan.post.length === 0 || performance.now() < this.#retryAt) return false;

@@ -14,10 +14,11 @@ import { reportedId } from "../../status/report.ts";
 import { hearWorkers, Roster } from "../../status/roster.ts";
 import { stallWarning } from "../../status/stall.ts";
 import { reportedTasks, taskCounts } from "../../status/tasks.ts";
-import type { WaitingReason } from "../../status/types.ts";
+import type { QueuedJob, WaitingReason } from "../../status/types.ts";
 import { parseManifestUri } from "../../storage/manifest-uri.ts";
 import { DEPENDENT_ROLES, JobTree } from "../children/tree.ts";
 import { getJobState } from "../track/job-state.ts";
+import { leasesOf } from "../track/leases.ts";
 import { holdersIn, LIVENESS_POLL_MS, watchOffline } from "../track/liveness.ts";
 import { isDone } from "../track/progress.ts";
 import type { JobView } from "../types/job-view.ts";
@@ -149,28 +150,29 @@ export class WaitingWatch {
     return hearWorkers(known, names, parseManifestUri(hint).providers, signal);
   }
 
-  /** The job or child whose tasks wait while none of them is claimed. */
+  /** The job or child whose tasks wait while none of them runs. */
   async #findQueued(own: JobState): Promise<JobState | undefined> {
     const { signal } = this.#over;
     const { timestamp: now, number: head } = await newestBlock(this.#client, LIVENESS_POLL_MS, signal);
-    const isQueued = (state: JobState): boolean => {
-      const { waiting, running } = taskCounts(state, now);
-      return waiting > 0 && running === 0;
-    };
+    const countTasks = async (state: JobState): Promise<QueuedJob["tasks"]> =>
+      taskCounts(state, now, await leasesOf(this.#client, state, signal));
+    const isQueued = ({ waiting, running }: QueuedJob["tasks"]): boolean => waiting > 0 && running === 0;
+    const ownTasks = await countTasks(own);
     // Whoever has handed a batch back may not take it again, so only its backup shows the cause.
-    if (isQueued(own) && reopenedBatches(own).length === 0) return own;
+    if (isQueued(ownTasks) && reopenedBatches(own).length === 0) return own;
     // A check that waits behind the job's own tasks holds nothing up.
-    if (taskCounts(own, now).waiting > 0 && reopenedBatches(own).length + this.#offline.size === 0) return undefined;
+    if (ownTasks.waiting > 0 && reopenedBatches(own).length + this.#offline.size === 0) return undefined;
     await this.#findChildren(own, head);
     let isChildRunning = false;
     for (const [jobId, from] of [...this.#children].reverse()) {
       if (from !== undefined && isDone(from, now)) continue;
       const state = await getJobState(this.#client, { jobId, from, fromBlock: own.postedBlock, signal });
       if (this.#children.has(jobId)) this.#children.set(jobId, state);
-      if (isQueued(state)) return state;
-      isChildRunning ||= taskCounts(state, now).running > 0;
+      const tasks = await countTasks(state);
+      if (isQueued(tasks)) return state;
+      isChildRunning ||= tasks.running > 0;
     }
-    return isQueued(own) && !isChildRunning ? own : undefined;
+    return isQueued(ownTasks) && !isChildRunning ? own : undefined;
   }
 
   async #findChildren(own: JobState, toBlock: number): Promise<void> {

@@ -19,7 +19,7 @@ export async function loggedWarnings(
   const limited = eitherSignal(late, signal);
   const read = async (): Promise<void> => {
     for await (const entry of job.logs({ text: false, isBrief: true, retries, signal: limited })) {
-      if (entry.kind !== "end" || entry.exitCode !== 0) continue;
+      if (entry.kind !== "end" || entry.exitCode !== 0 || entry.isDiscarded) continue;
       for (const [kind, line] of Object.entries(entry.warnings ?? {})) {
         const known = found.get(kind) ?? { tasks: new Set<number>(), task: entry.task, line };
         known.tasks.add(entry.task);

@@ -11,6 +11,7 @@ import type { BatchState, JobState } from "../../protocol/state.ts";
 import { exceededLimit, splitLog } from "../../runtimes/container-result.ts";
 import { authorsOf } from "../pools/authors.ts";
 import { fitnessFor } from "../pools/fitness.ts";
+import { leasedBatches } from "../track/leases.ts";
 import { holdersOf, watchOffline } from "../track/liveness.ts";
 import type { TaskResult } from "../track/outputs.ts";
 import { isAllRevealed, type Progress } from "../track/progress.ts";
@@ -45,7 +46,7 @@ export class FirstTaskWatch implements JobGuard {
   #failures = 0;
   #example: TaskResult | undefined;
   #isAlone: boolean | undefined;
-  /** The batches that were claimed when the failures became enough. Failures come sooner than successes, so all must end. */
+  /** The batches that had started when the failures became enough. Failures come sooner than successes, so all must end. */
   #awaited: ReadonlySet<bigint> | undefined;
   #isOver = false;
   #turn: Promise<void> = Promise.resolve();
@@ -93,10 +94,18 @@ export class FirstTaskWatch implements JobGuard {
     const state = await this.#job.state();
     this.#isOver = !(await this.#hasOnlyFailures(state, read));
     if (this.#isOver || this.#failures < LEAST_FAILURES || !(await this.#hasEnoughAuthors())) return false;
-    this.#awaited ??= new Set(state.batches.keys());
+    this.#awaited ??= await this.#startedBatches(state);
     const offline = this.#offlineIn(state);
-    const isRunning = (batch: BatchState): boolean => holdersOf(batch).some((operator) => !offline.has(operator));
-    return ![...state.batches.values()].some((batch) => this.#awaited?.has(batch.batch) && isRunning(batch));
+    // A leased batch reaches the chain with its result. If its lease lapses, it is the next to be handed out.
+    const isRunning = (batch: BatchState | undefined): boolean =>
+      batch === undefined || holdersOf(batch).some((operator) => !offline.has(operator));
+    return ![...this.#awaited].some((batch) => isRunning(state.batches.get(batch)));
+  }
+
+  /** The chain is read last, because a batch leaves the mailbox once it is claimed. */
+  async #startedBatches(state: JobState): Promise<Set<bigint>> {
+    const leased = await leasedBatches(this.#job.client, state);
+    return new Set([...leased, ...(await this.#job.state()).batches.keys()]);
   }
 
   /** A batch that cannot be read may hold a success. */

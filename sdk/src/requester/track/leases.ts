@@ -1,8 +1,10 @@
 /** What a requester needs to know of the leases in a trusted lab. Loaded on demand. */
 import { sleep } from "../../abort.ts";
 import type { Client } from "../../client/client.ts";
-import { announceClosing, fetchLeased } from "../../mailbox/http.ts";
+import { announceClosing, fetchLeased, type Lease } from "../../mailbox/http.ts";
 import { decodeExtension } from "../../protocol/extension.ts";
+import type { JobSpec } from "../../protocol/market.ts";
+import { batchCount } from "../../protocol/spec.ts";
 import type { JobState } from "../../protocol/state.ts";
 import { mayRestOnPool } from "../../runtimes/guarantee.ts";
 import { readNames } from "../../status/names.ts";
@@ -16,17 +18,33 @@ const CLAIMS_MS = 20_000;
 
 const trust = new WeakMap<Client, { readonly at: number; readonly names: ReturnType<typeof readNames> }>();
 
-/** The batches that workers run without a claim; none if the mailbox does not answer. */
-export async function leasedBatches(client: Client, state: JobState, signal?: AbortSignal): Promise<readonly bigint[]> {
-  const { jobId: id, hint, spec, closed } = state;
-  if (closed || !mayRestOnPool(spec) || progressOf(state, Infinity).waiting === 0) return [];
+/** Whether workers may run a job's batches without claiming them. */
+export async function mayBeLeased(client: Client, spec: JobSpec): Promise<boolean> {
+  if (!mayRestOnPool(spec)) return false;
   let known = trust.get(client);
   if (known === undefined || performance.now() > known.at + FRESH_MS.trust) {
     known = { at: performance.now(), names: readNames(client, undefined) };
     trust.set(client, known);
   }
-  if (!(await known.names).isTrusted(decodeExtension(spec).pool)) return [];
-  return fetchLeased({ id, hint }, signal).catch(() => []);
+  return (await known.names).isTrusted(decodeExtension(spec).pool);
+}
+
+/** Who runs which batches, some of which may be claimed by now; none if the mailbox does not answer. */
+export async function leasesOf(client: Client, state: JobState, signal?: AbortSignal): Promise<readonly Lease[]> {
+  const { jobId: id, hint, spec, closed } = state;
+  if (closed || progressOf(state, Infinity).waiting === 0 || !(await mayBeLeased(client, spec))) return [];
+  const leases: readonly Lease[] = await fetchLeased({ id, hint }, signal).catch(() => []);
+  return leases.filter(({ batch }) => batch < batchCount(spec));
+}
+
+export async function leasedBatches(client: Client, state: JobState, signal?: AbortSignal): Promise<readonly bigint[]> {
+  return (await leasesOf(client, state, signal)).map(({ batch }) => batch);
+}
+
+/** The number of tasks that workers run without a claim. */
+export async function leasedTasks(client: Client, state: JobState, signal?: AbortSignal): Promise<number> {
+  const leased = await leasedBatches(client, state, signal);
+  return progressOf(state, 0).waiting - progressWithLeases(state, 0, leased).waiting;
 }
 
 /** A function for each poll of a job, which gives its leased batches. Only its first call waits for the mailbox. */
@@ -53,8 +71,7 @@ export async function awaitClaims(
   signal: AbortSignal | undefined,
 ): Promise<void> {
   const job = { ...first, id: first.jobId };
-  const hasUnclaimed = async (state: JobState): Promise<boolean> =>
-    progressWithLeases(state, 0, await leasedBatches(client, state, signal)).waiting < progressOf(state, 0).waiting;
+  const hasUnclaimed = async (state: JobState): Promise<boolean> => (await leasedTasks(client, state, signal)) > 0;
   if (client.signer === undefined || !(await hasUnclaimed(first)) || (await hasStopRequest(job, signal))) return;
   const end = await announceClosing(job, client.signer, signal).then(
     () => performance.now() + CLAIMS_MS,

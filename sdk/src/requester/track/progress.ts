@@ -1,6 +1,6 @@
 import { isHeld } from "../../protocol/attempts.ts";
 import { current } from "../../protocol/batch.ts";
-import { batchCount, batchRange } from "../../protocol/spec.ts";
+import { batchRange } from "../../protocol/spec.ts";
 import type { BatchState, JobState } from "../../protocol/state.ts";
 
 /** How far a job is. All counts are of tasks, each task in one stage. */
@@ -80,7 +80,7 @@ export function progressWithLeases(state: JobState, now: number, leased: readonl
   counts.waiting += tasks - touched;
   for (const number of new Set(isOver(state, now) ? [] : leased)) {
     const batch = state.batches.get(number);
-    if (number >= batchCount(state.spec) || (batch && stageOf(batch, now) !== "waiting")) continue;
+    if (batch && stageOf(batch, now) !== "waiting") continue;
     const { count } = batchRange(state.spec, number);
     counts.waiting -= count;
     counts.claimed += count;

@@ -39,6 +39,8 @@ function pollingPause(pollingMs: number, progress: Progress | undefined, seconds
   return isMidway && seconds > 5 ? Math.max(pollingMs, Math.min(5 * pollingMs, 500)) : pollingMs;
 }
 
+type LeaseWatch = (state: JobState) => Promise<readonly bigint[]>;
+
 /** Reads one job from the chain. All who follow it share its polls, and only new blocks are read again. */
 export class JobTracker {
   readonly #client: Client;
@@ -46,12 +48,13 @@ export class JobTracker {
   /** The first block that can be about the job, if that is known. */
   readonly #fromBlock: number | undefined;
   readonly #sponsoring: Sponsoring | undefined;
+  readonly #watchLeases: () => Promise<LeaseWatch>;
   readonly #onPoll: (options: WaitOptions) => unknown;
   #state: JobState | undefined;
   /** The last poll, and when it began, in milliseconds from any start. */
   #look: { readonly at: number; readonly found: Promise<Look> } | undefined;
   #found: Look | undefined;
-  #leasesIn: ((state: JobState) => Promise<readonly bigint[]>) | undefined;
+  #leasesIn: LeaseWatch | undefined;
   /** The leased batches that `#found` counts. */
   #leased = "";
 
@@ -59,10 +62,12 @@ export class JobTracker {
   constructor(
     client: Client,
     { jobId, spec, log }: Pick<PostedJob, "jobId" | "spec"> & Partial<Pick<PostedJob, "log">>,
+    watchLeases: () => Promise<LeaseWatch>,
     onPoll: (options: WaitOptions) => unknown,
   ) {
     this.#client = client;
     this.#id = jobId;
+    this.#watchLeases = watchLeases;
     this.#onPoll = onPoll;
     this.#sponsoring = spec.project === ZERO_HASH ? undefined : new Sponsoring(client, spec);
     // After a reorganisation, it may be posted again in an earlier block.
@@ -151,7 +156,7 @@ export class JobTracker {
     // By a later time what was done in between would seem to have run out.
     const block = newest.number === state.block ? newest : await blockAt(this.#client, state.block);
     const now = block?.timestamp ?? this.#found?.now ?? newest.timestamp;
-    if (mayRestOnPool(state.spec)) this.#leasesIn ??= (await import("./leases.ts")).watchLeases(this.#client);
+    if (mayRestOnPool(state.spec)) this.#leasesIn ??= await this.#watchLeases();
     const leased = (await this.#leasesIn?.(state)) ?? [];
     if (this.#found?.state !== state || this.#found.now !== now || this.#leased !== leased.join()) {
       this.#leased = leased.join();

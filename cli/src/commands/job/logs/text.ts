@@ -22,5 +22,6 @@ export function endText(end: LogEnd, names: Names): string {
   const { operator, seconds, peakMemoryBytes } = end;
   const time = seconds === undefined ? "" : ` after ${secondsText(seconds)}`;
   const memory = peakMemoryBytes === undefined ? "" : `, peak memory ${mibText(peakMemoryBytes)}`;
-  return `${outcomeText(end)}${time}${memory}, on ${names.label(operator)}`;
+  const discarded = end.isDiscarded ? " (this run does not count)" : "";
+  return `${outcomeText(end)}${time}${memory}, on ${names.label(operator)}${discarded}`;
 }

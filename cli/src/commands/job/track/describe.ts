@@ -1,6 +1,15 @@
 import { roughAmount, roughCon } from "@conun/cli-kit";
 import { type BatchState, failure, type Guarantee, type JobState, NOBODY } from "@conun/sdk";
-import { chainTime, type Names, readNames, stageText, taskCounts } from "@conun/sdk/internal/status";
+import {
+  chainTime,
+  type Lease,
+  leasesOf,
+  liveLeases,
+  type Names,
+  readNames,
+  stageText,
+  taskCounts,
+} from "@conun/sdk/internal/status";
 import type { Conun } from "@conun/sdk/node";
 import { lastWindowEnd } from "@conun/sdk/node";
 import { connect } from "../../../connect.ts";
@@ -29,7 +38,9 @@ export async function describeCommand(context: Context, id: string): Promise<voi
   const names = await readNames(conun.client, context.signal);
   const now = await chainTime(conun.client, context.signal);
   const family = await familyOf(context, job.client, state);
-  const operators = batchesOf(state).flatMap(({ assignments }) => assignments.map(({ operator }) => operator));
+  const leases = liveLeases(names.withStop(state), await leasesOf(job.client, state, context.signal), now);
+  const claims = batchesOf(state).flatMap(({ assignments }) => assignments);
+  const operators = [...claims, ...leases].map(({ operator }) => operator);
   const value = {
     ok: true,
     ...summary,
@@ -40,8 +51,9 @@ export async function describeCommand(context: Context, id: string): Promise<voi
     postedTime,
     windowEnd: windowEnd ?? null,
     batches: batchesOf(state),
+    ...(leases.length > 0 && { leases }),
   };
-  const text = describeState(state, { postedTime, windowEnd, guarantee, family, names, now });
+  const text = describeState(state, { postedTime, windowEnd, guarantee, family, leases, names, now });
   if (run === undefined || segments === undefined) return context.out.result(value, text);
   context.out.result(
     { ...value, run: segmentsValue(run, segments) },
@@ -65,22 +77,26 @@ interface Circumstances {
   readonly windowEnd: number | undefined;
   readonly guarantee: Guarantee | undefined;
   readonly family: Family;
+  readonly leases: readonly Lease[];
   readonly names: Names;
   readonly now: number;
 }
 
 function describeState(
   state: JobState,
-  { postedTime, windowEnd, guarantee, family, names, now }: Circumstances,
+  { postedTime, windowEnd, guarantee, family, leases, names, now }: Circumstances,
 ): string {
   const { spec } = state;
   const actual = names.withStop(state);
   const user = names.user(spec.requester);
-  const { total, done, running, waiting } = taskCounts(actual, now);
+  const { total, done, running, waiting } = taskCounts(actual, now, leases);
   const counts = { done, running, waiting, "stopped without a result": total - done - running - waiting };
   const progress = Object.entries(counts).flatMap(([what, tasks]) => (tasks === 0 ? [] : `${tasks} ${what}`));
   const batches = batchesOf(state);
-  const untouched = Math.ceil(Number(spec.taskCount) / spec.batchSize) - batches.length;
+  const started = new Set([...batches, ...leases].map(({ batch }) => batch));
+  const untouched = Math.ceil(Number(spec.taskCount) / spec.batchSize) - started.size;
+  const byMachine = Map.groupBy(leases, ({ operator }) => names.label(operator));
+  const leased = [...byMachine].map(([name, { length }]) => `${length} on ${name}`);
   return [
     pairs([
       ["job", state.jobId],
@@ -102,6 +118,7 @@ function describeState(
       ["funded", `${roughCon(state.funded)}, spent ${roughCon(state.spent)}`],
       ["state", state.closed ? "closed" : actual.closed ? "stopped by the administrator" : "open"],
       ["progress", progress.join(", ")],
+      ["leased batches", leased.join(", ") || undefined],
       ["unclaimed batches", String(untouched)],
       ...family.children.map(
         ({ jobId, role = "child", tasks }) => [role, `${shortId(jobId)}, ${count(tasks, "task")}`] as const,

@@ -6,8 +6,8 @@ import {
   type LongRunState,
   type PastJob,
   type Progress,
-  progressOf,
 } from "@conun/sdk";
+import { leasedBatches, progressWithLeases } from "@conun/sdk/internal/status";
 import { hasResult } from "./segments.ts";
 
 /** Where a job stands, in a word. */
@@ -50,6 +50,7 @@ export async function standingOf(client: Client, job: PastJob, now: number, sign
   ]);
   const { postingDeadline } = spec;
   const isAlive = reserved > 0n || (!job.closed && now < postingDeadline);
-  const progress = isAlive ? progressOf(await getJobState(client, { jobId, fromBlock, signal }), now) : undefined;
+  const state = isAlive ? await getJobState(client, { jobId, fromBlock, signal }) : undefined;
+  const progress = state && progressWithLeases(state, now, await leasedBatches(client, state, signal));
   return standingBy(job, { postingDeadline, progress }, now);
 }
