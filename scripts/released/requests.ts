@@ -106,6 +106,10 @@ export const REQUESTS: readonly ServiceRequest[] = [
   { name: `GET /v0/stops/${JOB}/${ACCOUNT}` },
   { name: `GET /v0/logs/${JOB} without a chain` },
   { name: `POST /v0/logs/${JOB} without a chain`, body: "{}" },
+  { name: `GET /v0/mailbox/${JOB}/leases without a chain` },
+  { name: `POST /v0/mailbox/${JOB}/leases without a chain`, body: "{}" },
+  { name: `GET /v0/mailbox/${JOB}/results without a chain` },
+  { name: `POST /v0/mailbox/${JOB}/closing without a chain`, body: "{}" },
   { name: "GET /v0/group/releases?after=0" },
   { name: `GET /v0/results/${JOB}` },
   { name: "GET /v0/group/blocks/INPUTS" },
@@ -113,6 +117,7 @@ export const REQUESTS: readonly ServiceRequest[] = [
   // A wrong method tells a route that finds nothing (400) from a route that is gone (404).
   { name: `DELETE /v0/results/${JOB}` },
   { name: `DELETE /v0/logs/${JOB}` },
+  { name: `DELETE /v0/mailbox/${JOB}/leases` },
   { name: "DELETE /v0/group/" },
   { name: "DELETE /v0/pins/INPUTS" },
   { name: "GET /nowhere" },

@@ -54,20 +54,21 @@ export const uncheckedByDefault: Scenario = {
   },
 };
 
-function death(moment: string, fault: Setting["fault"], isDue: typeof isClaimed): Scenario {
+function death(moment: string, fault: Setting["fault"], reach: (cell: Cell) => Promise<void>): Scenario {
   return {
     title: `a worker dies ${moment}`,
     setting: { fault, honestWorkers: 2 },
     async play(cell) {
       const { faulty, honest } = cell.network;
       await cell.post();
-      await cell.giveToFaulty(isDue);
+      await reach(cell);
       await cell.together("death", () => faulty.kill());
       await cell.resumeHonest();
       await cell.timed("from the death to the results", cell.expectRightResults());
       await cell.expectSettled(honest);
       const lost = (await cell.books.attempts(faulty)).filter(({ resultRoot }) => resultRoot === undefined);
-      expect(lost, "unfinished batches").not.to.be.empty;
+      const wasLeased = cell.network.trustedLab !== undefined && fault === "stalls";
+      expect(lost.length > 0, "the chain has unfinished batches").to.equal(!wasLeased);
       expect(
         lost.filter(({ earned }) => earned),
         "paid although unfinished",
@@ -76,8 +77,8 @@ function death(moment: string, fault: Setting["fault"], isDue: typeof isClaimed)
   };
 }
 
-export const deathBeforeCommit = death("before committing", "stalls", isClaimed);
-export const deathAfterCommit = death("after committing", "never-reveals", isCommitted);
+export const deathBeforeCommit = death("before committing", "stalls", (cell) => cell.startOnFaulty());
+export const deathAfterCommit = death("after committing", "never-reveals", (cell) => cell.giveToFaulty(isCommitted));
 
 const WITHOUT_REQUESTER: Setting = { honestWorkers: 2 };
 
@@ -122,7 +123,7 @@ export const stopped: Scenario = {
     const { books, user } = cell;
     const { faulty } = cell.network;
     await cell.post();
-    await cell.giveToFaulty(isClaimed);
+    await cell.startOnFaulty();
     await cell.together("stop", () => cell.until("the tasks run", () => faulty.busyThreads > 0));
     const [{ jobId }] = await books.jobs();
     const stopping = user.conun("job", "cancel", jobId, "--now", "--yes");
@@ -162,7 +163,7 @@ function outage({ name, setting, stop, start }: Service): Scenario {
     async play(cell) {
       const { network } = cell;
       await cell.post();
-      await cell.giveToFaulty(isClaimed);
+      await cell.startOnFaulty();
       await cell.together("down", () => stop(network));
       await cell.resumeHonest();
       await cell.together("up", async () => {

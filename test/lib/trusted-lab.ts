@@ -18,8 +18,12 @@ import { GethCalls } from "../../network-node/src/gateway/geth-calls.ts";
 import { newReceipts } from "../../network-node/src/gateway/new-receipts.ts";
 import { answerRpc } from "../../network-node/src/gateway/rpc.ts";
 import { Meter } from "../../network-node/src/gateway/usage.ts";
+import { DIRECTORY_PATH, type Directory } from "../../sdk/src/access/directory.ts";
 import type { ChainNode } from "./node.ts";
+import { outsideProcesses } from "./simulation/process.ts";
 
+/** A simulation replaces it, to count and disturb the requests of its processes. */
+const realFetch = globalThis.fetch;
 const SECRET = "colleague";
 const TERMS = { expires: null, per: "month", compute: null, storage: null, stake: null } as const;
 
@@ -27,11 +31,15 @@ export interface TrustedLab {
   readonly url: string;
   /** Makes one of the administrator's pools the lab's own. */
   adoptPool(pool: number): Promise<void>;
+  directory(): Promise<Directory>;
+  /** Answers the body of an invited user's JSON-RPC request. */
+  answer(body: string): Promise<string>;
   stop(): Promise<void>;
 }
 
+export const invitationAt = (url: string): string => `${url}/invite/${SECRET}`;
 /** The RPC address for an invited user. @param url The lab's, or that of a wire to it. */
-export const invitedRpc = (url: string): string => `${url}/invite/${SECRET}/rpc`;
+export const invitedRpc = (url: string): string => `${invitationAt(url)}/rpc`;
 
 export async function openTrustedLab(node: ChainNode, administrator: Client): Promise<TrustedLab> {
   await sendRecord(administrator, { kind: "user", name: "colleague", terms: { ...TERMS, hash: hashOfSecret(SECRET) } });
@@ -72,8 +80,14 @@ export async function openTrustedLab(node: ChainNode, administrator: Client): Pr
     serve(request, response).catch(() => response.destroy());
   });
 
+  const url = `http://127.0.0.1:${port}`;
   return {
-    url: `http://127.0.0.1:${port}`,
+    url,
+    directory: async () => (await realFetch(invitationAt(url) + DIRECTORY_PATH)).json(),
+    async answer(body) {
+      const headers = { "content-type": "application/json" };
+      return (await outsideProcesses(() => realFetch(invitedRpc(url), { method: "POST", headers, body }))).text();
+    },
     async adoptPool(pool) {
       const { name, manager } = await findPool(administrator, { pool });
       await sendRecord(administrator, { kind: "pool", pool: name, manager: manager.toLowerCase() });

@@ -23,7 +23,7 @@ export class Faults {
   async run(fault: FaultPlan): Promise<void> {
     const { event, count, ms } = fault.after;
     const world = this.#world;
-    while (event !== "start" && world.log.named(event).length < count) {
+    while (event !== "start" && world.countOf(event) < count) {
       if (this.#requesters.every(({ hasEnded }) => hasEnded)) return;
       await sleep(100, undefined, { signal: world.signal });
     }

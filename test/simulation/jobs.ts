@@ -7,6 +7,7 @@ import { mixer, mixerInput, readMixed } from "../lib/programs.ts";
 import { inputOf, outputOf } from "../lib/simulation/waiting-program.ts";
 import type { JobPlan } from "./plan.ts";
 
+const PRIVATE = ["--private", "--pool", `${POOL}`];
 const LONGEST_WAIT_MS = 15_000;
 /** Turns of the mixer that take one, two and three of the shortest segments. The sandbox computes each only once. */
 const TURNS = [1_000_000, 30_000_000, 55_000_000];
@@ -56,13 +57,15 @@ export function commandOf({ kind, sizes }: JobPlan, user: User, name: string): J
     case "short":
       return primes();
     case "private":
-      return primes("--private", "--pool", `${POOL}`);
+      return primes(...PRIVATE);
     case "quorum":
       return primes("--votes", "--replicas", "2");
-    case "waiting": {
+    case "waiting":
+    case "leased": {
       const inputs = sizes.map((size, task) => inputOf(`${name}-${task}`, Math.ceil(size * LONGEST_WAIT_MS)));
       const expected = sizes.map((_, task) => outputOf(`${name}-${task}`));
-      return { args: ["job", "map", PRIMES, folderOf(inputs)], expected, read: asText };
+      const flags = kind === "leased" ? PRIVATE : [];
+      return { args: ["job", "map", PRIMES, folderOf(inputs), ...flags], expected, read: asText };
     }
     case "long": {
       const tasks = sizes.map((size, task) => [TURNS[Math.floor(size * TURNS.length)] as number, task + 1] as const);

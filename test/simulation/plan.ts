@@ -1,5 +1,6 @@
 // What a seed chooses: workers, jobs and faults. A plan is plain data, and a failure's trace contains it.
 import { seeded } from "../../worker-node/test/lib/seeded.ts";
+import { MAILBOX_EVENTS } from "./mailbox-tap.ts";
 
 export const JOB_KINDS = ["short", "waiting", "long", "private", "pipeline", "quorum"] as const;
 export const MISBEHAVIOURS = ["forges", "forges-some", "lies", "never-reveals"] as const;
@@ -21,19 +22,26 @@ const TRIGGERS = [
   "ResultRevealed",
   "ResultContested",
 ] as const;
+/** From here on, every third seed is a trusted lab. Tests rely on the plans of lower seeds. */
+const TRUSTED_FROM = 10_000;
+
+type Trigger = (typeof TRIGGERS | typeof MAILBOX_EVENTS)[number];
 
 export interface WorkerPlan {
   readonly name: string;
   readonly cores: number;
   /** Times as long as an ordinary machine takes. */
   readonly slowness: number;
+  /** It does not read the directory, and so claims its batches as workers of older releases do. */
+  readonly ignoresTrust?: boolean;
   readonly misbehaviour?: (typeof MISBEHAVIOURS)[number];
 }
 
 export interface JobPlan {
   /** The name of its requester. */
   readonly user: string;
-  readonly kind: (typeof JOB_KINDS)[number];
+  /** A leased job is a private one of waiting tasks, in a trusted lab. */
+  readonly kind: (typeof JOB_KINDS)[number] | "leased";
   /** For each task, a number from 0 to 1 that decides its input. */
   readonly sizes: readonly number[];
   readonly startsAfterMs: number;
@@ -44,8 +52,8 @@ export interface FaultPlan {
   readonly kind: (typeof FAULT_KINDS)[number];
   /** The worker or user that it strikes. An RPC outage may also strike `storage` or `all`. */
   readonly target: string;
-  /** It begins `ms` after the market has emitted `count` of these events. */
-  readonly after: { readonly event: (typeof TRIGGERS)[number]; readonly count: number; readonly ms: number };
+  /** It begins `ms` after `count` of these events. */
+  readonly after: { readonly event: Trigger; readonly count: number; readonly ms: number };
   /** How long it lasts; for ever if undefined. */
   readonly seconds: number | undefined;
   /** For a stop, whether running tasks end too. For a requester, whether it is killed instead of interrupted. */
@@ -56,6 +64,7 @@ export interface Plan {
   readonly seed: number;
   /** Whether each transaction gets a block at once. Otherwise those of one second share a block. */
   readonly hasInstantBlocks: boolean;
+  readonly isTrusted?: boolean;
   readonly workers: readonly WorkerPlan[];
   readonly jobs: readonly JobPlan[];
   readonly faults: readonly FaultPlan[];
@@ -88,15 +97,15 @@ function planWorkers(dice: Dice): WorkerPlan[] {
   ];
 }
 
-function planJobs(dice: Dice, workers: readonly WorkerPlan[]): JobPlan[] {
+function planJobs(dice: Dice, workers: readonly WorkerPlan[], isTrusted: boolean): JobPlan[] {
   // A liar answers challenges, and only a real program can be bisected.
   const hasLiar = workers.some(({ misbehaviour }) => misbehaviour === "lies");
   const kinds = hasLiar ? JOB_KINDS.filter((kind) => kind !== "waiting") : [...JOB_KINDS, "waiting" as const];
   return dice.list(1, 2, (index) => {
-    const kind = dice.pick(kinds);
+    const kind = isTrusted && (index === 0 || dice.chance(0.6)) ? "leased" : dice.pick(kinds);
     const checks = dice.pick([[], [], [], ["--check", "1"], ["--check", "0"]]);
     const flags = kind === "pipeline" ? [] : [...checks, ...dice.pick([[], ["--early"]])];
-    const sizes = dice.list(1, kind === "long" ? 2 : 8, dice.next);
+    const sizes = dice.list(1, { long: 2, leased: 20 }[kind] ?? 8, dice.next);
     return { user: `user${index + 1}`, kind, sizes, startsAfterMs: index * dice.between(0, 10_000), flags };
   });
 }
@@ -115,7 +124,9 @@ function planFault(dice: Dice, workers: readonly WorkerPlan[], jobs: readonly Jo
   };
   const target = dice.pick(targets[kind]);
   const hasForger = workers.some(({ misbehaviour }) => misbehaviour !== undefined && misbehaviour !== "never-reveals");
-  const event = dice.pick(TRIGGERS.filter((one) => hasForger || one !== "ResultContested"));
+  const onChain = TRIGGERS.filter((one) => hasForger || one !== "ResultContested");
+  const hasLeases = jobs.some((job) => job.kind === "leased");
+  const event = dice.pick<Trigger>(hasLeases && dice.chance(0.6) ? MAILBOX_EVENTS : onChain);
   const count = event === "JobPosted" ? 1 : dice.pick([1, 1, 2, 3]);
   // Two honest workers remain, which a quorum and the confirmation of a segment need.
   const isForEver = kind === "kill worker" && !["honest1", "honest2"].includes(target) && dice.chance(0.6);
@@ -131,9 +142,10 @@ function planFault(dice: Dice, workers: readonly WorkerPlan[], jobs: readonly Jo
 export function planOf(seed: number): Plan {
   const dice = new Dice(seed);
   const workers = planWorkers(dice);
-  const jobs = planJobs(dice, workers);
+  const isTrusted = seed >= TRUSTED_FROM && seed % 3 === 0;
+  const jobs = planJobs(dice, workers, isTrusted);
   const faults = dice.list(1, 4, () => planFault(dice, workers, jobs));
-  return { seed, hasInstantBlocks: dice.chance(0.25), workers, jobs, faults };
+  return { seed, hasInstantBlocks: dice.chance(0.25), isTrusted, workers, jobs, faults };
 }
 
 /** For example, "long and short jobs; a worker forges; kill worker, stop". */

@@ -44,10 +44,12 @@ function resultsAreRight({ world, requesters }: Run): void {
     const unchecked = uncheckedIn({ ...summary, tasks: plan.sizes.length });
     expect(wrong.length, `${what}, beside those that it calls unchecked`).to.be.at.most(unchecked);
     // Each worker's first result is checked, and all of them once one is wrong.
+    // A trusted lab does that for a private job only on request.
+    const isTrusted = world.plan.isTrusted && command.args.includes("--private");
     const mustFindAll =
       plan.flags.join(" ").includes("--check 1") ||
       (plan.kind !== "pipeline" && named.length > 0) ||
-      (forger?.misbehaviour !== "forges-some" && !plan.flags.join(" ").includes("--check 0"));
+      (!isTrusted && forger?.misbehaviour !== "forges-some" && !plan.flags.join(" ").includes("--check 0"));
     const isAdmitted = checked.some(({ unchecked }) => unchecked > 0);
     if (mustFindAll && !isAdmitted) expect(wrong, `${what}, which its checks must find`).to.deep.equal([]);
   }
@@ -106,7 +108,7 @@ async function honestWorkersKeepTheirStake({ world, outages }: Run): Promise<voi
   }
 }
 
-function nothingHasCrashed({ world: { market } }: Run): void {
+export function nothingHasCrashed({ world: { market } }: Pick<Run, "world">): void {
   const logs = readdirSync(market.folder, { recursive: true, encoding: "utf8" }).filter((name) =>
     name.endsWith(".log"),
   );

@@ -1,6 +1,9 @@
 // Sees the requests that simulated processes send to the chain and to storage.
+import { DIRECTORY_PATH, type Directory } from "../../sdk/src/access/directory.ts";
 import type { Program } from "../lib/process.ts";
-import { currentProcess } from "../lib/simulation/process.ts";
+import { currentProcess, whenScheduled } from "../lib/simulation/process.ts";
+import { RpcEndpoint } from "../lib/simulation/rpc-endpoint.ts";
+import { MailboxTap } from "./mailbox-tap.ts";
 
 type Service = "chain" | "storage";
 
@@ -10,13 +13,20 @@ export type Interceptor = <T>(service: Service, kind: string, send: () => Promis
 export class Traffic {
   /** Passes each request on, or makes it fail. */
   intercept: Interceptor = (_service, _kind, send) => send();
+  /** What the chain's addresses serve to those with an invitation. */
+  directory: Directory | undefined;
+  readonly mailbox = new MailboxTap();
   readonly #reached = { chain: new WeakSet<Program>(), storage: new WeakSet<Program>() };
   readonly #fetch = globalThis.fetch;
 
   constructor() {
     globalThis.fetch = (url, init) => {
-      const route = new URL(String(url)).pathname.replace(/\w{40,}/g, "*");
-      return this.#pass("storage", `${init?.method ?? "GET"} ${route}`, () => this.#fetch(url, init));
+      const { origin, pathname } = new URL(String(url));
+      const kind = `${init?.method ?? "GET"} ${pathname.replace(/\w{40,}/g, "*")}`;
+      if (pathname === DIRECTORY_PATH) return this.#pass("chain", kind, () => this.#directoryAt(origin));
+      if (kind !== "POST /v0/mailbox/*/leases") return this.#pass("storage", kind, () => this.#fetch(url, init));
+      const send = (body: string) => this.#pass("storage", kind, () => this.#fetch(url, { ...init, body }));
+      return this.mailbox.pass(pathname.split("/")[3], String(init.body), send);
     };
   }
 
@@ -32,6 +42,12 @@ export class Traffic {
 
   stop(): void {
     globalThis.fetch = this.#fetch;
+  }
+
+  async #directoryAt(origin: string): Promise<Response> {
+    await whenScheduled();
+    if (RpcEndpoint.at(origin).isDown) throw new TypeError("fetch failed");
+    return Response.json(this.directory ?? {}, { status: this.directory === undefined ? 404 : 200 });
   }
 
   async #pass<T>(service: Service, kind: string, send: () => Promise<T>): Promise<T> {

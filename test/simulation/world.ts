@@ -12,6 +12,7 @@ import { relayOf } from "../lib/relay.ts";
 import { MarketLog } from "../lib/simulation/market-log.ts";
 import { RpcEndpoint } from "../lib/simulation/rpc-endpoint.ts";
 import type { StorageProcess } from "../lib/storage.ts";
+import { invitationAt, openTrustedLab, type TrustedLab } from "../lib/trusted-lab.ts";
 import type { WorkerProcess } from "../lib/worker.ts";
 import { Pace } from "./pace.ts";
 import type { Plan, WorkerPlan } from "./plan.ts";
@@ -35,6 +36,7 @@ export class World {
   readonly traffic = new Traffic();
   readonly pace = new Pace();
   readonly #closing = new AbortController();
+  #lab: TrustedLab | undefined;
   #began = Date.now();
 
   private constructor(plan: Plan, market: Market) {
@@ -61,6 +63,7 @@ export class World {
     this.observer = observer;
     await market.workplace.setUp(async () => {
       await createPool(observer.client, { name: "lab" });
+      if (plan.isTrusted) await this.#declareTrust();
       for (const worker of plan.workers) await this.#hire(worker);
       for (const { user } of plan.jobs) {
         const network = { market, observer, storage: this.storage, rpc: await this.#connect(user) };
@@ -72,6 +75,11 @@ export class World {
     this.log = new MarketLog(observer.client, await observer.client.provider.getBlockNumber());
     this.#began = Date.now();
     void this.#traceEvents().catch(() => undefined);
+  }
+
+  /** How many events of this name the market or the mailboxes have had. */
+  countOf(event: string): number {
+    return [...this.log.events, ...this.traffic.mailbox.events].filter(({ name }) => name === event).length;
   }
 
   nameOf(address: string): string {
@@ -91,22 +99,41 @@ export class World {
     this.traffic.stop();
     await Promise.all([this.storage?.stop("SIGKILL"), ...this.users.values().map((user) => user.kill())]);
     for (const endpoint of this.endpoints.values()) endpoint.close();
+    await this.#lab?.stop();
     await this.market.stop();
   }
 
-  async #connect(name: string): Promise<string> {
+  async #connect(name: string, ignoresTrust = false): Promise<string> {
     const chain = RpcEndpoint.at(this.market.node.url);
     const endpoint = await RpcEndpoint.open((body) => {
       if (body.includes("eth_sendRawTransaction")) this.pace.noteActivity();
-      return this.traffic.toChain(body, () => chain.answer(body));
+      // Only a validator's own methods pass its gate, which costs two sockets.
+      const server = (body.includes('"conun_') && this.#lab) || chain;
+      return this.traffic.toChain(body, () => server.answer(body));
     });
     this.endpoints.set(name, endpoint);
-    return endpoint.url;
+    return this.plan.isTrusted && !ignoresTrust ? invitationAt(endpoint.url) : endpoint.url;
   }
 
-  async #hire({ name, cores, misbehaviour: fault }: WorkerPlan): Promise<void> {
+  /** The directory never changes in a run, so the gate is asked only once. */
+  async #declareTrust(): Promise<void> {
+    const { pace, traffic } = this;
+    const lab = await openTrustedLab(this.market.node, this.observer.client);
+    this.#lab = lab;
+    await lab.adoptPool(POOL);
+    traffic.directory = await lab.directory();
+    // A leased batch sends no transaction while it runs, and long strides would make its lease lapse.
+    traffic.mailbox.onRenewal = () => pace.noteActivity();
+    traffic.mailbox.onEvent = ({ name, jobId, batch, worker }) => {
+      pace.noteActivity();
+      this.note(`mailbox: ${name} ${jobId.slice(0, 10)}/${batch} ${worker}`);
+    };
+  }
+
+  async #hire({ name, cores, ignoresTrust, misbehaviour: fault }: WorkerPlan): Promise<void> {
     const config = { work: [`cores = ${cores}`] };
-    const worker = await this.market.hire({ name, fault, rpc: await this.#connect(name), proofs: STAKE, config });
+    const rpc = await this.#connect(name, ignoresTrust);
+    const worker = await this.market.hire({ name, fault, rpc, proofs: STAKE, config });
     await addPoolMember(this.observer.client, { pool: POOL, owner: worker.owner });
     this.workers.set(name, worker);
   }

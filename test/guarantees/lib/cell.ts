@@ -1,6 +1,7 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import type { AssignmentState } from "@conun/sdk";
 import { expect } from "chai";
+import { fetchLeased } from "../../../sdk/src/mailbox/http.ts";
 import { until } from "../../lib/until.ts";
 import type { WorkerProcess } from "../../lib/worker.ts";
 import { Books } from "./books.ts";
@@ -65,12 +66,15 @@ export class Cell<S extends Subject = Subject> {
   }
 
   /** Lets only the faulty worker work, until it has an attempt that satisfies the condition. */
-  async giveToFaulty(holds: (attempt: AssignmentState) => boolean): Promise<void> {
-    const { faulty } = this.network;
-    await this.together("resume the faulty worker", () => faulty.signal("SIGCONT"));
-    await this.#whileRunning("the faulty worker has a batch", async () =>
-      (await this.books.attempts(faulty)).some(holds),
-    );
+  giveToFaulty(holds: (attempt: AssignmentState) => boolean): Promise<void> {
+    return this.#resumeFaulty(async () => (await this.books.attempts(this.network.faulty)).some(holds));
+  }
+
+  /** The same until it has a claim, or a lease in a trusted lab. */
+  async startOnFaulty(): Promise<void> {
+    if (this.network.trustedLab === undefined) return this.giveToFaulty(({ status }) => status === "claimed");
+    const [{ jobId: id, hint }] = await this.books.jobs();
+    await this.#resumeFaulty(async () => (await fetchLeased({ id, hint })).length > 0);
   }
 
   resumeHonest(): Promise<void> {
@@ -127,6 +131,11 @@ export class Cell<S extends Subject = Subject> {
       return `job ${jobId.slice(0, 10)}, ${spec.taskCount} tasks, ${closed ? "closed" : "open"}: ${attempts.join(", ")}`;
     });
     return [...jobs, this.user.log.slice(-2000), `All logs are in ${this.network.market.folder}`].join("\n");
+  }
+
+  async #resumeFaulty(hasBatch: () => Promise<boolean>): Promise<void> {
+    await this.together("resume the faulty worker", () => this.network.faulty.signal("SIGCONT"));
+    await this.#whileRunning("the faulty worker has a batch", hasBatch);
   }
 
   async #whileRunning(what: string, holds: () => Promise<boolean>): Promise<void> {

@@ -84,8 +84,7 @@ export class Network {
       const worker = await this.market.hire({
         name,
         fault,
-        // Trust changes nothing for workers, so they are spared the gate.
-        rpc: this.rpcWire === undefined ? undefined : this.rpc,
+        rpc: this.rpc,
         proofs: STAKE,
         env: preloads(),
         config: { work, containers },
