@@ -47,6 +47,8 @@ export class LeaseLab {
   world: World;
   /** While this is set, each task that starts gives a wrong output. */
   isMiscomputing = false;
+  /** The numbers of the tasks that end their sandbox process. */
+  fatalTasks: readonly number[] = [];
   readonly #opened = new AsyncDisposableStack();
   readonly #machines = new Map<string, Machine>();
   readonly #requesters = new Map<string, Conun>();
@@ -126,6 +128,7 @@ export class LeaseLab {
     this.world.traffic.intercept = (_service, _kind, send) => send();
     this.world.traffic.mailbox.rewrite = undefined;
     this.isMiscomputing = false;
+    this.fatalTasks = [];
     for (const job of this.#jobs.slice(-2)) await job.abandon();
   }
 
@@ -140,6 +143,7 @@ export class LeaseLab {
       // A worker runs a few tasks twice to test its own machine.
       if (!started.has(name)) this.#starts.push({ worker, name });
       started.add(name);
+      if (this.fatalTasks.some((task) => name.endsWith(`-${task}`))) throw new Error("The machine has failed.");
       return this.isMiscomputing ? { ...result, output: Buffer.from(WRONG_OUTPUT) } : result;
     };
     this.#machines.set(worker, new Machine(SLOWNESS[worker], program));

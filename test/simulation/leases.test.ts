@@ -254,6 +254,17 @@ describe("leases in a trusted lab", function () {
       await Promise.all([first.expectOnce({ repeats: 2 }), second.expectOnce()]);
     });
 
+    it("let a worker get past the tasks that fail on it, and leave those to another", async () => {
+      await lab.staff("bob");
+      lab.fatalTasks = [0, 1];
+      const run = await lab.post(tasks(3, 4));
+      await until("the other task's result", () => run.workersIn("ResultStreamed").length === 1);
+      await until("both are handed back", () => run.workersIn("AssignmentReleased").length === 2);
+      lab.fatalTasks = [];
+      await lab.staff("bob", "ada");
+      await run.expectOnce({ repeats: 2 });
+    });
+
     it("share a job with a worker that only claims", async () => {
       await lab.staff("ada", "old");
       const run = await lab.post(tasks(8, 8));

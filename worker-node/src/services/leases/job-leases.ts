@@ -37,6 +37,8 @@ interface JobLeasesParts extends Pick<Shared, "drafts" | "gate" | "log" | "marke
 
 /** This worker's leases in one job. One report is on its way at a time, and what comes up meanwhile shares the next. */
 export class JobLeases extends Component<JobLeasesParts> {
+  /** The leased batches that this machine has failed to compute. */
+  readonly failed: Set<bigint> = new Set();
   readonly #held = new Map<number, Held>();
   readonly #finished = new WeakSet<Draft>();
   #results: SignedResult[] = [];

@@ -49,6 +49,7 @@ export class LeaseChoice extends Component<
     const funded = fundedOf(open, await this.#freeBudget(job));
     this.#unfunded.set(job, open.length - funded.size);
     for (const batch of drafts.aside(job)) funded.delete(Number(batch));
+    if (repeats) for (const batch of leases.failed) funded.delete(Number(batch));
     const granted = await leases.request({ count, repeats, block, free: rangesOf(funded.keys()) });
     return [...new Set(granted)]
       .flatMap((batch) => funded.get(batch) ?? [])

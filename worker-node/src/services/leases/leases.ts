@@ -91,6 +91,10 @@ export class Leases extends Component<LeasesParts> implements Service {
     if (!isFirst && isUnclaimed(draft)) draft.drop("another worker has finished the batch first");
   }
 
+  noteFailure({ job, batch }: Draft): void {
+    this.#jobs.get(job)?.failed.add(batch);
+  }
+
   round(): void {
     const { drafts, gate, market, wake } = this.parts;
     for (const job of this.#jobs.keys()) if (market.job(job.id) !== job) this.#jobs.delete(job);

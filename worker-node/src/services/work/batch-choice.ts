@@ -131,9 +131,15 @@ export class BatchChoice extends Component<
     const limit = "reason" in plan ? plan : this.#room(prepared, held, Math.min(most, plan.batches));
     if (leases !== undefined) {
       const slots = await this.parts.leaseChoice.take(prepared, self, leases, { room: limit, repeats });
-      return "reason" in plan
-        ? []
-        : [{ mode: "run-first", isLong: plan.isLong, slots, lease: repeats ? "repeat" : "first" }];
+      if ("reason" in plan) return [];
+      // A batch that fails here would be granted again for ever. A claim that is handed back ends that.
+      const { fresh = [], failed = [] } = Object.groupBy(slots, ({ batch }) =>
+        leases.failed.has(batch) ? "failed" : "fresh",
+      );
+      return [
+        { mode: "run-first", isLong: plan.isLong, slots: fresh, lease: repeats ? "repeat" : "first" },
+        { mode: "claim-first", isLong: plan.isLong, slots: failed },
+      ];
     }
     if ("reason" in plan || "reason" in limit) {
       refusals.refused(job.id, limit as Refusal);

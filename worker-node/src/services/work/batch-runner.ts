@@ -29,7 +29,7 @@ export class BatchRunner extends Component<
   Pick<Shared, "bundles" | "client" | "clock" | "config" | "journal" | "log" | "signal" | "wake"> & {
     readonly computer: Pick<Computes, "run" | "sampled">;
     readonly preparer: Preparer;
-    readonly leases: Pick<Leases, "deliver">;
+    readonly leases: Pick<Leases, "deliver" | "noteFailure">;
     readonly taskLogs: Pick<TaskLogs, "attach" | "sendWarnings">;
     readonly doubts: Pick<Doubts, "computed" | "has">;
   }
@@ -60,6 +60,7 @@ export class BatchRunner extends Component<
     } catch (error) {
       const stopped = draft.abort.signal.aborted;
       if (draft.stage === "running") draft.drop(describeError(error).message);
+      if (!stopped && draft.lease !== undefined) this.parts.leases.noteFailure(draft);
       if (!stopped) this.failed(prepared, error);
     }
     wake();
