@@ -7,7 +7,7 @@ import { testImage } from "../lib/podman.ts";
 import type { Program } from "../lib/process.ts";
 import { until } from "../lib/until.ts";
 
-describeWithEngines("the logs of a lab's jobs", () => {
+describeWithEngines("the logs of a trusted lab's jobs", () => {
   let lab: Lab;
   let laptop: Computer;
   let image: string;
@@ -19,7 +19,7 @@ describeWithEngines("the logs of a lab's jobs", () => {
   ];
 
   before(async () => {
-    lab = await startLab();
+    lab = await startLab("conun network start lab --closed --trusted");
     const invitation = await lab.invite("desktops --machines 2");
     [laptop, ...workers] = await Promise.all([
       lab.user("student"),
@@ -34,7 +34,7 @@ describeWithEngines("the logs of a lab's jobs", () => {
     const script = `echo first >&2; head -c 50000000 /dev/zero | tr '\\0' x >&2; echo last >&2
       head -c 200000000 /dev/zero > /tmp/cached; head -c 40000000 /dev/zero > /dev/shm/held; sleep 1
       cat /proc/sys/kernel/random/uuid > /out/tool.log`;
-    const { out, log } = await laptop.run(map("--compare-ignore *.log --compare-ignore other", script));
+    const { out, log } = await laptop.run(map("--check 1 --compare-ignore *.log --compare-ignore other", script));
     const { jobId } = JSON.parse(out);
     expect(out + log).to.contain("*.log,other were not compared");
     const logs = await laptop.run(`conun job logs ${jobId} 0`);
@@ -54,6 +54,13 @@ describeWithEngines("the logs of a lab's jobs", () => {
     const ticks = () => follower.out.match(/^tick \d+$/gm) ?? [];
     const context = () => follower.log + mapping.log;
     await until("a line shows", () => ticks().length > 0, { context });
+    const shown = async (line) => (await laptop.run(`conun ${line}`)).out;
+    const explained = await shown(`job explain ${jobId} 0`);
+    const [, machine] = /leased by +(pc\d) \(busy\)/.exec(explained) ?? expect.fail(explained);
+    expect(await shown("status")).to.match(new RegExp(`0/1 +1 +0 +${machine}`));
+    expect(await shown(`job describe ${jobId}`)).to.match(new RegExp(`1 running\nleased batches +1 on ${machine}`));
+    expect(await shown("job list")).to.contain("running");
+    expect((await lab.computer(machine).run("conun-worker status")).out).to.contain("has finished 1 leased batch");
 
     await lab.validator.end("SIGKILL");
     const failed = (worker, i) => worker.log.slice(marks[i]).includes("task logs could not be uploaded");
@@ -63,11 +70,12 @@ describeWithEngines("the logs of a lab's jobs", () => {
     await until("more lines show", () => ticks().length > before + 3, { context });
 
     await holder.end("SIGKILL");
-    await until("the backup's log shows", () => follower.out.includes("[0.2 backup] tick 1"), {
+    // A long outage makes the worker claim its batch, which then moves by a backup job.
+    await until("the next run's log shows", () => /\[0\.2( backup)?] tick 1/.test(follower.out), {
       seconds: 300,
       context,
     });
-    await lab.server.run(`conun job cancel ${jobId} --yes`);
+    expect((await lab.server.run(`conun job cancel ${jobId} --yes`)).log).to.not.contain("did not stop");
     expect(await follower.ended, follower.log).to.equal(0);
     expect(ticks()).to.eql(ticks().map((_, i) => `tick ${i + 1}`));
     expect((await laptop.run(`conun job logs ${jobId} 0`)).out.match(/^tick \d+$/gm)).to.eql(ticks());
