@@ -1,9 +1,10 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import { duration, roughCon } from "@conun/cli-kit";
-import type { CheckProgress, Job, LongRunState, Progress, WrongResult } from "@conun/sdk";
+import type { CheckProgress, Job, LongRunState, Progress, TaskResult, WrongResult } from "@conun/sdk";
 import { LONGEST_TIMER_MS, outageLimit, waitingText } from "@conun/sdk/internal";
 import { type BudgetShortage, budgetAdvice, describeReason, readBudgetReason } from "@conun/sdk/internal/status";
 import type { Conun } from "@conun/sdk/node";
+import { isProvable } from "@conun/sdk/protocol";
 import type { Context } from "../../../globals.ts";
 import { COMMAND } from "../../../name.ts";
 import { outageNotes } from "../../../outages.ts";
@@ -42,6 +43,8 @@ export class JobScreen implements Disposable {
   readonly #notedShortages = new Set<BudgetShortage>();
   #shown: { readonly job: Job; readonly since: number; readonly before: number; progress: Progress } | undefined;
   #checked: Pick<CheckProgress, "results" | "recomputed"> = { results: 0, recomputed: 0 };
+  /** The tasks whose results a pool has delivered. In a trusted lab, the chain has them later. */
+  readonly #delivered = new Set<number>();
   /** Only workers' results: those of the local trial say nothing about the workers' rate. */
   #arrivals: Arrival[] = [];
   #tenth = -1;
@@ -92,12 +95,13 @@ export class JobScreen implements Disposable {
     if (this.#shown?.job.id !== job.id) {
       this.#shown = { job, progress, since: performance.now(), before: progress.settled + progress.revealed };
       this.#checked = { results: 0, recomputed: 0 };
+      this.#delivered.clear();
       this.#arrivals = [];
       this.#queued = undefined;
       this.#explainUnclaimed(job).catch(() => undefined); // a hint that is missing is no failure
     }
     this.#shown.progress = progress;
-    const results = progress.settled + progress.revealed - this.#shown.before;
+    const results = Math.max(progress.settled + progress.revealed, this.#delivered.size) - this.#shown.before;
     if (results > (this.#arrivals.at(-1)?.results ?? 0))
       this.#arrivals.push({ results, seconds: (performance.now() - this.#shown.since) / 1000 });
     // No more polls of this job follow.
@@ -140,6 +144,12 @@ export class JobScreen implements Disposable {
 
   checked(progress: CheckProgress): void {
     this.#checked = progress;
+    if (this.#out.live) this.#draw();
+  }
+
+  delivered({ index }: TaskResult, job: Job): void {
+    if (job.id !== this.#shown?.job.id || isProvable(job.spec)) return;
+    this.#delivered.add(index);
     if (this.#out.live) this.#draw();
   }
 
@@ -194,7 +204,7 @@ export class JobScreen implements Disposable {
     const { tasks, settled, refunded } = progress;
     const { results, recomputed } = this.#checked;
     // Results that were refuted or computed locally are missing on the chain.
-    const revealed = Math.max(progress.revealed, results - settled - refunded);
+    const revealed = Math.max(progress.revealed, Math.max(results, this.#delivered.size) - settled - refunded);
     const share = (settled + revealed + refunded) / tasks;
     const checked = recomputed === 0 ? "" : `, ${recomputed} recomputed locally`;
     const text = this.context.verbose

@@ -108,6 +108,7 @@ export async function showRun(
       case "checks":
         return screen.checked(event.checks);
       case "result":
+        screen.delivered(event.result, event.job);
         return write(event.result, event.job);
       case "verdict":
         if (event.verdict.outcome === "disputed") sink.onDisputed?.();
