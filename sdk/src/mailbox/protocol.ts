@@ -42,7 +42,7 @@ export interface SignedResult {
 
 /** All that a worker holds of a job. Each report replaces the previous one, so the mailbox needs no disk. */
 export interface LeaseReport {
-  /** The newest block that the worker has read. */
+  /** The block of the job's newest event that the worker has read. */
   readonly block: number;
   readonly held: readonly HeldLease[];
   /** The operators with open claims in the job, in lower case. */

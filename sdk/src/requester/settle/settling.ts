@@ -14,6 +14,7 @@ import type { JobSpec } from "../../protocol/market.ts";
 import { hasMembers } from "../../protocol/own-chain.ts";
 import { BlockPace } from "../../protocol/pace.ts";
 import { type Address, type Hex, sameAddress } from "../../protocol/primitives.ts";
+import { batchCount } from "../../protocol/spec.ts";
 import type { BatchState, JobState } from "../../protocol/state.ts";
 import { mayRestOnPool } from "../../runtimes/guarantee.ts";
 import { unlessDone } from "../track/late.ts";
@@ -78,9 +79,12 @@ export class Settling {
       );
       const computed = open.filter((batch) => !isSingle || stageOf(batch, now) !== "claimed");
       const overdue = this.#asked.over(computed);
+      // A leased batch looks untouched on chain.
+      const mayBeLeased = isSingle && !isOver(state, now) && state.batches.size < batchCount(state.spec);
+      const isRunning = computed.length < open.length || mayBeLeased;
       // While tasks run, their workers settle nearly every batch before it is worth a request. Other chains may make
       // no later block at which to ask.
-      const held = computed.length < open.length && hasMembers(this.#client.deployment) ? overdue : computed;
+      const held = isRunning && hasMembers(this.#client.deployment) ? overdue : computed;
       const ready = new Set(isSingle ? this.#ready : []);
       const reasons = await mapAtOnce(AT_ONCE, held, async (batch) =>
         ready.has(batch) ? undefined : this.#whyNotYet(state, batch, now),

@@ -10,15 +10,17 @@ import {
 } from "@conun/sdk/internal/pools";
 import { Component } from "../../component.ts";
 import { openClaims } from "../../strategy/claims.ts";
-import { isReserved, type JobView } from "../../strategy/view.ts";
+import type { JobView } from "../../strategy/view.ts";
 import type { Shared } from "../service.ts";
 import type { Draft } from "../work/draft.ts";
 import type { MailboxLink } from "./mailbox-link.ts";
 
 /** A mailbox that fails for longer is given up for the chain. Running batches are claimed before their leases lapse. */
 const OUTAGE_MS = 15_000;
-/** A batch without a draft is still reported for so long: until its draft begins, or until the view shows its claim. */
-const LINGER_MS = { granted: 2_000, finished: 15_000 } as const;
+/** A granted batch is given back unless its draft has begun by then. */
+const BEGIN_MS = 2_000;
+/** Nothing more is leased while a result has not reached the chain after this time. */
+const UNRECORDED_MS = 120_000;
 /** While a job has nothing to lease, the mailbox is asked again after this share of the time for which that has lasted. */
 const PAUSE = { share: 0.25, leastMs: 500, mostMs: 15_000 } as const;
 /** The results in one report leave the other half of it to the lists. */
@@ -26,11 +28,10 @@ const RESULT_BYTES = MAILBOX_LIMITS.messageBytes / 2;
 
 interface Held {
   readonly since: number;
-  lingersUntil: number;
-  draft?: Draft;
+  readonly draft?: Draft;
 }
 
-interface JobLeasesParts extends Pick<Shared, "drafts" | "gate" | "log" | "market" | "signal" | "wake"> {
+interface JobLeasesParts extends Pick<Shared, "drafts" | "gate" | "log" | "signal" | "wake"> {
   readonly job: JobView;
   readonly link: MailboxLink;
 }
@@ -40,7 +41,7 @@ export class JobLeases extends Component<JobLeasesParts> {
   /** The leased batches that this machine has failed to compute. */
   readonly failed: Set<bigint> = new Set();
   readonly #held = new Map<number, Held>();
-  readonly #finished = new WeakSet<Draft>();
+  readonly #finishedAt = new WeakMap<Draft, number>();
   #results: SignedResult[] = [];
   #request: LeaseRequest | undefined;
   #next: Promise<LeaseAnswer | undefined> | undefined;
@@ -64,7 +65,9 @@ export class JobLeases extends Component<JobLeasesParts> {
 
   /** Whether a request may bring anything now. A mailbox that fails is tried only by {@link renew}, for which nothing waits. */
   isWorthAsking(repeats: boolean): boolean {
-    if (this.#givenUpAt !== undefined) return false;
+    const isUnrecorded = (draft: Draft): boolean =>
+      steadyNow() > (this.#finishedAt.get(draft) ?? Infinity) + UNRECORDED_MS;
+    if (this.#givenUpAt !== undefined || this.parts.drafts.all.some(isUnrecorded)) return false;
     if (repeats) return this.#hasOverdue;
     if (this.#exhausted?.changedAt !== this.parts.job.changedAt) return true;
     const { since, askedAt } = this.#exhausted;
@@ -92,7 +95,7 @@ export class JobLeases extends Component<JobLeasesParts> {
 
   /** Reports that a batch is computed. @returns False if another worker's result came first. */
   async finish(draft: Draft, result: SignedResult | undefined): Promise<boolean> {
-    this.#finished.add(draft);
+    this.#finishedAt.set(draft, steadyNow());
     if (this.#givenUpAt !== undefined) return true;
     if (result !== undefined && bytesOf([...this.#results, result]) <= RESULT_BYTES) this.#results.push(result);
     return (await this.#report())?.lost.includes(Number(draft.batch)) !== true;
@@ -109,7 +112,7 @@ export class JobLeases extends Component<JobLeasesParts> {
   async release(signal: AbortSignal): Promise<void> {
     if (this.#held.size === 0) return;
     const held = this.#holdings().filter(({ state }) => state === "finished");
-    await this.parts.link.send({ block: this.parts.market.block, held, claimers: [], results: [] }, signal);
+    await this.parts.link.send({ block: this.parts.job.changedAt, held, claimers: [], results: [] }, signal);
   }
 
   #report(): Promise<LeaseAnswer | undefined> {
@@ -119,10 +122,10 @@ export class JobLeases extends Component<JobLeasesParts> {
   }
 
   async #send(): Promise<LeaseAnswer | undefined> {
-    const { job, link, log, market, signal, wake } = this.parts;
+    const { job, link, log, signal, wake } = this.parts;
     const claimers = [...new Set(openClaims(job).map(({ operator }) => operator.toLowerCase()))];
     const report = {
-      block: market.block,
+      block: job.changedAt,
       held: this.#holdings(),
       claimers,
       request: this.#request,
@@ -145,8 +148,7 @@ export class JobLeases extends Component<JobLeasesParts> {
     }
     const now = steadyNow();
     this.#givenUpAt = undefined;
-    for (const batch of this.#answer.granted)
-      this.#held.set(batch, { since: now, lingersUntil: now + LINGER_MS.granted });
+    for (const batch of this.#answer.granted) this.#held.set(batch, { since: now });
     if (this.#answer.claim.length > 0) wake();
     return this.#answer;
   }
@@ -157,15 +159,14 @@ export class JobLeases extends Component<JobLeasesParts> {
     const now = steadyNow();
     for (const draft of drafts.all.filter((one) => one.job.id === job.id)) {
       const { since = draft.startedAt ?? now } = this.#held.get(Number(draft.batch)) ?? {};
-      this.#held.set(Number(draft.batch), { since, draft, lingersUntil: now + LINGER_MS.finished });
+      this.#held.set(Number(draft.batch), { since, draft });
     }
     const holdings: HeldLease[] = [];
-    for (const [batch, { since, draft, lingersUntil }] of this.#held) {
-      const isFinished = draft !== undefined && (draft.result !== undefined || this.#finished.has(draft));
-      const isOver =
-        draft?.stage === "ended" && (draft.failure !== undefined || !isFinished || isReserved(job, draft.batch));
+    for (const [batch, { since, draft }] of this.#held) {
+      const isFinished = draft !== undefined && (draft.result !== undefined || this.#finishedAt.has(draft));
+      const isOver = draft === undefined ? now >= since + BEGIN_MS : draft.stage === "ended";
       const state = isFinished ? "finished" : gate.hold === undefined ? "running" : "paused";
-      if (isOver || now >= lingersUntil) this.#held.delete(batch);
+      if (isOver) this.#held.delete(batch);
       else holdings.push({ batch, seconds: Math.round(now - since) / 1000, state });
     }
     return holdings;

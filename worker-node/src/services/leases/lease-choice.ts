@@ -14,9 +14,7 @@ interface Wish {
 }
 
 /** Asks a job's mailbox for batches that this worker could claim. */
-export class LeaseChoice extends Component<
-  Pick<Shared, "client" | "drafts" | "draws" | "market" | "refusals" | "signal">
-> {
+export class LeaseChoice extends Component<Pick<Shared, "client" | "drafts" | "draws" | "refusals" | "signal">> {
   readonly #budgets = new WeakMap<JobView, { readonly changedAt: number; readonly free: bigint }>();
   /** Of the last request: the batches that the budget did not cover. */
   readonly #unfunded = new WeakMap<JobView, number>();
@@ -41,9 +39,9 @@ export class LeaseChoice extends Component<
     count: number,
     repeats: boolean,
   ): Promise<Slot[]> {
-    const { drafts, market } = this.parts;
+    const { drafts } = this.parts;
     const { job } = prepared;
-    const { block } = market;
+    const block = job.changedAt;
     // Listed before the budget is read, so that a claim in between is counted twice rather than not at all.
     const open = this.#open(prepared, self);
     const funded = fundedOf(open, await this.#freeBudget(job));
