@@ -1,5 +1,5 @@
-// A lab's container jobs with default options, beside HyperQueue: `pnpm bench lab [job] [round] [short] [start] [killed] [shares]`.
-import { jobRows, killedRows, roundRows, shortRows } from "./lab/job-time.ts";
+// A lab's container jobs with default options, beside HyperQueue: `pnpm bench lab [job] [untrusted] [round] [short] [uneven] [start] [killed] [shares]`.
+import { jobRows, killedRows, roundRows, shortRows, unevenRows, untrustedRows } from "./lab/job-time.ts";
 import { sharingRows } from "./lab/sharing.ts";
 import { taskStartRows } from "./lab/task-start.ts";
 import { runParts } from "./lib/parts.ts";
@@ -7,8 +7,10 @@ import type { Bench } from "./lib/report.ts";
 
 const PARTS = {
   job: jobRows,
+  untrusted: untrustedRows,
   round: roundRows,
   short: shortRows,
+  uneven: unevenRows,
   start: taskStartRows,
   killed: killedRows,
   shares: sharingRows,

@@ -1,4 +1,6 @@
 // A closed network with a real validator and four desktops, all on this machine.
+
+import { mkdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { type Lab, startLab } from "../../test/lib/lab.ts";
 import { testImage } from "../../test/lib/podman.ts";
@@ -13,18 +15,34 @@ export interface StaffedLab {
   mapCommand(script: string, ...options: string[]): string[];
 }
 
+interface LabOptions {
+  readonly isTrusted?: boolean;
+  /** Each worker offers its number as the file `seconds` of the mount `machine`. */
+  readonly secondsByWorker?: readonly number[] | undefined;
+}
+
 export const numberLines = (count: number): string => [...Array(count).keys()].join("\n");
+
+function offerSeconds(folder: string, seconds: number): Record<string, string> {
+  mkdirSync(folder);
+  writeFileSync(join(folder, "seconds"), `${seconds}`);
+  return { CONUN_CONTAINERS_MOUNTS: `machine=${folder}` };
+}
 
 export async function withDesktops<T>(
   signal: AbortSignal,
   work: (staffed: StaffedLab) => Promise<T>,
-  isTrusted = true,
+  { isTrusted = true, secondsByWorker }: LabOptions = {},
 ): Promise<T> {
   await using lab = await startLab(`conun network start lab --closed${isTrusted ? " --trusted" : ""}`);
   signal.addEventListener("abort", () => void lab[Symbol.asyncDispose](), { once: true });
   const invitation = await lab.invite(`desktops --worker --machines ${CASE.workers}`);
   const env = { CONUN_WORK_CORES: `${CASE.threads}` };
-  const joining = Array.from({ length: CASE.workers }, (_, at) => lab.desktop(`desktop-${at}`, invitation, { env }));
+  const joining = Array.from({ length: CASE.workers }, (_, at) => {
+    const name = `desktop-${at}`;
+    const mount = secondsByWorker && offerSeconds(join(lab.server.folder, name), secondsByWorker[at] as number);
+    return lab.desktop(name, invitation, { env: { ...env, ...mount } });
+  });
   const workers = await Promise.all(joining);
   const image = await testImage(join(lab.server.folder, "image"), ["sh", "cat", "date", "sleep"]);
   const command = ["conun", "job", "map", "--image", image, "--lines", "-", "--yes"];

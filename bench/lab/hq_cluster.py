@@ -2,6 +2,7 @@
 
 import json
 import multiprocessing
+import os
 import signal
 import sys
 import tempfile
@@ -33,6 +34,8 @@ def main(folder: Path) -> None:
     with LocalCluster(str(server)) as cluster:
         workers = []
         for number in range(case["workers"]):
+            if "secondsByWorker" in case:
+                os.environ["TASK_SECONDS"] = str(case["secondsByWorker"][number])
             ready = context.Event()
             arguments = (server, folder / f"worker-{number}", case["threads"], ready)
             workers.append(context.Process(target=serve, args=arguments, daemon=True))

@@ -17,11 +17,20 @@ interface Shape {
   readonly goal: number;
   /** Whether a worker is killed. */
   readonly kills?: boolean;
+  /** In place of `seconds`, if the machines differ. */
+  readonly secondsByWorker?: readonly number[];
 }
 
-const LONG: Shape = { name: "over_hyperqueue", tasks: CASE.tasks, seconds: CASE.seconds, goal: 1.12 };
-const ROUND: Shape = { name: "round_over_hyperqueue", tasks: 16, seconds: 10, goal: 1.8 };
-const SHORT: Shape = { name: "short_over_hyperqueue", tasks: 400, seconds: 0.2, goal: 7 };
+const LONG: Shape = { name: "over_hyperqueue", tasks: CASE.tasks, seconds: CASE.seconds, goal: 1.05 };
+const ROUND: Shape = { name: "round_over_hyperqueue", tasks: 16, seconds: 10, goal: 1.35 };
+const SHORT: Shape = { name: "short_over_hyperqueue", tasks: 400, seconds: 0.2, goal: 4 };
+const UNEVEN: Shape = {
+  name: "uneven_over_hyperqueue",
+  tasks: 32,
+  seconds: 20,
+  secondsByWorker: [100, 20, 20, 20],
+  goal: 0.8,
+};
 const KILLED: Shape = { ...LONG, name: "over_hyperqueue_killed", goal: 1.4, kills: true };
 const RUNS = 3;
 /** Seconds from the submission to the kill. */
@@ -29,11 +38,14 @@ const KILL_SECONDS = 70;
 /** HyperQueue's local cluster cannot be told to listen on loopback only, so it gets a network namespace. */
 const ISOLATED = ["-rnu", "sh", "-c", 'ip link set lo up && hostname localhost && exec "$@"', "sh"];
 
-const scriptOf = ({ seconds }: Shape): string => `sleep ${seconds}; cat`;
+/** @param own How the shell gets its own machine's seconds. */
+const scriptOf = ({ seconds, secondsByWorker }: Shape, own: string): string =>
+  `sleep ${secondsByWorker ? own : seconds}; cat`;
 
 async function onHyperQueue(python: string, shape: Shape, signal: AbortSignal): Promise<number> {
-  const { tasks, kills } = shape;
-  const settings = JSON.stringify({ ...CASE, tasks, script: scriptOf(shape), kill: kills ? KILL_SECONDS : null });
+  const { tasks, kills, secondsByWorker } = shape;
+  const script = scriptOf(shape, "$TASK_SECONDS");
+  const settings = JSON.stringify({ ...CASE, tasks, script, secondsByWorker, kill: kills ? KILL_SECONDS : null });
   const command = [python, at("bench", "lab", "hq_cluster.py"), settings];
   const { stdout } = await promisify(execFile)("unshare", [...ISOLATED, ...command], { signal });
   return Number(stdout.trimEnd().split("\n").at(-1));
@@ -61,7 +73,8 @@ async function inLab(
     const began = performance.now();
     const kill =
       shape.kills && sleep(KILL_SECONDS * 1000, undefined, { signal }).then(() => workers[0]?.signal("SIGKILL"));
-    const command = mapCommand(scriptOf(shape), "--early", "--out", out);
+    const mount = shape.secondsByWorker ? ["--mount", "machine"] : [];
+    const command = mapCommand(scriptOf(shape, "$(cat /mnt/machine/seconds)"), ...mount, "--early", "--out", out);
     const [ended] = await Promise.all([user.run(command, { input: numberLines(shape.tasks) }), kill]);
     times.push((performance.now() - began) / 1000);
     log(ended.log + ended.out);
@@ -81,7 +94,7 @@ async function compare(context: BenchContext, shape: Shape, settings: readonly b
   for (let run = 0; run < runs; run++) peer.push(await onHyperQueue(python, shape, signal));
   const rows: Row[] = [];
   for (const isTrusted of settings) {
-    const own = await withDesktops(signal, (staffed) => inLab(staffed, shape, runs, context), isTrusted);
+    const own = await withDesktops(signal, (staffed) => inLab(staffed, shape, runs, context), { ...shape, isTrusted });
     rows.push({
       name: isTrusted ? shape.name : `${shape.name}_untrusted`,
       goal: isTrusted ? shape.goal : null,
@@ -93,7 +106,9 @@ async function compare(context: BenchContext, shape: Shape, settings: readonly b
   return rows;
 }
 
-export const jobRows = (context: BenchContext): Promise<Row[]> => compare(context, LONG, [true, false]);
+export const jobRows = (context: BenchContext): Promise<Row[]> => compare(context, LONG, [true]);
+export const untrustedRows = (context: BenchContext): Promise<Row[]> => compare(context, LONG, [false]);
+export const unevenRows = (context: BenchContext): Promise<Row[]> => compare(context, UNEVEN, [true]);
 export const roundRows = (context: BenchContext): Promise<Row[]> => compare(context, ROUND, [true, false]);
 export const shortRows = (context: BenchContext): Promise<Row[]> => compare(context, SHORT, [true]);
 export const killedRows = (context: BenchContext): Promise<Row[]> => compare(context, KILLED, [true]);

@@ -117,7 +117,7 @@ export const JOBS: Benchmarks = {
   lab: {
     title: "A lab beside HyperQueue",
     about:
-      "A lab with `--trusted`, one real validator and four workers of four threads, all on one machine, with Podman and crun as root. Tasks are containers that wait. A job is timed from the start of `conun job map --early` to its end, with the image on the workers. HyperQueue 0.27 runs the same shell commands beforehand, without containers or checks. A figure is the median of three runs. The kill comes 70 s after the submission. The share counts the tasks that start in the 100 s after the last of four jobs was posted, and the log is followed while those jobs fill the lab.\n\nA job takes 2 to 4 s to start, and three blocks to commit, reveal and close. Short tasks are limited by the two cores, which all workers and the validator share, so their time varies by a quarter with the speed of the virtual machine. The three checks of the 160 tasks need threads too, and so add an eleventh round.\n\nThe figures of 2027-01-01 are single runs without `--trusted`. They include the upload of a small image, a paid trial and Podman's slower start, and HyperQueue ran at the same time.",
+      "A lab with `--trusted`, one real validator and four workers of four threads, all on one machine, with Podman and crun as root. Tasks are containers that wait. A job is timed from the start of `conun job map --early` to its end, with the image on the workers. HyperQueue 0.27 runs the same shell commands beforehand, without containers or checks. A figure is the median of three runs. The kill comes 70 s after the submission. The share counts the tasks that start in the 100 s after the last of four jobs was posted, and the log is followed while those jobs fill the lab.\n\nA job takes 2 to 4 s to start, and three blocks to commit, reveal and close. Short tasks are limited by the two cores, which all workers and the validator share, so their time varies by a quarter with the speed of the virtual machine. The three checks of the 160 tasks run in the background, where they slow down tasks that compute, but not these tasks, which wait.\n\nThe figures of 2027-01-01 are single runs without `--trusted`. They include the upload of a small image, a paid trial and Podman's slower start, and HyperQueue ran at the same time.",
     labels: {
       round_over_hyperqueue: "16 tasks of 10 s: time, compared with HyperQueue",
       round_over_hyperqueue_untrusted: "The same without `--trusted`",
@@ -125,6 +125,7 @@ export const JOBS: Benchmarks = {
       over_hyperqueue: "160 tasks of 20 s: time, compared with HyperQueue",
       over_hyperqueue_killed: "The same, with one worker killed in both",
       over_hyperqueue_untrusted: "160 tasks of 20 s without `--trusted`",
+      uneven_over_hyperqueue: "32 tasks of 20 s, which take 100 s on one worker: time, compared with HyperQueue",
       task_start_cpu_s: "CPU time of all processes for one more empty task",
       fair_share: "Share of a user with one job, against a user with three",
       log_delay_s: "Longest time from a line being written to `job logs -f`, of 30 lines",
