@@ -39,6 +39,15 @@ class Scene {
 }
 
 describe("a lease book", () => {
+  it("grants a preferred batch first, if it is free and funded", () => {
+    const scene = new Scene();
+    const ask = (worker: string, preferred: number) =>
+      scene.report(worker, { count: 2, free: [[0, BATCHES]], preferred }).granted;
+    expect(ask("a", 4)).to.deep.equal([4, 0]);
+    expect(ask("b", 4)).to.deep.equal([1, 2]);
+    expect(ask("c", BATCHES)).to.deep.equal([3, 5]);
+  });
+
   it("grants a batch to one worker, repeats it on one more, takes one result and loses none", () => {
     const step = fc.record({
       seat: fc.nat(2),

@@ -31,6 +31,8 @@ export interface LeaseRequest {
   readonly block: number;
   /** Asks for other workers' overdue batches instead of free ones. */
   readonly repeats: boolean;
+  /** Granted first if it is free: the worker has run one of its tasks to time the job. */
+  readonly preferred?: number | undefined;
 }
 
 export interface SignedResult {

@@ -124,14 +124,13 @@ export class LeaseBook {
     const overdueAfter = OVERDUE.factor * (usual ?? Number.POSITIVE_INFINITY) + OVERDUE.seconds;
     const free: number[] = [];
     const overdue: number[] = [];
-    for (const [first, end] of request.free) {
-      for (let batch = first; batch < end && free.length <= count; batch++) {
-        const released = this.#released.get(batch);
-        const mayBeClaimed = released !== undefined && request.block < released.block && now < released.until;
-        if (mayBeClaimed || holder.leases.has(batch)) continue;
-        if (!this.#byBatch.has(batch)) free.push(batch);
-        else if (this.#isOverdue(batch, overdueAfter, now)) overdue.push(batch);
-      }
+    for (const batch of candidatesOf(request)) {
+      if (free.length > count) break;
+      const released = this.#released.get(batch);
+      const mayBeClaimed = released !== undefined && request.block < released.block && now < released.until;
+      if (mayBeClaimed || holder.leases.has(batch)) continue;
+      if (!this.#byBatch.has(batch)) free.push(batch);
+      else if (this.#isOverdue(batch, overdueAfter, now)) overdue.push(batch);
     }
     const granted = (request.repeats && free.length === 0 ? overdue : free).splice(0, count);
     for (const batch of granted) this.#add(holder, { batch, since: now });
@@ -175,3 +174,10 @@ export class LeaseBook {
 }
 
 const batchesOf = (leases: readonly { readonly batch: number }[]): number[] => leases.map(({ batch }) => batch);
+
+function* candidatesOf({ free, preferred = -1 }: LeaseRequest): Generator<number> {
+  if (free.some(([first, end]) => first <= preferred && preferred < end)) yield preferred;
+  for (const [first, end] of free) {
+    for (let batch = first; batch < end; batch++) if (batch !== preferred) yield batch;
+  }
+}

@@ -27,7 +27,9 @@ const messageSchema: z.ZodMiniType<LeaseMessage> = z.object({
     z.object({ batch, seconds: z.number().check(z.nonnegative()), state: z.enum(["running", "paused", "finished"]) }),
   ),
   claimers: limitedList(z.string()),
-  request: z.optional(z.object({ count, free: ranges, block: count, repeats: z.boolean() })),
+  request: z.optional(
+    z.object({ count, free: ranges, block: count, repeats: z.boolean(), preferred: z.optional(batch) }),
+  ),
   results: limitedList(z.object({ batch, bundle, signature })),
 });
 

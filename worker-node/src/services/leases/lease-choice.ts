@@ -48,7 +48,8 @@ export class LeaseChoice extends Component<Pick<Shared, "client" | "drafts" | "d
     this.#unfunded.set(job, open.length - funded.size);
     for (const batch of drafts.aside(job)) funded.delete(Number(batch));
     if (repeats) for (const batch of leases.failed) funded.delete(Number(batch));
-    const granted = await leases.request({ count, repeats, block, free: rangesOf(funded.keys()) });
+    const preferred = prepared.known.size > 0 ? Number(prepared.cursor) : undefined;
+    const granted = await leases.request({ count, repeats, preferred, block, free: rangesOf(funded.keys()) });
     return [...new Set(granted)]
       .flatMap((batch) => funded.get(batch) ?? [])
       .filter(({ batch }) => !drafts.find(job.id, batch));
