@@ -161,8 +161,14 @@ class PoolChecks {
     const mayDraw = this.#isTrusted || (this.#share > 0 && jobs.samples.length === 0);
     if (!mayDraw || !(isDeterministic || jobs.canPost)) return;
     const tasks = Number(pool.job.spec.taskCount);
-    this.#early = new EarlyChecks({ pool, jobs, options, isDeterministic });
-    await this.#early.run(this.#isTrusted ? shareOfJob(tasks) : shareOfEachMember(tasks, this.#share), signal);
+    const { streamed } = this;
+    const complete = isDeterministic ? undefined : streamed?.complete;
+    const running = complete === undefined ? signal : AbortSignal.any([signal, complete]);
+    this.#early = new EarlyChecks({ pool, jobs, options, isDeterministic, streamed });
+    await this.#early.run(this.#isTrusted ? shareOfJob(tasks) : shareOfEachMember(tasks, this.#share), running);
+    if (!running.aborted) await new Promise((resolve) => running.addEventListener("abort", resolve));
+    // Stopping them takes blocks, as recording the last results does. The inquiry repeats it if it fails.
+    if (complete?.aborted) await jobs.stopSamples().catch(() => undefined);
   }
 
   /** Checks the revealed results. @param timeout Seconds for which outputs are waited for. */

@@ -42,10 +42,21 @@ export class StreamedResults {
   readonly #waiting = new Map<bigint, Received>();
   /** The batches that were handed out, from either source. */
   readonly #seen = new Set<bigint>();
+  readonly #complete = new AbortController();
   #bytes = 0;
 
   constructor(pool: PoolJob) {
     this.#pool = pool;
+  }
+
+  /** About how many tasks have a result, from either source. */
+  get arrived(): number {
+    return this.#seen.size * this.#pool.job.spec.batchSize;
+  }
+
+  /** Aborts when the last missing result is streamed. */
+  get complete(): AbortSignal {
+    return this.#complete.signal;
   }
 
   /** Spares the download of what has been streamed. */
@@ -90,6 +101,7 @@ export class StreamedResults {
     const { batch } = received.results[0] as TaskResult;
     if (this.#seen.has(batch) || this.#bytes > WAITING_BYTES) return [];
     this.#seen.add(batch);
+    if (this.arrived >= this.#pool.job.spec.taskCount) this.#complete.abort();
     this.#waiting.set(batch, received);
     this.#bytes += bytesOf(received.published);
     // The reader may change or transfer what it gets.
