@@ -187,7 +187,7 @@ export async function createWorker(options: WorkerOptions, modules: WorkerModule
       for (let owedIn = loop.rounds; left() > 0 && !signal.aborted && loop.rounds < owedIn + 2; ) {
         producer.drain();
         // The second half of the time is for releases and reveals.
-        windDown.handBack(left() - seconds / 2);
+        windDown.handBack(left() - seconds / 2, left());
         if (producer.unfinished || duties.active || duties.owesWithin(left())) owedIn = loop.rounds;
         loop.wake();
         await sleep(50, undefined, { signal }).catch(() => undefined);

@@ -40,13 +40,16 @@ describe("the batches of a machine that is switched off", () => {
     const windDown = new WindDown({
       containers: { hasCheckpoint: () => hasCheckpoint },
       ...{ dataDir, drafts, startedAt, config: parseConfig(config), computer: { cores: 4 }, gate: { hold } },
-      ...{ log: createLog("silent"), preparer: { known: () => ({ job, timing: "measured", taskSeconds }) } },
+      ...{
+        log: createLog("silent"),
+        preparer: { longSeconds: 2, known: () => ({ job, timing: "measured", taskSeconds }) },
+      },
     });
     return { draft, windDown };
   }
   function stageAfterStop(batch: Parameters<typeof inHand>[0], seconds = 15) {
     const { draft, windDown } = inHand(batch);
-    windDown.handBack(seconds);
+    windDown.handBack(seconds, seconds + 15);
     return draft.stage;
   }
 
@@ -80,6 +83,17 @@ describe("the batches of a machine that is switched off", () => {
       "running",
       "failed",
     ]);
+  });
+
+  it("are committed to if a task with a checkpoint ends during the stop, while there is time to reveal", () => {
+    const stages = [10, 3].map((secondsToExit) => {
+      const { draft, windDown } = inHand({ hasCheckpoint: true });
+      windDown.handBack(15, 30);
+      draft.finish({});
+      windDown.handBack(secondsToExit - 15, secondsToExit);
+      return draft.stage;
+    });
+    expect(stages).to.deep.equal(["computed", "failed"]);
   });
 
   it("go on during `finish`, except for unclaimed ones that are paused", () => {

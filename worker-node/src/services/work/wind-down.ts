@@ -8,17 +8,22 @@ import { expectedSeconds } from "./claim-risk.ts";
 import type { Draft } from "./draft.ts";
 import type { Preparer } from "./preparer.ts";
 
+/** The turns in which a finished batch is stored, committed to and revealed. */
+const PUBLISHING_TURNS = 3;
+
 /** Decides what becomes of the batches in hand when the machine is to be switched off. */
 export class WindDown
   extends Component<
     Pick<Shared, "computer" | "config" | "dataDir" | "drafts" | "gate" | "log" | "startedAt"> & {
       readonly containers: Pick<Containers, "hasCheckpoint">;
-      readonly preparer: Pick<Preparer, "known">;
+      readonly preparer: Pick<Preparer, "known" | "longSeconds">;
     }
   >
   implements Service
 {
   #isFinishing = false;
+  /** The batches that have run on during the stop because of a checkpoint. A task that ends deletes its own. */
+  readonly #checkpointed = new WeakSet<Draft>();
 
   /** Whether `conun-worker finish` has asked the worker to take no new work. */
   get isFinishing(): boolean {
@@ -48,15 +53,19 @@ export class WindDown
    * A release costs at most a quarter of what an expired claim does, and an unrevealed commitment the whole bond.
    *
    * @param seconds Left to compute and commit.
+   * @param secondsToExit Left until the worker exits.
    */
-  handBack(seconds: number): void {
-    const { config, dataDir, drafts, startedAt } = this.parts;
+  handBack(seconds: number, secondsToExit: number): void {
+    const { config, dataDir, drafts, preparer, startedAt } = this.parts;
     // A coordinator is replaced by its standby or comes back, and its nodes go on.
     const keepsClaims = config.fleet.enabled || intentSince(dataDir, "restart") >= startedAt;
     for (const draft of drafts.all) {
       if (draft.stage !== "running" && draft.stage !== "computed") continue;
       const isAwaited = (draft.held ?? draft.lease) !== undefined;
-      if (!isAwaited || !(keepsClaims || this.keeps(draft) || this.#endsWithin(draft, seconds)))
+      const canResume = this.keeps(draft);
+      if (canResume) this.#checkpointed.add(draft);
+      const canPublish = this.#checkpointed.has(draft) && secondsToExit > PUBLISHING_TURNS * preparer.longSeconds;
+      if (!isAwaited || !(keepsClaims || canResume || canPublish || this.#endsWithin(draft, seconds)))
         draft.drop("the worker stops");
     }
   }
