@@ -71,5 +71,7 @@ function waitsFor(stage: Stage, batch: BatchState, state: JobState, now: number)
   }
   const unclaimable = stage === "waiting" && whyUnclaimable(state, batch, now);
   if (unclaimable) return `Nothing: ${unclaimable}`;
+  if (stage !== stageOf(batch, now))
+    return "The worker that has leased it to finish. If that worker is lost, another one takes it.";
   return stage === "refunded" ? `${WAITS_FOR.refunded} ${whyUnsolved(state.spec, batch)}` : WAITS_FOR[stage];
 }
