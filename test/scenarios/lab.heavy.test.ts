@@ -99,7 +99,7 @@ describeWithEngines("a lab that follows its page of the manual", () => {
   it("lets the administrator drain a machine and stop a user's job, whose command says so", async () => {
     const waiting = laptop.start(`conun job map --image ${image} --lines - -- sleep 3000`, { input: "1" });
     const job = await until("the job", () => /job (0x[\da-f]{64})/.exec(waiting.log)?.[1]);
-    await until("its claim", () => new RegExp(`${job}.*"claimed"`).test(worker.log));
+    await until("its lease", async () => (await laptop.run(`conun job explain ${job} 0`)).out.includes("leased by"));
     await lab.server.run(`conun network drain ${machine}`);
     const stopped = await lab.server.run(`conun job cancel ${job} --yes --output json`);
     expect(JSON.parse(stopped.out)).to.include({ user: "student", unstopped: 0 });
