@@ -372,6 +372,9 @@ importers:
       smol-toml:
         specifier: 1.9.1
         version: 1.9.1
+      tiny-secp256k1:
+        specifier: 2.2.5
+        version: 2.2.5
       zod:
         specifier: 4.6.7
         version: 4.6.7

@@ -10,6 +10,7 @@ export default library({
   "internal/node": "src/internal/node.ts",
   "internal/request": "src/internal/request.ts",
   "internal/status": "src/internal/status.ts",
+  "internal/streams": "src/internal/streams.ts",
   "members/index": "src/members/index.ts",
   "node/index": "src/node/index.ts",
   "pay/index": "src/pay/index.ts",

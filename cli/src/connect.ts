@@ -1,5 +1,6 @@
 import { configuredNetwork, noticesTo } from "@conun/cli-kit";
 import { noteFirstTopUp } from "@conun/cli-kit/internal";
+import { useFastCurve } from "@conun/cli-kit/internal/curve";
 import { type Address, ConunError, LOCAL_CHAIN_ID } from "@conun/sdk";
 import { withInvitation } from "@conun/sdk/members";
 import {
@@ -108,6 +109,7 @@ async function signerOf(
   const isLocal = network.deployment.chainId === LOCAL_CHAIN_ID;
   // Given none, the SDK would derive the development account's key.
   if (wanted === "none") return isLocal ? new VoidSigner(developmentAddress(0)) : undefined;
+  await useFastCurve();
   const external = wanted === "optional" ? undefined : await externalSigner(context);
   if (external !== undefined) return external;
   if (config.wallet === undefined && config.signer === undefined && isLocal) return developmentSigner(0);

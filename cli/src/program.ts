@@ -108,6 +108,7 @@ export function createProgram(
         "like --stream, but print the results of the local trial run first, and post only after `y` on standard input",
       ).implies({ stream: true }),
     )
+    .addOption(new Option("--append <stream>", "with --stream, take further tasks on standard input").hideHelp())
     .addOption(
       new Option("--post-early", "like --review, but do not wait for local trial tasks that take long").implies({
         stream: true,
@@ -197,6 +198,12 @@ export function createProgram(
     .argument("<job>", JOB)
     .option("--now", "also end the running tasks; they are not paid")
     .action(act(async () => (await import("./commands/job/settle/cancel.ts")).cancelCommand));
+  job.command("serve", { hidden: true }).action(
+    act(async () => {
+      const { serveCommand } = await import("./commands/job/serve/serve.ts");
+      return (context: Context) => serveCommand(context, () => createProgram(signal));
+    }),
+  );
 
   program
     .command("status")

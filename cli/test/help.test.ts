@@ -54,7 +54,8 @@ describe("conun --help", () => {
 
   it("has an example for the program, each top-level command and each job command", () => {
     const program = newProgram();
-    const jobCommands = program.commands.find((command) => command.name() === "job")?.commands ?? expect.fail();
+    const job = program.commands.find((command) => command.name() === "job") ?? expect.fail();
+    const jobCommands = job.commands.filter((command) => job.createHelp().visibleCommands(job).includes(command));
     for (const command of [program, ...program.commands, ...jobCommands]) {
       expect(examplesOf(command), command.name()).to.not.be.empty;
     }

@@ -5,6 +5,7 @@ import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
+import { useFastCurve } from "@conun/cli-kit/internal/curve";
 import { X402_ADDRESSES } from "@conun/contracts";
 import { type Address, CON, type Hex } from "@conun/sdk";
 import { HubAccount, payAddresses, tokenContract } from "@conun/sdk/pay";
@@ -12,7 +13,6 @@ import { sum } from "../../sdk/src/protocol/amounts.ts";
 import { openPayChain } from "../../test/lib/pay-chain.ts";
 import { until } from "../../test/lib/until.ts";
 import { seeded } from "../../worker-node/test/lib/seeded.ts";
-import { withQuickCurve } from "./crowd/curve.ts";
 import { HUB_URL, HubProcess } from "./crowd/hub.ts";
 import { buy, type Customer, insist, openCustomer, openShop, refund, type Shop, type Town } from "./crowd/people.ts";
 
@@ -63,7 +63,8 @@ describe("a crowd at the tills", function () {
 
   it(`pays ${CUSTOMERS * EACH} times through a hub that is killed, and no wei is missing (seed ${seed})`, async () => {
     await using all = new AsyncDisposableStack();
-    all.use(withQuickCurve());
+    // One process plays all devices, and checks each guarantee twice.
+    await useFastCurve();
     const folder = all.adopt(mkdtempSync(join(tmpdir(), "conun-crowd-")), (path) => rmSync(path, { recursive: true }));
     const chain = all.adopt(await openPayChain({ mining: { atOnce: false, everySeconds: 1 } }), (one) => one.close());
     const owner = await chain.account({ con: HUB_MEANS, coins: 100n * CON });

@@ -12,7 +12,7 @@ export interface Bundle {
   readonly inputs: readonly string[];
 }
 
-/** The hub's curve reads its WebAssembly from a file beside itself, which a bundle has to carry. */
+/** The secp256k1 library reads its WebAssembly from a file beside itself, which a bundle has to carry. */
 const WITH_CURVE: Plugin = {
   name: "curve",
   setup: (bundler) => {

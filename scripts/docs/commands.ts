@@ -28,7 +28,8 @@ interface Leaf {
 /** Commands that do something, not those that only hold others. */
 function leavesOf(command: Command, names: readonly string[]): Leaf[] {
   const acts = command.commands.length === 0 || command.options.length > 0;
-  const below = command.commands.flatMap((child) => leavesOf(child as Command, [...names, child.name()]));
+  const visible = command.commands.filter((child) => command.createHelp().visibleCommands(command).includes(child));
+  const below = visible.flatMap((child) => leavesOf(child as Command, [...names, child.name()]));
   return acts ? [{ call: names.join(" "), command }, ...below] : below;
 }
 

@@ -31,6 +31,7 @@ const LAYERS: readonly string[] = [
   "run",
   "pipeline",
   "conun.ts",
+  "streams",
 ];
 
 const rankOf = (path: string): number => LAYERS.indexOf(path.split("/")[0] ?? "");

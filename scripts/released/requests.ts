@@ -110,6 +110,8 @@ export const REQUESTS: readonly ServiceRequest[] = [
   { name: `POST /v0/mailbox/${JOB}/leases without a chain`, body: "{}" },
   { name: `GET /v0/mailbox/${JOB}/results without a chain` },
   { name: `POST /v0/mailbox/${JOB}/closing without a chain`, body: "{}" },
+  { name: `GET /v0/mailbox/${JOB}/messages without a chain` },
+  { name: `POST /v0/mailbox/${JOB}/messages without a chain`, body: "{}" },
   { name: "GET /v0/group/releases?after=0" },
   { name: `GET /v0/results/${JOB}` },
   { name: "GET /v0/group/blocks/INPUTS" },

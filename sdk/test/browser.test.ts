@@ -8,7 +8,7 @@ const KIB = 1024;
 /** Everything but ethers, which most web apps have anyway. */
 const LIMIT = 277 * KIB;
 /** With all of ethers that is used. Whoever plays games needs the machine: that is 40 KiB. */
-const LIMIT_WITH_ETHERS = 372 * KIB;
+const LIMIT_WITH_ETHERS = 373 * KIB;
 
 /** What a page loads with the entry: its file and those that it imports at once, not what it imports when it is needed. */
 async function bundle(external: string[]): Promise<{ text: string; bytes: number; metafile: Metafile }> {

@@ -1,5 +1,6 @@
 import { rejects } from "node:assert/strict";
-import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { execFileSync } from "node:child_process";
+import { linkSync, mkdirSync, mkdtempSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import { exceededLimit, splitLog, withLog } from "@conun/sdk/runtimes";
@@ -8,6 +9,7 @@ import { expect } from "chai";
 import { archiveBytes } from "../src/files/archive.ts";
 import { Admission } from "../src/node/containers/admission.ts";
 import { Cgroup } from "../src/node/containers/cgroup.ts";
+import { usedBytes } from "../src/node/containers/folders.ts";
 import { findGpus } from "../src/node/containers/gpus.ts";
 import { fixFor, installPodman } from "../src/node/containers/host-fixes.ts";
 import { appendFolder, listOutFolder } from "../src/node/containers/out-folder.ts";
@@ -22,6 +24,20 @@ describe("parts of the container runtime", () => {
     folder = mkdtempSync(join(tmpdir(), "conun-parts-"));
   });
   afterEach(() => rmSync(folder, { recursive: true }));
+
+  it("measures a few files as du does, without starting it", async () => {
+    const { PATH } = process.env;
+    const du = (path) => 1024 * Number.parseInt(execFileSync("du", ["-sk", path], { encoding: "utf8" }), 10);
+    for (const path of ["flat/a", "flat/b", "deep/inner/a", "linked/a"]) write(path, Buffer.alloc(100_000, 1));
+    symlinkSync(join(folder, "deep/inner/a"), join(folder, "flat/link"));
+    linkSync(join(folder, "linked/a"), join(folder, "linked/b"));
+    for (const path of ["deep", "linked"].map((name) => join(folder, name)))
+      expect(await usedBytes([path])).to.equal(du(path));
+    const expected = du(join(folder, "flat"));
+    process.env.PATH = folder;
+    const measured = await usedBytes([join(folder, "flat")]).finally(() => Object.assign(process.env, { PATH }));
+    expect(measured).to.equal(expected);
+  });
 
   it("keeps the end of a log within the output limit, and splits only failed results", () => {
     const split = (code, output) =>

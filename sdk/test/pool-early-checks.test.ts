@@ -1,10 +1,10 @@
 import { expect } from "chai";
 import { useSimulation } from "../../test/lib/simulation/mocha.ts";
-import { invitedRpc, openTrustedLab } from "../../test/lib/trusted-lab.ts";
 import { echo } from "../../vm/test/lib/programs.ts";
 import { con, runJob } from "../src/index.ts";
 import { shareOfEachMember, shareOfJob } from "../src/requester/pools/draws.ts";
 import { decodeRecord } from "../src/requester/pools/record.ts";
+import { inTrustedLab } from "./support/leases.ts";
 import { exact, garbage, honest, isRight, numbers, poolScene } from "./support/pool-scene.ts";
 
 useSimulation();
@@ -82,13 +82,7 @@ describe("checks beside a job", function () {
   });
 
   describe("in a trusted lab", () => {
-    before(async () => {
-      const { bench } = scene;
-      scene.trustedLab = await openTrustedLab(bench.anvil, scene.conun.client);
-      const rpc = invitedRpc(scene.trustedLab.url);
-      scene.conun = await bench.conun(0, { rpc, deployment: bench.deployment, pollingMs: 200 });
-    });
-    after(() => scene.trustedLab.stop());
+    inTrustedLab(scene);
 
     it("leave a small job unchecked, unless a share is named", async () => {
       const job = await post([honest, honest], 49);

@@ -1,7 +1,7 @@
 import { expect } from "chai";
 import { encodeExtension } from "../src/protocol/extension.ts";
 import { checksKey, repostKey } from "../src/requester/children/keys.ts";
-import { DEPENDENT_ROLES, JobTree } from "../src/requester/children/tree.ts";
+import { DEPENDENT_ROLES, JobTree, STREAM_ROLES } from "../src/requester/children/tree.ts";
 import { saltOf } from "../src/requester/track/salt.ts";
 import { machineOf } from "../src/status/machines.ts";
 import { Names } from "../src/status/names.ts";
@@ -28,6 +28,7 @@ describe("status", () => {
   it("gives each machine's state, and its reason for not taking a job", () => {
     for (const [one, state, reason] of [
       [worker(BUSY), "busy", "busy with jobs of ada"],
+      [worker({ ...refusing("too-cheap"), threads: { used: 1, total: 2 } }), "busy", "declines the job (too cheap)"],
       [worker(refusing("preparing")), "idle", "loading the image or program"],
       [worker(refusing("preparing", "unpacking 9 MiB")), "loading", "loading the image or program (unpacking 9 MiB)"],
       [worker({ ...BUSY, state: "owner-present" }), "owner-present", "owner present"],
@@ -48,6 +49,13 @@ describe("status", () => {
     ]) {
       expect([machineOf(one).state, ...reasonsOf(one).map(describeReason)]).to.eql([state, `desk: ${reason}`]);
     }
+  });
+
+  it("notes late heartbeats before a machine counts as off", () => {
+    const detailAfter = (secondsSinceHeartbeat, status = "online") =>
+      machineOf(worker(BUSY, { liveness: { status, secondsSinceHeartbeat } })).detail;
+    expect(detailAfter(25)).to.equal("no heartbeat for 25 s; it may be off");
+    expect([detailAfter(12), detailAfter(70, "offline")]).to.eql([undefined, undefined]);
   });
 
   it("warns only if no machine is on its way to the job", () => {
@@ -90,6 +98,17 @@ describe("the job tree", () => {
     const tree = new JobTree().add([parent, ...children]);
     expect(jobsIn(tree.childrenOf(parent))).to.eql(children);
     expect(tree.linkOf(children.at(-1))).to.include({ parent });
+  });
+
+  it("links the jobs of a long stream to its oldest one, within one account", () => {
+    const saltAt = (time) => `0x73747265616d${"1".repeat(28)}${time.toString(16).padStart(12, "0")}${"0".repeat(12)}`;
+    const jobAt = (time, requester = ADA) => ({ jobId: `0x${++posted}`, spec: { requester, salt: saltAt(time) } });
+    const later = Array.from({ length: 1000 }, (_, at) => jobAt(at + 2));
+    const [foreign, first, check] = [jobAt(0, BOB), jobAt(1), checkOf(later[5], 0)];
+    const tree = new JobTree().add([foreign, ...later, first, check]);
+    expect(tree.streamOf(later[9])).to.eql([first, ...later]);
+    expect(jobsIn(tree.descendantsOf(first, STREAM_ROLES))).to.eql([...later, check]);
+    expect(tree.descendantsOf(first, DEPENDENT_ROLES)).to.eql([]);
   });
 
   it("follows only the wanted roles, through attached jobs too, and ends in a circle", () => {

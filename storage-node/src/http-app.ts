@@ -31,7 +31,15 @@ import {
 import { describeJob, expectJob, takeOutputs } from "./job-routes.ts";
 import { describeOutputs, joinOutputs } from "./join-routes.ts";
 import { LogRoutes } from "./log-routes.ts";
-import { exchangeLeases, listLeases, sendResults, takeClosing } from "./mailbox/routes.ts";
+import {
+  describeInbox,
+  exchangeLeases,
+  listLeases,
+  sendMessages,
+  sendResults,
+  takeClosing,
+  takeMessage,
+} from "./mailbox/routes.ts";
 import { storeAs } from "./quota-shares.ts";
 import { findOutputs, findOwnOutputs, signOutputs } from "./receipt-routes.ts";
 import { describeRun, resumeOutput, takeRun } from "./run-routes.ts";
@@ -95,6 +103,9 @@ export function createApp(): Hono<Env> {
     .post("/v0/mailbox/:rest/leases", leases, exchangeLeases)
     .get("/v0/mailbox/:rest/results", noHead, admit(REQUESTS.streams), sendResults)
     .post("/v0/mailbox/:rest/closing", leases, takeClosing)
+    .get("/v0/mailbox/:rest/messages", noHead, admit(REQUESTS.streams), sendMessages)
+    .post("/v0/mailbox/:rest/messages", admit(REQUESTS.leases), takeMessage)
+    .get("/v0/mailbox/:rest/inbox", noHead, leases, describeInbox)
     .get("/v0/results/:rest{.*}", noHead, blocks, findOutputs)
     .get("/v0/group/blocks/:rest{.*}", noHead, group, sendOwnBlock)
     .get("/v0/group/results/:rest{.*}", noHead, findOwnOutputs)

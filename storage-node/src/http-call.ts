@@ -4,6 +4,7 @@ import { noteStreamed } from "@conun/sdk/internal/node";
 import {
   type AssignmentLookup,
   checkJsonSize,
+  listOf,
   type NodeStatus,
   type StorageError,
   type StorageLogger,
@@ -98,6 +99,9 @@ export function parseBody<T>(body: Uint8Array, schema: z.ZodMiniType<T>, what: s
   if (error === undefined) return data;
   throw storageError("STORAGE_BAD_INPUT", `Malformed ${what}: ${z.prettifyError(error).slice(0, 500)}`);
 }
+
+export const limitedList = <T>(most: number, item: z.ZodMiniType<T>): z.ZodMiniType<T[]> =>
+  listOf(item).check(z.refine(({ length }) => length <= most, "too many items"));
 
 /** Whether a request asks only for what is here. */
 export const wantsOnlyCached = ({ req }: Context): boolean =>

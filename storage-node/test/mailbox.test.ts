@@ -1,11 +1,12 @@
 import { addPoolMember, con, createPool, setWorkerProfile } from "@conun/sdk";
-import { closingMessage, MAILBOX_LIMITS, ticketMessage } from "@conun/sdk/internal/pools";
+import { ChannelLink, closingMessage, MAILBOX_LIMITS, ticketMessage } from "@conun/sdk/internal/pools";
 import { expect } from "chai";
 import { id, type Signer, Wallet } from "ethers";
+import * as z from "zod/mini";
 import { useFakeClock } from "../../test/lib/fake-clock.ts";
 import { JOB } from "../../test/lib/long-runs.ts";
 import { echo } from "../../vm/test/lib/programs.ts";
-import { QUEUE_LIMITS, ResultQueue } from "../src/mailbox/result-queue.ts";
+import { QUEUE_LIMITS, Queue } from "../src/mailbox/queue.ts";
 import { FundedGroup } from "./funded-group.ts";
 
 const LARGEST = Buffer.alloc(MAILBOX_LIMITS.bundleBytes).toString("base64");
@@ -13,16 +14,17 @@ const resultOf = (batch: number, bundle = "AAAA") => ({ batch, bundle, signature
 
 describe("the queue of streamed results", () => {
   const clock = useFakeClock();
+  const newQueue = () => new Queue(({ bundle }) => bundle.length);
 
-  function batchesIn(queue: ResultQueue, jobId: string, after = 0): number[] {
+  function batchesIn(queue, jobId: string, after = 0): number[] {
     const page = queue.page(jobId, after);
     expect(JSON.stringify(page).length).to.be.at.most(MAILBOX_LIMITS.messageBytes);
-    if (page.results.length === 0) return [];
-    return [...page.results.map(({ batch }) => batch), ...batchesIn(queue, jobId, page.cursor)];
+    if (page.items.length === 0) return [];
+    return [...page.items.map(({ batch }) => batch), ...batchesIn(queue, jobId, page.cursor)];
   }
 
   it("drops the oldest results of any job beyond its size, and gives the others once in limited pages", () => {
-    const queue = new ResultQueue();
+    const queue = newQueue();
     const batches = [...Array(200).keys()];
     queue.add("earlier", resultOf(0));
     for (const batch of batches) queue.add("job", resultOf(batch, LARGEST));
@@ -31,7 +33,7 @@ describe("the queue of streamed results", () => {
   });
 
   it("forgets a result after its time", async () => {
-    const queue = new ResultQueue();
+    const queue = newQueue();
     queue.add("job", resultOf(0));
     await clock.advance(QUEUE_LIMITS.ms - 1);
     queue.add("job", resultOf(1));
@@ -41,10 +43,10 @@ describe("the queue of streamed results", () => {
   });
 
   it("continues from a cursor after a restart", async () => {
-    const first = new ResultQueue();
+    const first = newQueue();
     first.add("job", resultOf(0));
     await clock.advance(1);
-    const second = new ResultQueue();
+    const second = newQueue();
     second.add("job", resultOf(1));
     expect(batchesIn(second, "job", first.page("job", 0).cursor)).to.deep.equal([1]);
   });
@@ -58,6 +60,7 @@ describe("the requests to a mailbox", function () {
   let isOpen = false;
   let url: string;
   let jobId: string;
+  let hint: string;
   let jobWithoutPool: string;
   let operator: Signer;
   let requester: Signer;
@@ -70,7 +73,7 @@ describe("the requests to a mailbox", function () {
     await addPoolMember(conun.client, { pool: 1, owner: worker.owner.address });
     await setWorkerProfile(worker.operator, { profile: { publicKey: id("key") } });
     const options = { ...JOB, keeper: false, budget: con(10) };
-    jobId = (await conun.map(echo, ["a"], { ...options, pool: 1 })).id;
+    ({ id: jobId, hint } = await conun.map(echo, ["a"], { ...options, pool: 1 }));
     jobWithoutPool = (await conun.map(echo, ["a"], options)).id;
     url = member.target;
     operator = worker.operator.signer;
@@ -100,6 +103,43 @@ describe("the requests to a mailbox", function () {
     await report(parts);
     for (const page of [await waiting, await ask("results")]) expect(page.results).to.deep.equal([results[0]]);
     expect(await leased()).to.deep.equal([0, 1]);
+  });
+
+  it("pass on a message up to its limit, to one inbox only", async () => {
+    const { signature } = resultOf(0);
+    const largest = { number: 1, text: "a".repeat(MAILBOX_LIMITS.textBytes - 2), signature };
+    const small = { number: 2, text: "b", signature };
+    await ask("messages", largest, id("inbox"));
+    await ask("messages", small, id("another inbox"));
+    const escaped = { ...largest, text: '"'.repeat(MAILBOX_LIMITS.textBytes / 2) };
+    expect((await ask("messages", escaped, id("inbox"))).code).to.equal("STORAGE_BAD_INPUT");
+    expect((await ask("messages", undefined, id("inbox"))).messages).to.deep.equal([largest]);
+    expect((await ask("messages", undefined, id("another inbox"))).messages).to.deep.equal([small]);
+  });
+
+  it("cannot make a channel accept a forged, altered, redirected or repeated message", async () => {
+    const [sender, recipient, stranger] = [0, 1, 2].map(() => Wallet.createRandom());
+    const linkOf = (signer) => new ChannelLink({ channel: "channel", hint, signer, address: signer.address });
+    const inboxOf = ({ address }) => id(`channel ${address.toLowerCase()}`);
+    await linkOf(sender).send(recipient.address, 1, { word: "first" });
+    await linkOf(sender).send(stranger.address, 2, { word: "redirected" });
+    await linkOf(stranger).send(recipient.address, 3, { word: "forged" });
+    const [first] = (await ask("messages", undefined, inboxOf(recipient))).messages;
+    const [redirected] = (await ask("messages", undefined, inboxOf(stranger))).messages;
+    for (const message of [first, { ...first, number: 4 }, redirected])
+      await ask("messages", message, inboxOf(recipient));
+    await linkOf(sender).send(recipient.address, 5, { word: 5 });
+    await linkOf(sender).send(recipient.address, 6, { word: "last" });
+    const words = [];
+    const isSender = (address) => address === sender.address.toLowerCase();
+    for await (const { message } of linkOf(recipient).receive(
+      z.object({ word: z.string() }),
+      isSender,
+      AbortSignal.timeout(60_000),
+    )) {
+      if (words.push(message.word) === 2) break;
+    }
+    expect(words).to.deep.equal(["first", "last"]);
   });
 
   it("are refused to a stranger, with another job's ticket, and for a job without a pool", async () => {

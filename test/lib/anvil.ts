@@ -1,6 +1,7 @@
 import { type ChildProcess, spawn } from "node:child_process";
 import { realpathSync } from "node:fs";
 import { createRequire } from "node:module";
+import { withdrawInvitation } from "../../sdk/src/access/invitations.ts";
 import { type ChainNode, MNEMONIC, request } from "./node.ts";
 
 /** A development chain of its own for a test. */
@@ -30,6 +31,8 @@ export function startAnvil(...args: readonly string[]): Promise<Anvil> {
 export async function startAnvilAt(port: number, ...args: readonly string[]): Promise<Anvil> {
   let node = await launch(port, args);
   const { url } = node;
+  // An earlier test of this process may have used an invitation for the same port, which anvil would not understand.
+  withdrawInvitation([url]);
   const ask = (method: string, ...params: unknown[]) => request(url, method, params);
   const save = () => ask("anvil_dumpState");
   return {

@@ -60,6 +60,19 @@ describe("rootless containers on stock Debian", function () {
     await machine.waitFor(`! ls -d ${SLICE}/*.scope`);
   });
 
+  it("share the worker's threads while there are more tasks than those", async () => {
+    const quotasAre = (text) =>
+      machine.waitFor(`[ "$(cut -d' ' -f1 ${SLICE}/*/libpod-*/cpu.max | xargs)" = "${text}" ]`);
+    const tasks = [3002, 3003].map((seconds) => `sleep ${seconds}; ${IS_DIRECT}`);
+    const running = machine.as(USER, `AT_ONCE=1 ${driver("shell", ...tasks)}`);
+    await machine.waitFor("pgrep -fx 'sleep 3002' && pgrep -fx 'sleep 3003'");
+    await quotasAre("50000 50000");
+    await machine.as("root", "pkill -fx 'sleep 3002'");
+    await quotasAre("100000");
+    await machine.as("root", "pkill -fx 'sleep 3003'");
+    expect(resultsOf(await running).map(({ code }) => code)).to.deep.equal([0, 0]);
+  });
+
   it("end when their worker is killed", async () => {
     await machine.as(USER, `systemd-run --user --unit=killed ${driver("shell", `${IS_DIRECT} && sleep 3001`)}`);
     await machine.waitFor("pgrep -fx 'sleep 3001'");

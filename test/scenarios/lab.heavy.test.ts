@@ -5,9 +5,11 @@ import { join } from "node:path";
 import { expect } from "chai";
 import { hasBrowser, launch } from "../../app/test/lib/chromium.ts";
 import { describeWithEngines } from "../../network-node/test/lib/network.ts";
+import { at } from "../../scripts/lib/workspace.ts";
 import { type Computer, documentedCommands, type Lab, startLab } from "../lib/lab.ts";
 import { testImage } from "../lib/podman.ts";
 import type { Program } from "../lib/process.ts";
+import { startPython, succeeded } from "../lib/snakemake.ts";
 import { until } from "../lib/until.ts";
 
 describeWithEngines("a lab that follows its page of the manual", () => {
@@ -82,6 +84,11 @@ describeWithEngines("a lab that follows its page of the manual", () => {
     await page.getByRole("row", { name: /^student (< )?0\.\d+ / }).waitFor();
     await page.getByRole("listitem").filter({ hasText: "student" }).getByRole("button", { name: "Logs" }).click();
     await page.getByText(`${machine} · succeeded`).waitFor();
+  });
+
+  it("runs the dependent calls of a Python executor in one task stream", async () => {
+    const args = ["-m", "unittest", "discover", at("python/tests"), "network_lab.py"];
+    expect((await succeeded(startPython(laptop, laptop.folder, args))).log).to.contain("Ran 1 test");
   });
 
   it("keeps a user's key, and knows the pool by its name", async () => {

@@ -1,7 +1,7 @@
 // One trusted lab for a series of scenarios, whose machines record each task that they start.
 import { readFileSync } from "node:fs";
 import { setTimeout as sleep } from "node:timers/promises";
-import { con, type JobOptions } from "@conun/sdk";
+import { con, type JobOptions, transfer } from "@conun/sdk";
 import { Conun } from "@conun/sdk/node";
 import { POOL } from "../guarantees/lib/network.ts";
 import { PRIMES } from "../lib/default-market.ts";
@@ -12,6 +12,7 @@ import { until } from "../lib/until.ts";
 import type { WorkerProcess } from "../lib/worker.ts";
 import { LeasedJob, type TaskStart } from "./leased-job.ts";
 import type { Plan } from "./plan.ts";
+import { StreamedTasks } from "./streamed-tasks.ts";
 import { World } from "./world.ts";
 
 const SLOWNESS = { ada: 1, bob: 1, slow: 8, old: 1 } as const;
@@ -41,19 +42,31 @@ const PLANNED = {
   limits: { steps: 2n * 10n ** 11n, outputBytes: 4096 },
   timeouts: { execute: 7200 },
 } as const;
+/** With fraud proofs, and with a bond so far above the pay that only `auditRate` draws audits. */
+export const PUBLIC = {
+  private: undefined,
+  pool: undefined,
+  trial: undefined,
+  bond: con(1),
+  timeouts: { ...PLANNED.timeouts, verify: 5 },
+  price: { taskFee: 0n, stepPrice: 10n ** 9n },
+} as const;
 export const WRONG_OUTPUT = "wrong";
 
 export class LeaseLab {
   world: World;
-  /** While this is set, each task that starts gives a wrong output. */
+  /** While this is set, each task that a worker starts gives a wrong output. */
   isMiscomputing = false;
   /** The numbers of the tasks that end their sandbox process. */
   fatalTasks: readonly number[] = [];
+  /** How often a task was cut off, as the slice that times a job is. */
+  slices = 0;
   readonly #opened = new AsyncDisposableStack();
   readonly #machines = new Map<string, Machine>();
   readonly #requesters = new Map<string, Conun>();
   readonly #starts: TaskStart[] = [];
   readonly #jobs: LeasedJob[] = [];
+  readonly #streams: StreamedTasks[] = [];
 
   async open(): Promise<void> {
     this.#opened.use(startSimulation({ isCoarse: true, machineFor: (name) => this.#machineFor(name) }));
@@ -99,10 +112,37 @@ export class LeaseLab {
     return this.#jobs.at(-1);
   }
 
+  async stream(options: Partial<JobOptions> = {}): Promise<StreamedTasks> {
+    const name = `stream${this.#streams.length}`;
+    const run = new StreamedTasks({ conun: this.#requesters.get("ann"), name, starts: this.#starts });
+    this.#streams.push(run);
+    await run.open(readFileSync(PRIMES), { ...PLANNED, budget: undefined, timeouts: undefined, ...options });
+    return run;
+  }
+
   async withoutBlocks(work: () => Promise<unknown>): Promise<void> {
     const { market } = this.world;
     await market.request("evm_setIntervalMining", 0);
     await work().finally(() => market.request("evm_setIntervalMining", 1));
+  }
+
+  /** Waits until the newest job has paid its workers, and has sent back the rest. */
+  async untilRefunded(): Promise<void> {
+    const { log } = this.world;
+    await until("the last refund", async () => {
+      await log.update();
+      const { jobId } = log.named("JobPosted").at(-1);
+      const names = log.events.filter((event) => event.jobId === jobId).map(({ name }) => name);
+      return names.includes("BatchSettled") && names.at(-1) === "JobRefunded";
+    });
+  }
+
+  /** Moves all CON of the first user to the second for a while. */
+  async withoutMoney(work: () => Promise<unknown>): Promise<void> {
+    const [ann, ben] = this.#requesters.values();
+    const amount = await ann.balance();
+    await transfer(ann.client, { to: ben.address, amount });
+    await work().finally(() => transfer(ben.client, { to: ann.address, amount }));
   }
 
   async withoutStorage(seconds: number): Promise<void> {
@@ -130,6 +170,7 @@ export class LeaseLab {
     this.isMiscomputing = false;
     this.fatalTasks = [];
     for (const job of this.#jobs.slice(-2)) await job.abandon();
+    await this.#streams.at(-1)?.abandon();
   }
 
   #machineFor(process: string): Machine {
@@ -137,8 +178,9 @@ export class LeaseLab {
     const started = new Set<string>();
     const program: SimulatedProgram = (region, limits) => {
       const result = waitingTask(region, limits);
-      // The slice that times a job runs out of steps.
+      if (result?.kind === "trapped") this.slices++;
       if (result?.kind !== "halted") return result;
+      if (!(worker in SLOWNESS)) return result;
       const name = Buffer.from(result.output).toString().replaceAll(".", "");
       // A worker runs a few tasks twice to test its own machine.
       if (!started.has(name)) this.#starts.push({ worker, name });

@@ -1,5 +1,13 @@
 // One job of a trusted lab, as its requester, the machines, the mailbox and the chain see it.
-import { type Conun, type Job, type RunEvent, type RunSummary, runJob, type TaskResult } from "@conun/sdk";
+import {
+  type Conun,
+  type Job,
+  type RunEvent,
+  type RunPolicy,
+  type RunSummary,
+  runJob,
+  type TaskResult,
+} from "@conun/sdk";
 import { expect } from "chai";
 import type { MarketLogEvent } from "../lib/simulation/market-log.ts";
 import { outputOf } from "../lib/simulation/waiting-program.ts";
@@ -63,9 +71,10 @@ export class LeasedJob {
   }
 
   /** The requester is away until the first call. */
-  follow(): Promise<RunSummary> {
+  follow(policy?: RunPolicy): Promise<RunSummary> {
     const signal = AbortSignal.any([this.#left.signal, AbortSignal.timeout(PATIENCE_MS)]);
-    this.#run ??= runJob(this.#parts.conun, this.job, { signal, onEvent: (event) => void this.events.push(event) });
+    const onEvent = (event: RunEvent) => void this.events.push(event);
+    this.#run ??= runJob(this.#parts.conun, this.job, { policy, signal, onEvent });
     this.#run.catch(() => undefined);
     return this.#run;
   }

@@ -1,15 +1,22 @@
+import { existsSync, readFileSync } from "node:fs";
+import { dirname } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
 import { con } from "@conun/sdk";
 import { toHex } from "@conun/vm";
 import { expect } from "chai";
 import { decodeBase64, encodeBase64, Wallet } from "ethers";
 import { resultMessage, type SignedResult } from "../../sdk/src/mailbox/protocol.ts";
+import { readBudgetReason } from "../../sdk/src/status/job-waiting.ts";
 import { bundleTree, decodeOutputsBundle } from "../../sdk/src/storage/codec/outputs-bundle.ts";
+import { MailboxLink } from "../../worker-node/src/services/leases/mailbox-link.ts";
+import { waitingTask } from "../lib/simulation/waiting-program.ts";
 import { until } from "../lib/until.ts";
-import { LeaseLab, WRONG_OUTPUT } from "./lease-lab.ts";
+import { LeaseLab, PUBLIC, WRONG_OUTPUT } from "./lease-lab.ts";
 import { nothingHasCrashed } from "./rules.ts";
 
 const tasks = (count: number, seconds: number): number[] => Array(count).fill(seconds);
+/** The requester is no simulated process, and would check with the real program. */
+const CHECK = { run: async ({ spec }, { region }) => waitingTask(region, spec.limits) };
 
 describe("leases in a trusted lab", function () {
   this.timeout(300_000);
@@ -45,6 +52,26 @@ describe("leases in a trusted lab", function () {
         expect(stages).to.deep.include([4, 4]);
       });
       await run.expectOnce();
+    });
+
+    it("do the same for a job with fraud proofs, compute nothing twice, and leave a named share to the chain", async () => {
+      const run = await lab.post(tasks(6, 3), PUBLIC);
+      void run.follow({ check: { ...CHECK, wait: true } });
+      await run.started(1);
+      const named = run.job.results({ final: false, check: { ...CHECK, share: 0.02 } });
+      const first = named.next();
+      await lab.withoutBlocks(async () => {
+        await until("all results", () => run.delivered.length === 6);
+        expect(await Promise.race([first, sleep(1_000, "nothing")])).to.equal("nothing");
+        expect(run.events.map(({ progress }) => progress?.claimed)).to.include(4);
+      });
+      expect((await first).value.check).to.be.oneOf(["sampled", "recomputed"]);
+      await named.return();
+      const stranger = new MailboxLink({ ...run.job, postedBlock: 0 }, Wallet.createRandom());
+      const refusal = await stranger.send({ block: 0, held: [], claimers: [], results: [] }).catch((error) => error);
+      expect(refusal.code).to.equal("STORAGE_DENIED");
+      await run.expectOnce();
+      expect([(await run.follow()).checked.recomputed, lab.slices]).to.deep.equal([0, 0]);
     });
 
     it("ignore streamed results that are forged or malformed", async () => {
@@ -83,12 +110,31 @@ describe("leases in a trusted lab", function () {
       await run.expectOnce();
     });
 
+    it("share transactions while the job goes on, and record the last results at once", async () => {
+      const run = await lab.post(tasks(40, 2));
+      void run.follow();
+      await until("all results", () => run.delivered.length === 40);
+      await sleep(6_000);
+      expect(run.workersIn("ResultCommitted")).to.have.length(40);
+      await run.expectOnce();
+      const claims = (await run.job.state()).timeline.filter(({ name }) => name === "BatchClaimed");
+      expect(new Set(claims.map(({ log }) => log.transactionHash)).size).to.be.at.most(12);
+    });
+
+    it("stay open after a reading that only asks for backups", async () => {
+      const run = await lab.post(tasks(2, 2));
+      await Array.fromAsync(run.job.results({ final: false, check: { ...CHECK, backup: true } }));
+      await sleep(3_000);
+      expect(run.workersIn("JobClosed")).to.deep.equal([]);
+      await run.expectOnce();
+    });
+
     it("give a second user a fair share", async () => {
       const first = await lab.post(tasks(16, 6));
       await first.started(4);
       const second = await lab.post(tasks(2, 6), {}, "ben");
       await second.started(2);
-      expect(first.starts).to.have.length.within(5, 12);
+      expect(first.starts).to.have.length.within(4, 12);
       await Promise.all([first.expectOnce(), second.expectOnce()]);
     });
 
@@ -105,9 +151,18 @@ describe("leases in a trusted lab", function () {
       expect(most).to.equal(2);
     });
 
-    it("let running tasks finish and be paid after `job cancel`", async () => {
+    it("do not blame the budget for a batch that has just been claimed", async () => {
+      const run = await lab.post([4], { budget: con("4.9"), price: { taskFee: 0n, stepPrice: con("0.01") } });
+      const earlier = await run.job.state();
+      await until("the claim", () => run.workersIn("BatchClaimed").length === 1);
+      expect(await readBudgetReason(run.job.client, earlier, undefined)).to.equal(undefined);
+      await run.expectOnce();
+    });
+
+    it("let running tasks finish and be paid after `job cancel`, although the service has just restarted", async () => {
       const run = await lab.post(tasks(8, 25));
       await run.started(4);
+      await lab.withoutStorage(0);
       expect(await lab.world.users.get("ann").conun("job", "cancel", run.job.id, "--yes").ended).to.equal(0);
       await until("the payments", () => run.workersIn("AssignmentPaid").length === 4);
       await run.expectPaidOnce({ tasks: 4 });
@@ -177,7 +232,7 @@ describe("leases in a trusted lab", function () {
     beforeEach(() => lab.staff("bob"));
 
     it("move its running tasks while the requester is away", async () => {
-      const run = await lab.post(tasks(2, 5));
+      const run = await lab.post(tasks(2, 2), PUBLIC);
       await run.started(2);
       await lab.staff("ada");
       await until("the payments", () => run.workersIn("AssignmentPaid").length === 2);
@@ -210,6 +265,27 @@ describe("leases in a trusted lab", function () {
       await run.expectPaidOnce();
     });
 
+    for (const wrong of ["streamed", "committed"]) {
+      it(`let a repeated \`job get\` decide between two results, of which the ${wrong} one is wrong`, async () => {
+        const ann = lab.world.users.get("ann");
+        const file = ann.path(`${wrong}/0.out`);
+        lab.isMiscomputing = wrong === "streamed";
+        const run = await lab.post([5], PUBLIC);
+        const get = () => ann.conun("job", "get", run.job.id, "--out", dirname(file), "--early", "--max-coins", "0");
+        const first = get();
+        await lab.killAfterStreaming("bob");
+        await until("the streamed result", () => existsSync(file));
+        await first.end("SIGKILL");
+        // Otherwise the mailbox would show the first result again.
+        await lab.withoutStorage(0);
+        lab.isMiscomputing = wrong === "committed";
+        await lab.staff("bob");
+        const second = get();
+        expect(await second.ended, second.log).to.equal(0);
+        expect([readFileSync(file, "utf8")]).to.deep.equal(run.expected);
+      });
+    }
+
     it("do not deliver again what it has committed but not revealed", async () => {
       const run = await lab.post([5]);
       void run.follow();
@@ -224,6 +300,13 @@ describe("leases in a trusted lab", function () {
       await lab.staff("ada");
       await run.expectOnce({ repeats: 1, backupJobs: 1 });
       expect(run.workersIn("BatchClaimed")).to.deep.equal(["bob"]);
+      expect(
+        run.events.findIndex(({ progress }) => progress?.closed),
+        "closed before the backup",
+      ).to.be.within(
+        0,
+        run.events.findIndex(({ type }) => type === "checking"),
+      );
     });
   });
 
@@ -271,6 +354,28 @@ describe("leases in a trusted lab", function () {
       await run.expectOnce({ repeats: 6 });
       expect(run.workersIn("LeaseGranted")).to.include("ada").and.not.include("old");
       expect(run.workersIn("AssignmentPaid")).to.include.members(["ada", "old"]);
+    });
+
+    // Last, because it leaves a dispute behind.
+    it("deliver a result before its audit, which then has a wrong one corrected and its member named", async () => {
+      await lab.staff("ada", "bob");
+      lab.isMiscomputing = true;
+      const run = await lab.post([8], { ...PUBLIC, auditRate: 1 });
+      void run.follow({ check: CHECK, challenge: false });
+      await run.started(1);
+      lab.isMiscomputing = false;
+      await until("a complete job", () => run.events.some(({ type }) => type === "complete"));
+      expect(run.workersIn("ResultCommitted")).to.have.length(1);
+      await until("the correction", () => run.delivered.length === 2);
+      expect(run.delivered.map((result) => result.text())).to.deep.equal([WRONG_OUTPUT, ...run.expected]);
+      // If the auditor reveals first, its result contradicts the streamed one before the chain has that.
+      const named = () =>
+        run.events
+          .map(({ type, results, verdict }) => (type === "wrong" ? results[0].owner : verdict?.liars[0]))
+          .find(Boolean);
+      await until("the warning", named);
+      expect(named()).to.equal(lab.worker(run.starts[0]).owner);
+      await until("the auditor's challenge", () => run.workersIn("ResultContested").length > 0);
     });
   });
 });

@@ -97,12 +97,13 @@ function planWorkers(dice: Dice): WorkerPlan[] {
   ];
 }
 
-function planJobs(dice: Dice, workers: readonly WorkerPlan[], isTrusted: boolean): JobPlan[] {
+function planJobs(dice: Dice, workers: readonly WorkerPlan[], isTrusted: boolean, isPublic: boolean): JobPlan[] {
   // A liar answers challenges, and only a real program can be bisected.
   const hasLiar = workers.some(({ misbehaviour }) => misbehaviour === "lies");
   const kinds = hasLiar ? JOB_KINDS.filter((kind) => kind !== "waiting") : [...JOB_KINDS, "waiting" as const];
+  const leased = isPublic ? (hasLiar ? "short" : "waiting") : "leased";
   return dice.list(1, 2, (index) => {
-    const kind = isTrusted && (index === 0 || dice.chance(0.6)) ? "leased" : dice.pick(kinds);
+    const kind = isTrusted && (index === 0 || dice.chance(0.6)) ? leased : dice.pick(kinds);
     const checks = dice.pick([[], [], [], ["--check", "1"], ["--check", "0"]]);
     const flags = kind === "pipeline" ? [] : [...checks, ...dice.pick([[], ["--early"]])];
     const sizes = dice.list(1, { long: 2, leased: 20 }[kind] ?? 8, dice.next);
@@ -110,7 +111,12 @@ function planJobs(dice: Dice, workers: readonly WorkerPlan[], isTrusted: boolean
   });
 }
 
-function planFault(dice: Dice, workers: readonly WorkerPlan[], jobs: readonly JobPlan[]): FaultPlan {
+function planFault(
+  dice: Dice,
+  workers: readonly WorkerPlan[],
+  jobs: readonly JobPlan[],
+  hasLeases: boolean,
+): FaultPlan {
   const kind = dice.pick(FAULT_KINDS);
   const [machines, users] = [workers.map(({ name }) => name), jobs.map(({ user }) => user)];
   const targets = {
@@ -125,7 +131,6 @@ function planFault(dice: Dice, workers: readonly WorkerPlan[], jobs: readonly Jo
   const target = dice.pick(targets[kind]);
   const hasForger = workers.some(({ misbehaviour }) => misbehaviour !== undefined && misbehaviour !== "never-reveals");
   const onChain = TRIGGERS.filter((one) => hasForger || one !== "ResultContested");
-  const hasLeases = jobs.some((job) => job.kind === "leased");
   const event = dice.pick<Trigger>(hasLeases && dice.chance(0.6) ? MAILBOX_EVENTS : onChain);
   const count = event === "JobPosted" ? 1 : dice.pick([1, 1, 2, 3]);
   // Two honest workers remain, which a quorum and the confirmation of a segment need.
@@ -143,8 +148,8 @@ export function planOf(seed: number): Plan {
   const dice = new Dice(seed);
   const workers = planWorkers(dice);
   const isTrusted = seed >= TRUSTED_FROM && seed % 3 === 0;
-  const jobs = planJobs(dice, workers, isTrusted);
-  const faults = dice.list(1, 4, () => planFault(dice, workers, jobs));
+  const jobs = planJobs(dice, workers, isTrusted, seed % 2 === 1);
+  const faults = dice.list(1, 4, () => planFault(dice, workers, jobs, isTrusted));
   return { seed, hasInstantBlocks: dice.chance(0.25), isTrusted, workers, jobs, faults };
 }
 

@@ -44,8 +44,8 @@ function resultsAreRight({ world, requesters }: Run): void {
     const unchecked = uncheckedIn({ ...summary, tasks: plan.sizes.length });
     expect(wrong.length, `${what}, beside those that it calls unchecked`).to.be.at.most(unchecked);
     // Each worker's first result is checked, and all of them once one is wrong.
-    // A trusted lab does that for a private job only on request.
-    const isTrusted = world.plan.isTrusted && command.args.includes("--private");
+    // A trusted lab does that only on request, except for quorum jobs and long tasks.
+    const isTrusted = world.plan.isTrusted && !["quorum", "long"].includes(plan.kind);
     const mustFindAll =
       plan.flags.join(" ").includes("--check 1") ||
       (plan.kind !== "pipeline" && named.length > 0) ||

@@ -2,7 +2,7 @@ import { expect } from "chai";
 import { describePlan, FAULT_KINDS, JOB_KINDS, MISBEHAVIOURS, planOf } from "./plan.ts";
 import { runSeed } from "./run-seed.ts";
 
-const SEEDS = [23, 27, 29, 42, 45, 47, 58, 61, 79, 83, 98, 10_038];
+const SEEDS = [23, 27, 29, 42, 45, 47, 58, 61, 79, 83, 98, 10_038, 10_131, 1_040_281_194];
 
 describe("the simulation's fixed seeds", function () {
   this.timeout(300_000);

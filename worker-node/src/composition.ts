@@ -80,6 +80,8 @@ import { Refutations } from "./services/status/refutations.ts";
 import { Reporter } from "./services/status/reporter.ts";
 import { StopCost } from "./services/status/stop-cost.ts";
 import { Unopened } from "./services/status/unopened.ts";
+import { Seals } from "./services/streams/seals.ts";
+import { Streams } from "./services/streams/streams.ts";
 import { UpgradeWatch } from "./services/upgrade-watch.ts";
 import { Confirmations } from "./services/watch/confirmations.ts";
 import { Inspector } from "./services/watch/inspector.ts";
@@ -121,6 +123,7 @@ import { OwnResults } from "./store/own-results.ts";
 import { SpareJournals } from "./store/spare-journals.ts";
 import { openStores, sweep } from "./store/stores.ts";
 import type { CostBasis } from "./strategy/reckoning.ts";
+import type { Usage } from "./strategy/resources.ts";
 import type { WorkerModules, WorkerOptions } from "./worker.ts";
 
 export interface Ingredients
@@ -262,7 +265,14 @@ export function compose({
   const capacity = () => containers.capacity;
   const preparer = new Preparer({ ...shared, capacity, pace });
   const shares = new FairShares({ ...shared, capacity, preparer });
-  const reservations = new Reservations({ ...shared, capacity: () => containers.available, preparer, shares });
+  const unsealed = (): Usage => streams.usage;
+  const reservations = new Reservations({
+    ...shared,
+    unsealed,
+    capacity: () => containers.available,
+    preparer,
+    shares,
+  });
   const phones = scheduler && works && config.phones.enabled ? new Crew({ ...shared, ...scheduler }) : undefined;
   const helpers = scheduler === undefined ? [] : [scheduler.isDoubtful];
   const isUnverified: IsDoubtful = (job, batch) => review?.isDoubtful(job, batch) === true;
@@ -276,13 +286,15 @@ export function compose({
       results: new ChainResults({ ...shared, doubts, preparer, defended: () => disputes.defended }),
     });
   const taskLogs = new TaskLogs(shared);
-  const leases = new Leases({ ...shared, containers });
+  const isStopping = (): boolean => reporter.state === "draining" || windDown.isFinishing;
+  const leases = new Leases({ ...shared, containers, isStopping });
   const runner = new BatchRunner({ ...shared, doubts, leases, preparer, taskLogs });
   const doubtCheck = new DoubtCheck({ ...shared, doubts, preparer, runner, soundness });
   const retries = new Retries({ ...shared, preparer });
   const profit = new Profit({ ...shared, preparer });
   const publisher = new Publisher({ ...shared, runner });
-  const committer = new Committer({ ...shared, doubts, preparer, profit, publisher, retries });
+  const deliveries = new Deliveries({ ...shared, publisher, onChain: new OutputsOnChain({ ...shared, publisher }) });
+  const committer = new Committer({ ...shared, deliveries, doubts, leases, preparer, profit, publisher, retries });
   const jobs = new JobChoice({
     ...shared,
     containers,
@@ -306,8 +318,11 @@ export function compose({
   });
   const windDown = new WindDown({ ...shared, containers, preparer });
   const lateClaims = new LateClaims({ ...shared, batches, claims, committer, leases, preparer, profit });
+  const seals = new Seals({ ...shared, batches, leases, runner });
+  const streams: Streams = new Streams({ ...shared, isStopping, jobs, leases, reservations, seals, soundness });
   const producer = new Producer({
     ...shared,
+    seals,
     jobs,
     batches,
     shares,
@@ -322,7 +337,6 @@ export function compose({
 
   const commitments = new OpenCommitments({ ...shared, stateCheck, spares: new SpareJournals(shared) });
   const clocks = new BatchClocks(shared);
-  const deliveries = new Deliveries({ ...shared, publisher, onChain: new OutputsOnChain({ ...shared, publisher }) });
   const timing = new SettleTiming({ ...shared, clocks });
   const duties: Duties = new Duties({ ...shared, timing, commitments, publisher, deliveries, clocks, blocks });
 
@@ -377,8 +391,8 @@ export function compose({
     ...shared,
     containers,
     preparer,
-    isDraining: () =>
-      reporter.state === "draining" || windDown.isFinishing || shared.directory.machine?.isDraining === true,
+    unsealed,
+    isDraining: () => isStopping() || shared.directory.machine?.isDraining === true,
     isLocal: modules.isLocal === true,
   });
   const heartbeats = new Heartbeats({ ...shared, ownReport, pools });
@@ -407,6 +421,7 @@ export function compose({
         jobKeeper,
         windDown,
         shares,
+        streams,
         producer,
         leases,
         lateClaims,
@@ -445,6 +460,7 @@ export function compose({
     budget,
     reporter,
     leases,
+    streams,
     taskLogs,
     heartbeats,
     sweep: () => sweep(stores),

@@ -143,6 +143,7 @@ export async function createWorker(options: WorkerOptions, modules: WorkerModule
     ownGate.stop();
     for (const draft of drafts.all) draft.abort.abort(signal.reason);
     await loop.stop();
+    stopped.streams.stop();
     await fleet?.hub.stop();
     await publicPort?.stop();
     await disputes.stop();
@@ -179,7 +180,7 @@ export async function createWorker(options: WorkerOptions, modules: WorkerModule
 
   const drain = async (seconds = DRAIN_SECONDS): Promise<void> => {
     if (parts?.reporter.state === "working") {
-      const { duties, loop, producer, reporter, windDown } = parts;
+      const { duties, loop, producer, reporter, streams, windDown } = parts;
       reporter.state = "draining";
       const until = steadyNow() + seconds * 1000;
       const left = () => (until - steadyNow()) / 1000;
@@ -188,7 +189,8 @@ export async function createWorker(options: WorkerOptions, modules: WorkerModule
         producer.drain();
         // The second half of the time is for releases and reveals.
         windDown.handBack(left() - seconds / 2, left());
-        if (producer.unfinished || duties.active || duties.owesWithin(left())) owedIn = loop.rounds;
+        if (producer.unfinished || streams.hasUnsealed || duties.active || duties.owesWithin(left()))
+          owedIn = loop.rounds;
         loop.wake();
         await sleep(50, undefined, { signal }).catch(() => undefined);
       }

@@ -1,3 +1,4 @@
+import { setTimeout as sleep } from "node:timers/promises";
 import { close, con, getCredit, getJobState, type Hex, type JobId, type JobSpec } from "@conun/sdk";
 import { haulGas } from "@conun/sdk/protocol";
 import { expect } from "chai";
@@ -101,6 +102,9 @@ describe("a worker that knows what gas is worth", function () {
 
   it("takes batches together that do not pay alone, for no more gas than it reckoned", async () => {
     const before = await coins();
+    // The first three would pay without the last, which alone would not.
+    let tasks = 0;
+    onTask = () => sleep(++tasks === 4 ? 1_500 : 0);
     const { jobId, spec } = await post(4, "1.1");
     await seen(jobId, "BatchSettled", 4);
     expect((await said(jobId, "claimed")).batches).to.equal(4);

@@ -28,6 +28,8 @@ interface State {
   readonly machines: Map<string, Machine>;
   /** By job id or account: the Unix time until which it is listed as stopped. */
   readonly stopped: Map<string, number>;
+  /** The keys of the task streams that have been counted, oldest first. Earlier releases saved none. */
+  streams?: Set<string>;
   pool?: { readonly name: string; readonly manager: string };
 }
 
@@ -62,6 +64,16 @@ function initialState({ genesis }: MemberFolder, outdated: State | undefined): S
 export const LEDGER_FILE = "access.bin";
 /** Payments that await a refund; the oldest is forgotten for one more. */
 const MAX_CHARGES = 200_000;
+const MAX_STREAMS = 20_000;
+
+interface Payment {
+  readonly amount: bigint;
+  readonly ms: number;
+  /** Whether it posts the job. */
+  readonly isNew: boolean;
+  /** The key of a new job's task stream, all of which counts as one job. */
+  readonly stream: string | undefined;
+}
 
 /** What the chain says about access: whether the network is closed, its users, and their compute usage. */
 export class Ledger {
@@ -105,13 +117,13 @@ export class Ledger {
     }
   }
 
-  charge(job: string, payer: string, { amount, ms, isNew }: { amount: bigint; ms: number; isNew: boolean }): void {
+  charge(job: string, payer: string, { amount, ms, isNew, stream }: Payment): void {
     const { accounts, charges } = this.state;
     const user = accounts.get(payer);
     if (user === undefined) return;
     const day = dayIn(user, ms);
     day.compute += amount;
-    if (isNew) day.jobs++;
+    if (isNew && (stream === undefined || this.#addStream(stream))) day.jobs++;
     charges.set(job + payer, [...(charges.get(job + payer) ?? []), { day, amount }]);
     if (charges.size > MAX_CHARGES) charges.delete(charges.keys().next().value as string);
   }
@@ -126,6 +138,16 @@ export class Ledger {
       charge.day.compute -= part;
       left -= part;
     }
+  }
+
+  /** @returns Whether it is new. */
+  #addStream(key: string): boolean {
+    this.state.streams ??= new Set();
+    const { streams } = this.state;
+    if (streams.has(key)) return false;
+    streams.add(key);
+    if (streams.size > MAX_STREAMS) streams.delete(streams.keys().next().value as string);
+    return true;
   }
 
   #setTerms(name: string, terms: object): void {

@@ -1,4 +1,5 @@
 import { iJobMarketAbi } from "@conun/contracts";
+import { streamKeyOf } from "@conun/sdk/internal/pools";
 import { dataSlice, Interface, toQuantity, zeroPadValue } from "ethers";
 import type { Rpc } from "../consensus/rpc.ts";
 import { SEAT_CHANGED } from "../consensus/seats.ts";
@@ -70,8 +71,9 @@ export async function readLedger(ledger: Ledger, ask: Ask, deployment: OwnDeploy
         const { name, args } = MARKET.parseLog(log) as NonNullable<ReturnType<Interface["parseLog"]>>;
         const [payer, isNew] = [addressIn(second), name === "JobPosted"];
         const amount: bigint = isNew ? args.spec.budget : args.amount;
+        const stream = isNew ? streamKeyOf(args.spec) : undefined;
         if (name === "JobRefunded") steps.push(() => ledger.refund(first, payer, amount));
-        else steps.push(() => ledger.charge(first, payer, { amount, ms, isNew }));
+        else steps.push(() => ledger.charge(first, payer, { amount, ms, isNew, stream }));
       } else {
         const { from, to, input } = await ask<Record<string, string>>("eth_getTransactionByHash", log.transactionHash);
         // A permit or a transferFrom names a validator in the event, but somebody else wrote the calldata.

@@ -1,6 +1,7 @@
 // A validator's storage process. It ends when its standard input does, so also when the validator is killed.
 import { writeFile } from "node:fs/promises";
 import { createInterface } from "node:readline";
+import { useFastCurve } from "@conun/cli-kit/internal/curve";
 import { actAsValidator, type RelayNetwork, StorageError } from "@conun/sdk/storage/parts";
 import { createStorageService, type GroupMember, type StorageService } from "@conun/storage-node";
 import type { Logger } from "../log.ts";
@@ -38,6 +39,7 @@ async function start({ group, gatewayUrl: _, ...settings }: StorageSettings): Pr
   if (Object.keys(process.env).some((name) => /_proxy$/i.test(name))) {
     await (await import("@conun/sdk/node")).useProxy({ onProblem: logger.warn });
   }
+  await useFastCurve();
   const relay = network && (() => network as RelayNetwork);
   const membership = { ...group, members: () => members, isOpenNetwork: () => isOpen };
   const service = createStorageService({ ...settings, group: membership, relay, logger });

@@ -5,7 +5,7 @@ import { type Address, con, createClient, type Hex, NOBODY, toUnits } from "@con
 import { getSale, signSalePermit } from "@conun/sdk/economy";
 import { developmentSigner } from "@conun/sdk/node";
 import { createTestMarket } from "@conun/sdk/testing";
-import { type Eip1193Provider, Interface, MaxUint256, parseEther } from "ethers";
+import { type Eip1193Provider, Interface, MaxUint256, parseEther, toQuantity } from "ethers";
 import { Calls } from "../../../sdk/src/testing/calls.ts";
 import { startAnvil } from "../../../test/lib/anvil.ts";
 
@@ -16,15 +16,18 @@ export const DELEGATOR = "0x0000000000000000000000000000000000007702";
 
 export type OldChain = Awaited<ReturnType<typeof startSale>>;
 
+/** A transfer of votes costs more in a new second, so anvil's exact estimate is too low if one begins before the block. */
+const GAS = toQuantity(16_000_000);
+
 /** anvil answers a transaction a moment before it has mined it: here the answer waits for that. */
 export function providerOf(url: string): Eip1193Provider {
   const { request } = httpProvider(url) as Eip1193Provider;
   return {
-    async request(asked) {
-      const answer = await request(asked);
-      const receipt = { method: "eth_getTransactionReceipt", params: [answer] };
-      if (asked.method === "eth_sendTransaction") while ((await request(receipt)) === null) await sleep(2);
-      return answer;
+    async request({ method, params = [] }) {
+      if (method !== "eth_sendTransaction") return request({ method, params });
+      const hash = await request({ method, params: [{ gas: GAS, ...params[0] }] });
+      while ((await request({ method: "eth_getTransactionReceipt", params: [hash] })) === null) await sleep(2);
+      return hash;
     },
   };
 }

@@ -43,7 +43,7 @@ export interface Directory {
   readonly machines: readonly DirectoryMachine[];
   /** Machines that were removed, or whose invitation has ended. Their names may be in use again. */
   readonly formerMachines: readonly DirectoryMachine[];
-  /** The ids of jobs, and the accounts of long runs, that the administrator has stopped. */
+  /** The ids of jobs, the keys of task streams, and the accounts of long runs, that the administrator has stopped. */
   readonly stopped?: readonly string[];
 }
 

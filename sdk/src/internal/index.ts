@@ -20,6 +20,7 @@ export { type RetryOptions, throughOutage } from "../outages/retry.ts";
 export { max, min, sum, totalSteps } from "../protocol/amounts.ts";
 export { reservedStake, SMALL_STAKE, stakeToReserve, type TypicalBatch } from "../protocol/stake-needs.ts";
 export { isBatchOver } from "../protocol/state.ts";
+export { RecentValues } from "../recent-values.ts";
 export { spreadsheetText } from "../requester/cell.ts";
 export { isConfirmable } from "../requester/plan/confirmable.ts";
 export { MOUNT_NAME } from "../runtimes/mount-name.ts";

@@ -40,7 +40,20 @@ export {
   signerOfLogs,
 } from "../logs/http.ts";
 export { WarningScanner } from "../logs/warnings.ts";
+export { ChannelLink } from "../mailbox/channel-link.ts";
+export {
+  CHANNEL_LIMITS,
+  type ChannelReport,
+  channelOf,
+  type DirectResult,
+  type Order,
+  type Orders,
+  ordersSchema,
+  type SealedTask,
+  sealedTasksIn,
+} from "../mailbox/channel-protocol.ts";
 export { askMailbox } from "../mailbox/http.ts";
+export { isStreamOpen } from "../mailbox/open-stream.ts";
 export type { JobParties } from "../mailbox/parties.ts";
 export {
   closingMessage,
@@ -52,14 +65,17 @@ export {
   type LeaseRequest,
   LONG_POLL_MS,
   MAILBOX_LIMITS,
-  type ResultPage,
   resultMessage,
+  type SignedMessage,
   type SignedResult,
   ticketMessage,
 } from "../mailbox/protocol.ts";
+export { trustedPoolIn } from "../mailbox/trust.ts";
 export { getNetworkPool } from "../pools/network-pool.ts";
 export { tasksHeldAfterStop } from "../requester/children/stop.ts";
 export { formerManagerOf } from "../requester/plan/pool-identity.ts";
+export { hasStreamStop, requestStreamStop, requireNotStopped } from "../requester/streams/stop.ts";
+export { streamKeyOf, streamOfSalt } from "../requester/track/stream-link.ts";
 export { type Metering, mayBePublicContainer, meteringOf } from "../runtimes/metering.ts";
 export { timedHourPrice } from "../runtimes/price.ts";
 export { sizeText } from "../sizes.ts";

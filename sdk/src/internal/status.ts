@@ -3,10 +3,13 @@
 export { chainTime } from "../client/time.ts";
 export { inputFilesOf } from "../files/file-list.ts";
 export type { Lease } from "../mailbox/http.ts";
+export { JobTree, STREAM_ROLES } from "../requester/children/tree.ts";
 export { whyUnclaimable } from "../requester/track/explain-task.ts";
-export { leasedBatches, leasesOf } from "../requester/track/leases.ts";
-export { progressWithLeases } from "../requester/track/progress.ts";
+export { leasedBatches, leasesOf, mayBeLeased } from "../requester/track/leases.ts";
+export { mayHaveSegments } from "../requester/track/outputs.ts";
+export { isAllRevealed, progressWithLeases } from "../requester/track/progress.ts";
 export { Families } from "../status/families.ts";
+export { readStates } from "../status/job-states.ts";
 export { readBudgetReason, readWaitingReasons } from "../status/job-waiting.ts";
 export { describeMachineState, machineOf, stateOf } from "../status/machines.ts";
 export { Names, readNames } from "../status/names.ts";
@@ -16,6 +19,7 @@ export { causeOfRefusal, describeReason, isRoutine } from "../status/reasons.ts"
 export { encodeReport, type ReportedJob, reportedId, type WorkerReport } from "../status/report.ts";
 export { type HeardWorker, hearWorkers, knowsAllWorkers, Roster } from "../status/roster.ts";
 export { budgetAdvice, waitingAdvice } from "../status/stall.ts";
-export { liveClaims, liveLeases, stageText, taskCounts } from "../status/tasks.ts";
+export { STREAM_ACTIVE_SECONDS } from "../status/streams.ts";
+export { liveClaims, liveLeases, stageText, sumCounts, taskCounts } from "../status/tasks.ts";
 export { shortLine, someNames } from "../status/text.ts";
 export type * from "../status/types.ts";

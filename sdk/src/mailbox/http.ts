@@ -1,11 +1,12 @@
 /** The requests to a job's mailbox. None is repeated: whoever gets no answer relies on the chain. */
-import type { Signer } from "ethers";
 import * as z from "zod/mini";
 import { logServicesOf } from "../logs/http.ts";
+import type { JobSpec } from "../protocol/market.ts";
 import { type Address, address } from "../protocol/primitives.ts";
+import { batchCount } from "../protocol/spec.ts";
 import { readJson, send } from "../storage/http/requests.ts";
 import { within } from "../storage/signals.ts";
-import { closingMessage, LONG_POLL_MS, MAILBOX_LIMITS, type ResultPage } from "./protocol.ts";
+import { LONG_POLL_MS, MAILBOX_LIMITS, type ResultPage } from "./protocol.ts";
 
 const TIMEOUT_MS = 5_000;
 
@@ -18,6 +19,14 @@ export interface MailboxJob {
 export interface Lease {
   readonly batch: bigint;
   readonly operator: Address;
+  /** Set if the batch is computed, and waits for the chain. */
+  readonly isFinished?: true;
+}
+
+interface LeaseList {
+  readonly leases: readonly Lease[];
+  /** The service has just started, and has not heard from all workers yet. */
+  readonly isPartial: boolean;
 }
 
 interface MailboxRequest {
@@ -41,18 +50,26 @@ export function askMailbox<T>(
   });
 }
 
-const leasesSchema = z.object({ batches: z.record(z.string(), z.array(z.int().check(z.nonnegative()))) });
+const leasesSchema = z.object({
+  batches: z.record(z.string(), z.array(z.int().check(z.nonnegative()))),
+  finished: z.array(z.int()),
+  isPartial: z.boolean(),
+});
 const pageSchema = z.object({
   results: z.array(z.object({ batch: z.int(), bundle: z.string(), signature: z.string() })),
   cursor: z.int(),
 });
 
-export async function fetchLeased(job: MailboxJob, signal?: AbortSignal): Promise<Lease[]> {
-  const { batches } = await askMailbox(job, { path: "leases", signal }, leasesSchema);
-  return Object.entries(batches).flatMap(([holder, held]) => {
+export async function fetchLeased(job: MailboxJob & { spec: JobSpec }, signal?: AbortSignal): Promise<LeaseList> {
+  const { batches, finished, isPartial } = await askMailbox(job, { path: "leases", signal }, leasesSchema);
+  const computed = new Set(finished);
+  const leases = Object.entries(batches).flatMap(([holder, held]) => {
     const operator = address(holder);
-    return held.map((batch) => ({ batch: BigInt(batch), operator }));
+    return held.map(
+      (batch): Lease => ({ batch: BigInt(batch), operator, ...(computed.has(batch) && { isFinished: true }) }),
+    );
   });
+  return { leases: leases.filter(({ batch }) => batch < batchCount(job.spec)), isPartial };
 }
 
 /** @param after The cursor of the previous page, or 0. */
@@ -60,7 +77,6 @@ export const fetchStreamed = (job: MailboxJob, after: number, signal: AbortSigna
   askMailbox(job, { path: `results?after=${after}`, waitMs: LONG_POLL_MS, signal }, pageSchema);
 
 /** Has the workers claim what they have leased, and lease nothing more. */
-export async function announceClosing(job: MailboxJob, requester: Signer, signal?: AbortSignal): Promise<void> {
-  const body = { signature: await requester.signMessage(closingMessage(job.id)) };
-  await askMailbox(job, { path: "closing", body, signal }, z.object({}));
+export async function announceClosing(job: MailboxJob, signature: string, signal?: AbortSignal): Promise<void> {
+  await askMailbox(job, { path: "closing", body: { signature }, signal }, z.object({}));
 }

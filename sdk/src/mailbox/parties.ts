@@ -1,13 +1,16 @@
 /** What a mailbox asks the chain. Loaded on demand. */
+import { getDirectory } from "../access/directory.ts";
 import { getJobSpec } from "../client/actions/market/getJobSpec.ts";
 import type { Client } from "../client/client.ts";
 import { getPoolWorkers } from "../pools/workers.ts";
 import { decodeExtension } from "../protocol/extension.ts";
 import type { JobId } from "../protocol/primitives.ts";
+import { trustedPoolIn } from "./trust.ts";
 
 export interface JobParties {
   /** In lower case. */
   readonly requester: string;
+  /** Whose workers get leases; 0 if none do. */
   readonly pool: number;
 }
 
@@ -18,7 +21,8 @@ export async function partiesOf(
   fromBlock: number,
 ): Promise<JobParties> {
   const { spec } = await getJobSpec(client, { jobId: jobId as JobId, fromBlock, signal });
-  return { requester: spec.requester.toLowerCase(), pool: decodeExtension(spec).pool };
+  const pool = decodeExtension(spec).pool || trustedPoolIn(await getDirectory(client, { signal }), spec);
+  return { requester: spec.requester.toLowerCase(), pool: pool ?? 0 };
 }
 
 /** In lower case. */

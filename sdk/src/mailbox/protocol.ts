@@ -7,6 +7,8 @@ export const MAILBOX_LIMITS = {
   held: 4_096,
   /** A larger outputs bundle is not streamed. */
   bundleBytes: 262_144,
+  /** The text of a message in a channel, as a JSON string. */
+  textBytes: 1_500_000,
   /** Of a request, and of an answer. */
   messageBytes: 2_097_152,
 } as const;
@@ -69,6 +71,13 @@ export interface LeaseMessage extends LeaseReport {
   readonly ticket?: { readonly nonce: string; readonly signature: string } | undefined;
   readonly postedBlock: number;
   readonly results: readonly SignedResult[];
+}
+
+/** A message between the parties of a task stream. Only its recipient verifies it. */
+export interface SignedMessage {
+  readonly number: number;
+  readonly text: string;
+  readonly signature: string;
 }
 
 export interface ResultPage {

@@ -19,6 +19,7 @@ import type { FileTask, TaskInput, TaskInputs } from "../requester/plan/inputs.t
 import { namesLocalFiles } from "../requester/plan/inputs.ts";
 import type { NamedProgram, Program, ProgramLoader } from "../requester/plan/program.ts";
 import { warn } from "../requester/request/accept.ts";
+import type { StreamOptions, TaskStream } from "../requester/streams/open.ts";
 import type { PreparedJob } from "../requester/submit/prepare.ts";
 import { takeTurnsBy } from "../requester/submit/turns.ts";
 import { openStorages, type StorageSource } from "../storage/storages.ts";
@@ -143,6 +144,22 @@ export class Conun extends BrowserConun {
    */
   override async map(program: Program, inputs: NodeInputs, options: WithContainer<MapOptions> = {}): Promise<Job> {
     return super.map(...(await this.#staged(program, inputs, options)), withoutContainerOptions(options));
+  }
+
+  /**
+   * Opens a stream, for tasks that depend on earlier results. In a trusted lab, they go straight to idle workers and are sealed into
+   * jobs afterwards. Elsewhere, tasks that are submitted together form a job.
+   *
+   * @throws ConunError as {@link load}. `submit` rejects as {@link map} and `Job.gather` do.
+   *
+   * @example
+   * await using stream = await conun.stream("fit.py", { native: true });
+   * const first = await stream.submit("0.1");
+   * const second = await stream.submit(first.text());
+   */
+  async stream(program: Program, options: WithContainer<StreamOptions> = {}): Promise<TaskStream> {
+    const { openStream } = await import("../requester/streams/open.ts");
+    return openStream(this, await this.#built(program, options), withoutContainerOptions(options));
   }
 
   async #staged(

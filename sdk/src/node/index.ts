@@ -3,6 +3,8 @@ export { bareAddress, clientNetwork } from "../client-network.ts";
 export { basicAuthorization, withoutCredentials } from "../credentials.ts";
 export { sameSettings, sameTasks } from "../requester/children/same.ts";
 export { lastWindowEnd } from "../requester/run/window.ts";
+export type { StreamOptions, TaskStream } from "../requester/streams/open.ts";
+export type { StreamResult, StreamSummary } from "../requester/streams/types.ts";
 export { ENGINES, type Engine } from "../scripts/engines.ts";
 export { languageOf } from "../scripts/program.ts";
 export { SCANNED_BYTES, SecretScan, secretsWarning } from "../scripts/secrets.ts";

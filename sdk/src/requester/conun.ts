@@ -140,9 +140,9 @@ export class Conun {
     const loaded = await this.load(program, options.signal);
     const requester = signing(this.client).address;
     const { storage } = this.#requireStorages();
-    const { prepareJob, saltOf, withRetryLink } = await onDemand();
+    const { prepareJob, saltOf, withLink } = await onDemand();
     const requireKey = async (): Promise<void> => (await longRuns()).requireStableKey(this.client);
-    const linked = withRetryLink(saltOf(requester, options.key), { ...options, checkpoints });
+    const linked = withLink(saltOf(requester, options.key), { ...options, checkpoints });
     return asOperation(options, () =>
       prepareJob(this.client, storage, loaded, inputs, linked.options, linked.salt, requireKey),
     );

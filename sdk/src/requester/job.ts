@@ -24,6 +24,7 @@ import type { TriedTask } from "./local/measure.ts";
 import type { Replay } from "./local/replay.ts";
 import type { LogEntry, LogOptions } from "./logs/types.ts";
 import type { JobEngine } from "./loop/engine.ts";
+import type { CloseOptions } from "./settle/await-claims.ts";
 import type { ClaimOptions } from "./settle/claims.ts";
 import { type JobReceipt, receiptOf } from "./settle/receipt.ts";
 import type { JobGuard } from "./submit/early.ts";
@@ -314,7 +315,7 @@ export class Job {
    *
    * @throws ConunError ContractError `PostingStillOpen` unless the client's account is the requester.
    */
-  async leave({ closeOnly, ...options }: WriteOptions & { readonly closeOnly?: boolean } = {}): Promise<void> {
+  async leave({ closeOnly, ...options }: CloseOptions & { readonly closeOnly?: boolean } = {}): Promise<void> {
     if (closeOnly !== true) await (await this.#ownRun(options))?.cancel({ signal: options.signal, wait: false });
     await (await this.#engine()).settlement.close(options);
   }
@@ -329,8 +330,9 @@ export class Job {
    */
   async cancel({
     now: stops,
-    ...options
-  }: ClaimOptions & { readonly now?: boolean | undefined } = {}): Promise<Cancelled> {
+    ...given
+  }: ClaimOptions & CloseOptions & { readonly now?: boolean | undefined } = {}): Promise<Cancelled> {
+    const options = { abandons: stops, ...given };
     const { signal } = options;
     const run = await this.#ownRun(options);
     let { returned = 0n, unstopped } = (await run?.cancel({ signal, wait: false, now: stops })) ?? {};

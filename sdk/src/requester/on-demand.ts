@@ -4,7 +4,7 @@
  */
 
 export { Reposts } from "./children/repost/reposts.ts";
-export { withRetryLink } from "./children/retry-link.ts";
+export { withLink } from "./children/retry-link.ts";
 export { stopWithChildren } from "./children/stop.ts";
 export { replayOf } from "./local/replay.ts";
 export { loadHere, runOn, runtimeOf, THREAD_RUNTIME } from "./local/runtime.ts";

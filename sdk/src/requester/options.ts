@@ -5,6 +5,7 @@ import type { Address, Hex, JobId } from "../protocol/primitives.ts";
 import type { InputsProgress } from "../storage/publish/inputs.ts";
 import type { InputsCheckpoint } from "../storage/publish/uploads.ts";
 import type { Measurement, MeasuringProgress } from "./local/measure.ts";
+import type { StreamLink } from "./track/stream-link.ts";
 import type { CheckOptions } from "./verify/options.ts";
 
 /** Limits where the requester names none; `seconds` only for tasks that could not be measured. */
@@ -93,6 +94,8 @@ export interface JobOptions extends Pick<CheckOptions, "tolerance" | "compare" |
   readonly trial?: boolean | undefined;
   /** @internal Plans as with `trial`, but lets the job go on even if its first tasks all fail. */
   readonly trialMayFail?: boolean | undefined;
+  /** @internal The task stream that the job belongs to. */
+  readonly stream?: StreamLink | undefined;
   /** The `state()` of the signer's job whose tasks this one runs again. It is then listed under that job. */
   readonly retryOf?: { readonly jobId: JobId; readonly postedBlock: number } | undefined;
   /** @deprecated Never called: no separate trial is posted. Use the `queued` event of `runJob`. */

@@ -6,7 +6,7 @@ import { type JobId, sameAddress } from "../protocol/primitives.ts";
 import type { JobState } from "../protocol/state.ts";
 import { TRIAL_BLOCKS } from "../requester/children/keys.ts";
 import { retriedByDescription, retriedBySalt } from "../requester/children/retry-link.ts";
-import { JobTree, type Link, type TreeJob } from "../requester/children/tree.ts";
+import { JobTree, type Link, TASK_ROLES, type TreeJob } from "../requester/children/tree.ts";
 import { readRecord } from "../requester/segments/record.ts";
 import type { JobManifest } from "../storage/codec/manifest.ts";
 import { httpStorage } from "../storage/http/http-storage.ts";
@@ -27,7 +27,7 @@ const LATER_SEGMENTS = /^Continues the long run (0x[0-9a-f]{64})\./;
 
 export interface Kinship {
   readonly role: JobRole | undefined;
-  /** The job that the user posted; the job itself if it belongs to no other. */
+  /** The job that the user posted, or the first one of its task stream; the job itself if it belongs to no other. */
   readonly root: TreeJob;
 }
 
@@ -59,7 +59,7 @@ export class Families {
       (one) => one.spec.programId === spec.programId && one.log.blockNumber > postedBlock && !this.tree.linkOf(one),
     );
     await Promise.all(unlinked.slice(0, MAX_DESCRIBED).map((one) => this.#linkOf(one, signal)));
-    return this.tree.descendantsOf(job).map((link) => link.job);
+    return this.tree.descendantsOf(job, TASK_ROLES).map((link) => link.job);
   }
 
   async nameOf(job: TreeJob): Promise<string | undefined> {
@@ -91,6 +91,7 @@ export class Families {
       // A trial is posted before its parent.
       return (await this.#manifestOf(job))?.description.startsWith('{"purpose":"trial"') ? "trial" : undefined;
     }
+    if (link.role === "stream") return undefined;
     if (link.role === "check" && (await this.#isBackup(job, link.parent))) return "backup";
     return link.role === "repost" ? "retry" : link.role;
   }

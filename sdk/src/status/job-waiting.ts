@@ -34,6 +34,8 @@ export async function readBudgetReason(
   ]);
   // A closed job has no seed. Its budget was refunded, and a larger one would not help.
   if (seed === 0 || free >= needed) return undefined;
+  // The batch was claimed after the state was read, so it no longer waits.
+  if (reserved > 0n && state.batches.size === 0) return undefined;
   const isSponsored = spec.budget === 0n && BigInt(spec.project) !== 0n;
   const lasting = isSponsored ? "unfunded" : "used-up";
   const shortage = free + reserved >= needed ? "reserved" : lasting;

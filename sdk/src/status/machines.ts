@@ -1,3 +1,4 @@
+import { HEARTBEAT_SECONDS } from "../storage/service/heartbeat.ts";
 import type { WorkerReport } from "./report.ts";
 import type { HeardWorker } from "./roster.ts";
 import { shortLine, someNames } from "./text.ts";
@@ -23,9 +24,18 @@ export function stateOf(worker: HeardWorker, hasClaims = false): MachineState {
   if (report?.containerFault !== undefined) return "containers-broken";
   if (report?.state === "owner-present" || report?.state === "paused") return report.state;
   if (hasClaims || report?.jobs.some(({ running }) => running !== undefined)) return "busy";
+  // The tasks of a stream occupy threads before they have a job.
+  if ((report?.threads?.used ?? 0) > 0) return "busy";
   if (imageProgress(report) !== "") return "loading";
   if (liveness.status === "unknown") return "unknown";
   return report?.state === "ready" ? "idle" : "online";
+}
+
+/** For a machine that has missed two heartbeats, and does not count as off yet. */
+function silenceText(worker: HeardWorker): string | undefined {
+  const { liveness } = worker;
+  const seconds = liveness.status === "unknown" || isOff(worker) ? 0 : Math.round(liveness.secondsSinceHeartbeat);
+  return seconds > 2 * HEARTBEAT_SECONDS ? `no heartbeat for ${seconds} s; it may be off` : undefined;
 }
 
 export function machineOf(worker: HeardWorker, running: readonly HeldTasks[] = []): Machine {
@@ -48,7 +58,7 @@ export function machineOf(worker: HeardWorker, running: readonly HeldTasks[] = [
     owner,
     operator,
     state,
-    detail: details[state] || undefined,
+    detail: details[state] || silenceText(worker),
     secondsSinceHeartbeat: liveness.status === "unknown" ? undefined : liveness.secondsSinceHeartbeat,
     threads: amountOf("threads", offer?.threads),
     memory: amountOf("memory", offer?.memory),

@@ -18,6 +18,8 @@ const MAX_OPEN_JOBS = 200;
 export const READS_AT_ONCE = 16;
 
 export class OpenJobs {
+  /** The first block that it follows. */
+  readonly fromBlock: number;
   readonly #client: Client;
   readonly #openSince: number;
   readonly #events: EventReader<MarketEvent>;
@@ -32,8 +34,8 @@ export class OpenJobs {
     this.#client = client;
     this.#openSince = openSince;
     const source = contractEvents(client, "market", marketTopics({ names: ["JobPosted", "JobClosed"] }));
-    const fromBlock = Math.max(client.deployment.block, openSince - LOOK_BACK_BLOCKS);
-    this.#events = new EventReader(client, source, { fromBlock });
+    this.fromBlock = Math.max(client.deployment.block, openSince - LOOK_BACK_BLOCKS);
+    this.#events = new EventReader(client, source, { fromBlock: this.fromBlock });
   }
 
   /** Oldest first, finished ones too. */

@@ -11,6 +11,7 @@ import { decodeExtension } from "../protocol/extension.ts";
 import { type Address, type JobId, sameAddress } from "../protocol/primitives.ts";
 import type { JobState } from "../protocol/state.ts";
 import { leasesOf } from "../requester/track/leases.ts";
+import { streamKeyOf } from "../requester/track/stream-link.ts";
 import { buildManifestUri, parseManifestUri } from "../storage/manifest-uri.ts";
 import { Families } from "./families.ts";
 import { readWaitingReasons } from "./job-waiting.ts";
@@ -18,6 +19,7 @@ import { isOff, machineOf } from "./machines.ts";
 import { Names } from "./names.ts";
 import { OpenJobs, READS_AT_ONCE } from "./open-jobs.ts";
 import { distinctWorkers, type HeardWorker, hearWorkers, type KnownWorker, Roster } from "./roster.ts";
+import { Streams } from "./streams.ts";
 import { isInQueue, isLeftBehind, taskCounts, tasksInHand } from "./tasks.ts";
 import type { HeldTasks, NetworkStatus, QueuedJob } from "./types.ts";
 
@@ -39,7 +41,7 @@ interface Snapshot {
   readonly names: Names;
   readonly jobs: OpenJobs;
   readonly workers: readonly HeardWorker[];
-  /** The jobs with tasks that wait or run, by the job that they belong to. */
+  /** The jobs with tasks that wait or run, by the job that they belong to. An active stream may have none. */
   readonly queued: ReadonlyMap<JobId, readonly JobState[]>;
   readonly leases: ReadonlyMap<JobId, readonly Lease[]>;
   readonly omittedJobs: number;
@@ -51,6 +53,7 @@ export class StatusReader {
   readonly #options: StatusOptions;
   readonly #roster: Roster;
   readonly #families: Families;
+  readonly #streams: Streams;
   readonly #blockTimes = new Map<number, number>();
   #jobs: OpenJobs | undefined;
   #last: Snapshot | undefined;
@@ -61,6 +64,7 @@ export class StatusReader {
     this.#options = options;
     this.#roster = new Roster(client);
     this.#families = new Families(client, options.storage);
+    this.#streams = new Streams(client, (job) => this.#atOwnServices(job));
   }
 
   read(signal?: AbortSignal): Promise<NetworkStatus> {
@@ -88,9 +92,10 @@ export class StatusReader {
     return this.#inTurn(async () => {
       const snapshot = this.#last ?? (await this.#look(signal));
       const { jobs, now, queued } = snapshot;
-      const newest = this.#inScope(jobs).slice(-RECENT_POSTINGS);
+      const onePerStream = new Map(this.#inScope(jobs).map((job) => [streamKeyOf(job.spec) ?? job.jobId, job]));
+      const newest = [...onePerStream.values()].slice(-RECENT_POSTINGS);
       this.#families.tree.add(jobs.posted);
-      const finished = [...(await this.#byRoot(newest, signal))].filter(([root]) => !queued.has(root));
+      const finished = [...(await this.#byRoot(newest, jobs, signal))].filter(([root]) => !queued.has(root));
       return mapAtOnce(READS_AT_ONCE, finished.reverse().slice(0, count), async ([root, members]) => {
         const states = await Promise.all(members.map(({ jobId }) => jobs.stateOf(jobId, now, signal)));
         return this.#describeFamily(root, states, snapshot, signal);
@@ -113,30 +118,30 @@ export class StatusReader {
     await jobs.update(signal);
     const { states, omitted } = await jobs.unfinished(this.#inScope(jobs), now, signal);
     const active = states.filter((state) => isInQueue(names.withStop(state), now));
-    const requesters = new Set(active.map(({ spec }) => spec.requester));
+    const ofStreams = await this.#streams.active(this.#inScope(jobs), head, signal);
+    const requesters = new Set([...active, ...ofStreams].map(({ spec }) => spec.requester));
     this.#families.tree.add(jobs.posted.filter(({ spec }) => requesters.has(spec.requester)));
     const older = active.length === 0 ? [] : jobs.closedOlder.slice(-READS_AT_ONCE);
     await Promise.all(older.map((jobId) => this.#families.load(jobId, signal)));
     const workers = await this.#hear(active, names, signal);
     const pending = active.filter((state) => !isLeftBehind(names.withStop(state), workers, now));
-    const queued = await this.#byRoot(pending, signal);
+    const queued = await this.#byRoot(pending, jobs, signal);
+    for (const [root] of await this.#byRoot(ofStreams, jobs, signal)) queued.set(root, queued.get(root) ?? []);
     const leases = new Map<JobId, readonly Lease[]>();
     await mapAtOnce(READS_AT_ONCE, pending, async (state) => {
       // A job may have a malformed hint.
-      leases.set(state.jobId, await this.#leasesOf(names.withStop(state), signal).catch(() => []));
+      const read = async () => leasesOf(this.#client, this.#atOwnServices(names.withStop(state)), signal);
+      leases.set(state.jobId, await read().catch(() => []));
     });
     this.#last = { now, names, jobs, workers, queued, leases, omittedJobs: omitted };
     return this.#last;
   }
 
   /** Only the network's services are asked, whichever another user's job names. */
-  async #leasesOf(state: JobState, signal: AbortSignal | undefined): Promise<readonly Lease[]> {
-    const own = {
-      ...state,
-      hint: buildManifestUri({ ...parseManifestUri(state.hint), providers: this.#options.storage }),
-    };
-    const [mailbox = ""] = logServicesOf(state);
-    return leasesOf(this.#client, parseManifestUri(own.hint).providers.includes(mailbox) ? state : own, signal);
+  #atOwnServices<Job extends Pick<JobState, "hint">>(job: Job): Job {
+    const hint = buildManifestUri({ ...parseManifestUri(job.hint), providers: this.#options.storage });
+    const [mailbox = ""] = logServicesOf(job);
+    return parseManifestUri(hint).providers.includes(mailbox) ? job : { ...job, hint };
   }
 
   #inScope({ posted }: OpenJobs): PostedJob[] {
@@ -176,12 +181,14 @@ export class StatusReader {
 
   async #byRoot<Job extends JobState | PostedJob>(
     jobs: readonly Job[],
+    followed: OpenJobs,
     signal?: AbortSignal,
   ): Promise<Map<JobId, Job[]>> {
-    const rooted = await mapAtOnce(READS_AT_ONCE, jobs, async (job) => {
-      const { root } = await this.#families.kinshipOf(job, signal);
-      return { job, root: root.jobId };
-    });
+    const rootOf = async (job: Job) => (await this.#families.kinshipOf(job, signal)).root;
+    for (const root of new Set(await mapAtOnce(READS_AT_ONCE, jobs, rootOf))) {
+      this.#families.tree.add(await this.#streams.earlierJobs(root, followed, signal));
+    }
+    const rooted = await mapAtOnce(READS_AT_ONCE, jobs, async (job) => ({ job, root: (await rootOf(job)).jobId }));
     const families = new Map<JobId, Job[]>();
     for (const { job, root } of rooted) families.set(root, [...(families.get(root) ?? []), job]);
     return families;
@@ -197,8 +204,11 @@ export class StatusReader {
       members.find(({ jobId }) => jobId === root) ?? (await snapshot.jobs.stateOf(root, snapshot.now, signal));
     const job = await this.#describe(state, snapshot, signal);
     const others = members.filter((member) => member !== state);
-    const children = await mapAtOnce(READS_AT_ONCE, others, (child) => this.#describe(child, snapshot, signal));
-    return { ...job, children: children.map((child) => ({ ...child, user: job.user })) };
+    const described = await mapAtOnce(READS_AT_ONCE, others, (child) => this.#describe(child, snapshot, signal));
+    const children = described.filter(({ role }) => role !== undefined).map((child) => ({ ...child, user: job.user }));
+    if (streamKeyOf(state.spec) === undefined) return { ...job, children };
+    const ofStream = [job, ...described.filter(({ role }) => role === undefined)];
+    return { ...job, ...(await this.#streams.totalsOf(state, ofStream, snapshot, signal)), children };
   }
 
   async #describe(state: JobState, snapshot: Snapshot, signal: AbortSignal | undefined): Promise<QueuedJob> {

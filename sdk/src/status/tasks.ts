@@ -6,7 +6,7 @@ import type { Address } from "../protocol/primitives.ts";
 import { batchRange } from "../protocol/spec.ts";
 import type { AssignmentState, BatchState, JobState } from "../protocol/state.ts";
 import { holdersIn } from "../requester/track/liveness.ts";
-import { isOver, progressWithLeases, type Stage, stageOf } from "../requester/track/progress.ts";
+import { isOver, type Progress, progressWithLeases, type Stage, stageOf } from "../requester/track/progress.ts";
 import { currentReport, isOff } from "./machines.ts";
 import { reportedId } from "./report.ts";
 import type { HeardWorker } from "./roster.ts";
@@ -43,8 +43,8 @@ export function tasksInHand(
   for (const batch of state.batches.values()) {
     for (const { operator } of liveClaims(batch, now)) held.set(operator, (held.get(operator) ?? 0) + batch.count);
   }
-  for (const { batch, operator } of liveLeases(state, leases, now)) {
-    held.set(operator, (held.get(operator) ?? 0) + batchRange(state.spec, batch).count);
+  for (const { batch, operator, isFinished } of liveLeases(state, leases, now)) {
+    if (!isFinished) held.set(operator, (held.get(operator) ?? 0) + batchRange(state.spec, batch).count);
   }
   const unclaimed = taskCounts(state, now, leases).waiting;
   for (const worker of workers) {
@@ -56,14 +56,25 @@ export function tasksInHand(
 
 /** By the chain and the leases alone, so that no report can hide a waiting task. */
 export function taskCounts(state: JobState, now: number, leases: readonly Lease[] = []): QueuedJob["tasks"] {
-  const leased = leases.map(({ batch }) => batch);
-  const { tasks, waiting, claimed, committed, revealed, settled } = progressWithLeases(state, now, leased);
+  const progressWith = (some: readonly Lease[]): Progress =>
+    progressWithLeases(
+      state,
+      now,
+      some.map(({ batch }) => batch),
+    );
+  const { tasks, waiting, claimed, committed, revealed, settled } = progressWith(leases);
+  const unfinished = progressWith(leases.filter(({ isFinished }) => !isFinished)).claimed;
   return {
     total: tasks,
     waiting: isOver(state, now) ? 0 : waiting,
-    running: claimed + committed,
-    done: revealed + settled,
+    running: unfinished + committed,
+    done: claimed - unfinished + revealed + settled,
   };
+}
+
+export function sumCounts(counts: readonly QueuedJob["tasks"][]): QueuedJob["tasks"] {
+  const sumOf = (kind: keyof QueuedJob["tasks"]): number => counts.reduce((sum, one) => sum + one[kind], 0);
+  return { total: sumOf("total"), waiting: sumOf("waiting"), running: sumOf("running"), done: sumOf("done") };
 }
 
 /** Whether a job is over but for the claims of machines that are off, as after its backups have finished. */

@@ -38,7 +38,7 @@ export interface Machine {
   readonly owner: Address;
   readonly operator: Address;
   readonly state: MachineState;
-  /** Why it is paused or its containers are broken, or how far its images are loaded, in English. */
+  /** Why it is paused or its containers are broken, how far its images are loaded, or that its heartbeats are late, in English. */
   readonly detail: string | undefined;
   readonly secondsSinceHeartbeat: number | undefined;
   readonly threads: Amount | undefined;
@@ -89,6 +89,7 @@ export interface WaitingReason {
 /** What a job does for another one. `segments` are the later jobs of a long run. */
 export type JobRole = "trial" | "check" | "backup" | "retry" | "segments";
 
+/** A task stream is one entry, with the id of its first job and the tasks of all. */
 export interface QueuedJob {
   readonly jobId: JobId;
   readonly requester: Address;

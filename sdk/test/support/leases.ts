@@ -18,9 +18,13 @@ export function inTrustedLab(scene) {
 }
 
 /** Tells a job's mailbox that a worker runs these batches and no others. */
-export async function reportLeases(job, operator, batches) {
+export async function reportLeases(job, operator, batches, finished = []) {
   const { block, postedBlock } = await job.state();
-  const held = batches.map((batch) => ({ batch, seconds: 0, state: "running" }));
+  const held = batches.map((batch) => ({
+    batch,
+    seconds: 0,
+    state: finished.includes(batch) ? "finished" : "running",
+  }));
   const link = new MailboxLink({ id: job.id, hint: job.hint, postedBlock }, operator.signer);
   await link.send({ block, held, claimers: [], results: [] });
 }

@@ -1,3 +1,4 @@
+import { EventEmitter, on } from "node:events";
 import { pin, resultTree, TrapReason, toHex } from "@conun/vm";
 import { mixer } from "../../../test/lib/programs.ts";
 import { sleep } from "../../src/abort.ts";
@@ -31,6 +32,7 @@ export class SimulatedJob {
   readonly revealedAt = new Map();
   progress;
   completeAt;
+  isClosed = false;
   readonly #seconds;
   readonly #threads;
   readonly #batches = new Map();
@@ -38,9 +40,13 @@ export class SimulatedJob {
   readonly #published = new Map();
   readonly #startedAt = now();
   readonly #stop = new AbortController();
+  readonly #mailbox = new EventEmitter();
+  readonly #members;
   #reading;
 
-  constructor({ tasks, batchSize = 1, seconds = 20, threads = 8 }) {
+  /** @param members The workers of a trusted lab. */
+  constructor({ tasks, batchSize = 1, seconds = 20, threads = 8, members = undefined }) {
+    this.#members = members;
     this.#seconds = seconds;
     this.#threads = threads;
     this.spec = {
@@ -76,15 +82,18 @@ export class SimulatedJob {
    * @param extraSteps Billed on top of those of the results.
    */
   reveal(batch, forge = (result, _task) => result, extraSteps = 0n) {
-    const { firstTask, count } = untouched(this.spec, BigInt(batch));
-    const tasks = Array.from({ length: count }, (_, at) => Number(firstTask) + at);
-    const results = tasks.map((task) => forge(this.truth(task), task));
-    const resultRoot = toHex(resultTree(results.map((one, at) => leafOf(tasks[at], one))).root);
+    const { results, resultRoot } = this.#compute(batch, forge);
     this.#published.set(resultRoot, results);
     this.#add({ name: "ResultCommitted", batch });
     const totalSteps = results.reduce((sum, { steps }) => sum + steps, extraSteps);
     this.#add({ name: "ResultRevealed", batch, resultRoot, totalSteps, hint: "" });
     this.revealedAt.set(batch, this.time);
+  }
+
+  stream(number, worker, forge = (result, _task) => result) {
+    const { results, resultRoot: root } = this.#compute(number, forge);
+    const candidate = { batch: untouched(this.spec, BigInt(number)), root, final: false };
+    this.#mailbox.emit("batch", { ...candidate, member: ownerOf(worker), published: taskResults(candidate, results) });
   }
 
   /** A second worker reveals the same root as the first, and bills more steps for it. */
@@ -125,6 +134,11 @@ export class SimulatedJob {
     const inputs = { tasks: async (index) => [{ index, region: Buffer.from(`${index}`) }] };
     const job = {
       ...{ id: "0x01", spec: this.spec, looks: (signal) => this.#looks(signal) },
+      lab: this.#members && {
+        members: new Set(this.#members.map(ownerOf)),
+        nameOf: (owner) => owner,
+        receive: (signal) => this.#receive(signal),
+      },
       source: { job: async () => ({ spec: this.spec, program: mixer, inputs }) },
       runtime: { threads: this.#threads, run: (task) => this.#run(task) },
       fetch: async (candidate) => taskResults(candidate, this.#published.get(candidate.root)),
@@ -149,7 +163,18 @@ export class SimulatedJob {
   async stop() {
     this.#stop.abort("stopped");
     const error = await this.#reading;
-    if (error !== "stopped") throw error;
+    if (error !== "stopped" && !(this.isClosed && error === undefined)) throw error;
+  }
+
+  #compute(batch, forge) {
+    const { firstTask, count } = untouched(this.spec, BigInt(batch));
+    const tasks = Array.from({ length: count }, (_, at) => Number(firstTask) + at);
+    const results = tasks.map((task) => forge(this.truth(task), task));
+    return { results, resultRoot: toHex(resultTree(results.map((one, at) => leafOf(tasks[at], one))).root) };
+  }
+
+  async *#receive(signal) {
+    for await (const [batch] of on(this.#mailbox, "batch", { signal })) yield batch;
   }
 
   async #run({ region, limits, signal }) {
@@ -167,7 +192,12 @@ export class SimulatedJob {
 
   async *#looks(signal) {
     for (; ; await sleep(1000, signal)) {
-      const state = { spec: this.spec, batches: new Map(this.#batches), timeline: [...this.#timeline] };
+      const state = {
+        spec: this.spec,
+        closed: this.isClosed,
+        batches: new Map(this.#batches),
+        timeline: [...this.#timeline],
+      };
       yield { state, progress: progressOf(state, 0) };
     }
   }

@@ -9,12 +9,12 @@ import {
   NO_JOB,
   signerOfMessage,
 } from "@conun/sdk/internal/pools";
-import { listOf, parseCid, SIGNATURE_HEADER, storageError } from "@conun/sdk/storage/parts";
+import { parseCid, SIGNATURE_HEADER, storageError } from "@conun/sdk/storage/parts";
 import type { Hex } from "@conun/vm";
 import * as z from "zod/mini";
 import type { Funding } from "../funding/funding.ts";
 import { PART } from "../funding/releases.ts";
-import { type Call, parseBody, readBody } from "../http-call.ts";
+import { type Call, limitedList, parseBody, readBody } from "../http-call.ts";
 import { jobOf, whole } from "../job-routes.ts";
 
 const MAX_LIST_BYTES = 256 * 1024;
@@ -25,11 +25,9 @@ const CLOCK_SECONDS = 600;
 const UNFUNDED_JOB: Hex = `0x${"0".repeat(64)}`;
 
 const count = z.int().check(z.nonnegative());
-const limitedList = <T>(item: z.ZodMiniType<T>): z.ZodMiniType<T[]> =>
-  listOf(item).check(z.refine(({ length }) => length <= FILE_REQUEST.items, "too many items"));
-const filesRequest = z.object({ files: limitedList(z.object({ cid: z.string(), size: count })) });
+const filesRequest = z.object({ files: limitedList(FILE_REQUEST.items, z.object({ cid: z.string(), size: count })) });
 const holdRequest = z.extend(filesRequest, { until: count });
-const freeRequest = z.object({ jobs: limitedList(z.string()), time: count });
+const freeRequest = z.object({ jobs: limitedList(FILE_REQUEST.items, z.string()), time: count });
 
 function accountOf({ req }: Call): string {
   const owner = req.query("owner") ?? "";

@@ -1,3 +1,4 @@
+import { RecentValues } from "@conun/sdk/internal";
 import {
   type HeldLease,
   LEASE_SECONDS,
@@ -13,8 +14,6 @@ export const GRACE_SECONDS: number = 2 * LEASE_SECONDS.renewal;
 const CHAIN_SECONDS = 60;
 /** A batch is overdue after this multiple of the usual duration, and these further seconds. */
 const OVERDUE = { factor: 1.5, seconds: 2 } as const;
-/** The usual duration is this quantile of the latest ones: short tasks end first, so the median would be too low. */
-const USUAL = { quantile: 0.75, latest: 64 } as const;
 /** The batch itself may be what takes machines down. After so many lapses it is claimed, which limits its further attempts. */
 const MOST_LAPSES = 3;
 
@@ -31,6 +30,13 @@ interface Holder {
   lapsesAt: number;
 }
 
+export interface Leased {
+  /** By operator. */
+  readonly batches: Record<string, number[]>;
+  /** Those of them that are computed, and wait for the chain. */
+  readonly finished: readonly number[];
+}
+
 /** Decides who runs which batch of one job. All times are steady seconds. */
 export class LeaseBook {
   readonly #holders = new Map<string, Holder>();
@@ -38,7 +44,7 @@ export class LeaseBook {
   /** A batch's last holder may have claimed it by this block, so a worker that is further behind does not get it. */
   readonly #released = new Map<number, { readonly block: number; readonly until: number }>();
   readonly #lapses = new Map<number, number>();
-  readonly #durations: number[] = [];
+  readonly #durations = new RecentValues();
   readonly #opensAt: number;
   #heardAt = Number.NEGATIVE_INFINITY;
   #closingUntil = Number.NEGATIVE_INFINITY;
@@ -52,10 +58,13 @@ export class LeaseBook {
     return this.#heardAt;
   }
 
-  /** The leased batches, by operator. */
-  leased(now: number): Record<string, number[]> {
+  leased(now: number): Leased {
     const live = [...this.#holders].filter(([, { lapsesAt, leases }]) => now < lapsesAt && leases.size > 0);
-    return Object.fromEntries(live.map(([operator, { leases }]) => [operator, [...leases.keys()]]));
+    const all = live.flatMap(([, { leases }]) => [...leases.values()]);
+    return {
+      batches: Object.fromEntries(live.map(([operator, { leases }]) => [operator, [...leases.keys()]])),
+      finished: batchesOf(all.filter(({ finishedAt }) => finishedAt !== undefined)),
+    };
   }
 
   announceClosing(now: number): void {
@@ -112,7 +121,7 @@ export class LeaseBook {
       }
       lease.finishedAt = now;
       won.push(batch);
-      if (this.#durations.push(now - lease.since) > USUAL.latest) this.#durations.shift();
+      this.#durations.add(now - lease.since);
     }
     return { won, lost };
   }
@@ -120,8 +129,7 @@ export class LeaseBook {
   #grant(holder: Holder, request: LeaseRequest | undefined, now: number): Pick<LeaseAnswer, "granted" | "left"> {
     if (request === undefined || now < this.#opensAt || now < this.#closingUntil) return { granted: [], left: "none" };
     const count = Math.min(request.count, MAILBOX_LIMITS.held - holder.leases.size);
-    const usual = this.#durations.toSorted((a, b) => a - b)[Math.ceil(USUAL.quantile * this.#durations.length) - 1];
-    const overdueAfter = OVERDUE.factor * (usual ?? Number.POSITIVE_INFINITY) + OVERDUE.seconds;
+    const overdueAfter = OVERDUE.factor * (this.#durations.usual ?? Number.POSITIVE_INFINITY) + OVERDUE.seconds;
     const free: number[] = [];
     const overdue: number[] = [];
     for (const batch of candidatesOf(request)) {

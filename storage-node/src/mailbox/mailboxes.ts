@@ -6,13 +6,15 @@ import {
   type LeaseMessage,
   loadParties,
   type NetworkLookup,
+  type SignedMessage,
+  type SignedResult,
   signerOfMessage,
   ticketMessage,
 } from "@conun/sdk/internal/pools";
 import { storageError, within } from "@conun/sdk/storage/parts";
 import { BusyError } from "../gate.ts";
-import { GRACE_SECONDS, LeaseBook } from "./lease-book.ts";
-import { ResultQueue } from "./result-queue.ts";
+import { GRACE_SECONDS, LeaseBook, type Leased } from "./lease-book.ts";
+import { Queue } from "./queue.ts";
 
 /** Mailboxes at a time, and the seconds without a report after which one is forgotten. */
 export const MAILBOXES = { most: 4_096, idleSeconds: 120 } as const;
@@ -28,11 +30,14 @@ interface Mailbox extends JobParties {
   readonly tickets: Map<string, Ticket>;
 }
 
+export const jsonBytes = (text: string): number => Buffer.byteLength(JSON.stringify(text));
 const seconds = (): number => performance.now() / 1000;
 
 /** The mailboxes of a service. Only the workers of a job's pool can open one or write to it. */
 export class Mailboxes {
-  readonly results: ResultQueue = new ResultQueue();
+  readonly results: Queue<SignedResult> = new Queue(({ bundle }) => bundle.length);
+  /** The inboxes of task streams. Their readers verify the senders, so a queue of their own keeps junk from displacing results. */
+  readonly messages: Queue<SignedMessage> = new Queue(({ text }) => jsonBytes(text));
   readonly #chain: Pick<NetworkLookup, "client">;
   readonly #isClosedNetwork: () => boolean;
   readonly #opensAt = seconds() + GRACE_SECONDS;
@@ -48,13 +53,18 @@ export class Mailboxes {
     return this.#isClosedNetwork();
   }
 
+  /** Whether workers may hold leases that they have not reported since the service started. */
+  get isStarting(): boolean {
+    return seconds() < this.#opensAt;
+  }
+
   /** @param operator In lower case. */
   hasWorker(jobId: string, operator: string): boolean {
     return this.#boxes.get(jobId)?.tickets.has(operator) === true;
   }
 
-  leased(jobId: string): Record<string, number[]> {
-    return this.#boxes.get(jobId)?.book.leased(seconds()) ?? {};
+  leased(jobId: string): Leased {
+    return this.#boxes.get(jobId)?.book.leased(seconds()) ?? { batches: {}, finished: [] };
   }
 
   /** @throws StorageError `STORAGE_DENIED` */

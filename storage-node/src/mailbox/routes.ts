@@ -1,10 +1,10 @@
 // The requests of docs/reference/storage.md, "Mailbox".
-import { type LeaseMessage, LONG_POLL_MS, MAILBOX_LIMITS } from "@conun/sdk/internal/pools";
+import { type LeaseMessage, MAILBOX_LIMITS } from "@conun/sdk/internal/pools";
 import { listOf, storageError } from "@conun/sdk/storage/parts";
 import * as z from "zod/mini";
-import { type Call, parseBody, readBody } from "../http-call.ts";
+import { type Call, limitedList, parseBody, readBody } from "../http-call.ts";
 import { jobOf, whole } from "../job-routes.ts";
-import type { Mailboxes } from "./mailboxes.ts";
+import { jsonBytes, type Mailboxes } from "./mailboxes.ts";
 
 const NO_STORE = { "cache-control": "no-store" } as const;
 
@@ -14,8 +14,6 @@ const signature = z.string().check(z.regex(/^0x[0-9a-f]{130}$/));
 const bundle = z
   .string()
   .check(z.maxLength(4 * Math.ceil(MAILBOX_LIMITS.bundleBytes / 3)), z.regex(/^[A-Za-z0-9+/=]*$/));
-const limitedList = <T>(item: z.ZodMiniType<T>): z.ZodMiniType<T[]> =>
-  listOf(item).check(z.refine(({ length }) => length <= MAILBOX_LIMITS.held, "too many items"));
 const ranges = listOf(z.tuple([batch, count.check(z.lte(MAILBOX_LIMITS.batches))])).check(
   z.refine((all) => all.every(([first, end], at) => first < end && first >= (all[at - 1]?.[1] ?? 0)), "must ascend"),
 );
@@ -24,13 +22,20 @@ const messageSchema: z.ZodMiniType<LeaseMessage> = z.object({
   postedBlock: count,
   block: count,
   held: limitedList(
+    MAILBOX_LIMITS.held,
     z.object({ batch, seconds: z.number().check(z.nonnegative()), state: z.enum(["running", "paused", "finished"]) }),
   ),
-  claimers: limitedList(z.string()),
+  claimers: limitedList(MAILBOX_LIMITS.held, z.string()),
   request: z.optional(
     z.object({ count, free: ranges, block: count, repeats: z.boolean(), preferred: z.optional(batch) }),
   ),
-  results: limitedList(z.object({ batch, bundle, signature })),
+  results: limitedList(MAILBOX_LIMITS.held, z.object({ batch, bundle, signature })),
+});
+
+const signedSchema = z.object({
+  number: count,
+  text: z.string().check(z.refine((text) => jsonBytes(text) <= MAILBOX_LIMITS.textBytes, "too long")),
+  signature,
 });
 
 function mailboxesOf({ env: { mailboxes } }: Call): Mailboxes {
@@ -52,19 +57,31 @@ export async function exchangeLeases(c: Call): Promise<Response> {
   return c.json<object>({ nonce: heartbeats.nonce(), answer });
 }
 
-export const listLeases = (c: Call): Response => c.json({ batches: mailboxesOf(c).leased(jobIn(c)) }, 200, NO_STORE);
+export function listLeases(c: Call): Response {
+  const mailboxes = mailboxesOf(c);
+  return c.json({ ...mailboxes.leased(jobIn(c)), isPartial: mailboxes.isStarting }, 200, NO_STORE);
+}
+
+const cursorIn = (c: Call): number => whole(c.req.query("after") ?? "0", "cursor");
 
 export async function sendResults(c: Call): Promise<Response> {
-  const { results } = mailboxesOf(c);
-  const jobId = jobIn(c);
-  const after = whole(c.req.query("after") ?? "0", "cursor");
-  if (results.page(jobId, after).results.length === 0) {
-    const late = new AbortController();
-    const timer = setTimeout(() => late.abort(), LONG_POLL_MS);
-    await results.arrival(jobId, AbortSignal.any([late.signal, c.env.signal]));
-    clearTimeout(timer);
-  }
-  return c.json<object>(results.page(jobId, after), 200, NO_STORE);
+  const { items, cursor } = await mailboxesOf(c).results.poll(jobIn(c), cursorIn(c), c.env.signal);
+  return c.json<object>({ results: items, cursor }, 200, NO_STORE);
+}
+
+export async function sendMessages(c: Call): Promise<Response> {
+  const { items, cursor } = await mailboxesOf(c).messages.poll(jobIn(c), cursorIn(c), c.env.signal);
+  return c.json<object>({ messages: items, cursor }, 200, NO_STORE);
+}
+
+export function describeInbox(c: Call): Response {
+  return c.json({ hasReader: mailboxesOf(c).messages.hasReader(jobIn(c)) }, 200, NO_STORE);
+}
+
+export async function takeMessage(c: Call): Promise<Response> {
+  const { messages } = mailboxesOf(c);
+  messages.add(jobIn(c), parseBody(await readBody(c, MAILBOX_LIMITS.messageBytes), signedSchema, "message"));
+  return c.json({});
 }
 
 export async function takeClosing(c: Call): Promise<Response> {

@@ -73,8 +73,8 @@ export class Cell<S extends Subject = Subject> {
   /** The same until it has a claim, or a lease in a trusted lab. */
   async startOnFaulty(): Promise<void> {
     if (this.network.trustedLab === undefined) return this.giveToFaulty(({ status }) => status === "claimed");
-    const [{ jobId: id, hint }] = await this.books.jobs();
-    await this.#resumeFaulty(async () => (await fetchLeased({ id, hint })).length > 0);
+    const [{ jobId: id, hint, spec }] = await this.books.jobs();
+    await this.#resumeFaulty(async () => (await fetchLeased({ id, hint, spec })).leases.length > 0);
   }
 
   resumeHonest(): Promise<void> {

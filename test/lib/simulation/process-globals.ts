@@ -35,7 +35,10 @@ function replaceStreams(): void {
   };
   replaceProperty("stdout", outputOf("out"));
   replaceProperty("stderr", outputOf("log"));
-  replaceProperty("stdin", ({ options }) => Readable.from([Buffer.from(options.input ?? "")], { objectMode: false }));
+  replaceProperty(
+    "stdin",
+    ({ stdin, options }) => stdin ?? Readable.from([Buffer.from(options.input ?? "")], { objectMode: false }),
+  );
   // Logs are written straight to the descriptor.
   replaceMethod(fs, "writeSync", (owner, original, descriptor: number, text: string) => {
     if (descriptor !== 1 && descriptor !== 2) return original();

@@ -3,6 +3,7 @@ import { AsyncLocalStorage } from "node:async_hooks";
 import { EventEmitter } from "node:events";
 import { appendFileSync } from "node:fs";
 import { join } from "node:path";
+import { PassThrough } from "node:stream";
 import { setTimeout as sleep } from "node:timers/promises";
 import type { Command } from "../../../vm/src/pool/isolation.ts";
 import type { Executor } from "../../../vm/src/pool/process.ts";
@@ -57,6 +58,7 @@ export class SimulatedProcess implements Program {
   readonly resources = { connections: new Set<() => void>(), files: new Set<() => void>() } as const;
   out = "";
   log = "";
+  stdin: PassThrough | undefined;
   readonly #exit = Promise.withResolvers<number | string>();
   readonly ended: Promise<number | string> = this.#exit.promise;
   /** What has become due while it is suspended; undefined while it runs. */
@@ -86,6 +88,12 @@ export class SimulatedProcess implements Program {
     } catch (error) {
       this.crash(error);
     }
+  }
+
+  /** Gives it a standard input that stays open. Call this right after its start. */
+  openInput(): PassThrough {
+    this.stdin = new PassThrough();
+    return this.stdin;
   }
 
   print(stream: "out" | "log", text: string): void {

@@ -3,6 +3,7 @@ import { EventEmitter, once } from "node:events";
 import http, { type RequestOptions } from "node:http";
 import type { AddressInfo } from "node:net";
 import { text } from "node:stream/consumers";
+import { withdrawInvitation } from "../../../sdk/src/access/invitations.ts";
 import { inCurrentProcess, whenScheduled } from "./process.ts";
 
 type Answerer = (body: string) => Promise<string>;
@@ -28,6 +29,8 @@ export class RpcEndpoint {
     const endpoint = new RpcEndpoint(answer);
     await once(endpoint.#server.listen(port, "127.0.0.1"), "listening");
     endpoints.set(endpoint.url, endpoint);
+    // An earlier simulation in this process may have had an invitation for the same port.
+    if (port === 0) withdrawInvitation([endpoint.url]);
     return endpoint;
   }
 

@@ -7,17 +7,19 @@ import { preloads } from "../../lib/preloads.ts";
 import { type Program, startCommand } from "../../lib/process.ts";
 
 const COMMIT = "b15f5527";
+export const checkoutOf = (commit: string): string => join(conunPaths().cache, "tests", `release-${commit}`);
 /** The checkout of the release from which docs/operate/upgrade.md starts. */
-export const OLD = join(conunPaths().cache, "tests", `release-${COMMIT}`);
+export const OLD = checkoutOf(COMMIT);
 export const PATIENCE_SECONDS = 480;
 
-/** Builds that checkout once per machine, in place because an installation contains its own path. */
-export async function buildOldRelease(): Promise<void> {
-  const built = join(OLD, "built");
-  mkdirSync(OLD, { recursive: true });
-  await withLock(`${OLD}.lock.db`, async () => {
+/** Builds a checkout once per machine, in place because an installation contains its own path. */
+export async function buildOldRelease(commit = COMMIT): Promise<void> {
+  const folder = checkoutOf(commit);
+  const built = join(folder, "built");
+  mkdirSync(folder, { recursive: true });
+  await withLock(`${folder}.lock.db`, async () => {
     if (existsSync(built)) return;
-    await buildCheckout(COMMIT, OLD);
+    await buildCheckout(commit, folder);
     writeFileSync(built, "");
   });
 }

@@ -1,5 +1,6 @@
 import { homedir } from "node:os";
 import { untilAborted } from "@conun/cli-kit";
+import { useFastCurve } from "@conun/cli-kit/internal/curve";
 import { ConunError } from "@conun/sdk";
 import { isMemberAddress, type NetworkDefinition, rememberMembers } from "@conun/sdk/node";
 import type { Signer } from "ethers";
@@ -80,6 +81,7 @@ async function runWorker(context: CommandContext, role: Role): Promise<void> {
   const signing = new AbortController();
   let graceMs = 0;
   void untilAborted(signal).then(() => setTimeout(() => signing.abort(signal.reason), graceMs).unref());
+  await useFastCurve();
   const operator = await unlockOperator(loaded, deployment.chainId, signing.signal);
   graceMs = role.drainSeconds * 1000;
   const log = createLog(loaded.config.log.level);

@@ -120,7 +120,8 @@ export function openComputing({ cacheDir, config, counts, dataDir, modules, sign
     fleet?.look();
     wake();
   };
-  const tested = new TestedComputer({ soundness, computer: scheduler?.computer ?? own });
+  const isTrusted = (): boolean => directory().current?.trusted === true;
+  const tested = new TestedComputer({ soundness, isTrusted, computer: scheduler?.computer ?? own });
   const isClosed = (): boolean => directory().current?.closed === true;
   const settings = works && config.public?.enabled ? config.public : undefined;
   const publicFleet = openPublicFleet({ ...given, settings, computer: tested, isClosed, signal });

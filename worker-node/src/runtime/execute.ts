@@ -1,15 +1,17 @@
 import type { JobSpec, TaskLimits } from "@conun/sdk";
+import { channelOf } from "@conun/sdk/internal/pools";
 import { taskLimitsOf } from "@conun/sdk/private";
 import type { Executable, Execution } from "@conun/sdk/runtimes";
 import { type ProgramId, VmError, type TaskLimits as VmLimits } from "@conun/vm";
 import type { ExecutedTask, Pool, RunOptions } from "@conun/vm/pool";
 import { workerError } from "../errors.ts";
+import type { JobView } from "../strategy/view.ts";
 import { Coalescer } from "./coalescer.ts";
 
 /** A replay that takes longer is given up: no interpreter is that slow on what is replayed. */
 const REPLAY_SECONDS = 600;
 
-export interface Task extends Pick<Execution, "storeFiles"> {
+export interface Task extends Pick<Execution, "key" | "storeFiles"> {
   readonly jobId: string;
   readonly programId: ProgramId;
   /** The loaded program of a job. Self-tests, disputes and fleet nodes have none: they use the pool's copy of `programId`. */
@@ -77,13 +79,22 @@ export type Execute = (task: Task, signal: AbortSignal) => Promise<Outcome>;
 /** Names a task across restarts. */
 export const taskKey = (jobId: string, index: bigint): string => `${jobId}-${index}`;
 
+/** A sealed task keeps the key under which it has started, and with that its checkpoint. */
+export function keyInJob({ id, spec, sealed }: Pick<JobView, "id" | "spec" | "sealed">, index: bigint): string {
+  const number = sealed?.[Number(index)]?.task;
+  return number === undefined ? taskKey(id, index) : taskKey(channelOf(spec) ?? id, BigInt(number));
+}
+
 /** An execution with the worker's scheduling hints, which a runtime may ignore. */
 type Scheduled = Execution &
   Pick<RunOptions, "triesQuickly"> &
   Partial<Pick<Task, "group" | "spare" | "timeoutSeconds" | "urgent">>;
 
-function executionOf({ jobId, index, input, limits, ...hints }: Task, signal: AbortSignal): Scheduled {
-  return { ...hints, region: input, limits: vmLimits(limits), key: taskKey(jobId, index), signal };
+export function executionOf(
+  { jobId, index, input, limits, key = taskKey(jobId, index), ...hints }: Task,
+  signal: AbortSignal,
+): Scheduled {
+  return { ...hints, region: input, limits: vmLimits(limits), key, signal };
 }
 
 /** Runs each task in the runtime that loaded its program; without one, on a pool that holds the program already. */

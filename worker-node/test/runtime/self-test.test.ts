@@ -28,7 +28,7 @@ describe("a machine's test of itself", function () {
 
   /** A machine whose tasks take no time. */
   function machine(testEnds?: Promise<void>) {
-    const state = { now: 0, tests: 0, runs: 0, isSound: true };
+    const state = { now: 0, tests: 0, runs: 0, isSound: true, isTrusted: false };
     const passes = async () => {
       state.tests++;
       await testEnds;
@@ -41,7 +41,8 @@ describe("a machine's test of itself", function () {
       state.runs++;
       return { kind: "halted", code: 0, output: Uint8Array.of(1), steps: 1n };
     };
-    const computer = new TestedComputer({ soundness, computer: new Computer(soundness.repeating(execute), 1) });
+    const inner = new Computer(soundness.repeating(execute), 1);
+    const computer = new TestedComputer({ soundness, computer: inner, isTrusted: () => state.isTrusted });
     soundness.start();
     const run = (count: number, pay = 0n, task = {}) => {
       const work = { job: jobOf(), batch: 0n, program: new Uint8Array(), pay: () => pay };
@@ -151,5 +152,12 @@ describe("a machine's test of itself", function () {
     expect(state.runs).to.equal(810 + 40);
     await run(800);
     expect(state.runs).to.equal(850 + 800 + 2);
+  });
+
+  it("runs one task in 400 twice in a trusted lab", async () => {
+    const { state, run } = machine();
+    state.isTrusted = true;
+    await run(810);
+    expect(state.runs).to.equal(810 + 2);
   });
 });

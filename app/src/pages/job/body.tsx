@@ -59,7 +59,7 @@ function useSame<T>(list: readonly T[]): readonly T[] {
 
 export function JobBody({ job, reload }: JobProps): JSX.Element {
   const over = isOver(job, now.value);
-  const leased = useLeased(network().closed && job.pool && !over ? job.id : undefined);
+  const leased = useLeased(network().closed && (job.pool || job.isProvable) && !over ? job.id : undefined);
   const states = useSame(useMemo(() => statesOf(job, now.value, leased), [job, over, leased]));
   const situation = situationOf(countTasks(job, states));
   const guarantee = useGuarantee(job, job.postedBlock);

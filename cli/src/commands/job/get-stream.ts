@@ -6,7 +6,9 @@ import type { Context } from "../../globals.ts";
 import { ownAddress } from "../wallet.ts";
 import { readRecord } from "./record/record.ts";
 import { guaranteeText } from "./results/guarantee.ts";
-import { fileWarning, tell, tellResults, watchReader } from "./stream.ts";
+import { tellResults } from "./stream.ts";
+import { fileWarning, tell } from "./stream-events.ts";
+import { watchReader } from "./stream-reader.ts";
 import type { RunSettings } from "./track/run.ts";
 
 /** `conun job get --stream`: the events of `job map --stream`. The job keeps running if standard input closes. */

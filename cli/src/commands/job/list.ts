@@ -1,22 +1,26 @@
 import { describeSource, roughCon, withoutCursor } from "@conun/cli-kit";
-import type { Address, Conun, Guarantee } from "@conun/sdk";
+import type { Address, Conun, Guarantee, Job } from "@conun/sdk";
 import { address, type PastJob, type PastJobs, type Provenance } from "@conun/sdk";
 import { readNames } from "@conun/sdk/internal/status";
 import { connect } from "../../connect.ts";
 import type { Context } from "../../globals.ts";
-import { type Columns, table, timeText } from "../../output/output.ts";
+import { type Columns, count, table, timeText } from "../../output/output.ts";
 import { ownAddress } from "../wallet.ts";
 import { shortId } from "./job-id.ts";
+import { streamColumns, withStreamsFolded } from "./list-streams.ts";
 import { readRecord } from "./record/record.ts";
 import { guaranteeText } from "./results/guarantee.ts";
 import { type Relation, relationsOf } from "./track/family.ts";
 import { type Standing, standingOf, standingOfRun } from "./track/standing.ts";
+import { isInStream, readWholeTree } from "./track/task-stream.ts";
 
 /** A job with what its program is called: its file where it was posted from here, else the beginning of its id. */
 export interface ListedJob extends PastJob, Relation {
   /** The requester's name on a closed network, or else its address. */
   readonly user?: string;
   readonly program: string | undefined;
+  /** For a task stream: how many jobs the row sums up. */
+  readonly streamJobs?: number;
   /** Undefined where the node does not tell. */
   readonly state: Standing | undefined;
   /** With a few words for it; undefined where the job or its manifest cannot be read. */
@@ -57,15 +61,19 @@ export async function listCommand(
 async function listed(
   context: Context,
   conun: Conun,
-  { jobs, time }: PastJobs & Provenance,
+  page: PastJobs & Provenance,
   requester: Address | undefined,
 ): Promise<ListedJob[]> {
   const { signal } = context;
   const unknown = () => undefined;
   // The list is worth having where the node no longer tells of so old a block.
-  const attached = await Promise.all(
-    jobs.map(({ id, block }) => conun.attach(id, { fromBlock: block, signal }).catch(unknown)),
-  );
+  const attach = (some: readonly PastJob[]): Promise<(Job | undefined)[]> =>
+    Promise.all(some.map(({ id, block }) => conun.attach(id, { fromBlock: block, signal }).catch(unknown)));
+  const ofPage = await attach(page.jobs);
+  const hasStreams = ofPage.some((job) => job !== undefined && isInStream(job));
+  const tree = hasStreams ? await readWholeTree(conun.client, requester, signal).catch(unknown) : undefined;
+  const jobs = tree === undefined ? page.jobs : await withStreamsFolded(conun, page, tree, { requester, signal });
+  const attached = tree === undefined ? ofPage : await attach(jobs);
   const postings = jobs.flatMap(({ id: jobId, block }, index) => {
     const posted = attached[index];
     return posted === undefined ? [] : { jobId, block, spec: posted.spec, hint: posted.hint };
@@ -80,8 +88,9 @@ async function listed(
       const guarantee = posted && found && { ...found, summary: guaranteeText(found, posted.spec, names) };
       const program = name ?? posted?.spec.programId.slice(0, 10);
       const standing = async (): Promise<Partial<ListedJob>> => {
+        if (tree && posted && isInStream(posted)) return streamColumns(conun, posted, tree, names, signal);
         const run = name === undefined || job.batches === job.tasks ? await posted?.longRun({ signal }) : undefined;
-        if (run === undefined) return { state: await standingOf(conun.client, job, time, signal) };
+        if (run === undefined) return { state: await standingOf(conun.client, job, page.time, signal) };
         const [state, returned] = await Promise.all([run.state({ signal }), run.returned({ signal })]);
         const { spent, left } = state;
         return { state: standingOfRun(state), spent, funded: job.funded + spent - job.spent + left + returned };
@@ -133,7 +142,8 @@ export function describeJobs(all: readonly ListedJob[], { requesters }: { readon
   );
   const program = (one: ListedJob): string => fitted(one.role ?? one.program ?? "unknown", WIDTH - taken - GAP.length);
   const [titles, ...rows] = table(jobs, { job, program, ...COLUMNS }).split("\n");
-  const notesOf = ({ name, requester, user = requester, guarantee, parent }: ListedJob): string[] => [
+  const notesOf = ({ name, requester, user = requester, guarantee, parent, streamJobs }: ListedJob): string[] => [
+    ...(streamJobs === undefined ? [] : [`${GAP}a task stream of ${count(streamJobs, "job")}`]),
     ...(parent === undefined ? [] : [`${GAP}belongs to ${shortId(parent)}`]),
     ...(guarantee === undefined ? [] : [`${GAP}${guarantee.summary}`]),
     ...(name === undefined ? [] : [`${GAP}${fitted(name, WIDTH - GAP.length)}`]),

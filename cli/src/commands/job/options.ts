@@ -15,6 +15,8 @@ export interface JobOptions extends JobRequest {
   /** The job whose tasks are posted again. */
   readonly like?: JobSpec;
   readonly allowFailures?: true;
+  /** The task stream that the job belongs to. */
+  readonly inStream?: EstimateOptions["stream"];
 }
 
 export interface WaitingOptions extends CompareOptions {
@@ -65,7 +67,8 @@ export function addCheckOptions(command: Command): Command {
 /** The options as the SDK takes them; what was not given is left to its defaults. */
 export function estimateOptions(options: JobOptions): EstimateOptions {
   // The comparison goes to the run: with another one, an interrupted command still finds its job.
-  const chosen = toOptions({ ...options, tolerance: undefined, compareIgnore: undefined });
+  const own = toOptions({ ...options, tolerance: undefined, compareIgnore: undefined });
+  const chosen = options.inStream === undefined ? own : { ...own, stream: options.inStream };
   // A retry may have another program, so its speed is measured anew.
   return options.like === undefined ? chosen : { ...sameSettings(options.like, chosen), price: chosen.price };
 }

@@ -1,25 +1,22 @@
 /** `conun job map --stream`: a map for another program, which reads lines of JSON and holds our standard input. */
 
 import { getJob, guaranteeOf, type Job, type JobId, type Repost, type RunSummary, type TaskResult } from "@conun/sdk";
-import { stopWaitingOn } from "@conun/sdk/internal";
+import { trustedPoolIn } from "@conun/sdk/internal/pools";
 import { readNames } from "@conun/sdk/internal/status";
 import type { Conun } from "@conun/sdk/node";
 import { decodeExtension, ratesOf } from "@conun/sdk/protocol";
-import { printableName } from "@conun/vm/internal";
 import { splitOutput } from "@conun/vm/pack";
 import { connect } from "../../connect.ts";
 import { cliError } from "../../errors.ts";
 import type { Context } from "../../globals.ts";
-import { toJson } from "../../output/output.ts";
-import { mayStay, offerToStay } from "../../resident.ts";
+import { offerToStay } from "../../resident.ts";
 import type { SourceOptions } from "../program/source.ts";
+import { type AppendOptions, appendingLink, appendTo } from "./append.ts";
 import type { ContainerOptions } from "./containers/options.ts";
 import { jobProgram } from "./containers/program.ts";
 import type { InputSource } from "./inputs/inputs.ts";
 import { stageInputs } from "./inputs/stage.ts";
 import { withInputs } from "./inputs/with-inputs.ts";
-import { getCommandText } from "./job-id.ts";
-import type { JobOptions, WaitingOptions } from "./options.ts";
 import { isCoveredByQuota } from "./plan/quota.ts";
 import { findRowForm } from "./plan/row-form.ts";
 import { programName } from "./record/program-name.ts";
@@ -28,18 +25,18 @@ import { repostOptions } from "./reposts.ts";
 import { left, postingFailed, waitFor } from "./results/collect.ts";
 import { disputedFailure, guaranteeText } from "./results/guarantee.ts";
 import { trapOf } from "./results/outcomes.ts";
-import { outcome } from "./results/results.ts";
 import { evidenceText, forgeriesText } from "./results/summary.ts";
 import { cancelJob } from "./settle/cancel.ts";
-import { base64Of, outputFields } from "./stream-output.ts";
+import { fileWarning, progressEvents, resultFields, tell, tellResult } from "./stream-events.ts";
+import { base64Of } from "./stream-output.ts";
+import { watchReader } from "./stream-reader.ts";
 import { forgetCheckpoint } from "./submit/checkpoint.ts";
 import { type JobOrder, postJob } from "./submit/post.ts";
 import { forgetJob } from "./submit/unfinished.ts";
 import { type RunSettings, showRun } from "./track/run.ts";
 
-type StreamOptions = JobOptions &
+type StreamOptions = AppendOptions &
   InputSource &
-  WaitingOptions &
   SourceOptions &
   ContainerOptions & { readonly review?: boolean; readonly postEarly?: boolean };
 
@@ -78,10 +75,11 @@ export async function streamCommand(given: Context, program: string, options: St
       hasTrial = true;
     };
     const mayPostEarly = options.review !== true || options.postEarly === true;
+    const link = await appendingLink(context, conun, staged, options);
     const order = {
       program: staged,
       inputs,
-      options,
+      options: { ...options, inStream: link },
       out: undefined,
       sending: given.signal,
       review,
@@ -92,16 +90,27 @@ export async function streamCommand(given: Context, program: string, options: St
       throw postingFailed(context, conun, error);
     });
     if (job === undefined) return;
+    const names = await readNames(job.client, undefined);
     const guarantee = guaranteeText(
       guaranteeOf(job.spec, { ...loaded.traits, isPrivate: options.private }),
       job.spec,
-      await readNames(job.client, undefined),
+      names,
     );
-    // The reader may end this command as soon as it has the id.
-    await updateRecord(job.id, { program: programName(program, options), imports }).finally(() =>
-      tell(context, { event: "posted", jobId: job.id, guarantee, pool: decodeExtension(job.spec).pool }),
-    );
-    await forgetCheckpoint(inputs, program);
+    const { pool } = decodeExtension(job.spec);
+    const trusted =
+      (options.check === undefined && trustedPoolIn(names.directory, job.spec) !== undefined) || undefined;
+    const announce = async (): Promise<void> => {
+      // The reader may end this command as soon as it has the id.
+      await updateRecord(job.id, { program: programName(program, options), imports }).finally(() =>
+        tell(context, { event: "posted", jobId: job.id, guarantee, pool, trusted, appends: link && true }),
+      );
+      await forgetCheckpoint(inputs, program);
+    };
+    if (link !== undefined) {
+      isComplete = await appendTo(given, { conun, program: staged, first: job, link, reader, announce }, options);
+      return;
+    }
+    await announce();
     const posted = new Set<JobId>([job.id]);
     const onRepost = (repost: Repost): void => void (repost.kind === "posted" && posted.add(repost.jobId));
     const repost = { ...repostOptions(context, options), onRepost };
@@ -141,8 +150,7 @@ export async function tellResults(
     // The reader would use it before it sees the error.
     if (isDisputed && result.doubt === "unverified") return;
     onResult(result, job.id);
-    const output = await outputFields(result, (event) => tell(context, event), context.signal);
-    await tell(context, { event: "result", ...resultFields(result.index, result), ...output });
+    await tellResult(context, result);
   };
   // Without fraud proofs, no result changes while the job closes.
   const complete = async (): Promise<void> => {
@@ -151,10 +159,7 @@ export async function tellResults(
     if (kind === "pool") await tell(context, { event: "progress", text: "closing the job", complete: true });
   };
   const sink = { write, complete, waits: true, streams: true, onDisputed };
-  const bar = {
-    tell: (_: number, text: string) => void tell(context, { event: "progress", text }),
-    end: () => undefined,
-  };
+  const bar = progressEvents(context);
   let hasReposted = false;
   const onRepost = (repost: Repost): void => {
     hasReposted = true;
@@ -184,60 +189,4 @@ async function mostCost(job: Job, summary: RunSummary, hasReposted: boolean, sig
   const { closed } = await job.state({ signal });
   if (hasReposted || !closed || (await job.longRun({ signal })) !== undefined) return undefined;
   return cost + (await getJob(job.client, { jobId: job.id, signal })).reserved;
-}
-
-/** Warns once of a result with files: events carry only what a task printed. */
-export function fileWarning({ out }: Context): (result: Pick<TaskResult, "output" | "stored">, jobId?: JobId) => void {
-  let hasWarned = false;
-  return ({ output, stored }, jobId) => {
-    const [name] = hasWarned ? [] : (stored ?? splitOutput(output)).files.keys();
-    if (name === undefined) return;
-    hasWarned = true;
-    const advice = `return or print the data instead, or download the files with ${getCommandText(jobId ?? "JOB", undefined)}`;
-    out.note(
-      `warning: a task wrote the file "${printableName(name)}", but files are not delivered with the results; ${advice}`,
-    );
-  };
-}
-
-function resultFields(index: number, result: Pick<TaskResult, "kind" | "code" | "trap" | "steps" | "log" | "reason">) {
-  const log = result.log?.length ? new TextDecoder().decode(result.log) : result.reason;
-  return { index, outcome: outcome(result), steps: result.steps, log };
-}
-
-/** That nobody reads any more is heard by {@link watchReader}. */
-export const tell = ({ out }: Context, event: Readonly<Record<string, unknown>>): Promise<void> =>
-  out.raw(Buffer.from(`${toJson(event)}\n`)).catch(() => undefined);
-
-interface Reader extends Disposable {
-  readonly gone: AbortSignal;
-  /** Resolves when the reader writes `y`, which at any other time cancels like every byte. */
-  approval(signal: AbortSignal): Promise<void>;
-}
-
-/** Hears when the reader wants no more, or has died. A broken pipe does not end this command, which has a job to cancel. */
-export function watchReader(): Reader {
-  const gone = new AbortController();
-  stopWaitingOn(gone.signal);
-  const leave = (): void => gone.abort(cliError("INTERRUPTED", "Cancelled through standard input; nothing was spent."));
-  let approve: (() => void) | undefined;
-  const hear = (data: Buffer): void => {
-    (data.toString() === "y" && approve !== undefined ? approve : leave)();
-    approve = undefined;
-  };
-  const approval = (signal: AbortSignal): Promise<void> =>
-    new Promise((resolve, reject) => {
-      signal.throwIfAborted();
-      signal.addEventListener("abort", () => reject(signal.reason), { once: true });
-      approve = resolve;
-    });
-  process.stdin.on("data", hear).on("end", leave).on("error", leave).resume();
-  if (process.stdin.readableEnded) leave();
-  for (const stream of [process.stdout, process.stderr]) stream.removeAllListeners("error").on("error", leave);
-  const release = (): void => {
-    if (mayStay() && !gone.signal.aborted)
-      process.stdin.off("data", hear).off("end", leave).off("error", leave).pause();
-    else process.stdin.destroy();
-  };
-  return { gone: gone.signal, approval, [Symbol.dispose]: release };
 }

@@ -1,6 +1,7 @@
 import { toBeHex, zeroPadValue } from "ethers";
 import { type ContractName, compiled } from "../../protocol/abi/contracts.ts";
 import { decodeFields } from "../../protocol/abi/decode.ts";
+import { eventWords } from "../../protocol/abi/event-words.ts";
 import type { ContractEvent, EventName, LogPlace } from "../../protocol/events.ts";
 import type { Hex } from "../../protocol/primitives.ts";
 
@@ -20,9 +21,10 @@ export function decodeEvent<C extends ContractName>(
   const item = items.get(log.topics[0] ?? "");
   if (item?.name === undefined || item.type !== "event") return undefined;
   try {
-    const values = codec.decodeEventLog(item.name, log.data, log.topics);
+    const { inputs = [] } = item;
+    const values = eventWords(inputs, log) ?? codec.decodeEventLog(item.name, log.data, log.topics);
     // `PoolCreated` has a field called `name`, which must not replace the event's.
-    const { name: _, ...fields } = decodeFields(item.inputs ?? [], values);
+    const { name: _, ...fields } = decodeFields(inputs, values);
     return { name: item.name, ...fields, log: place } as unknown as ContractEvent<C>;
   } catch {
     return undefined;

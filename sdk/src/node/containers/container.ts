@@ -338,7 +338,11 @@ export class Container {
     // In this order, a file that is deleted meanwhile is not counted twice.
     const deleted = this.#streams ? await deletedBytes(this.#cgroup?.pids() ?? [], this.#streams.input) : 0;
     const spooled = this.#streams?.stdout.fileBytes ?? 0;
-    const written = (await usedBytes(Object.values(this.mounts))) - this.#out.copiedBytes;
+    const { "/out": out, ...others } = this.mounts;
+    // Measuring the sent files may start a process, which takes as long as a short task.
+    const written = this.#out.isUntouched()
+      ? await usedBytes(Object.values(others))
+      : (await usedBytes([out, ...Object.values(others)])) - this.#out.copiedBytes;
     return deleted + spooled + written > this.limits.diskBytes;
   }
 

@@ -47,6 +47,15 @@ interface ImageRecord {
   readonly layers: readonly string[];
 }
 
+/** An entry of Podman's list of layers. */
+interface StoredLayer {
+  readonly id: string;
+  readonly parent?: string;
+  readonly "compressed-diff-digest"?: string;
+  readonly "diff-digest"?: string;
+  readonly "diff-size"?: number;
+}
+
 /** An image that is not evicted until it is released. */
 export interface HeldImage extends ImageRecord {
   release(): Promise<void>;
@@ -92,6 +101,18 @@ export class ImageStore {
       await release();
       throw error;
     }
+  }
+
+  /** The folders of an image's layers, the lowest first. Asking Podman would delay each job by 0.2 seconds. */
+  async layerFolders({ id }: HeldImage): Promise<string[]> {
+    const image = (await this.#listed<{ id: string; layer?: string }>("images")).find((one) => one.id === id);
+    if (image === undefined) throw new HostFailure("host-broken", "The image is no longer in this machine's store.");
+    const parents = new Map((await this.#layers()).map((layer) => [layer.id, layer.parent]));
+    const folders: string[] = [];
+    for (let layer = image.layer; layer !== undefined; layer = parents.get(layer)) {
+      folders.unshift(this.#path("store", "overlay", layer, "diff"));
+    }
+    return folders;
   }
 
   /** Resolves when no import is under way, including one whose caller has given up. */
@@ -187,7 +208,7 @@ export class ImageStore {
     return [...new Map(missing.map((layer) => [blobName(layer), layer])).values()];
   }
 
-  #layers(): Promise<{ "compressed-diff-digest"?: string; "diff-digest"?: string; "diff-size"?: number }[]> {
+  #layers(): Promise<StoredLayer[]> {
     return this.#listed("layers");
   }
 

@@ -302,7 +302,7 @@ export class ContainerRuntime implements Runtime {
   async #sentFilesOf(image: HeldImage): Promise<SentFiles | undefined> {
     if (!image.settings.Env?.some((entry) => entry.startsWith(`${SENT_VARIABLE}=`))) return undefined;
     try {
-      return await this.#track(findSentFiles(this.#podman, image.id));
+      return await this.#track(this.#images.layerFolders(image).then(findSentFiles));
     } catch (error) {
       await image.release();
       throw asHostFailure(error);

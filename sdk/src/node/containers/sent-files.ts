@@ -3,7 +3,6 @@ import { lstat, opendir, realpath } from "node:fs/promises";
 import { join } from "node:path";
 import { below } from "./folders.ts";
 import { execute, isRoot, NOBODY } from "./host.ts";
-import type { Podman } from "./podman.ts";
 
 /** Where a layer has these files. It may be a link to the layer's /data. */
 export const SENT_FOLDER = "/opt/conun/sent";
@@ -28,12 +27,15 @@ export interface SentFiles {
   readonly areFew: boolean;
 }
 
-/** Finds the files in the layers of an image, and makes the tasks' user their owner. @throws HostFailure */
-export async function findSentFiles(podman: Podman, image: string): Promise<SentFiles> {
-  const driver = await podman.call(["image", "inspect", "--format={{json .GraphDriver.Data}}", image]);
-  const { UpperDir, LowerDir }: { UpperDir: string; LowerDir?: string } = JSON.parse(driver);
+/**
+ * Finds the files in an image, and makes the tasks' user their owner.
+ *
+ * @param layers The folders of its layers, the lowest first.
+ * @throws HostFailure
+ */
+export async function findSentFiles(layers: readonly string[]): Promise<SentFiles> {
   const folders: string[] = [];
-  for (const layer of [UpperDir, ...(LowerDir ? LowerDir.split(":") : [])].reverse()) {
+  for (const layer of layers) {
     const root = await realpath(layer);
     const folder = await realpath(join(root, SENT_FOLDER)).catch(() => "");
     // Any other link in the image could lead to the files of this machine.

@@ -1,5 +1,6 @@
 import type { Hex } from "@conun/vm";
 import * as z from "zod/mini";
+import { mapAtOnce } from "../../concurrent.ts";
 import { encryptBlob } from "../../private/blobs.ts";
 import type { ImageBlob } from "../../runtimes/container-program.ts";
 import { totalSize } from "../../sizes.ts";
@@ -17,7 +18,7 @@ import {
   type StoredImage,
   verified,
 } from "./image.ts";
-import { findOrMake } from "./lock.ts";
+import { withLock } from "./lock.ts";
 import { readRecord, writeRecord } from "./records.ts";
 
 export interface PublishImageOptions extends Following {
@@ -31,6 +32,18 @@ interface Destination {
   keeps(stored: Stored): Promise<boolean>;
   put(open: () => ByteStream): Promise<Stored>;
 }
+
+interface Located {
+  readonly blob: LocalBlob;
+  readonly key: Hex | undefined;
+  /** The key of this machine's record of where the blob is stored. */
+  readonly record: unknown;
+  readonly found: Stored | undefined;
+  find(): Promise<Stored | undefined>;
+}
+
+/** Blobs that the storage is asked about at the same time. Missing ones are sent one after another. */
+const LOOKUPS_AT_ONCE = 4;
 
 const storedSchema = z.object({ cid: z.string(), size: z.int() });
 
@@ -88,14 +101,18 @@ async function transfer(
     }
   }
 
-  async function send(blob: LocalBlob): Promise<ImageBlob> {
-    const { mediaType, digest, size } = blob;
-    const key = blob.isPublic ? undefined : await blobKey?.(digest);
-    const record = ["stored", digest, size, key];
+  async function locate(blob: LocalBlob): Promise<Located> {
+    const key = blob.isPublic ? undefined : await blobKey?.(blob.digest);
+    const record = ["stored", blob.digest, blob.size, key];
     const find = async (): Promise<Stored | undefined> => {
       const known = await readRecord(record, storedSchema);
       return known !== undefined && (await destination.keeps(known)) ? known : undefined;
     };
+    return { blob, key, record, find, found: await find() };
+  }
+
+  async function send({ blob, key, record, find, found }: Located): Promise<ImageBlob> {
+    const { mediaType, digest, size } = blob;
     const put = async (): Promise<Stored> => {
       const made = await destination.put(() =>
         key === undefined ? read(blob) : encryptBlob({ key, size }, read(blob)),
@@ -103,14 +120,14 @@ async function transfer(
       await writeRecord(record, made);
       return made;
     };
-    const stored = await findOrMake(record, { find, make: put }, { onProgress, signal });
+    const stored = found ?? (await withLock(record, { onProgress, signal }, async () => (await find()) ?? put()));
     done += size;
     return { mediaType, digest, size, stored: { cid: stored.cid, size: stored.size }, ...(key && { key }) };
   }
 
   const sent: ImageBlob[] = [];
-  for (const layer of layers) sent.push(await send(layer));
-  return { platform, config: await send(config), layers: sent };
+  for (const located of await mapAtOnce(LOOKUPS_AT_ONCE, [...layers, config], locate)) sent.push(await send(located));
+  return { platform, config: sent.pop() as ImageBlob, layers: sent };
 }
 
 /** Pins an object again. False if the storage lacks it, or takes too long to find all its blocks. */

@@ -17,7 +17,7 @@ export function elementOf(parameter: AbiParameter): AbiParameter | undefined {
 }
 
 /** Decoded parameters as an object by name, in the types that {@link AbiFields} states. */
-export function decodeFields(parameters: readonly AbiParameter[], values: Result): Record<string, unknown> {
+export function decodeFields(parameters: readonly AbiParameter[], values: readonly unknown[]): Record<string, unknown> {
   return Object.fromEntries(parameters.map((parameter, i) => [parameter.name, decodeValue(parameter, values[i])]));
 }
 

@@ -2,6 +2,7 @@
 import type { Hex, JobId } from "../../protocol/primitives.ts";
 import type { JobState } from "../../protocol/state.ts";
 import type { MapOptions } from "../options.ts";
+import { streamSalt } from "../track/stream-link.ts";
 
 /** "retry" in ASCII, the block of the job's posting, and the beginning of its id. Eleven random bytes follow. */
 const RETRY_SALT = /^0x7265747279([0-9a-f]{12})([0-9a-f]{20})/;
@@ -19,9 +20,10 @@ export function retriedBySalt(salt: Hex): { readonly block: number; readonly idP
   return match === null ? undefined : { block: Number(`0x${match[1]}`), idPrefix: match[2] as string };
 }
 
-/** The salt and the options of a job that may be a retry. If a key has decided the salt, the link is the default description. */
-export function withRetryLink(salt: Hex, options: MapOptions): { readonly salt: Hex; readonly options: MapOptions } {
-  const { retryOf, key, description } = options;
+/** The salt and the options of a job that may be in a stream, or a retry. If a key has decided the salt, a retry's link is the default description. */
+export function withLink(salt: Hex, options: MapOptions): { readonly salt: Hex; readonly options: MapOptions } {
+  const { retryOf, key, description, stream } = options;
+  if (stream !== undefined && key === undefined) return { salt: streamSalt(stream, salt), options };
   if (retryOf === undefined) return { salt, options };
   if (key === undefined) return { salt: retrySalt(retryOf, salt), options };
   return { salt, options: { ...options, description: description ?? `Retry of ${retryOf.jobId}` } };

@@ -2,16 +2,24 @@
 import type { PostedJob } from "../../client/events/jobs.ts";
 import type { Hex, JobId } from "../../protocol/primitives.ts";
 import { saltOf } from "../track/salt.ts";
+import { streamKeyOf, streamOfSalt } from "../track/stream-link.ts";
 import { checksKey, repostKey, TRIAL_ATTEMPTS, trialKey } from "./keys.ts";
 import { idPrefixOf, retriedBySalt } from "./retry-link.ts";
 
-/** A `check` may also redo or back up tasks, which only its manifest says. A `retry` has a budget of its own. */
-export type Role = "trial" | "check" | "repost" | "retry" | "segments";
+/**
+ * A `check` may also redo or back up tasks, which only its manifest says. A `retry` has a budget of its own. So has each later job
+ * of a task `stream`, whose parent is the first one.
+ */
+export type Role = "trial" | "check" | "repost" | "retry" | "segments" | "stream";
 
 /** The roles that are paid out of their parent's budget, and are stopped with it. */
 export const DEPENDENT_ROLES: readonly Role[] = ["check", "repost"];
 /** The roles whose cost is on their parent's bill. */
 export const BILLED_ROLES: readonly Role[] = ["trial", ...DEPENDENT_ROLES];
+/** The roles that run their parent's tasks. */
+export const TASK_ROLES: readonly Role[] = [...BILLED_ROLES, "retry", "segments"];
+/** The roles whose cost is on the bill of a task stream. */
+export const STREAM_ROLES: readonly Role[] = [...BILLED_ROLES, "stream"];
 
 /** Numbers of checks that are tried beyond the known ones, because a reader may have missed some postings. */
 const CHECKS_AHEAD = 3;
@@ -24,6 +32,8 @@ export interface Link<Job = TreeJob> {
   readonly parent: TreeJob;
 }
 
+const timeOf = ({ spec }: TreeJob): number => streamOfSalt(spec.salt)?.at ?? 0;
+
 /** Jobs can be added in any order, and lists keep that order. */
 export class JobTree<Job extends TreeJob = TreeJob> {
   readonly #jobs = new Map<JobId, Job>();
@@ -31,6 +41,8 @@ export class JobTree<Job extends TreeJob = TreeJob> {
   /** By requester and salt, or the id prefix in a retry's salt. Anybody can copy a salt, so it never counts alone. */
   readonly #bySalt = new Map<string, Job[]>();
   readonly #salts = new Map<string, Hex>();
+  /** By stream key. */
+  readonly #streams = new Map<Hex, { first: Job; readonly jobs: Job[] }>();
   readonly #attached = new Map<JobId, Link<Job>[]>();
   readonly #unseenChecks = new Map<JobId, number>();
   /** By child. It is built on demand, because it hashes the keys of all jobs. */
@@ -46,6 +58,7 @@ export class JobTree<Job extends TreeJob = TreeJob> {
       this.#jobs.set(jobId, job);
       this.#order.set(jobId, this.#order.size);
       this.#unseenChecks.set(jobId, unseenChecks);
+      this.#addToStream(job);
       this.#links = undefined;
     }
     return this;
@@ -63,6 +76,13 @@ export class JobTree<Job extends TreeJob = TreeJob> {
     return this.#jobs.get(jobId);
   }
 
+  /** The added jobs of a job's task stream, oldest first. Empty if it is in none. */
+  streamOf({ spec }: Pick<TreeJob, "spec">): Job[] {
+    const key = streamKeyOf(spec);
+    const jobs = key && this.#streams.get(key)?.jobs;
+    return jobs?.toSorted((a, b) => timeOf(a) - timeOf(b)) ?? [];
+  }
+
   /** The link of an added job to its parent. */
   linkOf({ jobId }: TreeJob): Link<Job> | undefined {
     this.#links ??= new Map(
@@ -73,7 +93,8 @@ export class JobTree<Job extends TreeJob = TreeJob> {
 
   /** @param roles Default: all. */
   childrenOf(parent: TreeJob, roles?: readonly Role[]): Link<Job>[] {
-    const links = [...this.#saltedChildrenOf(parent), ...(this.#attached.get(parent.jobId) ?? [])];
+    const attached = this.#attached.get(parent.jobId) ?? [];
+    const links = [...this.#saltedChildrenOf(parent), ...this.#streamChildrenOf(parent), ...attached];
     return this.#sorted(links.filter(({ role }) => roles?.includes(role) ?? true));
   }
 
@@ -86,6 +107,22 @@ export class JobTree<Job extends TreeJob = TreeJob> {
     }
     found.delete(root.jobId);
     return this.#sorted([...found.values()]);
+  }
+
+  #addToStream(job: Job): void {
+    const key = streamKeyOf(job.spec);
+    if (key === undefined) return;
+    const stream = this.#streams.get(key) ?? { first: job, jobs: [] };
+    if (timeOf(job) < timeOf(stream.first)) stream.first = job;
+    stream.jobs.push(job);
+    this.#streams.set(key, stream);
+  }
+
+  #streamChildrenOf(parent: TreeJob): Link<Job>[] {
+    const key = streamKeyOf(parent.spec);
+    const stream = key && this.#streams.get(key);
+    if (stream === undefined || stream.first.jobId !== parent.jobId) return [];
+    return stream.jobs.filter((job) => job !== stream.first).map((job) => ({ job, role: "stream", parent }));
   }
 
   #saltedChildrenOf(parent: TreeJob): Link<Job>[] {

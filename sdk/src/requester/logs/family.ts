@@ -6,7 +6,7 @@ import { isPrivate } from "../../private/spec.ts";
 import type { JobId } from "../../protocol/primitives.ts";
 import { readTree, treeJobOf } from "../children/find.ts";
 import { sameTasks } from "../children/same.ts";
-import { BILLED_ROLES, DEPENDENT_ROLES, type JobTree, type Role } from "../children/tree.ts";
+import { BILLED_ROLES, DEPENDENT_ROLES, type JobTree, type Role, TASK_ROLES } from "../children/tree.ts";
 import type { Backup } from "../pools/backup-plan.ts";
 import { type CheckRecord, decodeRecord } from "../pools/record.ts";
 import { getJobState } from "../track/job-state.ts";
@@ -72,15 +72,15 @@ export class JobFamily {
   /** Appends the new children of a job that has been read. The original's turn reads the tree for all. */
   async findChildren(parent: LogSource): Promise<void> {
     if (this.#records.has(parent)) return;
-    const { isBrief, signal } = this.#options;
+    const { isBrief, tree, signal } = this.#options;
     const { job, purpose } = parent.parts;
     const block = parent.state?.block;
     let searched = this.#searched;
     if (searched === undefined || (purpose === "task" && searched.block !== block)) {
-      searched = { block, tree: await readTree(job, searched ? DEPENDENT_ROLES : BILLED_ROLES, signal) };
+      searched = { block, tree: tree ?? (await readTree(job, searched ? DEPENDENT_ROLES : BILLED_ROLES, signal)) };
     }
     // A summary covers only the retries whose results the run has delivered.
-    for (const { job: posted, role } of searched.tree.childrenOf(treeJobOf(job), isBrief ? BILLED_ROLES : undefined)) {
+    for (const { job: posted, role } of searched.tree.childrenOf(treeJobOf(job), isBrief ? BILLED_ROLES : TASK_ROLES)) {
       if (this.#known.has(posted.jobId)) continue;
       await this.#addChild(parent, this.#access.open(posted), role).catch((error: unknown) => {
         // Its manifest has expired, or it is a private retry of a public job.

@@ -1,5 +1,7 @@
+import type { PostedJob } from "../../client/events/jobs.ts";
 import type { TaskEnd } from "../../logs/chunk.ts";
 import type { Address, JobId } from "../../protocol/primitives.ts";
+import type { JobTree } from "../children/tree.ts";
 
 export interface LogOptions {
   /** Only this task, counted from 0. */
@@ -10,6 +12,8 @@ export interface LogOptions {
   readonly text?: boolean | undefined;
   /** @internal For a summary: waits neither for late logs nor for silent services, and may skip ends without warnings. */
   readonly isBrief?: boolean | undefined;
+  /** @internal The requester's jobs, for a caller that reads the logs of many. */
+  readonly tree?: JobTree<PostedJob> | undefined;
   /** The job's retries, as in its `RunRecord`. Others are found on chain, unless they were posted with a key. */
   readonly retries?: readonly { readonly jobId: string; readonly tasks: readonly number[] }[] | undefined;
   readonly signal?: AbortSignal | undefined;

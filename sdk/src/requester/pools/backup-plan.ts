@@ -90,7 +90,13 @@ function attemptsOf(
   });
 }
 
-export function planBackups(state: JobState, posted: readonly Backup[], available: Availability): BackupPlan {
+/** @param isClosedEarly Whether the job was closed in the expectation of its last reveals. */
+export function planBackups(
+  state: JobState,
+  posted: readonly Backup[],
+  available: Availability,
+  isClosedEarly = false,
+): BackupPlan {
   const { backups } = coverageOf(state, posted);
   const lacksResult = (task: number): boolean => !backups.has(task);
   const held = [...state.batches.values()].filter((batch) => holdersOf(batch).length > 0);
@@ -98,8 +104,9 @@ export function planBackups(state: JobState, posted: readonly Backup[], availabl
   const barred = reopened.filter((batch) => isBarredForAll(batch, available));
   const hasUntouched = BigInt(state.batches.size) < batchCount(state.spec);
   const hasFree = new Set([...state.batches.keys(), ...(available.leased ?? [])]).size < batchCount(state.spec);
-  // While the job has free batches, members are busy with those. A closed job was cancelled, or has its results.
-  const stranded = state.closed || hasFree ? [] : [...strandedBatches(state, available.offline), ...barred];
+  // While the job has free batches, members are busy with those. Any other closed job was cancelled, or has its results.
+  const isOver = state.closed && !isClosedEarly;
+  const stranded = isOver || hasFree ? [] : [...strandedBatches(state, available.offline), ...barred];
   const wanted = new Set(stranded.flatMap(tasksOf).filter(lacksResult));
   const attempts = Map.groupBy(
     posted.flatMap((backup) => attemptsOf(backup, available)),

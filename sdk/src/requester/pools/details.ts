@@ -11,8 +11,16 @@ import { withStoredOutput } from "./stored-results.ts";
  * no log, because a replay gives it.
  */
 export function withDetails(result: TaskResult, traits: ProgramTraits, source: FileSource): TaskResult {
+  const isStored = !traits.isDeterministic && hasStoredOutput(result);
+  return isStored ? withStoredOutput(result, traits, source) : withFailure(result, traits);
+}
+
+/** The same for a result that has no stored files. */
+export function withFailure<Result extends Omit<TaskResult, "batch" | "root" | "final">>(
+  result: Result,
+  traits: ProgramTraits,
+): Result {
   if (traits.isDeterministic || !hasFailed(result)) return result;
-  if (hasStoredOutput(result)) return withStoredOutput(result, traits, source);
   const { output, log } = splitLog(result);
   const reason = exceededLimit(result);
   return {

@@ -1,11 +1,12 @@
 /** Starts spot checks while their job still runs. The inquiry at its end compares their answers. */
+import { sleep } from "../../abort.ts";
 import { ConunError } from "../../errors/error.ts";
 import { current } from "../../protocol/batch.ts";
 import { type Address, address } from "../../protocol/primitives.ts";
 import type { BatchState, JobState } from "../../protocol/state.ts";
 import { wasStopped } from "../children/stop.ts";
 import type { TaskResult } from "../track/outputs.ts";
-import { isAllRevealed } from "../track/progress.ts";
+import { isAllRevealed, progressOf } from "../track/progress.ts";
 import type { CheckOptions } from "../verify/options.ts";
 import { absentAmong } from "./absent.ts";
 import { authorsOf } from "./authors.ts";
@@ -18,6 +19,9 @@ import { LocalRuns } from "./local-runs.ts";
 import { announce } from "./opinions.ts";
 import { inParts } from "./record.ts";
 import type { StreamedResults } from "./streamed-results.ts";
+
+/** Nothing waits for a check while its job runs. */
+const ANSWER_POLL_MS = 2_000;
 
 interface Parts {
   readonly pool: PoolJob;
@@ -119,7 +123,8 @@ export class EarlyChecks {
   }
 
   async #closeWhenAnswered({ job }: CheckJob, signal: AbortSignal): Promise<void> {
-    await job.wait({ signal, until: isAllRevealed });
+    while (!isAllRevealed(progressOf(await job.state({ signal }), Number.NEGATIVE_INFINITY)))
+      await sleep(ANSWER_POLL_MS, signal);
     await job.leave({ closeOnly: true, maxFeePerGas: this.#parts.options.maxFeePerGas });
   }
 }

@@ -3,7 +3,7 @@ import type { Progress } from "../track/progress.ts";
 import type { JobView } from "../types/job-view.ts";
 
 /**
- * A listener for each poll of a check. It starts to close the job once all results are committed, so that closing
+ * A listener for each poll of a job. It starts to close the job once all results are committed, so that closing
  * shares a block with the last reveal. The caller must still `leave` the job, which waits for this and repeats it if it failed.
  *
  * @returns Whether closing has started.

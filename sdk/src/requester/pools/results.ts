@@ -1,4 +1,5 @@
 /** The checked results of a job that rests on trust in a pool. Loaded on demand. */
+import { abortable } from "../../abort.ts";
 import { failure } from "../../errors/failure.ts";
 import { isLost, OPEN_OUTPUT_LIMIT } from "../../files/stored-output.ts";
 import { getPoolMembers } from "../../pools/read.ts";
@@ -10,6 +11,7 @@ import type { ProgramTraits } from "../../runtimes/runtime.ts";
 import { readNames } from "../../status/names.ts";
 import { connections } from "../children/connection.ts";
 import { isCutOff } from "../local/short-run.ts";
+import { mayBeLeased } from "../track/leases.ts";
 import type { TaskResult } from "../track/outputs.ts";
 import { isAllRevealed, progressOf } from "../track/progress.ts";
 import type { ResultsOptions } from "../types/results-options.ts";
@@ -61,12 +63,11 @@ interface JobFacts {
 }
 
 async function factsOf({ job }: PoolJob, { share }: CheckOptions, signal: AbortSignal | undefined): Promise<JobFacts> {
-  const [traits, state, names] = await Promise.all([
+  const [traits, state, isTrusted] = await Promise.all([
     job.traits({ signal }),
     job.state({ signal }),
-    share === undefined ? readNames(job.client, signal) : undefined,
+    share === undefined && abortable(mayBeLeased(job.client, job.spec), signal),
   ]);
-  const isTrusted = names?.isTrusted(decodeExtension(job.spec).pool) === true;
   return { traits, isTrusted, isRunning: !isAllRevealed(progressOf(state, Number.NEGATIVE_INFINITY)) };
 }
 
@@ -162,13 +163,15 @@ class PoolChecks {
     if (!mayDraw || !(isDeterministic || jobs.canPost)) return;
     const tasks = Number(pool.job.spec.taskCount);
     const { streamed } = this;
-    const complete = isDeterministic ? undefined : streamed?.complete;
-    const running = complete === undefined ? signal : AbortSignal.any([signal, complete]);
+    const ended = streamed === undefined ? signal : AbortSignal.any([signal, streamed.complete]);
+    const draw = this.#isTrusted ? shareOfJob(tasks) : shareOfEachMember(tasks, this.#share);
     this.#early = new EarlyChecks({ pool, jobs, options, isDeterministic, streamed });
-    await this.#early.run(this.#isTrusted ? shareOfJob(tasks) : shareOfEachMember(tasks, this.#share), running);
-    if (!running.aborted) await new Promise((resolve) => running.addEventListener("abort", resolve));
+    await this.#early.run(draw, isDeterministic ? signal : ended);
+    if (!ended.aborted) await new Promise((resolve) => ended.addEventListener("abort", resolve));
     // Stopping them takes blocks, as recording the last results does. The inquiry repeats it if it fails.
-    if (complete?.aborted) await jobs.stopSamples().catch(() => undefined);
+    if (streamed?.complete.aborted !== true) return;
+    const write = { signal: this.#signal, maxFeePerGas: options.maxFeePerGas };
+    await Promise.allSettled([jobs.stopSamples(), this.backups.closeEarly(signal, write)]);
   }
 
   /** Checks the revealed results. @param timeout Seconds for which outputs are waited for. */

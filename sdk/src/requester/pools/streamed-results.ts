@@ -1,30 +1,17 @@
 /** Hands out a trusted lab's results before the chain has them, and compares the two afterwards. */
-import { toHex } from "@conun/vm";
-import { decodeBase64 } from "ethers";
-import { eitherSignal, sleep } from "../../abort.ts";
-import { signerOfMessage } from "../../files/protocol.ts";
-import { fetchStreamed } from "../../mailbox/http.ts";
-import { LEASE_SECONDS, resultMessage, type SignedResult } from "../../mailbox/protocol.ts";
-import { getPoolWorkers, type PoolWorker } from "../../pools/workers.ts";
+import { eitherSignal } from "../../abort.ts";
 import { UNDECRYPTABLE } from "../../private/spec.ts";
-import { untouched } from "../../protocol/batch.ts";
 import { decodeExtension } from "../../protocol/extension.ts";
-import { type Address, type ResultRoot, sameAddress } from "../../protocol/primitives.ts";
-import { bundleTree, decodeOutputsBundle } from "../../storage/codec/outputs-bundle.ts";
+import type { Address } from "../../protocol/primitives.ts";
 import { isCutOff } from "../local/short-run.ts";
-import { bytesOf, type Candidate, type TaskResult, taskResults } from "../track/outputs.ts";
+import { bytesOf, type Candidate, type TaskResult } from "../track/outputs.ts";
+import { receiveResults, type StreamedBatch } from "../track/receive.ts";
 import type { PoolJob } from "./job.ts";
 
 /** Of results that wait for the chain's record. Beyond it, further ones are not streamed. */
 const WAITING_BYTES = 64 * 2 ** 20;
-/** Results that arrive in quick succession share a request. */
-const PAUSE_MS = 100;
 
-interface Received {
-  readonly member: Address;
-  readonly root: ResultRoot;
-  /** As signed: those of a private job are encrypted. */
-  readonly published: readonly TaskResult[];
+interface Received extends StreamedBatch {
   readonly results: readonly TaskResult[];
 }
 
@@ -123,43 +110,16 @@ export class StreamedResults {
     return true;
   }
 
-  /** Ends only with the signal's reason. Whatever fails here comes from the chain instead. */
+  /** Ends only with the signal's reason. */
   async *#receive(signal: AbortSignal): AsyncGenerator<Received, never, undefined> {
-    const { job } = this.#pool;
-    let workers: readonly PoolWorker[] | undefined;
-    for (let cursor = 0; ; await sleep(PAUSE_MS, signal)) {
-      try {
-        workers ??= await getPoolWorkers(job.client, { pool: decodeExtension(job.spec).pool, signal });
-        const page = await fetchStreamed(job, cursor, signal);
-        cursor = page.cursor;
-        for (const result of page.results) {
-          const received = await this.#verify(result, workers, signal).catch(() => undefined);
-          if (received !== undefined) yield received;
-        }
-      } catch {
-        await sleep(1000 * LEASE_SECONDS.renewal, signal);
-      }
-    }
-  }
-
-  async #verify(
-    signed: SignedResult,
-    workers: readonly PoolWorker[],
-    signal: AbortSignal,
-  ): Promise<Received | undefined> {
     const { job, decrypt } = this.#pool;
-    const batch = untouched(job.spec, BigInt(signed.batch));
-    const bundle = decodeOutputsBundle(decodeBase64(signed.bundle));
-    const isWhole = bundle.firstTask === Number(batch.firstTask) && bundle.results.length === batch.count;
-    if (!isWhole || this.#seen.has(batch.batch)) return undefined;
-    const root = toHex(bundleTree(bundle).root) as ResultRoot;
-    const signer = signerOfMessage(resultMessage(job.id, signed.batch, root), signed.signature);
-    const member = workers.find(({ operator }) => sameAddress(operator, signer))?.owner;
-    const candidate = { batch, root, final: false };
-    const published = taskResults(candidate, bundle.results);
-    const results = await decrypt(candidate, published, signal);
+    const batches = receiveResults(job, decodeExtension(job.spec).pool, signal);
     // The checks hold such results back anyway.
-    const isHeld = results.some((result) => isCutOff(result) || result.trap === UNDECRYPTABLE);
-    return member === undefined || isHeld ? undefined : { member, root, published, results };
+    const isHeld = (result: TaskResult): boolean => isCutOff(result) || result.trap === UNDECRYPTABLE;
+    for (;;) {
+      const { value: streamed } = await batches.next();
+      const results = await decrypt(streamed, streamed.published, signal).catch(() => undefined);
+      if (results !== undefined && !results.some(isHeld)) yield { ...streamed, results };
+    }
   }
 }

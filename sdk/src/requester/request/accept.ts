@@ -46,6 +46,7 @@ const KNOWN: Record<DataOption, true | readonly string[]> = {
   seed: true,
   seeding: true,
   signal: true,
+  stream: true,
   taskCount: true,
   timeouts: ["match", "execute", "verify"],
   tolerance: true,

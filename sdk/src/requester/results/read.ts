@@ -11,7 +11,7 @@ import { HeldResults } from "./held-results.ts";
 const WAITING_BYTES = 128 * 2 ** 20;
 
 /** A job whose results are read. */
-export interface FollowedJob extends Pick<CheckedJob, "id" | "spec" | "source" | "runtime"> {
+export interface FollowedJob extends Pick<CheckedJob, "id" | "spec" | "source" | "runtime" | "lab"> {
   /** Its state at each look at the chain, without end. */
   readonly looks: (signal: AbortSignal) => AsyncIterator<Look>;
   readonly fetch: (...asked: [...Parameters<DownloadsOptions["fetch"]>, AbortSignal]) => Promise<readonly TaskResult[]>;
@@ -67,6 +67,14 @@ export async function* readResults(
     fetch: (batch, root) => downloads.again(batch, root),
   };
   const checker = check === false ? undefined : new SpotChecker(checked, check);
+  const revealed = new AbortController();
+  let isReceiving = false;
+  const receive = async (): Promise<void> => {
+    isReceiving = true;
+    for await (const batch of job.lab?.receive?.(AbortSignal.any([signal, revealed.signal])) ?? []) {
+      if (readyBytes < WAITING_BYTES) checker?.preview(batch);
+    }
+  };
   const looks = job.looks(signal);
   let next: PromiseSettledResult<IteratorResult<Look>> | "asked" | undefined;
   let isDone = false;
@@ -80,6 +88,9 @@ export async function* readResults(
         const batches = downloads.see(state);
         held?.see(batches);
         checker?.see(state, batches, progress);
+        // Not before the first look, which shows the workers that have been refuted.
+        if (isAllRevealed(progress)) revealed.abort();
+        else if (!isReceiving) receive().catch(() => undefined);
         [isDone, next] = [progress.done || (untilRevealed && isAllRevealed(progress)), undefined];
         isDone ||= backsUpOffline && checker?.isBackedUp === true;
       }

@@ -12,6 +12,7 @@ import type { ResultsOptions } from "../types/results-options.ts";
 import type { CheckOptions } from "../verify/options.ts";
 import type { FollowedJob } from "./read.ts";
 import { readResults } from "./read.ts";
+import { trustedLabOf } from "./trusted-lab.ts";
 
 export interface ReaderParts {
   readonly job: JobView;
@@ -35,7 +36,7 @@ export class ResultReader {
    *
    * @param checksEarly Whether final results are checked as soon as they are revealed, in time for a challenge.
    */
-  read(options: ResultsOptions, checksEarly = false, known?: KnownResults): AsyncIterable<TaskResult> {
+  async *read(options: ResultsOptions, checksEarly = false, known?: KnownResults): AsyncIterable<TaskResult> {
     const { job, tracker, data, tried, trial } = this.#parts;
     const { final = true, check = {}, untilRevealed = false, signal, timeouts = {} } = options;
     const followed: FollowedJob = {
@@ -43,6 +44,7 @@ export class ResultReader {
       spec: job.spec,
       source: data.source(),
       runtime: runtimeOf(job.client),
+      lab: await trustedLabOf(job, options),
       looks: (either) => tracker.follow({ ...options, signal: either }, true),
       fetch: (candidate, hints, either) => {
         const published = known?.(candidate);
@@ -52,7 +54,7 @@ export class ResultReader {
       },
     };
     const checking = check && { ...check, tried: check.tried ?? tried, running: check.running ?? trial?.running };
-    return readResults(followed, {
+    yield* readResults(followed, {
       final,
       checksEarly,
       untilRevealed,

@@ -6,10 +6,10 @@ import { throughOutage } from "../../outages/retry.ts";
 import { keeperOf } from "../../protocol/keeper.ts";
 import type { JobState } from "../../protocol/state.ts";
 import type { Storages } from "../../storage/storages.ts";
-import { awaitClaims } from "../track/leases.ts";
 import type { JobTracker } from "../track/tracker.ts";
 import type { WaitOptions } from "../track/waiting.ts";
 import { retryOptionsOf } from "../track/waiting.ts";
+import { awaitClaims, type CloseOptions } from "./await-claims.ts";
 import type { ClaimOptions } from "./claims.ts";
 import { Claims } from "./claims.ts";
 import { bringReceipts } from "./receipts.ts";
@@ -44,13 +44,16 @@ export class Settlement {
   }
 
   /** Closes the job, settles what is due, and refunds what is free. @returns The state after that. */
-  async end(options: ClaimOptions, claims: Claims = new Claims(this.#client, options)): Promise<JobState> {
+  async end(
+    options: ClaimOptions & CloseOptions,
+    claims: Claims = new Claims(this.#client, options),
+  ): Promise<JobState> {
     const state = await this.#inTurn(options, () => this.#endNow(options));
     await claims.moveOn(state);
     return state;
   }
 
-  async close(options: WriteOptions): Promise<void> {
+  async close(options: CloseOptions): Promise<void> {
     await this.#inTurn(options, async () => {
       const closedAt = await closeOnce(this.#client, await this.#stateToClose(options), options);
       return this.#tracker.stateSince(closedAt, options);
@@ -72,13 +75,11 @@ export class Settlement {
     return ended;
   }
 
-  async #stateToClose(options: WriteOptions): Promise<JobState> {
-    const state = await this.#tracker.state(options);
-    await awaitClaims(this.#client, state, () => this.#tracker.state(options), options.signal);
-    return state;
+  #stateToClose(options: CloseOptions): Promise<JobState> {
+    return awaitClaims(this.#client, () => this.#tracker.state(options), options);
   }
 
-  async #endNow(options: WriteOptions): Promise<JobState> {
+  async #endNow(options: CloseOptions): Promise<JobState> {
     const settling = new Settling(this.#client, options);
     let state = await this.#stateToClose(options);
     for (let movedAt = 1; movedAt > 0; ) {

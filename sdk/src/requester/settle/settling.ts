@@ -14,7 +14,6 @@ import type { JobSpec } from "../../protocol/market.ts";
 import { hasMembers } from "../../protocol/own-chain.ts";
 import { BlockPace } from "../../protocol/pace.ts";
 import { type Address, type Hex, sameAddress } from "../../protocol/primitives.ts";
-import { batchCount } from "../../protocol/spec.ts";
 import type { BatchState, JobState } from "../../protocol/state.ts";
 import { mayRestOnPool } from "../../runtimes/guarantee.ts";
 import { unlessDone } from "../track/late.ts";
@@ -29,6 +28,8 @@ import { wasPrepaid } from "./was-prepaid.ts";
 const SETTLED_AT_ONCE = 20;
 /** Requests, or transactions that end one claim each, at the same time. */
 const AT_ONCE = 8;
+/** What a worker needs beside the window, to reveal a committed batch and to settle it. */
+const SETTLING_SECONDS = 5;
 
 /** Moves a job's batches on, as soon as each can move and nobody else does it. */
 export class Settling {
@@ -41,8 +42,8 @@ export class Settling {
   readonly #settled: Patience;
   /** Has workers go first who take over what others have left. */
   readonly #left: Patience;
-  /** Delays asking whether a batch can be settled. */
-  readonly #asked: Patience;
+  /** When each batch was first seen with a result, in Unix seconds of the chain. */
+  readonly #computedAt = new Map<bigint, number>();
   readonly #pace: BlockPace;
   readonly #standstill: Standstill;
   #ready: readonly BatchState[] = [];
@@ -56,7 +57,6 @@ export class Settling {
     this.#standstill = new Standstill(this.#pace);
     this.#overdue = new Overdue(client, this.#pace);
     this.#settled = new Patience(client.pollingMs, this.#pace);
-    this.#asked = new Patience(client.pollingMs, this.#pace);
     this.#left = new Patience(client.pollingMs, this.#pace);
   }
 
@@ -78,13 +78,8 @@ export class Settling {
         (batch) => (batch.status === "open" || batch.status === "revealed") && current(batch).some(isHeld),
       );
       const computed = open.filter((batch) => !isSingle || stageOf(batch, now) !== "claimed");
-      const overdue = this.#asked.over(computed);
-      // A leased batch looks untouched on chain.
-      const mayBeLeased = isSingle && !isOver(state, now) && state.batches.size < batchCount(state.spec);
-      const isRunning = computed.length < open.length || mayBeLeased;
-      // While tasks run, their workers settle nearly every batch before it is worth a request. Other chains may make
-      // no later block at which to ask.
-      const held = isRunning && hasMembers(this.#client.deployment) ? overdue : computed;
+      // Other chains may make no later block at which to ask.
+      const held = isSingle && hasMembers(this.#client.deployment) ? this.#pastWindow(state, computed, now) : computed;
       const ready = new Set(isSingle ? this.#ready : []);
       const reasons = await mapAtOnce(AT_ONCE, held, async (batch) =>
         ready.has(batch) ? undefined : this.#whyNotYet(state, batch, now),
@@ -107,6 +102,17 @@ export class Settling {
     }
     const blocks = await mapAtOnce(AT_ONCE, ended, (batch) => this.#expire(state, batch));
     return Math.max(last, ...blocks);
+  }
+
+  /** The batches whose window may be over. Their workers settle nearly all others before they are worth a request. */
+  #pastWindow({ spec }: JobState, computed: readonly BatchState[], now: number): BatchState[] {
+    // At the first look, nothing is known about their age.
+    const since = this.#seenAt === undefined ? Number.NEGATIVE_INFINITY : now;
+    return computed.filter(({ batch }) => {
+      const computedAt = this.#computedAt.get(batch) ?? since;
+      this.#computedAt.set(batch, computedAt);
+      return now >= computedAt + spec.challengeWindow + SETTLING_SECONDS;
+    });
   }
 
   /** Whether something that the job waits for is over at a later time. */

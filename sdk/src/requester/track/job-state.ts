@@ -97,7 +97,7 @@ function readerOf(client: Client, { jobId, from, fromBlock, batch }: GetJobState
 }
 
 /** Collects events into a job's state. */
-class JobBuilder {
+export class JobBuilder {
   readonly #client: Client;
   #base: JobState | undefined;
   readonly #batches: Map<bigint, BatchState>;

@@ -1,40 +1,40 @@
 /** What a requester needs to know of the leases in a trusted lab. Loaded on demand. */
-import { sleep } from "../../abort.ts";
 import type { Client } from "../../client/client.ts";
-import { announceClosing, fetchLeased, type Lease } from "../../mailbox/http.ts";
-import { decodeExtension } from "../../protocol/extension.ts";
+import { fetchLeased, type Lease } from "../../mailbox/http.ts";
+import { trustedPoolIn } from "../../mailbox/trust.ts";
 import type { JobSpec } from "../../protocol/market.ts";
-import { batchCount } from "../../protocol/spec.ts";
 import type { JobState } from "../../protocol/state.ts";
-import { mayRestOnPool } from "../../runtimes/guarantee.ts";
 import { readNames } from "../../status/names.ts";
-import { hasStopRequest } from "../../storage/http/stops.ts";
 import { progressOf, progressWithLeases } from "./progress.ts";
 
 /** Milliseconds for which it is believed that a pool is trusted or is not, and that these batches are leased. */
 const FRESH_MS = { trust: 10_000, leases: 1_000 } as const;
-/** How long closing a job waits for the claims of its running batches. */
-const CLAIMS_MS = 20_000;
 
 const trust = new WeakMap<Client, { readonly at: number; readonly names: ReturnType<typeof readNames> }>();
 
-/** Whether workers may run a job's batches without claiming them. */
-export async function mayBeLeased(client: Client, spec: JobSpec): Promise<boolean> {
-  if (!mayRestOnPool(spec)) return false;
+/** The pool of the trusted lab whose rules a job follows, if it does. */
+export async function trustedPoolOf(client: Client, spec: JobSpec): Promise<number | undefined> {
   let known = trust.get(client);
   if (known === undefined || performance.now() > known.at + FRESH_MS.trust) {
     known = { at: performance.now(), names: readNames(client, undefined) };
     trust.set(client, known);
   }
-  return (await known.names).isTrusted(decodeExtension(spec).pool);
+  return trustedPoolIn((await known.names).directory, spec);
 }
+
+/** Whether workers may run a job's batches without claiming them. */
+export const mayBeLeased = async (client: Client, spec: JobSpec): Promise<boolean> =>
+  (await trustedPoolOf(client, spec)) !== undefined;
+
+export const hasUnclaimedBatches = (state: JobState): boolean =>
+  !state.closed && progressOf(state, Infinity).waiting > 0;
 
 /** Who runs which batches, some of which may be claimed by now; none if the mailbox does not answer. */
 export async function leasesOf(client: Client, state: JobState, signal?: AbortSignal): Promise<readonly Lease[]> {
-  const { jobId: id, hint, spec, closed } = state;
-  if (closed || progressOf(state, Infinity).waiting === 0 || !(await mayBeLeased(client, spec))) return [];
-  const leases: readonly Lease[] = await fetchLeased({ id, hint }, signal).catch(() => []);
-  return leases.filter(({ batch }) => batch < batchCount(spec));
+  const { jobId: id, hint, spec } = state;
+  if (!hasUnclaimedBatches(state) || !(await mayBeLeased(client, spec))) return [];
+  const list = await fetchLeased({ id, hint, spec }, signal).catch(() => undefined);
+  return list?.leases ?? [];
 }
 
 export async function leasedBatches(client: Client, state: JobState, signal?: AbortSignal): Promise<readonly bigint[]> {
@@ -43,7 +43,11 @@ export async function leasedBatches(client: Client, state: JobState, signal?: Ab
 
 /** The number of tasks that workers run without a claim. */
 export async function leasedTasks(client: Client, state: JobState, signal?: AbortSignal): Promise<number> {
-  const leased = await leasedBatches(client, state, signal);
+  return unclaimedTasks(state, await leasesOf(client, state, signal));
+}
+
+export function unclaimedTasks(state: JobState, leases: readonly Lease[]): number {
+  const leased = leases.map(({ batch }) => batch);
   return progressOf(state, 0).waiting - progressWithLeases(state, 0, leased).waiting;
 }
 
@@ -61,21 +65,4 @@ export function watchLeases(client: Client): (state: JobState) => Promise<readon
     leased ??= asking;
     return leased;
   };
-}
-
-/** A closed job takes no claims. So that running tasks finish and are paid, their workers get to claim them first. */
-export async function awaitClaims(
-  client: Client,
-  first: JobState,
-  read: () => Promise<JobState>,
-  signal: AbortSignal | undefined,
-): Promise<void> {
-  const job = { ...first, id: first.jobId };
-  const hasUnclaimed = async (state: JobState): Promise<boolean> => (await leasedTasks(client, state, signal)) > 0;
-  if (client.signer === undefined || !(await hasUnclaimed(first)) || (await hasStopRequest(job, signal))) return;
-  const end = await announceClosing(job, client.signer, signal).then(
-    () => performance.now() + CLAIMS_MS,
-    () => 0,
-  );
-  while (performance.now() < end && (await hasUnclaimed(await read()))) await sleep(FRESH_MS.leases / 4, signal);
 }

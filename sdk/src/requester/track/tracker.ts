@@ -1,4 +1,5 @@
 import { abortable } from "../../abort.ts";
+import { accessHeaders } from "../../access/invitations.ts";
 import type { Client } from "../../client/client.ts";
 import { SHALLOW } from "../../client/events/depth.ts";
 import type { PostedJob } from "../../client/events/jobs.ts";
@@ -12,7 +13,6 @@ import type { JobId } from "../../protocol/primitives.ts";
 import { ZERO_HASH } from "../../protocol/primitives.ts";
 import type { JobState } from "../../protocol/state.ts";
 import { nextLook, pollUntilFound, TOGETHER_MS } from "../../rpc/poll.ts";
-import { mayRestOnPool } from "../../runtimes/guarantee.ts";
 import { getJobState } from "./job-state.ts";
 import type { Candidate } from "./outputs.ts";
 import { candidatesOf, Places } from "./outputs.ts";
@@ -33,9 +33,14 @@ export interface Look {
 /** Seconds, from any start. */
 export const clock = (): number => performance.now() / 1000;
 
+/** While batches are leased and others wait, results come from the mailbox. */
+const LEASED_MS = 1_000;
+
 /** In the middle of a longer job nothing waits for the next block, so it is polled less often. */
-function pollingPause(pollingMs: number, progress: Progress | undefined, seconds: number): number {
-  const isMidway = progress && !progress.closed && progress.waiting > 0 && progress.revealed + progress.settled > 0;
+function pollingPause(pollingMs: number, progress: Progress | undefined, seconds: number, isLeased: boolean): number {
+  if (progress === undefined || progress.closed || progress.waiting === 0) return pollingMs;
+  if (isLeased) return Math.max(pollingMs, LEASED_MS);
+  const isMidway = progress.revealed + progress.settled > 0;
   return isMidway && seconds > 5 ? Math.max(pollingMs, Math.min(5 * pollingMs, 500)) : pollingMs;
 }
 
@@ -122,7 +127,8 @@ export class JobTracker {
     const retrying = retryOptionsOf(this.#client, timeouts);
     const end = clock() + (timeouts.total ?? Infinity);
     const began = clock();
-    const pause = (): number => pollingPause(this.#client.pollingMs, this.#found?.progress, clock() - began);
+    const pause = (): number =>
+      pollingPause(this.#client.pollingMs, this.#found?.progress, clock() - began, this.#leased !== "");
     for (; ; await nextLook(pause(), signal)) {
       const look = await throughOutage(() => this.#lookTogether(signal), signal, retrying).catch((error: unknown) => {
         // Members undo no block. One that lacks the job's is behind, and stays so while their network stands still.
@@ -156,7 +162,8 @@ export class JobTracker {
     // By a later time what was done in between would seem to have run out.
     const block = newest.number === state.block ? newest : await blockAt(this.#client, state.block);
     const now = block?.timestamp ?? this.#found?.now ?? newest.timestamp;
-    if (mayRestOnPool(state.spec)) this.#leasesIn ??= await this.#watchLeases();
+    const isInvited = this.#client.rpc?.health().some(({ url }) => accessHeaders(url).authorization);
+    if (isInvited) this.#leasesIn ??= await this.#watchLeases();
     const leased = (await this.#leasesIn?.(state)) ?? [];
     if (this.#found?.state !== state || this.#found.now !== now || this.#leased !== leased.join()) {
       this.#leased = leased.join();

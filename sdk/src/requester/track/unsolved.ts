@@ -22,7 +22,7 @@ export async function unsolvedError(
   const missing = `${count} of ${tasks} tasks`;
   const options = { details: { jobId: state.jobId, ...details } };
   if (waiting > 0 && (await wasCancelled(client, state))) {
-    const hint = "If they are still wanted, `conun job retry` posts them again.";
+    const hint = `If they are still wanted, \`conun job retry ${state.jobId}\` posts them again.`;
     const isStopped = await wasStoppedByAdministrator(client, { id: state.jobId, spec: state.spec });
     const by = isStopped ? " by the network's administrator" : "";
     return failure("NO_MATCH", `${missing} have no result: the job was cancelled${by}.`, { ...options, hint });

@@ -34,7 +34,7 @@ export interface CheckOptions {
   readonly maxFeePerGas?: bigint | undefined;
   /** Called when a job that checks or redoes tasks is posted. */
   readonly onPosted?: ((posted: PostedCheck) => void) | undefined;
-  /** Called when the checks of a job that rests on trust in a pool have ended. */
+  /** Called when the checks of a job that rests on trust in a pool have ended, or a lab's member has streamed a wrong result. */
   readonly onVerdict?: ((verdict: PoolVerdict) => void) | undefined;
   /** Tasks that were run here before; if left out, those that were measured when this `Job` was posted. */
   readonly tried?: readonly TriedTask[] | undefined;
@@ -42,7 +42,7 @@ export interface CheckOptions {
   readonly running?: ReadonlyMap<number, Promise<TriedTask | undefined>> | undefined;
   /**
    * With `final: false`, holds a batch back until its drawn checks and the earlier ones of its worker have passed. For readers
-   * that cannot take a result back. Final results always wait. In a trusted lab, a container job or a private one waits
+   * that cannot take a result back. Final results always wait. In a trusted lab, the results of its machines wait
    * only if `share` is given.
    */
   readonly wait?: boolean | undefined;
@@ -54,10 +54,14 @@ export interface CheckOptions {
    * is true if left out, unless `post` is false.
    */
   readonly backup?: boolean | undefined;
+  /** @internal Whether the reader closes the job once it has all results. */
+  readonly closesJob?: boolean | undefined;
   /** Called with a batch that is handed out from a backup. */
   readonly onBackup?: ((batch: number) => void) | undefined;
   /** Such batches of an earlier look at the job. They are computed again if the job ends without a result for them. */
   readonly backedUp?: readonly number[] | undefined;
+  /** The root with which an earlier reading delivered a task. If the chain lacks that root, the batch is computed here. */
+  readonly earlierRoot?: ((jobId: JobId, task: number) => string | undefined) | undefined;
   /** Has other workers compute the checks that local threads cannot keep up with. Not used with a `share` of 1. */
   readonly buy?: BuyChecks | undefined;
   /** Owners of workers that are known to have lied, from an earlier look at the job for example. */

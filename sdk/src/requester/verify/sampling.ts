@@ -10,6 +10,12 @@ const NEW_WORKER_DRAWS = 3;
 /** Workers whose first check comes on top of the share, which in a small job is less than one task. */
 const FREE_FIRSTS = 8;
 
+/** In a trusted lab, the share is rounded down and includes the trial's tasks, and members get no first check. */
+interface Trust {
+  readonly members: ReadonlySet<string>;
+  readonly tried: number;
+}
+
 /**
  * Draws the tasks that are computed again: a share of the job's tasks, rounded up, and eight more at most.
  *
@@ -25,6 +31,7 @@ export class Sampling {
   readonly #share: number;
   readonly #random: () => number;
   readonly #isKnown: (task: number) => boolean;
+  readonly #trusted: ReadonlySet<string>;
   /** By batch. */
   readonly #drawn = new Map<number, Set<number>>();
   /** The reserve by batch, and in the order in which it is given up. */
@@ -46,13 +53,16 @@ export class Sampling {
     share: number,
     random: () => number,
     isKnown: (task: number) => boolean = () => false,
+    trust?: Trust,
   ) {
     this.#tasks = Number(spec.taskCount);
     this.#batchSize = spec.batchSize;
     this.#share = share;
     this.#random = random;
     this.#isKnown = isKnown;
-    const all = this.#drawShare();
+    this.#trusted = trust?.members ?? new Set();
+    const count = trust && Math.max(0, Math.floor(share * this.#tasks) - trust.tried);
+    const all = this.#drawShare(count === undefined ? share : count / this.#tasks);
     this.#size = all.length;
     const fixed: number[] = [];
     const phase = this.#below(2);
@@ -72,8 +82,8 @@ export class Sampling {
 
   /** The drawn tasks of a batch that a worker has started, so that they can be computed at the same time. */
   started(worker: string, batch: number): number[] {
-    const record = this.#workers.get(worker);
-    if (record === undefined && this.#drawFirst(batch, false)) this.#workers.set(worker, { draws: 0, first: batch });
+    const needsFirst = !this.#workers.has(worker) && !this.#trusted.has(worker);
+    if (needsFirst && this.#drawFirst(batch, false)) this.#workers.set(worker, { draws: 0, first: batch });
     return [...this.#open(batch)];
   }
 
@@ -86,7 +96,7 @@ export class Sampling {
   arrived(worker: string, batch: number, odd: readonly boolean[], insist = false): number[] {
     const { draws, first } = this.#workers.get(worker) ?? { draws: 0 };
     const needsFirst = draws === 0 && first !== batch && (first === undefined || insist);
-    if (needsFirst) this.#drawFirst(batch, first !== undefined);
+    if (needsFirst && !this.#trusted.has(worker)) this.#drawFirst(batch, first !== undefined);
     const drawn = this.#open(batch);
     const usual = (draws < NEW_WORKER_DRAWS ? RISK.newWorker : 1) * (this.#hasSeenFraud ? RISK.afterFraud : 1);
     for (const [position, isOdd] of odd.entries()) {
@@ -113,13 +123,13 @@ export class Sampling {
   }
 
   /** Each batch gets its share, rounded up or down at random so that the total is right. In the order of the batches. */
-  #drawShare(): number[] {
+  #drawShare(share: number): number[] {
     const size = this.#batchSize;
     const full = Math.floor(this.#tasks / size);
-    const each = Math.floor(size * this.#share);
-    const total = Math.floor(this.#tasks * this.#share + this.#random());
+    const each = Math.floor(size * share);
+    const total = Math.floor(this.#tasks * share + this.#random());
     const rest = this.#tasks - full * size;
-    const ofRest = Math.min(rest, total - each * full, Math.floor(rest * this.#share + this.#random()));
+    const ofRest = Math.min(rest, total - each * full, Math.floor(rest * share + this.#random()));
     const oneMore = this.#choose(Math.min(full, total - each * full - ofRest), full);
     const counts = new Map<number, number>();
     if (each > 0) for (let batch = 0; batch < full; batch++) counts.set(batch, each);

@@ -17,6 +17,7 @@ import { isOutOfSteps, SHORT_STEPS } from "../local/short-run.ts";
 import { publishedLeaves } from "../track/fetch-leaves.ts";
 import { bytesOf, type Candidate, candidateOf, type TaskResult, taskResults } from "../track/outputs.ts";
 import type { Progress } from "../track/progress.ts";
+import type { StreamedBatch, TrustedLab } from "../track/receive.ts";
 import { computeBatch, findWrongTask } from "./batch-review.ts";
 import { Findings } from "./findings.ts";
 import { LocalResults } from "./local-results.ts";
@@ -27,6 +28,7 @@ import { packLeaves, unpackLeaves } from "./packed-leaves.ts";
 import { PendingChecks } from "./pending-checks.ts";
 import { CHECKED_SHARE, Sampling } from "./sampling.ts";
 import { secret } from "./secret.ts";
+import { StreamedBatches } from "./streamed-batches.ts";
 import type { Ticket } from "./task-queue.ts";
 
 /** What a checker needs of its job, and of whoever reads the results. */
@@ -35,6 +37,7 @@ export interface CheckedJob {
   readonly spec: JobSpec;
   readonly source: DisputeSource;
   readonly runtime: TaskRuntime;
+  readonly lab?: TrustedLab | undefined;
   /** Whether only results of settled batches are read. */
   readonly final: boolean;
   /** Whether the batches of offline workers are computed here, although `backup` is not set. */
@@ -93,6 +96,7 @@ export class SpotChecker {
   readonly #checks: PendingChecks;
   readonly #findings: Findings;
   readonly #overdue: OverdueBatches | undefined;
+  readonly #streamed: StreamedBatches | undefined;
   readonly #fetching = pLimit(FETCHED_AT_ONCE);
   #batches: JobState["batches"] = new Map();
   /** The newest arrival of each batch. */
@@ -113,6 +117,7 @@ export class SpotChecker {
   /** Checks and reviews that are not done. */
   #busy = 0;
   #hasStarted = false;
+  #isFinished = false;
   #toldProgress = "";
 
   /** @throws ConunError `ARGUMENT_INVALID` for a share that is none. */
@@ -124,14 +129,25 @@ export class SpotChecker {
     this.#waits = job.final || options.wait === true;
     const local = new LocalResults(job, { ...options, run, threads: options.run ? 1 : job.runtime.threads });
     this.#local = local;
-    this.#sampling = new Sampling(job.spec, share, secret, (task) => local.isTrial(task));
+    const { lab } = job;
+    const trust = lab && { members: lab.members, tried: local.size + (options.running?.size ?? 0) };
+    this.#sampling = new Sampling(job.spec, share, secret, (task) => local.isTrial(task), trust);
+    this.#streamed =
+      lab &&
+      new StreamedBatches({
+        ...options,
+        nameOf: lab.nameOf,
+        isDishonest: (member) => this.#dishonest.has(member.toLowerCase()),
+        distrust: (member) => this.#distrust(member),
+      });
     // Whoever has every task checked relies on no worker.
     this.#checks = new PendingChecks(local, share === 1 ? undefined : options.buy, job.signal, (owner) =>
       this.#distrust(owner),
     );
     this.#findings = new Findings(job.id, job.spec);
     const backsUp = options.backup === true && !job.final;
-    this.#overdue = backsUp || job.backsUpOffline ? new OverdueBatches(job.signal, !backsUp) : undefined;
+    this.#overdue =
+      backsUp || job.backsUpOffline ? new OverdueBatches(job.signal, !backsUp, lab !== undefined) : undefined;
     job.signal.addEventListener("abort", () => local.stop());
     for (const owner of liars) this.#distrust(owner);
     if (job.final) return;
@@ -163,8 +179,10 @@ export class SpotChecker {
   /** @param isDelivered Whether the reader has taken all results so far, and no download is outstanding. */
   tellProgress(isDelivered: boolean): void {
     const { size: recomputed, timed, trouble } = this.#local;
-    const isComplete = isDelivered && this.isIdle && BigInt(this.#counts.results) === this.#job.spec.taskCount;
-    const counts = { ...this.#counts, recomputed, corrected: this.#corrected.size, bought: this.#checks.bought };
+    const results = this.#counts.results + (this.#streamed?.auditedTasks ?? 0);
+    const isComplete = isDelivered && this.isIdle && BigInt(results) === this.#job.spec.taskCount;
+    const { bought } = this.#checks;
+    const counts = { ...this.#counts, results, recomputed, corrected: this.#corrected.size, bought };
     const key = [...Object.values(counts), isComplete, trouble === undefined].join();
     if (key !== this.#toldProgress) this.#options.onProgress?.({ ...counts, timed, trouble, isComplete });
     this.#toldProgress = key;
@@ -180,6 +198,7 @@ export class SpotChecker {
       if (arrival !== undefined) this.#watch(arrival);
       else this.#computeAhead(batch);
       this.#report(batch);
+      this.#streamed?.see(batch);
       this.#overdue?.see(batch, arrival !== undefined || candidateOf(state, batch, false) !== undefined, now);
     }
     if (!this.#hasStarted && changed.length > 0) this.#computeFixedSample();
@@ -187,6 +206,20 @@ export class SpotChecker {
     for (const batch of this.#overdue?.list(state, now, this.#local.taskSeconds) ?? []) {
       if (!this.#backups.has(batch) && !this.#arrivals.has(batch)) void this.#backUp(batch);
     }
+  }
+
+  /** Delivers a batch that a lab's machine has streamed, unless there is a reason to wait for the chain's record. */
+  preview(streamed: StreamedBatch): void {
+    const { member, published } = streamed;
+    const { batch } = streamed.batch;
+    const isKnown = this.#arrivals.has(batch) || this.#ownRoots.has(batch) || this.#streamed?.rootOf(batch);
+    const isDoubtful = (one: TaskResult): boolean =>
+      isOutOfSteps(one) || ((this.#local.has(one.index) || this.#local.isTrial(one.index)) && !this.#isEqual(one));
+    if (isKnown || this.#dishonest.has(member.toLowerCase()) || published.some(isDoubtful)) return;
+    if (this.#contradictsDelivered(streamed)) return;
+    this.#streamed?.add(streamed);
+    this.#streamed?.see(this.#stateOf(batch));
+    this.#job.emit(this.#marked(published, "unchecked"));
   }
 
   /** Takes the results that a worker has published for a batch. */
@@ -197,9 +230,10 @@ export class SpotChecker {
     const differs = published.some((one) => this.#local.has(one.index) && !this.#isEqual(one));
     // It is reported only after the review, so that a wrong bill does not hide a wrong task.
     const hasWrongBill = this.#billsOf(arrival).some((billed) => isMisbilled(billed, published));
-    if (differs || hasWrongBill || before?.review === "running") this.#review(arrival);
+    const isContradicted = this.#contradictsDelivered({ batch, root });
+    if (differs || isContradicted || hasWrongBill || before?.review === "running") this.#review(arrival);
     // A task that ran out of steps may be posted again at once, which a forged result must not cause.
-    const waits = this.#waits || published.some(isOutOfSteps);
+    const waits = (this.#waits && (this.#job.final || !this.#isTrusted(arrival))) || published.some(isOutOfSteps);
     if (arrival.review === undefined) this.#sample(arrival, worker, published, waits);
     for (const tickets of [this.#ahead, this.#backups]) {
       for (const ticket of tickets.get(batch.batch) ?? []) ticket.cancel();
@@ -223,6 +257,29 @@ export class SpotChecker {
         this.#inBackground(() => this.#backUp(batch.batch));
       }
     }
+    this.#isFinished = true;
+    this.#computeUnrecorded();
+  }
+
+  /** Whether the reader has other results for the batch: streamed ones, or earlier ones that the chain knows nothing of. */
+  #contradictsDelivered({ batch: { batch }, root }: Pick<Candidate, "batch" | "root">): boolean {
+    const state = this.#stateOf(batch);
+    const known = [undefined, root, ...state.assignments.map(({ resultRoot }) => resultRoot)];
+    const isUnknown = (task: number): boolean => {
+      const earlier = this.#options.earlierRoot?.(this.#job.id, task);
+      return !known.some((one) => one === earlier);
+    };
+    return (this.#streamed?.rootOf(batch) ?? root) !== root || tasksOf(state).some(isUnknown);
+  }
+
+  #computeUnrecorded(): void {
+    for (const batch of this.#streamed?.owed ?? []) {
+      if (!this.#arrivals.has(batch)) this.#inBackground(() => this.#backUp(batch));
+    }
+  }
+
+  #isTrusted({ owners }: Arrival): boolean {
+    return [...owners].some((owner) => this.#job.lab?.members.has(owner));
   }
 
   #register({ batch, root, final }: Candidate, published?: readonly TaskResult[]): Arrival {
@@ -337,9 +394,12 @@ export class SpotChecker {
   }
 
   #handOut(arrival: Arrival): void {
-    const rest = this.#isCheckable(arrival) && this.#options.share !== 0 ? "sampled" : "unchecked";
-    const marked = (one: TaskResult): TaskResult => ({ ...one, check: this.#isEqual(one) ? "recomputed" : rest });
-    this.#emit(arrival, (arrival.published ?? []).map(marked));
+    const isSampled = this.#isCheckable(arrival) && this.#options.share !== 0 && !this.#isTrusted(arrival);
+    this.#emit(arrival, this.#marked(arrival.published ?? [], isSampled ? "sampled" : "unchecked"));
+  }
+
+  #marked(results: readonly TaskResult[], rest: "sampled" | "unchecked"): TaskResult[] {
+    return results.map((one) => ({ ...one, check: this.#isEqual(one) ? "recomputed" : rest }));
   }
 
   /** Computes all of a batch. @param wrong A result in it that is proved wrong. */
@@ -410,6 +470,7 @@ export class SpotChecker {
     this.#sampling.sawFraud();
     const arrivals = [...(this.#byOwner.get(owner) ?? [])].sort((a, b) => a.deadline - b.deadline || 0);
     for (const arrival of arrivals) this.#review(arrival);
+    if (this.#isFinished) this.#computeUnrecorded();
   }
 
   /** Computes an overdue batch here, and hands it out unless a worker's result comes first. */
@@ -427,7 +488,7 @@ export class SpotChecker {
       if (!isMeasured) {
         const root = toHex(resultTree(results.map((one, at) => leafOf(tasks[at] as number, one))).root) as ResultRoot;
         this.#ownRoots.set(number, root);
-        this.#job.emit(
+        this.#deliver(
           taskResults({ batch, root, final: false }, results).map((one) => ({ ...one, check: "recomputed" })),
         );
       }
@@ -451,7 +512,11 @@ export class SpotChecker {
     if (this.#arrivals.get(arrival.batch) !== arrival) return;
     this.#count(this.#stateOf(arrival.batch));
     const own = this.#ownRoots.get(arrival.batch);
-    this.#job.emit(results.filter(({ root, check }) => check === "corrected" || root !== own));
+    this.#deliver(results.filter(({ root, check }) => check === "corrected" || root !== own));
+  }
+
+  #deliver(results: readonly TaskResult[]): void {
+    this.#job.emit(this.#streamed?.reconcile(results) ?? results);
   }
 
   #count({ batch, count }: BatchState): void {

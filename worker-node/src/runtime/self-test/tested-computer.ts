@@ -13,6 +13,8 @@ const LONG_SECONDS = 2;
 export class TestedComputer extends ComputerAround<{
   readonly computer: Computes;
   readonly soundness: Pick<Soundness, "confirm" | "require" | "requireNoFault">;
+  /** In a trusted lab, a machine has from the start the trust that it must earn elsewhere. */
+  readonly isTrusted?: () => boolean;
 }> {
   /** Wei that the tasks since the start bring. */
   #credit = 0n;
@@ -43,7 +45,8 @@ export class TestedComputer extends ComputerAround<{
   /** By the rule for those who compute for a worker, but a twentieth of that: the machine is its own. */
   #marked({ tasks, taskSeconds, work }: Run): readonly Task[] {
     if (work === undefined || ROOM * (taskSeconds ?? 0) > work.job.spec.commitTimeout) return tasks;
-    const share = LEAST_CHECKED * checkedShare(stakeOf(work.job.spec), this.#credit);
+    const ofOthers = this.parts.isTrusted?.() ? LEAST_CHECKED : checkedShare(stakeOf(work.job.spec), this.#credit);
+    const share = LEAST_CHECKED * ofOthers;
     const repeatsWhenIdle = (taskSeconds ?? Infinity) >= LONG_SECONDS;
     return tasks.map((task) => {
       this.#owed += share;

@@ -32,6 +32,8 @@ export interface Undelivered {
 /** What is known of one delivery. Times are steady. */
 interface Course {
   receipt?: Receipt | undefined;
+  /** A request that was sent before the commitment was mined. */
+  ahead?: Promise<Receipt | undefined> | undefined;
   /** Since when the keeper is waited for: anew after the reveal. */
   waiting?: { readonly since: number; readonly isRevealed: boolean };
   /** Since when it fails, and how it did last. */
@@ -40,7 +42,10 @@ interface Course {
   unshown?: { readonly why: string; readonly until: number };
 }
 
-type DeliveriesParts = Pick<Shared, "client" | "follower" | "outbox" | "signal" | "storages" | "timeoutMs"> & {
+type DeliveriesParts = Pick<
+  Shared,
+  "client" | "follower" | "journal" | "outbox" | "signal" | "storages" | "timeoutMs"
+> & {
   readonly publisher: Publisher;
   readonly onChain: OutputsOnChain;
 };
@@ -103,12 +108,22 @@ export class Deliveries extends Component<DeliveriesParts> {
     return this.#courseOf(item)?.receipt;
   }
 
+  /** Asks for the receipt of stored outputs while their commitment is being mined, so that the reveal makes the next block. */
+  askAhead(job: JobView, assignment: Hex): void {
+    const entry = this.parts.journal.find(assignment);
+    const course = this.#courseOf({ job, entry });
+    if (course !== undefined && entry !== undefined) course.ahead = this.#fetch(job, entry).catch(() => undefined);
+  }
+
   /** Asks for a receipt. Outputs that went to other places alone, or that the keeper has lost, are stored once more. */
   async ask(item: OpenCommitment): Promise<void> {
     const { job, entry } = item;
     const course = this.#courseOf(item);
     if (course === undefined || entry === undefined) return;
-    course.receipt = await this.#fetch(job, entry).catch(async (error: unknown) => {
+    const { ahead } = course;
+    course.ahead = undefined;
+    course.receipt = await ahead;
+    course.receipt ??= await this.#fetch(job, entry).catch(async (error: unknown) => {
       if (!(error instanceof StorageError) || error.code !== "STORAGE_NOT_FOUND") throw error;
       await this.parts.publisher.publish(job, entry);
       return this.#fetch(job, entry);
@@ -152,7 +167,7 @@ export class Deliveries extends Component<DeliveriesParts> {
     return storages.receipt(wanted, storages.placesOf(job), { signal, timeout });
   }
 
-  #courseOf({ job, entry }: OpenCommitment): Course | undefined {
+  #courseOf({ job, entry }: Pick<OpenCommitment, "job" | "entry">): Course | undefined {
     if (entry === undefined || keeperOf(job.spec) === undefined) return undefined;
     const course = this.#courses.get(entry.assignment) ?? {};
     this.#courses.set(entry.assignment, course);

@@ -8,6 +8,7 @@ import {
   MAILBOX_LIMITS,
   type SignedResult,
 } from "@conun/sdk/internal/pools";
+import { isAuditSlot } from "@conun/sdk/protocol";
 import { Component } from "../../component.ts";
 import { openClaims } from "../../strategy/claims.ts";
 import type { JobView } from "../../strategy/view.ts";
@@ -23,6 +24,8 @@ const BEGIN_MS = 2_000;
 const UNRECORDED_MS = 120_000;
 /** While a job has nothing to lease, the mailbox is asked again after this share of the time for which that has lasted. */
 const PAUSE = { share: 0.25, leastMs: 500, mostMs: 15_000 } as const;
+/** A streamed result waits so long for further ones, with which it shares its transactions. */
+const GATHER_MS = 10_000;
 /** The results in one report leave the other half of it to the lists. */
 const RESULT_BYTES = MAILBOX_LIMITS.messageBytes / 2;
 
@@ -42,6 +45,7 @@ export class JobLeases extends Component<JobLeasesParts> {
   readonly failed: Set<bigint> = new Set();
   readonly #held = new Map<number, Held>();
   readonly #finishedAt = new WeakMap<Draft, number>();
+  readonly #streamed = new WeakSet<Draft>();
   #results: SignedResult[] = [];
   #request: LeaseRequest | undefined;
   #next: Promise<LeaseAnswer | undefined> | undefined;
@@ -51,7 +55,8 @@ export class JobLeases extends Component<JobLeasesParts> {
   /** When the mailbox counts as unavailable, while it fails. */
   #givenUpAt: number | undefined;
   #exhausted: { readonly since: number; readonly askedAt: number; readonly changedAt: number } | undefined;
-  #hasOverdue = false;
+  /** What the last request has left over. */
+  #left: LeaseAnswer["left"] = "none";
 
   /** Whether batches have to be claimed on chain instead. */
   get isUnavailable(): boolean {
@@ -68,10 +73,19 @@ export class JobLeases extends Component<JobLeasesParts> {
     const isUnrecorded = (draft: Draft): boolean =>
       steadyNow() > (this.#finishedAt.get(draft) ?? Infinity) + UNRECORDED_MS;
     if (this.#givenUpAt !== undefined || this.parts.drafts.all.some(isUnrecorded)) return false;
-    if (repeats) return this.#hasOverdue;
+    if (repeats) return this.#left === "overdue";
     if (this.#exhausted?.changedAt !== this.parts.job.changedAt) return true;
     const { since, askedAt } = this.#exhausted;
     return steadyNow() >= askedAt + Math.min(PAUSE.mostMs, Math.max(PAUSE.leastMs, PAUSE.share * (askedAt - since)));
+  }
+
+  /** Whether computed batches can wait for their claims: the mailbox has their results, and the job goes on. */
+  mayGather(computed: readonly Draft[]): boolean {
+    const isRecent = (draft: Draft): boolean =>
+      this.#streamed.has(draft) && steadyNow() < (this.#finishedAt.get(draft) ?? 0) + GATHER_MS;
+    // Checks, and the watch for a program that always fails, begin with the first results on chain.
+    const isMidway = this.parts.job.batches.size > 0 && this.#left === "free" && this.#answer?.claim.length === 0;
+    return isMidway && this.#givenUpAt === undefined && computed.every(isRecent);
   }
 
   /** Whether the mailbox's last answer has a draft in one of its lists. */
@@ -89,7 +103,7 @@ export class JobLeases extends Component<JobLeasesParts> {
     const now = steadyNow();
     const since = granted.length > 0 ? now : (this.#exhausted?.since ?? now);
     this.#exhausted = left === "free" ? undefined : { since, askedAt: now, changedAt };
-    this.#hasOverdue = left === "overdue";
+    this.#left = left;
     return granted.slice(0, request.count);
   }
 
@@ -97,8 +111,11 @@ export class JobLeases extends Component<JobLeasesParts> {
   async finish(draft: Draft, result: SignedResult | undefined): Promise<boolean> {
     this.#finishedAt.set(draft, steadyNow());
     if (this.#givenUpAt !== undefined) return true;
-    if (result !== undefined && bytesOf([...this.#results, result]) <= RESULT_BYTES) this.#results.push(result);
-    return (await this.#report())?.lost.includes(Number(draft.batch)) !== true;
+    const isSent = result !== undefined && bytesOf([...this.#results, result]) <= RESULT_BYTES;
+    if (isSent) this.#results.push(result);
+    const answer = await this.#report();
+    if (isSent && answer !== undefined) this.#streamed.add(draft);
+    return answer?.lost.includes(Number(draft.batch)) !== true;
   }
 
   renew(): void {
@@ -123,7 +140,8 @@ export class JobLeases extends Component<JobLeasesParts> {
 
   async #send(): Promise<LeaseAnswer | undefined> {
     const { job, link, log, signal, wake } = this.parts;
-    const claimers = [...new Set(openClaims(job).map(({ operator }) => operator.toLowerCase()))];
+    const claims = openClaims(job).filter(({ slot }) => !isAuditSlot(job.spec, slot));
+    const claimers = [...new Set(claims.map(({ operator }) => operator.toLowerCase()))];
     const report = {
       block: job.changedAt,
       held: this.#holdings(),

@@ -1,9 +1,12 @@
-import { batchCount, getJob, type JobId } from "@conun/sdk";
+import { getJob, type JobId } from "@conun/sdk";
 import { Component } from "../../component.ts";
-import { freeSlot, type Pick as Slot } from "../../strategy/pick.ts";
+import { reservedBy, withinBudget } from "../../strategy/budget.ts";
+import { OpenBatches } from "../../strategy/open-batches.ts";
+import type { Pick as Slot } from "../../strategy/pick.ts";
 import type { Refusal } from "../../strategy/refusal.ts";
-import { isReserved, type JobView, type Self } from "../../strategy/view.ts";
+import type { JobView, Self } from "../../strategy/view.ts";
 import type { Shared } from "../service.ts";
+import type { Choice } from "../work/choice.ts";
 import type { PreparedJob } from "../work/preparer.ts";
 import type { JobLeases } from "./job-leases.ts";
 
@@ -11,15 +14,18 @@ interface Wish {
   /** How many batches this machine has room for, or why it has none. */
   readonly room: { readonly count: number } | Refusal;
   readonly repeats: boolean;
+  readonly isLong: boolean;
 }
 
 /** Asks a job's mailbox for batches that this worker could claim. */
 export class LeaseChoice extends Component<Pick<Shared, "client" | "drafts" | "draws" | "refusals" | "signal">> {
   readonly #budgets = new WeakMap<JobView, { readonly changedAt: number; readonly free: bigint }>();
+  readonly #open = new WeakMap<JobView, OpenBatches>();
   /** Of the last request: the batches that the budget did not cover. */
   readonly #unfunded = new WeakMap<JobView, number>();
 
-  async take(prepared: PreparedJob, self: Self, leases: JobLeases, { room, repeats }: Wish): Promise<readonly Slot[]> {
+  async take(prepared: PreparedJob, self: Self, leases: JobLeases, wish: Wish): Promise<readonly Choice[]> {
+    const { room, repeats, isLong } = wish;
     const { refusals } = this.parts;
     const { job } = prepared;
     const count = "reason" in room ? 0 : room.count;
@@ -29,7 +35,14 @@ export class LeaseChoice extends Component<Pick<Shared, "client" | "drafts" | "d
     const unfunded = this.#unfunded.get(job) ?? 0;
     if ("reason" in room && !leases.isExhausted) refusals.refused(job.id, room);
     else refusals.accepted(job.id, leases.isExhausted && unfunded > 0 ? { "budget-short": unfunded } : {});
-    return slots;
+    // A batch that fails here would be granted again for ever. A claim that is handed back ends that.
+    const { fresh = [], failed = [] } = Object.groupBy(slots, ({ batch }) =>
+      leases.failed.has(batch) ? "failed" : "fresh",
+    );
+    return [
+      { mode: "run-first", isLong, slots: fresh, lease: repeats ? "repeat" : "first" },
+      { mode: "claim-first", isLong, slots: failed },
+    ];
   }
 
   async #request(
@@ -39,31 +52,27 @@ export class LeaseChoice extends Component<Pick<Shared, "client" | "drafts" | "d
     count: number,
     repeats: boolean,
   ): Promise<Slot[]> {
-    const { drafts } = this.parts;
+    const { drafts, draws } = this.parts;
     const { job } = prepared;
     const block = job.changedAt;
+    const batches = this.#open.get(job) ?? new OpenBatches(job);
+    this.#open.set(job, batches);
+    const { audits: _, ...chances } = draws.prospects(job, self);
     // Listed before the budget is read, so that a claim in between is counted twice rather than not at all.
-    const open = this.#open(prepared, self);
-    const funded = fundedOf(open, await this.#freeBudget(job));
+    const open = batches.list(self, chances).map((slot) => ({ slot, wei: reservedBy(prepared, slot.batch) }));
+    // A lease reserves nothing on chain. All workers therefore keep to the first batches that the budget covers together.
+    const covered = withinBudget(open, await this.#freeBudget(job), ({ wei }) => wei);
+    const funded = new Map(covered.map(({ slot }) => [Number(slot.batch), slot]));
     this.#unfunded.set(job, open.length - funded.size);
     for (const batch of drafts.aside(job)) funded.delete(Number(batch));
     if (repeats) for (const batch of leases.failed) funded.delete(Number(batch));
     const preferred = prepared.known.size > 0 ? Number(prepared.cursor) : undefined;
     const granted = await leases.request({ count, repeats, preferred, block, free: rangesOf(funded.keys()) });
+    if (leases.isExhausted) batches.noteLeased(Number.POSITIVE_INFINITY);
+    else if (granted.length > 0) batches.noteLeased(1 + [...funded.keys()].indexOf(Math.max(...granted)));
     return [...new Set(granted)]
       .flatMap((batch) => funded.get(batch) ?? [])
       .filter(({ batch }) => !drafts.find(job.id, batch));
-  }
-
-  #open({ job, worstCase }: PreparedJob, self: Self): PricedSlot[] {
-    const chances = this.parts.draws.prospects(job, self);
-    const count = batchCount(job.spec);
-    const open: PricedSlot[] = [];
-    for (let batch = 0n; batch < count; batch++) {
-      const slot = freeSlot(job, job.batches.get(batch), batch, self, chances);
-      if (typeof slot !== "string") open.push({ slot, reserves: isReserved(job, batch) ? 0n : worstCase(batch) });
-    }
-    return open;
   }
 
   async #freeBudget(job: JobView): Promise<bigint> {
@@ -75,24 +84,6 @@ export class LeaseChoice extends Component<Pick<Shared, "client" | "drafts" | "d
     this.#budgets.set(job, { changedAt, free });
     return free;
   }
-}
-
-interface PricedSlot {
-  readonly slot: Slot;
-  /** Wei that its claim takes from the free budget. */
-  readonly reserves: bigint;
-}
-
-/** A lease reserves nothing on chain. All workers therefore keep to the first batches that the budget covers together. */
-function fundedOf(open: readonly PricedSlot[], budget: bigint): Map<number, Slot> {
-  const funded = new Map<number, Slot>();
-  let left = budget;
-  for (const { slot, reserves } of open) {
-    if (reserves > left) continue;
-    left -= reserves;
-    funded.set(Number(slot.batch), slot);
-  }
-  return funded;
 }
 
 function rangesOf(ascending: Iterable<number>): [first: number, end: number][] {

@@ -1,17 +1,14 @@
-import { batchCount } from "@conun/sdk";
-import { MAILBOX_LIMITS, resultMessage } from "@conun/sdk/internal/pools";
-import { decodeExtension } from "@conun/sdk/protocol";
+import { MAILBOX_LIMITS, resultMessage, streamOfSalt } from "@conun/sdk/internal/pools";
 import type { Signer } from "ethers";
 import { Component } from "../../component.ts";
-import { isCoordinator } from "../../config/policy.ts";
 import type { Containers } from "../../runtime/containers.ts";
 import type { Result } from "../../runtime/result.ts";
-import { restsOnPool } from "../../strategy/policy.ts";
 import type { JobView } from "../../strategy/view.ts";
 import type { Service, Shared } from "../service.ts";
 import type { Draft } from "../work/draft.ts";
 import type { PreparedJob } from "../work/preparer.ts";
 import { JobLeases } from "./job-leases.ts";
+import { isLeasable } from "./leasable.ts";
 import { MailboxLink } from "./mailbox-link.ts";
 
 /** Nothing can be claimed after a job's posting deadline, so running batches are claimed this long before it. */
@@ -39,6 +36,7 @@ interface LeasesParts
     | "wake"
   > {
   readonly containers: Pick<Containers, "hasCheckpoint">;
+  readonly isStopping: () => boolean;
 }
 
 /** In a trusted lab, batches are leased from their job's mailbox and claimed with their results: docs/design/leases.md. */
@@ -50,7 +48,8 @@ export class Leases extends Component<LeasesParts> implements Service {
   /** Undefined if the job's batches are to be claimed on chain now. */
   of({ job, material }: PreparedJob): JobLeases | undefined {
     // A check must be answered by another member, and its requester waits only so long for a claim.
-    if (!this.#isLeasable(job) || (material.manifest.exclude ?? []).length > 0) return undefined;
+    const isCheck = (material.manifest.exclude ?? []).length > 0 && streamOfSalt(job.spec.salt) === undefined;
+    if (isCheck || !this.#isLeasable(job)) return undefined;
     const leases = this.#jobs.get(job) ?? this.#open(job);
     return leases.isUnavailable ? undefined : leases;
   }
@@ -76,6 +75,11 @@ export class Leases extends Component<LeasesParts> implements Service {
     return busySeconds >= CHECKPOINT_SECONDS && this.parts.containers.hasCheckpoint(job, batch);
   }
 
+  /** Whether computed batches wait for further ones before they are claimed. */
+  gathers(job: JobView, computed: readonly Draft[]): boolean {
+    return this.#jobs.get(job)?.mayGather(computed) === true && this.#isLeasable(job) && !this.parts.isStopping();
+  }
+
   /** Streams the result of a leased batch, and drops its draft if another worker's result came first. */
   async deliver(draft: Draft, { bundle, resultRoot }: Result): Promise<void> {
     const batch = Number(draft.batch);
@@ -88,7 +92,7 @@ export class Leases extends Component<LeasesParts> implements Service {
             signature: await this.#operator.signMessage(resultMessage(draft.job.id, batch, resultRoot)),
           };
     const isFirst = (await this.#jobs.get(draft.job)?.finish(draft, result)) !== false;
-    if (!isFirst && isUnclaimed(draft)) draft.drop("another worker has finished the batch first");
+    if (!isFirst && draft.isUnclaimed) draft.drop("another worker has finished the batch first");
   }
 
   noteFailure({ job, batch }: Draft): void {
@@ -104,7 +108,7 @@ export class Leases extends Component<LeasesParts> implements Service {
     }
     const isCopy = (draft: Draft): boolean => this.#jobs.get(draft.job)?.isListed("spare", draft) === true;
     const copies = drafts.all.filter(
-      (draft) => draft.lease === "repeat" && draft.done < draft.tasks && isCopy(draft) && isUnclaimed(draft),
+      (draft) => draft.lease === "repeat" && draft.done < draft.tasks && isCopy(draft) && draft.isUnclaimed,
     );
     if (copies.length === 0 || gate.hold !== undefined || !this.isContended) return;
     for (const draft of copies) draft.drop("another job needs the threads of a repeated batch");
@@ -121,14 +125,8 @@ export class Leases extends Component<LeasesParts> implements Service {
     return this.parts.client.signer as Signer;
   }
 
-  #isLeasable({ spec, sample }: JobView): boolean {
-    const { clock, config, directory } = this.parts;
-    const { trusted, pool } = directory.current ?? {};
-    if (trusted !== true || pool?.id !== decodeExtension(spec).pool || !restsOnPool(spec)) return false;
-    // What other machines compute for this one may be in doubt until it is committed to.
-    if (isCoordinator(config) || config.phones.enabled) return false;
-    const isSmall = sample === undefined && batchCount(spec) <= MAILBOX_LIMITS.batches;
-    return isSmall && clock.now() < spec.postingDeadline - DEADLINE_SECONDS;
+  #isLeasable(job: JobView): boolean {
+    return isLeasable(job, this.parts) && this.parts.clock.now() < job.spec.postingDeadline - DEADLINE_SECONDS;
   }
 
   #open(job: JobView): JobLeases {
@@ -140,6 +138,3 @@ export class Leases extends Component<LeasesParts> implements Service {
     return leases;
   }
 }
-
-const isUnclaimed = ({ stage, held, awaitsClaim }: Draft): boolean =>
-  stage === "running" && held === undefined && !awaitsClaim;

@@ -40,7 +40,7 @@ export class TaskLogs extends Component<Pick<Shared, "client" | "log">> {
     const claimOf = this.#claimOf(draft);
     return tasks.map((task) => {
       const begin = (): RunLog => this.#logsOf(draft.job, privateJob).begin(Number(task.index), claimOf);
-      return { ...task, executable: logging(executable, begin) };
+      return { ...task, executable: logging(task.executable ?? executable, begin) };
     });
   }
 

@@ -6,7 +6,7 @@ import { decodeExtension } from "@conun/sdk/protocol";
 import { Component } from "../../component.ts";
 import type { Containers } from "../../runtime/containers.ts";
 import { DETAILED_REFUSALS, forPublic, HOLD_STATES } from "../../strategy/own-report.ts";
-import { addUsage, NO_USAGE, tasksThatFit } from "../../strategy/resources.ts";
+import { addUsage, NO_USAGE, tasksThatFit, type Usage } from "../../strategy/resources.ts";
 import type { JobView } from "../../strategy/view.ts";
 import type { Shared } from "../service.ts";
 import type { Preparer } from "../work/preparer.ts";
@@ -17,6 +17,8 @@ interface OwnReportParts
   readonly containers: Pick<Containers, "available" | "capacity" | "status">;
   readonly preparer: Pick<Preparer, "imageProgress" | "known">;
   readonly isDraining: () => boolean;
+  /** What the tasks of streams occupy before they are sealed. */
+  readonly unsealed: () => Usage;
   /** Whether the whole network runs on this machine. */
   readonly isLocal: boolean;
 }
@@ -50,7 +52,7 @@ export class OwnReport extends Component<OwnReportParts> {
   #resources(): Pick<WorkerReport, "threads" | "memory" | "gpus"> {
     const { computer, containers, drafts, preparer } = this.parts;
     const { capacity } = containers;
-    let used = NO_USAGE;
+    let used = this.parts.unsealed();
     for (const job of new Set(drafts.all.map((draft) => draft.job))) {
       const tasks = drafts.unfinished((draft) => draft.job === job);
       const needs = preparer.known(job)?.needs;

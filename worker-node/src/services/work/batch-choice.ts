@@ -1,39 +1,35 @@
 import { batchRange, getBatch, getJob, type JobId, toUnits, UNIT } from "@conun/sdk";
-import { steadyNow } from "@conun/sdk/internal";
+import { steadyNow, sum } from "@conun/sdk/internal";
 import { auditEnd, backupDelayOf, canBeJoined, fillEnd, firstSlots } from "@conun/sdk/protocol";
 import type { Allocation } from "../../chain/account.ts";
 import { Component } from "../../component.ts";
 import { isCoordinator } from "../../config/policy.ts";
+import { reservedBy, withinBudget } from "../../strategy/budget.ts";
 import { room } from "../../strategy/capacity.ts";
 import { riskLimit } from "../../strategy/exposure.ts";
 import { pickBatches, pickReserved, type Search, type Pick as Slot } from "../../strategy/pick.ts";
 import { AT_ONCE } from "../../strategy/reckoning.ts";
 import { type Refusal, type RefusalReason, refuse } from "../../strategy/refusal.ts";
 import type { Needs } from "../../strategy/resources.ts";
-import {
-  batchSeconds,
-  fitsClaim,
-  judgeTime,
-  lookaheadFor,
-  type Mode,
-  margin,
-  type Pace,
-} from "../../strategy/timing.ts";
-import { isReserved, type JobView } from "../../strategy/view.ts";
+import { batchSeconds, fitsClaim, judgeTime, lookaheadFor, margin, type Pace } from "../../strategy/timing.ts";
+import type { JobView } from "../../strategy/view.ts";
 import type { BlockMaker } from "../block-maker.ts";
 import type { ReplayLoad } from "../disputes/replay-load.ts";
 import type { LeaseChoice } from "../leases/lease-choice.ts";
 import type { Leases } from "../leases/leases.ts";
 import type { Shared } from "../service.ts";
+import type { Choice } from "./choice.ts";
 import { batchesAhead } from "./claim-ahead.ts";
 import type { ClaimOrder } from "./claim-order.ts";
 import { batchesDespiteLoss, claimsBeforeComputing, claimsSharedBatches, expectedSeconds } from "./claim-risk.ts";
-import type { Draft, LeaseKind } from "./draft.ts";
+import type { Draft } from "./draft.ts";
 import type { LotteryOpener } from "./lottery-opener.ts";
 import { longestSeconds, type PreparedJob, type Preparer } from "./preparer.ts";
 import type { Profit } from "./profit.ts";
 import type { Reservations } from "./reservations.ts";
 import type { Exchange, SegmentTurns } from "./segment-turns.ts";
+
+export type { Choice };
 
 /** How much longer than expected a batch may take. */
 const SURPRISE = 2;
@@ -43,15 +39,6 @@ const CONTAINER_TURNS_AHEAD = 2;
 const LEASE_SECONDS_AHEAD = 1.5;
 /** Milliseconds after which a budget that was short is looked at again, where no event has told that some came back. */
 const SHORT_MS = 16_000;
-
-export interface Choice {
-  readonly mode: Mode;
-  readonly isLong: boolean;
-  readonly slots: readonly Slot[];
-  readonly lease?: LeaseKind;
-  /** Whether no other worker is expected to claim a batch. */
-  readonly isDealt?: ((batch: bigint) => boolean) | undefined;
-}
 
 interface Plan extends Pace {
   readonly batches: number;
@@ -117,10 +104,15 @@ export class BatchChoice extends Component<
     if (onlyAudits && drawn.size === 0) return [];
     const { fillTimeout } = await account.parameters();
     const least = profit.least(prepared, await profit.stepPrice(prepared));
-    const hasLateAudit = () => order.audits(prepared, self, drawn, true, fillTimeout).size > 0;
     const { needs } = prepared;
     // A mailbox may grant any number of batches, so each has to pay by itself.
-    const leases = least === 1 ? this.parts.leases.of(prepared) : undefined;
+    const leases = least === 1 && !onlyAudits ? this.parts.leases.of(prepared) : undefined;
+    if (leases !== undefined && scope === "all") {
+      // Audits are drawn on chain, and lapse soon.
+      const audits = drawn.size === 0 ? [] : await this.#choose(prepared, held, "audits", undefined);
+      if (audits.some(({ slots }) => slots.length > 0)) return audits;
+    }
+    const hasLateAudit = () => leases === undefined && order.audits(prepared, self, drawn, true, fillTimeout).size > 0;
     const plan = needs
       ? this.#planReserved(prepared, needs, least, scope, leases !== undefined)
       : this.#plan(prepared, least, hasLateAudit, exchange?.draft);
@@ -128,18 +120,10 @@ export class BatchChoice extends Component<
     // A batch is repeated only once, so its copy must not wait in a queue.
     const most =
       repeats && !needs ? Math.max(1, Math.ceil(this.#freeCores(job, () => true) / job.spec.batchSize)) : Infinity;
-    const limit = "reason" in plan ? plan : this.#room(prepared, held, Math.min(most, plan.batches));
+    const limit = "reason" in plan ? plan : this.room(prepared, held, Math.min(most, plan.batches));
     if (leases !== undefined) {
-      const slots = await this.parts.leaseChoice.take(prepared, self, leases, { room: limit, repeats });
-      if ("reason" in plan) return [];
-      // A batch that fails here would be granted again for ever. A claim that is handed back ends that.
-      const { fresh = [], failed = [] } = Object.groupBy(slots, ({ batch }) =>
-        leases.failed.has(batch) ? "failed" : "fresh",
-      );
-      return [
-        { mode: "run-first", isLong: plan.isLong, slots: fresh, lease: repeats ? "repeat" : "first" },
-        { mode: "claim-first", isLong: plan.isLong, slots: failed },
-      ];
+      const isLong = "isLong" in plan && plan.isLong;
+      return this.parts.leaseChoice.take(prepared, self, leases, { room: limit, repeats, isLong });
     }
     if ("reason" in plan || "reason" in limit) {
       refusals.refused(job.id, limit as Refusal);
@@ -205,7 +189,7 @@ export class BatchChoice extends Component<
     if (backupDelayOf(job.spec) === 0) return undefined;
     const idle = this.#freeCores(job, () => true);
     if (idle <= 0) return undefined;
-    const limit = this.#room(prepared, held, Math.min(AT_ONCE, Math.ceil(idle / job.spec.batchSize)));
+    const limit = this.room(prepared, held, Math.min(AT_ONCE, Math.ceil(idle / job.spec.batchSize)));
     if ("reason" in limit) return undefined;
     const due = order.backups(prepared, held.self, await this.#search(prepared, held, limit.count));
     const slots = due.length === 0 ? due : await profit.paying(prepared, due);
@@ -358,7 +342,7 @@ export class BatchChoice extends Component<
   }
 
   /** How many of the batches the stake is enough for, and this machine could defend. */
-  #room(prepared: PreparedJob, { self, units, reservedUnits }: Allocation, wanted: number): ReturnType<typeof room> {
+  room(prepared: PreparedJob, { self, units, reservedUnits }: Allocation, wanted: number): ReturnType<typeof room> {
     const { account, config, ownWork, replays } = this.parts;
     const { job } = prepared;
     const limit = ownWork?.batches(prepared);
@@ -375,18 +359,14 @@ export class BatchChoice extends Component<
     return "reason" in staked ? staked : replays.room(job, staked.count);
   }
 
-  /** Slots that the job's free budget covers: what was claimed before has its reservation. */
-  async #affordable({ job, worstCase }: PreparedJob, slots: readonly Slot[]): Promise<readonly Slot[]> {
+  /** Slots that the job's free budget covers beside this worker's drafts. */
+  async #affordable(prepared: PreparedJob, slots: readonly Slot[]): Promise<readonly Slot[]> {
     const { client, signal } = this.parts;
+    const { job } = prepared;
     const { free } = await getJob(client, { jobId: job.id as JobId, signal });
-    let left = free;
-    const needs = (batch: bigint): bigint => (isReserved(job, batch) ? 0n : worstCase(batch));
-    for (const draft of this.#planned) if (draft.job === job) left -= needs(draft.batch);
-    return slots.filter(({ batch }) => {
-      if (needs(batch) > 0n && needs(batch) > left) return false;
-      left -= needs(batch);
-      return true;
-    });
+    const reserves = ({ batch }: Pick<Slot, "batch">): bigint => reservedBy(prepared, batch);
+    const planned = sum(this.#planned.filter((draft) => draft.job === job).map(reserves));
+    return withinBudget(slots, free - planned, reserves);
   }
 
   /** Of long batches, claims the audits and replicas as far as they end in time, and runs the others first. */

@@ -5,7 +5,7 @@ import { Component } from "../../component.ts";
 import { isOwnFailure, workerError } from "../../errors.ts";
 import { isDelegableJob } from "../../fleet/public/delegation.ts";
 import { type Computes, checkOutputBytes } from "../../runtime/computer.ts";
-import type { Outcome } from "../../runtime/execute.ts";
+import { keyInJob, type Outcome, type Task } from "../../runtime/execute.ts";
 import { MaterialError } from "../../runtime/library.ts";
 import { type Result, resultOf } from "../../runtime/result.ts";
 import { bundleName } from "../../store/bundles.ts";
@@ -23,6 +23,13 @@ import { isDeterministic, type PreparedJob, type Preparer } from "./preparer.ts"
 
 /** Milliseconds between two tries on a full disk; where each try computes a batch anew they grow up to the second. */
 const ROOM_MS = { first: 2_000, computing: 300_000 } as const;
+
+/** Tasks that have begun before their job was posted, and what waits for their outcomes. */
+export interface Continuation extends Pick<Computes, "run"> {
+  readonly tasks: readonly Task[];
+}
+
+type Continue = (tasks: readonly Task[]) => Continuation | undefined;
 
 /** Brings drafts to their results. */
 export class BatchRunner extends Component<
@@ -44,13 +51,13 @@ export class BatchRunner extends Component<
     this.#early.set(draft, result);
   }
 
-  async run(draft: Draft, prepared: PreparedJob): Promise<void> {
+  async run(draft: Draft, prepared: PreparedJob, begun?: Continue): Promise<void> {
     const { log, preparer, taskLogs, wake } = this.parts;
     draft.run();
     try {
       const early = this.#early.get(draft);
       this.#early.delete(draft);
-      const result = await (early ?? this.#result(draft, prepared));
+      const result = await (early ?? this.#result(draft, prepared, begun));
       draft.abort.signal.throwIfAborted();
       draft.finish(result);
       const { job, batch } = draft;
@@ -118,9 +125,9 @@ export class BatchRunner extends Component<
     }
   }
 
-  async #result(draft: Draft, prepared: PreparedJob): Promise<DraftResult> {
+  async #result(draft: Draft, prepared: PreparedJob, begun?: Continue): Promise<DraftResult> {
     // Seats and phones have books, which are written while a batch runs.
-    const compute = () => this.#compute(draft, prepared);
+    const compute = () => this.#compute(draft, prepared, begun);
     return (await this.#kept(draft)) ?? this.#withRoom(compute, ROOM_MS.computing, draft.abort.signal);
   }
 
@@ -132,18 +139,22 @@ export class BatchRunner extends Component<
     return (await bundles.has(entry.bundle)) ? entry : undefined;
   }
 
-  async #compute(draft: Draft, prepared: PreparedJob): Promise<DraftResult> {
+  async #compute(draft: Draft, prepared: PreparedJob, begun: Continue | undefined): Promise<DraftResult> {
     const { bundles, computer, config, doubts, preparer, taskLogs, wake } = this.parts;
     const { job, batch, abort } = draft;
     const { known, material, needs } = prepared;
     // A lower bound would have long tasks handed out like short ones.
     const taskSeconds = prepared.timing === "unknown" ? {} : { taskSeconds: prepared.taskSeconds };
-    const tasks = await preparer.tasks(prepared, batch, abort.signal);
+    const stored = await preparer.tasks(prepared, batch, abort.signal);
+    const continued = begun?.(stored);
+    const tasks = continued?.tasks ?? stored;
     const unknown = tasks.filter(({ index }) => !known.has(index));
     // A replay gives the log of a deterministic task.
     const fresh = isDeterministic(prepared)
       ? unknown
-      : taskLogs.attach(unknown, draft, material).map((task) => withOutputFiles(task, draft, this.parts));
+      : taskLogs
+          .attach(unknown, draft, material)
+          .map((task) => withOutputFiles({ ...task, key: keyInJob(job, task.index) }, draft, this.parts));
     draft.started = tasks.length - fresh.length;
     draft.done = draft.started;
     const onStart = () => draft.taskStarted();
@@ -162,7 +173,8 @@ export class BatchRunner extends Component<
     if (fresh.length === 0) computer.sampled?.(work);
     const maxOutputBytes = config.work.maxBatchOutputBytes;
     const run = { tasks: fresh, ...taskSeconds, needs, signal: abort.signal, onStart, onDone, maxOutputBytes, work };
-    const { outcomes, coreSeconds } = fresh.length === 0 ? { outcomes: [], coreSeconds: 0 } : await computer.run(run);
+    const { outcomes, coreSeconds } =
+      fresh.length === 0 ? { outcomes: [], coreSeconds: 0 } : await (continued ?? computer).run(run);
     let next = 0;
     const all = tasks.map(({ index }) => known.get(index) ?? (outcomes[next++] as Outcome));
     for (const { index } of tasks) known.delete(index);

@@ -22,8 +22,10 @@ import { restsOnPool } from "../../strategy/policy.ts";
 import { margin } from "../../strategy/timing.ts";
 import type { JobView, Self } from "../../strategy/view.ts";
 import { within } from "../../within.ts";
+import type { Deliveries } from "../duties/deliveries.ts";
 import type { Publisher } from "../duties/publisher.ts";
 import { KeyedThrottle } from "../keyed-throttle.ts";
+import type { Leases } from "../leases/leases.ts";
 import type { Service, Shared } from "../service.ts";
 import type { Doubts } from "./doubts.ts";
 import type { Draft, HeldSlot } from "./draft.ts";
@@ -43,7 +45,9 @@ export class Committer
       Shared,
       "account" | "clock" | "config" | "drafts" | "draws" | "journal" | "log" | "outbox" | "results" | "signal" | "wake"
     > & {
+      readonly deliveries: Pick<Deliveries, "askAhead">;
       readonly doubts: Pick<Doubts, "has">;
+      readonly leases: Pick<Leases, "gathers">;
       readonly preparer: Pick<Preparer, "known" | "longSeconds">;
       readonly profit: Profit;
       readonly publisher: Pick<Publisher, "publish">;
@@ -64,7 +68,8 @@ export class Committer
       const [short, held] = [true, false].map((isShort) =>
         computed.filter((draft) => (draft.held === undefined) === isShort),
       ) as [Draft[], Draft[]];
-      if (!this.parts.profit.waitsForMore(job, short))
+      const gathers = short.length < GROUP && this.parts.leases.gathers(job, short);
+      if (!gathers && !this.parts.profit.waitsForMore(job, short))
         this.#begin(job, "claimAndCommit", short, (some) => this.#commitShort(job, some));
       this.#begin(job, "commit", held, (some) => this.#commitHeld(job, some));
       const failed = drafts.filter(({ stage }) => stage === "failed");
@@ -171,7 +176,7 @@ export class Committer
     if (entries.length === 0) return;
     if (!paysFor(chosen)) return retries.unpaid(chosen, profit.waitsForMore(job, chosen));
     journal.commit(...entries);
-    if (chosen.some(({ lease }) => lease !== undefined)) await this.#uploadFirst(job, entries);
+    if (restsOnPool(job.spec) && chosen.some(({ lease }) => lease !== undefined)) await this.#uploadFirst(job, entries);
     const claims = entries.map(({ batch, slot, turn, commitment }) => ({ batch, slot, turn, commitment }));
     const facts = { job: job.id, batches: claims.length };
     const { events } = await outbox.send(
@@ -214,14 +219,16 @@ export class Committer
    * copy these claims, so their own time is used. What fails here is tried again before the reveal.
    */
   async #uploadFirst(job: JobView, entries: readonly Commitment[]): Promise<void> {
-    const { clock, drafts, publisher, signal } = this.parts;
+    const { clock, deliveries, drafts, publisher, signal } = this.parts;
     const ofLease = Math.min(job.spec.postingDeadline, clock.now() + job.spec.commitTimeout);
     const deadlines = drafts.all
       .filter((draft) => draft.job === job)
       .flatMap(({ held, lease }) => held?.deadline ?? (lease ? ofLease : []));
     const seconds = (Math.min(...deadlines) - clock.now() - margin(job.spec.commitTimeout)) / 2;
     if (seconds <= 0) return;
-    const uploads = entries.filter(({ stored }) => !stored).map((entry) => publisher.publish(job, entry));
+    const uploads = entries
+      .filter(({ stored }) => !stored)
+      .map((entry) => publisher.publish(job, entry).then(() => deliveries.askAhead(job, entry.assignment)));
     await within(seconds * 1000, signal, () => Promise.allSettled(uploads)).catch(() => signal.throwIfAborted());
   }
 

@@ -151,6 +151,11 @@ export class Draft {
     return this.#stage === "claiming" || this.#stage === "running";
   }
 
+  /** Whether it runs without a claim, and none is on its way. */
+  get isUnclaimed(): boolean {
+    return this.#stage === "running" && this.#held === undefined && !this.awaitsClaim;
+  }
+
   /** The sum of the times for which its tasks have run so far. */
   get busySeconds(): number {
     const { seconds, at, tasks } = this.#busy;

@@ -41,11 +41,11 @@ interface JobChoiceParts
 /** Knows which jobs are worth working on, and says of the others why they are not. */
 export class JobChoice extends Component<JobChoiceParts> {
   /** Jobs that are worth it. */
-  async candidates(): Promise<readonly Candidate[]> {
-    const { account, clock, config, costs, market, policy, preparer, profit, refusals } = this.parts;
+  async candidates(jobs: Iterable<JobView> = this.parts.market.jobs): Promise<readonly Candidate[]> {
+    const { account, clock, config, costs, policy, preparer, profit, refusals } = this.parts;
     const now = clock.now();
     const candidates: Candidate[] = [];
-    for (const job of market.jobs) {
+    for (const job of jobs) {
       const { spec } = job;
       const { providerFee } = await account.terms(spec);
       const { gas, owner } = account.state;
@@ -127,7 +127,7 @@ export class JobChoice extends Component<JobChoiceParts> {
 
   /** A job that has nothing for us is not fetched. */
   #prepared(job: JobView): PreparedJob | Refusal {
-    const { account, config, containers, directory, draws, drafts, preparer } = this.parts;
+    const { account, draws, drafts, preparer } = this.parts;
     const self = account.for(job.spec)?.self as Self;
     const left = { busy: drafts.batches(job.id), aside: drafts.aside(job) };
     const options = { ...draws.prospects(job, self), ...left, want: 1, cursor: preparer.known(job)?.cursor ?? 0n };
@@ -138,14 +138,19 @@ export class JobChoice extends Component<JobChoiceParts> {
     if (picks.length === 0 && most !== undefined && job.batches.size > 0 && !job.batches.values().some(mayBackUp)) {
       return refuse(most[0] as RefusalReason, `${most[1]} batches`);
     }
-    const { needs, material } = preparer.known(job) ?? {};
-    if (needs === undefined) return preparer.get(job);
-    // Its user's invitation may have expired since it was prepared.
+    const known = preparer.known(job);
+    return (known && this.lateRefusalOf(known)) ?? preparer.get(job);
+  }
+
+  /** What may have changed since a job was prepared, such as its user's invitation. */
+  lateRefusalOf({ job, needs, material }: Pick<PreparedJob, "job" | "needs" | "material">): Refusal | undefined {
+    const { config, containers, directory } = this.parts;
+    if (needs === undefined) return this.#drained();
     return (
+      this.#drained() ??
       judgeContainerJob(job.spec, config, directory.current) ??
       containers.gpuRefusalOf(needs) ??
-      containers.mountRefusalOf(material?.executable.traits.mounts) ??
-      preparer.get(job)
+      containers.mountRefusalOf(material.executable.traits.mounts)
     );
   }
 }

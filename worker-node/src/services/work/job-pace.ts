@@ -1,4 +1,5 @@
 import type { Address, MarketEvent } from "@conun/sdk";
+import { RecentValues } from "@conun/sdk/internal";
 import { isAuditSlot, lastAttempt } from "@conun/sdk/protocol";
 import { Component } from "../../component.ts";
 import type { WorkRecord } from "../../strategy/backups.ts";
@@ -6,16 +7,11 @@ import { claimTime } from "../../strategy/claims.ts";
 import type { JobView } from "../../strategy/view.ts";
 import type { Service, Shared } from "../service.ts";
 
-/** Latest results of a job from which its usual figures are taken. */
-const KEPT = 64;
-/** The upper quartile: short tasks end first, so the median of the results so far is too low. */
-const USUAL = 0.75;
-
 interface Seen {
   /** Of batches, from claim to commitment. */
-  readonly seconds: number[];
+  readonly seconds: RecentValues;
   /** Of a task, by batch. */
-  readonly steps: number[];
+  readonly steps: RecentValues;
   readonly records: Map<Address, WorkRecord>;
   lastBegunAt: number;
 }
@@ -36,19 +32,19 @@ export class JobPace extends Component<Pick<Shared, "clock" | "follower" | "mark
         // What was computed before its claim says nothing about time.
         if (!claimedIn.has(event.log.transactionHash)) this.#committed(job, event);
       } else if (event.name === "ResultRevealed") {
-        keep(this.#of(job).steps, Number(event.totalSteps) / (job.batches.get(event.batch)?.count ?? 1));
+        this.#of(job).steps.add(Number(event.totalSteps) / (job.batches.get(event.batch)?.count ?? 1));
       }
     }
   }
 
   /** Usual seconds from a claim to its commitment; undefined before the first. */
   seconds(job: JobView): number | undefined {
-    return usualOf(this.#of(job).seconds);
+    return this.#of(job).seconds.usual;
   }
 
   /** Usual steps of a task, as workers have revealed them; undefined before the first. */
   steps(job: JobView): number | undefined {
-    return usualOf(this.#of(job).steps);
+    return this.#of(job).steps.usual;
   }
 
   records(job: JobView): ReadonlyMap<Address, WorkRecord> {
@@ -77,21 +73,18 @@ export class JobPace extends Component<Pick<Shared, "clock" | "follower" | "mark
     // Events carry no time.
     const committedAt = clock.mined() - (market.block - log.blockNumber) * follower.pace.seconds;
     const took = Math.max(0, committedAt - claimedAt);
-    keep(seen.seconds, took);
+    seen.seconds.add(took);
     seen.records.set(attempt.operator, { claimedAt, ...seen.records.get(attempt.operator), took });
   }
 
   #of(job: JobView): Seen {
-    const seen = this.#jobs.get(job) ?? { seconds: [], steps: [], records: new Map(), lastBegunAt: 0 };
+    const seen = this.#jobs.get(job) ?? {
+      seconds: new RecentValues(),
+      steps: new RecentValues(),
+      records: new Map(),
+      lastBegunAt: 0,
+    };
     this.#jobs.set(job, seen);
     return seen;
   }
-}
-
-function keep(values: number[], value: number): void {
-  if (values.push(value) > KEPT) values.shift();
-}
-
-function usualOf(values: readonly number[]): number | undefined {
-  return values.toSorted((a, b) => a - b)[Math.ceil(USUAL * values.length) - 1];
 }

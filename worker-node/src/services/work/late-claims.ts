@@ -32,7 +32,7 @@ export class LateClaims extends Component<LateClaimsParts> {
   readonly #notBefore = new WeakMap<Draft, number>();
 
   async send(): Promise<void> {
-    const unclaimed = this.parts.drafts.all.filter((draft) => this.#isUnclaimed(draft));
+    const unclaimed = this.parts.drafts.all.filter((draft) => this.#mayClaim(draft));
     for (const [job, drafts] of Map.groupBy(unclaimed, (draft) => draft.job)) {
       for (const draft of drafts) if (this.#isClosing(draft)) await this.#claim(job, [draft]);
       const untouched = drafts.filter(({ batch }) => !job.batches.has(batch));
@@ -43,14 +43,12 @@ export class LateClaims extends Component<LateClaimsParts> {
   /** Leased batches are claimed also while the worker takes no new work. */
   async round(): Promise<void> {
     const { drafts, leases } = this.parts;
-    const due = drafts.all.filter((draft) => draft.lease && this.#isUnclaimed(draft) && leases.mustClaim(draft));
+    const due = drafts.all.filter((draft) => draft.lease && this.#mayClaim(draft) && leases.mustClaim(draft));
     for (const [job, some] of Map.groupBy(due, (draft) => draft.job)) await this.#claim(job, some);
   }
 
-  #isUnclaimed(draft: Draft): boolean {
-    const { stage, held, awaitsClaim } = draft;
-    if (stage !== "running" || held !== undefined || awaitsClaim) return false;
-    return steadyNow() >= (this.#notBefore.get(draft) ?? 0);
+  #mayClaim(draft: Draft): boolean {
+    return draft.isUnclaimed && steadyNow() >= (this.#notBefore.get(draft) ?? 0);
   }
 
   /** Another worker has committed. The audit or replica slot would close before the run ends, and leave that result unchecked. */
@@ -88,7 +86,7 @@ export class LateClaims extends Component<LateClaimsParts> {
     const worth = (stepPrice: bigint): boolean => profit.isWorth(job, stepPrice);
     const chances = { ...(await draws.chances(job, self)), worth };
     const slots = due
-      .filter((draft) => this.#isUnclaimed(draft))
+      .filter((draft) => this.#mayClaim(draft))
       .map(({ batch }) => freeSlot(job, job.batches.get(batch), batch, self, chances))
       .filter((free) => typeof free !== "string")
       .slice(0, AT_ONCE);

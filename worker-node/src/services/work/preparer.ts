@@ -9,7 +9,8 @@ import {
   mayHaveSegments,
 } from "@conun/sdk";
 import { steadyNow, totalSteps } from "@conun/sdk/internal";
-import { keeperOf, lotteryBlocksOf } from "@conun/sdk/protocol";
+import { sealedTasksIn } from "@conun/sdk/internal/pools";
+import { keeperOf, lotteryBlocksOf, ORDINARY_STEPS } from "@conun/sdk/protocol";
 import type { LoadOptions } from "@conun/sdk/runtimes";
 import { isResumable } from "@conun/vm";
 import PQueue from "p-queue";
@@ -25,6 +26,7 @@ import { type Capacity, type Needs, needsOf, tasksThatFit } from "../../strategy
 import { batchSeconds, OVERTIME, type Pace, paceOf } from "../../strategy/timing.ts";
 import { eligibleIn, firstBatchOf } from "../../strategy/turns.ts";
 import type { JobView } from "../../strategy/view.ts";
+import { isLeasable } from "../leases/leasable.ts";
 import type { Shared } from "../service.ts";
 import type { JobPace } from "./job-pace.ts";
 import { checkpointAllowance, isCutShort, isOutOfSteps, type SegmentTiming, SegmentTimings } from "./segments.ts";
@@ -399,6 +401,9 @@ export class Preparer extends Component<
     const refusal = judgeSpec(spec, this.policyOf({ material }), job);
     if (refusal !== undefined) throw new MaterialError(refusal, undefined);
     await this.#requireKeeper(job, places);
+    market.annotate(job.id, {
+      sealed: sealedTasksIn(spec, (material.privateJob?.labels ?? material.manifest).description),
+    });
     const hasLottery = lotteryBlocksOf(spec, await account.parameters()) > 0;
     const cursor = firstBatchOf(job, account.operator, eligibleIn(job, market.atWork), hasLottery);
     const timing = await this.#firstTiming(job, material, cursor);
@@ -443,6 +448,10 @@ export class Preparer extends Component<
     const isSegment = isResumable(material.program);
     const steps = SLICE_STEPS + (isSegment ? checkpointAllowance(task.input.length) : 0n);
     const isCut = task.limits.steps > steps;
+    const inputBytes = tasks.reduce((sum, { input }) => sum + input.length, 0);
+    // A slice that is cut off is lost work. A lease promises no deadline, so the first batch can time the job instead.
+    if ((isCut || job.sealed) && !isSegment && isLeasable(job, this.parts))
+      return { ...assumedTiming(), inputBytes, known: new Map() };
     const isPartial = (outcome: Outcome): boolean => isCut && (isSegment ? isCutShort : isOutOfSteps)(outcome);
     const first = await this.#slice(task, steps, "now");
     const isCold = isPartial(first.outcome) && first.seconds > COLD_SECONDS;
@@ -456,7 +465,7 @@ export class Preparer extends Component<
     };
     return {
       ...(this.#segmentTiming({ job, material }, [outcome], seconds, true) ?? timing),
-      inputBytes: tasks.reduce((sum, { input }) => sum + input.length, 0),
+      inputBytes,
       known: new Map(isResult ? [[task.index, outcome]] : []),
     };
   }
@@ -504,6 +513,14 @@ export function longestSeconds({ job, material, stepsPerSecond }: PreparedJob): 
 }
 
 type Timing = Pick<PreparedJob, "timing" | "isCold" | "sample" | "taskSeconds" | "stepsPerSecond">;
+
+/** What a slice of a long task shows on an ordinary core. */
+function assumedTiming(): Timing {
+  const stepsPerSecond = Number(ORDINARY_STEPS);
+  const seconds = Number(SLICE_STEPS) / stepsPerSecond;
+  const sample = { seconds, steps: SLICE_STEPS, outputBytes: 0 };
+  return { timing: "unknown", sample, taskSeconds: seconds, stepsPerSecond };
+}
 
 /** A segment is expected to use its whole step limit. */
 function boundedTiming({ spec }: JobView, { stepsPerSecond, checkpointBytes, isCold }: SegmentTiming): Timing {

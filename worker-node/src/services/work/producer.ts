@@ -7,6 +7,7 @@ import { refuse } from "../../strategy/refusal.ts";
 import type { JobView, Self } from "../../strategy/view.ts";
 import type { Service, Shared } from "../service.ts";
 import type { StateCheck } from "../state-check.ts";
+import type { Seals } from "../streams/seals.ts";
 import { type BatchChoice, type Choice, isStillShort } from "./batch-choice.ts";
 import type { BatchRunner } from "./batch-runner.ts";
 import type { Committer } from "./committer.ts";
@@ -27,6 +28,7 @@ interface ProducerParts
   readonly jobs: JobChoice;
   readonly batches: BatchChoice;
   readonly shares: FairShares;
+  readonly seals?: Pick<Seals, "withholds">;
   readonly lateClaims: LateClaims;
   readonly runner: BatchRunner;
   readonly committer: Committer;
@@ -104,7 +106,8 @@ export class Producer extends Component<ProducerParts> implements Service {
     }
     if (this.#draining || this.#waiting || gate.hold !== undefined || this.parts.windDown.isFinishing) return;
     await this.parts.lateClaims.send();
-    const staked = shares.admit(await jobs.candidates()).flatMap((prepared) => {
+    const open = (await jobs.candidates()).filter(({ prepared }) => !this.parts.seals?.withholds(prepared.job));
+    const staked = shares.admit(open).flatMap((prepared) => {
       const held = account.for(prepared.job.spec);
       return held === undefined ? [] : [{ prepared, held }];
     });

@@ -104,7 +104,7 @@ export class Profit extends Component<
     return (computed) => this.#payComputed(job, computed, providerFee, stepPrice);
   }
 
-  /** Whether computed batches wait for others of their job that are in hand, because they do not pay without these. */
+  /** Whether computed batches wait for others of their job that are in hand, because either part may not pay by itself. */
   waitsForMore(job: JobView, computed: readonly Draft[]): boolean {
     const { clock, drafts, preparer } = this.parts;
     const prepared = preparer.known(job);
@@ -112,7 +112,8 @@ export class Profit extends Component<
     const isComing = (one: Draft) =>
       one.job === job && one.held === undefined && !computed.includes(one) && !one.waitsForJob;
     const stepPrice = stepPriceAt(job.spec, prepared.postedAt, clock.now());
-    return drafts.all.some(isComing) && !this.#payComputed(job, computed, prepared.providerFee, stepPrice);
+    if (!drafts.all.some(isComing)) return false;
+    return this.least(prepared, stepPrice) > 1 || !this.#payComputed(job, computed, prepared.providerFee, stepPrice);
   }
 
   /** Whether the audit of a batch would pay for what has to be sent before it too. Of a job that was not run only fees count. */

@@ -18,6 +18,8 @@ interface ReservationsParts extends Pick<Shared, "drafts"> {
   readonly capacity: () => Capacity;
   readonly preparer: Pick<Preparer, "known">;
   readonly shares: Pick<FairShares, "owedBefore">;
+  /** What the tasks of streams occupy before they are sealed. */
+  readonly unsealed?: () => Usage;
 }
 
 /**
@@ -62,11 +64,12 @@ export class Reservations extends Component<ReservationsParts> {
 
   /** What the drafts of all jobs, or of one, reserve: for their running tasks, and for one that waits. */
   #held(only?: JobView): Usage {
-    const { capacity, drafts, preparer } = this.parts;
+    const { capacity, drafts, preparer, unsealed } = this.parts;
+    const others = only === undefined ? unsealed?.() : undefined;
     return drafts.all.reduce((sum, { job, isActive, tasks, done }) => {
       const needs = isActive && job === (only ?? job) ? preparer.known(job)?.needs : undefined;
       if (needs === undefined) return sum;
       return addUsage(sum, needs, Math.min(tasks - done, tasksThatFit(needs, capacity()) + 1));
-    }, NO_USAGE);
+    }, others ?? NO_USAGE);
   }
 }

@@ -8,14 +8,14 @@ import { inputsBar } from "../submit/inputs-bar.ts";
 import { type InputSource, type MapInputs, openInputs } from "./inputs.ts";
 
 /** Opens inputs, shows how far that is, and lets go of them in the end. */
-export async function withInputs(
+export async function withInputs<T>(
   context: Context,
   program: string,
   options: InputSource &
     CommandOptions &
     JobRequest & { readonly out?: string; readonly join?: string; readonly files?: string | undefined },
-  use: (inputs: MapInputs, bar: ReturnType<typeof inputsBar>) => Promise<void>,
-): Promise<void> {
+  use: (inputs: MapInputs, bar: ReturnType<typeof inputsBar>) => Promise<T>,
+): Promise<T> {
   const bar = inputsBar(context);
   const { out, join, files } = options;
   const opening = openInputs(options, {
@@ -35,7 +35,7 @@ export async function withInputs(
         `warning: ${out} is inside --files ${files}: the next run packs these results with the program, and posts a new job instead of resuming this one`,
       );
     }
-    await use(inputs, bar);
+    return await use(inputs, bar);
   } finally {
     await inputs.close();
   }

@@ -1,5 +1,5 @@
-import type { LogEntry } from "@conun/sdk";
-import { type Names, readNames } from "@conun/sdk/internal/status";
+import type { Job, JobId, LogEntry } from "@conun/sdk";
+import { chainTime, leasesOf, type Names, readNames, taskCounts } from "@conun/sdk/internal/status";
 import { connect } from "../../../connect.ts";
 import type { Context } from "../../../globals.ts";
 import { type Output, toJson } from "../../../output/output.ts";
@@ -7,6 +7,8 @@ import { attachJob, shortId } from "../job-id.ts";
 import { privateReader } from "../private-reader.ts";
 import { readRecord } from "../record/record.ts";
 import { inputIndex, taskInJob } from "../record/task-numbers.ts";
+import { isInStream } from "../track/task-stream.ts";
+import { printStreamLogs } from "./stream-logs.ts";
 import { endText, labelOf } from "./text.ts";
 
 /** `conun job logs JOB [TASK]`: what the tasks of a container job write to standard error, and how each ended. */
@@ -16,43 +18,65 @@ export async function logsCommand(
   task: number | undefined,
   { follow = false }: { readonly follow?: boolean },
 ): Promise<void> {
-  const { out, signal } = context;
+  const { out } = context;
+  const left = new AbortController();
+  const signal = AbortSignal.any([context.signal, left.signal]);
   await using conun = await connect(context, { signer: "optional" });
   const found = await attachJob(context, conun, id);
   await using unlocked = await privateReader(context, conun, found);
   const job = unlocked === undefined ? found : await attachJob(context, unlocked, found.id);
   const record = await readRecord(job.id);
   const asked = task === undefined ? undefined : taskInJob(record, task);
-  const print = out.format === "json" ? jsonPrinter(out) : textPrinter(out, task, await readNames(job.client, signal));
+  const write = out.format === "json" ? jsonPrinter(out) : textPrinter(out, task, await readNames(job.client, signal));
   let isEmpty = true;
-  // As in `conun job logs JOB -f | head`.
-  let isUnread = false;
-  process.stdout.once("error", () => {
-    isUnread = true;
-  });
-  for await (const entry of job.logs({ task: asked, follow, retries: record.retries, signal })) {
+  const print: Printer = (entry, streamJob) => {
+    signal.throwIfAborted();
     isEmpty = false;
-    await print({ ...entry, task: inputIndex(record, entry.task) });
-    if (isUnread) break;
+    return write(entry, streamJob);
+  };
+  // As in `conun job logs JOB -f | head`.
+  process.stdout.once("error", () => left.abort());
+  try {
+    if (task === undefined && isInStream(job)) {
+      await printStreamLogs(unlocked ?? conun, job, { follow, print, signal });
+    } else {
+      for await (const entry of job.logs({ task: asked, follow, retries: record.retries, signal })) {
+        await print({ ...entry, task: inputIndex(record, entry.task) });
+      }
+    }
+  } catch (error) {
+    if (!left.signal.aborted) throw error;
+  } finally {
+    left.abort();
   }
-  if (!isEmpty) return;
-  const waiting = follow ? "" : ` \`conun job logs ${shortId(job.id)} -f\` waits for them.`;
-  out.note(`There are no logs. They are kept for 14 days, and workers of older releases send none.${waiting}`);
+  if (isEmpty) out.note(await whyNoLogs(job, context.signal));
 }
 
-type Printer = (entry: LogEntry) => Promise<void>;
+async function whyNoLogs(job: Job, signal: AbortSignal): Promise<string> {
+  const { client } = job;
+  const state = (await readNames(client, signal)).withStop(await job.state({ signal }));
+  const leases = await leasesOf(client, state, signal);
+  const { total, waiting, running } = taskCounts(state, await chainTime(client, signal), leases);
+  const advice = `\`conun job logs ${shortId(job.id)} -f\` waits for logs.`;
+  if (waiting === total) return `No task has started yet; \`conun status\` says why. ${advice}`;
+  if (waiting + running > 0) return `There are no logs yet. ${advice}`;
+  return "There are no logs. They are kept for 14 days, and workers of older releases send none.";
+}
+
+/** @param streamJob In a task stream: the job that the task's number refers to. */
+type Printer = (entry: LogEntry, streamJob?: JobId) => Promise<void>;
 
 const writeLine = (out: Output, line: string): Promise<void> => out.raw(Buffer.from(`${line}\n`));
 
 function jsonPrinter(out: Output): Printer {
-  return (entry) => writeLine(out, toJson(entry));
+  return (entry, streamJob) => writeLine(out, toJson({ ...entry, streamJob }));
 }
 
 /** Only the tasks' own text goes to standard output. */
 function textPrinter(out: Output, task: number | undefined, names: Names): Printer {
   const partials = new Map<string, string>();
-  return async (entry) => {
-    const label = labelOf(entry);
+  return async (entry, streamJob) => {
+    const label = streamJob === undefined ? labelOf(entry) : `${shortId(streamJob)} ${labelOf(entry)}`;
     if (entry.kind === "end") return out.note(`task ${label} ${endText(entry, names)}`);
     if (entry.kind === "gap") return out.note(`task ${label}: ${entry.bytes.toLocaleString("en")} bytes are left out`);
     const wasShown = partials.get(label) === entry.text;

@@ -29,6 +29,8 @@ const result = z.object({
   /** The identity of the program that computed it, which a retry can change. */
   program: z.string().optional(),
   unverified: z.literal(true).optional(),
+  /** Of its batch in the entry's job, if it was not final when it was written. */
+  root: z.string().optional(),
   /** Missing until the job's spot checks have ended without a dispute. */
   status: z.enum(["checked", "final"]).optional(),
   cost: decimal.optional(),

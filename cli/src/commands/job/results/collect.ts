@@ -130,9 +130,10 @@ export async function writeResults(
     const files = revealed ? undefined : await NotFinalFolder.open(job, out, folder, screen, isTrusted);
     const sink: ResultSink = {
       streams: true,
-      // Programs that read JSON, such as the Snakemake plugin, show warnings from the notes.
+      // Programs that read JSON show warnings from the notes.
       showsLogged: context.out.format !== "json" && !isEarlier,
       indexOf: (task) => folder.indexOf(task),
+      earlierRoot: recorder?.rootOf.bind(recorder),
       write: async (delivered, from) => {
         if (from.id === job.id) source = from;
         const index = folder.indexOf(delivered.index);

@@ -60,7 +60,7 @@ export async function layoutOf<File extends Content>(
   return { files: new Map([["", stdout]]), folders: [], changes: [] };
 }
 
-/** The warning about a folder's {@link Layout.changes}. The Snakemake plugin passes on notes that begin like this. */
+/** The warning about a folder's {@link Layout.changes}. */
 export const renamingWarning = (folder: string, changes: readonly string[]): string =>
   [`warning: renamed in ${printableName(folder)}, because the names are taken or not allowed there:`, ...changes].join(
     "\n  ",

@@ -84,10 +84,12 @@ export class NotFinalFolder {
     if (this.#isMarked) await unmark(this.#out, this.#job.id);
   }
 
-  async #wasAnother({ batch, check, repost, segments }: TaskResult, source: MarkedJob): Promise<boolean> {
+  async #wasAnother(result: TaskResult, source: MarkedJob): Promise<boolean> {
+    const { index, batch, root, check, repost, segments } = result;
     if (!this.#wasMarked) return false;
     if (segments !== undefined || this.#isTrusted) return true; // any of them may have been refuted
     if (check === "corrected" || repost !== undefined) return check === "corrected";
+    if (check === "recomputed" && (this.#folder.recorder?.resultAt(index)?.root ?? root) !== root) return true;
     if (!this.#changed.has(source.id)) {
       const changed = [...(await source.state()).batches.values()].filter(({ assignments }) => {
         return new Set(assignments.flatMap(({ resultRoot }) => resultRoot ?? [])).size > 1;

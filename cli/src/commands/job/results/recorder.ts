@@ -53,7 +53,7 @@ export class Recorder implements AsyncDisposable {
   readonly #delivered = new Set<number>();
   /** The identity of the program, by job or retry. */
   readonly #programs = new Map<string, string | undefined>();
-  readonly #sources = new Map<number, string>();
+  readonly #sources = new Map<number, { readonly jobId: string; readonly root: string | undefined }>();
   /** Undefined for long tasks, whose results depend on earlier jobs too. */
   #roots: Map<string, Roots[number]> | undefined = new Map();
 
@@ -88,10 +88,12 @@ export class Recorder implements AsyncDisposable {
   }
 
   /** Notes what a result rests on, before it is written. @param source The job or retry that has delivered it. */
-  async noteSource({ index, batch, root, repost, check, segments }: TaskResult, source: string): Promise<void> {
+  async noteSource(result: TaskResult, source: string): Promise<void> {
+    const { index, batch, root, repost, check, segments, final } = result;
     if (!this.#programs.has(source)) this.#programs.set(source, await this.#options.programOfRetry(source));
-    this.#sources.set(index, source);
     const jobId = repost ?? source;
+    const mayChange = !final && segments === undefined && jobId === this.state.runs[this.#run]?.id;
+    this.#sources.set(index, { jobId: source, root: mayChange ? root : undefined });
     if (segments !== undefined) this.#roots = undefined;
     if (check !== "recomputed" && check !== "corrected")
       this.#roots?.set(`${jobId} ${batch} ${root}`, [jobId, String(batch), root]);
@@ -99,6 +101,12 @@ export class Recorder implements AsyncDisposable {
 
   resultAt(index: number): RecordedResult | undefined {
     return this.state.entries[index]?.result;
+  }
+
+  /** The root under which a task's result was written before it was final. */
+  rootOf(jobId: string, task: number): string | undefined {
+    const index = jobId === this.state.runs[this.#run]?.id ? this.indexes.get(task) : undefined;
+    return index === undefined ? undefined : this.resultAt(index)?.root;
   }
 
   inspect(index: number): Promise<Inspection> {
@@ -189,6 +197,7 @@ export class Recorder implements AsyncDisposable {
       files.push([name, key === undefined ? cid : UNKNOWN]);
       contents.push(name, cid);
     }
+    const { jobId, root } = this.#sources.get(index) ?? {};
     return {
       kind,
       code,
@@ -197,8 +206,9 @@ export class Recorder implements AsyncDisposable {
       files,
       printed: layout?.printed,
       log: log?.length ? await contentCid(log) : undefined,
-      program: this.#programs.get(this.#sources.get(index) ?? this.state.runs[this.#run]?.id ?? ""),
+      program: this.#programs.get(jobId ?? this.state.runs[this.#run]?.id ?? ""),
       unverified: doubt === "unverified" || undefined,
+      ...(root !== undefined && { root }),
     };
   }
 

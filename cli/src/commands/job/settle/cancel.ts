@@ -1,5 +1,6 @@
-import { getJob, type Job, sameAddress } from "@conun/sdk";
-import { getDirectory } from "@conun/sdk/internal/pools";
+import { type Conun, getJob, type Job, sameAddress } from "@conun/sdk";
+import { sum } from "@conun/sdk/internal";
+import { getDirectory, mapAtOnce, requestStreamStop, sealedTasksIn } from "@conun/sdk/internal/pools";
 import { connect } from "../../../connect.ts";
 import type { Context } from "../../../globals.ts";
 import { COMMAND } from "../../../name.ts";
@@ -8,6 +9,9 @@ import { tellClaims } from "../../dispute/claims.ts";
 import { attachJob } from "../job-id.ts";
 import { confirmSpending } from "../plan/confirm.ts";
 import { forgetJob } from "../submit/unfinished.ts";
+import { isInStream, JOBS_AT_ONCE, readStream } from "../track/task-stream.ts";
+
+const SEAL_WAIT_MS = 10_000;
 
 export const NOT_STOPPED =
   "a worker or the storage is offline or of an older release, or stopping would put a worker's stake or pay at risk";
@@ -20,13 +24,14 @@ export async function cancelCommand(context: Context, id: string, { now }: { rea
   const isOwn = sameAddress(conun.client.address, job.spec.requester);
   const directory = isOwn ? undefined : await getDirectory(conun.client, context);
   // Anybody may have a closed job refunded, which stops nothing.
-  if (directory?.closed && (now || !before.closed || (await job.longRun(context)) !== undefined)) {
+  if (directory?.closed && (now || !before.closed || isInStream(job) || (await job.longRun(context)) !== undefined)) {
     const { foldersHere } = await import("../../network/folders-here.ts");
     const { stopAsAdministrator } = await import("../../network/access/stop-job.ts");
     const [folder] = await foldersHere(conun.client);
     if (folder !== undefined) return await stopAsAdministrator(context, conun, job, { ...directory, folder });
     context.out.note("Another account posted this job. The network's administrator can stop it, on a validator.");
   }
+  if (isOwn && isInStream(job)) return await cancelStream(context, conun, job, now);
   if (context.dryRun) {
     const { free, reserved } = await getJob(conun.client, { jobId: job.id, signal: context.signal });
     const text = [
@@ -44,10 +49,50 @@ export async function cancelCommand(context: Context, id: string, { now }: { rea
   context.out.result(value, text);
 }
 
+/** Tells the requester of a task stream to stop, and cancels all its jobs. */
+async function cancelStream(context: Context, conun: Pick<Conun, "attach">, job: Job, now = false): Promise<void> {
+  const { out, signal, dryRun } = context;
+  if (dryRun) {
+    const { jobs, unfinished } = await readStream(conun, job, signal);
+    const closed = jobs.every((one) => one.closed);
+    const funds = await mapAtOnce(JOBS_AT_ONCE, unfinished, ({ id }) => getJob(job.client, { jobId: id, signal }));
+    const refunded = sum(funds.map(({ free }) => free));
+    return out.result(
+      { ok: true, dryRun, jobId: job.id, closed, refunded, reserved: sum(funds.map(({ reserved }) => reserved)) },
+      `the task stream would be cancelled; ${conText(refunded)} would be refunded immediately\nnothing was sent (--dry-run)`,
+    );
+  }
+  const effect = now ? "The work of its running tasks is lost." : "Running batches are still paid.";
+  await confirmSpending(context, `Cancel the whole task stream of job ${job.id}? ${effect}`);
+  if (!(await requestStreamStop(job, signal))) {
+    out.note("warning: no storage service took the stop, so the stream's program may post more jobs; cancel it again");
+  }
+  const { unfinished } = await readStream(conun, job, signal);
+  await mapAtOnce(JOBS_AT_ONCE, unfinished, (one) => awaitSealed(one, signal).catch(() => undefined));
+  const ends = await mapAtOnce(JOBS_AT_ONCE, unfinished, async (one) => (await cancelJob(context, one, now)).value);
+  const refunded = sum(ends.map((end) => end.refunded));
+  const running = ends.reduce((all, end) => all + end.running, 0);
+  const unstopped = now ? ends.reduce((all, end) => all + (end.unstopped ?? 0), 0) : undefined;
+  const advice = now ? "" : ". Add --now to end running tasks";
+  const rest = running === 0 ? "" : `; ${count(running, "task")} still running or unsettled${advice}`;
+  out.result(
+    { ok: true, jobId: job.id, alreadyClosed: ends.every((end) => end.alreadyClosed), refunded, running, unstopped },
+    `the task stream is cancelled; ${conText(refunded)} refunded${rest}`,
+  );
+}
+
+/** A seal pays for work that is done, so its workers get a moment to take it up. */
+async function awaitSealed(job: Job, given: AbortSignal): Promise<void> {
+  const signal = AbortSignal.any([given, AbortSignal.timeout(SEAL_WAIT_MS)]);
+  if (sealedTasksIn(job.spec, (await job.manifest({ signal })).description) === undefined) return;
+  await job.wait({ signal, until: ({ waiting, closed }) => closed || waiting === 0 });
+}
+
 /** Closes a job. @param now Also ends its running tasks. @returns What became of it, for programs and for people. */
 export async function cancelJob(context: Context, job: Job, now = false) {
   const before = await job.state({ signal: context.signal });
-  const after = await job.cancel({ now, signal: context.signal, ...tellClaims(context) });
+  const onWarning = (text: string): void => context.out.note(`warning: ${text}`);
+  const after = await job.cancel({ now, onWarning, signal: context.signal, ...tellClaims(context) });
   if (after.unstopped) context.out.note(`warning: ${count(after.unstopped, "task")} did not stop: ${NOT_STOPPED}`);
   await forgetJob(job.id);
   const { running } = after;
@@ -55,7 +100,7 @@ export async function cancelJob(context: Context, job: Job, now = false) {
   const rest =
     running === 0
       ? ""
-      : `; ${running === 1 ? "1 task is" : `${running} tasks are`} still running; settle the job with: ${COMMAND} job get ${job.id}`;
+      : `; ${running === 1 ? "1 task is" : `${running} tasks are`} still running or unsettled; settle the job with: ${COMMAND} job get ${job.id}`;
   return {
     value: { ok: true, jobId: job.id, alreadyClosed: before.closed, refunded, running, unstopped: after.unstopped },
     text: `${before.closed ? "was already closed" : "closed"}; ${conText(refunded)} refunded${before.closed ? " now" : ""}${rest}`,

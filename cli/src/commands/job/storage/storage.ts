@@ -21,7 +21,7 @@ const COLUMNS: Columns<Holder & { readonly folder?: string | undefined }> = {
   files: ({ bytes }) => sizeText(bytes),
   "kept until": ({ until }) => timeText(until),
   "results saved in": ({ folder }) => (folder === undefined ? "-" : pathText(folder)),
-  role: ({ job, root, role = "" }) => (job === root ? role : `${role} of ${shortId(root)}`),
+  role: ({ job, root, role }) => (job === root ? (role ?? "") : `${role ?? "part"} of ${shortId(root)}`),
 };
 
 /** `conun job storage [JOB...] [--free]` */

@@ -1,12 +1,14 @@
 import { roughAmount, roughCon } from "@conun/cli-kit";
-import { type BatchState, failure, type Guarantee, type JobState, NOBODY } from "@conun/sdk";
+import { type BatchState, failure, type Guarantee, type Job, type JobState, NOBODY } from "@conun/sdk";
 import {
   chainTime,
   type Lease,
   leasesOf,
   liveLeases,
   type Names,
+  type QueuedJob,
   readNames,
+  shortLine,
   stageText,
   taskCounts,
 } from "@conun/sdk/internal/status";
@@ -20,6 +22,7 @@ import { judgeOf } from "../plan/confirm.ts";
 import { guaranteeText } from "../results/guarantee.ts";
 import { type Family, familyOf } from "./family.ts";
 import { segmentRows, segmentsValue } from "./segments.ts";
+import { countTasks, isInStream, readStream, stateOfStream } from "./task-stream.ts";
 
 /** `conun job describe JOB`: where a job stands. */
 export async function describeCommand(context: Context, id: string): Promise<void> {
@@ -41,6 +44,7 @@ export async function describeCommand(context: Context, id: string): Promise<voi
   const leases = liveLeases(names.withStop(state), await leasesOf(job.client, state, context.signal), now);
   const claims = batchesOf(state).flatMap(({ assignments }) => assignments);
   const operators = [...claims, ...leases].map(({ operator }) => operator);
+  const stream = isInStream(job) ? await describeStream(context, conun, job, names) : undefined;
   const value = {
     ok: true,
     ...summary,
@@ -52,13 +56,38 @@ export async function describeCommand(context: Context, id: string): Promise<voi
     windowEnd: windowEnd ?? null,
     batches: batchesOf(state),
     ...(leases.length > 0 && { leases }),
+    ...(stream && { stream: stream.value }),
   };
   const text = describeState(state, { postedTime, windowEnd, guarantee, family, leases, names, now });
-  if (run === undefined || segments === undefined) return context.out.result(value, text);
+  const heading = stream === undefined ? "" : `${stream.text}\n\nThis job of the stream:\n`;
+  if (run === undefined || segments === undefined) return context.out.result(value, heading + text);
   context.out.result(
     { ...value, run: segmentsValue(run, segments) },
-    `${pairs(segmentRows(run, segments))}\n\nThe first segments:\n${text}`,
+    `${heading}${pairs(segmentRows(run, segments))}\n\nThe first segments:\n${text}`,
   );
+}
+
+async function describeStream({ signal }: Context, conun: Conun, job: Job, names: Names) {
+  const stream = await readStream(conun, job, signal);
+  const tasks = await countTasks(job.client, stream, names, signal);
+  const name = (await job.manifest({ signal }).catch(() => undefined))?.name || undefined;
+  const state = await stateOfStream(job, stream, names, signal);
+  const jobs = stream.jobs.map(({ jobId }) => jobId);
+  const text = pairs([
+    ["task stream", jobs[0]],
+    ["name", name && shortLine(name, 80)],
+    ["state", state],
+    ["tasks", `${tasks.total} in ${count(jobs.length, "job")}`],
+    ["progress", progressText(tasks)],
+    ["spent", `${roughCon(stream.spent)}${stream.unfinished.length > 0 ? " so far" : ""}`],
+  ]);
+  return { text, value: { name, state, jobs, tasks, spent: stream.spent } };
+}
+
+function progressText({ total, done, running, waiting }: QueuedJob["tasks"]): string {
+  const counts = { done, running, waiting, "stopped without a result": total - done - running - waiting };
+  const parts = Object.entries(counts).flatMap(([what, tasks]) => (tasks === 0 ? [] : `${tasks} ${what}`));
+  return parts.join(", ");
 }
 
 async function timeOfBlock(conun: Conun, number: number): Promise<number> {
@@ -89,9 +118,6 @@ function describeState(
   const { spec } = state;
   const actual = names.withStop(state);
   const user = names.user(spec.requester);
-  const { total, done, running, waiting } = taskCounts(actual, now, leases);
-  const counts = { done, running, waiting, "stopped without a result": total - done - running - waiting };
-  const progress = Object.entries(counts).flatMap(([what, tasks]) => (tasks === 0 ? [] : `${tasks} ${what}`));
   const batches = batchesOf(state);
   const started = new Set([...batches, ...leases].map(({ batch }) => batch));
   const untouched = Math.ceil(Number(spec.taskCount) / spec.batchSize) - started.size;
@@ -117,7 +143,7 @@ function describeState(
       ],
       ["funded", `${roughCon(state.funded)}, spent ${roughCon(state.spent)}`],
       ["state", state.closed ? "closed" : actual.closed ? "stopped by the administrator" : "open"],
-      ["progress", progress.join(", ")],
+      ["progress", progressText(taskCounts(actual, now, leases))],
       ["leased batches", leased.join(", ") || undefined],
       ["unclaimed batches", String(untouched)],
       ...family.children.map(

@@ -28,7 +28,7 @@ async function familiesOf(context: Context, client: Client): Promise<Families> {
 
 async function relationOf(families: Families, job: Posting, signal: AbortSignal): Promise<Relation> {
   const { role, root } = await families.kinshipOf(job, signal);
-  return { role, parent: root.jobId === job.jobId ? undefined : root.jobId };
+  return { role, parent: role === undefined || root.jobId === job.jobId ? undefined : root.jobId };
 }
 
 export async function familyOf(context: Context, client: Client, job: JobState): Promise<Family> {

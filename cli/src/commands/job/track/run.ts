@@ -1,6 +1,7 @@
 /** Runs a job with the SDK's runner, and renders its events. */
 
 import {
+  type CheckOptions,
   type Job,
   type MapOptions,
   type PlayedGame,
@@ -26,7 +27,7 @@ import type { JobScreen } from "./follow.ts";
 import { challengePolicy, runNotes } from "./run-notes.ts";
 
 /** Where the results go. */
-export interface ResultSink {
+export interface ResultSink extends Pick<CheckOptions, "earlierRoot"> {
   /** Called again for a task whose result has changed. @param source The job or retry that it comes from. */
   write(result: TaskResult, source: Job): Promise<void>;
   /** The number by which the user knows a task, if it is another. */
@@ -68,10 +69,11 @@ export async function showRun(
   const { client } = conun;
   const { settle = true, maxCoins, repost, revealed = false } = settings;
   const stays = !endsEarly(context, settings);
+  const comparison = await comparisonOf(job.id, settings, context.signal);
   const policy: RunPolicy = {
     until: revealed ? "revealed" : stays ? "final" : "checked",
     settle,
-    check: { share: settings.check, wait: sink.waits, ...(await comparisonOf(job.id, settings, context.signal)) },
+    check: { share: settings.check, wait: sink.waits, earlierRoot: sink.earlierRoot, ...comparison },
     challenge: settle && challengePolicy(context, client, maxCoins, (ask) => screen.alone(ask)),
     stream: sink.streams,
     repost,

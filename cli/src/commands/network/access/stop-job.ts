@@ -1,20 +1,25 @@
 import type { MemberFolder } from "@conun/network-node";
 import type { Conun, Job } from "@conun/sdk";
-import { type Directory, tasksHeldAfterStop, userWithAccount } from "@conun/sdk/internal/pools";
+import { type Directory, streamKeyOf, tasksHeldAfterStop, userWithAccount } from "@conun/sdk/internal/pools";
 import type { Context } from "../../../globals.ts";
 import { count } from "../../../output/output.ts";
 import { confirmSpending } from "../../job/plan/confirm.ts";
 import { familyOf } from "../../job/track/family.ts";
+import { isInStream, readStream } from "../../job/track/task-stream.ts";
 import { administer, recordDecision } from "./decisions.ts";
 
-/** A relay may post further segments of a long run at any time, so its account stays stopped for this long. */
+/** A long run or a task stream may get further jobs at any time, so it stays stopped for this long. */
 const RUN_SECONDS = 365 * 86_400;
 /** Job ids that fit into one transaction. */
 const PER_RECORD = 500;
 
-/** A job with all that `conun status` lists under it. */
+/** A job with all that `conun status` lists under it, or with the unfinished jobs of its task stream. */
 async function withChildren(context: Context, conun: Pick<Conun, "attach">, job: Job): Promise<Job[]> {
   const { signal } = context;
+  if (isInStream(job)) {
+    const { unfinished } = await readStream(conun, job, signal);
+    return [job, ...unfinished.filter(({ id }) => id !== job.id)];
+  }
   const { children } = await familyOf(context, job.client, await job.state({ signal }));
   const jobs = [job];
   for (const { jobId } of children) jobs.push(await conun.attach(jobId, { signal }));
@@ -39,9 +44,11 @@ export async function stopAsAdministrator(
   const runs = (await Promise.all(family.map((one) => one.longRun({ signal })))).filter((run) => run !== undefined);
   // A requester can name any account as that of its run, also another user's.
   const accounts = runs.map(({ account }) => account.toLowerCase()).filter((account) => nameOf(account) === user);
-  const ids = [...accounts, ...family.map(({ id }) => id)];
+  const stream = streamKeyOf(job.spec);
+  const ongoing = stream === undefined ? accounts : [stream, ...accounts];
+  const ids = [...ongoing, ...family.map(({ id }) => id)];
   const lastClaimEnd = Math.max(...family.map(({ spec }) => spec.postingDeadline + spec.commitTimeout));
-  const until = lastClaimEnd + (runs.length > 0 ? RUN_SECONDS : 0);
+  const until = lastClaimEnd + (runs.length > 0 || stream !== undefined ? RUN_SECONDS : 0);
   while (ids.length > 0) await recordDecision(context, folder, { kind: "stop", ids: ids.splice(0, PER_RECORD), until });
 
   const segments = await Promise.all(runs.map(async (run) => (await run.state({ signal })).jobs.slice(1)));

@@ -1,5 +1,6 @@
 import { keccak, toHex } from "@conun/vm";
 import { windowSeconds } from "../../../protocol/windows.ts";
+import { mayRestOnPool } from "../../../runtimes/guarantee.ts";
 import { isCutOff } from "../../local/short-run.ts";
 import type { EstimateOptions, MapOptions } from "../../options.ts";
 import { mayRepost } from "../../plan/work.ts";
@@ -101,6 +102,11 @@ export class Reposts {
     };
     const check = checkOf(options);
     const either = AbortSignal.any([checked.signal, ...(signal === undefined ? [] : [signal])]);
+    const { maxFeePerGas } = this.#options;
+    const isOurs = mayRepost(this.#options, this.#job.spec);
+    // In a pool, only the requester ends an overdue claim. The final settlement reports what fails here.
+    if (isOurs && mayRestOnPool(again.job.spec))
+      again.job.settle({ checks: false, signal: either, maxFeePerGas }).catch(() => undefined);
     try {
       for await (const result of resultsOf(again, {
         ...options,
@@ -113,10 +119,11 @@ export class Reposts {
       }
     } catch (error) {
       if (!checked.signal.aborted) throw error;
+    } finally {
+      checked.abort();
     }
     // What it does not use comes back, whether or not anybody stays.
-    if (mayRepost(this.#options, this.#job.spec))
-      await again.job.leave({ signal, maxFeePerGas: this.#options.maxFeePerGas });
+    if (isOurs) await again.job.leave({ signal, maxFeePerGas });
   }
 
   /** The job that runs these tasks again: one that was posted before, else a new one if that may be. */

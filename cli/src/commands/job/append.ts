@@ -1,0 +1,151 @@
+/** `conun job map --append`: in a trusted lab, a streamed map takes further tasks on its standard input. */
+import { describeError, type Job, type LoadedProgram, type RunSummary } from "@conun/sdk";
+import { linkFor, StreamEngine, type StreamParts } from "@conun/sdk/internal/streams";
+import { type Conun, SecretScan } from "@conun/sdk/node";
+import * as z from "zod/mini";
+import { cliError } from "../../errors.ts";
+import type { Context } from "../../globals.ts";
+import { estimateOptions, type JobOptions, type WaitingOptions } from "./options.ts";
+import { agreeOnBudget } from "./plan/budget.ts";
+import { warnOnce } from "./plan/warnings.ts";
+import { repostOptions } from "./reposts.ts";
+import { waitFor } from "./results/collect.ts";
+import { disputedFailure } from "./results/guarantee.ts";
+import { evidenceText, forgeriesText } from "./results/summary.ts";
+import { fileWarning, progressEvents, tell, tellResult } from "./stream-events.ts";
+import type { Reader } from "./stream-reader.ts";
+import { forgetJob } from "./submit/unfinished.ts";
+import { showRun } from "./track/run.ts";
+
+type Link = NonNullable<JobOptions["inStream"]>;
+
+export type AppendOptions = JobOptions & WaitingOptions & { readonly append?: string };
+
+const requestSchema = z.union([
+  z.strictObject({ stdinBase64: z.base64() }),
+  z.strictObject({ cancel: z.int() }),
+  z.strictObject({ end: z.literal(true) }),
+]);
+
+/** Undefined unless the command takes further tasks. Options that apply to one job's run keep their meaning that way. */
+export async function appendingLink(
+  { signal }: Context,
+  { client }: Conun,
+  program: LoadedProgram,
+  options: AppendOptions,
+): Promise<Link | undefined> {
+  const { append, check, timeout, early, prepaid } = options;
+  if (append === undefined) return undefined;
+  if (!/^[0-9a-f]{20}$/.test(append)) throw cliError("USAGE", "--append takes 20 hexadecimal digits in lower case.");
+  if (check !== undefined || timeout !== undefined || !early || prepaid) return undefined;
+  const link = await linkFor(client, program, { ...estimateOptions(options), signal }, append);
+  return link.channel === undefined ? undefined : link;
+}
+
+interface Appending {
+  readonly conun: Conun;
+  readonly program: LoadedProgram;
+  readonly first: Job;
+  readonly link: Link;
+  readonly reader: Reader;
+  /** Called as soon as the reader may append. */
+  readonly announce: () => Promise<void>;
+}
+
+/** Runs the first job and all appended tasks. @returns False if the reader has cancelled them. */
+export async function appendTo(context: Context, parts: Appending, options: AppendOptions): Promise<boolean> {
+  const { conun, program, first, link, reader } = parts;
+  const invalid = new AbortController();
+  const signal = AbortSignal.any([context.signal, reader.gone, invalid.signal]);
+  const onWarning = warnOnce(context);
+  // Plans and verdicts would repeat every few seconds.
+  const note: Context["out"]["note"] = (line, kind) => void (kind === undefined && context.out.note(line));
+  const quiet = { ...context, yes: true, out: { ...context.out, note } };
+  const warnOfFiles = fileWarning(context);
+  const announced = Promise.withResolvers<void>();
+  let total: RunSummary | undefined;
+  const engine = new StreamEngine({
+    conun,
+    program,
+    options: { ...estimateOptions(options), stream: link, onWarning, signal },
+    plan: (inputs, budget) => {
+      const known = { taskCount: inputs.length, onWarning, mayPostEarly: true };
+      return agreeOnBudget({ ...quiet, signal }, conun, program, () => inputs, { ...options, budget }, known);
+    },
+    follow: async (job, following) => {
+      await announced.promise;
+      const summary = await follow(job === first ? context : quiet, conun, job, following, options);
+      total = total === undefined ? summary : together(total, summary);
+      return summary;
+    },
+    onPosted: (job) => void (job !== first && tell(context, { event: "sealed", jobId: job.id })),
+    onResult: (result) => {
+      warnOfFiles(result);
+      return tellResult({ ...context, signal }, result);
+    },
+    onFailed: (index, cause) => {
+      const { code, message, hint } = describeError(cause);
+      if (!signal.aborted) void tell(context, { event: "failed", index, error: { ok: false, code, message, hint } });
+    },
+  });
+  engine.adopt(first);
+  const secrets = new SecretScan();
+  const add = (stdin: Uint8Array): void => {
+    if (secrets.warning === undefined && secrets.check("an input", stdin)) context.out.note(String(secrets.warning));
+    engine.add({ stdin, args: [program.name] });
+  };
+  reader.readLines((line) => {
+    try {
+      const request = requestSchema.parse(JSON.parse(line));
+      if ("end" in request) engine.end();
+      else if ("cancel" in request) engine.withdraw(request.cancel);
+      else add(new Uint8Array(Buffer.from(request.stdinBase64, "base64")));
+    } catch (cause) {
+      invalid.abort(cliError("USAGE", "A line on standard input is not a request of --append.", { cause }));
+    }
+  });
+  await parts.announce().catch((error: unknown) => invalid.abort(error));
+  announced.resolve();
+  await engine.done.catch(() => undefined);
+  await forgetJob(first.id);
+  await tell(context, { event: "cost", ...engine.cost });
+  if (reader.gone.aborted) return false;
+  await engine.done;
+  await tell(context, { event: "done", checked: total?.checked, evidence: total && evidenceText(total) });
+  return true;
+}
+
+async function follow(
+  given: Context,
+  conun: Conun,
+  job: Job,
+  { isSeal, onResult, signal }: Parameters<StreamParts["follow"]>[1],
+  options: AppendOptions,
+): Promise<RunSummary> {
+  const context = { ...given, signal };
+  const bar = isSeal ? { tell: () => undefined, end: () => undefined } : progressEvents(context);
+  const write: typeof onResult = async (result) => (result.doubt === "unverified" ? undefined : onResult(result));
+  const sink = { write, waits: true, streams: true, showsLogs: true };
+  const settings = { ...options, repost: repostOptions(context, options), hasTrial: true };
+  const summary = await waitFor(context, conun, job, { ours: true, bar }, (screen) =>
+    showRun(screen, conun, job, sink, settings),
+  );
+  if (summary.forgeries.detected > 0) context.out.note(`warning: ${forgeriesText(summary.forgeries)}`);
+  const disputed = disputedFailure(job.id, summary);
+  if (disputed !== undefined) throw disputed;
+  return summary;
+}
+
+/** As much of two summaries as their evidence needs. */
+const together = (a: RunSummary, b: RunSummary): RunSummary => ({
+  ...b,
+  results: a.results + b.results,
+  bought: a.bought + b.bought,
+  verdicts: [...a.verdicts, ...b.verdicts],
+  checked: {
+    recomputed: a.checked.recomputed + b.checked.recomputed,
+    corrected: a.checked.corrected + b.checked.corrected,
+    unchecked: a.checked.unchecked + b.checked.unchecked,
+    liars: [...new Set([...a.checked.liars, ...b.checked.liars])],
+  },
+});

@@ -1,0 +1,52 @@
+/** The lines of JSON that `conun job serve` reads and writes. */
+import { everyCommand, quietUsage, usageText } from "@conun/cli-kit";
+import { type Command, CommanderError } from "commander";
+import { z } from "zod";
+import { cliError } from "../../../errors.ts";
+import type { MapCommandOptions } from "../map.ts";
+
+/** `arguments` are those of `job map`, for one task and with `--out`. */
+const requestSchema = z.object({ id: z.int(), arguments: z.array(z.string()) });
+export type ServeRequest = z.infer<typeof requestSchema>;
+
+/** Each line also has its request's `id`. A request ends with `confirmed`, with `failed`, or with the process. */
+export type ServeEvent =
+  | { readonly event: "note"; readonly note: string }
+  | { readonly event: "posted"; readonly jobId: string }
+  /** The task has succeeded, and its result is in the folder, which is not touched again. */
+  | { readonly event: "delivered" }
+  /** The job is over, and the chain has no other result than the delivered one. */
+  | { readonly event: "confirmed" }
+  | { readonly event: "failed"; readonly code: string; readonly message: string; readonly hint: string };
+
+export interface MapArguments {
+  readonly program: string;
+  readonly options: MapCommandOptions & { readonly out: string };
+  readonly yes: boolean;
+}
+
+export function parseRequest(line: string): ServeRequest {
+  try {
+    return requestSchema.parse(JSON.parse(line));
+  } catch (cause) {
+    throw cliError("USAGE", "A request must be a line of JSON with `id` and `arguments`.", { cause });
+  }
+}
+
+/** @param commandLine One that has parsed nothing yet. */
+export function parseMapArguments(commandLine: Command, words: readonly string[]): MapArguments {
+  const isMap = (command: Command): boolean => command.name() === "map" && command.parent?.name() === "job";
+  const map = (everyCommand(commandLine).find(isMap) as Command).action(() => undefined);
+  quietUsage(commandLine);
+  try {
+    commandLine.parse(["job", "map", ...words], { from: "user" });
+  } catch (error) {
+    throw error instanceof CommanderError ? cliError("USAGE", usageText(error)) : error;
+  }
+  const [program, folder] = map.processedArgs;
+  const { out, ...options } = map.opts<MapCommandOptions>();
+  const { yes, ...globals } = commandLine.opts();
+  if (out === undefined || Object.keys(globals).length > 0)
+    throw cliError("USAGE", "A request needs --out, and its only global option is --yes.");
+  return { program, options: { ...options, folder, out }, yes: yes === true };
+}

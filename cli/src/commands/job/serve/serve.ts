@@ -1,0 +1,53 @@
+import { createInterface } from "node:readline";
+import { untilAborted } from "@conun/cli-kit";
+import { describeError } from "@conun/sdk";
+import type { Command } from "commander";
+import { connect } from "../../../connect.ts";
+import type { Context } from "../../../globals.ts";
+import { survivingOutages } from "../../../outages.ts";
+import { parseMapArguments, parseRequest, type ServeEvent, type ServeRequest } from "./protocol.ts";
+import { Session } from "./session.ts";
+
+/**
+ * `conun job serve`, which only the Snakemake plugin uses: runs a job for each line of standard input, and cancels the
+ * unfinished ones when that closes.
+ *
+ * @param newCommandLine Makes the parser of a request's arguments.
+ */
+export async function serveCommand(given: Context, newCommandLine: () => Command): Promise<void> {
+  // The jobs of a reader that has died must still be cancelled.
+  process.stderr.on("error", () => undefined);
+  const closed = new AbortController();
+  const context = { ...given, signal: AbortSignal.any([given.signal, closed.signal]) };
+  using input = createInterface({ input: process.stdin }).on("close", () => closed.abort());
+  const lines = input[Symbol.asyncIterator]();
+  await using conun = await survivingOutages(connect)(context, { signer: "required" });
+  const session = new Session(context, conun);
+  void untilAborted(session.signal).then(() => input.close());
+  const running = new Set<Promise<void>>();
+  try {
+    for await (const line of lines) {
+      const answering = answer(session, parseRequest(line), newCommandLine);
+      running.add(answering);
+      void answering.then(() => running.delete(answering));
+    }
+  } catch (error) {
+    session.end(error);
+  }
+  await Promise.all(running);
+  if (session.failure !== undefined) throw session.failure;
+  given.signal.throwIfAborted();
+}
+
+async function answer(session: Session, request: ServeRequest, newCommandLine: () => Command): Promise<void> {
+  const send = (event: ServeEvent): void => {
+    process.stdout.write(`${JSON.stringify({ id: request.id, ...event })}\n`);
+  };
+  try {
+    await session.run(parseMapArguments(newCommandLine(), request.arguments), send);
+    send({ event: "confirmed" });
+  } catch (error) {
+    const { code, message, hint } = describeError(error);
+    if (!session.signal.aborted) send({ event: "failed", code, message, hint });
+  }
+}

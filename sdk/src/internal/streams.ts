@@ -1,0 +1,5 @@
+// Like index.ts. It is separate because it loads all that posts and follows jobs.
+
+export { StreamEngine } from "../requester/streams/engine.ts";
+export { linkFor } from "../requester/streams/lab.ts";
+export type { StreamParts } from "../requester/streams/types.ts";

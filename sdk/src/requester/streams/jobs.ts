@@ -1,0 +1,147 @@
+/** Follows the posted jobs of a stream to their end, and charges them to its budget. */
+import { getJob } from "../../client/actions/market/jobs.ts";
+import { describeError } from "../../errors/describe.ts";
+import { max, sum } from "../../protocol/amounts.ts";
+import type { JobId } from "../../protocol/primitives.ts";
+import { descendantsOf } from "../children/find.ts";
+import { DEPENDENT_ROLES } from "../children/tree.ts";
+import type { Job } from "../job.ts";
+import { warn } from "../request/accept.ts";
+import type { RunSummary } from "../run/types.ts";
+import type { TaskResult } from "../track/outputs.ts";
+import type { Hold } from "./budget.ts";
+import type { StreamDelivery } from "./delivery.ts";
+import type { StreamParts, StreamTask } from "./types.ts";
+
+export interface PostedTasks {
+  readonly job: Job;
+  /** By their index in the job. */
+  readonly tasks: readonly StreamTask[];
+  readonly isSeal: boolean;
+  readonly hold: Hold;
+}
+
+interface JobsHooks {
+  onResult(result: TaskResult): void;
+  onEnded(tasks: readonly StreamTask[], summary: RunSummary | undefined): void;
+}
+
+const CANCELLED = new Error("None of the job's tasks is wanted any more.");
+const ABANDONED = new Error("No worker has recorded them in time.");
+
+export class StreamJobs {
+  readonly ids: JobId[] = [];
+  /** Jobs that have ended, and hold some of the budget until they are final. */
+  settling = 0;
+  readonly #parts: StreamParts;
+  readonly #delivery: StreamDelivery;
+  readonly #hooks: JobsHooks;
+  readonly #open = new Map<PostedTasks, AbortController>();
+  readonly #over = new AbortController();
+
+  constructor(parts: StreamParts, delivery: StreamDelivery, hooks: JobsHooks) {
+    this.#parts = parts;
+    this.#delivery = delivery;
+    this.#hooks = hooks;
+  }
+
+  get open(): readonly PostedTasks[] {
+    return [...this.#open.keys()];
+  }
+
+  add(posted: PostedTasks): void {
+    const left = new AbortController();
+    this.ids.push(posted.job.id);
+    this.#open.set(posted, left);
+    void this.#run(posted, left.signal).then((summary) => {
+      this.#open.delete(posted);
+      this.#hooks.onEnded(posted.tasks, summary);
+    });
+  }
+
+  /** Cancels the jobs in which only withdrawn tasks lack a result. */
+  cancelUnwanted(): void {
+    const { wanted } = this.#delivery;
+    for (const [{ tasks }, left] of this.#open) {
+      const isUnwanted = tasks.findLast(({ index }) => wanted.has(index)) === undefined;
+      if (isUnwanted && tasks.some(({ isWithdrawn }) => isWithdrawn)) left.abort(CANCELLED);
+    }
+  }
+
+  /** Stops waiting for the seals that no worker has taken up. They stay open, so that a worker that returns is paid. */
+  async abandonUnclaimed(): Promise<void> {
+    for (const [{ job, tasks, isSeal }, left] of this.#open) {
+      if (isSeal && (await job.state()).batches.size * job.spec.batchSize < tasks.length) left.abort(ABANDONED);
+    }
+  }
+
+  close(): void {
+    this.#over.abort();
+  }
+
+  /** It never rejects. A job whose cost cannot be read keeps all of its budget. */
+  async #run(posted: PostedTasks, signal: AbortSignal): Promise<RunSummary | undefined> {
+    const { job, tasks, isSeal } = posted;
+    const { follow, options } = this.#parts;
+    const missing = new Set(tasks);
+    const onResult = async (result: TaskResult): Promise<void> => {
+      const task = tasks[result.index] as StreamTask;
+      missing.delete(task);
+      await this.#delivery.recorded(task, job, result);
+      this.#hooks.onResult(result);
+    };
+    let summary: RunSummary | undefined;
+    try {
+      summary = await follow(job, { isSeal, onResult, signal });
+      if (missing.size > 0) throw await job.unsolved(missing.size);
+    } catch (error) {
+      const hasWanted = tasks.some(({ index }) => this.#delivery.wanted.has(index));
+      this.#delivery.fail(tasks, error);
+      if (signal.reason !== CANCELLED && tasks.some(({ isWithdrawn }) => !isWithdrawn)) {
+        const why = signal.aborted ? ABANDONED.message : describeError(error).message;
+        warn(options, `The results of job ${job.id} are not confirmed on the chain. ${why}`);
+      }
+      if (signal.reason !== CANCELLED && !hasWanted && summary === undefined) return undefined;
+    }
+    await this.#charge(posted, summary).catch((error: unknown) => {
+      warn(options, `Job ${job.id} may still be open: ${describeError(error).message}`);
+    });
+    return summary;
+  }
+
+  /** @param summary Undefined if the job is to be cancelled. */
+  async #charge({ job, hold }: PostedTasks, summary: RunSummary | undefined): Promise<void> {
+    const { conun, options } = this.#parts;
+    if (summary?.settled !== undefined && summary.unfinished === 0) return hold.charge(summary.cost, summary.cost);
+    const children = await descendantsOf(job, DEPENDENT_ROLES);
+    const family = [
+      job,
+      ...(await Promise.all(children.map(({ jobId, log }) => conun.attach(jobId, { fromBlock: log.blockNumber })))),
+    ];
+    if (summary === undefined) for (const one of family) await one.cancel({ maxFeePerGas: options.maxFeePerGas });
+    const costs = await Promise.all(family.map(costOf));
+    const spent = max(summary?.cost ?? 0n, sum(costs.map((cost) => cost.spent)));
+    const most = max(spent, sum(costs.map((cost) => cost.most)));
+    // Only settling a long run shows what its later segments have cost.
+    const isLong = (await job.longRun()) !== undefined;
+    hold.charge(spent, isLong ? undefined : most);
+    if (options.budget !== undefined && (isLong || most > spent)) void this.#settle(family, hold, spent);
+  }
+
+  async #settle(family: readonly Job[], hold: Hold, least: bigint): Promise<void> {
+    const { maxFeePerGas } = this.#parts.options;
+    this.settling++;
+    const bills = family.map((one) => one.settle({ signal: this.#over.signal, maxFeePerGas, checks: false }));
+    const settled = await Promise.all(bills).catch(() => undefined);
+    const spent = settled && max(least, sum(settled.map((bill) => bill.spent)));
+    if (spent !== undefined) hold.charge(spent, spent);
+    this.settling--;
+  }
+}
+
+async function costOf(job: Job): Promise<Record<"spent" | "most", bigint>> {
+  // In this order, a payment between the two reads counts twice rather than not at all.
+  const { reserved } = await getJob(job.client, { jobId: job.id });
+  const { closed, funded, spent } = await job.state();
+  return { spent, most: closed ? spent + reserved : funded };
+}

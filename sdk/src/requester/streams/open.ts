@@ -1,0 +1,97 @@
+import { inputRegion, parseInputRegion } from "@conun/vm";
+import { failure } from "../../errors/failure.ts";
+import { checkPrivateOption } from "../../private/option.ts";
+import type { Conun } from "../conun.ts";
+import type { MapOptions } from "../options.ts";
+import { namesLocalFiles, type TaskInput, toTask } from "../plan/inputs.ts";
+import type { Program } from "../plan/program.ts";
+import { warn } from "../request/accept.ts";
+import { runJob } from "../run/run-job.ts";
+import type { RunEvent } from "../run/types.ts";
+import { StreamEngine } from "./engine.ts";
+import { linkFor } from "./lab.ts";
+import type { StreamParts, StreamResult, StreamSummary } from "./types.ts";
+
+/** As for `map`. The budget is for the whole stream, and the signal cancels it. */
+export type StreamOptions = Omit<MapOptions, "key" | "checkpoint" | "measured" | "retryOf"> & {
+  /** Gets the right result of a task whose promise was resolved with a wrong one. `onWarning` hears of it too. */
+  readonly onReplaced?: ((result: StreamResult) => void) | undefined;
+};
+
+export interface TaskStream extends AsyncDisposable {
+  /** Runs one task. A trap or an exit code is a result. The signal withdraws the task. */
+  submit(input: TaskInput, options?: { readonly signal?: AbortSignal | undefined }): Promise<StreamResult>;
+  /** Waits for all tasks, and until the chain has recorded them. Rejects with what has cancelled or stopped the stream. */
+  close(): Promise<StreamSummary>;
+}
+
+/** See `Conun.stream`. */
+export async function openStream(conun: Conun, source: Program, given: StreamOptions): Promise<TaskStream> {
+  const { onReplaced, ...options } = given;
+  checkPrivateOption(options);
+  for (const name of ["key", "checkpoint", "measured", "retryOf"] as const) {
+    if ((options as MapOptions)[name] === undefined) continue;
+    throw failure("ARGUMENT_INVALID", `\`${name}\` belongs to one job, and a stream has many.`);
+  }
+  const program = await conun.load(source, options.signal);
+  const stream = await linkFor(conun.client, program, options);
+  const promised = new Map<number, PromiseWithResolvers<StreamResult>>();
+  const take = (index: number): PromiseWithResolvers<StreamResult> | undefined => {
+    const found = promised.get(index);
+    promised.delete(index);
+    return found;
+  };
+
+  const engine = new StreamEngine({
+    conun,
+    program,
+    options: { ...options, stream },
+    follow: following(conun, options),
+    onResult: (result) => {
+      const waiting = take(result.index);
+      if (waiting !== undefined) return waiting.resolve(result);
+      warn(options, `The result of task ${result.index} has changed. \`onReplaced\` gets the new one.`);
+      onReplaced?.(result);
+    },
+    onFailed: (index, error) => take(index)?.reject(error),
+  });
+  const submit: TaskStream["submit"] = async (input, { signal } = {}) => {
+    signal?.throwIfAborted();
+    const task = namesLocalFiles(input) ? undefined : toTask(input, program.name);
+    if (typeof task !== "object") {
+      throw failure("ARGUMENT_INVALID", "A stream takes text or bytes, not files.", { hint: "Use `map` for files." });
+    }
+    // This copy also refuses a malformed task here, where it fails alone.
+    const copy = parseInputRegion(inputRegion(task));
+    const index = engine.add(task.seed === undefined ? { stdin: copy.stdin, args: copy.args } : copy);
+    const result = Promise.withResolvers<StreamResult>();
+    promised.set(index, result);
+    const withdraw = (): void => {
+      engine.withdraw(index);
+      take(index)?.reject(signal?.reason);
+    };
+    signal?.addEventListener("abort", withdraw);
+    return result.promise.finally(() => signal?.removeEventListener("abort", withdraw));
+  };
+  const close: TaskStream["close"] = () => {
+    engine.end();
+    return engine.done;
+  };
+  return { submit, close, [Symbol.asyncDispose]: async () => void (await close()) };
+}
+
+function following(conun: Conun, options: MapOptions): StreamParts["follow"] {
+  const { prepaid, limits } = options;
+  const repost = options.repost === false || limits?.steps !== undefined ? undefined : options;
+  // A promise cannot be resolved twice, and only settling returns a prepaid budget.
+  const policy = { until: prepaid ? "final" : "checked", check: { wait: true }, repost } as const;
+  return (job, { onResult, signal }) => {
+    const onEvent = (event: RunEvent): unknown => {
+      if (event.type === "waiting") warn(options, event.reason);
+      if (event.type === "verdict" && !["passed", "unchecked"].includes(event.verdict.outcome))
+        warn(options, event.verdict.message);
+      return event.type === "result" && onResult(event.result);
+    };
+    return runJob(conun, job, { policy, signal, onEvent });
+  };
+}

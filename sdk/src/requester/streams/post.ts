@@ -1,0 +1,67 @@
+/** Posts the jobs of a stream out of its budget. */
+import { sleep } from "../../abort.ts";
+import { isContractError } from "../../errors/contracts.ts";
+import { ConunError } from "../../errors/error.ts";
+import { failure } from "../../errors/failure.ts";
+import { formatCon } from "../../protocol/amounts.ts";
+import { Posting } from "../posting/posting.ts";
+import type { StreamBudget } from "./budget.ts";
+import type { PostedTasks } from "./jobs.ts";
+import type { Seal } from "./schedule.ts";
+import { sealOptions } from "./terms.ts";
+import type { StreamParts, StreamTask } from "./types.ts";
+import type { Unsealed } from "./unsealed.ts";
+
+/** Another program may hold the quota for a moment. */
+const SEAL_RETRIES = { times: 4, pauseMs: 5_000 } as const;
+
+/** Posting such a job again could pay its tasks twice. */
+const mayBePosted = (error: unknown): boolean =>
+  error instanceof ConunError && !isContractError(error) && error.details.jobId !== undefined;
+
+export async function postSeal(
+  { conun, program }: StreamParts,
+  budget: StreamBudget,
+  { terms, channel }: Unsealed,
+  seal: Seal,
+): Promise<PostedTasks> {
+  const { tasks } = seal;
+  const planned = sealOptions(terms, seal);
+  const hold = budget.hold(planned.budget);
+  // A deterministic task gives the same result on whichever worker.
+  const exclude = terms.isDeterministic ? planned.exclude : [...(planned.exclude ?? []), ...channel.outsiders];
+  for (let retries = 0; ; retries++) {
+    try {
+      const inputs = tasks.map(({ input }) => input);
+      const job = await conun.submit(await conun.prepare(program, inputs, { ...planned, exclude }));
+      return { job, tasks, hold, isSeal: true };
+    } catch (error) {
+      if (mayBePosted(error) || retries === SEAL_RETRIES.times) throw error;
+      await sleep(SEAL_RETRIES.pauseMs);
+    }
+  }
+}
+
+/** Posts tasks that no worker has. @param granted The job's budget, if the stream has one. */
+export async function postBacklog(
+  { conun, program, options, plan }: StreamParts,
+  budget: StreamBudget,
+  tasks: readonly StreamTask[],
+  granted: bigint | undefined,
+): Promise<PostedTasks> {
+  if (granted !== undefined && granted <= 0n) {
+    throw failure("BUDGET_TOO_SMALL", `The budget of ${formatCon(options.budget ?? 0n)} CON is used up.`);
+  }
+  const inputs = tasks.map(({ input }) => input);
+  const early = granted === undefined ? undefined : budget.hold(granted);
+  try {
+    const work = { program, inputs: () => inputs, options: { ...options, budget: granted, trialMayFail: true } };
+    // No signal interrupts the transaction: a job that is on its way must be known, so that it is cancelled.
+    const hooks = { follows: true, signal: new AbortController().signal };
+    const job = await new Posting(conun, work).post(await plan?.(inputs, granted), hooks);
+    return { job, tasks, hold: early ?? budget.hold(job.spec.budget), isSeal: false };
+  } catch (error) {
+    if (!mayBePosted(error)) early?.charge(0n, 0n);
+    throw error;
+  }
+}

@@ -1,0 +1,64 @@
+import type { TaskInput } from "@conun/vm";
+import type { JobId } from "../../protocol/primitives.ts";
+import type { Conun } from "../conun.ts";
+import type { Job } from "../job.ts";
+import type { EstimateOptions, MapOptions } from "../options.ts";
+import type { LoadedProgram } from "../plan/program.ts";
+import type { RunSummary } from "../run/types.ts";
+import type { TaskResult } from "../track/outputs.ts";
+import type { StreamLink } from "../track/stream-link.ts";
+
+/** The result of a stream's task. `index` counts the tasks of the stream. It may arrive before any job has the task. */
+export type StreamResult = Omit<TaskResult, "batch" | "root" | "final">;
+
+export interface StreamSummary {
+  /** Oldest first. */
+  readonly jobs: readonly JobId[];
+  /** Wei of CON that all of them have cost, with their checks. */
+  readonly cost: bigint;
+}
+
+/** A task until its job has ended. Times are steady milliseconds. */
+export interface StreamTask {
+  readonly index: number;
+  /** With its seed, so that it gives the same result in any job. */
+  readonly input: TaskInput;
+  readonly addedAt: number;
+  /** Whether it was cancelled or has failed, so that no result is handed out. */
+  isWithdrawn: boolean;
+  /** How often a worker has given it back. */
+  returns: number;
+  direct?: DirectRun | undefined;
+}
+
+/** A task that was sent straight to a worker. */
+export interface DirectRun {
+  /** The operator, in lower case. */
+  readonly holder: string;
+  readonly sentAt: number;
+  /** Whether its result can come only through a job. */
+  needsJob?: boolean;
+  delivered?: { readonly digest: string; readonly steps: bigint; readonly at: number };
+}
+
+export interface Following {
+  readonly isSeal: boolean;
+  readonly onResult: (result: TaskResult) => Promise<void>;
+  readonly signal: AbortSignal;
+}
+
+/** What a front end gives to a stream. */
+export interface StreamParts {
+  readonly conun: Conun;
+  readonly program: LoadedProgram;
+  /** Of all jobs. The budget is for all of them together, and the signal cancels the stream. */
+  readonly options: MapOptions & { readonly stream: StreamLink };
+  /** Further options of a job whose tasks no worker has yet. */
+  readonly plan?: (inputs: readonly TaskInput[], budget: bigint | undefined) => Promise<EstimateOptions | undefined>;
+  /** Runs a job until its results are checked. */
+  readonly follow: (job: Job, following: Following) => Promise<RunSummary>;
+  readonly onPosted?: (job: Job) => void;
+  /** A task comes again if its result changes. */
+  readonly onResult: (result: StreamResult) => void | Promise<void>;
+  readonly onFailed: (index: number, error: unknown) => void;
+}

@@ -1,0 +1,120 @@
+import { readFileSync } from "node:fs";
+import { setTimeout as sleep } from "node:timers/promises";
+import { expect } from "chai";
+import { Followers } from "../../cli/src/commands/job/serve/followers.ts";
+import { POOL } from "../guarantees/lib/network.ts";
+import { PRIMES } from "../lib/default-market.ts";
+import type { SimulatedProcess } from "../lib/simulation/process.ts";
+import { inputOf, outputOf } from "../lib/simulation/waiting-program.ts";
+import { until } from "../lib/until.ts";
+import { LeaseLab, WRONG_OUTPUT } from "./lease-lab.ts";
+import { nothingHasCrashed } from "./rules.ts";
+
+/** With these, no task is measured on the requester's machine. */
+const PLANNED = [
+  ...["--private", `--pool=${POOL}`, "--budget=5", "--bond=0.01", "--yes", "--allow-failures"],
+  ...["--batch-size=1", "--steps=200000000000", "--max-output=1", "--execute-timeout=7200"],
+];
+
+describe("conun job serve", function () {
+  this.timeout(300_000);
+  const lab = new LeaseLab();
+  let requests = 0;
+
+  function serve() {
+    const user = lab.world.users.get("ann");
+    const program = user.conun("job", "serve") as SimulatedProcess;
+    const input = program.openInput();
+    const request = (seconds: number, ...flags: string[]) => {
+      const id = requests++;
+      const out = user.path(`out${id}`);
+      const tasks = user.write(`${id}.jsonl`, JSON.stringify({ stdin: inputOf(`task-${id}`, 1000 * seconds) }));
+      const words = [PRIMES, ...PLANNED, `--jsonl=${tasks}`, `--out=${out}`, "--check=0", ...flags];
+      input.write(`${JSON.stringify({ id, arguments: words })}\n`);
+      const lines = () => (program.out.match(/.+/g) ?? []).map((line) => JSON.parse(line));
+      const find = (event: string) => lines().find((line) => line.id === id && line.event === event);
+      return {
+        find,
+        reaches: (event: string) => until(event, () => find(event), { context: () => program.out + program.log }),
+        output: () => readFileSync(`${out}/0.out`, "utf8"),
+        expected: outputOf(`task-${id}`),
+      };
+    };
+    return { user, program, input, request };
+  }
+
+  const untilRunning = (tasks: number) => until(`${tasks} running tasks`, () => lab.running("bob") === tasks);
+
+  before(async () => {
+    await lab.open();
+    await lab.staff("bob");
+  });
+  afterEach(() => lab.reset());
+  after(async () => {
+    await lab.close();
+    nothingHasCrashed(lab);
+    lab.world.market.remove();
+  });
+
+  it("delivers an unchecked result before the chain has it, and cancels the rest when its input closes", async () => {
+    const { program, input, request } = serve();
+    const [quick, checked, mistyped] = [request(10), request(10, "--check=1"), request(1, "--typo")];
+    expect((await mistyped.reaches("failed")).message).to.contain("--typo");
+    await Promise.all([untilRunning(2), quick.reaches("posted"), checked.reaches("posted")]);
+    const endless = request(90);
+    await endless.reaches("posted");
+    await lab.withoutBlocks(async () => {
+      await quick.reaches("delivered");
+      await sleep(5_000);
+      expect(quick.output()).to.equal(quick.expected);
+      expect([quick.find("confirmed"), checked.find("delivered")]).to.deep.equal([undefined, undefined]);
+    });
+    await Promise.all([quick.reaches("confirmed"), untilRunning(1)]);
+    input.end();
+    expect(await program.ended, program.log).to.equal(0);
+    await untilRunning(0);
+    const streamed = lab.world.traffic.mailbox.events.filter(({ name }) => name === "ResultStreamed");
+    expect(streamed.map(({ jobId }) => jobId)).not.to.include(endless.find("posted").jobId);
+  });
+
+  it("survives an outage, and ends when its idle stream is cancelled", async () => {
+    const { user, program, request } = serve();
+    const job = request(3);
+    const { jobId } = await job.reaches("posted");
+    await lab.withoutStorage(5);
+    await job.reaches("confirmed");
+    expect(job.output()).to.equal(job.expected);
+    expect(await user.conun("job", "cancel", jobId, "--yes").ended).to.equal(0);
+    expect(await program.ended).not.to.equal(0);
+    expect(program.log).to.contain("was cancelled");
+  });
+
+  it("fails if the chain records another result than the delivered one", async () => {
+    const { program, request } = serve();
+    lab.isMiscomputing = true;
+    const job = request(5);
+    await lab.killAfterStreaming("bob");
+    await job.reaches("delivered");
+    lab.isMiscomputing = false;
+    await lab.staff("bob");
+    await until("its end", () => !program.isAlive || job.find("confirmed"));
+    expect(program.log).to.contain("RESULTS_UNVERIFIED");
+    expect(program.out).to.contain("committed a different one");
+    expect([job.output(), job.find("confirmed")]).to.deep.equal([WRONG_OUTPUT, undefined]);
+  });
+
+  it("follows running jobs in turns, but a finished one at once and an arriving one to its end", async () => {
+    const followers = new Followers({ running: 1, finished: 1, turnMs: 100, pollMs: 1 });
+    const turns: string[] = [];
+    const following = ["long", "arriving", "finished"].map((name) => {
+      const follow = async (signal: AbortSignal) => {
+        turns.push(name);
+        await sleep(name === "finished" ? 0 : 250, undefined, { signal });
+      };
+      const job = { follow, isArriving: name === "arriving", isFinished: async () => name === "finished" };
+      return followers.follow(job, new AbortController().signal);
+    });
+    await Promise.all(following);
+    expect(turns).to.deep.equal(["long", "finished", "arriving", "long"]);
+  });
+});
