@@ -28,7 +28,7 @@ class QuietExecutor(conun.Executor):
 
     @property
     def _broken(self):
-        return self._dispatcher.broken
+        return self._dispatcher.delivery.broken
 
 
 def load_suite():

@@ -69,7 +69,7 @@ class WithJobs(unittest.TestCase):
 
     def gather_until_shutdown(self):
         """Calls then form one job, however slow the machine is."""
-        self.enterContext(mock.patch.multiple("conun.dispatcher", QUIET_SECONDS=600, GATHERING_SECONDS=600))
+        self.enterContext(mock.patch.multiple("conun.gathering", QUIET_SECONDS=600, GATHERING_SECONDS=600))
 
 
 def describe(arguments):

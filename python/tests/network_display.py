@@ -56,7 +56,7 @@ class Printing(unittest.TestCase):
                 display.command_note(job, f"tasks {total}", "plan")
                 display.posted(job, f"0x{total}")
                 if total == 500:
-                    display.completed(job, "0x500", 10**17, "passed")
+                    display.completed(job, ["0x500"], 500, 10**17, "passed")
                 display.end(job)
         plans = "conun: tasks 1\nconun: job 0x1\nconun: tasks 500\nconun: job 0x500\n"
         self.printed(log.getvalue(), plans + r"conun: 500 results .* 0\.1 CON, not counting 2 unfinished jobs; .*\n")

@@ -57,9 +57,9 @@ class Executing(unittest.TestCase):
     def test_a_job_gets_what_earlier_ones_cannot_cost(self):
         budget = Budget(15, [])
         self.assertEqual(budget.grant(lambda: True), 15)
-        budget.charge("first", 15, Cost(1, 6))
+        budget.charge(["first"], 15, Cost(1, 6))
         self.assertEqual(budget.grant(lambda: True), 9)
         budget = Budget(CON // 10, [])
-        budget.charge("first", CON // 10, Cost(CON // 10, CON))
+        budget.charge(["first"], CON // 10, Cost(CON // 10, CON))
         self.assertRaisesRegex(conun.ConunError, "budget of 0.1 CON is used up", budget.grant, lambda: True)
         self.assertRaisesRegex(TypeError, "budget=", executor, options=["--budget=2"])

@@ -1,22 +1,25 @@
 """The parts of the Snakemake plugin that need no network."""
 
 import contextlib
+import os
 import tempfile
 import unittest
 from collections import defaultdict
 from pathlib import Path
 from types import SimpleNamespace
+from unittest import mock
 
 from snakemake import api
 from snakemake.io import directory
 from snakemake.settings import types
 from snakemake_interface_common.exceptions import WorkflowError
+from workflows import Workflows
 
 from snakemake_executor_plugin_conun import ExecutorSettings
-from snakemake_executor_plugin_conun.commands import Ended
 from snakemake_executor_plugin_conun.paths import sent_inputs
 from snakemake_executor_plugin_conun.resources import resource_flags
 from snakemake_executor_plugin_conun.results import Declared, named, take_logs, take_outputs
+from snakemake_executor_plugin_conun.session import Request, Session, SessionEnded
 from snakemake_executor_plugin_conun.software import extended
 
 
@@ -35,10 +38,51 @@ class Names(unittest.TestCase):
     def test_declared_outputs_return_under_names_that_every_system_allows(self):
         self.assertEqual(list(named("outputs", ["chr1:1.bed", "end."])), ["outputs/0-chr1_1.bed", "outputs/1-end_"])
 
-    def test_passes_on_the_warning_about_renamed_files(self):
-        warning = "warning: renamed in results/0.out, because the names are taken or not allowed there:"
-        ended = Ended(True, False, [{"note": "job 0x12"}, {"note": warning}, {"ok": True}])
-        self.assertEqual(ended.renamings, [warning])
+
+class Process(unittest.TestCase):
+    def test_a_crash_ends_the_run_and_leaves_delivered_results_unconfirmed(self):
+        command = Path(self.enterContext(tempfile.TemporaryDirectory()), "conun")
+        command.write_text("""#!/bin/sh
+            read request
+            echo '{"id": 0, "event": "note", "note": "warning: renamed"}'
+            echo '{"id": 0, "event": "delivered"}'
+            read request
+            echo '{"id": 1, "event": "posted", "jobId": "0x12"}'
+            echo out of memory >&2""")
+        command.chmod(0o700)
+        self.enterContext(mock.patch.dict(os.environ, CONUN_COMMAND=str(command)))
+        shown = []
+        session = Session(warn=shown.append, on_failure=shown.append)
+        session.run([], Request("first", shown.append))
+        self.assertEqual(shown, ["warning: renamed"])
+        for job in ["second", "third"]:
+            self.assertRaises(SessionEnded, session.run, [], Request(job, shown.append))
+        session.close()
+        self.assertRegex(shown[-1], "unexpectedly.\nout of memory\n.*cancel 0x12 --now")
+        self.assertEqual(session.unconfirmed(), ["first"])
+
+
+class Unconfirmed(Workflows):
+    def test_the_run_fails_and_the_next_one_repeats_what_depends_on_the_result(self):
+        rules = """
+            rule last:
+                input: "doubtful", "sound"
+                output: "last"
+                shell: "touch {output}"
+            rule doubtful:
+                output: temp("doubtful")
+                shell: "touch {output}"
+            rule sound:
+                output: "sound"
+                shell: "touch {output}"
+            """
+        self.write("Snakefile", rules)
+        ending = {"unconfirmed": lambda _: [self.jobs["doubtful"]], "await_confirmations": lambda _: None}
+        with mock.patch.multiple(Session, **ending), self.assertRaisesRegex(WorkflowError, "results of doubtful"):
+            self.snakemake()
+        self.jobs.clear()
+        self.snakemake(force_incomplete=True)
+        self.assertEqual(list(self.jobs), ["doubtful", "last"])
 
 
 class Plugin(unittest.TestCase):

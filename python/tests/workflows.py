@@ -20,12 +20,18 @@ from snakemake.shell import shell
 from snakemake_interface_common.exceptions import WorkflowError
 
 from snakemake_executor_plugin_conun import ExecutorSettings
-from snakemake_executor_plugin_conun.commands import RESULT, Commands
+from snakemake_executor_plugin_conun.results import RESULT
+from snakemake_executor_plugin_conun.session import Session
 
 
-def run_task(arguments, result):
+def path_of(flag, arguments):
+    return next(Path(word.partition("=")[2]) for word in arguments if word.startswith(f"{flag}="))
+
+
+def run_task(arguments):
     """In a temporary folder that stands for the container's root."""
-    task = json.loads(Path(arguments[0].removeprefix("--jsonl=")).read_text())
+    result = path_of("--out", arguments) / RESULT
+    task = json.loads(path_of("--jsonl", arguments).read_text())
     with tempfile.TemporaryDirectory() as root:
         Path(root, "in").mkdir()
         for name, path in task["files"].items():
@@ -48,15 +54,14 @@ class Workflows(unittest.TestCase):
     def setUp(self):
         self.enterContext(contextlib.chdir(self.enterContext(tempfile.TemporaryDirectory())))
         self.posted = []
+        self.jobs = {}
 
-        def post(_, arguments):
+        def run(_, arguments, request):
             self.posted.append(arguments)
-            return arguments
+            self.jobs[request.job.name] = request.job
+            run_task(arguments)
 
-        def fetch(_, arguments, folder, is_checked):
-            run_task(arguments, folder / RESULT)
-
-        self.enterContext(mock.patch.multiple(Commands, post=post, fetch=fetch))
+        self.enterContext(mock.patch.object(Session, "run", run))
         self.enterContext(mock.patch.dict(os.environ, CONUN_COMMAND="false"))
         self.enterContext(mock.patch.multiple(shell, _process_prefix=None, _process_suffix=""))
 
@@ -64,11 +69,11 @@ class Workflows(unittest.TestCase):
         Path(name).parent.mkdir(exist_ok=True)
         Path(name).write_text(textwrap.dedent(text))
 
-    def snakemake(self):
+    def snakemake(self, **dag_settings):
         self.posted.clear()
         resources = types.ResourceSettings(nodes=2, cores=4, default_resources=Resources.default("full"))
         with api.SnakemakeApi(types.OutputSettings(quiet={types.Quietness.ALL})) as snakemake:
-            snakemake.workflow(resources).dag(types.DAGSettings(forceall=True)).execute_workflow(
+            snakemake.workflow(resources).dag(types.DAGSettings(**dag_settings or {"forceall": True})).execute_workflow(
                 "conun",
                 executor_settings=ExecutorSettings(),
                 remote_execution_settings=types.RemoteExecutionSettings(seconds_between_status_checks=1),

@@ -24,13 +24,14 @@ export function describeSnakemake(
   title: string,
   desktops: readonly string[],
   tests: (newWorkspace: () => ReturnType<typeof createWorkspace>) => void,
+  startLine?: string,
 ): void {
   describeWithEngines(title, function () {
     this.timeout(900_000);
     let lab: Lab;
     let laptop: Computer;
     before(async () => {
-      lab = await startLab();
+      lab = await startLab(startLine);
       for (const name of desktops) await startDesktop(lab, name);
       laptop = await lab.user("student");
     });

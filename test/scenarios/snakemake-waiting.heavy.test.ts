@@ -7,7 +7,7 @@ import { describeSnakemake } from "../lib/snakemake-workspace.ts";
 import { until } from "../lib/until.ts";
 
 describeSnakemake("Snakemake's executor, while it waits for results", ["pc1", "pc2"], (newWorkspace) => {
-  it("stops running tasks at Ctrl-C", async () => {
+  async function startEndless() {
     const { laptop, start } = newWorkspace();
     const snakemake = await start(`
       rule endless:
@@ -15,9 +15,24 @@ describeSnakemake("Snakemake's executor, while it waits for results", ["pc1", "p
         log: "log"
         shell: "echo started > {log}; sleep 86400"`);
     const jobId = await jobThatLogs(laptop, snakemake, "started");
+    const isStopped = async () => {
+      const { out } = await laptop.run(`conun job cancel ${jobId} --dry-run --output json`);
+      const { closed, reserved } = JSON.parse(out);
+      return closed && reserved === "0";
+    };
+    return { snakemake, isStopped };
+  }
+
+  it("stops running tasks at Ctrl-C", async () => {
+    const { snakemake, isStopped } = await startEndless();
     expect(await snakemake.end("SIGINT")).to.equal(1);
-    const { out } = await laptop.run(`conun job cancel ${jobId} --dry-run --output json`);
-    expect(JSON.parse(out), snakemake.log).to.include({ closed: true, reserved: "0" });
+    expect(await isStopped(), snakemake.log).to.equal(true);
+  });
+
+  it("stops running tasks when Snakemake is killed", async () => {
+    const { snakemake, isStopped } = await startEndless();
+    await snakemake.end("SIGKILL");
+    await until("the job is stopped", isStopped);
   });
 
   it("fetches an output once a full disk has room again (needs root)", async function () {
@@ -37,7 +52,7 @@ describeSnakemake("Snakemake's executor, while it waits for results", ["pc1", "p
     expect(readFileSync(join(folder, "large"))).to.have.length(20e6);
   });
 
-  it("waits in turns for more jobs than it has processes", async () => {
+  it("serves all jobs with one process", async () => {
     const { lab, start, read } = newWorkspace();
     const snakemake = await start(`
       rule all:
@@ -45,18 +60,39 @@ describeSnakemake("Snakemake's executor, while it waits for results", ["pc1", "p
       rule count:
         output: "number{n}"
         shell: "until grep -q go /mnt/share/*; do sleep 1; done; echo {wildcards.n} > {output}"`);
-    const awaited = new Set();
-    const hasAwaitedAll = () => {
-      const { stdout } = spawnSync("pgrep", ["-afP", String(snakemake.pid), "job get"], { encoding: "utf8" });
-      const ids = stdout.match(/0x\w{64}/g) ?? [];
-      expect(ids).to.have.length.at.most(6);
-      for (const id of ids) awaited.add(id);
-      return awaited.size === 8;
-    };
-    await until("each job has had a turn", hasAwaitedAll, { seconds: 600, context: () => snakemake.log });
+    const waiting = { seconds: 600, context: () => snakemake.log };
+    await until("all jobs are posted", () => postedBy(snakemake).length === 8, waiting);
+    expect(spawnSync("pgrep", ["-cP", String(snakemake.pid)], { encoding: "utf8" }).stdout).to.equal("1\n");
     // A running task does not see new files in a mount.
     for (const name of ["pc1", "pc2"]) writeFileSync(join(lab.computer(`${name}-share`).folder, name), "go");
     await succeeded(snakemake);
     for (let n = 0; n < 8; n++) expect(read(`number${n}`)).to.equal(`${n}\n`);
   });
 });
+
+describeSnakemake(
+  "Snakemake's executor, in a trusted lab",
+  ["pc1"],
+  (newWorkspace) => {
+    it("ends the run when its stream is cancelled by the id of a finished job", async () => {
+      const { laptop, start, read } = newWorkspace();
+      const snakefile = `
+      rule endless:
+        input: "first"
+        output: "never"
+        shell: "sleep 86400"
+      rule first:
+        output: "first"
+        shell: "echo done > {output}"`;
+      const snakemake = await start(snakefile, "--retries", "2", "--keep-going");
+      const waiting = { seconds: 600, context: () => snakemake.log };
+      await until("both jobs are posted", () => postedBy(snakemake).length === 2, waiting);
+      await laptop.run(`conun job cancel ${postedBy(snakemake)[0]} --now --yes`);
+      expect(await snakemake.ended).to.equal(1);
+      expect(snakemake.log).to.contain("was cancelled with `conun job cancel`");
+      expect(postedBy(snakemake)).to.have.length(2);
+      expect(read("first")).to.equal("done\n");
+    });
+  },
+  "conun network start lab --closed --trusted",
+);

@@ -1,4 +1,4 @@
-"""One budget for several jobs that run one after another."""
+"""One budget for several commands that run one after another."""
 
 from collections.abc import Callable
 from decimal import Decimal
@@ -26,18 +26,18 @@ class Budget:
 
     def __init__(self, total: int, network: list[str]) -> None:
         self._total, self._network = total, network
-        self._costs: dict[str, Cost] = {}
+        self._costs: dict[tuple[str, ...], Cost] = {}
 
-    def charge(self, job: str, granted: int, cost: Cost | None) -> None:
-        """cost: None if the job's command did not report one."""
+    def charge(self, jobs: list[str], granted: int, cost: Cost | None) -> None:
+        """jobs: those of one command. cost: of all together; None if the command did not report one."""
         spent, most = (cost.spent, cost.most) if cost else (0, None)
-        self._costs[job] = Cost(spent, granted if most is None else min(granted, most))
+        self._costs[tuple(jobs)] = Cost(spent, granted if most is None else min(granted, most))
 
     def grant(self, is_wanted: Callable[[], bool]) -> int:
         """Wei for the next job. Waits for earlier jobs to become final while they hold more than is free."""
-        for job, cost in list(self._costs.items()):
+        for jobs, cost in list(self._costs.items()):
             if cost.most != cost.spent and self._left() < self._total - self._left() - self._spent():
-                self._settle(job, is_wanted)
+                self._settle(jobs, is_wanted)
         if self._left() <= 0:
             raise ConunError(f"The budget of {con_text(self._total).rstrip('0').rstrip('.')} CON is used up.")
         return self._left()
@@ -48,14 +48,26 @@ class Budget:
     def _left(self) -> int:
         return self._total - sum(cost.most or 0 for cost in self._costs.values())
 
-    def _settle(self, job: str, is_wanted: Callable[[], bool]) -> None:
+    def _settle(self, jobs: tuple[str, ...], is_wanted: Callable[[], bool]) -> None:
+        spent = most = 0
+        for job in jobs:
+            final = self._final_cost(job, is_wanted)
+            if final is None or final.most is None:
+                return
+            spent += final.spent
+            most += final.most
+        # Checks that the first command bought are not part of the jobs' own accounts.
+        known = self._costs[jobs].spent
+        self._costs[jobs] = Cost(max(known, spent), max(known, most))
+
+    def _final_cost(self, job: str, is_wanted: Callable[[], bool]) -> Cost | None:
         command = Command(lambda _: ["get", job, "--final", "--check", "0", *self._network])
+        cost = None
         while not command.is_over:
             if not is_wanted():
                 command.cancel()
             command.wait()
             for event in command.events():
-                if event.get("event") == "cost" and (final := Cost.of(event)).most is not None:
-                    # Checks that the first command bought are not part of the job's own account.
-                    spent = self._costs[job].spent
-                    self._costs[job] = Cost(max(spent, final.spent), max(spent, final.most))
+                if event.get("event") == "cost":
+                    cost = Cost.of(event)
+        return cost

@@ -4,7 +4,7 @@ import contextvars
 import sys
 import threading
 import traceback
-from collections.abc import Callable
+from collections.abc import Callable, Hashable
 from concurrent.futures import Future
 from typing import Any
 
@@ -59,11 +59,26 @@ class Call:
         self.parts = [one for one in parts if isinstance(one, Captured)]
         self.error = next((one for one in parts if isinstance(one, CannotTravel)), None)
         self.future = future
+        # Its place among the submitted calls, which chooses its seed.
+        self.number = 0
         self.thread = threading.get_ident()
         # Calls can share a job if they have the same settings. The context holds those that belong to a thread.
         self.settings, self.context = repr([edition, *interpreter_settings()]), contextvars.copy_context()
         if decimal := sys.modules.get("decimal"):
             self.context.run(decimal.setcontext, decimal.getcontext().copy())
+
+    @property
+    def is_wanted(self) -> bool:
+        return not self.error and not self.future.done()
+
+
+def code_of(calls: list[Call]) -> frozenset[Hashable]:
+    """Their functions, classes and imports, whatever data these have."""
+    parts = [part for one in calls for part in one.parts]
+    code: set[Hashable] = {name for one in parts for name in one.callables}
+    for context in {one.context for one in parts}:
+        code.update(context.needs.definitions, context.needs.callables, context.needs.imports)
+    return frozenset(code)
 
 
 def uncaught_interrupt() -> KeyboardInterrupt | None:

@@ -16,7 +16,7 @@ from .initializer import CHANGED
 from .modules import imported_by
 from .options import JobOptions
 from .parcel import Parcel
-from .remote.captured import Runner
+from .remote.captured import Pieces, Runner
 from .remote.initializing import InitializedRunner
 from .sending import Needs, Reference, Sender
 from .settings import interpreter_settings
@@ -70,7 +70,7 @@ class CallParcel(Parcel):
         chunks = common_chunks(list(tasks.values()))
         if self.keeps_process and sum(len(chunk) * count for chunk, count in chunks.items()) <= REPEATED_BYTES:
             chunks = {}
-        common = CommonData([*[chunk for context in first for chunk in context.chunks], *chunks])
+        common = self._common = CommonData([*[chunk for context in first for chunk in context.chunks], *chunks])
         pieces = {context: common.pieces(context.chunks) for context in contexts}
         if initializer and initial:
             nonce = initializer.nonce if self.keeps_process else b""
@@ -85,10 +85,7 @@ class CallParcel(Parcel):
         self._function = sender.file.getvalue()
 
         generators = [*streams.add(calls), *[one for context in first for one in context.needs.generators.values()]]
-        pickles = [
-            pickle.dumps(tuple((pieces[one.context], common.pieces(one.chunks), streams.of(one)) for one in task), 5)
-            for task in tasks.values()
-        ]
+        pickles = [pickled_task(task, pieces, common, streams) for task in tasks.values()]
         seeds = [task_seed(options.seed, number, b"") for number in tasks]
         self._common_files = initial.context.task_files if initial else set()
         self._own_files = {
@@ -105,6 +102,16 @@ class CallParcel(Parcel):
 
     def live_calls(self) -> None:
         return None
+
+    def take_common(self) -> CommonData:
+        """The parcel drops it: it may be large, and only a task stream needs it."""
+        common = self._common
+        del self._common
+        return common
+
+
+def pickled_task(calls: list[Captured], contexts: dict[Context, Pieces], common: CommonData, streams: Streams) -> bytes:
+    return pickle.dumps(tuple((contexts[one.context], common.pieces(one.chunks), streams.of(one)) for one in calls), 5)
 
 
 def needs_of(contexts: list[Context], keeps_process: bool) -> Needs:

@@ -16,6 +16,7 @@ from .remote.restoring import Variable
 from .sending import READS_HINTS, Needs, needs_identity
 from .settings import ModuleSettings
 from .snapshot import Snapshot
+from .stamps import Stamp, stamp_of
 from .task_file import SentFile
 
 # An argument of this size that consecutive calls have moves to their context.
@@ -23,16 +24,19 @@ LARGE_BYTES = 2**14
 # Measuring one reads all that it refers to, which may be the same for thousands of them.
 MAX_LARGE_ARGUMENTS = 16
 MAX_LIVE_CONTEXTS = 16
+# The chunks of appended calls are dropped when their inputs reach this size.
+MAX_APPENDED_BYTES = 32 * 2**20
 
 
 @dataclasses.dataclass(frozen=True, slots=True)
 class Captured:
-    """generators, task_files: the random generators and the files that the call holds outside its context."""
+    """generators, task_files, callables: those that the call holds outside its context."""
 
     context: Context
     chunks: Chunks
     generators: list[Any]
     task_files: set[SentFile]
+    callables: set[str]
 
 
 class CallSender(ChunkSender):
@@ -86,9 +90,22 @@ class Capturer:
         self._recurring: dict[int, Any] = {}
         self._last: LiveContext | None = None
         self._import_state: object = None
+        # Of the files that the contexts have read, and of the folders in which modules were searched.
+        self._source_stamps: dict[Path, Stamp] = {}
+        self._folder_stamps: list[Stamp] = []
+        self._appended_bytes = 0
+        self._may_be_stale = False
+
+    def note_appended(self, size: int) -> None:
+        """Takes the place of `release` for calls that join a task stream: contexts stay while their modules do."""
+        self._appended_bytes += size
+        self._may_be_stale = self._import_state is not None
 
     def capture(self, call: tuple[Any, ...], is_unchanged: bool = False) -> Captured:
         """is_unchanged: none of the requester's code has run since the last capture. Raises CannotTravel."""
+        if self._may_be_stale and self._is_stale():
+            self.release()
+        self._may_be_stale = False
         self._find_modules()
         if self.initializer and not self.initial:
             roots = [self.initializer.function, self.initializer.arguments]
@@ -102,18 +119,30 @@ class Capturer:
         if self._has_hints != had_hints:
             return self.capture(call)
         self._remember(sender, objects)
-        if not aliases:
-            return Captured(live.context, chunks, sender.generators, sender.task_files)
-        second = ReferringSender(self._needs(), self._store, self._scopes, aliases | sender.numbers)
-        return Captured(live.context, second.chunks(*call, what="The call"), second.generators, sender.task_files)
+        generators = sender.generators
+        if aliases:
+            second = ReferringSender(self._needs(), self._store, self._scopes, aliases | sender.numbers)
+            chunks, generators = second.chunks(*call, what="The call"), second.generators
+        return Captured(live.context, chunks, generators, sender.task_files, sender.needs.callables)
 
     def _find_modules(self) -> None:
         state = len(sys.modules), tuple(sys.path)
         if state != self._import_state:
-            self._import_state, self._modules = state, own_modules()
+            self._import_state, self._folder_stamps = state, folder_stamps()
+            self._modules = own_modules()
             self._own = {"__main__", *self._modules}
             self._loaded = [name for name in list(sys.modules) if name.partition(".")[0] in self._modules]
+            self._loaded_modules = list(map(sys.modules.get, self._loaded))
             self._contexts.clear()
+
+    def _is_stale(self) -> bool:
+        folders, self._folder_stamps = self._folder_stamps, folder_stamps()
+        return (
+            self._appended_bytes > MAX_APPENDED_BYTES
+            or any(stamp_of(path) != stamp for path, stamp in self._source_stamps.items())
+            or list(map(sys.modules.get, self._loaded)) != self._loaded_modules
+            or (folders != self._folder_stamps and own_modules() != self._modules)
+        )
 
     def _needs(self) -> Needs:
         needs = Needs(self._own, loaded=self._loaded, initialized=self._initialized, is_native=self._is_native)
@@ -183,8 +212,16 @@ class Capturer:
         sources = imported_sources(statements(), self._modules)
         self.edition += any(self._sources.get(one.path, one.content) != one.content for one in sources)
         self._sources |= {one.path: one.content for one in sources}
+        for source in sources:
+            folder = self._modules[source.module.partition(".")[0]].parent
+            for path in source.path, *source.path.parents[:-1]:
+                self._source_stamps.setdefault(folder / path, stamp_of(folder / path))
         context = Context(chunks, needs, settings, sources, sender.task_files)
         return LiveContext(context, roots, sender, store, self._initialized)
+
+
+def folder_stamps() -> list[Stamp]:
+    return [stamp_of(entry or ".") for entry in sys.path]
 
 
 def aliases_in(live: LiveContext, objects: dict[int, Any]) -> list[int]:

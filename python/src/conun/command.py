@@ -93,10 +93,17 @@ class Command:
 
     def post(self) -> None:
         """Answers the event `trial`."""
+        self._write(b"y")
+
+    def send(self, request: dict[str, Any]) -> None:
+        """For a command that appends to a task stream."""
+        self._write(json.dumps(request).encode() + b"\n")
+
+    def _write(self, data: bytes) -> None:
         assert self._process.stdin
         with self._lock, contextlib.suppress(OSError, ValueError):
             if not self._is_released:
-                self._process.stdin.write(b"y")
+                self._process.stdin.write(data)
                 self._process.stdin.flush()
 
     def cancel(self) -> None:

@@ -14,7 +14,7 @@ from typing import Any
 from .receiving import as_text
 
 LINE_EVERY_SECONDS = 60
-# After its first summary, an executor shows no bar for shorter jobs.
+# After its first summary or pause, an executor shows no bar for shorter jobs.
 LATER_BAR_SECONDS = 10
 # tqdm's own estimate would count start-up as work. The command's is in the postfix.
 BAR_FORMAT = "conun: {n_fmt}/{total_fmt} |{bar:20}| {elapsed}{postfix}"
@@ -40,6 +40,7 @@ class JobProgress:
     status: str = ""
     plan: str = ""
     is_unfinished: bool = False
+    is_paused: bool = False
 
 
 @dataclasses.dataclass
@@ -78,7 +79,7 @@ class Display:
         bar_class()
         self._is_wanted = is_wanted
         self._is_verbose = "--verbose" in flags
-        self._is_closed = False
+        self._is_closed = self._has_paused = False
         self._lock = threading.RLock()
         self._bar: Any = None
         self._running: list[JobProgress] = []
@@ -90,13 +91,38 @@ class Display:
         self._busy_since = self._last_line_at = time.monotonic()
 
     def begin(self, total: int) -> JobProgress:
+        job = JobProgress(total)
         with self._lock:
-            if not self._running:
-                self._busy_since = time.monotonic()
-                self._ended = JobProgress(0)
-            self._running.append(JobProgress(total))
+            self._add(job)
             self._draw()
-            return self._running[-1]
+        return job
+
+    def _add(self, job: JobProgress) -> None:
+        if not self._running:
+            self._busy_since = time.monotonic()
+            self._ended = JobProgress(0)
+        self._running.append(job)
+
+    def pause(self, job: JobProgress) -> None:
+        """A task stream that waits for calls shows no progress, and its time does not count."""
+        with self._lock:
+            if job in self._running:
+                self._running.remove(job)
+                job.is_paused = self._has_paused = True
+                if not self._running:
+                    self._become_idle()
+
+    def resume(self, job: JobProgress) -> None:
+        with self._lock:
+            if job.is_paused:
+                job.is_paused = False
+                self._add(job)
+
+    def _become_idle(self) -> None:
+        self._totals.seconds += time.monotonic() - self._busy_since
+        if self._bar is not None:
+            self._bar.close()
+            self._bar = None
 
     def note(self, text: str) -> None:
         self._print_once(text, topic=text)
@@ -130,7 +156,8 @@ class Display:
     def show(self, job: JobProgress, arrived: int) -> None:
         with self._lock:
             job.computed = max(job.computed, arrived)
-            self._draw()
+            if not job.is_paused:
+                self._draw()
 
     def make_room(self) -> None:
         """For what the loop's body prints. A notebook shows that apart, and would store each clearing."""
@@ -146,13 +173,13 @@ class Display:
         with self._lock:
             self._totals.failures += 1
 
-    def completed(self, job: JobProgress, job_id: str | None, spent: int, evidence: str) -> None:
+    def completed(self, job: JobProgress, job_ids: list[str], results: int, spent: int, evidence: str) -> None:
         with self._lock:
             job.is_unfinished = False
-            self._totals.jobs += 1
-            self._totals.results += job.total
+            self._totals.jobs += len(job_ids)
+            self._totals.results += results
             self._totals.spent += spent
-            self._totals.last_job = job_id
+            self._totals.last_job = job_ids[-1]
             self._totals.last_evidence = evidence
 
     def end(self, job: JobProgress) -> None:
@@ -165,11 +192,9 @@ class Display:
             self._ended.computed += job.computed
             if self._running:
                 return
-            self._totals.seconds += time.monotonic() - self._busy_since
             if self._bar is not None:
                 self._draw()
-                self._bar.close()
-                self._bar = None
+            self._become_idle()
             if self._is_closed or not self._summarized_jobs or is_line_due(self._last_line_at):
                 self._summarize()
 
@@ -199,10 +224,11 @@ class Display:
                 self._write(f"{computed}/{total} results in, {status}".removesuffix(", "))
             return
         if self._bar is None:
-            if self._summarized_jobs and time.monotonic() - self._busy_since < LATER_BAR_SECONDS:
+            is_later = self._summarized_jobs or self._has_paused
+            if is_later and time.monotonic() - self._busy_since < LATER_BAR_SECONDS:
                 return
             bar_format = NOTEBOOK_BAR_FORMAT if is_notebook() else BAR_FORMAT
-            self._bar = bar_class()(total=total, bar_format=bar_format, leave=not self._summarized_jobs)
+            self._bar = bar_class()(total=total, bar_format=bar_format, leave=not is_later)
         if self._bar.total != total and not self._bar.disable:
             began = self._bar.start_t
             self._bar.reset(total)  # a notebook's widget takes a new total in no other way

@@ -26,7 +26,8 @@ R = TypeVar("R")
 class Executor(concurrent.futures.Executor):
     """Runs calls on other people's machines. Unless `private`, the functions, their data and arguments are public.
 
-    Calls that are submitted close together form one job. budget: the most that all jobs may cost together, in CON.
+    Calls that are submitted close together form one job; in a trusted lab, later ones join its task stream at once.
+    budget: the most that all jobs may cost together, in CON.
     max_workers, mp_context: accepted as by `ProcessPoolExecutor`, without effect: all free workers take part.
     initializer: called with `initargs` once in each process of a native job, and else before each task.
     max_tasks_per_child: with any number, each task has a new process.
@@ -73,7 +74,7 @@ class Executor(concurrent.futures.Executor):
     @property
     def replaced(self) -> dict[Future[Any], Any]:
         """The correct value of each future whose result was found wrong after it was set."""
-        return self._dispatcher.replaced
+        return self._dispatcher.delivery.replaced
 
     def submit(self, fn: Callable[P, R], /, *args: P.args, **kwargs: P.kwargs) -> Future[R]:
         """The future can be cancelled until it has its result. A job is cancelled when no future waits for it."""

@@ -1,4 +1,4 @@
-"""The joblib backend `conun`: each call of `Parallel` is one job."""
+"""The joblib backend `conun`: each call of `Parallel` is one job, or joins a trusted lab's task stream."""
 
 import contextlib
 import functools
@@ -19,8 +19,9 @@ from joblib.parallel import (
 
 from .call import Call
 from .capturing import Captured
-from .dispatcher import MAX_CALLS_PER_JOB, Dispatcher
+from .dispatcher import Dispatcher
 from .errors import Caller, CannotTravel, ConunError
+from .gathering import MAX_CALLS_PER_JOB
 from .initializer import Initializer
 from .iterables import is_passive
 from .options import JobOptions

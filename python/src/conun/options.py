@@ -136,7 +136,13 @@ class JobOptions:
         limit = [f"--max-output={NATIVE_OUTPUT_MIB}"] if has_small_disk and "--max-output" not in given else []
         return [*self.flags, *limit, "--seed", str(self.seed), *self.network_flags]
 
-    def warn_of(self, parcel: Parcel, caller: Caller) -> None:
+    def warn_of(self, parcel: Parcel, caller: Caller) -> list[str]:
+        warnings = self.warnings_of(parcel)
+        for text in warnings:
+            caller.warn(text)
+        return warnings
+
+    def warnings_of(self, parcel: Parcel) -> list[str]:
         """Also chooses the packages of a native job, which can add warnings or refuse it."""
         parcel.has_env = any(one.partition("=")[0] == "--env" for one in self.flags)
         if self.is_native and (packages := packages_for(parcel.imports(), self.flags)):
@@ -146,5 +152,4 @@ class JobOptions:
                 packages.announce()
         if self.import_seconds:
             parcel.warnings.extend(describe_unsent(parcel.computed, parcel.loaded_modules(), self.import_seconds))
-        for text in filter(None, [*parcel.warnings, None if self.is_seeded else parcel.seed_warning]):
-            caller.warn(text)
+        return list(filter(None, [*parcel.warnings, None if self.is_seeded else parcel.seed_warning]))

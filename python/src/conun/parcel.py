@@ -8,7 +8,7 @@ import json
 import re
 import shutil
 import sys
-from collections.abc import Iterable
+from collections.abc import Hashable, Iterable
 from pathlib import Path
 from typing import Any
 
@@ -94,8 +94,7 @@ class Parcel:
         needs, size = self._needs, len(self._function)
         is_small = size <= INLINE_FUNCTION_BYTES and size * len(pickles) <= INLINE_TOTAL_BYTES
         self._is_inline = is_small and not self.keeps_process
-        inline = self._function if self._is_inline else b""
-        self.inputs = [seed + inline + one for seed, one in zip(seeds, pickles, strict=True)]
+        self.inputs = [self.input_of(seed, one) for seed, one in zip(seeds, pickles, strict=True)]
         self.decoder = Decoder(needs.own, needs.classes)
         self.defaults = [default for one in settings[: TRIAL_INPUTS + 1] for default in one.defaults]
         self.unverified = list(dict.fromkeys(label for one in settings for label in one.unverified))
@@ -120,6 +119,14 @@ class Parcel:
             describe_processors(self._names),
             describe_warning_filters(needs.definitions),
         ]
+
+    def input_of(self, seed: bytes, pickled: bytes) -> bytes:
+        return seed + (self._function if self._is_inline else b"") + pickled
+
+    def program_parts(self) -> set[Hashable]:
+        """Any program that has all of these can run the tasks."""
+        sources = [(one.path, one.content) for one in self._sources]
+        return {*self._statements(), *sources, *self._needs.helpers, *USUAL_HELPERS}
 
     def loaded_modules(self) -> list[str]:
         return sorted(one.module for one in self._sources if one.module in sys.modules)
@@ -220,17 +227,21 @@ class Parcel:
         program.joinpath(*HELPERS.split(".")).with_suffix(".py").write_text(helpers, "utf-8")
         (program / SCRIPT).write_text(self._script(), "utf-8")
 
-    def _script(self) -> str:
-        """Its imports choose the engine, and are done once for all tasks. A missing one fails before any is paid."""
+    def _statements(self) -> set[tuple[str, bool]]:
+        """The script's imports, each with whether it may fail."""
         statements = {(re.sub(r" as \w+", "", statement), is_tried) for statement, is_tried in self._needs.imports}
         # numpy loads it on first use, which is too late for it to get the task's seed.
         top = [ast.unparse(node) for one in self._sources for node in one.tree.body if isinstance(node, ast.Import)]
         required = [*top, *[statement for statement, is_tried in statements if not is_tried]]
         if "random" in self._names and any(one.startswith("import numpy") for one in required):
             statements.add(("import numpy.random", False))
+        return statements
+
+    def _script(self) -> str:
+        """Its imports choose the engine, and are done once for all tasks. A missing one fails before any is paid."""
         imports = [
             f"try:\n    {statement}\nexcept Exception:\n    pass" if is_tried else statement
-            for statement, is_tried in sorted(statements)
+            for statement, is_tried in sorted(self._statements())
         ]
         remote = ", ".join(f"conun.remote.{name}" for name in ("calls", "code", "initializing", "making"))
         named_by_pickles = f"import {HELPERS}, {remote}"

@@ -154,6 +154,6 @@ def error_of(failure: dict[str, Any]) -> ConunError:
         case {"code": "REQUIREMENTS_UNMET"}:
             error = CannotTravel(as_text(f"{failure['message']}\n{failure['hint']} Nothing was paid."))
         case _:
-            error = ConunError(as_text("\n".join([failure["message"], *failure["causes"], failure["hint"]])))
+            error = ConunError(as_text("\n".join([failure["message"], *failure.get("causes", ()), failure["hint"]])))
     error.code = failure["code"]
     return error

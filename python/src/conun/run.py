@@ -1,6 +1,7 @@
 """A map while it runs: makes results of the command's events. It never waits, so both kinds of loop can use it."""
 
 import base64
+import collections
 import dataclasses
 import sys
 import warnings
@@ -81,6 +82,13 @@ class Run:
         self._is_stopped = False
         # Whether all results are checked, and the command only closes the job.
         self._is_complete = False
+        # Whether a trusted lab's rules apply, under which no result waits for checks or for the chain.
+        self._is_trusted = False
+        # Whether the command takes further tasks.
+        self.appends = False
+        # Of such a command: its further jobs, and the tasks that get no result, until the reader takes them.
+        self._sealed: list[str] = []
+        self.unserved: collections.deque[tuple[int, ConunError]] = collections.deque()
         self.is_detached = False
         self.job: str | None = None
         if isinstance(work, Posted):
@@ -102,6 +110,10 @@ class Run:
     @property
     def is_started(self) -> bool:
         return self._command is not None
+
+    @property
+    def jobs(self) -> list[str]:
+        return [self.job, *self._sealed] if self.job else []
 
     @property
     def owns_job(self) -> bool:
@@ -133,10 +145,30 @@ class Run:
         written = self._work.write(folder, choices.allow_pickle, has_sections=not has_comparer)
         return ["map", *written, "--early", *choices.flags, *([review] if is_reviewed else [])]
 
+    def append(self, command: Command, stdin: bytes) -> None:
+        """Adds a task, whose index is the `total` so far."""
+        command.send({"stdinBase64": base64.b64encode(stdin).decode()})
+        self.total += 1
+        self._progress.total += 1
+        self._display.resume(self._progress)
+
+    def withdraw(self, command: Command, index: int) -> None:
+        command.send({"cancel": index})
+        self._expect_no_result(index)
+
+    def _expect_no_result(self, index: int) -> None:
+        if self._awaited:
+            self._awaited.discard(index)
+
+    def pause_display(self) -> None:
+        """Until the next task is appended."""
+        self._display.pause(self._progress)
+
     def stop(self) -> None:
         """Ends the command, which cancels a job that this run owns."""
         self._is_stopped = True
-        if self._command and not self.is_detached and not self._is_complete:
+        is_recording = self._is_trusted and not self.appends and self._arrivals.given == self.total
+        if self._command and not self.is_detached and not self._is_complete and not is_recording:
             self._command.cancel()
         if self._trial:
             self._trial.stop()
@@ -157,21 +189,24 @@ class Run:
             if self.job:
                 return
             if is_over or self._is_stopped:
-                raise self._failure()
+                raise self.failure()
             yield None
 
     def results(self, command: Command) -> Iterator[tuple[int, Any] | None]:
-        """With their indexes; None where the command has to be waited for."""
-        while self._arrivals.given < self.total and not self._is_stopped:
+        """With their indexes; None where the command has to be waited for. Ends after the last checks."""
+        is_checked = False
+        while (self._arrivals.given < self.total or not is_checked) and not self._is_stopped:
             is_over = command.is_over
             self._advance(command)
+            is_checked = is_over or self._is_complete
             # Results that have arrived may descend from the forged segment, or be the disputed ones.
             if self._error and self._error.code in ("SEGMENT_FORGED", "RESULTS_UNVERIFIED"):
-                raise self._failure()
+                raise self.failure()
             # The warning comes before the first result, unless the command has failed.
             is_comparing = self._tried is not None and not (is_over and (self._error or self._awaited != set()))
             # `zip` never asks for more than the last one, which so waits for the last checks.
-            is_held = is_comparing or (self._arrivals.given == self.total - 1 and not (is_over or self._is_complete))
+            is_last = self._arrivals.given == self.total - 1
+            is_held = is_comparing or (is_last and not is_checked and not self._is_trusted)
             if not is_held and (taken := self._arrivals.take()):
                 index, answer = taken
                 value, messages = answer_of(index, *answer, self._decoder)
@@ -189,8 +224,10 @@ class Run:
                     if self._choices.raises:
                         raise value
                 yield index, value
+            elif is_checked and not is_comparing and (self.appends or self._arrivals.given == self.total):
+                return
             elif is_over and not is_comparing:
-                raise self._failure()
+                raise self.failure()
             elif is_over or not command.is_over:
                 self._display.show(self._progress, len(self._arrivals))
                 yield None
@@ -201,6 +238,7 @@ class Run:
         if sys.is_finalizing():
             return
         try:
+            self._display.resume(self._progress)
             while not command.is_over:
                 yield None
                 self._hear(command)
@@ -256,7 +294,7 @@ class Run:
                 raise ConunError(f"allow_pickle=True is only for your own jobs in a pool, and {self.job} is none.")
             self._decoder = dataclasses.replace(self._decoder, allow_pickle=True)
 
-    def _failure(self) -> ConunError:
+    def failure(self) -> ConunError:
         error, self._error = self._error, None
         job = f" `conun job cancel {self.job}` ends its job." if self.job else ""
         return error or ConunError(f"The command `conun` exited before all results arrived.{job}")
@@ -282,16 +320,23 @@ class Run:
                     self.cost = Cost.of(event)
                 case {"event": "posted", "jobId": job}:
                     self.job = job
+                    self.appends = bool(event.get("appends"))
+                    self._is_trusted = self.appends or bool(event.get("trusted"))
                     if isinstance(self._work, Parcel) and not self._is_stopped:
                         self._work.require_same_files()
                     self._trust(bool(event.get("pool")))
                     self._display.posted(self._progress, job)
+                case {"event": "sealed", "jobId": job}:
+                    self._sealed.append(job)
+                case {"event": "failed", "index": index, "error": error}:
+                    self.unserved.append((index, error_of(error)))
+                    self._expect_no_result(index)
                 case {"event": "progress", "text": text}:
                     self._is_complete |= event.get("complete", False)
                     self.status = as_text(text)
                     self._display.progress(self._progress, self.status)
                 case {"event": "done", "evidence": evidence} if self.cost:
-                    self._display.completed(self._progress, self.job, self.cost.spent, evidence)
+                    self._display.completed(self._progress, self.jobs, len(self._arrivals), self.cost.spent, evidence)
                 case {"note": text}:
                     self._display.command_note(self._progress, text, event.get("kind"))
                 case {"ok": False, "code": _}:

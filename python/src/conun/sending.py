@@ -56,6 +56,8 @@ class Needs:
     # The definitions of all functions, and the names of variables and attributes in them.
     definitions: set[ast.AST] = dataclasses.field(default_factory=set)
     names: set[str] = dataclasses.field(default_factory=set)
+    # The names of the functions and classes that tasks import, also from libraries.
+    callables: set[str] = dataclasses.field(default_factory=set)
     # The ids of the objects within a value that was probed.
     held: set[int] = dataclasses.field(default_factory=set)
     warnings: set[str] = dataclasses.field(default_factory=set)
@@ -177,6 +179,7 @@ class Sender(cloudpickle.Pickler):  # type: ignore[misc]
         elif isinstance(value, functools._lru_cache_wrapper) and value.__module__ == "__main__":
             return making.cached, (value.__wrapped__, value.cache_parameters())
         elif callable(value) and isinstance(name := getattr(value, "__name__", None), str):
+            self.needs.callables.add(name)
             # `from random import gauss` would take our generator along, and all tasks would draw the same.
             for module in sys.modules.get("random"), sys.modules.get("numpy.random"):
                 if getattr(module, name, None) is value:
@@ -232,6 +235,8 @@ class Sender(cloudpickle.Pickler):  # type: ignore[misc]
             self.needs.helpers.add(value.__name__)
             return NotImplemented
         self._need(module)
+        if root != "conun":
+            self.needs.callables.add(f"{module}.{value.__qualname__}")
         if root in self.needs.own:
             self.needs.by_name[id(value)] = value
             if isinstance(value, types.FunctionType):

@@ -39,7 +39,10 @@ class CommonData:
         for chunk in dict.fromkeys(chunks):
             self._starts[chunk] = size
             size += len(chunk)
-        self.data = b"".join(self._starts)
+
+    @property
+    def data(self) -> bytes:
+        return b"".join(self._starts)
 
     def pieces(self, chunks: Chunks) -> Pieces:
         pieces: Pieces = []

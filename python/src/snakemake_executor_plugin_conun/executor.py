@@ -16,12 +16,12 @@ from snakemake_interface_executor_plugins.executors.remote import RemoteExecutor
 
 from conun.errors import ConunError
 
-from .commands import RESULT, Commands
 from .evaluation import evaluate_next_task
 from .pickling import pickled_call
 from .refusals import require_runnable, require_usable_settings
 from .resources import with_resource_names
-from .results import Declared, declared_by, internal_files, members_of, remove_files, take_logs, take_outputs
+from .results import RESULT, Declared, declared_by, internal_files, members_of, remove_files, take_logs, take_outputs
+from .session import Request, Session, SessionEnded
 from .settings import ExecutorSettings
 from .task import write_task
 
@@ -46,14 +46,20 @@ class Executor(RemoteExecutor):  # type: ignore[misc]
             pickled_call(rule, {})
         try:
             # Jobs of one rule get the same warnings.
-            self._commands = Commands(warn=functools.cache(self.logger.warning))
+            self._session = Session(warn=functools.cache(self.logger.warning), on_failure=self._end_run)
         except ConunError as error:
             raise WorkflowError(str(error)) from error
         self._threads = ThreadPoolExecutor(self.workflow.resource_settings.nodes)
+        self._is_cancelled = False
         # The Snakefile's functions need not be thread-safe.
         self._evaluating = threading.Lock()
         # A status check only looks at this process's threads.
         self.next_seconds_between_status_checks = 0.2
+
+    def _end_run(self, reason: str) -> None:
+        # A scheduler that is already shutting down would not show the reason.
+        self.logger.error(reason)
+        self.workflow.scheduler.executor_error_callback(WorkflowError("CONUN runs no further jobs of this workflow."))
 
     def run_job_pre(self, job: Any) -> None:
         """`run_job` prints the job, once its values are up to date."""
@@ -96,10 +102,14 @@ class Executor(RemoteExecutor):  # type: ignore[misc]
 
     def _run_task(self, info: Any, task: Task, is_checked: bool) -> None:
         result = task.folder / "results" / RESULT
+        receiving = [f"--out={result.parent}", f"--check={int(is_checked)}", "--compare-ignore=logs/*"]
+
+        def on_posted(job_id: str) -> None:
+            info.external_jobid = job_id
+            self.logger.info(f"Job {info.job.jobid} ({info.job.name}) is CONUN job {job_id}.")
+
         try:
-            info.external_jobid = self._commands.post(task.arguments)
-            self.logger.info(f"Job {info.job.jobid} ({info.job.name}) is CONUN job {info.external_jobid}.")
-            self._commands.fetch(info.external_jobid, result.parent, is_checked)
+            self._session.run([*receiving, *task.arguments], Request(info.job, on_posted))
             take_outputs(result, task.declared)
         finally:
             take_logs(result, task.declared)
@@ -107,11 +117,12 @@ class Executor(RemoteExecutor):  # type: ignore[misc]
 
     async def check_active_jobs(self, active_jobs: list[Any]) -> AsyncIterator[Any]:
         for info in active_jobs:
-            if not info.aux["run"].done() or self._commands.stopping.is_set():
+            run = info.aux["run"]
+            if not run.done() or self._is_cancelled or isinstance(run.exception(), SessionEnded):
                 yield info
                 continue
             try:
-                info.aux["run"].result()
+                run.result()
                 await self._finish(info.job, info.aux["internal"])
             except Exception as error:
                 # Snakemake drops the message of a group's error.
@@ -129,10 +140,26 @@ class Executor(RemoteExecutor):  # type: ignore[misc]
             self.dag.handle_protected(member)
 
     def cancel_jobs(self, active_jobs: list[Any]) -> None:
-        """Each thread cancels its own job. The list lacks the jobs whose status is being checked."""
-        self._commands.stopping.set()
+        """The session cancels all jobs. The list lacks those whose status is being checked."""
+        self._is_cancelled = True
+        self._session.close()
         self._threads.shutdown()
 
     def shutdown(self) -> None:
+        was_cancelled = self._is_cancelled
+        self._session.await_confirmations()
         self.cancel_jobs([])
         super().shutdown()
+        if unconfirmed := self._session.unconfirmed():
+            self._mark_incomplete(unconfirmed)
+            if not was_cancelled:
+                raise WorkflowError(
+                    f"The chain has not confirmed the results of {', '.join(job.name for job in unconfirmed)}. "
+                    "They and all that was computed from them are marked as incomplete: use --rerun-incomplete."
+                )
+
+    def _mark_incomplete(self, jobs: list[Any]) -> None:
+        """Otherwise the next run would accept their outputs."""
+        members = [member for job in jobs for member in members_of(job)]
+        for job in filter(self.dag.finished, self.dag.bfs(self.dag.depending, *members)):
+            job.register()

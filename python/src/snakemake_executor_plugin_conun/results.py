@@ -11,6 +11,9 @@ from snakemake_interface_common.exceptions import WorkflowError
 
 from .paths import files_in
 
+# The files of a job's only task, in its results folder.
+RESULT = "0.out"
+
 
 class Declared(NamedTuple):
     """A job's files by their names in the result. A folder comes before the files in it."""

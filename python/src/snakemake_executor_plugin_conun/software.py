@@ -1,5 +1,6 @@
 """Chooses a job's image."""
 
+import hashlib
 import os
 import re
 from pathlib import Path
@@ -52,8 +53,8 @@ def extended(environment: dict[str, Any], folder: str, packages: list[str]) -> d
     }
 
 
-def software_flag(job: Any, default: str | None, packages: list[str], file: Path) -> str:
-    """For `conun job map`. An environment that needs changes is written to `file`."""
+def software_flag(job: Any, default: str | None, packages: list[str], shared: Path) -> str:
+    """For `conun job map`. An environment that needs changes is written below `shared`, once for all jobs."""
     if image := container_of(job):
         return f"--image={image}"
     environment = extended({}, "", packages)
@@ -67,5 +68,9 @@ def software_flag(job: Any, default: str | None, packages: list[str], file: Path
                 environment = extended(yaml.load(text, yaml.BaseLoader), os.path.dirname(name), packages)
         except (yaml.YAMLError, AttributeError, TypeError) as error:
             raise WorkflowError(f"{name} is not a conda environment file.", error) from error
-    file.write_text(yaml.safe_dump(environment))
+    content = yaml.safe_dump(environment).encode()
+    file = shared / hashlib.sha256(content).hexdigest()[:16] / "environment.yml"
+    if not file.exists() or file.read_bytes() != content:
+        file.parent.mkdir(exist_ok=True)
+        file.write_bytes(content)
     return f"--env={file}"

@@ -84,7 +84,7 @@ def write_task(job: Any, jobs: list[Any], declared: Declared, settings: Executor
     return [
         f"--jsonl={folder / 'task.jsonl'}",
         f"--name={job.name[:60]}",
-        software_flag(jobs[0], settings.env, packages, folder / "environment.yml"),
+        software_flag(jobs[0], settings.env, packages, folder.parent),
         *resource_flags(jobs, input_bytes),
         *sorted({f"--mount={name}" for step in steps for name in step.mounts}),
         *settings.flags(),
