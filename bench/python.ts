@@ -3,8 +3,9 @@
 import { withDev } from "./lib/dev.ts";
 import { runParts } from "./lib/parts.ts";
 import type { Bench } from "./lib/report.ts";
+import { callRows, labMapRows, nativeRows, roundsRows } from "./python/lab.ts";
 import { mapRows, secondMapRows, sklearnRows, submitRows } from "./python/maps.ts";
-import { nativeRows, nativeSmallRows } from "./python/pool.ts";
+import { nativeSmallRows } from "./python/pool.ts";
 import { arrayRows, plainRows, priceRows } from "./python/workloads.ts";
 
 export const run: Bench = (context) =>
@@ -15,6 +16,9 @@ export const run: Bench = (context) =>
       arrays: () => arrayRows(context),
       price: () => withDev(0, (conun) => priceRows(conun, context)),
       map: () => withDev(0, (_, dev) => mapRows(dev, context)),
+      call: () => callRows(context),
+      rounds: () => roundsRows(context),
+      "lab-map": () => labMapRows(context),
       native: () => nativeRows(context),
       small: () => nativeSmallRows(context),
       sklearn: () => withDev(0, (_, dev) => sklearnRows(dev, context)),

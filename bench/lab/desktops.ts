@@ -17,6 +17,8 @@ export interface StaffedLab {
 
 interface LabOptions {
   readonly isTrusted?: boolean;
+  readonly machines?: number;
+  readonly threads?: number;
   /** Each worker offers its number as the file `seconds` of the mount `machine`. */
   readonly secondsByWorker?: readonly number[] | undefined;
 }
@@ -32,13 +34,13 @@ function offerSeconds(folder: string, seconds: number): Record<string, string> {
 export async function withDesktops<T>(
   signal: AbortSignal,
   work: (staffed: StaffedLab) => Promise<T>,
-  { isTrusted = true, secondsByWorker }: LabOptions = {},
+  { isTrusted = true, machines = CASE.workers, threads = CASE.threads, secondsByWorker }: LabOptions = {},
 ): Promise<T> {
   await using lab = await startLab(`conun network start lab --closed${isTrusted ? " --trusted" : ""}`);
   signal.addEventListener("abort", () => void lab[Symbol.asyncDispose](), { once: true });
-  const invitation = await lab.invite(`desktops --worker --machines ${CASE.workers}`);
-  const env = { CONUN_WORK_CORES: `${CASE.threads}` };
-  const joining = Array.from({ length: CASE.workers }, (_, at) => {
+  const invitation = await lab.invite(`desktops --worker --machines ${machines}`);
+  const env = { CONUN_WORK_CORES: `${threads}` };
+  const joining = Array.from({ length: machines }, (_, at) => {
     const name = `desktop-${at}`;
     const mount = secondsByWorker && offerSeconds(join(lab.server.folder, name), secondsByWorker[at] as number);
     return lab.desktop(name, invitation, { env: { ...env, ...mount } });

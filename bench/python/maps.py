@@ -64,7 +64,8 @@ def timed(make_results):
     for result in make_results():
         times.append(time.monotonic() - began)
         results.append(result)
-    return results, {"first": times[0], "quarter": times[(len(times) - 1) // 4], "all": time.monotonic() - began}
+    quarter = times[(len(times) - 1) // 4]
+    return results, {"first": times[0], "quarter": quarter, "last": times[-1], "all": time.monotonic() - began}
 
 
 def checked_map(function, inputs):

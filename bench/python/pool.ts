@@ -1,4 +1,4 @@
-// Native maps on `conun dev --containers`, beside Dask. Each case has a network of its own, so no container is warm.
+// A native map on `conun dev --containers`, beside Dask. It has a network of its own, so no container is warm.
 import { join } from "node:path";
 import { at } from "../../scripts/lib/workspace.ts";
 import { type Dev, withDev } from "../lib/dev.ts";
@@ -8,8 +8,9 @@ import { withChildrenSeconds } from "../lib/processes.ts";
 import type { BenchContext, Row } from "../lib/report.ts";
 import { type NativeScript, startScript } from "./native.ts";
 
-const SCRIPT = join(import.meta.dirname, "pool", "predictions.py");
+export const PREDICTIONS = join(import.meta.dirname, "pool", "predictions.py");
 const WORKERS = 2;
+const SMALL_TASK_SECONDS = 0.008;
 
 interface Timing {
   readonly results: string;
@@ -28,8 +29,8 @@ async function timeStep(script: NativeScript, step: string, dev?: Dev): Promise<
   return { results, seconds, networkCpu, cpu: networkCpu + withChildrenSeconds(script.pid) - before.script };
 }
 
-async function onDask(python: string, taskSeconds: number): Promise<Timing> {
-  using script = startScript(python, SCRIPT);
+export async function onDask(python: string, taskSeconds: number): Promise<Timing> {
+  using script = startScript(python, PREDICTIONS);
   await script.ask("start_dask");
   const timing = await timeStep(script, `on_dask ${taskSeconds}`);
   await script.ask("stop_dask");
@@ -39,10 +40,10 @@ async function onDask(python: string, taskSeconds: number): Promise<Timing> {
 async function onConun(python: string, taskSeconds: number, dev: Dev): Promise<Timing> {
   const env = { ...dev.env, CONUN_COMMAND: at("bin", "conun"), PYTHONPATH: at("python", "src") };
   {
-    using earlier = startScript(python, SCRIPT, env);
+    using earlier = startScript(python, PREDICTIONS, env);
     await earlier.ask("cache_image");
   }
-  using script = startScript(python, SCRIPT, env);
+  using script = startScript(python, PREDICTIONS, env);
   return await timeStep(script, `on_conun ${taskSeconds}`, dev);
 }
 
@@ -61,22 +62,12 @@ async function compare(taskSeconds: number, { log, signal }: BenchContext): Prom
 const cpuNote = ({ cpu, networkCpu }: Timing): string =>
   `CPU: requester ${(cpu - networkCpu).toFixed(1)} s, network and containers ${networkCpu.toFixed(1)} s`;
 
-async function rowsOf(
-  name: string,
-  { taskSeconds, figure, goal }: { taskSeconds: number; figure: "seconds" | "cpu"; goal: number },
-  context: BenchContext,
-): Promise<Row[]> {
-  const { dask, conun } = await compare(taskSeconds, context);
+export async function nativeSmallRows(context: BenchContext): Promise<Row[]> {
+  const { dask, conun } = await compare(SMALL_TASK_SECONDS, context);
   const daskNote = `Dask ${DASK_VERSION}, two processes`;
   return [
-    { name: `${name}_over_dask`, value: round(conun[figure] / dask[figure]), unit: "x Dask", goal },
-    { name: `${name}_s`, value: round(conun[figure]), unit: "s", goal: null, note: cpuNote(conun) },
-    { name: `${name}_dask_s`, value: round(dask[figure]), unit: "s", goal: null, note: daskNote },
+    { name: "native_small_cpu_over_dask", value: round(conun.cpu / dask.cpu), unit: "x Dask", goal: 2.5 },
+    { name: "native_small_cpu_s", value: round(conun.cpu), unit: "s", goal: null, note: cpuNote(conun) },
+    { name: "native_small_cpu_dask_s", value: round(dask.cpu), unit: "s", goal: null, note: daskNote },
   ];
 }
-
-export const nativeRows = (context: BenchContext): Promise<Row[]> =>
-  rowsOf("native", { taskSeconds: 0.5, figure: "seconds", goal: 1.3 }, context);
-
-export const nativeSmallRows = (context: BenchContext): Promise<Row[]> =>
-  rowsOf("native_small_cpu", { taskSeconds: 0.008, figure: "cpu", goal: 2.5 }, context);

@@ -53,6 +53,16 @@ def on_conun(seconds):
     return labels
 
 
+def in_lab(seconds):
+    import conun
+
+    began, labels = time.monotonic(), []
+    for label in conun.map(predict, range(TASKS), [float(seconds)] * TASKS, native=True):
+        labels.append(label)
+        last = time.monotonic() - began
+    return {"results": json.dumps(labels), "last": last, "all": time.monotonic() - began}
+
+
 if __name__ == "__main__":
     for line in sys.stdin:
         step, *arguments = line.split()
