@@ -27,15 +27,14 @@ export async function readBudgetReason(
   signal: AbortSignal | undefined,
   batch: bigint = cheapestWaitingBatch(state),
 ): Promise<WaitingReason | undefined> {
-  const { jobId, spec } = state;
+  const { jobId, spec, block } = state;
   const [{ free, reserved, seed }, needed] = await Promise.all([
-    getJob(client, { jobId, signal }),
+    // In a later block, the waiting batch's own claim may have reserved the budget.
+    getJob(client, { jobId, block, signal }),
     getWorstCase(client, { spec, batch, signal }),
   ]);
   // A closed job has no seed. Its budget was refunded, and a larger one would not help.
   if (seed === 0 || free >= needed) return undefined;
-  // The batch was claimed after the state was read, so it no longer waits.
-  if (reserved > 0n && state.batches.size === 0) return undefined;
   const isSponsored = spec.budget === 0n && BigInt(spec.project) !== 0n;
   const lasting = isSponsored ? "unfunded" : "used-up";
   const shortage = free + reserved >= needed ? "reserved" : lasting;

@@ -18,7 +18,7 @@ import {
   type StoredImage,
   verified,
 } from "./image.ts";
-import { withLock } from "./lock.ts";
+import { findOrMake } from "./lock.ts";
 import { readRecord, writeRecord } from "./records.ts";
 
 export interface PublishImageOptions extends Following {
@@ -31,15 +31,6 @@ interface Destination {
   readonly verb: string;
   keeps(stored: Stored): Promise<boolean>;
   put(open: () => ByteStream): Promise<Stored>;
-}
-
-interface Located {
-  readonly blob: LocalBlob;
-  readonly key: Hex | undefined;
-  /** The key of this machine's record of where the blob is stored. */
-  readonly record: unknown;
-  readonly found: Stored | undefined;
-  find(): Promise<Stored | undefined>;
 }
 
 /** Blobs that the storage is asked about at the same time. Missing ones are sent one after another. */
@@ -101,32 +92,32 @@ async function transfer(
     }
   }
 
-  async function locate(blob: LocalBlob): Promise<Located> {
-    const key = blob.isPublic ? undefined : await blobKey?.(blob.digest);
-    const record = ["stored", blob.digest, blob.size, key];
+  /** Looks for the blob in the storage. @returns A function that sends it if it is missing. */
+  async function lookUp(blob: LocalBlob): Promise<() => Promise<ImageBlob>> {
+    const { mediaType, digest, size } = blob;
+    const key = blob.isPublic ? undefined : await blobKey?.(digest);
+    const record = ["stored", digest, size, key];
     const find = async (): Promise<Stored | undefined> => {
       const known = await readRecord(record, storedSchema);
       return known !== undefined && (await destination.keeps(known)) ? known : undefined;
     };
-    return { blob, key, record, find, found: await find() };
-  }
-
-  async function send({ blob, key, record, find, found }: Located): Promise<ImageBlob> {
-    const { mediaType, digest, size } = blob;
-    const put = async (): Promise<Stored> => {
+    const make = async (): Promise<Stored> => {
       const made = await destination.put(() =>
         key === undefined ? read(blob) : encryptBlob({ key, size }, read(blob)),
       );
       await writeRecord(record, made);
       return made;
     };
-    const stored = found ?? (await withLock(record, { onProgress, signal }, async () => (await find()) ?? put()));
-    done += size;
-    return { mediaType, digest, size, stored: { cid: stored.cid, size: stored.size }, ...(key && { key }) };
+    const found = await find();
+    return async () => {
+      const stored = found ?? (await findOrMake(record, { find, make }, { onProgress, signal }));
+      done += size;
+      return { mediaType, digest, size, stored: { cid: stored.cid, size: stored.size }, ...(key && { key }) };
+    };
   }
 
   const sent: ImageBlob[] = [];
-  for (const located of await mapAtOnce(LOOKUPS_AT_ONCE, [...layers, config], locate)) sent.push(await send(located));
+  for (const send of await mapAtOnce(LOOKUPS_AT_ONCE, [...layers, config], lookUp)) sent.push(await send());
   return { platform, config: sent.pop() as ImageBlob, layers: sent };
 }
 
