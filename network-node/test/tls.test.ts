@@ -94,6 +94,7 @@ describe("a pinned URL", () => {
       seen.push(`${request.url} ${request.headers.authorization}`);
       if (request.url === "/moved") response.writeHead(307, { location: "/" }).end();
       else if (request.url === "/empty") response.writeHead(204).end();
+      else if (request.url === "/short") response.end("done");
       else if (request.url === "/endless") response.write("start");
       else if (request.url !== "/silent") request.pipe(response);
     });
@@ -130,6 +131,14 @@ describe("a pinned URL", () => {
     await openSocket(url);
     expect(own.seen).to.deep.equal([`/echo Bearer ${SECRET}`, `/empty Bearer ${SECRET}`, "WebSocket"]);
     expect([SECRET, body.slice(0, 32)].filter((text) => relay.recorded().includes(text))).to.deep.equal([]);
+  });
+
+  it("keeps its connection if a whole body is cancelled, and closes it if more was to come", async () => {
+    for (const path of ["/short", "/short", "/endless", "/short"]) {
+      await (await fetchWithCredentials(url + path, {})).body.cancel();
+      await new Promise(setImmediate);
+    }
+    expect(relay.connections).to.equal(2);
   });
 
   it("sends nothing to a server with another key, even if that is trusted under its own pin", async () => {

@@ -71,6 +71,10 @@ function send(url: string, pin: string, { method, headers, body, signal }: Reque
   });
 }
 
+async function drain(parts: AsyncIterator<Buffer>): Promise<void> {
+  if (!(await parts.next()).done) await drain(parts);
+}
+
 function bodyOf(message: IncomingMessage, failed: (cause: unknown) => unknown): ReadableStream<Uint8Array> {
   const parts: AsyncIterator<Buffer> = message[Symbol.asyncIterator]();
   return new ReadableStream<Uint8Array>(
@@ -80,7 +84,8 @@ function bodyOf(message: IncomingMessage, failed: (cause: unknown) => unknown): 
         if (done) controller.close();
         else controller.enqueue(new Uint8Array(value.buffer, value.byteOffset, value.length));
       },
-      cancel: () => void message.destroy(),
+      // Destroying a message closes its connection, so one that has arrived is read to its end.
+      cancel: () => (message.complete ? drain(parts).catch(() => undefined) : void message.destroy()),
     },
     { highWaterMark: READ_AHEAD, size: (part) => part.length },
   );
