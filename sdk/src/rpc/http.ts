@@ -1,7 +1,9 @@
+import { pinOf } from "../access/pin.ts";
 import { PIN_MISMATCH } from "../access/pin-mismatch.ts";
 import { refusalIn } from "../access/refusals.ts";
 import { meaningOfStatus } from "./answers.ts";
 import { type Posted, postJson } from "./post.ts";
+import { ReadBatches } from "./read-batches.ts";
 import {
   EndpointError,
   parseAnswer,
@@ -11,15 +13,16 @@ import {
   type Transport,
 } from "./transport.ts";
 
-/** An address of HTTP: each request by itself. */
+/** An address of HTTP. Only validators, whose URLs have a pin, are known to accept batches. */
 export function httpTransport(url: string, timeoutMs: number): Transport {
+  const batches = pinOf(url) !== undefined && "setImmediate" in globalThis ? new ReadBatches(url) : undefined;
   const ask = async (payload: RpcPayload, signal: AbortSignal): Promise<RpcAnswer> => {
     // The timer of `AbortSignal.timeout` would also fire after each request that was answered.
     const late = new AbortController();
     const timer = setTimeout(() => late.abort(new DOMException("No answer in time", "TimeoutError")), timeoutMs);
     const ended = AbortSignal.any([signal, late.signal]);
     try {
-      const posted = await postJson(url, JSON.stringify(payload), ended);
+      const posted = await (batches?.post(payload, ended) ?? postJson(url, JSON.stringify(payload), ended));
       const { status } = posted;
       const refusal = refusalIn(status, posted.header);
       if (refusal !== undefined) throw new EndpointError(refusal.message, "down", { cause: refusal });

@@ -45,7 +45,7 @@ class PoolProvider extends JsonRpcApiProvider {
   readonly #pool: RpcPool;
 
   constructor(pool: RpcPool, network: Network) {
-    // No batches and no cache: each request can fail over by itself, and no answer is older than the question.
+    // Ethers neither batches nor caches: each request can fail over by itself, and no answer is older than the question.
     super(network, { staticNetwork: network, batchMaxCount: 1, cacheTimeout: -1 });
     this.#pool = pool;
     this._start();
