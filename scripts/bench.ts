@@ -6,6 +6,7 @@ import { readdirSync } from "node:fs";
 import { format } from "node:util";
 import { type Bench, formatTable, type Report, writeResult } from "../bench/lib/report.ts";
 import { at } from "./lib/workspace.ts";
+import { prepareBundles } from "./suites/prerequisites.ts";
 
 const note = (line: string): boolean => process.stderr.write(`${line}\n`);
 
@@ -42,6 +43,8 @@ async function main(argv: readonly string[]): Promise<number> {
   }
   const abort = new AbortController();
   for (const signal of ["SIGINT", "SIGTERM"] as const) process.once(signal, () => abort.abort(new Error(signal)));
+  // Users run bundles. With outdated ones, the programs would start from their sources.
+  await prepareBundles();
   const run = await load(name);
   const args = rest.filter((value) => value !== "--json" && value !== "--save");
   const report = await run({ args, signal: abort.signal, log: note });

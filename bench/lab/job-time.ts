@@ -85,13 +85,17 @@ async function inLab(
 
 const listed = (times: readonly number[]): string => `${times.map((one) => one.toFixed(1)).join(", ")} s`;
 
+/** The parts with and without `--trusted` share HyperQueue's runs. */
+const peerTimes = new Map<Shape, number[]>();
+
 /** @param settings For each row, whether its lab is trusted. */
 async function compare(context: BenchContext, shape: Shape, settings: readonly boolean[]): Promise<Row[]> {
   const { signal } = context;
   const python = await nativePython(signal);
   const runs = shape.kills ? 1 : RUNS;
-  const peer: number[] = [];
-  for (let run = 0; run < runs; run++) peer.push(await onHyperQueue(python, shape, signal));
+  const peer = peerTimes.get(shape) ?? [];
+  peerTimes.set(shape, peer);
+  while (peer.length < runs) peer.push(await onHyperQueue(python, shape, signal));
   const rows: Row[] = [];
   for (const isTrusted of settings) {
     const own = await withDesktops(signal, (staffed) => inLab(staffed, shape, runs, context), { ...shape, isTrusted });

@@ -14,7 +14,7 @@ import { usesAny } from "./fixtures.ts";
 import type { TestJob } from "./jobs.ts";
 import { isCurrent, PROGRAM_BUNDLES } from "./programs.ts";
 
-async function prepareBundles(): Promise<void> {
+export async function prepareBundles(): Promise<void> {
   for (const bundle of PROGRAM_BUNDLES.filter((one) => !isCurrent(one))) {
     rmSync(bundle.stamp, { force: true });
     await (await import("../bundle/checkout.ts")).bundleCheckout(bundle.source, bundle);
