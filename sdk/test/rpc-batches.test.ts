@@ -8,9 +8,9 @@ const PIN_PATH = `/tls-${"A".repeat(43)}`;
 const echo = ({ id, params }) => ({ id, result: params[0] });
 
 describe("reads that go to a validator together", () => {
-  let server;
-  let bodies;
-  let respond;
+  let server: ReturnType<typeof createServer>;
+  let bodies = [];
+  let respond: (body, response) => void;
 
   beforeEach(async () => {
     bodies = [];
