@@ -14,7 +14,10 @@ let unlocked: { readonly stamp: string; readonly signer: Signer } | undefined;
 let isOffered = false;
 
 /** Whether the reader can send a further command. */
-export const mayStay = (): boolean => process.env.CONUN_RESIDENT === "1";
+export const mayStay = (): boolean => process.env.CONUN_RESIDENT === "1" || staysAfterPoolList();
+
+/** Python asks for the pools before a native or private job, which then needs no second process. */
+export const staysAfterPoolList = (): boolean => process.env.CONUN_RESIDENT === "pools";
 
 /** Packs a script unless it equals the last one. Nothing in this process changes the bytes. */
 export const reuse: NonNullable<BuildOptions["reuse"]> = async (script, pack) => {
@@ -41,7 +44,7 @@ export async function unlockOnce(keystore: string, unlock: () => Promise<Signer>
   return unlocked.signer;
 }
 
-/** Called when a map is complete. */
+/** Called when a command after which the process may stay is complete. */
 export function offerToStay(): void {
   isOffered = mayStay();
 }

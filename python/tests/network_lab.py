@@ -2,6 +2,8 @@
 
 from jobs import WithJobs, executor
 
+from conun import resident
+
 
 class OneStream(WithJobs):
     def test_dependent_calls_share_one_command(self):
@@ -9,10 +11,12 @@ class OneStream(WithJobs):
             return scale // x
 
         with executor(native=True) as pool:
+            # It has answered whether the lab has a pool.
+            [process] = resident._idle
             scale = 1024
             for _ in range(5):
                 scale = pool.submit(scaled, 2).result()
             self.assertEqual(list(pool.map(scaled, [1, 2, 4])), [32, 16, 8])
             self.assertIsInstance(pool.submit(scaled, 0).exception(), ZeroDivisionError)
-        self.assertEqual([one["tasks"] for one in self.commands], [1])
+        self.assertEqual([(one["tasks"], one["pid"]) for one in self.commands], [(1, process.pid)])
         self.assertGreater(len(pool.jobs), 1)

@@ -151,7 +151,7 @@ class Command:
     def _read(self, pipe: IO[bytes]) -> bool:
         """Returns whether the process stays for another command."""
         for line in pipe:
-            if line.rstrip() == b'{"event":"idle"}':
+            if line.rstrip() == resident.IDLE_LINE:
                 return True
             try:
                 self._events.append(json.loads(line))

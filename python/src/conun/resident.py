@@ -13,6 +13,8 @@ from typing import NamedTuple, TypeAlias
 from .launcher import find_command
 
 IDLE_SECONDS = 60
+# A process that stays prints this line on both streams.
+IDLE_LINE = b'{"event":"idle"}'
 
 Process: TypeAlias = "subprocess.Popen[bytes]"
 
@@ -55,9 +57,18 @@ def start(setting: Setting, arguments: list[str]) -> Process:
                     process.stdin.flush()
                     return process
             end(process)
+    return spawn([*setting.program, "job", *arguments], setting.env)
+
+
+def is_needed(setting: Setting) -> bool:
+    """Whether a process may stay, and none waits yet."""
+    return setting.env["CONUN_RESIDENT"] == "1" and not _idle
+
+
+def spawn(words: list[str], env: dict[str, str]) -> Process:
     return subprocess.Popen(
-        [*setting.program, "job", *arguments],
-        env=setting.env,
+        words,
+        env=env,
         stdin=subprocess.PIPE,
         stdout=subprocess.PIPE,
         stderr=subprocess.PIPE,

@@ -22,6 +22,7 @@ import { connect, networkOf } from "../../connect.ts";
 import type { Context } from "../../globals.ts";
 import { COMMAND } from "../../name.ts";
 import { count, mibText, pairs, table } from "../../output/output.ts";
+import { offerToStay, staysAfterPoolList } from "../../resident.ts";
 import { ownAddress } from "../wallet.ts";
 
 /** `conun pool list`. */
@@ -42,6 +43,7 @@ export async function poolList(
     { ok: true, pools, default: shared?.id },
     pools.length > 0 ? text : `no pools; \`${COMMAND} pool create\` makes one`,
   );
+  if (staysAfterPoolList()) offerToStay();
 }
 
 /** `conun pool show POOL`. */
