@@ -13,6 +13,7 @@ import { expect } from "chai";
 import { pino } from "pino";
 import { useSimulation } from "../../test/lib/simulation/mocha.ts";
 import { createWorker } from "../src/node.ts";
+import { Rewards } from "../src/services/disputes/rewards.ts";
 import type { Worker } from "../src/worker.ts";
 import { attack } from "./lib/challenger.ts";
 import { primesUpTo, Stage } from "./lib/stage.ts";
@@ -142,5 +143,18 @@ describe("rewards for what a worker knew", function () {
     await happened(jobId, "AssignmentRefuted");
     const { timeline } = await getJobState(stage.requester, { jobId });
     expect(timeline.find(({ name }) => name === "AssignmentRefuted")).to.include({ owner: addressOf(OTHER - 1) });
+  });
+
+  it("a receipt is read again after a request has failed", async () => {
+    const client = await createClient({ rpc: stage.node.url, deployment: stage.deployment });
+    const { provider } = client;
+    const [{ transactionHash }] = await provider.getLogs({ fromBlock: 0 });
+    const sent: string[] = [];
+    const send = provider.send.bind(provider);
+    provider.send = (method, params) =>
+      sent.push(method) === 1 ? Promise.reject(new Error("the node is down")) : send(method, params);
+    const rewards = new Rewards({ client, notes: new Map(), signal: new AbortController().signal });
+    expect(await rewards.book(transactionHash, addressOf(BOT)).finally(client.close)).to.equal(0n);
+    expect(sent).to.deep.equal(["eth_getTransactionReceipt", "eth_getTransactionReceipt"]);
   });
 });

@@ -10,6 +10,8 @@ import {
   type RestingReward,
   sameAddress,
 } from "@conun/sdk";
+import { sleep, steadyNow } from "@conun/sdk/internal";
+import type { TransactionReceipt } from "ethers";
 import { Component } from "../../component.ts";
 import type { Service, Shared } from "../service.ts";
 
@@ -42,10 +44,7 @@ export class Rewards
    * @returns Wei of CON.
    */
   async book(transaction: Hex, beneficiary: string): Promise<bigint> {
-    const { client } = this.parts;
-    // A node that lags has none yet.
-    const receipt = await client.provider.waitForTransaction(transaction, 1, RECEIPT_MS);
-    const events = receipt === null ? [] : eventsOf(client, "registry", receipt);
+    const events = eventsOf(this.parts.client, "registry", await this.#receiptOf(transaction));
     const assigned = events.flatMap((event) => {
       if (event.name !== "RewardAssigned" || !sameAddress(event.beneficiary, beneficiary)) return [];
       return [{ quarantineId: event.quarantineId, amount: fromUnits(event.units) }];
@@ -75,6 +74,18 @@ export class Rewards
       this.#asking = false;
       this.parts.wake();
     });
+  }
+
+  /** A node that lags has none yet. If a request fails, ethers' `waitForTransaction` causes an unhandled rejection. */
+  async #receiptOf(transaction: Hex): Promise<TransactionReceipt> {
+    const { client, signal } = this.parts;
+    const deadline = steadyNow() + RECEIPT_MS;
+    while (steadyNow() < deadline) {
+      const receipt = await client.provider.getTransactionReceipt(transaction).catch(() => null);
+      if (receipt !== null) return receipt;
+      await sleep(client.pollingMs, signal);
+    }
+    throw new Error(`The receipt of transaction ${transaction} could not be read.`);
   }
 
   async #ask(reward: Reward): Promise<void> {
