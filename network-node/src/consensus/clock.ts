@@ -57,10 +57,14 @@ export class ChainClock {
     this.#correction = behind > 2 * TOLERANCE ? behind : 0;
   }
 
-  /** Seconds until the next block can be made: no two share a second, and a chain that is ahead slows down. */
-  wait(): number {
+  /**
+   * Seconds until the next block can be made: no two share a second, and a chain that is ahead slows down.
+   *
+   * @param delay Seconds that the block is made after its earliest moment.
+   */
+  wait(delay = 0): number {
     const sinceLast = this.#now.steady() - this.#came;
-    return Math.max(0, Math.min(this.#last + 1 - this.#reading(), PACE - sinceLast));
+    return Math.max(0, delay + Math.min(this.#last + 1 - this.#reading(), PACE - sinceLast));
   }
 
   /** The time of a block that this member proposes now. Its second try is what nobody refuses. */
