@@ -31,6 +31,17 @@ describe("the logs that a worker uploads", () => {
     expect([sent.length, sent.flat().length, logs.isEmpty]).to.eql([5, 6000, true]);
   });
 
+  it("lets only the reports of silent tasks wait, and only while another task runs", async () => {
+    finish(0, []);
+    expect(logs.canWait).to.equal(false);
+    const running = logs.begin(1, () => CLAIM);
+    expect(logs.canWait).to.equal(true);
+    running.write(Buffer.from("a line\n"));
+    expect(logs.canWait).to.equal(false);
+    await rejects(logs.upload(() => Promise.reject(new Error("down"))));
+    expect(logs.canWait).to.equal(false);
+  });
+
   it("keeps the start and the end of a flood, at their offsets", async () => {
     finish(0, ["first", ...Array(100).fill("x".repeat(50_000)), "last"]);
     const [head, tail, end] = await Promise.all((await uploads()).flat().map((chunk) => decodePiece(chunk)));

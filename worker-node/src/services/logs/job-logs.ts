@@ -31,6 +31,11 @@ export class JobLogs {
     return [...this.#runs.keys()].some(({ hasEnded }) => !hasEnded);
   }
 
+  /** Whether tasks still run, and only end reports of silent runs are waiting. */
+  get canWait(): boolean {
+    return this.isRunning && this.#unsent === undefined && [...this.#runs.keys()].every(({ bytes }) => bytes === 0);
+  }
+
   /** Whether the end report of a run with warnings is waiting. */
   get hasWarnings(): boolean {
     return [...this.#runs.keys()].some(({ hasWarnings }) => hasWarnings);

@@ -12,6 +12,8 @@ import { type ClaimOf, JobLogs } from "./job-logs.ts";
 import type { RunLog } from "./run-log.ts";
 
 const UPLOAD_MS = 1_000;
+/** End reports without text are collected for so long while further tasks run. */
+const REPORTS_MS = 5_000;
 /** After a failure, an upload waits for this share of the time for which they have failed, up to a limit. */
 const RETRY = { share: 0.1, mostMs: 5_000, unwantedMs: 60_000 } as const;
 /** The logs of a job without running tasks are dropped after failing for so long, or if there are more such jobs. */
@@ -27,6 +29,7 @@ interface Entry {
   /** Whether its services have said that they keep no logs, as older ones do. */
   isUnwanted?: boolean;
   dueAt: number;
+  storedAt: number;
 }
 
 /** Uploads the standard error of container tasks, once a second for each job. No task or result ever waits for it. */
@@ -78,7 +81,7 @@ export class TaskLogs extends Component<Pick<Shared, "client" | "log">> {
   }
 
   #logsOf({ id, hint }: JobView, cipher: Material["privateJob"]): JobLogs {
-    const entry = this.#entries.get(id) ?? { job: { id, hint }, logs: new JobLogs(cipher), dueAt: 0 };
+    const entry = this.#entries.get(id) ?? { job: { id, hint }, logs: new JobLogs(cipher), dueAt: 0, storedAt: 0 };
     this.#entries.set(id, entry);
     this.#timer ??= setInterval(() => this.#tick(), UPLOAD_MS).unref();
     return entry.logs;
@@ -90,11 +93,15 @@ export class TaskLogs extends Component<Pick<Shared, "client" | "log">> {
       entry.logs.trim();
       if (entry.uploading !== undefined) continue;
       if (entry.logs.isEmpty || this.#isHopeless(entry, now)) this.#entries.delete(id);
-      else if (now >= entry.dueAt) entry.uploading = this.#upload(entry);
+      else if (this.#isDue(entry, now)) entry.uploading = this.#upload(entry);
     }
     if (this.#entries.size > 0) return;
     clearInterval(this.#timer);
     this.#timer = undefined;
+  }
+
+  #isDue({ dueAt, logs, storedAt }: Entry, now: number): boolean {
+    return now >= dueAt && (!logs.canWait || now >= storedAt + REPORTS_MS);
   }
 
   #isHopeless({ failingSince, isUnwanted = false, logs }: Entry, now: number): boolean {
@@ -110,6 +117,7 @@ export class TaskLogs extends Component<Pick<Shared, "client" | "log">> {
     try {
       const wasStored = await entry.logs.upload((upload) => sendLogs(entry.job, upload, signer, this.#stopped.signal));
       entry.failingSince = undefined;
+      if (wasStored) entry.storedAt = steadyNow();
       return wasStored;
     } catch (error) {
       const errors = (error instanceof AggregateError ? error.errors : [error]).map((one) => describeError(one));
