@@ -83,7 +83,9 @@ export async function planWork(
   chain: ChainView,
   identity: Identity,
 ): Promise<Plan> {
-  const hasChoice = options.batchSize === undefined && work.taskCount > LEAST_BATCHES;
+  // Containers get batches by the number of workers only if their tasks were measured.
+  const isUnmeasured = work.traits.stepsPerSecond !== undefined && work.measured === undefined;
+  const hasChoice = options.batchSize === undefined && work.taskCount > LEAST_BATCHES && !isUnmeasured;
   const [workers, funds] = await Promise.all([
     hasChoice ? workersAtWork(client, options.signal) : undefined,
     fundsOf(client, options),
