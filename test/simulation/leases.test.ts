@@ -111,14 +111,29 @@ describe("leases in a trusted lab", function () {
     });
 
     it("share transactions while the job goes on, and record the last results at once", async () => {
-      const run = await lab.post(tasks(40, 2));
+      const run = await lab.post(tasks(32, 2));
       void run.follow();
-      await until("all results", () => run.delivered.length === 40);
+      await until("all results", () => run.delivered.length === 32);
       await sleep(6_000);
-      expect(run.workersIn("ResultCommitted")).to.have.length(40);
+      expect(run.workersIn("ResultCommitted")).to.have.length(32);
       await run.expectOnce();
       const claims = (await run.job.state()).timeline.filter(({ name }) => name === "BatchClaimed");
-      expect(new Set(claims.map(({ log }) => log.transactionHash)).size).to.be.at.most(12);
+      const groups = [...Map.groupBy(claims, ({ log }) => log.transactionHash).values()];
+      expect(groups).to.have.length.at.most(10);
+      const last = groups.filter((group) => group.some(({ batch }) => batch >= 26n)).flat();
+      expect(Math.min(...last.map(({ batch }) => Number(batch))), "the oldest in the last groups").to.be.above(12);
+    });
+
+    it("record the results of a worker that takes no further tasks", async () => {
+      const run = await lab.post(tasks(32, 2));
+      void run.follow();
+      await until("twelve results", () => run.delivered.length >= 12);
+      const { mailbox } = lab.world.traffic;
+      mailbox.rewrite = (message) => ({ ...message, request: message.request && { ...message.request, count: 0 } });
+      await sleep(10_000);
+      expect(run.workersIn("ResultCommitted")).to.have.length(run.delivered.length);
+      mailbox.rewrite = undefined;
+      await run.expectOnce();
     });
 
     it("stay open after a reading that only asks for backups", async () => {

@@ -112,7 +112,7 @@ export class Deliveries extends Component<DeliveriesParts> {
   askAhead(job: JobView, assignment: Hex): void {
     const entry = this.parts.journal.find(assignment);
     const course = this.#courseOf({ job, entry });
-    if (course !== undefined && entry !== undefined) course.ahead = this.#fetch(job, entry).catch(() => undefined);
+    if (course !== undefined && entry?.stored) course.ahead = this.#fetch(job, entry).catch(() => undefined);
   }
 
   /** Asks for a receipt. Outputs that went to other places alone, or that the keeper has lost, are stored once more. */

@@ -30,7 +30,7 @@ import type { Publisher } from "./publisher.ts";
 import type { SettleTiming } from "./settle-timing.ts";
 
 /** Batches in one transaction, at most. */
-const GROUP = 20;
+const GROUP = 32;
 const RETRY_MS = 2_000;
 /** A clock that is wrong, or a machine that slept, costs no more than this. */
 const LONGEST_WAIT_SECONDS = 60;

@@ -1,4 +1,4 @@
-import { describeError } from "@conun/sdk";
+import { batchCount, describeError } from "@conun/sdk";
 import { steadyNow } from "@conun/sdk/internal";
 import {
   type HeldLease,
@@ -25,7 +25,11 @@ const UNRECORDED_MS = 120_000;
 /** While a job has nothing to lease, the mailbox is asked again after this share of the time for which that has lasted. */
 const PAUSE = { share: 0.25, leastMs: 500, mostMs: 15_000 } as const;
 /** A streamed result waits so long for further ones, with which it shares its transactions. */
-const GATHER_MS = 10_000;
+const GATHER_MS = 20_000;
+/** They wait only this long if no further batch of the job runs here, as when the worker's stake is used up. */
+const IDLE_MS = 2_000;
+/** Those that wait are claimed this long before the last lease is expected, so that their uploads and audits end with the job. */
+const ENDING_MS = 4_000;
 /** The results in one report leave the other half of it to the lists. */
 const RESULT_BYTES = MAILBOX_LIMITS.messageBytes / 2;
 
@@ -57,6 +61,9 @@ export class JobLeases extends Component<JobLeasesParts> {
   #exhausted: { readonly since: number; readonly askedAt: number; readonly changedAt: number } | undefined;
   /** What the last request has left over. */
   #left: LeaseAnswer["left"] = "none";
+  #firstGrant: { readonly batch: number; readonly at: number } | undefined;
+  /** When the job's free batches were first expected to run out soon. */
+  #endingAt: number | undefined;
 
   /** Whether batches have to be claimed on chain instead. */
   get isUnavailable(): boolean {
@@ -81,11 +88,16 @@ export class JobLeases extends Component<JobLeasesParts> {
 
   /** Whether computed batches can wait for their claims: the mailbox has their results, and the job goes on. */
   mayGather(computed: readonly Draft[]): boolean {
-    const isRecent = (draft: Draft): boolean =>
-      this.#streamed.has(draft) && steadyNow() < (this.#finishedAt.get(draft) ?? 0) + GATHER_MS;
+    const { drafts, job } = this.parts;
+    const finishedAt = (draft: Draft): number => this.#finishedAt.get(draft) ?? -Infinity;
+    const earliest = Math.max(steadyNow() - GATHER_MS, this.#endingAt ?? -Infinity);
+    const isRecent = (draft: Draft): boolean => this.#streamed.has(draft) && finishedAt(draft) > earliest;
+    const expectsMore =
+      drafts.all.some((draft) => draft.job === job && draft.isActive) ||
+      computed.some((draft) => steadyNow() < finishedAt(draft) + IDLE_MS);
     // Checks, and the watch for a program that always fails, begin with the first results on chain.
-    const isMidway = this.parts.job.batches.size > 0 && this.#left === "free" && this.#answer?.claim.length === 0;
-    return isMidway && this.#givenUpAt === undefined && computed.every(isRecent);
+    const isMidway = job.batches.size > 0 && this.#left === "free" && this.#answer?.claim.length === 0;
+    return isMidway && expectsMore && this.#givenUpAt === undefined && computed.every(isRecent);
   }
 
   /** Whether the mailbox's last answer has a draft in one of its lists. */
@@ -104,7 +116,16 @@ export class JobLeases extends Component<JobLeasesParts> {
     const since = granted.length > 0 ? now : (this.#exhausted?.since ?? now);
     this.#exhausted = left === "free" ? undefined : { since, askedAt: now, changedAt };
     this.#left = left;
+    if (granted.length > 0) this.#notePace(Math.max(...granted), now);
     return granted.slice(0, request.count);
+  }
+
+  /** Batches are granted in their order, so their numbers show the pace of all workers together. */
+  #notePace(batch: number, at: number): void {
+    this.#firstGrant ??= { batch, at };
+    const [done, ms] = [batch - this.#firstGrant.batch, at - this.#firstGrant.at];
+    const left = Number(batchCount(this.parts.job.spec)) - 1 - batch;
+    if (ms > ENDING_MS && left * ms < done * ENDING_MS) this.#endingAt ??= at;
   }
 
   /** Reports that a batch is computed. @returns False if another worker's result came first. */

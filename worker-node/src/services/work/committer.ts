@@ -35,6 +35,8 @@ import type { Retries } from "./retries.ts";
 
 /** Slots in one transaction, at most. */
 const GROUP = 16;
+/** Nobody races for leased batches, and their results have been delivered, so more of them share a transaction. */
+const LEASED_GROUP = 32;
 /** Milliseconds within which container batches count as started together, and for which a result waits for the others. */
 const SIBLING_MS = 500;
 
@@ -68,7 +70,7 @@ export class Committer
       const [short, held] = [true, false].map((isShort) =>
         computed.filter((draft) => (draft.held === undefined) === isShort),
       ) as [Draft[], Draft[]];
-      const gathers = short.length < GROUP && this.parts.leases.gathers(job, short);
+      const gathers = short.length < LEASED_GROUP && this.parts.leases.gathers(job, short);
       if (!gathers && !this.parts.profit.waitsForMore(job, short))
         this.#begin(job, "claimAndCommit", short, (some) => this.#commitShort(job, some));
       this.#begin(job, "commit", held, (some) => this.#commitHeld(job, some));
@@ -136,10 +138,11 @@ export class Committer
     const hasShortTasks = needs !== undefined && taskSeconds < preparer.longSeconds;
     const isComing = (draft: Draft) =>
       draft.job === job && (hasShortTasks ? draft.isActive : draft.stage === "running" && !draft.isLong);
-    const more = due.length < GROUP && drafts.all.some(isComing);
+    const limit = due.every(({ lease }) => lease !== undefined) ? LEASED_GROUP : GROUP;
+    const more = due.length < limit && drafts.all.some(isComing);
     if (due.length === 0 || !this.#throttle.free(key, more)) return;
     if (needs !== undefined && this.#awaitsSibling(due)) return;
-    const group = due.slice(0, GROUP);
+    const group = due.slice(0, limit);
     for (const draft of group) draft.send();
     this.#throttle.take(key);
     void send(group)
@@ -176,12 +179,13 @@ export class Committer
     if (entries.length === 0) return;
     if (!paysFor(chosen)) return retries.unpaid(chosen, profit.waitsForMore(job, chosen));
     journal.commit(...entries);
-    if (restsOnPool(job.spec) && chosen.some(({ lease }) => lease !== undefined)) await this.#uploadFirst(job, entries);
+    const uploadsFirst = restsOnPool(job.spec) && chosen.some(({ lease }) => lease !== undefined);
+    const onSent = uploadsFirst ? await this.#uploadFirst(job, entries) : undefined;
     const claims = entries.map(({ batch, slot, turn, commitment }) => ({ batch, slot, turn, commitment }));
     const facts = { job: job.id, batches: claims.length };
     const { events } = await outbox.send(
       claimFreeAndCommit,
-      { spec: job.spec, claims },
+      { spec: job.spec, claims, onSent },
       "claimed and committed",
       facts,
     );
@@ -206,30 +210,33 @@ export class Committer
     if (self === undefined) return retries.again(group);
     const entries = group.map((draft) => this.#entry(draft, draft.held as HeldSlot, self));
     journal.commit(...entries);
-    if (restsOnPool(job.spec)) await this.#uploadFirst(job, entries);
+    const onSent = restsOnPool(job.spec) ? await this.#uploadFirst(job, entries) : undefined;
     const commits = entries.map(({ batch, slot, commitment }) => ({ batch, slot, commitment }));
     const facts = { job: job.id, batches: commits.length };
     const maxFeePerGas = promiseCap(config, job.spec.bond);
-    await outbox.send(commit, { jobId: job.id as JobId, commits, maxFeePerGas }, "committed", facts);
+    await outbox.send(commit, { jobId: job.id as JobId, commits, maxFeePerGas, onSent }, "committed", facts);
     for (const draft of group) draft.end();
   }
 
   /**
    * A slow upload outlasts the time to reveal, and a revealed batch gets no backup if its worker dies. Nobody can take over or
    * copy these claims, so their own time is used. What fails here is tried again before the reveal.
+   *
+   * @returns Asks for the receipts. Call it once the commitment is broadcast, which should not wait behind these requests.
    */
-  async #uploadFirst(job: JobView, entries: readonly Commitment[]): Promise<void> {
+  async #uploadFirst(job: JobView, entries: readonly Commitment[]): Promise<(() => void) | undefined> {
     const { clock, deliveries, drafts, publisher, signal } = this.parts;
     const ofLease = Math.min(job.spec.postingDeadline, clock.now() + job.spec.commitTimeout);
     const deadlines = drafts.all
       .filter((draft) => draft.job === job)
       .flatMap(({ held, lease }) => held?.deadline ?? (lease ? ofLease : []));
     const seconds = (Math.min(...deadlines) - clock.now() - margin(job.spec.commitTimeout)) / 2;
-    if (seconds <= 0) return;
-    const uploads = entries
-      .filter(({ stored }) => !stored)
-      .map((entry) => publisher.publish(job, entry).then(() => deliveries.askAhead(job, entry.assignment)));
+    if (seconds <= 0) return undefined;
+    const uploads = entries.filter(({ stored }) => !stored).map((entry) => publisher.publish(job, entry));
     await within(seconds * 1000, signal, () => Promise.allSettled(uploads)).catch(() => signal.throwIfAborted());
+    return () => {
+      for (const { assignment } of entries) deliveries.askAhead(job, assignment);
+    };
   }
 
   /** Drafts without those that came into doubt a moment ago: they are computed again. */
