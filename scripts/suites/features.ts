@@ -50,6 +50,7 @@ export const FEATURES: Readonly<Record<string, readonly string[]>> = {
   "guides/solidity": [scenario("packages")],
   "guides/subgraph": ["subgraph/test/network.test.ts"],
   "guides/token": ["cli/test/economy.test.ts"],
+  "guides/training": [scenario("lab-training"), "sdk/test/container-checkpoints.heavy.test.ts"],
   "guides/typescript": ["test/docs.test.ts"],
   "guides/typescript-chain": ["test/docs.test.ts"],
   "guides/verification": ["cli/test/checks.heavy.test.ts"],

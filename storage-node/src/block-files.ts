@@ -218,6 +218,10 @@ export class BlockFiles {
     throw storageError("STORAGE_FULL", `The files need ${sizeText(bytes)} more, but the storage service's ${reason}.`);
   }
 
+  reserve(bytes: number): void {
+    this.#reserved += bytes;
+  }
+
   async #write(cid: CID, bytes: Uint8Array): Promise<void> {
     try {
       await this.#store.put(cid, bytes);

@@ -32,6 +32,13 @@ import { describeJob, expectJob, takeOutputs } from "./job-routes.ts";
 import { describeOutputs, joinOutputs } from "./join-routes.ts";
 import { LogRoutes } from "./log-routes.ts";
 import {
+  freeCheckpoints,
+  listCheckpoints,
+  sendCopyPart,
+  takeCheckpoint,
+  takeCopyPart,
+} from "./mailbox/checkpoint-routes.ts";
+import {
   describeInbox,
   exchangeLeases,
   listLeases,
@@ -106,6 +113,11 @@ export function createApp(): Hono<Env> {
     .get("/v0/mailbox/:rest/messages", noHead, admit(REQUESTS.streams), sendMessages)
     .post("/v0/mailbox/:rest/messages", admit(REQUESTS.leases), takeMessage)
     .get("/v0/mailbox/:rest/inbox", noHead, leases, describeInbox)
+    .put("/v0/mailbox/:rest/copies/*", admit(REQUESTS.uploads), takeCopyPart)
+    .get("/v0/mailbox/:rest/copies/*", noHead, files, sendCopyPart)
+    .post("/v0/mailbox/:rest/checkpoints/*", holds, takeCheckpoint)
+    .get("/v0/mailbox/:rest/checkpoints/*", noHead, leases, listCheckpoints)
+    .delete("/v0/mailbox/:rest/checkpoints/*", holds, freeCheckpoints)
     .get("/v0/results/:rest{.*}", noHead, blocks, findOutputs)
     .get("/v0/group/blocks/:rest{.*}", noHead, group, sendOwnBlock)
     .get("/v0/group/results/:rest{.*}", noHead, findOwnOutputs)

@@ -21,6 +21,7 @@ import { Keeper } from "./keeper.ts";
 import { type KeeperKey, openKeeperKey } from "./keeper-key.ts";
 import { LateJobs } from "./late-jobs.ts";
 import { LOG_LIMITS, LogBook } from "./log-book.ts";
+import { CheckpointCopies } from "./mailbox/checkpoint-copies.ts";
 import { Mailboxes } from "./mailbox/mailboxes.ts";
 import { OutputUploads } from "./output-uploads.ts";
 import { Relay } from "./relay.ts";
@@ -142,7 +143,7 @@ class Service implements StorageService {
         uploads,
         heartbeats: this.#heartbeats,
         logs: this.#openLogs(),
-        mailboxes: this.#chain && new Mailboxes(this.#chain, () => this.#options.group?.isOpenNetwork?.() !== true),
+        mailboxes: await this.#openMailboxes(),
         keeper: this.#key && new Keeper(this.#node, { key: this.#key, group, ...signing }),
         relay,
         group,
@@ -195,6 +196,14 @@ class Service implements StorageService {
     this.#logs = new LogBook(dataDir, { ...LOG_LIMITS, totalBytes }, now);
     const lookup = assignments ?? this.#chain?.lookup;
     return lookup && { book: this.#logs, lookup };
+  }
+
+  async #openMailboxes(): Promise<Mailboxes | undefined> {
+    const { dataDir, group, now = Date.now } = this.#options;
+    if (this.#chain === undefined) return undefined;
+    const copies = new CheckpointCopies(dataDir, this.#node.jobFiles, now);
+    await copies.load();
+    return new Mailboxes(this.#chain, () => group?.isOpenNetwork?.() !== true, copies);
   }
 
   #createRelay(): Relay | undefined {

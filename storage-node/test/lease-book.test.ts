@@ -12,6 +12,7 @@ class Scene {
   now = 0;
   block = 0;
   claimers: string[] = [];
+  hasSaved = false;
   readonly #held = new Map<string, Map<number, HeldLease["state"]>>();
 
   heldBy(worker: string): Map<number, HeldLease["state"]> {
@@ -20,8 +21,8 @@ class Scene {
   }
 
   report(worker: string, wish?: Partial<LeaseRequest>) {
-    const { block, claimers } = this;
-    const held = [...this.heldBy(worker)].map(([batch, state]) => ({ batch, state, seconds: 0 }));
+    const { block, claimers, hasSaved } = this;
+    const held = [...this.heldBy(worker)].map(([batch, state]) => ({ batch, state, seconds: 0, hasSaved }));
     const request: LeaseRequest = wish && { count: 1, free: [[0, 1]], block, repeats: false, ...wish };
     const answer = this.book.exchange(worker, { block, held, claimers, request }, this.now);
     for (const batch of answer.granted) this.heldBy(worker).set(batch, "running");
@@ -105,6 +106,15 @@ describe("a lease book", () => {
         expect(grantedTo(worker)).to.deep.equal([]);
         scene.pass(1);
         expect(scene.report(worker, {})).to.deep.include({ granted: [0], claim: worker === "d" ? [0] : [] });
+      }
+    });
+
+    it("moves it any number of times while its checkpoint advances", () => {
+      scene.hasSaved = true;
+      for (const worker of ["b", "c", "d", "e"]) {
+        scene.pass(lapse, worker);
+        expect(scene.report(worker, {})).to.deep.include({ granted: [0], claim: [] });
+        scene.report(worker);
       }
     });
 

@@ -32,6 +32,7 @@ import { ProgramSharing } from "./runtime/storage-sharing.ts";
 import { AccountKeeper } from "./services/account-keeper.ts";
 import { BlockMaker } from "./services/block-maker.ts";
 import { isBusy } from "./services/busy.ts";
+import { Checkpoints } from "./services/checkpoints/checkpoints.ts";
 import { ClockWatch } from "./services/clock-watch.ts";
 import { Costs } from "./services/costs.ts";
 import { DirectoryWatch } from "./services/directory-watch.ts";
@@ -287,8 +288,9 @@ export function compose({
     });
   const taskLogs = new TaskLogs(shared);
   const isStopping = (): boolean => reporter.state === "draining" || windDown.isFinishing;
-  const leases = new Leases({ ...shared, containers, isStopping });
-  const runner = new BatchRunner({ ...shared, doubts, leases, preparer, taskLogs });
+  const checkpoints = new Checkpoints({ ...shared, containers, hasAny: (job) => leases.hasCheckpoints(job) });
+  const leases: Leases = new Leases({ ...shared, checkpoints, isStopping });
+  const runner = new BatchRunner({ ...shared, checkpoints, doubts, leases, preparer, taskLogs });
   const doubtCheck = new DoubtCheck({ ...shared, doubts, preparer, runner, soundness });
   const retries = new Retries({ ...shared, preparer });
   const profit = new Profit({ ...shared, preparer });
@@ -423,6 +425,7 @@ export function compose({
         shares,
         streams,
         producer,
+        checkpoints,
         leases,
         lateClaims,
         new ClaimCheck({ ...shared, pace, preparer, retries, stateCheck }),
@@ -459,6 +462,7 @@ export function compose({
     disputes,
     budget,
     reporter,
+    checkpoints,
     leases,
     streams,
     taskLogs,

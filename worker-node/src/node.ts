@@ -30,6 +30,8 @@ import type { Worker, WorkerModules, WorkerOptions } from "./worker.ts";
 type Parts = ReturnType<typeof compose>;
 
 const DRAIN_SECONDS = 30;
+/** The part of a stop in which tasks save and upload their checkpoints. */
+const SAVING = { share: 1 / 3, mostSeconds: 600 } as const;
 const KILLED = "It continues with its open obligations. If nobody stopped it, check the system log: memory may be low.";
 
 /**
@@ -180,10 +182,13 @@ export async function createWorker(options: WorkerOptions, modules: WorkerModule
 
   const drain = async (seconds = DRAIN_SECONDS): Promise<void> => {
     if (parts?.reporter.state === "working") {
-      const { duties, loop, producer, reporter, streams, windDown } = parts;
+      const { checkpoints, duties, loop, producer, reporter, streams, windDown } = parts;
       reporter.state = "draining";
       const until = steadyNow() + seconds * 1000;
       const left = () => (until - steadyNow()) / 1000;
+      producer.takeNothingNew();
+      const savingMs = Math.ceil(1000 * Math.min(SAVING.mostSeconds, SAVING.share * Math.max(0, seconds)));
+      await checkpoints.saveAll(AbortSignal.any([signal, AbortSignal.timeout(savingMs)]));
       // A commitment that was just mined becomes a duty only in the next whole round.
       for (let owedIn = loop.rounds; left() > 0 && !signal.aborted && loop.rounds < owedIn + 2; ) {
         producer.drain();

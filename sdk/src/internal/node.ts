@@ -1,5 +1,7 @@
 // Like index.ts, for code that needs Node.
+
 import type { failedCheck } from "../node/containers/self-test.ts";
+import type { CheckpointService } from "../node/files/checkpoint-service.ts";
 import type { describeFile as describe } from "../node/files/describe.ts";
 import type { downloadFile as download } from "../node/files/download.ts";
 import type { stageFiles as stage } from "../node/files/stage.ts";
@@ -23,6 +25,7 @@ export { clientOf, isProxy, isThisMachine } from "../node/client-address.ts";
 export { type ClientKey, Quota, RateLimit } from "../node/client-limits.ts";
 export type { GpuProblem } from "../node/containers/gpu-health.ts";
 export { nvidiaOf } from "../node/containers/nvidia.ts";
+export type { CheckpointService } from "../node/files/checkpoint-service.ts";
 export { firstLine } from "../node/first-line.ts";
 export { collectGarbage, noteStreamed } from "../node/garbage.ts";
 export { loadInvitations, saveInvitation } from "../node/invitations.ts";
@@ -47,6 +50,9 @@ export const downloadFile: typeof download = async (...asked) =>
   (await import("../node/files/download.ts")).downloadFile(...asked);
 export const uploadOutputs: typeof upload = async (...asked) =>
   (await import("../node/files/upload.ts")).uploadOutputs(...asked);
+export const checkpointService = async (
+  ...asked: ConstructorParameters<typeof CheckpointService>
+): Promise<CheckpointService> => new (await import("../node/files/checkpoint-service.ts")).CheckpointService(...asked);
 export const stageFiles: typeof stage = async (...asked) =>
   (await import("../node/files/stage.ts")).stageFiles(...asked);
 export const readCheckedResults: typeof checkedResults = async (...asked) =>

@@ -52,6 +52,16 @@ export {
   type SealedTask,
   sealedTasksIn,
 } from "../mailbox/channel-protocol.ts";
+export {
+  CHECKPOINT_LIMITS,
+  type CheckpointRecord,
+  checkpointFreeMessage,
+  checkpointIdSchema,
+  checkpointNameSchema,
+  checkpointPartsMessage,
+  checkpointRecordSchema,
+  signerOfCheckpoint,
+} from "../mailbox/checkpoint-protocol.ts";
 export { askMailbox } from "../mailbox/http.ts";
 export { isStreamOpen } from "../mailbox/open-stream.ts";
 export type { JobParties } from "../mailbox/parties.ts";
@@ -72,10 +82,12 @@ export {
 } from "../mailbox/protocol.ts";
 export { trustedPoolIn } from "../mailbox/trust.ts";
 export { getNetworkPool } from "../pools/network-pool.ts";
+export { continuesJob } from "../requester/children/retry-link.ts";
 export { tasksHeldAfterStop } from "../requester/children/stop.ts";
 export { formerManagerOf } from "../requester/plan/pool-identity.ts";
 export { hasStreamStop, requestStreamStop, requireNotStopped } from "../requester/streams/stop.ts";
 export { streamKeyOf, streamOfSalt } from "../requester/track/stream-link.ts";
+export type { CheckpointRequest, CheckpointStore, LocalCheckpoint } from "../runtimes/checkpoint-store.ts";
 export { type Metering, mayBePublicContainer, meteringOf } from "../runtimes/metering.ts";
 export { timedHourPrice } from "../runtimes/price.ts";
 export { sizeText } from "../sizes.ts";

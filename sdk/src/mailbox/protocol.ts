@@ -23,6 +23,8 @@ export interface HeldLease {
   /** For how long the worker has had it. */
   readonly seconds: number;
   readonly state: "running" | "paused" | "finished";
+  /** Whether the worker has stored a checkpoint of it. */
+  readonly hasSaved?: boolean | undefined;
 }
 
 export interface LeaseRequest {
@@ -64,6 +66,8 @@ export interface LeaseAnswer {
   readonly spare: readonly number[];
   /** Held batches that must be claimed on chain now. */
   readonly claim: readonly number[];
+  /** Set if the service has checkpoints of the requester's tasks. */
+  readonly hasCheckpoints?: boolean | undefined;
 }
 
 export interface LeaseMessage extends LeaseReport {

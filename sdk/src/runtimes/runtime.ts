@@ -2,6 +2,7 @@ import type { Hex, ProgramId, TaskLimits, TaskResult } from "@conun/vm";
 import type { StoredFile } from "../files/stored-file.ts";
 import type { JobId } from "../protocol/primitives.ts";
 import type { AbortOptions, Storage } from "../storage/storage.ts";
+import type { CheckpointStore } from "./checkpoint-store.ts";
 
 /** What one task occupies while it runs, besides the memory of its job's limits. */
 export interface Resources {
@@ -39,6 +40,8 @@ export interface Execution {
   readonly isProbe?: boolean | undefined;
   /** Names the task across restarts, so that it finds its checkpoint folder again. */
   readonly key?: string | undefined;
+  /** @internal Without it, a checkpoint stays on this machine. */
+  readonly checkpoints?: CheckpointStore | undefined;
   /** Gets a container's standard error as it is written, and how many bytes before these were skipped. It must not throw. */
   readonly onLog?: ((bytes: Uint8Array, skipped?: number) => void) | undefined;
   /** Uploads the files of an output that is too large for a result. Without it, such a task exceeds its output limit. */

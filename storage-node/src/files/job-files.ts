@@ -62,6 +62,11 @@ export class JobFiles {
     return this.#parts.files.requireSpare(bytes);
   }
 
+  /** Counts bytes that are no blocks towards the quota. A negative number takes them back. */
+  occupy(bytes: number): void {
+    this.#parts.files.reserve(bytes);
+  }
+
   /** Stores blocks, and keeps them until a hold takes them over. */
   async upload(owner: FileOwner, file: string, blocks: readonly Uint8Array[]): Promise<void> {
     const { ledger, files, pins } = this.#parts;

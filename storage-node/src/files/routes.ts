@@ -113,6 +113,9 @@ export async function freeHolds(c: Call): Promise<Response> {
     throw storageError("STORAGE_DENIED", message, undefined, "Set the clocks of both machines.");
   }
   let bytes = 0;
-  for (const job of jobs) bytes += await c.env.node.jobFiles.free({ owner, job });
+  for (const job of jobs) {
+    bytes += await c.env.node.jobFiles.free({ owner, job });
+    bytes += (await c.env.mailboxes?.copies.free(owner, { job })) ?? 0;
+  }
   return c.json({ bytes });
 }

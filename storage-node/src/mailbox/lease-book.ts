@@ -21,6 +21,7 @@ interface Lease {
   readonly batch: number;
   readonly since: number;
   isPaused: boolean;
+  hasSaved?: boolean;
   finishedAt?: number;
 }
 
@@ -109,9 +110,12 @@ export class LeaseBook {
     for (const lease of holder.leases.values()) if (!kept.has(lease.batch)) this.#remove(holder, lease, now);
     const won: number[] = [];
     const lost: number[] = [];
-    for (const { batch, seconds, state } of held) {
+    for (const { batch, seconds, state, hasSaved = false } of held) {
       const lease = holder.leases.get(batch) ?? this.#add(holder, { batch, since: now - seconds });
       lease.isPaused = state === "paused";
+      lease.hasSaved = hasSaved;
+      // A task that makes progress may outlive any number of machines.
+      if (hasSaved) this.#lapses.delete(batch);
       // A worker that has restarted computes the batch again.
       if (state !== "finished") delete lease.finishedAt;
       if (state !== "finished" || lease.finishedAt !== undefined) continue;
@@ -155,7 +159,8 @@ export class LeaseBook {
     const [first, second] = this.#live(batch, now);
     // Where two results cannot reach the chain, a third would not either.
     if (first === undefined) return (this.#byBatch.get(batch) ?? []).filter(({ isPaused }) => !isPaused).length < 2;
-    return second === undefined && first.finishedAt === undefined && now > first.since + seconds;
+    // Resumed batches are short, and would make all others seem slow.
+    return second === undefined && !first.hasSaved && first.finishedAt === undefined && now > first.since + seconds;
   }
 
   #isSpare(lease: Lease, now: number): boolean {

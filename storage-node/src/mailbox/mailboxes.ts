@@ -13,6 +13,7 @@ import {
 } from "@conun/sdk/internal/pools";
 import { storageError, within } from "@conun/sdk/storage/parts";
 import { BusyError } from "../gate.ts";
+import type { CheckpointCopies } from "./checkpoint-copies.ts";
 import { GRACE_SECONDS, LeaseBook, type Leased } from "./lease-book.ts";
 import { Queue } from "./queue.ts";
 
@@ -38,13 +39,15 @@ export class Mailboxes {
   readonly results: Queue<SignedResult> = new Queue(({ bundle }) => bundle.length);
   /** The inboxes of task streams. Their readers verify the senders, so a queue of their own keeps junk from displacing results. */
   readonly messages: Queue<SignedMessage> = new Queue(({ text }) => jsonBytes(text));
+  readonly copies: CheckpointCopies;
   readonly #chain: Pick<NetworkLookup, "client">;
   readonly #isClosedNetwork: () => boolean;
   readonly #opensAt = seconds() + GRACE_SECONDS;
   readonly #boxes = new Map<string, Mailbox>();
   readonly #pools = new Map<number, { readonly at: number; readonly operators: Promise<Set<string>> }>();
 
-  constructor(chain: Pick<NetworkLookup, "client">, isClosedNetwork: () => boolean) {
+  constructor(chain: Pick<NetworkLookup, "client">, isClosedNetwork: () => boolean, copies: CheckpointCopies) {
+    this.copies = copies;
     this.#chain = chain;
     this.#isClosedNetwork = isClosedNetwork;
   }
@@ -84,7 +87,7 @@ export class Mailboxes {
     const admitted = [...(known?.tickets ?? [])].find(([, one]) => isSame(one))?.[0];
     const operator = admitted ?? signerOfMessage(ticketMessage(jobId, ticket.nonce), ticket.signature);
     if (operator === undefined) throw notAMember();
-    const parties = known ?? (await this.#ask((chain, ...to) => chain.partiesOf(...to, jobId, message.postedBlock)));
+    const parties = await this.#partiesOf(jobId, message.postedBlock);
     if (admitted === undefined && !(await this.#isInPool(parties.pool, operator))) throw notAMember();
     // A worker that has stopped waiting may have sent a newer report.
     signal.throwIfAborted();
@@ -93,7 +96,19 @@ export class Mailboxes {
     const { won, ...answer } = box.book.exchange(operator, message, seconds());
     const first = new Set(won);
     for (const result of message.results) if (first.delete(result.batch)) this.results.add(jobId, result);
-    return answer;
+    return { ...answer, ...(this.copies.has(box.requester) && { hasCheckpoints: true }) };
+  }
+
+  /** @returns The job's requester, if the operator is in its pool. Throws as {@link exchange}. */
+  async admit(jobId: string, postedBlock: number, operator: string | undefined): Promise<string> {
+    if (operator === undefined) throw notAMember();
+    const { pool, requester } = await this.#partiesOf(jobId, postedBlock);
+    if (!(await this.#isInPool(pool, operator))) throw notAMember();
+    return requester;
+  }
+
+  async #partiesOf(jobId: string, postedBlock: number): Promise<JobParties> {
+    return this.#boxes.get(jobId) ?? this.#ask((chain, ...to) => chain.partiesOf(...to, jobId, postedBlock));
   }
 
   #open(jobId: string, { requester, pool }: JobParties): Mailbox {
@@ -130,5 +145,10 @@ export class Mailboxes {
 
 function notAMember(): Error {
   const hint = "Sign the ticket with the key of an operator that has published its profile.";
-  return storageError("STORAGE_DENIED", "Only the workers of a job's pool get leases.", undefined, hint);
+  return storageError(
+    "STORAGE_DENIED",
+    "Only the workers of a job's pool get leases and store checkpoints.",
+    undefined,
+    hint,
+  );
 }

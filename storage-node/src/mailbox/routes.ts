@@ -6,7 +6,7 @@ import { type Call, limitedList, parseBody, readBody } from "../http-call.ts";
 import { jobOf, whole } from "../job-routes.ts";
 import { jsonBytes, type Mailboxes } from "./mailboxes.ts";
 
-const NO_STORE = { "cache-control": "no-store" } as const;
+export const NO_STORE = { "cache-control": "no-store" } as const;
 
 const count = z.int().check(z.nonnegative());
 const batch = count.check(z.lt(MAILBOX_LIMITS.batches));
@@ -23,7 +23,12 @@ const messageSchema: z.ZodMiniType<LeaseMessage> = z.object({
   block: count,
   held: limitedList(
     MAILBOX_LIMITS.held,
-    z.object({ batch, seconds: z.number().check(z.nonnegative()), state: z.enum(["running", "paused", "finished"]) }),
+    z.object({
+      batch,
+      seconds: z.number().check(z.nonnegative()),
+      state: z.enum(["running", "paused", "finished"]),
+      hasSaved: z.optional(z.boolean()),
+    }),
   ),
   claimers: limitedList(MAILBOX_LIMITS.held, z.string()),
   request: z.optional(
@@ -38,13 +43,13 @@ const signedSchema = z.object({
   signature,
 });
 
-function mailboxesOf({ env: { mailboxes } }: Call): Mailboxes {
+export function mailboxesOf({ env: { mailboxes } }: Call): Mailboxes {
   if (mailboxes?.isOffered) return mailboxes;
   const hint = "A mailbox needs a connection to the chain, and the validators of an open network have none.";
   throw storageError("STORAGE_NOT_FOUND", "This service has no mailbox.", undefined, hint);
 }
 
-const jobIn = (c: Call): string => jobOf(c.req.param("rest"));
+export const jobIn = (c: Call): string => jobOf(c.req.param("rest"));
 
 export async function exchangeLeases(c: Call): Promise<Response> {
   const { heartbeats, signal } = c.env;

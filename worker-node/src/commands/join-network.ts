@@ -137,11 +137,17 @@ async function ensureOperator(loaded: LoadedConfig): Promise<Settings> {
 
 /** A lab's tasks write large files. The worker also looks at its free space before it takes a job. */
 const LAB_DISK_GIB = 200;
+/** A lab's trainings run for days. */
+const LAB_TASK_HOURS = 336;
 
 /** The file is written only now, so that a machine that was refused keeps no invitation. */
 async function configure(given: CommandContext, settings: Settings): Promise<CommandContext> {
   const context = withSettings(given, { network: settings.network });
-  const lab = { "containers.max_disk_gib": LAB_DISK_GIB, "storage.share_mbit": LAB_SHARE_MBIT };
+  const lab = {
+    "containers.max_disk_gib": LAB_DISK_GIB,
+    "containers.max_task_hours": LAB_TASK_HOURS,
+    "storage.share_mbit": LAB_SHARE_MBIT,
+  };
   const initial = settings["containers.invited"] ? { ...lab, ...settings } : settings;
   const { configFile, madeConfig } = await initialise(context, { password: [], settings: initial });
   if (!madeConfig) await changeConfig(configFile, settings);

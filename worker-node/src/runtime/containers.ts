@@ -109,6 +109,7 @@ export class Containers extends Component<ContainersParts> implements WorkerRunt
   #testedAt = Number.NEGATIVE_INFINITY;
   #room: { readonly bytes: number; readonly at: number } | undefined;
   #isPaused = false;
+  #pauses = 0;
   #isStopped = false;
 
   get capacity(): Capacity {
@@ -179,7 +180,18 @@ export class Containers extends Component<ContainersParts> implements WorkerRunt
 
   pause(): void {
     this.#isPaused = true;
-    void this.#runtime?.pause();
+    if (this.#runtime === undefined) return;
+    this.#pauses++;
+    void this.#runtime.pause().finally(() => this.#pauses--);
+  }
+
+  /** Whether tasks are still saving before a pause. */
+  get isPausing(): boolean {
+    return this.#pauses > 0;
+  }
+
+  async askToSave(): Promise<void> {
+    await this.#runtime?.askToSave();
   }
 
   resume(): void {

@@ -5,6 +5,8 @@ import { HostFailure } from "@conun/vm";
 import type { ContainerLimit } from "../../runtimes/container-result.ts";
 import { touch } from "../last-use.ts";
 import type { Cgroup } from "./cgroup.ts";
+import { SaveWatch } from "./checkpoints/save-watch.ts";
+import type { TaskCheckpoint } from "./checkpoints/task-checkpoint.ts";
 import { DiskWatch } from "./disk-watch.ts";
 import { type Ending, INTERRUPTED, SIGNALLED } from "./ending.ts";
 import {
@@ -81,7 +83,11 @@ export class Container {
   #hadNoKills = false;
   #isHeld = false;
   #isFrozen = false;
+  #isCopying = false;
+  #saves: SaveWatch | undefined;
   #clock = new Stopwatch();
+  /** With which the clock of a resumed task has begun. */
+  #earlierSeconds = 0;
   /** The part of its threads that it may use, and the part that its cgroup enforces. */
   readonly #cpuShare = { wanted: 1, enforced: 1 };
 
@@ -97,7 +103,7 @@ export class Container {
     this.#disk = new DiskWatch(folder, () => this.#isOverDiskLimit());
     this.#process = new Supervisor({
       pidFile: join(folder, PID_FILE),
-      wantsPause: () => this.#isHeld || this.#isFrozen,
+      wantsPause: () => this.#isHeld || this.#isFrozen || this.#isCopying,
       onPoll: () => this.#observe(),
       onRunning: (isRunning) => (isRunning ? this.#startClock() : this.#clock.stop()),
     });
@@ -112,7 +118,7 @@ export class Container {
   }
 
   /** Runs the first task. @throws HostFailure; what was given to {@link stop}. */
-  async run(): Promise<Finished> {
+  async run(checkpoint?: TaskCheckpoint): Promise<Finished> {
     try {
       for (const folder of Object.values(this.mounts)) createMountFolder(folder);
       await this.#out.fill();
@@ -123,12 +129,14 @@ export class Container {
       this.#launch = await this.#prepare(this.#launchSpec());
       this.#streams = await Streams.create(this.#folder, this.#spec.stdin, this.limits);
       this.#streams.onLog = this.#spec.onLog;
+      if (checkpoint !== undefined) await this.#resume(checkpoint, this.#streams);
     } catch (error) {
+      this.#streams?.handOver();
       this.#close();
       throw error;
     }
     this.#exit = this.#untilExit(this.#launch, this.#streams).finally(() => this.#close());
-    return this.#untilTaskEnds(this.#exit, this.#streams);
+    return this.#endSaves(this.#untilTaskEnds(this.#exit, this.#streams));
   }
 
   /** Whether it waits for a task, and can enforce these limits. */
@@ -149,14 +157,8 @@ export class Container {
   }
 
   /** Runs another task, which has no checkpoint yet. @throws As {@link run}. */
-  async runNext({
-    checkpoint,
-    inputs,
-    limits,
-    onLog,
-    reuse,
-    stdin,
-  }: Omit<ContainerSpec, "devices">): Promise<Finished> {
+  async runNext(spec: Omit<ContainerSpec, "devices">, saving?: TaskCheckpoint): Promise<Finished> {
+    const { checkpoint, inputs, limits, onLog, reuse, stdin } = spec;
     if (!reuse || !this.#channel || !this.#streams || !this.#exit) throw new Error("The container runs only one task.");
     this.#isFrozen = false;
     await this.#process.settled();
@@ -172,8 +174,14 @@ export class Container {
     this.#isIdle = false;
     this.#clock = new Stopwatch();
     this.#clock.setRate(this.#cpuShare.enforced);
+    this.#saves = saving && this.#watchSaves(saving, this.#streams);
     this.#startClock();
-    return this.#untilTaskEnds(this.#exit, this.#streams);
+    return this.#endSaves(this.#untilTaskEnds(this.#exit, this.#streams));
+  }
+
+  /** Signals a program that wants to save before a planned move. Resolves once that save has a copy. */
+  async askToSave(): Promise<void> {
+    if (!this.#isHeld) await this.#saves?.askToSave();
   }
 
   /** Resolves once the container is in that state, or has ended. */
@@ -205,6 +213,44 @@ export class Container {
     await this.#exit?.catch(() => undefined);
     await this.#launch?.remove();
     await removeOwnFolder(this.#folder);
+  }
+
+  async #resume(checkpoint: TaskCheckpoint, streams: Streams): Promise<void> {
+    const earlierBytes = await checkpoint.restore(this.mounts, streams.stdout);
+    if (earlierBytes !== undefined) streams.resumeOutput(earlierBytes);
+    this.#clock = new Stopwatch(checkpoint.earlierSeconds);
+    this.#earlierSeconds = checkpoint.earlierSeconds;
+    this.#saves = this.#watchSaves(checkpoint, streams);
+    if (!isEmpty(this.mounts["/checkpoint"])) await this.#saves.skipPresent();
+  }
+
+  #watchSaves(checkpoint: TaskCheckpoint, streams: Streams): SaveWatch {
+    const frozen = async <T>(work: () => Promise<T>): Promise<T | undefined> => {
+      const isFrozen = (): boolean => this.#process.isPaused && !this.#process.isEnding;
+      this.#isCopying = true;
+      try {
+        await this.#process.settled();
+        const done = isFrozen() ? await work() : undefined;
+        return isFrozen() ? done : undefined;
+      } finally {
+        this.#isCopying = false;
+        await this.#process.settled();
+      }
+    };
+    const [seconds, pids] = [() => this.#clock.seconds, () => this.#cgroup?.pids() ?? []];
+    return new SaveWatch({ mounts: this.mounts, out: this.#out, streams, seconds, pids, frozen }, checkpoint);
+  }
+
+  /** A program that exits after the signal to save has no result yet. */
+  async #endSaves(running: Promise<Finished>): Promise<Finished> {
+    const saves = this.#saves;
+    const finished = await running.catch(async (error: unknown) => {
+      await saves?.close();
+      throw error;
+    });
+    const { ending } = finished;
+    const hasLeft = await saves?.close(ending.kind === "exited" ? ending.code : undefined);
+    return hasLeft ? { ...finished, ending: INTERRUPTED } : finished;
   }
 
   async #setInputs(inputs: InputFolder | undefined): Promise<void> {
@@ -309,7 +355,8 @@ export class Container {
     }
     if (this.#clock.isRunning) {
       if (this.#clock.seconds > this.limits.seconds) this.#exceed("time");
-      if (this.#cgroup === undefined && this.#clock.seconds > NO_CGROUP_SECONDS) this.stop(noCgroup());
+      if (this.#cgroup !== undefined) this.#saves?.poll();
+      else if (this.#clock.seconds > this.#earlierSeconds + NO_CGROUP_SECONDS) this.stop(noCgroup());
     } else if (this.#process.isPaused || !this.#isIdle) return;
     this.#disk.poll().then(
       (isExceeded) => isExceeded && this.#exceed("disk"),

@@ -12,13 +12,13 @@ import { removeFolder } from "./folders.ts";
 import { isAbandoned } from "./owned-names.ts";
 import type { Podman } from "./podman.ts";
 
-const KEPT_MS = { checkpoints: 7 * DAY_MS, downloads: DAY_MS, inputs: 7 * DAY_MS };
+const KEPT_MS = { checkpoints: 7 * DAY_MS, copies: 7 * DAY_MS, downloads: DAY_MS, inputs: 7 * DAY_MS };
 
 /** Creates the runtime's directory: docs/design/containers.md, "Files". Returns its absolute path. */
 export async function createDirectory(path: string): Promise<string> {
   const directory = resolve(path);
   await mkdir(directory, { recursive: true, mode: 0o700 });
-  for (const name of ["store", "images", "leases", "work", "checkpoints", "downloads", "inputs"]) {
+  for (const name of ["store", "images", "leases", "work", "checkpoints", "copies", "downloads", "inputs"]) {
     await mkdir(join(directory, name), { recursive: true });
     await chmod(join(directory, name), 0o700);
   }

@@ -1,4 +1,4 @@
-import { appendFileSync, closeSync, openSync, rmSync } from "node:fs";
+import { appendFileSync, closeSync, openSync, readSync, rmSync } from "node:fs";
 import type { ContainerLimits } from "./run-arguments.ts";
 
 export type OutputLimits = Pick<ContainerLimits, "outputBytes" | "storedBytes">;
@@ -36,6 +36,21 @@ export class OutputSpool {
       this.fileBytes = this.bytes;
     }
     if (room > 0) this.#chunks.push(chunk.subarray(0, room));
+  }
+
+  /** A part of it, as far as that is within its limits. */
+  read(start: number, end: number): Buffer {
+    if (this.fileBytes === 0) {
+      if (this.#chunks.length > 1) this.#chunks.splice(0, Infinity, this.start);
+      return this.#chunks[0]?.subarray(start, end) ?? Buffer.alloc(0);
+    }
+    const bytes = Buffer.alloc(Math.max(0, end - start));
+    const descriptor = openSync(this.#path, "r");
+    try {
+      return bytes.subarray(0, readSync(descriptor, bytes, 0, bytes.length, start));
+    } finally {
+      closeSync(descriptor);
+    }
   }
 
   /** The path of a file with all of it, once it is closed. */

@@ -1,13 +1,13 @@
-import { randomUUID } from "node:crypto";
-import { existsSync } from "node:fs";
+import { createHash, randomUUID } from "node:crypto";
 import { writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { HostFailure } from "@conun/vm";
-import { sleep } from "../../abort.ts";
+import { abortable, sleep } from "../../abort.ts";
 import { describeError } from "../../errors/describe.ts";
 import { failure } from "../../errors/failure.ts";
 import { hasStoredOutput } from "../../files/stored-output.ts";
 import {
+  type ContainerProgram,
   containerProgramId,
   containerTraits,
   decodeContainerProgram,
@@ -16,12 +16,12 @@ import {
 import type { Executable, Executed, Execution, LoadOptions, Resources, Runtime } from "../../runtimes/runtime.ts";
 import { touch } from "../last-use.ts";
 import { Admission } from "./admission.ts";
+import { TaskCheckpoint } from "./checkpoints/task-checkpoint.ts";
 import { Container, type Finished } from "./container.ts";
 import { CrunLauncher } from "./crun-launcher.ts";
 import { checkpointName, createDirectory, fetchResuming, hasCheckpoint, sweep } from "./directory.ts";
 import { DiskFull, MIN_FREE_BYTES } from "./disk-watch.ts";
 import { type Ending, INTERRUPTED, isSignalCode } from "./ending.ts";
-import { removeFolder } from "./folders.ts";
 import { GpuHealth, type GpuProblem } from "./gpu-health.ts";
 import { chooseGpus, type Gpu } from "./gpus.ts";
 import { hostPlatform } from "./host.ts";
@@ -60,6 +60,8 @@ const REMOVAL_RETRY_MS = { first: 500, last: 300_000 };
 const MAX_SIGNALS = 5;
 /** At a logout or shutdown no container can start, and this process is about to be stopped too. */
 const AFTER_SIGNAL_MS = 3000;
+/** How long a program may take to save before a planned move. */
+const SAVE_MS = 30_000;
 const RESTART_NOTE = Buffer.from("\nconun: the task starts again in a new container.\n");
 
 export interface ContainerRuntimeOptions extends PodmanOptions {
@@ -218,8 +220,19 @@ export class ContainerRuntime implements Runtime {
       if (spec.files === undefined) await this.#inputs.makeRoom(diskBytes);
       using inputs = spec.files && (await fetchInputs(this.#inputs, spec.files, request, task));
       const transferring = { ...task, signal, secret: config.key };
+      // Mounted data can change between jobs.
+      const name = () => copyName(program, task, mounts.length === 0 ? undefined : task.key);
+      const { key = "", checkpoints: store, onLog } = task;
+      const saving = (folder: string): TaskCheckpoint =>
+        new TaskCheckpoint({ folder, key, name, secret: config.key, diskBytes, store, onLog, signal });
       return await this.#mounts.during(mounts, (mounted, state) =>
-        this.#run({ ...spec, ...inputs?.spec, checkpoint, mounted }, traits.resources, scope + state, transferring),
+        this.#run(
+          { ...spec, ...inputs?.spec, checkpoint, mounted },
+          traits.resources,
+          scope + state,
+          transferring,
+          saving,
+        ),
       );
     };
     const run = (task: Execution): Promise<Executed> =>
@@ -234,11 +247,20 @@ export class ContainerRuntime implements Runtime {
   /** Freezes running tasks and holds new ones back. A task with a GPU is ended, to free its memory, and runs again later. */
   async pause(): Promise<void> {
     this.#admission.setPaused(true);
+    const holdAfterSave = async (container: Container, hasGpu: boolean): Promise<void> => {
+      await askToSave(container);
+      if (this.#admission.isPaused && this.#running.has(container)) await hold(container, hasGpu);
+    };
     await Promise.all([
       this.#idle.evict(hasGpus),
       ...this.#idle.containers.map((container) => container.freeze()),
-      ...[...this.#running].map(([container, hasGpu]) => hold(container, hasGpu)),
+      ...[...this.#running].map(([container, hasGpu]) => holdAfterSave(container, hasGpu)),
     ]);
+  }
+
+  /** @internal Gives the programs that want it a signal and time to save. */
+  async askToSave(): Promise<void> {
+    await Promise.all([...this.#running.keys()].map(askToSave));
   }
 
   async resume(): Promise<void> {
@@ -321,22 +343,25 @@ export class ContainerRuntime implements Runtime {
     resources: Resources,
     scope: string,
     task: TransferringTask,
+    savingIn: (folder: string) => TaskCheckpoint,
   ): Promise<Executed> {
     // If a task runs twice at once, the second run gets a checkpoint folder that is not kept.
     const checkpoint = spec.checkpoint && !this.#checkpoints.has(spec.checkpoint) ? spec.checkpoint : undefined;
     if (checkpoint !== undefined) this.#checkpoints.add(checkpoint);
     try {
+      const saving = checkpoint === undefined ? undefined : savingIn(checkpoint);
+      await saving?.find();
       let signals = 0;
       let hadSignalCode = false;
       for (let isFirst = true; ; isFirst = false) {
         if (checkpoint !== undefined) await touch(checkpoint);
-        const mayReuse = isFirst && spec.reuse !== undefined && !(checkpoint !== undefined && existsSync(checkpoint));
+        const mayReuse = isFirst && spec.reuse !== undefined && saving?.exists !== true;
         // This only waits for the end of a pause: an idle container has its GPUs.
         if (mayReuse) await this.#admission.enter({ ...resources, gpus: 0 }, task.signal);
         const idle = mayReuse ? this.#idle.take(scope, spec.limits) : undefined;
         const allocation = idle ?? (await this.#allocate({ ...spec, checkpoint }, resources, scope, task.signal));
         if (!isFirst) task.onLog?.(RESTART_NOTE);
-        const result = await this.#attempt(allocation, idle && { ...spec, checkpoint }, task);
+        const result = await this.#attempt(allocation, idle && { ...spec, checkpoint }, task, saving);
         if (result === undefined) continue;
         if (result === "signalled") {
           if (++signals >= MAX_SIGNALS) throw new HostFailure("host-killed", `A task was killed ${signals} times.`);
@@ -349,7 +374,9 @@ export class ContainerRuntime implements Runtime {
           hadSignalCode = idle === undefined || result.code !== KILLED;
           continue;
         }
-        if (checkpoint !== undefined && existsSync(checkpoint)) await removeFolder(checkpoint).catch(() => undefined);
+        const hasError = result.kind === "halted" && result.code !== 0;
+        if (hasError && (await saving?.fallsBack(result.seconds ?? 0))) continue;
+        await saving?.remove(hasError || (result.kind === "trapped" && !hasStoredOutput(result)));
         return result;
       }
     } finally {
@@ -378,6 +405,7 @@ export class ContainerRuntime implements Runtime {
     allocation: Allocation,
     next: Omit<ContainerSpec, "devices"> | undefined,
     task: TransferringTask,
+    saving: TaskCheckpoint | undefined,
   ): Promise<Executed | "signalled" | undefined> {
     const { container } = allocation;
     const { signal } = task;
@@ -390,7 +418,7 @@ export class ContainerRuntime implements Runtime {
     let result: Executed | undefined;
     try {
       if (!next) await this.#idle.shrinkTo(this.#maxMemoryBytes - reservedBytes([...this.#running.keys()]));
-      const { ending, ...run } = await (next ? container.runNext(next) : container.run());
+      const { ending, ...run } = await (next ? container.runNext(next, saving) : container.run(saving));
       if (ending.kind === "interrupted" && ending.isFromOutside) return "signalled";
       if (ending.kind === "interrupted" || (next?.reuse?.keepsState && isCumulative(ending))) return undefined;
       result = await taskResult({ ...run, ending }, container.limits, task);
@@ -477,6 +505,15 @@ const hasGpus = ({ gpus }: Allocation): boolean => gpus.length > 0;
 /** Whether what earlier tasks left in a container counts towards the limit that ended a task. */
 const isCumulative = (ending: Ending): boolean =>
   ending.kind === "exceeded" && ["memory", "process", "disk"].includes(ending.limit);
+
+/** Resources are left out, because a retry may change them. A private program's key makes the name unguessable. */
+function copyName({ config, command, environment }: ContainerProgram, { region }: Execution, key?: string): string {
+  const program = JSON.stringify([config.digest, config.key, command, environment, key]);
+  return createHash("sha256").update(`${program}\n`).update(region).digest("hex");
+}
+
+const askToSave = (container: Container): Promise<void> =>
+  abortable(container.askToSave(), AbortSignal.timeout(SAVE_MS)).catch(() => undefined);
 
 function hold(container: Container, hasGpu: boolean): Promise<void> {
   if (hasGpu) container.stop(INTERRUPTED);

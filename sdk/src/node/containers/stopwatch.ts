@@ -1,8 +1,12 @@
 /** Adds up the time between starts and stops. */
 export class Stopwatch {
-  #earlierMs = 0;
+  #earlierMs: number;
   #since: number | undefined;
   #rate = 1;
+
+  constructor(earlierSeconds = 0) {
+    this.#earlierMs = 1000 * earlierSeconds;
+  }
 
   get isRunning(): boolean {
     return this.#since !== undefined;

@@ -1,6 +1,7 @@
 import { closeSync, fstatSync, openSync, readSync, type Stats, unlinkSync } from "node:fs";
 import { Socket } from "node:net";
 import { join } from "node:path";
+import { ResumedOutput } from "./checkpoints/resumed-output.ts";
 import { writeStdin } from "./input-folder.ts";
 import { LogFile, type LogSink } from "./log-file.ts";
 import type { OutputLimits } from "./output-spool.ts";
@@ -31,6 +32,7 @@ export class Streams {
   readonly #closed: Promise<unknown>[] = [];
   readonly #drains: (() => void)[] = [];
   readonly #spoolPath: string;
+  #resumed: ResumedOutput | undefined;
   #error: Error | undefined;
 
   private constructor(folder: string, limits: OutputLimits, { output, errors }: Record<"output" | "errors", Pipe>) {
@@ -40,7 +42,7 @@ export class Streams {
     const stdin = openSync(join(folder, "stdin"), "r");
     const stdout = this.#pipe(output, (chunk) => {
       try {
-        this.stdout.write(chunk);
+        (this.#resumed ?? this.stdout).write(chunk);
       } catch (error) {
         this.#error = error as Error;
       }
@@ -70,6 +72,19 @@ export class Streams {
     const [, drainStderr] = this.#drains;
     drainStderr?.();
     this.#logFile.read();
+  }
+
+  /** Call it once `stdout` has the output of an earlier run. @param earlierBytes The part that precedes its save. */
+  resumeOutput(earlierBytes: number): void {
+    this.#resumed = new ResumedOutput(this.stdout, earlierBytes);
+  }
+
+  /** Brings all that has been printed into `stdout`, and returns its length. */
+  settleOutput(): number {
+    const [drainStdout] = this.#drains;
+    drainStdout?.();
+    this.#resumed?.settle();
+    return this.stdout.bytes;
   }
 
   #pipe({ reader: fd, writer }: Pipe, onData: (chunk: Buffer) => void): number {
@@ -103,6 +118,7 @@ export class Streams {
   drain(): OutputSpool {
     for (const drain of this.#drains) drain();
     this.#logFile.read();
+    this.#resumed?.settle();
     if (this.#error !== undefined) throw this.#error;
     this.stdout.close();
     return this.stdout;
@@ -114,6 +130,7 @@ export class Streams {
     for (const drain of this.#drains) drain();
     this.#logFile.remove();
     this.onLog = onLog;
+    this.#resumed = undefined;
     this.stdout.remove();
     this.stdout = new OutputSpool(this.#spoolPath, limits);
     this.log = Buffer.alloc(0);

@@ -1,3 +1,4 @@
+import { FLUSH_SIGNAL } from "../containers/checkpoints/processes.ts";
 import { DEFAULT_PATH, type LocalImage } from "./image.ts";
 import { MOVING_IN_PYTHON } from "./moving.ts";
 import { SITE } from "./pypi.ts";
@@ -26,7 +27,7 @@ export async function variablesOf(base: LocalImage, added: readonly string[]): P
 }
 
 /** The start of every image's `sitecustomize`, which each Python process runs first. */
-export const PYTHON_STARTUP: string = `import os, site, sys
+export const PYTHON_STARTUP: string = `import _signal, os, site, sys
 
 
 def add_wheels():
@@ -64,7 +65,24 @@ def keep_owners():
     os.chown = unless_unpacking
 
 
+def flush_each_line(number, frame):
+    """The worker sends this signal when a task has saved a checkpoint, whose copy must have all that was printed before."""
+    try:
+        for stream in {sys.stdout, sys.__stdout__}:
+            getattr(stream, "reconfigure", dict)(line_buffering=True)
+    except RuntimeError:
+        # The signal has interrupted a write. It comes again.
+        return
+    except (OSError, ValueError):
+        pass
+    _signal.signal(number, _signal.SIG_IGN)
+
+
 ${MOVING_IN_PYTHON}
+try:
+    _signal.signal(${FLUSH_SIGNAL}, flush_each_line)
+except ValueError:
+    pass
 if os.path.isdir("${SITE}"):
     add_wheels()
 if os.environ.get("PYTHON_CPU_COUNT", "").isdecimal():

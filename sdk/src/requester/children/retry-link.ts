@@ -1,8 +1,11 @@
 /** How a retry names the job that it belongs to: `docs/reference/status.md`. */
+import type { JobSpec } from "../../protocol/market.ts";
 import type { Hex, JobId } from "../../protocol/primitives.ts";
 import type { JobState } from "../../protocol/state.ts";
 import type { MapOptions } from "../options.ts";
+import { saltOf } from "../track/salt.ts";
 import { streamSalt } from "../track/stream-link.ts";
+import { repostKey } from "./keys.ts";
 
 /** "retry" in ASCII, the block of the job's posting, and the beginning of its id. Eleven random bytes follow. */
 const RETRY_SALT = /^0x7265747279([0-9a-f]{12})([0-9a-f]{20})/;
@@ -19,6 +22,10 @@ export function retriedBySalt(salt: Hex): { readonly block: number; readonly idP
   const match = RETRY_SALT.exec(salt);
   return match === null ? undefined : { block: Number(`0x${match[1]}`), idPrefix: match[2] as string };
 }
+
+/** Whether a job may run tasks of an earlier one again. A retry names only the first job, and not the retries before it. */
+export const continuesJob = ({ requester, salt }: Pick<JobSpec, "requester" | "salt">, earlier: string): boolean =>
+  retriedBySalt(salt) !== undefined || salt === saltOf(requester, repostKey({ id: earlier as JobId }));
 
 /** The salt and the options of a job that may be in a stream, or a retry. If a key has decided the salt, a retry's link is the default description. */
 export function withLink(salt: Hex, options: MapOptions): { readonly salt: Hex; readonly options: MapOptions } {

@@ -12,6 +12,7 @@ import { isAuditSlot } from "@conun/sdk/protocol";
 import { Component } from "../../component.ts";
 import { openClaims } from "../../strategy/claims.ts";
 import type { JobView } from "../../strategy/view.ts";
+import type { Checkpoints } from "../checkpoints/checkpoints.ts";
 import type { Shared } from "../service.ts";
 import type { Draft } from "../work/draft.ts";
 import type { MailboxLink } from "./mailbox-link.ts";
@@ -41,6 +42,7 @@ interface Held {
 interface JobLeasesParts extends Pick<Shared, "drafts" | "gate" | "log" | "signal" | "wake"> {
   readonly job: JobView;
   readonly link: MailboxLink;
+  readonly checkpoints: Pick<Checkpoints, "hasUploaded" | "isHandingOver">;
 }
 
 /** This worker's leases in one job. One report is on its way at a time, and what comes up meanwhile shares the next. */
@@ -68,6 +70,11 @@ export class JobLeases extends Component<JobLeasesParts> {
   /** Whether batches have to be claimed on chain instead. */
   get isUnavailable(): boolean {
     return this.#givenUpAt !== undefined && steadyNow() >= this.#givenUpAt;
+  }
+
+  /** Whether the service has checkpoints of the requester's tasks; undefined while it does not answer. */
+  get hasCheckpoints(): boolean | undefined {
+    return this.#answer === undefined || this.isUnavailable ? undefined : this.#answer.hasCheckpoints === true;
   }
 
   /** Whether the last request has left no free batch. */
@@ -194,7 +201,7 @@ export class JobLeases extends Component<JobLeasesParts> {
 
   /** All drafts of the job are reported, also those from before a restart or an outage. */
   #holdings(): HeldLease[] {
-    const { drafts, gate, job } = this.parts;
+    const { checkpoints, drafts, gate, job } = this.parts;
     const now = steadyNow();
     for (const draft of drafts.all.filter((one) => one.job.id === job.id)) {
       const { since = draft.startedAt ?? now } = this.#held.get(Number(draft.batch)) ?? {};
@@ -204,9 +211,11 @@ export class JobLeases extends Component<JobLeasesParts> {
     for (const [batch, { since, draft }] of this.#held) {
       const isFinished = draft !== undefined && (draft.result !== undefined || this.#finishedAt.has(draft));
       const isOver = draft === undefined ? now >= since + BEGIN_MS : draft.stage === "ended";
-      const state = isFinished ? "finished" : gate.hold === undefined ? "running" : "paused";
+      const isPaused = gate.hold !== undefined && !(draft !== undefined && checkpoints.isHandingOver(draft));
+      const state = isFinished ? "finished" : isPaused ? "paused" : "running";
+      const saved = draft !== undefined && checkpoints.hasUploaded(draft) && { hasSaved: true };
       if (isOver) this.#held.delete(batch);
-      else holdings.push({ batch, seconds: Math.round(now - since) / 1000, state });
+      else holdings.push({ batch, seconds: Math.round(now - since) / 1000, state, ...saved });
     }
     return holdings;
   }

@@ -1,8 +1,13 @@
 import { batchCount } from "@conun/sdk";
-import { MAILBOX_LIMITS, trustedPoolIn } from "@conun/sdk/internal/pools";
+import { MAILBOX_LIMITS, streamOfSalt, trustedPoolIn } from "@conun/sdk/internal/pools";
 import { isCoordinator } from "../../config/policy.ts";
+import type { Material } from "../../runtime/library.ts";
 import type { JobView } from "../../strategy/view.ts";
 import type { Shared } from "../service.ts";
+
+/** A seal excludes members too: those of older releases. */
+export const isCheck = ({ spec }: JobView, { manifest }: Material): boolean =>
+  (manifest.exclude ?? []).length > 0 && streamOfSalt(spec.salt) === undefined;
 
 /** Whether this worker leases batches of a job of this kind and size. */
 export function isLeasable({ spec, sample }: JobView, parts: Pick<Shared, "config" | "directory">): boolean {

@@ -1,20 +1,18 @@
-import { MAILBOX_LIMITS, resultMessage, streamOfSalt } from "@conun/sdk/internal/pools";
+import { MAILBOX_LIMITS, resultMessage } from "@conun/sdk/internal/pools";
 import type { Signer } from "ethers";
 import { Component } from "../../component.ts";
-import type { Containers } from "../../runtime/containers.ts";
 import type { Result } from "../../runtime/result.ts";
 import type { JobView } from "../../strategy/view.ts";
+import type { Checkpoints } from "../checkpoints/checkpoints.ts";
 import type { Service, Shared } from "../service.ts";
 import type { Draft } from "../work/draft.ts";
 import type { PreparedJob } from "../work/preparer.ts";
 import { JobLeases } from "./job-leases.ts";
-import { isLeasable } from "./leasable.ts";
+import { isCheck, isLeasable } from "./leasable.ts";
 import { MailboxLink } from "./mailbox-link.ts";
 
 /** Nothing can be claimed after a job's posting deadline, so running batches are claimed this long before it. */
 const DEADLINE_SECONDS = 600;
-/** A task that has run for less is cheap to start again, whatever it has saved. */
-const CHECKPOINT_SECONDS = 5;
 const TICK_MS = 500;
 /** How long a stopping worker tries to give its leases back. */
 const STOP_MS = 2_000;
@@ -35,7 +33,7 @@ interface LeasesParts
     | "signal"
     | "wake"
   > {
-  readonly containers: Pick<Containers, "hasCheckpoint">;
+  readonly checkpoints: Pick<Checkpoints, "hasUploaded" | "isHandingOver" | "isStored">;
   readonly isStopping: () => boolean;
 }
 
@@ -48,8 +46,7 @@ export class Leases extends Component<LeasesParts> implements Service {
   /** Undefined if the job's batches are to be claimed on chain now. */
   of({ job, material }: PreparedJob): JobLeases | undefined {
     // A check must be answered by another member, and its requester waits only so long for a claim.
-    const isCheck = (material.manifest.exclude ?? []).length > 0 && streamOfSalt(job.spec.salt) === undefined;
-    if (isCheck || !this.#isLeasable(job)) return undefined;
+    if (isCheck(job, material) || !this.#isLeasable(job)) return undefined;
     const leases = this.#jobs.get(job) ?? this.#open(job);
     return leases.isUnavailable ? undefined : leases;
   }
@@ -66,13 +63,17 @@ export class Leases extends Component<LeasesParts> implements Service {
 
   /** Whether a leased batch cannot wait for its result to be claimed. */
   mustClaim(draft: Draft): boolean {
-    const { job, batch, busySeconds, needsClaim } = draft;
+    const { job, needsClaim } = draft;
     const leases = this.#jobs.get(job);
-    if (needsClaim || leases === undefined || leases.isUnavailable || leases.isListed("claim", draft)) return true;
-    if (leases.isListed("spare", draft)) return false;
-    if (!this.#isLeasable(job)) return true;
-    // A checkpoint is on this machine alone, and only a claim brings its batch back here after a restart.
-    return busySeconds >= CHECKPOINT_SECONDS && this.parts.containers.hasCheckpoint(job, batch);
+    if (needsClaim || leases === undefined || leases.isListed("claim", draft)) return true;
+    // A claim would tie a task that can move to this machine for the rest of its days.
+    if (leases.isUnavailable && !this.parts.checkpoints.isStored(draft)) return true;
+    return !leases.isListed("spare", draft) && !this.#isLeasable(job);
+  }
+
+  /** Undefined unless the job's mailbox answers. */
+  hasCheckpoints(job: JobView): boolean | undefined {
+    return this.#jobs.get(job)?.hasCheckpoints;
   }
 
   /** Whether computed batches wait for further ones before they are claimed. */
@@ -100,13 +101,17 @@ export class Leases extends Component<LeasesParts> implements Service {
   }
 
   round(): void {
-    const { drafts, gate, market, wake } = this.parts;
+    const { checkpoints, drafts, gate, market, wake } = this.parts;
     for (const job of this.#jobs.keys()) if (market.job(job.id) !== job) this.#jobs.delete(job);
     if (this.#jobs.size === 0) {
       clearInterval(this.#timer);
       this.#timer = undefined;
     }
     const isCopy = (draft: Draft): boolean => this.#jobs.get(draft.job)?.isListed("spare", draft) === true;
+    const hasMoved = (draft: Draft): boolean => isCopy(draft) && draft.isUnclaimed && checkpoints.isStored(draft);
+    for (const draft of gate.hold === undefined ? [] : drafts.all.filter(hasMoved)) {
+      draft.drop("another machine continues the paused batch from its checkpoint");
+    }
     const copies = drafts.all.filter(
       (draft) => draft.lease === "repeat" && draft.done < draft.tasks && isCopy(draft) && draft.isUnclaimed,
     );

@@ -8,7 +8,16 @@ const left = z.enum(["free", "overdue", "none"]);
 const responseSchema = z.object({
   // A service must not choose any other text for an operator to sign.
   nonce: z.string().check(z.regex(/^[0-9a-f]{32}$/)),
-  answer: z.optional(z.object({ granted: batches, left, lost: batches, spare: batches, claim: batches })),
+  answer: z.optional(
+    z.object({
+      granted: batches,
+      left,
+      lost: batches,
+      spare: batches,
+      claim: batches,
+      hasCheckpoints: z.optional(z.boolean()),
+    }),
+  ),
 });
 
 /** Sends a worker's reports to the mailbox of one job, and keeps its ticket fresh. */

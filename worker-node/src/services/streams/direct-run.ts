@@ -1,4 +1,5 @@
 import { abortable, steadyNow } from "@conun/sdk/internal";
+import type { CheckpointStore, LocalCheckpoint } from "@conun/sdk/internal/pools";
 import type { Executable, Executed, Execution } from "@conun/sdk/runtimes";
 import type { Computed, Computes } from "../../runtime/computer.ts";
 import type { Outcome, Task } from "../../runtime/execute.ts";
@@ -27,6 +28,8 @@ export class DirectRun {
   readonly #sealed = Promise.withResolvers<Execution>();
   #executed: Executed | undefined;
   #onLog: Execution["onLog"];
+  #checkpoints: CheckpointStore | undefined;
+  #offered: LocalCheckpoint | undefined;
   #log = { bytes: Buffer.alloc(0), skipped: 0 };
 
   constructor(task: LoadedTask, { computer, needs, onNeedsJob }: DirectRunParts) {
@@ -38,9 +41,18 @@ export class DirectRun {
       if (execution.storeFiles === undefined) throw new Error("The task's job takes no output files.");
       return execution.storeFiles(paths, options);
     };
+    // Storage takes checkpoints only for a job.
+    const checkpoints: CheckpointStore = {
+      fetch: async (request) => (await this.#checkpoints?.fetch(request)) === true,
+      offer: (copy) => {
+        this.#offered = copy;
+        this.#checkpoints?.offer(copy);
+      },
+      flush: async () => this.#checkpoints?.flush(),
+    };
     const run: Executable["run"] = async (execution) => {
       const onLog: Execution["onLog"] = (bytes, skipped) => this.#write(bytes, skipped);
-      this.#executed = await task.executable.run({ ...execution, onLog, storeFiles });
+      this.#executed = await task.executable.run({ ...execution, onLog, storeFiles, checkpoints });
       return this.#executed;
     };
     const onStart = (): void => {
@@ -82,6 +94,8 @@ export class DirectRun {
       const { bytes, skipped } = this.#log;
       this.#onLog = execution.onLog;
       if (bytes.length > 0) execution.onLog?.(bytes, skipped);
+      this.#checkpoints = execution.checkpoints;
+      if (this.#offered !== undefined && this.ended === undefined) this.#checkpoints?.offer(this.#offered);
       this.#sealed.resolve(execution);
       const { outcomes } = await this.computed;
       return { ...(this.#executed as Executed), ...(outcomes[0] as Outcome) };

@@ -13,6 +13,7 @@ import type { Commitment } from "../../store/journal.ts";
 import { taskPay } from "../../strategy/price.ts";
 import { refuse } from "../../strategy/refusal.ts";
 import type { JobView } from "../../strategy/view.ts";
+import type { Checkpoints } from "../checkpoints/checkpoints.ts";
 import type { Leases } from "../leases/leases.ts";
 import type { TaskLogs } from "../logs/task-logs.ts";
 import type { Shared } from "../service.ts";
@@ -36,6 +37,7 @@ export class BatchRunner extends Component<
   Pick<Shared, "bundles" | "client" | "clock" | "config" | "journal" | "log" | "signal" | "wake"> & {
     readonly computer: Pick<Computes, "run" | "sampled">;
     readonly preparer: Preparer;
+    readonly checkpoints: Pick<Checkpoints, "attach">;
     readonly leases: Pick<Leases, "deliver" | "noteFailure">;
     readonly taskLogs: Pick<TaskLogs, "attach" | "sendWarnings">;
     readonly doubts: Pick<Doubts, "computed" | "has">;
@@ -140,7 +142,7 @@ export class BatchRunner extends Component<
   }
 
   async #compute(draft: Draft, prepared: PreparedJob, begun: Continue | undefined): Promise<DraftResult> {
-    const { bundles, computer, config, doubts, preparer, taskLogs, wake } = this.parts;
+    const { bundles, checkpoints, computer, config, doubts, preparer, taskLogs, wake } = this.parts;
     const { job, batch, abort } = draft;
     const { known, material, needs } = prepared;
     // A lower bound would have long tasks handed out like short ones.
@@ -153,7 +155,7 @@ export class BatchRunner extends Component<
     const fresh = isDeterministic(prepared)
       ? unknown
       : taskLogs
-          .attach(unknown, draft, material)
+          .attach(checkpoints.attach(unknown, draft, material), draft, material)
           .map((task) => withOutputFiles({ ...task, key: keyInJob(job, task.index) }, draft, this.parts));
     draft.started = tasks.length - fresh.length;
     draft.done = draft.started;

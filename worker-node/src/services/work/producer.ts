@@ -54,10 +54,14 @@ export class Producer extends Component<ProducerParts> implements Service {
       .catch(() => undefined); // The worker stops.
   }
 
+  takeNothingNew(): void {
+    this.#draining = true;
+  }
+
   /** From now on nothing new is begun, and what is neither leased nor promised on chain is dropped. */
   drain(): void {
     const { drafts, gate, windDown } = this.parts;
-    this.#draining = true;
+    this.takeNothingNew();
     // What stands still will not be finished in time. A hub that was just started has no seats yet: it goes on when it is back.
     const standsStill = gate.hold !== undefined && gate.hold.reason !== "no-seat";
     for (const draft of drafts.all) {

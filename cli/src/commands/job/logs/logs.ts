@@ -72,11 +72,26 @@ function jsonPrinter(out: Output): Printer {
   return (entry, streamJob) => writeLine(out, toJson({ ...entry, streamJob }));
 }
 
+/** A dead machine reports no end, so the start of the task's next run names it. */
+function moveNoter(out: Output, names: Names): (entry: LogEntry, label: string) => void {
+  const unended = new Map<string, LogEntry & { readonly label: string }>();
+  return (entry, label) => {
+    const key = `${entry.jobId} ${entry.task}`;
+    const last = unended.get(key);
+    if (last !== undefined && last.run > entry.run) return;
+    if (last !== undefined && last.run < entry.run) out.note(`task ${last.label} ran on ${names.label(last.operator)}`);
+    if (entry.kind === "end") unended.delete(key);
+    else unended.set(key, { ...entry, label });
+  };
+}
+
 /** Only the tasks' own text goes to standard output. */
 function textPrinter(out: Output, task: number | undefined, names: Names): Printer {
   const partials = new Map<string, string>();
+  const noteMove = moveNoter(out, names);
   return async (entry, streamJob) => {
     const label = streamJob === undefined ? labelOf(entry) : `${shortId(streamJob)} ${labelOf(entry)}`;
+    noteMove(entry, label);
     if (entry.kind === "end") return out.note(`task ${label} ${endText(entry, names)}`);
     if (entry.kind === "gap") return out.note(`task ${label}: ${entry.bytes.toLocaleString("en")} bytes are left out`);
     const wasShown = partials.get(label) === entry.text;

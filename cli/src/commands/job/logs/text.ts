@@ -9,9 +9,12 @@ export type LogEnd = Extract<LogEntry, { kind: "end" }>;
 export const labelOf = ({ task, run, purpose }: LogEntry): string =>
   `${task}${run > 1 ? `.${run}` : ""}${purpose === "task" ? "" : ` ${purpose}`}`;
 
-function outcomeText({ exitCode, exceeded }: LogEnd): string {
+const wasInterrupted = ({ exitCode, exceeded }: LogEnd): boolean => exitCode === undefined && exceeded === undefined;
+
+function outcomeText(end: LogEnd): string {
+  const { exitCode, exceeded } = end;
+  if (wasInterrupted(end)) return "was interrupted";
   if (exceeded !== undefined) return `exceeded its ${exceeded} limit`;
-  if (exitCode === undefined) return "was interrupted";
   return exitCode === 0 ? "succeeded" : `failed with exit code ${exitCode}`;
 }
 
@@ -22,6 +25,7 @@ export function endText(end: LogEnd, names: Names): string {
   const { operator, seconds, peakMemoryBytes } = end;
   const time = seconds === undefined ? "" : ` after ${secondsText(seconds)}`;
   const memory = peakMemoryBytes === undefined ? "" : `, peak memory ${mibText(peakMemoryBytes)}`;
-  const discarded = end.isDiscarded ? " (this run does not count)" : "";
+  // Another run may have continued an interrupted one from its checkpoint.
+  const discarded = end.isDiscarded && !wasInterrupted(end) ? " (this run does not count)" : "";
   return `${outcomeText(end)}${time}${memory}, on ${names.label(operator)}${discarded}`;
 }

@@ -1,0 +1,32 @@
+import type { AbortOptions } from "../storage/storage.ts";
+
+/** @internal */
+export interface CheckpointName {
+  /** A hash of the task's program and input, in hexadecimal. */
+  readonly name: string;
+  /** The key of a private program. */
+  readonly secret: string | undefined;
+}
+
+/** @internal `progress` is the running time at a copy's save, in seconds. */
+export interface LocalCheckpoint extends CheckpointName {
+  readonly path: string;
+  readonly progress: number;
+}
+
+/** @internal Asks for the newest copy whose progress lies between two values. */
+export interface CheckpointRequest extends CheckpointName, AbortOptions {
+  readonly after: number;
+  readonly before: number;
+  readonly path: string;
+}
+
+/** @internal Where other machines find the copies of one task's checkpoint. */
+export interface CheckpointStore {
+  /** @returns Whether a copy was downloaded. */
+  fetch(request: CheckpointRequest): Promise<boolean>;
+  /** The file is uploaded when that is due. A newer copy may replace it at any time. */
+  offer(copy: LocalCheckpoint): void;
+  /** Uploads the offered copy now. It never rejects. */
+  flush(): Promise<void>;
+}

@@ -1,0 +1,70 @@
+// The requests of docs/reference/storage.md, "Checkpoints of containers".
+import {
+  CHECKPOINT_LIMITS,
+  checkpointFreeMessage,
+  checkpointIdSchema,
+  checkpointNameSchema,
+  checkpointPartsMessage,
+  checkpointRecordSchema,
+  signerOfCheckpoint,
+  signerOfMessage,
+} from "@conun/sdk/internal/pools";
+import { SIGNATURE_HEADER, storageError } from "@conun/sdk/storage/parts";
+import type * as z from "zod/mini";
+import { type Call, parseBody, readBody } from "../http-call.ts";
+import { whole } from "../job-routes.ts";
+import { jobIn, mailboxesOf, NO_STORE } from "./routes.ts";
+
+function lastSegment({ req }: Call, schema: z.ZodMiniType<string>): string {
+  const { data } = schema.safeParse(req.path.split("/").at(-1));
+  if (data === undefined) throw storageError("STORAGE_BAD_INPUT", "The path names no checkpoint.");
+  return data;
+}
+
+/** @returns The job's requester. */
+const admit = (c: Call, operator: string | undefined): Promise<string> =>
+  mailboxesOf(c).admit(jobIn(c), whole(c.req.query("block"), "block"), operator);
+
+const signerOf = ({ req }: Call, message: string): string | undefined =>
+  signerOfMessage(message, req.header(SIGNATURE_HEADER) ?? "");
+
+export async function takeCopyPart(c: Call): Promise<Response> {
+  const [job, id] = [jobIn(c), lastSegment(c, checkpointIdSchema)];
+  const owner = await admit(c, signerOf(c, checkpointPartsMessage(job, id)));
+  const [at, size] = [whole(c.req.query("at"), "offset"), whole(c.req.query("size"), "size")];
+  await mailboxesOf(c).copies.write({
+    id,
+    job,
+    owner,
+    at,
+    size,
+    bytes: await readBody(c, CHECKPOINT_LIMITS.partBytes),
+  });
+  return c.json({});
+}
+
+export async function sendCopyPart(c: Call): Promise<Response> {
+  const part = await mailboxesOf(c).copies.read(lastSegment(c, checkpointIdSchema), whole(c.req.query("at"), "offset"));
+  return c.body(part as Uint8Array<ArrayBuffer>, 200, { ...NO_STORE, "content-type": "application/octet-stream" });
+}
+
+export async function takeCheckpoint(c: Call): Promise<Response> {
+  const record = parseBody(await readBody(c), checkpointRecordSchema, "checkpoint record");
+  if (record.job !== jobIn(c) || record.name !== lastSegment(c, checkpointNameSchema)) {
+    throw storageError("STORAGE_BAD_INPUT", "The record is of another job or checkpoint than the path.");
+  }
+  await admit(c, signerOfCheckpoint(record));
+  await mailboxesOf(c).copies.complete(record);
+  return c.json({});
+}
+
+export function listCheckpoints(c: Call): Response {
+  const copies = mailboxesOf(c).copies.list(lastSegment(c, checkpointNameSchema));
+  return c.json<object>({ copies: copies.slice(0, CHECKPOINT_LIMITS.listed) }, 200, NO_STORE);
+}
+
+export async function freeCheckpoints(c: Call): Promise<Response> {
+  const name = lastSegment(c, checkpointNameSchema);
+  const owner = await admit(c, signerOf(c, checkpointFreeMessage(jobIn(c), name)));
+  return c.json({ bytes: await mailboxesOf(c).copies.free(owner, { name }) });
+}

@@ -1,0 +1,118 @@
+import { describeError } from "@conun/sdk";
+import { abortable } from "@conun/sdk/internal";
+import { type CheckpointService, checkpointService, hasStoredOutput } from "@conun/sdk/internal/node";
+import { loadParties, trustedPoolIn } from "@conun/sdk/internal/pools";
+import type { Executable, Execution } from "@conun/sdk/runtimes";
+import type { Signer } from "ethers";
+import { Component } from "../../component.ts";
+import type { Containers } from "../../runtime/containers.ts";
+import type { Task } from "../../runtime/execute.ts";
+import type { Material } from "../../runtime/library.ts";
+import type { JobView } from "../../strategy/view.ts";
+import { isCheck } from "../leases/leasable.ts";
+import type { Service, Shared } from "../service.ts";
+import type { Draft } from "../work/draft.ts";
+import { StoredCheckpoint } from "./stored-checkpoint.ts";
+
+/** Other machines take a paused task over after this time, even if its last copy has not reached storage. */
+const HAND_OVER_MS = 120_000;
+const FREE_MS = 30_000;
+
+interface CheckpointsParts extends Pick<Shared, "client" | "directory" | "gate" | "log" | "signal"> {
+  readonly containers: Pick<Containers, "askToSave" | "isPausing">;
+  /** Whether a job's mailbox has copies of its requester's tasks; undefined if it has not said. */
+  readonly hasAny: (job: JobView) => boolean | undefined;
+}
+
+interface Batch {
+  readonly tasks: StoredCheckpoint[];
+  readonly succeeded: Set<StoredCheckpoint>;
+}
+
+/** In a trusted lab, checkpoints go through storage, so that their tasks can move: docs/design/container-checkpoints.md. */
+export class Checkpoints extends Component<CheckpointsParts> implements Service {
+  readonly #batches = new Map<Draft, Batch>();
+
+  /** The same tasks of a batch, with a place in storage for their checkpoints. A check starts from nothing. */
+  attach(tasks: readonly Task[], draft: Draft, material: Material): readonly Task[] {
+    const pool = trustedPoolIn(this.parts.directory.current, draft.job.spec);
+    if (pool === undefined || isCheck(draft.job, material)) return tasks;
+    const batch: Batch = { tasks: [], succeeded: new Set() };
+    this.#batches.set(draft, batch);
+    return tasks.map((task) => {
+      const executable = task.executable ?? material.executable;
+      const run: Executable["run"] = async (execution) => {
+        const checkpoints = this.#open(draft.job, pool, Number(task.index), execution);
+        batch.tasks.push(checkpoints);
+        const result = await executable.run({ ...execution, checkpoints });
+        void checkpoints.end();
+        if (result.kind === "halted" ? result.code === 0 : hasStoredOutput(result)) batch.succeeded.add(checkpoints);
+        return result;
+      };
+      return { ...task, executable: { ...executable, run } };
+    });
+  }
+
+  /** Whether another machine would continue a batch from a checkpoint. */
+  isStored(draft: Draft): boolean {
+    return this.#tasksOf(draft).some(({ name }) => name !== undefined);
+  }
+
+  hasUploaded(draft: Draft): boolean {
+    return this.#tasksOf(draft).some(({ hasUploaded }) => hasUploaded);
+  }
+
+  /** Whether a paused batch is about to have a newer copy in storage. */
+  isHandingOver(draft: Draft): boolean {
+    const { containers, gate } = this.parts;
+    if (gate.standsMs > HAND_OVER_MS || !this.#batches.has(draft)) return false;
+    return containers.isPausing || this.#tasksOf(draft).some(({ isBehind }) => isBehind);
+  }
+
+  round(): void {
+    const isPaused = this.parts.gate.hold !== undefined;
+    for (const [draft, { tasks, succeeded }] of this.#batches) {
+      for (const task of tasks) task.uploadIfDue(isPaused || draft.stage === "failed");
+      if (draft.stage !== "ended") continue;
+      this.#batches.delete(draft);
+      // Until a result is on chain, another machine may have to finish its task again.
+      if (draft.failure === undefined) for (const task of succeeded) void this.#free(draft.job, task);
+    }
+  }
+
+  /** Before this machine gives its tasks up: lets them save, and uploads their copies until the signal aborts. */
+  async saveAll(signal: AbortSignal): Promise<void> {
+    const flush = () =>
+      Promise.all([...this.#batches.values()].flatMap(({ tasks }) => tasks.map((one) => one.flush(signal))));
+    await Promise.all([flush(), abortable(this.parts.containers.askToSave(), signal).catch(() => undefined)]);
+    if (!signal.aborted) await flush();
+  }
+
+  #tasksOf(draft: Draft): readonly StoredCheckpoint[] {
+    return this.#batches.get(draft)?.tasks ?? [];
+  }
+
+  #open(job: JobView, pool: number, task: number, { onLog }: Execution): StoredCheckpoint {
+    const { client, hasAny, log, signal } = this.parts;
+    return new StoredCheckpoint({
+      ...{ job, task, log, signal },
+      service: () => this.#serviceOf(job),
+      operators: async () => (await loadParties()).operatorsOf(client, signal, pool),
+      hasAny: () => hasAny(job),
+      tell: (line) => onLog?.(Buffer.from(`${line}\n`)),
+    });
+  }
+
+  #serviceOf(job: JobView): Promise<CheckpointService> {
+    return checkpointService(job, this.parts.client.signer as Signer);
+  }
+
+  async #free(job: JobView, task: StoredCheckpoint): Promise<void> {
+    try {
+      await task.end();
+      if (task.name !== undefined) await (await this.#serviceOf(job)).free(task.name, AbortSignal.timeout(FREE_MS));
+    } catch (error) {
+      this.parts.log.debug({ job: job.id, error: describeError(error) }, "a checkpoint was not freed, and will expire");
+    }
+  }
+}
