@@ -58,6 +58,8 @@ describe("container jobs on the command line", () => {
     ["map a.py in --native --pool lab --platform arm", "linux/arm64"],
     ["map a.py in --compare-ignore *.log", "--compare-ignore applies only to containers"],
     ["map a.py in --tolerance 0.1", "--tolerance applies only to containers"],
+    ["map a.py in --models a/b", "--models applies only to containers"],
+    ["map a.py in --native --pool lab --models a/b --models ./c", "It must be names on Hugging Face"],
     ["map a.py in --memory 8192", "--memory is at most 4096 for WebAssembly"],
     ["map --image i --pool lab --base b in", "--base applies only with --native"],
     ["map a.py in --native --pool lab --gpus 0 --gpu-memory 8000", "--gpu-memory needs a GPU"],
@@ -80,7 +82,9 @@ describe("container jobs on the command line", () => {
     };
     await mkdir(path("app", "model"), { recursive: true });
     await symlink(path(), path("app", "link"));
-    const options = await optionsOf(['files = "model"', "memory = 8192", "threads = 2"], { threads: 4 });
+    const options = await optionsOf(['files = "model"', "memory = 8192", "threads = 2", 'models = ["a/b"]'], {
+      threads: 4,
+    });
     expect(options).to.include({ files: path("app", "model"), memory: 8192, threads: 4 });
     for (const files of ["..", "link"])
       expect((await failureOf(optionsOf([`files = "${files}"`]))).message).to.include("leads out of");

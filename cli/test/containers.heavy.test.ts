@@ -67,6 +67,19 @@ describe("container jobs in an honest pool", function () {
     expect((await conun("job", "logs", partial, "1")).stdout).to.match(/^filling 2M/);
   });
 
+  it("keeps a job's models in a retry with another command, and adds none without a command", async () => {
+    const model = "sentence-transformers/all-MiniLM-L6-v2";
+    const options = ["--image", image(), "--pool", "lab", "--check", "0", "--out", path("modelled"), "--yes"];
+    const inputs = await folderOf("texts", { one: "" });
+    const first = await conun("job", "map", ...options, "--models", `${model}:config.json`, inputs, "--", "false");
+    const [, jobId] = /^job (0x\w+)/m.exec(first.stderr) ?? expect.fail(first.stderr);
+    expect((await poll("job", "retry", jobId, "--failed", "--models", "a/b")).stderr).to.include("changes the image");
+    const script = 'cat "$HF_HUB_CACHE"/*/snapshots/*/config.json';
+    const again = await conun("job", "retry", jobId, "--failed", ...options, "--", "sh", "-c", script);
+    expect(again.stderr).to.include(`using the model ${model}@`);
+    expect(await read("modelled", "one"), again.stderr).to.include("BertModel");
+  });
+
   it("saves a silent failure's files, also with `job get`, and returns links to inputs as files", async () => {
     const large = "0\n".padEnd(11_000_000, "x");
     const samples = await folderOf("samples", { bad: "2\n", good: large });

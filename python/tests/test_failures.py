@@ -25,6 +25,11 @@ class Failures(Project):
         self.assertIn("files=", called(open, "missing.csv").__notes__[0])
         self.assertIn("exited without a result", str(called(os._exit, 0)))
 
+    def test_a_missing_network_is_explained(self):
+        source = "def fetch(why): raise OSError(-2, why)"
+        failure = called(self.module("fetching", source).fetch, "Name or service not known")
+        self.assertIn("tasks have none", failure.__notes__[0])
+
     def test_an_exception_with_methods_keeps_its_class_only_with_allow_pickle(self):
         parcel = Parcel(subprocess.check_call, [(["/bin/sh", "-c", "exit 3"],)])
         [answer] = outputs_of(parcel, allow_pickle=True)

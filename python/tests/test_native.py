@@ -8,6 +8,7 @@ import sys
 import tempfile
 import unittest
 from pathlib import Path
+from unittest import mock
 
 import numpy
 from captures import Calls
@@ -36,6 +37,17 @@ class Native(unittest.TestCase):
         )
         self.assertIn("--platform=linux/arm64", JobOptions.of(pool="lab", native=True, platform="linux/arm64").flags)
         self.assertEqual(job.trial_seconds, 0)
+
+    def test_models_are_a_list_or_text(self):
+        for models, flags in (["a/b", "c/d"], ["--models=a/b,c/d"]), ("a/b", ["--models=a/b"]), ([], []):
+            self.assertEqual(JobOptions.of(pool="lab", native=True, models=models).flags[2:-1], flags)
+        self.assertRaisesRegex(TypeError, "add native=True", JobOptions.of, models=["a/b"])
+
+    def test_models_of_the_header_reach_the_script_of_the_job(self):
+        with tempfile.TemporaryDirectory() as name, mock.patch("__main__.__file__", f"{name}/work.py"):
+            Path(name, "work.py").write_text("# /// script\n# [tool.conun]\n# models = [\n#  'a/b',\n# ]\n# ///\n")
+            script, *_ = Parcel(len, [("",)], is_native=True).write(Path(name))
+            self.assertIn('# tool.conun.models = ["a/b"]\n# ///', Path(script).read_text())
 
     def test_amounts_and_options_that_are_on_by_default_become_flags(self):
         job = JobOptions.of(step_price=1e-7, relay=False, keeper=True, prepaid=True, replicas=2)

@@ -17,7 +17,7 @@ from workflows import Workflows
 
 from snakemake_executor_plugin_conun import ExecutorSettings
 from snakemake_executor_plugin_conun.paths import sent_inputs
-from snakemake_executor_plugin_conun.resources import resource_flags
+from snakemake_executor_plugin_conun.resources import model_flags, resource_flags
 from snakemake_executor_plugin_conun.results import Declared, named, take_logs, take_outputs
 from snakemake_executor_plugin_conun.session import Request, Session, SessionEnded
 from snakemake_executor_plugin_conun.software import extended
@@ -93,6 +93,10 @@ class Plugin(unittest.TestCase):
         jobs = [Job(4, mem_mb=5, disk_mb=3000, runtime=2), Job(mem_mb=900, runtime=3, gpu=2, gpu_mem_mb=8000)]
         expected = "--threads=4 --memory=900 --disk=3001 --seconds=300 --gpus=2 --gpu-memory=8000"
         self.assertEqual(resource_flags(jobs, 10), expected.split())
+
+    def test_models_of_a_group(self):
+        jobs = [Job(conun_models="c/d, a/b"), Job(), Job(conun_models="a/b")]
+        self.assertEqual(model_flags(jobs), ["--models=a/b", "--models=c/d"])
 
     def test_default_limits(self):
         flags = resource_flags([Job(input=(), mem_mb=5, disk_mb=50_000)], 0)

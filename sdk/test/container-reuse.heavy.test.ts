@@ -6,6 +6,7 @@ import { blocksOf } from "../../test/lib/documents.ts";
 import { filesArgument } from "../src/files/file-list.ts";
 import { buildContainerProgram } from "../src/node/images/program.ts";
 import { buildPythonImage } from "../src/node/images/python.ts";
+import { missingNetwork } from "../src/runtimes/missing-network.ts";
 import { MIB } from "./support/containers.ts";
 import { header, refusal } from "./support/images.ts";
 import { countTasks, MAIN, PAGES, reusedContainers, SETUP } from "./support/reused-containers.ts";
@@ -82,6 +83,20 @@ print(*map(os.listdir, ["/tmp", "/dev/shm", "/checkpoint"]), "sleep" in os.popen
     for (const requester of "ababcba") counts.push(await countTasks(await load(program, requester)));
     expect(counts).to.deep.equal([1, 1, 2, 2, 1, 3, 1]);
     expect(await countTasks(await load(program, "a"), { limits: { pages: PAGES / 2 } })).to.equal(1);
+  });
+
+  it("runs the guide's example of a model by name", async () => {
+    const { code } = blocksOf("docs/guides/containers.md").find(({ info }) => info === "python models");
+    // The example does not need the 90 MB of weights.
+    const program = await buildContainerProgram(scriptOf(code.replace('v2"]', 'v2:tokenizer.json"]')));
+    await program.publish(containers().storage);
+    const { stdout, log } = await (await load(program.bytes))("Hello labs");
+    expect(stdout, log).to.equal("[CLS] hello labs [SEP]\n");
+  });
+
+  it("lets a task fail in words that show that it needed a network", async () => {
+    const { log } = await (await load(await build()))("import socket; socket.getaddrinfo('example.invalid', 80)");
+    expect(missingNetwork(Buffer.from(log)), log).to.include("tasks have none");
   });
 
   it("runs the guide's example", async () => {

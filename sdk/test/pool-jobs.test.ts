@@ -230,6 +230,16 @@ describe("jobs in a pool", function () {
       expect(await (await scene.conun.attach(error.details.jobId)).state()).to.include({ closed: true });
     });
 
+    it("say when they have needed a network", async () => {
+      const log = encode("curl: (6) Could not resolve host: example.org");
+      const offline = { run: () => ({ ...printed(""), code: 6, output: withLog(encode(""), log, 99) }) };
+      expect((await refusal(run(await submit([offline])))).message).to.contain(
+        "exit code 6. It tried to use the network",
+      );
+      const { results } = await run(await post([offline], 1, { ...options, trial: false }));
+      expect(results[0].reason).to.contain("--models");
+    });
+
     it("do not make the chain seem silent while they are being cancelled", async () => {
       const job = await submit([broken]);
       let answers = 0;

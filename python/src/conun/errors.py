@@ -5,6 +5,15 @@ import sys
 import warnings
 
 NO_SHARED_MEMORY = "Workers do not share memory with you: pass the data itself, and return what the function writes."
+# As in sdk/src/runtimes/missing-network.ts.
+NETWORK_ERROR = re.compile(
+    r"Name or service not known|Temporary failure in name resolution|Name does not resolve|Network is unreachable"
+    r"|OfflineModeIsEnabled|LocalEntryNotFoundError|couldn't connect to 'https://huggingface\.co"
+)
+NO_NETWORK = (
+    "It tried to use the network, and tasks have none. With native=True, send models from Hugging Face with "
+    'models=["OWNER/NAME"]. Send other files with files=.'
+)
 
 
 class ConunError(Exception):
@@ -28,6 +37,8 @@ class TaskFailed(ConunError):
         self.index = index
         if re.search(r"(?m)^ValueError: [\w ]{1,40} is read-only$", words):
             self.add_note(f"A memmap or an array in shared memory is read-only in a task. {NO_SHARED_MEMORY}")
+        if NETWORK_ERROR.search(words):
+            self.add_note(NO_NETWORK)
 
     def __str__(self) -> str:
         return f"Input {self.index} has failed:\n{self.args[1]}"

@@ -19,8 +19,10 @@ def flag_of(name: str, value: Any) -> str | None:
         if not isinstance(value, bool):
             raise TypeError(f"{name}= must be True or False.")
         return None if value else f"--no-{flag}"
-    if name == "compare_ignore" and not isinstance(value, str):
+    if name in ("compare_ignore", "models") and not isinstance(value, str):
         value = ",".join(value)
+    if name == "models" and not value:
+        return None
     return f"--{flag}={con_text(wei_of(value)) if name in AMOUNTS else value}"
 
 

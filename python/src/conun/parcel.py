@@ -26,7 +26,7 @@ from .library_settings import describe_library_settings, describe_warning_filter
 from .local_paths import describe_local_paths
 from .messages import log_levels
 from .modules import Source, imported_sources, own_modules
-from .native_script import native_script
+from .native_script import header_models, native_script
 from .packages import Selection, project
 from .remote.loading import FUNCTION, HELPERS, SEED_BYTES, is_generator
 from .sending import READS_HINTS, InputSender, Needs, Sender
@@ -246,6 +246,7 @@ class Parcel:
         remote = ", ".join(f"conun.remote.{name}" for name in ("calls", "code", "initializing", "making"))
         named_by_pickles = f"import {HELPERS}, {remote}"
         if self._is_native:
-            return native_script([*imports, named_by_pickles], self._names, self.keeps_process)
+            models = header_models(project())
+            return native_script([*imports, named_by_pickles], self._names, self.keeps_process, models)
         packed = f"if False:\n    {named_by_pickles}"
         return "\n".join([*imports, packed, "from conun.remote.task import main", "main(__file__)\n"])

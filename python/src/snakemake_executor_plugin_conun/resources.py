@@ -18,7 +18,9 @@ def with_resource_names(message: str) -> str:
     """The command's advice names its own flags."""
     for flag, name in RESOURCES.items():
         message = message.replace(f"Raise it with {flag}", f"Raise the rule's resource {name}")
-    return message
+    return message.replace("with --models", "with the rule's resource conun_models").replace(
+        "other files with --files", "other files as its inputs"
+    )
 
 
 def amount(job: Any, name: str, default: int = 0) -> int:
@@ -34,6 +36,11 @@ def amount(job: Any, name: str, default: int = 0) -> int:
 def disk_mb(job: Any, default: int) -> int:
     asked = amount(job, "disk_mb", default)
     return default if asked == SNAKEMAKE_DISK_MB and not job.input else asked
+
+
+def model_flags(jobs: list[Any]) -> list[str]:
+    lists = (str(job.resources.get("conun_models") or "") for job in jobs)
+    return sorted({f"--models={name.strip()}" for names in lists for name in names.split(",") if name.strip()})
 
 
 def resource_flags(jobs: list[Any], input_bytes: int) -> list[str]:

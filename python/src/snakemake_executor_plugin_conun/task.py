@@ -11,7 +11,7 @@ from snakemake.io import is_flagged
 from snakemake_interface_common.exceptions import WorkflowError
 
 from .paths import TASK, files_in, sent_inputs, task_path
-from .resources import resource_flags
+from .resources import model_flags, resource_flags
 from .results import Declared, members_of
 from .settings import ExecutorSettings
 from .software import container_of, environment_of, software_flag
@@ -86,6 +86,7 @@ def write_task(job: Any, jobs: list[Any], declared: Declared, settings: Executor
         f"--name={job.name[:60]}",
         software_flag(jobs[0], settings.env, packages, folder.parent),
         *resource_flags(jobs, input_bytes),
+        *model_flags(jobs),
         *sorted({f"--mount={name}" for step in steps for name in step.mounts}),
         *settings.flags(),
         *["--no-placeholders", "--", "bash", f"{TASK}/run.sh"],

@@ -75,6 +75,10 @@ const HELP: Record<FieldName, readonly [description: string, placeholder?: strin
     "containers: folders that workers offer, to read below /mnt, separated by commas (with --env, a path below /mnt is enough)",
     "names",
   ],
+  models: [
+    "containers: Hugging Face models that tasks load by name, as OWNER/NAME[@REVISION][:FILES], separated by commas",
+    "names",
+  ],
   seed: [
     "seed for the tasks' random numbers: the same seed repeats a run, and another one draws a new sample; `index` seeds each task with its index (default: 0)",
     "n",
@@ -116,7 +120,8 @@ function addFlags(command: Command, names: readonly FieldName[]): Command {
     const type: ValueType<unknown> = FIELDS[name];
     const option = new Option(flagOf(name) + (placeholder === undefined ? "" : ` <${placeholder}>`), description);
     if (type.choices !== undefined) option.choices(type.choices);
-    else if (name === "compareIgnore" || name === "mount") option.argParser(listParserOf(FIELDS[name]));
+    else if (name === "compareIgnore" || name === "mount" || name === "models")
+      option.argParser(listParserOf(FIELDS[name]));
     else if (placeholder !== undefined) option.argParser(parserOf(type));
     option.conflicts([...(CONFLICTS[name] ?? [])]);
     if (name === "image" || name === "env") option.conflicts(["lang", "requirements"]);

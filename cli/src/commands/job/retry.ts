@@ -4,6 +4,7 @@ import type { Job, TaskInput } from "@conun/sdk";
 import { featuresOf } from "@conun/sdk/internal/request";
 import { sameTasks } from "@conun/sdk/node";
 import { decodeExtension } from "@conun/sdk/protocol";
+import { decodeContainerProgram } from "@conun/sdk/runtimes";
 import { ChunkPlan } from "@conun/sdk/storage";
 import { parseInputRegion, withoutCheckpoints } from "@conun/vm";
 import { connect } from "../../connect.ts";
@@ -115,7 +116,7 @@ export async function retryCommand(
   if (failure !== undefined) throw failure;
 }
 
-/** The options of a retry: it stays in the job's pool, keeps its mounts, and is private if the job is. Throws as {@link checkedOptions}. */
+/** The options of a retry: it stays in the job's pool, keeps its mounts and models, and is private if the job is. Throws as {@link checkedOptions}. */
 async function inheritedOptions(
   context: Context,
   job: Job,
@@ -129,11 +130,18 @@ async function inheritedOptions(
     const hint = "Add --native, or give an image with --image.";
     throw cliError("USAGE", `The job ran in containers, and ${mended} would run as WebAssembly.`, { hint });
   }
-  if (isContainer && mended !== undefined) requireWholeCommands(await job.program(context), asked);
+  if (isContainer && mended === undefined && asked.models !== undefined) {
+    const hint = "Name the script with --native, or the command with --env or --image.";
+    throw cliError("USAGE", "--models changes the image, so the retry needs the program again.", { hint });
+  }
+  const replaced = isContainer && mended !== undefined ? await job.program(context) : undefined;
+  if (replaced !== undefined) requireWholeCommands(replaced, asked);
+  const earlierModels = replaced && decodeContainerProgram(replaced).environment.CONUN_MODELS;
   const mount = mounts ? [...mounts, asked.mount ?? []].flat().join(",") : asked.mount;
   const pool = asked.pool ?? (decodeExtension(job.spec).pool || undefined);
   const kept = mended === undefined ? { container: isContainer } : {};
-  return checkedOptions(context, mended, { ...asked, pool, mount, ...(isPrivate && { private: true }) }, kept);
+  const inherited = { pool, mount, earlierModels, ...(isPrivate && { private: true }) };
+  return checkedOptions(context, mended, { ...asked, ...inherited }, kept);
 }
 
 /** Some tasks of a job as the inputs of a map. */

@@ -1,22 +1,17 @@
 import { posix } from "node:path";
 import { buffer } from "node:stream/consumers";
-import * as z from "zod/mini";
-import { failure } from "../../errors/failure.ts";
 import { SCANNED_BYTES, SecretScan } from "../../scripts/secrets.ts";
 import { SENT_FOLDER } from "../containers/sent-files.ts";
 import type { Following } from "../packages/progress.ts";
 import { type ListedFile, listFiles } from "../scripts/folder.ts";
 import type { FileLayout } from "./file-places.ts";
 import { describeKeptTimes, findReaderOfTimes } from "./file-times.ts";
-import { type ByteStream, FILE_TIME, fileStream, MAX_IMAGE_BYTES, MEDIA_TYPES, measure } from "./image.ts";
-import { type Layer, type LayerEntries, packLayer } from "./layers.ts";
-import { hasSettled, readRecord, writeRecord } from "./records.ts";
-
-const measuredSchema = z.object({ digest: z.string(), size: z.int() });
+import { fileStream, MAX_IMAGE_BYTES } from "./image.ts";
+import type { Layer, LayerEntries } from "./layers.ts";
+import { streamedLayer } from "./streamed-layer.ts";
 
 /**
- * A folder or one file as the layer of `/data`. It is packed from the files whenever it is read, so it takes no disk space, and
- * it is not compressed: weights and media hardly shrink.
+ * A folder or one file as the layer of `/data`.
  *
  * @param isPublic Whether to warn of likely secrets.
  * @param layoutFor It gets the paths of all files and folders. Without it, they are only in /data.
@@ -28,7 +23,7 @@ export async function dataLayer(
   following: Following,
   layoutFor?: (names: ReadonlySet<string>) => FileLayout,
 ): Promise<Layer> {
-  const { onNotice, onProgress, signal } = following;
+  const { onNotice, signal } = following;
   const folders: string[] = [];
   const files = await listFiles(place, MAX_IMAGE_BYTES, signal, (name) => folders.push(name));
   if (isPublic && onNotice !== undefined) {
@@ -41,24 +36,7 @@ export async function dataLayer(
   if (reader !== undefined) onNotice?.(describeKeptTimes(reader));
   const keepsTimes = layout?.keepsTimes || reader !== undefined;
   const entries = entriesOf(files, folders, layout && { ...layout, keepsTimes });
-  const stamps = files.map(({ name, stats }) => [name, stats.ino, stats.size, stats.mtimeMs, stats.ctimeMs]);
-  const record = ["data", FILE_TIME.getTime(), keepsTimes, [...entries.keys()], stamps];
-  async function* pack(onShare?: (share: number) => void): ByteStream {
-    try {
-      yield* packLayer(entries, onShare, FILE_TIME);
-    } catch (cause) {
-      const message = `A file of ${place} changed or cannot be read: ${(cause as Error).message}`;
-      throw failure("FILES_UNREADABLE", message, { cause, hint: "Try again when nothing writes to these files." });
-    }
-  }
-  const isSettled = files.every(({ stats }) => hasSettled(stats.ctimeMs));
-  let measured = await readRecord(record, measuredSchema);
-  if (measured === undefined) {
-    const tar = pack((share) => onProgress?.(`packing ${place}`, share));
-    measured = await measure(tar, signal);
-    if (isSettled) await writeRecord(record, measured);
-  }
-  return { ...measured, mediaType: MEDIA_TYPES.tar, diffId: measured.digest, open: () => pack() };
+  return streamedLayer({ place, entries, files, kind: keepsTimes ? "data with times" : "data" }, following);
 }
 
 function entriesOf(files: readonly ListedFile[], folders: readonly string[], layout?: FileLayout): LayerEntries {

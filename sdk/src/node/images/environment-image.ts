@@ -8,6 +8,7 @@ import { unlessListed } from "./environment-file.ts";
 import { IN_WORKING_FOLDER } from "./file-places.ts";
 import type { LocalImage } from "./image.ts";
 import { memoryLayer, textEntry } from "./layers.ts";
+import { modelLayers } from "./models/layers.ts";
 import { packageLayers } from "./package-layers.ts";
 import { PYTHON_STARTUP, SITE_CUSTOMIZE, variablesOf } from "./startup.ts";
 import { ACTIVATED } from "./system-layers.ts";
@@ -18,14 +19,16 @@ export async function buildEnvironmentImage(environment: Environment, options: T
   const { blobKey, files } = options;
   const data =
     files === undefined ? [] : [await dataLayer(files, blobKey === undefined, options, () => IN_WORKING_FOLDER)];
+  const models = await modelLayers(options);
   const hasWheels = environment.listed.length > 0;
   const interpreter = hasWheels ? unlessListed(environment, "python") : [];
   const base = await condaBase(environment, { platform: platformFor(options), interpreter }, options);
   const packages = await packageLayers(environment, base, [], options);
   const hasPython = base.version !== "";
   const startup = hasPython ? [await memoryLayer(new Map([[SITE_CUSTOMIZE, textEntry(PYTHON_STARTUP)]]))] : [];
-  return withLayers(base.image, [...packages.layers, ...startup, ...data], {
-    Env: await variablesOf(base.image, [...packages.variables, ...data.map(() => `${SENT_VARIABLE}=optional`)]),
+  const variables = [...packages.variables, ...models.variables, ...data.map(() => `${SENT_VARIABLE}=optional`)];
+  return withLayers(base.image, [...packages.layers, ...startup, ...models.layers, ...data], {
+    Env: await variablesOf(base.image, variables),
     Entrypoint: [ACTIVATED],
     WorkingDir: "/out",
   });

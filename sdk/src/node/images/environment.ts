@@ -46,10 +46,11 @@ const headerSchema = z.object({
             conda: z.optional(z.array(matching(/^\w[\w.*=<>!~,|+ -]*$/, "not a package of conda-forge"))),
             cuda: z.optional(matching(/^\d+(\.\d+)?$/, 'not a version such as "12.9"')),
             reuse: z.optional(z.unknown()),
+            models: z.optional(z.unknown()),
             // Defaults of the command line's options, which it checks.
             ...Object.fromEntries(COMMAND_DEFAULTS.map((name) => [name, z.optional(z.unknown())])),
           },
-          `it may have only the keys conda and cuda, and reuse, ${COMMAND_DEFAULTS.join(", ")}`,
+          `it may have only the keys conda and cuda, and reuse, models, ${COMMAND_DEFAULTS.join(", ")}`,
         ),
       ),
     }),

@@ -20,6 +20,13 @@ export interface ContainerOptions
   readonly base?: string | undefined;
   /** With `native`: the Python version, such as "3.13". Default: 3.12 if `requires-python` allows it. */
   readonly python?: string | undefined;
+  /**
+   * Models on Hugging Face that tasks load by name, as `OWNER/NAME`, `OWNER/NAME@REVISION` or `OWNER/NAME:FILES`. They are added
+   * to those of a script's header.
+   */
+  readonly models?: readonly string[] | undefined;
+  /** @internal For a retry: the variable `CONUN_MODELS` of the job's program. */
+  readonly earlierModels?: string | undefined;
   /** Default: the only one of a saved image, or else linux/amd64 unless only arm64 machines of the pool fit the job. */
   readonly platform?: ImagePlatform | undefined;
   /** CPU threads of one task. Default 1. */
@@ -45,6 +52,7 @@ const CONTAINER_OPTIONS = [
   "command",
   "base",
   "python",
+  "models",
   "platform",
   "threads",
   "processes",

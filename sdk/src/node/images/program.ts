@@ -10,6 +10,7 @@ import { withLayers } from "./compose.ts";
 import { dataLayer } from "./data-layer.ts";
 import { unmetExpectations } from "./expectations/warnings.ts";
 import type { LocalImage } from "./image.ts";
+import { modelLayers } from "./models/layers.ts";
 import type { ContainerBuildOptions } from "./options.ts";
 import { describeImage, publishImage } from "./publish.ts";
 import { configOf } from "./read.ts";
@@ -55,7 +56,8 @@ export async function buildForTarget(
   for (const text of unmetExpectations(path, options, modules)) warn(options, text);
   const activation = env && command.length > 0 ? [ACTIVATED] : [];
   const stored = await describeImage(image, { blobKey, onProgress, signal });
-  const program = { kind: "conun/container", version: 1, ...stored, environment: await cudaVariableOf(image) } as const;
+  const environment = await repeatedVariablesOf(image);
+  const program = { kind: "conun/container", version: 1, ...stored, environment } as const;
   return {
     name: basename(resolve(path)),
     bytes: encodeContainerProgram({ ...program, command: [...activation, ...command], ...resources }),
@@ -72,11 +74,12 @@ export async function buildForTarget(
   };
 }
 
-/** The program repeats the image's CUDA version, so that plans and workers can compare it without the image. */
-async function cudaVariableOf({ config }: LocalImage): Promise<Record<string, string>> {
-  const entry = (await configOf(config)).config?.Env?.findLast((one) => one.startsWith("CONUN_CUDA="));
-  const CONUN_CUDA = entry?.split("=")[1];
-  return CONUN_CUDA ? { CONUN_CUDA } : {};
+/** Plans, workers and retries read these variables from the program, because they do not have the image. */
+async function repeatedVariablesOf({ config }: LocalImage): Promise<Record<string, string>> {
+  const entries = (await configOf(config)).config?.Env ?? [];
+  const variables: Record<string, string> = Object.fromEntries(entries.map((one) => one.split(/=(.*)/s, 2)));
+  const { CONUN_CUDA, CONUN_MODELS } = variables;
+  return { ...(CONUN_CUDA && { CONUN_CUDA }), ...(CONUN_MODELS && { CONUN_MODELS }) };
 }
 
 async function imageOf(path: string, options: TargetedOptions): Promise<LocalImage> {
@@ -125,5 +128,9 @@ async function savedImage(path: string, options: TargetedOptions): Promise<Local
   if ([command, config?.Entrypoint ?? [], config?.Cmd ?? []].flat().length === 0) {
     throw invalid(`The image ${path} has no command.`, "Give one: after -- on the command line, or as `command`.");
   }
-  return files === undefined ? image : withLayers(image, [await dataLayer(files, blobKey === undefined, options)]);
+  const { layers, variables } = await modelLayers(options);
+  const data = files === undefined ? [] : [await dataLayer(files, blobKey === undefined, options)];
+  if (layers.length + data.length === 0) return image;
+  const settings = variables.length === 0 ? {} : { Env: [...(config?.Env ?? []), ...variables] };
+  return withLayers(image, [...layers, ...data], settings);
 }

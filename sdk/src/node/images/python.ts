@@ -3,7 +3,12 @@ import { basename, dirname } from "node:path";
 import { failure } from "../../errors/failure.ts";
 import { foreignImports } from "../../scripts/python-needs.ts";
 import { decodeText, encodingOf } from "../../scripts/text.ts";
-import { reviewDeclaration, withoutHeaderSecrets, withoutModuleSecrets } from "../requirements/declared.ts";
+import {
+  findDeclaration,
+  reviewDeclaration,
+  withoutHeaderSecrets,
+  withoutModuleSecrets,
+} from "../requirements/declared.ts";
 import { modulesBeside } from "../scripts/modules.ts";
 import { reviewSources } from "../upload/sources.ts";
 import { inspectBase, type PythonBase } from "./base.ts";
@@ -16,6 +21,7 @@ import { FILE_TIME, type LocalImage } from "./image.ts";
 import { type JobEnvironment, readInstalled } from "./installed.ts";
 import { launcherFor, reuseOf } from "./launcher/launcher.ts";
 import { type LayerEntries, memoryLayer, textEntry } from "./layers.ts";
+import { modelLayers } from "./models/layers.ts";
 import { packageLayers } from "./package-layers.ts";
 import { readScript } from "./script.ts";
 import { HAS_SENT_FILES, SCRIPT_VARIABLE, scriptFileLayers } from "./script-files.ts";
@@ -33,6 +39,7 @@ export async function buildPythonImage(path: string, options: TargetedOptions): 
   if (modules.size > 0) options.onModules?.([...modules.keys()]);
   if (blobKey === undefined) await reviewSources(dirname(path), [basename(path), ...modules.keys()], options);
   const data = await scriptFileLayers(path, new Map([[basename(path), bytes], ...modules]), options);
+  const models = await modelLayers(options, await findDeclaration(path, decodeText(bytes)));
 
   const base = await baseOf(environment, options);
   const packages = await packageLayers(environment, base, foreignImports(bytes, modules, []), options);
@@ -52,8 +59,9 @@ export async function buildPythonImage(path: string, options: TargetedOptions): 
   const launcher = launcherFor(reuse, base.version);
   for (const [name, text] of launcher.files) entries.set(name.slice(1), textEntry(text));
   const sentFiles = [...data.map(() => HAS_SENT_FILES), ...(place ? [`${SCRIPT_VARIABLE}=/out/${place}`] : [])];
-  const variables = [...launcher.variables, ...packages.variables, ...sentFiles];
-  return withLayers(base.image, [...packages.layers, ...data, await memoryLayer(entries, FILE_TIME)], {
+  const variables = [...launcher.variables, ...packages.variables, ...models.variables, ...sentFiles];
+  const layers = [...packages.layers, ...models.layers, ...data, await memoryLayer(entries, FILE_TIME)];
+  return withLayers(base.image, layers, {
     Env: await variablesOf(base.image, variables),
     Entrypoint: [],
     Cmd: [base.python, ...launcher.arguments, script],

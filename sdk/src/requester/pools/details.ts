@@ -1,6 +1,7 @@
 import type { FileSource } from "../../files/stored-file.ts";
 import { hasStoredOutput } from "../../files/stored-output.ts";
 import { exceededLimit, splitLog } from "../../runtimes/container-result.ts";
+import { missingNetwork } from "../../runtimes/missing-network.ts";
 import type { ProgramTraits } from "../../runtimes/runtime.ts";
 import type { TaskResult } from "../track/outputs.ts";
 import { hasFailed } from "../verify/comparison.ts";
@@ -22,7 +23,7 @@ export function withFailure<Result extends Omit<TaskResult, "batch" | "root" | "
 ): Result {
   if (traits.isDeterministic || !hasFailed(result)) return result;
   const { output, log } = splitLog(result);
-  const reason = exceededLimit(result);
+  const reason = exceededLimit(result) ?? missingNetwork(log);
   return {
     ...result,
     output,

@@ -3,6 +3,7 @@ import {
   AMOUNT,
   FILE_PATTERNS,
   integer,
+  MODELS,
   MOUNTS,
   OPT_OUT,
   oneOf,
@@ -68,6 +69,7 @@ export const FIELDS = {
   gpuMemory: MEBIBYTES,
   disk: MEBIBYTES,
   mount: MOUNTS,
+  models: MODELS,
   seed: SEED,
   tolerance: TOLERANCE,
   compare: PATH,
@@ -94,11 +96,12 @@ export function parseField<Name extends FieldName>(name: Name, value: unknown): 
   const { kind, parse } = FIELDS[name];
   const isNumber = typeof value === "number" || typeof value === "bigint";
   // As a number, the Python version 3.10 would be 3.1.
-  const takesNumbers = kind !== "text" && kind !== "path";
+  const takesNumbers = kind !== "text" && kind !== "path" && kind !== "list";
+  const isList = kind === "list" && Array.isArray(value) && value.every((one) => typeof one === "string");
   const fits =
     kind === "switch" || kind === "optOut"
       ? typeof value === "boolean"
-      : typeof value === "string" || (isNumber && takesNumbers);
+      : typeof value === "string" || isList || (isNumber && takesNumbers);
   // `String` gives a small amount an exponent.
   const text = kind === "amount" && typeof value === "number" ? value.toLocaleString("en", DECIMAL) : String(value);
   return (fits ? parse(text) : undefined) as JobRequest[Name];

@@ -86,7 +86,7 @@ export const RULES: readonly Rule[] = [
     message: "applies only with {native}",
     hint: "Add {native}, or omit it.",
   },
-  { ...CONTAINERS_ONLY, options: ["platform", "threads", "processes", "gpus", "gpuMemory", "disk", "mount"] },
+  { ...CONTAINERS_ONLY, options: ["platform", "threads", "processes", "gpus", "gpuMemory", "disk", "mount", "models"] },
   { ...CONTAINERS_ONLY, options: ["tolerance", "compare", "compareIgnore"], sdk: "warns" },
   {
     ...CONTAINERS_ONLY,

@@ -1,12 +1,13 @@
 /** The types of a request's values, and how each is read from text. */
 import { con } from "../../protocol/amounts.ts";
 import { type Address, address, type Hex } from "../../protocol/primitives.ts";
+import { MODEL_NAME } from "../../runtimes/model-name.ts";
 import { MOUNT_NAME } from "../../runtimes/mount-name.ts";
 import { arePatterns, PATTERNS_EXPECTED } from "../verify/ignored-files.ts";
 
 export interface ValueType<T> {
-  /** A `switch` is off by default, and an `optOut` is on. An `id` is a name or a number. */
-  readonly kind: "switch" | "optOut" | "integer" | "number" | "amount" | "text" | "path" | "id";
+  /** A `switch` is off by default, and an `optOut` is on. An `id` is a name or a number. A `list` is text with commas, or an array. */
+  readonly kind: "switch" | "optOut" | "integer" | "number" | "amount" | "text" | "path" | "id" | "list";
   /** Completes "It must be". */
   readonly expected: string;
   readonly choices?: readonly string[];
@@ -101,6 +102,12 @@ export const MOUNTS: ValueType<string> = {
   kind: "text",
   expected: "names such as genomes,models",
   parse: (text) => (text.split(",").every((name) => MOUNT_NAME.test(name)) ? text : undefined),
+};
+
+export const MODELS: ValueType<string> = {
+  kind: "list",
+  expected: "names on Hugging Face, such as openai/whisper-tiny,google-t5/t5-small@REVISION",
+  parse: (text) => (text.split(",").every((name) => MODEL_NAME.test(name)) ? text : undefined),
 };
 
 export const integer = (least: number, most: number): ValueType<number> => ({

@@ -9,6 +9,7 @@ import { plainLog } from "../../logs/lines.ts";
 import { type Address, address } from "../../protocol/primitives.ts";
 import type { BatchState, JobState } from "../../protocol/state.ts";
 import { exceededLimit, splitLog } from "../../runtimes/container-result.ts";
+import { missingNetwork } from "../../runtimes/missing-network.ts";
 import { authorsOf } from "../pools/authors.ts";
 import { fitnessFor } from "../pools/fitness.ts";
 import { leasedBatches } from "../track/leases.ts";
@@ -143,8 +144,8 @@ function refusal(lead: string, jobId: string, example: TaskResult): Error {
   const { index: task, code, trap } = example;
   const { log } = splitLog(example);
   const text = new TextDecoder().decode(log).slice(-LOG_SHOWN).trimEnd();
-  const how =
-    exceededLimit(example) ?? (trap === undefined ? `It ended with exit code ${code}.` : `It was stopped: ${trap}.`);
+  const ending = trap === undefined ? `It ended with exit code ${code}.` : `It was stopped: ${trap}.`;
+  const how = exceededLimit(example) ?? `${ending} ${missingNetwork(log) ?? ""}`.trimEnd();
   const message = `${lead} Task ${task}: ${how}`;
   const shown = plainLog(log).slice(-LOG_SHOWN);
   return failure("TRIAL_FAILED", shown === "" ? message : `${message}\n${shown}`, {

@@ -32,7 +32,7 @@ export interface TaskResult {
   readonly trap: string | undefined;
   /** The end of a failed container task's standard error. */
   readonly log?: Uint8Array;
-  /** Why a task of a container job was stopped or has no result, in words that name the limit. */
+  /** Why a task of a container job was stopped, lacked a network or has no result, in words that name the limit or the remedy. */
   readonly reason?: string;
   readonly steps: bigint;
   readonly batch: bigint;

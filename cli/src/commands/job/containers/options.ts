@@ -4,6 +4,8 @@ import type { Command } from "commander";
 export interface ContainerOptions extends JobRequest {
   /** The words after `--`, with `--image` or `--env`. */
   readonly command?: readonly string[] | undefined;
+  /** For a retry: the variable `CONUN_MODELS` of the job's program. */
+  readonly earlierModels?: string | undefined;
 }
 
 export type CompareOptions = Pick<JobRequest, "tolerance" | "compare" | "compareIgnore">;

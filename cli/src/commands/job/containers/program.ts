@@ -74,6 +74,8 @@ async function buildContainer(
   const built = await doing(context.out, image === undefined ? "building the image" : "reading the image", false, () =>
     conun.buildContainer(native ? place : undefined, {
       ...{ ...shown, native, image, env, command, base, python, files, requirements, ...resourcesOf(options) },
+      models: options.models?.split(","),
+      earlierModels: options.earlierModels,
       private: options.private,
       platform: options.platform,
       pool: options.pool,

@@ -25,10 +25,11 @@ const header = z.looseObject({
     .looseObject({
       conun: z
         .strictObject({
-          // The image builder reads these three.
+          // The image builder reads these four.
           conda: z.unknown(),
           cuda: z.unknown(),
           reuse: z.unknown(),
+          models: z.unknown(),
           files: z.string(),
           memory: field("memory"),
           disk: field("disk"),
@@ -78,7 +79,14 @@ async function headerOptions(script: string): Promise<object> {
   }
   const parsed = header.safeParse(table);
   if (!parsed.success) throw invalid(z.prettifyError(parsed.error));
-  const { conda: _conda, cuda: _cuda, reuse: _reuse, files, ...others } = parsed.data.tool?.conun ?? {};
+  const {
+    conda: _conda,
+    cuda: _cuda,
+    reuse: _reuse,
+    models: _models,
+    files,
+    ...others
+  } = parsed.data.tool?.conun ?? {};
   if (files === undefined) return others;
   const path = resolve(dirname(script), files);
   // The script may be a stranger's, and must not make this command upload the user's other files.
