@@ -1,5 +1,6 @@
 import { spawnSync } from "node:child_process";
 import { appendFile, mkdir, readdir, readFile, rename, rm, symlink, writeFile } from "node:fs/promises";
+import { encodeContainerProgram } from "@conun/sdk/runtimes";
 import { contentCid, deriveSeed } from "@conun/sdk/storage";
 import { expect } from "chai";
 import fc from "fast-check";
@@ -15,7 +16,7 @@ import { applyChange } from "../src/commands/job/record/folder-state.ts";
 import { inspect, removeResults } from "../src/commands/job/results/own-files.ts";
 import { Recorder } from "../src/commands/job/results/recorder.ts";
 import { ResultFolder } from "../src/commands/job/results/results.ts";
-import { readTask, taskKey } from "../src/commands/job/reuse/identity.ts";
+import { programIdentity, readTask, taskKey } from "../src/commands/job/reuse/identity.ts";
 import { postedInputs } from "../src/commands/job/reuse/posted-inputs.ts";
 import { rearrange } from "../src/commands/job/reuse/rearrange.ts";
 import { postedOf, selectTasks } from "../src/commands/job/reuse/select.ts";
@@ -26,6 +27,20 @@ const codeOf = (promise) => promise.catch(({ code }) => code);
 /** The first argument stands for staged files, on which the seed does not depend. */
 const taskOf = (text) => ({ stdin: Buffer.from(text[0]), args: [text] });
 const rows = (texts) => [...texts].map((text, index) => ({ name: `${index}.out`, key: taskKey(taskOf(text)) }));
+
+describe("a container program", () => {
+  it("stays the same work if only the GPU variables that follow from its image change", () => {
+    const config = { mediaType: "any", digest: `sha256:${"0".repeat(64)}`, size: 1, stored: { cid: "any", size: 1 } };
+    const program = {
+      ...{ kind: "conun/container", version: 1, platform: "linux/amd64", config, layers: [], command: ["true"] },
+      ...{ threads: 1, processes: 1, diskBytes: 1, gpus: 0, gpuMemoryBytes: 0 },
+    };
+    const identityOf = (environment) =>
+      programIdentity({ bytes: encodeContainerProgram({ ...program, environment }), traits: {} }, {});
+    expect(identityOf({ CONUN_CUDA: "12.4" })).to.equal(identityOf({}));
+    expect(identityOf({ MODE: "fast" })).not.to.equal(identityOf({}));
+  });
+});
 
 describe("the tasks that a repeated map runs", () => {
   const posted = (before, after, isExact = false) =>

@@ -99,6 +99,22 @@ print(*map(os.listdir, ["/tmp", "/dev/shm", "/checkpoint"]), "sleep" in os.popen
     expect(missingNetwork(Buffer.from(log)), log).to.include("tasks have none");
   });
 
+  it("ends a task whose packages cannot use its GPU, which an older worker may give it", async () => {
+    const program = decodeContainerProgram(await build());
+    const runWith = async (gpus, environment) =>
+      (await load(encodeContainerProgram({ ...program, gpus, environment })))("print('ran')");
+    for (const [environment, words] of [
+      [{ CONUN_CUDA: "13.0" }, "need CUDA 13, and NVIDIA's driver cannot be loaded"],
+      [{ CONUN_ROCM: "6.4" }, "need ROCm, and this task has no AMD GPU"],
+    ]) {
+      expect(await runWith(1, environment))
+        .to.include({ ending: 1, stdout: "" })
+        .and.property("log")
+        .includes(words);
+    }
+    expect(await runWith(0, { CONUN_CUDA: "13.0" })).to.include({ ending: 0, stdout: "ran\n" });
+  });
+
   it("runs the guide's example", async () => {
     const { code } = blocksOf("docs/guides/containers.md").find(({ info }) => info === "python reuse");
     const program = await buildContainerProgram(scriptOf(code));

@@ -587,6 +587,16 @@ describe("the container runtime", function () {
         detail: "A container starts with example.org/gpu=1.",
       });
     });
+
+    it("finds a device that tasks cannot open", async () => {
+      // A container has no terminal, so not even root can open this one.
+      const devices = [{ name: "0", containerEdits: { deviceNodes: [{ path: "/dev/kfd", hostPath: "/dev/tty" }] } }];
+      const description = { cdiVersion: "0.5.0", kind: "amd.com/gpu", devices };
+      writeFileSync(join(cdiDirectories[0], "amd.json"), JSON.stringify(description));
+      const { ok, cause, fix } = await runtime.tryGpu({ ...GPUS[0], device: "amd.com/gpu=0" });
+      expect(ok).to.equal(false);
+      expect(fix, cause).to.include("udev");
+    });
   });
 
   describe("images", () => {

@@ -8,7 +8,14 @@ import { GpuHealth } from "../src/node/containers/gpu-health.ts";
 import { findGpus } from "../src/node/containers/gpus.ts";
 import { nvidiaOf } from "../src/node/containers/nvidia.ts";
 import { cudaFor, cudaOfPackages, steeringsFor } from "../src/node/images/cuda.ts";
+import { gpuVariablesOf, rocmOfPackages } from "../src/node/images/gpu-needs.ts";
+import { buildContainerProgram } from "../src/node/images/program.ts";
+import { targetOf } from "../src/node/images/target.ts";
+import { containerTraits, decodeContainerProgram } from "../src/runtimes/container-program.ts";
+import { withResources } from "../src/runtimes/container-resources.ts";
 import { cudaObstacle } from "../src/runtimes/cuda.ts";
+import { Bench } from "./storage/helpers.ts";
+import { configOf, Layout, OCI } from "./support/images.ts";
 
 describe("GPUs", () => {
   const { PATH } = process.env;
@@ -131,5 +138,55 @@ describe("CUDA versions", () => {
   it("are read from the installed packages", () => {
     const sets = [{ torch: "2.9.0+cu126" }, { "nvidia-cuda-runtime": "13.2.51" }, { torch: "2.9.0+cpu" }];
     expect(sets.map((one) => cudaOfPackages(new Map(Object.entries(one))))).to.deep.equal(["12.6", "13.2", undefined]);
+  });
+});
+
+describe("what an image needs of a GPU", () => {
+  const needsOf = (entries, options = {}) =>
+    gpuVariablesOf(Object.fromEntries(entries.map((one) => one.split(/=(.*)/, 2))), options);
+
+  it("is what it declares, or else what its maker's variables say", () => {
+    for (const [variables, expected] of [
+      [["CUDA_VERSION=12.4.1"], { CONUN_CUDA: "12.4" }],
+      [["NVIDIA_REQUIRE_CUDA=cuda>=11.8 brand=tesla,driver>=470"], { CONUN_CUDA: "11.8" }],
+      [["CUDA_VERSION=13.0.1", "CONUN_CUDA=12.8"], { CONUN_CUDA: "12.8" }],
+      [["CUDA_VERSION=13.0.1", "CONUN_CUDA="], {}],
+      [["ROCM_VERSION=6.4.1"], { CONUN_ROCM: "6.4" }],
+      [["PATH=/opt/rocm/bin:/bin"], { CONUN_ROCM: "any" }],
+      [["CUDA_VERSION=12.4.1", "ROCM_PATH=/opt/rocm"], {}],
+    ]) {
+      expect(needsOf(variables), variables.join()).to.deep.equal(expected);
+    }
+    expect(["2.9.0+rocm6.4", "2.9.0"].map((torch) => rocmOfPackages(new Map([["torch", torch]])))).to.deep.equal([
+      "6.4",
+      undefined,
+    ]);
+  });
+
+  it("also holds for a retry that adds a GPU", async () => {
+    const bench = new Bench();
+    try {
+      const layout = new Layout(bench);
+      const settings = { ...JSON.parse(configOf([])), config: { Env: ["CUDA_VERSION=12.4.1"] } };
+      const config = layout.blob(`${OCI}.config.v1+json`, JSON.stringify(settings));
+      const manifest = JSON.stringify({ schemaVersion: 2, config, layers: [] });
+      const image = layout.index(layout.blob(`${OCI}.manifest.v1+json`, manifest));
+      const { bytes } = await buildContainerProgram(undefined, { image, command: ["true"] });
+      const { cuda, resources } = containerTraits(decodeContainerProgram(withResources(bytes, { gpus: 1 })));
+      expect([cuda, resources.gpuMaker]).to.deep.equal(["12.4", "NVIDIA"]);
+    } finally {
+      await bench.clean();
+    }
+  });
+
+  it("gets a warning if it is unknown, and the pool has cards that are not NVIDIA's", () => {
+    const warningsIn = (model) => {
+      const offer = { platform: "linux/amd64", threads: 1, memory: 1, gpus: [{ model, memory: 1 }] };
+      const notices = [];
+      needsOf([], { target: targetOf([offer], { gpus: 1 }), onNotice: (text) => notices.push(text) });
+      return notices.join();
+    };
+    expect(warningsIn("Radeon RX 7900")).to.include("tasks may get a GPU of AMD");
+    expect(warningsIn("NVIDIA A100")).to.equal("");
   });
 });

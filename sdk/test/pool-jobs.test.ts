@@ -150,6 +150,38 @@ describe("jobs in a pool", function () {
       }
     });
 
+    it("needs a GPU of the maker that the image is built for", async () => {
+      const offers = {
+        "a new AMD worker": { gpus: [{ model: "RX 7900", memory: 1, maker: "AMD" }] },
+        "an older AMD worker": { gpus: [{ model: "Radeon RX 7900", memory: 1 }] },
+        "an NVIDIA worker": { gpus: [{ model: "A100", memory: 1 }], nvidia: { driver: 580 } },
+        "an unknown card": { gpus: [{ model: "A100", memory: 1 }] },
+      };
+      const [{ operator, profile }] = scene.workers;
+      const verdict = async (environment) => {
+        const program = await containerProgram(scene.bench, { gpus: 1, environment });
+        return scene.conun.estimate(program, ["1"], { pool }).then(
+          () => "fits",
+          ({ code, message }) => `${code} ${/1 worker has (no \w+ GPU)/.exec(message)?.[1]}`,
+        );
+      };
+      const verdicts = {};
+      try {
+        for (const [name, offer] of Object.entries(offers)) {
+          await setWorkerProfile(operator, { profile: { containers: { ...CAPACITY, ...offer } } });
+          verdicts[name] = [await verdict({ CONUN_CUDA: "13.0" }), await verdict({ CONUN_ROCM: "6.4" })].join(", ");
+        }
+      } finally {
+        await setWorkerProfile(operator, { profile });
+      }
+      expect(verdicts).to.deep.equal({
+        "a new AMD worker": "POOL_UNFIT no NVIDIA GPU, fits",
+        "an older AMD worker": "POOL_UNFIT no NVIDIA GPU, fits",
+        "an NVIDIA worker": "fits, POOL_UNFIT no AMD GPU",
+        "an unknown card": "fits, fits",
+      });
+    });
+
     it("refuses what a container job cannot have", async () => {
       for (const [options, words] of [
         [{}, "needs a pool"],

@@ -269,6 +269,32 @@ describe("a worker in a pool, with containers", function () {
     }
   });
 
+  it("publishes an AMD card, declines CUDA for it, and gives it to ROCm rather than a smaller card", async () => {
+    const folder = stage.folder();
+    const gpus = [];
+    for (const [maker, memory_mib] of [
+      ["amd", 1024],
+      ["intel", 512],
+    ]) {
+      const deviceNodes = [{ path: `/dev/dummy-${maker}`, hostPath: "/dev/zero" }];
+      const description = {
+        ...DUMMY_GPU,
+        kind: `${maker}.com/gpu`,
+        devices: [{ name: "0", containerEdits: { deviceNodes } }],
+      };
+      await writeFile(join(folder, `${maker}.json`), JSON.stringify(description));
+      gpus.push({ device: `${maker}.com/gpu=0`, model: "Dummy", memory_mib });
+    }
+    await worker.stop();
+    await start({ gpus, cdi_dirs: [folder] });
+    const cuda = await post(["true"], { gpus: 1, environment: { CONUN_CUDA: "13.0" } });
+    expect(await refused(cuda, "resources-lacking")).to.include("no NVIDIA GPU");
+    const rocm = await post(["echo /dev/dummy*"], { gpus: 1, environment: { CONUN_ROCM: "6.4" } });
+    expect(await results(rocm)).to.deep.equal([{ kind: "halted", text: "/dev/dummy-amd\n" }]);
+    await until("its new profile", async () => (await profile()).containers?.gpus.length === 2);
+    expect((await profile()).containers.gpus.map(({ maker }) => maker)).to.deep.equal(["AMD", "Intel"]);
+  });
+
   it("offers a mount, and claims its jobs, only while the folder has data", async () => {
     const share = stage.folder();
     await writeFile(join(share, "ref"), "ACGT", { mode: 0o644 });

@@ -40,6 +40,7 @@ export type { FileTask } from "../requester/plan/inputs.ts";
 export { describeTimeLimit } from "../requester/plan/time-limit.ts";
 export { checkedSections } from "../requester/verify/python-result.ts";
 export { cudaObstacle, type Nvidia } from "../runtimes/cuda.ts";
+export { describeOtherMaker, makerOfGpu, makerOfOffered, suits } from "../runtimes/gpu-makers.ts";
 
 /** Loaded on demand: commands that only handle files import this entry too. */
 export const readRunRecord: typeof readRecord = async (job, options) =>

@@ -23,7 +23,12 @@ export interface ContainerCapacity {
   /** The most bytes of one task's input files. */
   readonly inputs?: number | undefined;
   /** One entry per device, with its memory in bytes. */
-  readonly gpus: readonly { readonly model: string; readonly memory: number }[];
+  readonly gpus: readonly {
+    readonly model: string;
+    readonly memory: number;
+    /** @internal Set if it follows neither from the model nor from `nvidia`. */
+    readonly maker?: string | undefined;
+  }[];
   /** With NVIDIA cards: the driver's major version, and the lowest compute capability among them. */
   readonly nvidia?: { readonly driver: number; readonly capability?: number | undefined } | undefined;
   /** The names of the read-only folders that tasks can ask for. */
@@ -36,7 +41,7 @@ function parse(value: unknown) {
   // Printable ASCII only: terminals and pages show text that any operator can write.
   const text = (length: number) => z.string().check(z.regex(/^[ -~]+$/), z.maxLength(length));
   const amount = z.int().check(z.nonnegative());
-  const gpus = z.array(z.object({ model: text(128), memory: amount }));
+  const gpus = z.array(z.object({ model: text(128), memory: amount, maker: z.optional(text(32)) }));
   const nvidia = z.optional(z.object({ driver: amount, capability: z.optional(z.number()) }));
   const containers = z.object({
     platform: text(64),

@@ -2,6 +2,7 @@
 import { keccak, type ProgramId, tag, toHex } from "@conun/vm";
 import * as z from "zod/mini";
 import { failure } from "../errors/failure.ts";
+import { makerNeededBy } from "./gpu-makers.ts";
 import { MOUNT_NAME } from "./mount-name.ts";
 import type { ProgramTraits } from "./runtime.ts";
 
@@ -110,9 +111,10 @@ export function containerTraits({
   inputBytes,
   mounts,
 }: ContainerProgram): ProgramTraits {
-  const resources = { threads, gpus, gpuMemoryBytes };
-  // A variable, because released readers refuse unknown fields.
-  const cuda = gpus > 0 && environment.CONUN_CUDA;
+  // Variables, because released readers refuse unknown fields.
+  const gpuMaker = gpus > 0 && makerNeededBy(environment);
+  const cuda = gpuMaker === "NVIDIA" && environment.CONUN_CUDA;
+  const resources = { threads, gpus, gpuMemoryBytes, ...(gpuMaker && { gpuMaker }) };
   return {
     isDeterministic: false,
     stepsPerSecond: CONTAINER_STEPS_PER_SECOND,

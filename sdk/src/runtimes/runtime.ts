@@ -10,6 +10,8 @@ export interface Resources {
   readonly gpus: number;
   /** Least memory of each GPU. */
   readonly gpuMemoryBytes: number;
+  /** @internal Set if the program can use only this maker's GPUs. */
+  readonly gpuMaker?: string | undefined;
 }
 
 /** What planning, scheduling and verification need to know of a program. They ask this, never which runtime it has. */

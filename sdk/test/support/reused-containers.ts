@@ -28,7 +28,8 @@ export function reusedContainers() {
   before(async () => {
     containers = await containerBench();
     const cdi = join(containers.folder, "cdi");
-    const devices = [{ name: "0", containerEdits: { deviceNodes: [{ path: "/dev/gpu0", hostPath: "/dev/zero" }] } }];
+    const deviceNodes = ["/dev/gpu0", "/dev/dri/renderD128"].map((path) => ({ path, hostPath: "/dev/zero" }));
+    const devices = [{ name: "0", containerEdits: { deviceNodes } }];
     mkdirSync(cdi);
     writeFileSync(join(cdi, "dummy.json"), JSON.stringify({ cdiVersion: "0.5.0", kind: "example.org/gpu", devices }));
     runtime = await containers.openTested("main", {

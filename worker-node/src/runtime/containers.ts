@@ -25,7 +25,7 @@ import { type Refusal, refuse } from "../strategy/refusal.ts";
 import type { Capacity } from "../strategy/resources.ts";
 import type { JobView } from "../strategy/view.ts";
 import { keyInJob } from "./execute.ts";
-import { GpuWatch } from "./gpu-watch.ts";
+import { capacityOfGpus, GpuWatch } from "./gpu-watch.ts";
 import type { WorkerRuntime } from "./library.ts";
 import { MountWatch } from "./mount-watch.ts";
 
@@ -114,14 +114,14 @@ export class Containers extends Component<ContainersParts> implements WorkerRunt
 
   get capacity(): Capacity {
     const { containers, work } = this.parts.config;
-    const gpuMemoryBytes = (this.#runtime?.gpus ?? []).map(({ memoryBytes }) => memoryBytes);
+    const gpus = capacityOfGpus(this.#runtime?.gpus);
     const backgroundThreads = this.#runtime?.canShareThreads ? backgroundThreadsOf(work.cores) : 0;
-    return { threads: work.cores, backgroundThreads, memoryBytes: containers.memory_mib * MIB, gpuMemoryBytes };
+    return { threads: work.cores, backgroundThreads, memoryBytes: containers.memory_mib * MIB, ...gpus };
   }
 
   /** What new claims can count on: the capacity without GPUs that are broken or in use by other programs. */
   get available(): Capacity {
-    return { ...this.capacity, gpuMemoryBytes: (this.#gpus?.available ?? []).map(({ memoryBytes }) => memoryBytes) };
+    return { ...this.capacity, ...capacityOfGpus(this.#gpus?.available) };
   }
 
   /** Why tasks cannot get their GPUs now. */
@@ -137,9 +137,8 @@ export class Containers extends Component<ContainersParts> implements WorkerRunt
   /** Undefined while containers are off. */
   get status(): ContainerStatus | undefined {
     if (this.#gpus !== undefined) {
-      const { working, nvidia, problems } = this.#gpus;
+      const { offered: gpus, nvidia, problems } = this.#gpus;
       const { threads, memoryBytes: memory } = this.capacity;
-      const gpus = working.map(({ model, memoryBytes }) => ({ model, memory: memoryBytes }));
       const gpuProblems = problems.map(({ cause, fix = "" }) => `${cause} ${fix}`.trim());
       const { working: mounts = [], problems: mountProblems = [] } = this.#mounts ?? {};
       return {

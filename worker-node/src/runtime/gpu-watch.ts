@@ -1,12 +1,19 @@
 import { setTimeout as sleep } from "node:timers/promises";
-import { type GpuProblem, type Nvidia, nvidiaOf } from "@conun/sdk/internal/node";
+import type { ContainerCapacity } from "@conun/sdk";
+import { type GpuProblem, makerOfGpu, makerOfOffered, type Nvidia, nvidiaOf } from "@conun/sdk/internal/node";
 import type { ContainerRuntime, Gpu } from "@conun/sdk/node";
 import type { Resources } from "@conun/sdk/runtimes";
 import type { Logger } from "pino";
 import { Component } from "../component.ts";
 import { type Refusal, refuse } from "../strategy/refusal.ts";
+import { type Capacity, gpusThatFit } from "../strategy/resources.ts";
 
 const CHECK_MS = 10_000;
+
+export const capacityOfGpus = (gpus: readonly Gpu[] = []): Pick<Capacity, "gpuMemoryBytes" | "gpuMakers"> => ({
+  gpuMemoryBytes: gpus.map(({ memoryBytes }) => memoryBytes),
+  gpuMakers: gpus.map(makerOfGpu),
+});
 
 interface GpuWatchParts {
   readonly runtime: Pick<ContainerRuntime, "gpus" | "checkGpus">;
@@ -34,6 +41,15 @@ export class GpuWatch extends Component<GpuWatchParts> {
     return this.#without(this.#problems.filter(({ state }) => state === "broken"));
   }
 
+  /** The working cards, as the profile lists them. It has little room, so it names only makers that readers cannot derive. */
+  get offered(): ContainerCapacity["gpus"] {
+    return this.working.map((gpu) => {
+      const maker = makerOfGpu(gpu);
+      const listed = { model: gpu.model, memory: gpu.memoryBytes };
+      return maker === undefined || maker === makerOfOffered(listed, this) ? listed : { ...listed, maker };
+    });
+  }
+
   get available(): readonly Gpu[] {
     return this.#without(this.#problems);
   }
@@ -51,8 +67,8 @@ export class GpuWatch extends Component<GpuWatchParts> {
   }
 
   /** Why tasks that fit this machine cannot get their GPUs now. */
-  refusalOf({ gpus, gpuMemoryBytes }: Resources): Refusal | undefined {
-    if (this.available.filter(({ memoryBytes }) => memoryBytes >= gpuMemoryBytes).length >= gpus) return undefined;
+  refusalOf(resources: Resources): Refusal | undefined {
+    if (gpusThatFit(resources, capacityOfGpus(this.available)) >= resources.gpus) return undefined;
     const causes = this.#problems.map(
       ({ gpu, state }) => `${gpu.device} ${state === "busy" ? "is in use by another program" : "does not work"}`,
     );

@@ -1,13 +1,13 @@
 import { duration } from "@conun/cli-kit";
 import type { Address, ContainerCapacity, JobSpec } from "@conun/sdk";
-import { cudaObstacle } from "@conun/sdk/internal/node";
+import { cudaObstacle, describeOtherMaker } from "@conun/sdk/internal/node";
 import type { Directory } from "@conun/sdk/internal/pools";
 import { decodeExtension } from "@conun/sdk/protocol";
 import { CONTAINER_STEPS_PER_SECOND, type ContainerProgram, containerTraits } from "@conun/sdk/runtimes";
 import type { Config } from "../config/schema.ts";
 import { judgeSpec, type Policy, policyForTimed, restsOnPool } from "./policy.ts";
 import { type Refusal, refuse } from "./refusal.ts";
-import type { Capacity } from "./resources.ts";
+import { type Capacity, gpusThatFit } from "./resources.ts";
 
 const GIB = 2 ** 30;
 
@@ -52,12 +52,15 @@ export function judgeContainerProgram(
 ): Refusal | undefined {
   const { platform, threads, diskBytes, inputBytes, gpus, gpuMemoryBytes } = program;
   const seconds = Number(spec.limits.steps) / CONTAINER_STEPS_PER_SECOND;
-  const fitting = machine.gpuMemoryBytes.filter((bytes) => bytes >= gpuMemoryBytes).length;
+  const { cuda, resources } = containerTraits(program);
+  const fitting = gpusThatFit({ gpuMemoryBytes }, machine);
   const lacks = (detail: string): Refusal => refuse("resources-lacking", detail);
   if (platform !== machine.platform) return lacks(`the image is for ${platform}, this machine is ${machine.platform}`);
   if (threads > machine.threads) return lacks(`${threads} threads, work.cores is ${machine.threads}`);
   if (gpus > fitting) return lacks(`${gpus} GPUs of ${gib(gpuMemoryBytes)} or more, containers.gpus has ${fitting}`);
-  const obstacle = cudaObstacle(containerTraits(program).cuda, machine.nvidia);
+  if (gpus > gpusThatFit(resources, machine))
+    return lacks(`this machine has ${describeOtherMaker(resources.gpuMaker, gpus)}`);
+  const obstacle = cudaObstacle(cuda, machine.nvidia);
   if (obstacle !== undefined) return lacks(`this machine has ${obstacle}`);
   if (diskBytes > containers.max_disk_gib * GIB) {
     return lacks(`${gib(diskBytes)} of disk, containers.max_disk_gib is ${containers.max_disk_gib}`);
@@ -73,7 +76,7 @@ export function judgeContainerProgram(
     const detail = `a time limit of ${duration(seconds)}, containers.max_task_hours is ${containers.max_task_hours}`;
     return refuse("task-too-long", detail);
   }
-  return judgeSpec(spec, policyForTimed(policy, containerTraits(program).resources));
+  return judgeSpec(spec, policyForTimed(policy, resources));
 }
 
 const gib = (bytes: number): string => `${Number((bytes / GIB).toFixed(1))} GiB`;

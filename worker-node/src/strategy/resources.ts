@@ -1,4 +1,5 @@
 import type { JobSpec } from "@conun/sdk";
+import { suits } from "@conun/sdk/internal/node";
 import type { ProgramTraits, Resources } from "@conun/sdk/runtimes";
 import { WASM_PAGE_BYTES } from "@conun/vm";
 
@@ -22,6 +23,8 @@ export interface Capacity {
   readonly memoryBytes: number;
   /** The memory of each GPU. */
   readonly gpuMemoryBytes: readonly number[];
+  /** The maker of each GPU, in the same order, where it is known. */
+  readonly gpuMakers?: readonly (string | undefined)[];
   /** The most threads of background checks. */
   readonly backgroundThreads?: number;
 }
@@ -54,9 +57,18 @@ function freeThreadsFor(needs: Needs, capacity: Capacity, used: Usage): number {
   return unreservedThreads > 0 ? Math.min(own, capacity.threads - threads) : own;
 }
 
+/** How many of a machine's GPUs a task could use. */
+export const gpusThatFit = (
+  needs: Omit<Resources, "threads" | "gpus">,
+  capacity: Pick<Capacity, "gpuMemoryBytes" | "gpuMakers">,
+): number =>
+  capacity.gpuMemoryBytes.filter(
+    (bytes, at) => bytes >= needs.gpuMemoryBytes && suits(capacity.gpuMakers?.[at], needs.gpuMaker),
+  ).length;
+
 /** How many such tasks can start beside what is in use. Any GPU in use is assumed to be one that they could have had. */
 export function tasksThatFit(needs: Needs, capacity: Capacity, used: Usage = NO_USAGE): number {
-  const gpus = capacity.gpuMemoryBytes.filter((bytes) => bytes >= needs.gpuMemoryBytes).length;
+  const gpus = gpusThatFit(needs, capacity);
   const fitting = Math.min(
     freeThreadsFor(needs, capacity, used) / needs.threads,
     (capacity.memoryBytes - used.memoryBytes) / Math.max(1, needs.memoryBytes),

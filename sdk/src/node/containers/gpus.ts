@@ -1,4 +1,5 @@
 import { failure } from "../../errors/failure.ts";
+import { makerOfGpu, suits } from "../../runtimes/gpu-makers.ts";
 import type { Resources } from "../../runtimes/runtime.ts";
 import { cardNamed, NVIDIA, nvidiaCards } from "./nvidia.ts";
 
@@ -43,7 +44,8 @@ export async function findGpus(settings?: readonly GpuSetting[]): Promise<Gpu[]>
 }
 
 /** The smallest of `gpus` that satisfy a task; undefined if there are too few. */
-export function chooseGpus(gpus: readonly Gpu[], { gpus: count, gpuMemoryBytes }: Resources): Gpu[] | undefined {
-  const fitting = gpus.filter(({ memoryBytes }) => memoryBytes >= gpuMemoryBytes);
+export function chooseGpus(gpus: readonly Gpu[], resources: Resources): Gpu[] | undefined {
+  const { gpus: count, gpuMemoryBytes, gpuMaker } = resources;
+  const fitting = gpus.filter((gpu) => gpu.memoryBytes >= gpuMemoryBytes && suits(makerOfGpu(gpu), gpuMaker));
   return fitting.length < count ? undefined : fitting.sort((a, b) => a.memoryBytes - b.memoryBytes).slice(0, count);
 }

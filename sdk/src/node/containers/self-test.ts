@@ -39,6 +39,11 @@ until [ -e /tmp/go ]; do echo; sleep 0.02; done
 /** Copies its input, and doubles a string to 128 MiB. */
 const MEMORY_SCRIPT = "cat; x=x; i=0; while [ $i -lt 27 ]; do x=$x$x; i=$((i + 1)); done";
 const INPUT = "input";
+/** The device files through which programs compute on AMD's and Intel's cards. Often only the group `render` may open them. */
+const OPENING_SCRIPT = 'for file in /dev/kfd /dev/dri/renderD*; do [ ! -e "$file" ] || true <>"$file" || exit 1; done';
+const OPENING_FIX =
+  'Tasks have none of the worker\'s further groups, so let everybody open the device: put `KERNEL=="kfd|renderD*", MODE="0666"` ' +
+  "into /etc/udev/rules.d/70-conun-gpu.rules, and restart the machine.";
 
 export async function selfTest(podman: Podman, probe: Probe): Promise<ContainerCheck> {
   const cause = await firstProblem(probe).catch((error: Error) => error.message);
@@ -93,12 +98,14 @@ async function diagnose(podman: Podman, cause: string): Promise<{ cause: string;
   return { cause, fix: fixFor(cause, host) };
 }
 
-/** Starts a container with the device. For an NVIDIA card, the driver's nvidia-smi must list it there. */
+/** Starts a container with the device. For an NVIDIA card, the driver's nvidia-smi must list it there. Other cards must open. */
 export async function tryGpu({ device }: Gpu, probe: Probe): Promise<ContainerCheck> {
   const isNvidia = device.startsWith("nvidia.com/") && findProgram("nvidia-smi") !== undefined;
   const programs = isNvidia ? [...PROGRAMS, "nvidia-smi"] : PROGRAMS;
   const limits = { ...LIMITS, memoryBytes: 512 * MIB, processes: 64 };
-  const cause = await probe({ programs, script: isNvidia ? "nvidia-smi -L" : ":", limits, devices: [device] }).then(
+  // CUDA does not need the render nodes that NVIDIA's specifications list.
+  const script = isNvidia ? "nvidia-smi -L" : device.startsWith("nvidia.com/") ? ":" : OPENING_SCRIPT;
+  const cause = await probe({ programs, script, limits, devices: [device] }).then(
     (run) =>
       run.ending.kind === "exited" && run.ending.code === 0 ? undefined : `${device} does not work: ${outcome(run)}.`,
     (error: Error) => error.message,
@@ -109,6 +116,7 @@ export async function tryGpu({ device }: Gpu, probe: Probe): Promise<ContainerCh
       detail: isNvidia ? `nvidia-smi lists ${device} in a container.` : `A container starts with ${device}.`,
     };
   }
+  if (/(?:open|create|line \d+:) \/dev\/(?:kfd|dri\/)/.test(cause)) return { ok: false, cause, fix: OPENING_FIX };
   const fix =
     "Describe the device in /etc/cdi. For NVIDIA, also after each driver update: `sudo nvidia-ctk cdi generate --output=/etc/cdi/nvidia.yaml`. " +
     "With Podman 4 and toolkit 1.19 or newer, add `--feature-flag=no-additional-gids-for-device-nodes`.";

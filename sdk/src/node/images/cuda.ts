@@ -52,20 +52,3 @@ export function cudaOfPackages(versions: ReadonlyMap<string, string>): string | 
   if (ofTorch !== null) return `${ofTorch[1]}.${ofTorch[2]}`;
   return RUNTIMES.map((name) => /^\d+\.\d+/.exec(versions.get(name) ?? "")?.[0]).find(Boolean);
 }
-
-/**
- * Python that ends a task whose NVIDIA card is of no use to it, because many scripts would silently fall back to the CPU. Older
- * workers do not compare versions before they claim. Asking for the version does not open the card.
- */
-export const DRIVER_CHECK = `def require_driver(cuda):
-    import ctypes
-    version = ctypes.c_int()
-    try:
-        ctypes.CDLL("libcuda.so.1").cuDriverGetVersion(ctypes.byref(version))
-        problem = f"this worker's driver supports only CUDA {version.value // 1000}"
-    except OSError as error:
-        problem = f"this worker's driver cannot be loaded: {error}"
-    if version.value // 1000 < cuda:
-        print(f"The packages need CUDA {cuda}, and {problem}.", file=sys.stderr, flush=True)
-        os._exit(1)
-`;

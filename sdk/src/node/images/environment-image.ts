@@ -6,6 +6,7 @@ import { dataLayer } from "./data-layer.ts";
 import type { Environment } from "./environment.ts";
 import { unlessListed } from "./environment-file.ts";
 import { IN_WORKING_FOLDER } from "./file-places.ts";
+import { GPU_CHECK } from "./gpu-needs.ts";
 import type { LocalImage } from "./image.ts";
 import { memoryLayer, textEntry } from "./layers.ts";
 import { modelLayers } from "./models/layers.ts";
@@ -13,6 +14,8 @@ import { packageLayers } from "./package-layers.ts";
 import { PYTHON_STARTUP, SITE_CUSTOMIZE, variablesOf } from "./startup.ts";
 import { ACTIVATED } from "./system-layers.ts";
 import { platformFor, type TargetedOptions } from "./target.ts";
+
+const GPU_STARTUP = `${PYTHON_STARTUP}\n\n${GPU_CHECK}\n\nrequire_usable_gpu()\n`;
 
 /** @throws ConunError as `buildContainerProgram`. */
 export async function buildEnvironmentImage(environment: Environment, options: TargetedOptions): Promise<LocalImage> {
@@ -25,7 +28,8 @@ export async function buildEnvironmentImage(environment: Environment, options: T
   const base = await condaBase(environment, { platform: platformFor(options), interpreter }, options);
   const packages = await packageLayers(environment, base, [], options);
   const hasPython = base.version !== "";
-  const startup = hasPython ? [await memoryLayer(new Map([[SITE_CUSTOMIZE, textEntry(PYTHON_STARTUP)]]))] : [];
+  const text = packages.variables.length > 0 ? GPU_STARTUP : PYTHON_STARTUP;
+  const startup = hasPython ? [await memoryLayer(new Map([[SITE_CUSTOMIZE, textEntry(text)]]))] : [];
   const variables = [...packages.variables, ...models.variables, ...data.map(() => `${SENT_VARIABLE}=optional`)];
   return withLayers(base.image, [...packages.layers, ...startup, ...models.layers, ...data], {
     Env: await variablesOf(base.image, variables),

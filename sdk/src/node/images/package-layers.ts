@@ -4,6 +4,7 @@ import { describeExcluded, describeIgnored, warn } from "../requirements/differe
 import { namedBy } from "../requirements/selection.ts";
 import type { PythonBase } from "./base.ts";
 import { cudaOfPackages } from "./cuda.ts";
+import { rocmOfPackages } from "./gpu-needs.ts";
 import { describeDifferences, type JobEnvironment } from "./installed.ts";
 import type { Layer } from "./layers.ts";
 import type { ContainerBuildOptions } from "./options.ts";
@@ -12,7 +13,7 @@ import { libraryLayers } from "./system-layers.ts";
 
 export interface PackageLayers {
   readonly layers: readonly Layer[];
-  /** They name the CUDA version that the image's packages were built for. */
+  /** They name the version of CUDA or ROCm that the image's packages were built for. */
   readonly variables: readonly string[];
 }
 
@@ -36,13 +37,14 @@ export async function packageLayers(
   const imported = namedBy(imports, environment.listed);
   warn(options, describeExcluded(imported, [...versions.keys()], `Python ${base.version} on Linux`));
   warn(options, describeDifferences(environment.installed ?? [], versions));
+  const rocm = rocmOfPackages(versions);
   const cuda = cudaOfPackages(versions) ?? (environment.conda.length > 0 ? environment.cuda : undefined);
   if (options.gpus && hasCpuTorch(environment, versions.get("torch"))) {
     warn(options, "the image has PyTorch's build for CPUs, so it cannot use the GPUs that the job pays for");
   }
   return {
     layers: packages === undefined ? [] : await withLibraries(packages, base, options),
-    variables: cuda === undefined ? [] : [`CONUN_CUDA=${cuda}`],
+    variables: rocm ? [`CONUN_ROCM=${rocm}`] : cuda ? [`CONUN_CUDA=${cuda}`] : [],
   };
 }
 

@@ -9,6 +9,7 @@ import { warn } from "../requirements/differences.ts";
 import { withLayers } from "./compose.ts";
 import { dataLayer } from "./data-layer.ts";
 import { unmetExpectations } from "./expectations/warnings.ts";
+import { gpuVariablesOf } from "./gpu-needs.ts";
 import type { LocalImage } from "./image.ts";
 import { modelLayers } from "./models/layers.ts";
 import type { ContainerBuildOptions } from "./options.ts";
@@ -56,7 +57,7 @@ export async function buildForTarget(
   for (const text of unmetExpectations(path, options, modules)) warn(options, text);
   const activation = env && command.length > 0 ? [ACTIVATED] : [];
   const stored = await describeImage(image, { blobKey, onProgress, signal });
-  const environment = await repeatedVariablesOf(image);
+  const environment = await repeatedVariablesOf(image, options);
   const program = { kind: "conun/container", version: 1, ...stored, environment } as const;
   return {
     name: basename(resolve(path)),
@@ -75,11 +76,11 @@ export async function buildForTarget(
 }
 
 /** Plans, workers and retries read these variables from the program, because they do not have the image. */
-async function repeatedVariablesOf({ config }: LocalImage): Promise<Record<string, string>> {
+async function repeatedVariablesOf({ config }: LocalImage, options: TargetedOptions): Promise<Record<string, string>> {
   const entries = (await configOf(config)).config?.Env ?? [];
   const variables: Record<string, string> = Object.fromEntries(entries.map((one) => one.split(/=(.*)/s, 2)));
-  const { CONUN_CUDA, CONUN_MODELS } = variables;
-  return { ...(CONUN_CUDA && { CONUN_CUDA }), ...(CONUN_MODELS && { CONUN_MODELS }) };
+  const { CONUN_MODELS } = variables;
+  return { ...gpuVariablesOf(variables, options), ...(CONUN_MODELS && { CONUN_MODELS }) };
 }
 
 async function imageOf(path: string, options: TargetedOptions): Promise<LocalImage> {

@@ -1,7 +1,7 @@
 import { SENT_FOLDER, SENT_VARIABLE } from "../containers/sent-files.ts";
 import { KILLED } from "../containers/task-channel.ts";
-import { DRIVER_CHECK } from "./cuda.ts";
 import { SCRIPT_FOLDER } from "./file-places.ts";
+import { GPU_CHECK } from "./gpu-needs.ts";
 import { AWAIT_IN_PYTHON } from "./lingering.ts";
 import { OLDER_WORKER, SCRIPT_VARIABLE } from "./script-files.ts";
 import { PYTHON_STARTUP } from "./startup.ts";
@@ -152,7 +152,7 @@ ${LEAVING}
 
 ${NOTING}
 
-${DRIVER_CHECK}
+${GPU_CHECK}
 
 has_data = os.path.isdir("/data")
 is_on_older_worker = os.path.isdir("${SENT_FOLDER}") and os.environ.get("${SENT_VARIABLE}") == "links"
@@ -169,9 +169,7 @@ if "CONUN_STARTED" not in os.environ:
     if os.getpid() == 1:
         leave_process_1()
     note_handled_signals()
-    cuda = os.environ.get("CONUN_CUDA", "").split(".")[0]
-    if cuda.isdecimal() and os.path.exists("/dev/nvidiactl"):
-        require_driver(int(cuda))
+    require_usable_gpu()
     import random
     random.seed(os.environ.get("CONUN_SEED"))
     if is_on_older_worker:

@@ -5,6 +5,7 @@ import { networkPoolOf } from "../../pools/read.ts";
 import { getPoolWorkers } from "../../pools/workers.ts";
 import type { MapOptions } from "../../requester/options.ts";
 import { resourcesOf } from "../../runtimes/container-resources.ts";
+import { makerOfOffered } from "../../runtimes/gpu-makers.ts";
 import { cudaFor } from "./cuda.ts";
 import { DEFAULT_PLATFORM, type ImagePlatform, type LocalImage, PLATFORMS } from "./image.ts";
 import type { ContainerBuildOptions, ContainerOptions } from "./options.ts";
@@ -16,6 +17,8 @@ export interface Target {
   readonly platform?: ImagePlatform | undefined;
   /** The CUDA version that suits most of its machines with enough GPUs. */
   readonly cuda?: string | undefined;
+  /** Set if those machines have GPUs that are not NVIDIA's. */
+  readonly otherMakers?: readonly string[] | undefined;
 }
 
 export interface TargetedOptions extends ContainerBuildOptions {
@@ -35,8 +38,11 @@ export function targetOf(offers: readonly ContainerCapacity[], options: Containe
   const platformOf = (some: readonly ContainerCapacity[]): ImagePlatform | undefined =>
     PLATFORMS.find((one) => some.some((offer) => offer.platform === one));
   const platform = options.platform ?? platformOf(able) ?? platformOf(offers);
-  const drivers = able.filter((offer) => offer.platform === platform).flatMap(({ nvidia }) => nvidia ?? []);
-  return { platform, cuda: gpus > 0 ? cudaFor(drivers) : undefined };
+  const machines = gpus > 0 ? able.filter((offer) => offer.platform === platform) : [];
+  const makers = new Set(machines.flatMap((offer) => offer.gpus.flatMap((gpu) => makerOfOffered(gpu, offer) ?? [])));
+  makers.delete("NVIDIA");
+  const cuda = cudaFor(machines.flatMap(({ nvidia }) => nvidia ?? []));
+  return { platform, cuda, ...(makers.size > 0 && { otherMakers: [...makers].sort() }) };
 }
 
 /** @throws ConunError `POOL_UNKNOWN`, `POOLS_UNSUPPORTED`, `CHAIN_UNAVAILABLE` */

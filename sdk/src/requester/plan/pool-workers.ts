@@ -7,6 +7,7 @@ import { getPoolMembers } from "../../pools/read.ts";
 import { getPoolWorkers, type PoolWorker } from "../../pools/workers.ts";
 import type { Address } from "../../protocol/primitives.ts";
 import { cudaObstacle } from "../../runtimes/cuda.ts";
+import { describeOtherMaker, makerOfOffered, suits } from "../../runtimes/gpu-makers.ts";
 import type { ProgramTraits } from "../../runtimes/runtime.ts";
 
 export interface Needs {
@@ -36,15 +37,18 @@ function inputObstacle(bytes: number, { inputs }: ContainerCapacity): string | f
 
 function obstaclesOf(offer: ContainerCapacity | undefined, { traits, memoryBytes }: Needs): string[] {
   if (offer === undefined) return ["containers off"];
-  const { threads, gpus, gpuMemoryBytes } = traits.resources;
+  const { threads, gpus, gpuMemoryBytes, gpuMaker } = traits.resources;
   const { diskBytes = 0, inputBytes } = traits;
-  const fitting = offer.gpus.filter(({ memory }) => memory >= gpuMemoryBytes).length;
+  const usable = offer.gpus.filter((gpu) => suits(makerOfOffered(gpu, offer), gpuMaker));
+  const fitting = usable.filter(({ memory }) => memory >= gpuMemoryBytes).length;
   const cards = gpus === 1 ? "no GPU" : `fewer than ${gpus} GPUs`;
   return [
     offer.platform !== traits.platform && `a platform other than ${traits.platform}`,
     offer.threads < threads && `fewer than ${threads} threads`,
     offer.memory < memoryBytes && `less than ${size(memoryBytes)} of memory`,
-    fitting < gpus && (offer.gpus.length < gpus ? cards : `${cards} of ${size(gpuMemoryBytes)}`),
+    offer.gpus.length < gpus && cards,
+    offer.gpus.length >= gpus && usable.length < gpus && describeOtherMaker(gpuMaker, gpus),
+    usable.length >= gpus && fitting < gpus && `${cards} of ${size(gpuMemoryBytes)}`,
     (offer.disk ?? diskBytes) < diskBytes &&
       `less than ${size(diskBytes)} of disk for a task (containers.max_disk_gib)`,
     inputBytes !== undefined && inputObstacle(inputBytes, offer),

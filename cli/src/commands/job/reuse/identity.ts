@@ -26,7 +26,9 @@ export function programIdentity({ id, name, bytes, traits }: LoadedProgram, opti
   if (traits.isDeterministic) return digestOf([guarantee, id, name]);
   const { platform, config, layers, command, environment } = decodeContainerProgram(bytes);
   const image = [config, ...layers].map(({ digest }) => digest);
-  return digestOf([guarantee, platform, image, command, environment, traits.mounts ?? []]);
+  // These two follow from the image, and earlier releases derived them from fewer images.
+  const { CONUN_CUDA: _cuda, CONUN_ROCM: _rocm, ...variables } = environment;
+  return digestOf([guarantee, platform, image, command, variables, traits.mounts ?? []]);
 }
 
 export async function readTask(input: TaskInput): Promise<Task> {
