@@ -30,6 +30,7 @@ export const EXAMPLES: Readonly<Record<string, string>> = {
   "run.on_battery": "true",
   "run.max_other_load": "0.5",
   "run.max_temperature": "80",
+  "run.keep_awake": "false",
   "fleet.enabled": "true",
   "fleet.host": "192.168.0.12",
   "fleet.port": "9001",

@@ -5,10 +5,11 @@ import { con } from "@conun/sdk";
 import { toHex } from "@conun/vm";
 import { expect } from "chai";
 import { decodeBase64, encodeBase64, Wallet } from "ethers";
-import { resultMessage, type SignedResult } from "../../sdk/src/mailbox/protocol.ts";
+import { LEASE_SECONDS, resultMessage, type SignedResult } from "../../sdk/src/mailbox/protocol.ts";
 import { readBudgetReason } from "../../sdk/src/status/job-waiting.ts";
 import { bundleTree, decodeOutputsBundle } from "../../sdk/src/storage/codec/outputs-bundle.ts";
 import { MailboxLink } from "../../worker-node/src/services/leases/mailbox-link.ts";
+import { suspendMachine } from "../lib/simulation/power.ts";
 import { waitingTask } from "../lib/simulation/waiting-program.ts";
 import { until } from "../lib/until.ts";
 import { LeaseLab, PUBLIC, WRONG_OUTPUT } from "./lease-lab.ts";
@@ -240,6 +241,22 @@ describe("leases in a trusted lab", function () {
       expect(run.workersIn("AssignmentPaid")).to.deep.equal(Array(4).fill("ada"));
       await sleep(15_000);
       expect(run.workersIn("ResultStreamed")).not.to.include("bob");
+    });
+
+    it("move at once from a machine that goes to sleep, and are taken and renewed again after it wakes", async () => {
+      await lab.staff("bob");
+      const first = await lab.post(tasks(2, 25));
+      await first.started(2);
+      await lab.staff("ada", "bob");
+      const wake = await suspendMachine("bob");
+      await until("the tasks move", () => first.starts.length === 4, { seconds: LEASE_SECONDS.lapse * 0.6 }).finally(
+        wake,
+      );
+      await first.expectOnce({ repeats: 2 });
+      expect(first.workersIn("AssignmentPaid")).to.deep.equal(["ada", "ada"]);
+      const second = await lab.post([50, 50, 50]);
+      await second.expectOnce();
+      expect(second.starts).to.include("bob");
     });
   });
 

@@ -117,6 +117,9 @@ import { SegmentTurns } from "./services/work/segment-turns.ts";
 import { StandDown } from "./services/work/stand-down.ts";
 import { StopWatch } from "./services/work/stop-watch.ts";
 import { WindDown } from "./services/work/wind-down.ts";
+import { HandOver } from "./sleep/hand-over.ts";
+import { KeepAwake } from "./sleep/keep-awake.ts";
+import { needsMachine } from "./sleep/need.ts";
 import { EngineBlocks } from "./store/engine-blocks.ts";
 import { ImageBlocks } from "./store/image-blocks.ts";
 import type { Keeper } from "./store/keeper.ts";
@@ -287,7 +290,13 @@ export function compose({
       results: new ChainResults({ ...shared, doubts, preparer, defended: () => disputes.defended }),
     });
   const taskLogs = new TaskLogs(shared);
-  const isStopping = (): boolean => reporter.state === "draining" || windDown.isFinishing;
+  const handOver: HandOver = new HandOver({
+    ...{ ...shared, loop },
+    saveTasks: (signal) => checkpoints.saveAll(signal),
+    releaseLeases: (signal) => leases.release(signal),
+    isPublishing: () => duties.active,
+  });
+  const isStopping = (): boolean => reporter.state === "draining" || windDown.isFinishing || handOver.isSuspending;
   const checkpoints = new Checkpoints({ ...shared, containers, hasAny: (job) => leases.hasCheckpoints(job) });
   const leases: Leases = new Leases({ ...shared, checkpoints, isStopping });
   const runner = new BatchRunner({ ...shared, checkpoints, doubts, leases, preparer, taskLogs });
@@ -334,6 +343,7 @@ export function compose({
     claims,
     stateCheck,
     windDown,
+    isStopping,
   });
   if (!works) producer.drain();
 
@@ -398,6 +408,8 @@ export function compose({
     isLocal: modules.isLocal === true,
   });
   const heartbeats = new Heartbeats({ ...shared, ownReport, pools });
+  const blocker = config.run.keep_awake ? modules.power?.blocker : undefined;
+  const keepAwake = blocker && new KeepAwake({ blocker, isNeeded: () => needsMachine(reporter.status()), log });
   const treasurer = new Treasurer(shared);
   const rewardClaims = new RewardClaims(shared);
   const rounds: Rounds = new Rounds({
@@ -426,6 +438,7 @@ export function compose({
         streams,
         producer,
         checkpoints,
+        handOver,
         leases,
         lateClaims,
         new ClaimCheck({ ...shared, pace, preparer, retries, stateCheck }),
@@ -458,6 +471,8 @@ export function compose({
     outlooks: new Outlooks({ ...shared, preparer }),
     producer,
     windDown,
+    handOver,
+    keepAwake,
     duties,
     disputes,
     budget,

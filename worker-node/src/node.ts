@@ -135,6 +135,10 @@ export async function createWorker(options: WorkerOptions, modules: WorkerModule
     if (!signal.aborted) await publicPort?.start();
     reporter.state = "working";
     loop.start();
+    if (!signal.aborted) {
+      parts.keepAwake?.start();
+      modules.power?.watchSuspends?.(parts.handOver, log, signal);
+    }
     const { owner } = account.state;
     const facts = { operator, owner, chainId: client.chainId, cores: config.work.cores, isolation: pool.isolation };
     log.info(facts, works ? "worker runs" : "watcher runs");
@@ -152,7 +156,7 @@ export async function createWorker(options: WorkerOptions, modules: WorkerModule
     await follower.stop();
     await Promise.all([pool.stop(), traces.stop(), stopped.containers.stop()]);
     await Promise.all([stopped.taskLogs.stop(), stopped.leases.stop()]);
-    await storages.stop();
+    await Promise.all([storages.stop(), stopped.keepAwake?.stop()]);
     await client.close();
     // A start that did not get so far knows nothing of what is open: what the last run wrote stays.
     const began = reporter.state !== "starting";

@@ -10,6 +10,7 @@ import type { Crew } from "./phones/crew.ts";
 import type { Execute } from "./runtime/execute.ts";
 import type { WorkerStatus } from "./services/status/worker-status.ts";
 import type { Outlook } from "./services/work/outlook.ts";
+import type { Power } from "./sleep/power.ts";
 
 export interface UpgradeOptions {
   /** The network's deployment now. It is asked about twice a minute. */
@@ -63,6 +64,8 @@ export interface WorkerModules {
   readonly disputes?: boolean | undefined;
   /** What the machine says of itself, where `run.mode` is `auto`. */
   readonly machine?: (() => Machine) | undefined;
+  /** @internal How the machine is kept awake, and tells of a suspend. Without it, the worker does not handle sleep. */
+  readonly power?: Power | undefined;
   /** @internal Whether the whole network runs on this machine. The worker then reports its state as on a closed network. */
   readonly isLocal?: boolean | undefined;
 }

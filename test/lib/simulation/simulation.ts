@@ -9,6 +9,7 @@ import { runFaultyWorker } from "../worker-faults.ts";
 import { simulateChainProcesses } from "./chain-processes.ts";
 import { startClock } from "./clock.ts";
 import { Machine } from "./machine.ts";
+import { simulatePower } from "./power.ts";
 import { livingProcesses, SimulatedProcess } from "./process.ts";
 import { replaceProcessGlobals } from "./process-globals.ts";
 import { ownResources } from "./resources.ts";
@@ -42,6 +43,7 @@ function install(): void {
   ownResources();
   connectRpcDirectly();
   simulateSandboxProcesses();
+  simulatePower();
   simulateChainProcesses(() => resolution.idleSeconds);
   syncBuiltinESMExports();
 }

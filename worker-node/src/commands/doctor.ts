@@ -8,6 +8,7 @@ import { groupsCheck, hubsCheck } from "../doctor/hubs.ts";
 import { idleCheck } from "../doctor/idle.ts";
 import { localChecks } from "../doctor/local.ts";
 import { poolCheck } from "../doctor/pool.ts";
+import { sleepCheck } from "../doctor/sleep.ts";
 import { storageChecks } from "../doctor/storage.ts";
 import { readNodeRecord } from "../fleet/public/node-record.ts";
 import { type CommandContext, networkOf } from "./context.ts";
@@ -44,12 +45,13 @@ async function checksOf(
   const node = hasOperator(loaded) ? undefined : readNodeRecord(loaded.stateDir);
   if (node !== undefined) {
     const { config } = loadAgain(loaded, { "run.mode": modeOf(loaded, node) });
-    return [poolCheck(loaded, signal), idleCheck(config), coordinatorCheck(node, signal)];
+    return [poolCheck(loaded, signal), idleCheck(config), sleepCheck(config), coordinatorCheck(node, signal)];
   }
   const local = [
     ...localChecks(loaded, watch),
     poolCheck(loaded, signal),
     ...(watch ? [] : [idleCheck(loaded.config)]),
+    sleepCheck(loaded.config),
     containersCheck(loaded, gpu),
     hubsCheck(loaded.config),
     groupsCheck(loaded.config),

@@ -9,6 +9,7 @@ import type { Surroundings } from "../fleet/seat-tasks.ts";
 import { thisMachine } from "../idle/machine.ts";
 import { createLog } from "../log.ts";
 import { IDLE_MS, spareMemory } from "../runtime/spare-memory.ts";
+import { machinePower } from "../sleep/machine-power.ts";
 import { VERSION } from "../version.ts";
 import type { CommandContext } from "./context.ts";
 
@@ -18,8 +19,10 @@ export interface FleetOptions {
 }
 
 export function surroundingsOf({ loaded, out }: CommandContext): Surroundings {
+  const power = machinePower.open();
   return {
     machine: thisMachine,
+    power: loaded.config.run.keep_awake ? power : { ...power, blocker: undefined },
     stateDir: loaded.stateDir,
     log: createLog(out.format === "json" ? loaded.config.log.level : "silent"),
     openPool: (options) => createPool({ ...options, idleMs: IDLE_MS }),

@@ -20,6 +20,7 @@ import { leftOpen } from "../services/status/left-open.ts";
 import { cannotTell } from "../services/status/profit.ts";
 import { readStatus } from "../services/status/status-file.ts";
 import { SAFE_TO_SWITCH_OFF } from "../services/status/switch-off.ts";
+import { machinePower } from "../sleep/machine-power.ts";
 import { type CommandContext, networkOf } from "./context.ts";
 import { poorWatcher } from "./dispute-rows.ts";
 import { CODE_HINT, joinText } from "./fleet-shown.ts";
@@ -103,31 +104,34 @@ async function serve(
   const { values } = loaded;
   let latest = network;
   const refused = new AbortController();
-  const worker = await createWorker({
-    operator,
-    rpc,
-    deployment,
-    money: network.money,
-    storage: network.storage,
-    members,
-    onMembers: (members) => rememberMembers({ name, deployment: latest.deployment, members }),
-    onRefused: (error) => refused.abort(error),
-    upgrades: {
-      latest: async (signal) => {
-        latest = await networkOf(loaded, { out: { note: (text) => log.debug(text) }, signal });
-        return latest.deployment;
+  const worker = await createWorker(
+    {
+      operator,
+      rpc,
+      deployment,
+      money: network.money,
+      storage: network.storage,
+      members,
+      onMembers: (members) => rememberMembers({ name, deployment: latest.deployment, members }),
+      onRefused: (error) => refused.abort(error),
+      upgrades: {
+        latest: async (signal) => {
+          latest = await networkOf(loaded, { out: { note: (text) => log.debug(text) }, signal });
+          return latest.deployment;
+        },
+        ...(loaded.config.stake.follow_upgrades && {
+          moveStake: async (_, signal) => (await import("./stake-wallet.ts")).moveMachineStake({ ...context, signal }),
+        }),
       },
-      ...(loaded.config.stake.follow_upgrades && {
-        moveStake: async (_, signal) => (await import("./stake-wallet.ts")).moveMachineStake({ ...context, signal }),
-      }),
+      dataDir: loaded.stateDir,
+      lockDir: loaded.lockDir,
+      config: watches ? { ...values, watch: { ...values.watch, enabled: true } } : values,
+      works,
+      log,
+      idleMs: IDLE_MS,
     },
-    dataDir: loaded.stateDir,
-    lockDir: loaded.lockDir,
-    config: watches ? { ...values, watch: { ...values.watch, enabled: true } } : values,
-    works,
-    log,
-    idleMs: IDLE_MS,
-  });
+    { power: machinePower.open() },
+  );
   try {
     await worker.start(AbortSignal.any([signal, refused.signal]));
   } catch (error) {

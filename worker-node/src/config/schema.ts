@@ -105,6 +105,11 @@ export const configSchema = z
         max_other_load: z.coerce.number().min(0).max(1).default(0.25),
         /** `auto`: maximum CPU temperature in degrees Celsius, if a sensor is available. */
         max_temperature: positive.default(90),
+        /**
+         * Keep the machine from falling asleep while it computes or has results to defend, on mains power (Linux and
+         * macOS). A fleet node follows its own setting, not its group's.
+         */
+        keep_awake: flag.default(true),
       })
       .prefault({}),
     work: z

@@ -8,7 +8,9 @@ import { RunGate } from "../idle/gate.ts";
 import type { Machine } from "../idle/reading.ts";
 import type { Hold } from "../idle/rules.ts";
 import { type Execute, poolExecute } from "../runtime/execute.ts";
+import type { Power } from "../sleep/power.ts";
 import type { HubSays, SeatPolicy, SeatSays } from "./messages.ts";
+import { SeatSleep } from "./seat-sleep.ts";
 import { unseenTodo } from "./unseen.ts";
 
 type Asked = Extract<HubSays, { type: "task" }>;
@@ -19,6 +21,8 @@ export interface Surroundings {
   readonly stateDir: string;
   readonly log: Logger;
   readonly machine: () => Machine;
+  /** Keeps the machine awake, and tells of a suspend. */
+  readonly power?: Power;
   /** Hears whether it accepts tasks, and what holds it back. */
   readonly onState?: (text: string, code: string) => void;
   /** Makes what runs programs; processes of their own if left out. */
@@ -56,6 +60,7 @@ export class SeatTasks {
   readonly #running = new Map<number, AbortController>();
   /** What is in hand beyond the cores waits, so that it is known how long a task takes. */
   readonly #queue = new PQueue({ concurrency: 1 });
+  readonly #sleep: SeatSleep;
   #pool: SeatPool | undefined;
   #execute: Execute | undefined;
   #gate: RunGate | undefined;
@@ -66,6 +71,13 @@ export class SeatTasks {
 
   constructor(parts: Parts) {
     this.#parts = parts;
+    this.#sleep = new SeatSleep({
+      power: parts.power ?? {},
+      log: parts.log,
+      isNeeded: () => this.#running.size > 0 && this.#gate?.hold === undefined,
+      tell: () => this.#tell(),
+      handBack: () => this.#handBack(),
+    });
   }
 
   hear(said: HubSays, payload: Uint8Array): void {
@@ -82,7 +94,7 @@ export class SeatTasks {
 
   async stop(): Promise<void> {
     await this.#changing;
-    await this.#close();
+    await Promise.all([this.#close(), this.#sleep.stop()]);
   }
 
   async #close(): Promise<void> {
@@ -103,12 +115,13 @@ export class SeatTasks {
     [this.#pool, this.#gate, this.#execute] = [pool, gate, poolExecute(pool)];
     this.#queue.concurrency = cores ?? 1;
     await Promise.all([pool.start(), gate.start()]);
+    this.#sleep.start();
     this.#tell();
   }
 
   #tell(): void {
     const { group, onState, say } = this.#parts;
-    const hold = this.#gate?.hold;
+    const hold = this.#sleep.hold ?? this.#gate?.hold;
     const { reason = "", text = "", until } = hold ?? {};
     say({ type: "state", ...(hold && { hold: { reason, text, ...(until !== undefined && { until }) } }) });
     const todo = reason === "unknown" && group !== undefined ? ` ${unseenTodo(group)}` : "";

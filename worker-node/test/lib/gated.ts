@@ -8,7 +8,13 @@ import type { Stage } from "./stage.ts";
  *
  * @param waits Which tasks do; never the slices that time a job.
  */
-export async function gatedWorker(stage: Stage, owner: number, { work = {}, ...config } = {}, waits = (_task) => true) {
+export async function gatedWorker(
+  stage: Stage,
+  owner: number,
+  { work = {}, ...config } = {},
+  waits = (_task) => true,
+  modules = {},
+) {
   const { promise: released, resolve: release } = Promise.withResolvers<void>();
   const waiting = new Set();
   const execute = (honest) => async (task, signal) => {
@@ -29,7 +35,7 @@ export async function gatedWorker(stage: Stage, owner: number, { work = {}, ...c
     log: createLog("silent"),
     config: { ...config, work: { cores: 1, short_batch_seconds: 0, ...work } },
   };
-  const worker = await createWorker(options, { execute });
+  const worker = await createWorker(options, { ...modules, execute });
   await worker.start();
   return { worker, waiting, release, [Symbol.asyncDispose]: () => worker.stop() };
 }

@@ -61,7 +61,8 @@ function claiming(
     runner: { run: async () => undefined, resume: async () => undefined, failed: () => undefined },
     committer: { claim },
     lateClaims: { send: async () => undefined },
-    windDown: { isFinishing: false, keeps: () => false },
+    windDown: { keeps: () => false },
+    isStopping: () => false,
     claims: { add: () => undefined },
     stateCheck: { confirms: () => true, takeUp: () => undefined },
   } as never);

@@ -10,6 +10,11 @@ export interface Call {
   readonly body?: readonly unknown[];
 }
 
+const DAEMON = {
+  destination: "org.freedesktop.DBus",
+  path: "/org/freedesktop/DBus",
+  interface: "org.freedesktop.DBus",
+};
 const TIMEOUT_MS = 2000;
 /** Time for which a bus that cannot be reached is left alone. */
 const ABSENT_MS = 3_000;
@@ -21,6 +26,8 @@ export class Bus {
   /** Ends the calls that wait for an answer. */
   readonly #waiting = new Set<() => void>();
   #absentUntil = 0;
+  /** The connection on which a signal is listened for. */
+  #listening: MessageBus | undefined;
 
   constructor(address: string) {
     this.#address = address;
@@ -54,6 +61,17 @@ export class Bus {
       ...{ signature: "s", body: [named] },
     });
     return all && new Map(all.map(([name, [, [value]]]) => [name, value]));
+  }
+
+  /** Listens for one signal until the connection ends. A further call does nothing, unless that has happened. */
+  async listen({ destination, path, interface: named, member }: Call, onSignal: () => void): Promise<void> {
+    if (this.#bus !== undefined && this.#bus === this.#listening) return;
+    const rule = `type='signal',sender='${destination}',path='${path}',interface='${named}',member='${member}'`;
+    await this.call({ ...DAEMON, member: "AddMatch", signature: "s", body: [rule] });
+    this.#listening = this.#bus;
+    this.#bus?.connection.on("message", (message: Partial<Call>) => {
+      if (message.interface === named && message.member === member) onSignal();
+    });
   }
 
   close(): void {

@@ -2,7 +2,11 @@ import type { Presence, PresenceSource } from "../reading.ts";
 import type { Bus } from "./bus.ts";
 
 const LOGIND = { destination: "org.freedesktop.login1" } as const;
-const MANAGER = { ...LOGIND, path: "/org/freedesktop/login1", interface: "org.freedesktop.login1.Manager" } as const;
+export const MANAGER = {
+  ...LOGIND,
+  path: "/org/freedesktop/login1",
+  interface: "org.freedesktop.login1.Manager",
+} as const;
 const SESSION = { ...LOGIND, interface: "org.freedesktop.login1.Session" } as const;
 const GRAPHICAL = ["x11", "wayland", "mir"];
 

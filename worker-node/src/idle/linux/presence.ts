@@ -9,6 +9,7 @@ import { WaylandSource } from "./wayland.ts";
 import { X11Source } from "./x11.ts";
 
 type Env = Readonly<Record<string, string | undefined>>;
+type Terminals = Pick<TerminalsSource, "read">;
 
 const SYSTEM_BUS = "unix:path=/run/dbus/system_bus_socket";
 /** Files that tell that this is a container: it does not see who uses the machine. */
@@ -19,18 +20,23 @@ export class LinuxPresence implements PresenceSource {
   readonly #displays: readonly PresenceSource[];
   readonly #displayName: string;
   readonly #sessions: LogindSource;
-  readonly #terminals = new TerminalsSource();
+  readonly #terminals: Terminals;
   /** Whether displays that cannot be asked stay out of sight. */
   readonly #isBlind: () => boolean;
   /** Whether the login manager has ever answered: not every machine has one. */
   #hasManager = false;
   #unseen: readonly string[] = [];
 
-  constructor(env: Env = process.env, isBlind: () => boolean = hidesDisplays) {
+  constructor(
+    env: Env = process.env,
+    isBlind: () => boolean = hidesDisplays,
+    terminals: Terminals = new TerminalsSource(),
+  ) {
     this.#displays = displaysOf(env);
     this.#displayName = `the display ${env.WAYLAND_DISPLAY || env.DISPLAY}`;
     this.#isBlind = isBlind;
-    this.#sessions = new LogindSource(new Bus(env.DBUS_SYSTEM_BUS_ADDRESS ?? SYSTEM_BUS));
+    this.#sessions = new LogindSource(systemBus(env));
+    this.#terminals = terminals;
   }
 
   get unseen(): readonly string[] {
@@ -57,12 +63,17 @@ export class LinuxPresence implements PresenceSource {
   }
 }
 
+export const systemBus = (env: Env): Bus => new Bus(env.DBUS_SYSTEM_BUS_ADDRESS ?? SYSTEM_BUS);
+
+export const sessionBus = (env: Env): Bus =>
+  new Bus(env.DBUS_SESSION_BUS_ADDRESS ?? `unix:path=${join(env.XDG_RUNTIME_DIR ?? "/run/user/0", "bus")}`);
+
 /** Whoever can be asked about this user's display, the best first; nobody if there is none. */
 function displaysOf(env: Env): readonly PresenceSource[] {
   const { WAYLAND_DISPLAY: wayland, DISPLAY: x11, XDG_RUNTIME_DIR: runtime = "/run/user/0" } = env;
   if (wayland) {
     // An X server beside a compositor hears only what is typed into its own windows.
-    const session = new Bus(env.DBUS_SESSION_BUS_ADDRESS ?? `unix:path=${join(runtime, "bus")}`);
+    const session = sessionBus(env);
     return [new WaylandSource(join(wayland.startsWith("/") ? "" : runtime, wayland)), new MutterSource(session)];
   }
   // One that a remote login brought along is not of this machine.

@@ -122,7 +122,11 @@ export class Leases extends Component<LeasesParts> implements Service {
 
   async stop(): Promise<void> {
     clearInterval(this.#timer);
-    const signal = AbortSignal.timeout(STOP_MS);
+    await this.release(AbortSignal.timeout(STOP_MS));
+  }
+
+  /** Gives back the leases of all unfinished batches. */
+  async release(signal: AbortSignal): Promise<void> {
     await Promise.allSettled([...this.#jobs.values()].map((leases) => leases.release(signal)));
   }
 

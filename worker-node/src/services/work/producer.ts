@@ -34,7 +34,8 @@ interface ProducerParts
   readonly committer: Committer;
   readonly claims: Pick<NotedClaims, "add">;
   readonly stateCheck: Pick<StateCheck, "confirms" | "takeUp">;
-  readonly windDown: Pick<WindDown, "isFinishing" | "keeps">;
+  readonly windDown: Pick<WindDown, "keeps">;
+  readonly isStopping: () => boolean;
 }
 
 /** Takes batches on, and has them worked on until there is a result. */
@@ -108,7 +109,7 @@ export class Producer extends Component<ProducerParts> implements Service {
       const held = account.for(job.spec);
       if (held !== undefined) this.#adopt(job, held.self);
     }
-    if (this.#draining || this.#waiting || gate.hold !== undefined || this.parts.windDown.isFinishing) return;
+    if (this.#draining || this.#waiting || gate.hold !== undefined || this.parts.isStopping()) return;
     await this.parts.lateClaims.send();
     const open = (await jobs.candidates()).filter(({ prepared }) => !this.parts.seals?.withholds(prepared.job));
     const staked = shares.admit(open).flatMap((prepared) => {

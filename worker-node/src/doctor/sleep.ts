@@ -1,0 +1,37 @@
+import { duration } from "@conun/cli-kit";
+import type { Config } from "../config/schema.ts";
+import { machinePower } from "../sleep/machine-power.ts";
+import type { SleepBlocker } from "../sleep/power.ts";
+import { type Check, type CheckResult, ok, warn } from "./check.ts";
+
+const ON_WINDOWS = warn(
+  "sleep",
+  "the worker cannot keep Windows awake",
+  "Turn off sleep on mains power (powercfg /change standby-timeout-ac 0), then set run.keep_awake = false.",
+);
+
+/** When this machine falls asleep, and whether the worker can prevent that. */
+export function sleepCheck({ run }: Pick<Config, "run">, { blocker } = machinePower.open()): Check {
+  return {
+    name: "sleep",
+    run: async () => {
+      if (blocker !== undefined) return [await judge(blocker, run.keep_awake).finally(() => blocker.close())];
+      return process.platform === "win32" && run.keep_awake ? [ON_WINDOWS] : [];
+    },
+  };
+}
+
+async function judge(blocker: SleepBlocker, keepsAwake: boolean): Promise<CheckResult> {
+  const [first] = (await blocker.timers()).toSorted((a, b) => a.seconds - b.seconds);
+  const timer =
+    first === undefined
+      ? "no sleep timer was found"
+      : `${first.owner} suspends this machine after ${duration(first.seconds)} without use`;
+  if (!keepsAwake) return ok("sleep", `${timer}; run.keep_awake is off`);
+  const lock = blocker.block();
+  const isHeld = await lock.granted;
+  lock.release();
+  if (isHeld) return ok("sleep", `${timer}; the worker keeps it awake while it has work, on mains power`);
+  const detail = `${timer}; the worker cannot keep it awake (${await lock.ended})`;
+  return first === undefined ? ok("sleep", detail) : warn("sleep", detail, blocker.hint);
+}
