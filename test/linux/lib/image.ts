@@ -9,6 +9,7 @@ const SUITE = process.env.CONUN_TEST_DEBIAN ?? "trixie";
 const PACKAGES = [
   "linux-image-cloud-amd64,systemd-sysv,udev,dbus,libpam-systemd,polkitd,openssh-server,sudo,adduser,procps",
   "podman,crun,uidmap,dbus-user-session,nfs-kernel-server,netbase,libatomic1",
+  "libglib2.0-bin,gnome-settings-daemon-common,gsettings-desktop-schemas,network-manager",
 ].join();
 
 /** `ada` is an ordinary account, and `ldap` has no subordinate ids. */
@@ -22,7 +23,7 @@ printf 'AuthorizedKeysFile /mnt/key.pub\\nStrictModes no\\n' >/etc/ssh/sshd_conf
 useradd -m ada
 useradd -m -K SUB_UID_COUNT=0 -K SUB_GID_COUNT=0 ldap
 systemctl enable systemd-networkd
-systemctl disable nfs-server
+systemctl disable nfs-server NetworkManager
 systemctl mask apt-daily.timer apt-daily-upgrade.timer`;
 
 /** Writes a file system with a folder's content. */

@@ -1,8 +1,10 @@
+import { LOCK_HOLDER, LOCK_REASONS } from "../../sleep/linux/logind.ts";
 import { SYSTEM } from "./systemd-unit.ts";
 
 /**
- * A script that gives the system worker's account the systemd session that rootless containers need (`add`), or takes
- * it away (`remove`). `service install --system` and the Debian package both run it.
+ * A script that gives the system worker's account the systemd session that rootless containers need, a low priority,
+ * and the means to handle sleep (`add`), or takes them away (`remove`). `service install --system` and the Debian
+ * package both run it.
  */
 export const SESSION_SCRIPT: string = `#!/bin/sh
 set -eu
@@ -10,7 +12,10 @@ umask 022
 uid=$(id -u ${SYSTEM.user})
 units=/etc/systemd/system
 linger=/var/lib/systemd/linger
+rule=/etc/polkit-1/rules.d/50-conun.rules
+hook=/etc/NetworkManager/dispatcher.d/pre-down.d/conun
 if [ "$1" = remove ]; then
+  rm -f "$rule" "$hook"
   for unit in conun-worker.service "user@$uid.service" "user-$uid.slice"; do
     rm -f "$units/$unit.d/conun.conf"
     rmdir "$units/$unit.d" 2> /dev/null || true
@@ -33,6 +38,12 @@ extend conun-worker.service << END
 Wants=user@$uid.service
 After=user@$uid.service
 PartOf=user@$uid.service
+
+[Service]
+# A weight counts only within a slice. This one yields to the other users' slices, and holds the containers too,
+# which must not starve the worker.
+Slice=user-$uid.slice
+CPUWeight=100
 END
 extend "user@$uid.service" << END
 [Service]
@@ -43,6 +54,27 @@ extend "user-$uid.slice" << END
 CPUWeight=1
 IOWeight=1
 END
+if [ -d "\${rule%/*}" ]; then
+  cat > "$rule" << END
+// The CONUN worker keeps the machine awake while it computes. polkit allows that only to local logins by default.
+polkit.addRule(function (action, subject) {
+  if (action.id == "org.freedesktop.login1.inhibit-block-sleep" && subject.user == "${SYSTEM.user}") return polkit.Result.YES;
+});
+END
+fi
+if [ -d "\${hook%/*}" ]; then
+  cat > "$hook" << 'END'
+#!/bin/sh
+# NetworkManager disconnects as soon as a suspend is announced. This makes it wait until the CONUN worker has given
+# its tasks up, which takes no longer than logind's InhibitDelayMaxSec.
+logind() { busctl "$1" org.freedesktop.login1 /org/freedesktop/login1 org.freedesktop.login1.Manager "$2"; }
+while logind get-property PreparingForSleep | grep -q true &&
+  logind call ListInhibitors | grep -qF '"${LOCK_HOLDER}" "${LOCK_REASONS.delay}"'; do
+  sleep 0.2
+done
+END
+  chmod 755 "$hook"
+fi
 mkdir -p "$linger"
 touch "$linger/${SYSTEM.user}"
 if [ -d /run/systemd/system ]; then
