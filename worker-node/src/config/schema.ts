@@ -106,8 +106,8 @@ export const configSchema = z
         /** `auto`: maximum CPU temperature in degrees Celsius, if a sensor is available. */
         max_temperature: positive.default(90),
         /**
-         * Keep the machine from falling asleep while it computes or has results to defend, on mains power (Linux and
-         * macOS). A fleet node follows its own setting, not its group's.
+         * Keep the machine from falling asleep while it computes or has results to defend, on mains power. A
+         * fleet node follows its own setting, not its group's.
          */
         keep_awake: flag.default(true),
       })

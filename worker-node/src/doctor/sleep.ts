@@ -4,20 +4,11 @@ import { machinePower } from "../sleep/machine-power.ts";
 import type { SleepBlocker } from "../sleep/power.ts";
 import { type Check, type CheckResult, ok, warn } from "./check.ts";
 
-const ON_WINDOWS = warn(
-  "sleep",
-  "the worker cannot keep Windows awake",
-  "Turn off sleep on mains power (powercfg /change standby-timeout-ac 0), then set run.keep_awake = false.",
-);
-
 /** When this machine falls asleep, and whether the worker can prevent that. */
 export function sleepCheck({ run }: Pick<Config, "run">, { blocker } = machinePower.open()): Check {
   return {
     name: "sleep",
-    run: async () => {
-      if (blocker !== undefined) return [await judge(blocker, run.keep_awake).finally(() => blocker.close())];
-      return process.platform === "win32" && run.keep_awake ? [ON_WINDOWS] : [];
-    },
+    run: async () => (blocker ? [await judge(blocker, run.keep_awake).finally(() => blocker.close())] : []),
   };
 }
 

@@ -11,12 +11,12 @@ export interface Inhibitor {
 }
 
 /**
- * Takes a lock through a program that holds it while another command runs, such as `systemd-inhibit` or `caffeinate`.
- * That command is `cat`: its echo shows that the lock is held, and it ends with its input, even if the worker is killed.
+ * Takes a lock through a command that holds it while it echoes its input, such as `systemd-inhibit cat`. The echo shows
+ * that the lock is held, and the command ends with its input, even if the worker is killed.
  */
 export function inhibitWith([program, ...args]: Words): Inhibitor {
-  // Without a terminal, it neither asks for a password nor gets the worker's Ctrl-C.
-  const child = spawn(program, [...args, "cat"], { detached: true });
+  // Without a terminal, it neither asks for a password nor gets the worker's Ctrl-C. PowerShell needs a console.
+  const child = spawn(program, args, { detached: process.platform !== "win32", windowsHide: true });
   const granted = Promise.withResolvers<boolean>();
   const ended = Promise.withResolvers<string>();
   let complaint = "";

@@ -7,7 +7,7 @@ import type { SleepBlocker, SleepTimer } from "./power.ts";
 export const MAC_BLOCKER: SleepBlocker = {
   hint: "Turn off automatic sleep in System Settings.",
   mayBlock: async () => usesBattery((await ask(["/usr/bin/pmset", "-g", "batt"])).out) !== true,
-  block: () => inhibitWith(["/usr/bin/caffeinate", "-i"]),
+  block: () => inhibitWith(["/usr/bin/caffeinate", "-i", "cat"]),
   timers: async () => macTimers((await ask(["/usr/bin/pmset", "-g", "custom"])).out),
   close: () => undefined,
 };

@@ -3,15 +3,16 @@ import { parseConfig } from "../../src/config/load.ts";
 import { sleepCheck } from "../../src/doctor/sleep.ts";
 import { inhibitWith } from "../../src/sleep/inhibitor.ts";
 import { macTimers } from "../../src/sleep/macos.ts";
+import { windowsTimers } from "../../src/sleep/windows.ts";
 import { CountingBlocker } from "../lib/sleep.ts";
 
 describe("a lock that another program holds", () => {
   it("lasts until it is released", async () => {
-    const lock = inhibitWith(["env"]);
+    const lock = inhibitWith(["cat"]);
     expect(await lock.granted).to.equal(true);
     expect(await Promise.race([lock.ended, "held"])).to.equal("held");
     lock.release();
-    expect(await lock.ended).to.equal("env has ended");
+    expect(await lock.ended).to.equal("cat has ended");
   });
 
   it("says why it was refused, also if the program is missing", async () => {
@@ -56,5 +57,14 @@ describe("doctor: the sleep timer", () => {
     expect(macTimers(section("Battery", 1) + section("AC", 20))).to.deep.equal([{ owner: "macOS", seconds: 1200 }]);
     expect(macTimers(section("AC", 0) + section("Battery", 1))).to.deep.equal([]);
     expect(macTimers("")).to.deep.equal([]);
+  });
+
+  it("is that for mains power on Windows, in any language", () => {
+    const printed = (mains) =>
+      `GUID 별칭: STANDBYIDLE\r\n  가능한 최대 설정: 0xffffffff\r\n  가능한 설정 증가: 0x00000001\r\n` +
+      `현재 AC 전원 설정 색인: ${mains}\r\n현재 DC 전원 설정 색인: 0x00000384\r\n`;
+    expect(windowsTimers(printed("0x00000708"))).to.deep.equal([{ owner: "Windows", seconds: 1800 }]);
+    expect(windowsTimers(printed("0x00000000"))).to.deep.equal([]);
+    expect(windowsTimers("")).to.deep.equal([]);
   });
 });

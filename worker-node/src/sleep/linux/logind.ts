@@ -17,4 +17,5 @@ export const inhibitSleep = (mode: keyof typeof LOCK_REASONS): Inhibitor =>
     `--mode=${mode}`,
     `--who=${LOCK_HOLDER}`,
     `--why=${LOCK_REASONS[mode]}`,
+    "cat",
   ]);
