@@ -2,6 +2,7 @@ import { setTimeout as sleep } from "node:timers/promises";
 import { con } from "@conun/sdk";
 import { isProvable } from "@conun/sdk/protocol";
 import { expect } from "chai";
+import { suspendMachine } from "../lib/simulation/power.ts";
 import { outputOf } from "../lib/simulation/waiting-program.ts";
 import { until } from "../lib/until.ts";
 import { LeaseLab, PUBLIC, WRONG_OUTPUT } from "./lease-lab.ts";
@@ -178,6 +179,16 @@ describe("a task stream in a trusted lab", function () {
       const run = await lab.stream();
       await run.round(4, 1);
       await Promise.all([run.round(4, 3), sleep(1_500).then(() => lab.staff("ada"))]);
+      await run.expectOnce({ repeats: 4 });
+    });
+
+    it("moves the running tasks of a machine that goes to sleep, before its silence is noticed", async () => {
+      const run = await lab.stream();
+      await run.round(4, 1);
+      const round = run.round(4, 6);
+      await until("bob computes", () => lab.running("bob") > 0);
+      const wake = await suspendMachine("bob");
+      expect(await Promise.race([round.then(() => "done"), sleep(20_000, "waiting")]).finally(wake)).to.equal("done");
       await run.expectOnce({ repeats: 4 });
     });
   });

@@ -294,7 +294,7 @@ export function compose({
     ...{ ...shared, loop },
     saveTasks: (signal) => checkpoints.saveAll(signal),
     releaseLeases: (signal) => leases.release(signal),
-    isPublishing: () => duties.active,
+    isPublishing: () => duties.active || streams.isBusy,
   });
   const isStopping = (): boolean => reporter.state === "draining" || windDown.isFinishing || handOver.isSuspending;
   const checkpoints = new Checkpoints({ ...shared, containers, hasAny: (job) => leases.hasCheckpoints(job) });
@@ -330,7 +330,16 @@ export function compose({
   const windDown = new WindDown({ ...shared, containers, preparer });
   const lateClaims = new LateClaims({ ...shared, batches, claims, committer, leases, preparer, profit });
   const seals = new Seals({ ...shared, batches, leases, runner });
-  const streams: Streams = new Streams({ ...shared, isStopping, jobs, leases, reservations, seals, soundness });
+  const streams: Streams = new Streams({
+    ...shared,
+    handOver,
+    isStopping,
+    jobs,
+    leases,
+    reservations,
+    seals,
+    soundness,
+  });
   const producer = new Producer({
     ...shared,
     seals,

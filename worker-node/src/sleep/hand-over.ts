@@ -15,7 +15,7 @@ interface HandOverParts extends Pick<Shared, "config" | "drafts" | "log" | "sign
   /** Saves what the running tasks need to go on elsewhere. Their batches are dropped when it ends, or its signal fires. */
   readonly saveTasks: (signal: AbortSignal) => Promise<void>;
   readonly releaseLeases: (signal: AbortSignal) => Promise<void>;
-  /** Whether a transaction or an upload for a finished batch is under way. */
+  /** Whether a transaction or an upload for a finished batch is under way, or a stream has not been told yet. */
   readonly isPublishing: () => boolean;
 }
 

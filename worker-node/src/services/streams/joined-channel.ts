@@ -13,6 +13,7 @@ import { encodeOutputsBundle } from "@conun/sdk/storage";
 import type { Signer } from "ethers";
 import { Component } from "../../component.ts";
 import { type Outcome, taskKey, taskOf } from "../../runtime/execute.ts";
+import type { HandOver } from "../../sleep/hand-over.ts";
 import type { JobView } from "../../strategy/view.ts";
 import type { Shared } from "../service.ts";
 import type { PreparedJob } from "../work/preparer.ts";
@@ -34,6 +35,7 @@ export type Basis = Pick<PreparedJob, "job" | "material" | "needs">;
 export interface JoinedChannelParts
   extends Pick<Shared, "account" | "client" | "computer" | "gate" | "library" | "log" | "wake"> {
   readonly channel: string;
+  readonly handOver: Pick<HandOver, "isSuspending">;
   /** The job that has announced it. */
   readonly job: JobView;
   /** How many more tasks would start at once; undefined if this worker takes none. */
@@ -70,6 +72,11 @@ export class JoinedChannel extends Component<JoinedChannelParts> {
     return this.#left.signal.aborted;
   }
 
+  /** Whether a task is unfinished, or a report on its way. */
+  get isBusy(): boolean {
+    return this.runs.unfinished > 0 || this.#isReporting;
+  }
+
   async listen(): Promise<void> {
     const requester = this.parts.job.spec.requester.toLowerCase();
     const messages = this.#link.receive(ordersSchema, (sender) => sender === requester, this.#left.signal);
@@ -101,7 +108,8 @@ export class JoinedChannel extends Component<JoinedChannelParts> {
   }
 
   round(): void {
-    if (this.runs.expire(this.parts.gate.hold !== undefined)) this.#reportAt = 0;
+    const { gate, handOver } = this.parts;
+    if (this.runs.expire(gate.hold !== undefined || handOver.isSuspending)) this.#reportAt = 0;
     const isOver = this.#isEnded || !this.runs.hasCredit || steadyNow() > this.heardAt + IDLE_MS;
     if (isOver && this.runs.numbers.length === 0) this.leave();
     else if (steadyNow() >= this.#reportAt || this.#offer().room !== this.#toldRoom) void this.#report();

@@ -46,6 +46,10 @@ export class Streams extends Component<StreamsParts> implements Service {
     return this.#channels.values().some(({ runs }) => runs.numbers.length > 0);
   }
 
+  get isBusy(): boolean {
+    return this.#channels.values().some(({ isBusy }) => isBusy);
+  }
+
   async round(): Promise<void> {
     const { jobs, market, seals } = this.parts;
     if (this.#mayJoin) for (const job of market.jobs) if (!this.#channelIds.has(job)) this.#join(job);
