@@ -417,7 +417,7 @@ export function compose({
     isLocal: modules.isLocal === true,
   });
   const heartbeats = new Heartbeats({ ...shared, ownReport, pools });
-  const blocker = config.run.keep_awake ? modules.power?.blocker : undefined;
+  const blocker = config.run.keep_awake === false ? undefined : modules.power?.blocker;
   const keepAwake = blocker && new KeepAwake({ blocker, isNeeded: () => needsMachine(reporter.status()), log });
   const treasurer = new Treasurer(shared);
   const rewardClaims = new RewardClaims(shared);

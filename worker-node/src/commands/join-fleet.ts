@@ -22,7 +22,7 @@ export function surroundingsOf({ loaded, out }: CommandContext): Surroundings {
   const power = machinePower.open();
   return {
     machine: thisMachine,
-    power: loaded.config.run.keep_awake ? power : { ...power, blocker: undefined },
+    power: loaded.config.run.keep_awake === false ? { ...power, blocker: undefined } : power,
     stateDir: loaded.stateDir,
     log: createLog(out.format === "json" ? loaded.config.log.level : "silent"),
     openPool: (options) => createPool({ ...options, idleMs: IDLE_MS }),

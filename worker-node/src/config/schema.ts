@@ -107,9 +107,9 @@ export const configSchema = z
         max_temperature: positive.default(90),
         /**
          * Keep the machine from falling asleep while it computes or has results to defend, on mains power. A
-         * fleet node follows its own setting, not its group's.
+         * fleet node follows its own setting, not its group's. Default: `true`.
          */
-        keep_awake: flag.default(true),
+        keep_awake: flag.optional(),
       })
       .prefault({}),
     work: z

@@ -8,7 +8,7 @@ import { type Check, type CheckResult, ok, warn } from "./check.ts";
 export function sleepCheck({ run }: Pick<Config, "run">, { blocker } = machinePower.open()): Check {
   return {
     name: "sleep",
-    run: async () => (blocker ? [await judge(blocker, run.keep_awake).finally(() => blocker.close())] : []),
+    run: async () => (blocker ? [await judge(blocker, run.keep_awake ?? true).finally(() => blocker.close())] : []),
   };
 }
 
