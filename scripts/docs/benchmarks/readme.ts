@@ -26,7 +26,7 @@ const HEADLINES: readonly (readonly [measurement: string, benchmark: string, res
   [
     "128 tasks that wait 20 s, on 32 threads, with real validators",
     "scale",
-    "{speedup_32_validators}× one thread in the saved run, 15× to 20× in four others (Dask: {dask_32}×)",
+    "{speedup_32_validators}× one thread in the saved run, 15× to 22× in others (Dask: {dask_32}×)",
   ],
   [
     "1,000 tasks that wait 20 s, on 128 threads, on a virtual clock",
