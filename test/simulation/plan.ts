@@ -35,6 +35,8 @@ export interface WorkerPlan {
   /** It does not read the directory, and so claims its batches as workers of older releases do. */
   readonly ignoresTrust?: boolean;
   readonly misbehaviour?: (typeof MISBEHAVIOURS)[number];
+  /** Lines of its configuration's `containers` table, which then allows all users. */
+  readonly containers?: readonly string[];
 }
 
 export interface JobPlan {

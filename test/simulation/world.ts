@@ -64,11 +64,11 @@ export class World {
     await market.workplace.setUp(async () => {
       await createPool(observer.client, { name: "lab" });
       if (plan.isTrusted) await this.#declareTrust();
-      for (const worker of plan.workers) await this.#hire(worker);
       for (const { user } of plan.jobs) {
         const network = { market, observer, storage: this.storage, rpc: await this.#connect(user) };
         this.users.set(user, await User.create(network, user));
       }
+      for (const worker of plan.workers) await this.#hire(worker);
     });
     await Promise.all(this.workers.values().map((worker) => worker.start()));
     await waitForPoolWorkers(observer.client, POOL, this.workers.size, this.signal);
@@ -130,8 +130,10 @@ export class World {
     };
   }
 
-  async #hire({ name, cores, ignoresTrust, misbehaviour: fault }: WorkerPlan): Promise<void> {
-    const config = { work: [`cores = ${cores}`] };
+  async #hire({ name, cores, ignoresTrust, misbehaviour: fault, containers }: WorkerPlan): Promise<void> {
+    const requesters = JSON.stringify([...this.users.values()].map(({ key }) => key.address));
+    const allowed = containers && { containers: [...containers, `requesters = ${requesters}`] };
+    const config = { work: [`cores = ${cores}`], ...allowed };
     const rpc = await this.#connect(name, ignoresTrust);
     const worker = await this.market.hire({ name, fault, rpc, proofs: STAKE, config });
     await addPoolMember(this.observer.client, { pool: POOL, owner: worker.owner });
