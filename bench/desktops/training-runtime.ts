@@ -98,13 +98,17 @@ export class TrainingRuntime {
       await this.#compute(ahead, signal);
       const listed = [...(await listFolder(folder))].map((one) => entryOf(roots, "/checkpoint", ...one));
       const entries = (await Promise.all(listed)) as CopyEntry[];
-      await checkpoint.draft({ seconds, entries, stdoutBytes: stdout.bytes, earlierBytes: 0, warnings: [] }, roots, stdout);
+      await checkpoint.draft(
+        { seconds, entries, stdoutBytes: stdout.bytes, earlierBytes: 0, warnings: [] },
+        roots,
+        stdout,
+      );
       await checkpoint.keepDraft();
     }
     await checkpoint.remove(false);
     this.#tally.finished.add(name);
     const steps = BigInt(Math.round(seconds * CONTAINER_STEPS_PER_SECOND));
-    return { kind: "halted", code: 0, output: stdout.start, steps, seconds };
+    return { kind: "halted", code: 0, output: stdout.start, log: new Uint8Array(), steps, seconds };
   }
 
   #compute(seconds: number, signal: AbortSignal | undefined): Promise<void> {

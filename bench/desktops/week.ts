@@ -14,7 +14,7 @@ export interface WeekResult {
 const hours = (seconds: number): string => `${(seconds / 3600).toFixed(1)} h`;
 
 export async function weekRows(context: BenchContext): Promise<Row[]> {
-  const main = new URL("./week-main.ts", import.meta.url);
+  const main = new URL("../../test/simulation/desktop-week.ts", import.meta.url);
   const { seconds, computedSeconds, starts } = await runIsolated<WeekResult>(main, {}, context);
   const ideal = idealSeconds();
   const lostSeconds = computedSeconds - WEEK.tasks * WEEK.taskSeconds;

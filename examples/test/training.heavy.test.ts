@@ -33,7 +33,9 @@ describeWithEngines("the training example", function () {
     await laptop.run(`conun job get ${jobId} --early --out moved`);
     await laptop.run(`${command} --name undisturbed --yes --early --out undisturbed`);
 
-    const [moved, undisturbed] = ["moved", "undisturbed"].map((run) => readFileSync(path(run, "0.out", "stdout"), "utf8"));
+    const [moved, undisturbed] = ["moved", "undisturbed"].map((run) =>
+      readFileSync(path(run, "0.out", "stdout"), "utf8"),
+    );
     expect(undisturbed.match(/^epoch \d+ loss 0\.\d+$/gm)).to.have.length(EPOCHS);
     expect(moved).to.equal(undisturbed);
     const weightsOf = async (run) =>

@@ -139,6 +139,20 @@ export const JOBS: Benchmarks = {
       "log_delay_s",
     ],
   },
+  desktops: {
+    title: "Trainings on desktops that come and go",
+    about: [
+      "The week has 20 tasks of 30 hours on ten desktops of two threads, in a trusted lab whose requester is away. Each desktop is in use for eight hours a day, starting an hour after the previous one, and its worker waits three more minutes. One loses its power every evening until its owner comes. The ideal time shares all idle threads perfectly, and moves tasks at no cost.",
+      "Workers, storage and contracts are real, on the virtual clock, and the tasks wait instead of running in containers. A task needs 30 s to start and saves every ten minutes. The real code copies, uploads and restores its state, which has a few bytes. Every result must have each epoch once.",
+      "The overhead is that of a real Python task in a lab on one machine, which writes 100 MB after each of twelve epochs: to `/checkpoint`, or to `/tmp`, which is neither copied nor uploaded. It is the ratio of the medians of three runs, by the task's own wall clock.",
+    ].join("\n\n"),
+    labels: {
+      week_over_ideal: "A week of trainings: time, compared with the ideal",
+      lost_work_share: "Share of that computing which was repeated",
+      checkpoint_overhead: "A task with 100 MB of state: time, compared with no copies",
+    },
+    defaults: ["week_over_ideal", "lost_work_share", "checkpoint_overhead"],
+  },
   data: {
     title: "Large files, reruns and images",
     about: [

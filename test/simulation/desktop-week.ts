@@ -1,19 +1,19 @@
-// Real workers, storage and contracts on the virtual clock, with a requester that only posts the job and fetches its results.
+// The week of `bench desktops`: real workers, storage and contracts on the virtual clock, and a requester who is away.
 import { readdirSync, readFileSync } from "node:fs";
 import { setTimeout as sleep } from "node:timers/promises";
 import { con } from "@conun/sdk";
 import { ContainerRuntime } from "@conun/sdk/node";
-import { POOL } from "../../test/guarantees/lib/network.ts";
-import type { User } from "../../test/guarantees/lib/user.ts";
-import { testImage } from "../../test/lib/podman.ts";
-import { setStride } from "../../test/lib/simulation/clock.ts";
-import { startSimulation } from "../../test/lib/simulation/simulation.ts";
-import type { WorkerProcess } from "../../test/lib/worker.ts";
-import { World } from "../../test/simulation/world.ts";
-import { report, useScratchFolder } from "../lib/isolated.ts";
-import { type DesktopState, idealSeconds, stateForWorker, WEEK } from "./schedule.ts";
-import { EPOCH_SECONDS, type Tally, TrainingRuntime } from "./training-runtime.ts";
-import type { WeekResult } from "./week.ts";
+import { type DesktopState, idealSeconds, stateForWorker, WEEK } from "../../bench/desktops/schedule.ts";
+import { EPOCH_SECONDS, type Tally, TrainingRuntime } from "../../bench/desktops/training-runtime.ts";
+import type { WeekResult } from "../../bench/desktops/week.ts";
+import { report, useScratchFolder } from "../../bench/lib/isolated.ts";
+import { POOL } from "../guarantees/lib/network.ts";
+import type { User } from "../guarantees/lib/user.ts";
+import { testImage } from "../lib/podman.ts";
+import { setStride } from "../lib/simulation/clock.ts";
+import { startSimulation } from "../lib/simulation/simulation.ts";
+import type { WorkerProcess } from "../lib/worker.ts";
+import { World } from "./world.ts";
 
 /** While nothing happens, the clock runs through one of so many seconds. */
 const STRIDE = 10;
@@ -55,7 +55,9 @@ async function liveThroughWeek(workers: readonly WorkerProcess[], tally: Tally):
     const now = `${states}; ${tally.starts} starts, ${tally.finished.size} finished`;
     if (now !== situation) {
       [situation, changedAt] = [now, seconds];
-      process.stderr.write(`${(seconds / 3600).toFixed(2)} h: ${now}, ${Math.round(tally.computedSeconds / 3600)} h computed\n`);
+      process.stderr.write(
+        `${(seconds / 3600).toFixed(2)} h: ${now}, ${Math.round(tally.computedSeconds / 3600)} h computed\n`,
+      );
     }
     setStride(seconds < changedAt + LIVELY_SECONDS ? 1 : STRIDE);
     await sleep(1000);
