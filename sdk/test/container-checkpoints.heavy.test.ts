@@ -118,9 +118,9 @@ print("saved at", step)`;
 def leave(*_): save(); sys.exit(0)
 signal.signal(signal.SIGUSR1, leave)
 print("resumed" if resumes else "begun")
-if not resumes: open("/tmp/.conun-notify", "w"); time.sleep(600)`;
+if not resumes: open("/tmp/.conun-notify", "w"); open("/tmp/leaving", "w"); time.sleep(600)`;
     const running = run(code, { key: "leaves" });
-    await reached(".conun-notify");
+    await reached("leaving");
     await runtime().askToSave();
     expect((await running).stdout).to.equal("begun\nresumed\n");
   });
