@@ -2,6 +2,7 @@ import { type HeldLease, LEASE_SECONDS, type LeaseRequest, MAILBOX_LIMITS } from
 import { expect } from "chai";
 import fc from "fast-check";
 import { GRACE_SECONDS, LeaseBook } from "../src/mailbox/lease-book.ts";
+import { LEAD_SECONDS, PATIENCE_SECONDS } from "../src/mailbox/turns.ts";
 
 const BATCHES = 6;
 const { lapse, renewal } = LEASE_SECONDS;
@@ -12,7 +13,8 @@ class Scene {
   now = 0;
   block = 0;
   claimers: string[] = [];
-  hasSaved = false;
+  /** By batch. */
+  saved: number[] = [];
   readonly #held = new Map<string, Map<number, HeldLease["state"]>>();
 
   heldBy(worker: string): Map<number, HeldLease["state"]> {
@@ -21,8 +23,13 @@ class Scene {
   }
 
   report(worker: string, wish?: Partial<LeaseRequest>) {
-    const { block, claimers, hasSaved } = this;
-    const held = [...this.heldBy(worker)].map(([batch, state]) => ({ batch, state, seconds: 0, hasSaved }));
+    const { block, claimers, saved } = this;
+    const held = [...this.heldBy(worker)].map(([batch, state]) => ({
+      batch,
+      state,
+      seconds: 0,
+      savedSeconds: saved[batch],
+    }));
     const request: LeaseRequest = wish && { count: 1, free: [[0, 1]], block, repeats: false, ...wish };
     const answer = this.book.exchange(worker, { block, held, claimers, request }, this.now);
     for (const batch of answer.granted) this.heldBy(worker).set(batch, "running");
@@ -40,6 +47,38 @@ class Scene {
 }
 
 describe("a lease book", () => {
+  describe("with a checkpointed batch whose machine is gone", () => {
+    const all = { free: [[0, 3]] };
+    let scene: Scene;
+    const turns = () => ["a", "b"].map((worker) => scene.report(worker).givesWay);
+    beforeEach(() => {
+      scene = new Scene();
+      scene.saved = [LEAD_SECONDS + 20, LEAD_SECONDS + 10, 10];
+      for (const worker of ["a", "b", "gone"]) scene.report(worker, all);
+      scene.report("gone");
+      scene.pass(PATIENCE_SECONDS - 1, "a", "b");
+    });
+
+    it("has the furthest running batch give way to it, once no idle worker has taken it", () => {
+      expect(turns()).to.eql([undefined, undefined]);
+      scene.now++;
+      expect(turns()).to.eql([0, undefined]);
+      scene.heldBy("a").set(0, "paused");
+      expect(turns()).to.eql([undefined, 1]);
+      scene.heldBy("b").clear();
+      expect(scene.report("b", all).granted).to.eql([2]);
+      scene.heldBy("a").set(0, "running");
+      scene.pass(PATIENCE_SECONDS, "a", "b");
+      expect(turns()).to.eql([undefined, undefined]);
+    });
+
+    it("stops asking for that once the batch cannot be leased", () => {
+      scene.now++;
+      scene.report("b", { free: [[0, 2]] });
+      expect(turns()).to.eql([undefined, undefined]);
+    });
+  });
+
   it("grants a preferred batch first, if it is free and funded", () => {
     const scene = new Scene();
     const ask = (worker: string, preferred: number) =>
@@ -110,7 +149,7 @@ describe("a lease book", () => {
     });
 
     it("moves it any number of times while its checkpoint advances", () => {
-      scene.hasSaved = true;
+      scene.saved = [1];
       for (const worker of ["b", "c", "d", "e"]) {
         scene.pass(lapse, worker);
         expect(scene.report(worker, {})).to.deep.include({ granted: [0], claim: [] });

@@ -23,8 +23,8 @@ export interface HeldLease {
   /** For how long the worker has had it. */
   readonly seconds: number;
   readonly state: "running" | "paused" | "finished";
-  /** Whether the worker has stored a checkpoint of it. */
-  readonly hasSaved?: boolean | undefined;
+  /** Its running time at the newest checkpoint that this worker has stored, if any. */
+  readonly savedSeconds?: number | undefined;
 }
 
 export interface LeaseRequest {
@@ -66,6 +66,8 @@ export interface LeaseAnswer {
   readonly spare: readonly number[];
   /** Held batches that must be claimed on chain now. */
   readonly claim: readonly number[];
+  /** A held batch to give up at its next checkpoint, because one that is far behind it waits. */
+  readonly givesWay?: number | undefined;
   /** Set if the service has checkpoints of the requester's tasks. */
   readonly hasCheckpoints?: boolean | undefined;
 }

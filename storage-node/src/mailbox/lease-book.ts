@@ -7,6 +7,7 @@ import {
   type LeaseRequest,
   MAILBOX_LIMITS,
 } from "@conun/sdk/internal/pools";
+import { Turns } from "./turns.ts";
 
 /** The time that all workers get to report after an outage, before anything is taken from them. */
 export const GRACE_SECONDS: number = 2 * LEASE_SECONDS.renewal;
@@ -46,6 +47,7 @@ export class LeaseBook {
   readonly #released = new Map<number, { readonly block: number; readonly until: number }>();
   readonly #lapses = new Map<number, number>();
   readonly #durations = new RecentValues();
+  readonly #turns = new Turns((batch) => this.#byBatch.get(batch) ?? []);
   readonly #opensAt: number;
   #heardAt = Number.NEGATIVE_INFINITY;
   #closingUntil = Number.NEGATIVE_INFINITY;
@@ -87,7 +89,9 @@ export class LeaseBook {
       hasOutsider || now < this.#closingUntil || (this.#lapses.get(batch) ?? 0) >= MOST_LAPSES;
     const running = [...holder.leases.values()].filter(({ finishedAt }) => finishedAt === undefined);
     const { spare = [], first = [] } = Object.groupBy(running, (one) => (this.#isSpare(one, now) ? "spare" : "first"));
-    return { ...grant, ...finished, spare: batchesOf(spare), claim: batchesOf(first.filter(mustClaim)) };
+    const leader = first.some(({ hasSaved }) => hasSaved) ? this.#turns.leader(now) : undefined;
+    const turn = leader !== undefined && holder.leases.has(leader) && { givesWay: leader };
+    return { ...grant, ...finished, ...turn, spare: batchesOf(spare), claim: batchesOf(first.filter(mustClaim)) };
   }
 
   #expire(now: number): void {
@@ -110,12 +114,14 @@ export class LeaseBook {
     for (const lease of holder.leases.values()) if (!kept.has(lease.batch)) this.#remove(holder, lease, now);
     const won: number[] = [];
     const lost: number[] = [];
-    for (const { batch, seconds, state, hasSaved = false } of held) {
+    for (const { batch, seconds, state, savedSeconds } of held) {
       const lease = holder.leases.get(batch) ?? this.#add(holder, { batch, since: now - seconds });
       lease.isPaused = state === "paused";
-      lease.hasSaved = hasSaved;
+      lease.hasSaved = savedSeconds !== undefined;
       // A task that makes progress may outlive any number of machines.
-      if (hasSaved) this.#lapses.delete(batch);
+      if (lease.hasSaved) this.#lapses.delete(batch);
+      if (state === "finished") this.#turns.forget(batch);
+      else if (savedSeconds !== undefined) this.#turns.note(batch, savedSeconds, now);
       // A worker that has restarted computes the batch again.
       if (state !== "finished") delete lease.finishedAt;
       if (state !== "finished" || lease.finishedAt !== undefined) continue;
@@ -136,7 +142,9 @@ export class LeaseBook {
     const overdueAfter = OVERDUE.factor * (this.#durations.usual ?? Number.POSITIVE_INFINITY) + OVERDUE.seconds;
     const free: number[] = [];
     const overdue: number[] = [];
-    for (const batch of candidatesOf(request)) {
+    // A batch that was claimed or stopped waits for no turn.
+    for (const batch of this.#turns.waiting()) if (!isFree(batch, request)) this.#turns.forget(batch);
+    for (const batch of candidatesOf(request, this.#turns.waiting())) {
       if (free.length > count) break;
       const released = this.#released.get(batch);
       const mayBeClaimed = released !== undefined && request.block < released.block && now < released.until;
@@ -188,9 +196,14 @@ export class LeaseBook {
 
 const batchesOf = (leases: readonly { readonly batch: number }[]): number[] => leases.map(({ batch }) => batch);
 
-function* candidatesOf({ free, preferred = -1 }: LeaseRequest): Generator<number> {
-  if (free.some(([first, end]) => first <= preferred && preferred < end)) yield preferred;
+const isFree = (batch: number, { free }: LeaseRequest): boolean =>
+  free.some(([first, end]) => first <= batch && batch < end);
+
+function* candidatesOf(request: LeaseRequest, waiting: readonly number[]): Generator<number> {
+  const { free, preferred = -1 } = request;
+  const early = new Set(isFree(preferred, request) ? [preferred, ...waiting] : waiting);
+  yield* early;
   for (const [first, end] of free) {
-    for (let batch = first; batch < end; batch++) if (batch !== preferred) yield batch;
+    for (let batch = first; batch < end; batch++) if (!early.has(batch)) yield batch;
   }
 }

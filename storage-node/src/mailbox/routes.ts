@@ -27,7 +27,7 @@ const messageSchema: z.ZodMiniType<LeaseMessage> = z.object({
       batch,
       seconds: z.number().check(z.nonnegative()),
       state: z.enum(["running", "paused", "finished"]),
-      hasSaved: z.optional(z.boolean()),
+      savedSeconds: z.optional(z.number().check(z.nonnegative())),
     }),
   ),
   claimers: limitedList(MAILBOX_LIMITS.held, z.string()),

@@ -1,5 +1,5 @@
 import { describeError } from "@conun/sdk";
-import { abortable } from "@conun/sdk/internal";
+import { abortable, steadyNow } from "@conun/sdk/internal";
 import { type CheckpointService, checkpointService, hasStoredOutput } from "@conun/sdk/internal/node";
 import { loadParties, trustedPoolIn } from "@conun/sdk/internal/pools";
 import type { Executable, Execution } from "@conun/sdk/runtimes";
@@ -16,6 +16,7 @@ import { StoredCheckpoint } from "./stored-checkpoint.ts";
 
 /** Other machines take a paused task over after this time, even if its last copy has not reached storage. */
 const HAND_OVER_MS = 120_000;
+const FRESH_MS = 60_000;
 const FREE_MS = 30_000;
 
 interface CheckpointsParts extends Pick<Shared, "client" | "directory" | "gate" | "log" | "signal"> {
@@ -58,8 +59,17 @@ export class Checkpoints extends Component<CheckpointsParts> implements Service 
     return this.#tasksOf(draft).some(({ name }) => name !== undefined);
   }
 
-  hasUploaded(draft: Draft): boolean {
-    return this.#tasksOf(draft).some(({ hasUploaded }) => hasUploaded);
+  /** The running time of a batch's tasks at the copies that this machine has uploaded; undefined without any. */
+  savedSeconds(draft: Draft): number | undefined {
+    const uploads = this.#tasksOf(draft).flatMap(({ uploaded }) => uploaded ?? []);
+    return uploads.length === 0 ? undefined : uploads.reduce((sum, { progress }) => sum + progress, 0);
+  }
+
+  /** Whether a batch would lose next to nothing if it moved now. */
+  hasJustSaved(draft: Draft): boolean {
+    const isFresh = ({ uploaded }: StoredCheckpoint): boolean =>
+      uploaded !== undefined && steadyNow() < uploaded.madeAt + FRESH_MS;
+    return this.#tasksOf(draft).filter(isFresh).length === draft.tasks;
   }
 
   /** Whether a paused batch is about to have a newer copy in storage. */

@@ -42,7 +42,7 @@ interface Held {
 interface JobLeasesParts extends Pick<Shared, "drafts" | "gate" | "log" | "signal" | "wake"> {
   readonly job: JobView;
   readonly link: MailboxLink;
-  readonly checkpoints: Pick<Checkpoints, "hasUploaded" | "isHandingOver">;
+  readonly checkpoints: Pick<Checkpoints, "isHandingOver" | "savedSeconds">;
 }
 
 /** This worker's leases in one job. One report is on its way at a time, and what comes up meanwhile shares the next. */
@@ -110,6 +110,11 @@ export class JobLeases extends Component<JobLeasesParts> {
   /** Whether the mailbox's last answer has a draft in one of its lists. */
   isListed(list: "spare" | "claim", { batch }: Draft): boolean {
     return this.#answer?.[list].includes(Number(batch)) === true;
+  }
+
+  /** Whether the mailbox wants a draft's threads for a batch that is far behind. */
+  mustGiveWay({ batch }: Draft): boolean {
+    return this.#answer?.givesWay === Number(batch) && this.#givenUpAt === undefined;
   }
 
   /** @returns The batches that were granted. */
@@ -213,9 +218,9 @@ export class JobLeases extends Component<JobLeasesParts> {
       const isOver = draft === undefined ? now >= since + BEGIN_MS : draft.stage === "ended";
       const isPaused = gate.hold !== undefined && !(draft !== undefined && checkpoints.isHandingOver(draft));
       const state = isFinished ? "finished" : isPaused ? "paused" : "running";
-      const saved = draft !== undefined && checkpoints.hasUploaded(draft) && { hasSaved: true };
+      const savedSeconds = draft && checkpoints.savedSeconds(draft);
       if (isOver) this.#held.delete(batch);
-      else holdings.push({ batch, seconds: Math.round(now - since) / 1000, state, ...saved });
+      else holdings.push({ batch, seconds: Math.round(now - since) / 1000, state, savedSeconds });
     }
     return holdings;
   }

@@ -33,7 +33,7 @@ interface LeasesParts
     | "signal"
     | "wake"
   > {
-  readonly checkpoints: Pick<Checkpoints, "hasUploaded" | "isHandingOver" | "isStored">;
+  readonly checkpoints: Pick<Checkpoints, "hasJustSaved" | "isHandingOver" | "isStored" | "savedSeconds">;
   readonly isStopping: () => boolean;
 }
 
@@ -112,6 +112,10 @@ export class Leases extends Component<LeasesParts> implements Service {
     for (const draft of gate.hold === undefined ? [] : drafts.all.filter(hasMoved)) {
       draft.drop("another machine continues the paused batch from its checkpoint");
     }
+    for (const draft of drafts.all.filter((one) => this.#givesWay(one))) {
+      draft.drop("a batch that is far behind it gets its turn");
+      wake();
+    }
     const copies = drafts.all.filter(
       (draft) => draft.lease === "repeat" && draft.done < draft.tasks && isCopy(draft) && draft.isUnclaimed,
     );
@@ -128,6 +132,12 @@ export class Leases extends Component<LeasesParts> implements Service {
   /** Gives back the leases of all unfinished batches. */
   async release(signal: AbortSignal): Promise<void> {
     await Promise.allSettled([...this.#jobs.values()].map((leases) => leases.release(signal)));
+  }
+
+  #givesWay(draft: Draft): boolean {
+    const { checkpoints, isStopping } = this.parts;
+    if (this.#jobs.get(draft.job)?.mustGiveWay(draft) !== true) return false;
+    return draft.isUnclaimed && checkpoints.hasJustSaved(draft) && !isStopping();
   }
 
   get #operator(): Signer {

@@ -15,6 +15,7 @@ const responseSchema = z.object({
       lost: batches,
       spare: batches,
       claim: batches,
+      givesWay: z.optional(z.int()),
       hasCheckpoints: z.optional(z.boolean()),
     }),
   ),
