@@ -32,6 +32,10 @@ class Groups(Workflows):
         self.snakemake()
         return Path("result").read_text().strip()
 
+    def test_a_rule_with_a_log_leaves_no_process_that_keeps_the_task_waiting(self):
+        self.group('log: "log"', 'shell: "echo line | tee {log} > {output}"')
+        self.assertEqual([self.result(1), Path("log").read_text()], ["line", "line\n"])
+
     def test_params_are_computed_from_this_runs_files(self):
         self.group(COUNT, ECHO)
         self.assertEqual([self.result(3), self.result(7)], ["3", "7"])

@@ -41,7 +41,8 @@ def run_task(arguments):
             if file.suffix != ".zip" and not re.search(rb"^\x80|pickle\.loads", file.read_bytes()):
                 file.write_text(re.sub(r"(?<![\w/.])/(in|out)\b", rf"{root}/\1", file.read_text()))
         environment = {"PATH": f"{Path(sys.executable).parent}:{os.defpath}"}
-        ended = subprocess.run(["bash", f"{root}/in/task/run.sh"], env=environment, capture_output=True, text=True)
+        command = ["bash", f"{root}/in/task/run.sh"]
+        ended = subprocess.run(command, env=environment, capture_output=True, text=True, timeout=120)
         result.parent.mkdir()
         subprocess.run(["mv", f"{root}/out", result], check=True)
     if ended.returncode:

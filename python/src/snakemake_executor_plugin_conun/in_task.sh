@@ -27,7 +27,20 @@ resolve_links() {
 }
 
 # A task that exceeds a limit returns no files, only the end of its standard error.
-follow_logs() { tail -q -n +1 -F -- "$@" 2>/dev/null & }
+followers=()
+follow_logs() {
+  tail -q -n +1 -F -- "$@" 2>/dev/null &
+  followers+=($!)
+}
+
+# The task would wait for them, and warn that it has left a process running.
+end_followers() {
+  [ ${#followers[@]} != 0 ] || return 0
+  # They get a moment for the last lines.
+  sleep 0.1
+  kill "${followers[@]}" 2>/dev/null || true
+  wait "${followers[@]}" 2>/dev/null || true
+}
 
 return_log() { [ ! -f "$1" ] || cp -- "$1" "$2"; }
 
@@ -47,6 +60,7 @@ shrink_result() {
 
 finish() {
   local status=$?
+  end_followers
   return_logs
   cd /out
   chmod -R u+rwX root
