@@ -11,6 +11,9 @@ MAX_MESSAGES = 1000
 
 
 class Messages:
+    # Gets each message that is kept, and in a container each printed text.
+    on_kept: Any = None
+
     def __init__(self) -> None:
         self._kept: list[list[Any]] = []
         # By kind: how many messages and characters the task has written.
@@ -21,10 +24,16 @@ class Messages:
         is_continued = kind == "stderr" and self._kept and self._kept[-1][0] == kind
         self._written[kind] = count + (not is_continued), size + len(text)
         if count < MAX_MESSAGES and size < MAX_CHARACTERS:
+            message = [kind, text[: MAX_CHARACTERS - size], *details]
             if is_continued:
-                self._kept[-1][1] += text[: MAX_CHARACTERS - size]
+                self._kept[-1][1] += message[1]
             else:
-                self._kept.append([kind, text[: MAX_CHARACTERS - size], *details])
+                self._kept.append(message)
+            if self.on_kept:
+                self.on_kept(message)
+
+    def peek(self) -> list[list[Any]]:
+        return self._kept
 
     def take(self) -> list[list[Any]]:
         cut = [kind for kind, (count, size) in self._written.items() if count > MAX_MESSAGES or size > MAX_CHARACTERS]
@@ -75,6 +84,8 @@ class Printed(io.StringIO):
 class LivePrinted(Printed):
     def write(self, text: str) -> int:
         errors.show_live(text)
+        if messages.on_kept:
+            messages.on_kept(["stdout", text])
         return super().write(text)
 
 
@@ -110,6 +121,18 @@ def start() -> None:
 def stop() -> None:
     sys.stderr = errors.log
     errors.log = None
+
+
+def peek() -> list[list[Any]]:
+    return [["stdout", printed.getvalue()], *messages.peek()]
+
+
+def restore(kind: str, text: str, *details: Any) -> None:
+    """Adds a message of an earlier run, which its log already has."""
+    if kind == "stdout":
+        io.StringIO.write(printed, text)
+    else:
+        messages.add(kind, text, *details)
 
 
 def take() -> list[list[Any]]:

@@ -11,6 +11,7 @@ from collections.abc import Iterator
 from . import task
 from .capturing import messages, show_all_live
 from .descriptors import Descriptors, flush
+from .journal import Journal
 from .loading import preload
 
 ENCODERS = {"logging": "logs", "numpy": "arrays", "pandas": "frames", "scipy.sparse": "sparse", "torch": "tensors"}
@@ -55,7 +56,7 @@ def main(script: str) -> None:
     if notice := os.environ.get("CONUN_NOT_REUSED"):
         messages.add("notice", notice)
     try:
-        with open(reserve_stdout(), "w", closefd=False) as stdout, contextlib.redirect_stdout(stdout):
+        with open(reserve_stdout(), "w", closefd=False) as stdout, contextlib.redirect_stdout(stdout), Journal():
             task.main(script, seed_torch, Descriptors)
     except SystemExit as ending:
         # Python's exit takes longer than a short task, and is needed only to complete its files and end its pools.
