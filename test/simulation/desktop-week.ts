@@ -22,6 +22,8 @@ const LIVELY_SECONDS = 60;
 /** The default monthly quota of a lab's user. */
 const QUOTA = con(10_000);
 const TIME_LIMIT = 1.2 * WEEK.taskSeconds;
+/** A lab's default. Commands do not take the simulated chain for a lab's, because it has no contract of members. */
+const MATCH_TIMEOUT = 7 * 86_400;
 /** The hours are those that `conun-worker join --containers` sets. */
 const CONTAINERS = ["max_task_hours = 336", "memory_mib = 16384", `pools = [${POOL}]`];
 
@@ -92,7 +94,8 @@ async function measure(): Promise<WeekResult> {
   const user = world.users.get("student") as User;
   await world.market.give(user.key.address, QUOTA);
   const seeds = user.write("seeds", [...Array(WEEK.tasks).keys()].join("\n"));
-  const options = `--pool ${POOL} --seconds ${TIME_LIMIT} --yes --no-wait --output json -- train`.split(" ");
+  const limits = `--seconds ${TIME_LIMIT} --match-timeout ${MATCH_TIMEOUT}`;
+  const options = `--pool ${POOL} ${limits} --yes --no-wait --output json -- train`.split(" ");
   const { jobId } = JSON.parse(await conun(user, "job", "map", "--image", image, "--lines", seeds, ...options));
   const seconds = await liveThroughWeek([...world.workers.values()], tally);
   await conun(user, "job", "get", jobId, "--early", "--out", user.path("runs"));
