@@ -124,7 +124,9 @@ export function describeDefaultMarket(title: string, jobs: (requester: Requester
     it("nobody was told of an error, and next to no transaction failed, none but in a race", async () => {
       const told = [...said].flatMap(([command, { log }]) => errorsIn(log).map((line) => `conun ${command}: ${line}`));
       // This chain names no price of its coin, and workers rightly warn of that at their start.
-      const wrongIn = (log: string) => errorsIn(log).filter((line) => !line.includes("cannot detect a loss"));
+      // The machine that runs this test may also refuse them its sleep locks.
+      const expected = /cannot (detect a loss|keep this machine awake|delay a suspend)/;
+      const wrongIn = (log: string) => errorsIn(log).filter((line) => !expected.test(line));
       const logged = workers.flatMap(({ name, log }) => wrongIn(log).map((line) => `${name}: ${line}`));
       const entries = await ledger.close();
       const isRace = ({ call, failure = "" }: Entry) => RACES[call]?.includes(failure) === true;

@@ -5,15 +5,16 @@ import { MAC_BLOCKER } from "./macos.ts";
 import type { Power } from "./power.ts";
 import { WindowsBlocker } from "./windows.ts";
 
-/** systemd's login manager makes this folder. Most containers have none. */
-const LOGIND_MARK = "/run/systemd/seats";
+/** A running systemd makes the first folder. The second is the login manager's, but merely installing systemd can make it too. */
+const LOGIND_MARKS = ["/run/systemd/system", "/run/systemd/seats"];
 
 export const machinePower = {
   /** What this machine offers. A simulated machine replaces this method. */
   open(): Power {
     if (process.platform === "darwin") return { blocker: MAC_BLOCKER };
     if (process.platform === "win32") return { blocker: new WindowsBlocker() };
-    if (process.platform === "linux" && existsSync(LOGIND_MARK)) return { blocker: new LinuxBlocker(), watchSuspends };
+    if (process.platform === "linux" && LOGIND_MARKS.every((path) => existsSync(path)))
+      return { blocker: new LinuxBlocker(), watchSuspends };
     return {};
   },
 };
