@@ -34,7 +34,8 @@ class Journal(unittest.TestCase):
 
     def test_each_message_of_three_runs_arrives_once(self):
         child = "os.fork() or (save(), print('child'), os._exit(0)); os.wait()"
-        self.run_task(f"print(1); warnings.warn('w'); {child}; save(); print(2); print('a', file=sys.stderr); os._exit(0)")
+        before = f"print(1); warnings.warn('w'); {child}"
+        self.run_task(f"{before}; save(); print(2); print('a', file=sys.stderr); os._exit(0)")
         self.run_task("print(3); save(); print('b', file=sys.stderr); os._exit(0)")
         last = self.run_task("print(4)")
         self.assertEqual(json.loads(last.stdout), [["stdout", "1\n2\n3\n4\n"], ["warning", "w"], ["stderr", "a\nb\n"]])
