@@ -4,6 +4,7 @@ import { once } from "node:events";
 import {
   chmodSync,
   closeSync,
+  existsSync,
   mkdirSync,
   openSync,
   readdirSync,
@@ -70,7 +71,8 @@ describe("a worker's mounts", function () {
     await rejects(bench.load(runtime, { mounts: ["constructor"] }), HostFailure);
     expect((await runtime.tryMount("own")).cause).to.include("the worker's own files");
     expect(await runtime.tryMount("genomes")).to.include({ ok: true });
-    const onLog = () => renameSync(share, `${share}-gone`);
+    // The log may come in several pieces.
+    const onLog = () => existsSync(share) && renameSync(share, `${share}-gone`);
     await rejects(run("echo >&2", { onLog }), /mount genomes .* is missing/);
     mkdirSync(share);
     await rejects(run("ls /mnt/genomes"), /is empty/);
