@@ -1,4 +1,5 @@
 // Code that the commands and the validator share. Not offered to users.
+export { unpackedAsset } from "./assets.ts";
 export { noteFirstTopUp } from "./coins.ts";
 export { type AppFile, readApp } from "./http/app-files.ts";
 export { isAskedAsOwn, isIn, isOwn } from "./http/loopback.ts";

@@ -1,11 +1,9 @@
 // What the commands need beside their code, wherever it is: files of packages, or the inside of a single executable.
-import { createHash, randomBytes } from "node:crypto";
-import { existsSync, mkdirSync, renameSync, rmSync, writeFileSync } from "node:fs";
 import { readFile } from "node:fs/promises";
 import { createRequire } from "node:module";
-import { join } from "node:path";
-import { getAsset, getRawAsset, isSea } from "node:sea";
+import { getAsset, isSea } from "node:sea";
 import { fileURLToPath } from "node:url";
+import { unpackedAsset } from "@conun/cli-kit/internal";
 import { raytraceProgram } from "@conun/examples/raytrace/tiles";
 import { conunPaths } from "@conun/sdk/node";
 import manifest from "../package.json" with { type: "json" };
@@ -46,24 +44,13 @@ export function anvilProgram(): string {
   }
 }
 
-/** Path of a file that a single executable has in itself: written into the cache once, whole or not at all. */
 function unpacked(asset: string, name: string): string {
-  const content = new Uint8Array(getRawAsset(asset));
-  const digest = createHash("sha256").update(content).digest("hex");
-  const folder = join(conunPaths().cache, digest.slice(0, 16));
-  const path = join(folder, name);
-  if (existsSync(path)) return path;
-  const temporary = join(folder, `.${randomBytes(8).toString("hex")}.tmp`);
   try {
-    mkdirSync(folder, { recursive: true, mode: 0o700 });
-    writeFileSync(temporary, content, { flag: "wx", mode: 0o700, flush: true });
-    renameSync(temporary, path);
+    return unpackedAsset(asset, name);
   } catch (cause) {
-    rmSync(temporary, { force: true });
-    throw cliError("CHAIN_NOT_STARTED", `${name} cannot be unpacked into ${folder}.`, {
+    throw cliError("CHAIN_NOT_STARTED", `${name} cannot be unpacked into ${conunPaths().cache}.`, {
       hint: "Free some space there, or choose another cache folder (XDG_CACHE_HOME on Linux).",
       cause,
     });
   }
-  return path;
 }

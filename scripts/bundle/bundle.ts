@@ -45,7 +45,8 @@ export async function bundleOf(entry: string, file: string, more: BuildOptions =
     minifySyntax: true,
     legalComments: "none",
     // There are no files beside it: whoever looks for some asks `node:sea` first, or is told by `amongPackages`.
-    define: { "import.meta.url": '"file:///conun.js"' },
+    // Windows refuses a file URL without a drive letter.
+    define: { "import.meta.url": '"file:///C:/conun.js"' },
     logLevel: "error",
     ...more,
     plugins: [WITH_CURVE, ...(more.plugins ?? [])],

@@ -3,6 +3,7 @@ import { basename, dirname } from "node:path";
 import { unsign } from "macho-unsign";
 import { mustRun } from "../lib/run.ts";
 import { at, bin } from "../lib/workspace.ts";
+import { preparedForWindows } from "./windows-program.ts";
 
 /** Node looks for this mark to see whether it is more than Node. */
 const FUSE = "NODE_SEA_FUSE_fce680ab2cc467b6e072b8b5df1996b2";
@@ -15,6 +16,8 @@ export interface Ingredients {
   readonly node: string;
   /** The local chain for that platform. */
   readonly anvil: string;
+  /** The addon through which the worker calls Windows. */
+  readonly koffi?: string;
 }
 
 /** The platform on which this runs, by the name that releases have for it. */
@@ -22,7 +25,7 @@ export const HOST = `${process.platform === "win32" ? "win" : process.platform}-
 
 /** Writes a single executable: `conun`, which is `conun-worker` too where it is called so. */
 export async function makeExecutable(file: string, platform: string, from: Ingredients): Promise<void> {
-  const { script, node, anvil } = from;
+  const { script, node, anvil, koffi } = from;
   const blob = `${file}.blob`;
   const config = {
     // The executable keeps this name: it must not say in which folder it was made.
@@ -35,6 +38,7 @@ export async function makeExecutable(file: string, platform: string, from: Ingre
     execArgvExtension: "cli",
     assets: {
       anvil,
+      ...(koffi === undefined ? {} : { "koffi.node": koffi }),
       "raytrace.wasm": at("examples", "raytrace", "raytrace.wasm"),
       "app.tar.gz": at("app", "app.tar.gz"),
       "primes.wasm": at("examples", "primes", "primes.wasm"),
@@ -46,7 +50,7 @@ export async function makeExecutable(file: string, platform: string, from: Ingre
   await mustRun(process.execPath, ["--random-seed=1", "--experimental-sea-config", `${file}.json`], {
     cwd: dirname(script),
   });
-  const program = readFileSync(node);
+  const program = platform.startsWith("win") ? preparedForWindows(readFileSync(node)) : readFileSync(node);
   const apple = platform.startsWith("darwin");
   // A signature would be wrong afterwards, and in the way of another one.
   const unsigned = apple ? unsign(program) : null;

@@ -32,11 +32,11 @@ function chosen(names: readonly string[]): readonly Platform[] {
 }
 
 /** Makes a folder with both commands, the launcher and the licences. */
-async function makeFolder(folder: string, { name, node, anvil, licensed }: Parts, code: Bundle): Promise<void> {
+async function makeFolder(folder: string, { name, licensed, ...programs }: Parts, code: Bundle): Promise<void> {
   mkdirSync(folder);
   const windows = name.startsWith("win");
   const [conun, worker] = windows ? ["conun.exe", "conun-worker.exe"] : ["conun", "conun-worker"];
-  await makeExecutable(join(folder, conun), name, { script: code.file, node, anvil });
+  await makeExecutable(join(folder, conun), name, { script: code.file, ...programs });
   // Both names are one file. Whoever unpacks on Windows may not make symbolic links.
   if (windows) linkSync(join(folder, conun), join(folder, worker));
   else symlinkSync(conun, join(folder, worker));

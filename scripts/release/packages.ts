@@ -10,17 +10,21 @@ export interface Parts {
   readonly name: Platform["name"];
   readonly node: string;
   readonly anvil: string;
+  readonly koffi?: string;
   /** Folders of packages that have their licences. */
   readonly licensed: readonly string[];
 }
 
 /** Fetches what a platform's executable is made of. @param say Hears what is fetched. */
-export async function fetchParts({ name, node, anvil }: Platform, say: (line: string) => void): Promise<Parts> {
+export async function fetchParts({ name, node, anvil, koffi }: Platform, say: (line: string) => void): Promise<Parts> {
   const [nodes, anvils] = await Promise.all([fetchPackage(node, say), fetchPackage(anvil, say)]);
   const licensed = [nodes, anvils];
   // The package for Windows has no text of Node's licence. All others have the same.
   if (!existsSync(join(nodes, "LICENSE"))) licensed.push(await fetchPackage(PLATFORMS[0].node, say));
-  return { name, node: join(nodes, node.file), anvil: join(anvils, anvil.file), licensed };
+  const parts = { name, node: join(nodes, node.file), anvil: join(anvils, anvil.file), licensed };
+  if (koffi === undefined) return parts;
+  licensed.push(await fetchPackage(koffi.licence, say));
+  return { ...parts, koffi: join(await fetchPackage(koffi.addon, say), koffi.addon.file) };
 }
 
 const fetched = new Map<string, Promise<string>>();

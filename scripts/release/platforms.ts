@@ -13,6 +13,8 @@ export interface Platform {
   readonly name: "linux-x64" | "win-x64" | "darwin-arm64";
   readonly node: Piece;
   readonly anvil: Piece;
+  /** The addon through which the worker calls Windows, and the package that has its licence. */
+  readonly koffi?: { readonly addon: Piece; readonly licence: Piece };
 }
 
 /** Node for a platform. All of one major version read the same blob. */
@@ -44,6 +46,18 @@ export const PLATFORMS: readonly [Platform, ...Platform[]] = [
       package: "@foundry-rs/anvil-win32-amd64@1.7.1",
       integrity: "sha512-IeuBcmQ+AQKUxXA77czSVIfpST+KLBdXaL71JlK/h6e0DoP2CYnmVZn8WE/fuQfjAU2zaWw7PDXmq1kedbIUGA==",
       file: "bin/anvil.exe",
+    },
+    koffi: {
+      addon: {
+        package: "@koromix/koffi-win32-x64@3.5.1",
+        integrity: "sha512-bQum9wgEKRQKlMSRdbt2AMFO14SJLgOqKiJUdoQLwQXu1Qx9nbj8lAVezayDk68ZbSSI+CyXLQYp0PD2OI06yg==",
+        file: "win32_x64/koffi.node",
+      },
+      licence: {
+        package: "koffi@3.5.1",
+        integrity: "sha512-pCmXjnf0KQWd0b6mUwQiN0Rgf5DBqKiCDHa/zxNDFuQIOTg42GZPSXNohER/kvwZNFKxLXmFZz4Frv74VsYOkg==",
+        file: "LICENSE.txt",
+      },
     },
   },
   {

@@ -67,13 +67,18 @@ export function startCommand(
   args: readonly string[],
   options: ProgramOptions & { readonly env: NodeJS.ProcessEnv },
 ): Program {
-  const { name, folder, input, env, cwd = folder } = options;
+  const { folder, input, env, cwd = folder } = options;
   const child = spawn(file, args, {
     cwd,
     env,
     stdio: [input === undefined ? "ignore" : "pipe", "pipe", "pipe"],
   });
   child.stdin?.end(input);
+  return programOf(child, options);
+}
+
+/** Records a process that has just been started. */
+export function programOf(child: ChildProcess, { name, folder }: ProgramOptions): Program {
   running.add(child);
   const ended = new Promise<number | string>((resolve, reject) => {
     child.once("error", reject);
@@ -85,7 +90,9 @@ export function startCommand(
   const out = record(child, "stdout", `${folder}/${name}.out`);
   const log = record(child, "stderr", `${folder}/${name}.log`);
   return {
-    pid: child.pid ?? 0,
+    get pid() {
+      return child.pid ?? 0;
+    },
     get out() {
       return out();
     },

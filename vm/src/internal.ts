@@ -14,3 +14,4 @@ export {
   withOriginalNames,
   withSafeNames,
 } from "./names/renaming.ts";
+export { type Suspender, useSuspender } from "./pool/suspender.ts";

@@ -1,5 +1,6 @@
 import { execFileSync } from "node:child_process";
 import { executorArguments } from "./entry.ts";
+import { stackReserveOf } from "./stack-reserve.ts";
 
 /** What keeps an executor apart, beside that a program can import nothing but the host words. */
 export interface Isolation {
@@ -32,7 +33,7 @@ const SHELL_SCRIPT = `ulimit -c 0; ulimit -f 0
 exec 4<&-; ulimit -d "$1" 2>/dev/null; ulimit -s "$2" 2>/dev/null; shift 2; exec "$@"`;
 
 /** KiB of stack that a process asks for, and what the engine may use of it: some eight times a deep program's budget. */
-const STACK_KIB = { process: 65_500, engine: 62_000 } as const;
+export const STACK_KIB = { process: 65_500, engine: 62_000 } as const;
 /** KiB that the engine may use where a system gives no more than it does by itself. */
 const PLAIN_STACK_KIB = 3900;
 
@@ -127,14 +128,16 @@ let grows: boolean | undefined;
 
 /** Whether this system gives a process the stack that deep programs need. */
 export function stackGrows(): boolean {
-  if (process.platform === "win32") return false;
-  if (grows === undefined) {
-    try {
-      execFileSync(SHELL, ["-c", `ulimit -s ${STACK_KIB.process}`], { stdio: "ignore", timeout: 5000 });
-      grows = true;
-    } catch {
-      grows = false;
-    }
-  }
+  grows ??= canHaveStack(STACK_KIB.process);
   return grows;
+}
+
+function canHaveStack(kib: number): boolean {
+  try {
+    if (process.platform === "win32") return stackReserveOf(process.execPath) >= kib * 1024;
+    execFileSync(SHELL, ["-c", `ulimit -s ${kib}`], { stdio: "ignore", timeout: 5000 });
+    return true;
+  } catch {
+    return false;
+  }
 }

@@ -221,7 +221,7 @@ export class Pool {
 
   /**
    * Has tasks stand still, at once and in the middle, but for urgent ones: they keep their memory and go on at `resume`.
-   * Where the system cannot hold a process (Windows), its task begins anew then.
+   * Where a process cannot be stopped (on Windows, outside a worker), its task begins anew then.
    */
   pause(): void {
     if (this.#paused) return;

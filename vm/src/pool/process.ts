@@ -5,6 +5,7 @@ import type { Duplex } from "node:stream";
 import { HostFailure } from "../run/failure.ts";
 import { ANSWER_SLACK_BYTES, type Frame, FrameParser, HEADER_BYTES, Kind, PROTOCOL } from "./frames.ts";
 import type { Command } from "./isolation.ts";
+import { currentSuspender } from "./suspender.ts";
 
 /** The process ended while somebody waited for it. */
 export class ProcessGone extends Error {
@@ -56,7 +57,12 @@ export class ExecutorProcess {
   constructor(command: Command, cwd: string, lowPriority: boolean) {
     const { file, args, env } = command;
     this.command = command;
-    this.#child = spawn(file, args, { cwd, env, stdio: ["ignore", "ignore", "pipe", "pipe", "pipe"] });
+    this.#child = spawn(file, args, {
+      cwd,
+      env,
+      stdio: ["ignore", "ignore", "pipe", "pipe", "pipe"],
+      windowsHide: true,
+    });
     this.#stream = this.#child.stdio[3] as Duplex;
     this.#stream.on("data", (chunk: Uint8Array) => this.#receive(chunk));
     const lifeline = this.#child.stdio[4] as Duplex;
@@ -91,12 +97,21 @@ export class ExecutorProcess {
 
   /** Has it stand still. Returns whether this system can do so. */
   suspend(): boolean {
-    this.#suspended = process.platform !== "win32" && this.#child.kill("SIGSTOP");
+    // Windows counts how often a process was suspended.
+    this.#suspended ||= this.#stop();
     return this.#suspended;
   }
 
+  #stop(): boolean {
+    const suspender = currentSuspender();
+    if (suspender !== undefined) return !this.gone && suspender.suspend(this.pid);
+    return process.platform !== "win32" && this.#child.kill("SIGSTOP");
+  }
+
   resume(): void {
-    if (this.#suspended) this.#child.kill("SIGCONT");
+    const suspender = currentSuspender();
+    if (this.#suspended && suspender === undefined) this.#child.kill("SIGCONT");
+    else if (this.#suspended && !this.gone) suspender?.resume(this.pid);
     this.#suspended = false;
   }
 

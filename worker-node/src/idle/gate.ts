@@ -1,4 +1,6 @@
+import { useSuspender } from "@conun/vm/internal";
 import type { Logger } from "pino";
+import { WINDOWS_SUSPENDER } from "../windows/processes.ts";
 import { anywayUntil } from "./anyway.ts";
 import { type Pause, readPause } from "./pause.ts";
 import type { Machine } from "./reading.ts";
@@ -81,6 +83,7 @@ export class RunGate implements Standstill {
 
   /** Looks for the first time, then again and again until `stop`. */
   async start(): Promise<void> {
+    if (process.platform === "win32") useSuspender(WINDOWS_SUSPENDER);
     await this.#look();
     this.#again();
   }

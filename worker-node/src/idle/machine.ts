@@ -1,15 +1,9 @@
 import { LinuxMachine } from "./linux/machine.ts";
 import { MacMachine } from "./macos/machine.ts";
-import type { Machine } from "./reading.ts";
+import { type Machine, NOTHING_SEEN } from "./reading.ts";
 import { WindowsMachine } from "./windows/machine.ts";
 
-const UNKNOWN: Machine = {
-  read: async () => ({
-    ...{ inputIdle: undefined, fullScreen: undefined, onBattery: undefined },
-    ...{ otherLoad: undefined, temperature: undefined },
-  }),
-  close: () => {},
-};
+const UNKNOWN: Machine = { read: async () => NOTHING_SEEN, close: () => {} };
 
 /** This machine; of a system that is not known here, nothing can be seen. */
 export function thisMachine(): Machine {

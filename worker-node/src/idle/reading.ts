@@ -15,6 +15,15 @@ export interface Reading extends Presence {
   readonly temperature: number | undefined;
 }
 
+/** The reading of a machine of which nothing can be seen. */
+export const NOTHING_SEEN: Reading = {
+  inputIdle: undefined,
+  fullScreen: undefined,
+  onBattery: undefined,
+  otherLoad: undefined,
+  temperature: undefined,
+};
+
 /** Where readings come from. */
 export interface Machine extends Pick<PresenceSource, "unseen"> {
   /**

@@ -15,8 +15,8 @@ export interface Inhibitor {
  * that the lock is held, and the command ends with its input, even if the worker is killed.
  */
 export function inhibitWith([program, ...args]: Words): Inhibitor {
-  // Without a terminal, it neither asks for a password nor gets the worker's Ctrl-C. PowerShell needs a console.
-  const child = spawn(program, args, { detached: process.platform !== "win32", windowsHide: true });
+  // Without a terminal, it neither asks for a password nor gets the worker's Ctrl-C.
+  const child = spawn(program, args, { detached: true });
   const granted = Promise.withResolvers<boolean>();
   const ended = Promise.withResolvers<string>();
   let complaint = "";

@@ -1,45 +1,42 @@
-import { WindowsMachine } from "../idle/windows/machine.ts";
 import { ask } from "../installation/commands.ts";
-import { type Inhibitor, inhibitWith } from "./inhibitor.ts";
+import { isOnBattery, requireAwake } from "../windows/power.ts";
+import { systemFile } from "../windows/system-file.ts";
+import type { Inhibitor } from "./inhibitor.ts";
 import type { SleepBlocker, SleepTimer } from "./power.ts";
 
-/** Sets `ES_CONTINUOUS | ES_SYSTEM_REQUIRED`, which lasts as long as its thread, and then echoes its input. */
-const SCRIPT = `
-Add-Type -TypeDefinition @'
-using System;
-using System.Runtime.InteropServices;
-public static class Conun {
-  [DllImport("kernel32.dll")] static extern uint SetThreadExecutionState(uint flags);
-  public static void Hold() {
-    if (SetThreadExecutionState(0x80000001) == 0) Console.Error.WriteLine("Windows has refused the request");
-    else while (Console.In.ReadLine() != null) Console.Out.WriteLine();
-  }
-}
-'@
-[Conun]::Hold()
-`;
-
 /** Prevents only idle sleep: the lid and the menu still work. */
-export class WindowsBlocker implements SleepBlocker {
-  readonly hint = "Turn off sleep on mains power: powercfg /change standby-timeout-ac 0";
-  readonly #machine = new WindowsMachine();
+export const WINDOWS_BLOCKER: SleepBlocker = {
+  hint: "Turn off sleep on mains power: powercfg /change standby-timeout-ac 0",
+  async mayBlock() {
+    try {
+      return isOnBattery() !== true;
+    } catch {
+      return true; // `block` reports why Windows cannot be called.
+    }
+  },
+  block: stayAwake,
+  timers: async () =>
+    windowsTimers(
+      (await ask([systemFile("powercfg.exe"), "/query", "SCHEME_CURRENT", "SUB_SLEEP", "STANDBYIDLE"])).out,
+    ),
+  close: () => undefined,
+};
 
-  async mayBlock(): Promise<boolean> {
-    return (await this.#machine.read([])).onBattery !== true;
+function stayAwake(): Inhibitor {
+  try {
+    if (!requireAwake(true)) throw new Error("Windows has refused the request");
+  } catch (error) {
+    return { granted: Promise.resolve(false), ended: Promise.resolve((error as Error).message), release: () => {} };
   }
-
-  block(): Inhibitor {
-    const encoded = Buffer.from(SCRIPT, "utf16le").toString("base64");
-    return inhibitWith(["powershell.exe", "-NoProfile", "-NonInteractive", "-EncodedCommand", encoded]);
-  }
-
-  async timers(): Promise<readonly SleepTimer[]> {
-    return windowsTimers((await ask(["powercfg.exe", "/query", "SCHEME_CURRENT", "SUB_SLEEP", "STANDBYIDLE"])).out);
-  }
-
-  close(): void {
-    this.#machine.close();
-  }
+  const ended = Promise.withResolvers<string>();
+  return {
+    granted: Promise.resolve(true),
+    ended: ended.promise,
+    release: () => {
+      requireAwake(false);
+      ended.resolve("the request was released");
+    },
+  };
 }
 
 /** @param text What `powercfg` prints, in any language. It ends with the seconds for mains power, then for the battery. */

@@ -21,7 +21,8 @@ import { messageOf } from "../../src/idle/linux/wayland-wire.ts";
 import { LoadMeter } from "../../src/idle/load-meter.ts";
 import { displayIsKeptAwake, hidIdleSeconds, parseCpuTimes, usesBattery } from "../../src/idle/macos/said.ts";
 import { rulesOf } from "../../src/idle/rules.ts";
-import { parseSaid } from "../../src/idle/windows/said.ts";
+import { secondsBetween } from "../../src/idle/windows/input.ts";
+import { usesBattery as windowsUsesBattery } from "../../src/windows/power.ts";
 import { until } from "../lib/wait.ts";
 
 function has(...programs: readonly string[]): boolean {
@@ -247,11 +248,20 @@ describe("idle: sources", function () {
     ]);
   });
 
-  it("what the script for Windows prints", () => {
-    const said = parseSaid("184000 5 1 412=1500 9001=20\r");
-    expect(said).to.deep.include({ inputIdle: 184, fullScreen: false, onBattery: false });
-    expect(said.cpuTimes.get(9001)).to.equal(20);
-    expect(parseSaid("12 3 0")).to.deep.include({ fullScreen: true, onBattery: true });
-    expect(parseSaid("? ? ?")).to.deep.include({ inputIdle: undefined, fullScreen: undefined, onBattery: undefined });
+  it("Windows' tick count, also when it wraps or the input is the later one", () => {
+    expect(secondsBetween(16_000, 200_000)).to.equal(184);
+    expect(secondsBetween(2 ** 32 - 1000, 2000)).to.equal(3);
+    expect(secondsBetween(1000, 2 ** 31 + 1000)).to.equal(2 ** 31 / 1000);
+    expect(secondsBetween(5016, 5000)).to.equal(0);
+  });
+
+  it("Windows' power status", () => {
+    const statuses = [
+      [0, 1],
+      [1, 8],
+      [255, 128],
+      [255, 255],
+    ];
+    expect(statuses.map((one) => windowsUsesBattery(Uint8Array.from(one)))).to.eql([true, false, false, undefined]);
   });
 });

@@ -1,64 +1,39 @@
-import { type ChildProcessByStdio, spawn } from "node:child_process";
-import { createInterface, type Interface } from "node:readline";
-import type { Readable, Writable } from "node:stream";
+import { isOnBattery } from "../../windows/power.ts";
+import { cpuTimes } from "../../windows/processes.ts";
 import { LoadMeter } from "../load-meter.ts";
-import type { Machine, Reading } from "../reading.ts";
-import { parseSaid, type Said } from "./said.ts";
-import { SCRIPT } from "./script.ts";
+import { type Machine, NOTHING_SEEN, type Reading } from "../reading.ts";
+import { inputIdleSeconds } from "./input.ts";
+import { isScreenTaken } from "./screen.ts";
 
-/** The first answer waits for PowerShell to start and compile. */
-const TIMEOUT_MS = 20_000;
+/** Measuring the load lists every process, so it is done less often than looking for the owner. */
+const LOAD_MS = 900;
 
-/** Asks Windows through one PowerShell that stays. */
+/** Asks Windows through its own functions. */
 export class WindowsMachine implements Machine {
-  readonly #load = new LoadMeter(async () => this.#said?.cpuTimes ?? new Map());
-  #shell: ChildProcessByStdio<Writable, Readable, null> | undefined;
-  #lines: Interface | undefined;
-  #said: Said | undefined;
+  unseen: readonly string[] = [];
+  readonly #load = new LoadMeter(async (pids) => new Map([...cpuTimes()].filter(([pid]) => pids.includes(pid))));
+  #otherLoad = 0;
+  #measuredAt = Number.NEGATIVE_INFINITY;
 
   async read(own: readonly number[]): Promise<Reading> {
-    const pids = [process.pid, ...own];
-    this.#said = await this.#ask(pids.join(" "));
-    const { inputIdle, fullScreen, onBattery } = this.#said ?? {};
-    const otherLoad = this.#said && (await this.#load.read(pids));
-    return { inputIdle, fullScreen, onBattery, otherLoad, temperature: undefined };
-  }
-
-  close(): void {
-    this.#lines?.close();
-    this.#shell?.stdin.end();
-    this.#shell?.kill();
-    this.#shell = undefined;
-  }
-
-  async #ask(question: string): Promise<Said | undefined> {
-    const { promise, resolve } = Promise.withResolvers<Said | undefined>();
-    const lines = this.#start();
-    const timer = setTimeout(() => this.close(), TIMEOUT_MS);
-    lines.once("line", (line) => resolve(parseSaid(line)));
-    lines.once("close", () => resolve(undefined));
-    this.#shell?.stdin.write(`${question}\n`);
     try {
-      return await promise;
-    } finally {
-      clearTimeout(timer);
-      lines.removeAllListeners();
+      const otherLoad = await this.#loadBeside(own);
+      const seen = { inputIdle: inputIdleSeconds(), fullScreen: isScreenTaken(), onBattery: isOnBattery() };
+      this.unseen = [];
+      return { ...seen, otherLoad, temperature: undefined };
+    } catch (error) {
+      this.unseen = [`anything, because Windows' functions cannot be called (${(error as Error).message})`];
+      return NOTHING_SEEN;
     }
   }
 
-  #start(): Interface {
-    if (this.#shell !== undefined && this.#lines !== undefined) return this.#lines;
-    const encoded = Buffer.from(SCRIPT, "utf16le").toString("base64");
-    const args = ["-NoProfile", "-NonInteractive", "-EncodedCommand", encoded];
-    const shell = spawn("powershell.exe", args, { stdio: ["pipe", "pipe", "ignore"], windowsHide: true });
-    const over = () => {
-      if (this.#shell === shell) this.close();
-    };
-    shell.once("error", over);
-    shell.once("exit", over);
-    shell.stdin.on("error", () => {});
-    this.#shell = shell;
-    this.#lines = createInterface({ input: shell.stdout });
-    return this.#lines;
+  async #loadBeside(own: readonly number[]): Promise<number> {
+    if (performance.now() >= this.#measuredAt + LOAD_MS) {
+      this.#otherLoad = await this.#load.read([process.pid, ...own]);
+      this.#measuredAt = performance.now();
+    }
+    return this.#otherLoad;
   }
+
+  close(): void {}
 }
