@@ -754,6 +754,9 @@ importers:
       ethers:
         specifier: 6.17.0
         version: 6.17.0
+      fflate:
+        specifier: 0.8.4
+        version: 0.8.4
       p-queue:
         specifier: 10.0.0
         version: 10.0.0

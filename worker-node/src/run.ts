@@ -1,7 +1,10 @@
 import { runProgram } from "@conun/cli-kit";
 import { createProgram } from "./commands/program.ts";
 import { workerError } from "./errors.ts";
+import { runInWindow } from "./windows/own-window.ts";
 
 export function run(argv: readonly string[]): Promise<number> {
-  return runProgram(argv, createProgram, workerError, ["SIGINT", "SIGTERM", "SIGHUP", "SIGBREAK"]);
+  return runInWindow(argv, (words) =>
+    runProgram(words, createProgram, workerError, ["SIGINT", "SIGTERM", "SIGHUP", "SIGBREAK"]),
+  );
 }

@@ -5,7 +5,8 @@ import { homedir } from "node:os";
 import { join } from "node:path";
 import { mustRun, run } from "../../../scripts/lib/run.ts";
 
-const PACKAGES = "wine,wine64,dash,coreutils,base-files";
+/** Without the UTF-8 locale of libc-bin, Wine finds no file whose name is not ASCII. */
+const PACKAGES = "wine,wine64,dash,coreutils,base-files,libc-bin";
 /** Where the DOS header of a library ends, and a marker makes it one of Wine's own. */
 const MARKER_AT = 64;
 

@@ -1,7 +1,7 @@
 // A Windows session under Wine, with its own registry and drive C. It reaches this machine's loopback address.
 import { type ChildProcess, spawn } from "node:child_process";
 import { EventEmitter, once } from "node:events";
-import { copyFileSync, mkdirSync, mkdtempSync, rmSync } from "node:fs";
+import { copyFileSync, mkdirSync, mkdtempSync, readFileSync, rmSync } from "node:fs";
 import { type AddressInfo, createServer, type Socket } from "node:net";
 import { join } from "node:path";
 import { createInterface } from "node:readline";
@@ -148,6 +148,11 @@ export class Wine implements AsyncDisposable {
     return new Promise((resolve, reject) => {
       this.#send({ probe, args }, ({ value, error }) => (error ? reject(new Error(error)) : resolve(value as T)));
     });
+  }
+
+  /** What Wine has printed, as `WINEDEBUG` asks for. */
+  debugLog(): string {
+    return ["wine.log", "agent.log"].map((name) => readFileSync(join(this.folder, name), "utf8")).join("");
   }
 
   /** The processes of CONUN's executable. */

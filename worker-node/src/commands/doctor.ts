@@ -10,6 +10,7 @@ import { localChecks } from "../doctor/local.ts";
 import { poolCheck } from "../doctor/pool.ts";
 import { sleepCheck } from "../doctor/sleep.ts";
 import { storageChecks } from "../doctor/storage.ts";
+import { windowsKeysCheck } from "../doctor/windows-keys.ts";
 import { readNodeRecord } from "../fleet/public/node-record.ts";
 import { type CommandContext, networkOf } from "./context.ts";
 import { modeOf } from "./join-public.ts";
@@ -45,10 +46,12 @@ async function checksOf(
   const node = hasOperator(loaded) ? undefined : readNodeRecord(loaded.stateDir);
   if (node !== undefined) {
     const { config } = loadAgain(loaded, { "run.mode": modeOf(loaded, node) });
-    return [poolCheck(loaded, signal), idleCheck(config), sleepCheck(config), coordinatorCheck(node, signal)];
+    const machine = [windowsKeysCheck(loaded), poolCheck(loaded, signal), idleCheck(config), sleepCheck(config)];
+    return [...machine, coordinatorCheck(node, signal)];
   }
   const local = [
     ...localChecks(loaded, watch),
+    windowsKeysCheck(loaded),
     poolCheck(loaded, signal),
     ...(watch ? [] : [idleCheck(loaded.config)]),
     sleepCheck(loaded.config),

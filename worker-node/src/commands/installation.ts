@@ -38,7 +38,7 @@ export function addInstallation(program: Command, act: Actions<CommandContext>):
     .action(act(async () => (await services()).serviceStop));
   service
     .command("run")
-    .description("entry point of the Windows service: run the worker, restart it on failure and log to a file")
+    .description("what Windows starts at login: run the worker, restart it on failure and log to a file")
     .option(
       "--alone",
       "run without a service, as the setup page does: use this configuration and log to the state directory",
@@ -54,4 +54,8 @@ export function addInstallation(program: Command, act: Actions<CommandContext>):
     .option("--signed-by <file>", "ed25519 public key in PEM format; require its signature in SHA256SUMS.sig")
     .option("--wait <seconds>", "time allowed for the new version to become ready", whole(10, 86_400), 120)
     .action(act(async () => (await import("./update.ts")).updateCommand));
+  program
+    .command("uninstall")
+    .description("on Windows: stop the worker, and remove its service and the installed program; keeps the keys")
+    .action(act(async () => (await import("./uninstall.ts")).uninstallCommand));
 }

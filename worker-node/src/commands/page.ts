@@ -2,6 +2,7 @@ import { untilAborted } from "@conun/cli-kit";
 import { failure, getOwnerOf } from "@conun/sdk";
 import { SeatBooks } from "../fleet/books.ts";
 import { lastDays, reportSeats } from "../fleet/report.ts";
+import { updateOlderCopy } from "../installation/windows/update-copy.ts";
 import { newTicket } from "../page/access.ts";
 import { Desk } from "../page/desk.ts";
 import { KeptEarnings } from "../page/kept-earnings.ts";
@@ -50,6 +51,7 @@ export async function pageCommand(
     out.result({ ready: true, url, ownerUrl, ...more }, open ? windowText(ownerUrl) : plain);
     if (open) openBrowser(ownerUrl);
   };
+  if (open) await updateOlderCopy(out.note);
   const presence = takePresence(stateDir);
   try {
     const running = open && presence === undefined ? await runningPage(stateDir, signal) : undefined;

@@ -4,6 +4,7 @@ import { keepRunning } from "../installation/service/keeper.ts";
 import { readNote } from "../installation/service/note.ts";
 import { notesFolder, serviceFor } from "../installation/service/services.ts";
 import { lockOperator } from "../store/lock.ts";
+import { closeOwnWindow } from "../windows/console.ts";
 import type { CommandContext } from "./context.ts";
 
 /** Runs the worker as a service that was installed, and again when it fails. */
@@ -16,10 +17,10 @@ export async function serviceRun(
     Object.assign(process.env, environment, environmentOf(context.loaded));
     const [program, ...first] = thisProgram().command;
     const worker = [program, ...first, "service", "run", "--until-closed"] as const;
-    if (!alone) return keepRunning(worker, notesFolder(), context.signal);
-    const { stateDir } = context.loaded;
-    const lock = lockOperator(stateDir, "keeper");
-    return keepRunning([...worker, "--alone"], stateDir, context.signal).finally(() => lock.release());
+    const folder = alone ? context.loaded.stateDir : notesFolder();
+    const lock = lockOperator(folder, "keeper");
+    closeOwnWindow();
+    return keepRunning(alone ? [...worker, "--alone"] : worker, folder, context.signal).finally(() => lock.release());
   }
   const signal = AbortSignal.any([context.signal, endOfInput()]);
   // Not for the process above, which only waits.

@@ -15,6 +15,8 @@ import type { Definition, Service } from "../installation/service/service.ts";
 import { serviceFor, services } from "../installation/service/services.ts";
 import { SYSTEM } from "../installation/service/systemd-unit.ts";
 import { described, perform } from "../installation/step.ts";
+import { installCopy, programForService } from "../installation/windows/installed-copy.ts";
+import { updateOlderCopy } from "../installation/windows/update-copy.ts";
 import { leftOpen } from "../services/status/left-open.ts";
 import { readStatus } from "../services/status/status-file.ts";
 import type { CommandContext } from "./context.ts";
@@ -39,7 +41,7 @@ const WATCHED = { seconds: 30, steadySeconds: 3 };
 export async function serviceInstall(context: CommandContext, options: InstallOptions): Promise<void> {
   const { out, loaded } = context;
   const { system = false, dryRun = false, drainSeconds } = options;
-  const program = thisProgram();
+  const program = programForService();
   const service = serviceFor({ system });
   if (system && existsSync(DEBIAN_UNIT)) throw packaged();
   requireReachable(program, system);
@@ -52,6 +54,8 @@ export async function serviceInstall(context: CommandContext, options: InstallOp
   requireRoot(service);
   await service.check();
   const environment = system ? SYSTEM.environment : await environmentWithPassword(context);
+  await updateOlderCopy(out.note);
+  await installCopy();
   await define(context, service, { program, environment, drainSeconds });
   await startAndReport(context, service);
 }

@@ -11,6 +11,8 @@ import { type Demands, obtainRelease, type Proof } from "../installation/update/
 import { unpackProgram, versionOf } from "../installation/update/unpack.ts";
 import { Versions } from "../installation/update/versions.ts";
 import { workersFrom } from "../installation/update/workers.ts";
+import { installedElsewhere } from "../installation/windows/installed-copy.ts";
+import { repeatWith } from "../installation/windows/update-copy.ts";
 import { readStatus } from "../services/status/status-file.ts";
 import { VERSION } from "../version.ts";
 import type { CommandContext } from "./context.ts";
@@ -39,7 +41,9 @@ export async function updateCommand(
   context: CommandContext,
   source: string | undefined,
   options: UpdateOptions,
-): Promise<void> {
+): Promise<number | undefined> {
+  const installed = installedElsewhere();
+  if (installed !== undefined) return repeatWith(installed);
   const { origin } = thisProgram();
   if (origin !== "file") {
     throw workerError("UPDATE_ELSEWHERE", "This conun-worker was not installed as one file.", {
@@ -47,6 +51,7 @@ export async function updateCommand(
     });
   }
   await replaceProgram(context, process.execPath, source, options);
+  return undefined;
 }
 
 /** @param program The executable that is replaced. */

@@ -14,7 +14,8 @@ export function idleCheck({ run }: Pick<Config, "run">, open: () => Machine = th
       try {
         const hold = judgeMachine(rulesOf(run), await machine.read([]), Date.now());
         if (hold?.reason !== "unknown") return [ok("idle", "idle detection works on this machine")];
-        return [warn("idle", `no task ever runs: ${hold.text.toLowerCase()}`, hold.todo)];
+        const causes = (machine.unseen ?? []).map((one) => `; it cannot detect ${one}`).join("");
+        return [warn("idle", `no task ever runs: ${hold.text.toLowerCase()}${causes}`, hold.todo)];
       } finally {
         machine.close();
       }

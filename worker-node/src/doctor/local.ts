@@ -11,6 +11,9 @@ import { isLocked, lockHolder } from "../store/lock.ts";
 import { type Check, type CheckResult, fail, ok, warn } from "./check.ts";
 import { stateChecks } from "./state.ts";
 
+/** Windows has a check of its own for that. */
+const PRIVATE = process.platform === "win32" ? "" : ", readable by its owner alone";
+
 /** Checks of files: nothing is asked over the network. */
 export function localChecks(loaded: LoadedConfig, watch: boolean): readonly Check[] {
   return [
@@ -46,7 +49,7 @@ async function key(loaded: LoadedConfig): Promise<CheckResult[]> {
   const operator = await operatorAddress(loaded);
   if (config.key.signer !== undefined)
     return [ok("key", `${operator}, with the signer at ${withoutCredentials(config.key.signer)}`)];
-  return [ok("key", `${operator} in ${keyFile}, readable by its owner alone`)];
+  return [ok("key", `${operator} in ${keyFile}${PRIVATE}`)];
 }
 
 async function password(loaded: LoadedConfig): Promise<CheckResult[]> {
@@ -60,7 +63,7 @@ async function password(loaded: LoadedConfig): Promise<CheckResult[]> {
   if (!existsSync(file)) return [fail("password", `there is no file ${file}`, "Correct key.password_file.")];
   await requirePrivate(file);
   if (hasOperator(loaded)) await unlockOperatorKey(loaded);
-  return [ok("password", `in ${file}, readable by its owner alone`)];
+  return [ok("password", `in ${file}${PRIVATE}`)];
 }
 
 async function running(loaded: LoadedConfig, watch: boolean): Promise<CheckResult[]> {

@@ -25,7 +25,9 @@ function sandbox(pool: Pool, cores: number): CheckResult {
   const { network, memory, files } = pool.isolation;
   const facts = `runs programs; files: ${files}, memory: ${memory}, network: ${network}; ${cores} at a time`;
   if (network === "namespace") return ok("sandbox", facts);
+  // Only Linux has that second layer, so there is nothing to do elsewhere.
+  if (process.platform !== "linux") return ok("sandbox", facts);
   const todo =
-    "Programs still cannot open sockets, because they can import nothing. On Linux, allow user namespaces for a second layer of isolation.";
+    "Programs still cannot open sockets, because they can import nothing. Allow user namespaces for a second layer of isolation.";
   return warn("sandbox", facts, todo);
 }

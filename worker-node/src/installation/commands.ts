@@ -1,4 +1,5 @@
-import { execFile } from "node:child_process";
+import { execFile, spawn } from "node:child_process";
+import { once } from "node:events";
 
 /** What a program of the system answered. */
 export interface Answer {
@@ -20,7 +21,16 @@ export function ask([program, ...args]: Words, env: NodeJS.ProcessEnv = process.
   });
 }
 
+/** Starts a program that outlives this process, and the window that this runs in. */
+export async function launch([program, ...args]: Words, env: NodeJS.ProcessEnv, cwd?: string): Promise<void> {
+  const child = spawn(program, args, { env, cwd, detached: true, stdio: "ignore", windowsHide: true });
+  child.unref();
+  await once(child, "spawn");
+}
+
 /** A command as one can type it in a shell. */
 export function typed(words: Words): string {
-  return words.map((word) => (/^[\w@%+=:,./\\-]+$/.test(word) ? word : `'${word.replaceAll("'", "'\\''")}'`)).join(" ");
+  const quoted = (word: string): string =>
+    process.platform === "win32" ? `"${word}"` : `'${word.replaceAll("'", "'\\''")}'`;
+  return words.map((word) => (/^[\w@%+=:,./\\-]+$/.test(word) ? word : quoted(word))).join(" ");
 }

@@ -2,7 +2,7 @@ import { expect } from "chai";
 import { plistOf } from "../../src/installation/service/launchd.ts";
 import type { Definition } from "../../src/installation/service/service.ts";
 import { unitOf } from "../../src/installation/service/systemd-unit.ts";
-import { taskOf } from "../../src/installation/service/task-scheduler.ts";
+import { loginLine, wordsOf } from "../../src/installation/service/login-item.ts";
 
 const definition: Definition = {
   program: { origin: "file", command: ['/home/zoë/my "own" 100%/conun-worker'] },
@@ -47,19 +47,18 @@ describe("definitions of the worker's service", () => {
     expect(unitOf(definition, false))
       .to.match(/^CPUWeight=1$/m)
       .and.to.not.match(/^(Nice=|IOSchedulingClass=idle)/m);
-    expect(taskOf(definition.program, "user")).to.contain("<Priority>5</Priority>");
   });
 
-  it("are whole documents for launchd and the Task Scheduler, whatever is in a path", () => {
+  it("are whole documents for launchd, whatever is in a path", () => {
     const plist = plistOf(definition, "/Users/zoë/Library/Logs/conun-worker.log");
     checkNesting(plist);
     expect(plist).to.contain("<string>/home/zoë/my &quot;own&quot; 100%/conun-worker</string>");
     expect(plist).to.contain("<string>/mnt/a &amp; b</string>");
-    const command = ["C:\\Users\\Zoë & Co\\conun-worker.exe"] as const;
-    const task = taskOf({ origin: "file", command }, "PC\\Zoë & Co");
-    checkNesting(task);
-    expect(task).to.contain(
-      "<Arguments>--headless &quot;C:\\Users\\Zoë &amp; Co\\conun-worker.exe&quot; service run</Arguments>",
-    );
+  });
+
+  it("give Windows a line for the login that reads back as its words, or refuse one that it would ignore", () => {
+    const command = ["C:\\Users\\Zoë & 한글 100%\\node.exe", "--conditions=x", "D:\\my worker\\bin.js"] as const;
+    expect(wordsOf(loginLine({ origin: "npm", command }))).to.deep.equal([...command, "service", "run"]);
+    expect(() => loginLine({ origin: "file", command: [`C:\\${"x".repeat(250)}.exe`] })).to.throw("260 characters");
   });
 });

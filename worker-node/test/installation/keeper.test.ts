@@ -27,11 +27,10 @@ describe("a worker that is kept running", () => {
     const files = keeperFiles(folder);
     const kept = keepRunning(node(code), folder, never);
     await until("the second start", () => (existsSync(files.log) && log().includes("works")) || undefined);
-    expect(Number(readFileSync(files.pid, "utf8"))).to.equal(process.pid);
     writeFileSync(files.stop, "");
     expect(await kept).to.equal(0);
     expect(log()).to.match(/Error: first.*works\ndrained\n$/s);
-    expect([files.pid, files.stop].filter(existsSync)).to.deep.equal([]);
+    expect(existsSync(files.stop)).to.equal(false);
   });
 
   it("is left alone where its configuration or key does not serve", async () => {

@@ -1,8 +1,7 @@
-import { spawn } from "node:child_process";
-import { once } from "node:events";
 import { join } from "node:path";
 import type { LoadedConfig } from "../../config/load.ts";
 import { isLocked } from "../../store/lock.ts";
+import { launch } from "../commands.ts";
 import { thisProgram } from "../program.ts";
 import { environmentOf } from "./environment.ts";
 import { keeperFiles } from "./keeper-files.ts";
@@ -26,10 +25,5 @@ export function keptAlone(stateDir: string): Kept {
 
 /** Starts such a worker. It outlives this process, and the window that this runs in. */
 export async function startAlone(loaded: LoadedConfig): Promise<void> {
-  const [program, ...first] = thisProgram().command;
-  const env = { ...process.env, ...environmentOf(loaded) };
-  const how = { env, detached: true, stdio: "ignore", windowsHide: true } as const;
-  const keeper = spawn(program, [...first, "service", "run", "--alone"], how);
-  keeper.unref();
-  await once(keeper, "spawn");
+  await launch([...thisProgram().command, "service", "run", "--alone"], { ...process.env, ...environmentOf(loaded) });
 }

@@ -3,7 +3,7 @@ import { setTimeout as sleep } from "node:timers/promises";
 import { parseEnv } from "node:util";
 import { type LoadedConfig, loadConfig } from "../../config/load.ts";
 import { workerError } from "../../errors.ts";
-import { perform } from "../step.ts";
+import { perform, withoutSettings } from "../step.ts";
 import { readNote } from "./note.ts";
 import { GRACE_SECONDS, type Kept, type Service } from "./service.ts";
 import { SYSTEM } from "./systemd-unit.ts";
@@ -37,6 +37,5 @@ export async function startService(service: Service): Promise<void> {
 export function configurationOf(service: Service): LoadedConfig {
   const noted = readNote(service)?.environment ?? (service.ofSystem ? systemEnvironment() : undefined);
   if (noted === undefined) return loadConfig();
-  const others = Object.entries(process.env).filter(([name]) => !name.startsWith("CONUN_") && !name.startsWith("XDG_"));
-  return loadConfig({ env: { ...Object.fromEntries(others), ...noted } });
+  return loadConfig({ env: { ...withoutSettings(process.env), ...noted } });
 }

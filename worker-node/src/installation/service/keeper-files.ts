@@ -3,8 +3,6 @@ import { join } from "node:path";
 /** Files by which those who start and stop a worker find whoever keeps it running. */
 export function keeperFiles(folder: string) {
   return {
-    /** Holds the number of its process while it runs. */
-    pid: join(folder, "service.pid"),
     /** Whoever writes it asks for the worker's end: Windows has no signal for that. */
     stop: join(folder, "service.stop"),
     log: join(folder, "service.log"),

@@ -1,5 +1,5 @@
 import { spawn } from "node:child_process";
-import { closeSync, existsSync, mkdirSync, openSync, rmSync, writeFileSync } from "node:fs";
+import { closeSync, existsSync, mkdirSync, openSync, rmSync } from "node:fs";
 import { setTimeout as sleep } from "node:timers/promises";
 import type { Words } from "../commands.ts";
 import { keeperFiles } from "./keeper-files.ts";
@@ -22,7 +22,6 @@ export async function keepRunning(worker: Words, folder: string, signal: AbortSi
   const files = keeperFiles(folder);
   mkdirSync(folder, { recursive: true, mode: 0o700 });
   rmSync(files.stop, { force: true });
-  writeFileSync(files.pid, String(process.pid));
   const isOver = (): boolean => signal.aborted || existsSync(files.stop);
   using _rotation = rotateLog(files.log);
   try {
@@ -32,7 +31,7 @@ export async function keepRunning(worker: Words, folder: string, signal: AbortSi
       await sleep(RESTART_MS, undefined, { signal }).catch(() => undefined);
     }
   } finally {
-    for (const file of [files.pid, files.stop]) rmSync(file, { force: true });
+    rmSync(files.stop, { force: true });
   }
 }
 

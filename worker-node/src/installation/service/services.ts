@@ -2,9 +2,9 @@ import { homedir } from "node:os";
 import { conunPaths } from "@conun/sdk/node";
 import { workerError } from "../../errors.ts";
 import { launchAgent } from "./launchd.ts";
+import { loginItem } from "./login-item.ts";
 import type { Service } from "./service.ts";
 import { systemUnit, userUnit } from "./systemd.ts";
-import { logonTask } from "./task-scheduler.ts";
 
 /** Where notes about a user's service are: the same place whatever configuration a command is called with. */
 export function notesFolder(): string {
@@ -17,7 +17,7 @@ export function services(platform: NodeJS.Platform = process.platform): readonly
   const notes = notesFolder();
   if (platform === "linux") return [userUnit(home, notes), systemUnit()];
   if (platform === "darwin") return [launchAgent(home, notes, process.getuid?.() ?? 0)];
-  if (platform === "win32") return [logonTask(notes)];
+  if (platform === "win32") return [loginItem(notes)];
   throw workerError("SERVICE_UNAVAILABLE", `conun-worker knows no service manager of ${platform}.`);
 }
 

@@ -129,7 +129,7 @@ function requireSecure({ protocol, hostname, href }: URL): void {
   throw refused(`${href} is not https: the program could be modified in transit.`);
 }
 
-async function digestOf(file: string): Promise<string> {
+export async function digestOf(file: string): Promise<string> {
   const hash = createHash("sha256");
   await pipeline(createReadStream(file), hash).catch((cause) => {
     throw refused(`${file} cannot be read.`, cause);

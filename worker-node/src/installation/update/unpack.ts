@@ -2,6 +2,7 @@ import { lstatSync } from "node:fs";
 import { join } from "node:path";
 import { workerError } from "../../errors.ts";
 import { ask } from "../commands.ts";
+import { unpackForWindows } from "./unpack-windows.ts";
 
 /** Takes the program out of an archive of a release, into a folder. @returns The executable. */
 export async function unpackProgram(
@@ -9,10 +10,9 @@ export async function unpackProgram(
   folder: string,
   platform: NodeJS.Platform = process.platform,
 ): Promise<string> {
-  // On Windows it has two names, of which the archive holds one as a link to the other.
-  const names = platform === "win32" ? ["conun.exe", "conun-worker.exe"] : ["conun"];
-  const { code, err } = await ask(["tar", "-xzf", archive, "-C", folder, ...names.map((name) => `./${name}`)]);
-  const file = join(folder, names[0] ?? "");
+  if (platform === "win32") return unpackForWindows(archive, folder);
+  const { code, err } = await ask(["tar", "-xzf", archive, "-C", folder, "./conun"]);
+  const file = join(folder, "conun");
   if (code !== 0 || !lstatSync(file, { throwIfNoEntry: false })?.isFile()) {
     throw workerError("RELEASE_REFUSED", `${archive} holds no program for this system: ${err.trim()}`);
   }

@@ -70,7 +70,9 @@ export class Versions {
   recall(): string {
     this.makeRoom();
     for (const name of this.#names) {
-      if (existsSync(this.#at("previous", name))) twice(this.#at("previous", name), this.#at("next", name));
+      if (!existsSync(this.#at("previous", name))) continue;
+      // Windows would not let `keep` replace a second name of the program that runs by then.
+      (SUFFIX === "" ? twice : copyFileSync)(this.#at("previous", name), this.#at("next", name));
     }
     return this.complete(this.#at("next", this.#names[0] ?? ""));
   }
@@ -96,7 +98,11 @@ export class Versions {
   undo(): void {
     for (const name of this.#names) {
       const leaving = this.#at("leaving", name);
-      if (existsSync(leaving)) renameSync(leaving, join(this.#home, name));
+      if (!existsSync(leaving)) continue;
+      // The failed version may still be ending.
+      if (SUFFIX !== "" && existsSync(join(this.#home, name)))
+        renameSync(join(this.#home, name), this.#at("next", name));
+      renameSync(leaving, join(this.#home, name));
     }
     rmSync(this.#at("leaving", ABOUT), { force: true });
   }
@@ -112,7 +118,7 @@ export class Versions {
 
   /** Removes what a download or an unpacked version left. */
   tidy(): void {
-    for (const name of ["next", "leaving"]) rmSync(this.#at(name), { recursive: true, force: true });
+    for (const name of ["next", "leaving"]) rmSync(this.#at(name), { recursive: true, force: true, maxRetries: 10 });
   }
 
   #at(...path: string[]): string {
@@ -121,7 +127,7 @@ export class Versions {
 }
 
 /** Gives a file a second name; where a disk has no such links, it is copied. */
-function twice(file: string, name: string): void {
+export function twice(file: string, name: string): void {
   try {
     linkSync(file, name);
   } catch {
