@@ -40,10 +40,10 @@ export async function joinNetwork(given: CommandContext, invitation: string, opt
       ...(options.mount ?? []).map((one) => `--mount=${mountEntry(one)}`),
       ...(options.name === undefined ? [] : [`--name=${options.name}`]),
     ];
-    const join = async (settings: Settings) => (await setUp(given, invitation, options, settings)).context;
+    const join = async (settings: Settings) => (await setUpInvited(given, invitation, options, settings)).context;
     return joinAsService(given, { invitation, flags, drainSeconds: DRAIN_SECONDS, join });
   }
-  const { context, name } = await setUp(given, invitation, options);
+  const { context, name } = await setUpInvited(given, invitation, options);
   if (name !== undefined && (await localState(context)).running) {
     return given.out.result({ name }, "Its worker is already running. Restart it to apply a change.");
   }
@@ -51,7 +51,7 @@ export async function joinNetwork(given: CommandContext, invitation: string, opt
 }
 
 /** Makes keys and configuration, and draws gas and stake from an invitation. Finished steps are skipped. */
-async function setUp(
+export async function setUpInvited(
   given: CommandContext,
   invitation: string,
   options: NetworkOptions,

@@ -35,21 +35,24 @@ const WHEN = {
 
 /** `conun-worker join https://HOST` */
 export async function joinPublic(context: CommandContext, given: string, options: PublicOptions): Promise<void> {
-  const { loaded, out, signal } = context;
   const url = requireUrl(given);
-  // A mistyped URL is an error, but a known coordinator is waited for.
-  if (readNodeRecord(loaded.stateDir)?.terms.url !== url) {
-    const terms = await fetchTerms(url, signal);
-    if (terms.url !== url) throw workerError("USAGE", `This coordinator's URL is ${terms.url}: join with that one.`);
-    if (options.service) out.note(`${shareText(terms)} ${TRUST}`);
-  }
+  const terms = await checkCoordinator(context, url);
   if (!options.service) return runPublicNode(context, url, options);
+  if (terms !== undefined) context.out.note(`${shareText(terms)} ${TRUST}`);
   await (await import("./join-service.ts")).joinAsService(context, {
     invitation: url,
     flags: options.always ? ["--always"] : [],
     drainSeconds: DRAIN_SECONDS,
     join: () => saveForService(context, url, options),
   });
+}
+
+/** A mistyped URL is an error, but a known coordinator is waited for. @returns The terms of a new one. */
+export async function checkCoordinator({ loaded, signal }: CommandContext, url: string): Promise<Terms | undefined> {
+  if (readNodeRecord(loaded.stateDir)?.terms.url === url) return undefined;
+  const terms = await fetchTerms(url, signal);
+  if (terms.url !== url) throw workerError("USAGE", `This coordinator's URL is ${terms.url}: join with that one.`);
+  return terms;
 }
 
 /** Computes for a public coordinator until the signal fires. */
@@ -124,23 +127,35 @@ function requireUrl(given: string): string {
 export const modeOf = ({ values }: LoadedConfig, { always }: PublicOptions): string =>
   always ? "always" : (values.run?.mode ?? "auto");
 
+export const nodeKeyFile = ({ keyFile }: LoadedConfig): string => join(dirname(keyFile), "node.json");
+
 /** The node's own key, made on first use. `conun --wallet` opens it without a password. */
-async function openNodeKey({ keyFile }: LoadedConfig): Promise<{ key: BaseWallet; wallet: string }> {
-  const wallet = join(dirname(keyFile), "node.json");
+async function openNodeKey(loaded: LoadedConfig): Promise<{ key: BaseWallet; wallet: string }> {
+  const wallet = nodeKeyFile(loaded);
   const { createLoginKey, generatedPassword } = await loginKeys();
   if (!existsSync(wallet)) await createLoginKey(wallet);
   return { key: await unlockKeystore(wallet, [() => generatedPassword(wallet)]), wallet };
 }
 
-/** Makes `start`, and so the service, run this node. */
+/** Saves the node, unless the machine's service has another role. */
 async function saveForService(context: CommandContext, url: string, options: PublicOptions): Promise<CommandContext> {
-  const { loaded, out } = context;
+  const { loaded } = context;
   const saved = savedCodeFile();
   const isPrivateNode = existsSync(saved) && !isMemberAddress(readFileSync(saved, "utf8"));
   if (hasOperator(loaded) || isPrivateNode) {
     const role = hasOperator(loaded) ? "its own worker" : `a private fleet (${saved})`;
     throw workerError("USAGE", `This machine's service is for ${role}.`, { hint: "Join without --service." });
   }
+  return savePublicNode(context, url, options);
+}
+
+/** Makes `start`, and so the service, run this node. @returns The context with its configuration. */
+export async function savePublicNode(
+  context: CommandContext,
+  url: string,
+  options: PublicOptions = {},
+): Promise<CommandContext> {
+  const { loaded, out } = context;
   const { key, wallet } = await openNodeKey(loaded);
   const configFile = loaded.file ?? defaultPaths().config;
   if (!existsSync(configFile)) await writePrivate(configFile, "", false);
@@ -148,7 +163,7 @@ async function saveForService(context: CommandContext, url: string, options: Pub
   if (modeOf(loaded, options) === "always") {
     out.note(`It computes even while this machine is in use. To change that, set mode = "auto" in ${configFile}.`);
   }
-  await writePrivate(saved, `${url}\n`, true);
+  await writePrivate(savedCodeFile(), `${url}\n`, true);
   out.note(`This machine is paid at ${key.address}. Back up ${dirname(wallet)}, which holds the key.`);
   return { ...context, loaded: loadAgain(loaded) };
 }

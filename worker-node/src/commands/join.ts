@@ -1,5 +1,3 @@
-import { isInvitation } from "@conun/sdk/members";
-import { isMemberAddress } from "@conun/sdk/node";
 import { workerError } from "../errors.ts";
 import { joinLine, readJoinCode } from "../fleet/join-code.ts";
 import type { CommandContext } from "./context.ts";
@@ -7,6 +5,7 @@ import { givenCode } from "./given-code.ts";
 import { type FleetOptions, joinFleet } from "./join-fleet.ts";
 import type { NetworkOptions } from "./join-network.ts";
 import type { PublicOptions } from "./join-public.ts";
+import { joinTargetOf } from "./join-target.ts";
 
 const SEEN = `Warning: other users of this machine can see the code in the process list. Use this instead: ${joinLine("CODE")}`;
 
@@ -17,14 +16,14 @@ export async function joinCommand(
   options: FleetOptions & NetworkOptions & PublicOptions & { readonly codeFile?: string },
 ): Promise<void> {
   const given = argument ?? (await givenCode(options.codeFile, context.signal));
-  // Even a damaged invitation holds a secret, which must not be printed as a URL.
-  if (isMemberAddress(given.trim()) && !/\/invite\//i.test(given)) {
+  const target = joinTargetOf(given);
+  if (target === "public") {
     const unused = (["containers", "mount", "group", "name"] as const).find((flag) => options[flag] !== undefined);
     if (unused !== undefined) throw workerError("USAGE", `--${unused} does not apply to a public coordinator's URL.`);
     return (await import("./join-public.ts")).joinPublic(context, given, options);
   }
   if (options.always) throw workerError("USAGE", "--always needs a public coordinator's URL, such as https://HOST.");
-  const code = isInvitation(given) ? undefined : readJoinCode(given);
+  const code = target === "invitation" ? undefined : readJoinCode(given);
   if (argument !== undefined) context.out.note(SEEN);
   if (code !== undefined && (options.containers || options.service)) {
     throw workerError(
