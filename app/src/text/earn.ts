@@ -17,7 +17,8 @@ export const earnWords = texts({
       "Work for a coordinator, which provides the stake and keeps a share of the pay. You need no wallet, and can switch off at any time.",
     coordinator: "Coordinator",
     commandTitle: "On a computer",
-    commandText: "One command makes a key, and computes whenever the computer is idle.",
+    commandText:
+      "One command makes a key, and computes whenever the computer is idle. Without a terminal, double-click the download and paste the command into its page.",
     browserTitle: "In this browser",
     browserText: "Nothing to install. It computes while the page is visible and the device is charging.",
     joinHere: "Start earning",
@@ -54,7 +55,7 @@ export const earnWords = texts({
     "warning linux-x64": "On some desktops a double-click runs it. Run it only if you trust this site's operator.",
     addressTitle: "Connect it to the network",
     address:
-      "The new page asks for this computer's role (standalone, fleet coordinator or fleet node) and for the network address. Copy this address and paste it there:",
+      "On the new page, choose “Work with your own stake, or coordinate a fleet”. Copy this address and paste it as the network address:",
     addressLocal: "This is a test network. Its address works only on this computer, from any user account.",
     stakeTitle: "Stake CON and start",
     keys: "The page creates a wallet for your CON. Choose a password, write it down, and save the backup file.",
@@ -98,7 +99,8 @@ export const earnWords = texts({
     joinText: "코디네이터가 보증금을 대신 맡기고 보수의 일부를 가져갑니다. 지갑이 필요 없고, 언제든 꺼도 됩니다.",
     coordinator: "코디네이터",
     commandTitle: "컴퓨터에서",
-    commandText: "명령 하나로 열쇠를 만들고, 컴퓨터가 쉬는 동안 계산합니다.",
+    commandText:
+      "명령 하나로 열쇠를 만들고, 컴퓨터가 쉬는 동안 계산합니다. 터미널 없이 하려면 내려받은 프로그램을 두 번 클릭하고, 열린 페이지에 이 명령을 붙여 넣으세요.",
     browserTitle: "이 브라우저에서",
     browserText: "설치할 것이 없습니다. 페이지가 화면에 보이고 기기가 충전 중일 때 계산합니다.",
     joinHere: "벌기 시작",
@@ -135,7 +137,7 @@ export const earnWords = texts({
     "warning linux-x64": "더블 클릭으로 실행되는 데스크톱도 있습니다. 이 페이지의 운영자를 믿을 때만 실행하세요.",
     addressTitle: "네트워크 알려 주기",
     address:
-      "새로 열린 페이지가 어떤 컴퓨터인지(한 대, PC방 카운터, 좌석)와 네트워크 주소를 묻습니다. 이 주소를 복사해 붙여 넣으세요.",
+      "새로 열린 페이지에서 ‘내 보증금으로 일하거나 PC방 카운터로 쓰기’를 누르고, 이 주소를 복사해 네트워크 주소 칸에 붙여 넣으세요.",
     addressLocal: "연습용 네트워크라서 이 주소는 이 컴퓨터에서만 통합니다. 어느 사용자 계정에서든 쓸 수 있습니다.",
     stakeTitle: "보증금을 맡기고 시작하기",
     keys: "CON을 받을 지갑을 만듭니다. 비밀번호를 정해 적어 두고, 백업 파일을 저장하세요.",

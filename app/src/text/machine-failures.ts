@@ -1,3 +1,4 @@
+import type { Failure } from "../../../worker-node/src/page/owner-view.ts";
 import { texts } from "./language.ts";
 
 const words = texts({
@@ -6,7 +7,8 @@ const words = texts({
       "No network was found at this address. Paste the web app's address, which starts with http. You can copy it from step 3 of the app's “Earn” page. If you already did, check your connection.",
     chain: "The network is not responding. Check your connection and try again. Nothing is lost.",
     changed: "This address now serves a different network. Ask its operator before you send any money.",
-    closed: "This network is closed. In a terminal, run “conun-worker join” and enter a valid invitation.",
+    closed:
+      "This network needs an invitation. Paste it into the first field of a new machine's page, or run “conun-worker join” in a terminal.",
     password: "The password is wrong. Check Caps Lock and the keyboard language, and try again.",
     short: "The password is too short. Use at least eight characters.",
     file: "This file is not a wallet backup. Choose the file that ends in .json.",
@@ -18,7 +20,17 @@ const words = texts({
     money: "The wallet's balance is too low for this and its fees. Add funds and try again.",
     busy: "An earlier transaction is still pending. Wait a minute and try again.",
     past: "This step is already done, or is not available yet. Continue with what the page shows now.",
-    line: "The join code is incomplete. Copy it again from the fleet coordinator; it starts with conun://",
+    line: "This is not a complete URL, invitation or join code. Copy all of it again: it starts with https:// or conun://",
+    unreachable:
+      "No coordinator or lab answers at this address. Check that you copied all of it, and check your connection.",
+    noFleet:
+      "This network offers no public fleet. Ask its operator for a coordinator's URL, or continue below to work with your own stake.",
+    invitation:
+      "This network needs a valid invitation. Copy all of yours again. If it has expired or was revoked, ask the administrator for a new one.",
+    noPlace:
+      "This invitation is not for machines, or all its places are taken. Ask the administrator for an invitation for machines.",
+    refused: "This machine cannot join with this address. The details say why.",
+    settings: "This machine's settings or folders keep it from joining. Show the details to its administrator.",
     locked: "A worker is already running in another window. Close that window and try again.",
     service:
       "The worker is running, but cannot start automatically on this machine. Start it on this page after each restart.",
@@ -33,7 +45,7 @@ const words = texts({
     chain: "네트워크가 응답하지 않습니다. 인터넷 연결을 확인하고 다시 시도하세요. 잃은 것은 없습니다.",
     changed: "이 주소가 전과 다른 네트워크로 이어집니다. 돈을 보내기 전에 운영자에게 물어보세요.",
     closed:
-      "초대받은 사람만 쓸 수 있는 네트워크입니다. 터미널에서 ‘conun-worker join’을 실행하고 유효한 초대 링크를 입력하세요.",
+      "초대받은 사람만 쓸 수 있는 네트워크입니다. 새 컴퓨터의 페이지 첫 칸에 초대 링크를 붙여 넣거나, 터미널에서 ‘conun-worker join’을 실행하세요.",
     password: "비밀번호가 틀렸습니다. Caps Lock과 한/영 키를 확인하고 다시 입력하세요.",
     short: "비밀번호가 너무 짧습니다. 8자 이상으로 정하세요.",
     file: "지갑의 백업 파일이 아닙니다. 이름이 .json으로 끝나는 파일을 고르세요.",
@@ -45,7 +57,16 @@ const words = texts({
     money: "지갑에 금액과 수수료를 낼 돈이 모자랍니다. 조금 더 보낸 뒤 다시 시도하세요.",
     busy: "앞서 보낸 것이 아직 처리되고 있습니다. 1분 뒤에 다시 시도하세요.",
     past: "이미 끝났거나 지금 할 일이 아닙니다. 화면에 보이는 대로 계속하세요.",
-    line: "좌석 연결 코드가 온전하지 않습니다. 카운터 컴퓨터에서 다시 복사하세요. conun://으로 시작합니다.",
+    line: "온전한 주소, 초대 링크, 연결 코드가 아닙니다. 전체를 다시 복사하세요. https:// 또는 conun://으로 시작합니다.",
+    unreachable:
+      "이 주소에서 응답하는 코디네이터나 연구실이 없습니다. 전체를 복사했는지, 인터넷이 연결되어 있는지 확인하세요.",
+    noFleet:
+      "이 네트워크에는 공개 플릿이 없습니다. 운영자에게 코디네이터의 주소를 묻거나, 아래에서 내 보증금으로 시작하세요.",
+    invitation:
+      "유효한 초대 링크가 있어야 하는 네트워크입니다. 링크 전체를 다시 복사하세요. 만료되었거나 취소되었다면 관리자에게 새로 받으세요.",
+    noPlace: "컴퓨터용 초대 링크가 아니거나 자리가 모두 찼습니다. 관리자에게 컴퓨터용 초대 링크를 요청하세요.",
+    refused: "이 주소로는 참여할 수 없습니다. 이유는 아래 자세한 내용에 있습니다.",
+    settings: "이 컴퓨터의 설정이나 폴더 때문에 참여할 수 없습니다. 아래 자세한 내용을 관리자에게 보여 주세요.",
     locked: "다른 창에서 작업 프로그램이 돌고 있습니다. 그 창을 닫고 다시 시도하세요.",
     service:
       "지금은 켜졌지만 이 컴퓨터에서는 저절로 시작하게 할 수 없습니다. 컴퓨터를 켤 때마다 이 페이지에서 시작하세요.",
@@ -81,5 +102,23 @@ const SAID: readonly (readonly [RegExp, keyof typeof words])[] = [
   [/^JOURNAL_/, "journal"],
 ];
 
+/** What is said instead if a join has failed. */
+const SAID_OF_JOIN: typeof SAID = [
+  [/^NETWORK_UNKNOWN$/, "noFleet"],
+  [/^NETWORK_UNREACHABLE$/, "unreachable"],
+  [/^INVITATION_REFUSED$/, "invitation"],
+  [/^QUOTA_EXCEEDED$/, "noPlace"],
+  [/^USAGE$/, "refused"],
+  [/^CONFIG_INVALID$/, "settings"],
+];
+
+function keyOf({ act, code }: Failure): keyof typeof words {
+  const said = act === "join" ? [...SAID_OF_JOIN, ...SAID] : SAID;
+  return said.find(([codes]) => codes.test(code))?.[1] ?? "other";
+}
+
+/** Whether the pasted address is that of a network on which only a worker with its own stake can earn. */
+export const lacksPublicFleet = (failure: Failure): boolean => keyOf(failure) === "noFleet";
+
 /** What went wrong on the page about a machine, and what its owner does about it without a terminal. */
-export const failureText = (code: string): string => words[SAID.find(([codes]) => codes.test(code))?.[1] ?? "other"];
+export const failureText = (failure: Failure): string => words[keyOf(failure)];

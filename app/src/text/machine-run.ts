@@ -93,9 +93,8 @@ export const runWords = texts({
       `On the fleet coordinator (the main machine), press “${button}” to save the join code below as conun-seat.txt. Copy this file and the whole program folder to a USB stick.`,
     sheetProgram: (windows: string, mac: string, linux: string) =>
       `Copy the folder to the node, and double-click “${windows}” in it (Mac: ${mac}, Linux: ${linux}). A terminal window opens, then a page.`,
-    sheetChoose: (choice: string) => `On the page that opens, choose “${choice}”.`,
-    sheetLine: (button: string) =>
-      `Choose the file conun-seat.txt, or type the join code below, and press “${button}”. You are done when the page says that the node is connected.`,
+    sheetLine: (file: string, button: string) =>
+      `On that page, type the join code below, or open “${file}” and choose conun-seat.txt. Then press “${button}”. You are done when the page says that the node is connected.`,
     sheetQr: "The QR code is optional. It contains the same join code, for use with a barcode scanner at the node.",
     lineCode: "The join code as a QR code",
     sheetCare:
@@ -104,9 +103,6 @@ export const runWords = texts({
     saveLine: "Save as a file",
     closeSheet: "Close",
     join: "Join",
-    line: "Join code",
-    lineNote: "You can find it on the fleet coordinator's page. It starts with conun://",
-    lineFile: "Or the file conun-seat.txt",
     joined: "Connected to the fleet coordinator",
     notJoined: "Not connected",
     seeksHub: "Not connected yet: looking for the fleet coordinator…",
@@ -207,9 +203,8 @@ export const runWords = texts({
       `카운터 컴퓨터에서 ‘${button}’을 누르면 아래 연결 코드가 conun-seat.txt 파일로 저장됩니다. 이 파일과 프로그램 폴더 전체를 USB 메모리에 담아 좌석으로 가져가세요.`,
     sheetProgram: (windows: string, mac: string, linux: string) =>
       `폴더를 좌석에 복사하고 그 안의 ‘${windows}’를 두 번 클릭하세요(Mac: ${mac}, Linux: ${linux}). 글자 창이 뜨고 이어서 페이지가 열립니다.`,
-    sheetChoose: (choice: string) => `열린 페이지에서 ‘${choice}’을 고르세요.`,
-    sheetLine: (button: string) =>
-      `conun-seat.txt 파일을 고르거나 아래 연결 코드를 입력한 뒤 ‘${button}’를 누르세요. ‘연결되었습니다’가 보이면 끝입니다.`,
+    sheetLine: (file: string, button: string) =>
+      `열린 페이지에 아래 연결 코드를 입력하거나, ‘${file}’를 눌러 conun-seat.txt 파일을 고른 뒤 ‘${button}’를 누르세요. ‘연결되었습니다’가 보이면 끝입니다.`,
     sheetQr:
       "QR 코드에는 같은 연결 코드가 들어 있습니다. 좌석에 QR 스캐너를 꽂아 찍으면 대신 입력해 줍니다. 쓰지 않아도 됩니다.",
     lineCode: "연결 코드의 QR 코드",
@@ -219,9 +214,6 @@ export const runWords = texts({
     saveLine: "파일로 저장",
     closeSheet: "닫기",
     join: "연결하기",
-    line: "좌석 연결 코드",
-    lineNote: "카운터 컴퓨터의 좌석 안내문에 있습니다. conun://으로 시작합니다.",
-    lineFile: "또는 conun-seat.txt 파일",
     joined: "카운터 컴퓨터에 연결되었습니다",
     notJoined: "연결되지 않았습니다",
     seeksHub: "아직 연결 전입니다. 카운터 컴퓨터를 찾는 중…",

@@ -20,8 +20,6 @@ export const setupWords = texts({
     roleMachineMeans: "It computes while you are not using it.",
     roleCafe: "A fleet coordinator (a café's main machine)",
     roleCafeMeans: "It distributes work to the fleet's nodes and is paid for all of them. It must stay on.",
-    roleSeat: "A fleet node (a café PC)",
-    roleSeatMeans: "It computes for the coordinator, and needs no wallet or funds.",
     network: "Network address",
     networkNote: "It starts with http. Copy it from step 3 of the web app's “Earn” page, and paste it here.",
     networkLocal: "“local” is the test network running on this machine. To use another network, paste its address.",
@@ -108,8 +106,6 @@ export const setupWords = texts({
     roleMachineMeans: "쓰지 않는 동안 계산합니다.",
     roleCafe: "PC방의 카운터 컴퓨터",
     roleCafeMeans: "좌석에 일을 나눠 주고 보수를 모아서 받습니다. 늘 켜 두어야 합니다.",
-    roleSeat: "PC방의 좌석",
-    roleSeatMeans: "카운터 컴퓨터가 주는 일을 합니다. 지갑도 돈도 필요 없습니다.",
     network: "네트워크 주소",
     networkNote: "http로 시작합니다. 웹 앱의 ‘벌기’ 3번에서 복사해 여기에 붙여 넣으세요.",
     networkLocal:

@@ -2,6 +2,7 @@ import { setTimeout as sleep } from "node:timers/promises";
 import type { Output } from "@conun/cli-kit";
 import { describeError } from "@conun/sdk";
 import type { CommandContext } from "../commands/context.ts";
+import { hasOperator } from "../commands/operator.ts";
 import { passwordBeside } from "../commands/service-password.ts";
 import { loadAgain } from "../config/load.ts";
 import { workerError } from "../errors.ts";
@@ -54,7 +55,7 @@ export class Desk implements OwnerSide {
     this.#failure = undefined;
     return this.#run(request)
       .catch((error: unknown) => {
-        this.#failure = failureOf(error);
+        this.#failure = { ...failureOf(error), act: request.act };
         return { done: false };
       })
       .finally(() => {
@@ -71,13 +72,18 @@ export class Desk implements OwnerSide {
     this.#step = step;
     try {
       const file = await run(this.#acting(), request);
-      // From now on the file says which network it is.
-      if (request.act === "begin")
-        this.#given = { ...this.#given, loaded: loadAgain(this.#given.loaded, { network: undefined }) };
+      if (request.act === "begin") this.#followConfiguredNetwork();
       return { done: true, ...(file ? { file } : {}) };
     } finally {
+      // A machine may have joined although its start has failed.
+      if (request.act === "join" && hasOperator(this.#given.loaded)) this.#followConfiguredNetwork();
       if (!isLocal) [this.#heard, this.#heardAt, this.#hearing] = [{}, 0, undefined];
     }
+  }
+
+  /** From now on the file says which network it is, and not the page's `--network`. */
+  #followConfiguredNetwork(): void {
+    this.#given = { ...this.#given, loaded: loadAgain(this.#given.loaded, { network: undefined }) };
   }
 
   /** Commands run with it ask nothing at the terminal behind the page: the owner has agreed, and passwords are given. */

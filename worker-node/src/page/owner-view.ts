@@ -81,6 +81,8 @@ export interface RunStep {
   readonly cafe: Cafe | undefined;
   /** The web app by whose address the network was named. */
   readonly app: string | undefined;
+  /** Set on a machine that has joined with an invitation: its stake and pay are the network's business. */
+  readonly lab?: { readonly host: string } | undefined;
 }
 
 /** An address of this machine, and who gets at it: itself, a private network, or perhaps everybody. */
@@ -107,6 +109,36 @@ export interface SeatStep {
   readonly paused: boolean;
   /** What it does, by a code and in the worker's own words. */
   readonly state: { readonly code: string; readonly text: string } | undefined;
+  /** Set if the coordinator is a public one. */
+  readonly publicNode?: PublicNode | undefined;
+}
+
+/** A node of a public fleet, which is paid at a key of its own. */
+export interface PublicNode {
+  /** Undefined if its key cannot be read. */
+  readonly address: string | undefined;
+  /** Holds the key. */
+  readonly keyFolder: string;
+  /** Set if it waits until nobody uses the machine, with the time until which it computes all the same. */
+  readonly rests: { readonly anywayUntil: number | undefined } | undefined;
+  /** Undefined until the coordinator has sent its first statement. */
+  readonly account: NodeAccount | undefined;
+}
+
+/** A public coordinator's terms, and its last statement. */
+export interface NodeAccount {
+  readonly at: number;
+  readonly sharePercent: number;
+  readonly holdBackPercent: number;
+  readonly holdBackDays: number;
+  /** Waits for the market's payment, and is not part of `earned`. */
+  readonly pending: number;
+  readonly earned: number;
+  readonly heldBack: number;
+  readonly due: number;
+  readonly paid: number;
+  readonly isExcluded: boolean;
+  readonly isPayoutBlocked: boolean;
 }
 
 /** Where the owner stands, on the way from nothing to a machine that earns. */
@@ -138,6 +170,8 @@ export interface Failure {
   readonly code: string;
   readonly message: string;
   readonly hint: string;
+  /** What was asked for; the same code may need other advice there. */
+  readonly act?: ActName;
 }
 
 export interface OwnerView {

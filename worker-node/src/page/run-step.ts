@@ -12,6 +12,7 @@ import { isNear } from "../phones/address.ts";
 import { atRisk } from "../services/status/left-open.ts";
 import { exposureOf, mapExposure } from "../strategy/exposure.ts";
 import { hubAddresses, ownService } from "./acts/run.ts";
+import { labOf } from "./lab.ts";
 import { gasToGive } from "./needs.ts";
 import type { Cafe, Funds, HubAddress, RunStep } from "./owner-view.ts";
 import type { Progress } from "./progress.ts";
@@ -56,6 +57,7 @@ export function runStep(
     wantsPractice: standing?.isLocal === true && isNew && isIdle && (holdings?.allocated ?? 0n) > 0n,
     funds: standing && holdings && fundsOf(loaded, standing, holdings),
     cafe: config.fleet.enabled || live?.fleet ? cafeOf(live?.fleet?.joinCode, config.fleet.host) : undefined,
+    lab: labOf(loaded),
   };
 }
 

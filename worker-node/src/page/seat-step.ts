@@ -1,4 +1,5 @@
 import { readFileSync } from "node:fs";
+import { isMemberAddress } from "@conun/sdk/node";
 import type { LocalState } from "../commands/status.ts";
 import type { LoadedConfig } from "../config/load.ts";
 import { readJoinCode } from "../fleet/join-code.ts";
@@ -7,15 +8,17 @@ import { isSavedSeat, savedCodeFile } from "../fleet/saved-code.ts";
 import { readPause } from "../idle/pause.ts";
 import { ownService } from "./acts/run.ts";
 import type { SeatStep } from "./owner-view.ts";
+import { publicNodeOf } from "./public-node.ts";
 
 /** A machine that computes for another; undefined if this is none. */
-export function seatStep(loaded: LoadedConfig, { seat }: LocalState): SeatStep | undefined {
+export async function seatStep(loaded: LoadedConfig, { seat }: LocalState): Promise<SeatStep | undefined> {
   const hub = seat?.hub ?? (isSavedSeat(loaded) ? savedHub() : undefined);
   if (hub === undefined) return undefined;
   return {
     ...{ name: "seat", hub, running: seat !== undefined, withMachine: ownService(loaded) !== undefined },
     paused: readPause(loaded.stateDir, Date.now()) !== undefined,
     state: seat && { code: seat.code ?? "seeks-hub", text: seat.state },
+    publicNode: isMemberAddress(hub) ? await publicNodeOf(loaded, hub) : undefined,
   };
 }
 

@@ -8,6 +8,7 @@ import type { LoadedConfig } from "../config/load.ts";
 import { exposureOf, mapExposure } from "../strategy/exposure.ts";
 import { pricesStep } from "./acts/prices.ts";
 import { suggestedNetwork } from "./find-network.ts";
+import { labOf } from "./lab.ts";
 import { gasToGive, lacking } from "./needs.ts";
 import type { Failure, Offer, Step } from "./owner-view.ts";
 import { type Plan, readProgress } from "./progress.ts";
@@ -27,7 +28,7 @@ export async function stepOf(context: CommandContext, hear: () => Promise<Heard>
   const progress = readProgress(loaded.stateDir);
   const state = await localState(context);
   const hasKey = hasOperator(loaded);
-  const seat = hasKey ? undefined : seatStep(loaded, state);
+  const seat = hasKey ? undefined : await seatStep(loaded, state);
   if (seat !== undefined) return seat;
   if (!hasKey || progress.beginsAgain) {
     const role = loaded.config.fleet.enabled ? "cafe" : "machine";
@@ -36,6 +37,8 @@ export async function stepOf(context: CommandContext, hear: () => Promise<Heard>
   if (!state.running && !keepsPassword(loaded)) return { name: "unlock" };
   const { standing, failure } = await hear();
   const run = () => runStep(loaded, state, standing, progress);
+  // Nobody is asked about wallets, prices or stake there.
+  if (labOf(loaded) !== undefined) return run();
   if (standing === undefined) return state.running || state.status?.owner ? run() : { name: "connect", failure };
   const { holdings } = standing;
   const { plan } = progress;

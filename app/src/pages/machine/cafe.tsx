@@ -6,6 +6,7 @@ import { Copy } from "../../parts/copy.tsx";
 import { Section } from "../../parts/page.tsx";
 import { QrCode } from "../../parts/qr.tsx";
 import { save } from "../../parts/save.ts";
+import { joinWords } from "../../text/machine-join.ts";
 import { runWords as t } from "../../text/machine-run.ts";
 import { setupWords } from "../../text/machine-setup.ts";
 import { Do } from "./controls.tsx";
@@ -28,8 +29,7 @@ export function Sheet({ cafe, line }: { readonly cafe: Hub; readonly line: strin
       <ol>
         <li>{t.sheetCopy(t.saveLine)}</li>
         <li>{t.sheetProgram(LAUNCHERS["win-x64"], LAUNCHERS["darwin-arm64"], LAUNCHERS["linux-x64"])}</li>
-        <li>{t.sheetChoose(setupWords.roleSeat)}</li>
-        <li>{t.sheetLine(t.join)}</li>
+        <li>{t.sheetLine(joinWords.hasFile, t.join)}</li>
       </ol>
       <p class="whole line">
         <code>{line}</code>

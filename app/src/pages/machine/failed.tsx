@@ -5,14 +5,15 @@ import { failureText } from "../../text/machine-failures.ts";
 import { setupWords as t } from "../../text/machine-setup.ts";
 
 /** What went wrong and what to do, in the reader's language; the worker's own words are for whoever is asked for help. */
-export function Failed({ of: { code, message, hint } }: { readonly of: Failure }): JSX.Element {
+export function Failed({ of: failure }: { readonly of: Failure }): JSX.Element {
+  const { code, message, hint } = failure;
   const box = useRef<HTMLDivElement>(null);
   useEffect(() => {
     box.current?.scrollIntoView({ block: "nearest" });
   }, [code]);
   return (
     <div class="notice trouble" role="alert" ref={box}>
-      <p>{failureText(code)}</p>
+      <p>{failureText(failure)}</p>
       <details>
         <summary>{t.details}</summary>
         <p lang="en">

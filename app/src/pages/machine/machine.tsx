@@ -1,15 +1,20 @@
 import type { JSX } from "preact";
+import { useEffect } from "preact/hooks";
 import type { MachineReport, PageData } from "../../../../worker-node/src/page/machine-report.ts";
 import type { OwnerView } from "../../../../worker-node/src/page/owner-view.ts";
 import { Empty, Loading } from "../../parts/answer.tsx";
 import { Page, Section } from "../../parts/page.tsx";
 import { machineWords as t } from "../../text/machine.ts";
+import { joinWords } from "../../text/machine-join.ts";
 import { roughly } from "./bars.tsx";
 import { Sheet, showsSheet } from "./cafe.tsx";
 import { Earnings } from "./earnings.tsx";
 import { Failed } from "./failed.tsx";
 import { Fleet } from "./fleet.tsx";
+import { pasted } from "./join.tsx";
+import { Lab } from "./lab.tsx";
 import { doing, owner } from "./owner.ts";
+import { PublicFleetNode } from "./public-node.tsx";
 import { Reason } from "./reason.tsx";
 import { Run } from "./run.tsx";
 import { Seat } from "./seat.tsx";
@@ -17,7 +22,14 @@ import { Setup } from "./setup.tsx";
 import { useReport } from "./use-report.ts";
 import "./machine.css";
 
-function Machine({ of: { name, state, cores, reasons, waits, earned } }: { readonly of: MachineReport }): JSX.Element {
+/** @param why The heading of its reasons. */
+function Machine({
+  of: { name, state, cores, reasons, waits, earned },
+  why = t.why,
+}: {
+  readonly of: MachineReport;
+  readonly why?: string;
+}): JSX.Element {
   const busy = cores === undefined || state === "off" ? "" : ` · ${t.cores(cores.running, cores.limit)}`;
   return (
     <section class="machine">
@@ -30,7 +42,7 @@ function Machine({ of: { name, state, cores, reasons, waits, earned } }: { reado
       </h2>
       {earned === undefined ? null : <Earnings of={earned} />}
       {reasons.length === 0 && waits === undefined ? null : (
-        <Section title={t.why}>
+        <Section title={why}>
           <ul class="reasons">
             {waits === undefined ? null : (
               <li>
@@ -74,6 +86,13 @@ function Report({ machines, seats }: PageData): JSX.Element {
   );
 }
 
+/** Pay and prices are not the business of a lab machine's owner. */
+const forLab = (machine: MachineReport): MachineReport => ({
+  ...forOwner(machine),
+  earned: undefined,
+  waits: undefined,
+});
+
 function Owned({
   view: { step, failure },
   report,
@@ -83,15 +102,28 @@ function Owned({
 }): JSX.Element {
   const [machine] = report.machines;
   const shown = <Report machines={report.machines.map(forOwner)} seats={report.seats} />;
+  const lab = step.name === "run" ? step.lab : undefined;
+  const publicNode = step.name === "seat" ? step.publicNode : undefined;
+  const hasJoined = lab !== undefined || publicNode !== undefined;
+  useEffect(() => {
+    if (hasJoined) pasted.value = "";
+  }, [hasJoined]);
   return (
     <>
       {failure === undefined ? null : <Failed of={failure} />}
       {step.name === "run" && step.cafe?.line !== undefined && showsSheet.value ? (
         <Sheet cafe={step.cafe} line={step.cafe.line} />
+      ) : step.name === "run" && lab !== undefined ? (
+        <>
+          <Lab step={step} host={lab.host} />
+          {step.running && machine !== undefined ? <Machine of={forLab(machine)} why={joinWords.labWhy} /> : null}
+        </>
       ) : step.name === "run" ? (
         <Run step={step} machine={machine}>
           {shown}
         </Run>
+      ) : step.name === "seat" && publicNode !== undefined ? (
+        <PublicFleetNode step={step} node={publicNode} />
       ) : step.name === "seat" ? (
         <Seat step={step} />
       ) : (

@@ -6,10 +6,11 @@ import type { AtRisk, RunStep } from "../../../../worker-node/src/page/owner-vie
 import { runWords as t } from "../../text/machine-run.ts";
 import { setupWords } from "../../text/machine-setup.ts";
 import { Cafe } from "./cafe.tsx";
-import { Ask, Busy, Do, Tick } from "./controls.tsx";
+import { Busy, Do } from "./controls.tsx";
 import { Funds } from "./funds.tsx";
 import { act } from "./owner.ts";
 import { Stages } from "./stages.tsx";
+import { PauseOrResume, Rests, Start } from "./switches.tsx";
 import { conText, timeText } from "./told.ts";
 
 /** Jobs that the page posts by itself on a local network, and the time between two. */
@@ -23,23 +24,6 @@ function switchOffText({ atRisk }: RunStep): string {
   return atRisk.safeAt === undefined
     ? t.onUntilFinal(conText(atRisk.con))
     : t.onUntil(conText(atRisk.con), timeText(atRisk.safeAt));
-}
-
-export function Start({ withMachine }: { readonly withMachine: boolean }): JSX.Element {
-  const wanted = useSignal(withMachine);
-  return (
-    <Ask label={t.start} request={{ act: "start", withMachine: wanted.value }} busy={t.starting}>
-      <Tick label={t.withMachine} into={wanted} />
-    </Ask>
-  );
-}
-
-export function PauseOrResume({ paused }: { readonly paused: boolean }): JSX.Element {
-  return paused ? (
-    <Do label={t.resume} request={{ act: "resume" }} />
-  ) : (
-    <Do kind="button quiet" label={t.pause} request={{ act: "pause" }} />
-  );
 }
 
 function Off({ step, isFirst }: { readonly step: RunStep; readonly isFirst: boolean }): JSX.Element {
@@ -82,14 +66,7 @@ function On({ step, isNewcomer }: { readonly step: RunStep; readonly isNewcomer:
           <Do label={t.computeNow} request={{ act: "computeNow", on: true }} />
         </div>
       ) : (
-        <p>
-          {until === undefined ? (rests.isNow ? t.restsNow : t.rests) : t.computesUntil(timeText(until))}{" "}
-          <Do
-            kind="plain"
-            label={until === undefined ? t.computeNow : t.restAgain}
-            request={{ act: "computeNow", on: until === undefined }}
-          />
-        </p>
+        <Rests isNow={rests.isNow} anywayUntil={until} />
       )}
       {asks.value ? (
         <div class="notice stale" role="alert">

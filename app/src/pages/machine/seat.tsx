@@ -1,28 +1,12 @@
-import { signal, useSignal } from "@preact/signals";
 import type { JSX } from "preact";
 import { useEffect } from "preact/hooks";
 import type { SeatStep } from "../../../../worker-node/src/page/owner-view.ts";
 import { runWords as t } from "../../text/machine-run.ts";
 import { setupWords } from "../../text/machine-setup.ts";
-import { Ask, Do, Picked, Tick, Typed } from "./controls.tsx";
+import { Do } from "./controls.tsx";
+import { Join, pasted } from "./join.tsx";
 import { Reason } from "./reason.tsx";
-import { PauseOrResume, Start } from "./run.tsx";
-
-/** What was typed stays until it has worked, so that a slip can be mended; then no customer is to read it. */
-const line = signal("");
-
-/** Takes the line of a café's main machine. */
-export function Join(): JSX.Element {
-  const withMachine = useSignal(true);
-  const request = { act: "join", line: line.value.slice(0, 2000), withMachine: withMachine.value } as const;
-  return (
-    <Ask label={t.join} request={request} isReady={line.value.trim() !== ""} busy={t.starting}>
-      <Typed label={t.line} note={t.lineNote} into={line} />
-      <Picked label={t.lineFile} into={line} />
-      <Tick label={t.withMachine} into={withMachine} />
-    </Ask>
-  );
-}
+import { Switches } from "./switches.tsx";
 
 type Link = "off" | "seeks" | "fails" | "joined";
 
@@ -69,10 +53,9 @@ function Linked({ step }: { readonly step: SeatStep }): JSX.Element {
 
 /** A machine that computes for another. */
 export function Seat({ step }: { readonly step: SeatStep }): JSX.Element {
-  const { running, withMachine, paused } = step;
   const link = linkOf(step);
   useEffect(() => {
-    if (link === "joined") line.value = "";
+    if (link === "joined") pasted.value = "";
   }, [link]);
   return (
     <section class="setup">
@@ -80,14 +63,7 @@ export function Seat({ step }: { readonly step: SeatStep }): JSX.Element {
         <Linked step={step} />
       </div>
       {link === "fails" ? <Join /> : null}
-      {running ? (
-        <div class="actions">
-          <PauseOrResume paused={paused} />
-          <Do kind="button quiet" label={t.stop} request={{ act: "stop" }} />
-        </div>
-      ) : (
-        <Start withMachine={withMachine} />
-      )}
+      <Switches of={step} />
       {link === "fails" ? null : (
         <details>
           <summary>{t.otherLine}</summary>

@@ -1,14 +1,13 @@
-import { useSignal } from "@preact/signals";
 import type { JSX } from "preact";
 import { useEffect } from "preact/hooks";
 import type { RunStep, SeatStep, Step } from "../../../../worker-node/src/page/owner-view.ts";
 import { setupWords as t } from "../../text/machine-setup.ts";
-import { Ask, Choice, Do, Typed, WithPassword } from "./controls.tsx";
+import { Begin } from "./begin.tsx";
+import { Do, WithPassword } from "./controls.tsx";
 import { Failed } from "./failed.tsx";
 import { Consent, Money, Stake } from "./offer.tsx";
 import { act, doing, owner } from "./owner.ts";
 import { Prices } from "./prices.tsx";
-import { Join } from "./seat.tsx";
 import { Stages } from "./stages.tsx";
 import { Backup, Wallet } from "./wallet.tsx";
 
@@ -18,38 +17,6 @@ const STAGE_OF: Readonly<Record<SetupStep["name"], number>> = {
   ...{ begin: 0, connect: 0, unlock: 0, prices: 0, wallet: 1, backup: 1 },
   ...{ plan: 2, money: 2, stake: 2, consent: 2 },
 };
-
-function Begin({ step }: { readonly step: Extract<Step, { name: "begin" }> }): JSX.Element {
-  const role = useSignal<"machine" | "cafe" | "seat">(step.role);
-  const network = useSignal(step.network);
-  const roles = [
-    ["machine", t.roleMachine, t.roleMachineMeans],
-    ["cafe", t.roleCafe, t.roleCafeMeans],
-    ...(step.maySit ? [["seat", t.roleSeat, t.roleSeatMeans] as const] : []),
-  ] as const;
-  return (
-    <>
-      <h2>{t.begin}</h2>
-      <Choice title={t.role} of={roles} into={role} />
-      {role.value === "seat" ? (
-        <Join />
-      ) : (
-        <Ask
-          label={t.next}
-          request={{ act: "begin", role: role.value, network: network.value }}
-          isReady={network.value.trim() !== ""}
-          busy={t.connecting}
-        >
-          <Typed
-            label={t.network}
-            note={step.network === "local" && network.value === "local" ? t.networkLocal : t.networkNote}
-            into={network}
-          />
-        </Ask>
-      )}
-    </>
-  );
-}
 
 /** Asks nothing, so it begins by itself; after a failure it waits for the owner. */
 function Plan(): JSX.Element {
@@ -113,9 +80,11 @@ function Body({ step }: { readonly step: SetupStep }): JSX.Element {
 export function Setup({ step }: { readonly step: SetupStep }): JSX.Element {
   const changes = "offer" in step && step.offer.changes;
   const mayGoBack = !changes && !["begin", "unlock", "backup"].includes(step.name);
+  // The stages are those of staking, which a new machine may never go through.
+  const isNewMachine = step.name === "begin" && step.maySit;
   return (
     <section class="setup">
-      {changes ? null : <Stages at={STAGE_OF[step.name]} />}
+      {changes || isNewMachine ? null : <Stages at={STAGE_OF[step.name]} />}
       <Body key={step.name} step={step} />
       <p class="way-back">
         {changes ? <Do kind="plain" label={t.keepStake} request={{ act: "dropPlan" }} /> : null}

@@ -9,10 +9,10 @@ import type { Outcome, Step } from "../owner-view.ts";
 import { noteProgress, type Progress } from "../progress.ts";
 import type { ActName, Asked } from "../requests.ts";
 import { begin } from "./begin.ts";
+import { join, leave } from "./join.ts";
 import { plan } from "./plan.ts";
 import { prices } from "./prices.ts";
 import { listenAt, newCode, start, stop } from "./run.ts";
-import { join, leave } from "./seat.ts";
 import { faucet, stake, takeOut } from "./stake.ts";
 import { backup, importWallet, nameWallet, newWallet } from "./wallet.ts";
 
@@ -70,7 +70,7 @@ export const ACTS: { readonly [Name in ActName]: Act<Name> } = {
     },
   },
   computeNow: {
-    ...{ at: ["run"], isLocal: true },
+    ...{ at: (step) => step.name === "run" || (step.name === "seat" && step.publicNode !== undefined), isLocal: true },
     run: ({ loaded }, { on }) => setAnyway(loaded.stateDir, on ? Date.now() + ANYWAY_MS : undefined),
   },
   // Posting takes much of the SDK that nothing else here does.
