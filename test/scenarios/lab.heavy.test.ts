@@ -6,6 +6,7 @@ import { expect } from "chai";
 import { hasBrowser, launch } from "../../app/test/lib/chromium.ts";
 import { describeWithEngines } from "../../network-node/test/lib/network.ts";
 import { at } from "../../scripts/lib/workspace.ts";
+import { PageMachine } from "../../worker-node/test/lib/page-process.ts";
 import { type Computer, documentedCommands, type Lab, startLab } from "../lib/lab.ts";
 import { testImage } from "../lib/podman.ts";
 import type { Program } from "../lib/process.ts";
@@ -113,6 +114,47 @@ describeWithEngines("a lab that follows its page of the manual", () => {
     expect(await waiting.ended).not.to.equal(0);
     expect(waiting.log).to.contain("cancelled by the network's administrator");
     expect((await laptop.run("conun status")).out).to.contain("draining");
+  });
+
+  it("takes a machine through its page, where refused invitations leave it able to try again", async () => {
+    await using opened = new AsyncDisposableStack();
+    const pc = new PageMachine(lab.computer("pc").folder);
+    opened.defer(() => pc.switchOff());
+    const [{ ownerUrl }, invitation] = await Promise.all([pc.click(), lab.invite("pcs --machines 1")]);
+    await lab.server.run("conun network quota desktops --machines 1");
+    const config = join(pc.home, "worker.toml");
+    const secretOf = (line) => line.trim().split("/").pop();
+    for (const [line, code] of [
+      [invitation.replace(/\/invite\/.*/, ""), "INVITATION_REFUSED"],
+      [invitation.replace("/invite/", "/invte/"), "NETWORK_UNREACHABLE"],
+      [`${invitation}0`, "INVITATION_REFUSED"],
+      [forMachines, "QUOTA_EXCEEDED"],
+    ]) {
+      expect(await pc.refuses({ act: "join", line, withMachine: true }), line).to.equal(code);
+      const view = await pc.view();
+      expect(view.step).to.include({ name: "begin", maySit: true });
+      expect(JSON.stringify(view)).not.to.contain(secretOf(line));
+      expect(existsSync(config)).to.equal(false);
+    }
+
+    await pc.does({ act: "join", line: `echo ${invitation} | ${JOIN}`, withMachine: true });
+    const step = await pc.at("run");
+    expect(step).to.deep.include({ running: true, withMachine: true, lab: { host: new URL(invitation).host } });
+    const settings = readFileSync(config, "utf8");
+    expect(settings).to.contain('mode = "auto"').and.not.contain("[containers]").and.not.contain(secretOf(invitation));
+    const ownSecret = /\/invite\/(\w+)/.exec(settings)[1];
+    const unit = readFileSync(join(pc.home, ".config/systemd/user/conun-worker.service"), "utf8");
+    expect(JSON.stringify([step, await pc.report(), unit])).not.to.contain(ownSecret);
+    if (!hasBrowser) return;
+    const page = await opened.use(await launch()).newPage({ locale: "en-US" });
+    page.setDefaultTimeout(300_000);
+    await page.goto(ownerUrl);
+    await page.getByText("This machine has joined the lab at").waitFor();
+    expect(await page.locator("main").textContent()).not.to.match(/wallet|stake|price|earn|CON\b/i);
+    await page.getByRole("button", { name: "Pause" }).click();
+    await page.getByText("The worker is paused").waitFor();
+    await page.getByRole("button", { name: "Turn off" }).click();
+    await page.getByText("The worker is off").waitFor();
   });
 
   it("refuses one machine too many, but not a repeated join, and ends a machine that is removed", async () => {

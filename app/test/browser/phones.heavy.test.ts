@@ -1,24 +1,19 @@
-import { mkdtempDisposableSync, readFileSync } from "node:fs";
-import { tmpdir } from "node:os";
-import { join } from "node:path";
+import { readFileSync } from "node:fs";
 import { setTimeout as sleep } from "node:timers/promises";
-import { deployLocalPay } from "@conun/contracts/deploy";
-import { approve, Conun, con, type Hex, toUnits } from "@conun/sdk";
-import { createWorker, type WorkerModules } from "@conun/worker-node";
-import { deposit, employ } from "@conun/worker-node/cli";
+import { Conun, con, type Hex } from "@conun/sdk";
+import type { WorkerModules } from "@conun/worker-node";
 import { expect } from "chai";
 import { Wallet } from "ethers";
-import { pino } from "pino";
 import type { Page } from "playwright-core";
 import { hireCrew } from "../../../cli/src/local/crew.ts";
 import { type LocalMarket, startLocalMarket } from "../../../cli/src/local/market.ts";
 import { until } from "../../../test/lib/until.ts";
 import type { Crew } from "../../../worker-node/src/phones/crew.ts";
 import { servePhones } from "../../../worker-node/src/phones/serve.ts";
-import { publicSection } from "../../../worker-node/test/lib/public-nodes.ts";
 import { computeWords as t } from "../../src/text/compute.ts";
 import { language } from "../../src/text/language.ts";
 import { barriers } from "../lib/axe.ts";
+import { startCoordinator } from "../lib/coordinator.ts";
 import { inState, paidOn } from "../lib/public-node.ts";
 import { hasBrowser, visit } from "../lib/stage.ts";
 
@@ -109,27 +104,11 @@ describe("phones of a worker", function () {
   });
 
   it("join a public coordinator with one tap, keep their key in every window, and are paid", async () => {
-    const { signal } = new AbortController();
     const { chain, deployment, storage } = market;
     const network = { rpc: chain.rpc, storage: [storage.url], deployment };
-    const operator = market.account(12);
-    await market.give(market.account(11).address, con("20000"));
-    await deployLocalPay(chain.rpc);
-    await using owner = await Conun.connect({ ...network, signer: market.account(11) });
-    await deposit(owner.client, con("10000"), signal);
-    await employ(owner.client, operator, { market: deployment.disputeGame, units: toUnits(con("10000")) }, signal);
-    await approve(owner.client, { spender: operator.address, amount: con("1000") });
-    const { path } = stage.use(mkdtempDisposableSync(join(tmpdir(), "conun-public-")));
-    const config = { public: await publicSection(), work: { cores: 1 }, pay: { direct: true } };
-    const coordinator = await createWorker(
-      { ...network, operator, config, log: pino({ level: "warn" }), dataDir: path, lockDir: join(path, "locks") },
-      { isLocal: true },
-    );
-    stage.defer(() => coordinator.stop());
-    await coordinator.start(signal);
+    const url = await startCoordinator(market, stage);
 
     // A link cannot choose a coordinator that the site does not list.
-    const { url } = config.public;
     const look = { width: 360, context: { serviceWorkers: "block" } } as const;
     const { page, errors } = await visit(`${url}/#/compute/public?coordinator=${url}/other`, look);
     stage.defer(() => page.context().close());
@@ -179,7 +158,7 @@ describe("phones of a worker", function () {
     const { earned, heldBack, due, paid } = await paidOn(page);
     expect(heldBack + due + paid).to.be.closeTo(earned, 1e-9);
     expect(heldBack).to.be.closeTo(earned / 2, 1e-9);
-    expect(Number(await owner.balance(address)) / 1e18).to.be.closeTo(paid, 1e-9);
+    expect(Number(await requester.balance(address)) / 1e18).to.be.closeTo(paid, 1e-9);
     expect(errors).to.deep.equal([]);
   });
 });

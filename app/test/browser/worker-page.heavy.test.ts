@@ -1,4 +1,4 @@
-import { mkdtempSync, readFileSync, rmSync } from "node:fs";
+import { existsSync, mkdtempDisposableSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { withClient } from "@conun/cli-kit";
@@ -10,6 +10,7 @@ import type { MachineReport, SeatRow } from "../../../worker-node/src/page/machi
 import { type ServedPage, servePage } from "../../../worker-node/src/page/serve.ts";
 import { PageMachine } from "../../../worker-node/test/lib/page-process.ts";
 import { barriers } from "../lib/axe.ts";
+import { startCoordinator } from "../lib/coordinator.ts";
 import { hasBrowser, openStage, visit } from "../lib/stage.ts";
 
 const DAY = 86_400;
@@ -121,7 +122,11 @@ describe("a café's owner who reads Korean and has no terminal", function () {
   });
 
   it("gets from nothing to the first CON", async () => {
+    await page.getByLabel("주소, 초대 링크 또는 연결 코드").fill(app);
+    await press("연결하기");
+    await see("이 네트워크에는 공개 플릿이 없습니다");
     await page.getByLabel("PC방의 카운터 컴퓨터").check();
+    expect(await page.getByLabel("네트워크 주소").inputValue()).to.equal(app);
     // Another account has started the network.
     await page.getByLabel("네트워크 주소").fill("local");
     await press("다음");
@@ -178,8 +183,7 @@ describe("a café's owner who reads Korean and has no terminal", function () {
     const [file] = await Promise.all([page.waitForEvent("download"), press("파일로 저장")]);
     await press("닫기");
     const { page: there } = await visit((await opening).ownerUrl, look);
-    await there.getByLabel("PC방의 좌석").check();
-    const typed = there.getByLabel("좌석 연결 코드");
+    const typed = there.getByLabel("주소, 초대 링크 또는 연결 코드");
     await typed.fill(slip);
     await there.getByLabel("저절로 시작").uncheck();
     await press("연결하기", there);
@@ -188,7 +192,8 @@ describe("a café's owner who reads Korean and has no terminal", function () {
       "연결되지 않았습니다",
       slip,
     ]);
-    await there.getByLabel("또는 conun-seat.txt 파일").setInputFiles(await file.path());
+    await there.getByText("연결 코드가 파일에 있습니다").click();
+    await there.getByLabel("conun-seat.txt 파일").setInputFiles(await file.path());
     await there.waitForFunction((old) => document.querySelector<HTMLInputElement>(".ask input")?.value !== old, slip);
     await press("연결하기", there);
     await see("카운터 컴퓨터에 연결되었습니다", there);
@@ -210,7 +215,7 @@ describe("a café's owner who reads Korean and has no terminal", function () {
           .pop(),
       );
     await press("닫기");
-    await see("어떤 컴퓨터인가요?", there);
+    await see("이 컴퓨터로 참여하기", there);
     await see("연결되어 있지 않습니다");
     await there.context().close();
   });
@@ -231,5 +236,63 @@ describe("a café's owner who reads Korean and has no terminal", function () {
     await see("작업 프로그램이 꺼져 있습니다");
     expect((await hub.report()).machines[0]?.state).to.equal("off");
     await page.context().close();
+  });
+});
+
+describe("a PC's owner who has a public coordinator's command", function () {
+  this.timeout(600_000);
+
+  it("joins with one click, starts at login, sees where the pay goes, and leaves with the key", async function () {
+    if (!hasBrowser) return this.skip();
+    await using opened = new AsyncDisposableStack();
+    const pc = new PageMachine(opened.use(mkdtempDisposableSync(join(tmpdir(), "conun-pc-"))).path);
+    opened.defer(() => pc.switchOff());
+    const { market } = await openStage();
+    const [url, { ownerUrl }] = await Promise.all([startCoordinator(market, opened), pc.click()]);
+    const { page, errors } = await visit(ownerUrl, { width: 380 });
+    opened.defer(() => page.context().close());
+    const press = (name: string) => page.getByRole("button", { name, exact: true }).click();
+    const paste = async (text: string, answer: string) => {
+      await page.getByLabel("URL, invitation or join code").fill(text);
+      await press("Join");
+      await page.getByText(answer).waitFor();
+    };
+    const config = join(pc.home, "worker.toml");
+    const keys = join(pc.home, "keystores");
+    const unit = join(pc.home, ".config/systemd/user/conun-worker.service");
+
+    await paste("conun-worker join --containers --service", "This is not a complete URL, invitation or join code.");
+    await paste(`${url}/invte/s3cret`, "No coordinator or lab answers at this address.");
+    expect(JSON.stringify(await pc.view())).not.to.contain("s3cret");
+    expect([config, keys, unit].filter(existsSync)).to.deep.equal([]);
+    expect(await barriers(page)).to.deep.equal([]);
+
+    await paste(`conun-worker join ${url}`, "Connected to the public fleet");
+    await page.getByText("The coordinator keeps 15%").waitFor();
+    const address = await keystoreAddress(join(keys, "node.json"));
+    expect(await page.locator("main code").allTextContents()).to.deep.equal([address, keys]);
+    expect(await page.locator(".facts").textContent()).to.match(/Earned0 CON.*Paid0 CON/);
+    expect(readFileSync(config, "utf8")).to.contain('mode = "auto"');
+    expect(existsSync(unit), "it starts at login").to.equal(true);
+    expect(await barriers(page)).to.deep.equal([]);
+    expect(await page.evaluate(() => document.documentElement.scrollWidth - innerWidth)).to.be.at.most(0);
+
+    await press("Compute now for one hour");
+    await pc.at("seat", ({ state }) => state?.code === "computes");
+    await press("Pause");
+    await pc.at("seat", ({ state }) => state?.code === "paused");
+    await press("Turn off");
+    await page.getByText("The worker is off").waitFor();
+    await press("Leave the public fleet");
+    expect(await page.getByLabel("URL, invitation or join code").inputValue()).to.equal("");
+    expect([existsSync(unit), existsSync(join(keys, "node.json"))]).to.deep.equal([false, true]);
+
+    // The address of a web app that offers the coordinator, on a machine whose service manager does not answer.
+    writeFileSync(join(pc.home, "bin", "systemctl"), "#!/bin/sh\nexit 1\n");
+    await paste(`${url}/index.html#/earn`, "cannot start automatically on this machine");
+    const again = await pc.at("seat");
+    expect(again).to.include({ hub: url, running: true, withMachine: false });
+    expect(again.publicNode?.address).to.equal(address);
+    expect(errors).to.deep.equal([]);
   });
 });
