@@ -13,7 +13,7 @@ function read(path: string): string {
   }
 }
 
-function treeOf(pid: number): number[] {
+export function treeOf(pid: number): number[] {
   const below = globSync(`/proc/${pid}/task/*/children`).flatMap((file) => read(file).match(/\d+/g) ?? []);
   return [pid, ...below.map(Number).flatMap(treeOf)];
 }
@@ -37,8 +37,11 @@ function secondsOf(pid: number, count: number): number {
   return fields.slice(11, 11 + count).reduce((sum, ticks) => sum + Number(ticks), 0) / TICKS_A_SECOND;
 }
 
+/** The CPU time so far of one process, without its children. */
+export const ownSeconds = (pid: number): number => secondsOf(pid, 2);
+
 /** Of the processor, so far: other processes of a busy machine do not count. */
-export const processorSeconds = (pid: number): number => sumOver(pid, (one) => secondsOf(one, 2));
+export const processorSeconds = (pid: number): number => sumOver(pid, ownSeconds);
 
 /** As {@link processorSeconds}, including the processes that have ended. */
 export const withChildrenSeconds = (pid: number): number => sumOver(pid, (one) => secondsOf(one, 4));

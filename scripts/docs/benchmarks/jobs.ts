@@ -153,6 +153,16 @@ export const JOBS: Benchmarks = {
     },
     defaults: ["week_over_ideal", "lost_work_share", "checkpoint_overhead"],
   },
+  windows: {
+    title: "The Windows worker under Wine",
+    about:
+      "A newly started worker computes a job of eight tasks, from the single executable for Windows under Wine 10 and from the one for Linux, in turns. The CPU time runs from the posting to the results. It includes the worker, the start of its task processes, and Wine's own processes. Each figure is a ratio of medians of three jobs. Real Windows has not been measured.",
+    labels: {
+      windows_over_linux: "C and Python tasks: CPU time, compared with Linux",
+      c_over_linux: "The C tasks alone",
+      python_over_linux: "The Python tasks alone",
+    },
+  },
   data: {
     title: "Large files, reruns and images",
     about: [

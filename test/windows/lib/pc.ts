@@ -28,7 +28,9 @@ export async function busyTask(wine: Wine, context?: () => string): Promise<Wind
   const before = new Map((await wine.processes()).map(({ pid, cpuMs }) => [pid, cpuMs]));
   const find = async (): Promise<WindowsProcess | undefined> => {
     const all = await wine.processes();
-    const leaves = all.filter(({ pid, parent }) => all.some((one) => one.pid === parent) && !all.some((one) => one.parent === pid));
+    const leaves = all.filter(
+      ({ pid, parent }) => all.some((one) => one.pid === parent) && !all.some((one) => one.parent === pid),
+    );
     // A new process takes up to two seconds to start.
     return leaves.find(({ pid, cpuMs }) => cpuMs >= (before.get(pid) ?? 2000) + 1000);
   };

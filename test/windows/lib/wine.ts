@@ -1,7 +1,7 @@
 // A Windows session under Wine, with its own registry and drive C. It reaches this machine's loopback address.
 import { type ChildProcess, spawn } from "node:child_process";
 import { EventEmitter, once } from "node:events";
-import { copyFileSync, mkdirSync, mkdtempSync, readFileSync, rmSync } from "node:fs";
+import { copyFileSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, readlinkSync, rmSync } from "node:fs";
 import { type AddressInfo, createServer, type Socket } from "node:net";
 import { join } from "node:path";
 import { createInterface } from "node:readline";
@@ -18,8 +18,11 @@ mount --bind "$home" "$root/home"; mount --bind "$home/tmp" "$root/tmp"
 umask 077; exec chroot "$root" /usr/bin/env -i "$@"`;
 
 /** Without a display, windows exist but are not drawn. The agent ends with the test, and the whole session with it. */
-const SESSION = String.raw`exec >>/home/wine.log 2>&1; mkdir -p $WINEPREFIX; wineserver64 -p
-wine64 reg add 'HKCU\Software\Wine\Drivers' /v Graphics /d null /f; wine64 wineboot
+const SESSION = String.raw`exec >>/home/wine.log 2>&1
+if mkdir $WINEPREFIX; then
+  wine64 reg add 'HKCU\Software\Wine\Drivers' /v Graphics /d null /f; wineserver64 -k; wineserver64 -w
+fi
+wineserver64 -p; wine64 wineboot
 wine64 cmd /c 'Z:\home\tools\node.exe Z:\home\tools\agent.cjs '$1' >Z:\home\agent.log 2>&1'
 wineserver64 -k; wineserver64 -w`;
 
@@ -63,6 +66,7 @@ export class Wine implements AsyncDisposable {
   readonly #messages = new EventEmitter();
   #agent: Socket | undefined;
   #ended: Promise<unknown> | undefined;
+  #pid: number | undefined;
   #lastId = 0;
 
   private constructor(root: string) {
@@ -99,6 +103,7 @@ export class Wine implements AsyncDisposable {
     await once(server, "listening");
     const { port } = server.address() as AddressInfo;
     const session = spawn("unshare", this.#command("dash", "-c", SESSION, "sh", String(port)), { stdio: "ignore" });
+    this.#pid = session.pid;
     this.#ended = once(session, "exit");
     const failed = this.#ended.then(() => Promise.reject(new Error(`Wine has ended: see ${this.folder}`)));
     const [agent] = (await Promise.race([once(server, "connection"), failed])) as [Socket];
@@ -155,6 +160,21 @@ export class Wine implements AsyncDisposable {
     return ["wine.log", "agent.log"].map((name) => readFileSync(join(this.folder, name), "utf8")).join("");
   }
 
+  /** The ids on Linux of all the session's processes, Wine's own among them. They share a mount namespace. */
+  linuxPids(): number[] {
+    const namespaceOf = (pid: unknown): string | undefined => {
+      try {
+        return readlinkSync(`/proc/${pid}/ns/mnt`);
+      } catch {
+        return undefined; // It has ended, or is no process.
+      }
+    };
+    const own = namespaceOf(this.#pid);
+    return readdirSync("/proc")
+      .map(Number)
+      .filter((pid) => pid > 0 && namespaceOf(pid) === own);
+  }
+
   /** The processes of CONUN's executable. */
   async processes(): Promise<WindowsProcess[]> {
     return (await this.probe<WindowsProcess[]>("processes")).filter(({ name }) => /^conun/i.test(name));
@@ -162,6 +182,6 @@ export class Wine implements AsyncDisposable {
 
   async [Symbol.asyncDispose](): Promise<void> {
     await this.switchOff();
-    if (process.env.CONUN_TEST_KEEP === undefined) rmSync(this.folder, { recursive: true, force: true });
+    rmSync(this.folder, { recursive: true, force: true });
   }
 }

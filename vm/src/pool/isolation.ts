@@ -6,7 +6,7 @@ import { stackReserveOf } from "./stack-reserve.ts";
 export interface Isolation {
   /** `namespace`: an empty network namespace of its own (Linux); `none`: only that nothing in the process asks for a network. */
   readonly network: "namespace" | "none";
-  /** `rlimit`: the kernel refuses data beyond the cap (POSIX); `engine`: the engine refuses pages beyond it. */
+  /** `rlimit`: the kernel refuses data beyond the cap (Linux); `engine`: the engine refuses pages beyond it. */
   readonly memory: "rlimit" | "engine";
   /** Node's permission model: no file but the executor's own code can be read, none written, no process started. */
   readonly files: "permission";
@@ -91,6 +91,8 @@ function commandOf(engine: readonly string[], memoryMiB: number, programMiB: num
   }
   const inside = [process.execPath, ...node];
   const wrapped = namespaces ? [...UNSHARE, ...inside] : inside;
+  // macOS accepts a limit on data, but does not apply it to mapped memory.
+  const memory = process.platform === "darwin" ? "engine" : "rlimit";
   return {
     file: SHELL,
     args: [
@@ -102,7 +104,7 @@ function commandOf(engine: readonly string[], memoryMiB: number, programMiB: num
       ...wrapped,
     ],
     env: {},
-    isolation: { network: namespaces ? "namespace" : "none", memory: "rlimit", files: "permission" },
+    isolation: { network: namespaces ? "namespace" : "none", memory, files: "permission" },
   };
 }
 

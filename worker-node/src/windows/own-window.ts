@@ -10,9 +10,9 @@ export async function runInWindow(
   run: (argv: readonly string[]) => Promise<number>,
 ): Promise<number> {
   const isRemoval = argv.length === 1 && argv[0] === "uninstall";
-  if (!(argv.length === 0 || isRemoval) || !process.stdin.isTTY || !hasOwnWindow()) return run(argv);
+  if (!(argv.length === 0 || isRemoval) || !hasOwnWindow()) return run(argv);
   const code = await run(isRemoval ? argv : ["page", "--open"]);
-  if (isRemoval || code !== 0) {
+  if ((isRemoval || code !== 0) && process.stdin.isTTY) {
     process.stderr.write(`\n${CLOSE}`);
     await once(process.stdin.resume(), "data");
     process.stdin.pause();

@@ -1,8 +1,8 @@
 import { expect } from "chai";
 import { plistOf } from "../../src/installation/service/launchd.ts";
+import { loginLine, wordsOf } from "../../src/installation/service/login-item.ts";
 import type { Definition } from "../../src/installation/service/service.ts";
 import { unitOf } from "../../src/installation/service/systemd-unit.ts";
-import { loginLine, wordsOf } from "../../src/installation/service/login-item.ts";
 
 const definition: Definition = {
   program: { origin: "file", command: ['/home/zoë/my "own" 100%/conun-worker'] },

@@ -2,6 +2,7 @@ import { execFile } from "node:child_process";
 import { promisify } from "node:util";
 import { type CpuTimes, LoadMeter } from "../load-meter.ts";
 import type { Machine, Reading } from "../reading.ts";
+import { seldom } from "../seldom.ts";
 import { displayIsKeptAwake, hidIdleSeconds, parseCpuTimes, usesBattery } from "./said.ts";
 
 const run = promisify(execFile);
@@ -19,13 +20,19 @@ const cpuTimes: CpuTimes = async (pids) =>
 /** Asks IOKit through the programs that macOS brings for it. */
 export class MacMachine implements Machine {
   readonly #load = new LoadMeter(cpuTimes);
-
-  async read(own: readonly number[]): Promise<Reading> {
-    const [devices, supply, assertions, otherLoad] = await Promise.all([
-      ask("/usr/sbin/ioreg", "-r", "-d", "1", "-c", "IOHIDSystem"),
+  /** Each answer starts a program, whose time would count as the load of others. */
+  readonly #askSeldom = seldom((own: readonly number[]) =>
+    Promise.all([
       ask("/usr/bin/pmset", "-g", "batt"),
       ask("/usr/bin/pmset", "-g", "assertions"),
       this.#load.read([process.pid, ...own]),
+    ]),
+  );
+
+  async read(own: readonly number[]): Promise<Reading> {
+    const [devices, [supply, assertions, otherLoad]] = await Promise.all([
+      ask("/usr/sbin/ioreg", "-r", "-d", "1", "-c", "IOHIDSystem"),
+      this.#askSeldom(own),
     ]);
     return {
       ...{ inputIdle: hidIdleSeconds(devices), fullScreen: displayIsKeptAwake(assertions) },
