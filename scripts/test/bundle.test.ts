@@ -1,8 +1,9 @@
 import { rejects } from "node:assert/strict";
 import { execFileSync } from "node:child_process";
-import { globSync, mkdtempSync, readFileSync, rmSync, statSync, writeFileSync } from "node:fs";
+import { globSync, mkdtempDisposableSync, mkdtempSync, readFileSync, rmSync, statSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
+import { fileURLToPath } from "node:url";
 import { runInNewContext } from "node:vm";
 import { expect } from "chai";
 import { bundleOf } from "../bundle/bundle.ts";
@@ -39,6 +40,17 @@ describe("a bundle that uses a module both at its start and on demand", () => {
   it("works with named exports, or if the file with `export *` is also loaded on demand", async () => {
     expect(await constantThrough('export { VALUE } from "./value.js";')).to.equal("1,2");
     expect(await constantThrough('export * from "./value.js";', "./index.js")).to.equal("1,2");
+  });
+});
+
+describe("a bundle's own URL", () => {
+  it("is a path on Windows too", async () => {
+    using folder = mkdtempDisposableSync(join(tmpdir(), "conun-bundle-"));
+    writeFileSync(join(folder.path, "main.mjs"), "found.url = import.meta.url;");
+    const { file } = await bundleOf(join(folder.path, "main.mjs"), join(folder.path, "bundle.cjs"));
+    const found = {};
+    runInNewContext(readFileSync(file, "utf8"), { found });
+    for (const windows of [true, false]) expect(fileURLToPath(found.url, { windows })).to.match(/conun\.js$/);
   });
 });
 

@@ -2,6 +2,7 @@ import { existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { expect } from "chai";
+import { stackReserveOf } from "../../vm/src/pool/stack-reserve.ts";
 import { NODE_PACKAGES } from "../../worker-node/src/launch/node-packages.ts";
 import { mustRun } from "../lib/run.ts";
 import { at, PROJECTS } from "../lib/workspace.ts";
@@ -9,6 +10,7 @@ import { archive } from "../release/archive.ts";
 import { makePackage } from "../release/debian.ts";
 import { goLicencesOf, licencesOf } from "../release/licences.ts";
 import { PLATFORMS } from "../release/platforms.ts";
+import { preparedForWindows } from "../release/windows-program.ts";
 
 const TIME = "1700000000";
 
@@ -33,7 +35,7 @@ describe("release", function () {
     for (const name of PROJECTS) expect(JSON.parse(read(`${name}/package.json`)).version, name).to.equal(version);
     expect(/^version = "(.+)"/m.exec(read("python/pyproject.toml"))[1], "python/pyproject.toml").to.equal(version);
     expect(/^## (.+)/m.exec(read("CHANGELOG.md"))[1], "CHANGELOG.md").to.equal(version);
-    for (const page of ["docs/start/install.md", "docs/start/lab.md"]) {
+    for (const page of ["docs/start/install.md", "docs/start/lab.md", "docs/start/windows.md"]) {
       for (const [, named] of read(page).matchAll(/conun[-_](\d+\.\d+\.\d+)/g)) expect(named, page).to.equal(version);
     }
   });
@@ -43,6 +45,27 @@ describe("release", function () {
     for (const { name, anvil } of PLATFORMS) {
       expect(anvil.package.split("@").at(-1), name).to.equal(devDependencies["@foundry-rs/anvil"]);
     }
+  });
+
+  it("takes the Koffi that the worker's package names", () => {
+    const { optionalDependencies } = JSON.parse(readFileSync(at("worker-node", "package.json"), "utf8"));
+    const { addon, licence } = PLATFORMS.find(({ name }) => name === "win-x64").koffi;
+    const version = optionalDependencies["@koromix/koffi-win32-x64"];
+    expect([addon, licence].map((piece) => piece.package.split("@").at(-1))).to.deep.equal([version, version]);
+  });
+
+  it("gives Node for Windows a stack of 64 MiB, and takes off its signature", () => {
+    // The offsets are those of Microsoft's PE format, for a 64-bit program whose header begins at 120.
+    const node = Buffer.alloc(6000, 7);
+    node.writeUInt32LE(120, 0x3c);
+    node.write("PE\0\0", 120);
+    node.writeBigUInt64LE(8n << 20n, 216);
+    node.writeUInt32LE(5000, 288);
+    const program = preparedForWindows(node);
+    writeFileSync(path("node.exe"), node);
+    writeFileSync(path("conun.exe"), program);
+    expect([stackReserveOf(path("node.exe")), stackReserveOf(path("conun.exe"))]).to.deep.equal([8 << 20, 64 << 20]);
+    expect([program.length, program.readBigUInt64LE(288), program[296]]).to.deep.equal([5000, 0n, 7]);
   });
 
   it("has for each platform a Node of the pinned major version that is not older than the pinned one", () => {

@@ -17,6 +17,7 @@ import { openPage } from "./lib/page.ts";
 import { busyTask, CONFIG, cpuMsOf, DATA, startPc, untilNoProcess } from "./lib/pc.ts";
 import { DOWNLOAD, WORKER } from "./lib/release.ts";
 import { writeWalk } from "./lib/walk.ts";
+import type { Wine } from "./lib/wine.ts";
 
 const PASSWORD = "correct horse battery staple";
 const PROGRAMS = "C:\\users\\ada\\AppData\\Local\\Programs";
@@ -29,10 +30,10 @@ const NEXT = VERSION.replace(/^\d/, "9");
 describe("the download for Windows", function () {
   this.timeout(400_000);
   const opened = new AsyncDisposableStack();
-  let wine;
-  let operate;
-  let url;
-  let original;
+  let wine: Wine;
+  let operate: (line: string, input?: string) => Promise<unknown>;
+  let url: string;
+  let original: Buffer;
   const record = () => readNodeRecord(wine.path(`${DATA}\\worker`));
   const log = () => readFileSync(wine.path(`${DATA}\\service.log`), "utf8");
   const waitFor = (what, ask) => until(what, ask, { seconds: 240, context: log });
@@ -98,13 +99,16 @@ describe("the download for Windows", function () {
   it("computes without the download, and pauses for input", async () => {
     rmSync(wine.path(DOWNLOAD), { recursive: true });
     await waitFor("the node is ready", () => log().includes("It is accepting tasks."));
-    await post([1000, 1001, 3_000_000_000, 3_000_000_001]);
+    await post([1, 2, 3].map((index) => 4_000_000_000 + index));
     const task = await busyTask(wine, log);
     await wine.probe("moveMouse");
     await sleep(1000);
     const before = await cpuMsOf(wine, task);
     await sleep(1500);
     expect([before > 0, await cpuMsOf(wine, task)]).to.deep.equal([true, before]);
+    // The paused task has moved to the coordinator.
+    await waitFor("the node is ready again", () => /Somebody used this machine 0 s ago.*accepting tasks/s.test(log()));
+    await post([1, 2, 3, 4, 5, 6].map((index) => 100 + index));
     await waitFor("the node has computed", () => record().statement.tasks > 0);
   });
 

@@ -37,8 +37,9 @@ describeDisputes(
     it("computes its coordinator's tasks", async () => {
       const { market } = stage();
       await using wine = await startPc();
-      writeFileSync(join(market.folder, "fleet.toml"), '[groups.default]\nmode = "always"\n');
-      const fleet = ["enabled = true", 'host = "127.0.0.1"', `port = ${(await freePorts(0))[0]}`];
+      const groups = join(market.folder, "fleet.toml");
+      writeFileSync(groups, '[groups.default]\nmode = "always"\n');
+      const fleet = ["enabled = true", `file = '${groups}'`, 'host = "127.0.0.1"', `port = ${(await freePorts(0))[0]}`];
       const [coordinator] = await market.staff(forProofs("coordinator", { config: { fleet } }));
       const [code] = /conun:\/\/\S+/.exec((await coordinator.run("fleet", "--code")).out);
       const node = wine.start(["cmd", "/c", `echo ${code} | conun-worker join --name pc-7`], { cwd: DOWNLOAD });

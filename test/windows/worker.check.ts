@@ -14,11 +14,13 @@ import { describeDisputes, postProvable, WINDOW } from "../lib/dispute/stage.ts"
 import { travel } from "../lib/dispute/time.ts";
 import { longTaskUser, mixedWhole, QUICK } from "../lib/long-tasks.ts";
 import { eventsOf, whenEvents } from "../lib/market.ts";
+import type { Program } from "../lib/process.ts";
 import { mixed, mixer, mixerInput, readMixed } from "../lib/programs.ts";
 import { until } from "../lib/until.ts";
 import { busyTask, CONFIG, cpuMsOf, IMPATIENT, startPc, startWorker, untilNoProcess } from "./lib/pc.ts";
 import { WORKER } from "./lib/release.ts";
 import { writeWalk } from "./lib/walk.ts";
+import type { WindowsProcess, Wine } from "./lib/wine.ts";
 
 const MIB = 2 ** 20;
 const SMALL = { memoryBytes: 40 * 2 ** 16, outputBytes: 1 << 17 };
@@ -50,10 +52,10 @@ describeDisputes(
   "a Windows worker with stake",
   (stage) => {
     const { file, path, onlyOutput, conun, json, jobIn, runOf, when, firstWorker } = longTaskUser(stage);
-    let wine;
-    let worker;
-    let owner;
-    let operator;
+    let wine: Wine;
+    let worker: Program;
+    let owner: string;
+    let operator: string;
     const password = `${CONFIG}\\암호 파일.txt`;
     const start = async (env = { CONUN_RUN_MODE: "always" }) => {
       worker = await startWorker(wine, ["start", "--output", "json"], { env });
@@ -191,7 +193,7 @@ describeDisputes(
     });
 
     describe("as a guest", () => {
-      let task;
+      let task: WindowsProcess;
       /** Waits a second, and then sees that the same process stands still. */
       async function expectPaused() {
         await sleep(1000);

@@ -102,7 +102,10 @@ export class Wine implements AsyncDisposable {
     const server = createServer().listen(0, "127.0.0.1");
     await once(server, "listening");
     const { port } = server.address() as AddressInfo;
-    const session = spawn("unshare", this.#command("dash", "-c", SESSION, "sh", String(port)), { stdio: "ignore" });
+    const session = spawn("unshare", this.#command("dash", "-c", SESSION, "sh", String(port)), {
+      stdio: "ignore",
+      detached: true,
+    });
     this.#pid = session.pid;
     this.#ended = once(session, "exit");
     const failed = this.#ended.then(() => Promise.reject(new Error(`Wine has ended: see ${this.folder}`)));

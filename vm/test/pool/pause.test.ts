@@ -1,6 +1,7 @@
 import { readFileSync } from "node:fs";
-import { setTimeout as sleep } from "node:timers/promises";
+import { setImmediate, setTimeout as sleep } from "node:timers/promises";
 import { inputRegion, type TaskLimits } from "@conun/vm";
+import { useSuspender } from "@conun/vm/internal";
 import { createPool } from "@conun/vm/pool";
 import { expect } from "chai";
 import * as programs from "../lib/programs.ts";
@@ -38,6 +39,27 @@ describe("pool: pause", function () {
     // The pool now ends this process, as it has one too many. Its counters stay until the event loop reaps it.
     expect(cpuTicks(pid)).to.be.above(before);
     expect(await waiting).to.equal("ran");
+  });
+
+  it("a system without signals keeps a task by its suspender, and repeats the task if that fails", async () => {
+    for (const works of [true, false]) {
+      const calls = [];
+      useSuspender({
+        suspend: (pid) => calls.push(["suspend", pid]) > 0 && works,
+        resume: (pid) => calls.push(["resume", pid]),
+      });
+      using _restored = { [Symbol.dispose]: () => useSuspender(undefined) };
+      await using pool = createPool({ size: 1, memoryMiB: 64 });
+      const { programId } = await pool.load(programs.endless);
+      const [pid] = pool.pids;
+      const running = pool.run(programId, nothing, { ...limits, steps: 10n ** 8n });
+      await setImmediate();
+      pool.pause();
+      pool.resume();
+      expect((await running).steps).to.equal(10n ** 8n);
+      expect(calls).to.deep.equal([["suspend", pid], ...(works ? [["resume", pid]] : [])]);
+      expect(pool.pids.includes(pid)).to.equal(works);
+    }
   });
 
   it("loading and spare tasks do not wait for a running task, and other tasks do", async () => {

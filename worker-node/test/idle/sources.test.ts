@@ -1,6 +1,6 @@
 import { type ChildProcess, execFileSync, spawn } from "node:child_process";
 import { once } from "node:events";
-import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { globSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { createRequire } from "node:module";
 import { createServer, type Socket } from "node:net";
 import { tmpdir } from "node:os";
@@ -23,6 +23,7 @@ import { displayIsKeptAwake, hidIdleSeconds, parseCpuTimes, usesBattery } from "
 import { rulesOf } from "../../src/idle/rules.ts";
 import { secondsBetween } from "../../src/idle/windows/input.ts";
 import { usesBattery as windowsUsesBattery } from "../../src/windows/power.ts";
+import { readersIn } from "../../src/windows/readers.ts";
 import { until } from "../lib/wait.ts";
 
 function has(...programs: readonly string[]): boolean {
@@ -253,6 +254,39 @@ describe("idle: sources", function () {
     expect(secondsBetween(2 ** 32 - 1000, 2000)).to.equal(3);
     expect(secondsBetween(1000, 2 ** 31 + 1000)).to.equal(2 ** 31 / 1000);
     expect(secondsBetween(5016, 5000)).to.equal(0);
+  });
+
+  it("Windows' access control lists", () => {
+    const sid = (authority, ...parts) =>
+      Buffer.concat([
+        Uint8Array.of(1, parts.length, 0, 0, 0, 0, 0, authority),
+        new Uint8Array(Uint32Array.from(parts).buffer),
+      ]);
+    const entry = (who, mask, { type = 0, flags = 0 } = {}) =>
+      Buffer.concat([Uint8Array.of(type, flags, 8 + who.length, 0), new Uint8Array(Uint32Array.of(mask).buffer), who]);
+    const readers = (...entries) => {
+      const head = Buffer.alloc(28);
+      head.writeUInt32LE(20, 16);
+      head.writeUInt16LE(entries.length, 24);
+      return readersIn(Buffer.concat([head, ...entries]), "S-1-5-21-4000000000-1001");
+    };
+    const [FULL, READ, users] = [0x1f01ff, 0x1200a9, sid(5, 32, 545)];
+    const profile = [sid(5, 18), sid(5, 32, 544), sid(5, 21, 4_000_000_000, 1001)].map((who) => entry(who, FULL));
+    expect(readers(...profile)).to.deep.equal([]);
+    expect(readers(...profile, entry(users, READ), entry(sid(5, 21, 4_000_000_000, 1002), 0x40000))).to.deep.equal([
+      "Users",
+      "S-1-5-21-4000000000-1002",
+    ]);
+    expect(
+      readers(entry(users, READ, { flags: 8 }), entry(users, READ, { type: 1 }), entry(users, 0x80)),
+    ).to.deep.equal([]);
+    expect(readersIn(Buffer.alloc(20), ""), "a disk without lists").to.deep.equal(["Everyone"]);
+  });
+
+  it("no source of the worker needs PowerShell", () => {
+    const files = globSync(join(import.meta.dirname, "../../src/**/*.ts"));
+    expect(files.length).to.be.above(100);
+    expect(files.filter((file) => /powershell|pwsh/i.test(readFileSync(file, "utf8")))).to.deep.equal([]);
   });
 
   it("Windows' power status", () => {

@@ -1,8 +1,13 @@
+import { mkdtempDisposableSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
 import { expect } from "chai";
 import { plistOf } from "../../src/installation/service/launchd.ts";
-import { loginLine, wordsOf } from "../../src/installation/service/login-item.ts";
+import { loginItem, loginLine, wordsOf } from "../../src/installation/service/login-item.ts";
 import type { Definition } from "../../src/installation/service/service.ts";
 import { unitOf } from "../../src/installation/service/systemd-unit.ts";
+import { isBelow } from "../../src/installation/windows/installed-copy.ts";
+import { isNewer } from "../../src/installation/windows/update-copy.ts";
 
 const definition: Definition = {
   program: { origin: "file", command: ['/home/zoë/my "own" 100%/conun-worker'] },
@@ -60,5 +65,25 @@ describe("definitions of the worker's service", () => {
     const command = ["C:\\Users\\Zoë & 한글 100%\\node.exe", "--conditions=x", "D:\\my worker\\bin.js"] as const;
     expect(wordsOf(loginLine({ origin: "npm", command }))).to.deep.equal([...command, "service", "run"]);
     expect(() => loginLine({ origin: "file", command: [`C:\\${"x".repeat(250)}.exe`] })).to.throw("260 characters");
+  });
+
+  it("replace the scheduled task of an earlier release on Windows", () => {
+    using notes = mkdtempDisposableSync(join(tmpdir(), "conun-notes-"));
+    const service = loginItem(notes.path);
+    const deletesTask = (steps) =>
+      steps.some(({ run }) => run?.join(" ").endsWith("schtasks.exe /delete /f /tn conun-worker"));
+    expect([service.install(definition), service.uninstall()].map(deletesTask)).to.deep.equal([false, false]);
+    writeFileSync(join(notes.path, "service.xml"), "");
+    expect([service.install(definition), service.uninstall()].map(deletesTask)).to.deep.equal([true, true]);
+  });
+
+  it("know on Windows whether a program is in a folder, and whether a download is newer", () => {
+    const paths = ["c:\\program files\\A\\w.exe", "C:\\Program Files (x86)\\w.exe", "D:\\Program Files\\w.exe"];
+    expect(paths.map((path) => isBelow(path, "C:\\Program Files"))).to.deep.equal([true, false, false]);
+    expect(["0.10.0", "0.9.0", "0.2.11"].map((version) => isNewer(version, "0.9.0"))).to.deep.equal([
+      true,
+      false,
+      false,
+    ]);
   });
 });

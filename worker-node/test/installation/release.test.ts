@@ -8,6 +8,7 @@ import { basename, join } from "node:path";
 import { inspect } from "node:util";
 import { expect, use } from "chai";
 import chaiAsPromised from "chai-as-promised";
+import { zipSync } from "fflate";
 import { writeSums } from "../../../scripts/release/sums.ts";
 import { type Demands, obtainRelease } from "../../src/installation/update/release.ts";
 import { unpackProgram } from "../../src/installation/update/unpack.ts";
@@ -63,6 +64,22 @@ describe("a release that is about to be installed", () => {
     execFileSync("tar", ["-C", content, "--sort=name", "-czf", made, "."]);
     expect(readFileSync(await unpackProgram(made, room, "win32"), "utf8")).to.equal("a program");
     await expect(unpackProgram(made, room, "linux")).to.be.rejectedWith("holds no program for this system");
+  });
+
+  it("is unpacked for Windows from the ZIP file, or is the program itself", async () => {
+    const program = Buffer.from("MZ and a program");
+    const given = {
+      "a.zip": zipSync({ "Start.cmd": Buffer.from("x"), "conun-worker.exe": program }),
+      "b.exe": program,
+    };
+    for (const [name, bytes] of Object.entries(given)) {
+      writeFileSync(join(folder, name), bytes);
+      expect(readFileSync(await unpackProgram(join(folder, name), room, "win32")), name).to.deep.equal(program);
+    }
+    for (const bytes of [zipSync({ conun: program }), "PK, but torn", "text"]) {
+      writeFileSync(join(folder, "other"), bytes);
+      await expect(unpackProgram(join(folder, "other"), room, "win32")).to.be.rejectedWith("holds no program");
+    }
   });
 
   it("sends the credentials in its URL only to that origin, and shows them in no error", async () => {
