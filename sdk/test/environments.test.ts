@@ -1,6 +1,7 @@
 import { join } from "node:path";
 import { pathToFileURL } from "node:url";
 import { expect } from "chai";
+import { asOnWindows } from "../../test/lib/file-names.ts";
 import { needsCompiler } from "../src/node/images/conda-prefix.ts";
 import { readEnvironmentFile } from "../src/node/images/environment-file.ts";
 import { requireGlibc } from "../src/node/images/explicit-list.ts";
@@ -77,6 +78,15 @@ prefix: C:\\envs\\lab`;
     ]) {
       expect(await refusal(buildContainerProgram(place, options))).to.include(words);
     }
+  });
+
+  it("is refused on Windows, as scripts are, before anything is read or fetched", async () => {
+    const builds = [["a.py"], ["a.R", { native: true }], ["a.py", { base: "a:1" }], ["e.yml", { env: true, command: ["ls"] }]];
+    for (const [place, options] of builds) {
+      const error = await asOnWindows(() => buildContainerProgram(place, options)).catch((thrown) => thrown);
+      expect(`${error.code} ${error.hint}`, place).to.match(/^IMAGE_BUILD_FAILED .*WSL.*--image/);
+    }
+    expect(await refusal(asOnWindows(() => buildContainerProgram("a.oci", { image: true })))).to.include("no such file");
   });
 
   it("tells a post-link script that downloads from one that talks about it", () => {

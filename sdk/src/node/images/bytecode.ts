@@ -24,7 +24,7 @@ for count, source in enumerate(sources):
             with open(cached, "wb") as file:
                 file.write(old[:4] + struct.pack("<IQ", 1, 0) + old[16:])
         else:
-            name = inside + source[len(root):].replace(os.sep, "/")
+            name = inside + source[len(root):]
             py_compile.compile(source, cached, name, True, 0, py_compile.PycInvalidationMode.UNCHECKED_HASH)
     except (py_compile.PyCompileError, FileNotFoundError, FileExistsError):
         pass

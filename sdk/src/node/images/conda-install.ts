@@ -95,7 +95,7 @@ export async function hostEnvironment(name: string, version: string, following: 
   return join(folder, "env");
 }
 
-/** An interpreter for this machine, which compiles bytecode for the same version in an image. */
+/** An interpreter for this machine. It compiles an image's bytecode, and runs pip and Hugging Face's client. */
 export const hostPython = async (version: string, following: Following): Promise<string> =>
   join(
     await hostEnvironment("python", version, following),

@@ -45,8 +45,6 @@ export async function variablesIn(prefix: string): Promise<string[]> {
 export const pythonOf = (packages: readonly CondaPackage[]): string | undefined =>
   packages.find(({ name }) => name === "python")?.version.match(/^\d+\.\d+/)?.[0];
 
-const sitePackages = (packages: readonly CondaPackage[]): string => `lib/python${pythonOf(packages)}/site-packages`;
-
 /** R depends on 700 MB of compilers only to install further packages, which tasks cannot do. */
 export function needsCompiler(specs: readonly string[], packages: readonly CondaPackage[]): boolean {
   const users = packages.filter(({ name }) => name !== "r-base" && !COMPILER.test(name));
@@ -58,9 +56,7 @@ export async function contentsOf(
   packages: readonly CondaPackage[],
   canCompile: boolean,
 ): Promise<LayerContent[]> {
-  const site = sitePackages(packages);
-  // micromamba for Windows puts pure-Python packages where a Windows interpreter has them.
-  const inImage = (name: string): string => `${PREFIX}/${name.replace(/^lib\/site-packages/i, site)}`.slice(1);
+  const inImage = (name: string): string => `${PREFIX}/${name}`.slice(1);
   const found = await entriesBelow(prefix, (name) => UNUSED.test(name) || (!canCompile && FOR_COMPILING.test(name)));
   const entries: LayerEntries = new Map([...found].map(([name, entry]) => [inImage(name), entry]));
   // A process loads a library once, so wheels must get the version that the environment's packages need.
@@ -82,7 +78,7 @@ export async function distributionsIn(
   contents: readonly LayerContent[],
   packages: readonly CondaPackage[],
 ): Promise<Distribution[]> {
-  const site = `${PREFIX}/${sitePackages(packages)}`;
+  const site = `${PREFIX}/lib/python${pythonOf(packages)}/site-packages`;
   const paths = contents
     .flatMap(({ entries }) => [...entries])
     .flatMap(([name, entry]) => ("path" in entry && METADATA.exec(`/${name}`)?.[1] === site ? [entry.path] : []));

@@ -1,6 +1,6 @@
 // Where a script finds the files of --files besides /data: docs/design/images.md, "Where a script finds its files".
 import { statSync } from "node:fs";
-import { basename, dirname, posix, relative, resolve, sep } from "node:path";
+import { basename, dirname, posix, relative, resolve } from "node:path";
 import { isJunk } from "../../scripts/files.ts";
 import { SENT_FOLDER } from "../containers/sent-files.ts";
 import { isInside } from "../upload/paths.ts";
@@ -24,8 +24,8 @@ export const IN_WORKING_FOLDER: FileLayout = { placesOf: (name) => [`${SENT_FOLD
 /** The path of a script in the folder of `--files`, if it lies there. Tasks then run that copy. */
 export function placeAmongFiles(script: string, files: string | undefined): string | undefined {
   if (files === undefined || !isInside(resolve(files), dirname(resolve(script)))) return undefined;
-  const names = relative(files, script).split(sep);
-  return names.some(isJunk) ? undefined : names.join("/");
+  const place = relative(files, script);
+  return place.split("/").some(isJunk) ? undefined : place;
 }
 
 /**
@@ -41,7 +41,7 @@ export function layoutFor(script: string, text: ScriptText, files: string, names
 
   function besideScript(name: string): string[] {
     const path = resolve(folder, name);
-    const atHome = isInside(home, path) ? [relative(home, path).split(sep).join("/")] : [];
+    const atHome = isInside(home, path) ? [relative(home, path)] : [];
     // The script may also take the sent folder for its own.
     const isNamed = named.has(name.split("/")[0]) && !name.endsWith(".py");
     return [...atHome, ...(isNamed ? [name] : [])].map((one) => posix.join(SCRIPT_FOLDER, one));

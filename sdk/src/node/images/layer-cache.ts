@@ -121,8 +121,7 @@ async function pack(
     signal,
     flush: true,
   });
-  // Windows cannot replace a file that another command is reading.
-  if (!existsSync(pathOf(packed.digest))) await rename(temporary, pathOf(packed.digest));
+  await rename(temporary, pathOf(packed.digest));
   const layer = { digest: packed.digest, size: packed.size, diffId: plain.digest };
   await writeRecord(listing, layer);
   return layer;

@@ -47,7 +47,7 @@ export async function entriesBelow(root: string, skips: (name: string) => boolea
       const path = join(root, name);
       if (skips(name)) continue;
       if (entry.isDirectory()) folders.push(name);
-      else if (entry.isSymbolicLink()) entries.set(name, { link: (await readlink(path)).replaceAll("\\", "/") });
+      else if (entry.isSymbolicLink()) entries.set(name, { link: await readlink(path) });
       else {
         const { mode, size } = await stat(path);
         entries.set(name, { path, size, isExecutable: (mode & 0o100) !== 0 });

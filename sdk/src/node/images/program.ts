@@ -85,11 +85,20 @@ async function repeatedVariablesOf({ config }: LocalImage, options: TargetedOpti
 
 async function imageOf(path: string, options: TargetedOptions): Promise<LocalImage> {
   if (options.image) return savedImage(path, options);
+  refuseBuildOnWindows();
   if (isRScript(path)) return (await import("./r.ts")).buildRImage(path, options);
   if (!options.command?.length) return (await import("./python.ts")).buildPythonImage(path, options);
   const { readEnvironmentFile } = await import("./environment-file.ts");
   const { buildEnvironmentImage } = await import("./environment-image.ts");
   return buildEnvironmentImage(await readEnvironmentFile(path, options), options);
+}
+
+/** There, micromamba and uv cannot make Linux's links and commands, or correct the paths in its binaries. */
+function refuseBuildOnWindows(): void {
+  if (process.platform !== "win32") return;
+  throw failure("IMAGE_BUILD_FAILED", "Windows cannot build the Linux image that --native and --env need.", {
+    hint: "Run this in WSL, or name a finished image with --image (`image` in code and pipelines).",
+  });
 }
 
 function checkEnvOptions(place: string | undefined, options: ContainerBuildOptions): void {

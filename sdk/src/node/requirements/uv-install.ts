@@ -17,7 +17,7 @@ export interface Site {
 }
 
 /** Files that record paths and times of this machine, and URLs that may hold credentials. */
-export const LOCAL_FILES: RegExp = /^\.lock$|^bin\/.*\.exe$|\.dist-info\/(direct_url|uv_cache|uv_build)\.json$/;
+export const LOCAL_FILES: RegExp = /^\.lock$|\.dist-info\/(direct_url|uv_cache|uv_build)\.json$/;
 
 /**
  * @param folder An empty folder.

@@ -28,8 +28,8 @@ interface Locale {
 
 function ownLocale(): Locale {
   const { LC_ALL, LC_COLLATE, LANG } = process.env;
-  const { timeZone, locale } = Intl.DateTimeFormat().resolvedOptions();
-  return { zone: timeZone, collation: LC_ALL || LC_COLLATE || LANG || (process.platform === "win32" ? locale : "C") };
+  const { timeZone } = Intl.DateTimeFormat().resolvedOptions();
+  return { zone: timeZone, collation: LC_ALL || LC_COLLATE || LANG || "C" };
 }
 
 /** @param environment The text of the file of --env, which may set variables. */
