@@ -86,8 +86,9 @@ export async function readInput(signal: AbortSignal, file: string | undefined): 
 
 function isRedirected(): boolean {
   try {
-    const stats = fstatSync(0);
-    return stats.isFIFO() || stats.isFile();
+    // On Windows, `isFIFO` is always false.
+    const kind = fstatSync(0).mode & constants.S_IFMT;
+    return kind === constants.S_IFIFO || kind === constants.S_IFREG;
   } catch {
     return false; // closed
   }

@@ -64,6 +64,14 @@ describe("inputs of a map", () => {
     );
   });
 
+  it("a pipe is the input of a single run, although Node on Windows says that it is none", () => {
+    const script = `(await import("node:fs")).Stats.prototype.isFIFO = () => false;
+      const { readInput } = await import("${new URL("../src/files.ts", import.meta.url)}");
+      process.stdout.write(await readInput(new AbortController().signal));`;
+    const node = [process.execPath, "--conditions=conun-source", "--input-type=module", "-e", script];
+    expect(execFileSync("sh", ["-c", 'printf 7 | "$@"', "sh", ...node], { encoding: "utf8" })).to.equal("7");
+  }).timeout(60_000);
+
   it("text is the same however it was saved", async () => {
     const clean = ["서울 12", "", "부산,7"];
     const text = clean.join("\n");
