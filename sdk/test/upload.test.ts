@@ -3,9 +3,11 @@ import { generateKeyPairSync } from "node:crypto";
 import { mkdir, mkdtemp, readdir, readFile, realpath, rm, symlink, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
+import { Readable } from "node:stream";
 import { expect } from "chai";
 import { encryptKeystoreJsonSync, Wallet } from "ethers";
 import { writeAtomic } from "../src/node/atomic.ts";
+import { firstLine } from "../src/node/first-line.ts";
 import { readFiles } from "../src/node/scripts/folder.ts";
 import { bundled } from "../src/node/scripts/javascript.ts";
 import { reviewBundle, reviewSources } from "../src/node/upload/sources.ts";
@@ -31,6 +33,12 @@ describe("local files", () => {
     notices = [];
   });
   afterEach(() => rm(folder, { recursive: true }));
+
+  it("give their first line also in UTF-16, wherever a chunk ends", async () => {
+    const bytes = Buffer.from("\uFEFFhttps://한\nmore", "utf16le");
+    const stream = Readable.from([...bytes].map((byte) => Buffer.of(byte)));
+    expect(await firstLine(stream, new AbortController().signal)).to.equal("https://한");
+  });
 
   describe("likely secrets", () => {
     const kindOf = (name, content = "") => new SecretScan().check(name, Buffer.from(content));
