@@ -3,8 +3,11 @@ import type { TaskResult } from "@conun/sdk";
 import { buildProgram } from "@conun/sdk/node";
 import { compileProgram, inputRegion, pin, Runner } from "@conun/vm";
 import { expect } from "chai";
+import { changedFileFunction, systemError } from "../../test/lib/file-faults.ts";
+import { asOnWindows } from "../../test/lib/file-names.ts";
 import { checkFolder, outcome, ResultFolder, requireAllOk } from "../src/commands/job/results/results.ts";
 import { writeFiles } from "../src/commands/job/results/task-files.ts";
+import { replaceFile, writing } from "../src/files.ts";
 import { count, pairs, table, toJson } from "../src/output/output.ts";
 import { temporaryFolder } from "./lib/cli.ts";
 
@@ -64,6 +67,19 @@ describe("results", () => {
     const error = await writeFiles(folder.path("0.out"), { files, folders: [] }).catch((thrown) => thrown);
     expect(error).to.include({ code: "WRITE_FAILED", message: `${folder.path("0.out")} could not be written.` });
     expect(await readdir(folder.path())).to.deep.equal([]);
+  });
+
+  it("a table is replaced on Windows once its reader has closed it, and an error names that cause", async () => {
+    let refusals = 3;
+    using _ = changedFileFunction(
+      "rename",
+      (rename) => (from, to) => (refusals-- > 0 ? Promise.reject(systemError("EPERM", "rename")) : rename(from, to)),
+    );
+    expect(await replaceFile(path("a.csv"), "new").catch(({ code }) => code)).to.equal("WRITE_FAILED");
+    await asOnWindows(() => replaceFile(path("a.csv"), "new"));
+    expect(await readFile(path("a.csv"), "utf8")).to.equal("new");
+    const locked = asOnWindows(() => writing("a.csv", Promise.reject(systemError("EBUSY", "open"))));
+    expect(await locked.catch(({ hint }) => hint)).to.include("Excel");
   });
 
   it("a task that is written again counts once", async () => {

@@ -34,6 +34,7 @@ export { usableMemory } from "../node/memory.ts";
 export { megabytes } from "../node/packages/progress.ts";
 export { unpackTarGzip } from "../node/packages/tar.ts";
 export { rawPath } from "../node/raw-path.ts";
+export { mayBeInUse, renameWhenFree } from "../node/rename.ts";
 export { isInside, misencodedName } from "../node/upload/paths.ts";
 export { thisUser } from "../node/user.ts";
 export type { FileTask } from "../requester/plan/inputs.ts";

@@ -1,8 +1,9 @@
 import { randomBytes } from "node:crypto";
-import { link, lstat, mkdir, readFile, rename, rm, stat, writeFile } from "node:fs/promises";
+import { link, lstat, mkdir, readFile, rm, stat, writeFile } from "node:fs/promises";
 import { dirname, join } from "node:path";
 import { failure } from "../errors/failure.ts";
 import { rawPath } from "./raw-path.ts";
+import { renameWhenFree } from "./rename.ts";
 
 export type FileContent = string | Uint8Array | Iterable<string> | AsyncIterable<string>;
 
@@ -36,7 +37,7 @@ export async function writeAtomic(
   try {
     await writeFile(temporary, content, { flag: "wx", mode, flush });
     if (!replace) return await moveIfAbsent(temporary, rawPath(path));
-    await rename(temporary, rawPath(path));
+    await renameWhenFree(temporary, rawPath(path));
     return true;
   } finally {
     await rm(temporary, { force: true });
@@ -50,7 +51,7 @@ async function moveIfAbsent(from: string | Buffer, to: string | Buffer): Promise
   } catch {
     // Either the file exists, or the file system has no hard links (FAT, many network shares).
     if ((await lstat(to).catch(() => undefined)) !== undefined) return false;
-    await rename(from, to);
+    await renameWhenFree(from, to);
   }
   return true;
 }

@@ -1,7 +1,7 @@
 import { createHash } from "node:crypto";
-import { mkdir, readdir, readFile, rename } from "node:fs/promises";
+import { mkdir, readdir, readFile } from "node:fs/promises";
 import { join, resolve } from "node:path";
-import { writePrivate } from "@conun/sdk/internal/node";
+import { renameWhenFree, writePrivate } from "@conun/sdk/internal/node";
 import { conunPaths } from "@conun/sdk/node";
 import { requireOwnIndex } from "../job/results/index-file.ts";
 import { checkFolder, INDEX } from "../job/results/results.ts";
@@ -29,7 +29,7 @@ export async function moveEarlier(folder: string, jobId: string): Promise<string
   while (names.includes(`earlier-${number}`)) number++;
   const aside = join(folder, `earlier-${number}`);
   if (earlier.length > 0) await mkdir(aside);
-  for (const name of earlier) await rename(join(folder, name), join(aside, name));
+  for (const name of earlier) await renameWhenFree(join(folder, name), join(aside, name));
   await writePrivate(record, jobId, true);
   return earlier.length === 0 ? undefined : aside;
 }

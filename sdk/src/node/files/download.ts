@@ -1,9 +1,10 @@
 import { createHash } from "node:crypto";
-import { constants, open, rename, rm } from "node:fs/promises";
+import { constants, open, rm } from "node:fs/promises";
 import { basename, dirname, join } from "node:path";
 import { type FileSource, readStoredFile, type StoredFile } from "../../files/stored-file.ts";
 import { isLost } from "../../files/stored-output.ts";
 import { noteStreamed } from "../garbage.ts";
+import { renameWhenFree } from "../rename.ts";
 import { cutFile, type TransferOptions } from "./describe.ts";
 import { asIncrements } from "./progress.ts";
 
@@ -39,7 +40,7 @@ export async function downloadFile(file: StoredFile, path: string, options: Down
     if (isLost(error)) await rm(partial, { force: true });
     throw error;
   }
-  await rename(partial, path);
+  await renameWhenFree(partial, path);
 }
 
 /** Writes what a partial file lacks, and returns the size that it had. */

@@ -1,7 +1,11 @@
-import { mkdir, mkdtemp, rename, rm, stat, writeFile } from "node:fs/promises";
+import { mkdir, mkdtemp, rm, stat, writeFile } from "node:fs/promises";
 import { dirname, join, sep } from "node:path";
 import { failure } from "../../errors/failure.ts";
 import { conunPaths } from "../paths.ts";
+import { renameWhenFree } from "../rename.ts";
+
+/** On Windows, a virus scanner may still have a new file open. */
+const REMOVAL_RETRIES = 5;
 
 const exists = (path: string): Promise<boolean> => stat(path).then(Boolean, () => false);
 
@@ -17,7 +21,7 @@ export async function withFolder<T>(use: (folder: string) => Promise<T>): Promis
     if (!/^E(ACCES|DQUOT|NOSPC|NOTDIR|PERM|ROFS)$/.test(String((cause as NodeJS.ErrnoException).code))) throw cause;
     throw failure("CACHE_UNWRITABLE", `${cache} cannot be written: ${(cause as Error).message}.`, { cause });
   } finally {
-    if (folder !== undefined) await rm(folder, { recursive: true, force: true });
+    if (folder !== undefined) await rm(folder, { recursive: true, force: true, maxRetries: REMOVAL_RETRIES });
   }
 }
 
@@ -28,7 +32,7 @@ export async function folderOnce(name: string, fill: (folder: string) => Promise
   await withFolder(async (folder) => {
     await fill(folder);
     await mkdir(dirname(path), { recursive: true });
-    await rename(folder, path).catch(async (error: unknown) => {
+    await renameWhenFree(folder, path).catch(async (error: unknown) => {
       if (!(await exists(path))) throw error;
     });
   });

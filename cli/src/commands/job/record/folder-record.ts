@@ -1,7 +1,9 @@
 /** Stores the record of a results folder: its state in the first line, and a change in each further one. */
+
 import { existsSync } from "node:fs";
-import { appendFile, mkdir, readdir, readFile, rename } from "node:fs/promises";
+import { appendFile, mkdir, readdir, readFile } from "node:fs/promises";
 import { dirname, join } from "node:path";
+import { renameWhenFree } from "@conun/sdk/internal/node";
 import { cliError } from "../../../errors.ts";
 import { replaceFile, writing } from "../../../files.ts";
 import {
@@ -65,7 +67,7 @@ export async function readFolderState(out: string, signal: AbortSignal): Promise
 export async function saveFolderState(out: string, state: FolderState, moved: readonly Entry[] = []): Promise<void> {
   for (const entry of moved) {
     const path = join(out, entry.name);
-    await writing(path, rename(path, join(homeOf(out), MOVING + entryId(entry))));
+    await writing(path, renameWhenFree(path, join(homeOf(out), MOVING + entryId(entry))));
   }
   await replaceFile(pathOf(out), JSON.stringify({ version: FOLDER_VERSION, ...state }));
   await finishMoves(out, state);
@@ -99,7 +101,7 @@ async function finishMoves(out: string, state: FolderState | undefined): Promise
     if (existsSync(path))
       throw cliError("OUTPUT_EXISTS", `${path} is in the way of a result.`, { hint: "Move it away." });
     await writing(path, mkdir(dirname(path), { recursive: true }));
-    await writing(path, rename(join(homeOf(out), name), path));
+    await writing(path, renameWhenFree(join(homeOf(out), name), path));
   }
 }
 

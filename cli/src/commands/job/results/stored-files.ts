@@ -1,6 +1,6 @@
 /** Downloads the files of a large output. What an interrupted command has fetched is not fetched again. */
 import { createHash } from "node:crypto";
-import { lstat, mkdir, rename, rm } from "node:fs/promises";
+import { lstat, mkdir, rm } from "node:fs/promises";
 import { basename, dirname, join } from "node:path";
 import {
   describeFile,
@@ -9,6 +9,7 @@ import {
   mapAtOnce,
   megabytes,
   rawPath,
+  renameWhenFree,
   type StoredFile,
   type StoredOutput,
 } from "@conun/sdk/internal/node";
@@ -72,7 +73,7 @@ export async function writeStored(
     for (const name of folders) await mkdir(rawPath(join(path, name)), { recursive: true });
     for (const { name, file, draft } of missing) {
       await mkdir(rawPath(dirname(join(path, name))), { recursive: true });
-      if (!(await isInPlace(join(path, name), file))) await rename(draft, rawPath(join(path, name)));
+      if (!(await isInPlace(join(path, name), file))) await renameWhenFree(draft, rawPath(join(path, name)));
     }
     await rm(drafts, { recursive: true, force: true });
   };
