@@ -1,6 +1,6 @@
 import { fstatSync } from "node:fs";
-import { access, constants, readFile, stat } from "node:fs/promises";
-import { dirname, sep } from "node:path";
+import { access, constants, mkdir, readFile, stat } from "node:fs/promises";
+import { dirname, resolve, sep } from "node:path";
 import { withHint, writeFailure } from "@conun/cli-kit";
 import { decodeText } from "@conun/sdk/internal";
 import { mayBeInUse, rawPath, writeAtomic } from "@conun/sdk/internal/node";
@@ -34,6 +34,12 @@ export function writing<T>(path: string, write: Promise<T>): Promise<T> {
     const error = writeFailure(printableName(path), cause);
     throw mayBeInUse(cause) ? withHint(error, IN_USE) : error;
   });
+}
+
+/** Makes a folder and those above it, unless it exists. On Windows, `mkdir` fails for the root of a drive. */
+export async function makeFolder(path: string): Promise<void> {
+  const folder = resolve(path);
+  if (dirname(folder) !== folder) await mkdir(rawPath(folder), { recursive: true });
 }
 
 /** Writes a file atomically, in place of any earlier one. Throws as {@link writing}. */

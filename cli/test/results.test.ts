@@ -7,7 +7,7 @@ import { changedFileFunction, systemError } from "../../test/lib/file-faults.ts"
 import { asOnWindows } from "../../test/lib/file-names.ts";
 import { checkFolder, outcome, ResultFolder, requireAllOk } from "../src/commands/job/results/results.ts";
 import { writeFiles } from "../src/commands/job/results/task-files.ts";
-import { replaceFile, writing } from "../src/files.ts";
+import { makeFolder, replaceFile, writing } from "../src/files.ts";
 import { count, pairs, table, toJson } from "../src/output/output.ts";
 import { temporaryFolder } from "./lib/cli.ts";
 
@@ -125,6 +125,12 @@ describe("results", () => {
       caught = error;
     });
     expect(caught).to.be.instanceOf(Error);
+  });
+
+  it("the root of a drive, which Windows refuses to make, can take them", async () => {
+    using _ = changedFileFunction("mkdir", () => () => Promise.reject(systemError("EPERM", "mkdir")));
+    await makeFolder("/");
+    expect(await makeFolder(path("new")).catch(({ code }) => code)).to.equal("EPERM");
   });
 
   it("a folder is checked without being made", async () => {

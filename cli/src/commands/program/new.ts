@@ -1,7 +1,7 @@
-import { mkdir, readdir } from "node:fs/promises";
+import { readdir } from "node:fs/promises";
 import { dirname, join } from "node:path";
 import { cliError } from "../../errors.ts";
-import { writeNamed } from "../../files.ts";
+import { makeFolder, writeNamed } from "../../files.ts";
 import type { Context } from "../../globals.ts";
 import { COMMAND } from "../../name.ts";
 import { argumentText } from "../../output/words.ts";
@@ -28,7 +28,7 @@ export async function newCommand(
   const readme = `# Mean\n\n${what}\n\n\`\`\`sh\n${steps.join("\n")}\n\`\`\`\n`;
   const files = Object.entries({ ...template.files, ...SAMPLES, "README.md": readme });
   for (const [name, text] of files) {
-    await mkdir(dirname(join(folder, name)), { recursive: true });
+    await makeFolder(dirname(join(folder, name)));
     await writeNamed(join(folder, name), text);
   }
   context.out.result(

@@ -1,11 +1,11 @@
 /** Stores the record of a results folder: its state in the first line, and a change in each further one. */
 
 import { existsSync } from "node:fs";
-import { appendFile, mkdir, readdir, readFile } from "node:fs/promises";
+import { appendFile, readdir, readFile } from "node:fs/promises";
 import { dirname, join } from "node:path";
 import { renameWhenFree } from "@conun/sdk/internal/node";
 import { cliError } from "../../../errors.ts";
-import { replaceFile, writing } from "../../../files.ts";
+import { makeFolder, replaceFile, writing } from "../../../files.ts";
 import {
   allEntries,
   applyChange,
@@ -46,7 +46,7 @@ export async function withFolderState<T>(
   signal: AbortSignal,
   action: (state: FolderState | undefined) => T | Promise<T>,
 ): Promise<T> {
-  await writing(out, mkdir(homeOf(out), { recursive: true }));
+  await writing(out, makeFolder(homeOf(out)));
   await using _ = await lockFolder(homeOf(out), signal);
   const state = hasRecord(out) ? await parseRecord(out) : undefined;
   await finishMoves(out, state);
@@ -100,7 +100,7 @@ async function finishMoves(out: string, state: FolderState | undefined): Promise
     const path = join(out, entry.name);
     if (existsSync(path))
       throw cliError("OUTPUT_EXISTS", `${path} is in the way of a result.`, { hint: "Move it away." });
-    await writing(path, mkdir(dirname(path), { recursive: true }));
+    await writing(path, makeFolder(dirname(path)));
     await writing(path, renameWhenFree(join(homeOf(out), name), path));
   }
 }

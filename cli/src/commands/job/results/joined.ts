@@ -1,13 +1,13 @@
 import { isUtf8 } from "node:buffer";
 import { createReadStream } from "node:fs";
-import { mkdir, readFile, stat } from "node:fs/promises";
+import { readFile, stat } from "node:fs/promises";
 import { dirname, join, resolve } from "node:path";
 import { createInterface } from "node:readline";
 import { spreadsheetText } from "@conun/sdk/internal";
 import { writePrivate } from "@conun/sdk/internal/node";
 import Papa from "papaparse";
 import { cliError } from "../../../errors.ts";
-import { writing } from "../../../files.ts";
+import { makeFolder, writing } from "../../../files.ts";
 import type { InputRows } from "../inputs/reading.ts";
 import { attachment, readRecord, rowsName, type TableRecord, updateRecord } from "../record/record.ts";
 import { ResultColumns } from "./result-columns.ts";
@@ -66,7 +66,7 @@ export async function writeTable(jobId: string, results: ResultFolder): Promise<
     await updateRecord(jobId, ({ table = wanted }) => ({ table: { ...table, digests } }));
     await shared?.add(digest);
   };
-  await writing(path, mkdir(dirname(path), { recursive: true }));
+  await writing(path, makeFolder(dirname(path)));
   const digests = [...wanted.digests, ...(shared?.digests ?? [])];
   const warning = await replaceTable(path, inBlocks(linesOf(wanted, results)), { digests, add });
   return warning ?? `inputs and results in one table: ${path}`;

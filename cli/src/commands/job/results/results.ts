@@ -1,5 +1,5 @@
 import { createHash } from "node:crypto";
-import { access, constants, mkdir, readdir, rm } from "node:fs/promises";
+import { access, constants, readdir, rm } from "node:fs/promises";
 import { dirname, join, resolve, sep } from "node:path";
 import { writeFailure } from "@conun/cli-kit";
 import { describeError, type TaskResult } from "@conun/sdk";
@@ -8,7 +8,7 @@ import type { Following } from "@conun/sdk/node";
 import { decodeName, encodeName } from "@conun/vm/internal";
 import { splitOutput } from "@conun/vm/pack";
 import { cliError } from "../../../errors.ts";
-import { replaceFile, writeNew, writing } from "../../../files.ts";
+import { makeFolder, replaceFile, writeNew, writing } from "../../../files.ts";
 import type { Row } from "../../../output/output.ts";
 import type { FailedOutput } from "../record/folder-state.ts";
 import { removeFailedOutput, saveFailedOutput } from "./failed-output.ts";
@@ -137,7 +137,7 @@ export class ResultFolder {
     recorder?: Recorder,
   ): Promise<ResultFolder> {
     try {
-      await mkdir(folder, { recursive: true });
+      await makeFolder(folder);
       await access(folder, constants.W_OK);
     } catch (cause) {
       throw notWritable(folder, cause);
@@ -174,7 +174,7 @@ export class ResultFolder {
     this.hasLogs ||= log !== undefined;
     const stderr = log?.length ? logPath(this.#folder, index) : undefined;
     if (stderr !== undefined) {
-      await writing(stderr, mkdir(dirname(stderr), { recursive: true }));
+      await writing(stderr, makeFolder(dirname(stderr)));
       await (this.recorder === undefined ? replaceFile : writeNew)(stderr, log as Uint8Array);
     }
     const unverified = doubt === "unverified" || undefined;
@@ -270,7 +270,7 @@ export class ResultFolder {
   }
 
   async #writeFile(path: string, { index, output, stored }: Computed): Promise<void> {
-    if (this.#names !== undefined) await writing(path, mkdir(dirname(path), { recursive: true }));
+    if (this.#names !== undefined) await writing(path, makeFolder(dirname(path)));
     if (stored !== undefined) {
       const layout = await layoutOf(path, stored);
       await writeStored(path, layout, stored, this.downloads);

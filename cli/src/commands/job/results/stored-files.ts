@@ -1,6 +1,6 @@
 /** Downloads the files of a large output. What an interrupted command has fetched is not fetched again. */
 import { createHash } from "node:crypto";
-import { lstat, mkdir, rm } from "node:fs/promises";
+import { lstat, rm } from "node:fs/promises";
 import { basename, dirname, join } from "node:path";
 import {
   describeFile,
@@ -16,7 +16,7 @@ import {
 import type { Following } from "@conun/sdk/node";
 import { printableName } from "@conun/vm/internal";
 import { cliError } from "../../../errors.ts";
-import { writing } from "../../../files.ts";
+import { makeFolder, writing } from "../../../files.ts";
 import type { Layout } from "./layout.ts";
 
 const FILES_AT_ONCE = 8;
@@ -62,7 +62,7 @@ export async function writeStored(
   const failed = new AbortController();
   const options = { ...source, onBytes, signal: AbortSignal.any([failed.signal, ...(signal ? [signal] : [])]) };
   const write = async (): Promise<void> => {
-    if (missing.length > 0) await mkdir(drafts, { recursive: true });
+    if (missing.length > 0) await makeFolder(drafts);
     await mapAtOnce(FILES_AT_ONCE, missing, async ({ file, draft }) => {
       if (await exists(draft)) onBytes(file.size);
       else if (!options.signal.aborted)
@@ -70,9 +70,9 @@ export async function writeStored(
     });
     if (isLost(failed.signal.reason)) await rm(drafts, { recursive: true, force: true });
     options.signal.throwIfAborted();
-    for (const name of folders) await mkdir(rawPath(join(path, name)), { recursive: true });
+    for (const name of folders) await makeFolder(join(path, name));
     for (const { name, file, draft } of missing) {
-      await mkdir(rawPath(dirname(join(path, name))), { recursive: true });
+      await makeFolder(dirname(join(path, name)));
       if (!(await isInPlace(join(path, name), file))) await renameWhenFree(draft, rawPath(join(path, name)));
     }
     await rm(drafts, { recursive: true, force: true });

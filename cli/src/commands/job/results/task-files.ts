@@ -1,11 +1,11 @@
-import { mkdir, readdir, rename, rm, stat } from "node:fs/promises";
+import { readdir, rename, rm, stat } from "node:fs/promises";
 import { dirname, join, relative } from "node:path";
-import { rawPath, temporaryBeside, writeAtomic } from "@conun/sdk/internal/node";
+import { temporaryBeside, writeAtomic } from "@conun/sdk/internal/node";
 import { FormatError } from "@conun/vm";
 import { printableName } from "@conun/vm/internal";
 import { taskFiles } from "@conun/vm/pack";
 import { cliError } from "../../../errors.ts";
-import { writeNamed, writing } from "../../../files.ts";
+import { makeFolder, writeNamed, writing } from "../../../files.ts";
 import { type Layout, STDOUT } from "./layout.ts";
 
 /** The file in a task's folder that has what it printed; undefined if there is none. */
@@ -35,9 +35,9 @@ export function whyUnreadable(output: Uint8Array): string | undefined {
  */
 export async function writeFiles(folder: string, { files, folders }: Layout<Uint8Array>): Promise<void> {
   const fill = async (root: string, write: (path: string, content: Uint8Array) => Promise<unknown>): Promise<void> => {
-    for (const path of folders) await mkdir(rawPath(join(root, path)), { recursive: true });
+    for (const path of folders) await makeFolder(join(root, path));
     for (const [path, content] of files) {
-      await mkdir(rawPath(dirname(join(root, path))), { recursive: true });
+      await makeFolder(dirname(join(root, path)));
       await write(join(root, path), content);
     }
   };
