@@ -1,9 +1,11 @@
 import { execFileSync } from "node:child_process";
+import { constants, Dirent } from "node:fs";
 import { mkdir, open as openFile, truncate, writeFile } from "node:fs/promises";
 import { dirname } from "node:path";
 import type { TaskInput, TaskInputs } from "@conun/sdk";
 import { expect } from "chai";
 import fc from "fast-check";
+import { changedFileFunction } from "../../test/lib/file-faults.ts";
 import { type InputSource, openInputs } from "../src/commands/job/inputs/inputs.ts";
 import { listInputs } from "../src/commands/job/inputs/listing.ts";
 import { temporaryFolder } from "./lib/cli.ts";
@@ -131,6 +133,21 @@ describe("inputs of a map", () => {
     ]);
     const found = await read({ folder: folder.path("in") }, folder.path("in", "out"));
     expect(found.map((content) => Buffer.from(content as Uint8Array).toString())).to.deep.equal(files);
+  });
+
+  it("a drive gives no deleted files, and a folder that is listed as a link, as in OneDrive, is entered", async () => {
+    for (const folder of ["$RECYCLE.BIN", "System Volume Information", "cloud"]) {
+      await mkdir(path("drive", folder), { recursive: true });
+      await writeFile(path("drive", folder, "a"), "");
+    }
+    const asLink = ({ name }) => new Dirent(name, constants.UV_DIRENT_LINK);
+    using _ = changedFileFunction(
+      "readdir",
+      (readdir) =>
+        async (...args) =>
+          (await readdir(...args)).map(asLink),
+    );
+    expect((await listInputs(path("drive"), { recursive: true })).names).to.eql(["cloud/a"]);
   });
 
   it("a Korean name finds its file in either Unicode form", async () => {

@@ -1,7 +1,7 @@
 /** Decides which entries of a folder are inputs, and reports every other one. */
 
 import type { Dirent } from "node:fs";
-import { readdir, realpath, stat } from "node:fs/promises";
+import { lstat, readdir, realpath, stat } from "node:fs/promises";
 import { join, resolve } from "node:path";
 import { isInside, isTemporary, misencodedName } from "@conun/sdk/internal/node";
 import { isJunk } from "junk";
@@ -15,6 +15,8 @@ import { listed } from "./reading.ts";
 
 /** Lock files of office programs. */
 const LOCK = /^(~\$|\.~lock\.)/;
+/** What Windows and macOS keep at the root of a drive. */
+const OF_DRIVE = /^(\$RECYCLE\.BIN|System Volume Information|\.fseventsd|\.TemporaryItems)$/i;
 /** The default names of result folders. */
 const DEFAULT_OUT = /^conun-(here-)?[0-9a-f]{8}$/;
 const NUMBERED_RESULT = /^\d+\.out$/;
@@ -126,12 +128,14 @@ class Walk {
     }
     for (const entry of entries) {
       const name = `${below}${entry.name}`;
+      // On Windows, a listing also calls the files and folders of OneDrive links.
+      const kind = entry.isSymbolicLink() ? await lstat(join(path, entry.name)).catch(() => entry) : entry;
       if (this.#source.outputs.has(join(path, entry.name))) this.#note("output", name);
       else if (isIndexed && entry.name === INDEX) this.#note("index", name);
       else if (isMark(entry.name)) this.#note("notFinal", name);
-      else if (entry.isFile()) this.#names.push(name);
-      else if (entry.isSymbolicLink()) await this.#link(name);
-      else if (!entry.isDirectory()) this.#note("special", name);
+      else if (kind.isFile()) this.#names.push(name);
+      else if (kind.isSymbolicLink()) await this.#link(name);
+      else if (!kind.isDirectory()) this.#note("special", name);
       else if (!this.#source.recursive) this.#note("subfolder", name);
       else if (DEFAULT_OUT.test(entry.name)) this.#note("results", `${name}/`);
       else await this.#folder(`${name}/`);
@@ -147,7 +151,8 @@ class Walk {
     for (const entry of all.sort((a, b) => byName(a.name, b.name))) {
       const { name } = entry;
       if (name === RECORD_FOLDER) continue;
-      if (isJunk(name) || LOCK.test(name) || isTemporary(name)) this.#note("junk", `${below}${name}`);
+      if (isJunk(name) || LOCK.test(name) || OF_DRIVE.test(name) || isTemporary(name))
+        this.#note("junk", `${below}${name}`);
       else entries.push(entry);
     }
     const misencoded = await misencodedName(path, entries);
