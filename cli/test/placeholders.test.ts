@@ -4,6 +4,7 @@ import { mkdirSync, symlinkSync, utimesSync, writeFileSync } from "node:fs";
 import { dirname } from "node:path";
 import { expect } from "chai";
 import Papa from "papaparse";
+import { asOnWindows } from "../../test/lib/file-names.ts";
 import { namedFileWarnings } from "../src/commands/job/inputs/exposure.ts";
 import { openInputs } from "../src/commands/job/inputs/inputs.ts";
 import { mountsOf, namesColumn } from "../src/commands/job/placeholders/command.ts";
@@ -63,6 +64,15 @@ describe("placeholders", () => {
     const { filled, tasks } = await fill(folder, [], { env: undefined, placeholders: true, arg: ["-n", "{/}"] });
     expect([filled.command, tasks[0].args]).to.eql([[], ["image", "-n", "-a.tar.gz"]]);
     expect(tasks[0]).to.have.keys("args", "stdin");
+  });
+
+  it("takes a backslash for a separator in the parts of a path, only on Windows", async () => {
+    touch("d.e\\f.g folder\\/a");
+    const source = table("file,folder\nd.e\\f.g,folder\\");
+    const forms = "x {file/} {file/.} /out/{file.} /out/{file//} {file:text}";
+    expect((await asOnWindows(() => fill(source, forms))).lines).to.eql(["x f.g f /out/d.e/f /out/d.e d.e\\f.g"]);
+    expect((await asOnWindows(() => fill(source, "x {folder}"))).lines[0]).to.match(/\/$/);
+    expect((await fill(source, "x {file/}")).lines).to.eql(["x d.e\\f.g"]);
   });
 
   it("keeps an index beside its file, also if base names are equal", async () => {

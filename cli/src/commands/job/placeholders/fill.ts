@@ -26,6 +26,7 @@ import {
   unknownColumn,
   type Values,
   type Word,
+  withSlashes,
 } from "./template.ts";
 
 /** Linux refuses an argument of 128 KiB. */
@@ -196,7 +197,7 @@ function rowOf({ columns, pathsOf }: Files, cells: readonly string[], number: nu
   const local = pathsOf(cells);
   const names = namesInTask([...local.values()]);
   // Scripts append names to "folder/", and cp and rsync copy its content instead of the folder.
-  const endingOf = (column: number): string => /\/\.?$/.exec(cells[column] ?? "")?.[0] ?? "";
+  const endingOf = (column: number): string => /\/\.?$/.exec(withSlashes(cells[column] ?? ""))?.[0] ?? "";
   const paths = new Map([...local].map(([column, path]) => [column, `/in/${names.get(path)}${endingOf(column)}`]));
   for (const column of columns) if (cells[column] === "") paths.set(column, "");
   return { local, names, values: { number, cells, paths } };

@@ -124,12 +124,19 @@ export function numberedAmbiguously(words: readonly Word[], columns: readonly st
     });
 }
 
+/** A path of this machine, with the separators of a task. */
+export const withSlashes = (path: string): string => (process.platform === "win32" ? path.replaceAll("\\", "/") : path);
+
+/** Only a modifier for paths shows that a cell is one. */
+const operandOf = (cell: string, modifier: Modifier): string =>
+  modifier === "" || modifier === ":text" ? cell : withSlashes(cell);
+
 /** Values are never searched for placeholders. */
 export function fillWord(word: Word, { number, cells, paths }: Values): string {
   const fill = ({ column, modifier, takesFile }: Placeholder): string => {
     if (column === undefined) return String(number);
     const path = takesFile ? paths.get(column) : undefined;
-    return path === "" ? "" : MODIFIERS[modifier](path ?? cells[column] ?? "");
+    return path === "" ? "" : MODIFIERS[modifier](path ?? operandOf(cells[column] ?? "", modifier));
   };
   return word.map((part) => (isPlaceholder(part) ? fill(part) : part)).join("");
 }
