@@ -75,9 +75,9 @@ describe("results", () => {
       "rename",
       (rename) => (from, to) => (refusals-- > 0 ? Promise.reject(systemError("EPERM", "rename")) : rename(from, to)),
     );
-    expect(await replaceFile(path("a.csv"), "new").catch(({ code }) => code)).to.equal("WRITE_FAILED");
-    await asOnWindows(() => replaceFile(path("a.csv"), "new"));
-    expect(await readFile(path("a.csv"), "utf8")).to.equal("new");
+    expect(await replaceFile(folder.path("a.csv"), "new").catch(({ code }) => code)).to.equal("WRITE_FAILED");
+    await asOnWindows(() => replaceFile(folder.path("a.csv"), "new"));
+    expect(await readFile(folder.path("a.csv"), "utf8")).to.equal("new");
     const locked = asOnWindows(() => writing("a.csv", Promise.reject(systemError("EBUSY", "open"))));
     expect(await locked.catch(({ hint }) => hint)).to.include("Excel");
   });
@@ -130,7 +130,7 @@ describe("results", () => {
   it("the root of a drive, which Windows refuses to make, can take them", async () => {
     using _ = changedFileFunction("mkdir", () => () => Promise.reject(systemError("EPERM", "mkdir")));
     await makeFolder("/");
-    expect(await makeFolder(path("new")).catch(({ code }) => code)).to.equal("EPERM");
+    expect(await makeFolder(folder.path("new")).catch(({ code }) => code)).to.equal("EPERM");
   });
 
   it("a folder is checked without being made", async () => {
