@@ -6,9 +6,11 @@ import type { TaskInput, TaskInputs } from "@conun/sdk";
 import { expect } from "chai";
 import fc from "fast-check";
 import { changedFileFunction } from "../../test/lib/file-faults.ts";
+import { asOnWindows } from "../../test/lib/file-names.ts";
 import { type InputSource, openInputs } from "../src/commands/job/inputs/inputs.ts";
 import { listInputs } from "../src/commands/job/inputs/listing.ts";
-import { temporaryFolder } from "./lib/cli.ts";
+import { pipeWarnings } from "../src/commands/job/inputs/powershell.ts";
+import { conun, temporaryFolder } from "./lib/cli.ts";
 
 const PROGRAM = "program.wasm";
 
@@ -74,6 +76,16 @@ describe("inputs of a map", () => {
     expect(execFileSync("sh", ["-c", 'printf 7 | "$@"', "sh", ...node], { encoding: "utf8" })).to.equal("7");
   }).timeout(60_000);
 
+  it("what PowerShell has made of braces is refused, and what it has made of Korean gets a warning", async () => {
+    const command = "echo -encodedCommand MQA= -inputFormat xml -outputFormat text";
+    expect((await conun(`job run --image a.oci -- ${command}`.split(" "), folder.env())).stderr).to.include(
+      "in quotes",
+    );
+    const warned = (text) => pipeWarnings(Buffer.from(text)).length;
+    expect(await asOnWindows(() => ["??.txt\r\n", "why?\r\n", "왜??\r\n"].map(warned))).to.eql([1, 0, 0]);
+    expect(warned("??")).to.equal(0);
+  });
+
   it("text is the same however it was saved", async () => {
     const clean = ["서울 12", "", "부산,7"];
     const text = clean.join("\n");
@@ -136,9 +148,9 @@ describe("inputs of a map", () => {
   });
 
   it("a drive gives no deleted files, and a folder that is listed as a link, as in OneDrive, is entered", async () => {
-    for (const folder of ["$RECYCLE.BIN", "System Volume Information", "cloud"]) {
-      await mkdir(path("drive", folder), { recursive: true });
-      await writeFile(path("drive", folder, "a"), "");
+    for (const name of ["$RECYCLE.BIN", "System Volume Information", "cloud"]) {
+      await mkdir(folder.path("drive", name), { recursive: true });
+      await writeFile(folder.path("drive", name, "a"), "");
     }
     const asLink = ({ name }) => new Dirent(name, constants.UV_DIRENT_LINK);
     using _ = changedFileFunction(
@@ -147,7 +159,7 @@ describe("inputs of a map", () => {
         async (...args) =>
           (await readdir(...args)).map(asLink),
     );
-    expect((await listInputs(path("drive"), { recursive: true })).names).to.eql(["cloud/a"]);
+    expect((await listInputs(folder.path("drive"), { recursive: true })).names).to.eql(["cloud/a"]);
   });
 
   it("a Korean name finds its file in either Unicode form", async () => {

@@ -1,5 +1,6 @@
 import type { JobRequest } from "@conun/sdk/internal/request";
 import type { Command } from "commander";
+import { refuseScriptBlock } from "../inputs/powershell.ts";
 
 export interface ContainerOptions extends JobRequest {
   /** The words after `--`, with `--image` or `--env`. */
@@ -32,6 +33,7 @@ export function acceptImageCommand(command: Command, program: "required" | "opti
         command.error(
           `error: with ${image === undefined ? "--env" : "--image"}, put the command after --; unexpected '${given[names.length - 1]}'`,
         );
+      refuseScriptBlock(words);
       command.setOptionValue("command", words);
       command.processedArgs = names.map((_, i) => given.toSpliced(at, 0, source)[i]);
     } else if (given.length > names.length) {

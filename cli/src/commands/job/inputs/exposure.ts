@@ -90,7 +90,7 @@ export async function fileWarnings(name: string, path: string): Promise<readonly
   return [secretsWarning(contents.map((content) => [name, content])) ?? []].flat();
 }
 
-async function headOf(path: string, name = path): Promise<Uint8Array> {
+export async function headOf(path: string, name = path): Promise<Uint8Array> {
   try {
     await using file = await open(path);
     const { buffer, bytesRead } = await file.read(Buffer.allocUnsafe(SCANNED_BYTES));

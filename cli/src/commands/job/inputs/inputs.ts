@@ -7,11 +7,12 @@ import { COMMAND } from "../../../name.ts";
 import { taskOf, withArguments } from "./common-arguments.ts";
 import { type IsHeader, type RowForm, readTable, type TableOptions } from "./csv.ts";
 import { requireEncoding } from "./encoding.ts";
-import { fileWarnings, folderWarnings } from "./exposure.ts";
+import { fileWarnings, folderWarnings, headOf } from "./exposure.ts";
 import { FolderFiles } from "./folder.ts";
 import { readJson } from "./jsonl.ts";
 import { listInputs } from "./listing.ts";
 import { placeOf } from "./place.ts";
+import { pipeWarnings } from "./powershell.ts";
 import { type InputRows, type Reading, readLines, type Text } from "./reading.ts";
 import { textLines, textName } from "./text.ts";
 import { openText } from "./text-file.ts";
@@ -182,10 +183,11 @@ async function open(source: InputSource, options: OpenInputsOptions): Promise<Op
   const readBy = async (reader: ReaderOf): Promise<Opened> => {
     const { variant, ...reading } = await reader({ name: textName(name), folder: file.folder, lines });
     const warnings = await fileWarnings(name === "-" ? "standard input" : name, file.path);
+    const ofPipe = name === "-" ? pipeWarnings(await headOf(file.path)) : [];
     return {
       ...reading,
       origin: { kind, folder: file.folder },
-      notes: () => [...reading.notes(), ...warnings],
+      notes: () => [...reading.notes(), ...warnings, ...ofPipe],
       place: `${kind} ${file.place}`,
       nameOf: (task) => `Input ${task} of ${name === "-" ? "standard input" : name}`,
       stamp: () => [file.stamp, ...(encoding === undefined ? [] : [encoding]), ...variant()].join(" "),

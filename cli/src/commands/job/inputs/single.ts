@@ -10,6 +10,7 @@ import type { CommandOptions } from "../placeholders/command.ts";
 import { fileWarnings } from "./exposure.ts";
 import { isLargeInput } from "./folder.ts";
 import type { MapInputs } from "./inputs.ts";
+import { pipeWarnings } from "./powershell.ts";
 
 /** Its content identifies it, because it may come from a pipe. That of a large file is hashed when it is staged. */
 export async function singleInput(
@@ -28,13 +29,14 @@ export async function singleInput(
     .update(stdin ?? resolve(file))
     .digest("hex");
   const name = file === "-" ? "standard input" : file;
+  const warnings = stdin ? [secretsWarning([[name, stdin]]) ?? []].flat() : await fileWarnings(name, file);
   return {
     read: () => [task],
     count: 1,
     chunkTasks: 1,
     rows: { columns: ["input"], read: () => [[basename(file)]] },
     origin: { kind: found?.isFile() ? "files" : "stdin", folder: dirname(file) },
-    notes: stdin ? [secretsWarning([[name, stdin]]) ?? []].flat() : await fileWarnings(name, file),
+    notes: [...warnings, ...(stdin && file === "-" ? pipeWarnings(stdin) : [])],
     place: `run ${digest}`,
     stamp: () => digest,
     close: async () => undefined,

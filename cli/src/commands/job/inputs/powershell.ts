@@ -1,0 +1,23 @@
+/** What PowerShell changes, without a word, before this program gets it. */
+import { isAscii } from "node:buffer";
+import { cliError } from "../../../errors.ts";
+
+/** PowerShell takes a word in braces for a script block, and passes these options in its place. */
+const SCRIPT_BLOCK = ["-encodedCommand", "-inputFormat", "-outputFormat"];
+
+/** @throws CliError USAGE if a placeholder in a command had no quotes. */
+export function refuseScriptBlock(command: readonly string[]): void {
+  const runsPowerShell = command.some((word) => /\bpwsh$/.test(word));
+  if (runsPowerShell || !SCRIPT_BLOCK.every((option) => command.includes(option))) return;
+  throw cliError("USAGE", "PowerShell has replaced the braces in the command with -encodedCommand.", {
+    hint: "Put each placeholder in quotes, as in '{}'.",
+  });
+}
+
+/** Windows PowerShell 5 pipes text as ASCII, with `?` for every other letter. @param start Of standard input. */
+export function pipeWarnings(start: Uint8Array): string[] {
+  if (process.platform !== "win32" || !isAscii(start) || !Buffer.from(start).includes("??")) return [];
+  return [
+    "warning: standard input contains ??, and Windows PowerShell's pipes replace letters such as 한 and é with ?. Name a file instead, or first run: $OutputEncoding = [Text.UTF8Encoding]::new()",
+  ];
+}
