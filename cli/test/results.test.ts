@@ -9,6 +9,7 @@ import { checkFolder, outcome, ResultFolder, requireAllOk } from "../src/command
 import { writeFiles } from "../src/commands/job/results/task-files.ts";
 import { makeFolder, replaceFile, writing } from "../src/files.ts";
 import { count, pairs, table, toJson } from "../src/output/output.ts";
+import { argumentText } from "../src/output/words.ts";
 import { temporaryFolder } from "./lib/cli.ts";
 
 const result = (index: number, text: string, code = 0, kind: TaskResult["kind"] = "halted"): TaskResult => {
@@ -160,6 +161,11 @@ describe("results", () => {
 });
 
 describe("printing", () => {
+  it("quotes a path for the shells of Windows", async () => {
+    const quoted = await asOnWindows(() => ["\\\\nas\\내 폴더\\a", "a b\\"].map(argumentText));
+    expect(quoted).to.eql(['"\\\\nas\\내 폴더\\a"', '"a b\\\\"']);
+  });
+
   it("JSON holds amounts as decimal strings, bytes as hexadecimal, maps as objects", () => {
     const value = { amount: 10n ** 30n, bytes: Uint8Array.of(1, 255), map: new Map([["a", 1n]]) };
     expect(toJson(value)).to.equal('{"amount":"1000000000000000000000000000000","bytes":"0x01ff","map":{"a":"1"}}');

@@ -45,4 +45,9 @@ export function pathText(path: string): string {
 }
 
 /** A path as it stands in a command line that is shown to be copied. */
-export const argumentText = (path: string): string => (/^[\w./:\\-]+$/.test(path) ? path : JSON.stringify(path));
+export function argumentText(path: string): string {
+  if (/^[\w./:\\-]+$/.test(path)) return path;
+  if (process.platform !== "win32") return JSON.stringify(path);
+  // There, backslashes are special only before a quote.
+  return `"${path.replace(/(\\*)"/g, '$1$1\\"').replace(/\\+$/, "$&$&")}"`;
+}
