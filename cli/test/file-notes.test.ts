@@ -7,6 +7,7 @@ import { fontWarnings } from "../../sdk/src/node/images/expectations/fonts.ts";
 import { localeWarnings } from "../../sdk/src/node/images/expectations/locale.ts";
 import { processorWarnings } from "../../sdk/src/node/images/expectations/processors.ts";
 import { shellWarnings } from "../../sdk/src/node/images/expectations/shell.ts";
+import { unmetExpectations } from "../../sdk/src/node/images/expectations/warnings.ts";
 import { inputWarnings } from "../src/commands/job/expectations/inputs.ts";
 import { openInputs } from "../src/commands/job/inputs/inputs.ts";
 import { fileWarnings, isInWorkingFolder } from "../src/commands/job/placeholders/file-notes.ts";
@@ -79,6 +80,17 @@ describe("what a program may wrongly expect of its surroundings", () => {
     expect(await said("a.sh", optional, "1", { files: "." })).to.equal("");
     expect(await said("a.py", "", "site/")).to.include("may need site/, which");
     expect(await said("a.py", "", "site/", { files: "." })).to.equal("");
+  });
+
+  it("Windows line ends, also in a saved image", () => {
+    const warned = (name, text, ...command) =>
+      unmetExpectations("a.oci", { image: true, files: write(name, text), command }, [])
+        .join()
+        .includes("CRLF");
+    expect(warned("a.sh", "sort >/out/a\r\n", "sh", "/data/a.sh")).to.equal(true);
+    expect(warned("a.sh", "sort >/out/a\n", "sh", "/data/a.sh")).to.equal(false);
+    expect(warned("a.py", "#!/bin/python\r\n", "/data/a.py")).to.equal(true);
+    expect(warned("a.py", "#!/bin/python\r\n", "python", "/data/a.py")).to.equal(false);
   });
 
   it("the commands of a Makefile", () => {

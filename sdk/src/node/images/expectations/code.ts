@@ -40,22 +40,18 @@ const linesOf = (code: string, language: CodeLine["language"]): CodeLine[] =>
     .map((text) => ({ language, text: text.trim() }))
     .filter(({ text }) => text.length <= MAX_LINE && !text.startsWith("#"));
 
-const scriptLines = (path: string): CodeLine[] =>
-  linesOf(textAt(path), isRScript(path) ? "r" : path.endsWith(".py") ? "python" : "shell");
+export const languageOf = (path: string): CodeLine["language"] =>
+  isRScript(path) ? "r" : path.endsWith(".py") ? "python" : "shell";
 
-/**
- * A native script, or a command with the scripts of --files that it names.
- *
- * @param modules Those of a native script, by their paths from its folder.
- */
-export function readCode(
-  place: string,
-  { command = [], files, native }: Pick<ContainerOptions, "command" | "files" | "native">,
-  modules: readonly string[] = [],
-): CodeLine[] {
-  if (native) return [place, ...modules.map((name) => join(dirname(place), name))].flatMap(scriptLines);
-  const parts = [linesOf(command.join(" "), "shell")];
-  if (files === undefined) return parts.flat();
+const scriptLines = (path: string): CodeLine[] => linesOf(textAt(path), languageOf(path));
+
+const commandLines = (command: readonly string[]): CodeLine[] => linesOf(command.join(" "), "shell");
+
+/** The paths of the scripts of --files that a command names, also through other scripts, by the words that name them. */
+export function scriptsOf({ command = [], files }: Pick<ContainerOptions, "command" | "files">): Map<string, string> {
+  const scripts = new Map<string, string>();
+  if (files === undefined) return scripts;
+  const parts = [commandLines(command)];
   const tried = new Set<string>();
   for (const part of parts) {
     const words = part.flatMap(({ text }) => text.split(/[\s"';|&()]+/));
@@ -64,8 +60,24 @@ export function readCode(
       const path = name === basename(files) ? files : join(files, name);
       if (tried.has(path) || parts.length > MAX_SCRIPTS) continue;
       tried.add(path);
-      if (SCRIPT_NAME.test(path) || textAt(path).startsWith("#!")) parts.push(scriptLines(path));
+      if (!SCRIPT_NAME.test(path) && !textAt(path).startsWith("#!")) continue;
+      scripts.set(word, path);
+      parts.push(scriptLines(path));
     }
   }
-  return parts.flat();
+  return scripts;
+}
+
+/**
+ * A native script, or a command with the scripts of --files that it names.
+ *
+ * @param modules Those of a native script, by their paths from its folder.
+ */
+export function readCode(
+  place: string,
+  options: Pick<ContainerOptions, "command" | "files" | "native">,
+  modules: readonly string[] = [],
+): CodeLine[] {
+  if (options.native) return [place, ...modules.map((name) => join(dirname(place), name))].flatMap(scriptLines);
+  return [...commandLines(options.command ?? []), ...[...scriptsOf(options).values()].flatMap(scriptLines)];
 }
