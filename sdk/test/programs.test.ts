@@ -12,6 +12,8 @@ import { inputRegion, pin } from "@conun/vm";
 import { placesIn, scriptProgram, taskFiles } from "@conun/vm/pack";
 import { createPool } from "@conun/vm/pool";
 import { expect } from "chai";
+import { changedFileFunction } from "../../test/lib/file-faults.ts";
+import { projectAt } from "../src/node/compile/project.ts";
 import { LocalRuntime } from "../src/node/local-runtime.ts";
 import { tarOf } from "../src/node/packages/tar.ts";
 import { openEngine } from "../src/node/scripts/engines.ts";
@@ -296,6 +298,19 @@ print(t.twice(square.area(json.load(open("data/side.json")))), name)`,
     const bytes = Buffer.from('import sys\nsys.path.append("/data")\nimport tools');
     expect((await modulesBeside({ ...script, bytes }, data)).size).to.equal(0);
     expect((await modulesBeside({ ...script, bytes: Buffer.from("import tools") }, data)).size).to.equal(1);
+  });
+
+  it("a file is not taken for a module or a second source where the file system ignores case", async () => {
+    await write({ "Random.py": "", "Main.c": '#include "main.h"', "main.h": "" });
+    const aliases = ["random.py", "main.c"];
+    for (const name of aliases) await symlink(name[0].toUpperCase() + name.slice(1), join(folder, name));
+    using _ = changedFileFunction(
+      "readdir",
+      (readdir) => async (path) => (await readdir(path)).filter((name) => !aliases.includes(name)),
+    );
+    const script = { path: join(folder, "a.py"), language: "python", bytes: Buffer.from("import random, Random") };
+    expect([...(await modulesBeside(script, undefined)).keys()]).to.eql(["Random.py"]);
+    expect((await projectAt(join(folder, "Main.c"))).files).to.eql(["Main.c"]);
   });
 
   it("a Ruby script takes along what it requires from its folder", async () => {

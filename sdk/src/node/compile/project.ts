@@ -1,4 +1,4 @@
-import { readdir, readFile, stat } from "node:fs/promises";
+import { readdir, readFile, realpath, stat } from "node:fs/promises";
 import { basename, dirname, join, posix, relative, resolve, sep } from "node:path";
 import { IS_SOURCE, type Sources } from "./objects.ts";
 import { portabilityWarnings } from "./portability.ts";
@@ -63,5 +63,12 @@ async function withCompanions(
       }
     }
   }
-  return { sources: [...sources].filter((name) => !included.has(name)), texts };
+  const compiled = [...sources].filter((name) => !included.has(name));
+  return { sources: await withoutAliases(folder, compiled), texts };
+}
+
+/** On Windows and macOS, `Main.c` is also found as the `main.c` that belongs to `main.h`. */
+async function withoutAliases(folder: string, names: readonly string[]): Promise<string[]> {
+  const paths = await Promise.all(names.map((name) => realpath(join(folder, name)).catch(() => name)));
+  return names.filter((_, at) => paths.indexOf(paths[at] as string) === at);
 }

@@ -1,5 +1,5 @@
 import { existsSync } from "node:fs";
-import { readFile, stat } from "node:fs/promises";
+import { readdir, readFile, stat } from "node:fs/promises";
 import { dirname, join, posix } from "node:path";
 import type { ScriptLanguage } from "@conun/vm/pack";
 import { type PythonImport, pythonImports } from "../../scripts/python-imports.ts";
@@ -33,6 +33,17 @@ const rubyImports: Imports = (text, path) =>
 
 const IMPORTS: Partial<Record<ScriptLanguage, Imports>> = { python: pythonFiles, ruby: rubyImports };
 
+/** Python tells `Random.py` from the library's `random`, also where the file system does not. */
+async function hasExactCase(folder: string, path: string): Promise<boolean> {
+  let parent = folder;
+  for (const name of path.split("/")) {
+    const names = await readdir(parent).catch(() => [name]);
+    if (!names.some((one) => one.normalize() === name.normalize())) return false;
+    parent = join(parent, name);
+  }
+  return true;
+}
+
 /**
  * The files in and below a script's folder that it imports, and those that they import, by their paths there. Nothing else of
  * the folder is taken: a program is public.
@@ -55,6 +66,7 @@ export async function modulesBeside(
     // Most names are those of libraries, and a failed `stat` costs many times as much.
     const found = existsSync(path) ? await stat(path).catch(() => undefined) : undefined;
     if (found?.isFile() !== true) continue;
+    if (script.language === "python" && !(await hasExactCase(dirname(script.path), name))) continue;
     const bytes = await readFile(path);
     modules.set(name, bytes);
     for (const next of importsOf(decodeText(bytes), name)) wanted.add(next);
