@@ -8,6 +8,7 @@ import { expect } from "chai";
 import { encryptKeystoreJsonSync, Wallet } from "ethers";
 import { writeAtomic } from "../src/node/atomic.ts";
 import { firstLine } from "../src/node/first-line.ts";
+import { ESBUILD_DIGESTS, ESBUILD_VERSION } from "../src/node/scripts/esbuild.ts";
 import { readFiles } from "../src/node/scripts/folder.ts";
 import { bundled } from "../src/node/scripts/javascript.ts";
 import { reviewBundle, reviewSources } from "../src/node/upload/sources.ts";
@@ -38,6 +39,16 @@ describe("local files", () => {
     const bytes = Buffer.from("\uFEFFhttps://한\nmore", "utf16le");
     const stream = Readable.from([...bytes].map((byte) => Buffer.of(byte)));
     expect(await firstLine(stream, new AbortController().signal)).to.equal("https://한");
+  });
+
+  it("are bundled, in the single executable, by the program of the esbuild that is built into it", async () => {
+    const lock = await readFile(new URL("../../pnpm-lock.yaml", import.meta.url), "utf8");
+    expect(ESBUILD_VERSION).to.equal((await import("esbuild")).version);
+    for (const [host, digest] of Object.entries(ESBUILD_DIGESTS))
+      expect(
+        lock.includes(`${host}@${ESBUILD_VERSION}':\n    resolution: {integrity: sha512-${digest}}`),
+        host,
+      ).to.equal(true);
   });
 
   describe("likely secrets", () => {

@@ -3,6 +3,8 @@ import { basename, dirname, extname, resolve } from "node:path";
 import type { build as Build, BuildOptions, Metafile, OutputFile, Plugin } from "esbuild";
 import { failure } from "../../errors/failure.ts";
 import type { Bundle } from "../../scripts/program.ts";
+import type { Following } from "../packages/progress.ts";
+import { loadEsbuild } from "./esbuild.ts";
 
 /** Names in quotes behind `from`, `import` and `require(`. */
 const IMPORTED = /\b(?:from|import|require)\s*\(?\s*["']([^"'\n]+)["']/g;
@@ -16,18 +18,13 @@ const BUILTINS = new Set(builtinModules);
  * is left as it is.
  *
  * @param path Where its imports are looked for.
- * @throws ConunError `SCRIPT_INVALID`.
+ * @throws ConunError `SCRIPT_INVALID`, `PACKAGE_MISSING`, `CACHE_UNWRITABLE`.
  */
-export async function bundled(path: string, text: string): Promise<Bundle> {
+export async function bundled(path: string, text: string, following: Following = {}): Promise<Bundle> {
   const imports = [...text.matchAll(IMPORTED)].map(([, name = ""]) => name);
   const isAlone = imports.every((name) => name.startsWith("node:") || BUILTINS.has(name));
   if (isAlone) return { text };
-  const { build } = await import("esbuild").catch((cause: unknown) => {
-    throw failure("SCRIPT_INVALID", `${basename(path)} imports other files, and nothing here can bundle them.`, {
-      cause,
-      hint: "Install esbuild (npm install esbuild), or bundle the script yourself.",
-    });
-  });
+  const { build } = await loadEsbuild(basename(path), following);
   const folder = dirname(resolve(path));
   try {
     const common: BuildOptions = {

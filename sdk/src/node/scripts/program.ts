@@ -91,7 +91,7 @@ export async function buildProgram(place: string, options: BuildOptions = {}): P
     python312: () => openEngine(PYTHON_312, options),
     preparer: nodePreparer(options),
     bundle: async (name, text) =>
-      reviewBundle(name, text, await bundled(found === undefined ? name : path, text), options),
+      reviewBundle(name, text, await bundled(found === undefined ? name : path, text, options), options),
   });
 }
 
