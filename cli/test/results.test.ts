@@ -5,8 +5,10 @@ import { compileProgram, inputRegion, pin, Runner } from "@conun/vm";
 import { expect } from "chai";
 import { changedFileFunction, systemError } from "../../test/lib/file-faults.ts";
 import { asOnWindows } from "../../test/lib/file-names.ts";
+import { checkTable } from "../src/commands/job/results/joined.ts";
 import { checkFolder, outcome, ResultFolder, requireAllOk } from "../src/commands/job/results/results.ts";
 import { writeFiles } from "../src/commands/job/results/task-files.ts";
+import { requireDistinctNames } from "../src/commands/job/results/writable-names.ts";
 import { makeFolder, replaceFile, writing } from "../src/files.ts";
 import { count, pairs, table, toJson } from "../src/output/output.ts";
 import { argumentText } from "../src/output/words.ts";
@@ -132,6 +134,17 @@ describe("results", () => {
     using _ = changedFileFunction("mkdir", () => () => Promise.reject(systemError("EPERM", "mkdir")));
     await makeFolder("/");
     expect(await makeFolder(folder.path("new")).catch(({ code }) => code)).to.equal("EPERM");
+  });
+
+  it("names that Windows confuses or forbids are refused there before payment", async () => {
+    const checks = [
+      () => requireDistinctNames(folder.path("out"), ["A", "b", "a"]),
+      () => checkTable(folder.path("12:00.csv"), false),
+    ];
+    for (const check of checks) {
+      await check();
+      expect(await asOnWindows(check).catch(({ code }) => code)).to.equal("USAGE");
+    }
   });
 
   it("a folder is checked without being made", async () => {

@@ -14,6 +14,7 @@ import { ResultColumns } from "./result-columns.ts";
 import { checkFolder, outcome, type ResultFolder } from "./results.ts";
 import { replaceTable } from "./table-file.ts";
 import { printedIn } from "./task-files.ts";
+import { hasAllowedName } from "./writable-names.ts";
 
 /** Bytes of an output that stand in a cell; spreadsheets take 32,767 characters. */
 const CELL_BYTES = 32_000;
@@ -28,9 +29,11 @@ const SIGNED = /^[-+]\d[\d.,]*([eE][-+]?\d+)?%?$/;
  * @throws CliError USAGE, OUTPUT_EXISTS.
  */
 export async function checkTable(path: string, repeated: boolean): Promise<void> {
+  const hint = "Choose another file with --join.";
   await checkFolder(dirname(path), true).catch((cause: unknown) => {
-    throw cliError("USAGE", `${path} cannot be written.`, { cause, hint: "Choose another file with --join." });
+    throw cliError("USAGE", `${path} cannot be written.`, { cause, hint });
   });
+  if (!(await hasAllowedName(path))) throw cliError("USAGE", `The disk does not allow the name of ${path}.`, { hint });
   const found = await stat(path).catch(() => undefined);
   if (found === undefined || (repeated && found.isFile())) return;
   throw cliError("OUTPUT_EXISTS", `${path} exists.`, { hint: "Choose another file with --join, or move it away." });

@@ -13,6 +13,7 @@ import { updateRecord } from "../record/record.ts";
 import { checkTable } from "../results/joined.ts";
 import { unmark } from "../results/not-final.ts";
 import { checkFolder } from "../results/results.ts";
+import { requireDistinctNames } from "../results/writable-names.ts";
 import { openCheckpoint } from "./checkpoint.ts";
 import type { InputsBar } from "./inputs-bar.ts";
 import { postingStore } from "./unfinished.ts";
@@ -64,6 +65,7 @@ export async function postJob(
   const replaced = resumed?.kind === "changed" ? undefined : resumed?.jobId;
   const isRepeated = (options.key ?? replaced ?? order.reused) !== undefined;
   if (out !== undefined && !context.dryRun) await checkFolder(out, isRepeated, inputs.files);
+  if (options.wait !== false && !context.dryRun) await requireDistinctNames(out ?? ".", inputs.files ?? []);
   if (order.table !== undefined) await checkTable(order.table, isRepeated);
   const agreed = await agreeOnBudget(context, conun, program, inputs.read, options, { ...order, ...known });
   if (agreed === undefined) return undefined;
