@@ -2,7 +2,8 @@ import { join } from "node:path";
 import { pathToFileURL } from "node:url";
 import { expect } from "chai";
 import { asOnWindows } from "../../test/lib/file-names.ts";
-import { needsCompiler } from "../src/node/images/conda-prefix.ts";
+import { describeCaseLosses } from "../src/node/images/case-losses.ts";
+import { contentsOf, needsCompiler } from "../src/node/images/conda-prefix.ts";
 import { readEnvironmentFile } from "../src/node/images/environment-file.ts";
 import { requireGlibc } from "../src/node/images/explicit-list.ts";
 import { byPackage, groupPackages } from "../src/node/images/layer-groups.ts";
@@ -180,6 +181,13 @@ describe("the layers of packages", () => {
     expect(needsCompiler(["r-base", "rust-bio-tools"], r)).to.equal(false);
     expect(needsCompiler(["gxx_linux-64=14"], r)).to.equal(true);
     expect(needsCompiler(["pytensor"], [{ name: "pytensor", depends: ["gxx"] }])).to.equal(true);
+  });
+
+  it("get a warning if a disk that ignores case has merged two files", async () => {
+    const packages = [{ name: "a", url: "", files: ["bin/R", "bin/r", "man/r.1"] }];
+    const warning = async (files) => describeCaseLosses(packages, await contentsOf(folderOf(files), packages, false));
+    expect(await warning({ "bin/R": "" })).to.include("lacks /opt/conda/bin/r,");
+    expect(await warning({ "bin/R": "", "bin/r": "" })).to.equal(undefined);
   });
 
   it("have bytecode with its source", () => {

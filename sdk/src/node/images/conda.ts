@@ -7,6 +7,7 @@ import { warn } from "../requirements/differences.ts";
 import { satisfies } from "../requirements/versions.ts";
 import { GLIBC, manylinux, type PythonBase } from "./base.ts";
 import { compileBytecode } from "./bytecode.ts";
+import { describeCaseLosses } from "./case-losses.ts";
 import { emptyImage, withLayers } from "./compose.ts";
 import { localIndexes, localPackages } from "./conda-channels.ts";
 import { CONDA_FORGE, hostPython, installForImage, PREFIX, solverSettings, TARGETS } from "./conda-install.ts";
@@ -73,6 +74,7 @@ export async function condaBase(
       distributions: await distributionsIn(contents, packages),
       variables: await variablesIn(prefix),
       warning: describeLinkScripts(packages),
+      caseWarning: describeCaseLosses(packages, contents),
     };
     return { contents, facts, read };
   };
@@ -89,6 +91,7 @@ export async function condaBase(
   };
   const { layers, facts } = await cachedLayers({ key, name: "the conda packages", build }, following);
   warn(following, facts.warning);
+  warn(following, facts.caseWarning);
   const Env = [
     `PATH=${PREFIX}/bin:${DEFAULT_PATH}`,
     `CONDA_PREFIX=${PREFIX}`,
