@@ -1,4 +1,5 @@
 import { ConunError, type ConunErrorParts, describeError, type ErrorTable, exitCode, failure } from "@conun/sdk";
+import { mayBeInUse } from "@conun/sdk/internal/node";
 
 export const commandErrors = {
   USAGE: {
@@ -46,6 +47,12 @@ export function errorsOf<Code extends string, E>(
   };
 }
 
+function explanationOf(cause: unknown): string {
+  if (mayBeInUse(cause)) return ": it is protected, or open in another program such as Excel";
+  const isTooLarge = (cause as NodeJS.ErrnoException | undefined)?.code === "EFBIG";
+  return isTooLarge ? ": it exceeds the file size limit of the process (ulimit -f) or of the file system" : "";
+}
+
 /**
  * The error for a failed write: `DISK_FULL` or `WRITE_FAILED`.
  *
@@ -56,8 +63,7 @@ export function writeFailure(target: string, cause: unknown): ConunError {
     const hint = "Free some space, and run the same command again.";
     return failure("DISK_FULL", `${target} could not be written: the disk is full.`, { cause, hint });
   }
-  const isTooLarge = (cause as NodeJS.ErrnoException | undefined)?.code === "EFBIG";
-  const why = isTooLarge ? ": it exceeds the file size limit of the process (ulimit -f) or of the file system" : "";
+  const why = explanationOf(cause);
   return errorsOf(commandErrors, ConunError)("WRITE_FAILED", `${target} could not be written${why}.`, { cause });
 }
 

@@ -1,9 +1,9 @@
 import { fstatSync } from "node:fs";
 import { access, constants, mkdir, readFile, stat } from "node:fs/promises";
 import { dirname, resolve, sep } from "node:path";
-import { withHint, writeFailure } from "@conun/cli-kit";
+import { writeFailure } from "@conun/cli-kit";
 import { decodeText } from "@conun/sdk/internal";
-import { mayBeInUse, rawPath, writeAtomic } from "@conun/sdk/internal/node";
+import { rawPath, writeAtomic } from "@conun/sdk/internal/node";
 import type { FileContent } from "@conun/sdk/node";
 import { printableName } from "@conun/vm/internal";
 import { cliError } from "./errors.ts";
@@ -22,17 +22,13 @@ export async function readNamed(
 /** A write that ran out of space, or was cut off by a power failure, ends at a multiple of this many bytes. */
 const SECTOR = 512;
 
-const IN_USE =
-  "Close any program that has it open, such as Excel, or check its permissions. Then run the same command again.";
-
 /** Awaits a write. A system error becomes `DISK_FULL` or `WRITE_FAILED`, and names the path. */
 export function writing<T>(path: string, write: Promise<T>): Promise<T> {
   return write.catch((cause: unknown) => {
     if (!(cause instanceof Error && "syscall" in cause)) throw cause;
     // A worker may have chosen the name, which the system's message repeats.
     cause.message = printableName(cause.message);
-    const error = writeFailure(printableName(path), cause);
-    throw mayBeInUse(cause) ? withHint(error, IN_USE) : error;
+    throw writeFailure(printableName(path), cause);
   });
 }
 

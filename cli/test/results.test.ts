@@ -82,7 +82,7 @@ describe("results", () => {
     await asOnWindows(() => replaceFile(folder.path("a.csv"), "new"));
     expect(await readFile(folder.path("a.csv"), "utf8")).to.equal("new");
     const locked = asOnWindows(() => writing("a.csv", Promise.reject(systemError("EBUSY", "open"))));
-    expect(await locked.catch(({ hint }) => hint)).to.include("Excel");
+    expect(await locked.catch(({ message }) => message)).to.include("Excel");
   });
 
   it("a task that is written again counts once", async () => {
