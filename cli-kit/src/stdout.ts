@@ -18,6 +18,14 @@ export function writeStdout(bytes: Uint8Array): Promise<void> {
   });
 }
 
+function isFile(descriptor: number): boolean {
+  try {
+    return fstatSync(descriptor).isFile();
+  } catch {
+    return false; // Windows cannot describe every kind of handle.
+  }
+}
+
 let lost: Error | undefined;
 let isWatched = false;
 
@@ -26,7 +34,7 @@ export function watchStdout(): void {
   if (isWatched) return;
   isWatched = true;
   const { stdout } = process;
-  if (fstatSync(stdout.fd).isFile()) {
+  if (isFile(stdout.fd)) {
     // Node's stream for files ignores a short write, which is how a full disk first shows.
     stdout._write = (chunk: Buffer, _encoding, done) => {
       try {

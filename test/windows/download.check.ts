@@ -46,6 +46,15 @@ describe("the download for Windows", function () {
       `conun job map walk.c --no-checkpoints --lines - --task-fee 0.05 --batch-size ${lines.length} --no-wait --yes`,
       lines.join("\n"),
     );
+  /** After a node has given a task back, the coordinator computes without it for a while. */
+  async function computeSome() {
+    const before = record().statement.tasks;
+    await waitFor("the node has computed", async () => {
+      await post([1, 2, 3, 4, 5, 6].map((index) => (Date.now() % 100_000) + index));
+      await sleep(5000);
+      return record().statement.tasks > before;
+    });
+  }
   /** The program with one text in the place of another. */
   function changed(text, other) {
     const program = Buffer.from(original);
@@ -106,10 +115,7 @@ describe("the download for Windows", function () {
     const before = await cpuMsOf(wine, task);
     await sleep(1500);
     expect([before > 0, await cpuMsOf(wine, task)]).to.deep.equal([true, before]);
-    // The paused task has moved to the coordinator.
-    await waitFor("the node is ready again", () => /Somebody used this machine 0 s ago.*accepting tasks/s.test(log()));
-    await post([1, 2, 3, 4, 5, 6].map((index) => 100 + index));
-    await waitFor("the node has computed", () => record().statement.tasks > 0);
+    await computeSome();
   });
 
   it("is started again when it is killed, and at the login after a power cut, and is paid", async () => {
@@ -120,16 +126,31 @@ describe("the download for Windows", function () {
     await waitFor("another process runs", () => readFileSync(holder, "utf8") !== killed);
 
     await wine.switchOff();
-    const [off, before] = [log().length, record().statement.tasks];
+    const off = log().length;
     await wine.logIn();
     await waitFor("the node is ready", () => log().slice(off).includes("It is accepting tasks."));
-    await post([1, 2, 3, 4, 5, 6].map((index) => 1000 + index));
-    await waitFor("the node has computed", () => record().statement.tasks > before);
+    await computeSome();
     await waitFor("the node is paid", () => record().statement.paid !== "0");
     const { out } = await wine.run([INSTALLED, "earnings"]);
     expect(out)
       .to.include(address)
       .and.match(/paid +0\.\d+ CON/);
+  });
+
+  it("closes the window that Explorer opens for it at login, and leaves no process if its first one is killed", async () => {
+    await wine.run([INSTALLED, "service", "stop"]);
+    await untilNoProcess(wine);
+    const off = log().length;
+    const pid = await wine.probe("doubleClick", await wine.probe("registryText", `${KEY}\\Run`, "conun-worker"));
+    await waitFor("the node is ready", () => log().slice(off).includes("It is accepting tasks."));
+    const all = await wine.probe("processes");
+    expect(
+      all.filter((one) => [one.pid, one.parent].includes(pid)).map(({ name }) => name),
+      "no conhost.exe",
+    ).to.deep.equal(["conun-worker.exe"]);
+    await wine.probe("kill", all.find(({ parent }) => parent === pid).pid);
+    await untilNoProcess(wine);
+    await wine.run([INSTALLED, "service", "start"]);
   });
 
   it("is updated by a double click on a newer download, and can go back", async () => {
@@ -160,6 +181,8 @@ describe("the download for Windows", function () {
     await untilNoProcess(wine);
     await wine.switchOff();
     await wine.logIn();
+    // Unlike Windows, Wine does not run this entry at a login.
+    await wine.probe("doubleClick", await wine.probe("registryText", `${KEY}\\RunOnce`, "CONUN"));
     await until("its files are gone", () => readdirSync(wine.path(PROGRAMS)).length === 0, { seconds: 20 });
     expect(await wine.processes()).to.deep.equal([]);
     expect(await wine.probe("registryText", `${KEY}\\Uninstall\\CONUN`, "DisplayName")).to.equal(undefined);

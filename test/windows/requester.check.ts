@@ -179,6 +179,8 @@ describe("a Windows laptop", function () {
     const registry = await startRegistry(login);
     opened.defer(registry.stop);
     cpSync(join(login, "config.json"), join(wine.path(PROFILE), ".docker", "config.json"));
+    const channel = `${mirror.env.CONDA_CHANNEL_ALIAS}/conda-forge`;
+    writeFileSync(join(wine.path(PROFILE), ".condarc"), `mirrored_channels:\n  conda-forge: [${channel}]\n`);
     const tag = `${registry.host}/lab/tools:1`;
     await registry.crane("push", local("이미지 1"), tag);
     const words = ["입력 1", "--image", tag, "--files", ".\\자료", ...CONTAINER, "--", "sh"];

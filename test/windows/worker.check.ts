@@ -221,8 +221,11 @@ describeDisputes(
 
       it("pauses while a game fills the screen", async () => {
         await wine.probe("openGame");
+        await until("the game is seen", () => worker.log.includes("A program is full-screen"), {
+          seconds: 20,
+          context: logs,
+        });
         await expectPaused();
-        expect(worker.log).to.include("A program is full-screen");
         await wine.probe("closeGame");
         await expectResumed();
       });

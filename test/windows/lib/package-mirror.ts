@@ -1,7 +1,10 @@
 // Wine's folder resolves no host names, so its programs get their packages from a mirror on the loopback address.
 import { once } from "node:events";
+import { existsSync, readFileSync } from "node:fs";
 import { createServer, type IncomingMessage, type ServerResponse } from "node:http";
 import type { AddressInfo } from "node:net";
+import { join } from "node:path";
+import { craneChannel } from "./crane.ts";
 
 const REGISTRIES = ["pypi.org", "files.pythonhosted.org", "conda.anaconda.org", "registry.npmjs.org"];
 
@@ -14,6 +17,11 @@ export interface PackageMirror extends Disposable {
 
 async function relay({ headers, method = "GET", url = "" }: IncomingMessage, response: ServerResponse): Promise<void> {
   if (!REGISTRIES.includes(url.split("/")[1] ?? "")) throw new Error(`${url} is in no registry.`);
+  const [, ofChannel] = /^\/conda\.anaconda\.org\/conda-forge\/([\w-]+\/(?!micromamba)[\w.-]+)$/.exec(url) ?? [];
+  if (ofChannel !== undefined) {
+    const file = join(await craneChannel(), ofChannel);
+    return void (existsSync(file) ? response.end(readFileSync(file)) : response.writeHead(404).end());
+  }
   const answer = await fetch(`https:/${url}`, { method, headers: { accept: headers.accept ?? "*/*" } });
   const body = url.startsWith("/pypi.org/simple/")
     ? (await answer.text()).replaceAll("https://", `http://${headers.host}/`)
@@ -22,6 +30,7 @@ async function relay({ headers, method = "GET", url = "" }: IncomingMessage, res
 }
 
 export async function startPackageMirror(): Promise<PackageMirror> {
+  await craneChannel();
   const requests: string[] = [];
   const server = createServer((request, response) => {
     requests.push(String(request.url));

@@ -6,7 +6,6 @@ const FILE_TYPE_CHAR = 2;
 const consoleProcesses = systemFunction("kernel32", "uint32 GetConsoleProcessList(void *pids, uint32 room)");
 const standardHandle = systemFunction<Handle>("kernel32", "intptr_t GetStdHandle(int which)");
 const fileType = systemFunction("kernel32", "uint32 GetFileType(intptr_t handle)");
-const freeConsole = systemFunction("kernel32", "int FreeConsole()");
 
 /** Whether Windows has opened a window for this process alone, as it does for a double click and at login. */
 export function hasOwnWindow(): boolean {
@@ -17,9 +16,4 @@ export function hasOwnWindow(): boolean {
   } catch {
     return false; // Where Windows cannot be called, commands behave as they do in a terminal.
   }
-}
-
-/** Closes such a window. The process goes on without one. */
-export function closeOwnWindow(): void {
-  if (hasOwnWindow()) freeConsole();
 }
