@@ -82,12 +82,19 @@ prefix: C:\\envs\\lab`;
   });
 
   it("is refused on Windows, as scripts are, before anything is read or fetched", async () => {
-    const builds = [["a.py"], ["a.R", { native: true }], ["a.py", { base: "a:1" }], ["e.yml", { env: true, command: ["ls"] }]];
+    const builds = [
+      ["a.py"],
+      ["a.R", { native: true }],
+      ["a.py", { base: "a:1" }],
+      ["e.yml", { env: true, command: ["ls"] }],
+    ];
     for (const [place, options] of builds) {
       const error = await asOnWindows(() => buildContainerProgram(place, options)).catch((thrown) => thrown);
       expect(`${error.code} ${error.hint}`, place).to.match(/^IMAGE_BUILD_FAILED .*WSL.*--image/);
     }
-    expect(await refusal(asOnWindows(() => buildContainerProgram("a.oci", { image: true })))).to.include("no such file");
+    expect(await refusal(asOnWindows(() => buildContainerProgram("a.oci", { image: true })))).to.include(
+      "no such file",
+    );
   });
 
   it("tells a post-link script that downloads from one that talks about it", () => {

@@ -1,5 +1,14 @@
 // A PC owner's way, from the ZIP file alone: docs/start/windows.md. The public fleet's network runs on Linux.
-import { existsSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import {
+  appendFileSync,
+  existsSync,
+  mkdirSync,
+  mkdtempSync,
+  readdirSync,
+  readFileSync,
+  rmSync,
+  writeFileSync,
+} from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
@@ -29,6 +38,7 @@ const NEXT = VERSION.replace(/^\d/, "9");
 
 describe("the download for Windows", function () {
   this.timeout(400_000);
+  this.bail(true);
   const opened = new AsyncDisposableStack();
   let wine: Wine;
   let operate: (line: string, input?: string) => Promise<unknown>;
@@ -140,6 +150,7 @@ describe("the download for Windows", function () {
   it("closes the window that Explorer opens for it at login, and leaves no process if its first one is killed", async () => {
     await wine.run([INSTALLED, "service", "stop"]);
     await untilNoProcess(wine);
+    expect((await wine.run([INSTALLED, "status"])).out).to.include("Start it with: conun-worker service start");
     const off = log().length;
     const pid = await wine.probe("doubleClick", await wine.probe("registryText", `${KEY}\\Run`, "conun-worker"));
     await waitFor("the node is ready", () => log().slice(off).includes("It is accepting tasks."));
@@ -174,9 +185,11 @@ describe("the download for Windows", function () {
     expect(readFileSync(wine.path(INSTALLED)).equals(original)).to.equal(true);
   });
 
-  it("is removed by its entry in Settings, which keeps the keys", async () => {
+  it("is removed by its entry in Settings, also with an open page and an invalid configuration, and keeps the keys", async () => {
     const line = await wine.probe("registryText", `${KEY}\\Uninstall\\CONUN`, "UninstallString");
     expect(line).to.equal(`"${INSTALLED}" uninstall`);
+    await openPage(wine, `"${INSTALLED}"`);
+    appendFileSync(wine.path(`${CONFIG}\\worker.toml`), "a mistake");
     expect((await wine.run([INSTALLED, "uninstall"])).out).to.include("CONUN is removed");
     await untilNoProcess(wine);
     await wine.switchOff();

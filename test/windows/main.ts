@@ -7,5 +7,12 @@ import { wineRoot } from "./lib/wine-root.ts";
 
 const given = process.argv.slice(2);
 await Promise.all([wineRoot(), given.includes("--built") ? undefined : buildRelease()]);
-const args = ["--exit", "--bail", "test/windows/*.check.ts", ...given.filter((word) => word !== "--built")];
+const args = [
+  "--exit",
+  "--parallel",
+  "--jobs",
+  "2",
+  "test/windows/*.check.ts",
+  ...given.filter((word) => word !== "--built"),
+];
 process.exitCode = (await run(bin("mocha"), args, { echo: true })).code;

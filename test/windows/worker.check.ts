@@ -1,8 +1,8 @@
 // A Windows worker with its own stake, on a market whose other parts run on Linux.
-import { chmodSync, writeFileSync } from "node:fs";
+import { chmodSync, globSync, rmSync, writeFileSync } from "node:fs";
 import { setTimeout as sleep } from "node:timers/promises";
 import { con, getAccount, getBalance } from "@conun/sdk";
-import { buildProgram, filePassword, writeKeystore } from "@conun/sdk/node";
+import { buildProgram, conunPaths, filePassword, writeKeystore } from "@conun/sdk/node";
 import { toHex } from "@conun/vm";
 import { createPool } from "@conun/vm/pool";
 import { expect } from "chai";
@@ -17,7 +17,7 @@ import { eventsOf, whenEvents } from "../lib/market.ts";
 import type { Program } from "../lib/process.ts";
 import { mixed, mixer, mixerInput, readMixed } from "../lib/programs.ts";
 import { until } from "../lib/until.ts";
-import { busyTask, CONFIG, cpuMsOf, IMPATIENT, startPc, startWorker, untilNoProcess } from "./lib/pc.ts";
+import { busyTask, CONFIG, cpuMsOf, DATA, IMPATIENT, startPc, startWorker, untilNoProcess } from "./lib/pc.ts";
 import { WORKER } from "./lib/release.ts";
 import { writeWalk } from "./lib/walk.ts";
 import type { WindowsProcess, Wine } from "./lib/wine.ts";
@@ -106,6 +106,15 @@ describeDisputes(
       expect(out).to.include(`warn  privacy: ${password} can be read by Everyone`).and.not.include("owner alone");
     });
 
+    it("is told by the doctor when its library cannot be loaded, and that it then computes nothing", async () => {
+      const [library] = globSync(wine.path(`${DATA}\\Cache\\*\\koffi.node`));
+      writeFileSync(library, "blocked");
+      const doctor = wine.start([WORKER, "doctor"], { env: { CONUN_RUN_MODE: "auto" } });
+      await doctor.ended;
+      rmSync(library);
+      expect(doctor.out).to.match(/^warn +idle: no task ever runs: .*Windows' functions cannot be called/m);
+    });
+
     it("gives Linux's bytes and steps for the determinism cases, C, JavaScript, Python and numpy", async () => {
       await start();
       const scripts = SCRIPTS.map(async ([language, code, prints]) => {
@@ -121,7 +130,7 @@ describeDisputes(
         },
         ...(await Promise.all(scripts)),
       ];
-      await using pool = createPool({ size: 1, memoryMiB: 512 });
+      await using pool = createPool({ size: 1, memoryMiB: 512, cache: conunPaths().pinnedCode });
       const runOnLinux = async ({ program, spec: { limits } }, { region }) => {
         const { programId } = await pool.load(program);
         return pool.run(programId, region, {

@@ -31,6 +31,14 @@ export function addGlobalOptions(command: Command): Command {
     .option("--yes", "do not ask for confirmation");
 }
 
+/** For a command that must also work if the configuration is invalid. */
+export type BareContext = Omit<CommandContext, "loaded">;
+
+export function bareContextOf(command: Command, signal: AbortSignal): BareContext {
+  const { output, yes }: Record<string, unknown> = command.optsWithGlobals();
+  return { out: processOutput(output as OutputFormat), yes: yes === true, signal };
+}
+
 export function contextOf(command: Command, signal: AbortSignal): CommandContext {
   const options: Record<string, unknown> = command.optsWithGlobals();
   const flags = {
@@ -58,7 +66,7 @@ export function contextOf(command: Command, signal: AbortSignal): CommandContext
     "phones.host": typeof options.phones === "string" ? options.phones : undefined,
   };
   const loaded = loadConfig({ file: options.config as string | undefined, flags });
-  return { loaded, out: processOutput(options.output as OutputFormat), yes: options.yes === true, signal };
+  return { loaded, ...bareContextOf(command, signal) };
 }
 
 /** @param context Hears of its members, and ends the wait for them. */

@@ -1,11 +1,11 @@
 import { type Actions, whole } from "@conun/cli-kit";
 import type { Command } from "commander";
-import type { CommandContext } from "./context.ts";
+import type { BareContext, CommandContext } from "./context.ts";
 
 const services = () => import("./service.ts");
 
 /** Adds the commands that run the worker in the background, and replace it. */
-export function addInstallation(program: Command, act: Actions<CommandContext>): void {
+export function addInstallation(program: Command, act: Actions<CommandContext>, actBare: Actions<BareContext>): void {
   const service = program
     .command("service")
     .description("run the worker as a background service that starts at boot or login and restarts on failure");
@@ -57,5 +57,5 @@ export function addInstallation(program: Command, act: Actions<CommandContext>):
   program
     .command("uninstall")
     .description("on Windows: stop the worker, and remove its service and the installed program; keeps the keys")
-    .action(act(async () => (await import("./uninstall.ts")).uninstallCommand));
+    .action(actBare(async () => (await import("./uninstall.ts")).uninstallCommand));
 }

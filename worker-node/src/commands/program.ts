@@ -2,7 +2,7 @@ import { type Actions, actions, addExamples, collect, commandLine, whole } from 
 import type { Command } from "commander";
 import { MAX_REPORT_DAYS } from "../store/retention.ts";
 import { VERSION } from "../version.ts";
-import { addGlobalOptions, type CommandContext, contextOf } from "./context.ts";
+import { addGlobalOptions, bareContextOf, type CommandContext, contextOf } from "./context.ts";
 import { EXAMPLES, OVERVIEW } from "./examples.ts";
 import { addInstallation } from "./installation.ts";
 
@@ -154,7 +154,11 @@ export function createProgram(signal: AbortSignal, exit: (code: number) => void)
     .action(act(async () => (await import("./phones.ts")).phonesCommand));
 
   program.commandsGroup("Installation:");
-  addInstallation(program, act);
+  addInstallation(
+    program,
+    act,
+    actions((command) => bareContextOf(command, signal), exit),
+  );
 
   program.commandsGroup("Help:").helpCommand(true);
   addExamples(program, EXAMPLES, OVERVIEW);

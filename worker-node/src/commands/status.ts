@@ -4,6 +4,7 @@ import { exposureText } from "../cli/exposure.ts";
 import { readNodeRecord } from "../fleet/public/node-record.ts";
 import { publicRows } from "../fleet/public/pay/report.ts";
 import { readSeatNote, type SeatState } from "../fleet/seat-note.ts";
+import { ownService } from "../installation/service/own-service.ts";
 import { phonesText } from "../phones/describe.ts";
 import type { ContainerStatus } from "../runtime/containers.ts";
 import { leftOpen, unopenedText } from "../services/status/left-open.ts";
@@ -69,11 +70,12 @@ export async function statusCommand(context: CommandContext): Promise<void> {
   if (operator === undefined && seat === undefined && node === undefined) throw keyMissing(loaded);
   const absence = operator === undefined ? undefined : absenceOf(state);
   const join = `conun-worker join ${node?.terms.url}${node?.always ? " --always" : ""}`;
+  const restart = (): string => (ownService(loaded) === undefined ? join : "conun-worker service start");
   const parts = [
     ...(absence === undefined ? [] : [`${absence.what}\n  -> ${absence.todo}`]),
     ...(seat === undefined ? [] : [seatText(seat, loaded.stateDir)]),
     ...(operator === undefined ? [] : [statusText(state)]),
-    ...(node && !seat ? [`The public node is not running. Start it with: ${join}`] : []),
+    ...(node && !seat ? [`The public node is not running. Start it with: ${restart()}`] : []),
     ...(node === undefined ? [] : [nodeText(node)]),
   ];
   out.result({ ...state, absence, node }, parts.join("\n\n"));

@@ -35,9 +35,18 @@ export class Desk implements OwnerSide {
     this.access = new Access(context.loaded.stateDir);
   }
 
-  /** With the configuration as it is now. */
+  /** With the configuration as it is now. While that is invalid, it has the last valid one, and the view has the error. */
   get context(): CommandContext {
-    return { ...this.#given, loaded: loadAgain(this.#given.loaded) };
+    try {
+      return this.#current();
+    } catch {
+      return this.#given;
+    }
+  }
+
+  #current(): CommandContext {
+    this.#given = { ...this.#given, loaded: loadAgain(this.#given.loaded) };
+    return this.#given;
   }
 
   async view(): Promise<OwnerView> {
@@ -88,7 +97,7 @@ export class Desk implements OwnerSide {
 
   /** Commands run with it ask nothing at the terminal behind the page: the owner has agreed, and passwords are given. */
   #acting(): CommandContext {
-    const { loaded, out, signal } = this.context;
+    const { loaded, out, signal } = this.#current();
     const { signer, password_file: file = passwordBeside(loaded) } = loaded.config.key;
     const quiet: Output = { ...out, live: false, note: () => undefined, result: () => undefined };
     return {

@@ -6,7 +6,7 @@ import { readJoinCode } from "../fleet/join-code.ts";
 import { coordinatorUrl } from "../fleet/public/protocol.ts";
 import { isSavedSeat, savedCodeFile } from "../fleet/saved-code.ts";
 import { readPause } from "../idle/pause.ts";
-import { ownService } from "./acts/run.ts";
+import { ownService } from "../installation/service/own-service.ts";
 import type { SeatStep } from "./owner-view.ts";
 import { publicNodeOf } from "./public-node.ts";
 

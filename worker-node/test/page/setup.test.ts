@@ -1,4 +1,4 @@
-import { existsSync, readFileSync, statSync } from "node:fs";
+import { existsSync, readFileSync, statSync, writeFileSync } from "node:fs";
 import { createServer } from "node:http";
 import { join } from "node:path";
 import { listen, type Serving } from "@conun/cli-kit/internal";
@@ -73,6 +73,16 @@ describe("an owner without a terminal", function () {
     expect(authorise).to.match(/^conun-worker stake authorise .* --amount 5 .* --signature 0x/);
     await machine.does({ act: "back" });
     expect(await machine.at("begin")).to.include({ role: "cafe", maySit: false });
+  });
+
+  it("sees a mistake in the configuration on a page that stays open", async () => {
+    const file = join(machine.home, "worker.toml");
+    const valid = readFileSync(file);
+    writeFileSync(file, "idle_minutes = 0,2");
+    const [{ step }, { machines }] = await Promise.all([machine.view(), machine.report()]).finally(() =>
+      writeFileSync(file, valid),
+    );
+    expect([step.failure.code, machines.length]).to.deep.equal(["CONFIG_INVALID", 1]);
   });
 
   it("begins again, and gets a wallet whose password is not on the disk", async () => {

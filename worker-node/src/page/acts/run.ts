@@ -9,10 +9,10 @@ import { changeConfig } from "../../config/edit.ts";
 import { type LoadedConfig, loadAgain } from "../../config/load.ts";
 import { workerError } from "../../errors.ts";
 import { keptAlone, startAlone } from "../../installation/service/alone.ts";
-import { configurationOf, stopService } from "../../installation/service/control.ts";
+import { stopService } from "../../installation/service/control.ts";
 import { readNote } from "../../installation/service/note.ts";
+import { ownService } from "../../installation/service/own-service.ts";
 import { untilItWorks } from "../../installation/service/proof.ts";
-import type { Service } from "../../installation/service/service.ts";
 import { serviceFor } from "../../installation/service/services.ts";
 import { lanAddress, outerAddresses } from "../../phones/address.ts";
 import { lockHolder } from "../../store/lock.ts";
@@ -20,16 +20,6 @@ import { lockHolder } from "../../store/lock.ts";
 const DRAIN_SECONDS = 30;
 const WATCHED = { seconds: 120, steadySeconds: 1 } as const;
 const LOOK_MS = 250;
-
-/** The user's service, if it was installed for this state directory. */
-export function ownService({ stateDir }: LoadedConfig): Service | undefined {
-  try {
-    const service = serviceFor({});
-    return readNote(service) !== undefined && configurationOf(service).stateDir === stateDir ? service : undefined;
-  } catch {
-    return undefined; // A system without services, or one whose configuration is gone.
-  }
-}
 
 /**
  * Starts the worker, or the seat, so that it outlives the page.
