@@ -13,6 +13,8 @@ export const FEATURES: Readonly<Record<string, readonly string[]>> = {
   "start/first-worker": ["test/scenarios/commands.test.ts"],
   "start/install": [scenario("packages"), "scripts/test/release.heavy.test.ts"],
   "start/lab": [scenario("lab")],
+  // Joining on the page and updating are the same on Linux. Wine runs outside CI, in `test:windows`.
+  "start/windows": [scenario("lab"), "scripts/test/release.heavy.test.ts"],
   "concepts/determinism": ["vm/test/browsers.test.ts"],
   "concepts/fraud-proofs": [`geth:${scenario("defaults")}`],
   "concepts/lifecycle": [`geth:${scenario("defaults")}`],

@@ -14,4 +14,4 @@ export {
   withOriginalNames,
   withSafeNames,
 } from "./names/renaming.ts";
-export { type Suspender, useSuspender } from "./pool/suspender.ts";
+export { type Suspender, useSuspender } from "./suspender.ts";

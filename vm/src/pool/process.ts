@@ -3,9 +3,9 @@ import type { Socket } from "node:net";
 import { constants, setPriority } from "node:os";
 import type { Duplex } from "node:stream";
 import { HostFailure } from "../run/failure.ts";
+import { currentSuspender } from "../suspender.ts";
 import { ANSWER_SLACK_BYTES, type Frame, FrameParser, HEADER_BYTES, Kind, PROTOCOL } from "./frames.ts";
 import type { Command } from "./isolation.ts";
-import { currentSuspender } from "./suspender.ts";
 
 /** The process ended while somebody waited for it. */
 export class ProcessGone extends Error {

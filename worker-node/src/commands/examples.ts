@@ -38,6 +38,7 @@ export const EXAMPLES = [
   "service status",
   "update release.tar.gz",
   "update --back",
+  "uninstall",
 ];
 
 /** The commands whose first example `conun-worker --help` shows. */

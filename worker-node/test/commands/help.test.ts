@@ -47,7 +47,7 @@ describe("conun-worker --help", () => {
       ["Run:", ["start", "watch", "pause", "finish", "resume"]],
       ["Monitoring:", ["status", "why", "earnings", "alert-test"]],
       ["Fleet:", ["join", "fleet", "phones"]],
-      ["Installation:", ["service", "update"]],
+      ["Installation:", ["service", "update", "uninstall"]],
       ["Help:", ["help"]],
     ]);
   });
