@@ -48,7 +48,8 @@ describe("a container map that is repeated into its results folder", function ()
     expect((await stat(path("out/1.out/copy"))).ino).to.equal(ino);
     expect(large.equals(await readFile(path("out/1.out/copy")))).to.equal(true);
     const record = await read("out/.conun-results/record.jsonl");
-    expect(record.replaceAll(/"id":"\w+"/g, "")).not.to.match(/patient|[0-9a-f]{64}/);
+    // Job ids and the roots of batches are on the chain anyway.
+    expect(record.replaceAll(/"(id|root)":"\w+"/g, "")).not.to.match(/patient|[0-9a-f]{64}/);
 
     await rm(path("out/1.out/notes"));
     await writeFile(path("table.csv"), "id,reads\npatient-b,small.fq\n");
