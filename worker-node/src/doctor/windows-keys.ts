@@ -1,6 +1,7 @@
 import { existsSync, readdirSync } from "node:fs";
-import { dirname, join } from "node:path";
+import { join } from "node:path";
 import { conunPaths } from "@conun/sdk/node";
+import { nodeKeyFile } from "../commands/join-public.ts";
 import type { LoadedConfig } from "../config/load.ts";
 import { otherReaders } from "../windows/readers.ts";
 import { type Check, type CheckResult, ok, warn } from "./check.ts";
@@ -14,9 +15,10 @@ function filesIn(folder: string): readonly string[] {
 }
 
 /** The files with keys, passwords, invitations and the salts of open commitments. */
-function secretsOf({ keyFile, file, databaseFile, config }: LoadedConfig): readonly string[] {
+function secretsOf(loaded: LoadedConfig): readonly string[] {
+  const { keyFile, file, databaseFile, config } = loaded;
   const usual = conunPaths();
-  const named = [keyFile, join(dirname(keyFile), "node.json"), file, config.key.password_file, databaseFile];
+  const named = [keyFile, nodeKeyFile(loaded), file, config.key.password_file, databaseFile];
   const present = named.filter((path): path is string => path !== undefined && existsSync(path));
   return [...new Set([...present, ...filesIn(usual.keystores), ...filesIn(usual.config)])];
 }

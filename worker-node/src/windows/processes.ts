@@ -10,7 +10,7 @@ const ENTRY = { userTime: 40, kernelTime: 48, pid: 80 } as const;
 const TICKS_PER_MS = 10_000;
 
 const openProcess = systemFunction<Handle>("kernel32", "intptr_t OpenProcess(uint32 access, int inherit, uint32 pid)");
-export const closeHandle = systemFunction("kernel32", "int CloseHandle(intptr_t handle)");
+const closeHandle = systemFunction("kernel32", "int CloseHandle(intptr_t handle)");
 const querySystem = systemFunction(
   "ntdll",
   "uint32 NtQuerySystemInformation(int what, void *answer, uint32 bytes, void *needed)",
