@@ -197,6 +197,7 @@ export type {
   SegmentJob,
   StartLongRunOptions,
 } from "./requester/types/long-run.ts";
+export type { ExcludedNode, NodeExclusions } from "./requester/types/nodes.ts";
 export type {
   Accused,
   ChallengeOptions,

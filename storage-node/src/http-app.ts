@@ -2,6 +2,7 @@ import { timingSafeEqual } from "node:crypto";
 import { SIGNATURE_HEADER, StorageError, type StorageErrorCode, storageError } from "@conun/sdk/storage/parts";
 import { type Context, Hono, type MiddlewareHandler } from "hono";
 import type { ContentfulStatusCode } from "hono/utils/http-status";
+import { sendExclusionList, takeExclusionList } from "./exclusion-routes.ts";
 import {
   checkRoom,
   findMissing,
@@ -104,6 +105,8 @@ export function createApp(): Hono<Env> {
     .post("/v0/heartbeats", takeHeartbeat)
     .get("/v0/stops/:rest{.*}", noHead, (c) => stops.describe(c))
     .put("/v0/stops/:rest{.*}", (c) => stops.take(c))
+    .get("/v0/exclusions/:rest{.*}", noHead, blocks, sendExclusionList)
+    .put("/v0/exclusions/:rest{.*}", admit(REQUESTS.exclusions), takeExclusionList)
     .get("/v0/logs/:rest{.*}", noHead, admit(REQUESTS.logReads), (c) => logs.send(c))
     .post("/v0/logs/:rest{.*}", admit(REQUESTS.logUploads), (c) => logs.take(c))
     .get("/v0/mailbox/:rest/leases", noHead, listLeases)

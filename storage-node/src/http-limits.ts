@@ -20,6 +20,7 @@ export const REQUESTS = {
   jobs: { client: 2, total: 4 },
   checkpoints: { client: 4, total: 8 },
   runs: { client: 2, total: 8 },
+  exclusions: { client: 2, total: 8 },
   logUploads: { client: 4, total: 16 },
   logReads: { client: 8, total: 32 },
   leases: { client: 16, total: 64 },

@@ -11,6 +11,7 @@ import {
   type StorageServiceOptions,
 } from "@conun/sdk/storage/parts";
 import type { Hex } from "@conun/vm";
+import { ExclusionLists } from "./exclusion-lists.ts";
 import type { Group } from "./group/group.ts";
 import { asMember, Member } from "./group/member.ts";
 import { HeartbeatBook } from "./heartbeat-book.ts";
@@ -133,6 +134,8 @@ class Service implements StorageService {
       };
       this.#heartbeats = new HeartbeatBook({ dataDir, logger: this.#logger, now });
       await this.#heartbeats.load();
+      const exclusions = new ExclusionLists(dataDir);
+      await exclusions.load();
       this.#server = await startHttpServer({
         node: this.#node,
         host: this.#host,
@@ -142,6 +145,7 @@ class Service implements StorageService {
         compress: this.#options.compress,
         uploads,
         heartbeats: this.#heartbeats,
+        exclusions,
         logs: this.#openLogs(),
         mailboxes: await this.#openMailboxes(),
         keeper: this.#key && new Keeper(this.#node, { key: this.#key, group, ...signing }),

@@ -16,6 +16,7 @@ import { OwnClock } from "./chain/own-clock.ts";
 import { PollingSchedule } from "./chain/polling-schedule.ts";
 import { resolversOf } from "./chain/resolvers.ts";
 import { policyOf } from "./config/policy.ts";
+import { openPseudonyms } from "./fleet/pseudonyms/open.ts";
 import { ChainResults } from "./fleet/public/chain-results.ts";
 import { ExposureReview } from "./fleet/public/exposure-review.ts";
 import { OwnWorkLimit } from "./fleet/public/own-work-limit.ts";
@@ -299,11 +300,13 @@ export function compose({
   const isStopping = (): boolean => reporter.state === "draining" || windDown.isFinishing || handOver.isSuspending;
   const checkpoints = new Checkpoints({ ...shared, containers, hasAny: (job) => leases.hasCheckpoints(job) });
   const leases: Leases = new Leases({ ...shared, checkpoints, isStopping });
-  const runner = new BatchRunner({ ...shared, checkpoints, doubts, leases, preparer, taskLogs });
+  const pseudonyms = publicFleet && openPseudonyms(shared, operator, publicFleet);
+  const labels = pseudonyms?.labels;
+  const runner = new BatchRunner({ ...shared, checkpoints, doubts, labels, leases, preparer, taskLogs });
   const doubtCheck = new DoubtCheck({ ...shared, doubts, preparer, runner, soundness });
   const retries = new Retries({ ...shared, preparer });
   const profit = new Profit({ ...shared, preparer });
-  const publisher = new Publisher({ ...shared, runner });
+  const publisher = new Publisher({ ...shared, labels, runner });
   const deliveries = new Deliveries({ ...shared, publisher, onChain: new OutputsOnChain({ ...shared, publisher }) });
   const committer = new Committer({ ...shared, deliveries, doubts, leases, preparer, profit, publisher, retries });
   const jobs = new JobChoice({
@@ -430,6 +433,7 @@ export function compose({
       new MemberWatch({ client, log, polling, storages, members: network.members, onMembers: network.onMembers }),
       ...[accountKeeper, pools, new ProfilePublisher({ ...shared, containers, pools }), new Silence(playing)],
       ...(nodePay === undefined ? [] : [nodePay]),
+      ...(pseudonyms?.services ?? []),
       new RunOwnerWatch(shared),
       heartbeats,
       new LivenessWatch(shared),

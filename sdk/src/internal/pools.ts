@@ -28,6 +28,18 @@ export {
   signerOfMessage,
 } from "../files/protocol.ts";
 export { FileService } from "../files/service.ts";
+export {
+  EXCLUSION_LIMITS,
+  type ExclusionList,
+  exclusionsSchema,
+  fetchExclusions,
+  isListOf,
+  type ListOwner,
+  type SignedExclusions,
+  sendExclusions,
+  signExclusions,
+} from "../fleets/exclusion-list.ts";
+export { encodeNodeLabel, nodesIn, pseudonymOf, withNodeLabel } from "../fleets/node-label.ts";
 export { encodePiece, type LogChunk, type LogCipher, type LogPiece, type TaskEnd, taskEndOf } from "../logs/chunk.ts";
 export {
   LOG_MESSAGE,

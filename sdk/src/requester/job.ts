@@ -41,6 +41,7 @@ import { unsolvedError } from "./track/unsolved.ts";
 import type { WaitOptions } from "./track/waiting.ts";
 import type { Cancelled, Settled } from "./types/bill.ts";
 import type { LongRun } from "./types/long-run.ts";
+import type { NodeExclusions } from "./types/nodes.ts";
 import type { GatherOptions, ResultsOptions } from "./types/results-options.ts";
 import type { Accused } from "./verify/challenge.ts";
 import type { Contestable } from "./verify/contest.ts";
@@ -373,6 +374,18 @@ export class Job {
     }
     const sent = await run?.topUp(amount, options);
     return sent === undefined ? payAndFund(this.#client, this.spec, amount, options) : { ...sent, events: [] };
+  }
+
+  /**
+   * The nodes of public fleets that computed results of this job and were excluded since, with their tasks. A repost or a
+   * later segment is a job of its own; `RunSummary.exclusions` covers reposts and retries too.
+   *
+   * @example for (const { tasks } of (await job.exclusions()).nodes) for (const task of tasks) await job.recheck(task);
+   */
+  async exclusions({ signal }: { signal?: AbortSignal | undefined } = {}): Promise<NodeExclusions> {
+    const state = await this.state({ signal });
+    const { excludedAmong, fetchExcludedNodes, nodesOfTasks } = await import("./on-demand.ts");
+    return excludedAmong(nodesOfTasks(state), await fetchExcludedNodes(this.#client.chainId, [state], signal));
   }
 
   /** What happened to a task, with transactions, times and costs. Throws `ARGUMENT_INVALID` beyond the job. */

@@ -23,6 +23,7 @@ export { answeringDuring } from "./track/answering.ts";
 export { requestData } from "./track/data-request.ts";
 export { explainTask } from "./track/explain-task.ts";
 export { watchLeases } from "./track/leases.ts";
+export { excludedAmong, fetchExcludedNodes, nodesOfTasks } from "./track/nodes.ts";
 export { saltOf } from "./track/salt.ts";
 export { challengeResults } from "./verify/challenge.ts";
 export { challengerOf } from "./verify/challenger.ts";

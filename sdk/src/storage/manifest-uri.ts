@@ -10,7 +10,7 @@ export interface ManifestUri {
 }
 
 /** Longest one that is read: a stranger writes them. */
-const MAX_LENGTH = 4096;
+export const MAX_URI_LENGTH = 4096;
 /** Most providers that are asked. */
 export const MAX_PROVIDERS = 16;
 
@@ -44,8 +44,8 @@ export function buildManifestUri({ cid, providers }: ManifestUri): string {
     throw storageError("STORAGE_BAD_INPUT", `"${bad}" is neither a multiaddr nor an http(s) address.`);
   }
   const uri = [cid, ...new Set(providers.map(withoutInvitation))].join(" ");
-  if (uri.length > MAX_LENGTH || providers.length > MAX_PROVIDERS) {
-    const limits = `${MAX_PROVIDERS} places in ${MAX_LENGTH} bytes`;
+  if (uri.length > MAX_URI_LENGTH || providers.length > MAX_PROVIDERS) {
+    const limits = `${MAX_PROVIDERS} places in ${MAX_URI_LENGTH} bytes`;
     throw storageError("STORAGE_BAD_INPUT", `A manifest URI holds at most ${limits}.`);
   }
   return uri;
@@ -57,8 +57,11 @@ export function buildManifestUri({ cid, providers }: ManifestUri): string {
  * @throws StorageError `STORAGE_BAD_INPUT` if there is no CID in front, or if it is absurdly long.
  */
 export function parseManifestUri(text: string): ManifestUri {
-  if (text.length > MAX_LENGTH) {
-    throw storageError("STORAGE_BAD_INPUT", `The manifest URI has ${text.length} characters, more than ${MAX_LENGTH}.`);
+  if (text.length > MAX_URI_LENGTH) {
+    throw storageError(
+      "STORAGE_BAD_INPUT",
+      `The manifest URI has ${text.length} characters, more than ${MAX_URI_LENGTH}.`,
+    );
   }
   const [cid = "", ...places] = text.split(" ");
   parseCid(cid);

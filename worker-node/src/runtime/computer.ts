@@ -1,3 +1,4 @@
+import type { Address } from "@conun/sdk";
 import { workerError } from "../errors.ts";
 import { addUsage, type Capacity, type Needs, NO_USAGE, tasksThatFit, unreservedUsage } from "../strategy/resources.ts";
 import type { JobView } from "../strategy/view.ts";
@@ -44,6 +45,8 @@ export interface Computed {
   readonly outcomes: readonly Outcome[];
   /** Seconds of a core, all tasks together, without the time that they waited for one. */
   readonly coreSeconds: number;
+  /** In a public fleet: the node that computed each outcome, or undefined for the coordinator's own. */
+  readonly nodes?: readonly (Address | undefined)[];
 }
 
 /** Whatever runs batches. */

@@ -22,6 +22,18 @@ export class Notes {
     this.#database.prepare("DELETE FROM note WHERE key = ?").run(key);
   }
 
+  /** A crash may bring them back. */
+  deleteAll(keys: readonly string[]): void {
+    relaxed(this.#database, () => {
+      for (const key of keys) this.delete(key);
+    });
+  }
+
+  keysWithPrefix(prefix: string): string[] {
+    const rows = query(this.#database, "SELECT key FROM note WHERE instr(key, ?) = 1").all(prefix);
+    return rows.map(({ key }) => key as string);
+  }
+
   /** The value and when it was set (Unix milliseconds); undefined if it never was. */
   get<T>(key: string): { readonly value: T; readonly updatedAt: number } | undefined {
     const row = query(this.#database, "SELECT value, updated_at FROM note WHERE key = ?").get(key);

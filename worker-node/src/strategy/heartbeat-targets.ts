@@ -22,8 +22,11 @@ export function heartbeatTargets(jobs: readonly JobView[], { owner, isInPool, po
   return [...new Set([...network, ...servicesInTurn([...held, ...offered])])].slice(0, MAX_TARGETS);
 }
 
+export const httpServicesOf = ({ hint }: Pick<JobView, "hint">): string[] =>
+  hint.split(" ").filter((place) => /^https?:\/\//.test(place));
+
 /** Each job's first service comes before any job's second, so that one job cannot take all places. */
 function servicesInTurn(jobs: readonly JobView[]): string[] {
-  const lists = jobs.map(({ hint }) => hint.split(" ").filter((place) => /^https?:\/\//.test(place)));
+  const lists = jobs.map(httpServicesOf);
   return Array.from({ length: MAX_TARGETS }, (_, turn) => lists.flatMap((list) => list[turn] ?? [])).flat();
 }

@@ -4,6 +4,7 @@ import { runtimeOf } from "../local/runtime.ts";
 import { fetchWithoutOutputs } from "../track/fetch-leaves.ts";
 import { fetchResults } from "../track/fetch-results.ts";
 import type { JobData } from "../track/job-data.ts";
+import { withNodes } from "../track/nodes.ts";
 import type { Candidate, KnownResults, TaskResult } from "../track/outputs.ts";
 import { mayHaveSegments } from "../track/outputs.ts";
 import type { JobTracker } from "../track/tracker.ts";
@@ -46,11 +47,12 @@ export class ResultReader {
       runtime: runtimeOf(job.client),
       lab: await trustedLabOf(job, options),
       looks: (either) => tracker.follow({ ...options, signal: either }, true),
-      fetch: (candidate, hints, either) => {
+      fetch: async (candidate, hints, either) => {
         const published = known?.(candidate);
-        return published
+        const results = published
           ? this.decrypt(candidate, published, either)
           : this.#fetch(candidate, hints, options.outputs !== false, either);
+        return withNodes(candidate, await results);
       },
     };
     const checking = check && { ...check, tried: check.tried ?? tried, running: check.running ?? trial?.running };
@@ -67,7 +69,7 @@ export class ResultReader {
   /** The accepted or leading results of one batch; undefined if it has none. */
   async batch(batch: bigint, signal: AbortSignal | undefined): Promise<readonly TaskResult[] | undefined> {
     const place = await this.#parts.tracker.published(batch, signal);
-    return place && this.#fetch(...place, true, signal ?? new AbortController().signal);
+    return place && withNodes(place[0], await this.#fetch(...place, true, signal ?? new AbortController().signal));
   }
 
   /** The results of a job that is not private stay as they are. */

@@ -37,6 +37,8 @@ export class Delivery implements Collected {
   readonly #roots = new Map<string, ResultRoot>();
   /** 1 for each task whose delivered result was computed on this machine. */
   readonly #isLocal: Uint8Array;
+  /** By task, the pseudonym of the node that computed its delivered result. */
+  readonly #nodes = new Map<number, string>();
   /** The batches whose results came from a backup. */
   readonly #backedUp = new Set<bigint>();
   #isDelivering = false;
@@ -56,6 +58,11 @@ export class Delivery implements Collected {
 
   get hasReposts(): boolean {
     return this.reposts.size > 0;
+  }
+
+  /** The nodes of the delivered results that this machine has not computed too, by task. */
+  get nodes(): ReadonlyMap<number, string> {
+    return new Map([...this.#nodes].filter(([task]) => this.#isLocal[task] === 0));
   }
 
   /** Delivers results until no further one can come. @param defaults For what the policy's `check` leaves out. */
@@ -92,6 +99,8 @@ export class Delivery implements Collected {
       if ((this.#roots.get(place) ?? root) !== root && result.check !== "corrected") emit({ type: "replaced", batch });
       this.#roots.set(place, root);
       this.#isLocal[index] = Number(result.check === "recomputed" || result.check === "corrected");
+      if (result.node === undefined) this.#nodes.delete(index);
+      else this.#nodes.set(index, result.node);
       this.#isDelivering = true;
       await this.inTurn(() => emit({ type: "result", result }));
       this.#isDelivering = false;

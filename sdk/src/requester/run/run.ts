@@ -7,6 +7,7 @@ import type { Address, JobId } from "../../protocol/primitives.ts";
 import type { Job } from "../job.ts";
 import { isCutOff } from "../local/short-run.ts";
 import type { MapOptions, Repost } from "../options.ts";
+import { excludedAmong, fetchExcludedNodes } from "../track/nodes.ts";
 import { type JobOutcome, JobRun } from "./job-run.ts";
 import { loggedWarnings } from "./logged.ts";
 import { summarise } from "./summary.ts";
@@ -61,13 +62,19 @@ export async function run(conun: RunConnection, original: Job, options: RunOptio
     parts.set(job.id, part);
     return part;
   };
-  const runPart = async ({ job, tasks }: Part, isLast: boolean): Promise<void> => {
+  /** A task's index in the original job; undefined if a later retry has the task. */
+  const originalIndex = ({ job, tasks }: Part, task: number): number | undefined => {
+    const index = tasks === undefined ? task : tasks[task];
+    return index !== undefined && (retriedBy.get(index) ?? original.id) === job.id ? index : undefined;
+  };
+  const runPart = async (part: Part, isLast: boolean): Promise<void> => {
+    const { job } = part;
     const emit = (news: RunNews): unknown => {
       if (!isLast && (news.type === "complete" || news.type === "released")) return undefined;
       if (news.type !== "result") return onEvent?.({ ...news, job });
       const { result } = news;
-      const index = tasks === undefined ? result.index : tasks[result.index];
-      if (index === undefined || (retriedBy.get(index) ?? original.id) !== job.id) return undefined;
+      const index = originalIndex(part, result.index);
+      if (index === undefined) return undefined;
       endings[index] = result.kind === "halted" && result.code === 0 ? SUCCEEDED : FAILED;
       if (isCutOff(result)) cutOff.add(index);
       else cutOff.delete(index);
@@ -117,5 +124,15 @@ export async function run(conun: RunConnection, original: Job, options: RunOptio
   const hasLogs = guarantee.kind === "pool" && endings.includes(SUCCEEDED);
   const logged = hasLogs ? await loggedWarnings(original, { retries, signal }) : [];
   const counts = { results: endings.length - count(MISSING), failed: count(FAILED) };
-  return { guarantee, ...counts, lastJob, ...summary, ...(logged.length > 0 && { logged }) };
+  const nodes = new Map<number, string>();
+  for (const [jobId, part] of parts) {
+    for (const [task, node] of outcomes.get(jobId)?.nodes ?? []) {
+      const index = originalIndex(part, task);
+      if (index !== undefined) nodes.set(index, node);
+    }
+  }
+  const states = [...outcomes.values()].flatMap((outcome) => outcome.states);
+  const exclusions = nodes.size > 0 && excludedAmong(nodes, await fetchExcludedNodes(client.chainId, states, signal));
+  const warnings = { ...(logged.length > 0 && { logged }), ...(exclusions && { exclusions }) };
+  return { guarantee, ...counts, lastJob, ...summary, ...warnings };
 }

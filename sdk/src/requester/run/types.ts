@@ -14,6 +14,7 @@ import type { Progress } from "../track/progress.ts";
 import type { WaitTimeouts } from "../track/waiting.ts";
 import type { Forgeries, Settled } from "../types/bill.ts";
 import type { LongRunState } from "../types/long-run.ts";
+import type { NodeExclusions } from "../types/nodes.ts";
 import type { CheckOptions, CheckProgress, PoolVerdict, PostedCheck, WrongResult } from "../verify/options.ts";
 
 export type { ChallengeCost, ChallengePolicy } from "../loop/challenge-types.ts";
@@ -168,6 +169,8 @@ export interface RunSummary {
   readonly failed: number;
   /** Only if successful container tasks have logged a missing command, a denied permission or the like. */
   readonly logged?: readonly LoggedWarning[];
+  /** Only if nodes of a public fleet computed results that this machine has not recomputed: those that were excluded since. */
+  readonly exclusions?: NodeExclusions;
   /** The newest retry, or else the job itself. Its `unsolved` explains missing results. */
   readonly lastJob: Job;
   /** Workers that revealed a result. */

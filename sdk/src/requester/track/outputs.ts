@@ -53,6 +53,8 @@ export interface TaskResult {
    * is right. `refuted`: its member was outvoted and nobody has redone the task, so it is handed out as trapped, without an output.
    */
   readonly doubt?: "unverified" | "refuted";
+  /** The pseudonym of the public fleet's node that computed it, as its coordinator says. A node has another one in each job. */
+  readonly node?: string;
   /** The job that ran it again, because it ran out of steps, or that ran its last segment; `batch` and `root` are that one's. */
   readonly repost?: JobId;
   /** How many segments it ran in, if more than one. `steps` counts all of them. */

@@ -70,7 +70,8 @@ export class PublicBatch extends Component<PublicBatchParts> implements Demand {
         lines = await Promise.all(lines.map((line) => (this.#isVoid(line) ? this.#redo(line.task) : line)));
       }
       this.#record(lines);
-      return { outcomes: lines.map(({ outcome }) => outcome), coreSeconds: this.#coreSeconds(lines) };
+      const nodes = lines.map(({ node }) => node?.address);
+      return { outcomes: lines.map(({ outcome }) => outcome), coreSeconds: this.#coreSeconds(lines), nodes };
     } finally {
       queue.remove(this);
       exposure.release(this);

@@ -2,6 +2,7 @@ import { setTimeout as sleep } from "node:timers/promises";
 import { keeperOf } from "@conun/sdk/protocol";
 import PQueue from "p-queue";
 import { Component } from "../../component.ts";
+import type { NodeLabels } from "../../fleet/pseudonyms/node-labels.ts";
 import { unaskedHint } from "../../runtime/storage.ts";
 import type { Commitment } from "../../store/journal.ts";
 import { outputsKeptUntil } from "../../strategy/output-retention.ts";
@@ -17,6 +18,7 @@ const PLACING_MS = 1_000;
 export class Publisher extends Component<
   Pick<Shared, "bundles" | "client" | "clock" | "journal" | "log" | "signal" | "storages"> & {
     readonly runner: BatchRunner;
+    readonly labels?: Pick<NodeLabels, "attach"> | undefined;
   }
 > {
   readonly #uploads = new PQueue({ concurrency: UPLOADS_AT_ONCE });
@@ -34,7 +36,7 @@ export class Publisher extends Component<
       hints.push(sleep(PLACING_MS, undefined, { signal }).then(() => unaskedHint(bytes, places)));
     }
     const hint = await Promise.any(hints).catch(({ errors }: AggregateError) => Promise.reject(errors[0]));
-    if (!journal.find(entry.assignment)?.stored) journal.placed(entry.assignment, hint);
+    if (!journal.find(entry.assignment)?.stored) journal.placed(entry.assignment, this.#labelled(hint, entry));
   }
 
   async publish(job: JobView, entry: Commitment): Promise<void> {
@@ -46,11 +48,13 @@ export class Publisher extends Component<
       const { slot, turn } = entry;
       const assignment = { chainId, market: deployment.market, jobId: job.id, batch: Number(entry.batch), slot, turn };
       const push = signer && { ...assignment, signer, signal };
-      journal.published(
-        entry.assignment,
-        await storages.publish(bytes, storages.placesOf(job), { until, signal, push }),
-      );
+      const hint = await storages.publish(bytes, storages.placesOf(job), { until, signal, push });
+      journal.published(entry.assignment, this.#labelled(hint, entry));
     });
+  }
+
+  #labelled(hint: string, entry: Commitment): string {
+    return this.parts.labels?.attach(hint, entry) ?? hint;
   }
 
   /** The bundle of a result, from the disk or computed again. */

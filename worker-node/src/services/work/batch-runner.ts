@@ -3,8 +3,9 @@ import { batchRange, ContractError, describeError, isContractError } from "@conu
 import { backoffDelay } from "@conun/sdk/internal";
 import { Component } from "../../component.ts";
 import { isOwnFailure, workerError } from "../../errors.ts";
+import type { NodeLabels } from "../../fleet/pseudonyms/node-labels.ts";
 import { isDelegableJob } from "../../fleet/public/delegation.ts";
-import { type Computes, checkOutputBytes } from "../../runtime/computer.ts";
+import { type Computed, type Computes, checkOutputBytes } from "../../runtime/computer.ts";
 import { keyInJob, type Outcome, type Task } from "../../runtime/execute.ts";
 import { MaterialError } from "../../runtime/library.ts";
 import { type Result, resultOf } from "../../runtime/result.ts";
@@ -41,6 +42,7 @@ export class BatchRunner extends Component<
     readonly leases: Pick<Leases, "deliver" | "noteFailure">;
     readonly taskLogs: Pick<TaskLogs, "attach" | "sendWarnings">;
     readonly doubts: Pick<Doubts, "computed" | "has">;
+    readonly labels?: Pick<NodeLabels, "record"> | undefined;
   }
 > {
   readonly #early = new WeakMap<Draft, Promise<DraftResult>>();
@@ -142,7 +144,7 @@ export class BatchRunner extends Component<
   }
 
   async #compute(draft: Draft, prepared: PreparedJob, begun: Continue | undefined): Promise<DraftResult> {
-    const { bundles, checkpoints, computer, config, doubts, preparer, taskLogs, wake } = this.parts;
+    const { bundles, checkpoints, computer, config, doubts, labels, preparer, taskLogs, wake } = this.parts;
     const { job, batch, abort } = draft;
     const { known, material, needs } = prepared;
     // A lower bound would have long tasks handed out like short ones.
@@ -175,7 +177,7 @@ export class BatchRunner extends Component<
     if (fresh.length === 0) computer.sampled?.(work);
     const maxOutputBytes = config.work.maxBatchOutputBytes;
     const run = { tasks: fresh, ...taskSeconds, needs, signal: abort.signal, onStart, onDone, maxOutputBytes, work };
-    const { outcomes, coreSeconds } =
+    const { outcomes, coreSeconds, nodes }: Computed =
       fresh.length === 0 ? { outcomes: [], coreSeconds: 0 } : await (continued ?? computer).run(run);
     let next = 0;
     const all = tasks.map(({ index }) => known.get(index) ?? (outcomes[next++] as Outcome));
@@ -186,6 +188,9 @@ export class BatchRunner extends Component<
     const { resultRoot, totalSteps, bundle } = await sealedResult(prepared, batch, all);
     const name = bundleName(job.id, batch, resultRoot);
     await this.#withRoom(() => bundles.put(name, bundle), ROOM_MS.first, abort.signal);
+    const nodeOf = new Map(fresh.map(({ index }, i) => [index, nodes?.[i]]));
+    const taskNodes = tasks.map(({ index }) => nodeOf.get(index));
+    labels?.record(job, batch, resultRoot, taskNodes);
     doubts.computed(name);
     if (draft.lease !== undefined && !doubts.has(job.id, batch, name))
       await this.parts.leases.deliver(draft, { resultRoot, totalSteps, bundle });

@@ -129,6 +129,7 @@ export async function writeResults(
     // Unchecked results never replace a file.
     const files = revealed ? undefined : await NotFinalFolder.open(job, out, folder, screen, isTrusted);
     const sink: ResultSink = {
+      out,
       streams: true,
       // Programs that read JSON show warnings from the notes.
       showsLogged: context.out.format !== "json" && !isEarlier,
@@ -195,6 +196,7 @@ export async function writeResults(
     missing,
     failed,
     ...(logged.length > 0 && { logged }),
+    ...(summary.exclusions && { exclusions: summary.exclusions }),
     spent,
     refunded,
     checked: run?.checked,

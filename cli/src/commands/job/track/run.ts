@@ -20,6 +20,7 @@ import { loggedIn } from "../logs/logged.ts";
 import type { WaitingOptions } from "../options.ts";
 import { records } from "../record/record.ts";
 import { describeRepost } from "../reposts.ts";
+import { exclusionWarnings, renumbered } from "../results/exclusions.ts";
 import { leavingText, settledBy } from "../settle/leaving.ts";
 import { topUpStarter } from "../submit/top-up.ts";
 import { forgetJob } from "../submit/unfinished.ts";
@@ -30,6 +31,8 @@ import { challengePolicy, runNotes } from "./run-notes.ts";
 export interface ResultSink extends Pick<CheckOptions, "earlierRoot"> {
   /** Called again for a task whose result has changed. @param source The job or retry that it comes from. */
   write(result: TaskResult, source: Job): Promise<void>;
+  /** The folder that takes the results. */
+  readonly out?: string;
   /** The number by which the user knows a task, if it is another. */
   indexOf?(task: number): number | undefined;
   /** Every task has a checked result; challenge windows may still run. */
@@ -155,7 +158,10 @@ export async function showRun(
     if (sink.showsLogged !== true) {
       for (const { message } of await loggedIn(job.id, summary)) screen.note(`warning: ${message}`);
     }
-    return summary;
+    if (summary.exclusions === undefined) return summary;
+    const exclusions = sink.indexOf ? renumbered(summary.exclusions, sink.indexOf) : summary.exclusions;
+    for (const warning of exclusionWarnings(job.id, exclusions, sink.out)) screen.note(`warning: ${warning}`);
+    return { ...summary, exclusions };
   } catch (error) {
     for (const game of games.values()) screen.note(leftAlone(game));
     throw error;
