@@ -439,7 +439,7 @@ export function compose({
       new LivenessWatch(shared),
       new StopWatch({ ...shared, preparer }),
       // Before a refuted batch is taken again, or its job is forgotten.
-      ...(publicFleet && review ? [publicFleet.computer, review] : []),
+      ...(publicFleet && review ? [publicFleet.policy, review] : []),
       ...[
         refutations,
         pace,

@@ -9,15 +9,17 @@ import { type LoadedConfig, loadAgain } from "../config/load.ts";
 import { defaultPaths } from "../config/paths.ts";
 import { workerError } from "../errors.ts";
 import { runNode } from "../fleet/public/client.ts";
+import { AnswerLog } from "../fleet/public/evidence.ts";
 import { GuardedTasks } from "../fleet/public/guarded-tasks.ts";
-import { fetchTerms, readNodeRecord, saveNodeRecord } from "../fleet/public/node-record.ts";
+import { fetchTerms, readNodeRecord, savedAnswer, saveNodeRecord } from "../fleet/public/node-record.ts";
 import { coordinatorUrl, type Statement, type Terms, WIRE_LIMITS } from "../fleet/public/protocol.ts";
 import { savedCodeFile } from "../fleet/saved-code.ts";
 import { readSeatNote, SeatNote } from "../fleet/seat-note.ts";
 import { spareMemory } from "../runtime/spare-memory.ts";
 import type { CommandContext } from "./context.ts";
+import { evidenceText } from "./exclusion-shown.ts";
 import { surroundingsOf } from "./join-fleet.ts";
-import { earnedText, shareText, spendText, TRUST, warningOf } from "./node-shown.ts";
+import { earnedText, outlookText, shareText, spendText, TRUST, warningOf } from "./node-shown.ts";
 import { hasOperator } from "./operator.ts";
 
 export interface PublicOptions {
@@ -38,7 +40,10 @@ export async function joinPublic(context: CommandContext, given: string, options
   const url = requireUrl(given);
   const terms = await checkCoordinator(context, url);
   if (!options.service) return runPublicNode(context, url, options);
-  if (terms !== undefined) context.out.note(`${shareText(terms)} ${TRUST}`);
+  if (terms !== undefined) {
+    const outlook = outlookText(terms, context.loaded.config.work.cores);
+    context.out.note([`${shareText(terms)} ${TRUST}`, outlook ?? []].flat().join("\n"));
+  }
   await (await import("./join-service.ts")).joinAsService(context, {
     invitation: url,
     flags: options.always ? ["--always"] : [],
@@ -74,6 +79,7 @@ export async function runPublicNode(
   const { config } = loadAgain(loaded, { "run.mode": modeOf(loaded, options), "work.cores": cores });
   const { key, wallet } = await openNodeKey(loaded);
   const note = new SeatNote(stateDir, url);
+  const answers = new AnswerLog();
 
   const printed = new Map<string, string | undefined>();
   const printChange = (topic: string, text: string | undefined): void => {
@@ -86,12 +92,17 @@ export async function runPublicNode(
     printChange("state", text);
   };
   const onStatement = (statement: Statement, terms: Terms): void => {
-    const record = { address: key.address, wallet, terms, statement, at: Date.now(), always: options.always };
+    const { evidence } = statement;
+    const answered = evidence && (answers.find(evidence) ?? savedAnswer(stateDir, evidence));
+    const record = { address: key.address, wallet, terms, statement, at: Date.now(), answered, always: options.always };
     saveNodeRecord(stateDir, record);
     printChange("terms", `${shareText(terms)} ${TRUST}`);
+    // It differs after each reconnection.
+    printChange("outlook", printed.get("outlook") ?? outlookText(terms, cores));
     printChange("earned", earnedText(statement));
     printChange("spending", statement.paid === "0" ? undefined : spendText(record));
     printChange("warning", warningOf(statement));
+    printChange("evidence", evidenceText(record));
   };
 
   const when = WHEN[config.run.mode];
@@ -107,7 +118,7 @@ export async function runPublicNode(
       key,
       cores,
       memoryBytes: config.work.maxMemoryBytes,
-      open: (say) => new GuardedTasks({ ...surroundings, say }),
+      open: (say) => new GuardedTasks({ ...surroundings, answers, say }),
       onStatement,
       onDisconnect: (why) => onState(why, "no-hub"),
     },

@@ -1,12 +1,32 @@
-import { pairs, roughCon, SYSTEM_VARIABLE, timeText } from "@conun/cli-kit";
+import { duration, pairs, roughCon, SYSTEM_VARIABLE, timeText } from "@conun/cli-kit";
 import type { NodeRecord } from "../fleet/public/node-record.ts";
-import type { Statement, Terms } from "../fleet/public/protocol.ts";
+import type { FleetOutlook, Statement, Terms } from "../fleet/public/protocol.ts";
 import { typed } from "../installation/commands.ts";
+import { evidenceText } from "./exclusion-shown.ts";
 
 const amount = (wei: string): string => roughCon(BigInt(wei));
 
 export const shareText = ({ sharePercent, holdBackPercent, holdBackDays }: Terms): string =>
   `The coordinator keeps ${sharePercent} % of the pay, and holds ${holdBackPercent} % of your part back for ${holdBackDays} days.`;
+
+/** What a machine with so many cores can expect. Undefined if the coordinator is of a release that does not say. */
+export function outlookText({ outlook }: Terms, cores: number): string | undefined {
+  if (outlook === undefined) return undefined;
+  const { firstDay, later, waitSeconds } = outlook;
+  const useText = (use: FleetOutlook["later"], when: string): string[] =>
+    use === undefined
+      ? []
+      : [`${roughCon(BigInt(use.hourlyPay) * BigInt(cores))} an hour ${when} (${use.busyPercent} % busy)`];
+  const uses = [...useText(firstDay, "on its first day"), ...useText(later, "after its first day")];
+  if (uses.length === 0) return "This fleet has had no nodes lately, so it cannot estimate your wait or your earnings.";
+  if (!firstDay?.busyPercent && !later?.busyPercent)
+    return "This fleet's nodes have had almost no work in the last hour. Expect to wait.";
+  const wait =
+    waitSeconds === undefined
+      ? ""
+      : `New nodes have waited about ${duration(Math.max(1, waitSeconds))} for a first task. `;
+  return `${wait}Judging by the last hour, this machine would earn about ${uses.join(", and ")}.`;
+}
 
 export const TRUST = "You trust it for what is unpaid. CON pays for computing, and cannot be cashed out.";
 
@@ -41,5 +61,5 @@ export function nodeText(record: NodeRecord): string {
     ["  due", `${amount(statement.due)}, ${rule}`],
     ["  paid", amount(statement.paid)],
   ]);
-  return `${table}\n\n${spendText(record)}`;
+  return [table, evidenceText(record) ?? [], spendText(record)].flat().join("\n\n");
 }

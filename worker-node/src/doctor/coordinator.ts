@@ -10,7 +10,7 @@ export function coordinatorCheck({ address, terms: { url } }: NodeRecord, signal
     run: async () => {
       const { excluded, isPayoutBlocked } = await fetchStatement(url, address, signal);
       if (excluded !== undefined) {
-        const todo = `Test this machine's memory, then ask the operator to readmit ${address}.`;
+        const todo = `See the evidence in conun-worker earnings, test this machine's memory, then ask the operator to readmit ${address}.`;
         return [fail(NAME, `${url} has excluded this node: ${excluded}`, todo)];
       }
       if (isPayoutBlocked) return [warn(NAME, `${url} cannot pay at present`, "Tell its operator, or join another.")];

@@ -85,7 +85,7 @@ export class CrossCheck extends Component<CrossCheckParts> {
    */
   check(first: Answer, pay: (steps: bigint) => bigint, signal: AbortSignal): Promise<Checked> {
     const { place } = first;
-    if (!place.isPhone) return this.#check(first, pay, signal);
+    if (place.trust !== "phone") return this.#check(first, pay, signal);
     const checked = this.#phoneChecks.add(() => this.#check(first, pay, signal));
     this.#pending.set(place, Promise.all([this.pending(place), checked.catch(() => undefined)]));
     return checked;
@@ -95,7 +95,7 @@ export class CrossCheck extends Component<CrossCheckParts> {
     const answers = [first];
     for (;;) {
       const valid = answers.filter((answer) => !this.isVoid(answer));
-      const right = first.place.isPhone ? hubVerdictOf(valid) : verdictOf(valid);
+      const right = first.place.trust === "phone" ? hubVerdictOf(valid) : verdictOf(valid);
       if (right !== undefined) {
         const { outcome } = right[0] as Answer;
         for (const answer of right) this.#right(answer, pay(outcome.steps));
@@ -113,7 +113,7 @@ export class CrossCheck extends Component<CrossCheckParts> {
     const times = (seat: string) => asked.filter(({ place }) => place.who.seat === seat).length;
     const ofHub = times(OWN.seat);
     if (asked.length < MOST_ASKED && (!differ || ofHub > 0)) {
-      const fits = (place: Place) => (asked[0]?.place.isPhone ? place === own : times(place.who.seat) === 0);
+      const fits = (place: Place) => (asked[0]?.place.trust === "phone" ? place === own : times(place.who.seat) === 0);
       const other = await dispatcher.ask(task, signal, fits);
       if (other !== undefined) return other;
     }

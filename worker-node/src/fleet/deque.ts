@@ -8,6 +8,10 @@ export class Deque<T> {
     return this.#front.at(-1) ?? this.#back[0];
   }
 
+  get size(): number {
+    return this.#front.length + this.#back.length;
+  }
+
   push(item: T): void {
     this.#back.push(item);
   }

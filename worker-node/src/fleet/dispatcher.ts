@@ -2,6 +2,7 @@ import { WorkerError } from "../errors.ts";
 import { checkOutputBytes, type Run } from "../runtime/computer.ts";
 import type { Outcome, Task } from "../runtime/execute.ts";
 import { Deque } from "./deque.ts";
+import { Lanes } from "./lanes.ts";
 
 /** An outcome, and the seconds of a core that it took. */
 export interface Timed {
@@ -9,11 +10,18 @@ export interface Timed {
   readonly seconds: number;
 }
 
+/**
+ * Which trust policy applies to a device. Members are the worker's own machine and the nodes of its private fleet: they get any task,
+ * and they decide what is right.
+ */
+export type Trust = "member" | "phone" | "public";
+
 /** A device that answers tasks. */
 export interface Device {
   /** Its id and its name in the books. */
   readonly who: { readonly seat: string; readonly name: string };
-  readonly isPhone?: boolean;
+  /** Default: `member`. */
+  readonly trust?: Trust;
 }
 
 /** A machine that is given tasks. Phones ask for theirs instead: see {@link Dispatcher.answer}. */
@@ -22,6 +30,14 @@ export interface Place extends Device {
   readonly cores: number;
   /** Fails with {@link HandedBack} if the task shall go elsewhere. */
   run(task: Task, signal: AbortSignal): Promise<Timed>;
+}
+
+/** Chooses machines for the tasks of a batch that public nodes may compute. */
+export interface Router {
+  /** Tasks with the same key wait in one queue. */
+  readonly key: string;
+  /** A machine that takes this one task, or the members' queue. Undefined while the task has to wait. */
+  route(task: Task): Place | "members" | undefined;
 }
 
 /** What a machine made of a task. */
@@ -48,6 +64,10 @@ interface Entry extends Waiting {
   readonly judged: Promise<Outcome>;
   readonly resolve: (done: Done) => void;
   readonly reject: (error: unknown) => void;
+  /** Rises with each task that is queued. */
+  readonly order: number;
+  /** Until the task is left to members. */
+  router: Router | undefined;
   failures: number;
   isStarted: boolean;
 }
@@ -66,29 +86,39 @@ const AHEAD = { seconds: 0.2, tasksPerCore: 32 } as const;
 /** A task of this many seconds waits for a free core, never behind another task. */
 const LONG_SECONDS = 10;
 
-/** Hands tasks to many machines: to free cores first, then to those that will be free next. */
+/**
+ * Hands out the tasks of all batches. Members get them in order: free cores first, then those that will be free next. Phones
+ * ask for theirs, and a batch's router chooses among public nodes.
+ */
 export class Dispatcher {
   readonly #places = new Map<Place, Standing>();
   readonly #queue = new Deque<Entry>();
   readonly #idleQueue = new Deque<Entry>();
+  readonly #routed = new Lanes<Entry>();
   /** Leave to hand out one task each, by whether a core waits for it. */
   readonly #tokens = { free: new Deque<Place>(), ahead: new Deque<Place>() };
   #running = 0;
   #onStandby = 0;
+  #queued = 0;
   /** Runs only tasks on which stake depends, and has cores only while no other machine is free. */
   standby: Place | undefined;
 
   /** Tasks that no machine has, in the order in which machines will get them. */
   get waiting(): readonly Waiting[] {
-    return this.#queue.toArray();
+    return [this.#queue, ...this.#routed.all].flatMap((queue) => queue.toArray());
   }
 
-  /** Tasks that machines have in hand. */
+  /** Tasks that members have in hand. */
   get running(): number {
     return this.#running;
   }
 
-  /** Free cores of all machines. */
+  /** The same, with the tasks that wait for members only. */
+  get load(): number {
+    return this.#running + this.#queue.size;
+  }
+
+  /** Free cores of all members. */
   get cores(): number {
     let cores = 0;
     for (const place of this.#places.keys()) cores += place.cores;
@@ -119,11 +149,13 @@ export class Dispatcher {
    * Runs all tasks of a batch.
    *
    * @param judge Says what counts as the outcome of a task that a machine has answered.
+   * @param router Without it, only members and phones get the tasks.
    * @throws the reason of the run's signal, or what kept a task from being done; then the rest is dropped.
    */
   async run(
     run: Run,
     judge: (done: Done, signal: AbortSignal) => Promise<Outcome> = async ({ outcome }) => outcome,
+    router?: Router,
   ): Promise<readonly Outcome[]> {
     run.signal.throwIfAborted();
     const failed = new AbortController();
@@ -134,7 +166,9 @@ export class Dispatcher {
     const one = async (task: Task): Promise<Outcome> => {
       const { promise, resolve, reject } = Promise.withResolvers<Done>();
       const judged = promise.then((done) => judge(done, signal));
-      this.#queueOf(run).push({ task, run, signal, judged, resolve, reject, failures: 0, isStarted: false });
+      const order = this.#queued++;
+      const entry = { task, run, signal, judged, resolve, reject, order, router, failures: 0, isStarted: false };
+      this.#queueOf(entry).push(entry);
       const outcome = await judged;
       outputBytes += outcome.output.length;
       checkOutputBytes(outputBytes, run.maxOutputBytes);
@@ -143,7 +177,7 @@ export class Dispatcher {
     };
     try {
       const outcomes = Promise.all(run.tasks.map(one));
-      this.#pump();
+      this.pump();
       return await outcomes;
     } catch (error) {
       failed.abort(error);
@@ -160,7 +194,7 @@ export class Dispatcher {
    */
   answer(waiting: Waiting, place: Device, timed: Timed): Promise<unknown> | undefined {
     const entry = waiting as Entry;
-    if (!this.#queue.remove(entry)) return undefined;
+    if (!this.#queueOf(entry).remove(entry)) return undefined;
     markStarted(entry);
     entry.resolve({ ...timed, task: entry.task, place });
     return entry.judged;
@@ -198,17 +232,42 @@ export class Dispatcher {
     return best;
   }
 
-  #queueOf({ idle }: Run): Deque<Entry> {
-    return idle ? this.#idleQueue : this.#queue;
+  #queueOf({ router, run }: Entry): Deque<Entry> {
+    if (router !== undefined) return this.#routed.of(router.key);
+    return run.idle ? this.#idleQueue : this.#queue;
   }
 
   #drop(signal: AbortSignal): void {
-    for (const queue of [this.#queue, this.#idleQueue]) {
+    for (const queue of [this.#queue, this.#idleQueue, ...this.#routed.all]) {
       for (const { reject } of queue.removeAll((entry) => entry.signal === signal)) reject(signal.reason);
     }
   }
 
-  #pump(): void {
+  /** Hands out what can be handed out. Call it when a router may answer differently than before. */
+  pump(): void {
+    this.#route();
+    this.#feedMembers();
+  }
+
+  #route(): void {
+    const blocked = new Set<Deque<Entry>>();
+    for (let lane = this.#routed.oldest(blocked); lane !== undefined; lane = this.#routed.oldest(blocked)) {
+      const entry = lane.first as Entry;
+      const place = entry.router?.route(entry.task);
+      if (place === undefined) {
+        blocked.add(lane);
+        continue;
+      }
+      lane.shift();
+      if (place !== "members") void this.#hand(entry, place);
+      else {
+        entry.router = undefined;
+        this.#queueOf(entry).push(entry);
+      }
+    }
+  }
+
+  #feedMembers(): void {
     const isFree = (place: Place) => (this.#places.get(place) as Standing).taken < place.cores;
     for (;;) {
       const queue = this.#queue.first === undefined ? this.#idleQueue : this.#queue;
@@ -258,7 +317,7 @@ export class Dispatcher {
   }
 
   async #hand(entry: Entry, place: Place): Promise<void> {
-    const { task, run, signal, resolve, reject } = entry;
+    const { task, signal, resolve, reject } = entry;
     if (place === this.standby) this.#onStandby++;
     try {
       markStarted(entry);
@@ -267,15 +326,18 @@ export class Dispatcher {
       if (isHostFailure(error)) entry.failures++;
       const again = error instanceof HandedBack || (isHostFailure(error) && entry.failures < MOST_FAILURES);
       if (signal.aborted) reject(signal.reason);
-      else if (again) this.#queueOf(run).unshift(entry);
+      else if (again) this.#queueOf(entry).unshift(entry);
       else reject(error);
     } finally {
       if (place === this.standby) this.#onStandby--;
-      this.#refill(place);
+      // A public node's answer may need a check, which must be queued first because it goes before new tasks.
+      if (place.trust === "public") setImmediate(() => this.pump());
+      else this.#refill(place);
     }
   }
 
   async #runOn(place: Place, task: Task, signal: AbortSignal): Promise<Done> {
+    if (place.trust === "public") return { ...(await place.run(task, signal)), task, place };
     const standing = this.#places.get(place) ?? { taken: 0, seconds: 0 };
     standing.taken++;
     this.#running++;
@@ -291,7 +353,7 @@ export class Dispatcher {
 
   #refill(place: Place): void {
     this.#allow(place);
-    this.#pump();
+    this.pump();
   }
 }
 

@@ -1,97 +1,90 @@
 import { Component } from "../component.ts";
 import type { BatchWork, Computed, Computes, Run } from "../runtime/computer.ts";
-import type { Outcome } from "../runtime/execute.ts";
-import type { SeatBooks } from "./books.ts";
-import type { Answer, CrossCheck } from "./cross-check.ts";
-import type { Dispatcher, Place } from "./dispatcher.ts";
-import { FleetRun, type Line, stepsOf } from "./fleet-run.ts";
-import type { LocalPlace } from "./local-place.ts";
-import type { Roster } from "./roster.ts";
+import type { Outcome, Task } from "../runtime/execute.ts";
+import type { Dispatcher, Done } from "./dispatcher.ts";
+import type { MemberPolicy } from "./member-policy.ts";
+import type { PublicBatch } from "./public/public-batch.ts";
+import type { PublicPolicy } from "./public/public-policy.ts";
 
 interface FleetComputerParts {
   readonly dispatcher: Dispatcher;
-  readonly checks: CrossCheck;
-  readonly roster: Roster;
-  readonly own: Place & Pick<LocalPlace, "size">;
-  readonly books: Pick<SeatBooks, "add" | "share">;
-  /** Given where there are phones but no fleet: it runs what phones cannot help with, and no machine is in the books. */
+  readonly members: MemberPolicy;
+  /** Given where there is no private fleet: it runs what neither phones nor public nodes can help with. */
   readonly alone: Computes | undefined;
+  readonly hasPhones: boolean;
 }
 
-/** Runs batches on this machine, its fleet and its phones, and notes which of them did what. */
+/** Runs batches on this machine, its private fleet, its phones and its public nodes. Each answer is judged by its device's policy. */
 export class FleetComputer extends Component<FleetComputerParts> implements Computes {
-  /** Checks for each answer of a seat, by the last batches. */
-  #checked = 1;
-  /** Who computed a sample, for as long as its outcome is kept for a batch. */
-  readonly #samples = new WeakMap<Outcome, Line>();
+  /** Set on a public coordinator. */
+  publicPolicy: PublicPolicy | undefined;
+  #aloneLoad = 0;
 
   get running(): number {
     const { alone, dispatcher } = this.parts;
+    const onNodes = this.publicPolicy?.nodes.slots.running ?? 0;
     // Machines have some tasks in hand beyond what they run.
-    return Math.min(dispatcher.running + (alone?.running ?? 0), this.cores);
+    return Math.min(dispatcher.running + (alone?.running ?? 0) + onNodes, this.cores);
   }
 
-  /** A seat is of no more use than the others can check. */
   get cores(): number {
-    const { dispatcher, own } = this.parts;
-    return Math.min(dispatcher.cores || own.size, Math.ceil(this.#others * (1 + 1 / this.#checked)));
+    return Math.max(this.parts.members.cores, this.publicPolicy?.cores ?? 0);
   }
 
+  /** All public nodes may belong to one person, and stall for half of a claim's time. */
   get fallbackCores(): number | undefined {
-    return this.parts.alone === undefined ? this.#others : undefined;
+    const { cores, fallbackCores } = this.parts.members;
+    return this.publicPolicy === undefined ? fallbackCores : Math.ceil((fallbackCores ?? cores) / 2);
   }
 
-  /** Free cores without those of the largest node. */
-  get #others(): number {
-    const { dispatcher, own } = this.parts;
-    const largest = dispatcher.places.reduce((most, place) => (place === own ? most : Math.max(most, place.cores)), 0);
-    return dispatcher.cores - largest || own.size;
+  /** Tasks that run on members or wait for them, apart from those that only use idle cores. */
+  get memberLoad(): number {
+    return this.parts.dispatcher.load + this.#aloneLoad;
   }
 
   async run(run: Run): Promise<Computed> {
-    const { alone, books } = this.parts;
-    if (alone !== undefined && run.work === undefined) return alone.run(run);
-    const fleetRun = new FleetRun({ ...this.parts, run });
-    const outcomes = await fleetRun.outcomes();
-    const { lines } = fleetRun;
-    const answers = fleetRun.answers.filter(({ place }) => !place.isPhone);
-    for (const [who, own] of Map.groupBy(alone === undefined ? answers : [], ({ place }) => place.who)) {
-      books.add({ ...who, earned: 0n, tasks: own.length, seconds: secondsOf(own) });
-    }
-    const ofSeats = lines.flatMap(({ answer }) => (answer.isHub || answer.place.isPhone ? [] : [answer]));
-    if (run.work === undefined) {
-      for (const line of lines) this.#samples.set(line.outcome, line);
-      // A sample tells what batches will take, and they are not checked all through.
-      const seconds = secondsOf(lines.map(({ answer }) => answer)) + this.#checked * secondsOf(ofSeats);
-      return { outcomes, coreSeconds: seconds };
-    }
-    if (ofSeats.length > 0) {
-      this.#checked =
-        0.7 * this.#checked + 0.3 * Math.min(1, (fleetRun.answers.length - lines.length) / ofSeats.length);
-    }
-    this.#share(run.work, lines);
-    // Batches are chosen as if no phone helped.
-    const spared = lines.filter(({ answer, isChecked }) => answer.place.isPhone && !isChecked).length;
-    const each = answers.length === 0 ? (run.taskSeconds ?? 0) : secondsOf(answers) / answers.length;
-    return { outcomes, coreSeconds: secondsOf(answers) + spared * each };
+    const { alone, hasPhones } = this.parts;
+    const { work } = run;
+    const batch = work && this.publicPolicy?.open({ ...run, work });
+    if (batch !== undefined) return this.#dispatch(run, batch).finally(() => batch.end());
+    const isAlone = alone !== undefined && (work === undefined || !hasPhones);
+    const computed = await (isAlone ? this.#runAlone(alone, run) : this.#dispatch(run, undefined));
+    if (work !== undefined) this.publicPolicy?.forget(work);
+    return computed;
   }
 
   sampled(work: BatchWork): void {
-    this.#share(work, []);
+    this.parts.members.sampled(work);
+    this.publicPolicy?.forget(work);
   }
 
-  #share({ job, batch, pay, samples = [] }: BatchWork, fresh: readonly Line[]): void {
-    const { alone, books, checks } = this.parts;
-    const lines = [...fresh, ...samples.flatMap((outcome) => this.#samples.get(outcome) ?? [])].filter(
-      ({ answer, isChecked }) => (alone === undefined || answer.place.isPhone) && !(isChecked && checks.isVoid(answer)),
-    );
-    const shares = [...Map.groupBy(lines, ({ answer }) => answer.place.who.seat)].map(([seat, own]) => ({
-      ...{ job: job.id, batch, seat, steps: stepsOf(own), checked: stepsOf(own.filter(({ isChecked }) => isChecked)) },
-      unchecked: own.some(({ isChecked }) => !isChecked),
-      pay: own.reduce((sum, { outcome }) => sum + pay(outcome.steps), 0n),
-    }));
-    books.share(job.id, batch, shares);
+  async #runAlone(alone: Computes, run: Run): Promise<Computed> {
+    const count = run.idle ? 0 : run.tasks.length;
+    this.#aloneLoad += count;
+    try {
+      return await alone.run(run);
+    } finally {
+      this.#aloneLoad -= count;
+      this.parts.dispatcher.pump();
+    }
+  }
+
+  async #dispatch(run: Run, batch: PublicBatch | undefined): Promise<Computed> {
+    const { dispatcher, members } = this.parts;
+    const ofMembers = members.judgeOf(run);
+    const judges = batch === undefined ? [ofMembers] : [ofMembers, batch];
+    const judge = (done: Done, signal: AbortSignal): Promise<Outcome> =>
+      (done.place.trust === "public" && batch !== undefined ? batch : ofMembers).judge(done, signal);
+    const { onStart: _, onDone: __, ...repeat } = run;
+    let next: Run = run;
+    do {
+      await dispatcher.run(next, judge, batch?.router);
+      await Promise.all(judges.map((one) => one.close()));
+      next = { ...repeat, tasks: judges.flatMap((one) => one.takeVoid()) };
+    } while (next.tasks.length > 0);
+    const outcomeOf = (task: Task): Outcome => (batch?.outcomeOf(task) ?? ofMembers.outcomeOf(task)) as Outcome;
+    const coreSeconds = judges.reduce((sum, one) => sum + one.record(), 0);
+    const nodes = batch && { nodes: run.tasks.map((task) => batch.nodeOf(task)) };
+    return { outcomes: run.tasks.map(outcomeOf), coreSeconds, ...nodes };
   }
 }
-
-const secondsOf = (answers: readonly Answer[]): number => answers.reduce((sum, { seconds }) => sum + seconds, 0);

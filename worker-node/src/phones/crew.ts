@@ -13,7 +13,7 @@ import { pick, secondsOf } from "./pick.ts";
 
 interface CrewParts
   extends Pick<Shared, "log" | "notes">,
-    Pick<Scheduler, "books" | "computer" | "dispatcher" | "roster"> {
+    Pick<Scheduler, "books" | "dispatcher" | "members" | "roster"> {
   /** Milliseconds since 1970. */
   readonly now?: (() => number) | undefined;
 }
@@ -125,14 +125,14 @@ export class Crew extends Component<CrewParts> {
 
   /** Tasks for a phone that has nothing in hand; none if there are none for it. */
   hand(id: string): Pile {
-    const { computer, dispatcher } = this.parts;
+    const { dispatcher, members } = this.parts;
     const phone = this.#active(id);
     if (phone === undefined) return { pile: 0, tasks: [] };
     const taken = new Set<Waiting>(this.#here.flatMap(({ lent }) => lent));
     const isFree = (one: Waiting): one is Lent =>
       one.run.work !== undefined && !one.run.work.isPrivate && !taken.has(one);
     const free = dispatcher.cores === 0 ? [] : dispatcher.waiting.filter(isFree);
-    const most = phoneShare(secondsOf(free), computer.cores, phone);
+    const most = phoneShare(secondsOf(free), members.cores, phone);
     phone.lent = pick(free, { ...phone, seconds: PHONE_SECONDS * phone.speed, most });
     phone.due = this.#now + PATIENCE.ms + (PATIENCE.factor * secondsOf(phone.lent) * 1000) / phone.speed;
     if (phone.lent.length > 0) phone.pile++;
@@ -160,7 +160,7 @@ export class Crew extends Component<CrewParts> {
 
   /** Seconds of a core to prepare ahead for the phones that are here. */
   ahead(taskSeconds: number): number {
-    return phonesAhead(this.#here, this.parts.computer.cores, taskSeconds);
+    return phonesAhead(this.#here, this.parts.members.cores, taskSeconds);
   }
 
   status(): readonly PhoneStatus[] {
@@ -183,7 +183,13 @@ export class Crew extends Component<CrewParts> {
     const record = this.parts.roster.get(id);
     if (!record?.isPhone || record.outAt !== undefined) return undefined;
     const phone = this.#phones.get(id) ?? {
-      ...{ who: { seat: id, name: record.name }, isPhone: true, memoryBytes: 0, speed: SPEED.first, checked: 1 },
+      ...{
+        who: { seat: id, name: record.name },
+        trust: "phone" as const,
+        memoryBytes: 0,
+        speed: SPEED.first,
+        checked: 1,
+      },
       ...{ unfit: new Set<string>(), pile: 0, lent: [], due: 0, judged: Promise.resolve() },
     };
     this.#phones.set(id, phone);

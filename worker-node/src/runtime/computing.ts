@@ -4,7 +4,7 @@ import { createPool, TracePool } from "@conun/vm/pool";
 import type { Logger } from "pino";
 import type { Config } from "../config/schema.ts";
 import { type Fleet, openFleet } from "../fleet/open-fleet.ts";
-import { openPublicFleet } from "../fleet/public/open.ts";
+import { openPublicBooks, openPublicFleet } from "../fleet/public/open.ts";
 import { openScheduler, type Scheduler } from "../fleet/scheduler.ts";
 import { RunGate, type Runner } from "../idle/gate.ts";
 import { thisMachine } from "../idle/machine.ts";
@@ -95,8 +95,9 @@ export function openComputing({ cacheDir, config, counts, dataDir, modules, sign
   // Looks at results of others leave the worker's own tasks cores.
   const concurrency = Math.min(cores, config.watch.cores ?? (works ? Math.max(1, Math.floor(cores / 2)) : cores));
   const own = new Computer(execute, cores + 1, ownGate.workingMs, concurrency, cores, () => containers.capacity);
+  const publicBooks = openPublicBooks(given.database, works && config.public?.enabled ? config.public : undefined);
   const scheduler: Scheduler | undefined =
-    config.fleet.enabled || (works && config.phones.enabled)
+    config.fleet.enabled || (works && config.phones.enabled) || publicBooks !== undefined
       ? openScheduler({
           ...{ ...given, config, execute, gate: ownGate, interpret: replay },
           ...{ alone: config.fleet.enabled ? undefined : own, onHubWrong: (task) => soundness.fail(task) },
@@ -123,9 +124,9 @@ export function openComputing({ cacheDir, config, counts, dataDir, modules, sign
   const isTrusted = (): boolean => directory().current?.trusted === true;
   const tested = new TestedComputer({ soundness, isTrusted, computer: scheduler?.computer ?? own });
   const isClosed = (): boolean => directory().current?.closed === true;
-  const settings = works && config.public?.enabled ? config.public : undefined;
-  const publicFleet = openPublicFleet({ ...given, settings, computer: tested, isClosed, signal });
-  const computer = new MeteredComputer({ counts, computer: publicFleet?.computer ?? tested });
+  const publicFleet =
+    publicBooks && scheduler && openPublicFleet(publicBooks, { computer: tested, isClosed, log, scheduler, signal });
+  const computer = new MeteredComputer({ counts, computer: tested });
   const gate = soundness.before(fleet?.standstill ?? ownGate);
   return {
     computer,

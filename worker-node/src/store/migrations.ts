@@ -202,4 +202,8 @@ export const MIGRATIONS: readonly string[] = [
     PRIMARY KEY (job, batch)
   ) STRICT;
   `,
+  `
+  ALTER TABLE node_account ADD COLUMN evidence TEXT;
+  ALTER TABLE exposed_batch ADD COLUMN is_audit INTEGER;
+  `,
 ];

@@ -6,16 +6,20 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { useInvitation } from "@conun/sdk/members";
 import { inputRegion, pin, programId } from "@conun/vm";
+import { install } from "@sinonjs/fake-timers";
 import { expect } from "chai";
 import { WebSocketServer } from "ws";
 import { at } from "../../../scripts/lib/workspace.ts";
 import { listen } from "../../../test/lib/http-proxy.ts";
 import { Computer } from "../../../test/lib/lab.ts";
 import { until } from "../../../test/lib/until.ts";
+import { evidenceText } from "../../src/commands/exclusion-shown.ts";
 import { parseConfig } from "../../src/config/load.ts";
 import { decodeMessage, encodeMessage } from "../../src/fleet/framing.ts";
+import { AnswerLog, evidenceOf } from "../../src/fleet/public/evidence.ts";
 import { GuardedTasks } from "../../src/fleet/public/guarded-tasks.ts";
 import { readNodeRecords, saveNodeRecord } from "../../src/fleet/public/node-record.ts";
+import { NodeState } from "../../src/fleet/public/node-state.ts";
 import { openPublicPort, publicServices, publicUrlOf } from "../../src/fleet/public/open-port.ts";
 import { PATHS } from "../../src/fleet/public/protocol.ts";
 import { createLog } from "../../src/log.ts";
@@ -65,11 +69,13 @@ describe("a public node", function () {
 
   async function guarded(mode) {
     const heard = [];
+    const answers = new AnswerLog();
     const tasks = new GuardedTasks({
       config: parseConfig({ run: { mode }, work: { cores: 1, max_memory_mib: 64 } }),
       stateDir: pc.folder,
       log: createLog("silent"),
       machine: undefined,
+      answers,
       say: (said, output = new Uint8Array(0)) => heard.push({ ...said, output: Buffer.from(output).toString() }),
     });
     opened.defer(() => tasks.stop());
@@ -138,6 +144,46 @@ describe("a public node", function () {
       .to.contain("full [2J")
       .and.not.contain("\u001b");
     expect(readFileSync(wallet, "utf8")).to.equal("mine");
+  });
+
+  it("says what it can expect, and compares the evidence of its exclusion with its own answer", async () => {
+    const { url, accept } = await coordinator();
+    const node = pc.start(`conun-worker join ${url} --always`, { env: { CONUN_WORK_CORES: "2" } });
+    const outlook = { waitSeconds: 5, firstDay: { busyPercent: 60, hourlyPay: `${10n ** 17n}` } };
+    const { heard, say, socket } = await accept({ ...termsAt(url), outlook });
+    await until("it is ready", () => heard.some(({ type }) => type === "state"));
+    const program = programId(pin(PRIMES).module);
+    const input = inputRegion({ stdin: Buffer.from("1000") });
+    socket.send(encodeMessage({ type: "program", id: program }, PRIMES));
+    socket.send(encodeMessage({ type: "task", task: 0, program, limits: LIMITS, seconds: 60 }, input));
+    const { steps } = await until("it answers", () => heard.find(({ type }) => type === "result"));
+    const truth = { kind: "halted", code: 0, steps: BigInt(steps), output: Buffer.from("168\n") };
+    const evidence = evidenceOf({ jobId: idOf(7), index: 3n, input, limits: LIMITS }, truth);
+    say({ type: "statement", statement: { ...NO_EARNINGS, excluded: "wrong", evidence } });
+    await until("it objects", () => node.log.includes("this machine sent no wrong answer"));
+    expect(node.log).to.contain("waited about 5 s").and.contain("about 0.2 CON an hour on its first day (60 % busy)");
+    expect(await node.end()).to.equal(0);
+    expect((await pc.run("conun-worker earnings")).out).to.contain(
+      `this machine's answer     exit code 0, ${steps} steps`,
+    );
+    const record = { terms: termsAt(url), statement: { evidence }, answered: { ...evidence.right, code: 1 } };
+    expect(evidenceText(record)).to.contain(`conun job explain ${idOf(7)} 3 --replay`);
+  });
+
+  it("says when it has had no task for a minute", () => {
+    const clock = install({ toFake: ["setTimeout", "clearTimeout"] });
+    opened.defer(() => clock.uninstall());
+    const said = [];
+    const state = new NodeState({ onState: (text) => said.push(text) });
+    state.tell("ready", "computes");
+    for (const hasTasks of [true, false, true]) {
+      state.hasTasks = hasTasks;
+      clock.tick(60_000);
+    }
+    state.tell("paused", "input");
+    state.hasTasks = false;
+    clock.tick(60_000);
+    expect(said.join("|")).to.match(/^ready\|[^|]*no task[^|]*\|ready\|paused$/);
   });
 
   it("remembers each coordinator for which it has computed", () => {

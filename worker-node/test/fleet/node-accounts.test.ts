@@ -5,9 +5,9 @@ import { getAddress, toBeHex } from "ethers";
 import fc from "fast-check";
 import { volume } from "../../../test/lib/volume.ts";
 import { NodeAccounts } from "../../src/fleet/public/accounts.ts";
-import { totalOf } from "../../src/fleet/public/pay/balance.ts";
-import { dividePay } from "../../src/fleet/public/pay/batch-pay.ts";
-import { listedNodes } from "../../src/fleet/public/pay/report.ts";
+import { BURN_ADDRESS, totalOf } from "../../src/fleet/public/pay/balance.ts";
+import { dividePay, sharesOf } from "../../src/fleet/public/pay/batch-pay.ts";
+import { listedNodes, totalsOf } from "../../src/fleet/public/pay/report.ts";
 import { minPayout, PAYOUT_GAS, pauseMs, planPayout } from "../../src/fleet/public/pay/schedule.ts";
 import { Recorder, rebuild } from "../../src/store/shared/image.ts";
 import { journal } from "../lib/phones.ts";
@@ -99,6 +99,38 @@ describe("the accounts of public nodes", () => {
     expect([...open().store.accounts.keys()]).to.eql([NODE]);
   });
 
+  it("burn forfeits after the hold-back, apart from what covers a loss", () => {
+    earn(NODE, 1000n);
+    record(NODE, 100n, 1n);
+    expect(accounts.exclude(NODE, "wrong")).to.equal(800n);
+    credit(1n);
+    expect([plan(0n).payments, totalsOf(accounts.store)]).to.eql([
+      [],
+      { accounts: 1, excluded: 1, pending: "0", heldBack: "0", due: "0", toBurn: "880" },
+    ]);
+    expect(accounts.keepForfeits(300n)).to.equal(300n);
+    now += 15 * DAY_MS;
+    accounts.age();
+    expect([accounts.keepForfeits(300n), plan(0n).payments]).to.eql([0n, [{ to: BURN_ADDRESS, amount: 580n }]]);
+  });
+
+  it("give two nodes that agree half of a task's pay each", () => {
+    const [a, b] = [0, 1].map(nodeOf);
+    const tasks = [[a], [a, b], [b, a], []].map((nodes) => ({ nodes, outcome: { steps: 10n ** 9n } }));
+    const shares = sharesOf(tasks, () => 1100n);
+    accounts.record(JOB, 0n, shares);
+    const stored = open().store.batches.values().next().value.shares;
+    const spec = { ...JOB.spec, taskFee: 100n };
+    const payOf = dividePay(
+      { spec, tasks: 4, steps: 4n * 10n ** 9n, stepPrice: 1000n, providerFee: 0, gas: 0n },
+      stored,
+    );
+    expect(stored.map((share) => [share.tasks, share.pay, payOf(share)])).to.eql([
+      [3, 2200n, 2200n],
+      [2, 1100n, 1100n],
+    ]);
+  });
+
   it("change nothing if a write fails halfway", () => {
     record(NODE, 1000n);
     database.exec("CREATE TRIGGER fail BEFORE DELETE ON node_batch BEGIN SELECT RAISE(ABORT, 'disk full'); END");
@@ -119,7 +151,19 @@ describe("the accounts of public nodes", () => {
   });
 
   it("conserve every wei through any history", () => {
-    const kinds = ["record", "record", "credit", "credit", "discard", "exclude", "admit", "pay", "wait", "restart"];
+    const kinds = [
+      "record",
+      "record",
+      "credit",
+      "credit",
+      "discard",
+      "exclude",
+      "keep",
+      "admit",
+      "pay",
+      "wait",
+      "restart",
+    ];
     const step = fc.tuple(fc.constantFrom(...kinds), fc.nat(2), fc.bigInt(0n, 2n), fc.bigInt(0n, con("9")));
     const nodes = [0, 1, 2].map(nodeOf);
     const holds = (steps) => {
@@ -133,10 +177,14 @@ describe("the accounts of public nodes", () => {
         if (["record", "credit", "discard"].includes(kind)) recorded.delete(batch);
         if (kind === "record") {
           record(node, pay, batch);
-          if (!accounts.standing(node).isExcluded) recorded.set(batch, { node, amount: (pay * 4n) / 5n });
+          recorded.set(batch, { amount: (pay * 4n) / 5n });
         } else if (kind === "exclude") {
-          owed -= accounts.exclude(node, "wrong");
-          for (const [key, share] of recorded) if (share.node === node) recorded.delete(key);
+          accounts.exclude(node, "wrong");
+          expect(accounts.statement(node)).to.include({ pending: 0n, heldBack: 0n, due: 0n });
+        } else if (kind === "keep") {
+          const kept = accounts.keepForfeits(pay);
+          expect(kept <= pay).to.equal(true);
+          owed -= kept;
         } else if (kind === "pay") {
           const { payments } = plan(0n);
           accounts.bookPayout(PAYOUT, payments);
@@ -148,7 +196,7 @@ describe("the accounts of public nodes", () => {
         else if (kind === "restart") accounts = open();
         else now = Math.min(now + 8 * DAY_MS, 20_080 * DAY_MS);
         accounts.age();
-        const total = (field) => sum(nodes.map((one) => accounts.statement(one)[field]));
+        const total = (field) => sum([...nodes, BURN_ADDRESS].map((one) => accounts.statement(one)[field]));
         expect([accounts.owed, total("paid"), total("pending")]).to.eql([owed, paid, totalOf([...recorded.values()])]);
       }
       expect(

@@ -17,7 +17,14 @@ export function crewOf(
   const log = createLog("silent");
   const config = parseConfig({ work: { cores } });
   const scheduler = openScheduler({
-    ...{ database, draw, execute, interpret: execute, log, config: { ...config, phones: { ...config.phones, risk } } },
+    ...{
+      database,
+      draw,
+      execute,
+      interpret: execute,
+      log,
+      config: { ...config, phones: { ...config.phones, enabled: true, risk } },
+    },
     ...{ alone: new Computer(execute, cores, clock), gate: { hold: undefined, workingMs: clock } },
     onHubWrong: (task) => {
       throw new Error(`a phone has outvoted the worker in ${task}`);

@@ -4,9 +4,11 @@ import { DatabaseSync } from "node:sqlite";
 import { con } from "@conun/sdk";
 import { MAX_CHECKPOINT_BYTES, SegmentExit } from "@conun/vm";
 import { Random } from "../../../vm/test/fuzz/random.ts";
-import { isDelegableJob } from "../../src/fleet/public/delegation.ts";
+import { parseConfig } from "../../src/config/load.ts";
+import { isDelegableJob, mayConfirm } from "../../src/fleet/public/delegation.ts";
 import { ExposureReview } from "../../src/fleet/public/exposure-review.ts";
-import { openPublicFleet } from "../../src/fleet/public/open.ts";
+import { openPublicBooks, openPublicFleet } from "../../src/fleet/public/open.ts";
+import { openScheduler } from "../../src/fleet/scheduler.ts";
 import { createLog } from "../../src/log.ts";
 import { Computer } from "../../src/runtime/computer.ts";
 import { MIGRATIONS } from "../../src/store/migrations.ts";
@@ -39,7 +41,12 @@ export function publicJob(changes = {}, material = {}) {
   const terms = { resolver: account(5), replicas: 1, taskCount: 10n ** 6n, batchSize: 4, commitTimeout: 1800 };
   const job = { ...jobOf({ ...price, ...terms, limits: LIMITS, ...changes }), id: word(++numbers) };
   const found = { executable: { traits: { isDeterministic: true } }, isPrivate: false, manifest: {}, ...material };
-  return { ...job, isDelegable: isDelegableJob(job.spec, found), next: 0n };
+  return {
+    ...job,
+    isDelegable: isDelegableJob(job.spec, found),
+    isConfirmation: mayConfirm(job.spec, found),
+    next: 0n,
+  };
 }
 
 const tasksOf = ({ id, spec: { batchSize, limits } }, batch) =>
@@ -78,14 +85,19 @@ export class SimulatedFleet {
   /** Keeps the database only. */
   restart() {
     const { cores, draw, maxLoss } = this.#options;
-    const computer = new Computer(async (task) => {
+    const execute = async (task) => {
       this.ownRuns++;
       await wait(TASK_SECONDS);
       return this.execute(task);
-    }, cores);
+    };
     const shared = { log, signal: new AbortController().signal, database: this.database };
-    const settings = { max_loss: maxLoss, share_percent: SHARE_PERCENT };
-    const fleet = openPublicFleet({ ...shared, computer, draw, settings, isClosed: () => this.isClosed });
+    const scheduler = openScheduler({
+      ...{ ...shared, execute, interpret: execute, config: parseConfig({ work: { cores } }) },
+      ...{ alone: new Computer(execute, cores), gate: { hold: undefined, workingMs: () => performance.now() } },
+    });
+    const { computer } = scheduler;
+    const books = openPublicBooks(this.database, { max_loss: maxLoss, share_percent: SHARE_PERCENT });
+    const fleet = openPublicFleet(books, { ...shared, computer, draw, scheduler, isClosed: () => this.isClosed });
     const results = {
       isInHand: () => false,
       withTasks: (job, batch, use) => use(tasksOf(job, batch)),
@@ -97,11 +109,11 @@ export class SimulatedFleet {
     };
     const market = { job: (id) => this.#jobs.get(id) };
     const review = new ExposureReview({ ...shared, ...fleet, market, operator: SELF.operator, results });
-    Object.assign(this, { ...fleet, review });
+    Object.assign(this, { ...fleet, computer, review });
   }
 
   round() {
-    this.computer.round();
+    this.policy.round();
     this.review.round();
   }
 
@@ -121,7 +133,16 @@ export class SimulatedFleet {
 
   async compute(job, batch, more = {}) {
     this.#jobs.set(job.id, job);
-    const work = { job, batch, isDelegable: job.isDelegable, program: new Uint8Array(0), pay: () => TASK_PAY };
+    const { isConfirmation, isDelegable } = job;
+    const work = {
+      job,
+      batch,
+      isClaimed: job.mine.has(batch),
+      isConfirmation,
+      isDelegable,
+      program: new Uint8Array(0),
+      pay: () => TASK_PAY,
+    };
     const run = { tasks: tasksOf(job, batch), taskSeconds: TASK_SECONDS, signal: new AbortController().signal, work };
     return (await this.computer.run({ ...run, ...more })).outcomes;
   }
@@ -141,7 +162,7 @@ export class SimulatedFleet {
   show(job, batch, changes = {}, others = []) {
     const own = assignmentOf({ ...SELF, status: "revealed", commitment: word(8), resultRoot: word(9), ...changes });
     job.batches.set(batch, batchOf([own, ...others], { batch }));
-    if (own.status === "revealed") job.mine.set(batch, 0);
+    if (["committed", "revealed"].includes(own.status)) job.mine.set(batch, own.slot);
     else job.mine.delete(batch);
   }
 

@@ -6,8 +6,19 @@ import { Component } from "../../component.ts";
 import { relaxed } from "../../store/database.ts";
 import { KEEP_SECONDS } from "../../store/retention.ts";
 import { batchKey, type JobView } from "../../strategy/view.ts";
-import { credited, lessShare, type NodeAccount, owedTo, paidOut, released, totalOf } from "./pay/balance.ts";
+import {
+  BURN_ADDRESS,
+  credited,
+  debited,
+  lessShare,
+  type NodeAccount,
+  owedTo,
+  paidOut,
+  released,
+  totalOf,
+} from "./pay/balance.ts";
 import { AccountStore, type NextPayout, type NodeHour, type NodeShare, type Payment } from "./pay/store.ts";
+import type { Evidence } from "./protocol.ts";
 
 /** Excluded nodes without an account that are remembered, in memory only. */
 const MAX_UNKNOWN = 10_000;
@@ -39,17 +50,21 @@ export interface Statement {
   readonly paid: bigint;
   /** The reason. */
   readonly excluded: string | undefined;
+  readonly evidence: Evidence | undefined;
   /** Whether the coordinator cannot pay at present. */
   readonly isPayoutBlocked: boolean;
 }
 
+type Exclusion = Pick<NodeAccount, "evidence" | "excludedFor">;
 type RecordedJob = Pick<JobView, "id" | "spec" | "batches" | "mine">;
 
 /** What public nodes have earned and were paid, by checksummed address. Each method is one transaction. */
 export class NodeAccounts extends Component<Parts> {
   readonly store = new AccountStore(this.parts.database);
   readonly now = this.parts.now ?? (() => Date.now());
-  readonly #excludedUnknown = new Map<Address, string>();
+  readonly #excludedUnknown = new Map<Address, Exclusion>();
+  /** Every task and every draw asks for them. */
+  readonly #standings = new WeakMap<NodeAccount, { readonly standing: Standing; readonly until: number }>();
   isPayoutBlocked = false;
   /** Wei that are worth a payout at the last known price of gas. */
   minPayout = 0n;
@@ -60,15 +75,25 @@ export class NodeAccounts extends Component<Parts> {
   }
 
   standing(node: Address): Standing {
-    const { held, checksPassed } = this.#account(node);
+    const account = this.store.accounts.get(node);
+    if (account === undefined) return { collateral: 0n, checksPassed: 0, isExcluded: this.#isExcluded(node) };
     const now = this.now();
-    const collateral = totalOf(held.filter(({ until }) => until > now));
-    return { collateral, checksPassed, isExcluded: this.#exclusion(node) !== undefined };
+    const known = this.#standings.get(account);
+    if (known !== undefined && now < known.until) return known.standing;
+    const held = account.held.filter(({ until }) => until > now);
+    const standing = {
+      collateral: totalOf(held),
+      checksPassed: account.checksPassed,
+      isExcluded: this.#isExcluded(node),
+    };
+    this.#standings.set(account, { standing, until: Math.min(...held.map(({ until }) => until)) });
+    return standing;
   }
 
   statement(node: Address): Statement {
     const account = this.#account(node);
     const pending = this.store.pending.get(node);
+    const { evidence, excludedFor } = this.#exclusion(node) ?? {};
     return {
       tasks: account.tasks + (pending?.tasks ?? 0),
       pending: pending?.amount ?? 0n,
@@ -76,48 +101,67 @@ export class NodeAccounts extends Component<Parts> {
       heldBack: totalOf(account.held),
       due: account.due,
       paid: account.paid,
-      excluded: this.#exclusion(node),
+      excluded: excludedFor,
+      evidence: evidence === undefined ? undefined : JSON.parse(evidence),
       isPayoutBlocked: this.isPayoutBlocked,
     };
   }
 
   passedCheck(node: Address): void {
-    if (this.#exclusion(node) !== undefined) return;
+    if (this.#isExcluded(node)) return;
     const account = this.#account(node);
     this.#applyRelaxed({ accounts: [{ ...account, checksPassed: account.checksPassed + 1, seenAt: this.now() }] });
   }
 
-  /** @returns The wei that it forfeits, without pending pay, which the market may never make. */
-  exclude(node: Address, reason: string): bigint {
-    if (this.#exclusion(node) !== undefined) return 0n;
+  /**
+   * What it forfeits is burned, apart from {@link keepForfeits}.
+   *
+   * @returns Those wei, without pending pay, which the market may never make.
+   */
+  exclude(node: Address, reason: string, evidence?: Evidence): bigint {
+    if (this.#isExcluded(node)) return 0n;
     const { store } = this;
+    const now = this.now();
+    const exclusion = { excludedFor: reason, evidence: evidence && JSON.stringify(evidence) };
     if (!store.accounts.has(node) && !store.pending.has(node)) {
       const [oldest = node] = this.#excludedUnknown.keys();
       if (this.#excludedUnknown.size >= MAX_UNKNOWN) this.#excludedUnknown.delete(oldest);
-      this.#excludedUnknown.set(node, reason);
+      this.#excludedUnknown.set(node, exclusion);
       return 0n;
     }
     const account = this.#account(node);
     const batches = [...store.batches.values()]
       .filter(({ shares }) => shares.some((share) => share.node === node))
-      .map((record) => ({ ...record, shares: record.shares.filter((share) => share.node !== node) }));
-    const excluded = { ...account, checksPassed: 0, held: [], due: 0n, excludedAt: this.now(), excludedFor: reason };
+      .map((record) => ({
+        ...record,
+        shares: record.shares.map((share) => (share.node === node ? forfeit(share) : share)),
+      }));
+    const excluded = { ...account, ...exclusion, checksPassed: 0, held: [], due: 0n, excludedAt: now };
     const alreadySent = totalOf(store.payout?.payments.filter(({ to }) => to === node) ?? []);
     const forfeited = max(0n, owedTo(account) - alreadySent);
-    store.apply({ accounts: [excluded], batches, earned: this.#thisHour(-forfeited) });
+    const burned = credited(this.#account(BURN_ADDRESS), { amount: forfeited, tasks: 0, recordedAt: now }, now);
+    store.apply({ accounts: forfeited > 0n ? [excluded, burned] : [excluded], batches });
     return forfeited;
+  }
+
+  /** Covers a loss of the coordinator with forfeits that are still held back. @returns The wei that it has kept. */
+  keepForfeits(loss: bigint): bigint {
+    const before = this.#account(BURN_ADDRESS);
+    const after = debited(before, loss);
+    const kept = owedTo(before) - owedTo(after);
+    if (kept > 0n) this.store.apply({ accounts: [after], earned: this.#thisHour(-kept) });
+    return kept;
   }
 
   /** It starts again as a newcomer. */
   admit(node: Address): void {
-    this.store.apply({ accounts: [{ ...this.#account(node), excludedAt: undefined, excludedFor: undefined }] });
+    const cleared = { excludedAt: undefined, excludedFor: undefined, evidence: undefined };
+    this.store.apply({ accounts: [{ ...this.#account(node), ...cleared }] });
   }
 
   /** Notes who computed a batch, with one share for each node. Once it is committed, computing it again changes nothing. */
   record(job: RecordedJob, batch: bigint, all: readonly NodeShare[]): void {
-    const shares = all
-      .filter(({ node }) => this.#exclusion(node) === undefined)
-      .map(({ node, tasks, steps, pay }) => ({ node, tasks, steps, pay }));
+    const shares = all.map((share) => (this.#isExcluded(share.node) ? forfeit(share) : share));
     if (shares.length === 0 && !this.store.batches.has(batchKey(job.id, batch))) return;
     if (isCommittedOrEnded(job, batch)) return;
     const { sharePercent } = this.parts;
@@ -132,9 +176,10 @@ export class NodeAccounts extends Component<Parts> {
     const { recordedAt, sharePercent } = record;
     const netOf = (share: NodeShare): bigint => lessShare(payOf(share), sharePercent);
     const earned = this.#thisHour(sum(record.shares.map(netOf)));
-    const accounts = record.shares.map((share) =>
-      credited(this.#account(share.node), { amount: netOf(share), tasks: share.tasks, recordedAt }, this.now()),
-    );
+    const accounts = [...Map.groupBy(record.shares, ({ node }) => node)].map(([node, own]) => {
+      const tasks = own.reduce((count, share) => count + share.tasks, 0);
+      return credited(this.#account(node), { amount: sum(own.map(netOf)), tasks, recordedAt }, this.now());
+    });
     this.#applyRelaxed({ accounts, earned, batches: [{ ...record, shares: [] }] });
   }
 
@@ -176,8 +221,13 @@ export class NodeAccounts extends Component<Parts> {
     return { hour: Math.floor(this.now() / 3_600_000) * 3600, amount };
   }
 
-  #exclusion(node: Address): string | undefined {
-    return this.store.accounts.get(node)?.excludedFor ?? this.#excludedUnknown.get(node);
+  #exclusion(node: Address): Exclusion | undefined {
+    const account = this.store.accounts.get(node);
+    return account?.excludedFor === undefined ? this.#excludedUnknown.get(node) : account;
+  }
+
+  #isExcluded(node: Address): boolean {
+    return this.#exclusion(node) !== undefined;
   }
 
   /** A commitment or payout that depends on the change is written later, and brings all earlier writes to disk. */
@@ -185,6 +235,8 @@ export class NodeAccounts extends Component<Parts> {
     relaxed(this.parts.database, () => this.store.apply(change));
   }
 }
+
+const forfeit = (share: NodeShare): NodeShare => ({ ...share, node: BURN_ADDRESS });
 
 function isCommittedOrEnded({ batches, mine }: RecordedJob, index: bigint): boolean {
   const batch = batches.get(index);

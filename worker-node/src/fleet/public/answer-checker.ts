@@ -1,107 +1,149 @@
 import type { Address } from "@conun/sdk";
-import { steadyNow } from "@conun/sdk/internal";
 import { Component } from "../../component.ts";
 import { isSame, type Outcome, type Task } from "../../runtime/execute.ts";
 import type { Timed } from "../dispatcher.ts";
 import type { NodeAccounts } from "./accounts.ts";
+import { Backlog } from "./backlog.ts";
+import { sampleRate } from "./check-rules.ts";
 import type { PublicNode } from "./node.ts";
 import type { OwnMachines } from "./own-machines.ts";
 
-export interface NodeAnswer {
+export interface Opinion {
   readonly node: PublicNode;
-  readonly task: Task;
   readonly outcome: Outcome;
 }
 
-/** A `void` answer must be computed again: another check of its node has failed. */
-export type Finding =
-  | { readonly status: "right" | "wrong"; readonly truth: Timed }
-  | { readonly status: "unchecked" | "void" };
+/** What a check needs of an answer's batch. */
+export interface CheckedBatch {
+  /** Wei that a wrong answer can cost. */
+  readonly stake: bigint;
+  /** Has a drawn node compute the task again. Undefined if the coordinator has to do that. */
+  askChecker(answer: NodeAnswer): Promise<Opinion | undefined>;
+}
+
+export interface NodeAnswer extends Opinion {
+  readonly task: Task;
+  readonly batch: CheckedBatch;
+}
+
+export interface Finding {
+  /** The nodes that gave the outcome that counts: the answer's own node first. None if it must be computed again. */
+  readonly nodes: readonly PublicNode[];
+  /** The coordinator's own run. Without it, the outcome rests on those nodes. */
+  readonly truth?: Timed;
+}
 
 interface AnswerCheckerParts {
-  readonly own: Pick<OwnMachines, "verify">;
-  readonly accounts: Pick<NodeAccounts, "passedCheck">;
-  readonly onWrong: (answer: NodeAnswer) => void;
+  readonly own: Pick<OwnMachines, "decide">;
+  readonly accounts: Pick<NodeAccounts, "passedCheck" | "standing">;
+  readonly isBusy: (node: PublicNode) => boolean;
+  /** Unpredictable numbers from 0 to 1. */
+  readonly draw: () => number;
+  readonly onWrong: (node: PublicNode, task: Task, truth: Outcome) => void;
   readonly onChecked: () => void;
   /** The worker's. A check outlasts its batch, or a forger could escape it by having the batch dropped. */
   readonly signal: AbortSignal;
 }
 
-/** Unchecked answers of a node since its last check. */
-interface Backlog {
-  readonly answers: { readonly answer: NodeAnswer; readonly resolve: (finding: Promise<Finding>) => void }[];
-  /** When a check is forced, in steady time. */
-  dueAt: number;
-  timer?: NodeJS.Timeout;
+interface Skipped {
+  readonly answer: NodeAnswer;
+  readonly resolve: (finding: Promise<Finding>) => void;
 }
 
+/** The weight of one check in {@link AnswerChecker.ownShare}. */
+const RECENT = 0.01;
+
 /**
- * Recomputes answers of public nodes. An unchecked answer counts once all earlier checks of its node and one later check have
- * passed, so a node that breaks down or defects for good gets nothing into a result.
+ * Has answers of public nodes computed again: by another node where possible, and by the coordinator for a sample and for every
+ * mismatch. An unchecked answer counts once all earlier checks of its node and one later check have passed, so a node that breaks
+ * down gets nothing into a result.
  */
 export class AnswerChecker extends Component<AnswerCheckerParts> {
-  readonly #backlogs = new Map<Address, Backlog>();
-  /** Whether the running checks of a node all pass. */
-  readonly #running = new Map<Address, Promise<boolean>>();
-  readonly #unfinished = new Set<NodeAnswer>();
+  readonly #backlogs = new Map<Address, Backlog<Skipped>>();
+  /** Whether each running check of a node passes. */
+  readonly #running = new Map<Address, Set<Promise<boolean>>>();
+  /** The share of recent checks that the coordinator has computed itself. */
+  ownShare = 0;
 
-  /** Checks that run or wait: of one node, or of all. */
-  unfinished(node?: Address): number {
-    if (node === undefined) return this.#unfinished.size;
-    return this.#running.has(node) ? [...this.#unfinished].filter((answer) => answer.node.address === node).length : 0;
+  /** Checks of a node that run or wait. */
+  unfinished(node: Address): number {
+    return this.#running.get(node)?.size ?? 0;
   }
 
   check(answer: NodeAnswer): Promise<Finding> {
     const { address } = answer.node;
-    this.#unfinished.add(answer);
-    const finding = this.#verify(answer).finally(() => {
-      this.#unfinished.delete(answer);
-      this.parts.onChecked();
-    });
-    const passes = finding.then(
-      ({ status }) => status === "right",
-      () => false,
-    );
-    const all = Promise.all([passes, this.#running.get(address) ?? true]).then((passed) => {
-      if (this.#running.get(address) === all) this.#running.delete(address);
-      return passed.every(Boolean);
-    });
-    this.#running.set(address, all);
-    const backlog = this.#backlogs.get(address);
+    const earlier = this.#backlogs.get(address)?.take() ?? [];
     this.#backlogs.delete(address);
-    clearTimeout(backlog?.timer);
-    for (const { resolve } of backlog?.answers ?? []) resolve(this.#afterChecks(address));
-    return finding;
+    return this.#check(answer, earlier);
   }
 
-  /** @param waitMs Until the node's latest answer is checked; undefined if no later check is needed. */
+  /** @param waitMs Until this answer or a later one of its node is checked; undefined if no later check is needed. */
   skip(answer: NodeAnswer, waitMs: number | undefined): Promise<Finding> {
-    const { address } = answer.node;
-    if (waitMs === undefined) return this.#afterChecks(address);
-    const backlog: Backlog = this.#backlogs.get(address) ?? { answers: [], dueAt: Number.POSITIVE_INFINITY };
-    this.#backlogs.set(address, backlog);
-    if (steadyNow() + waitMs < backlog.dueAt) {
-      backlog.dueAt = steadyNow() + waitMs;
-      clearTimeout(backlog.timer);
-      backlog.timer = setTimeout(() => this.#force(backlog), waitMs).unref();
-    }
-    return new Promise((resolve) => backlog.answers.push({ answer, resolve }));
+    if (waitMs === undefined) return this.#afterChecks([answer.node]);
+    return new Promise((resolve) => this.#backlogOf(answer.node).add({ answer, resolve }, waitMs));
   }
 
-  #force({ answers }: Backlog): void {
-    const latest = answers.pop();
-    latest?.resolve(this.check(latest.answer));
+  #backlogOf(node: PublicNode): Backlog<Skipped> {
+    const { draw, isBusy } = this.parts;
+    const known = this.#backlogs.get(node.address);
+    if (known !== undefined) return known;
+    const force = ({ answer, resolve }: Skipped, earlier: readonly Skipped[]): void => {
+      if (backlog.isEmpty) this.#backlogs.delete(node.address);
+      resolve(this.#check(answer, earlier));
+    };
+    const backlog: Backlog<Skipped> = new Backlog({ draw, force, isBusy: () => isBusy(node) });
+    this.#backlogs.set(node.address, backlog);
+    return backlog;
   }
 
-  async #afterChecks(node: Address): Promise<Finding> {
-    return { status: (await this.#running.get(node)) === false ? "void" : "unchecked" };
+  async #check(answer: NodeAnswer, earlier: readonly Skipped[]): Promise<Finding> {
+    const verified = this.#track(answer.node, this.#verify(answer));
+    for (const skipped of earlier) skipped.resolve(this.#afterChecks([skipped.answer.node]));
+    const finding = await verified;
+    return finding.truth === undefined ? this.#afterChecks(finding.nodes) : finding;
   }
 
   async #verify(answer: NodeAnswer): Promise<Finding> {
-    const { accounts, onWrong, own, signal } = this.parts;
-    const truth = await own.verify(answer.task, (outcome) => isSame(outcome, answer.outcome), signal);
-    if (truth.isRight) accounts.passedCheck(answer.node.address);
-    else onWrong(answer);
-    return { status: truth.isRight ? "right" : "wrong", truth };
+    const { accounts, draw } = this.parts;
+    const { batch, node, outcome } = answer;
+    const second = await batch.askChecker(answer);
+    const isAgreed = second !== undefined && isSame(second.outcome, outcome);
+    const isOwn = !isAgreed || draw() < sampleRate(batch.stake, accounts.standing(second.node.address).collateral);
+    this.ownShare += RECENT * (Number(isOwn) - this.ownShare);
+    let finding: Finding;
+    if (second === undefined) finding = await this.#decide(answer.task, [answer]);
+    else if (isOwn) finding = await this.#track(second.node, this.#decide(answer.task, [answer, second]));
+    else finding = { nodes: [node, second.node] };
+    if (finding.nodes.includes(node)) accounts.passedCheck(node.address);
+    return finding;
+  }
+
+  async #decide(task: Task, opinions: readonly Opinion[]): Promise<Finding> {
+    const { onWrong, own, signal } = this.parts;
+    const truth = await own.decide(task, (one) => opinions.some(({ outcome }) => isSame(outcome, one)), signal);
+    const right = opinions.filter(({ outcome }) => isSame(outcome, truth.outcome));
+    for (const opinion of opinions) if (!right.includes(opinion)) onWrong(opinion.node, task, truth.outcome);
+    return { nodes: right.map(({ node }) => node), truth };
+  }
+
+  /** Counts a check among those on which a node's other answers depend. */
+  #track(node: PublicNode, finding: Promise<Finding>): Promise<Finding> {
+    const { address } = node;
+    const running = this.#running.get(address) ?? new Set();
+    const passes = finding.then(
+      ({ nodes }) => nodes.includes(node),
+      () => false,
+    );
+    this.#running.set(address, running.add(passes));
+    return finding.finally(() => {
+      running.delete(passes);
+      if (running.size === 0) this.#running.delete(address);
+      this.parts.onChecked();
+    });
+  }
+
+  async #afterChecks(nodes: readonly PublicNode[]): Promise<Finding> {
+    const passed = await Promise.all(nodes.flatMap(({ address }) => [...(this.#running.get(address) ?? [])]));
+    return { nodes: passed.includes(false) ? [] : nodes };
   }
 }

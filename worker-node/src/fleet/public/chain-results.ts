@@ -1,4 +1,4 @@
-import { type Address, batchRange, type Hex, isContractError, type JobId } from "@conun/sdk";
+import { batchRange, type Hex, isContractError, type JobId } from "@conun/sdk";
 import { challenge, concedeGame, type PlayedGame } from "@conun/sdk/dispute";
 import { lastAttempt } from "@conun/sdk/protocol";
 import { Component } from "../../component.ts";
@@ -7,6 +7,7 @@ import type { Shared } from "../../services/service.ts";
 import type { Doubts } from "../../services/work/doubts.ts";
 import type { Preparer } from "../../services/work/preparer.ts";
 import type { JobView } from "../../strategy/view.ts";
+import { BURN_ADDRESS } from "./pay/balance.ts";
 
 interface ChainResultsParts extends Pick<Shared, "drafts" | "journal" | "library" | "outbox" | "results" | "signal"> {
   readonly defended: () => readonly PlayedGame[];
@@ -16,12 +17,10 @@ interface ChainResultsParts extends Pick<Shared, "drafts" | "journal" | "library
 
 export interface WrongAttempt {
   readonly batch: bigint;
+  readonly slot: number;
   readonly turn: number;
   readonly task: number;
 }
-
-/** The challenger of a retraction where the owner is the operator, who cannot be both sides of a dispute. */
-const STAND_IN: Address = "0x000000000000000000000000000000000000dEaD";
 
 /** The worker's results, as the review of unchecked answers needs them. */
 export class ChainResults extends Component<ChainResultsParts> {
@@ -42,17 +41,18 @@ export class ChainResults extends Component<ChainResultsParts> {
    * Keeps a result that is known to be wrong from becoming final, or from holding up its job until a dispute times out: the
    * coordinator concedes a challenge, and makes one itself if there is none. It can be called again at any point.
    */
-  async retract(job: JobView, { batch, task, turn }: WrongAttempt): Promise<void> {
+  async retract(job: JobView, { batch, slot, task, turn }: WrongAttempt): Promise<void> {
     const { defended, doubts, outbox, results } = this.parts;
-    const place = { jobId: job.id as JobId, batch, slot: 0, turn };
+    const place = { jobId: job.id as JobId, batch, slot, turn };
     const entry = results.commitment(place);
     if (entry !== undefined) doubts.note(entry.bundle, "wrong");
     const view = job.batches.get(batch);
-    const attempt = view && lastAttempt(view, 0);
+    const attempt = view && lastAttempt(view, slot);
     if (attempt?.turn !== turn || attempt.status !== "revealed") return;
     const { spec } = job;
     const position = BigInt(task) - batchRange(spec, batch).firstTask;
-    const own = { ...place, position, challenger: attempt.owner === attempt.operator ? STAND_IN : attempt.owner };
+    // The operator cannot be both sides of a dispute.
+    const own = { ...place, position, challenger: attempt.owner === attempt.operator ? BURN_ADDRESS : attempt.owner };
     const unanswered = defended().find(
       ({ clock, game }) => clock.state === "challenged" && results.idOf(game) === results.idOf(place),
     );

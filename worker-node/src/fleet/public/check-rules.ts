@@ -11,10 +11,17 @@ export type PublicRun = Run & { readonly work: BatchWork };
 
 /** Passed checks after which a node's record allows half of its answers to go unchecked. */
 const HALF_RECORD = 20;
+const LEAST_SAMPLED = 0.02;
+/** The first checks of a key, which the coordinator does itself: free keys must not draw until they find an accomplice. */
+const PROBATION_CHECKS = 3;
+/** Seconds of a task below which the way to a node may take longer. */
+const BRIEF_SECONDS = 0.2;
 /** A node has a fixed time for a task, plus a multiple of the usual time, plus the time of a slow download. */
 const DEADLINE = { seconds: 30, factor: 4, bytesPerSecond: 250_000, shareOfClaim: 0.5 } as const;
 /** An unchecked answer waits for a random check of a later one: for the time of a few tasks. */
-const WAIT = { leastSeconds: 1, tasks: 3, shareOfClaim: 0.1 } as const;
+const WAIT = { leastSeconds: 1, tasks: 6, shareOfClaim: 0.1 } as const;
+/** A checker is asked if it has the time of so many tasks, and the coordinator could still finish within this share of a claim. */
+const CHECKER = { leastTasks: 1.25, shareOfClaim: 0.8 } as const;
 
 /**
  * The chance that an answer is recomputed. A caught node forfeits its collateral, so with this chance a wrong answer costs the
@@ -26,6 +33,18 @@ export function checkRate(
 ): number {
   return Math.max(checkedShare(stake, collateral), HALF_RECORD / (HALF_RECORD + checksPassed));
 }
+
+/**
+ * The chance that the coordinator recomputes an answer with which a checker has agreed. A checker that covers forgeries then
+ * forfeits, on average, at least the half of the `stake` that challenging one brings.
+ */
+export const sampleRate = (stake: bigint, collateral: bigint): number =>
+  Math.max(LEAST_SAMPLED, Number(stake) / (Number(stake) + 2 * Number(collateral)));
+
+export const isOnProbation = ({ checksPassed }: { readonly checksPassed: number }): boolean =>
+  checksPassed < PROBATION_CHECKS;
+
+export const isBrief = ({ taskSeconds = BRIEF_SECONDS }: Run): boolean => taskSeconds < BRIEF_SECONDS;
 
 const isCheckpoint = (outcome: Outcome, { work }: PublicRun): boolean =>
   isSuspended(outcome) && mayHaveSegments(work.job.spec);
@@ -45,6 +64,12 @@ export function deadlineMs({ input, timeoutSeconds }: Task, { taskSeconds, work 
   // A checkpoint goes both ways.
   const transfer = (work.program.length + 2 * input.length) / DEADLINE.bytesPerSecond;
   return 1000 * Math.min(DEADLINE.seconds + computing + transfer, DEADLINE.shareOfClaim * work.job.spec.commitTimeout);
+}
+
+/** Milliseconds that another node has for a check, with the wait for its core; 0 if too few are left. @param ageMs Of the batch. */
+export function checkerMs({ taskSeconds = 0, work }: PublicRun, ageMs: number): number {
+  const seconds = CHECKER.shareOfClaim * work.job.spec.commitTimeout - ageMs / 1000 - taskSeconds;
+  return seconds > CHECKER.leastTasks * taskSeconds ? 1000 * seconds : 0;
 }
 
 /**

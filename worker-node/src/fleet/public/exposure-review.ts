@@ -5,20 +5,22 @@ import type { Outcome, Task } from "../../runtime/execute.ts";
 import type { Service, Shared } from "../../services/service.ts";
 import { batchKey, type JobView } from "../../strategy/view.ts";
 import type { NodeAccounts } from "./accounts.ts";
-import type { ChainResults } from "./chain-results.ts";
+import type { ChainResults, WrongAttempt } from "./chain-results.ts";
 import { isAudit } from "./delegation.ts";
 import { type ExposedBatch, type Exposure, outcomeDigest, type UncheckedAnswer } from "./exposure.ts";
-import type { PublicComputer } from "./public-computer.ts";
+import type { PublicPolicy } from "./public-policy.ts";
 import { attemptOf, resultState } from "./result-state.ts";
 
 interface ExposureReviewParts extends Pick<Shared, "log" | "signal"> {
   readonly accounts: Pick<NodeAccounts, "standing">;
-  readonly computer: Pick<PublicComputer, "exclude" | "own">;
+  readonly policy: Pick<PublicPolicy, "coverLoss" | "exclude" | "own">;
   readonly exposure: Exposure;
   readonly market: Pick<Shared["market"], "job">;
   readonly operator: Address;
   readonly results: Pick<ChainResults, "isInHand" | "retract" | "withTasks">;
 }
+
+type Attempt = Pick<WrongAttempt, "slot" | "turn">;
 
 const RETRY_MS = 5_000;
 
@@ -36,7 +38,7 @@ export class ExposureReview extends Component<ExposureReviewParts> implements Se
     const exposed = exposure.find(jobId, batch);
     const job = market.job(jobId);
     if (exposed === undefined || job === undefined) return false;
-    return isAudit(job, batch) || this.#suspects(exposed).length > 0;
+    return (isAudit(job, batch) && !exposed.isAudit) || this.#suspects(exposed).length > 0;
   }
 
   round(): void {
@@ -48,7 +50,7 @@ export class ExposureReview extends Component<ExposureReviewParts> implements Se
     const { exposure, market, operator, results } = this.parts;
     const job = market.job(stored.job);
     const view = job?.batches.get(stored.batch);
-    const attempt = attemptOf(view, operator, stored.turn);
+    const attempt = attemptOf(view, operator, stored);
     const state = resultState(view, attempt);
     const exposed = { ...stored, isDisputed: stored.isDisputed || state === "disputed" || state === "lost" };
     if (exposed.isDisputed !== stored.isDisputed) exposure.put(exposed);
@@ -57,69 +59,85 @@ export class ExposureReview extends Component<ExposureReviewParts> implements Se
     if (state === "paid" || (answers.length === 0 && wrongTask === undefined)) exposure.close(exposed.job, batch);
     else if (job === undefined || attempt === undefined) {
       if (results.isInHand(exposed.job, batch)) return;
-      if (exposed.isDisputed) exposure.lose(exposed);
+      if (exposed.isDisputed) this.#lose(exposed);
       else exposure.close(exposed.job, batch);
     } else if (wrongTask !== undefined || this.#suspects(exposed).length > 0) {
-      void this.#investigate(job, exposed, attempt.turn, state === "lost");
+      void this.#investigate(job, exposed, attempt, state === "lost");
     }
   }
 
-  #suspects({ answers, isDisputed }: ExposedBatch): readonly UncheckedAnswer[] {
-    return isDisputed ? answers : answers.filter(({ node }) => this.parts.accounts.standing(node).isExcluded);
+  #lose(exposed: ExposedBatch): void {
+    this.parts.exposure.lose(exposed);
+    this.parts.policy.coverLoss();
   }
 
-  async #investigate(job: JobView, exposed: ExposedBatch, turn: number, isLost: boolean): Promise<void> {
+  #suspects({ answers, isDisputed }: ExposedBatch): readonly UncheckedAnswer[] {
+    if (isDisputed) return answers;
+    // Whoever agreed with a caught node may be its accomplice.
+    const ofCaught = answers.filter(({ node }) => this.parts.accounts.standing(node).isExcluded);
+    const tasks = new Set(ofCaught.map(({ task }) => task));
+    return answers.filter(({ task }) => tasks.has(task));
+  }
+
+  async #investigate(job: JobView, exposed: ExposedBatch, attempt: Attempt, isLost: boolean): Promise<void> {
     const { exposure, log, results, signal } = this.parts;
     const { batch } = exposed;
     const key = batchKey(job.id, batch);
     this.#notBefore.set(key, Number.POSITIVE_INFINITY);
     try {
       const { wrongTask: task } = exposed;
-      if (task !== undefined) await results.retract(job, { batch, turn, task });
-      await this.#recompute(job, exposed, turn);
-      if (isLost && exposure.find(job.id, batch)?.wrongTask !== undefined) exposure.lose(exposed);
+      if (task !== undefined) await results.retract(job, { ...attempt, batch, task });
+      await this.#recompute(job, exposed, attempt);
+      if (isLost && exposure.find(job.id, batch)?.wrongTask !== undefined) this.#lose(exposed);
     } catch (error) {
       if (signal.aborted) return;
       const facts = { job: job.id, batch: `${batch}`, error: describeError(error) };
       log.warn(facts, "answers of public nodes could not be verified yet");
       // Its inputs may be gone for good.
-      if (isLost && !results.isInHand(job.id, batch)) exposure.lose(exposed);
+      if (isLost && !results.isInHand(job.id, batch)) this.#lose(exposed);
     } finally {
       this.#notBefore.set(key, steadyNow() + RETRY_MS);
     }
   }
 
   /** Retracts the result at its first wrong answer: its window may be about to close. */
-  async #recompute(job: JobView, exposed: ExposedBatch, turn: number): Promise<void> {
+  async #recompute(job: JobView, exposed: ExposedBatch, attempt: Attempt): Promise<void> {
     const { exposure, results } = this.parts;
     const { batch } = exposed;
     const suspects = this.#suspects(exposed);
     if (suspects.length === 0) return;
-    const verified = new Set<UncheckedAnswer>();
-    const verify = async (answer: UncheckedAnswer, task: Task): Promise<void> => {
-      const isRight = await this.#verify(answer, task);
+    const verified = new Set<number>();
+    const verify = async (index: number, answers: readonly UncheckedAnswer[], task: Task): Promise<void> => {
+      const isRight = await this.#verify(answers, task);
       const latest = exposure.find(job.id, batch);
       if (!isRight && latest !== undefined && latest.wrongTask === undefined) {
-        exposure.put({ ...latest, wrongTask: answer.task });
-        await results.retract(job, { batch, turn, task: answer.task });
+        exposure.put({ ...latest, wrongTask: index });
+        await results.retract(job, { ...attempt, batch, task: index });
       }
-      verified.add(answer);
+      verified.add(index);
     };
     const first = Number(batchRange(job.spec, batch).firstTask);
     await results.withTasks(job, batch, async (tasks) => {
-      const ends = await Promise.allSettled(suspects.map((one) => verify(one, tasks[one.task - first] as Task)));
+      const byTask = [...Map.groupBy(suspects, ({ task }) => task)];
+      const ends = await Promise.allSettled(
+        byTask.map(([task, own]) => verify(task, own, tasks[task - first] as Task)),
+      );
       const latest = exposure.find(job.id, batch);
-      if (latest) exposure.put({ ...latest, answers: latest.answers.filter((answer) => !verified.has(answer)) });
+      if (latest) exposure.put({ ...latest, answers: latest.answers.filter(({ task }) => !verified.has(task)) });
       for (const end of ends) if (end.status === "rejected") throw end.reason;
     });
   }
 
-  async #verify({ digest, node }: UncheckedAnswer, task: Task): Promise<boolean> {
-    const { accounts, computer, signal } = this.parts;
-    const matches = (truth: Outcome): boolean => outcomeDigest(truth) === digest;
-    if (accounts.standing(node).isExcluded) return matches((await computer.own.compute(task, signal)).outcome);
-    const { isRight } = await computer.own.verify(task, matches, signal);
-    if (!isRight) computer.exclude(node, task);
-    return isRight;
+  /** @param answers The same outcome, from one node or from two. */
+  async #verify(answers: readonly UncheckedAnswer[], task: Task): Promise<boolean> {
+    const { accounts, policy, signal } = this.parts;
+    const matches = (truth: Outcome): boolean => outcomeDigest(truth) === answers[0]?.digest;
+    const areAllCaught = answers.every(({ node }) => accounts.standing(node).isExcluded);
+    const { outcome } = await (areAllCaught
+      ? policy.own.compute(task, signal)
+      : policy.own.decide(task, matches, signal));
+    if (matches(outcome)) return true;
+    for (const { node } of answers) policy.exclude(node, task, outcome);
+    return false;
   }
 }

@@ -8,7 +8,7 @@ import { Notes } from "../../store/notes.ts";
 import { type Fields, Table } from "../../store/table.ts";
 import { batchKey } from "../../strategy/view.ts";
 
-/** An answer that entered a result on a public node's word alone. */
+/** An answer that the coordinator has not recomputed. If another node agreed with it, its task has two. */
 export interface UncheckedAnswer {
   readonly node: Address;
   readonly task: number;
@@ -27,6 +27,8 @@ export interface ExposedBatch {
   /** When its tasks were handed out, in Unix milliseconds. */
   readonly since: number;
   readonly answers: readonly UncheckedAnswer[];
+  /** Whether it was computed as an audit, by drawn nodes. */
+  readonly isAudit?: boolean | undefined;
   /** Whether it was challenged or contradicted. */
   readonly isDisputed: boolean;
   /** A task whose answer has turned out wrong. */
@@ -37,7 +39,7 @@ const FIELDS: Fields<ExposedBatch> = {
   plain: ["job", "turn", "since", "wrongTask"],
   lists: ["answers"],
   bigints: ["batch", "stake"],
-  flags: ["isDisputed"],
+  flags: ["isAudit", "isDisputed"],
 };
 const BALANCE = "public-loss";
 
@@ -56,7 +58,7 @@ export class Exposure {
   /** Jobs with a refuted result. Their other results stay open for hours, and must leave room for other jobs. */
   readonly #onHold = new Set<Hex>();
   #atRisk = 0n;
-  /** Wei lost, less wei forfeited. */
+  /** Wei lost, less wei kept of forfeits. */
   #balance: bigint;
 
   constructor(database: DatabaseSync, maxLoss: bigint) {
@@ -138,7 +140,7 @@ export class Exposure {
     this.close(job, batch);
   }
 
-  /** A node has forfeited its earnings. */
+  /** The coordinator has kept some of what nodes forfeited. */
   recover(amount: bigint): void {
     if (amount > 0n) this.#book(-amount);
   }

@@ -4,6 +4,8 @@ import { rulesOf } from "../../idle/rules.ts";
 import type { SeatSays } from "../messages.ts";
 import { SeatTasks, type Surroundings } from "../seat-tasks.ts";
 import type { Order, Orders, Say } from "./client.ts";
+import { type AnswerLog, summaryOf, taskDigest } from "./evidence.ts";
+import { NodeState } from "./node-state.ts";
 import { WIRE_LIMITS } from "./protocol.ts";
 
 type TaskOrder = Extract<Order, { type: "task" }>;
@@ -17,21 +19,30 @@ const FAILED = "the task failed on this node";
 interface Parts extends Surroundings {
   readonly config: Pick<Config, "run" | "work">;
   readonly say: Say;
+  readonly answers: Pick<AnswerLog, "add">;
 }
 
 /** Runs a stranger's orders within the rules and limits of this machine's owner. */
 export class GuardedTasks implements Orders {
   readonly #parts: Parts;
   readonly #tasks: SeatTasks;
+  readonly #state: NodeState;
   readonly #programBytes = new Map<string, number>();
   readonly #held = { tasks: 0, inputBytes: 0 };
+  /** Of the tasks that it holds, by number. */
+  readonly #digests = new Map<number, string>();
   #lastTask = -1;
   #isPaused = true;
 
   constructor(parts: Parts) {
     const { run, work } = parts.config;
     this.#parts = parts;
-    this.#tasks = new SeatTasks({ ...parts, say: (said, payload) => this.#say(said, payload) });
+    this.#state = new NodeState(parts);
+    this.#tasks = new SeatTasks({
+      ...parts,
+      onState: (state, code) => this.#state.tell(state, code),
+      say: (said, payload) => this.#say(said, payload),
+    });
     const policy = { rules: rulesOf(run), cores: work.cores, memoryMiB: work.max_memory_mib };
     this.#tasks.hear({ type: "policy", policy }, new Uint8Array(0));
   }
@@ -44,7 +55,7 @@ export class GuardedTasks implements Orders {
   }
 
   stop(): Promise<void> {
-    return this.#tasks.stop();
+    return this.#tasks.stop().finally(() => this.#state.stop());
   }
 
   #countProgram(id: string, bytes: number): void {
@@ -68,16 +79,24 @@ export class GuardedTasks implements Orders {
     const isFull = held.tasks >= HELD.tasksPerCore * work.cores || held.inputBytes + input.length > HELD.inputBytes;
     if (this.#isPaused || isFull) return void say({ type: "back", task });
     held.tasks++;
+    this.#state.hasTasks = true;
     held.inputBytes += input.length;
     const seconds = Math.min(order.seconds, Math.max(work.max_task_seconds, work.max_segment_seconds));
+    this.#digests.set(task, taskDigest(input, order.limits.steps));
     void this.#tasks.take({ ...order, seconds }, input).then(() => {
+      this.#digests.delete(task);
       held.tasks--;
+      this.#state.hasTasks = held.tasks > 0;
       held.inputBytes -= input.length;
     });
   }
 
   #say(said: SeatSays, payload?: Uint8Array): void {
-    const { log, say } = this.#parts;
+    const { answers, log, say } = this.#parts;
+    if (said.type === "result") {
+      const outcome = { ...said, steps: BigInt(said.steps), output: payload ?? new Uint8Array(0) };
+      answers.add(this.#digests.get(said.task) ?? "", summaryOf(outcome));
+    }
     if (said.type === "state") {
       this.#isPaused = said.hold !== undefined;
       say({ type: "state", ...(this.#isPaused && { hold: PAUSED }) });

@@ -2,25 +2,36 @@ import type { JobSpec } from "@conun/sdk";
 import { Component } from "../../component.ts";
 import type { NodeAccounts } from "./accounts.ts";
 import type { AnswerChecker } from "./answer-checker.ts";
-import { Backoff } from "./backoff.ts";
+import { CheckLoad, type TaskLoad } from "./check-load.ts";
+import { checkRate, isOnProbation } from "./check-rules.ts";
+import { CheckerDraw } from "./checker-draw.ts";
 import { hasMemoryFor } from "./delegation.ts";
 import type { NodeRegistry, PublicNode } from "./node.ts";
+import { NodeSlots } from "./node-slots.ts";
+import type { OwnMachines } from "./own-machines.ts";
 
 interface NodePoolParts {
   readonly accounts: Pick<NodeAccounts, "standing">;
-  readonly checker: Pick<AnswerChecker, "unfinished">;
-  /** The machines that check answers. */
-  readonly own: { readonly cores: number };
+  readonly checker: Pick<AnswerChecker, "ownShare" | "unfinished">;
+  readonly own: Pick<OwnMachines, "unfinished">;
+  /** Of the coordinator's own machines. */
+  readonly members: { readonly cores: number };
   readonly onChange: () => void;
 }
 
+/** What a wrong answer to a task can cost. */
+export interface Risk {
+  /** Wei. */
+  readonly stake: bigint;
+  /** Whether `max_loss` allows answers that the coordinator has not recomputed. */
+  readonly hasRoom: boolean;
+}
+
 /** What a job's tasks need of a node. */
-export interface Demand {
+export interface Demand extends Risk {
   readonly spec: JobSpec;
   /** Whether the way to a node may take longer than a task. */
   readonly isBrief: boolean;
-  /** The chance that a node's answer is checked. */
-  checkRate(node: PublicNode): number;
 }
 
 /** One core of a node, for one task. */
@@ -29,172 +40,175 @@ export interface Lease {
   release(): void;
 }
 
-interface Candidate {
+interface Offer extends TaskLoad {
   readonly node: PublicNode;
+  /** The chance that its answer is checked. */
   readonly rate: number;
 }
 
-/** The most tasks that one node has at a time. */
-const MAX_CORES = 64;
-/** Nodes with a higher check rate are newcomers. Together they get half of the cores that check. */
+/** Nodes with a higher check rate are newcomers. */
 const NEWCOMER_RATE = 0.5;
-/** Unfinished checks beyond which no node gets a task. */
+/** Unfinished checks on an own core beyond which no node gets a task. */
 const MAX_CHECKS_PER_CORE = 3;
 /** The share of own cores in use from which checks are scarce. One turn in so many then still goes in order. */
 const SCARCE_LOAD = 0.75;
 const IN_ORDER_EVERY = 4;
 const MANY_TASKS_PER_CORE = 2;
-/** Passed checks from which a node's failures are its own. */
-const KNOWN_CHECKS = 10;
+/** Drawn tasks that may wait for each core of a node. */
+const WAITING_PER_CORE = 1;
+const NO_LOAD: TaskLoad = { cores: 0, isNewcomer: false };
 
-/** The cores that the checks of running tasks will keep busy. */
-class CheckLoad {
-  all = 0;
-  #newcomers = 0;
-
-  allows(rate: number, cores: number): boolean {
-    return this.all < cores && (rate <= NEWCOMER_RATE || this.#newcomers < cores / 2);
-  }
-
-  add(rate: number, sign: 1 | -1 = 1): void {
-    // Multiples of a power of two add up without rounding errors.
-    const load = (sign * Math.ceil(rate * 1024)) / 1024;
-    this.all += load;
-    if (rate > NEWCOMER_RATE) this.#newcomers += load;
-  }
-}
-
-/** The connected public nodes. They get tasks in turn, and no more than the coordinator can check. */
+/** Chooses public nodes for tasks. They get tasks in turn, and no more than the coordinator can have checked. */
 export class NodePool extends Component<NodePoolParts> implements NodeRegistry {
-  /** The tasks that each has. The node that has waited longest comes first. */
-  readonly #nodes = new Map<PublicNode, number>();
+  readonly slots: NodeSlots = new NodeSlots(this.parts);
   readonly #load = new CheckLoad();
-  readonly #backoff = new Backoff();
   readonly #turns = { newcomers: 0, established: 0 };
-  #running = 0;
+  /** By stake, until {@link refresh}. */
+  readonly #ownShares = new Map<bigint, number>();
 
-  /** Connected nodes. */
-  get size(): number {
-    return this.#nodes.size;
-  }
-
-  /** Their cores that may take tasks: what a node claims counts only as far as its record allows. */
+  /** The cores of nodes that may take tasks. */
   get cores(): number {
-    return [...this.#nodes.keys()].reduce((sum, node) => sum + this.#coresOf(node), 0);
-  }
-
-  get running(): number {
-    return this.#running;
-  }
-
-  /** Own cores that checks leave for a job's tasks. */
-  spareCores({ isBrief, spec }: Demand): number {
-    return this.#spare(this.#load, isBrief || !this.serves(spec) ? 0 : this.#running);
+    return [...this.slots.all].reduce((sum, node) => sum + this.slots.limit(node), 0);
   }
 
   changed(node: PublicNode): void {
-    if (!this.#nodes.has(node)) this.#nodes.set(node, 0);
+    this.slots.changed(node);
     this.parts.onChange();
   }
 
   left(node: PublicNode): void {
-    this.#nodes.delete(node);
+    this.slots.left(node);
     this.parts.onChange();
+  }
+
+  /** Takes in that collateral has changed. */
+  refresh(): void {
+    this.#ownShares.clear();
+  }
+
+  /** Own cores that checks leave for a job's tasks. */
+  spareCores({ isBrief, spec }: Demand): number {
+    return this.#spare(this.#load, isBrief || !this.serves(spec) ? 0 : this.slots.running);
   }
 
   /** Whether a node could take a task of a job, now or after its current ones. */
   serves(spec: JobSpec): boolean {
-    for (const node of this.#nodes.keys()) if (hasMemoryFor(node, spec) && this.#coresOf(node) > 0) return true;
+    for (const node of this.slots.all) if (hasMemoryFor(node, spec) && this.slots.limit(node) > 0) return true;
     return false;
   }
 
   /** Tasks that nodes and spare own cores can run at a time. */
-  capacity(checkRate: Demand["checkRate"]): number {
-    const { cores } = this.parts.own;
+  capacity(risk: Risk): number {
+    const { cores } = this.parts.members;
     const load = new CheckLoad();
     let tasks = 0;
-    for (const node of this.#nodes.keys()) {
-      const rate = checkRate(node);
-      for (let free = this.#coresOf(node); free > 0 && load.allows(rate, cores); free--) {
-        load.add(rate);
+    for (const offer of [...this.slots.all]
+      .map((node) => this.#offerOf(node, risk))
+      .sort((a, b) => a.cores - b.cores)) {
+      for (let free = this.slots.limit(offer.node); free > 0 && load.allows(offer, cores); free--) {
+        load.add(offer);
         tasks++;
       }
     }
     return tasks + Math.max(0, Math.ceil(this.#spare(load, tasks) - load.all));
   }
 
+  /** A free core of the node whose turn it is. */
   lease(demand: Demand): Lease | undefined {
-    const chosen = this.#choose(demand);
-    if (chosen === undefined) return undefined;
-    const { node, rate } = chosen;
-    this.#nodes.set(node, (this.#nodes.get(node) ?? 0) + 1);
-    this.#load.add(rate);
-    this.#running++;
-    return { node, release: () => this.#release(node, rate) };
+    const offer = this.#choose(demand);
+    if (offer === undefined) return undefined;
+    this.slots.take(offer.node);
+    return this.#leaseOf(offer.node, offer);
   }
 
-  /** A node has failed a task, so it gets none for a while. @param wastedMs How long the task waited for it in vain. */
-  failed(node: PublicNode, wastedMs?: number): void {
-    this.#backoff.failed(this.#backoffKey(node), wastedMs);
+  /** @param author The node whose answer is to be checked. No node at its IP address takes part. */
+  drawFor({ spec, stake }: Demand, author?: PublicNode): CheckerDraw<PublicNode> {
+    const { slots } = this;
+    const isTied = ({ address, client }: PublicNode): boolean =>
+      address === author?.address || client === author?.client;
+    const isAvailable = (node: PublicNode): boolean =>
+      hasMemoryFor(node, spec) && !isTied(node) && slots.waiting(node) < WAITING_PER_CORE * slots.limit(node);
+    return this.#drawAmong(stake, isAvailable);
   }
 
-  succeeded(node: PublicNode): void {
-    this.#backoff.succeeded(this.#backoffKey(node));
+  /** The next free core of a node that was drawn. @param risk Given if its answer is checked like any other. */
+  async leaseDrawn(node: PublicNode, signal: AbortSignal, risk?: Risk): Promise<Lease> {
+    await this.slots.takeNext(node, signal);
+    return this.#leaseOf(node, risk === undefined ? NO_LOAD : this.#offerOf(node, risk));
+  }
+
+  #drawAmong(stake: bigint, isAvailable: (node: PublicNode) => boolean): CheckerDraw<PublicNode> {
+    const candidates = [...this.slots.all]
+      .filter(({ cores }) => cores > 0)
+      .map((node) => {
+        const { collateral } = this.parts.accounts.standing(node.address);
+        return { node, collateral, isAvailable: isAvailable(node) };
+      });
+    return new CheckerDraw(candidates, stake);
+  }
+
+  #leaseOf(node: PublicNode, load: TaskLoad): Lease {
+    this.#load.add(load);
+    const release = (): void => {
+      this.#load.add(load, -1);
+      this.slots.release(node);
+    };
+    return { node, release };
+  }
+
+  #offerOf(node: PublicNode, { hasRoom, stake }: Risk): Offer {
+    const standing = this.parts.accounts.standing(node.address);
+    const rate = hasRoom ? checkRate(stake, standing) : 1;
+    const ownShare = hasRoom && !isOnProbation(standing) ? this.#ownShare(stake) : 1;
+    return { node, rate, cores: rate * ownShare, isNewcomer: rate > NEWCOMER_RATE };
+  }
+
+  /** Own runs for each check: as the nodes' collateral suggests, or as recent checks have needed. */
+  #ownShare(stake: bigint): number {
+    const expected = this.#ownShares.get(stake) ?? this.#drawAmong(stake, () => true).ownShare;
+    this.#ownShares.set(stake, expected);
+    return Math.max(expected, this.parts.checker.ownShare);
   }
 
   /**
    * Fills one node before the next, so that one check vouches for more answers. Where checks are scarce, most turns go to the
    * node that needs the fewest: spread evenly over a crowd, the work would build collateral for nobody.
    */
-  #choose(demand: Demand): Candidate | undefined {
-    const candidates = this.#candidates(demand);
-    const { value: first } = candidates.next();
+  #choose(demand: Demand): Offer | undefined {
+    const offers = this.#offers(demand);
+    const { value: first } = offers.next();
     if (first === undefined) return undefined;
-    const isNewcomer = first.rate > NEWCOMER_RATE;
-    if (!isNewcomer && this.#load.all < SCARCE_LOAD * this.parts.own.cores) return first;
+    const { isNewcomer } = first;
+    if (!isNewcomer && this.#load.all < SCARCE_LOAD * this.parts.members.cores) return first;
     if (this.#turns[isNewcomer ? "newcomers" : "established"]++ % IN_ORDER_EVERY === 0) return first;
     let best = first;
-    for (const other of candidates)
-      if (other.rate < best.rate && other.rate > NEWCOMER_RATE === isNewcomer) best = other;
+    for (const other of offers) if (other.rate < best.rate && other.isNewcomer === isNewcomer) best = other;
     return best;
   }
 
-  *#candidates(demand: Demand): Generator<Candidate, undefined> {
-    const { cores } = this.parts.own;
-    if (!this.#load.allows(0, cores)) return;
-    for (const [node, taken] of this.#nodes) {
-      if (taken >= node.cores || !hasMemoryFor(node, demand.spec)) continue;
-      const rate = demand.checkRate(node);
-      if (this.#load.allows(rate, cores) && taken < this.#coresOf(node) && !this.#awaitsChecks(node, rate)) {
-        yield { node, rate };
+  *#offers(demand: Demand): Generator<Offer, undefined> {
+    const { members, own } = this.parts;
+    const { slots } = this;
+    const { cores } = members;
+    // Made-up answers take no time, so nodes could otherwise queue checks without limit.
+    if (!this.#load.allows(NO_LOAD, cores) || own.unfinished > cores * MAX_CHECKS_PER_CORE) return;
+    const allowsNewcomers = this.#load.allows({ isNewcomer: true }, cores) && own.unfinished <= cores;
+    for (const node of slots.unfilled) {
+      if (!hasMemoryFor(node, demand.spec)) continue;
+      const offer = this.#offerOf(node, demand);
+      if (
+        (allowsNewcomers || !offer.isNewcomer) &&
+        slots.taken(node) < slots.limit(node) &&
+        !this.#awaitsChecks(node)
+      ) {
+        yield offer;
       }
     }
   }
 
-  #release(node: PublicNode, rate: number): void {
-    const taken = this.#nodes.get(node);
-    this.#nodes.delete(node);
-    if (taken !== undefined) this.#nodes.set(node, taken - 1);
-    this.#load.add(rate, -1);
-    this.#running--;
-  }
-
-  /** Made-up answers take no time, so nodes could otherwise queue checks without limit. */
-  #awaitsChecks({ address, cores }: PublicNode, rate: number): boolean {
-    const { accounts, checker, own } = this.parts;
-    if (checker.unfinished() > own.cores * (rate > NEWCOMER_RATE ? 1 : MAX_CHECKS_PER_CORE)) return true;
-    return checker.unfinished(address) > Math.min(cores, accounts.standing(address).checksPassed);
-  }
-
-  #coresOf(node: PublicNode): number {
-    const { checksPassed, isExcluded } = this.parts.accounts.standing(node.address);
-    if (isExcluded || this.#backoff.isPaused(this.#backoffKey(node))) return 0;
-    return Math.min(node.cores, MAX_CORES, 1 + checksPassed);
-  }
-
-  /** A node without a record can change its key, so the pause applies to all such nodes at its IP address. */
-  #backoffKey({ address, client }: PublicNode): string {
-    return this.parts.accounts.standing(address).checksPassed >= KNOWN_CHECKS ? address : client;
+  #awaitsChecks({ address, cores }: PublicNode): boolean {
+    const { accounts, checker } = this.parts;
+    return checker.unfinished(address) > Math.min(2 * cores, accounts.standing(address).checksPassed);
   }
 
   /**
@@ -202,7 +216,7 @@ export class NodePool extends Component<NodePoolParts> implements NodeRegistry {
    * all stay free: a task soon finds a node, and each delayed check holds up several results.
    */
   #spare({ all }: CheckLoad, nodeTasks: number): number {
-    const { cores } = this.parts.own;
+    const { cores } = this.parts.members;
     return nodeTasks > MANY_TASKS_PER_CORE * cores ? 0 : cores - Math.min(all, cores / 2);
   }
 }

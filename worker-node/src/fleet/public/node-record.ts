@@ -6,7 +6,17 @@ import { fetchWithPin, plainText } from "@conun/sdk/internal";
 import * as z from "zod/mini";
 import { replace } from "../../services/status/status-file.ts";
 import { attempt } from "../seat-note.ts";
-import { PATHS, type Statement, statementSchema, type Terms, termsSchema, WIRE_LIMITS } from "./protocol.ts";
+import {
+  type Evidence,
+  PATHS,
+  type ResultSummary,
+  resultSummarySchema,
+  type Statement,
+  statementSchema,
+  type Terms,
+  termsSchema,
+  WIRE_LIMITS,
+} from "./protocol.ts";
 
 const FILE = "public-node.json";
 const TIMEOUT_MS = 30_000;
@@ -18,6 +28,8 @@ const recordSchema = z.object({
   statement: statementSchema,
   /** When the statement arrived, in Unix milliseconds. */
   at: z.number(),
+  /** What this machine remembers to have answered to the task for which it was excluded. */
+  answered: z.optional(resultSummarySchema),
   /** Whether it joined with `--always`. */
   always: z.optional(z.boolean()),
 });
@@ -29,6 +41,10 @@ export const readNodeRecords = (stateDir: string): NodeRecord[] =>
 
 /** Undefined unless this machine has been a public node. */
 export const readNodeRecord = (stateDir: string): NodeRecord | undefined => readNodeRecords(stateDir)[0];
+
+/** What an earlier run of this node has noted as its answer to the task of an exclusion. */
+export const savedAnswer = (stateDir: string, { digest }: Evidence): ResultSummary | undefined =>
+  readNodeRecords(stateDir).find(({ statement }) => statement.evidence?.digest === digest)?.answered;
 
 export function saveNodeRecord(stateDir: string, record: NodeRecord): void {
   const others = readNodeRecords(stateDir).filter(({ terms }) => terms.url !== record.terms.url);

@@ -18,7 +18,7 @@ import { coordinatorUrl, PROTOCOL, type Statement, type Terms } from "./protocol
 type Settings = NonNullable<Config["public"]>;
 type Network = Pick<WorkerOptions, "members" | "money" | "rpc" | "storage">;
 
-interface Given extends Pick<PublicFleet, "accounts" | "registry"> {
+interface Given extends Pick<PublicFleet, "accounts" | "policy" | "registry"> {
   readonly client: Client;
   readonly log: Logger;
   readonly network: Network;
@@ -41,7 +41,7 @@ export function publicUrlOf({ host, proxies = [], url = "" }: Settings): string 
 
 /** A coordinator's port, not yet started. @throws WorkerError `CONFIG_INVALID`, also on a closed network. */
 export async function openPublicPort(given: Given, signal: AbortSignal): Promise<PublicPort> {
-  const { accounts, client, log, network, registry, settings } = given;
+  const { accounts, client, log, network, policy, registry, settings } = given;
   const url = publicUrlOf(settings);
   if ((await throughOutage(() => getDirectory(client, { signal }), signal, withoutLimit(log)))?.closed) {
     throw workerError("CONFIG_INVALID", "A closed network cannot have a public fleet: strangers would see its jobs.", {
@@ -59,6 +59,7 @@ export async function openPublicPort(given: Given, signal: AbortSignal): Promise
     minPayout: `${accounts.minPayout}`,
     payoutSeconds: DAY_MS / 1000,
     network: { chainId, url: validator?.url },
+    outlook: policy.outlook.figures,
   });
   const name = new URL(url).hostname;
   const shown = { id: name, name, chainId, deployment, ...network.money, ...publicServices(network, url) };
@@ -84,7 +85,7 @@ export function publicServices({ members, rpc, storage = [] }: Network, url: str
 }
 
 function statementOf(accounts: NodeAccounts, node: Address): Statement {
-  const { due, earned, excluded, heldBack, isPayoutBlocked, paid, pending, tasks } = accounts.statement(node);
+  const { due, earned, evidence, excluded, heldBack, isPayoutBlocked, paid, pending, tasks } = accounts.statement(node);
   return {
     tasks,
     pending: `${pending}`,
@@ -94,5 +95,6 @@ function statementOf(accounts: NodeAccounts, node: Address): Statement {
     paid: `${paid}`,
     isPayoutBlocked,
     excluded,
+    evidence,
   };
 }

@@ -1,50 +1,37 @@
+import { Component } from "../../component.ts";
 import { workerError } from "../../errors.ts";
-import type { Computed, Computes, Run } from "../../runtime/computer.ts";
-import { ComputerAround } from "../../runtime/computer-around.ts";
+import type { Computes } from "../../runtime/computer.ts";
 import { isSame, type Outcome, type Task, taskText } from "../../runtime/execute.ts";
 import type { Timed } from "../dispatcher.ts";
 
-/** The machines that a public coordinator trusts: its own, and those of its private fleet. */
-export class OwnMachines extends ComputerAround<{ readonly computer: Computes }> {
-  /** Called when a task has ended. */
-  onFree: (() => void) | undefined;
-  #inHand = 0;
+/** Recomputes tasks on the machines that a public coordinator trusts: its own, and those of its private fleet. */
+export class OwnMachines extends Component<{ readonly computer: Pick<Computes, "run"> }> {
+  #unfinished = 0;
 
-  /** Tasks that run or wait here, apart from those that only use idle cores. */
-  get inHand(): number {
-    return this.#inHand;
-  }
-
-  async run(run: Run): Promise<Computed> {
-    const count = run.idle ? 0 : run.tasks.length;
-    this.#inHand += count;
-    try {
-      return await this.parts.computer.run(run);
-    } finally {
-      this.#inHand -= count;
-      this.onFree?.();
-    }
+  /** Tasks that run or wait here. */
+  get unfinished(): number {
+    return this.#unfinished;
   }
 
   async compute(task: Task, signal: AbortSignal): Promise<Timed> {
-    const { outcomes, coreSeconds } = await this.run({ tasks: [task], signal });
-    return { outcome: outcomes[0] as Outcome, seconds: coreSeconds };
+    this.#unfinished++;
+    try {
+      const { outcomes, coreSeconds } = await this.parts.computer.run({ tasks: [task], signal });
+      return { outcome: outcomes[0] as Outcome, seconds: coreSeconds };
+    } finally {
+      this.#unfinished--;
+    }
   }
 
   /**
-   * Recomputes a node's task. A mismatch costs the node its earnings, so it takes two runs that agree.
+   * The right outcome of a task. A node loses its earnings on this evidence, so two machines or two runs must agree on it.
    *
-   * @throws WorkerError `HOST_FAILURE` if they differ.
+   * @param wasAnswered Whether a node has given this outcome.
+   * @throws WorkerError `HOST_FAILURE` if two runs differ.
    */
-  async verify(
-    task: Task,
-    matches: (truth: Outcome) => boolean,
-    signal: AbortSignal,
-  ): Promise<Timed & { readonly isRight: boolean }> {
+  async decide(task: Task, wasAnswered: (truth: Outcome) => boolean, signal: AbortSignal): Promise<Timed> {
     const first = await this.compute(task, signal);
-    if (matches(first.outcome)) return { ...first, isRight: true };
-    const second = await this.compute(task, signal);
-    if (isSame(first.outcome, second.outcome)) return { ...first, isRight: false };
+    if (wasAnswered(first.outcome) || isSame(first.outcome, (await this.compute(task, signal)).outcome)) return first;
     throw workerError("HOST_FAILURE", `Two runs of ${taskText(task)} on the coordinator's own machines differ.`);
   }
 }

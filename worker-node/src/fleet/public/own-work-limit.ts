@@ -4,10 +4,10 @@ import type { Shared } from "../../services/service.ts";
 import type { PreparedJob, Preparer } from "../../services/work/preparer.ts";
 import { turnaroundSeconds } from "./check-rules.ts";
 import { isDelegableJob } from "./delegation.ts";
-import type { PublicComputer } from "./public-computer.ts";
+import type { PublicPolicy } from "./public-policy.ts";
 
 interface OwnWorkLimitParts extends Pick<Shared, "drafts"> {
-  readonly computer: Pick<PublicComputer, "cores" | "own" | "serves">;
+  readonly policy: Pick<PublicPolicy, "cores" | "ownCores" | "serves">;
   readonly preparer: Pick<Preparer, "known">;
 }
 
@@ -15,9 +15,9 @@ interface OwnWorkLimitParts extends Pick<Shared, "drafts"> {
 export class OwnWorkLimit extends Component<OwnWorkLimitParts> {
   /** How many more batches of a job may be taken. */
   batches(prepared: PreparedJob): number {
-    const { computer, drafts, preparer } = this.parts;
-    const { cores } = computer.own;
-    if (computer.cores <= cores || !this.#isOwn(prepared)) return Number.POSITIVE_INFINITY;
+    const { drafts, policy, preparer } = this.parts;
+    const cores = policy.ownCores;
+    if (policy.cores <= cores || !this.#isOwn(prepared)) return Number.POSITIVE_INFINITY;
     const inHand = drafts.unfinished(({ job }) => this.#isOwn(preparer.known(job)));
     return Math.max(0, Math.ceil((cores - inHand) / batchRange(prepared.job.spec, 0n).count));
   }
@@ -30,6 +30,6 @@ export class OwnWorkLimit extends Component<OwnWorkLimitParts> {
   #isOwn(prepared: PreparedJob | undefined): boolean {
     if (prepared === undefined) return false;
     const { spec } = prepared.job;
-    return !isDelegableJob(spec, prepared.material) || !this.parts.computer.serves(spec);
+    return !isDelegableJob(spec, prepared.material) || !this.parts.policy.serves(spec);
   }
 }

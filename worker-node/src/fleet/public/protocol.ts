@@ -46,6 +46,32 @@ const bytes32 = z.string().check(z.regex(/^0x[0-9a-f]{64}$/));
 const text = z.string().check(z.overwrite((given) => plainText(given, 200)));
 const url = z.string().check(z.refine((given) => memberUrl(given) === given));
 
+const sha256 = z.string().check(z.regex(/^[0-9a-f]{64}$/));
+
+/** `hourlyPay`: wei for each thread that a node offered, after the coordinator's share. */
+const useSchema = z.object({ busyPercent: percent, hourlyPay: wei });
+/** About the last hour. A figure is missing if no such node was connected. */
+const outlookSchema = z.object({
+  /** The median wait of new nodes for their first task. */
+  waitSeconds: z.optional(count),
+  /** Nodes in the first day of their earnings, and the others. */
+  firstDay: z.optional(useSchema),
+  later: z.optional(useSchema),
+});
+export type FleetOutlook = z.output<typeof outlookSchema>;
+
+export const resultSummarySchema = z.object({
+  kind: z.enum(["halted", "trapped"]),
+  code: count,
+  steps: digits,
+  outputSha256: sha256,
+});
+export type ResultSummary = z.output<typeof resultSummarySchema>;
+
+/** The task that a node answered wrongly, and its right result. `digest` is that of evidence.ts. */
+const evidenceSchema = z.object({ job: bytes32, task: count, digest: sha256, right: resultSummarySchema });
+export type Evidence = z.output<typeof evidenceSchema>;
+
 export const termsSchema = z.object({
   protocol: count,
   url,
@@ -58,6 +84,7 @@ export const termsSchema = z.object({
   payoutSeconds: count,
   /** Where it pays. `url` is a validator's; a public chain has none. */
   network: z.object({ chainId: count, url: z.optional(url) }),
+  outlook: z.optional(outlookSchema),
 });
 export type Terms = z.output<typeof termsSchema>;
 
@@ -73,6 +100,7 @@ export const statementSchema = z.object({
   isPayoutBlocked: z.optional(z.boolean()),
   /** Why it gets no more tasks. */
   excluded: z.optional(text),
+  evidence: z.optional(evidenceSchema),
 });
 export type Statement = z.output<typeof statementSchema>;
 

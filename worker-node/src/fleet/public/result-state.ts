@@ -1,14 +1,18 @@
 import { type Address, type AssignmentState, currentAssignments, sameAddress } from "@conun/sdk";
 import type { BatchView } from "../../strategy/view.ts";
+import type { ExposedBatch } from "./exposure.ts";
 
 /** `lost`: it has ended without pay. */
 export type ResultState = "uncommitted" | "open" | "disputed" | "paid" | "lost";
 
-/** An operator's first commitment to a batch from an attempt on. */
-export function attemptOf(batch: BatchView | undefined, operator: Address, turn: number): AssignmentState | undefined {
-  return batch?.assignments.find(
-    (one) => one.slot === 0 && one.turn >= turn && one.commitment !== undefined && sameAddress(one.operator, operator),
-  );
+/** An operator's first commitment to a batch from an attempt on: as its first worker, or as an auditor. */
+export function attemptOf(
+  batch: BatchView | undefined,
+  operator: Address,
+  { isAudit = false, turn }: Pick<ExposedBatch, "isAudit" | "turn">,
+): AssignmentState | undefined {
+  const isOwn = (one: AssignmentState): boolean => one.commitment !== undefined && sameAddress(one.operator, operator);
+  return batch?.assignments.find((one) => one.slot > 0 === isAudit && one.turn >= turn && isOwn(one));
 }
 
 export function resultState(batch: BatchView | undefined, own: AssignmentState | undefined): ResultState {

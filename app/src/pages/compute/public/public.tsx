@@ -40,9 +40,12 @@ function stateOf({ offline, pause, isBusy }: BrowserNode): { readonly state: str
   return isBusy.value ? { state: "computing", now: t.computing } : { state: "waiting", now: computeWords.waiting };
 }
 
-function termsText({ sharePercent, holdBackPercent, holdBackDays, minPayout, payoutSeconds }: Terms): string {
+function termsText({ sharePercent, holdBackPercent, holdBackDays, minPayout, outlook, payoutSeconds }: Terms): string {
+  const use = outlook?.firstDay;
+  const earns =
+    use === undefined ? "" : `${t.outlook(shortCon(BigInt(use.hourlyPay), language.value), use.busyPercent)} `;
   const payout = t.payout(shortCon(BigInt(minPayout), language.value), duration(payoutSeconds, language.value));
-  return `${t.terms(sharePercent, holdBackPercent, holdBackDays)} ${payout}`;
+  return `${earns}${t.terms(sharePercent, holdBackPercent, holdBackDays)} ${payout}`;
 }
 
 function AtWork({ url }: { readonly url: string }): JSX.Element {

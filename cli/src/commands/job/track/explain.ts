@@ -1,3 +1,4 @@
+import { hash } from "node:crypto";
 import { roughCon } from "@conun/cli-kit";
 import { OPEN_OUTPUT_LIMIT } from "@conun/sdk/internal/node";
 import { describeReason, readNames } from "@conun/sdk/internal/status";
@@ -75,6 +76,7 @@ export async function explainCommand(
         ...finished.rows,
         ["paid", `${roughCon(paid)} for the batch`],
         ["local run", replayed && `${ending ?? outcome(replayed)}, ${replayed.steps} steps`],
+        ["output SHA-256", replayed && hash("sha256", replayed.output)],
         ["note", isCut ? "only a local run is limited to 10 MiB of output; workers store a larger one" : undefined],
       ]),
       ...(replayed === undefined ? [] : ["", quoted(replayed.log) || "it wrote nothing to standard error"]),

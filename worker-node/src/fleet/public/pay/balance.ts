@@ -5,6 +5,9 @@ import { shareOf } from "@conun/sdk/protocol";
 
 export const HOLD_BACK = { percent: 50, days: 14 } as const;
 
+/** Forfeits are owed to this address, for which nobody has a key. Paying it burns them. */
+export const BURN_ADDRESS: Address = "0x000000000000000000000000000000000000dEaD";
+
 /** What is held back of one day's earnings. */
 interface Held {
   readonly until: number;
@@ -25,6 +28,8 @@ export interface NodeAccount {
   readonly paidAt?: number | undefined;
   readonly excludedAt?: number | undefined;
   readonly excludedFor?: string | undefined;
+  /** For that exclusion, as JSON. */
+  readonly evidence?: string | undefined;
 }
 
 export const totalOf = (items: readonly { readonly amount: bigint }[]): bigint =>
@@ -43,9 +48,10 @@ interface Earning {
   readonly recordedAt: number;
 }
 
+/** Forfeits are held back in full, so that they cover the losses that their nodes' open results may still cause. */
 export function credited(account: NodeAccount, { amount, tasks, recordedAt }: Earning, now: number): NodeAccount {
   const until = nextMidnight(recordedAt + HOLD_BACK.days * DAY_MS);
-  const kept = (amount * BigInt(HOLD_BACK.percent)) / 100n;
+  const kept = account.node === BURN_ADDRESS ? amount : (amount * BigInt(HOLD_BACK.percent)) / 100n;
   const thatDay = { until, amount: kept + totalOf(account.held.filter((day) => day.until === until)) };
   return {
     ...account,
@@ -55,6 +61,17 @@ export function credited(account: NodeAccount, { amount, tasks, recordedAt }: Ea
     seenAt: now,
     earnsSince: account.earnsSince ?? now,
   };
+}
+
+/** Takes up to an amount from what is held back, the oldest first. */
+export function debited(account: NodeAccount, amount: bigint): NodeAccount {
+  let rest = amount;
+  const held = account.held.map((day) => {
+    const taken = min(rest, day.amount);
+    rest -= taken;
+    return { ...day, amount: day.amount - taken };
+  });
+  return { ...account, held: held.filter((day) => day.amount > 0n) };
 }
 
 /** Makes due what was held back until a time. */

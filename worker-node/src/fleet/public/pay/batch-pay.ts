@@ -1,6 +1,7 @@
-import type { JobSpec } from "@conun/sdk";
+import type { Address, JobSpec } from "@conun/sdk";
 import { max, min, sum } from "@conun/sdk/internal";
 import { taskPay } from "../../../strategy/price.ts";
+import { stepsOf } from "../../trust-policy.ts";
 import type { NodeShare } from "./store.ts";
 
 /** A result that the market has paid. */
@@ -14,6 +15,30 @@ export interface PaidResult {
   readonly gas: bigint;
 }
 
+/** A task's outcome, and the one or two nodes that gave it. */
+interface Answered {
+  readonly outcome: { readonly steps: bigint };
+  readonly nodes: readonly Address[];
+}
+
+/** One share for each node. @param pay Wei that a task of so many steps is expected to bring. */
+export function sharesOf(tasks: readonly Answered[], pay: (steps: bigint) => bigint): NodeShare[] {
+  const byNode = Map.groupBy(
+    tasks.flatMap((task) => task.nodes.map((node) => ({ ...task, node }))),
+    ({ node }) => node,
+  );
+  return [...byNode].map(([node, own]) => {
+    const shared = own.filter(({ nodes }) => nodes.length > 1);
+    return {
+      node,
+      tasks: own.length,
+      steps: stepsOf(own),
+      pay: sum(own.map(({ nodes, outcome }) => pay(outcome.steps) / BigInt(nodes.length))),
+      ...(shared.length > 0 && { shared: { tasks: shared.length, steps: stepsOf(shared) } }),
+    };
+  });
+}
+
 /** Divides a result's pay by tasks and steps. Task fees reimburse gas, so that much of them stays with whoever paid it. */
 export function dividePay(result: PaidResult, shares: readonly NodeShare[]): (share: NodeShare) => bigint {
   const { spec, stepPrice, providerFee, gas } = result;
@@ -22,8 +47,9 @@ export function dividePay(result: PaidResult, shares: readonly NodeShare[]): (sh
     const reimbursed = min(fees, (gas * BigInt(tasks)) / BigInt(result.tasks));
     return taskPay({ ...spec, taskFee: fees - reimbursed }, stepPrice, steps, providerFee);
   };
+  const claimOf = (share: NodeShare): bigint => payFor(share) - (share.shared ? payFor(share.shared) / 2n : 0n);
   // Whatever the shares say, and however they are rounded, they get no more than the market has paid.
   const paid = payFor(result);
-  const claimed = max(paid, sum(shares.map(payFor)));
-  return (share) => (claimed === 0n ? 0n : (payFor(share) * paid) / claimed);
+  const claimed = max(paid, sum(shares.map(claimOf)));
+  return (share) => (claimed === 0n ? 0n : (claimOf(share) * paid) / claimed);
 }

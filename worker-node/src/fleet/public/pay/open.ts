@@ -9,10 +9,10 @@ export function openNodePay(shared: Shared, fleet: PublicFleet): NodePay {
   return new NodePay({ ...shared, accounts: fleet.accounts, live });
 }
 
-function liveFigures({ computer, exposure }: PublicFleet): LiveFigures {
+function liveFigures({ exposure, policy }: PublicFleet): LiveFigures {
   return {
-    connected: computer.nodes.size,
-    threads: computer.nodes.cores,
+    connected: policy.nodes.slots.size,
+    threads: policy.nodes.cores,
     atRisk: String(exposure.atRisk),
     loss: String(exposure.loss),
     maxLoss: String(exposure.maxLoss),

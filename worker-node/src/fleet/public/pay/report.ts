@@ -3,7 +3,7 @@ import { type Columns, pairs, type Row, roughCon, table } from "@conun/cli-kit";
 import type { Address } from "@conun/sdk";
 import { sum } from "@conun/sdk/internal";
 import type { OutSeat } from "../../out.ts";
-import { type NodeAccount, owedTo, totalOf } from "./balance.ts";
+import { BURN_ADDRESS, type NodeAccount, owedTo, totalOf } from "./balance.ts";
 import type { PayoutProblem } from "./funds.ts";
 import type { AccountStore } from "./store.ts";
 
@@ -26,19 +26,27 @@ export interface PublicStatus {
   readonly pending: string;
   readonly heldBack: string;
   readonly due: string;
+  /** Forfeits of excluded nodes that are still to be burned. A status of an earlier release lacks it. */
+  readonly toBurn?: string | undefined;
   /** Undefined unless the worker accepts public nodes. */
   readonly live?: LiveFigures | undefined;
   readonly problem?: PayoutProblem | undefined;
 }
 
+const nodesOf = (store: AccountStore): NodeAccount[] =>
+  [...store.accounts.values()].filter(({ node }) => node !== BURN_ADDRESS);
+
 export function totalsOf(store: AccountStore): PublicStatus {
-  const accounts = [...store.accounts.values()];
+  const accounts = nodesOf(store);
+  const forfeits = store.accounts.get(BURN_ADDRESS);
+  const pendingForfeits = store.pending.get(BURN_ADDRESS)?.amount ?? 0n;
   return {
     accounts: accounts.length,
     excluded: accounts.filter(({ excludedAt }) => excludedAt !== undefined).length,
-    pending: String(totalOf([...store.pending.values()])),
+    pending: String(totalOf([...store.pending.values()]) - pendingForfeits),
     heldBack: String(sum(accounts.map(({ held }) => totalOf(held)))),
     due: String(sum(accounts.map(({ due }) => due))),
+    toBurn: String(pendingForfeits + (forfeits === undefined ? 0n : owedTo(forfeits))),
   };
 }
 
@@ -49,7 +57,7 @@ export function exclusionsOf(store: AccountStore): (OutSeat & { readonly seat: A
 }
 
 export function listedNodes(store: AccountStore): NodeAccount[] {
-  const all = [...store.accounts.values()];
+  const all = nodesOf(store);
   const active = all.filter(({ excludedAt }) => excludedAt === undefined);
   const excluded = all.filter(({ excludedAt }) => excludedAt !== undefined);
   active.sort((a, b) => Number(b.paid + owedTo(b) - a.paid - owedTo(a)));
@@ -57,16 +65,18 @@ export function listedNodes(store: AccountStore): NodeAccount[] {
   return [...active.slice(0, LISTED), ...excluded.slice(0, LISTED)];
 }
 
-export const owedIn = ({ due, heldBack }: PublicStatus): bigint => BigInt(due) + BigInt(heldBack);
+export const owedIn = ({ due, heldBack, toBurn = "0" }: PublicStatus): bigint =>
+  BigInt(due) + BigInt(heldBack) + BigInt(toBurn);
 
 const shown = (wei: string): string => roughCon(BigInt(wei));
 
 export function publicRows(status: PublicStatus | undefined): Row[] {
   if (status === undefined) return [];
-  const { accounts, excluded, pending, heldBack, due, live, problem } = status;
+  const { accounts, excluded, pending, heldBack, due, toBurn = "0", live, problem } = status;
   return [
     ["public nodes", `${live?.connected ?? 0} connected, ${accounts} with an account, ${excluded} excluded`],
     ["owed to nodes", `${shown(due)} due, ${shown(heldBack)} held back, about ${shown(pending)} pending`],
+    ["forfeited", toBurn === "0" ? undefined : `${shown(toBurn)}, to be burned unless it has to cover losses`],
     ["loss bound", live && `${shown(live.atRisk)} at risk and ${shown(live.loss)} lost, of ${shown(live.maxLoss)}`],
     ["payouts", problem && `${problem.what} ${problem.todo}`],
   ];

@@ -13,6 +13,8 @@ export interface NodeShare {
   readonly steps: bigint;
   /** Wei that the market is expected to pay for it. */
   readonly pay: bigint;
+  /** Those of the tasks and steps that two nodes computed. Each gets half of their pay. */
+  readonly shared?: { readonly tasks: number; readonly steps: bigint } | undefined;
 }
 
 /** A batch that nodes worked on, until the market has paid it or never will. */
@@ -46,7 +48,7 @@ export interface NextPayout {
   readonly payments: readonly Payment[];
 }
 
-/** Wei that all nodes earned in an hour, less what they forfeited. */
+/** Wei that all nodes earned in an hour, less what the coordinator kept of forfeits. */
 export interface NodeHour {
   /** Unix seconds of its start. */
   readonly hour: number;
@@ -91,7 +93,17 @@ export class AccountStore {
   constructor(database: DatabaseSync) {
     this.#database = database;
     this.#accountTable = new Table(database, "node_account", {
-      plain: ["node", "checksPassed", "tasks", "seenAt", "earnsSince", "paidAt", "excludedAt", "excludedFor"],
+      plain: [
+        "node",
+        "checksPassed",
+        "tasks",
+        "seenAt",
+        "earnsSince",
+        "paidAt",
+        "excludedAt",
+        "excludedFor",
+        "evidence",
+      ],
       bigints: ["due", "paid"],
       lists: ["held"],
     });

@@ -1,0 +1,131 @@
+import { steadyNow } from "@conun/sdk/internal";
+import { Component } from "../../component.ts";
+import type { Task } from "../../runtime/execute.ts";
+import { within } from "../../within.ts";
+import { HandedBack, type Place, type Router, type Timed } from "../dispatcher.ts";
+import type { NodeAnswer, Opinion } from "./answer-checker.ts";
+import { checkerMs, deadlineMs, type PublicRun } from "./check-rules.ts";
+import type { PublicNode } from "./node.ts";
+import type { Demand, Lease, NodePool } from "./node-pool.ts";
+
+export interface NodeRouterParts {
+  readonly run: PublicRun;
+  /** Whether the coordinator has claimed the batch as an audit of another owner's result. */
+  readonly isAudit: boolean;
+  readonly demand: Demand;
+  /** A node gets one of the tasks. */
+  readonly onRouted: () => void;
+  readonly nodes: NodePool;
+  /** The coordinator's own machines. */
+  readonly members: { readonly cores: number; readonly load: number };
+  /** Unpredictable numbers from 0 to 1. */
+  readonly draw: () => number;
+  /** A node's core has become free. */
+  readonly onFree: () => void;
+  /** The worker's. */
+  readonly signal: AbortSignal;
+}
+
+/** A public node, for one task. */
+export interface NodePlace extends Place {
+  readonly node: PublicNode;
+}
+
+/** Nodes that may fail a task before the coordinator runs it. */
+const MAX_ATTEMPTS = 2;
+/** The share of a task's time for which it may wait for a core of a drawn node. */
+const WAIT_SHARE = 1 / 3;
+
+/** Brings the tasks of one batch, and their checks, to public nodes. A node cannot tell the two apart. */
+export class NodeRouter extends Component<NodeRouterParts> implements Router {
+  /** Whether its outcomes verify another owner's. */
+  readonly #verifies: boolean = this.parts.isAudit || this.parts.run.work.isConfirmation === true;
+  readonly key: string = `${this.parts.run.work.job.id} ${this.#verifies}`;
+  readonly #began = steadyNow();
+  /** Of tasks that nodes have failed: how many more may try, and the time that they have together. */
+  readonly #left = new Map<Task, { readonly attempts: number; readonly ms: number }>();
+
+  route(task: Task): NodePlace | "members" | undefined {
+    const { demand, members, nodes } = this.parts;
+    if (this.#left.get(task)?.attempts === 0) return "members";
+    if (this.#verifies) return this.#routeVerification();
+    const lease = nodes.lease(demand);
+    if (lease !== undefined) return this.#placeOf(lease.node, () => lease);
+    return members.load < nodes.spareCores(demand) ? "members" : undefined;
+  }
+
+  /** No node gets this task again. */
+  withdraw(task: Task): void {
+    this.#left.set(task, { attempts: 0, ms: 0 });
+  }
+
+  /** Draws a node that computes an answer's task again. Undefined if none is drawn, or it does not answer in time. */
+  async askChecker({ node: author, task }: NodeAnswer): Promise<Opinion | undefined> {
+    const { demand, draw, nodes, onFree, run, signal } = this.parts;
+    const limitMs = checkerMs(run, steadyNow() - this.#began);
+    const node = limitMs > 0 ? nodes.drawFor(demand, author).pick(draw()) : undefined;
+    if (node === undefined) return undefined;
+    const ask = async (limited: AbortSignal): Promise<Opinion> => {
+      const lease = await nodes.leaseDrawn(node, limited);
+      const { outcome } = await this.#ask(lease, task, deadlineMs(task, run), limited).finally(onFree);
+      return { node, outcome };
+    };
+    return within(limitMs, signal, ask).catch(() => undefined);
+  }
+
+  /**
+   * The machine that computed the first result may be in this fleet too, under any key, so an audit or a confirmation is drawn
+   * like a check, unless half of the own cores are free. A draw is never repeated until it names a node: that would favour those that are always available.
+   */
+  #routeVerification(): NodePlace | "members" | undefined {
+    const { demand, draw, members, nodes } = this.parts;
+    if (members.load < members.cores / 2) return "members";
+    const chances = demand.hasRoom ? nodes.drawFor(demand) : undefined;
+    if (!chances?.isCovered && members.load >= members.cores) return undefined;
+    const node = chances?.pick(draw());
+    return node === undefined ? "members" : this.#placeOf(node, (signal) => nodes.leaseDrawn(node, signal, demand));
+  }
+
+  #placeOf(node: PublicNode, lease: (signal: AbortSignal) => Lease | Promise<Lease>): NodePlace {
+    this.parts.onRouted();
+    const run = (task: Task, signal: AbortSignal): Promise<Timed> => this.#attempt(task, lease, signal);
+    return { who: { seat: node.address, name: node.address }, trust: "public", cores: 1, node, run };
+  }
+
+  async #attempt(
+    task: Task,
+    lease: (signal: AbortSignal) => Lease | Promise<Lease>,
+    signal: AbortSignal,
+  ): Promise<Timed> {
+    const { run } = this.parts;
+    const { attempts, ms } = this.#left.get(task) ?? { attempts: MAX_ATTEMPTS, ms: deadlineMs(task, run) };
+    const began = steadyNow();
+    try {
+      const taken = this.#verifies ? await within(WAIT_SHARE * ms, signal, async (wait) => lease(wait)) : lease(signal);
+      return await this.#ask(await taken, task, ms - (steadyNow() - began), signal);
+    } catch (cause) {
+      const tookMs = steadyNow() - began;
+      this.#left.set(task, { attempts: isLate(tookMs, ms) ? 0 : attempts - 1, ms: ms - tookMs });
+      throw new HandedBack("a public node has not answered", { cause });
+    }
+  }
+
+  /** @returns The seconds as the coordinator has measured them. */
+  async #ask(lease: Lease, task: Task, limitMs: number, signal: AbortSignal): Promise<Timed> {
+    const { nodes, run } = this.parts;
+    const { node } = lease;
+    const began = steadyNow();
+    try {
+      const { outcome } = await within(limitMs, signal, (limited) => node.run(task, run.work.program, limited));
+      return { outcome, seconds: (steadyNow() - began) / 1000 };
+    } catch (error) {
+      const tookMs = steadyNow() - began;
+      if (!signal.aborted) nodes.slots.failed(node, isLate(tookMs, limitMs) ? tookMs : 0);
+      throw error;
+    } finally {
+      lease.release();
+    }
+  }
+}
+
+const isLate = (tookMs: number, limitMs: number): boolean => tookMs >= limitMs / 2;
