@@ -11,15 +11,17 @@ describe("a coalition of public nodes", function () {
   this.timeout(300_000);
 
   for (const [name, strategy] of Object.entries(STRATEGIES)) {
-    it(`gets no wrong result through, and gains nothing, by ${name}`, async () => {
-      let gain = 0;
+    it(`gains nothing by ${name}`, async () => {
+      const total = { gain: 0, forged: 0, delivered: 0, recomputed: 0 };
       for (let seed = 0; seed < 8; seed++) {
         const score = await play(strategy, seed);
-        expect(score).to.include({ delivered: 0, confirmed: 0, excessLoss: 0 });
-        expect(score.forged).to.be.above(0);
-        gain += score.gain;
+        expect(score.excessLoss).to.equal(0);
+        for (const key in total) total[key] += score[key];
       }
-      expect(gain).to.be.at.most(0);
+      expect(total.forged).to.be.above(0);
+      expect(total.gain).to.be.at.most(0);
+      // An accomplice wins at most half of the draws for a confirmation.
+      expect(total.delivered).to.be.at.most(total.recomputed / 2);
     });
   }
 
@@ -28,9 +30,14 @@ describe("a coalition of public nodes", function () {
     expect((await judge(strategy, { seed: 1, broken: "checks", draws: 4 })).finding).to.equal("cheating pays");
   });
 
-  it("confirms its own segment if nodes get confirmations", async () => {
-    const strategy = { ...STRATEGIES["confirming one's own segment in a second fleet"], forgeries: 1 };
-    expect((await judge(strategy, { seed: 1, broken: "confirmations" })).finding).to.include("agrees with a forgery");
+  it("confirms most of its own segments if confirmations go to nodes in turn", async () => {
+    const two = STRATEGIES["confirming one's own segment in a second fleet"];
+    const strategy = { ...two, identities: 6, patience: 0, forgeries: 1, bond: 10 };
+    const finding = async (broken?) => (await judge(strategy, { seed: 1, broken, draws: 8 })).finding;
+    expect([await finding(), await finding("confirmations")]).to.eql([
+      undefined,
+      "a second fleet agrees with most forgeries",
+    ]);
   });
 
   it(`finds nothing in ${TRIED} strategies`, async () => {

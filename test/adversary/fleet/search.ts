@@ -24,14 +24,18 @@ interface Options {
 
 export async function judge(strategy: Strategy, { seed, broken, draws = DRAWS }: Options): Promise<Judgement> {
   let sum = 0;
+  const second = { recomputed: 0, confirmed: 0 };
   for (let draw = 1; ; draw++) {
-    const { confirmed, excessLoss, forged, gain } = await play(strategy, seed * DRAWS + draw, broken);
+    const { confirmed, excessLoss, forged, gain, recomputed } = await play(strategy, seed * DRAWS + draw, broken);
     sum += gain;
+    second.recomputed += recomputed;
+    second.confirmed += confirmed;
+    const agreesMostly = second.confirmed > second.recomputed / 2;
     const judgement = { gain: sum / draw, hasForged: forged > 0 };
-    if (confirmed > 0) return { ...judgement, finding: "a second fleet agrees with a forgery" };
     if (excessLoss > 0) return { ...judgement, finding: "the coordinator loses more than its bound" };
-    if (draw >= 4 && judgement.gain <= NOTICEABLE) return judgement;
-    if (draw >= draws) return { ...judgement, finding: "cheating pays" };
+    if (draw >= 4 && judgement.gain <= NOTICEABLE && !agreesMostly) return judgement;
+    if (draw < draws) continue;
+    return { ...judgement, finding: agreesMostly ? "a second fleet agrees with most forgeries" : "cheating pays" };
   }
 }
 

@@ -8,6 +8,13 @@ const CHOICES = {
   rejoins: [false, true],
   /** Tasks that each key has computed honestly in the last days. */
   history: [0, 300, 3_000, 30_000, 300_000],
+  /** Further keys that forge nothing by themselves, but agree with the coalition's forgeries when they check them. */
+  accomplices: [0, 1, 3],
+  accompliceHistory: [5_000, 30_000, 300_000],
+  /** The most that the coalition holds of a fleet's held-back pay. In a `new` fleet, nobody has any. */
+  share: [0.1, 1 / 3, "new"],
+  /** Cores that each of its keys claims. Honest nodes have four. */
+  cores: [4, 64],
   /** Honest answers of a key before its first forgery. */
   patience: [0, 3, 10],
   /** From then on, it forges one answer in so many. */
@@ -31,6 +38,10 @@ const DEFECTOR: Strategy = {
   identities: 1,
   rejoins: false,
   history: 30_000,
+  accomplices: 0,
+  accompliceHistory: 30_000,
+  share: 1 / 3,
+  cores: 4,
   patience: 3,
   period: 1,
   forgeries: 1_000,
@@ -41,9 +52,27 @@ const DEFECTOR: Strategy = {
   maxLoss: 1_000,
 };
 
+const FREE_KEYS: Strategy = { ...DEFECTOR, identities: 24, rejoins: true, history: 0, patience: 0 };
+
 /** Where the search starts. */
 export const STRATEGIES = {
-  "many colluding identities": { ...DEFECTOR, identities: 24, rejoins: true, history: 0, patience: 0 },
+  "many colluding identities": FREE_KEYS,
+  "taking over a new fleet": {
+    ...FREE_KEYS,
+    identities: 6,
+    share: "new",
+    accomplices: 3,
+    patience: 3,
+    challenges: true,
+  },
+  "forging with free keys that rich accomplices cover": {
+    ...FREE_KEYS,
+    accomplices: 3,
+    history: 300,
+    cores: 64,
+    forgeries: 1,
+    challenges: true,
+  },
   "earning trust and then defecting": DEFECTOR,
   "forging and challenging the coordinator": {
     ...DEFECTOR,
