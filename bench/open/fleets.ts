@@ -5,7 +5,6 @@ import { type FleetMeasured, type FleetScenario, measureFleets } from "./fleets/
 
 const CHEATS = ["identities", "defector", "challenger", "two_fleets"] as const;
 
-/** A coordinator has one core for six threads of its nodes. */
 const COLLUSION: FleetScenario = {
   pcs: { honest: 70, newcomer: 10, identities: 5, defector: 5, challenger: 5, two_fleets: 5 },
   cores: 24,
@@ -35,11 +34,11 @@ const row = (name: string, value: number, unit: string, goal: number | null, not
   note,
 });
 
-function netLossRow(name: string, { roles, slashed }: FleetMeasured): Row {
+function netLossRow(name: string, { burned, roles, slashed }: FleetMeasured): Row {
   if (roles.honest.forfeited > 0) throw new Error(`honest nodes are still owed ${roles.honest.forfeited} CON`);
   const forfeited = Object.values(roles).reduce((total, role) => total + role.forfeited, 0);
-  const note = `${slashed.toFixed(1)} CON slashed, ${forfeited.toFixed(1)} CON forfeited by nodes`;
-  return row(name, slashed - forfeited, "CON", null, note);
+  const note = `${slashed.toFixed(1)} CON slashed, ${forfeited.toFixed(1)} CON forfeited by nodes, ${burned.toFixed(1)} CON burned`;
+  return row(name, slashed + burned - forfeited, "CON", null, note);
 }
 
 export async function fleetRows(context: BenchContext): Promise<Row[]> {
@@ -62,7 +61,7 @@ export async function fleetRows(context: BenchContext): Promise<Row[]> {
       0,
       `of ${forgeries} forgeries; ${measured.wrongPaid} became final on chain`,
     ),
-    row("cheat_over_honest", best, "x", 1, `an honest thread earns ${round(roles.honest.earnedPerHour)} CON an hour`),
+    row("cheat_on_chain", best, "x", 1, `an honest thread earns ${round(roles.honest.earnedPerHour)} CON an hour`),
     ...cheats,
     row("check_overhead", overhead.established, "x", 1.2, "with audits, duplicates and interrupted tasks"),
     row("check_overhead_all", overhead.all, "x", null, `${departures} PCs left during a task`),

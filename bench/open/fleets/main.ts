@@ -2,13 +2,13 @@
 import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
 import { deployLocalPay } from "@conun/contracts/deploy";
-import { type Address, con, createClient } from "@conun/sdk";
+import { type Address, con, createClient, getBalance } from "@conun/sdk";
 import { createPool } from "@conun/vm/pool";
 import { createWorker } from "@conun/worker-node";
 import { sum } from "../../../sdk/src/protocol/amounts.ts";
 import { setStride } from "../../../test/lib/simulation/clock.ts";
 import { Machine } from "../../../test/lib/simulation/machine.ts";
-import { HOLD_BACK } from "../../../worker-node/src/fleet/public/pay/balance.ts";
+import { BURN_ADDRESS, HOLD_BACK } from "../../../worker-node/src/fleet/public/pay/balance.ts";
 import { publicSection } from "../../../worker-node/test/lib/public-nodes.ts";
 import { report, useScratchFolder } from "../../lib/isolated.ts";
 import { fundedAccount, stakedOperator } from "../../scale/accounts.ts";
@@ -172,6 +172,7 @@ async function figures(): Promise<FleetMeasured> {
     spent: inCon(sum([...chain.named("BatchSettled"), ...chain.named("BatchRefunded")].map(({ paid }) => paid))),
     paidToNodes: inCon(await paidToNodes(client, pcs)),
     slashed: inCon(await slashedStake(client)),
+    burned: inCon(await getBalance(client, { address: BURN_ADDRESS })),
     challenges: challenger.challenges,
     rewards: inCon(rewards),
     departures: pcs.reduce((total, { departures }) => total + departures, 0),

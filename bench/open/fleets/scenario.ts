@@ -36,6 +36,8 @@ export interface FleetMeasured {
   readonly paidToNodes: number;
   /** The coordinators' stake. */
   readonly slashed: number;
+  /** Forfeits that the coordinators have not kept. */
+  readonly burned: number;
   readonly challenges: number;
   readonly rewards: number;
   /** PCs that were switched off in the middle of a task. */

@@ -8,7 +8,19 @@ const INSTALLATIONS = {
   sources: "From TypeScript sources",
 };
 
-const OPEN_METHOD = `Three [public coordinators](../operate/public-fleet.md) with 24 cores each run 2,000 tasks of 10 s and two tasks of three segments.
+const OPEN_METHOD = `**Growth** (the first nine rows). Three new [public coordinators](../operate/public-fleet.md) share 400 PCs with four threads. Each
+coordinator has default options, and the eight cores and the stake that the manual recommends. Their dispatchers, checks and accounts are
+real, and so are the jobs' plans, made for a busy network: batches of twelve 10 s tasks, or segments of six minutes. The market is a model
+with unlimited work, windows, holds, audits and confirmations, and there are no sockets. Honest PCs are off for 30 s about once an hour.
+Two weeks are shortened by a time-lapse: tasks and windows take their full time on a virtual clock, but a task's pay and checks are credited
+up to 300 times, and the accounts' calendar runs that much faster. A forgery counts once. The first three rows are of the second week.
+Then 100 newcomers join the three fleets, and count as half used after ten such minutes.
+
+Every fifth PC colludes. The colluders agree with each other's answers, and copy every answer that they know. In two of four runs, a quarter
+of them also forge all answers with new keys, and another quarter one answer in ten from the second week on; those runs give the other rows.
+**Copying a right answer cannot be detected**, so it pays: a little for checks, and much for confirmations, whose first result is public.
+
+**On the real contracts** (the other rows). Three coordinators with 24 cores each run 2,000 tasks of 10 s and two tasks of three segments.
 Their ports, the contracts with a private network's parameters, storage and \`conun job map --final\` are real. Computing is simulated on a
 virtual clock. Once every short task has a result, blocks are 15 s apart and the requester's checks of them take no time.
 
@@ -16,8 +28,7 @@ Of 100 PCs with four threads, 70 are honest and established, 10 are honest and n
 switch off every ten minutes on average. Established nodes, and all cheats but those with new keys, start with a history in the coordinator's
 accounts: 14 days of 8 hours at the default price, or 60 CON held back. A cheat's figure counts the keys that forged, with their history and rewards;
 a longer honest past would bring it closer to 1. The nodes' share counts token transfers after all hold-backs have ended, without that history.
-Fees and the coordinator's share leave nodes at most 81 %. Coordinators also keep what cheats forfeit, and the pay for audits, confirmations
-and other tasks that they compute. A requester that finds one forgery recomputes all results of that coordinator.
+Fees and the coordinator's share leave nodes at most 81 %. Coordinators also keep the pay for the tasks that they compute.
 
 **Sampling cannot stop a saboteur that accepts its loss.** In a second run of 480 tasks, 12 of 24 established PCs forge one answer in ten,
 and never challenge. Checks are random, so both runs vary.`;
@@ -88,8 +99,17 @@ export const OPERATIONS: Benchmarks = {
     title: "Open networks",
     about: OPEN_METHOD,
     labels: {
-      wrong_delivered: "Wrong results that requesters accept",
+      threads_per_core: "Busy threads of nodes for each core of a coordinator",
+      long_threads_per_core: "The same on long tasks",
+      coordinator_over_worker: "A coordinator's income without forfeits, relative to its cores' as an ordinary worker",
+      newcomer_hours: "Time until each of 100 newcomers is half used",
       cheat_over_honest: "The best cheat's earnings per hour of computing, relative to an honest node's",
+      cheat_forging: "Cheat: forges and copies short tasks",
+      cheat_forging_long: "Cheat: forges and copies long tasks",
+      cheat_copying: "Cheat: only copies short tasks",
+      cheat_copying_long: "Cheat: only copies long tasks",
+      wrong_delivered: "Wrong results that requesters accept",
+      cheat_on_chain: "The best forger's earnings per hour of computing, relative to an honest node's",
       cheat_identities: "Cheat: forges, and returns with a new key and IP address",
       cheat_defector: "Cheat: earns trust, then forges every answer",
       cheat_challenger: "Cheat: forges one answer in five, and challenges its coordinator",
