@@ -63,7 +63,10 @@ export class Market {
       market: { job: (id) => this.#jobs.get(id) },
       results: {
         isInHand: () => false,
-        withTasks: async (job, batch, use) => void (await use(this.#open.get(batchKey(job.id, batch))?.tasks ?? [])),
+        withTasks: async (job, batch, use) => {
+          const { tasks = [] } = this.#open.get(batchKey(job.id, batch)) ?? {};
+          await use({ tasks, program: NOTHING, taskSeconds: seconds });
+        },
         retract: async (job, { batch }) => void this.#refute(this.#open.get(batchKey(job.id, batch))),
       },
     });

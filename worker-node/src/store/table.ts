@@ -43,7 +43,7 @@ export class Table<T extends object> {
     const values = [...this.#columns.map(([, field]) => stored(record[field])), ...Object.values(more)];
     const places = columns.map(() => "?").join(", ");
     const sql = `INSERT INTO ${this.#name} (${columns.join(", ")}) VALUES (${places}) ${conflict}`;
-    this.#database.prepare(sql).run(...values);
+    query(this.#database, sql).run(...values);
   }
 
   /** Stores a record in place of the one with its key. */

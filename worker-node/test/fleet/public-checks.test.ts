@@ -180,7 +180,7 @@ describe("a public coordinator", function () {
     const fleet = new SimulatedFleet();
     const flood = Array.from({ length: 200 }, () => fleet.join({ cores: 4096 }));
     const node = fleet.join({ ...ESTABLISHED, cores: 16 });
-    expect(fleet.computer.cores).to.equal(20);
+    expect(fleet.computer.cores).to.equal(19);
     await run(fleet.reveal(publicJob(), 45));
     expect(node.tasks).to.be.above(130);
     expect(flood.filter(({ tasks }) => tasks === 1).length).to.be.above(10);

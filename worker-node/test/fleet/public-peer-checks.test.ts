@@ -140,6 +140,23 @@ describe("public nodes that check each other", function () {
     });
   }
 
+  it("recompute a caught node's open answers for its pay, and find its forgery", async () => {
+    const fleet = new SimulatedFleet({ cores: 1, draw: seeded(3) });
+    const job = publicJob();
+    const answer = (task) => (task.index === 50n ? forgeryOf : truthOf)(task);
+    const caught = fleet.join({ history: 1_000_000, cores: 16, answer });
+    expect((await run(fleet.reveal(job, 40)))[12].isWrong).to.equal(true);
+    const [others, ownRuns] = [crowd(fleet, 20), fleet.ownRuns];
+    const { pending } = fleet.accounts.statement(caught.address);
+    fleet.accounts.exclude(caught.address, "another answer was wrong");
+    await run(wait(150));
+    expect([fleet.retracted, fleet.ownRuns - ownRuns < 12, tasksOf(others) > 100]).to.eql([[12n], true, true]);
+    const pendingOf = (address) => fleet.accounts.statement(address).pending;
+    const toOthers = sum(others.map(({ address }) => pendingOf(address)));
+    expect(toOthers).to.equal((BigInt(tasksOf(others)) * TASK_PAY * 85n) / 100n);
+    expect(toOthers + pendingOf(BURN_ADDRESS)).to.equal(pending);
+  });
+
   for (const [name, answer] of Object.entries({ stalls: () => new Promise(() => {}), fails: () => Promise.reject() })) {
     it(`do not hold up a batch if the checker ${name}`, async () => {
       const fleet = new SimulatedFleet({ draw: () => 0.5 });

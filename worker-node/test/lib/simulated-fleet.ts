@@ -100,7 +100,7 @@ export class SimulatedFleet {
     const fleet = openPublicFleet(books, { ...shared, computer, draw, scheduler, isClosed: () => this.isClosed });
     const results = {
       isInHand: () => false,
-      withTasks: (job, batch, use) => use(tasksOf(job, batch)),
+      withTasks: (job, batch, use) => use({ tasks: tasksOf(job, batch), program: new Uint8Array(0), taskSeconds: TASK_SECONDS }),
       retract: async (job, { batch }) => {
         if (this.statusOf(job, batch) !== "revealed") return;
         this.retracted.push(batch);

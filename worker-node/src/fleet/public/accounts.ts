@@ -17,6 +17,7 @@ import {
   released,
   totalOf,
 } from "./pay/balance.ts";
+import { splitOff } from "./pay/batch-pay.ts";
 import { AccountStore, type NextPayout, type NodeHour, type NodeShare, type Payment } from "./pay/store.ts";
 import type { Evidence } from "./protocol.ts";
 
@@ -167,6 +168,16 @@ export class NodeAccounts extends Component<Parts> {
     const { sharePercent } = this.parts;
     const spec = encodeJobSpec(job.spec);
     this.#applyRelaxed({ batches: [{ job: job.id, batch, spec, sharePercent, shares, recordedAt: this.now() }] });
+  }
+
+  /** Pays a node for computing a task of an excluded one again, with that task's forfeited pay. */
+  reassign(job: Hex, batch: bigint, node: Address): void {
+    const record = this.store.batches.get(batchKey(job, batch));
+    const forfeited = record?.shares.find((share) => share.node === BURN_ADDRESS);
+    if (record === undefined || forfeited === undefined || this.#isExcluded(node)) return;
+    const { one, rest } = splitOff(forfeited);
+    const others = record.shares.filter((share) => share !== forfeited);
+    this.#applyRelaxed({ batches: [{ ...record, shares: [...others, { ...one, node }, ...(rest.tasks > 0 ? [rest] : [])] }] });
   }
 
   /** Credits a batch that the market has paid, once. @param payOf What it paid for a share. */

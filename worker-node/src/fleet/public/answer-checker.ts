@@ -17,6 +17,8 @@ export interface Opinion {
 export interface CheckedBatch {
   /** Wei that a wrong answer can cost. */
   readonly stake: bigint;
+  /** Whether the check of an answer may be left to another node. */
+  allowsChecker(answer: NodeAnswer): boolean;
   /** Has a drawn node compute the task again. Undefined if the coordinator has to do that. */
   askChecker(answer: NodeAnswer): Promise<Opinion | undefined>;
 }
@@ -62,7 +64,7 @@ export class AnswerChecker extends Component<AnswerCheckerParts> {
   readonly #backlogs = new Map<Address, Backlog<Skipped>>();
   /** Whether each running check of a node passes. */
   readonly #running = new Map<Address, Set<Promise<boolean>>>();
-  /** The share of recent checks that the coordinator has computed itself. */
+  /** Of recent checks that a node could have done, the share that the coordinator has computed. */
   ownShare = 0;
 
   /** Checks of a node that run or wait. */
@@ -106,10 +108,11 @@ export class AnswerChecker extends Component<AnswerCheckerParts> {
   async #verify(answer: NodeAnswer): Promise<Finding> {
     const { accounts, draw } = this.parts;
     const { batch, node, outcome } = answer;
-    const second = await batch.askChecker(answer);
+    const allowsChecker = batch.allowsChecker(answer);
+    const second = allowsChecker ? await batch.askChecker(answer) : undefined;
     const isAgreed = second !== undefined && isSame(second.outcome, outcome);
     const isOwn = !isAgreed || draw() < sampleRate(batch.stake, accounts.standing(second.node.address).collateral);
-    this.ownShare += RECENT * (Number(isOwn) - this.ownShare);
+    if (allowsChecker) this.ownShare += RECENT * (Number(isOwn) - this.ownShare);
     let finding: Finding;
     if (second === undefined) finding = await this.#decide(answer.task, [answer]);
     else if (isOwn) finding = await this.#track(second.node, this.#decide(answer.task, [answer, second]));

@@ -12,7 +12,14 @@ import { BURN_ADDRESS } from "./pay/balance.ts";
 interface ChainResultsParts extends Pick<Shared, "drafts" | "journal" | "library" | "outbox" | "results" | "signal"> {
   readonly defended: () => readonly PlayedGame[];
   readonly doubts: Pick<Doubts, "note">;
-  readonly preparer: Pick<Preparer, "tasks">;
+  readonly preparer: Pick<Preparer, "known" | "tasks">;
+}
+
+export interface LoadedBatch {
+  readonly tasks: readonly Task[];
+  readonly program: Uint8Array;
+  /** Undefined if no task of the job has been timed since the worker started. */
+  readonly taskSeconds: number | undefined;
 }
 
 export interface WrongAttempt {
@@ -31,10 +38,13 @@ export class ChainResults extends Component<ChainResultsParts> {
   }
 
   /** Keeps a batch's program loaded while its tasks are in use. */
-  async withTasks(job: JobView, batch: bigint, use: (tasks: readonly Task[]) => Promise<unknown>): Promise<void> {
+  async withTasks(job: JobView, batch: bigint, use: (loaded: LoadedBatch) => Promise<unknown>): Promise<void> {
     const { library, preparer, signal } = this.parts;
     using material = await library.material(job, signal);
-    await use(await preparer.tasks({ job, material, timing: "unknown" }, batch, signal));
+    const tasks = await preparer.tasks({ job, material, timing: "unknown" }, batch, signal);
+    const prepared = preparer.known(job);
+    const taskSeconds = prepared?.timing === "unknown" ? undefined : prepared?.taskSeconds;
+    await use({ tasks, program: material.program, taskSeconds });
   }
 
   /**

@@ -1,27 +1,31 @@
+/** A `probation` node has its answers checked by the coordinator alone. A `newcomer` has most of its answers checked. */
+export type Group = "probation" | "newcomer" | "established";
+
 /** What a node's task means for the coordinator. */
 export interface TaskLoad {
   /** The own cores that its checks keep busy, on average. */
   readonly cores: number;
-  readonly isNewcomer: boolean;
+  readonly group: Group;
 }
 
-/** The share of the cores up to which newcomers may use what established nodes leave. */
-const LENT_UP_TO = 0.875;
+/** The share of the cores that each group is sure of. Keys are free, so those on probation must not crowd out the others. */
+const SURE: Readonly<Record<Group, number>> = { probation: 1 / 8, newcomer: 3 / 8, established: 1 / 2 };
 
-/** The own cores that the checks of running tasks will keep busy. Newcomers and established nodes are each sure of half of them. */
+/** The own cores that the checks of running tasks will keep busy. A group may also use what the others leave. */
 export class CheckLoad {
-  all = 0;
-  #newcomers = 0;
+  readonly #groups: Record<Group, number> = { probation: 0, newcomer: 0, established: 0 };
 
-  allows({ isNewcomer }: Pick<TaskLoad, "isNewcomer">, cores: number): boolean {
-    if (!isNewcomer) return this.all - Math.max(0, this.#newcomers - cores / 2) < cores;
-    return this.all < cores * (this.#newcomers < cores / 2 ? 1 : LENT_UP_TO);
+  get all(): number {
+    const { established, newcomer, probation } = this.#groups;
+    return established + newcomer + probation;
   }
 
-  add({ cores, isNewcomer }: TaskLoad, sign: 1 | -1 = 1): void {
+  allows(task: TaskLoad, cores: number): boolean {
+    return this.#groups[task.group] < SURE[task.group] * cores || this.all + task.cores <= cores;
+  }
+
+  add({ cores, group }: TaskLoad, sign: 1 | -1 = 1): void {
     // Multiples of a power of two add up without rounding errors.
-    const load = (sign * Math.ceil(cores * 2 ** 16)) / 2 ** 16;
-    this.all += load;
-    if (isNewcomer) this.#newcomers += load;
+    this.#groups[group] += (sign * Math.ceil(cores * 2 ** 16)) / 2 ** 16;
   }
 }

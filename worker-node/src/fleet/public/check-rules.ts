@@ -67,9 +67,10 @@ export function deadlineMs({ input, timeoutSeconds }: Task, { taskSeconds, work 
 }
 
 /** Milliseconds that another node has for a check, with the wait for its core; 0 if too few are left. @param ageMs Of the batch. */
-export function checkerMs({ taskSeconds = 0, work }: PublicRun, ageMs: number): number {
+export function checkerMs(task: Task, run: PublicRun, ageMs: number): number {
+  const { taskSeconds = 0, work } = run;
   const seconds = CHECKER.shareOfClaim * work.job.spec.commitTimeout - ageMs / 1000 - taskSeconds;
-  return seconds > CHECKER.leastTasks * taskSeconds ? 1000 * seconds : 0;
+  return seconds > CHECKER.leastTasks * taskSeconds ? Math.min(1000 * seconds, 2 * deadlineMs(task, run)) : 0;
 }
 
 /**

@@ -1,19 +1,20 @@
 import { type Address, batchRange, describeError, type Hex } from "@conun/sdk";
 import { steadyNow } from "@conun/sdk/internal";
 import { Component } from "../../component.ts";
-import type { Outcome, Task } from "../../runtime/execute.ts";
+import type { Task } from "../../runtime/execute.ts";
 import type { Service, Shared } from "../../services/service.ts";
 import { batchKey, type JobView } from "../../strategy/view.ts";
 import type { NodeAccounts } from "./accounts.ts";
-import type { ChainResults, WrongAttempt } from "./chain-results.ts";
+import type { ChainResults, LoadedBatch, WrongAttempt } from "./chain-results.ts";
+import type { PublicRun } from "./check-rules.ts";
 import { isAudit } from "./delegation.ts";
-import { type ExposedBatch, type Exposure, outcomeDigest, type UncheckedAnswer } from "./exposure.ts";
+import type { ExposedBatch, Exposure, UncheckedAnswer } from "./exposure.ts";
 import type { PublicPolicy } from "./public-policy.ts";
 import { attemptOf, resultState } from "./result-state.ts";
 
 interface ExposureReviewParts extends Pick<Shared, "log" | "signal"> {
   readonly accounts: Pick<NodeAccounts, "standing">;
-  readonly policy: Pick<PublicPolicy, "coverLoss" | "exclude" | "own">;
+  readonly policy: Pick<PublicPolicy, "coverLoss" | "secondLook" | "serves">;
   readonly exposure: Exposure;
   readonly market: Pick<Shared["market"], "job">;
   readonly operator: Address;
@@ -102,42 +103,32 @@ export class ExposureReview extends Component<ExposureReviewParts> implements Se
 
   /** Retracts the result at its first wrong answer: its window may be about to close. */
   async #recompute(job: JobView, exposed: ExposedBatch, attempt: Attempt): Promise<void> {
-    const { exposure, results } = this.parts;
+    const { exposure, policy, results } = this.parts;
     const { batch } = exposed;
-    const suspects = this.#suspects(exposed);
-    if (suspects.length === 0) return;
-    const verified = new Set<number>();
-    const verify = async (index: number, answers: readonly UncheckedAnswer[], task: Task): Promise<void> => {
-      const isRight = await this.#verify(answers, task);
-      const latest = exposure.find(job.id, batch);
-      if (!isRight && latest !== undefined && latest.wrongTask === undefined) {
-        exposure.put({ ...latest, wrongTask: index });
-        await results.retract(job, { ...attempt, batch, task: index });
-      }
-      verified.add(index);
-    };
+    const byTask = [...Map.groupBy(this.#suspects(exposed), ({ task }) => task)];
+    if (byTask.length === 0) return;
     const first = Number(batchRange(job.spec, batch).firstTask);
-    await results.withTasks(job, batch, async (tasks) => {
-      const byTask = [...Map.groupBy(suspects, ({ task }) => task)];
-      const ends = await Promise.allSettled(
-        byTask.map(([task, own]) => verify(task, own, tasks[task - first] as Task)),
-      );
+    const verify = async (loaded: LoadedBatch, index: number, answers: readonly UncheckedAnswer[]): Promise<void> => {
+      const task = loaded.tasks[index - first] as Task;
+      const { isRight, witness } = await policy.secondLook.verify(task, answers, this.#runOf(job, exposed, loaded));
       const latest = exposure.find(job.id, batch);
-      if (latest) exposure.put({ ...latest, answers: latest.answers.filter(({ task }) => !verified.has(task)) });
+      if (latest === undefined) return;
+      const isFirstWrong = !isRight && latest.wrongTask === undefined;
+      const others = latest.answers.filter((answer) => answer.task !== index);
+      const vouched = witness === undefined ? [] : [{ ...(answers[0] as UncheckedAnswer), node: witness }];
+      exposure.put({ ...latest, answers: [...others, ...vouched], wrongTask: isFirstWrong ? index : latest.wrongTask });
+      if (isFirstWrong) await results.retract(job, { ...attempt, batch, task: index });
+    };
+    await results.withTasks(job, batch, async (loaded) => {
+      const ends = await Promise.allSettled(byTask.map(([index, answers]) => verify(loaded, index, answers)));
       for (const end of ends) if (end.status === "rejected") throw end.reason;
     });
   }
 
-  /** @param answers The same outcome, from one node or from two. */
-  async #verify(answers: readonly UncheckedAnswer[], task: Task): Promise<boolean> {
-    const { accounts, policy, signal } = this.parts;
-    const matches = (truth: Outcome): boolean => outcomeDigest(truth) === answers[0]?.digest;
-    const areAllCaught = answers.every(({ node }) => accounts.standing(node).isExcluded);
-    const { outcome } = await (areAllCaught
-      ? policy.own.compute(task, signal)
-      : policy.own.decide(task, matches, signal));
-    if (matches(outcome)) return true;
-    for (const { node } of answers) policy.exclude(node, task, outcome);
-    return false;
+  /** Undefined unless nodes may help. They may not in a dispute, or without a known time for a task. */
+  #runOf(job: JobView, exposed: ExposedBatch, { program, tasks, taskSeconds }: LoadedBatch): PublicRun | undefined {
+    const { policy, signal } = this.parts;
+    if (exposed.isDisputed || taskSeconds === undefined || !policy.serves(job.spec)) return undefined;
+    return { tasks, taskSeconds, signal, work: { job, batch: exposed.batch, program, pay: () => 0n } };
   }
 }

@@ -2,7 +2,7 @@ import type { JobSpec } from "@conun/sdk";
 import { Component } from "../../component.ts";
 import type { NodeAccounts } from "./accounts.ts";
 import type { AnswerChecker } from "./answer-checker.ts";
-import { CheckLoad, type TaskLoad } from "./check-load.ts";
+import { CheckLoad, type Group, type TaskLoad } from "./check-load.ts";
 import { checkRate, isOnProbation } from "./check-rules.ts";
 import { CheckerDraw } from "./checker-draw.ts";
 import { hasMemoryFor } from "./delegation.ts";
@@ -48,21 +48,21 @@ interface Offer extends TaskLoad {
 
 /** Nodes with a higher check rate are newcomers. */
 const NEWCOMER_RATE = 0.5;
-/** Unfinished checks on an own core beyond which no node gets a task. */
-const MAX_CHECKS_PER_CORE = 3;
+/** Unfinished checks on an own core beyond which a group gets no task. Made-up answers take no time, and could queue any number. */
+const MAX_CHECKS_PER_CORE: Readonly<Record<Group, number>> = { probation: 1, newcomer: 2, established: 3 };
 /** The share of own cores in use from which checks are scarce. One turn in so many then still goes in order. */
 const SCARCE_LOAD = 0.75;
 const IN_ORDER_EVERY = 4;
 const MANY_TASKS_PER_CORE = 2;
 /** Drawn tasks that may wait for each core of a node. */
 const WAITING_PER_CORE = 1;
-const NO_LOAD: TaskLoad = { cores: 0, isNewcomer: false };
+const NO_LOAD: TaskLoad = { cores: 0, group: "established" };
 
 /** Chooses public nodes for tasks. They get tasks in turn, and no more than the coordinator can have checked. */
 export class NodePool extends Component<NodePoolParts> implements NodeRegistry {
   readonly slots: NodeSlots = new NodeSlots(this.parts);
   readonly #load = new CheckLoad();
-  readonly #turns = { newcomers: 0, established: 0 };
+  readonly #turns: Record<Group, number> = { probation: 0, newcomer: 0, established: 0 };
   /** By stake, until {@link refresh}. */
   readonly #ownShares = new Map<bigint, number>();
 
@@ -121,11 +121,9 @@ export class NodePool extends Component<NodePoolParts> implements NodeRegistry {
     return this.#leaseOf(offer.node, offer);
   }
 
-  /** @param author The node whose answer is to be checked. No node at its IP address takes part. */
-  drawFor({ spec, stake }: Demand, author?: PublicNode): CheckerDraw<PublicNode> {
+  /** @param isTied Whether a node has a known tie to the answer that is to be checked. */
+  drawFor({ spec, stake }: Demand, isTied: (node: PublicNode) => boolean = () => false): CheckerDraw<PublicNode> {
     const { slots } = this;
-    const isTied = ({ address, client }: PublicNode): boolean =>
-      address === author?.address || client === author?.client;
     const isAvailable = (node: PublicNode): boolean =>
       hasMemoryFor(node, spec) && !isTied(node) && slots.waiting(node) < WAITING_PER_CORE * slots.limit(node);
     return this.#drawAmong(stake, isAvailable);
@@ -159,8 +157,8 @@ export class NodePool extends Component<NodePoolParts> implements NodeRegistry {
   #offerOf(node: PublicNode, { hasRoom, stake }: Risk): Offer {
     const standing = this.parts.accounts.standing(node.address);
     const rate = hasRoom ? checkRate(stake, standing) : 1;
-    const ownShare = hasRoom && !isOnProbation(standing) ? this.#ownShare(stake) : 1;
-    return { node, rate, cores: rate * ownShare, isNewcomer: rate > NEWCOMER_RATE };
+    if (!hasRoom || isOnProbation(standing)) return { node, rate, cores: 1, group: "probation" };
+    return { node, rate, cores: rate * this.#ownShare(stake), group: rate > NEWCOMER_RATE ? "newcomer" : "established" };
   }
 
   /** Own runs for each check: as the nodes' collateral suggests, or as recent checks have needed. */
@@ -178,11 +176,11 @@ export class NodePool extends Component<NodePoolParts> implements NodeRegistry {
     const offers = this.#offers(demand);
     const { value: first } = offers.next();
     if (first === undefined) return undefined;
-    const { isNewcomer } = first;
-    if (!isNewcomer && this.#load.all < SCARCE_LOAD * this.parts.members.cores) return first;
-    if (this.#turns[isNewcomer ? "newcomers" : "established"]++ % IN_ORDER_EVERY === 0) return first;
+    const { group } = first;
+    if (group === "established" && this.#load.all < SCARCE_LOAD * this.parts.members.cores) return first;
+    if (this.#turns[group]++ % IN_ORDER_EVERY === 0) return first;
     let best = first;
-    for (const other of offers) if (other.rate < best.rate && other.isNewcomer === isNewcomer) best = other;
+    for (const other of offers) if (other.rate < best.rate && other.group === group) best = other;
     return best;
   }
 
@@ -190,19 +188,13 @@ export class NodePool extends Component<NodePoolParts> implements NodeRegistry {
     const { members, own } = this.parts;
     const { slots } = this;
     const { cores } = members;
-    // Made-up answers take no time, so nodes could otherwise queue checks without limit.
-    if (!this.#load.allows(NO_LOAD, cores) || own.unfinished > cores * MAX_CHECKS_PER_CORE) return;
-    const allowsNewcomers = this.#load.allows({ isNewcomer: true }, cores) && own.unfinished <= cores;
+    // A task that the coordinator has to recompute anyway must leave its cores to the checks of other tasks.
+    if (!demand.hasRoom && this.#load.all >= cores / 2) return;
     for (const node of slots.unfilled) {
       if (!hasMemoryFor(node, demand.spec)) continue;
       const offer = this.#offerOf(node, demand);
-      if (
-        (allowsNewcomers || !offer.isNewcomer) &&
-        slots.taken(node) < slots.limit(node) &&
-        !this.#awaitsChecks(node)
-      ) {
-        yield offer;
-      }
+      if (!this.#load.allows(offer, cores) || own.unfinished > cores * MAX_CHECKS_PER_CORE[offer.group]) continue;
+      if (slots.taken(node) < slots.limit(node) && !this.#awaitsChecks(node)) yield offer;
     }
   }
 

@@ -3,7 +3,7 @@ import { Component } from "../../component.ts";
 import type { Task } from "../../runtime/execute.ts";
 import { within } from "../../within.ts";
 import { HandedBack, type Place, type Router, type Timed } from "../dispatcher.ts";
-import type { NodeAnswer, Opinion } from "./answer-checker.ts";
+import type { Opinion } from "./answer-checker.ts";
 import { checkerMs, deadlineMs, type PublicRun } from "./check-rules.ts";
 import type { PublicNode } from "./node.ts";
 import type { Demand, Lease, NodePool } from "./node-pool.ts";
@@ -31,6 +31,12 @@ export interface NodePlace extends Place {
   readonly node: PublicNode;
 }
 
+/** How many more nodes may try a task, and the time that they have together. */
+interface Attempts {
+  readonly attempts: number;
+  readonly ms: number;
+}
+
 /** Nodes that may fail a task before the coordinator runs it. */
 const MAX_ATTEMPTS = 2;
 /** The share of a task's time for which it may wait for a core of a drawn node. */
@@ -42,8 +48,8 @@ export class NodeRouter extends Component<NodeRouterParts> implements Router {
   readonly #verifies: boolean = this.parts.isAudit || this.parts.run.work.isConfirmation === true;
   readonly key: string = `${this.parts.run.work.job.id} ${this.#verifies}`;
   readonly #began = steadyNow();
-  /** Of tasks that nodes have failed: how many more may try, and the time that they have together. */
-  readonly #left = new Map<Task, { readonly attempts: number; readonly ms: number }>();
+  /** Of tasks that nodes have failed. */
+  readonly #left = new Map<Task, Attempts>();
 
   route(task: Task): NodePlace | "members" | undefined {
     const { demand, members, nodes } = this.parts;
@@ -54,16 +60,19 @@ export class NodeRouter extends Component<NodeRouterParts> implements Router {
     return members.load < nodes.spareCores(demand) ? "members" : undefined;
   }
 
-  /** No node gets this task again. */
-  withdraw(task: Task): void {
-    this.#left.set(task, { attempts: 0, ms: 0 });
+  /** A node's answer to a task has turned out void. */
+  countFailure(task: Task): void {
+    const left = this.#leftFor(task);
+    // Another node needs time for the task and for its check.
+    const hasTime = checkerMs(task, this.parts.run, steadyNow() - this.#began + left.ms) > 0;
+    this.#left.set(task, { ...left, attempts: hasTime ? Math.max(0, left.attempts - 1) : 0 });
   }
 
-  /** Draws a node that computes an answer's task again. Undefined if none is drawn, or it does not answer in time. */
-  async askChecker({ node: author, task }: NodeAnswer): Promise<Opinion | undefined> {
+  /** Draws a node that computes a task again. Undefined if none is drawn, or it does not answer in time. */
+  async askChecker(task: Task, isTied: (node: PublicNode) => boolean): Promise<Opinion | undefined> {
     const { demand, draw, nodes, onFree, run, signal } = this.parts;
-    const limitMs = checkerMs(run, steadyNow() - this.#began);
-    const node = limitMs > 0 ? nodes.drawFor(demand, author).pick(draw()) : undefined;
+    const limitMs = checkerMs(task, run, steadyNow() - this.#began);
+    const node = limitMs > 0 ? nodes.drawFor(demand, isTied).pick(draw()) : undefined;
     if (node === undefined) return undefined;
     const ask = async (limited: AbortSignal): Promise<Opinion> => {
       const lease = await nodes.leaseDrawn(node, limited);
@@ -86,6 +95,10 @@ export class NodeRouter extends Component<NodeRouterParts> implements Router {
     return node === undefined ? "members" : this.#placeOf(node, (signal) => nodes.leaseDrawn(node, signal, demand));
   }
 
+  #leftFor(task: Task): Attempts {
+    return this.#left.get(task) ?? { attempts: MAX_ATTEMPTS, ms: deadlineMs(task, this.parts.run) };
+  }
+
   #placeOf(node: PublicNode, lease: (signal: AbortSignal) => Lease | Promise<Lease>): NodePlace {
     this.parts.onRouted();
     const run = (task: Task, signal: AbortSignal): Promise<Timed> => this.#attempt(task, lease, signal);
@@ -97,8 +110,7 @@ export class NodeRouter extends Component<NodeRouterParts> implements Router {
     lease: (signal: AbortSignal) => Lease | Promise<Lease>,
     signal: AbortSignal,
   ): Promise<Timed> {
-    const { run } = this.parts;
-    const { attempts, ms } = this.#left.get(task) ?? { attempts: MAX_ATTEMPTS, ms: deadlineMs(task, run) };
+    const { attempts, ms } = this.#leftFor(task);
     const began = steadyNow();
     try {
       const taken = this.#verifies ? await within(WAIT_SHARE * ms, signal, async (wait) => lease(wait)) : lease(signal);

@@ -68,11 +68,15 @@ export class PublicBatch extends Component<PublicBatchParts> implements CheckedB
   }
 
   /** Answers that could fail a task, and a node's first ones, are left to the coordinator. So is work that nobody would pay. */
-  async askChecker(answer: NodeAnswer): Promise<Opinion | undefined> {
+  allowsChecker(answer: NodeAnswer): boolean {
     const { accounts, run } = this.parts;
     const isDelicate =
       !isOrdinary(answer.outcome, answer.task, run) || isOnProbation(accounts.standing(answer.node.address));
-    return isDelicate || !this.#reserve() ? undefined : this.router.askChecker(answer);
+    return !isDelicate && this.#reserve();
+  }
+
+  askChecker({ node, task }: NodeAnswer): Promise<Opinion | undefined> {
+    return this.router.askChecker(task, ({ address, client }) => address === node.address || client === node.client);
   }
 
   async close(): Promise<void> {
@@ -86,7 +90,7 @@ export class PublicBatch extends Component<PublicBatchParts> implements CheckedB
     const tasks = [...this.#lines.values()].filter(isVoid).map(({ task }) => task);
     for (const task of tasks) {
       this.#lines.delete(task);
-      this.router.withdraw(task);
+      this.router.countFailure(task);
     }
     return tasks;
   }

@@ -16,6 +16,7 @@ import { NodePool } from "./node-pool.ts";
 import { Outlook } from "./outlook.ts";
 import { OwnMachines } from "./own-machines.ts";
 import { PublicBatch } from "./public-batch.ts";
+import { SecondLook } from "./second-look.ts";
 
 export interface PublicPolicyParts {
   /** Runs checks on the coordinator's own machines. */
@@ -46,7 +47,7 @@ export class PublicPolicy extends Component<PublicPolicyParts> implements Servic
     isBusy: (node) => this.nodes.slots.taken(node) > 0,
     onChecked: this.#pump,
     onWrong: (node, task, truth) => {
-      this.exclude(node.address, task, truth);
+      this.#exclude(node.address, task, truth);
       this.nodes.slots.failed(node);
     },
   });
@@ -57,6 +58,14 @@ export class PublicPolicy extends Component<PublicPolicyParts> implements Servic
     onChange: () => this.#lookAgain(),
   });
   readonly outlook: Outlook = new Outlook({ ...this.parts, slots: this.nodes.slots });
+  readonly secondLook: SecondLook = new SecondLook({
+    ...this.parts,
+    draw: this.#draw,
+    nodes: this.nodes,
+    own: this.own,
+    onFree: this.#pump,
+    exclude: (node, task, truth) => this.#exclude(node, task, truth),
+  });
   /** Of the latest batch. */
   #stake = 0n;
   /** Until the next round. */
@@ -104,16 +113,6 @@ export class PublicPolicy extends Component<PublicPolicyParts> implements Servic
     return this.parts.isOpen() && this.nodes.serves(spec);
   }
 
-  /** A node has answered a task wrongly. */
-  exclude(node: Address, task: Task, truth: Outcome): void {
-    const { accounts, log } = this.parts;
-    if (accounts.standing(node).isExcluded) return;
-    const forfeited = accounts.exclude(node, `its answer to ${taskText(task)} was wrong`, evidenceOf(task, truth));
-    // Free identities must not fill the log.
-    const facts = { node, task: taskText(task), forfeited: `${formatCon(forfeited)} CON` };
-    log[forfeited > 0n ? "warn" : "debug"](facts, "a public node gave a wrong answer and is excluded");
-  }
-
   /** Keeps as much of nodes' forfeits as wrong answers have cost. */
   coverLoss(): void {
     const { accounts, exposure } = this.parts;
@@ -125,6 +124,16 @@ export class PublicPolicy extends Component<PublicPolicyParts> implements Servic
     const { accounts, exposure } = this.parts;
     accounts.record(job, batch, []);
     if (!exposure.find(job.id, batch)?.isDisputed) exposure.close(job.id, batch);
+  }
+
+  /** A node has answered a task wrongly. */
+  #exclude(node: Address, task: Task, truth: Outcome): void {
+    const { accounts, log } = this.parts;
+    if (accounts.standing(node).isExcluded) return;
+    const forfeited = accounts.exclude(node, `its answer to ${taskText(task)} was wrong`, evidenceOf(task, truth));
+    // Free identities must not fill the log.
+    const facts = { node, task: taskText(task), forfeited: `${formatCon(forfeited)} CON` };
+    log[forfeited > 0n ? "warn" : "debug"](facts, "a public node gave a wrong answer and is excluded");
   }
 
   #lookAgain(): void {

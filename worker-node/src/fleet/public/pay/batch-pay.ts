@@ -39,6 +39,21 @@ export function sharesOf(tasks: readonly Answered[], pay: (steps: bigint) => big
   });
 }
 
+/** Takes one task of average size from a share. Tasks with their whole pay go first. */
+export function splitOff(share: NodeShare): { readonly one: NodeShare; readonly rest: NodeShare } {
+  const { node, shared = { tasks: 0, steps: 0n } } = share;
+  const whole = share.tasks - shared.tasks;
+  const steps = whole > 0 ? (share.steps - shared.steps) / BigInt(whole) : shared.steps / BigInt(shared.tasks);
+  const pay = (share.pay * (whole > 0 ? 2n : 1n)) / BigInt(2 * whole + shared.tasks);
+  const one = { node, tasks: 1, steps, pay };
+  const rest = { ...share, tasks: share.tasks - 1, steps: share.steps - steps, pay: share.pay - pay };
+  if (whole > 0) return { one, rest };
+  return {
+    one: { ...one, shared: { tasks: 1, steps } },
+    rest: { ...rest, shared: { tasks: shared.tasks - 1, steps: shared.steps - steps } },
+  };
+}
+
 /** Divides a result's pay by tasks and steps. Task fees reimburse gas, so that much of them stays with whoever paid it. */
 export function dividePay(result: PaidResult, shares: readonly NodeShare[]): (share: NodeShare) => bigint {
   const { spec, stepPrice, providerFee, gas } = result;
