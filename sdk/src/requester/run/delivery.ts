@@ -39,6 +39,8 @@ export class Delivery implements Collected {
   readonly #isLocal: Uint8Array;
   /** By task, the pseudonym of the node that computed its delivered result. */
   readonly #nodes = new Map<number, string>();
+  /** The job's own tasks that this machine has confirmed. That may happen while their results still wait to be delivered. */
+  readonly #confirmed = new Set<number>();
   /** The batches whose results came from a backup. */
   readonly #backedUp = new Set<bigint>();
   #isDelivering = false;
@@ -98,7 +100,8 @@ export class Delivery implements Collected {
       const place = `${repost ?? this.#job.id} ${batch}`;
       if ((this.#roots.get(place) ?? root) !== root && result.check !== "corrected") emit({ type: "replaced", batch });
       this.#roots.set(place, root);
-      this.#isLocal[index] = Number(result.check === "recomputed" || result.check === "corrected");
+      const isConfirmed = this.#confirmed.delete(index) && repost === undefined;
+      this.#isLocal[index] = Number(isConfirmed || result.check === "recomputed" || result.check === "corrected");
       if (result.node === undefined) this.#nodes.delete(index);
       else this.#nodes.set(index, result.node);
       this.#isDelivering = true;
@@ -152,7 +155,10 @@ export class Delivery implements Collected {
         this.#remember(({ backups = [] }) => ({ backups: [...new Set([...backups, batch])] }));
       },
       onConfirmed: (tasks) => {
-        for (const task of tasks) this.#isLocal[task] = 1;
+        for (const task of tasks) {
+          this.#isLocal[task] = 1;
+          this.#confirmed.add(task);
+        }
         policy.check?.onConfirmed?.(tasks);
       },
       onProgress: (checks) => {

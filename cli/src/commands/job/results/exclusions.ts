@@ -34,6 +34,6 @@ export function exclusionWarnings(jobId: string, { nodes, unlisted }: NodeExclus
 }
 
 function tasksText(tasks: readonly number[]): string {
-  const more = tasks.length > NAMED.tasks ? ` and ${tasks.length - NAMED.tasks} more, which --json lists` : "";
+  const more = tasks.length > NAMED.tasks ? ` and ${tasks.length - NAMED.tasks} more, which --output json lists` : "";
   return `${tasks.length === 1 ? "task" : "tasks"} ${tasks.slice(0, NAMED.tasks).join(", ")}${more}`;
 }
