@@ -136,6 +136,7 @@ const REFUSALS: Readonly<Record<RefusalReason, string>> = {
   "no-stake": "배정된 보증금이 없습니다.",
   "bond-too-high": "한 묶음에 필요한 보증금이 한도보다 큽니다.",
   "stake-at-risk": "정해 둔 보증금 한도에 이르렀습니다.",
+  "job-on-hold": "이 작업에서 결과에 이의가 제기되어 보증금이 더 오래 묶입니다. 남은 보증금은 다른 작업에 씁니다.",
   "allotment-full": "배정된 보증금이 모두 쓰이고 있습니다.",
   "budget-short": "작업의 예산이 모자랍니다.",
   "slots-taken": "다른 작업자들이 모두 맡았습니다.",

@@ -48,6 +48,9 @@ export const REFUSALS = {
   "bond-too-high": "The bond of one batch is above `stake.max_per_batch`.",
   "stake-at-risk":
     "One more bond would exceed `stake.max_at_risk`. It frees up as batches are paid; with a higher limit more can be lost.",
+  "job-on-hold":
+    "A result of this worker in the job is challenged or was refuted, so its other bonds there are locked for longer. " +
+    "Such jobs get a quarter of the usable stake; the rest is kept for other jobs.",
   "allotment-full":
     "The operator's allocation is reserved in full. The owner can raise it; it frees up as batches are paid.",
   "budget-short": "What is left of the job's budget does not cover another batch.",

@@ -3,6 +3,7 @@ import { batchCount } from "@conun/sdk";
 import { expect } from "chai";
 import fc from "fast-check";
 import { room } from "../../src/strategy/capacity.ts";
+import { roomBeforeHold, roomOnHold } from "../../src/strategy/hold-share.ts";
 import { OpenBatches } from "../../src/strategy/open-batches.ts";
 import { freeSlot, pickBatches } from "../../src/strategy/pick.ts";
 import { account, assignmentOf, batchOf, jobOf, SELF, word } from "../lib/samples.ts";
@@ -164,5 +165,20 @@ describe("picking batches", () => {
     expect(room({ ...free, bondUnits: 10n, atRisk: 35n * unit, maxAtRisk: 40n * unit })).to.include({
       reason: "stake-at-risk",
     });
+  });
+
+  const share = { want: 99, bond: 10n, usable: 400n, held: 0n };
+  const shown = ({ count, reason }) => count ?? reason;
+
+  it("gives jobs on hold a quarter of the stake, and more only to finish one that nobody else would", () => {
+    const roomOf = (held, unwanted?) => shown(roomOnHold({ ...share, held }, unwanted));
+    expect([0n, 90n, 91n, 300n].map((held) => roomOf(held))).to.deep.equal([10, 1, "job-on-hold", "job-on-hold"]);
+    expect([roomOf(100n, 200n), roomOf(100n, 210n)]).to.deep.equal([20, "job-on-hold"]);
+  });
+
+  it("keeps a coordinator's last quarter out of any one job", () => {
+    const roomOf = (inJob, changes = {}) => shown(roomBeforeHold({ ...share, ...changes }, inJob));
+    expect([roomOf(0n), roomOf(300n), roomOf(0n, { held: 320n })]).to.deep.equal([30, "stake-at-risk", 6]);
+    expect([roomOf(0n, { bond: 400n }), roomOf(400n, { bond: 400n })]).to.deep.equal([1, "stake-at-risk"]);
   });
 });

@@ -1,5 +1,6 @@
-import { type AllotmentId, getAuditStatus, getBatch, getWindowEnd, type JobId } from "@conun/sdk";
-import { allotmentsOnHold, hasHolds, isAudited, isFilled, mayBeDrawn, windowEndOf } from "@conun/sdk/protocol";
+import { getAuditStatus, getBatch, getWindowEnd, type JobId } from "@conun/sdk";
+import { hasHolds, isAudited, isFilled, mayBeDrawn, windowEndOf } from "@conun/sdk/protocol";
+import { holdsIn } from "../../chain/holds.ts";
 import { Component } from "../../component.ts";
 import type { BatchClock } from "../../strategy/duty.ts";
 import { restsOnPool } from "../../strategy/policy.ts";
@@ -9,7 +10,6 @@ import type { Shared } from "../service.ts";
 /** What the chain says of batches beside its events, asked once after each of them. */
 export class BatchClocks extends Component<Pick<Shared, "account" | "client" | "clock" | "signal">> {
   readonly #known = new Map<string, { readonly block: number; readonly clock: () => BatchClock }>();
-  readonly #holds = new WeakMap<JobView, { readonly block: number; readonly allotments: ReadonlySet<AllotmentId> }>();
 
   /** The batch's clock, unless something happened to the batch since it was read. */
   get(key: string, batch: BatchView): BatchClock | undefined {
@@ -33,17 +33,8 @@ export class BatchClocks extends Component<Pick<Shared, "account" | "client" | "
       asks && (decided ? isAudited(await getAuditStatus(client, at), at.jobId, batch.batch, hash) : undefined);
     const { fillDeadline, revealedAt } = times;
     // Events of other batches begin and lift holds, so such a window's end is computed whenever it is needed.
-    const endNow = () =>
-      windowEnd ?? windowEndOf(job.spec, parameters, batch, { revealedAt, onHold: this.#onHold(job) });
+    const endNow = () => windowEnd ?? windowEndOf(job.spec, parameters, batch, { revealedAt, onHold: holdsIn(job) });
     this.#known.set(key, { block: batch.block, clock: () => ({ fillDeadline, windowEnd: endNow(), audited }) });
-  }
-
-  #onHold(job: JobView): ReadonlySet<AllotmentId> {
-    const known = this.#holds.get(job);
-    if (known?.block === job.changedAt) return known.allotments;
-    const allotments = allotmentsOnHold(job.spec, job.batches.values());
-    this.#holds.set(job, { block: job.changedAt, allotments });
-    return allotments;
   }
 
   forget(key: string): void {

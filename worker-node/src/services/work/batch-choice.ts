@@ -1,18 +1,21 @@
-import { batchRange, getBatch, getJob, type JobId, toUnits, UNIT } from "@conun/sdk";
-import { steadyNow, sum } from "@conun/sdk/internal";
-import { auditEnd, backupDelayOf, canBeJoined, fillEnd, firstSlots } from "@conun/sdk/protocol";
+import { batchCount, batchRange, getBatch, getJob, type JobId, sameAddress, toUnits, UNIT } from "@conun/sdk";
+import { min, steadyNow, sum } from "@conun/sdk/internal";
+import { auditEnd, backupDelayOf, canBeJoined, fillEnd, firstSlots, hasHolds } from "@conun/sdk/protocol";
 import type { Allocation } from "../../chain/account.ts";
+import { holdsIn } from "../../chain/holds.ts";
 import { Component } from "../../component.ts";
 import { isCoordinator } from "../../config/policy.ts";
+import { isDelegableJob } from "../../fleet/public/delegation.ts";
 import { reservedBy, withinBudget } from "../../strategy/budget.ts";
 import { room } from "../../strategy/capacity.ts";
 import { riskLimit } from "../../strategy/exposure.ts";
+import { roomBeforeHold, roomOnHold } from "../../strategy/hold-share.ts";
 import { pickBatches, pickReserved, type Search, type Pick as Slot } from "../../strategy/pick.ts";
 import { AT_ONCE } from "../../strategy/reckoning.ts";
 import { type Refusal, type RefusalReason, refuse } from "../../strategy/refusal.ts";
 import type { Needs } from "../../strategy/resources.ts";
 import { batchSeconds, fitsClaim, judgeTime, lookaheadFor, margin, type Pace } from "../../strategy/timing.ts";
-import type { JobView } from "../../strategy/view.ts";
+import type { JobView, Self } from "../../strategy/view.ts";
 import type { BlockMaker } from "../block-maker.ts";
 import type { ReplayLoad } from "../disputes/replay-load.ts";
 import type { LeaseChoice } from "../leases/lease-choice.ts";
@@ -55,7 +58,10 @@ const NONE: ReadonlySet<bigint> = new Set();
 
 /** Chooses batches of a job: as many as time, stake, their defence and the job's budget allow. */
 export class BatchChoice extends Component<
-  Pick<Shared, "account" | "client" | "clock" | "computer" | "config" | "drafts" | "draws" | "refusals" | "signal"> & {
+  Pick<
+    Shared,
+    "account" | "client" | "clock" | "computer" | "config" | "drafts" | "draws" | "market" | "refusals" | "signal"
+  > & {
     readonly preparer: Preparer;
     readonly order: ClaimOrder;
     readonly leases: Pick<Leases, "isContended" | "of">;
@@ -350,13 +356,32 @@ export class BatchChoice extends Component<
     const want = Math.min(wanted, limit ?? wanted);
     const planned = this.#planned;
     const rivals = planned.filter((one) => account.for(one.job.spec)?.self.allotmentId === self.allotmentId);
+    const maxAtRisk = riskLimit(config.stake.riskLimit, account.total.units * UNIT);
+    const share = this.#besideHolds(prepared, self, min(units * UNIT, maxAtRisk ?? units * UNIT), want);
+    if ("reason" in share) return share;
     const staked = room({
-      ...{ want, bondUnits: toUnits(job.spec.bond) },
-      maxAtRisk: riskLimit(config.stake.riskLimit, account.total.units * UNIT),
+      ...{ want: share.count, bondUnits: toUnits(job.spec.bond), maxAtRisk },
       freeUnits: units - reservedUnits - bondsOf(rivals) / UNIT,
       atRisk: account.total.reservedUnits * UNIT + bondsOf(planned),
     });
     return "reason" in staked ? staked : replays.room(job, staked.count);
+  }
+
+  /** @param usable Wei of the job's allocation that may be reserved at a time. */
+  #besideHolds({ job, material }: PreparedJob, self: Self, usable: bigint, want: number): ReturnType<typeof room> {
+    const { config, market } = this.parts;
+    const isOnHold = (one: JobView): boolean => holdsIn(one).has(self.allotmentId);
+    const isDelegated = config.public?.enabled === true && hasHolds(job.spec) && isDelegableJob(job.spec, material);
+    if (!isDelegated && !isOnHold(job)) return { count: want };
+    const planned = this.#planned;
+    const bondsIn = (one: JobView): bigint =>
+      BigInt(one.mine.size) * one.spec.bond + bondsOf(planned.filter((draft) => draft.job === one));
+    const held = sum([...market.jobs].filter((one) => bondsIn(one) > 0n && isOnHold(one)).map(bondsIn));
+    const share = { want, bond: job.spec.bond, usable, held };
+    if (!isOnHold(job)) return roomBeforeHold(share, bondsIn(job));
+    const isAlone = market.atWork.every(({ owner }) => sameAddress(owner, self.owner));
+    const begun = job.batches.size + planned.filter((one) => one.job === job && !job.batches.has(one.batch)).length;
+    return roomOnHold(share, isAlone ? (batchCount(job.spec) - BigInt(begun)) * share.bond : undefined);
   }
 
   /** Slots that the job's free budget covers beside this worker's drafts. */
