@@ -77,6 +77,37 @@ describe("posting a job while its trial tasks run", function () {
     expect(await prepared.trial.ended).to.equal(undefined);
   });
 
+  it("lets a large job wait some seconds longer for a measured step limit", async () => {
+    const limitOf = async (count) => {
+      const { conun, held } = await connect();
+      const onMeasuring = ({ seconds, isOver }) => {
+        if (seconds > 0 && !isOver) for (const task of held) task.finish();
+      };
+      const options = { budget: con("5000"), postEarly: "whole", checkpoints: false, onMeasuring };
+      const { spec, trial } = await conun.prepare(mixer, inputs(count), options);
+      trial?.stop();
+      return spec.limits.steps;
+    };
+    expect(await limitOf(9)).to.equal(PROVABLE_STEPS);
+    expect(Number(await limitOf(26_000))).to.be.below(1e9);
+  });
+
+  it("refuses a step limit that the market would refuse, before anything is measured or stored", async () => {
+    const { conun } = await connect();
+    const unread = { [Symbol.iterator]: () => expect.fail("the inputs were read") };
+    for (const [options, text] of [
+      [{ limits: { steps: 2n ** 40n } }, `from 1 to ${PROVABLE_STEPS}`],
+      [{ limits: { steps: PROVABLE_STEPS + 1n }, resolver: "votes" }, `from 1 to ${PROVABLE_STEPS}`],
+      [{ limits: { steps: 0n } }, "from 1 to"],
+      [{ limits: { steps: PROVABLE_STEPS }, batchSize: 257 }, "257 tasks"],
+    ]) {
+      const error = await conun.map(mixer, unread, options).catch((one) => one);
+      expect(`${error.code} ${error.message}`).to.contain("ARGUMENT_INVALID").and.contain(text);
+    }
+    const { spec } = await conun.map(mixer, inputs(1), { limits: { steps: PROVABLE_STEPS }, batchSize: 256 });
+    expect(spec.resolver).to.equal(bench.deployment.disputeGame);
+  });
+
   it("cancels the job when a trial task never ends, and tells whoever waits for it", async () => {
     const { conun, held } = await connect();
     const before = await conun.balance();

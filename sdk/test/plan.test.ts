@@ -128,13 +128,12 @@ describe("planning a job", () => {
           const chain = { ...CHAIN, parameters: { ...PARAMETERS, minWindow }, resolver };
           const options = { replicas, retries, resolver: wanted, limits: { steps } };
           const fits = steps === undefined || steps + 1024n < 1n << 40n;
-          if (!fits && wanted !== undefined) {
+          if (!fits) {
             expect(() => planJob(options, work, chain, IDENTITY)).to.throw(ConunError, "limits.steps");
             return;
           }
           const spec = planJob(options, work, chain, IDENTITY);
-          expect(spec.resolver).to.equal(fits ? resolver : NOBODY);
-          if (!fits) return;
+          expect(spec.resolver).to.equal(resolver);
           // SpecRules.sol
           expect(toUnits(spec.bond) % 2n).to.equal(0n);
           expect(toUnits(spec.bond) >= TERMS.expiryFloor).to.equal(true);

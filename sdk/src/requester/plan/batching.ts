@@ -6,6 +6,7 @@ import { MODEST_STEPS, ORDINARY_STEPS, SLOWEST_STEPS } from "../../protocol/spee
 import type { Measurement } from "../local/measure.ts";
 import { provableBatchSize } from "./judge.ts";
 import { PUBLIC_BATCH_SECONDS } from "./lengths.ts";
+import { BATCH_STEPS_BOUND } from "./step-bounds.ts";
 
 /** Batches of a job at least, so that several workers share it. */
 export const LEAST_BATCHES = 8;
@@ -15,7 +16,6 @@ export const LEAST_WORKERS = 2;
 const BATCH_STEPS = 5_000_000_000n;
 /** Seconds of a thread that a batch grows to at most in order to save gas that the job pays. */
 const SAVING_SECONDS = 600;
-const BATCH_STEPS_BOUND = 1n << 48n;
 const MAX_BATCH = 1_000n;
 /** Bytes of output of a batch, which is fetched and checked as a whole. */
 const BATCH_OUTPUT_BYTES = 64n << 20n;

@@ -1,10 +1,8 @@
-import { failure } from "../../errors/failure.ts";
 import { ceilDiv, max, PRICED_STEPS, UNIT } from "../../protocol/amounts.ts";
 import { auditRateFor, mostAuditRate } from "../../protocol/audits.ts";
 import type { ChainParameters, JobSpec, TaskLimits, Terms } from "../../protocol/market.ts";
-import { type Address, NOBODY } from "../../protocol/primitives.ts";
+import { NOBODY } from "../../protocol/primitives.ts";
 import { replaySeconds } from "../../protocol/revealing.ts";
-import { PROVABLE_STEPS } from "../../protocol/slots.ts";
 import { batchRange } from "../../protocol/spec.ts";
 import { SLOWEST_STEPS } from "../../protocol/speeds.ts";
 import { windowSeconds } from "../../protocol/windows.ts";
@@ -20,26 +18,6 @@ const LONGEST_RECORD_HUNDREDTHS = 15n;
 const NOTICE_SECONDS = 2;
 /** Seconds of replay that a window should have room for, in times the chain's least window. */
 const REPLAYS = 4;
-
-/**
- * Who judges a job's results.
- *
- * @param wanted What the requester named.
- * @param available The resolver that this leads to on the chain.
- * @throws ConunError `ARGUMENT_INVALID` if tasks are too long for the resolver that was named.
- */
-export function planResolver(
-  wanted: "votes" | "proofs" | Address | undefined,
-  available: Address | undefined,
-  limits: TaskLimits,
-): Address {
-  if (available === undefined || wanted === "votes") return NOBODY;
-  if (limits.steps <= PROVABLE_STEPS) return available;
-  if (wanted === undefined) return NOBODY;
-  throw failure("ARGUMENT_INVALID", `limits.steps: ${limits.steps} is above the limit for disputes.`, {
-    hint: `Give at most ${PROVABLE_STEPS} steps, or use a quorum job.`,
-  });
-}
 
 /** Steps that a slow machine takes once more without making the window much longer than the chain's least. */
 export const stepsInWindow = ({ minWindow }: ChainParameters): bigint => BigInt(REPLAYS * minWindow) * SLOWEST_STEPS;

@@ -14,13 +14,12 @@ import type { InputSizes, SizedTask } from "./inputs.ts";
 import { planSpace, stepCeiling } from "./plan.ts";
 import type { LoadedProgram } from "./program.ts";
 import { mean, timingOfSamples } from "./start-up.ts";
+import { trialPatienceMs } from "./trial-patience.ts";
 
 /** First inputs that are run, at most. */
 export const MEASURED_TASKS = 8;
 /** Steps after which no more of the first tasks are run. Not a time, so that the same program gives the same figures. */
 const ENOUGH_STEPS = 1_000_000_000n;
-/** Milliseconds of computing after which a job may be posted although its tasks still run here. */
-const PATIENCE_MS = 3_000;
 const PROGRESS_MS = 1_000;
 /** What a slice counts as at least, however coarse the clock is. */
 const LEAST_SECONDS = 0.01;
@@ -124,7 +123,7 @@ export class Measuring {
   ): Promise<Measurement | undefined> {
     const { ended } = await this.#startAll(sizes);
     if (mayStop === undefined || this.#running.size === 0 || this.#tasks >= sizes.count) return ended;
-    await this.#computed(ended, PATIENCE_MS);
+    await this.#computed(ended, trialPatienceMs(sizes.count));
     const isMostlyLong = 2 * this.#running.size >= this.#tasks;
     const soFar = this.#lowerBounds();
     if (soFar === undefined || !isMostlyLong || soFar.failures?.length) return ended;

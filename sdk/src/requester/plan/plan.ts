@@ -14,9 +14,10 @@ import { bestBatchSize, busyStepLimit, evenBatchSize, LEAST_WORKERS } from "./ba
 import { isFastChain, measuredSpeed, planBackupDelay, planNotice, planReplaySpeed } from "./clocks.ts";
 import { BATCHES_AT_ONCE, type CostView, FUNDS_PARTS, LITTLE, reservedBy, stepsHeldBy } from "./cost.ts";
 import type { Prices } from "./default-prices.ts";
-import { mostPaid, planAuditRate, planProvableBond, planResolver, planWindow, stepsInWindow } from "./judge.ts";
+import { mostPaid, planAuditRate, planProvableBond, planWindow, stepsInWindow } from "./judge.ts";
 import { busyBatchSeconds, paysPublicGas } from "./lengths.ts";
 import { planBatchPrices, planPrices, type Quote, quoteFor, stepsWorthGas } from "./prices.ts";
+import { requireStepBounds } from "./step-bounds.ts";
 
 /** What a task may use beyond what others were measured to need, and the least of that where windows are short. */
 const STEP_MARGIN = 10n;
@@ -87,13 +88,14 @@ export function planJob(
   identity: { readonly requester: Address; readonly salt: Hex },
 ): JobSpec {
   const { replicas = 1, retries = 1, timeouts = {}, project = ZERO_HASH } = options;
+  requireStepBounds(options);
   const { measured } = work;
   const { segments } = measured ?? {};
   const { pages, outputBytes } = planSpace(options);
   const overhead = options.private === true ? BigInt(RESULT_OVERHEAD_BYTES) : 0n;
   const space = { pages, outputBytes: segments ? BigInt(segments.outputBytes) : outputBytes + overhead };
   const tight = { steps: planSteps(options, work, chain.parameters), ...space };
-  const resolver = planResolver(options.resolver, chain.resolver, tight);
+  const resolver = options.resolver === "votes" ? NOBODY : (chain.resolver ?? NOBODY);
   const provable = resolver !== NOBODY;
   // Version 2 changes nothing for quorum jobs, and research grants pay only for the windows of version 1.
   const version = provable && project === ZERO_HASH ? (chain.version ?? 1) : 1;

@@ -12,6 +12,7 @@ import { viewChain } from "./chain-view.ts";
 import { planSpace } from "./plan.ts";
 import { intendedPool } from "./pool-identity.ts";
 import { requireAbleWorker } from "./pool-workers.ts";
+import { requireStepBounds } from "./step-bounds.ts";
 import { leastBond } from "./timed.ts";
 
 /** The default memory of a native program, whose libraries count too. */
@@ -30,6 +31,7 @@ export async function resolveOptions(
   given: EstimateOptions,
 ): Promise<{ readonly options: EstimateOptions; readonly chain: Awaited<ReturnType<typeof viewChain>> }> {
   const { signal } = given;
+  requireStepBounds(given);
   const container = !traits.isDeterministic;
   const trust = container || given.private === true ? ({ resolver: "votes", replicas: 1 } as const) : undefined;
   const [chain, shared] = await Promise.all([viewChain(client, { ...given, ...trust }), networkPoolOf(client, signal)]);

@@ -17,7 +17,7 @@ export function typicalBatch(chain: ChainView): TypicalBatch {
   const steps = BigInt(seconds) * ORDINARY_STEPS;
   const measured = { tasks: 1, meanSteps: steps, maxSteps: steps, seconds, cut: false };
   const work = { programId: ZERO_HASH, tasksRoot: ZERO_HASH, manifestDigest: ZERO_HASH, taskCount, measured };
-  // `conun job map` posts such tasks early where it can, which gives them the highest bond.
+  // `conun job map` posts smaller jobs of such tasks early where it can, which gives them the highest bond.
   const isEarly = allowsEarly({ postEarly: "starter" }, chain) && planPrices({}, chain.quote).stepPrice <= AMPLE_PRICE;
   const options = isEarly ? { batchSize: 1, limits: { steps: PROVABLE_STEPS } } : {};
   const spec = planJob(options, work, chain, { requester: NOBODY, salt: ZERO_HASH });
