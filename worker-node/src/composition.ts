@@ -385,7 +385,7 @@ export function compose({
     choice,
     time: new VerifyTime({ ...shared, recomputer }),
   });
-  const budget = new DisputeBudget(client, config, resolvers[0]);
+  const budget = new DisputeBudget(client, config, resolvers[0], works);
   const defence = new Defence(shared);
   const source = disputeSource(shared);
   const playing = modules.disputes === false ? { ...shared, resolvers: [] } : shared;

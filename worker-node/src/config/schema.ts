@@ -311,7 +311,7 @@ export const configSchema = z
         coins_per_con: amount.optional(),
         /**
          * Maximum native tokens locked or spent in challenges at a time. Default: everything except the `defend`
-         * reserve.
+         * reserve. A worker that takes jobs also keeps half of the rest for them, up to ten times `gas.min_balance`.
          */
         capital: limit,
       })

@@ -1,6 +1,6 @@
 import type { MoveGas } from "@conun/sdk";
 import { gameCost } from "@conun/sdk/dispute";
-import { min } from "@conun/sdk/internal";
+import { max, min } from "@conun/sdk/internal";
 
 /** Transactions that there are coins for beside an opening. */
 const SPARE = 3n;
@@ -57,6 +57,17 @@ export function challengesLeft({ balance, everyday, defence, perChallenge, bound
   const free = balance - everyday - defence;
   const room = capital === undefined ? free : min(free, capital - bound);
   return room <= 0n ? 0 : Number(min(room / perChallenge, MANY));
+}
+
+/**
+ * Coins that a working player keeps out of challenges, beyond `everyday` and `defence`: at those it would stop taking work with
+ * its next transaction.
+ *
+ * @param spare What it has beyond both, with the bonds of its running challenges.
+ * @param ample What is enough for a long time of work.
+ */
+export function workReserve(spare: bigint, ample: bigint): bigint {
+  return max(0n, min(spare / 2n, ample));
 }
 
 /** Coins that a CON is worth: wei of coins for wei of CON. */

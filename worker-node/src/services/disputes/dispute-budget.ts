@@ -1,7 +1,8 @@
 import { type Address, type Client, formatCon, getBonds, getMoveGas, type MoveGas } from "@conun/sdk";
-import { steadyNow } from "@conun/sdk/internal";
+import { max, min, steadyNow } from "@conun/sdk/internal";
 import type { Config } from "../../config/schema.ts";
-import { challengeCost, challengesLeft, defenceCost, type Prices } from "../../strategy/funds.ts";
+import { challengeCost, challengesLeft, defenceCost, type Prices, workReserve } from "../../strategy/funds.ts";
+import { lowGas } from "../../strategy/gas-supply.ts";
 
 /** Figures of what disputes need, in wei of the chain's coin. */
 export interface DisputeFunds {
@@ -23,11 +24,18 @@ export class DisputeBudget {
   readonly #client: Client;
   readonly #config: Config;
   readonly #resolver: Address | undefined;
+  readonly #works: boolean;
+  /** The latest balance, and the bonds that had left it when it was first seen. */
+  #reading = { balance: 0n, bound: 0n };
   #prices: (Prices & { readonly moves: MoveGas }) | undefined;
   #readAt = 0;
 
-  /** @param resolver The contract whose bonds count; undefined: there are no disputes here. */
-  constructor(client: Client, config: Config, resolver: Address | undefined) {
+  /**
+   * @param resolver The contract whose bonds count; undefined: there are no disputes here.
+   * @param works Whether the operator also needs gas for work.
+   */
+  constructor(client: Client, config: Config, resolver: Address | undefined, works = false) {
+    this.#works = works;
     this.#client = client;
     this.#config = config;
     this.#resolver = resolver;
@@ -58,27 +66,50 @@ export class DisputeBudget {
    *
    * @param balance The operator's coins.
    * @param bound Those in challenges that run.
+   * @param running How many run. Their moves still take gas.
    */
-  state(balance: bigint, bound: bigint): DisputeFunds | undefined {
+  state(balance: bigint, bound: bigint, running = 0): DisputeFunds | undefined {
     if (this.#prices === undefined) return undefined;
-    const { defend, gas, watch } = this.#config;
+    const { gas, watch } = this.#config;
     const { moves } = this.#prices;
     const perDefence = defenceCost(this.#prices, moves, 1);
     const perChallenge = challengeCost(this.#prices, moves);
-    const defence = defenceCost(this.#prices, moves, defend.games);
+    const { defence, missing } = this.#defenceOf(this.#prices, balance);
     const everyday = gas.min_balance;
-    const challenges = challengesLeft({ balance, everyday, defence, perChallenge, bound, capital: watch.capital });
-    const missing = everyday + defence > balance ? everyday + defence - balance : 0n;
+    const total = this.#withBonds(balance, bound);
+    const forWork = this.#works ? workReserve(total - everyday - defence, lowGas(everyday)) : 0n;
+    const left = total - max(bound, BigInt(running) * perChallenge) - forWork;
+    const challenges = challengesLeft({
+      balance: left,
+      everyday,
+      defence,
+      perChallenge,
+      bound,
+      capital: watch.capital,
+    });
     return { perDefence, defence, perChallenge, challenges, missing };
   }
 
   /** Why results that may have to be defended are not taken on now; undefined if they are. */
   shortage(balance: bigint): string | undefined {
-    const state = this.state(balance, 0n);
-    if (state === undefined || state.missing === 0n) return undefined;
+    if (this.#prices === undefined) return undefined;
+    const { defence, missing } = this.#defenceOf(this.#prices, balance);
+    if (missing === 0n) return undefined;
     return (
-      `${formatCon(balance)} native tokens; defending results takes ${formatCon(state.defence)} besides ` +
-      `gas.min_balance: ${formatCon(state.missing)} are missing`
+      `${formatCon(balance)} native tokens; defending results takes ${formatCon(defence)} besides ` +
+      `gas.min_balance: ${formatCon(missing)} are missing`
     );
+  }
+
+  #defenceOf(prices: Prices & { readonly moves: MoveGas }, balance: bigint): Pick<DisputeFunds, "defence" | "missing"> {
+    const { defend, gas } = this.#config;
+    const defence = defenceCost(prices, prices.moves, defend.games);
+    return { defence, missing: max(0n, gas.min_balance + defence - balance) };
+  }
+
+  /** The balance is read only every few seconds, so it may still contain the bonds of the newest challenges. */
+  #withBonds(balance: bigint, bound: bigint): bigint {
+    this.#reading = { balance, bound: balance === this.#reading.balance ? min(bound, this.#reading.bound) : bound };
+    return balance + this.#reading.bound;
   }
 }

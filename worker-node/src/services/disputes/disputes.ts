@@ -114,7 +114,8 @@ export class Disputes extends Component<DisputesParts> implements Service {
       answerer.round();
     }
     asker.round();
-    const state = budget.state(account.state.gas, ledger.balance("challenger").bonds);
+    const begun = this.#games("challenger").length;
+    const state = budget.state(account.state.gas, ledger.balance("challenger").bonds, begun);
     this.#warn();
     const open = verdicts
       .accusations()
@@ -127,7 +128,6 @@ export class Disputes extends Component<DisputesParts> implements Service {
     const standing = new Set(open.map(({ look }) => look.assignment));
     for (const assignment of this.#accused) if (!standing.has(assignment)) this.#accused.delete(assignment);
     const fresh = open.filter(({ look }) => !this.#accused.has(look.assignment));
-    const begun = this.#games("challenger").length;
     const room = (state?.challenges ?? 1) - Math.max(0, this.#accused.size - begun);
     for (const { look, job, worth } of fresh.slice(0, Math.max(0, room))) {
       this.#accused.add(look.assignment);
@@ -193,7 +193,7 @@ export class Disputes extends Component<DisputesParts> implements Service {
     const [defended, challenged] = [ledger.balance("defender"), ledger.balance("challenger")];
     const gas = ledger.gas();
     const coins = (one: Balance) => one.coinsWon - one.coinsLost;
-    const funds = budget.state(account.state.gas, challenged.bonds);
+    const funds = budget.state(account.state.gas, challenged.bonds, this.#games("challenger").length);
     const now = clock.now();
     return {
       defended: texts(defended),
