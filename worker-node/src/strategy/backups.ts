@@ -29,6 +29,8 @@ export interface JobTail {
   readonly overdue: number;
   /** By operator: since when it is known to be offline, in Unix seconds. Its claims are overdue from then on. */
   readonly offline?: ReadonlyMap<Address, number> | undefined;
+  /** By operator: a later age from which its claims are overdue. */
+  readonly overdueOf?: ((operator: Address) => number | undefined) | undefined;
   /** Workers that share each turn; 1 if left out. */
   readonly perTurn?: number;
   readonly now: number;
@@ -42,9 +44,9 @@ export interface JobTail {
  * as long. A task that is simply long therefore gets few backups.
  */
 export function dueBackups(tail: JobTail, self: Pick<Self, "operator" | "owner">): bigint[] {
-  const { id, claims, records, exhaustedAt, overdue, offline, perTurn = 1, now } = tail;
+  const { id, claims, records, exhaustedAt, overdue, overdueOf, offline, perTurn = 1, now } = tail;
   const overdueAt = ({ operator, claimedAt }: OpenClaim): number =>
-    Math.min(claimedAt + overdue, offline?.get(operator) ?? Number.POSITIVE_INFINITY);
+    Math.min(claimedAt + (overdueOf?.(operator) ?? overdue), offline?.get(operator) ?? Number.POSITIVE_INFINITY);
   const late = claims
     .filter((claim) => now >= overdueAt(claim))
     .sort((a, b) => a.claimedAt - b.claimedAt || Number(a.batch - b.batch));

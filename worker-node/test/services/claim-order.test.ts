@@ -6,6 +6,7 @@ import { turnaroundSeconds } from "../../src/fleet/public/check-rules.ts";
 import { batchesAhead } from "../../src/services/work/claim-ahead.ts";
 import { ClaimOrder } from "../../src/services/work/claim-order.ts";
 import { Drafts } from "../../src/services/work/drafts.ts";
+import { JobPace } from "../../src/services/work/job-pace.ts";
 import { LateClaims } from "../../src/services/work/late-claims.ts";
 import type { PreparedJob } from "../../src/services/work/preparer.ts";
 import { SegmentTurns } from "../../src/services/work/segment-turns.ts";
@@ -194,7 +195,12 @@ describe("the order of claims", () => {
       const order = new ClaimOrder({
         ownWork,
         ...{ clock: { now: () => NOW + age }, computer: { cores: 1 }, market: { jobs: [job], atWork: [] } },
-        pace: { seconds: () => undefined, lastBegunAt: () => NOW, records: () => new Map() },
+        pace: {
+          seconds: () => undefined,
+          lastBegunAt: () => NOW,
+          records: () => new Map(),
+          isCoordinator: () => false,
+        },
         preparer: { turnSeconds: TURN },
       } as never);
       const search = { cursor: 0n, busy: new Set(), now: NOW + age, drawn: OPEN_LOTTERY, want: 1 };
@@ -205,6 +211,33 @@ describe("the order of claims", () => {
     // A public coordinator also allows for a check, and for the wait before it.
     const ownWork = { delegatedSeconds: () => turnaroundSeconds(120, 900) };
     expect([due(true, 460, ownWork), due(true, 470, ownWork)]).to.deep.equal([0, 1]);
+  });
+
+  it("lets the claim of a worker whose results have named public nodes wait for its checks", () => {
+    const extension = encodeExtension({ replaySpeed: 10n ** 9n, backupDelay: 20 });
+    const terms = { version: 2, replicas: 1, maxReplicas: 1, resolver: account(1), postingDeadline: 2 * NOW };
+    const attempt = (status) => assignmentOf({ ...selfOf(1), status, deadline: NOW + 900 });
+    const batches = ["revealed", "claimed"].map((status, batch) =>
+      batchOf([attempt(status)], { batch: BigInt(batch), count: 1, slots: 1, stepPrice: 1n }),
+    );
+    const job = jobOf({ ...terms, taskCount: 2n, batchSize: 1, commitTimeout: 900, extension }, batches);
+    const material = { executable: { traits: { isDeterministic: true } }, manifest: {} };
+    const isDue = (hint, age) => {
+      const market = { jobs: [job], atWork: [], job: () => job };
+      const pace = new JobPace({ market });
+      pace.see([{ name: "ResultRevealed", jobId: job.id, batch: 0n, slot: 0, totalSteps: 1n, hint }]);
+      const parts = { clock: { now: () => NOW + age }, computer: { cores: 1 }, preparer: { turnSeconds: TURN } };
+      const prepared = { job, material, timing: "timed", taskSeconds: 20, timedBatches: 9 };
+      const search = { cursor: 0n, busy: new Set(), now: NOW + age, drawn: OPEN_LOTTERY, want: 1 };
+      return new ClaimOrder({ ...parts, market, pace }).backups(prepared, selfOf(0), search).length > 0;
+    };
+    const healthy = turnaroundSeconds(20, 900);
+    const labelled = "cid nodes1:AAAAAA";
+    expect([isDue("cid", healthy), isDue(labelled, healthy), isDue(labelled, 2 * healthy)]).to.deep.equal([
+      true,
+      false,
+      true,
+    ]);
   });
 
   it("has a public coordinator claim its running batches together, once it could finish them alone", async () => {

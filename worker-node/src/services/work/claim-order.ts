@@ -1,6 +1,9 @@
+import type { Address } from "@conun/sdk";
 import { steadyNow } from "@conun/sdk/internal";
 import { decodeExtension, OPEN_LOTTERY } from "@conun/sdk/protocol";
 import { Component } from "../../component.ts";
+import { turnaroundSeconds } from "../../fleet/public/check-rules.ts";
+import { isDelegableJob } from "../../fleet/public/delegation.ts";
 import { dueBackups, overdueAfter } from "../../strategy/backups.ts";
 import { openClaims, roundsLeft } from "../../strategy/claims.ts";
 import { type Picked, pickBatches, pickTakeovers, type Search, type Pick as Slot } from "../../strategy/pick.ts";
@@ -111,7 +114,14 @@ export class ClaimOrder extends Component<
     // Results that need no wait for a check come first, and make those of other public fleets seem late.
     const usual = Math.max(seen, ownWork?.delegatedSeconds(prepared) ?? 0);
     const overdue = Math.max(backupDelay, overdueAfter(usual, preparer.turnSeconds));
-    const times = { overdue, offline: job.offline, exhaustedAt: pace.lastBegunAt(job), now: clock.now() };
+    // The answers of a public coordinator's nodes wait for their checks.
+    const turnaround = turnaroundSeconds(Math.min(seen, this.#longest(prepared)), job.spec.commitTimeout);
+    const withChecks = overdueAfter(turnaround, preparer.turnSeconds);
+    const overdueOf = (operator: Address): number | undefined =>
+      pace.isCoordinator(operator) && isDelegableJob(job.spec, prepared.material)
+        ? Math.max(overdue, withChecks)
+        : undefined;
+    const times = { overdue, overdueOf, offline: job.offline, exhaustedAt: pace.lastBegunAt(job), now: clock.now() };
     const workers = eligibleIn(job, market.atWork);
     const tail = { id: job.id, claims: openClaims(job), workers, records: pace.records(job), ...times };
     // A sample shows too little of the others to compare their records, and only some of them will have found a given claim.

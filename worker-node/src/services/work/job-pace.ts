@@ -1,5 +1,6 @@
 import type { Address, MarketEvent } from "@conun/sdk";
 import { RecentValues } from "@conun/sdk/internal";
+import { nodesIn } from "@conun/sdk/internal/pools";
 import { isAuditSlot, lastAttempt } from "@conun/sdk/protocol";
 import { Component } from "../../component.ts";
 import type { WorkRecord } from "../../strategy/backups.ts";
@@ -19,6 +20,8 @@ interface Seen {
 /** Learns from the market's events how long each job's batches take all its workers. */
 export class JobPace extends Component<Pick<Shared, "clock" | "follower" | "market">> implements Service {
   readonly #jobs = new WeakMap<JobView, Seen>();
+  /** Operators whose results have named public nodes, in any job. Each has a stake, so there are few. */
+  readonly #coordinators = new Set<Address>();
 
   see(events: readonly MarketEvent[]): void {
     const claimedIn = new Set<string>();
@@ -33,6 +36,7 @@ export class JobPace extends Component<Pick<Shared, "clock" | "follower" | "mark
         if (!claimedIn.has(event.log.transactionHash)) this.#committed(job, event);
       } else if (event.name === "ResultRevealed") {
         this.#of(job).steps.add(Number(event.totalSteps) / (job.batches.get(event.batch)?.count ?? 1));
+        this.#noteCoordinator(job, event);
       }
     }
   }
@@ -49,6 +53,10 @@ export class JobPace extends Component<Pick<Shared, "clock" | "follower" | "mark
 
   records(job: JobView): ReadonlyMap<Address, WorkRecord> {
     return this.#of(job).records;
+  }
+
+  isCoordinator(operator: Address): boolean {
+    return this.#coordinators.has(operator);
   }
 
   /** When a batch was last claimed for the first time, in Unix seconds. */
@@ -75,6 +83,13 @@ export class JobPace extends Component<Pick<Shared, "clock" | "follower" | "mark
     const took = Math.max(0, committedAt - claimedAt);
     seen.seconds.add(took);
     seen.records.set(attempt.operator, { claimedAt, ...seen.records.get(attempt.operator), took });
+  }
+
+  #noteCoordinator(job: JobView, { batch, slot, hint }: MarketEvent<"ResultRevealed">): void {
+    const view = job.batches.get(batch);
+    const operator = view && lastAttempt(view, slot)?.operator;
+    if (operator === undefined || this.#coordinators.has(operator)) return;
+    if (nodesIn(hint, view?.count ?? 0) !== undefined) this.#coordinators.add(operator);
   }
 
   #of(job: JobView): Seen {
