@@ -51,6 +51,7 @@ import { Silence } from "./services/disputes/silence.ts";
 import { BatchClocks } from "./services/duties/batch-clocks.ts";
 import { Deliveries } from "./services/duties/deliveries.ts";
 import { Duties } from "./services/duties/duties.ts";
+import { EvictedOutputs } from "./services/duties/evicted-outputs.ts";
 import { LapsedClaims } from "./services/duties/lapsed-claims.ts";
 import { OpenCommitments } from "./services/duties/open-commitments.ts";
 import { OutputsOnChain } from "./services/duties/outputs-on-chain.ts";
@@ -457,7 +458,7 @@ export function compose({
         new ClaimCheck({ ...shared, pace, preparer, retries, stateCheck }),
       ],
       ...[new StandDown({ ...shared, preparer, soundness }), doubtCheck, committer],
-      ...[new LapsedClaims(shared), duties, unopened, watched, watcher, disputes],
+      ...[new LapsedClaims(shared), new EvictedOutputs(shared), duties, unopened, watched, watcher, disputes],
       ...[rewards, bookmark, stopCost, reporter, treasurer, rewardClaims],
       pledges,
       new Refunds(shared),

@@ -98,6 +98,7 @@ export { continuesJob } from "../requester/children/retry-link.ts";
 export { tasksHeldAfterStop } from "../requester/children/stop.ts";
 export { formerManagerOf } from "../requester/plan/pool-identity.ts";
 export { hasStreamStop, requestStreamStop, requireNotStopped } from "../requester/streams/stop.ts";
+export { fetchRoom } from "../requester/submit/room.ts";
 export { streamKeyOf, streamOfSalt } from "../requester/track/stream-link.ts";
 export type { CheckpointRequest, CheckpointStore, LocalCheckpoint } from "../runtimes/checkpoint-store.ts";
 export { type Metering, mayBePublicContainer, meteringOf } from "../runtimes/metering.ts";

@@ -1,4 +1,5 @@
 import { type Address, describeError, type Hex, sameAddress } from "@conun/sdk";
+import { fetchRoom } from "@conun/sdk/internal/pools";
 import {
   buildHint,
   contentCid,
@@ -183,6 +184,15 @@ export class StorageClients {
   async receipt(wanted: WantedReceipt, places: readonly string[], options: GetOptions): Promise<Receipt> {
     const urls = await this.placesOfKeeper(wanted.keeper, places);
     return this.#any(urls, (url, signal) => fetchReceipt(url, wanted, { ...options, signal }), options.signal);
+  }
+
+  /** Whether a service has lately deleted content for lack of space. Only an open network's validators do. */
+  async isEvicting(url: string, signal: AbortSignal): Promise<boolean> {
+    return (await fetchRoom(this.#service(url).storage, signal))?.isEvicting === true;
+  }
+
+  has(url: string, cid: string, signal: AbortSignal): Promise<boolean> {
+    return this.#service(url).storage.has(cid, { signal });
   }
 
   /** Whether a storage service answers; throws what it failed with. */

@@ -96,6 +96,11 @@ export class Journal {
     relaxed(this.#database, () => statement.run(hint, assignment));
   }
 
+  /** Notes that the outputs of an assignment have to be stored again. */
+  lost(assignment: Hex): void {
+    this.#database.prepare("UPDATE commitment SET stored = 0 WHERE assignment = ?").run(assignment);
+  }
+
   bundles(): ReadonlySet<string> {
     const rows = this.#database.prepare("SELECT DISTINCT bundle FROM commitment").all();
     return new Set(rows.map((row) => String(row.bundle)));
