@@ -179,6 +179,7 @@ export {
 } from "./requester/track/explain.ts";
 export { type GetJobStateParameters, getJobState } from "./requester/track/job-state.ts";
 export { unlessDone } from "./requester/track/late.ts";
+export type { ExcludedNode, NodeExclusions } from "./requester/track/node-exclusions.ts";
 export { mayHaveSegments, type TaskResult } from "./requester/track/outputs.ts";
 export { isDone, type Progress, progressOf, type Stage, stageOf } from "./requester/track/progress.ts";
 export type { RequestedOutputs, RequestOutputsOptions, Unshown } from "./requester/track/request-outputs.ts";
@@ -197,7 +198,6 @@ export type {
   SegmentJob,
   StartLongRunOptions,
 } from "./requester/types/long-run.ts";
-export type { ExcludedNode, NodeExclusions } from "./requester/types/nodes.ts";
 export type {
   Accused,
   ChallengeOptions,

@@ -9,12 +9,12 @@ import type { TaskInputs } from "../plan/inputs.ts";
 import type { LoadedProgram, Program } from "../plan/program.ts";
 import type { ClaimedReward } from "../settle/claims.ts";
 import type { PreparedJob } from "../submit/prepare.ts";
+import type { NodeExclusions } from "../track/node-exclusions.ts";
 import type { TaskResult } from "../track/outputs.ts";
 import type { Progress } from "../track/progress.ts";
 import type { WaitTimeouts } from "../track/waiting.ts";
 import type { Forgeries, Settled } from "../types/bill.ts";
 import type { LongRunState } from "../types/long-run.ts";
-import type { NodeExclusions } from "../types/nodes.ts";
 import type { CheckOptions, CheckProgress, PoolVerdict, PostedCheck, WrongResult } from "../verify/options.ts";
 
 export type { ChallengeCost, ChallengePolicy } from "../loop/challenge-types.ts";

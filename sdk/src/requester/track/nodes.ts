@@ -5,7 +5,7 @@ import { nodesIn, pseudonymOf, type TaskNodes } from "../../fleets/node-label.ts
 import type { Address, JobId, ResultRoot } from "../../protocol/primitives.ts";
 import type { BatchState, JobState } from "../../protocol/state.ts";
 import { parseManifestUri } from "../../storage/manifest-uri.ts";
-import type { ExcludedNode, NodeExclusions } from "../types/nodes.ts";
+import type { ExcludedNode, NodeExclusions } from "./node-exclusions.ts";
 import { type Candidate, candidatesOf, type TaskResult } from "./outputs.ts";
 
 const COORDINATORS_AT_ONCE = 8;
