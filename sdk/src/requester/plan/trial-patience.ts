@@ -1,4 +1,4 @@
-/** On 1,000 threads, the longer wait adds at most 2.5 % to a job. Tasks of over 15 s would get nearly the highest limit anyway. */
+/** On 1,000 threads, the longer wait adds at most 2.5 % to a job. For longer tasks, it would lower the limit by little. */
 const PATIENCE_MS = { least: 3_000, perTask: 0.3, most: 15_000 } as const;
 
 /**
