@@ -19,8 +19,8 @@ const PROGRAM = at("examples", "primes", "primes.wasm");
 const PASSWORD = "correct horse battery staple";
 const STAKE = /give an `AMOUNT`, such as (\d+)/.exec(readFileSync(at("docs/operate/open-network.md"), "utf8"))[1];
 const EARLIER = { tasks: 40 };
-/** Its bonds exceed what the coordinator may reserve, and its window outlasts the test. */
-const LARGE = { tasks: 80, options: "--steps 1000000000000 --batch-size 1 --bond 30 --window 900" };
+/** Its bonds could take all that the coordinator may reserve, and its window outlasts the test. */
+const LARGE = { tasks: 64, options: "--steps 1000000000000 --batch-size 1 --bond 40 --window 900" };
 
 const isPrime = (n: number): boolean => Array.from({ length: n - 2 }, (_, i) => i + 2).every((by) => n % by !== 0);
 /** The inputs. The program counts the primes up to one, which gives its position. */
