@@ -103,7 +103,7 @@ export class ExposureReview extends Component<ExposureReviewParts> implements Se
 
   /** Retracts the result at its first wrong answer: its window may be about to close. */
   async #recompute(job: JobView, exposed: ExposedBatch, attempt: Attempt): Promise<void> {
-    const { exposure, policy, results } = this.parts;
+    const { accounts, exposure, policy, results } = this.parts;
     const { batch } = exposed;
     const byTask = [...Map.groupBy(this.#suspects(exposed), ({ task }) => task)];
     if (byTask.length === 0) return;
@@ -115,7 +115,9 @@ export class ExposureReview extends Component<ExposureReviewParts> implements Se
       if (latest === undefined) return;
       const isFirstWrong = !isRight && latest.wrongTask === undefined;
       const others = latest.answers.filter((answer) => answer.task !== index);
-      const vouched = witness === undefined ? [] : [{ ...(answers[0] as UncheckedAnswer), node: witness }];
+      // Until the coordinator has computed it, every node that gave this answer stays liable for it.
+      const uncaught = answers.filter(({ node }) => !accounts.standing(node).isExcluded);
+      const vouched = witness === undefined ? [] : [...uncaught, { ...(answers[0] as UncheckedAnswer), node: witness }];
       exposure.put({ ...latest, answers: [...others, ...vouched], wrongTask: isFirstWrong ? index : latest.wrongTask });
       if (isFirstWrong) await results.retract(job, { ...attempt, batch, task: index });
     };
