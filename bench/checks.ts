@@ -1,28 +1,16 @@
 // How many wrong results the rule that draws checks leaves, with one liar among three workers. The liar knows which tasks were
 // measured before posting and spares them; its lies look like any result. One lie that is drawn corrects all of them.
 // Arguments: --jobs N (for each figure).
-import { createCipheriv, createHash } from "node:crypto";
 import { parseArgs } from "node:util";
 import { CHECKED_SHARE, Sampling } from "../sdk/src/requester/verify/sampling.ts";
 import type { Bench, Row } from "./lib/report.ts";
+import { seeded } from "./lib/seeded.ts";
 
 const WORKERS = 3;
 const BATCHES = 12;
 const TASKS = [40, 1_000, 10_000];
 /** The liar lies in one of so many results. */
 const ONE_IN = [1, 10, 100];
-
-/** Numbers from 0 to below 1, the same for the same seed. */
-function seeded(seed: string): () => number {
-  const key = createHash("sha256").update(seed).digest();
-  const stream = createCipheriv("aes-256-ctr", key, Buffer.alloc(16));
-  let [bytes, at] = [Buffer.alloc(0), 0];
-  return () => {
-    if (at === bytes.length) [bytes, at] = [stream.update(Buffer.alloc(4096)), 0];
-    at += 4;
-    return bytes.readUInt32LE(at - 4) / 2 ** 32;
-  };
-}
 
 /** One job: the lies that were told, whether one was drawn, and how many tasks were. */
 function play(tasks: number, oneIn: number, random: () => number) {

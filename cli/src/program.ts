@@ -4,7 +4,7 @@ import { Argument, type Command, Option } from "commander";
 import { addDisputeCommands } from "./commands/dispute/commands.ts";
 import { addEconomyCommands } from "./commands/economy/commands.ts";
 import { acceptImageCommand } from "./commands/job/containers/options.ts";
-import { addCompareOptions, addJobOptions, addSeedOption } from "./commands/job/flags.ts";
+import { addCompareOptions, addConfidenceOption, addJobOptions, addSeedOption } from "./commands/job/flags.ts";
 import { nameJobInHint } from "./commands/job/hints.ts";
 import { addresses, addWaitingOptions, amount, JOB, whole } from "./commands/job/options.ts";
 import { addNetworkCommands } from "./commands/network/commands.ts";
@@ -139,7 +139,7 @@ export function createProgram(
     .description("show the status of a job")
     .argument("<job>", JOB)
     .action(act(async () => (await import("./commands/job/track/describe.ts")).describeCommand));
-  addFollowing(job.command("get"))
+  addConfidenceOption(addFollowing(job.command("get")))
     .description("wait for a job's results, then download and check them")
     .argument("<job>", JOB)
     .option("--out <folder>", "folder for the results")

@@ -24,6 +24,7 @@ const FEATURES: Record<Feature, string> = {
   callback: "a callback contract",
   taskLimit: "`--steps` or `--seconds`",
   stepLimit: "`--steps`",
+  confidence: "`--confidence`",
   batches: "a batch size above 1",
 };
 

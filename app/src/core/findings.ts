@@ -1,4 +1,4 @@
-import type { CheckProgress, WrongResult } from "@conun/sdk";
+import type { CheckProgress, RunSummary, WrongResult } from "@conun/sdk";
 import type { JobView } from "@conun/sdk/history";
 import type { CellState } from "./cells.ts";
 import type { Ended, Output } from "./outputs.ts";
@@ -24,7 +24,9 @@ export interface Findings {
   readonly reposted: ReadonlyMap<number, Replacement>;
   /** Tasks that gave here what their computer had said. */
   readonly confirmed: ReadonlySet<number>;
-  readonly progress: Pick<CheckProgress, "results" | "recomputed" | "unchecked" | "segments">;
+  readonly progress: Pick<CheckProgress, "results" | "recomputed" | "unchecked" | "segments" | "depth">;
+  /** Known once the job is over. */
+  readonly audits?: RunSummary["audits"];
   /** Whether the job is over, and all that it brought was looked at. */
   readonly isOver: boolean;
 }

@@ -63,6 +63,7 @@ export const SETTINGS = [
   "budget",
   "resolver",
   "replicas",
+  "confidence",
   "batch-size",
   "steps",
   "seconds",

@@ -59,9 +59,9 @@ export async function checkJob(
         ),
       });
     if (event.type !== "checks") return;
-    const { results, recomputed, unchecked, segments } = event.checks;
+    const { results, recomputed, unchecked, segments, depth } = event.checks;
     trouble = event.checks.trouble;
-    learn({ progress: { results, recomputed, unchecked, ...(segments && { segments }) } });
+    learn({ progress: { results, recomputed, unchecked, ...(segments && { segments }), ...(depth && { depth }) } });
   };
   const onConfirmed = (tasks: readonly number[]): void => {
     for (const task of tasks) confirmed.add(task);
@@ -78,8 +78,8 @@ export async function checkJob(
     };
     // The reader approves each transaction, so this run only reads. It finds reposts, but posts none.
     const policy = { check, settle: false, leave: false, challenge: false, repost: { repost: false } } as const;
-    await runJob(await reader(), await jobHandle(id, postedBlock), { policy, onEvent, signal });
-    learn({ isOver: findings.progress.unchecked === 0 });
+    const { audits } = await runJob(await reader(), await jobHandle(id, postedBlock), { policy, onEvent, signal });
+    learn({ isOver: findings.progress.unchecked === 0, audits });
   } finally {
     computer.close();
   }

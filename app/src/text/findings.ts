@@ -10,6 +10,15 @@ export const findingWords = texts({
     segments: (some: string, all: string, here: string) =>
       `A second owner has confirmed ${some} of ${all} segments, and this browser has recomputed ${here}.`,
     unchecked: (n: string) => `Results that arrived while it could not check: ${n}.`,
+    allChecked: "Every result was checked.",
+    allConfirmed: "That rules out a wrong result, unless two owners collude.",
+    noneRuledOut: "These checks do not rule out wrong results.",
+    ruledOut: (confidence: string, rate: string) =>
+      `The checks rule out, with ${confidence} confidence, a worker that is wrong in ${rate} or more of its results.`,
+    ruledOutAtRandom: (confidence: string, rate: string) =>
+      `The checks rule out, with ${confidence} confidence, a worker that is wrong at random in ${rate} or more of its results.`,
+    uncheckedWorkers: (n: string) => `That does not hold for workers that had no secret check: ${n}.`,
+    audits: (answered: string, drawn: string) => `Audits: ${answered} of ${drawn} answered.`,
     start: "Check the results here",
     stop: "Stop checking",
     found: (n: number, text: string) =>
@@ -44,6 +53,15 @@ export const findingWords = texts({
     segments: (some: string, all: string, here: string) =>
       `구간 ${all}개 중 ${some}개를 다른 소유자가 확인했고, ${here}개를 이 브라우저가 직접 계산했습니다.`,
     unchecked: (n: string) => `계산할 수 없는 동안 들어온 결과는 ${n}개입니다.`,
+    allChecked: "모든 결과를 검사했습니다.",
+    allConfirmed: "두 소유자가 공모하지 않은 한 틀린 결과는 없습니다.",
+    noneRuledOut: "이 검사만으로는 틀린 결과가 없다고 할 수 없습니다.",
+    ruledOut: (confidence: string, rate: string) =>
+      `결과의 ${rate} 이상을 틀리는 컴퓨터는 ${confidence}의 신뢰도로 배제됩니다.`,
+    ruledOutAtRandom: (confidence: string, rate: string) =>
+      `결과의 ${rate} 이상을 무작위로 틀리는 컴퓨터는 ${confidence}의 신뢰도로 배제됩니다.`,
+    uncheckedWorkers: (n: string) => `비공개 검사를 받지 않은 컴퓨터 ${n}대는 여기에 해당하지 않습니다.`,
+    audits: (answered: string, drawn: string) => `추첨된 점검 ${drawn}건 중 ${answered}건이 수행되었습니다.`,
     start: "여기서 결과 검사하기",
     stop: "검사 그만하기",
     found: (_: number, text: string) => `틀린 결과 ${text}개가 제출되었습니다.`,

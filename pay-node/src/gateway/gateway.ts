@@ -1,5 +1,6 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import { type Address, failure, type Program } from "@conun/sdk";
+import { requireConfidence } from "@conun/sdk/internal/request";
 import { LocalRuntime } from "@conun/sdk/node";
 import { type ListenOptions, listen } from "../http/listen.ts";
 import { repeat, within } from "../repeat.ts";
@@ -25,6 +26,8 @@ export interface GatewayOptions extends SellerOptions, ListenOptions {
   readonly margin?: number | undefined;
   /** Share of tasks that it computes again, as a job's `check.share`; 0.02. */
   readonly check?: number | undefined;
+  /** As a job's `confidence`. The gateway then recomputes all results of small jobs. */
+  readonly confidence?: number | undefined;
   /** Wei of the native token that the challenges of one job may use; no limit. */
   readonly maxCoins?: bigint | undefined;
   /** Paid requests at once; further ones are told to come back. 256. */
@@ -68,11 +71,13 @@ export async function startGateway(options: GatewayOptions): Promise<Gateway> {
     capacity = 256,
     waitSeconds = LONGEST_WAIT,
     check,
+    confidence,
     maxCoins,
     onError = () => undefined,
   } = options;
   requireWithin("margin", margin, 0, 100);
   requireWithin("check", check ?? 0, 0, 1);
+  requireConfidence(confidence, check);
   requireWithin("capacity", capacity, 1, 10_000);
   requireWithin("waitSeconds", waitSeconds, 0, LONGEST_WAIT);
   await using parts = new AsyncDisposableStack();
@@ -89,7 +94,7 @@ export async function startGateway(options: GatewayOptions): Promise<Gateway> {
 
   const stopping = new AbortController();
   const { signal } = stopping;
-  const jobs = new Jobs({ conun, records, check, maxCoins, waitSeconds, onError });
+  const jobs = new Jobs({ conun, records, check, confidence, maxCoins, waitSeconds, onError });
   const failures = new Allowance(FAILED_JOBS_A_DAY);
   const queue = new Queue(capacity, async (orders) => {
     const computed = await jobs.compute(orders, signal).catch((error: unknown) => {

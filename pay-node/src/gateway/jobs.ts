@@ -28,6 +28,7 @@ export interface JobsParts {
   readonly records: Records;
   /** Share of tasks to spot-check. */
   readonly check: number | undefined;
+  readonly confidence?: number | undefined;
   /** Wei of the native token for the challenges of one job; no limit if undefined. */
   readonly maxCoins: bigint | undefined;
   /** For which a job stays open for workers. */
@@ -61,14 +62,14 @@ export class Jobs {
    * @throws ConunError if no job was posted.
    */
   async compute(orders: readonly [Order, ...Order[]], stopping: AbortSignal): Promise<Computed> {
-    const { conun, waitSeconds, onError } = this.#parts;
+    const { conun, confidence, waitSeconds, onError } = this.#parts;
     const [{ source, steps, outputBytes }] = orders;
     const signal = AbortSignal.any([stopping, AbortSignal.timeout((waitSeconds + CLAIM_SECONDS) * 1000)]);
     const program = await source.load();
     const tasks = orders.flatMap((order) => order.tasks);
     const limits = { steps: BigInt(steps), outputBytes };
     const batchSize = Math.ceil(tasks.length / batchesOf(tasks.length, steps));
-    const options = { limits, batchSize, measured: unmeasured(limits.steps), signal };
+    const options = { limits, batchSize, confidence, measured: unmeasured(limits.steps), signal };
     const job = await this.#post(new Posting(conun, { program, inputs: () => tasks, options }));
     const collected = new JobResults(tasks.length);
     const late = setTimeout(() => job.leave().catch(onError), waitSeconds * 1000);

@@ -52,6 +52,11 @@ class Results(Generic[Result]):
         return self._run.evidence
 
     @property
+    def assurance(self) -> str | None:
+        """What those checks rule out, and how many drawn audits were answered. The option `confidence` raises it."""
+        return self._run.assurance
+
+    @property
     def replaced(self) -> dict[int, Any]:
         """By the input's index, the right result where the loop has given one that was found wrong since."""
         return self._run.replaced

@@ -101,6 +101,7 @@ class Run:
         self.status = ""
         self.guarantee: str | None = None
         self.evidence: str | None = None
+        self.assurance: str | None = None
         # The standard error of tasks that failed in a container.
         self._logs: dict[int, str] = {}
         # The pieces of large results that are still arriving.
@@ -303,6 +304,7 @@ class Run:
         for event in command.events():
             self.guarantee = event.get("guarantee", self.guarantee)
             self.evidence = event.get("evidence", self.evidence)
+            self.assurance = event.get("assuranceText", self.assurance)
             match event:
                 case {"event": "result", "index": index, "outcome": outcome, "stdoutBase64": output}:
                     if "log" in event:
@@ -336,7 +338,8 @@ class Run:
                     self.status = as_text(text)
                     self._display.progress(self._progress, self.status)
                 case {"event": "done", "evidence": evidence} if self.cost:
-                    self._display.completed(self._progress, self.jobs, len(self._arrivals), self.cost.spent, evidence)
+                    checks = f"{evidence}. {self.assurance}" if self.assurance else evidence
+                    self._display.completed(self._progress, self.jobs, len(self._arrivals), self.cost.spent, checks)
                 case {"note": text}:
                     self._display.command_note(self._progress, text, event.get("kind"))
                 case {"ok": False, "code": _}:

@@ -95,7 +95,7 @@ export const JOBS: Benchmarks = {
   guarantees: {
     title: "Jobs with failing workers",
     about:
-      "For the container row, chain, storage, two workers of one thread and `conun job map` are separate processes. The job has two container tasks that wait 20 s. It runs once undisturbed, and once with a worker killed halfway through its task. Both runs are timed from the second claim to the end of the command, with spot checks.\n\nThe long tasks are posted with `--budget` and `--no-wait`, and left to the relay. Workers, contracts and storage are real; segments wait on a virtual clock instead of computing, and their checkpoints have 80 bytes. To save CPU time, blocks are three seconds apart instead of one. The ten workers are idle home PCs of eight threads. One flips a bit in every output, and one forges like `conun dev --forgers`; both ignore challenges, but stay away once the run excludes them. A third is stopped after every tenth segment that it claims, for five minutes. The time runs until the last confirmation. Cost, without gas, and fines are counted when all results are settled, or 16 hours later: results that are still disputed then are left out. Each figure is one run.",
+      "For the container row, chain, storage, two workers of one thread and `conun job map` are separate processes. The job has two container tasks that wait 20 s. It runs once undisturbed, and once with a worker killed halfway through its task. Both runs are timed from the second claim to the end of the command, with spot checks.\n\nThe long tasks are posted with `--budget` and `--no-wait`, and left to the relay. Workers, contracts and storage are real; segments wait on a virtual clock instead of computing, and their checkpoints have 80 bytes. To save CPU time, blocks are three seconds apart instead of one. The ten workers are idle home PCs of eight threads. One flips a bit in every output, and one forges like `conun dev --forgers`; both ignore challenges, but stay away once the run excludes them. A third is stopped after every tenth segment that it claims, for five minutes. The time runs until the last confirmation. Cost, without gas, and fines are counted when all results are settled, or 16 hours later: results that are still disputed then are left out. Each figure is one run.\n\nThe rows about `--confidence` run only the requester's samplers, on 50,000 jobs of 12 batches each. A worker that is caught has all its results corrected. Audits are left out.",
     labels: {
       dead_container_delay_s: "Delay by a killed container worker, including the 10 s of lost work",
       long_right_share: "20 tasks of 50 segments, with three faulty workers among ten: right results",
@@ -104,6 +104,13 @@ export const JOBS: Benchmarks = {
       long_work_over_single: "The same: workers' thread time, including unpaid duplicates",
       honest_fined: "The same: fines of the seven honest workers that stay online",
       deep_right_share: "One task of 720 segments of 5 s, with a forger among three workers: right results",
+      confident_right_share:
+        "1,000 tasks with `--confidence 0.99`, where one of three workers is wrong in a tenth of its results: entirely right jobs",
+      confident_checked_share: "The same: recomputed tasks",
+      confident_waiting_right_share:
+        "The same for a reader that takes no result back, such as Python: entirely right jobs",
+      confident_waiting_checked_share: "The same: recomputed tasks for that reader",
+      default_right_share: "The same job without `--confidence`: entirely right jobs",
     },
     defaults: [
       "dead_container_delay_s",

@@ -22,6 +22,7 @@ export {
 } from "../requester/request/fields.ts";
 export { CONFLICTS } from "../requester/request/rules.ts";
 export { ADDRESS, AMOUNT, SHARE, STEPS, type ValueType } from "../requester/request/values.ts";
+export { checksFor, confidenceOf, requireConfidence } from "../requester/verify/confidence.ts";
 
 /** Loaded on demand, because it needs the planner. */
 export const getTypicalBatch: typeof get = async (...asked) =>

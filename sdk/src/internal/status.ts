@@ -3,11 +3,13 @@
 export { chainTime } from "../client/time.ts";
 export { inputFilesOf } from "../files/file-list.ts";
 export type { Lease } from "../mailbox/http.ts";
+export { countAudits } from "../protocol/audit-counts.ts";
 export { JobTree, STREAM_ROLES } from "../requester/children/tree.ts";
 export { whyUnclaimable } from "../requester/track/explain-task.ts";
 export { leasedBatches, leasesOf, mayBeLeased } from "../requester/track/leases.ts";
 export { mayHaveSegments } from "../requester/track/outputs.ts";
 export { isAllRevealed, progressWithLeases } from "../requester/track/progress.ts";
+export { assuranceOf, assuranceOfAll } from "../requester/verify/assurance.ts";
 export { Families } from "../status/families.ts";
 export { readStates } from "../status/job-states.ts";
 export { readBudgetReason, readWaitingReasons } from "../status/job-waiting.ts";

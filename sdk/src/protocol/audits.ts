@@ -8,6 +8,8 @@ import type { BatchState } from "./state.ts";
 
 /** A batch is drawn at least so often where its owner has no record, in hundredths of the rate at which a lie breaks even. */
 const LEAST_HUNDREDTHS = 150n;
+/** The same where its owner has the longest record. */
+const LOWEST_HUNDREDTHS = 125n;
 const WORD = 32;
 
 /** Workers ask for every batch at each look, and a draw takes a hash. */
@@ -56,11 +58,24 @@ export function isAudited(
  * Parts of a million with which a batch is drawn for an audit at most: the market's rate for an owner without a record.
  * What this does not draw nothing does.
  */
-export function mostAuditRate(spec: JobSpec, { count, stepPrice }: Pick<BatchState, "count" | "stepPrice">): number {
+export function mostAuditRate(spec: JobSpec, batch: Pick<BatchState, "count" | "stepPrice">): number {
+  return rateOf(spec, batch, LEAST_HUNDREDTHS);
+}
+
+/** Parts of a million with which a batch is drawn for an audit, whatever its owner's record. */
+export function leastAuditRate(spec: JobSpec, batch: Pick<BatchState, "count" | "stepPrice">): number {
+  return rateOf(spec, batch, LOWEST_HUNDREDTHS);
+}
+
+function rateOf(
+  spec: JobSpec,
+  { count, stepPrice }: Pick<BatchState, "count" | "stepPrice">,
+  hundredths: bigint,
+): number {
   if (!isProvable(spec)) return 0;
   const tasks = BigInt(count);
   const gain = spec.taskFee * tasks + (spec.limits.steps * tasks * (stepPrice ?? spec.maxStepPrice)) / PRICED_STEPS;
-  return Math.max(spec.auditRate, auditRateFor(LEAST_HUNDREDTHS, gain, spec.bond));
+  return Math.max(spec.auditRate, auditRateFor(hundredths, gain, spec.bond));
 }
 
 /**

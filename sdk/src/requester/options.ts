@@ -158,6 +158,12 @@ export interface JobOptions extends Pick<CheckOptions, "tolerance" | "compare" |
   readonly onNoQuorum?: NoQuorum | undefined;
   /** Share of batches, 0 to 1, that one more worker repeats, drawn by lot; only with a resolver. By price and bond. */
   readonly auditRate?: number | undefined;
+  /**
+   * The probability, such as 0.99, with which the spot checks catch a worker that is wrong in a tenth of its results. The job
+   * records it publicly, and every reader then applies it as `check.confidence`. Its tasks get no checkpoints. Container jobs and
+   * private jobs are refused.
+   */
+  readonly confidence?: number | undefined;
   /** Wei of stake that a worker risks for each batch; by the batch's price if left out. With a resolver even units. */
   readonly bond?: bigint | undefined;
   /** Whether the budget comes out of the account's prepaid balance in the market, and what is left goes back there. */

@@ -104,6 +104,11 @@ export class SimulatedJob {
     this.#add({ name: "ResultRevealed", batch, slot: 1, resultRoot, totalSteps: totalSteps + 1n, hint: "" });
   }
 
+  settle(batch) {
+    const [{ resultRoot, totalSteps }] = this.#batches.get(BigInt(batch)).assignments;
+    this.#add({ name: "BatchSettled", batch, resultRoot, totalSteps, paid: 0n });
+  }
+
   /** Stops serving all outputs that were revealed so far. */
   withhold() {
     this.#published.clear();

@@ -1,7 +1,8 @@
 import type { JobView } from "@conun/sdk/history";
+import { assuranceOf } from "@conun/sdk/internal/status";
 import type { JSX } from "preact";
-import { countWrong, type Fates, type Lie } from "../../core/findings.ts";
-import { wholeNumber } from "../../core/format.ts";
+import { countWrong, type Fates, type Findings, type Lie } from "../../core/findings.ts";
+import { percent, wholeNumber } from "../../core/format.ts";
 import { isObjectedTo } from "../../core/objection.ts";
 import { objections } from "../../data/objections.ts";
 import { Account } from "../../parts/account.tsx";
@@ -55,6 +56,19 @@ function Found({ job, checks: { findings }, fates: { open, paid, gone } }: Check
   );
 }
 
+/** What the checks rule out once every task has a result, and what became of the audits. */
+function conclusionOf({ progress, audits, isOver }: Findings, job: JobView): string {
+  const { results, depth, segments } = progress;
+  if (results === 0 || (results < job.tasks && !isOver)) return "";
+  const audited = audits && job.isProvable ? t.audits(number(audits.answered), number(audits.drawn)) : "";
+  if (segments) return `${segments.confirmed === segments.total ? t.allConfirmed : t.noneRuledOut} ${audited}`;
+  const { errorRate, confidence, isTargeted, uncheckedWorkers } = assuranceOf(depth);
+  if (errorRate === 0 || errorRate === 1) return `${errorRate === 0 ? t.allChecked : t.noneRuledOut} ${audited}`;
+  const [sure, rate] = [percent(confidence, language.value, 4), percent(errorRate, language.value, 4)];
+  const except = uncheckedWorkers === 0 ? "" : t.uncheckedWorkers(number(uncheckedWorkers));
+  return `${(isTargeted ? t.ruledOut : t.ruledOutAtRandom)(sure, rate)} ${except} ${audited}`;
+}
+
 /** What this browser has computed again of a job, and what came of that. */
 export function ChecksPart(props: ChecksProps): JSX.Element {
   const { findings, isRunning, trouble, start, stop } = props.checks;
@@ -70,7 +84,7 @@ export function ChecksPart(props: ChecksProps): JSX.Element {
   return (
     <div class="job-checks">
       <p class="note">
-        {sentence()}{" "}
+        {sentence()} {conclusionOf(findings, props.job)}{" "}
         {findings.isOver && !isRunning ? null : (
           <button type="button" class="plain" onClick={isRunning ? stop : start}>
             {isRunning ? t.stop : t.start}

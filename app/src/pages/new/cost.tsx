@@ -31,6 +31,14 @@ function limitLine({ measured, tasks, spec }: Estimate): readonly Line[] {
   return [{ name: t.limit, value: t.limitValue(shortNumber(Math.floor(times), language.value)), note: t.limitNote }];
 }
 
+/** What a confidence costs. */
+function checksLine({ checksPerWorker, measured, tasks }: Estimate): readonly Line[] {
+  if (checksPerWorker === undefined) return [];
+  const value = tasks <= checksPerWorker ? t.allChecks : t.checksValue(wholeNumber(checksPerWorker, language.value));
+  const seconds = (measured?.seconds ?? 0) * Math.min(tasks, checksPerWorker);
+  return [{ name: t.checks, value, note: t.checksNote(lengthOf(seconds)) }];
+}
+
 function judgeLine({ spec }: Estimate): Line {
   if (!isJudgedByVotes(spec)) return { name: t.judge, value: t.anyone, note: t.anyoneNote };
   if (spec.replicas === 1) return { name: t.judge, value: t.nobody, note: t.nobodyNote };
@@ -60,6 +68,7 @@ export function CostPart({ desk }: { readonly desk: Desk }): JSX.Element | null 
     ...timeLine(estimate),
     ...noticeLines(estimate),
     ...limitLine(estimate),
+    ...checksLine(estimate),
     judgeLine(estimate),
   ];
   return (

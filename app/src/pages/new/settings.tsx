@@ -27,6 +27,8 @@ function chosen(setting: Exclude<Setting, "resolver">, { spec, measured }: Estim
       return measured === undefined ? "" : "300";
     case "match-timeout":
       return "86400";
+    case "confidence":
+      return "";
     case "seed":
       return "0";
   }

@@ -1,5 +1,7 @@
 /** `conun job map --append`: in a trusted lab, a streamed map takes further tasks on its standard input. */
+
 import { describeError, type Job, type LoadedProgram, type RunSummary } from "@conun/sdk";
+import { assuranceOfAll } from "@conun/sdk/internal/status";
 import { linkFor, StreamEngine, type StreamParts } from "@conun/sdk/internal/streams";
 import { type Conun, SecretScan } from "@conun/sdk/node";
 import * as z from "zod/mini";
@@ -11,7 +13,7 @@ import { warnOnce } from "./plan/warnings.ts";
 import { repostOptions } from "./reposts.ts";
 import { waitFor } from "./results/collect.ts";
 import { disputedFailure } from "./results/guarantee.ts";
-import { evidenceText, forgeriesText } from "./results/summary.ts";
+import { assuranceFields, evidenceText, forgeriesText } from "./results/summary.ts";
 import { fileWarning, progressEvents, tell, tellResult } from "./stream-events.ts";
 import type { Reader } from "./stream-reader.ts";
 import { forgetJob } from "./submit/unfinished.ts";
@@ -111,7 +113,12 @@ export async function appendTo(context: Context, parts: Appending, options: Appe
   await tell(context, { event: "cost", ...engine.cost });
   if (reader.gone.aborted) return false;
   await engine.done;
-  await tell(context, { event: "done", checked: total?.checked, evidence: total && evidenceText(total) });
+  await tell(context, {
+    event: "done",
+    checked: total?.checked,
+    evidence: total && evidenceText(total),
+    ...(total && assuranceFields(total)),
+  });
   return true;
 }
 
@@ -141,6 +148,8 @@ const together = (a: RunSummary, b: RunSummary): RunSummary => ({
   ...b,
   results: a.results + b.results,
   bought: a.bought + b.bought,
+  assurance: assuranceOfAll([a.assurance, b.assurance]),
+  audits: { drawn: a.audits.drawn + b.audits.drawn, answered: a.audits.answered + b.audits.answered },
   verdicts: [...a.verdicts, ...b.verdicts],
   checked: {
     recomputed: a.checked.recomputed + b.checked.recomputed,

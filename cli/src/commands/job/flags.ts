@@ -24,6 +24,10 @@ const HELP: Record<FieldName, readonly [description: string, placeholder?: strin
     "fraction of batches that one more worker recomputes, 0 to 1 (default: based on price and bond)",
     "share",
   ],
+  confidence: [
+    "probability, such as 0.99, that the spot checks catch a worker that is wrong in a tenth of its results; this machine then recomputes more (WebAssembly only, without checkpoints)",
+    "probability",
+  ],
   window: [
     "challenge window, from the last result to payment (default: the time needed to find a wrong result)",
     "seconds",
@@ -110,6 +114,9 @@ export function addJobOptions(command: Command): Command {
 
 /** Adds the flag of commands that make new tasks. */
 export const addSeedOption = (command: Command): Command => addFlags(command, ["seed"]);
+
+/** For commands that check results without posting a program. */
+export const addConfidenceOption = (command: Command): Command => addFlags(command, ["confidence"]);
 
 /** Adds the flags of commands that check results. */
 export const addCompareOptions = (command: Command): Command => addFlags(command, COMPARISON);

@@ -1,4 +1,5 @@
 import { connect } from "../../connect.ts";
+import { cliError } from "../../errors.ts";
 import type { Context } from "../../globals.ts";
 import { streamJob } from "./get-stream.ts";
 import { attachJob } from "./job-id.ts";
@@ -25,6 +26,8 @@ export interface GetOptions extends WaitingOptions {
 
 /** `conun job get JOB`: fetches, checks and writes the results of a job, waiting for those that are not there yet. */
 export async function getCommand(context: Context, id: string, options: GetOptions): Promise<void> {
+  if (options.revealed === true && options.confidence !== undefined)
+    throw cliError("USAGE", "--confidence cannot be used with --revealed, which checks nothing.");
   const signs = options.settle && options.revealed !== true;
   // An external signer needs no password of ours.
   const isExternal = signs && context.config.signer !== undefined;

@@ -39,7 +39,7 @@ import { rememberTable } from "./results/joined.ts";
 import { announcedLayout } from "./results/layout.ts";
 import { outcome, requireAllOk } from "./results/results.ts";
 import { writeStored } from "./results/stored-files.ts";
-import { evidenceText } from "./results/summary.ts";
+import { assuranceText, evidenceText } from "./results/summary.ts";
 import { writeFiles } from "./results/task-files.ts";
 import { writeUnposted } from "./results/unposted.ts";
 import { Assignment } from "./reuse/assignment.ts";
@@ -188,14 +188,14 @@ export async function runCommand(context: Context, program: string, given: RunCo
   await updateRecord(job.id, { program: programName(program, options) });
   const show = (screen: Context, result: TaskResult) => showOutput(screen, result, out ?? folderOf(job.id));
   const summary = await settleOne(context, conun, job, options, show);
-  const { result, settled, guarantee, verdicts, checked } = summary;
+  const { result, settled, guarantee, verdicts, checked, assurance, audits } = summary;
   const disputed = disputedFailure(job.id, { verdicts }, out);
   const { spent, refunded } = settled ?? {};
   if (isJson) {
     const { text: _text, stored: _stored, ...shown } = result;
     const ok = outcome(result) === "ok" && disputed === undefined;
     const logged = summary.logged && (await loggedIn(job.id, summary));
-    const checks = { guarantee, ...(guarantee.kind === "pool" && { verdicts }), checked };
+    const checks = { guarantee, ...(guarantee.kind === "pool" && { verdicts }), checked, assurance, audits };
     context.out.result({ ok, jobId: job.id, ...shown, logged, ...checks, spent, refunded }, "");
   } else {
     const bill = settled && `, spent ${roughCon(settled.spent)}, refunded ${roughCon(settled.refunded)}`;
@@ -205,6 +205,7 @@ export async function runCommand(context: Context, program: string, given: RunCo
         : `${result.steps} steps`;
     context.out.note(`${outcome(result)}, ${work}${bill ?? ""}`);
     if (checked.segments !== undefined) context.out.note(evidenceText(summary));
+    context.out.note(assuranceText(summary));
   }
   if (disputed !== undefined) throw disputed;
   requireAllOk([result], { jobId: job.id });
@@ -255,7 +256,7 @@ export async function estimateCommand(
     const value = { ok: true, ...withoutOutputs(estimate), prices: paid };
     const long = await longPlan(context, conun, estimate, estimate.spec.budget, options);
     const { isDeterministic, stepsPerSecond } = staged.traits;
-    const shown = { ...estimate, isDeterministic, stepsPerSecond };
+    const shown = { ...estimate, confidence: options.confidence, isDeterministic, stepsPerSecond };
     context.out.result(value, await describeEstimate(shown, conun.client, readerOf(context), prices, long));
   });
 }

@@ -19,7 +19,7 @@ export interface JobOptions extends JobRequest {
   readonly inStream?: EstimateOptions["stream"];
 }
 
-export interface WaitingOptions extends CompareOptions {
+export interface WaitingOptions extends CompareOptions, Pick<JobRequest, "confidence"> {
   /** Seconds in all; the job goes on when they are over. */
   readonly timeout?: number;
   /** False: the job is left as it is. */

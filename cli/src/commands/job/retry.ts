@@ -1,7 +1,7 @@
 import { createHash } from "node:crypto";
 import { resolve } from "node:path";
 import type { Job, TaskInput } from "@conun/sdk";
-import { featuresOf } from "@conun/sdk/internal/request";
+import { confidenceOf, featuresOf } from "@conun/sdk/internal/request";
 import { sameTasks } from "@conun/sdk/node";
 import { decodeExtension } from "@conun/sdk/protocol";
 import { decodeContainerProgram } from "@conun/sdk/runtimes";
@@ -61,7 +61,8 @@ export async function retryCommand(
   const load = mended === undefined ? undefined : await jobProgram(context, mended, options);
   const record = await readRecord(job.id);
   const out = options.out ?? record.folder ?? record.postedFor ?? folderOf(job.id);
-  const posting = { ...options, like: job.spec };
+  const confidence = options.confidence ?? confidenceOf(await job.manifest({ signal }));
+  const posting = { ...options, confidence, like: job.spec };
 
   const post = async (tasks: readonly number[], folder: ResultFolder): Promise<Job | undefined> => {
     const indexes = tasks.flatMap((task) => folder.indexOf(task) ?? []);
@@ -82,7 +83,7 @@ export async function retryCommand(
     await updateRecord(again.id, {
       program: mended === undefined ? record.program : programName(mended, asked),
       programIdentity:
-        mended === undefined && asked.mount === undefined ? record.command?.program : programIdentity(program, options),
+        mended === undefined && asked.mount === undefined ? record.command?.program : programIdentity(program, posting),
     });
     await updateRecord(job.id, { folder: resolve(out) });
     for (const index of indexes) await folder.remove(index);

@@ -25,7 +25,7 @@ import { repostOptions } from "./reposts.ts";
 import { left, postingFailed, waitFor } from "./results/collect.ts";
 import { disputedFailure, guaranteeText } from "./results/guarantee.ts";
 import { trapOf } from "./results/outcomes.ts";
-import { evidenceText, forgeriesText } from "./results/summary.ts";
+import { assuranceFields, evidenceText, forgeriesText } from "./results/summary.ts";
 import { cancelJob } from "./settle/cancel.ts";
 import { fileWarning, progressEvents, resultFields, tell, tellResult } from "./stream-events.ts";
 import { base64Of } from "./stream-output.ts";
@@ -98,7 +98,8 @@ export async function streamCommand(given: Context, program: string, options: St
     );
     const { pool } = decodeExtension(job.spec);
     const trusted =
-      (options.check === undefined && trustedPoolIn(names.directory, job.spec) !== undefined) || undefined;
+      ((options.check ?? options.confidence) === undefined && trustedPoolIn(names.directory, job.spec) !== undefined) ||
+      undefined;
     const announce = async (): Promise<void> => {
       // The reader may end this command as soon as it has the id.
       await updateRecord(job.id, { program: programName(program, options), imports }).finally(() =>
@@ -179,7 +180,13 @@ export async function tellResults(
   if (missing > 0) throw await job.unsolved(missing, { signal: context.signal });
   const disputed = disputedFailure(job.id, summary);
   if (disputed !== undefined) throw disputed;
-  await tell(context, { event: "done", checked, forgeries, evidence: evidenceText(summary) });
+  await tell(context, {
+    event: "done",
+    checked,
+    forgeries,
+    evidence: evidenceText(summary),
+    ...assuranceFields(summary),
+  });
 }
 
 /** Wei that a run may cost in the end; undefined if that is not known yet. */

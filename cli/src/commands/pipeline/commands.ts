@@ -2,6 +2,7 @@ import type { Actions } from "@conun/cli-kit";
 import type { Command } from "commander";
 import type { Context } from "../../globals.ts";
 import { survivingOutages } from "../../outages.ts";
+import { addConfidenceOption } from "../job/flags.ts";
 import { addCheckOptions, amount } from "../job/options.ts";
 
 const FILE = "pipeline file in TOML (see docs/guides/pipelines.md)";
@@ -15,7 +16,9 @@ export function addPipelineCommands(program: Command, act: Actions<Context>): vo
     .argument("<file>", FILE)
     .option("--budget <con>", "maximum cost of all steps together, in CON (default: the file's budget, or 5)", amount)
     .option("--out <folder>", "folder for the results (default: as in the file)");
-  addCheckOptions(run).action(act(async () => survivingOutages((await import("./run.ts")).runCommand)));
+  addConfidenceOption(addCheckOptions(run)).action(
+    act(async () => survivingOutages((await import("./run.ts")).runCommand)),
+  );
   group
     .command("explain")
     .description("show each step's status, cost and failed tasks")

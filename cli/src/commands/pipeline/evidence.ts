@@ -6,12 +6,12 @@ import { count } from "../../output/output.ts";
 import { loggedIn } from "../job/logs/logged.ts";
 import { readRecord, updateRecord } from "../job/record/record.ts";
 import { guaranteeText } from "../job/results/guarantee.ts";
-import { evidenceText, forgeriesText } from "../job/results/summary.ts";
+import { assuranceText, evidenceText, forgeriesText } from "../job/results/summary.ts";
 
 /** What a step cost, and what stands behind its results. The counts are there if this command has checked it. */
 export interface StepReport
   extends Pick<PipelineStage, "spent" | "leftOut">,
-    Partial<Pick<RunSummary, "checked" | "verdicts" | "forgeries" | "logged">> {
+    Partial<Pick<RunSummary, "checked" | "assurance" | "audits" | "verdicts" | "forgeries" | "logged">> {
   /** From 1. */
   readonly step: number;
   readonly jobId: string;
@@ -23,7 +23,7 @@ export interface StepReport
 export async function recordEvidence({ job, summary }: PipelineStage): Promise<void> {
   if (summary === undefined) return;
   const texts = [evidenceText(summary), forgeriesText(summary.forgeries) ?? []];
-  await updateRecord(job.id, { evidence: texts.flat().join("; ") });
+  await updateRecord(job.id, { evidence: texts.flat().join("; "), assurance: assuranceText(summary) });
 }
 
 export const evidenceOf = async (jobId: string): Promise<string> =>
@@ -49,8 +49,16 @@ export async function reportStep({ out, signal }: Context, place: number, stage:
   out.note(
     `step ${step}: ${guarantee ? `${guaranteeText(guarantee, job.spec, await readNames(job.client, undefined))}; ` : ""}checked: ${evidence}`,
   );
+  const { assurance } = await readRecord(job.id);
+  if (assurance !== undefined) out.note(`step ${step}: ${assurance}`);
   const logged = summary?.logged && (await loggedIn(job.id, summary));
   for (const { message } of logged ?? []) out.note(`warning: step ${step}: ${message}`);
-  const counts = summary && { checked: summary.checked, verdicts: summary.verdicts, forgeries: summary.forgeries };
+  const counts = summary && {
+    checked: summary.checked,
+    assurance: summary.assurance,
+    audits: summary.audits,
+    verdicts: summary.verdicts,
+    forgeries: summary.forgeries,
+  };
   return { step, jobId: job.id, spent, leftOut, guarantee, evidence, ...counts, ...(logged && { logged }) };
 }

@@ -1,7 +1,7 @@
 import { duration } from "@conun/cli-kit";
 import { type LoadedProgram, NOBODY, type PipelineOptions } from "@conun/sdk";
 import { type Output, pairs } from "../../output/output.ts";
-import { timeRows } from "../job/plan/plan-lines.ts";
+import { type Checking, confidenceRows, timeRows } from "../job/plan/plan-lines.ts";
 import { showPreparing } from "../job/plan/preparing.ts";
 import { describeEmptiness, describeSameness, QUORUM_WARNING } from "../job/plan/warnings.ts";
 import { describeRepost } from "../job/reposts.ts";
@@ -12,7 +12,7 @@ const STAYING = "the pipeline then continues. You do not need to wait: the same 
 
 /** Says of each step of a pipeline what it waits for. */
 export class StepNotes implements Disposable {
-  readonly #check: number | undefined;
+  readonly #checking: readonly Checking[];
   readonly #out: Output;
   readonly #programs: readonly LoadedProgram[];
   readonly #askedForQuorum: readonly boolean[];
@@ -23,9 +23,14 @@ export class StepNotes implements Disposable {
    * @param programs Of all steps.
    * @param askedForQuorum For each step, whether it asks for a quorum job: the command has already warned about those.
    */
-  constructor(out: Output, programs: readonly LoadedProgram[], askedForQuorum: readonly boolean[], check?: number) {
+  constructor(
+    out: Output,
+    programs: readonly LoadedProgram[],
+    askedForQuorum: readonly boolean[],
+    checking: readonly Checking[] = [],
+  ) {
     this.#out = out;
-    this.#check = check;
+    this.#checking = checking;
     this.#programs = programs;
     this.#askedForQuorum = askedForQuorum;
   }
@@ -37,14 +42,16 @@ export class StepNotes implements Disposable {
       shown.measuring();
     },
     onPlanned: (step, estimate) => {
-      this.#out.note(pairs(timeRows(estimate, STAYING)).replace(/^/gm, prefixOf(step)));
+      const checking = this.#checking[step];
+      const rows = [...timeRows(estimate, STAYING), ...confidenceRows({ ...estimate, ...checking })];
+      this.#out.note(pairs(rows).replace(/^/gm, prefixOf(step)));
       const { guarantee, measured } = estimate;
       if (measured?.segments !== undefined) {
         const every = duration(Math.max(1, measured.segments.seconds));
         this.#out.note(`${prefixOf(step)}its tasks save a checkpoint every ${every}, and run while the budget lasts`);
       }
       if (guarantee?.kind === "pool")
-        this.#out.note(`${prefixOf(step)}${verificationText(guarantee, this.#check)} ${guarantee.privacy}`);
+        this.#out.note(`${prefixOf(step)}${verificationText(guarantee, checking?.check)} ${guarantee.privacy}`);
       else if (estimate.spec.resolver === NOBODY && !this.#askedForQuorum[step]) {
         this.#out.note(`warning: ${prefixOf(step)}${QUORUM_WARNING}`);
       }

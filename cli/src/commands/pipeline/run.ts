@@ -30,7 +30,7 @@ import { addRunning, removeRunning } from "./running-jobs.ts";
 import { savedResults } from "./saved.ts";
 import { watchForStop } from "./stop-request.ts";
 
-type Checking = Pick<WaitingOptions, "check" | "maxCoins">;
+type Checking = Pick<WaitingOptions, "check" | "confidence" | "maxCoins">;
 
 /** Later steps cannot be measured before their inputs are there. This pays for some fifteen hours of a thread. */
 const DEFAULT_BUDGET = con("5");
@@ -65,7 +65,8 @@ export async function runCommand(
     const key = await pipeline.findKey(conun, loaded);
     await warnOfMounts(context, conun, loaded, key);
     if (context.dryRun) {
-      await (await pipelines()).planPipeline(conun, loaded, { budget, key, signal: context.signal });
+      const check = { share: given.check, confidence: given.confidence };
+      await (await pipelines()).planPipeline(conun, loaded, { budget, key, check, signal: context.signal });
       out.result(
         { ok: true, dryRun: true, steps: names, inputs: inputs.count, budget },
         `${what}\nnothing was sent (--dry-run)`,
@@ -137,13 +138,15 @@ async function runSteps(
     out,
     path,
     check,
+    confidence,
     maxCoins,
   }: Checking & { readonly path: string; readonly budget: bigint; readonly out: string | undefined },
 ): Promise<Ended> {
   const { signal } = context;
   const programs = loaded.map(({ program }) => program);
   const askedForQuorum = steps.map(({ resolver }) => resolver === "votes");
-  using notes = new StepNotes(context.out, programs, askedForQuorum, check);
+  const checking = steps.map((step) => ({ check, confidence: confidence ?? step.confidence }));
+  using notes = new StepNotes(context.out, programs, askedForQuorum, checking);
   const stages = new Map<number, PipelineStage>();
   const progress = new StepsProgress(names);
   const bar = waitingBar(context.out, () => progress.isEndNamed);
@@ -166,7 +169,7 @@ async function runSteps(
       signal,
       saved,
       store: records,
-      check: { share: check },
+      check: { share: check, confidence },
       challenge: challengePolicy(context, conun.client, maxCoins, (ask) => {
         bar.end();
         isAsking = true;

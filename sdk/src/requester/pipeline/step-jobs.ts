@@ -252,7 +252,7 @@ export class StepJobs {
 
   async #check(job: Job, retries: readonly Job[], own: RunPolicy): Promise<CheckedJob> {
     const { conun, storages, options, signal } = this.#context;
-    const { tolerance, prepaid } = this.#settings;
+    const { tolerance, confidence, prepaid } = this.#settings;
     const compare = options.check?.compareIgnore === undefined ? this.#settings.compare : undefined;
     const step = this.#place;
     const onEvent = (event: RunEvent): unknown => {
@@ -262,7 +262,13 @@ export class StepJobs {
     };
     const overrides = (options.check?.tolerance ?? options.check?.compare) !== undefined;
     const compareIgnore = options.check?.compareIgnore ?? this.#settings.compareIgnore;
-    const check = { ...options.check, compareIgnore, ...(!overrides && { tolerance, compare }), ...own.check };
+    const check = {
+      ...options.check,
+      confidence,
+      compareIgnore,
+      ...(!overrides && { tolerance, compare }),
+      ...own.check,
+    };
     const policy = { challenge: options.challenge, repost: { repost: false, prepaid }, ...own, check };
     const store = await storeWithRetries(options.store, job, retries, signal);
     return runChecked(conun, job, storages, { policy, store, onEvent, signal });

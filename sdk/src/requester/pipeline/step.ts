@@ -2,6 +2,7 @@ import { failure } from "../../errors/failure.ts";
 import type { Job } from "../job.ts";
 import type { JobOptions, MapOptions } from "../options.ts";
 import type { LoadedProgram, Program } from "../plan/program.ts";
+import type { RunPolicy } from "../run/types.ts";
 import type { Reads } from "./reads.ts";
 
 /**
@@ -14,7 +15,7 @@ export interface PipelineStep
       "resolver" | "replicas" | "retries" | "batchSize" | "name" | "mediaType" | "limits" | "price"
     >,
     Pick<JobOptions, "timeouts" | "auditRate" | "bond" | "pool" | "tolerance" | "compare" | "compareIgnore">,
-    Pick<JobOptions, "private" | "prepaid" | "seed" | "seeding" | "onNoQuorum" | "keeper" | "trial"> {
+    Pick<JobOptions, "private" | "prepaid" | "seed" | "seeding" | "onNoQuorum" | "keeper" | "trial" | "confidence"> {
   readonly program: Program;
   /**
    * Steps whose outputs it reads, one behind another, by their places in the list, from 0; they stand before it. With none
@@ -64,10 +65,10 @@ export const jobsOf = (one: PlacedStep): Job[] =>
 /** The options with which a step's jobs are posted. */
 export function settingsOf(
   { program, from, group, reads, ...settings }: PipelineStep,
-  pipeline: Pick<MapOptions, "prepaid">,
+  pipeline: Pick<MapOptions, "prepaid"> & Pick<RunPolicy, "check">,
 ): MapOptions {
   const { prepaid = pipeline.prepaid, checkpoints = false } = settings;
-  return { ...settings, prepaid, checkpoints };
+  return { ...settings, prepaid, checkpoints, confidence: pipeline.check?.confidence ?? settings.confidence };
 }
 
 export function sourcesOf({ from }: PipelineStep, place: number): readonly number[] {

@@ -8,6 +8,7 @@ import { SEGMENT_SECONDS } from "../plan/lengths.ts";
 import { FIELDS, parseField } from "../request/fields.ts";
 import { requirePrepaid } from "../submit/pay.ts";
 import { requireImagePrivacy } from "../submit/privacy.ts";
+import { requireConfidence } from "../verify/confidence.ts";
 import type { PipelineOptions, Requester } from "./options.ts";
 import { checkGroup } from "./outputs.ts";
 import { checkReads } from "./reads.ts";
@@ -54,7 +55,7 @@ function checkStep(steps: readonly PipelineStep[], step: PipelineStep, sources: 
 export async function checkPlans(
   conun: Requester,
   placed: readonly PlacedStep[],
-  options: Pick<PipelineOptions, "budget" | "prepaid" | "signal">,
+  options: Pick<PipelineOptions, "budget" | "prepaid" | "check" | "signal">,
 ): Promise<void> {
   const { budget, signal } = options;
   // The plan with the inputs repeats them.
@@ -64,6 +65,7 @@ export async function checkPlans(
     const settings = settingsOf(one.step, options);
     try {
       requireImagePrivacy(one.program, settings);
+      requireConfidence(settings.confidence, options.check?.share);
       await conun.estimate(one.program, [], {
         ...settings,
         checkpoints: insisted(settings),

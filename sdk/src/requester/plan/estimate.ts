@@ -10,6 +10,7 @@ import { getWordGas } from "../../transactions/word-gas.ts";
 import type { Measurement } from "../local/measure.ts";
 import type { EstimateOptions } from "../options.ts";
 import { warn } from "../request/accept.ts";
+import { checksFor } from "../verify/confidence.ts";
 import type { CostEstimate } from "./cost.ts";
 import { jobSeedOf, peekInputs, type TaskInputs } from "./inputs.ts";
 import { auditRateOf } from "./judge.ts";
@@ -43,6 +44,8 @@ export interface Estimate extends CostEstimate {
    * `foundBy.audit` is the share of audits where the owner has the longest record.
    */
   readonly odds: Odds;
+  /** With a `confidence`: the least number of each worker's results that the reader's machine recomputes, free of charge. */
+  readonly checksPerWorker?: number;
   /** What was found by running the first tasks here, and the largest. */
   readonly measured: Measurement | undefined;
   /** What the requester's own transactions cost: posting, closing. */
@@ -118,6 +121,7 @@ export async function estimateJob(
     price: estimatePrice(client, options, { spec, expected: cost.expected, quote: chain.quote, stepsPerSecond }),
     auditShare: auditRateOf(spec) / Number(MILLION),
     odds: oddsOfJob(spec),
+    ...(options.confidence !== undefined && { checksPerWorker: checksFor(options.confidence) }),
     measured,
     gas: { units, cost: units * (fees.gasPrice ?? 0n) },
     spec,

@@ -8,6 +8,7 @@ import type { EstimateOptions } from "../options.ts";
 import { acceptOptions } from "../request/accept.ts";
 import { usesNetworkPool } from "../request/check.ts";
 import { requireComparison } from "../verify/comparison.ts";
+import { requireConfidence } from "../verify/confidence.ts";
 import { viewChain } from "./chain-view.ts";
 import { planSpace } from "./plan.ts";
 import { intendedPool } from "./pool-identity.ts";
@@ -36,6 +37,7 @@ export async function resolveOptions(
   const trust = container || given.private === true ? ({ resolver: "votes", replicas: 1 } as const) : undefined;
   const [chain, shared] = await Promise.all([viewChain(client, { ...given, ...trust }), networkPoolOf(client, signal)]);
   requireComparison(given);
+  requireConfidence(given.confidence);
   const isDefault = usesNetworkPool({ container, private: given.private === true, pool: given.pool !== undefined });
   const reference = isDefault ? shared?.id : given.pool;
   acceptOptions({ ...given, pool: reference }, { container, quorum: chain.resolver === undefined });

@@ -72,7 +72,8 @@ export async function withUsableMeasurement<Options extends EstimateOptions>(
 ): Promise<Options> {
   if (options.measured?.segments === undefined) return options;
   try {
-    if (options.checkpoints !== false) return await requireKey().then(() => options);
+    const mayHaveThem = options.checkpoints !== false && options.confidence === undefined;
+    if (mayHaveThem) return await requireKey().then(() => options);
   } catch (error) {
     options.measured.trial?.stop();
     if (namesLength(options) || !isObstacle(error)) throw error;

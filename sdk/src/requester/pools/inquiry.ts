@@ -5,6 +5,7 @@ import { limitOf } from "../../runtimes/container-result.ts";
 import { isOutOfTime } from "../local/short-run.ts";
 import type { TaskResult } from "../track/outputs.ts";
 import { secret } from "../verify/secret.ts";
+import type { WorkerCounts } from "../verify/tally.ts";
 import { type Draw, takeRandom } from "./draws.ts";
 import type { Opinions } from "./opinions.ts";
 import { type Author, HERE, type Run, type Runs } from "./runs.ts";
@@ -103,10 +104,17 @@ export class Inquiry {
 
   /** Whether another author has confirmed one of a member's tasks. A member can see the tasks of a trial, so they do not count. */
   isChecked(member: Address, tasks: readonly number[]): boolean {
-    return (
-      this.#parts.runs.vouched.has(member) ||
-      tasks.some((task) => this.confirmed.has(task) && this.#checksOf(member, task).length > 0)
-    );
+    return this.#parts.runs.vouched.has(member) || tasks.some((task) => this.#hasPassed(member, task));
+  }
+
+  /** How many of a member's tasks have passed a check, and how many nobody has confirmed. */
+  countsOf(member: Address, tasks: readonly number[]): WorkerCounts {
+    const passed = tasks.filter((task) => this.#hasPassed(member, task)).length;
+    return { passed, unchecked: tasks.filter((task) => !this.confirmed.has(task)).length };
+  }
+
+  #hasPassed(member: Address, task: number): boolean {
+    return this.confirmed.has(task) && this.#checksOf(member, task).length > 0;
   }
 
   #checksOf(member: Address, task: number): Run[] {

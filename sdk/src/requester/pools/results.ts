@@ -18,6 +18,7 @@ import type { ResultsOptions } from "../types/results-options.ts";
 import { areIdentical, hasFailed, requireComparison } from "../verify/comparison.ts";
 import type { CheckOptions, CheckProgress, PoolVerdict } from "../verify/options.ts";
 import { CHECKED_SHARE } from "../verify/sampling.ts";
+import { depthOf } from "../verify/tally.ts";
 import type { Coverage } from "./backup-plan.ts";
 import { Backups } from "./backups.ts";
 import { type CheckJob, CheckJobs } from "./check-jobs.ts";
@@ -292,6 +293,9 @@ class PoolChecks {
       ...{ results, recomputed: opinions.ranHere, corrected: discarded.length - refuted, trouble: undefined },
       bought: isDeterministic ? 0 : inquiry.confirmed.size,
       unchecked: isDoubted ? results : withoutCheck + refuted,
+      depth: isDoubted
+        ? { uncheckedWorkers: Math.max(1, contributions.size) }
+        : depthOf([...contributions].map(([member, tasks]) => inquiry.countsOf(member, tasks))),
       isComplete: BigInt(results) === job.spec.taskCount,
     };
     return { verdict, progress, isDoubted, discarded, replace, apply };

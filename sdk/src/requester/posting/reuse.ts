@@ -13,6 +13,7 @@ import type { MapOptions } from "../options.ts";
 import { planSpace } from "../plan/plan.ts";
 import { warn } from "../request/accept.ts";
 import { usesNetworkPool } from "../request/check.ts";
+import { confidenceOf, requireConfidence } from "../verify/confidence.ts";
 import type { Posted, Poster, Work } from "./poster.ts";
 import { startRun } from "./submit.ts";
 
@@ -40,6 +41,10 @@ export async function reuseJob<Job extends Posted>(
     throw reused(`which does not run in pool ${pool}`);
   if (!(await conun.isSameWork(job, program, inputs(), options)))
     throw reused("whose program, inputs or seed differ from what is given now");
+  const { confidence } = options;
+  requireConfidence(confidence);
+  if (confidence !== undefined && confidence > (confidenceOf(await job.manifest({ signal })) ?? 0))
+    throw reused(`which was not posted with a confidence of ${confidence}`);
   const isLong = !isPrivate(spec) && spec.programId !== program.id;
   if (budget < spec.budget) {
     const most = batchCount(spec) * (await getWorstCase(client, { spec, batch: 0n, signal }));

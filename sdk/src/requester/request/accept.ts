@@ -23,6 +23,7 @@ const KNOWN: Record<DataOption, true | readonly string[]> = {
   checkpoint: true,
   checkpoints: ["seconds", "steps", "sample", "relay"],
   compareIgnore: true,
+  confidence: true,
   description: true,
   exclude: true,
   keeper: true,

@@ -46,6 +46,7 @@ export function featuresOf(request: SdkRequest, known: Partial<Features> = {}): 
     callback: (request.callback ?? NOBODY) !== NOBODY,
     taskLimit: (request.steps ?? request.seconds) !== undefined,
     stepLimit: request.steps !== undefined && !container,
+    confidence: request.confidence !== undefined,
     batches: (request.batchSize ?? 1) !== 1,
     ...known,
   };

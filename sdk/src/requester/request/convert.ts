@@ -48,6 +48,7 @@ export function toOptions(request: JobRequest): MapOptions {
     ...(request.checkpoints === false && { checkpoints: false as const }),
     ...(request.tolerance !== undefined && { tolerance: request.tolerance }),
     ...(request.compareIgnore !== undefined && { compareIgnore: request.compareIgnore }),
+    ...(request.confidence !== undefined && { confidence: request.confidence }),
   };
 }
 
@@ -70,6 +71,7 @@ export function requestOf(options: MapOptions): SdkRequest {
     callback: options.callback,
     tolerance: options.tolerance,
     compareIgnore: options.compareIgnore,
+    confidence: options.confidence,
     steps: limits?.steps,
     seconds: limits?.seconds,
     segmentSeconds: segments.seconds,

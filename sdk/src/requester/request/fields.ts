@@ -1,6 +1,7 @@
 /** The schema of a job request. The CLI's flags, pipeline keys, Python's options and the web app's settings derive from it. */
 import {
   AMOUNT,
+  CONFIDENCE,
   FILE_PATTERNS,
   integer,
   MODELS,
@@ -37,6 +38,7 @@ export const FIELDS = {
   stepPrice: AMOUNT,
   bond: AMOUNT,
   auditRate: SHARE,
+  confidence: CONFIDENCE,
   window: TIMEOUT,
   steps: STEPS,
   memory: MEBIBYTES,

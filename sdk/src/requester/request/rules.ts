@@ -15,6 +15,7 @@ export type Feature =
   | "callback"
   | "taskLimit"
   | "stepLimit"
+  | "confidence"
   | "batches";
 
 /** `exclude` exists only in the SDK. */
@@ -70,6 +71,12 @@ function withoutProofs(excludes: "container" | "private"): Rule[] {
   return [
     { ...rule, options: ["replicas", "resolver", "votes", "auditRate", ...CHECKPOINTS.options] },
     { ...rule, options: ["retries", "sampleSegments"], sdk: "warns" },
+    {
+      options: ["confidence"],
+      excludes,
+      message: `does not apply to ${excludes} jobs, whose spot checks cover a share of each member's results`,
+      hint: "Omit it. `--check 1` has every result checked.",
+    },
   ];
 }
 
@@ -109,6 +116,11 @@ export const RULES: readonly Rule[] = [
   { ...CHECKPOINTS, needs: "budget", message: "need a budget" },
   { ...CHECKPOINTS, excludes: "quorum", message: "need an optimistic job" },
   { ...CHECKPOINTS, excludes: "taskLimit", message: "cannot be combined with a limit on a task's steps or seconds" },
+  {
+    ...CHECKPOINTS,
+    excludes: "confidence",
+    message: "cannot be combined with a confidence, because their segments are confirmed and not sampled",
+  },
   { ...CHECKPOINTS, excludes: "batches", message: "need batches of one task" },
   { ...CHECKPOINTS, excludes: "prepaid", message: "cannot be paid from a prepaid balance" },
   { ...CHECKPOINTS, excludes: "project", message: "cannot be paid by a research project" },

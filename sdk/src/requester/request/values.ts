@@ -3,6 +3,7 @@ import { con } from "../../protocol/amounts.ts";
 import { type Address, address, type Hex } from "../../protocol/primitives.ts";
 import { MODEL_NAME } from "../../runtimes/model-name.ts";
 import { MOUNT_NAME } from "../../runtimes/mount-name.ts";
+import { CONFIDENCE_EXPECTED, isConfidence } from "../verify/confidence.ts";
 import { arePatterns, PATTERNS_EXPECTED } from "../verify/ignored-files.ts";
 
 export interface ValueType<T> {
@@ -84,6 +85,12 @@ export const SHARE: ValueType<number> = {
   kind: "number",
   expected: "a number from 0 to 1",
   parse: (text) => (text.trim() !== "" && Number(text) >= 0 && Number(text) <= 1 ? Number(text) : undefined),
+};
+
+export const CONFIDENCE: ValueType<number> = {
+  kind: "number",
+  expected: CONFIDENCE_EXPECTED,
+  parse: (text) => (isConfidence(Number(text)) ? Number(text) : undefined),
 };
 
 export const TOLERANCE: ValueType<number> = {

@@ -149,6 +149,7 @@ export async function* readLongResults(
       ...firstChecks,
       results,
       segments,
+      depth: undefined,
       recomputed: firstChecks.recomputed + checker.recomputed,
       unchecked: firstChecks.unchecked + unchecked,
       trouble: firstChecks.trouble ?? checker.trouble,

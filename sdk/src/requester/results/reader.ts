@@ -11,6 +11,7 @@ import type { JobTracker } from "../track/tracker.ts";
 import type { JobView } from "../types/job-view.ts";
 import type { ResultsOptions } from "../types/results-options.ts";
 import type { CheckOptions } from "../verify/options.ts";
+import { postedConfidence } from "./posted-confidence.ts";
 import type { FollowedJob } from "./read.ts";
 import { readResults } from "./read.ts";
 import { trustedLabOf } from "./trusted-lab.ts";
@@ -40,12 +41,20 @@ export class ResultReader {
   async *read(options: ResultsOptions, checksEarly = false, known?: KnownResults): AsyncIterable<TaskResult> {
     const { job, tracker, data, tried, trial } = this.#parts;
     const { final = true, check = {}, untilRevealed = false, signal, timeouts = {} } = options;
+    const usesPosted = check !== false && check.confidence === undefined && check.share !== 0;
+    const posted = usesPosted ? await postedConfidence(data, signal) : undefined;
+    const checking = check && {
+      ...check,
+      confidence: check.confidence ?? posted?.confidence,
+      tried: check.tried ?? tried,
+      running: check.running ?? trial?.running,
+    };
     const followed: FollowedJob = {
       id: job.id,
       spec: job.spec,
-      source: data.source(),
+      source: posted?.source ?? data.source(),
       runtime: runtimeOf(job.client),
-      lab: await trustedLabOf(job, options),
+      lab: await trustedLabOf(job, { ...options, check: checking }),
       looks: (either) => tracker.follow({ ...options, signal: either }, true),
       fetch: async (candidate, hints, either) => {
         const published = known?.(candidate);
@@ -55,7 +64,6 @@ export class ResultReader {
         return withNodes(candidate, await results);
       },
     };
-    const checking = check && { ...check, tried: check.tried ?? tried, running: check.running ?? trial?.running };
     yield* readResults(followed, {
       final,
       checksEarly,

@@ -7,10 +7,10 @@ import { receiveResults, type TrustedLab } from "../track/receive.ts";
 import type { JobView } from "../types/job-view.ts";
 import type { ResultsOptions } from "../types/results-options.ts";
 
-/** Undefined where the rules among strangers apply, as they do for a reader that names a share to check. */
+/** Undefined where the rules among strangers apply, as they do for a reader that names a share to check or a confidence. */
 export async function trustedLabOf(job: JobView, options: ResultsOptions): Promise<TrustedLab | undefined> {
   const { check = {}, final = true, outputs = true, signal } = options;
-  if (check === false || check.share !== undefined || !isProvable(job.spec)) return undefined;
+  if (check === false || (check.share ?? check.confidence) !== undefined || !isProvable(job.spec)) return undefined;
   const pool = await abortable(trustedPoolOf(job.client, job.spec), signal);
   if (pool === undefined) return undefined;
   const [members, names] = await Promise.all([

@@ -1,5 +1,6 @@
 import { isResumable, isSuspended } from "@conun/vm";
 import type { PostedJob } from "../../client/events/jobs.ts";
+import { failure } from "../../errors/failure.ts";
 import { loadHere } from "../local/runtime.ts";
 import { taskContinues } from "../plan/segment-errors.ts";
 import type { PoolJob } from "../pools/job.ts";
@@ -44,6 +45,13 @@ export async function chooseVerifier(
   return run === undefined ? spotCheckVerifier(job, reader) : segmentVerifier(run, reader, data.isRequester);
 }
 
+function refuseConfidence({ check }: ResultsOptions, kind: string): void {
+  if (!check || check.confidence === undefined) return;
+  throw failure("ARGUMENT_INVALID", `A confidence does not apply to ${kind}.`, {
+    hint: "Omit it. `--check 1` (`check: { share: 1 }`) has every result checked.",
+  });
+}
+
 /** This machine recomputes a sample, and all results of a dishonest worker. */
 function spotCheckVerifier(job: JobView, reader: ResultReader): Verifier {
   /** An ordinary program may exit with the code of a checkpoint. */
@@ -71,6 +79,7 @@ function spotCheckVerifier(job: JobView, reader: ResultReader): Verifier {
 function segmentVerifier(run: LongRun, reader: ResultReader, isRequester: boolean): Verifier {
   return {
     results(options, checksEarly) {
+      refuseConfidence(options, "long tasks, whose segments are confirmed and not sampled");
       const { drive = isRequester } = options;
       return readLongResults(run, (first) => reader.read(first, checksEarly), { ...options, drive });
     },
@@ -101,6 +110,7 @@ function poolVerifier({ job, data, comparing, open, readerOf }: VerifierParts, r
   });
   return {
     async *results({ check = {}, ...options }) {
+      refuseConfidence({ check }, "container jobs and private jobs");
       const hasOwn = check && (check.tolerance ?? check.compare) !== undefined;
       const { tolerance, compare } = (hasOwn ? check : comparing) ?? {};
       const compareIgnore = (check || undefined)?.compareIgnore ?? comparing?.compareIgnore;

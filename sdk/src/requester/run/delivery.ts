@@ -5,6 +5,7 @@ import type { Job, ResultsOptions } from "../job.ts";
 import type { Collected } from "../loop/states.ts";
 import type { LongRunState } from "../types/long-run.ts";
 import type { CheckOptions, CheckProgress, PoolVerdict, WrongResult } from "../verify/options.ts";
+import type { CheckDepth } from "../verify/tally.ts";
 import type { RunNews, RunOptions, RunPolicy, RunRecord } from "./types.ts";
 
 export interface DeliveryOptions extends Pick<RunOptions, "store"> {
@@ -25,6 +26,8 @@ export class Delivery implements Collected {
   readonly verdicts: PoolVerdict[] = [];
   /** The jobs that have run some of its tasks again, because they ran out of steps. */
   readonly reposts = new Set<JobId>();
+  /** How well each of those was checked. */
+  readonly repostDepths = new Map<JobId, CheckDepth>();
   isComplete = false;
   isRead = false;
   checks: CheckProgress | undefined;
@@ -170,6 +173,7 @@ export class Delivery implements Collected {
         this.isComplete ||= checks.isComplete;
         if (checks.isComplete) this.#hooks.onComplete();
       },
+      onRepostChecked: (jobId, depth) => this.repostDepths.set(jobId, depth),
       onWrong: this.onWrong,
       onPosted: (posted) => emit({ type: "checking", posted }),
       onVerdict: (verdict) => {

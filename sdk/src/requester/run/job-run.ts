@@ -35,7 +35,7 @@ interface Ending {
   readonly unfinished?: number;
 }
 
-export interface JobOutcome extends Ending, Pick<Delivery, "checks" | "nodes" | "wrong" | "verdicts"> {
+export interface JobOutcome extends Ending, Pick<Delivery, "checks" | "nodes" | "repostDepths" | "wrong" | "verdicts"> {
   /** Of the job, its reposts and its later segments. */
   readonly states: readonly JobState[];
   readonly children: CheckingJobs<JobState>;
@@ -132,8 +132,8 @@ export class JobRun {
     const isCutShort = this.#goal.stays && this.#goal.isOurs && ending.unfinished !== undefined;
     const settled = isCutShort ? await this.#settleNow(reposts) : ending.settled;
     const children = await this.#settleChildren(reposts);
-    const { checks, nodes, wrong, verdicts } = this.#delivery;
-    return { ...ending, settled, children, checks, nodes, wrong, verdicts, states: await this.#states(signal) };
+    const { checks, nodes, repostDepths, wrong, verdicts } = this.#delivery;
+    return { ...ending, settled, children, checks, nodes, repostDepths, wrong, verdicts, states: await this.#states(signal) };
   }
 
   /** Reads and settles the job until the chain has finished it. */

@@ -1,10 +1,13 @@
 import type { Client } from "../../client/client.ts";
 import { sum } from "../../protocol/amounts.ts";
+import { countAudits } from "../../protocol/audit-counts.ts";
 import type { Address } from "../../protocol/primitives.ts";
 import type { JobState } from "../../protocol/state.ts";
 import { withChecks } from "../children/bill.ts";
 import { countForgeries } from "../loop/challenges.ts";
 import { costOf } from "../settle/cost-so-far.ts";
+import { assuranceOf, assuranceOfSegments } from "../verify/assurance.ts";
+import { weakestOf } from "../verify/tally.ts";
 import type { JobOutcome } from "./job-run.ts";
 import type { RunSummary } from "./types.ts";
 
@@ -25,7 +28,12 @@ export async function summarise(
     total: total(({ checks }) => checks?.segments?.total),
     confirmed: total(({ checks }) => checks?.segments?.confirmed),
   };
+  const depths = outcomes.flatMap(({ checks, repostDepths }) => [checks?.depth, ...repostDepths.values()]);
+  const known = depths.filter((depth) => depth !== undefined);
+  const depth = total(({ checks }) => checks?.results) === 0 || known.length === 0 ? undefined : weakestOf(known);
   return {
+    assurance: segments.total > 0 ? assuranceOfSegments(segments) : assuranceOf(depth),
+    audits: countAudits(states),
     verdicts: outcomes.flatMap(({ verdicts }) => verdicts),
     workers: new Set(states.flatMap(revealers)).size,
     localSeconds: timedSteps === 0 ? undefined : steps * secondsPerStep,

@@ -1,4 +1,5 @@
 import type { Client } from "../../client/client.ts";
+import type { AuditCounts } from "../../protocol/audit-counts.ts";
 import type { Address, JobId } from "../../protocol/primitives.ts";
 import type { Guarantee } from "../../runtimes/guarantee.ts";
 import type { Job } from "../job.ts";
@@ -15,6 +16,7 @@ import type { Progress } from "../track/progress.ts";
 import type { WaitTimeouts } from "../track/waiting.ts";
 import type { Forgeries, Settled } from "../types/bill.ts";
 import type { LongRunState } from "../types/long-run.ts";
+import type { Assurance } from "../verify/assurance.ts";
 import type { CheckOptions, CheckProgress, PoolVerdict, PostedCheck, WrongResult } from "../verify/options.ts";
 
 export type { ChallengeCost, ChallengePolicy } from "../loop/challenge-types.ts";
@@ -44,7 +46,10 @@ export interface RunPolicy {
   readonly leave?: boolean | undefined;
   /** Local backups are on by default for a job that this run closes. */
   readonly check?:
-    | Omit<CheckOptions, "onWrong" | "onProgress" | "onBackup" | "backedUp" | "onPosted" | "onVerdict">
+    | Omit<
+        CheckOptions,
+        "onRepostChecked" | "onWrong" | "onProgress" | "onBackup" | "backedUp" | "onPosted" | "onVerdict"
+      >
     | undefined;
   /** With `false`, outputs are not downloaded, as in `Job.results`. */
   readonly outputs?: boolean | undefined;
@@ -181,6 +186,10 @@ export interface RunSummary {
   readonly checked: Pick<CheckProgress, "recomputed" | "corrected" | "unchecked" | "segments"> & {
     readonly liars: readonly Address[];
   };
+  /** What the checks rule out. */
+  readonly assurance: Assurance;
+  /** The market's audits of the job, its reposts, its retries and its later segments. */
+  readonly audits: AuditCounts;
   /** Tasks that a paid worker of another owner has checked. */
   readonly bought: number;
   readonly forgeries: Forgeries;

@@ -17,8 +17,8 @@ export async function linkFor(
   options: MapOptions,
   id: string = randomDigits(20),
 ): Promise<StreamLink> {
-  const { pool, replicas = 1, key, project, callback, auditRate, checkpoints, timeouts, signal } = options;
-  const needsJob = key ?? project ?? callback ?? auditRate ?? timeouts?.execute ?? traits.inputBytes;
+  const { pool, replicas = 1, key, project, callback, auditRate, confidence, checkpoints, timeouts, signal } = options;
+  const needsJob = key ?? project ?? callback ?? auditRate ?? confidence ?? timeouts?.execute ?? traits.inputBytes;
   // An external signer would be asked for each message.
   const hasKey = client.signer !== undefined && "signingKey" in client.signer;
   if (needsJob !== undefined || replicas > 1 || !hasKey || (checkpoints && (checkpoints.seconds ?? checkpoints.steps)))

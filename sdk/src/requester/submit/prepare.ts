@@ -37,6 +37,7 @@ import type { Plan } from "../plan/work.ts";
 import { earlyRule, measuringFor, plannedProgram, planWork } from "../plan/work.ts";
 import { warn } from "../request/accept.ts";
 import { OUTPUTS_KEPT_SECONDS } from "../track/outputs.ts";
+import { describedWith } from "../verify/confidence.ts";
 import type { CheckOptions } from "../verify/options.ts";
 import { type PreparedTrial, prepareTrial } from "./early.ts";
 import type { InputsWithFiles } from "./input-files.ts";
@@ -191,7 +192,8 @@ async function storeAndPlan(
   const data = { spec: whole, measured, index: published.index, objects: [stored, ...blobs], files: files() };
   const least = await requireRoom(storage, data, signal);
   const planned = { ...whole, budget: max(least, isLong ? min(whole.budget, cost.tiedUp) : firstBudget) };
-  const { name = "", description = "", mediaType = BINARY } = options;
+  const { name = "", mediaType = BINARY } = options;
+  const description = describedWith(options.description ?? "", options.confidence);
   // The manifest comes last, because an envelope is bound to the rest of the specification.
   const envelope = await encryption?.envelope(planned, { name, description, mediaType });
   const manifest = await publishJobManifest(

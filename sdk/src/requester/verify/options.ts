@@ -3,6 +3,7 @@ import type { Address, JobId, ResultRoot } from "../../protocol/primitives.ts";
 import type { TriedTask } from "../local/measure.ts";
 import type { TaskResult } from "../track/outputs.ts";
 import type { Accused } from "./challenge.ts";
+import type { CheckDepth } from "./tally.ts";
 
 /**
  * How results are checked. Apart from `buy` and challenges, checking WebAssembly spends nothing. Container results are checked by
@@ -14,6 +15,12 @@ export interface CheckOptions {
    * All results of a worker that has lied are computed again, whatever this says.
    */
   readonly share?: number | undefined;
+  /**
+   * The probability, from 0.5 to 0.999999, of catching a worker that is wrong in a tenth of its results. For 0.99, this machine
+   * recomputes 44 results of each worker in addition to the `share`, and buys no checks. Default: what the job was posted
+   * with, unless `share` is 0. Container jobs, private jobs and long tasks refuse it.
+   */
+  readonly confidence?: number | undefined;
   /**
    * Containers: the relative difference up to which two numbers count as equal; 0 compares bytes. By default what the job was
    * checked with before, or 0.0001.
@@ -62,7 +69,7 @@ export interface CheckOptions {
   readonly backedUp?: readonly number[] | undefined;
   /** The root with which an earlier reading delivered a task. If the chain lacks that root, the batch is computed here. */
   readonly earlierRoot?: ((jobId: JobId, task: number) => string | undefined) | undefined;
-  /** Has other workers compute the checks that local threads cannot keep up with. Not used with a `share` of 1. */
+  /** Has other workers compute the checks that local threads cannot keep up with. Not used with a `share` of 1, or a `confidence`. */
   readonly buy?: BuyChecks | undefined;
   /** Owners of workers that are known to have lied, from an earlier look at the job for example. */
   readonly liars?: readonly Address[] | undefined;
@@ -77,6 +84,8 @@ export interface CheckOptions {
   readonly onConfirmed?: ((tasks: readonly number[]) => void) | undefined;
   /** Called before a task is computed again, which may hold this thread for seconds. */
   readonly onRecompute?: ((task: number) => void) | undefined;
+  /** @internal Called with how well the job is checked that runs some of the tasks again. */
+  readonly onRepostChecked?: ((jobId: JobId, depth: CheckDepth) => void) | undefined;
   readonly onProgress?: ((progress: CheckProgress) => void) | undefined;
 }
 
@@ -170,6 +179,8 @@ export interface CheckProgress {
   readonly trouble: unknown;
   /** Of long tasks: their segments so far, and those that a second owner has confirmed. */
   readonly segments?: { readonly total: number; readonly confirmed: number };
+  /** How well the least checked worker is checked so far. Long tasks have none. */
+  readonly depth?: CheckDepth | undefined;
   /** Sums over the tasks that were run and timed here. */
   readonly timed?: { readonly steps: bigint; readonly seconds: number };
   /** Whether every task has a result, and nothing is left to compute again. */

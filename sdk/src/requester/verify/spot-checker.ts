@@ -19,6 +19,7 @@ import { bytesOf, type Candidate, candidateOf, type TaskResult, taskResults } fr
 import type { Progress } from "../track/progress.ts";
 import type { StreamedBatch, TrustedLab } from "../track/receive.ts";
 import { computeBatch, findWrongTask } from "./batch-review.ts";
+import { checksFor, requireConfidence } from "./confidence.ts";
 import { Findings } from "./findings.ts";
 import { LocalResults } from "./local-results.ts";
 import { measuredResults } from "./measured.ts";
@@ -29,7 +30,9 @@ import { PendingChecks } from "./pending-checks.ts";
 import { CHECKED_SHARE, Sampling } from "./sampling.ts";
 import { secret } from "./secret.ts";
 import { StreamedBatches } from "./streamed-batches.ts";
+import { Tally } from "./tally.ts";
 import type { Ticket } from "./task-queue.ts";
+import { WorkerSamples } from "./worker-samples.ts";
 
 /** What a checker needs of its job, and of whoever reads the results. */
 export interface CheckedJob {
@@ -70,9 +73,18 @@ interface Arrival {
   pending: number;
   /** Whether a drawn check could not be computed. */
   hasFailedCheck?: true;
+  /** Whether its first checks, and those of its worker's earlier arrivals, are done. More can be drawn later. */
+  isCleared?: true;
+  isCountedUnchecked?: true;
   isHandedOut: boolean;
   /** How far computing all of it is, if that is needed. */
   review?: "running" | "done";
+}
+
+/** One result of an arrival. */
+interface Drawn {
+  readonly arrival: Arrival;
+  readonly leaf: ResultLeaf;
 }
 
 /** Downloads at the same time of results that are computed again in full. */
@@ -93,6 +105,9 @@ export class SpotChecker {
   readonly #waits: boolean;
   readonly #local: LocalResults;
   readonly #sampling: Sampling;
+  /** The checks that a confidence adds. */
+  readonly #samples: WorkerSamples<Drawn> | undefined;
+  readonly #tally = new Tally();
   readonly #checks: PendingChecks;
   readonly #findings: Findings;
   readonly #overdue: OverdueBatches | undefined;
@@ -116,14 +131,16 @@ export class SpotChecker {
   readonly #counts = { results: 0, unchecked: 0, backups: 0 };
   /** Checks and reviews that are not done. */
   #busy = 0;
+  #hasFailedCheck = false;
   #hasStarted = false;
   #isFinished = false;
   #toldProgress = "";
 
-  /** @throws ConunError `ARGUMENT_INVALID` for a share that is none. */
+  /** @throws ConunError `ARGUMENT_INVALID` for a share or a confidence that is none. */
   constructor(job: CheckedJob, options: CheckOptions) {
-    const { share = CHECKED_SHARE, liars = [], run = runOn(job.runtime) } = options;
+    const { share = CHECKED_SHARE, confidence, liars = [], run = runOn(job.runtime) } = options;
     if (!(share >= 0 && share <= 1)) throw failure("ARGUMENT_INVALID", `check.share: ${share} is not from 0 to 1.`);
+    requireConfidence(confidence, share);
     this.#job = job;
     this.#options = options;
     this.#waits = job.final || options.wait === true;
@@ -132,6 +149,7 @@ export class SpotChecker {
     const { lab } = job;
     const trust = lab && { members: lab.members, tried: local.size + (options.running?.size ?? 0) };
     this.#sampling = new Sampling(job.spec, share, secret, (task) => local.isTrial(task), trust);
+    this.#samples = confidence === undefined ? undefined : new WorkerSamples(checksFor(confidence), secret);
     this.#streamed =
       lab &&
       new StreamedBatches({
@@ -140,10 +158,9 @@ export class SpotChecker {
         isDishonest: (member) => this.#dishonest.has(member.toLowerCase()),
         distrust: (member) => this.#distrust(member),
       });
-    // Whoever has every task checked relies on no worker.
-    this.#checks = new PendingChecks(local, share === 1 ? undefined : options.buy, job.signal, (owner) =>
-      this.#distrust(owner),
-    );
+    // Whoever has every task checked, or names a confidence, relies on no worker.
+    const buy = share === 1 || confidence !== undefined ? undefined : options.buy;
+    this.#checks = new PendingChecks(local, buy, job.signal, (owner) => this.#distrust(owner));
     this.#findings = new Findings(job.id, job.spec);
     const backsUp = options.backup === true && !job.final;
     this.#overdue =
@@ -183,8 +200,10 @@ export class SpotChecker {
     const isComplete = isDelivered && this.isIdle && BigInt(results) === this.#job.spec.taskCount;
     const { bought } = this.#checks;
     const counts = { ...this.#counts, results, recomputed, corrected: this.#corrected.size, bought };
-    const key = [...Object.values(counts), isComplete, trouble === undefined].join();
-    if (key !== this.#toldProgress) this.#options.onProgress?.({ ...counts, timed, trouble, isComplete });
+    const isAssured = this.isIdle && this.#duePart === 1 && !this.#hasFailedCheck;
+    const depth = { ...this.#tally.depth, confidence: isAssured ? this.#options.confidence : undefined };
+    const key = [...Object.values(counts), ...Object.values(depth), isComplete, trouble === undefined].join();
+    if (key !== this.#toldProgress) this.#options.onProgress?.({ ...counts, depth, timed, trouble, isComplete });
     this.#toldProgress = key;
   }
 
@@ -219,6 +238,9 @@ export class SpotChecker {
     if (this.#contradictsDelivered(streamed)) return;
     this.#streamed?.add(streamed);
     this.#streamed?.see(this.#stateOf(batch));
+    const place = { batch, root: streamed.root };
+    this.#tally.add(place, member.toLowerCase(), published.length);
+    for (const { index } of published) if (this.#local.has(index)) this.#tally.pass(place, index, false);
     this.#job.emit(this.#marked(published, "unchecked"));
   }
 
@@ -227,6 +249,7 @@ export class SpotChecker {
     const before = this.#arrivals.get(batch.batch);
     const arrival = this.#register({ batch, root, final }, published);
     const [worker = NOBODY] = arrival.owners;
+    this.#tally.add(arrival, worker, published.length);
     const differs = published.some((one) => this.#local.has(one.index) && !this.#isEqual(one));
     // It is reported only after the review, so that a wrong bill does not hide a wrong task.
     const hasWrongBill = this.#billsOf(arrival).some((billed) => isMisbilled(billed, published));
@@ -258,6 +281,7 @@ export class SpotChecker {
       }
     }
     this.#isFinished = true;
+    this.#drawSamples();
     this.#computeUnrecorded();
   }
 
@@ -358,18 +382,51 @@ export class SpotChecker {
     const drawn = new Set(this.#sampling.arrived(worker, Number(arrival.batch), odd, waits));
     for (const result of published) {
       const { index } = result;
-      if (this.#local.has(index) || !(drawn.has(index) || this.#local.isTrial(index))) continue;
-      arrival.pending++;
-      this.#inBackground(async () => {
-        const leaf = leafOfResult(result);
-        const isRight = await this.#checks.add({ ...arrival, leaf }).catch(() => undefined);
-        arrival.pending--;
-        if (isRight === undefined) arrival.hasFailedCheck = true;
-        if (isRight === false) this.#review(arrival, leaf);
-        else if (arrival.isHandedOut && this.#isEqual(result)) this.#options.onConfirmed?.([index]);
-        this.#clear(arrival);
-      });
+      const isTrial = this.#local.isTrial(index);
+      const describe = (): Drawn => ({ arrival, leaf: leafOfResult(result) });
+      if (!isTrial) this.#samples?.add(worker, describe);
+      if (this.#local.has(index)) this.#tally.pass(arrival, index, drawn.has(index) && !isTrial);
+      else if (drawn.has(index) || isTrial) this.#check(describe(), !isTrial);
     }
+    this.#drawSamples();
+  }
+
+  /** How much of each worker's sample has to be checked by now. A reader that waits relies on each result that it gets. */
+  get #duePart(): number {
+    return this.#waits || this.#isFinished ? 1 : this.#counts.results / Number(this.#job.spec.taskCount);
+  }
+
+  #drawSamples(): void {
+    for (const drawn of this.#samples?.draw(this.#duePart) ?? []) {
+      if (drawn.arrival.review === undefined) this.#check(drawn, true);
+    }
+  }
+
+  /** @param isSecret Whether the worker could not know that this result would be checked. */
+  #check({ arrival, leaf }: Drawn, isSecret: boolean): void {
+    arrival.pending++;
+    this.#inBackground(async () => {
+      const isRight = await this.#checks.add({ ...arrival, leaf }).catch(() => undefined);
+      arrival.pending--;
+      if (isRight === undefined) this.#failCheck(arrival);
+      if (isRight === true) this.#tally.pass(arrival, leaf.taskIndex, isSecret);
+      if (isRight === false) this.#review(arrival, leaf);
+      else if (arrival.isHandedOut && this.#local.compare(leaf) === "equal")
+        this.#options.onConfirmed?.([leaf.taskIndex]);
+      this.#clear(arrival);
+    });
+  }
+
+  #failCheck(arrival: Arrival): void {
+    this.#hasFailedCheck = true;
+    arrival.hasFailedCheck = true;
+    if (arrival.isCleared) this.#countUnchecked(arrival);
+  }
+
+  #countUnchecked(arrival: Arrival): void {
+    if (arrival.isCountedUnchecked) return;
+    arrival.isCountedUnchecked = true;
+    this.#counts.unchecked += tasksOf(this.#stateOf(arrival.batch)).filter((task) => !this.#local.has(task)).length;
   }
 
   /** Lets go of a worker's arrivals up to the first one whose checks are not done. */
@@ -383,8 +440,8 @@ export class SpotChecker {
       if (head.review !== undefined) continue;
       if (!head.isHandedOut) this.#handOut(head);
       this.#forgetOutputs(head);
-      if (this.#isCheckable(head)) continue;
-      this.#counts.unchecked += tasksOf(this.#stateOf(head.batch)).filter((task) => !this.#local.has(task)).length;
+      head.isCleared = true;
+      if (!this.#isCheckable(head)) this.#countUnchecked(head);
     }
     if (arrival.isHandedOut && isDone(arrival)) this.#forgetOutputs(arrival);
   }
@@ -439,6 +496,7 @@ export class SpotChecker {
     if (arrival.isHandedOut && confirmed.length > 0) this.#options.onConfirmed?.(confirmed);
     this.#emit(arrival, arrival.isHandedOut ? corrected : results);
     arrival.review = "done";
+    this.#tally.close(arrival);
     this.#clear(arrival);
   }
 
@@ -484,6 +542,8 @@ export class SpotChecker {
       if (this.#arrivals.has(number) || this.#counted.has(number)) return;
       this.#options.onBackup?.(Number(number));
       this.#counts.backups += batch.count;
+      const streamed = this.#streamed?.rootOf(number);
+      if (streamed !== undefined) this.#tally.close({ batch: number, root: streamed });
       this.#count(batch);
       if (!isMeasured) {
         const root = toHex(resultTree(results.map((one, at) => leafOf(tasks[at] as number, one))).root) as ResultRoot;
@@ -522,6 +582,7 @@ export class SpotChecker {
   #count({ batch, count }: BatchState): void {
     if (!this.#counted.has(batch)) this.#counts.results += count;
     this.#counted.add(batch);
+    this.#drawSamples();
   }
 
   #forgetOutputs(arrival: Arrival): void {

@@ -4,18 +4,26 @@ import { realpath } from "node:fs/promises";
 import { dirname, resolve } from "node:path";
 import { parseToml } from "@conun/cli-kit";
 import { isInside } from "@conun/sdk/internal/node";
-import { type Features, FIELDS, type FieldName, flagOf, parseField, refusalOf } from "@conun/sdk/internal/request";
+import {
+  type Features,
+  FIELDS,
+  type FieldName,
+  flagOf,
+  parseField,
+  refusalOf,
+  requireConfidence,
+} from "@conun/sdk/internal/request";
 import { findDeclaration } from "@conun/sdk/node";
 import { z } from "zod";
 import { cliError } from "../../../errors.ts";
 import type { Context } from "../../../globals.ts";
 import type { SourceOptions } from "../../program/source.ts";
-import type { JobOptions } from "../options.ts";
+import type { JobOptions, WaitingOptions } from "../options.ts";
 import { comparerOf } from "./compare.ts";
 import { withDefaultPool } from "./default-pool.ts";
 import type { CompareOptions, ContainerOptions } from "./options.ts";
 
-type Options = JobOptions & SourceOptions & ContainerOptions & CompareOptions;
+type Options = JobOptions & SourceOptions & ContainerOptions & CompareOptions & Pick<WaitingOptions, "check">;
 type Name = keyof Options;
 
 const field = (name: FieldName): z.ZodType =>
@@ -56,6 +64,7 @@ export async function checkedOptions<T extends Options>(
 ): Promise<T> {
   const refusal = refusalOf(options, { spell: flagOf, known: await withDefaultPool(context, options, known) });
   if (refusal !== undefined) throw cliError("USAGE", refusal.message, { hint: refusal.hint });
+  requireConfidence(options.confidence, options.check);
   if (options.compare !== undefined) await comparerOf(options.compare);
   if (options.native !== true || program === undefined) return options;
   const defaults = Object.entries(await headerOptions(program)).filter(

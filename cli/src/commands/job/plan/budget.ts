@@ -25,7 +25,15 @@ import { askSpending, confirmSpending, describeEstimate, warningsOf } from "./co
 import { doneHere, doneHereText, type OwnResult } from "./done-here.ts";
 import { longPlan } from "./long-plan.ts";
 import { showMeasuring } from "./measuring.ts";
-import { describeTrialEnd, describeTrialWait, planLines, readerOf, shortPlan, timeRows } from "./plan-lines.ts";
+import {
+  confidenceRows,
+  describeTrialEnd,
+  describeTrialWait,
+  planLines,
+  readerOf,
+  shortPlan,
+  timeRows,
+} from "./plan-lines.ts";
 import { poolPlan } from "./pool-plan.ts";
 import { showPreparing } from "./preparing.ts";
 import { isCoveredByQuota } from "./quota.ts";
@@ -125,9 +133,16 @@ export async function agreeOnBudget(
       },
       onPlanned: async (prepared) => {
         const { spec, measured, cost, runBudget = 0n } = prepared;
-        const plan = { spec, measured, expected: cost.expected, check: options.check, isDeterministic };
+        const plan = {
+          spec,
+          measured,
+          expected: cost.expected,
+          check: options.check,
+          confidence: options.confidence,
+          isDeterministic,
+        };
         const budget = spec.budget + runBudget;
-        const usual = context.verbose ? pairs(timeRows(plan)) : short(plan, budget);
+        const usual = context.verbose ? pairs([...timeRows(plan), ...confidenceRows(plan)]) : short(plan, budget);
         const trusted = poolPlan({ ...prepared, ...plan }, await readNames(client, context.signal), budget, ...money());
         context.out.note(trusted ?? (await longPlan(context, conun, plan, budget, options)) ?? usual, "plan");
         if (!isQuorumAsked && trusted === undefined && spec.resolver === NOBODY) warn(QUORUM_WARNING);
@@ -145,7 +160,7 @@ export async function agreeOnBudget(
   // With a key the job may be posted, and paid, already.
   const require = options.prepaid ? requirePrepaid : checkBalance;
   if (options.key === undefined) await require(client, budget, signal);
-  const shown = { ...estimate, check: options.check, isDeterministic, stepsPerSecond };
+  const shown = { ...estimate, check: options.check, confidence: options.confidence, isDeterministic, stepsPerSecond };
   const trusted = poolPlan(shown, await readNames(client, context.signal), budget, ...money());
   if (trusted === undefined && estimate.spec.resolver === NOBODY) warn(QUORUM_WARNING);
   const shortfall = describeShortfall(estimate.spec, estimate, estimate.measured);

@@ -1,5 +1,6 @@
 import { duration } from "@conun/cli-kit";
 import { batchCount, type Estimate, expectedWindow, type Measurement, NOBODY } from "@conun/sdk";
+import { checksFor } from "@conun/sdk/internal/request";
 import { pricePerHour, type Rates } from "@conun/sdk/protocol";
 import type { Context } from "../../../globals.ts";
 import { aboutCon, describeRates, type Reader, withWorth } from "../../../output/money.ts";
@@ -14,8 +15,8 @@ export const readerOf = ({ config }: Pick<Context, "config">): Reader => ({
   hasOwnRate: config.con_price !== undefined,
 });
 
-/** The option `--check`. */
-export type Checking = { readonly check?: number | undefined };
+/** The options `--check` and `--confidence`. */
+export type Checking = { readonly check?: number | undefined; readonly confidence?: number | undefined };
 type Plan = Pick<Estimate, "spec" | "measured">;
 
 /** The plan that is printed without `--verbose`. @param budget Wei that the job may cost at most. */
@@ -36,7 +37,25 @@ export function shortPlan(
     ["cost", `${cost}; ${describeRates(rates, reader)}`],
     ["budget", describeBudget(plan, budget)],
     ["results", `${describeGuarantee(spec, plan)}; ${final}`],
+    ...confidenceRows(plan),
   ]);
+}
+
+/** What `--confidence` costs. How many workers will take part is not known yet. */
+export function confidenceRows({ spec, measured, confidence }: Plan & Checking): Row[] {
+  if (confidence === undefined) return [];
+  const [tasks, checks] = [Number(spec.taskCount), checksFor(confidence)];
+  const timeOf = (some: number): string => {
+    if (measured === undefined) return "";
+    const seconds = taskSecondsOf(measured) * some;
+    if (seconds < 1 && !measured.cut) return " (less than a second on one thread)";
+    return ` (${costBound(measured)} ${duration(Math.max(1, seconds))} on one thread)`;
+  };
+  const work =
+    tasks <= checks
+      ? `every task${timeOf(tasks)}`
+      : `${checks} or more results of each worker${timeOf(checks)}, and at most all ${tasks.toLocaleString("en")}${timeOf(tasks)}`;
+  return [["checks", `for a confidence of ${confidence}, this machine recomputes ${work}; that costs no CON`]];
 }
 
 function describeBudget({ spec, measured }: Plan, budget: bigint): string {
@@ -92,7 +111,12 @@ const costBound = (measured: Plan["measured"]): string =>
 
 /** What a person wants to know before a job, in four lines: its price, when results come and are final, what may go wrong. */
 export function planLines(estimate: Estimate & Checking, reader: Reader): string {
-  return pairs([["price", describePrice(estimate, reader)], ...timeRows(estimate), ["risk", describeRisk(estimate)]]);
+  return pairs([
+    ["price", describePrice(estimate, reader)],
+    ...timeRows(estimate),
+    ...confidenceRows(estimate),
+    ["risk", describeRisk(estimate)],
+  ]);
 }
 
 function describePrice({ expected, measured, price, spec }: Estimate, reader: Reader): string {
@@ -129,11 +153,12 @@ function describeTime({ measured, spec }: Pick<Estimate, "spec" | "measured">): 
   return `${count(tasks, "task")}, ${timeOf(tasks)} on one thread${shared}; ${first} ${after}${sooner}`;
 }
 
-function describeRisk({ spec, measured, check }: Estimate & Checking): string {
+function describeRisk({ spec, measured, check, confidence }: Estimate & Checking): string {
   const cap = spec.budget === 0n ? "its project pays" : `never more than the budget, ${aboutCon(spec.budget)}`;
   if (measured?.trial) return `the tasks still run locally, and the job is cancelled if they fail or never end; ${cap}`;
   if (measured?.cut) return `a task did not finish locally; it may reach its step limit and still be paid; ${cap}`;
   if (spec.resolver !== NOBODY && check === 0) return `spot checks are off, so wrong results may go undetected; ${cap}`;
+  if (confidence !== undefined) return `errors in less than a tenth of a worker's results may go undetected; ${cap}`;
   if (spec.resolver !== NOBODY) return `results are spot-checked, so a rare wrong one may go undetected; ${cap}`;
   if (spec.replicas === 1) return `a single worker is trusted, and is paid even for a wrong result; ${cap}`;
   return `${spec.replicas} colluding workers can get a wrong result accepted; ${cap}`;

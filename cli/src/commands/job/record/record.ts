@@ -37,6 +37,8 @@ export interface JobRecord extends RunRecord {
   readonly comparison?: CompareOptions | undefined;
   /** What the checks of a pipeline's step found, in words. */
   readonly evidence?: string | undefined;
+  /** What those checks rule out. */
+  readonly assurance?: string | undefined;
   /** The `job map` command that posted it, and the key of each task. */
   readonly command?: CommandIdentity | undefined;
   readonly keys?: readonly string[] | undefined;
@@ -86,6 +88,7 @@ const schema = z
     budget: z.string().regex(/^\d+$/),
     comparison: z.object({ tolerance: z.number(), compare: z.string(), compareIgnore: z.string() }).partial(),
     evidence: z.string(),
+    assurance: z.string(),
     command: commandIdentity,
     keys: strings,
     postedFor: z.string(),

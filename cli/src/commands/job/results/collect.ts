@@ -200,6 +200,8 @@ export async function writeResults(
     spent,
     refunded,
     checked: run?.checked,
+    assurance: summary.assurance,
+    audits: summary.audits,
     boughtChecks: run?.bought,
     forgeries: run?.forgeries,
     cost: run?.cost,

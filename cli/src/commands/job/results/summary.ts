@@ -69,6 +69,18 @@ export function evidenceText({ checked, bought, results, guarantee, verdicts }: 
   return `${recomputed} of ${count(Math.max(results, recomputed), "task")} recomputed locally${paid}${not}`;
 }
 
+/** What the checks rule out, and in a job that can be audited, how many of its audits were answered. */
+export function assuranceText({ assurance, audits, guarantee }: RunSummary): string {
+  if (guarantee.kind !== "fraud-proof") return assurance.message;
+  const { drawn, answered } = audits;
+  return `${assurance.message} ${drawn === 0 ? "No audit was drawn." : `Audits: ${answered} of ${drawn} answered.`}`;
+}
+
+/** The fields of an event that tell a script the same. */
+export function assuranceFields(run: RunSummary): Pick<RunSummary, "assurance" | "audits"> & { assuranceText: string } {
+  return { assurance: run.assurance, audits: run.audits, assuranceText: assuranceText(run) };
+}
+
 /** What was checked and what it cost. @param foundEarlier Whether an earlier command found wrong results in this job. */
 export function runRows(jobId: string, run: RunSummary, foundEarlier = false): Row[] {
   const { checked, forgeries, settled, cost, unfinished } = run;
@@ -77,6 +89,7 @@ export function runRows(jobId: string, run: RunSummary, foundEarlier = false): R
   const later = `after the workers' deadline, \`${COMMAND} job get ${shortId(jobId)}\` refunds what is not spent`;
   return [
     ["checked", evidenceText(run)],
+    ["assurance", assuranceText(run)],
     ["corrected", corrected === 0 ? undefined : `${count(corrected, "wrong result")}, from ${liars.join(", ")}`],
     ["forgeries", found && foundEarlier ? `${found} (counting only what this command found)` : found],
     settled === undefined ? ["cost", `about ${roughCon(cost)}`] : ["spent", roughCon(settled.spent)],

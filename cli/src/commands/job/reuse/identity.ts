@@ -21,8 +21,8 @@ export function digestOf(value: unknown, bytes: Uint8Array = new Uint8Array(0)):
 
 /** Limits and prices do not count. The kind of verification does, because a result must have the guarantee that is asked for. */
 export function programIdentity({ id, name, bytes, traits }: LoadedProgram, options: JobOptions): string {
-  const { resolver = "proofs", replicas = 1 } = estimateOptions(options);
-  const guarantee = [options.private === true, resolver, replicas];
+  const { resolver = "proofs", replicas = 1, confidence } = estimateOptions(options);
+  const guarantee = [options.private === true, resolver, replicas, ...(confidence === undefined ? [] : [confidence])];
   if (traits.isDeterministic) return digestOf([guarantee, id, name]);
   const { platform, config, layers, command, environment } = decodeContainerProgram(bytes);
   const image = [config, ...layers].map(({ digest }) => digest);

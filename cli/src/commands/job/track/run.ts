@@ -70,13 +70,13 @@ export async function showRun(
 ): Promise<RunSummary> {
   const { context } = screen;
   const { client } = conun;
-  const { settle = true, maxCoins, repost, revealed = false } = settings;
+  const { settle = true, confidence, maxCoins, repost, revealed = false } = settings;
   const stays = !endsEarly(context, settings);
   const comparison = await comparisonOf(job.id, settings, context.signal);
   const policy: RunPolicy = {
     until: revealed ? "revealed" : stays ? "final" : "checked",
     settle,
-    check: { share: settings.check, wait: sink.waits, earlierRoot: sink.earlierRoot, ...comparison },
+    check: { share: settings.check, confidence, wait: sink.waits, earlierRoot: sink.earlierRoot, ...comparison },
     challenge: settle && challengePolicy(context, client, maxCoins, (ask) => screen.alone(ask)),
     stream: sink.streams,
     repost,

@@ -1,6 +1,8 @@
 import { type Actions, collect, whole } from "@conun/cli-kit";
+import { FIELDS } from "@conun/sdk/internal/request";
 import { type Command, InvalidArgumentError, Option } from "commander";
 import type { Context } from "../../../globals.ts";
+import { parserOf } from "../../job/flags.ts";
 import { amount } from "../../job/options.ts";
 import { GATEWAY_PORT } from "../defaults.ts";
 import { trustedProxyOption } from "./proxy-option.ts";
@@ -26,6 +28,11 @@ export function addGatewayCommands(program: Command, pay: Command, act: Actions<
       collect,
     )
     .option("--check <share>", "fraction of tasks to recompute here as spot checks, 0 to 1 (default: 0.02)", upTo(1))
+    .option(
+      "--confidence <probability>",
+      "probability, such as 0.99, that the spot checks catch a worker that is wrong in a tenth of a job's results",
+      parserOf(FIELDS.confidence),
+    )
     .option(
       "--max-coins <amount>",
       "maximum native tokens for challenging the wrong results of one job (default: unlimited)",

@@ -18,6 +18,7 @@ interface Options {
   readonly margin: number;
   readonly stablecoin?: readonly string[];
   readonly check?: number;
+  readonly confidence?: number;
   readonly maxCoins?: bigint;
   readonly capacity: number;
   readonly url?: string;

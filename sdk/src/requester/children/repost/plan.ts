@@ -2,6 +2,7 @@ import { max, min } from "../../../protocol/amounts.ts";
 import type { MapOptions } from "../../options.ts";
 import { TIME_LIMIT, tasksAtLimit } from "../../plan/unmeasured.ts";
 import type { JobView } from "../../types/job-view.ts";
+import { confidenceOf } from "../../verify/confidence.ts";
 import type { Connection } from "../connection.ts";
 import { sameSettings } from "../same.ts";
 import { type CutTasks, thatEnd } from "./measure.ts";
@@ -28,7 +29,8 @@ export async function planRepost(
   order: RepostOrder,
   given: MapOptions,
 ): Promise<RepostPlan | undefined> {
-  const options = sameSettings(job.spec, given);
+  const confidence = given.confidence ?? confidenceOf(await job.manifest({ signal: given.signal }));
+  const options = sameSettings(job.spec, { ...given, confidence });
   const { onRepost } = options;
   if (order.program.traits.stepsPerSecond !== undefined) return planMoreTime(conun, job, order, options);
   onRepost?.({ kind: "measuring", tasks: order.tasks });

@@ -97,10 +97,11 @@ export class Reposts {
     const { signal } = options;
     const open = new Set(again.tasks.flat());
     const checked = new AbortController();
-    const onProgress = ({ isComplete }: CheckProgress): void => {
+    const check = checkOf(options);
+    const onProgress = ({ isComplete, depth }: CheckProgress): void => {
+      if (check && depth) check.onRepostChecked?.(again.job.id, depth);
       if (isComplete) checked.abort();
     };
-    const check = checkOf(options);
     const either = AbortSignal.any([checked.signal, ...(signal === undefined ? [] : [signal])]);
     const { maxFeePerGas } = this.#options;
     const isOurs = mayRepost(this.#options, this.#job.spec);
@@ -183,6 +184,8 @@ function checkOf({ check = {} }: ResultsOptions): ResultsOptions["check"] {
   return (
     check && {
       share: check.share,
+      confidence: check.confidence,
+      onRepostChecked: check.onRepostChecked,
       wait: check.wait,
       ...(check.backup === false && { backup: false }),
       liars: check.liars,

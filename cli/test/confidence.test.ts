@@ -1,0 +1,86 @@
+// `--confidence` from the plan to the summary, on a simulated network.
+import { writeFile } from "node:fs/promises";
+import { join } from "node:path";
+import { saveNetwork } from "@conun/sdk/node";
+import { expect } from "chai";
+import { Market, STAKE } from "../../test/lib/market.ts";
+import { start } from "../../test/lib/process.ts";
+import { useSimulation } from "../../test/lib/simulation/mocha.ts";
+import { jobCommands, PRIMES } from "./lib/job-commands.ts";
+
+useSimulation();
+
+const REACHED = "The checks rule out, with 90 % confidence, a worker that is wrong in 10 % or more of its results.";
+const CHECKS = 22;
+
+describe("a job with a confidence", function () {
+  this.timeout(120_000);
+  let market: Market;
+  const path = (...parts) => join(market.folder, ...parts);
+  const commandIn =
+    (data: string) =>
+    async (...argv) => {
+      const env = { CONUN_CONFIG_DIR: path("config"), CONUN_DATA_DIR: path(data) };
+      const program = start("cli/src/main.ts", argv, { name: "conun", folder: market.folder, env });
+      return { code: Number(await program.ended), stdout: program.out, stderr: program.log };
+    };
+  const command = commandIn("data");
+  const { json, lines } = jobCommands(command, path);
+  const inputs = () => lines(...Array.from({ length: 120 }, (_, task) => `${100 + task}`));
+  const map = async (...options: string[]) => ["job", "map", PRIMES, "--lines", await inputs(), "--yes", ...options];
+
+  before(async () => {
+    market = await Market.open({}, {}, { blockSeconds: 1 });
+    await market.staff({ name: "ada", proofs: STAKE });
+    const { node, storage, deployment } = market;
+    const network = { name: "local", rpc: [node.url], storage: [storage.url], deployment };
+    for (const data of ["data", "other"]) await saveNetwork(network, { path: path(data, "local-network.json") });
+  });
+  after(async () => {
+    await market?.stop();
+    market?.remove();
+  });
+
+  it("is refused before payment where it cannot be honoured", async () => {
+    await writeFile(path("long.toml"), `lines = "lines"\n[[step]]\nprogram = "${PRIMES}"\ncheckpoints = true`);
+    for (const [argv, reason] of [
+      [await map("--confidence", "99"), "a number from 0.5 to 0.999999"],
+      [await map("--confidence", "0.9", "--check", "0"), "needs spot checks"],
+      [await map("--confidence", "0.9", "--private", "--pool", "1"), "--confidence does not apply to private jobs"],
+      [await map("--confidence", "0.9", "--budget", "1", "--segment-seconds", "5"), "combined with a confidence"],
+      [["pipeline", "run", path("long.toml"), "--yes", "--confidence", "0.9"], "combined with a confidence"],
+    ]) {
+      const { code, stderr } = await command(...argv);
+      expect([code, stderr.includes(reason)], stderr).to.deep.equal([2, true]);
+    }
+    expect((await json("job", "list", "--all")).value.jobs).to.deep.equal([]);
+  });
+
+  it("is planned with its cost, and checked with it by a machine that has no record of the job", async () => {
+    const { value, stderr } = await json(...(await map("--confidence", "0.9", "--no-wait", "--key", "sure")));
+    expect(stderr).to.match(new RegExp(`checks .* recomputes ${CHECKS} or more results of each worker .* no CON`));
+    const { stdout } = await commandIn("other")("job", "get", value.jobId, "--out", path("sure"), "--early");
+    expect(stdout).to.match(new RegExp(`assurance +${REACHED} (No audit was drawn|Audits: 0 of \\d+ answered)`));
+    const raised = await command(...(await map("--confidence", "0.99", "--no-wait", "--key", "sure")));
+    expect(raised.stderr).to.match(/KEY_REUSED.*not posted with a confidence of 0.99/);
+  });
+
+  it("says what the default checks rule out, and can be given afterwards", async () => {
+    const { value } = await json(...(await map("--out", path("plain"), "--early")));
+    expect(value.assurance).to.include({ confidence: 0.95, isTargeted: false });
+    expect(value.audits).to.include({ answered: 0 });
+    const get = (...options) => json("job", "get", value.jobId, "--out", path("plain"), "--early", ...options);
+    expect((await get("--confidence", "0.9")).value.assurance).to.include({ message: REACHED });
+    expect((await get("--check", "0")).value.assurance).to.include({ errorRate: 1 });
+  });
+
+  it("is a key of a pipeline's step", async () => {
+    await writeFile(
+      path("steps.toml"),
+      `lines = "${await inputs()}"\n[[step]]\nprogram = "${PRIMES}"\nconfidence = 0.9`,
+    );
+    const { code, stderr } = await command("pipeline", "run", path("steps.toml"), "--yes", "--out", path("steps"));
+    expect(code, stderr).to.equal(0);
+    expect(stderr).to.include(`recomputes ${CHECKS} or more`).and.include(`step 1: ${REACHED}`);
+  });
+});

@@ -1,0 +1,26 @@
+import type { DisputeSource } from "../../dispute/source.ts";
+import type { JobData } from "../track/job-data.ts";
+import { confidenceOf } from "../verify/confidence.ts";
+
+/**
+ * The confidence that a job was posted with, and the source for its checks. Results are read even if the manifest cannot be.
+ * If it later turns out to name a confidence, the source fails, so that the results count as unchecked and not as assured.
+ */
+export async function postedConfidence(
+  data: Pick<JobData, "manifest" | "source">,
+  signal: AbortSignal | undefined,
+): Promise<{ readonly confidence?: number | undefined; readonly source: DisputeSource }> {
+  const source = data.source();
+  try {
+    return { confidence: confidenceOf(await data.manifest({ signal })), source };
+  } catch (error) {
+    signal?.throwIfAborted();
+    let isDefault = false;
+    const job: DisputeSource["job"] = async (jobId, options) => {
+      isDefault ||= confidenceOf(await data.manifest(options)) === undefined;
+      if (!isDefault) throw error;
+      return source.job(jobId, options);
+    };
+    return { source: { ...source, job } };
+  }
+}

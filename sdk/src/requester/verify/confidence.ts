@@ -1,0 +1,39 @@
+/** What a requester's confidence means, and how a job records it. */
+import { failure } from "../../errors/failure.ts";
+import type { JobManifest } from "../../storage/codec/manifest.ts";
+
+/** A confidence is the least probability of catching a worker that is wrong in this share of its results. */
+export const ERROR_RATE = 0.1;
+
+export const CONFIDENCE_EXPECTED = "a number from 0.5 to 0.999999, such as 0.99";
+export const isConfidence = (value: unknown): value is number =>
+  typeof value === "number" && value >= 0.5 && value <= 0.999999;
+
+/** Released workers refuse a manifest with another key, so the confidence is the last line of its description. */
+const RECORDED = /(?:^|\n)Spot checks: confidence (0\.\d+)$/;
+
+/** How many of a worker's results a confidence has recomputed. A worker with fewer has all of them recomputed. */
+export const checksFor = (confidence: number): number => Math.ceil(Math.log(1 - confidence) / Math.log(1 - ERROR_RATE));
+
+/** @param share Of the spot checks. @throws ConunError `ARGUMENT_INVALID` */
+export function requireConfidence(confidence: number | undefined, share?: number): void {
+  if (confidence === undefined) return;
+  if (share === 0) {
+    const hint = "Omit the confidence, or `--check 0` (`check: { share: 0 }`).";
+    throw failure("ARGUMENT_INVALID", "A confidence needs spot checks, and they are turned off.", { hint });
+  }
+  if (isConfidence(confidence)) return;
+  throw failure("ARGUMENT_INVALID", `confidence: ${confidence} is not ${CONFIDENCE_EXPECTED}.`);
+}
+
+/** The description of a job that every reader checks with a confidence. */
+export function describedWith(description: string, confidence: number | undefined): string {
+  if (confidence === undefined) return description;
+  return `${description}${description === "" ? "" : "\n"}Spot checks: confidence ${confidence}`;
+}
+
+/** The confidence that a job was posted with. */
+export function confidenceOf({ description }: Pick<JobManifest, "description">): number | undefined {
+  const recorded = Number(RECORDED.exec(description)?.[1]);
+  return isConfidence(recorded) ? recorded : undefined;
+}
