@@ -75,6 +75,8 @@ export async function checkJob(
       run: runOn(computer),
       onConfirmed,
       backup: false,
+      // The page marks all results of such a worker as suspect until they are recomputed.
+      redoesWorkers: true,
     };
     // The reader approves each transaction, so this run only reads. It finds reposts, but posts none.
     const policy = { check, settle: false, leave: false, challenge: false, repost: { repost: false } } as const;

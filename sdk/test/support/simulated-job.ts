@@ -4,6 +4,7 @@ import { mixer } from "../../../test/lib/programs.ts";
 import { sleep } from "../../src/abort.ts";
 import { pinnedOf } from "../../src/dispute/programs.ts";
 import { leafOf } from "../../src/dispute/recompute.ts";
+import { encodeNodeLabel, pseudonymOf } from "../../src/fleets/node-label.ts";
 import { reduceBatch, untouched } from "../../src/protocol/batch.ts";
 import { encodeExtension } from "../../src/protocol/index.ts";
 import { readResults } from "../../src/requester/results/read.ts";
@@ -33,6 +34,8 @@ export class SimulatedJob {
   progress;
   completeAt;
   isClosed = false;
+  /** The name of the node that a worker gives for a task. */
+  nodeOf = (_task) => undefined;
   readonly #seconds;
   readonly #threads;
   readonly #batches = new Map();
@@ -86,7 +89,7 @@ export class SimulatedJob {
     this.#published.set(resultRoot, results);
     this.#add({ name: "ResultCommitted", batch });
     const totalSteps = results.reduce((sum, { steps }) => sum + steps, extraSteps);
-    this.#add({ name: "ResultRevealed", batch, resultRoot, totalSteps, hint: "" });
+    this.#add({ name: "ResultRevealed", batch, resultRoot, totalSteps, hint: this.#hintOf(batch) });
     this.revealedAt.set(batch, this.time);
   }
 
@@ -115,8 +118,8 @@ export class SimulatedJob {
   }
 
   /** Reveals a result that another party refutes at once. */
-  refute(batch) {
-    this.reveal(batch, (result) => ({ ...result, code: 1 }));
+  refute(batch, forge = (result, _task) => ({ ...result, code: 1 })) {
+    this.reveal(batch, forge);
     this.#add({ name: "AssignmentRefuted", batch });
   }
 
@@ -169,6 +172,13 @@ export class SimulatedJob {
     this.#stop.abort("stopped");
     const error = await this.#reading;
     if (error !== "stopped" && !(this.isClosed && error === undefined)) throw error;
+  }
+
+  #hintOf(batch) {
+    const { firstTask, count } = untouched(this.spec, BigInt(batch));
+    const names = Array.from({ length: count }, (_, at) => this.nodeOf(Number(firstTask) + at));
+    const nodes = names.map((name) => (name === undefined ? name : pseudonymOf(`${name}`, "0x01")));
+    return encodeNodeLabel(nodes, "shared") ?? "";
   }
 
   #compute(batch, forge) {

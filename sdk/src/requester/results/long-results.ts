@@ -106,6 +106,7 @@ export async function* readLongResults(
     },
     // A check that is bought is planned with another step limit, and so would save another checkpoint.
     buy: undefined,
+    redoesWorkers: true,
   };
   const first = readFirst({ ...options, signal, check: check && { ...check, ...watching } })[Symbol.asyncIterator]();
   let next: IteratorResult<TaskResult> | "asked" | undefined;

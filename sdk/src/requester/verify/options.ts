@@ -12,7 +12,8 @@ import type { CheckDepth } from "./tally.ts";
 export interface CheckOptions {
   /**
    * Part of the job's tasks, 0 to 1, that is computed again; 0.02. One task of each of the first eight workers comes on top, unless it is 0.
-   * All results of a worker that has lied are computed again, whatever this says.
+   * All results of a worker that has lied are computed again, whatever this says. If a public fleet's coordinator names one node
+   * for its wrong results, that holds for the node's results, and its others get a second sample.
    */
   readonly share?: number | undefined;
   /**
@@ -61,6 +62,8 @@ export interface CheckOptions {
    * is true if left out, unless `post` is false.
    */
   readonly backup?: boolean | undefined;
+  /** @internal Whether all results of a coordinator are computed again after a wrong one, as they are with a `confidence`. */
+  readonly redoesWorkers?: boolean | undefined;
   /** @internal Whether the reader closes the job once it has all results. */
   readonly closesJob?: boolean | undefined;
   /** Called with a batch that is handed out from a backup. */
@@ -155,6 +158,8 @@ export interface WrongResult extends Accused {
   readonly root: ResultRoot;
   /** Numbers in the job of the tasks that are known to be wrong. Unless the batch is short, only the first that was found. */
   readonly tasks: readonly number[];
+  /** The pseudonym of a public fleet's node, if only its results are computed again so far, and not all of the owner's. */
+  readonly node?: string;
   /** Whether it still waited for its window, in a job that is judged by proofs. */
   readonly isContestable: boolean;
   /** Set if all its results are right, but the billed steps are not their sum. `tasks` is empty then. */

@@ -25,6 +25,8 @@ export interface DrawnResult {
   readonly owners: ReadonlySet<string>;
   /** When its challenge window ends, in milliseconds from any start; infinite if it cannot be challenged. */
   readonly deadline: number;
+  /** Whether it must not be bought. */
+  readonly isLocal: boolean;
 }
 
 interface Check extends DrawnResult {
@@ -77,7 +79,12 @@ export class PendingChecks {
     const ticket = this.#local.check(leaf, { priority, order: deadline });
     const { promise, resolve, reject } = Promise.withResolvers<boolean>();
     // The steps of a trap can depend on the step limit, which is another one in a purchase.
-    const check: Check = { ...drawn, ticket, resolve, isOffered: !isSuspect && leaf.kind === "halted" };
+    const check: Check = {
+      ...drawn,
+      ticket,
+      resolve,
+      isOffered: !drawn.isLocal && !isSuspect && leaf.kind === "halted",
+    };
     this.#checks.add(check);
     this.#hurryLater(check);
     ticket.result.then((isRight) => {

@@ -15,14 +15,17 @@ import type { TriedTask } from "../local/measure.ts";
 import { runOn, type TaskRuntime } from "../local/runtime.ts";
 import { isOutOfSteps, SHORT_STEPS } from "../local/short-run.ts";
 import { publishedLeaves } from "../track/fetch-leaves.ts";
+import { nodesOfResult } from "../track/nodes.ts";
 import { bytesOf, type Candidate, candidateOf, type TaskResult, taskResults } from "../track/outputs.ts";
 import type { Progress } from "../track/progress.ts";
 import type { StreamedBatch, TrustedLab } from "../track/receive.ts";
+import type { Arrival, Drawn } from "./arrival.ts";
 import { computeBatch, findWrongTask } from "./batch-review.ts";
 import { checksFor, requireConfidence } from "./confidence.ts";
 import { Findings } from "./findings.ts";
 import { LocalResults } from "./local-results.ts";
 import { measuredResults } from "./measured.ts";
+import { NodeChecks } from "./node-checks.ts";
 import type { CheckOptions } from "./options.ts";
 import { OverdueBatches } from "./overdue-batches.ts";
 import { packLeaves, unpackLeaves } from "./packed-leaves.ts";
@@ -54,37 +57,6 @@ export interface CheckedJob {
   readonly onError: (error: unknown) => void;
   /** Ends all checking. */
   readonly signal: AbortSignal;
-}
-
-/** The results of a batch under one root. */
-interface Arrival {
-  readonly batch: bigint;
-  readonly root: ResultRoot;
-  readonly final: boolean;
-  /** Who revealed the root, in lower case. */
-  readonly owners: Set<string>;
-  /** When its challenge window ends, in milliseconds from any start; infinite if it cannot be challenged. */
-  readonly deadline: number;
-  /** Kept until they are handed out and their drawn checks are done. */
-  published: readonly TaskResult[] | undefined;
-  /** Their packed leaves from then on, while they can be challenged: a dishonest worker may stop serving them. */
-  leaves?: Uint8Array | undefined;
-  /** Drawn checks that are not done. */
-  pending: number;
-  /** Whether a drawn check could not be computed. */
-  hasFailedCheck?: true;
-  /** Whether its first checks, and those of its worker's earlier arrivals, are done. More can be drawn later. */
-  isCleared?: true;
-  isCountedUnchecked?: true;
-  isHandedOut: boolean;
-  /** How far computing all of it is, if that is needed. */
-  review?: "running" | "done";
-}
-
-/** One result of an arrival. */
-interface Drawn {
-  readonly arrival: Arrival;
-  readonly leaf: ResultLeaf;
 }
 
 /** Downloads at the same time of results that are computed again in full. */
@@ -120,6 +92,7 @@ export class SpotChecker {
   /** By worker, in their order: arrivals from the first one whose checks are not done. */
   readonly #uncleared = new Map<string, Arrival[]>();
   readonly #dishonest = new Set<string>();
+  readonly #nodes: NodeChecks;
   /** By batch: drawn tasks that are computed while a worker runs them, and tasks of a backup. */
   readonly #ahead = new Map<bigint, Pick<Ticket, "cancel">[]>();
   readonly #backups = new Map<bigint, Pick<Ticket, "cancel">[]>();
@@ -161,6 +134,19 @@ export class SpotChecker {
     // Whoever has every task checked, or names a confidence, relies on no worker.
     const buy = share === 1 || confidence !== undefined ? undefined : options.buy;
     this.#checks = new PendingChecks(local, buy, job.signal, (owner) => this.#distrust(owner));
+    this.#nodes = new NodeChecks({
+      share,
+      mayBlame: (owner) => this.#mayBlameNodes(owner),
+      arrivalsOf: (owner) => this.#byOwner.get(owner) ?? [],
+      check: (drawn, isSecret) => this.#check(drawn, isSecret),
+      checkSome: (arrival, isChosen) => this.#checkSome(arrival, isChosen),
+      review: (arrival) => this.#review(arrival),
+      distrust: (owner) => this.#distrust(owner as Address),
+      onBlamed: () => {
+        this.#sampling.sawFraud();
+        this.#drawSamples();
+      },
+    });
     this.#findings = new Findings(job.id, job.spec);
     const backsUp = options.backup === true && !job.final;
     this.#overdue =
@@ -181,7 +167,7 @@ export class SpotChecker {
   isCertain(batch: bigint): boolean {
     const arrival = this.#arrivals.get(batch);
     if (arrival === undefined) return this.#counted.has(batch);
-    if (!arrival.isHandedOut || arrival.review === "running") return false;
+    if (!arrival.isHandedOut || arrival.pending > 0 || arrival.review === "running") return false;
     const { status, resultRoot } = this.#stateOf(batch);
     return status === "settled" ? resultRoot === arrival.root : arrival.review === "done";
   }
@@ -212,7 +198,7 @@ export class SpotChecker {
     const now = performance.now() / 1000;
     this.#batches = state.batches;
     for (const batch of changed) {
-      for (const { owner } of batch.assignments.filter(isRefuted)) this.#distrust(owner);
+      for (const refuted of batch.assignments.filter(isRefuted)) this.#seeRefuted(batch, refuted);
       const arrival = this.#arrivals.get(batch.batch);
       if (arrival !== undefined) this.#watch(arrival);
       else this.#computeAhead(batch);
@@ -306,7 +292,7 @@ export class SpotChecker {
     return [...owners].some((owner) => this.#job.lab?.members.has(owner));
   }
 
-  #register({ batch, root, final }: Candidate, published?: readonly TaskResult[]): Arrival {
+  #arrivalOf({ batch, root, final }: Candidate, published?: readonly TaskResult[]): Arrival {
     const { spec } = this.#job;
     const holder = batch.assignments.findLast(({ resultRoot }) => resultRoot === root);
     const isOpen = holder?.status === "revealed" && spec.resolver !== NOBODY;
@@ -314,8 +300,16 @@ export class SpotChecker {
     const arrival: Arrival = {
       ...{ batch: batch.batch, root, final, published, pending: 0, isHandedOut: false },
       owners: new Set(),
+      nodes: nodesOfResult(batch, root),
       deadline: performance.now() + 1000 * seconds,
     };
+    this.#nodes.remember(arrival);
+    return arrival;
+  }
+
+  #register(candidate: Candidate, published?: readonly TaskResult[]): Arrival {
+    const { batch } = candidate;
+    const arrival = this.#arrivalOf(candidate, published);
     this.heldBytes += bytesOf(published ?? []);
     if (!this.#arrivals.has(batch.batch) && this.#counted.has(batch.batch)) this.#counts.backups -= batch.count;
     this.#arrivals.set(batch.batch, arrival);
@@ -380,14 +374,21 @@ export class SpotChecker {
   #sample(arrival: Arrival, worker: string, published: readonly TaskResult[], waits: boolean): void {
     const odd = published.map((one) => one.kind === "trapped" || one.code !== 0 || this.#local.hasFewSteps(one));
     const drawn = new Set(this.#sampling.arrived(worker, Number(arrival.batch), odd, waits));
+    const describing = (result: TaskResult) => (): Drawn => ({ arrival, leaf: leafOfResult(result) });
     for (const result of published) {
       const { index } = result;
       const isTrial = this.#local.isTrial(index);
-      const describe = (): Drawn => ({ arrival, leaf: leafOfResult(result) });
-      if (!isTrial) this.#samples?.add(worker, describe);
-      if (this.#local.has(index)) this.#tally.pass(arrival, index, drawn.has(index) && !isTrial);
-      else if (drawn.has(index) || isTrial) this.#check(describe(), !isTrial);
+      const isSecret = drawn.has(index) && !isTrial;
+      if (!isTrial) this.#samples?.add(worker, describing(result));
+      if (this.#local.has(index)) this.#tally.pass(arrival, index, isSecret);
+      else if (isSecret || isTrial) this.#check(describing(result)(), isSecret);
     }
+    this.#nodes.sample(arrival, worker, () =>
+      published.flatMap((result, position) => {
+        const one = { node: arrival.nodes?.[position], isDrawn: drawn.has(result.index), describe: describing(result) };
+        return this.#local.isTrial(result.index) ? [] : one;
+      }),
+    );
     this.#drawSamples();
   }
 
@@ -397,7 +398,7 @@ export class SpotChecker {
   }
 
   #drawSamples(): void {
-    for (const drawn of this.#samples?.draw(this.#duePart) ?? []) {
+    for (const drawn of [this.#samples, this.#nodes].flatMap((one) => one?.draw(this.#duePart) ?? [])) {
       if (drawn.arrival.review === undefined) this.#check(drawn, true);
     }
   }
@@ -406,7 +407,8 @@ export class SpotChecker {
   #check({ arrival, leaf }: Drawn, isSecret: boolean): void {
     arrival.pending++;
     this.#inBackground(async () => {
-      const isRight = await this.#checks.add({ ...arrival, leaf }).catch(() => undefined);
+      const isLocal = [...arrival.owners].some((owner) => this.#nodes.hasBlamed(owner));
+      const isRight = await this.#checks.add({ ...arrival, leaf, isLocal }).catch(() => undefined);
       arrival.pending--;
       if (isRight === undefined) this.#failCheck(arrival);
       if (isRight === true) this.#tally.pass(arrival, leaf.taskIndex, isSecret);
@@ -491,6 +493,9 @@ export class SpotChecker {
     const isLocated = !isRight && (reviewed.leaves.length > 0 || batch.count === 1);
     const positions = !isLocated ? [] : [...truth.corrections.keys()].sort((a, b) => a - b);
     this.#findings.add(batch.batch, root, { positions, truth: new Map(truth.leaves.entries()), isRight });
+    arrival.hasWrongTask = positions.length > 0;
+    const atFault = isRight ? [...arrival.owners].slice(0, arrival.isRefuted ? 1 : 0) : arrival.owners;
+    for (const owner of atFault) this.#nodes.blame(owner, arrival, positions);
     this.#report(this.#stateOf(batch.batch));
     const confirmed = tasksOf(batch).filter((_, at) => isRight || !truth.corrections.has(at));
     if (arrival.isHandedOut && confirmed.length > 0) this.#options.onConfirmed?.(confirmed);
@@ -511,13 +516,57 @@ export class SpotChecker {
     if (BigInt(this.#stateOf(batch).count) * this.#job.spec.limits.steps > SHORT_STEPS) report();
     // Even a short batch may wait for a thread until its window has ended.
     else if (Number.isFinite(deadline)) sleep(REPORT_WITHIN_MS).then(report).catch(this.#job.onError);
-    for (const owner of owners) this.#distrust(owner as Address);
+    for (const owner of owners) this.#nodes.blame(owner, arrival, [position]);
   }
 
   #report(batch: BatchState): void {
-    const wrong = this.#findings.takeNew(batch);
+    const wrong = this.#findings.takeNew(batch).map((one) => {
+      const positions = one.tasks.map((task) => task - Number(batch.firstTask));
+      const node = this.#nodes.blame(one.owner.toLowerCase(), this.#nodes.labelled(batch.batch, one.root), positions);
+      return node === undefined ? one : { ...one, node };
+    });
     if (wrong.length > 0) this.#options.onWrong?.(wrong);
-    for (const { owner } of wrong) this.#distrust(owner);
+  }
+
+  /** A refuted result that names nodes is recomputed first, to find out whose fault it was. */
+  #seeRefuted(batch: BatchState, { owner, resultRoot }: AssignmentState): void {
+    const root = resultRoot as ResultRoot;
+    const worker = owner.toLowerCase();
+    const isFirst = batch.assignments.find((one) => one.resultRoot === root)?.owner === owner;
+    const known = this.#nodes.labelled(batch.batch, root);
+    const arrival = isFirst && this.#mayBlameNodes(worker) && (known ?? this.#arrivalOf({ batch, root, final: false }));
+    if (!arrival || arrival.nodes === undefined || arrival.hasWrongTask === false) this.#distrust(owner);
+    else if (!arrival.isRefuted) this.#reviewRefuted(arrival, worker);
+  }
+
+  #reviewRefuted(arrival: Arrival, worker: string): void {
+    arrival.isRefuted = true;
+    arrival.owners.add(worker);
+    this.#review(arrival);
+    // A reader that waits gets none of the owner's results meanwhile.
+    if (arrival.review === "running") this.#uncleared.set(worker, [arrival, ...(this.#uncleared.get(worker) ?? [])]);
+  }
+
+  /** A confidence holds for a worker as a whole, so its pseudonyms must not spare it any check. */
+  #mayBlameNodes(owner: string): boolean {
+    const { confidence, redoesWorkers } = this.#options;
+    return confidence === undefined && redoesWorkers !== true && !this.#dishonest.has(owner);
+  }
+
+  #checkSome(arrival: Arrival, isChosen: (position: number) => boolean): void {
+    const { batch, root, published, leaves } = arrival;
+    const kept =
+      published?.map(leafOfResult) ?? (leaves && unpackLeaves(leaves, Number(this.#stateOf(batch).firstTask)));
+    const fetched = async (): Promise<ResultLeaf[]> =>
+      (await this.#fetching(() => this.#job.fetch(batch, root))).map(leafOfResult);
+    arrival.pending++;
+    this.#inBackground(async () => {
+      const all = await (kept ?? fetched().catch(() => []));
+      if (all.length === 0) this.#review(arrival);
+      for (const [position, leaf] of all.entries()) if (isChosen(position)) this.#check({ arrival, leaf }, false);
+      arrival.pending--;
+      this.#clear(arrival);
+    });
   }
 
   /** Reviews all results of an owner, those whose windows end first before the others. */

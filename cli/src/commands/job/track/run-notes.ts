@@ -134,7 +134,9 @@ function fraudText(
   const which = tasks.length === 0 ? "" : ` for ${count(tasks.length, "task")} (${named})`;
   const remedy = mayHaveSegments(event.job.spec)
     ? "Their unconfirmed segments are recomputed locally, and a task goes on from its last right checkpoint once the wrong one is refuted or outvoted."
-    : "All their tasks are recomputed locally, so your results are correct.";
+    : results.every(({ node }) => node !== undefined)
+      ? "One node of their public fleet computed them. All its tasks are recomputed locally, and more of the fleet's others are checked."
+      : "All their tasks are recomputed locally, so your results are correct.";
   const where = jobId === event.job.id ? "" : ` in job ${jobId}`;
   const fault = results.every(({ isMisbilled }) => isMisbilled)
     ? "billed a number of steps that does not match their results"

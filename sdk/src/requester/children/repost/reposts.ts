@@ -185,6 +185,7 @@ function checkOf({ check = {} }: ResultsOptions): ResultsOptions["check"] {
     check && {
       share: check.share,
       confidence: check.confidence,
+      redoesWorkers: check.redoesWorkers,
       onRepostChecked: check.onRepostChecked,
       wait: check.wait,
       ...(check.backup === false && { backup: false }),
