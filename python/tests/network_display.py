@@ -14,8 +14,9 @@ from conun.display import Display
 
 PLAN = r"conun: tasks .*\n +cost .* CON .*\n +budget .*\n +results .*fraud proofs.*\nconun: job 0x\w{64}\n"
 TIME_AND_COST = r"in (\d+ min )?\d+ s for about [\d.]+ CON"
-SUMMARY = rf"conun: 3 results {TIME_AND_COST}; spot checks: \d of 3 tasks recomputed locally\n"
-TOTAL = rf"conun: \d results of (\d) jobs {TIME_AND_COST}; the last job was (0x\w+)\n"
+ASSURANCE = r"(?:Every result was checked|The checks rule out, with 95 % confidence, .*)\. (?:No audit|Audits).*"
+SUMMARY = rf"conun: 3 results {TIME_AND_COST}; spot checks: \d of 3 tasks recomputed locally\. {ASSURANCE}\n"
+TOTAL = rf"conun: \d results of (\d) jobs {TIME_AND_COST}; the last job was (0x\w+)\. In the least checked job: .*\n"
 
 
 class Terminal(io.StringIO):
@@ -56,7 +57,7 @@ class Printing(unittest.TestCase):
                 display.command_note(job, f"tasks {total}", "plan")
                 display.posted(job, f"0x{total}")
                 if total == 500:
-                    display.completed(job, ["0x500"], 500, 10**17, "passed")
+                    display.completed(job, ["0x500"], 500, 10**17, {"evidence": "passed"})
                 display.end(job)
         plans = "conun: tasks 1\nconun: job 0x1\nconun: tasks 500\nconun: job 0x500\n"
         self.printed(log.getvalue(), plans + r"conun: 500 results .* 0\.1 CON, not counting 2 unfinished jobs; .*\n")

@@ -7,7 +7,7 @@ import sys
 import threading
 import time
 import warnings
-from collections.abc import Sequence
+from collections.abc import Mapping, Sequence
 from decimal import Context
 from typing import Any
 
@@ -56,6 +56,10 @@ class Totals:
     spent: int = 0
     last_job: str | None = None
     last_evidence: str = ""
+    # What the checks of the least checked job rule out, behind the key by which jobs are compared.
+    weakest: tuple[float, float, str] = (0, 0, "")
+    drawn_audits: int = 0
+    answered_audits: int = 0
 
     def __str__(self) -> str:
         results = f"{self.results:,} result{'' if self.results == 1 else 's'}"
@@ -68,7 +72,19 @@ class Totals:
             cost += f", not counting {self.others:,} unfinished job{'' if self.others == 1 else 's'}"
         if self.jobs == 1:
             return f"{results} in {elapsed} for {cost}; spot checks: {self.last_evidence}"
-        return f"{results} of {self.jobs:,} jobs in {elapsed} for {cost}; the last job was {self.last_job}"
+        audits = f" Audits: {self.answered_audits} of {self.drawn_audits} answered." if self.drawn_audits else ""
+        weakest = self.weakest[-1] and f". In the least checked job: {self.weakest[-1]}{audits}"
+        return f"{results} of {self.jobs:,} jobs in {elapsed} for {cost}; the last job was {self.last_job}{weakest}"
+
+    def add_checks(self, done: Mapping[str, Any]) -> None:
+        """done: the last event of a job. That of an older command has only its `evidence`."""
+        self.last_evidence = done["evidence"]
+        if assurance := done.get("assurance"):
+            self.last_evidence += f". {done['assuranceText']}"
+            rate = assurance["errorRate"]
+            self.weakest = max(self.weakest, (1 if assurance["uncheckedWorkers"] else rate, rate, assurance["message"]))
+            self.drawn_audits += done["audits"]["drawn"]
+            self.answered_audits += done["audits"]["answered"]
 
 
 class Display:
@@ -173,14 +189,14 @@ class Display:
         with self._lock:
             self._totals.failures += 1
 
-    def completed(self, job: JobProgress, job_ids: list[str], results: int, spent: int, evidence: str) -> None:
+    def completed(self, job: JobProgress, job_ids: list[str], results: int, spent: int, done: Mapping[str, Any]) -> None:
         with self._lock:
             job.is_unfinished = False
             self._totals.jobs += len(job_ids)
             self._totals.results += results
             self._totals.spent += spent
             self._totals.last_job = job_ids[-1]
-            self._totals.last_evidence = evidence
+            self._totals.add_checks(done)
 
     def end(self, job: JobProgress) -> None:
         with self._lock:

@@ -337,9 +337,8 @@ class Run:
                     self._is_complete |= event.get("complete", False)
                     self.status = as_text(text)
                     self._display.progress(self._progress, self.status)
-                case {"event": "done", "evidence": evidence} if self.cost:
-                    checks = f"{evidence}. {self.assurance}" if self.assurance else evidence
-                    self._display.completed(self._progress, self.jobs, len(self._arrivals), self.cost.spent, checks)
+                case {"event": "done", "evidence": _} if self.cost:
+                    self._display.completed(self._progress, self.jobs, len(self._arrivals), self.cost.spent, event)
                 case {"note": text}:
                     self._display.command_note(self._progress, text, event.get("kind"))
                 case {"ok": False, "code": _}:

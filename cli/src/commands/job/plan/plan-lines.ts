@@ -48,7 +48,7 @@ export function confidenceRows({ spec, measured, confidence }: Plan & Checking):
   const timeOf = (some: number): string => {
     if (measured === undefined) return "";
     const seconds = taskSecondsOf(measured) * some;
-    if (seconds < 1 && !measured.cut) return " (less than a second on one thread)";
+    if (seconds < 1 && !measured.cut) return "";
     return ` (${costBound(measured)} ${duration(Math.max(1, seconds))} on one thread)`;
   };
   const work =

@@ -37,7 +37,7 @@ import { openRecorder } from "./open-recorder.ts";
 import { NAMED_TASKS } from "./origins.ts";
 import type { RecorderOptions } from "./recorder.ts";
 import { failureRow, ResultFolder, tasksFailed } from "./results.ts";
-import { disputesText, forgeriesText, runRows, speedOf, speedText, windowRows } from "./summary.ts";
+import { assuranceRow, disputesText, forgeriesText, runRows, speedOf, speedText, windowRows } from "./summary.ts";
 
 /** What became of a job's results, for programs and for people. */
 export interface Collected {
@@ -215,6 +215,7 @@ export async function writeResults(
     ...failed.slice(0, NAMED_TASKS).map(failureRow),
     ...logged.map(({ message }): Row => ["warning", message]),
     ["guarantee", guaranteeText(guarantee, job.spec, poolNames)],
+    assuranceRow(summary, reused),
     ...(run === undefined ? [] : runRows(job.id, run, dishonest.length > 0)),
     ...(windowEnd === undefined ? [] : revealed ? windowRows(job, windowEnd) : [finalBy(windowEnd)]),
   ];

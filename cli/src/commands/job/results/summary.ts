@@ -81,6 +81,11 @@ export function assuranceFields(run: RunSummary): Pick<RunSummary, "assurance" |
   return { assurance: run.assurance, audits: run.audits, assuranceText: assuranceText(run) };
 }
 
+/** @param reused Results in the folder that come from earlier jobs. */
+export function assuranceRow(run: RunSummary, reused: number): Row {
+  return ["assurance", `${assuranceText(run)}${reused === 0 ? "" : " This does not cover the reused results."}`];
+}
+
 /** What was checked and what it cost. @param foundEarlier Whether an earlier command found wrong results in this job. */
 export function runRows(jobId: string, run: RunSummary, foundEarlier = false): Row[] {
   const { checked, forgeries, settled, cost, unfinished } = run;
@@ -89,7 +94,6 @@ export function runRows(jobId: string, run: RunSummary, foundEarlier = false): R
   const later = `after the workers' deadline, \`${COMMAND} job get ${shortId(jobId)}\` refunds what is not spent`;
   return [
     ["checked", evidenceText(run)],
-    ["assurance", assuranceText(run)],
     ["corrected", corrected === 0 ? undefined : `${count(corrected, "wrong result")}, from ${liars.join(", ")}`],
     ["forgeries", found && foundEarlier ? `${found} (counting only what this command found)` : found],
     settled === undefined ? ["cost", `about ${roughCon(cost)}`] : ["spent", roughCon(settled.spent)],
