@@ -42,6 +42,13 @@ class Printing(unittest.TestCase):
             self.assertEqual(list(conun.map(abs, range(3), trial=False)), [0, 1, 2])
         self.printed(terminal.screen(), rf"{PLAN}conun: 3/3 \|.*\| [\d:]+ *\n{SUMMARY}")
 
+    def test_a_confidence_is_planned_and_reached(self):
+        with contextlib.redirect_stderr(io.StringIO()) as log:
+            results = conun.map(abs, range(12), confidence=0.99, trial=False)
+            self.assertEqual(list(results), list(range(12)))
+        self.assertIn("for a confidence of 0.99, this machine recomputes every task", log.getvalue())
+        self.assertRegex(results.assurance, "^Every result was checked")
+
     def test_later_jobs_of_an_executor_add_only_a_total_to_a_log(self):
         with contextlib.redirect_stderr(io.StringIO()) as log, conun.Executor(budget=9, trial=False) as executor:
             for count in 3, 1, 1:

@@ -16,6 +16,7 @@ class Request(TypedDict, total=False):
     step_price: float | Decimal | None
     bond: float | Decimal | None
     audit_rate: float | None
+    confidence: float | None
     window: int | None
     steps: int | None
     memory: int | None
