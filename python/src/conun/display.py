@@ -189,7 +189,9 @@ class Display:
         with self._lock:
             self._totals.failures += 1
 
-    def completed(self, job: JobProgress, job_ids: list[str], results: int, spent: int, done: Mapping[str, Any]) -> None:
+    def completed(
+        self, job: JobProgress, job_ids: list[str], results: int, spent: int, done: Mapping[str, Any]
+    ) -> None:
         with self._lock:
             job.is_unfinished = False
             self._totals.jobs += len(job_ids)

@@ -61,8 +61,7 @@ export async function retryCommand(
   const load = mended === undefined ? undefined : await jobProgram(context, mended, options);
   const record = await readRecord(job.id);
   const out = options.out ?? record.folder ?? record.postedFor ?? folderOf(job.id);
-  const confidence = options.confidence ?? confidenceOf(await job.manifest({ signal }));
-  const posting = { ...options, confidence, like: job.spec };
+  const posting = { ...options, like: job.spec };
 
   const post = async (tasks: readonly number[], folder: ResultFolder): Promise<Job | undefined> => {
     const indexes = tasks.flatMap((task) => folder.indexOf(task) ?? []);
@@ -76,14 +75,15 @@ export async function retryCommand(
     const program =
       (load && (await fitToTasks(context, conun, await load(conun), inputs.read, options)).program) ??
       (await loadTold(context, conun, await doing(context.out, "fetching the program", false, original)));
-    const order = { program, inputs, options: posting, out: undefined, retryOf: await job.state({ signal }) };
+    const chosen = { ...posting, confidence: options.confidence ?? confidenceOf(await job.manifest({ signal })) };
+    const order = { program, inputs, options: chosen, out: undefined, retryOf: await job.state({ signal }) };
     const again = await postJob(context, conun, order, inputsBar(context));
     if (again === undefined) return undefined;
     context.out.note(`job ${again.id}`);
     await updateRecord(again.id, {
       program: mended === undefined ? record.program : programName(mended, asked),
       programIdentity:
-        mended === undefined && asked.mount === undefined ? record.command?.program : programIdentity(program, posting),
+        mended === undefined && asked.mount === undefined ? record.command?.program : programIdentity(program, chosen),
     });
     await updateRecord(job.id, { folder: resolve(out) });
     for (const index of indexes) await folder.remove(index);
