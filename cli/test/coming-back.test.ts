@@ -99,7 +99,7 @@ describe("leaving a job and coming back to it", function () {
     expect(code, stderr).to.equal(0);
     expect(stderr).to.match(/settles automatically by .*; nothing more is needed/);
     expect(stdout).to.match(
-      /^12 tasks in .* on 1 worker.*\nresults +12 of 12 in .*\nguarantee +fraud proofs; public\nchecked .*\ncost +about .*\nfinal by/,
+      /^12 tasks in .* on 1 worker.*\nresults +12 of 12 in .*\nguarantee +fraud proofs; public\nchecked .*\nassurance +Every result was checked\. .*\ncost +about .*\nfinal by/,
     );
   });
 

@@ -215,8 +215,7 @@ export async function writeResults(
     ...failed.slice(0, NAMED_TASKS).map(failureRow),
     ...logged.map(({ message }): Row => ["warning", message]),
     ["guarantee", guaranteeText(guarantee, job.spec, poolNames)],
-    assuranceRow(summary, reused),
-    ...(run === undefined ? [] : runRows(job.id, run, dishonest.length > 0)),
+    ...(run === undefined ? [assuranceRow(summary, reused)] : runRows(job.id, run, dishonest.length > 0, reused)),
     ...(windowEnd === undefined ? [] : revealed ? windowRows(job, windowEnd) : [finalBy(windowEnd)]),
   ];
   const [first] = failed;

@@ -87,13 +87,14 @@ export function assuranceRow(run: RunSummary, reused: number): Row {
 }
 
 /** What was checked and what it cost. @param foundEarlier Whether an earlier command found wrong results in this job. */
-export function runRows(jobId: string, run: RunSummary, foundEarlier = false): Row[] {
+export function runRows(jobId: string, run: RunSummary, foundEarlier = false, reused = 0): Row[] {
   const { checked, forgeries, settled, cost, unfinished } = run;
   const found = forgeriesText(forgeries);
   const { corrected, liars } = checked;
   const later = `after the workers' deadline, \`${COMMAND} job get ${shortId(jobId)}\` refunds what is not spent`;
   return [
     ["checked", evidenceText(run)],
+    assuranceRow(run, reused),
     ["corrected", corrected === 0 ? undefined : `${count(corrected, "wrong result")}, from ${liars.join(", ")}`],
     ["forgeries", found && foundEarlier ? `${found} (counting only what this command found)` : found],
     settled === undefined ? ["cost", `about ${roughCon(cost)}`] : ["spent", roughCon(settled.spent)],
