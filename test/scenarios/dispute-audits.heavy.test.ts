@@ -1,3 +1,5 @@
+import { con, getAuditStatus } from "@conun/sdk";
+import { countAudits } from "@conun/sdk/internal/status";
 import { expect } from "chai";
 import { expectRefuted, firstGame, whenRewarded } from "../lib/dispute/money.ts";
 import { CLOCKS, describeDisputes, forProofs, postProvable, STAKE, WINDOW } from "../lib/dispute/stage.ts";
@@ -37,6 +39,30 @@ describeDisputes(
       expect(history.join("\n")).to.include(`${liar.owner} was disproved or silent in slot ${seat.slot}`);
       await whenRewarded(requester.client, honest.operator);
       await expectRefuted(stage(), seat, { owner: liar.owner, by: honest.operator, stake: STAKE });
+    });
+  },
+  true,
+);
+
+describeDisputes(
+  "a network with one worker",
+  (stage) => {
+    it("audits that nobody takes are counted as the market has drawn them", async () => {
+      const { market } = stage();
+      const inputs = Array.from({ length: 16 }, (_, task) => mixerInput(1000, task));
+      const job = await postProvable(stage(), inputs, { auditRate: 0.5, batchSize: 1, bond: con("2") });
+      const [worker] = await market.staff(forProofs("alone"));
+      await whenEvents(job, "ResultCommitted", inputs.length, market);
+      await travel(market, 1);
+      const asking = [...inputs.keys()].map((batch) =>
+        getAuditStatus(job.client, { jobId: job.id, batch: BigInt(batch) }),
+      );
+      const drawn = (await Promise.all(asking)).filter(({ status }) => status === "drawn").length;
+      expect(drawn).to.be.above(0);
+      await travel(market, WINDOW);
+      await whenEvents(job, "ResultRevealed", inputs.length, market);
+      expect(countAudits([await job.state()])).to.deep.equal({ drawn, answered: 0 });
+      await worker?.stop();
     });
   },
   true,

@@ -1,4 +1,3 @@
-import { con, getAuditStatus } from "@conun/sdk";
 import { countAudits } from "@conun/sdk/internal/status";
 import { expect } from "chai";
 import { expectWhole } from "../lib/dispute/money.ts";
@@ -37,24 +36,6 @@ describeDisputes(
         await expectWhole(requester.client, worker.owner, STAKE);
         expect(await worker.stop(), worker.log).to.equal(0);
       }
-    });
-
-    it("audits that nobody takes are counted as the market has drawn them", async () => {
-      const { market } = stage();
-      const inputs = Array.from({ length: 16 }, (_, task) => mixerInput(1000, task));
-      const job = await postProvable(stage(), inputs, { auditRate: 0.5, batchSize: 1, bond: con("2") });
-      const [worker] = await market.staff(forProofs("alone"));
-      await whenEvents(job, "ResultCommitted", inputs.length, market);
-      await travel(market, 1);
-      const asking = [...inputs.keys()].map((batch) =>
-        getAuditStatus(job.client, { jobId: job.id, batch: BigInt(batch) }),
-      );
-      const drawn = (await Promise.all(asking)).filter(({ status }) => status === "drawn").length;
-      expect(drawn).to.be.above(0);
-      await travel(market, WINDOW);
-      await whenEvents(job, "ResultRevealed", inputs.length, market);
-      expect(countAudits([await job.state()])).to.deep.equal({ drawn, answered: 0 });
-      await worker?.stop();
     });
 
     it("whoever audits a lie challenges it without being told to, and is paid alone", async () => {

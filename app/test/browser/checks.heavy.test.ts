@@ -92,6 +92,8 @@ describe("a job that a liar works on, in a real browser", function () {
     await page.locator("#new-resolver").selectOption("proofs");
     await page.locator("#new-batch-size").fill("1");
     await page.locator("#new-window").fill("600");
+    await page.locator("#new-confidence").fill("0.99");
+    await page.locator(".costs", { hasText: "Every result" }).waitFor();
     await page.locator(".tried", { hasText: "430" }).waitFor();
     await page.locator(".new-post > .button:enabled").click();
     await page.locator(".wallets button").first().click();
@@ -99,6 +101,7 @@ describe("a job that a liar works on, in a real browser", function () {
     await page.locator("dialog .button").first().click();
 
     await page.getByText("All 3 results are here. Wrong submissions: 3.").waitFor();
+    await page.locator(".job-checks", { hasText: "Every result was checked." }).waitFor();
     await page.locator(".answers .line", { hasText: "430" }).waitFor();
     expect(await barriers(page)).to.deep.equal([]);
     await page.reload();
