@@ -43,7 +43,7 @@ function netLossRow(name: string, { burned, roles, slashed }: FleetMeasured): Ro
 
 export async function fleetRows(context: BenchContext): Promise<Row[]> {
   const measured = await measureFleets(resized(COLLUSION), context);
-  const { challenges, departures, overhead, paidToNodes, rewards, roles, spent, wrongDelivered } = measured;
+  const { audits, challenges, departures, overhead, paidToNodes, rewards, roles, spent, wrongDelivered } = measured;
   const cheats = CHEATS.map((role) => {
     const { earnedPerHour, forgeries, identities } = roles[role];
     if (forgeries === 0) throw new Error(`no node has had the chance to play the strategy ${role}`);
@@ -72,6 +72,7 @@ export async function fleetRows(context: BenchContext): Promise<Row[]> {
       0.75,
       `honest nodes got ${Math.round(100 * measured.honestShare)} % of the short tasks`,
     ),
+    row("audits_answered", audits.answered / audits.drawn, "of drawn audits", null, `${audits.drawn} were drawn`),
     netLossRow("coordinator_net_loss", measured),
   ];
 }

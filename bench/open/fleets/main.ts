@@ -2,7 +2,8 @@
 import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
 import { deployLocalPay } from "@conun/contracts/deploy";
-import { type Address, con, createClient, getBalance } from "@conun/sdk";
+import { type Address, con, createClient, getBalance, getJobState } from "@conun/sdk";
+import { countAudits } from "@conun/sdk/internal/status";
 import { createPool } from "@conun/vm/pool";
 import { createWorker } from "@conun/worker-node";
 import { sum } from "../../../sdk/src/protocol/amounts.ts";
@@ -163,7 +164,9 @@ async function figures(): Promise<FleetMeasured> {
   await chain.update();
   const rewards = await challenger.rewards();
   const roles = (Object.keys(ROLES) as Role[]).map(async (role) => [role, await outcomeOf(client, role, pcs, rewards)]);
+  const jobs = await Promise.all(chain.named("JobPosted").map(({ jobId }) => getJobState(client, { jobId })));
   return {
+    audits: countAudits(jobs),
     wrongDelivered: wrongLong + wrongShort,
     wrongPaid: chain.named("BatchSettled").filter(({ resultRoot }) => challenger.isForged(resultRoot)).length,
     roles: Object.fromEntries(await Promise.all(roles)),

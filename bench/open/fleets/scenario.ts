@@ -24,6 +24,7 @@ export interface RoleOutcome {
 }
 
 export interface FleetMeasured {
+  readonly audits: { readonly drawn: number; readonly answered: number };
   readonly wrongDelivered: number;
   /** Wrong results of short tasks that became final, even if the requester replaced them with its own. */
   readonly wrongPaid: number;

@@ -117,6 +117,7 @@ export const OPERATIONS: Benchmarks = {
       check_overhead: "Computing over useful computing, for short tasks on established honest nodes",
       check_overhead_all: "The same for all short tasks",
       node_share: "What reaches nodes",
+      audits_answered: "Audits that were answered",
       coordinator_net_loss: "The coordinators' net loss",
       sabotage_delivered: "With saboteurs: wrong results that requesters accept",
       sabotage_price: "With saboteurs: what they forfeit for each of those",

@@ -140,6 +140,16 @@ describe("public nodes that check each other", function () {
     });
   }
 
+  for (const [name, changes] of Object.entries({ wrong: {}, failed: { code: 1 } })) {
+    it(`cost the coordinator few runs if a free key makes up many ${name} answers at once`, async () => {
+      const fleet = new SimulatedFleet();
+      const node = fleet.join({ history: 1_000, cores: 64, answer: (task) => ({ ...forgeryOf(task), ...changes }) });
+      crowd(fleet, 20);
+      const results = await run(fleet.reveal(publicJob(), 16));
+      expect([results.some(({ isWrong }) => isWrong), node.tasks > 40, fleet.ownRuns < 10]).to.eql([false, true, true]);
+    });
+  }
+
   it("recompute a caught node's open answers for its pay, and find its forgery", async () => {
     const fleet = new SimulatedFleet({ cores: 1, draw: seeded(3) });
     const job = publicJob();
@@ -187,6 +197,15 @@ describe("public nodes that check each other", function () {
     await run(Promise.all([occupy(fleet, 1), fleet.reveal(job, 100)]));
     expect(tasksOf(poor)).to.equal(0);
     expect(richer.tasks / rich.tasks).to.be.within(2, 4.5);
+  });
+
+  it("are drawn only once for a confirmation", async () => {
+    const fleet = new SimulatedFleet({ cores: 2, draw: () => 0.1 });
+    const nodes = [() => Promise.reject(), forgeryOf].map((answer) => fleet.join({ ...ESTABLISHED, answer }));
+    fleet.join(ESTABLISHED);
+    const job = publicJob(SEGMENT, { manifest: { exclude: [account(9)] } });
+    await run(Promise.all([occupy(fleet, 1), fleet.compute(job, 0n)]));
+    expect([nodes.map(({ tasks }) => tasks), fleet.ownRuns]).to.eql([[1, 0], 2]);
   });
 
   it("get a claimed audit, whose forger is found when the first result contradicts it", async () => {

@@ -1,4 +1,5 @@
 import type { Address } from "@conun/sdk";
+import PQueue from "p-queue";
 import { Component } from "../../component.ts";
 import { isSame, type Outcome, type Task } from "../../runtime/execute.ts";
 import type { Timed } from "../dispatcher.ts";
@@ -25,6 +26,8 @@ export interface CheckedBatch {
 
 export interface NodeAnswer extends Opinion {
   readonly task: Task;
+  /** Whether it is a success within the job's limits. */
+  readonly isOrdinary: boolean;
   readonly batch: CheckedBatch;
 }
 
@@ -38,6 +41,8 @@ export interface Finding {
 interface AnswerCheckerParts {
   readonly own: Pick<OwnMachines, "decide">;
   readonly accounts: Pick<NodeAccounts, "passedCheck" | "standing">;
+  /** Of the coordinator's own machines. */
+  readonly members: { readonly cores: number };
   readonly isBusy: (node: PublicNode) => boolean;
   /** Unpredictable numbers from 0 to 1. */
   readonly draw: () => number;
@@ -54,6 +59,8 @@ interface Skipped {
 
 /** The weight of one check in {@link AnswerChecker.ownShare}. */
 const RECENT = 0.01;
+/** The share of the own cores that the suspect answers of one node may have. */
+const SUSPECT_SHARE = 1 / 4;
 
 /**
  * Has answers of public nodes computed again: by another node where possible, and by the coordinator for a sample and for every
@@ -64,6 +71,7 @@ export class AnswerChecker extends Component<AnswerCheckerParts> {
   readonly #backlogs = new Map<Address, Backlog<Skipped>>();
   /** Whether each running check of a node passes. */
   readonly #running = new Map<Address, Set<Promise<boolean>>>();
+  readonly #suspects = new Map<Address, PQueue>();
   /** Of recent checks that a node could have done, the share that the coordinator has computed. */
   ownShare = 0;
 
@@ -114,14 +122,27 @@ export class AnswerChecker extends Component<AnswerCheckerParts> {
     const isOwn = !isAgreed || draw() < sampleRate(batch.stake, accounts.standing(second.node.address).collateral);
     if (allowsChecker) this.ownShare += RECENT * (Number(isOwn) - this.ownShare);
     let finding: Finding;
-    if (second === undefined) finding = await this.#decide(answer.task, [answer]);
-    else if (isOwn) finding = await this.#track(second.node, this.#decide(answer.task, [answer, second]));
+    if (second === undefined) finding = await this.#decide(answer, [answer], !answer.isOrdinary);
+    else if (isOwn) finding = await this.#track(second.node, this.#decide(answer, [answer, second], !isAgreed));
     else finding = { nodes: [node, second.node] };
     if (finding.nodes.includes(node)) accounts.passedCheck(node.address);
     return finding;
   }
 
-  async #decide(task: Task, opinions: readonly Opinion[]): Promise<Finding> {
+  /** A node can make up many answers at once. Suspect ones take turns, and need no run once their node is excluded. */
+  async #decide({ node, task }: NodeAnswer, opinions: readonly Opinion[], isSuspect: boolean): Promise<Finding> {
+    const { accounts, members } = this.parts;
+    if (!isSuspect) return this.#recompute(task, opinions);
+    const { address } = node;
+    const concurrency = Math.ceil(Math.max(1, SUSPECT_SHARE * members.cores));
+    const queue = this.#suspects.get(address) ?? new PQueue({ concurrency });
+    this.#suspects.set(address, queue);
+    const recompute = async (): Promise<Finding> =>
+      accounts.standing(address).isExcluded ? { nodes: [] } : this.#recompute(task, opinions);
+    return queue.add(recompute);
+  }
+
+  async #recompute(task: Task, opinions: readonly Opinion[]): Promise<Finding> {
     const { onWrong, own, signal } = this.parts;
     const truth = await own.decide(task, (one) => opinions.some(({ outcome }) => isSame(outcome, one)), signal);
     const right = opinions.filter(({ outcome }) => isSame(outcome, truth.outcome));
@@ -140,7 +161,7 @@ export class AnswerChecker extends Component<AnswerCheckerParts> {
     this.#running.set(address, running.add(passes));
     return finding.finally(() => {
       running.delete(passes);
-      if (running.size === 0) this.#running.delete(address);
+      if (running.size === 0) for (const byNode of [this.#running, this.#suspects]) byNode.delete(address);
       this.parts.onChecked();
     });
   }

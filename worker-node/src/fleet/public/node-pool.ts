@@ -130,8 +130,8 @@ export class NodePool extends Component<NodePoolParts> implements NodeRegistry {
   }
 
   /** The next free core of a node that was drawn. @param risk Given if its answer is checked like any other. */
-  async leaseDrawn(node: PublicNode, signal: AbortSignal, risk?: Risk): Promise<Lease> {
-    await this.slots.takeNext(node, signal);
+  async leaseDrawn(node: PublicNode, waitMs: number, signal: AbortSignal, risk?: Risk): Promise<Lease> {
+    await this.slots.takeNext(node, waitMs, signal);
     return this.#leaseOf(node, risk === undefined ? NO_LOAD : this.#offerOf(node, risk));
   }
 

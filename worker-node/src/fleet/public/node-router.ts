@@ -54,7 +54,7 @@ export class NodeRouter extends Component<NodeRouterParts> implements Router {
   route(task: Task): NodePlace | "members" | undefined {
     const { demand, members, nodes } = this.parts;
     if (this.#left.get(task)?.attempts === 0) return "members";
-    if (this.#verifies) return this.#routeVerification();
+    if (this.#verifies) return this.#routeVerification(task);
     const lease = nodes.lease(demand);
     if (lease !== undefined) return this.#placeOf(lease.node, () => lease);
     return members.load < nodes.spareCores(demand) ? "members" : undefined;
@@ -75,7 +75,7 @@ export class NodeRouter extends Component<NodeRouterParts> implements Router {
     const node = limitMs > 0 ? nodes.drawFor(demand, isTied).pick(draw()) : undefined;
     if (node === undefined) return undefined;
     const ask = async (limited: AbortSignal): Promise<Opinion> => {
-      const lease = await nodes.leaseDrawn(node, limited);
+      const lease = await nodes.leaseDrawn(node, limitMs, limited);
       const { outcome } = await this.#ask(lease, task, deadlineMs(task, run), limited).finally(onFree);
       return { node, outcome };
     };
@@ -83,20 +83,21 @@ export class NodeRouter extends Component<NodeRouterParts> implements Router {
   }
 
   /**
-   * The machine that computed the first result may be in this fleet too, under any key, so an audit or a confirmation is drawn
-   * like a check, unless half of the own cores are free. A draw is never repeated until it names a node: that would favour those that are always available.
+   * The machine that computed the first result may be in this fleet too, under any key. So an audit or a confirmation is drawn
+   * like a check, unless half of the own cores are free. It is drawn only once: repeats would favour nodes that always accept.
    */
-  #routeVerification(): NodePlace | "members" | undefined {
+  #routeVerification(task: Task): NodePlace | "members" | undefined {
     const { demand, draw, members, nodes } = this.parts;
     if (members.load < members.cores / 2) return "members";
     const chances = demand.hasRoom ? nodes.drawFor(demand) : undefined;
     if (!chances?.isCovered && members.load >= members.cores) return undefined;
     const node = chances?.pick(draw());
-    return node === undefined ? "members" : this.#placeOf(node, (signal) => nodes.leaseDrawn(node, signal, demand));
+    if (node === undefined) return "members";
+    return this.#placeOf(node, (signal) => nodes.leaseDrawn(node, WAIT_SHARE * this.#leftFor(task).ms, signal, demand));
   }
 
   #leftFor(task: Task): Attempts {
-    return this.#left.get(task) ?? { attempts: MAX_ATTEMPTS, ms: deadlineMs(task, this.parts.run) };
+    return this.#left.get(task) ?? { attempts: this.#verifies ? 1 : MAX_ATTEMPTS, ms: deadlineMs(task, this.parts.run) };
   }
 
   #placeOf(node: PublicNode, lease: (signal: AbortSignal) => Lease | Promise<Lease>): NodePlace {
@@ -113,8 +114,8 @@ export class NodeRouter extends Component<NodeRouterParts> implements Router {
     const { attempts, ms } = this.#leftFor(task);
     const began = steadyNow();
     try {
-      const taken = this.#verifies ? await within(WAIT_SHARE * ms, signal, async (wait) => lease(wait)) : lease(signal);
-      return await this.#ask(await taken, task, ms - (steadyNow() - began), signal);
+      const taken = await lease(signal);
+      return await this.#ask(taken, task, ms - (steadyNow() - began), signal);
     } catch (cause) {
       const tookMs = steadyNow() - began;
       this.#left.set(task, { attempts: isLate(tookMs, ms) ? 0 : attempts - 1, ms: ms - tookMs });

@@ -77,12 +77,14 @@ export class NodeSlots extends Component<{ readonly accounts: Pick<NodeAccounts,
     if (slots.taken >= node.cores) this.#unfilled.delete(node);
   }
 
-  /** Takes the next free slot of a node. Rejects if the node stops taking tasks, or the signal fires. */
-  takeNext(node: PublicNode, signal: AbortSignal): Promise<void> {
+  /** Takes the next free slot of a node. Rejects if the node stops taking tasks, the time passes, or the signal fires. */
+  takeNext(node: PublicNode, waitMs: number, signal: AbortSignal): Promise<void> {
     return new Promise((resolve, reject) => {
       const { drawn } = this.#nodes.get(node) as Slots;
       const giveUp = (): void => waiter(false);
+      const timer = setTimeout(giveUp, waitMs);
       const waiter: Waiter = (isTaken) => {
+        clearTimeout(timer);
         drawn.delete(waiter);
         signal.removeEventListener("abort", giveUp);
         if (isTaken) resolve();

@@ -42,7 +42,7 @@ export class PublicBatch extends Component<PublicBatchParts> implements CheckedB
   readonly #since = Date.now();
   readonly #lines = new Map<Task, Line>();
   /** For each answer that is not among the lines yet. */
-  #findings: Promise<void>[] = [];
+  readonly #findings: Promise<void>[] = [];
   #hasEnded = false;
 
   get hasRoom(): boolean {
@@ -55,24 +55,20 @@ export class PublicBatch extends Component<PublicBatchParts> implements CheckedB
     const { accounts, checker, draw, run } = this.parts;
     signal.throwIfAborted();
     const { node } = place as NodePlace;
-    const answer = { node, task, outcome, batch: this };
-    const isUsual = isOrdinary(outcome, task, run);
+    const answer = { node, task, outcome, isOrdinary: isOrdinary(outcome, task, run), batch: this };
     // Drawn only now, so that nothing can give it away before the node has answered.
-    const isDrawn = !isUsual || !this.#reserve() || draw() < checkRate(this.stake, accounts.standing(node.address));
+    const isDrawn = !answer.isOrdinary || !this.#reserve() || draw() < checkRate(this.stake, accounts.standing(node.address));
     const finding = isDrawn ? checker.check(answer) : checker.skip(answer, checkWaitMs({ outcome, seconds }, run));
     const accepted = finding.then((found) => this.#accept({ task, outcome, seconds }, found));
     accepted.catch(() => undefined);
     this.#findings.push(accepted);
-    if (!isUsual) await abortable(accepted, signal);
+    if (!answer.isOrdinary) await abortable(accepted, signal);
     return this.outcomeOf(task) ?? outcome;
   }
 
   /** Answers that could fail a task, and a node's first ones, are left to the coordinator. So is work that nobody would pay. */
-  allowsChecker(answer: NodeAnswer): boolean {
-    const { accounts, run } = this.parts;
-    const isDelicate =
-      !isOrdinary(answer.outcome, answer.task, run) || isOnProbation(accounts.standing(answer.node.address));
-    return !isDelicate && this.#reserve();
+  allowsChecker({ isOrdinary, node }: NodeAnswer): boolean {
+    return isOrdinary && !isOnProbation(this.parts.accounts.standing(node.address)) && this.#reserve();
   }
 
   askChecker({ node, task }: NodeAnswer): Promise<Opinion | undefined> {
