@@ -1,7 +1,9 @@
 import {
+  ANNOUNCEMENT_LIMITS,
   type HeartbeatReport,
   MAX_ASKED_OPERATORS,
   MAX_REPORT_BYTES,
+  signerOfAnnouncements,
   signerOfHeartbeat,
 } from "@conun/sdk/internal/pools";
 import { storageError } from "@conun/sdk/storage/parts";
@@ -25,6 +27,27 @@ const heartbeat = z.object({
   report: z.optional(z.string().check(z.refine(isReport, REPORT_RULE))),
   isUpdate: z.optional(z.boolean()),
 });
+
+const MAX_ANNOUNCEMENT_BYTES = 1_024 + ANNOUNCEMENT_LIMITS.segments * (256 + 48 * ANNOUNCEMENT_LIMITS.runners);
+const atMostSegments = z.maxLength(ANNOUNCEMENT_LIMITS.segments);
+const segment = z.string().check(z.regex(/^0x[0-9a-f]{64}\/\d{1,20}$/, "must be JOB/BATCH"));
+const runners = z.array(z.string().check(z.regex(ADDRESS))).check(z.maxLength(ANNOUNCEMENT_LIMITS.runners));
+const question = z.object({
+  segments: z.array(segment).check(atMostSegments),
+  signed: z.optional(
+    z.object({
+      operator: z.string().check(z.regex(ADDRESS)),
+      nonce: z.string(),
+      signature: z.string(),
+      announcements: z.array(z.object({ segment, despite: z.optional(runners) })).check(atMostSegments),
+    }),
+  ),
+});
+
+function requireFresh({ env }: Call, nonce: string): void {
+  if (env.heartbeats.isFresh(nonce)) return;
+  throw storageError("STORAGE_DENIED", "The heartbeat's nonce is unknown or has expired.", undefined, SIGNING_HINT);
+}
 
 /** `GET /v0/heartbeats?operators=A,B[&reports]`: the nonce to sign, and when these operators were last heard. */
 export function describeHeartbeats(c: Call): Response {
@@ -51,9 +74,7 @@ export async function takeHeartbeat(c: Call): Promise<Response> {
   const { heartbeats } = c.env;
   const body = await readBody(c, MAX_HEARTBEAT_BYTES[c.req.query("report") === undefined ? "plain" : "withReport"]);
   const { operator, nonce, signature, report, isUpdate } = parseBody(body, heartbeat, "heartbeat");
-  if (!heartbeats.isFresh(nonce)) {
-    throw storageError("STORAGE_DENIED", "The heartbeat's nonce is unknown or has expired.", undefined, SIGNING_HINT);
-  }
+  requireFresh(c, nonce);
   if (!(isUpdate ? heartbeats.admitUpdate() : heartbeats.admit())) throw new BusyError(503);
   if (signerOfHeartbeat(nonce, signature, report) !== operator.toLowerCase()) {
     throw storageError("STORAGE_DENIED", `The heartbeat is not signed by ${operator}.`, undefined, SIGNING_HINT);
@@ -61,4 +82,21 @@ export async function takeHeartbeat(c: Call): Promise<Response> {
   heartbeats.record(operator.toLowerCase());
   if (report !== undefined) heartbeats.attach(operator.toLowerCase(), report);
   return c.body(null, 204);
+}
+
+/** `POST /v0/heartbeats/segments`: records the signed announcements, if any, and says who runs the named segments. */
+export async function exchangeAnnouncements(c: Call): Promise<Response> {
+  const { announcements: book, heartbeats } = c.env;
+  const { segments, signed } = parseBody(await readBody(c, MAX_ANNOUNCEMENT_BYTES), question, "list of segments");
+  if (signed !== undefined) {
+    const { operator, nonce, signature, announcements } = signed;
+    requireFresh(c, nonce);
+    if (!heartbeats.admitUpdate()) throw new BusyError(503);
+    if (signerOfAnnouncements(nonce, announcements, signature) !== operator.toLowerCase()) {
+      throw storageError("STORAGE_DENIED", `The announcements are not signed by ${operator}.`, undefined, SIGNING_HINT);
+    }
+    for (const announcement of announcements) book.record(operator.toLowerCase(), announcement);
+  }
+  const listed = segments.map((one) => [one, book.runnersOf(one)]);
+  return c.json({ nonce: heartbeats.nonce(), runners: Object.fromEntries(listed) });
 }

@@ -13,6 +13,7 @@ import {
 import type { HttpBindings } from "@hono/node-server";
 import type { Context } from "hono";
 import * as z from "zod/mini";
+import type { AnnouncementBook } from "./announcement-book.ts";
 import type { ExclusionLists } from "./exclusion-lists.ts";
 import type { Group } from "./group/group.ts";
 import type { HeartbeatBook } from "./heartbeat-book.ts";
@@ -37,6 +38,7 @@ export interface HttpServerOptions {
   /** Takes workers' outputs. */
   readonly uploads: OutputUploads;
   readonly heartbeats: HeartbeatBook;
+  readonly announcements: AnnouncementBook;
   readonly exclusions: ExclusionLists;
   /** Undefined where the service cannot ask the chain who may write logs. */
   readonly logs: { readonly book: LogBook; readonly lookup: AssignmentLookup } | undefined;

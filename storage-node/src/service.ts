@@ -11,6 +11,7 @@ import {
   type StorageServiceOptions,
 } from "@conun/sdk/storage/parts";
 import type { Hex } from "@conun/vm";
+import { AnnouncementBook } from "./announcement-book.ts";
 import { ExclusionLists } from "./exclusion-lists.ts";
 import type { Group } from "./group/group.ts";
 import { asMember, Member } from "./group/member.ts";
@@ -145,6 +146,7 @@ class Service implements StorageService {
         compress: this.#options.compress,
         uploads,
         heartbeats: this.#heartbeats,
+        announcements: new AnnouncementBook(now),
         exclusions,
         logs: this.#openLogs(),
         mailboxes: await this.#openMailboxes(),

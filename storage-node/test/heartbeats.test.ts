@@ -4,7 +4,7 @@ import { createServer } from "node:http";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { json } from "node:stream/consumers";
-import { fetchLiveness, sendHeartbeat } from "@conun/sdk/internal/pools";
+import { announceSegments, fetchLiveness, fetchRunners, sendHeartbeat } from "@conun/sdk/internal/pools";
 import { hearWorkers, Names } from "@conun/sdk/internal/status";
 import { expect } from "chai";
 import { Wallet } from "ethers";
@@ -48,6 +48,28 @@ describe("heartbeats", () => {
     expect(await statusAt(url)).to.equal("offline");
     await sendHeartbeat(url, worker);
     expect(await statusAt(url)).to.equal("online");
+  });
+
+  it("list who runs a segment for 30 seconds, and let only one of two rivals in", async () => {
+    const { url } = await start();
+    const [segment, { signal }] = [`0x${"a".repeat(64)}/0`, new AbortController()];
+    const [first, second] = [worker, other].map(({ address }) => address.toLowerCase());
+    const announce = async (signer, despite?, name = segment) => {
+      const signed = {
+        nonce: (await fetchRunners(url, [], signal)).nonce,
+        announcements: [{ segment: name, despite }],
+      };
+      return (await announceSegments(url, signer, signed, signal)).runners[name];
+    };
+    expect([await announce(worker, []), await announce(other, [])]).to.deep.equal([[first], [first]]);
+    expect(await announce(other, [first])).to.deep.equal([first, second]);
+    now += 20_000;
+    await announce(other);
+    now += 10_000;
+    expect((await fetchRunners(url, [segment], signal)).runners).to.deep.equal({ [segment]: [second] });
+    const impostor = { getAddress: () => worker.address, signMessage: (text) => other.signMessage(text) };
+    expect(await announce(impostor).catch((error) => error)).to.include({ code: "STORAGE_DENIED" });
+    expect(await announce(worker, [], "x").catch((error) => error)).to.include({ code: "STORAGE_BAD_INPUT" });
   });
 
   it("do not count an outage against a worker that returns after another", async () => {

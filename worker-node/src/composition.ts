@@ -94,6 +94,7 @@ import { Takeovers } from "./services/watch/takeovers.ts";
 import { VerifyTime } from "./services/watch/verify-time.ts";
 import { WatchedRequesters } from "./services/watch/watched-requesters.ts";
 import { Watcher } from "./services/watch/watcher.ts";
+import { Announcements } from "./services/work/announcements.ts";
 import { BatchChoice } from "./services/work/batch-choice.ts";
 import { BatchRunner } from "./services/work/batch-runner.ts";
 import { ClaimCheck } from "./services/work/claim-check.ts";
@@ -109,6 +110,7 @@ import { LateClaims } from "./services/work/late-claims.ts";
 import { LivenessWatch } from "./services/work/liveness-watch.ts";
 import { LotteryOpener } from "./services/work/lottery-opener.ts";
 import { Outlooks } from "./services/work/outlook.ts";
+import { PossibleRunners } from "./services/work/possible-runners.ts";
 import { Preparer } from "./services/work/preparer.ts";
 import { Producer } from "./services/work/producer.ts";
 import { Profit } from "./services/work/profit.ts";
@@ -324,12 +326,13 @@ export function compose({
   const helped = phones?.ahead.bind(phones);
   const ownWork = publicFleet && new OwnWorkLimit({ ...shared, ...publicFleet, preparer });
   const order = new ClaimOrder({ ...shared, ownWork, pace, preparer });
+  const announcements = new Announcements({ ...shared, possible: new PossibleRunners(shared), preparer });
   const batches = new BatchChoice({
     ...{ ...shared, order, preparer, profit, blocks, lotteries, replays, reservations, helped },
     ownWork,
     leases,
     leaseChoice: new LeaseChoice(shared),
-    turns: new SegmentTurns({ ...shared, preparer }),
+    turns: new SegmentTurns({ ...shared, announcements, preparer }),
   });
   const windDown = new WindDown({ ...shared, containers, preparer });
   const lateClaims = new LateClaims({ ...shared, batches, claims, committer, leases, preparer, profit });
@@ -346,6 +349,7 @@ export function compose({
   });
   const producer = new Producer({
     ...shared,
+    announcements,
     seals,
     jobs,
     batches,
@@ -437,6 +441,7 @@ export function compose({
       ...(pseudonyms?.services ?? []),
       new RunOwnerWatch(shared),
       heartbeats,
+      announcements,
       new LivenessWatch(shared),
       new StopWatch({ ...shared, preparer }),
       // Before a refuted batch is taken again, or its job is forgotten.

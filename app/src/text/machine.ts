@@ -141,7 +141,7 @@ const REFUSALS: Readonly<Record<RefusalReason, string>> = {
   "budget-short": "작업의 예산이 모자랍니다.",
   "slots-taken": "다른 작업자들이 모두 맡았습니다.",
   "others-first": "다른 작업자가 먼저입니다. 몇 초 뒤에 차례가 옵니다.",
-  "set-aside": "방금 가져오지 못했습니다. 몇 분 안에 다시 시도합니다.",
+  "set-aside": "방금 가져오지 못했거나 다른 작업자가 계산 중이라고 알렸습니다. 몇 분 안에 다시 시도합니다.",
   "owner-in-batch": "소유자가 이미 맡은 묶음입니다.",
   barred: "전에 돌려주었거나 놓친 묶음입니다.",
   "not-drawn": "추첨에 따라 다른 작업자가 먼저입니다. 곧 모두 맡을 수 있습니다.",

@@ -105,9 +105,11 @@ export { type Metering, mayBePublicContainer, meteringOf } from "../runtimes/met
 export { timedHourPrice } from "../runtimes/price.ts";
 export { sizeText } from "../sizes.ts";
 export { rawCid } from "../storage/cid.ts";
+export { announceSegments, fetchRunners, type Runners } from "../storage/http/announcements.ts";
 export { fetchLiveness, sendHeartbeat } from "../storage/http/heartbeats.ts";
 export { announce, peerKeySchema } from "../storage/http/holders.ts";
 export { hasStopRequest, signerOfStop } from "../storage/http/stops.ts";
+export { ANNOUNCEMENT_LIMITS, type Announcement, signerOfAnnouncements } from "../storage/service/announcements.ts";
 export type { EscrowEvent, EscrowRange } from "../storage/service/escrows.ts";
 export {
   HEARTBEAT_SECONDS,

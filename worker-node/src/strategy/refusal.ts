@@ -56,7 +56,8 @@ export const REFUSALS = {
   "budget-short": "What is left of the job's budget does not cover another batch.",
   "slots-taken": "Others hold all open slots.",
   "others-first": "Other workers go first; this worker's turn comes in a few seconds.",
-  "set-aside": "They could not be claimed a moment ago, and are tried again within minutes.",
+  "set-aside":
+    "They could not be claimed a moment ago, or other workers have announced them. They are tried again within minutes.",
   "owner-in-batch": "The owner has a slot in the batch already; each owner has one vote.",
   barred: "The owner released this batch or let it expire, or its result was proven wrong.",
   "not-drawn": "The lottery lets others claim first; soon all may.",

@@ -52,6 +52,7 @@ function claiming(
     journal: { all: () => [] },
     results: { commitment: () => undefined },
     refusals: { refused: () => undefined },
+    announcements: { concerns: () => false },
     jobs: { candidates: async () => [{ prepared: ready, rate: 1 }] },
     shares: new FairShares({ drafts, gate: {}, capacity: () => ({ threads: 1 }), preparer: { known: () => ready } }),
     batches: {

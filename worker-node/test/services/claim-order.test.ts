@@ -100,6 +100,7 @@ describe("the order of claims", () => {
       const drafts = new Drafts();
       drafts.add({ job: shared.job, batch: 0n, tasks: 1, mode: "run-first", isLong: true });
       const turns = new SegmentTurns({
+        announcements: { mayBeCopy: () => true },
         drafts,
         market: { atWork },
         preparer: { known: () => shared, turnSeconds: TURN },

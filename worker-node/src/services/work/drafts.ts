@@ -54,17 +54,26 @@ export class Drafts {
    * @param seen Block of its last event that was known.
    */
   setAside({ job, batch }: Pick<Draft, "job" | "batch">, seen = job.batches.get(batch)?.block ?? 0): void {
+    const before = this.#aside.get(job.id)?.get(batch);
+    const times = before?.block === seen ? before.times + 1 : 0;
+    const until = steadyNow() + backoffDelay(times, ASIDE_MS, LONGEST_ASIDE_MS);
+    this.#putAside({ job, batch }, { block: seen, until, times });
+  }
+
+  /** Leaves an untouched batch alone until it is claimed, or until this steady time. */
+  setAsideUntil(untouched: Pick<Draft, "job" | "batch">, until: number): void {
+    this.#putAside(untouched, { block: 0, until, times: 0 });
+  }
+
+  #putAside({ job, batch }: Pick<Draft, "job" | "batch">, aside: Aside): void {
     const ofJob = this.#aside.get(job.id) ?? new Map<bigint, Aside>();
     this.#aside.set(job.id, ofJob);
-    const before = ofJob.get(batch);
-    if (before === undefined && ++this.#asideCount > MAX_ASIDE) {
+    if (!ofJob.has(batch) && ++this.#asideCount > MAX_ASIDE) {
       this.#aside.clear();
       this.#asideCount = 0;
       return;
     }
-    const times = before?.block === seen ? before.times + 1 : 0;
-    const until = steadyNow() + backoffDelay(times, ASIDE_MS, LONGEST_ASIDE_MS);
-    ofJob.set(batch, { block: seen, until, times });
+    ofJob.set(batch, aside);
   }
 
   /** Batches of a job that are left alone for now. */

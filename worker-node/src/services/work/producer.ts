@@ -8,6 +8,7 @@ import type { JobView, Self } from "../../strategy/view.ts";
 import type { Service, Shared } from "../service.ts";
 import type { StateCheck } from "../state-check.ts";
 import type { Seals } from "../streams/seals.ts";
+import type { Announcements } from "./announcements.ts";
 import { type BatchChoice, type Choice, isStillShort } from "./batch-choice.ts";
 import type { BatchRunner } from "./batch-runner.ts";
 import type { Committer } from "./committer.ts";
@@ -25,6 +26,7 @@ interface ProducerParts
     Shared,
     "account" | "clock" | "drafts" | "gate" | "journal" | "log" | "market" | "refusals" | "results" | "signal" | "wake"
   > {
+  readonly announcements: Pick<Announcements, "announce" | "concerns">;
   readonly jobs: JobChoice;
   readonly batches: BatchChoice;
   readonly shares: FairShares;
@@ -144,15 +146,23 @@ export class Producer extends Component<ProducerParts> implements Service {
 
   #begin(prepared: PreparedJob, choice: Choice, self: Self): void {
     const { mode, isLong, lease, slots } = choice;
-    const { drafts, runner } = this.parts;
+    const { announcements, drafts } = this.parts;
     if (slots.length === 0) return;
     const { job } = prepared;
     prepared.servedAt = steadyNow();
     const begun = slots.map(({ batch }) =>
       drafts.add({ job, batch, tasks: batchRange(job.spec, batch).count, mode, isLong, lease }),
     );
-    if (mode === "claim-first") void this.#claim(prepared, begun, choice, self);
-    else for (const draft of begun) void runner.run(draft, prepared);
+    if (isLong && announcements.concerns(prepared)) {
+      void announcements.announce(prepared, begun).then(() => this.#start(prepared, begun, choice, self));
+    } else this.#start(prepared, begun, choice, self);
+  }
+
+  #start(prepared: PreparedJob, begun: readonly Draft[], choice: Choice, self: Self): void {
+    const left = begun.filter(({ stage }) => stage === (choice.mode === "claim-first" ? "claiming" : "running"));
+    const slots = choice.slots.filter(({ batch }) => left.some((draft) => draft.batch === batch));
+    if (choice.mode === "run-first") for (const draft of left) void this.parts.runner.run(draft, prepared);
+    else if (left.length > 0) void this.#claim(prepared, left, { ...choice, slots }, self);
   }
 
   /** Claims batches whose inputs are here and were checked, and runs them: long ones as soon as the claim is sent. */

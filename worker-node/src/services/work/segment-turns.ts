@@ -6,6 +6,7 @@ import { pickBatches, type Search } from "../../strategy/pick.ts";
 import { placesOf, rivalsIn } from "../../strategy/turns.ts";
 import type { Self } from "../../strategy/view.ts";
 import type { Shared } from "../service.ts";
+import type { Announcements } from "./announcements.ts";
 import type { Draft } from "./draft.ts";
 import type { PreparedJob, Preparer } from "./preparer.ts";
 
@@ -16,22 +17,24 @@ export interface Exchange {
 }
 
 interface SegmentTurnsParts extends Pick<Shared, "drafts" | "market"> {
+  readonly announcements: Pick<Announcements, "mayBeCopy">;
   readonly preparer: Pick<Preparer, "known" | "turnSeconds">;
 }
 
 /**
- * Workers that claim after computing cannot see what the others run, and segments come a few at a time, so each idle core takes
- * the same ones. That covers for workers that are gone. But such a run gives way to a segment for which fewer workers are ahead of
- * this one; otherwise all of them together would do the work of one.
+ * Where announcements are missing or not believed, workers that claim after computing cannot see what the others run, and each idle
+ * core takes the same segments. Such a run gives way to a segment for which fewer workers are ahead of this one; otherwise all of
+ * them together would do the work of one.
  */
 export class SegmentTurns extends Component<SegmentTurnsParts> {
   readonly #places = new WeakMap<PreparedJob, { readonly since: number; aheadOf(batch: bigint): number }>();
 
   /** The run that should give way to a batch of this job, if any. */
   exchangeFor(prepared: PreparedJob, self: Self, search: Search): Exchange | undefined {
-    const { drafts, preparer } = this.parts;
+    const { announcements, drafts, preparer } = this.parts;
     if (!mayHaveSegments(prepared.job.spec)) return undefined;
-    const runs = drafts.all.filter(isUnclaimedSegment).map((draft) => {
+    const copies = drafts.all.filter((draft) => isUnclaimedSegment(draft) && announcements.mayBeCopy(draft));
+    const runs = copies.map((draft) => {
       const known = preparer.known(draft.job);
       return { draft, ahead: known === undefined ? 0 : this.#ahead(known, self, draft.batch) };
     });
