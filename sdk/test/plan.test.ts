@@ -298,8 +298,11 @@ describe("planning a job", () => {
       const segments = { steps: 360n * 10n ** 9n, seconds: 120, checkpointBytes: 0, outputBytes: 2 ** 28 };
       const long = (options = {}, changes = {}) =>
         planned(1, 5, options, { speed: 3e8, cut: true, segments, ...changes });
-      expect(long()).to.include({ replaySpeed: 1_024_000_000n, challengeWindow: 210, backupDelay: 154 });
-      expect(windowSeconds(long().spec)).to.equal(561);
+      expect(long()).to.include({ replaySpeed: 1_024_000_000n, challengeWindow: 570, backupDelay: 154 });
+      expect(windowSeconds(long().spec)).to.equal(921);
+      // A forger that reveals almost no steps still leaves the time to confirm a segment, however long it is.
+      const longer = { segments: { ...segments, steps: 3n * segments.steps, seconds: 360 } };
+      expect(long({}, longer).challengeWindow).to.equal(1_290);
       expect(long({}, { speed: 1e6 }).replaySpeed).to.equal(1_024_000_000n);
       expect(long({}, { minWindow: 1 }).challengeWindow).to.equal(30);
       expect(long({ key: "a" }).replaySpeed).to.equal(200_000_000n);

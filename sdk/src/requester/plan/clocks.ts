@@ -51,16 +51,20 @@ export function planReplaySpeed(speed: number | undefined): bigint {
  *
  * @param oldWindow The window of the same job in version 1. On a development chain, it is not exceeded.
  * @param wanted What the requester named.
+ * @param segmentSeconds The expected length of a segment, if the job has them.
  */
 export function planNotice(
   parameters: ChainParameters,
   oldWindow: number,
   wanted: number | undefined,
-  hasSegments: boolean,
+  segmentSeconds: number | undefined,
 ): number {
   const { minWindow } = parameters;
   if (wanted !== undefined) return Math.max(minWindow, wanted);
-  const usual = NOTICE_SECONDS + (hasSegments ? SEGMENT_SETUP_SECONDS : 0);
+  // The rest of the window follows the revealed steps. A forger can understate them, but its confirmer computes a whole segment.
+  const confirming =
+    segmentSeconds === undefined ? 0 : SEGMENT_SETUP_SECONDS + Math.ceil(REPLAY_SLOWDOWN * segmentSeconds);
+  const usual = NOTICE_SECONDS + confirming;
   const notice = minWindow < DEVELOPMENT_WINDOW ? Math.min(NOTICE_SECONDS, oldWindow) : usual;
   return Math.max(usualWindow(parameters), notice);
 }

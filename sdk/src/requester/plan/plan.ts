@@ -204,8 +204,7 @@ export function planJob(
     bond,
     auditRate: asked(options.auditRate, provable) ?? (provable ? planAuditRate(mostPaid(shape), bond) : 0),
     commitTimeout: Math.max(chain.parameters.minCommitTimeout, timeouts.execute ?? execute),
-    challengeWindow:
-      version === 1 ? oldWindow : planNotice(parameters, oldWindow, timeouts.verify, segments !== undefined),
+    challengeWindow: version === 1 ? oldWindow : planNotice(parameters, oldWindow, timeouts.verify, segments?.seconds),
     postingDeadline: planDeadline((chain.notice ?? 0) + (timeouts.match ?? DAY), options.key !== undefined, chain),
     terms: chain.terms.number,
     manifestDigest: work.manifestDigest,
