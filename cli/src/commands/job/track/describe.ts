@@ -20,6 +20,7 @@ import { type Columns, count, pairs, table, timeText } from "../../../output/out
 import { attachJob, shortId } from "../job-id.ts";
 import { judgeOf } from "../plan/confirm.ts";
 import { guaranteeText } from "../results/guarantee.ts";
+import { disputesText, openDisputes } from "./disputes.ts";
 import { type Family, familyOf } from "./family.ts";
 import { segmentRows, segmentsValue } from "./segments.ts";
 import { countTasks, isInStream, readStream, stateOfStream } from "./task-stream.ts";
@@ -45,6 +46,8 @@ export async function describeCommand(context: Context, id: string): Promise<voi
   const claims = batchesOf(state).flatMap(({ assignments }) => assignments);
   const operators = [...claims, ...leases].map(({ operator }) => operator);
   const stream = isInStream(job) ? await describeStream(context, conun, job, names) : undefined;
+  const runJobs = segments?.jobs.map(({ id }) => id);
+  const disputes = await openDisputes(job.client, state, runJobs, context.signal);
   const value = {
     ok: true,
     ...summary,
@@ -56,9 +59,11 @@ export async function describeCommand(context: Context, id: string): Promise<voi
     windowEnd: windowEnd ?? null,
     batches: batchesOf(state),
     ...(leases.length > 0 && { leases }),
+    ...(disputes.length > 0 && { disputes }),
     ...(stream && { stream: stream.value }),
   };
-  const text = describeState(state, { postedTime, windowEnd, guarantee, family, leases, names, now });
+  const text =
+    describeState(state, { postedTime, windowEnd, guarantee, family, leases, names, now }) + disputesText(disputes);
   const heading = stream === undefined ? "" : `${stream.text}\n\nThis job of the stream:\n`;
   if (run === undefined || segments === undefined) return context.out.result(value, heading + text);
   context.out.result(
