@@ -109,6 +109,11 @@ describe("the schedule of a long task", () => {
     ]);
   });
 
+  it("confirms the segments after a suspect one, and posts no further one", () => {
+    const steps = [step([vote("a", "x"), drawn("b", "y")]), ...unconfirmed(2)];
+    expect(numbersOf(schedule(steps, rules(["a", "b", "c"])))).to.deep.equal([0, 1, 2]);
+  });
+
   it("draws the auditor of a segment only if there is nobody else", () => {
     const audited = [step([vote("a", "x"), vote("b", "x")])];
     expect(schedule(audited, rules(["a", "b", "c"])).posts[0].candidates).to.deep.equal(["c"]);

@@ -3,6 +3,7 @@ import { mock } from "node:test";
 import { type Conun, con, type Job, type LongRun, revoke } from "@conun/sdk";
 import { expect } from "chai";
 import { longPlan } from "../../cli/src/commands/job/plan/long-plan.ts";
+import { disputesText, openDisputes } from "../../cli/src/commands/job/track/disputes.ts";
 import { Hand } from "../lib/dispute/hand.ts";
 import { forProofs } from "../lib/dispute/stage.ts";
 import {
@@ -179,6 +180,38 @@ describeScenarios(
       });
     });
 
+    const attemptIn = async (job: Job) => (await job.state()).batches.get(0n).assignments[0];
+    const challengeIn = (job: Job) =>
+      until("the challenge", async () => (await attemptIn(job)).contests > 0, { context: () => stage().market.logs });
+
+    it("has a forgery challenged that continues a discarded checkpoint, and shows the deadlines", async () => {
+      const { inputs, job, run } = await posted(1.5, { timeouts: { verify: 3_600, execute: 3_600 } });
+      const hand = await Hand.hire(stage().market, con("20"));
+      await hand.answer(job, await forged(job, flipBit));
+      const descendant = await laterJob(run, 1);
+      const seat = await hand.claim(descendant);
+      await revoke(hand.client, { allotmentId: hand.allotment });
+      signal("SIGCONT");
+      await challengeIn(job);
+      await when(run, "another branch", ({ tasks }) => tasks[0].segments.every((one) => one.job.id !== descendant.id));
+      const said = await forged(descendant, endAtOnce);
+      await hand.reveal(seat, said, await hand.commit(seat, said), await hand.publish(descendant.spec, said));
+      await challengeIn(descendant);
+
+      const ids = (await run.state()).jobs.map(({ id }) => id);
+      const open = async (jobs) => openDisputes(conun.client, await job.state(), jobs, new AbortController().signal);
+      const disputes = await open(ids);
+      expect(new Set(disputes.map(({ jobId }) => jobId))).to.deep.equal(new Set([job.id, descendant.id]));
+      expect((await open(undefined)).map(({ jobId }) => jobId)).to.not.include(descendant.id);
+      expect(disputesText(disputes)).to.match(/open disputes.*\n.*deadline.*\n0x\w{8} +0 +worker +\d{4}-/i);
+      const { timestamp } = await conun.client.provider.getBlock("latest");
+      await pass(disputes.at(-1).deadline - timestamp + 1);
+      await until("the refutations", async () => (await open(ids)).length === 0);
+      expect(await attemptIn(descendant)).to.include({ status: "refuted", earned: undefined });
+      await pass(4_000);
+      await expectConfirmed(run, inputs);
+    });
+
     it("has a corrupted checkpoint challenged by the worker that confirms it, and drops what was built on it", async () => {
       const { inputs, job, run } = await posted(2, { timeouts: { verify: 3_600 } });
       let descendant: Job;
@@ -186,7 +219,7 @@ describeScenarios(
         await hand.answer(job, await forged(job, flipBit));
         descendant = await laterJob(run, 1);
       });
-      const attempt = async () => (await job.state()).batches.get(0n).assignments[0];
+      const attempt = () => attemptIn(job);
       const isChallenged = ({ contests, status }) => contests > 0 || status === "refuted";
       await until("the challenge", async () => isChallenged(await attempt()), { context: () => stage().market.logs });
       const { tasks } = await when(run, "the last segment", ({ tasks }) => tasks[0].status === "ended");

@@ -1,12 +1,13 @@
 // The chain's time is never advanced here, so no deadline can be what moves a run on.
 import { mock } from "node:test";
+import { setTimeout as sleep } from "node:timers/promises";
 import { type Conun, con, type Job } from "@conun/sdk";
 import { sendHeartbeat } from "@conun/sdk/internal/pools";
 import { httpStorage } from "@conun/sdk/storage";
 import { createStorageService } from "@conun/storage-node";
 import { expect } from "chai";
 import { OfflineWatch } from "../../sdk/src/requester/segments/offline.ts";
-import { Hand } from "../lib/dispute/hand.ts";
+import { Hand, type Seat } from "../lib/dispute/hand.ts";
 import { BUDGET, forged, inputOf, LONG, PROGRAM, when } from "../lib/long-runs.ts";
 import { describeScenarios } from "../lib/scenario.ts";
 import { useSimulation } from "../lib/simulation/mocha.ts";
@@ -49,19 +50,19 @@ describeScenarios(
     afterEach(() => stopDriving());
     after(() => mock.restoreAll());
 
-    async function passMinute(dead?: Hand): Promise<void> {
+    async function passMinute(...dead: Hand[]): Promise<void> {
       for (let beat = 0; beat < 5; beat++) {
         skippedMs += 15_000;
-        for (const hand of hands) if (hand !== dead) await sendHeartbeat(service.url, hand.client.signer);
+        for (const hand of hands) if (!dead.includes(hand)) await sendHeartbeat(service.url, hand.client.signer);
       }
     }
 
     const truthOf = (job: Job) => forged(job, (result) => result);
 
     /** @returns The CID of the outputs, which the run can find only at its own service. */
-    async function answer(hand: Hand, job: Job, isStored = true): Promise<string> {
+    async function answer(hand: Hand, job: Job, isStored = true, claimed?: Seat): Promise<string> {
       const said = await truthOf(job);
-      const seat = await hand.claim(job);
+      const seat = claimed ?? (await hand.claim(job));
       const [cid] = (await hand.publish(job.spec, said)).split(" ");
       if (isStored) await service.storage.put(await httpStorage({ url: stage().market.storage.url }).get(cid));
       await hand.reveal(seat, said, await hand.commit(seat, said), `${cid} ${service.url}`);
@@ -103,6 +104,22 @@ describeScenarios(
         await answer(await drawnFor(second), second);
         expect(await when(run, "the end", ({ tasks }) => tasks[0].status === "ended")).to.include({ confirmed: 1 });
         await until("the first confirmation is closed", async () => (await abandoned.state()).closed);
+      });
+
+      it(`waits out an outage ${hasClaimed ? "after" : "before"} the claim if nobody else could confirm`, async () => {
+        const { job, run, drive, laterJob } = await started(0.1);
+        await answer(hands[0], job);
+        drive();
+        const confirmation = await laterJob(1);
+        const drawn = await drawnFor(confirmation);
+        const seat = hasClaimed ? await drawn.claim(confirmation) : undefined;
+        await passMinute(hands[1], hands[2]);
+        await sleep(3_000);
+        expect((await confirmation.state()).closed).to.equal(false);
+        await passMinute();
+        await answer(drawn, confirmation, true, seat);
+        const state = await when(run, "the end", ({ tasks }) => tasks[0].status === "ended");
+        expect([state.confirmed, state.jobs.length]).to.deep.equal([1, 2]);
       });
     }
 

@@ -7,7 +7,7 @@ import type { RunView } from "./jobs.ts";
 import type { EarlierResult } from "./links.ts";
 import { isFinal, isLive, type Step, schedule } from "./schedule.ts";
 import type { Owner, Tally } from "./tally.ts";
-import { attemptAt, batchAt, type Head, type Place, type PlacedVote } from "./votes.ts";
+import { attemptAt, batchAt, checksOf, type Head, type Place, type PlacedVote } from "./votes.ts";
 
 /** One segment with all its postings. */
 export interface Ballot {
@@ -19,8 +19,8 @@ export interface Ballot {
 
 /** A segment that is due to be posted. */
 export interface SegmentRequest extends Pick<Ballot, "input"> {
-  /** The segment before it, or the index of the task that it starts. */
-  readonly from: Head | number;
+  /** The segment before it, an earlier posting of it in a later job, or the index of the task that it starts. */
+  readonly from: Head | Place | number;
   /** How often it has been posted. */
   readonly attempts: number;
   /** The block since which it has been due, roughly. */
@@ -74,7 +74,11 @@ function segmentOf(ballot: Ballot, awaited: Place | undefined): Segment | undefi
  * The stakes of the owners that can confirm a task's segments. They are judged as of its latest result, so that a task that has
  * ended stays so when another owner arrives.
  */
-function availableFor(latest: PlacedVote | undefined, { stakes, record }: RunView, conduct: Conduct) {
+export function availableFor(
+  latest: Pick<PlacedVote, "claimedAt" | "revealedBlock"> | undefined,
+  { stakes, record }: RunView,
+  conduct: Conduct,
+): ReadonlyMap<Owner, bigint> | undefined {
   if (stakes === undefined) return undefined;
   if (latest === undefined || record.cancelled) return new Map<Owner, bigint>();
   const isAvailable = (owner: Owner): boolean =>
@@ -149,7 +153,7 @@ export function chainOf(
       from: keptCopyOf(segment - 1) ?? headOf(previous) ?? index,
       since: Math.max(previous?.revealedBlock ?? 0, ...votes.map(({ revealedBlock }) => revealedBlock)),
       candidates: candidates && new Map(candidates.map((owner) => [owner, stakes?.get(owner) ?? 0n])),
-      checks: candidates ? votes.map(({ place }) => ({ jobId: place.job.id, task: place.index })) : [],
+      checks: candidates ? checksOf({ places, tally }) : [],
     };
   });
 

@@ -5,7 +5,7 @@ import type { Storages } from "../../storage/storages.ts";
 import { type Ballot, type Chain, chainOf, sourceOf } from "./chain.ts";
 import { type Conduct, conductOf, type LinkedJob } from "./conduct.ts";
 import type { RunJob, RunView } from "./jobs.ts";
-import { type VerifiedLinks, verifyLinks } from "./links.ts";
+import { type Link, type VerifiedLinks, verifyLinks } from "./links.ts";
 import { RunResults } from "./results.ts";
 import { answerTimeOf } from "./stalls.ts";
 import { type Owner, tally } from "./tally.ts";
@@ -33,6 +33,8 @@ export interface RunReading {
   readonly chains: readonly Chain[];
   readonly conduct: Conduct;
   readonly jobs: readonly LinkedJob[];
+  /** All postings by their input, also those on which no task depends. */
+  readonly places: ReadonlyMap<Input, readonly Place[]>;
 }
 
 /** Follows each task through the jobs of a run, along verified links only. */
@@ -93,9 +95,24 @@ export class Chains {
       chains: ballots.map((own, task) => chainOf(task, own, view, conduct, this.#isLost)),
       conduct,
       jobs,
+      places,
     };
     if (reading.chains.every(({ task }) => task.problem === undefined)) this.#read.set(view.revision, reading);
     return reading;
+  }
+
+  /** The link by which a later job that was read proves the input of one of its tasks. */
+  linkAt({ job, index }: Place): Link | undefined {
+    return this.#links.get(job.id)?.links[index];
+  }
+
+  async ballotOf(
+    input: Input,
+    places: readonly Place[],
+    distrusted: ReadonlySet<Owner>,
+    signal: AbortSignal,
+  ): Promise<Ballot> {
+    return (this.#stillCounted(places, distrusted) ?? (await this.#count(input, places, distrusted, signal))).ballot;
   }
 
   async #verify({ first, later }: RunView, signal: AbortSignal | undefined): Promise<void> {

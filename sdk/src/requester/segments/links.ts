@@ -86,6 +86,8 @@ export interface LinkedResult {
 export interface VerifiedLinks {
   /** For each task, the output root of the checkpoint that it continues, or the index of the first job's task that it starts. */
   readonly checkpoints: readonly (Hex | number)[];
+  /** For each task, its proof. */
+  readonly links: readonly Link[];
   /** The batches with these checkpoints. */
   readonly results: readonly LinkedResult[];
   /** The owner that was drawn, if the job confirms segments. */
@@ -195,14 +197,18 @@ export async function verifyLinks(
     });
     const roots = links.map((link, task) => {
       if ("task" in link) {
-        if (isInputOf(first.spec, link)) return { checkpoint: link.task, inputRoot: toBytes(link.inputRoot) };
+        if (isInputOf(first.spec, link)) return { checkpoint: link.task, inputRoot: toBytes(link.inputRoot), link };
         throw forged(`its task ${task} has another input than task ${link.task} of the first job`);
       }
       const { batch, position, parts } = link;
-      const leaf = results[batch]?.leaves[position];
-      if (leaf === undefined || !isSuspended(leaf)) throw forged(`its task ${task} follows no suspended segment`);
+      const result = results[batch];
+      const leaf = result?.leaves[position];
+      if (result === undefined || leaf === undefined || !isSuspended(leaf))
+        throw forged(`its task ${task} follows no suspended segment`);
       const { outputRoot, inputRoot } = linkRoots(leaf.outputLength, toBytes(parts));
-      if (toHex(outputRoot) === toHex(leaf.outputRoot)) return { checkpoint: toHex(outputRoot), inputRoot };
+      const proof = { jobId: result.jobId, leaves: result.leaves, position, parts };
+      if (toHex(outputRoot) === toHex(leaf.outputRoot))
+        return { checkpoint: toHex(outputRoot), inputRoot, link: proof };
       throw forged(`its task ${task} starts from another checkpoint than the one that was revealed`);
     });
     const isComplete = BigInt(roots.length) === job.spec.taskCount;
@@ -210,7 +216,8 @@ export async function verifyLinks(
       throw forged("its inputs are not the checkpoints that its links name");
     }
     const checkpoints = roots.map(({ checkpoint }) => checkpoint);
-    return { checkpoints, results, confirmer, excluded: new Set(exclude), stored: [manifest.cid, cid] };
+    const proofs = roots.map(({ link }) => link as Link);
+    return { checkpoints, links: proofs, results, confirmer, excluded: new Set(exclude), stored: [manifest.cid, cid] };
   } catch (error) {
     const isMalformed = [SyntaxError, RangeError, FormatError].some((kind) => error instanceof kind);
     throw isMalformed ? forged("its links are malformed", error) : error;

@@ -21,6 +21,7 @@ import { Poster } from "./post.ts";
 import { type Posting, postingsOf } from "./postings.ts";
 import { keepRun, takeObsolete } from "./retention.ts";
 import { stateOf } from "./state.ts";
+import { uncheckedRequests } from "./unchecked.ts";
 
 export interface LoopOptions extends DriveOptions {
   /** For a relay: it waits for a top-up while the run is paused, and for a cancellation after a forged link. */
@@ -62,6 +63,7 @@ export class Loop {
   #sentAt = 0;
   /** `isWaiting`: nothing can be posted or closed before the run changes. */
   #lastStep: { readonly view: RunView; readonly isPaused: boolean; readonly isWaiting: boolean } | undefined;
+  #reading: RunReading | undefined;
   #hasFailed = false;
 
   /** @param jobs With a client that signs with the run key. */
@@ -117,7 +119,8 @@ export class Loop {
     if (view.block < this.#sentAt) return false;
     this.#settleOpen(view);
     if (view.record.cancelled) return this.#refund(view);
-    this.#beside("heartbeats", () => this.#offline.refresh(view, signal));
+    const known = this.#reading;
+    if (known !== undefined) this.#beside("heartbeats", () => this.#offline.refresh(view, known, signal));
     if (this.#groupRelease.isDue) this.#beside("release", () => this.#groupRelease.send(signal));
     if (!view.first.isRefunded) this.#beside(SETTLE_FIRST, () => this.#settleFirst(view));
     const [last, renews] = [this.#lastStep, performance.now() > this.#renewedAt + RENEW_MS];
@@ -128,6 +131,7 @@ export class Loop {
       if (!isExpired) throw error;
     });
     if (reading === undefined) return this.#refund(view);
+    this.#reading = reading;
     const { chains } = reading;
     const { status } = await stateOf(this.#jobs.client, view, reading, signal);
     if (status === "finished") {
@@ -135,7 +139,9 @@ export class Loop {
       this.#renewedAt = Infinity;
       return this.#refund(view);
     }
-    const postings = postingsOf(reading, view.stakes?.at(Infinity) ?? new Map(), this.#seed, view.offline.owners);
+    const unchecked = await uncheckedRequests(view, reading, this.#chains, signal);
+    const stakes = view.stakes?.at(Infinity) ?? new Map();
+    const postings = postingsOf(reading, stakes, this.#seed, view.offline.owners, unchecked);
     const postedAt = await this.#postOne(view, postings);
     if (postedAt !== undefined) this.#sentAt = postedAt;
     else if (isExpired) return this.#refund(view);

@@ -3,8 +3,10 @@ import { sum } from "../../protocol/amounts.ts";
 import type { Address } from "../../protocol/primitives.ts";
 import { HEARTBEAT_SECONDS } from "../../storage/service/heartbeat.ts";
 import { holdersIn, offlineAmong } from "../track/liveness.ts";
+import type { RunReading } from "./chains.ts";
 import { NOBODY_OFFLINE, type Offline, type RunView } from "./jobs.ts";
 import type { Allocation } from "./stakes.ts";
+import type { Owner } from "./tally.ts";
 
 /** An idle worker sends no heartbeats. It gets this long to notice that a run has begun or resumed. */
 const NOTICE_MS = 60_000;
@@ -21,6 +23,23 @@ export function offlineOf(allocations: readonly Allocation[], operators: Readonl
   return { operators, owners: new Set(absent.map(({ owner }) => owner)) };
 }
 
+/**
+ * Nobody counts as an offline confirmer while fewer than two usable owners are online. No other could be drawn in its place, so
+ * giving it up early would only leave the segment unconfirmed after a short outage.
+ */
+function withoutNeededConfirmers(
+  offline: Offline,
+  { stakes, now, open }: RunView,
+  { conduct, jobs }: RunReading,
+): Offline {
+  const isUsable = (owner: Owner): boolean =>
+    !offline.owners.has(owner) && !conduct.distrusted.has(owner) && !conduct.isAbsent(owner, now);
+  if (new Set(stakes?.allocations.map(({ owner }) => owner).filter(isUsable)).size >= 2) return offline;
+  const computing = new Set(jobs.flatMap(({ confirmer, job }) => (confirmer === undefined ? job.id : [])));
+  const confirming = open.flatMap(({ job, state }) => (computing.has(job.id) ? [] : holdersIn(state)));
+  return { operators: new Set([...offline.operators].filter((one) => !confirming.includes(one))), owners: new Set() };
+}
+
 const keyOf = ({ operators, owners }: Offline): string => [...operators, "|", ...owners].join();
 
 /** Follows the heartbeats of a run's workers and possible confirmers. */
@@ -30,7 +49,8 @@ export class OfflineWatch {
   #activeSince: number | undefined;
   #dueAt = 0;
 
-  async refresh({ first, open, stakes, keptUntil }: RunView, signal: AbortSignal): Promise<void> {
+  async refresh(view: RunView, reading: RunReading, signal: AbortSignal): Promise<void> {
+    const { first, open, stakes, keptUntil } = view;
     const now = performance.now();
     if (keptUntil !== undefined) {
       this.#activeSince = undefined;
@@ -47,7 +67,7 @@ export class OfflineWatch {
       [...allocations.map(({ operator }) => operator), ...holders],
       signal,
     );
-    const found = offlineOf(allocations, operators);
+    const found = withoutNeededConfirmers(offlineOf(allocations, operators), view, reading);
     if (keyOf(found) !== keyOf(this.current)) this.current = found;
   }
 }

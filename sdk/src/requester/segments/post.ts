@@ -9,7 +9,13 @@ import { isContractError } from "../../errors/contracts.ts";
 import { max, min } from "../../protocol/amounts.ts";
 import type { JobSpec } from "../../protocol/market.ts";
 import { encodeInputsChunk } from "../../storage/codec/inputs-chunk.ts";
-import { encodeInputsIndex, type JobManifest, jobManifest } from "../../storage/codec/manifest.ts";
+import {
+  decodeInputsIndex,
+  encodeInputsIndex,
+  type JobManifest,
+  jobManifest,
+  MAX_INDEX_BYTES,
+} from "../../storage/codec/manifest.ts";
 import { StorageError, storageError } from "../../storage/errors.ts";
 import { parseManifestUri } from "../../storage/manifest-uri.ts";
 import { resumeOutput } from "../../storage/outputs/resume.ts";
@@ -28,7 +34,7 @@ import { KEPT_SECONDS, type RunView } from "./jobs.ts";
 import { ALWAYS_AUDITED, describeLinks, encodeLinks, type Link } from "./links.ts";
 import type { Posting } from "./postings.ts";
 import { graceOf, patienceOf } from "./stalls.ts";
-import type { Head } from "./votes.ts";
+import type { Head, Place } from "./votes.ts";
 
 /** Tasks of one later job at most. */
 const MAX_GROUP = 256;
@@ -95,7 +101,8 @@ export class Poster {
     const keeping = { until: Math.max(ends, Math.ceil(Date.now() / 1000) + KEPT_SECONDS), signal };
     const inputs: Input[] = [];
     let reader: Promise<InputsReader> | undefined;
-    const inputOf = async (from: Head | number): Promise<Input> => {
+    const inputOf = async (from: Head | Place | number): Promise<Input> => {
+      if (typeof from !== "number" && "job" in from) return this.#inputAt(from, signal);
       if (typeof from !== "number") {
         return this.#inputOf(from, { ...keeping, providers }).catch((error: unknown) => {
           if (error instanceof StorageError && error.code === "STORAGE_NOT_FOUND") this.#chains.markLost(from);
@@ -190,6 +197,18 @@ export class Poster {
     const { cid, size } = await this.#storages.storage.put(encodeInputsChunk(regions), options);
     const root = toHex(inputRoot);
     return { cid, size, root, task, inputRoot: root, path: path.map((sibling) => toHex(sibling)) };
+  }
+
+  /** The input of a task in a later job, which has a chunk for each. Its checkpoint may be of a refuted result. */
+  async #inputAt(place: Place, signal: AbortSignal): Promise<Input> {
+    const { storage, providers } = this.#storages;
+    const { inputs } = await place.job.manifest({ signal });
+    const { chunks } = decodeInputsIndex(
+      await storage.get(inputs.cid, { providers, maxBytes: MAX_INDEX_BYTES, signal }),
+    );
+    const [chunk, link] = [chunks[place.index], this.#chains.linkAt(place)];
+    if (chunk !== undefined && link !== undefined) return { ...link, ...chunk };
+    throw storageError("STORAGE_NOT_FOUND", `Job ${place.job.id} has no chunk for its task ${place.index}.`);
   }
 
   async #inputOf({ state, candidate, leaf }: Head, options: Parameters<typeof resumeOutput>[2]): Promise<Input> {

@@ -42,15 +42,18 @@ const turnOf = ({ since, candidates }: SegmentRequest): number => since + (candi
  * @param stakes Of all owners that can take them now.
  * @param seed Workers must not know it.
  * @param offline These owners are drawn only if there is no other.
+ * @param unchecked Confirmations that no task asks for.
  */
 export function postingsOf(
   { chains, conduct: { distrusted, needsAudits, hasRevealedSince } }: RunReading,
   stakes: ReadonlyMap<Owner, bigint>,
   seed: Uint8Array,
   offline: ReadonlySet<Owner> = new Set(),
+  unchecked: readonly SegmentRequest[] = [],
 ): Posting[] {
   // Tasks with equal inputs share their segments.
-  const due = new Map(chains.flatMap(({ requests }) => requests).map((request) => [request.input, request]));
+  const all = [...unchecked, ...chains.flatMap(({ requests }) => requests)];
+  const due = new Map(all.map((request) => [request.input, request]));
   const groups = new Map<Owner | undefined, SegmentRequest[]>();
   for (const request of [...due.values()].sort((a, b) => turnOf(a) - turnOf(b))) {
     const { candidates = new Map<Owner, bigint>() } = request;

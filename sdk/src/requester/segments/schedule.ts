@@ -57,7 +57,7 @@ export const isLive = ({ stage }: Attempt): boolean => stage === "waiting" || st
 export const isFinal = ({ leading }: Tally<Vote>): boolean => leading.some(({ final }) => final);
 export const isContested = ({ leading }: Tally<Vote>): boolean =>
   leading.length > 0 && leading.every((vote) => vote.isContested);
-const votesOf = ({ tally }: Step): Vote[] => [...tally.leading, ...tally.dissenting];
+const votesOf = ({ tally }: Pick<Step, "tally">): Vote[] => [...tally.leading, ...tally.dissenting];
 
 /** The first segment within a multiple of {@link CATCH_UP} from the end. */
 function catchUpFrom(steps: readonly Step[], multiple: number): number {
@@ -69,7 +69,7 @@ function catchUpFrom(steps: readonly Step[], multiple: number): number {
   return beyond + 1;
 }
 
-function candidatesFor(step: Step, available: readonly Owner[]): Owner[] {
+export function candidatesFor(step: Omit<Step, "bytes">, available: readonly Owner[]): Owner[] {
   const draws = step.attempts.filter(({ confirmer, wasCrowdedOut }) => confirmer !== undefined && !wasCrowdedOut);
   if (draws.length >= MAX_DRAWS) return [];
   const voters = new Set(votesOf(step).map(({ owner }) => owner));
@@ -83,7 +83,7 @@ function candidatesFor(step: Step, available: readonly Owner[]): Owner[] {
   return available.filter((owner) => owner !== step.tally.leading[0]?.owner);
 }
 
-/** The earliest segments whose confirmation is running or can be posted. Nothing is confirmed after a suspect one. */
+/** The earliest segments whose confirmation is running or can be posted. */
 function pendingOf(steps: readonly Step[], available: readonly Owner[]) {
   const pending: { segment: number; candidates: readonly Owner[]; isSuspect: boolean }[] = [];
   const from = catchUpFrom(steps, 1);
@@ -94,7 +94,7 @@ function pendingOf(steps: readonly Step[], available: readonly Owner[]) {
     const candidates = isRunning || segment < from ? [] : candidatesFor(step, available);
     if (!isRunning && candidates.length === 0) continue;
     pending.push({ segment, candidates, isSuspect });
-    if (isSuspect || pending.length === MAX_AHEAD) break;
+    if (pending.length === MAX_AHEAD) break;
   }
   return pending;
 }

@@ -6,16 +6,17 @@ import { current } from "../../protocol/batch.ts";
 import { decodeExtension } from "../../protocol/extension.ts";
 import { isProvable } from "../../protocol/slots.ts";
 import { batchOf } from "../../protocol/spec.ts";
-import type { BatchState, JobState } from "../../protocol/state.ts";
+import type { AssignmentState, BatchState, JobState } from "../../protocol/state.ts";
 import { isBatchOver } from "../../protocol/state.ts";
 import { StorageError } from "../../storage/errors.ts";
 import { type Candidate, candidateOf } from "../track/outputs.ts";
 import { isLeft, isOver } from "../track/progress.ts";
 import { type Conduct, type LinkedJob, revealBlockOf } from "./conduct.ts";
+import type { EarlierResult } from "./links.ts";
 import type { RunResults } from "./results.ts";
 import type { Attempt } from "./schedule.ts";
 import { claimTimeOf, isChallenged } from "./stalls.ts";
-import { tally, type Vote } from "./tally.ts";
+import { type Tally, tally, type Vote } from "./tally.ts";
 
 /** A task of one of the run's jobs. */
 export interface Place extends LinkedJob {
@@ -41,6 +42,23 @@ export interface PlacedVote extends Vote {
 
 export const batchAt = ({ state, index }: Place): BatchState | undefined =>
   state.batches.get(batchOf(state.spec, index));
+
+/** The first slot's result while it is neither paid nor refuted, also if the run ignores it. */
+export function challengeableAt(place: Place): AssignmentState | undefined {
+  const batch = batchAt(place);
+  if (batch === undefined || isBatchOver(batch.status)) return undefined;
+  return current(batch).find(({ slot, status }) => slot === 0 && status === "revealed");
+}
+
+/** The results with which a confirmer of this segment compares its own. */
+export function checksOf(ballot: {
+  readonly places: readonly Place[];
+  readonly tally: Tally<PlacedVote>;
+}): EarlierResult[] {
+  const voted = [...ballot.tally.leading, ...ballot.tally.dissenting].map(({ place }) => place);
+  const places = new Set([...voted, ...ballot.places.filter(challengeableAt)]);
+  return [...places].map(({ job, index }) => ({ jobId: job.id, task: index }));
+}
 
 /** The result root of a batch whose only task has this index, and ended like the leaf. */
 const rootAt = (leaf: ResultLeaf, taskIndex: number): string => toHex(resultTree([{ ...leaf, taskIndex }]).root);
