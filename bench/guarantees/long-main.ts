@@ -1,7 +1,16 @@
 // One run of a `LongScenario`, which is given as JSON. The command posts the job and ends; the relay does the rest.
 import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
-import { type BatchState, Conun, con, createClient, type JobSpec, type LongRunState } from "@conun/sdk";
+import {
+  type BatchState,
+  Conun,
+  clockEnd,
+  con,
+  createClient,
+  type JobSpec,
+  type LongRunState,
+  listDisputes,
+} from "@conun/sdk";
 import { run as runCommand } from "../../cli/src/run.ts";
 import { sum } from "../../sdk/src/protocol/amounts.ts";
 import { isHeld } from "../../sdk/src/protocol/attempts.ts";
@@ -24,7 +33,7 @@ const BUDGET = "1000";
 const LOOK_MS = { running: 120_000, ending: 15_000 } as const;
 /** A private network makes a block every second, which takes much longer to simulate. */
 const BLOCK_SECONDS = 3;
-const SKIPS = { seconds: 7_200, most: 8 } as const;
+const SKIPS = { seconds: 7_200, most: 12 } as const;
 /** A run is given up after so many times its ideal duration, and an hour. */
 const GIVE_UP = 5;
 
@@ -104,7 +113,7 @@ async function untilEnded(): Promise<void> {
   }
 }
 
-/** Fines and payments come when windows and disputes end, up to hours later. Time is skipped while nobody works. */
+/** Fines and payments come when windows and disputes end, up to days later. Time is skipped while nobody works. */
 async function untilSettled(): Promise<void> {
   for (let skips = 0; skips < SKIPS.most; ) {
     await sleep(60_000);
@@ -112,11 +121,20 @@ async function untilSettled(): Promise<void> {
     log(`${Math.round(elapsed())} s: ${held.length} results are unsettled`);
     if (held.length === 0) return;
     if (workers.some(({ machine }) => machine.running.size > 0)) continue;
-    setStride(SKIPS.seconds);
+    setStride(Math.max(SKIPS.seconds, await secondsToLastDeadline()));
     await sleep(1_000);
     setStride(BLOCK_SECONDS);
     skips++;
   }
+}
+
+/** Each challenge adds hours to the time in which a silent forger may answer the next one. */
+async function secondsToLastDeadline(): Promise<number> {
+  let last = 0;
+  for await (const { clock } of listDisputes(observer.client, {})) {
+    if (clock.state !== "over") last = Math.max(last, clockEnd(clock));
+  }
+  return Math.ceil(last - Date.now() / 1000);
 }
 
 /** Of all jobs. */

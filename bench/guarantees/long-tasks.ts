@@ -47,13 +47,14 @@ function rightShare(name: string, { tasks }: LongScenario, measured: LongMeasure
 
 export async function longTaskRows(context: BenchContext): Promise<Row[]> {
   const measured = await measure(MANY, context);
-  const { seconds, idealSeconds, costOverSingle, workOverSingle, honestFined, unsettled, kills } = measured;
+  const { seconds, idealSeconds, costOverSingle, workOverSingle, honestFined, unsettled, kills, wrong } = measured;
   const note = `${Math.round(seconds)} s against ${idealSeconds} s; ${kills} kills`;
   return [
     rightShare("long_right_share", MANY, measured),
     { name: "long_time_over_ideal", value: round(seconds / idealSeconds), unit: "x", goal: 1.4, note },
     { name: "long_cost_over_single", value: round(costOverSingle), unit: "x", goal: 2.3 },
-    { name: "long_work_over_single", value: round(workOverSingle), unit: "x", goal: null },
+    { name: "long_work_over_single", value: round(workOverSingle), unit: "x", goal: 2.3 },
+    { name: "long_forgeries_paid", value: wrong.paid, unit: "segments", goal: 0, note: `of ${wrong.revealed} forged` },
     { name: "honest_fined", value: honestFined, unit: "fines", goal: 0, note: `${unsettled} results left unsettled` },
   ];
 }

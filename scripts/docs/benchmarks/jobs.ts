@@ -102,6 +102,7 @@ export const JOBS: Benchmarks = {
       long_time_over_ideal: "The same: time, compared with one uninterrupted thread for each task",
       long_cost_over_single: "The same: cost, compared with computing each segment once",
       long_work_over_single: "The same: workers' thread time, including unpaid duplicates",
+      long_forgeries_paid: "The same: forged segments that are paid while the requester is away",
       honest_fined: "The same: fines of the seven honest workers that stay online",
       deep_right_share: "One task of 720 segments of 5 s, with a forger among three workers: right results",
       confident_right_share:
@@ -118,6 +119,7 @@ export const JOBS: Benchmarks = {
       "long_time_over_ideal",
       "long_cost_over_single",
       "long_work_over_single",
+      "long_forgeries_paid",
       "honest_fined",
     ],
   },
