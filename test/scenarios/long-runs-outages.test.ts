@@ -113,8 +113,11 @@ describeScenarios(
         const confirmation = await laterJob(1);
         const drawn = await drawnFor(confirmation);
         const seat = hasClaimed ? await drawn.claim(confirmation) : undefined;
-        await passMinute(hands[1], hands[2]);
-        await sleep(3_000);
+        // The first minute of a run does not count.
+        for (let minute = 0; minute < 2; minute++) {
+          await passMinute(hands[1], hands[2]);
+          await sleep(1_500);
+        }
         expect((await confirmation.state()).closed).to.equal(false);
         await passMinute();
         await answer(drawn, confirmation, true, seat);
