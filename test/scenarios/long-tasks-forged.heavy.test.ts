@@ -31,6 +31,8 @@ describeScenarios("a long task with a dishonest worker", con("1"), (stage) => {
     const getting = conun(["job", "get", run.id, "--out", path("right")], url);
     await until("the liar gives up", () => liar.log.includes("the dispute is lost"), { seconds: 240 });
     await liar.kill();
+    const { out } = await ended(conun(["job", "describe", run.id], url));
+    expect(out).to.match(/^1 open dispute\. .*the last deadline is \d{4}-/m);
     const isRefuted = () => getting.log.includes("Refuted") || pass(60).then(() => false);
     await until("its time is over", isRefuted, { context: () => getting.log, seconds: 120 });
     const [, forged] = (await run.state()).jobs;
