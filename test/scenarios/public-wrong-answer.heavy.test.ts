@@ -33,6 +33,8 @@ class Fleet {
   readonly #folder = mkdtempSync(join(tmpdir(), "conun-wrong-"));
   readonly #server = new Computer(join(this.#folder, "server"), this.opened);
   readonly cheatKey = newKey();
+  /** The positions of the tasks that honest nodes have answered. */
+  readonly ofHonest = new Set<number>();
   #coordinator: ReturnType<Computer["start"]>;
   #env: Record<string, string> = { CONUN_NETWORK: "open", CONUN_PASSWORD_FILE: "password" };
   #url: string;
@@ -57,7 +59,8 @@ class Fleet {
     const env = { ...this.#env, CONUN_PUBLIC_PORT: `${port}` };
     this.#coordinator = server.start(`conun-worker start --public ${url}`, { env });
     await this.#coordinator.line();
-    for (const key of honestKeys) await this.join(key);
+    const note = (right) => this.ofHonest.add(positionOf(right)) && right;
+    for (const key of honestKeys) await this.join(key, note);
   }
 
   run(line: string, input?: string) {
@@ -69,7 +72,7 @@ class Fleet {
   }
 
   /** @param answer Gets the right outcome. */
-  async join(key, answer = (right) => right) {
+  async join(key, answer) {
     const run = async (task, input, program) => answer(await compute(task, input, program));
     const node = new TestNode({ url: this.#url, key, run, client: `10.0.0.${++this.#clients}` });
     this.opened.defer(() => node.leave());
@@ -141,7 +144,7 @@ describeWithEngines("a public coordinator that gets a wrong answer from one of t
   let cheat: TestNode;
   let earlier: Awaited<ReturnType<Fleet["post"]>>;
   let large: typeof earlier;
-  /** The positions of the cheat's tasks. It forges only its first one in the large job. */
+  /** The positions of the cheat's tasks, without its checks of others. It forges only its first one in the large job. */
   let answered: number[];
   const forged = () => answered.find((position) => position >= EARLIER.tasks);
 
@@ -152,7 +155,8 @@ describeWithEngines("a public coordinator that gets a wrong answer from one of t
     await fleet.start();
     answered = [];
     cheat = await fleet.join(fleet.cheatKey, (right) => {
-      answered.push(positionOf(right));
+      const isCheck = fleet.ofHonest.has(positionOf(right));
+      if (!isCheck) answered.push(positionOf(right));
       return positionOf(right) === forged() ? spoiled(right) : right;
     });
     earlier = await fleet.post(EARLIER);

@@ -55,9 +55,9 @@ describe("public nodes that check each other", function () {
     const candidate = fc.record({ collateral: fc.bigInt(0n, 1000n), isAvailable: fc.boolean() });
     const holds = (honest, parts, stake) => {
       const third = sum(honest.map(({ collateral }) => collateral)) / 2n;
-      const group = Array(parts).fill({ node: "group", collateral: third / BigInt(parts), isAvailable: true });
+      const group = Array(parts).fill({ node: "group", collateral: third / BigInt(parts) });
       const all = [...group, ...honest.map((one, node) => ({ ...one, node }))];
-      const draw = new CheckerDraw(all, stake);
+      const draw = new CheckerDraw(all, stake, (node) => honest[node]?.isAvailable ?? true);
       const picks = Array.from({ length: 200 }, (_, i) => draw.pick((i + 0.5) / 200));
       expect(picks.filter((node) => node === "group").length).to.be.at.most(100);
       for (const node of picks.filter(Number.isInteger)) {
@@ -66,8 +66,8 @@ describe("public nodes that check each other", function () {
       expect(picks.includes(undefined) && draw.isCovered).to.equal(false);
     };
     fc.assert(fc.property(fc.array(candidate), fc.integer({ min: 1, max: 5 }), fc.bigInt(1n, 300n), holds));
-    const nodes = [1n, 3n].map((collateral, node) => ({ node, collateral, isAvailable: true }));
-    expect([0.24, 0.26].map((random) => new CheckerDraw(nodes, 0n).pick(random))).to.eql([0, 1]);
+    const nodes = [1n, 3n].map((collateral, node) => ({ node, collateral }));
+    expect([0.24, 0.26].map((random) => new CheckerDraw(nodes, 0n, () => true).pick(random))).to.eql([0, 1]);
   });
 
   const ownChecks = {

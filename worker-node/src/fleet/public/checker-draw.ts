@@ -6,8 +6,6 @@ export interface Candidate<Node> {
   readonly node: Node;
   /** Wei that it would forfeit. */
   readonly collateral: bigint;
-  /** Whether it can run this task soon, and has no known tie to the answer. */
-  readonly isAvailable: boolean;
 }
 
 /**
@@ -23,10 +21,13 @@ export class CheckerDraw<Node> {
   readonly #weight: number;
   readonly #range: number;
 
-  /** @param stake Wei that a wrong answer can cost. */
-  constructor(candidates: readonly Candidate<Node>[], stake: bigint) {
+  /**
+   * @param stake Wei that a wrong answer can cost.
+   * @param isAvailable Whether a node can run the task soon, and has no known tie to the answer.
+   */
+  constructor(candidates: readonly Candidate<Node>[], stake: bigint, isAvailable: (node: Node) => boolean) {
     this.#stake = stake;
-    this.#entrants = candidates.filter(({ collateral, isAvailable }) => isAvailable && collateral > stake);
+    this.#entrants = candidates.filter(({ collateral, node }) => collateral > stake && isAvailable(node));
     this.#weight = weightOf(this.#entrants);
     this.#range = Math.max(this.#weight, LEAST_COVERED * weightOf(candidates));
   }

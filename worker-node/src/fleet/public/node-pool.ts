@@ -138,11 +138,8 @@ export class NodePool extends Component<NodePoolParts> implements NodeRegistry {
   #drawAmong(stake: bigint, isAvailable: (node: PublicNode) => boolean): CheckerDraw<PublicNode> {
     const candidates = [...this.slots.all]
       .filter(({ cores }) => cores > 0)
-      .map((node) => {
-        const { collateral } = this.parts.accounts.standing(node.address);
-        return { node, collateral, isAvailable: isAvailable(node) };
-      });
-    return new CheckerDraw(candidates, stake);
+      .map((node) => ({ node, collateral: this.parts.accounts.standing(node.address).collateral }));
+    return new CheckerDraw(candidates, stake, isAvailable);
   }
 
   #leaseOf(node: PublicNode, load: TaskLoad): Lease {

@@ -46,7 +46,10 @@ const WAIT_SHARE = 1 / 3;
 export class NodeRouter extends Component<NodeRouterParts> implements Router {
   /** Whether its outcomes verify another owner's. */
   readonly #verifies: boolean = this.parts.isAudit || this.parts.run.work.isConfirmation === true;
-  readonly key: string = `${this.parts.run.work.job.id} ${this.#verifies}`;
+  /** Each confirmation is a job of its own, and one look tells whether any with the same demand can start. */
+  readonly key: string = this.#verifies
+    ? `${this.parts.demand.stake} ${this.parts.demand.spec.limits.pages}`
+    : this.parts.run.work.job.id;
   readonly #began = steadyNow();
   /** Of tasks that nodes have failed. */
   readonly #left = new Map<Task, Attempts>();
