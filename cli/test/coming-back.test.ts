@@ -145,7 +145,8 @@ describe("leaving a job and coming back to it", function () {
     const { chainId, deployment } = own.client;
     const taken = new Set<string>();
     for await (const { jobId } of own.jobs()) taken.add(jobId.slice(0, 3));
-    const beginning = ["0xa", "0xb", "0xc"].find((one) => !taken.has(one)) as string;
+    const beginnings = [..."0123456789abcdef"].map((digit) => `0x${digit}`);
+    const beginning = beginnings.find((one) => !taken.has(one)) ?? expect.fail("Every first digit is taken.");
     const post = async (who: Conun) => {
       const { spec, hint } = await who.prepare(PRIMES, ["10"], UNTAKEN);
       for (let budget = spec.budget; ; budget++) {
@@ -193,7 +194,9 @@ describe("leaving a job and coming back to it", function () {
     const job = await own.map(PRIMES, ["10"], UNTAKEN);
     const id = job.id.slice(0, 10);
     const reason = /0x\w{8}: too little memory \(2048 MiB of 512 MiB\)/;
-    await until("the reason", async () => reason.test((await command("status")).stdout));
+    // Jobs of earlier tests wait for the same reason, and the worker reports on this one a moment later.
+    const ownReason = new RegExp(`${id} .*\n.*${reason.source}`);
+    await until("the reason", async () => ownReason.test((await command("status")).stdout));
     expect((await command("job", "explain", id, "0")).stdout).to.match(reason);
     await job.cancel();
     expect((await command("job", "explain", id, "0")).stdout)
