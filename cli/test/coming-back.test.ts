@@ -206,7 +206,8 @@ describe("leaving a job and coming back to it", function () {
     const retryOf = await job.state();
     const jobs = [];
     for (const by of [own, stranger])
-      for (const key of [undefined, "keyed"]) jobs.push(await by.map(PRIMES, ["10"], { ...UNTAKEN, retryOf, key }));
+      for (const more of [{}, { key: "keyed", confidence: 0.9 }])
+        jobs.push(await by.map(PRIMES, ["10"], { ...UNTAKEN, retryOf, ...more }));
     const { queue } = JSON.parse((await command("status", "--output", "json")).stdout);
     const familiesOf = ({ address }) =>
       queue

@@ -48,6 +48,7 @@ describe("a job with a confidence", function () {
       [await map("--confidence", "0.9", "--check", "0"), "needs spot checks"],
       [await map("--confidence", "0.9", "--private", "--pool", "1"), "--confidence does not apply to private jobs"],
       [await map("--confidence", "0.9", "--budget", "1", "--segment-seconds", "5"), "combined with a confidence"],
+      [["gateway", "--port", "0", "--confidence", "0.9", "--check", "0"], "needs spot checks"],
       [["pipeline", "run", path("long.toml"), "--yes", "--confidence", "0.9"], "combined with a confidence"],
     ]) {
       const { code, stderr } = await command(...argv);
@@ -72,6 +73,17 @@ describe("a job with a confidence", function () {
     const get = (...options) => json("job", "get", value.jobId, "--out", path("plain"), "--early", ...options);
     expect((await get("--confidence", "0.9")).value.assurance).to.include({ message: REACHED });
     expect((await get("--check", "0")).value.assurance).to.include({ errorRate: 1 });
+  });
+
+  it("is inherited by a retry", async () => {
+    const failing = ["job", "map", PRIMES, "--lines", await lines("10", "x"), "--confidence", "0.9"];
+    const { value } = await json(...failing, "--yes", "--no-wait");
+    const again = ["--failed", "--allow-failures", "--yes", "--early", "--out", path("again")];
+    const { stderr } = await command("job", "retry", value.jobId, ...again);
+    const retry = /posting 1 of 2 tasks again[\s\S]*^job (0x\w+)/m.exec(stderr)?.[1];
+    expect(retry, stderr).to.be.a("string");
+    const { description } = await (await (await market.requester(1n)).attach(retry)).manifest();
+    expect(description).to.equal("Spot checks: confidence 0.9");
   });
 
   it("is a key of a pipeline's step", async () => {

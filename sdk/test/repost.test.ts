@@ -100,11 +100,12 @@ describe("a task that ran out of steps", function () {
     expect(spec.budget + (await job.state()).spent <= TIGHT.budget).to.equal(true);
   });
 
-  it("keeps the room of its job, also for whoever comes back to that without its options", async () => {
+  it("keeps the room and the confidence of its job, also for whoever comes back to that without its options", async () => {
     const inputs = turnsOf(LONG).map((turns, task) => mixerInput(turns, task));
     const limits = { memoryBytes: 2 ** 24, outputBytes: 4_096 };
     const first = await conun.map(mixer, inputs, {
       limits,
+      confidence: 0.9,
       budget: con("1"),
       timeouts: { verify: 600 },
       repost: false,
@@ -114,6 +115,7 @@ describe("a task that ran out of steps", function () {
     const onRepost = (repost: Repost) => repost.kind === "posted" && again.resolve(conun.attach(repost.jobId));
     await Promise.all([firstOf(await conun.withReposts(first, { onRepost })), again.promise.then(work)]);
     expect((await again.promise).spec.limits).to.include({ pages: 256n, outputBytes: 4_096n });
+    expect((await (await again.promise).manifest()).description).to.equal("Spot checks: confidence 0.9");
   });
 
   it("stays as it is where the requester has named the limit", async () => {

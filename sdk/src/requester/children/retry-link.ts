@@ -36,5 +36,6 @@ export function withLink(salt: Hex, options: MapOptions): { readonly salt: Hex; 
   return { salt, options: { ...options, description: description ?? `Retry of ${retryOf.jobId}` } };
 }
 
+/** A further line may record the retry's confidence. */
 export const retriedByDescription = (description: string): JobId | undefined =>
-  /^Retry of (0x[0-9a-f]{64})$/.exec(description)?.[1] as JobId | undefined;
+  /^Retry of (0x[0-9a-f]{64})(?:\n|$)/.exec(description)?.[1] as JobId | undefined;
