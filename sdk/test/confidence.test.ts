@@ -84,6 +84,11 @@ describe("what checks rule out", () => {
     expect(said(weakestOf([assured, { fewestChecks: 1, uncheckedWorkers: 0 }]))).to.include("at random in 95 %");
     const all = assuranceOfAll([assuranceOf({ uncheckedWorkers: 0 }), assuranceOf(undefined)]);
     expect(all.errorRate).to.equal(1);
+    const parts = [assured, { ...assured, confidence: 0.9 }, { uncheckedWorkers: 0 }].map(assuranceOf);
+    expect(assuranceOfAll(parts)).to.include({ confidence: 0.9, isTargeted: true });
+    expect(assuranceOfAll([...parts, assuranceOf({ fewestChecks: 50, uncheckedWorkers: 0 })]).isTargeted).to.equal(
+      false,
+    );
   });
 });
 

@@ -56,7 +56,7 @@ export class StreamedTasks {
 
   /** Closes the stream. Each task must be in exactly one job, whose batches all have a result. */
   async expectOnce({ repeats = 0, tasks = this.names.length, replaced = 0 } = {}) {
-    const { jobs, cost } = await this.stream.close();
+    const { jobs, cost, assurance, audits } = await this.stream.close();
     const states = await Promise.all(jobs.map(async (id) => (await this.#parts.conun.attach(id)).state()));
     const recorded = states.flatMap(({ batches }) => [...batches.values()]).filter(({ status }) => status !== "open");
     const posted = states.reduce((sum, { spec }) => sum + Number(spec.taskCount), 0);
@@ -66,7 +66,7 @@ export class StreamedTasks {
     ]);
     expect(this.starts, "starts").to.have.length.within(tasks, tasks + repeats);
     expect(this.replaced, "replaced").to.have.length(replaced);
-    return { states, cost };
+    return { states, cost, assurance, audits };
   }
 
   async abandon(): Promise<void> {

@@ -57,8 +57,10 @@ describe("a task stream in a trusted lab", function () {
       await lab.withoutBlocks(async () => {
         for (let round = 0; round < 3; round++) await run.round(8, 0.4);
       });
-      const { states } = await run.expectOnce();
+      const { states, assurance, audits } = await run.expectOnce();
       expect(states).to.have.length(2);
+      expect(assurance.message).to.match(/^Nothing is ruled out for \d workers?, whose results had no secret check/);
+      expect(audits).to.deep.equal({ drawn: 0, answered: 0 });
       expect(run.starts.slice(1)).to.include.members(["ada", "bob"]);
       expect(run.warnings).to.deep.equal([]);
     });

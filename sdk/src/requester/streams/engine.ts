@@ -149,7 +149,7 @@ export class StreamEngine {
       await this.#unsealed?.channel.close();
     }
     this.#cancelled.signal.throwIfAborted();
-    return { jobs: this.#jobs.ids, cost: this.#budget.spent };
+    return { jobs: this.#jobs.ids, cost: this.#budget.spent, ...this.#jobs.checks };
   }
 
   #step(): void {

@@ -9,6 +9,7 @@ import type { Job } from "../job.ts";
 import { warn } from "../request/accept.ts";
 import type { RunSummary } from "../run/types.ts";
 import type { TaskResult } from "../track/outputs.ts";
+import { type Assurance, assuranceOf, assuranceOfAll } from "../verify/assurance.ts";
 import type { Hold } from "./budget.ts";
 import type { StreamDelivery } from "./delivery.ts";
 import type { StreamParts, StreamTask } from "./types.ts";
@@ -38,6 +39,8 @@ export class StreamJobs {
   readonly #hooks: JobsHooks;
   readonly #open = new Map<PostedTasks, AbortController>();
   readonly #over = new AbortController();
+  readonly #audits = { drawn: 0, answered: 0 };
+  #assurance: Assurance | undefined;
 
   constructor(parts: StreamParts, delivery: StreamDelivery, hooks: JobsHooks) {
     this.#parts = parts;
@@ -49,12 +52,18 @@ export class StreamJobs {
     return [...this.#open.keys()];
   }
 
+  /** Of the jobs that have ended. */
+  get checks(): Pick<RunSummary, "assurance" | "audits"> {
+    return { assurance: this.#assurance ?? assuranceOf(undefined), audits: { ...this.#audits } };
+  }
+
   add(posted: PostedTasks): void {
     const left = new AbortController();
     this.ids.push(posted.job.id);
     this.#open.set(posted, left);
     void this.#run(posted, left.signal).then((summary) => {
       this.#open.delete(posted);
+      this.#countChecks(posted.tasks, summary);
       this.#hooks.onEnded(posted.tasks, summary);
     });
   }
@@ -77,6 +86,15 @@ export class StreamJobs {
 
   close(): void {
     this.#over.abort();
+  }
+
+  /** Results that were delivered from a job without a summary count as unchecked. */
+  #countChecks(tasks: readonly StreamTask[], summary: RunSummary | undefined): void {
+    this.#audits.drawn += summary?.audits.drawn ?? 0;
+    this.#audits.answered += summary?.audits.answered ?? 0;
+    if (tasks.every(({ isWithdrawn }) => isWithdrawn)) return;
+    const assurance = summary?.assurance ?? assuranceOf(undefined);
+    this.#assurance = this.#assurance === undefined ? assurance : assuranceOfAll([this.#assurance, assurance]);
   }
 
   /** It never rejects. A job whose cost cannot be read keeps all of its budget. */

@@ -11,7 +11,8 @@ import type { StreamLink } from "../track/stream-link.ts";
 /** The result of a stream's task. `index` counts the tasks of the stream. It may arrive before any job has the task. */
 export type StreamResult = Omit<TaskResult, "batch" | "root" | "final">;
 
-export interface StreamSummary {
+/** `assurance` holds for all of the stream's jobs, and `audits` is their sum. */
+export interface StreamSummary extends Pick<RunSummary, "assurance" | "audits"> {
   /** Oldest first. */
   readonly jobs: readonly JobId[];
   /** Wei of CON that all of them have cost, with their checks. */

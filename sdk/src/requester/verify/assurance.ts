@@ -50,10 +50,11 @@ export function assuranceOf(depth: CheckDepth | undefined): Assurance {
   return { ...usual, errorRate, message };
 }
 
-/** What holds for all of several jobs that have asked for no confidence. */
+/** What holds for all of several jobs. A worker that is wrong in a share of all its results is so in at least one job. */
 export function assuranceOfAll(assurances: readonly Assurance[]): Assurance {
-  const depths = assurances.map(({ errorRate, fewestChecks, uncheckedWorkers }) => ({
+  const depths = assurances.map(({ errorRate, fewestChecks, uncheckedWorkers, isTargeted, confidence }) => ({
     fewestChecks,
+    confidence: isTargeted ? confidence : undefined,
     uncheckedWorkers: Math.max(uncheckedWorkers, errorRate === 1 ? 1 : 0),
   }));
   return assuranceOf(weakestOf(depths));
