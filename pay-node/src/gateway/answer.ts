@@ -19,7 +19,8 @@ function resultOf(result: TaskResult | undefined) {
 }
 
 /** The results of a request with their receipt, as JSON. */
-export function bodyOf({ route }: Order, { job, first, results }: Part, { chainId, deployment }: Client): string {
+export function bodyOf({ route }: Order, part: Part, { chainId, deployment }: Client): string {
+  const { job, first, results, assurance } = part;
   const { id, spec } = job;
   const checks = Object.entries(Object.groupBy(results, (one) => one?.check ?? "missing"));
   const receipt = {
@@ -28,6 +29,7 @@ export function bodyOf({ route }: Order, { job, first, results }: Part, { chainI
     jobId: id,
     programId: spec.programId,
     checked: Object.fromEntries(checks.map(([check, all]) => [check, all.length])),
+    assurance,
     final: results.every((one) => one?.final),
     windowSeconds: windowSeconds(spec),
     howToCheck: {

@@ -21,6 +21,8 @@ import { unmeasured } from "./tariff.ts";
 export interface Computed {
   readonly job: Job;
   readonly results: readonly (TaskResult | undefined)[];
+  /** One sentence on what the checks of the whole job rule out. */
+  readonly assurance?: string | undefined;
 }
 
 export interface JobsParts {
@@ -78,13 +80,13 @@ export class Jobs {
       Promise.race([collected.ready, this.#run(job, stopping, collected)]),
     );
     clearTimeout(late);
-    const { results } = collected;
+    const { results, assurance } = collected;
     const count = results.filter((one) => one !== undefined).length;
     if (count < tasks.length) {
       onError(payNodeError("GATEWAY_JOB_FAILED", `Job ${job.id} has ${count} results of ${tasks.length}.`));
       await within(CLOSE_MS, job.leave().catch(onError));
     }
-    return { job, results };
+    return { job, results, assurance };
   }
 
   /** Records a job before it is sent, so that a restart finds and settles it. */

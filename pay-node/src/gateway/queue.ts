@@ -112,10 +112,10 @@ export class Queue {
   async #run(together: readonly Waiting[]): Promise<void> {
     this.#jobs++;
     try {
-      const { job, results } = await this.#compute(together.map(({ order }) => order) as [Order, ...Order[]]);
+      const { results, ...shared } = await this.#compute(together.map(({ order }) => order) as [Order, ...Order[]]);
       let first = 0;
       for (const { order, resolve } of together) {
-        resolve({ job, first, results: results.slice(first, first + order.tasks.length) });
+        resolve({ ...shared, first, results: results.slice(first, first + order.tasks.length) });
         first += order.tasks.length;
       }
     } catch (error) {

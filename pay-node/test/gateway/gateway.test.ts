@@ -329,6 +329,14 @@ describe("a gateway", function () {
       equal(sales(), before + cases.length);
     });
 
+    it("checks its jobs with its confidence, and says so in the receipt", async () => {
+      await restart({ confidence: 0.9 });
+      const inputs = Array.from({ length: 100 }, (_, task) => `${task}`);
+      const { receipt } = await (await (await buyer("exact")).ask("map", { ...PRIMES, inputs })).json();
+      match(receipt.assurance, /^The checks rule out, with 90 % confidence, a worker that is wrong in 10 % or more/);
+      ok(receipt.checked.recomputed >= 22, JSON.stringify(receipt.checked));
+    });
+
     it("keeps a bounded amount of paid responses for a client that does not read them", async () => {
       const key = { "idempotency-key": randomUUID() };
       await (await buyer("exact")).ask("run", RUN, key);
