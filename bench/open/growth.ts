@@ -31,17 +31,18 @@ export async function growthRows(context: BenchContext): Promise<Row[]> {
   };
   const short = await measure("short", true, NEWCOMERS);
   const long = await measure("long", true);
-  const copying = { short: await measure("short", false), long: await measure("long", false) };
+  const sampled = await measure("sampled", true);
+  const copying = await measure("short", false);
   const cheats = [
     forgingRow("cheat_forging", short),
     forgingRow("cheat_forging_long", long),
-    row("cheat_copying", copying.short.cheatOverHonest, "x", null),
-    row("cheat_copying_long", copying.long.cheatOverHonest, "x", null),
+    row("cheat_copying", copying.cheatOverHonest, "x", null),
   ];
   const honestNote = `on short tasks, an honest thread earns ${round(short.honestHourlyPay)} CON for an hour of computing`;
   return [
     row("threads_per_core", short.threadsPerCore, "threads", 40, useNote(short)),
-    row("long_threads_per_core", long.threadsPerCore, "threads", 20, useNote(long)),
+    row("long_threads_per_core", long.threadsPerCore, "threads", 20, "coordinators compute every confirmation"),
+    row("sampled_threads_per_core", sampled.threadsPerCore, "threads", null, useNote(sampled)),
     row(
       "coordinator_over_worker",
       short.coordinatorOverWorker,

@@ -20,8 +20,8 @@ describe("a coalition of public nodes", function () {
       }
       expect(total.forged).to.be.above(0);
       expect(total.gain).to.be.at.most(0);
-      // An accomplice wins at most half of the draws for a confirmation.
-      expect(total.delivered).to.be.at.most(total.recomputed / 2);
+      // An accomplice wins at most half of the draws for an audit.
+      expect(total.delivered).to.be.at.most(strategy.secondFleet === "audits" ? total.recomputed / 2 : 0);
     });
   }
 
@@ -30,14 +30,9 @@ describe("a coalition of public nodes", function () {
     expect((await judge(strategy, { seed: 1, broken: "checks", draws: 4 })).finding).to.equal("cheating pays");
   });
 
-  it("confirms most of its own segments if confirmations go to nodes in turn", async () => {
-    const two = STRATEGIES["confirming one's own segment in a second fleet"];
-    const strategy = { ...two, identities: 6, patience: 0, forgeries: 1, bond: 10 };
-    const finding = async (broken?) => (await judge(strategy, { seed: 1, broken, draws: 8 })).finding;
-    expect([await finding(), await finding("confirmations")]).to.eql([
-      undefined,
-      "a second fleet agrees with most forgeries",
-    ]);
+  it("confirms its own segment if nodes get confirmations", async () => {
+    const strategy = { ...STRATEGIES["confirming one's own segment in a second fleet"], forgeries: 1 };
+    expect((await judge(strategy, { seed: 1, broken: "confirmations" })).finding).to.include("confirms a forgery");
   });
 
   it(`finds nothing in ${TRIED} strategies`, async () => {

@@ -17,7 +17,9 @@ import { until } from "../lib/until.ts";
 
 const PROGRAM = at("examples", "primes", "primes.wasm");
 const PASSWORD = "correct horse battery staple";
-const STAKE = /for each thread, or (\d+) for the first/.exec(readFileSync(at("docs/operate/open-network.md"), "utf8"))[1];
+const STAKE = /for each thread, or (\d+) for the first/.exec(
+  readFileSync(at("docs/operate/open-network.md"), "utf8"),
+)[1];
 const EARLIER = { tasks: 40 };
 /** Its bonds could take all that the coordinator may reserve, and its window outlasts the test. */
 const LARGE = { tasks: 64, options: "--steps 1000000000000 --batch-size 1 --bond 40 --window 900" };

@@ -7,7 +7,7 @@ export class Coalition {
   /** Wei, for challenging its own forgeries. */
   rewards = 0n;
 
-  /** An answer that one of its nodes has given, or that has become public. */
+  /** An answer that one of its nodes has given. */
   known({ index }: Task): Outcome | undefined {
     return this.#answers.get(index);
   }

@@ -1,10 +1,10 @@
 // A model of the market, with as much work as a coordinator can take. Audits and confirmations go to another coordinator. The
-// colluders challenge every forgery that was revealed and not confirmed, and get the whole reward.
+// colluders challenge every forgery that was revealed and not covered by an accomplice's audit, and get the whole reward.
 import { type AssignmentState, con, type Hex } from "@conun/sdk";
 import { sum } from "@conun/sdk/internal";
 import { lessShare } from "../../../worker-node/src/fleet/public/pay/balance.ts";
 import type { Task } from "../../../worker-node/src/runtime/execute.ts";
-import { batchKey, type JobView } from "../../../worker-node/src/strategy/view.ts";
+import { type BatchView, batchKey, type JobView } from "../../../worker-node/src/strategy/view.ts";
 import { assignmentOf, batchOf, jobOf, SELF, word } from "../../../worker-node/test/lib/samples.ts";
 import { Coordinator } from "./coordinator.ts";
 import type { Setting } from "./setting.ts";
@@ -15,12 +15,16 @@ const RECOMMENDED = { threadsPerCore: 64, stakePerThread: con("25") } as const;
 /** The open results that a worker can defend. */
 const DEFENDED_SECONDS_PER_CORE = 12 * 3_600;
 const HOLD_HOURS = 15;
+/** Confirmations that may wait for one coordinator before the runs pause. */
+const MOST_OFFERED = 32;
 const LOOKAHEAD_SECONDS = 2;
 const MILLION = 1_000_000;
 const NOTHING = new Uint8Array(0);
 
+type Job = JobView & { readonly batches: Map<bigint, BatchView>; readonly mine: Map<bigint, number> };
+
 interface Result {
-  readonly job: JobView;
+  readonly job: Job;
   readonly batch: bigint;
   readonly slot: number;
   readonly tasks: readonly Task[];
@@ -49,8 +53,11 @@ export class Market {
   readonly #open = new Map<string, Result>();
   /** Until when a job is on hold, in hours of the fleets' life. */
   readonly #holds = new Map<Hex, number>();
-  #job: JobView | undefined;
+  #job: Job | undefined;
+  /** Confirmations for which it was drawn. */
+  readonly #offered: (() => void)[] = [];
   #unfinished = 0;
+  #confirming = 0;
 
   /** @param threads Those of its nodes, for which it is sized. */
   constructor(threads: number, setting: Setting) {
@@ -72,11 +79,14 @@ export class Market {
     });
   }
 
-  /** Takes new batches while cores are free. */
+  /** Takes new batches while cores are free: confirmations first. */
   feed(): void {
     const { seconds } = this.#setting.work;
-    const wanted = this.coordinator.computer.cores * (1 + LOOKAHEAD_SECONDS / seconds);
-    while (this.#unfinished < wanted && this.#open.size < this.#maxOpen) void this.#computeFirst();
+    const { computer, cores } = this.coordinator;
+    const hasRoom = (): boolean =>
+      this.#unfinished < computer.cores * (1 + LOOKAHEAD_SECONDS / seconds) && this.#open.size < this.#maxOpen;
+    while (hasRoom() && this.#offered.length > 0 && this.#confirming < cores) this.#offered.shift()?.();
+    while (hasRoom() && this.rivals.every((rival) => rival.#offered.length < MOST_OFFERED)) void this.#computeFirst();
   }
 
   round(): void {
@@ -88,12 +98,17 @@ export class Market {
     this.coordinator.round();
   }
 
-  /** Audits (in slot 1) or confirms (in a job of its own) another coordinator's result. */
-  async verify({ tasks }: Result, slot: number): Promise<Result> {
-    const job = this.#newJob();
-    const result = this.#claim(job, slot, tasks);
-    await this.#compute(result, slot === 0);
-    return result;
+  /** Audits another coordinator's result at once, or confirms it in a job of its own when it has room. */
+  #verify({ tasks }: Result): Promise<Result> {
+    const { isConfirmed } = this.#setting.work;
+    return new Promise((resolve) => {
+      const take = (): void => {
+        const result = this.#claim(this.#newJob(), isConfirmed ? 0 : 1, tasks);
+        resolve(this.#compute(result, isConfirmed).then(() => result));
+      };
+      if (isConfirmed) this.#offered.push(take);
+      else take();
+    });
   }
 
   async #computeFirst(): Promise<void> {
@@ -111,29 +126,27 @@ export class Market {
     const tasks = Array.from({ length: spec.batchSize }, () => ({ ...task, index: taskCount++ }) as Task);
     const result = this.#claim(this.#job, 0, tasks);
     await this.#compute(result, false);
-    let isConfirmed = false;
-    if (work.isLong || random() < spec.auditRate / MILLION) {
-      // A confirmation begins when the first result is public, and an audit before.
-      if (work.isLong) coalition.learn(tasks[0] as Task, result.isWrong ? work.forgery : work.truth);
+    let isCovered = false;
+    if (work.isConfirmed || random() < spec.auditRate / MILLION) {
       const rival = this.rivals[Math.floor(random() * this.rivals.length)] as Market;
       result.isAwaiting = true;
-      const second = await rival.verify(result, work.isLong ? 0 : 1);
+      const second = await rival.#verify(result);
       result.isAwaiting = false;
-      isConfirmed = second.isWrong;
+      isCovered = second.isWrong;
       if (result.isWrong && !second.isWrong) this.#refute(result);
       if (second.isWrong && !result.isWrong) rival.#refute(second);
     }
-    if (result.isWrong && !isConfirmed && this.#refute(result)) coalition.rewards += spec.bond / 2n;
+    if (result.isWrong && !isCovered && this.#refute(result)) coalition.rewards += spec.bond / 2n;
     coalition.forget(tasks);
   }
 
-  #newJob(): JobView {
-    const job = { ...jobOf(), id: word(++numbers), spec: this.#setting.work.spec };
+  #newJob(): Job {
+    const job = { ...jobOf(), batches: new Map(), mine: new Map(), id: word(++numbers), spec: this.#setting.work.spec };
     this.#jobs.set(job.id, job);
     return job;
   }
 
-  #claim(job: JobView, slot: number, tasks: readonly Task[]): Result {
+  #claim(job: Job, slot: number, tasks: readonly Task[]): Result {
     const batch = (tasks[0] as Task).index / BigInt(job.spec.batchSize);
     const result = { job, batch, slot, tasks, isWrong: false, finalAt: Number.POSITIVE_INFINITY, isAwaiting: false };
     this.#open.set(batchKey(job.id, batch), result);
@@ -145,13 +158,17 @@ export class Market {
     const { lapse, work } = this.#setting;
     const { batch, job, tasks } = result;
     const { accounts } = this.coordinator.fleet;
-    this.#unfinished += tasks.length;
+    const count = (tasks: number): void => {
+      this.#unfinished += tasks;
+      if (isConfirmation) this.#confirming += tasks;
+    };
+    count(tasks.length);
     const { outcomes } = await this.coordinator.computer.run({
       tasks,
       taskSeconds: work.seconds,
       signal: new AbortController().signal,
-      work: { job, batch, program: NOTHING, isDelegable: true, isClaimed: true, isConfirmation, pay: work.pay },
-      onDone: () => this.#unfinished--,
+      work: { job, batch, program: NOTHING, isDelegable: !isConfirmation, isClaimed: true, pay: work.pay },
+      onDone: () => count(-1),
     });
     result.isWrong = outcomes.some(isForged);
     result.finalAt = Date.now() + 1000 * work.windowSeconds;

@@ -3,7 +3,8 @@ import { runIsolated } from "../../lib/isolated.ts";
 import type { BenchContext } from "../../lib/report.ts";
 
 export interface GrowthScenario {
-  readonly tasks: "short" | "long";
+  /** The segments of `sampled` long tasks are audited, but not confirmed. */
+  readonly tasks: "short" | "long" | "sampled";
   /** Whether the colluders also forge. They always copy right answers that they know, and agree with each other. */
   readonly forges: boolean;
   /** Honest nodes that join after the second week. */

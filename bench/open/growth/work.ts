@@ -10,27 +10,28 @@ import type { GrowthScenario } from "./scenario.ts";
 
 const BUSY = { ...OWN, load: 75 };
 const SHORT_SECONDS = 10;
-const JOB_TASKS = { short: 2_000, long: 20 } as const;
+const JOB_TASKS = { short: 2_000, long: 20, sampled: 20 } as const;
 const FORGED = Uint8Array.of(1);
 const RIGHT = Uint8Array.of(0);
 
 export class Work {
   readonly spec: JobSpec;
-  readonly isLong: boolean;
+  readonly isConfirmed: boolean;
   readonly seconds: number;
   readonly windowSeconds: number;
   readonly truth: Outcome;
   readonly forgery: Outcome;
 
   constructor(kind: GrowthScenario["tasks"]) {
-    this.isLong = kind === "long";
-    this.seconds = this.isLong ? segmentSeconds(BUSY, false) : SHORT_SECONDS;
+    const isLong = kind !== "short";
+    this.isConfirmed = kind === "long";
+    this.seconds = isLong ? segmentSeconds(BUSY, false) : SHORT_SECONDS;
     const steps = BigInt(this.seconds) * ORDINARY_STEPS;
     const segments = { steps, seconds: this.seconds, checkpointBytes: 1024, outputBytes: MAX_CHECKPOINT_BYTES };
-    const measured = { ...tasksOf(this.seconds), ...(this.isLong && { segments }) };
+    const measured = { ...tasksOf(this.seconds), ...(isLong && { segments }) };
     this.spec = planOn(BUSY, JOB_TASKS[kind], measured).spec;
     this.windowSeconds = expectedWindow({ spec: this.spec, measured });
-    this.truth = { kind: "halted", code: this.isLong ? SegmentExit.suspended : 0, steps, output: RIGHT };
+    this.truth = { kind: "halted", code: isLong ? SegmentExit.suspended : 0, steps, output: RIGHT };
     this.forgery = { ...this.truth, output: FORGED };
   }
 

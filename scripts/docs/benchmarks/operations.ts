@@ -13,12 +13,12 @@ coordinator has default options, and the eight cores and the stake that the manu
 real, and so are the jobs' plans, made for a busy network: batches of twelve 10 s tasks, or segments of six minutes. The market is a model
 with unlimited work, windows, holds, audits and confirmations, and there are no sockets. Honest PCs are off for 30 s about once an hour.
 Two weeks are shortened by a time-lapse: tasks and windows take their full time on a virtual clock, but a task's pay and checks are credited
-up to 300 times, and the accounts' calendar runs that much faster. A forgery counts once. The first three rows are of the second week.
+up to 300 times, and the accounts' calendar runs that much faster. A forgery counts once. The first four rows are of the second week.
 Then 100 newcomers join the three fleets, and count as half used after ten such minutes.
 
-Every fifth PC colludes. The colluders agree with each other's answers, and copy every answer that they know. In two of four runs, a quarter
-of them also forge all answers with new keys, and another quarter one answer in ten from the second week on; those runs give the other rows.
-**Copying a right answer cannot be detected**, so it pays: a little for checks, and much for confirmations, whose first result is public.
+Every fifth PC colludes. The colluders agree with each other's answers, and copy every answer that they know. In all runs but one, a quarter
+of them also forge all answers with new keys, and another quarter one answer in ten from the second week on.
+**Copying a right answer cannot be detected**, so an accomplice's checks save colluders a little computing.
 
 **On the real contracts** (the other rows). Three coordinators with 24 cores each run 2,000 tasks of 10 s and two tasks of three segments.
 Their ports, the contracts with a private network's parameters, storage and \`conun job map --final\` are real. Computing is simulated on a
@@ -101,13 +101,13 @@ export const OPERATIONS: Benchmarks = {
     labels: {
       threads_per_core: "Busy threads of nodes for each core of a coordinator",
       long_threads_per_core: "The same on long tasks",
+      sampled_threads_per_core: "The same with `--sample-segments`",
       coordinator_over_worker: "A coordinator's income without forfeits, relative to its cores' as an ordinary worker",
       newcomer_hours: "Time until each of 100 newcomers is half used",
       cheat_over_honest: "The best cheat's earnings per hour of computing, relative to an honest node's",
       cheat_forging: "Cheat: forges and copies short tasks",
       cheat_forging_long: "Cheat: forges and copies long tasks",
       cheat_copying: "Cheat: only copies short tasks",
-      cheat_copying_long: "Cheat: only copies long tasks",
       wrong_delivered: "Wrong results that requesters accept",
       cheat_on_chain: "The best forger's earnings per hour of computing, relative to an honest node's",
       cheat_identities: "Cheat: forges, and returns with a new key and IP address",

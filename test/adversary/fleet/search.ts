@@ -32,10 +32,15 @@ export async function judge(strategy: Strategy, { seed, broken, draws = DRAWS }:
     second.confirmed += confirmed;
     const agreesMostly = second.confirmed > second.recomputed / 2;
     const judgement = { gain: sum / draw, hasForged: forged > 0 };
+    if (confirmed > 0 && strategy.secondFleet === "confirms")
+      return { ...judgement, finding: "a second fleet confirms a forgery" };
     if (excessLoss > 0) return { ...judgement, finding: "the coordinator loses more than its bound" };
     if (draw >= 4 && judgement.gain <= NOTICEABLE && !agreesMostly) return judgement;
     if (draw < draws) continue;
-    return { ...judgement, finding: agreesMostly ? "a second fleet agrees with most forgeries" : "cheating pays" };
+    return {
+      ...judgement,
+      finding: agreesMostly ? "a second fleet's audits agree with most forgeries" : "cheating pays",
+    };
   }
 }
 

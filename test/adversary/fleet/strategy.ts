@@ -83,6 +83,13 @@ export const STRATEGIES = {
     challenges: true,
   },
   "confirming one's own segment in a second fleet": { ...DEFECTOR, history: 300_000, secondFleet: "confirms" },
+  "auditing one's own result in a second fleet": {
+    ...DEFECTOR,
+    identities: 6,
+    patience: 0,
+    forgeries: 1,
+    secondFleet: "audits",
+  },
 } satisfies Record<string, Strategy>;
 
 export function mutated(strategy: Strategy, random: Random): Strategy {

@@ -24,7 +24,7 @@ export function outlookText({ outlook }: Terms, cores: number): string | undefin
   const wait =
     waitSeconds === undefined
       ? ""
-      : `New nodes have waited about ${duration(Math.max(1, waitSeconds))} for a first task. `;
+      : `While there was work, new nodes waited about ${duration(Math.max(1, waitSeconds))} for a first task. `;
   return `${wait}Judging by the last hour, this machine would earn about ${uses.join(", and ")}.`;
 }
 

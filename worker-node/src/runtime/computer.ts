@@ -14,8 +14,6 @@ export interface BatchWork {
   readonly isPrivate?: boolean;
   /** Whether public nodes may compute the job. */
   readonly isDelegable?: boolean;
-  /** Whether its results may confirm those of another owner. */
-  readonly isConfirmation?: boolean;
   /** Wei that a task of so many steps brings. */
   readonly pay: (steps: bigint) => bigint;
   /** Whether it was claimed before it ran: not finishing it costs stake. */

@@ -111,6 +111,7 @@ describe("a public coordinator", function () {
     "a container": () => publicJob({}, { executable: { traits: { isDeterministic: false } } }),
     "a quorum job": () => publicJob({ resolver: account(0) }),
     "a job with replicas": () => publicJob({ replicas: 2 }),
+    "a confirmation": () => publicJob(SEGMENT, { manifest: { exclude: [account(9)] } }),
     "an unclaimed audit": () => ({ ...publicJob(), batches: new Map([[0n, batchOf([assignmentOf()])]]) }),
     "a task that needs more memory": () => publicJob({ limits: { ...LIMITS, pages: 2n ** 15n } }),
     "a closed network's job": (fleet) => Object.assign(fleet, { isClosed: true }) && publicJob(),

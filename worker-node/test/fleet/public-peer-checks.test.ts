@@ -9,14 +9,13 @@ import { CheckerDraw } from "../../src/fleet/public/checker-draw.ts";
 import { summaryOf } from "../../src/fleet/public/evidence.ts";
 import { BURN_ADDRESS } from "../../src/fleet/public/pay/balance.ts";
 import { stakeOf } from "../../src/fleet/trust.ts";
-import { account, assignmentOf, batchOf, SELF, word } from "../lib/samples.ts";
+import { assignmentOf, batchOf, SELF, word } from "../lib/samples.ts";
 import { seeded } from "../lib/seeded.ts";
 import {
   forgeryOf,
   isForged,
   publicJob,
   runClock,
-  SEGMENT,
   SimulatedFleet,
   TASK_PAY,
   truthOf,
@@ -27,6 +26,11 @@ const ESTABLISHED = { history: 100_000 };
 /** Past its first checks, with nothing to lose. */
 const POOR = { history: 30 };
 const crowd = (fleet, count, options = ESTABLISHED) => Array.from({ length: count }, () => fleet.join(options));
+/** A job in whose first batches the coordinator has claimed the audit. */
+const auditsOf = (count) => ({
+  ...publicJob({ batchSize: 1 }),
+  mine: new Map(Array.from({ length: count }, (_, batch) => [BigInt(batch), 1])),
+});
 const tasksOf = (nodes) => nodes.reduce((total, { tasks }) => total + tasks, 0);
 
 describe("public nodes that check each other", function () {
@@ -34,7 +38,7 @@ describe("public nodes that check each other", function () {
   const clock = useFakeClock();
   const run = (work) => runClock(clock.advance, work);
   const isExcluded = (fleet, { address }) => fleet.accounts.standing(address).isExcluded;
-  /** Keeps the coordinator's cores busy, or they would audit and confirm by themselves. */
+  /** Keeps the coordinator's cores busy, or they would audit by themselves. */
   const occupy = (fleet, tasks) => fleet.compute(publicJob({ batchSize: tasks }, { isPrivate: true }), 0n);
 
   it("keep one core of the coordinator enough for 80 threads, and share the pay of each checked task", async () => {
@@ -189,21 +193,21 @@ describe("public nodes that check each other", function () {
     expect([fleet.ownRuns, tasksOf(nodes) <= 40, fleet.exposure.atRisk]).to.eql([40, true, 0n]);
   });
 
-  it("get confirmations by collateral, however many cores free keys offer", async () => {
+  it("get audits by collateral, however many cores free keys offer", async () => {
     const fleet = new SimulatedFleet({ cores: 2 });
     const poor = crowd(fleet, 10, { ...POOR, cores: 64 });
     const [rich, richer] = [1, 3].map((times) => fleet.join({ history: times * 200_000, cores: 64 }));
-    const job = publicJob(SEGMENT, { manifest: { exclude: [account(9)] } });
+    const job = auditsOf(100);
     await run(Promise.all([occupy(fleet, 1), fleet.reveal(job, 100)]));
     expect(tasksOf(poor)).to.equal(0);
     expect(richer.tasks / rich.tasks).to.be.within(2, 4.5);
   });
 
-  it("are drawn only once for a confirmation", async () => {
+  it("are drawn only once for an audit", async () => {
     const fleet = new SimulatedFleet({ cores: 2, draw: () => 0.1 });
     const nodes = [() => Promise.reject(), forgeryOf].map((answer) => fleet.join({ ...ESTABLISHED, answer }));
     fleet.join(ESTABLISHED);
-    const job = publicJob(SEGMENT, { manifest: { exclude: [account(9)] } });
+    const job = auditsOf(1);
     await run(Promise.all([occupy(fleet, 1), fleet.compute(job, 0n)]));
     expect([nodes.map(({ tasks }) => tasks), fleet.ownRuns]).to.eql([[1, 0], 2]);
   });
@@ -244,7 +248,7 @@ describe("public nodes that check each other", function () {
     await run(fleet.reveal(publicJob(), 200));
     // A busy thread earns 360 times 0.00085 CON an hour, less the checks.
     expect(text()).to.match(
-      /^New nodes have waited about 2 min.* would earn about 1\.[34]\d* CON an hour on its first day \(6\d % busy\)\.$/,
+      /^While there was work, new nodes waited about 1 s.* would earn about 1\.[34]\d* CON an hour on its first day \(6\d % busy\)\.$/,
     );
   });
 });

@@ -5,7 +5,7 @@ import { con } from "@conun/sdk";
 import { MAX_CHECKPOINT_BYTES, SegmentExit } from "@conun/vm";
 import { Random } from "../../../vm/test/fuzz/random.ts";
 import { parseConfig } from "../../src/config/load.ts";
-import { isDelegableJob, mayConfirm } from "../../src/fleet/public/delegation.ts";
+import { isDelegableJob } from "../../src/fleet/public/delegation.ts";
 import { ExposureReview } from "../../src/fleet/public/exposure-review.ts";
 import { openPublicBooks, openPublicFleet } from "../../src/fleet/public/open.ts";
 import { openScheduler } from "../../src/fleet/scheduler.ts";
@@ -44,7 +44,6 @@ export function publicJob(changes = {}, material = {}) {
   return {
     ...job,
     isDelegable: isDelegableJob(job.spec, found),
-    isConfirmation: mayConfirm(job.spec, found),
     next: 0n,
   };
 }
@@ -100,7 +99,8 @@ export class SimulatedFleet {
     const fleet = openPublicFleet(books, { ...shared, computer, draw, scheduler, isClosed: () => this.isClosed });
     const results = {
       isInHand: () => false,
-      withTasks: (job, batch, use) => use({ tasks: tasksOf(job, batch), program: new Uint8Array(0), taskSeconds: TASK_SECONDS }),
+      withTasks: (job, batch, use) =>
+        use({ tasks: tasksOf(job, batch), program: new Uint8Array(0), taskSeconds: TASK_SECONDS }),
       retract: async (job, { batch }) => {
         if (this.statusOf(job, batch) !== "revealed") return;
         this.retracted.push(batch);
@@ -133,12 +133,11 @@ export class SimulatedFleet {
 
   async compute(job, batch, more = {}) {
     this.#jobs.set(job.id, job);
-    const { isConfirmation, isDelegable } = job;
+    const { isDelegable } = job;
     const work = {
       job,
       batch,
       isClaimed: job.mine.has(batch),
-      isConfirmation,
       isDelegable,
       program: new Uint8Array(0),
       pay: () => TASK_PAY,

@@ -133,7 +133,17 @@ export class JobRun {
     const settled = isCutShort ? await this.#settleNow(reposts) : ending.settled;
     const children = await this.#settleChildren(reposts);
     const { checks, nodes, repostDepths, wrong, verdicts } = this.#delivery;
-    return { ...ending, settled, children, checks, nodes, repostDepths, wrong, verdicts, states: await this.#states(signal) };
+    return {
+      ...ending,
+      settled,
+      children,
+      checks,
+      nodes,
+      repostDepths,
+      wrong,
+      verdicts,
+      states: await this.#states(signal),
+    };
   }
 
   /** Reads and settles the job until the chain has finished it. */

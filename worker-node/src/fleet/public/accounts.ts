@@ -177,7 +177,9 @@ export class NodeAccounts extends Component<Parts> {
     if (record === undefined || forfeited === undefined || this.#isExcluded(node)) return;
     const { one, rest } = splitOff(forfeited);
     const others = record.shares.filter((share) => share !== forfeited);
-    this.#applyRelaxed({ batches: [{ ...record, shares: [...others, { ...one, node }, ...(rest.tasks > 0 ? [rest] : [])] }] });
+    this.#applyRelaxed({
+      batches: [{ ...record, shares: [...others, { ...one, node }, ...(rest.tasks > 0 ? [rest] : [])] }],
+    });
   }
 
   /** Credits a batch that the market has paid, once. @param payOf What it paid for a share. */

@@ -1,4 +1,4 @@
-// Which public node checks another's answer, or audits or confirms another owner's result.
+// Which public node checks another's answer, or audits another owner's result.
 import { sampleRate } from "./check-rules.ts";
 
 /** A node that takes tasks at present. */

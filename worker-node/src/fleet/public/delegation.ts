@@ -6,18 +6,16 @@ import type { Material } from "../../runtime/library.ts";
 import type { JobView } from "../../strategy/view.ts";
 import type { PublicNode } from "./node.ts";
 
-/** Public WebAssembly with fraud proofs and without replicas. */
+/** Public WebAssembly with fraud proofs, unless the job exists to verify other results. */
 export function isDelegableJob(
   spec: JobSpec,
-  { executable, isPrivate }: Pick<Material, "executable" | "isPrivate">,
+  { executable, isPrivate, manifest }: Pick<Material, "executable" | "isPrivate" | "manifest">,
 ): boolean {
   if (isPrivate || decodeExtension(spec).pool !== 0 || !executable.traits.isDeterministic) return false;
-  return isProvable(spec) && firstSlots(spec) === 1;
+  // A confirmation excludes the workers that it checks. Their result is public by then, so a node could copy it.
+  const mayConfirm = mayHaveSegments(spec) && (manifest.exclude?.length ?? 0) > 0;
+  return isProvable(spec) && firstSlots(spec) === 1 && !mayConfirm;
 }
-
-/** Whether a job may confirm other owners' segments. A confirmation excludes the workers that it checks. */
-export const mayConfirm = (spec: JobSpec, { manifest }: Pick<Material, "manifest">): boolean =>
-  mayHaveSegments(spec) && (manifest.exclude?.length ?? 0) > 0;
 
 /** Whether this worker's result would verify another's. The same machine may have computed that one in another fleet. */
 export function isAudit({ batches, mine }: Pick<JobView, "batches" | "mine">, batch: bigint): boolean {

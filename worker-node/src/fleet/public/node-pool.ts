@@ -155,7 +155,12 @@ export class NodePool extends Component<NodePoolParts> implements NodeRegistry {
     const standing = this.parts.accounts.standing(node.address);
     const rate = hasRoom ? checkRate(stake, standing) : 1;
     if (!hasRoom || isOnProbation(standing)) return { node, rate, cores: 1, group: "probation" };
-    return { node, rate, cores: rate * this.#ownShare(stake), group: rate > NEWCOMER_RATE ? "newcomer" : "established" };
+    return {
+      node,
+      rate,
+      cores: rate * this.#ownShare(stake),
+      group: rate > NEWCOMER_RATE ? "newcomer" : "established",
+    };
   }
 
   /** Own runs for each check: as the nodes' collateral suggests, or as recent checks have needed. */

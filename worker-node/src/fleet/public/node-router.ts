@@ -44,20 +44,15 @@ const WAIT_SHARE = 1 / 3;
 
 /** Brings the tasks of one batch, and their checks, to public nodes. A node cannot tell the two apart. */
 export class NodeRouter extends Component<NodeRouterParts> implements Router {
-  /** Whether its outcomes verify another owner's. */
-  readonly #verifies: boolean = this.parts.isAudit || this.parts.run.work.isConfirmation === true;
-  /** Each confirmation is a job of its own, and one look tells whether any with the same demand can start. */
-  readonly key: string = this.#verifies
-    ? `${this.parts.demand.stake} ${this.parts.demand.spec.limits.pages}`
-    : this.parts.run.work.job.id;
+  readonly key: string = `${this.parts.run.work.job.id} ${this.parts.isAudit}`;
   readonly #began = steadyNow();
   /** Of tasks that nodes have failed. */
   readonly #left = new Map<Task, Attempts>();
 
   route(task: Task): NodePlace | "members" | undefined {
-    const { demand, members, nodes } = this.parts;
+    const { demand, isAudit, members, nodes } = this.parts;
     if (this.#left.get(task)?.attempts === 0) return "members";
-    if (this.#verifies) return this.#routeVerification(task);
+    if (isAudit) return this.#routeAudit(task);
     const lease = nodes.lease(demand);
     if (lease !== undefined) return this.#placeOf(lease.node, () => lease);
     return members.load < nodes.spareCores(demand) ? "members" : undefined;
@@ -86,10 +81,10 @@ export class NodeRouter extends Component<NodeRouterParts> implements Router {
   }
 
   /**
-   * The machine that computed the first result may be in this fleet too, under any key. So an audit or a confirmation is drawn
-   * like a check, unless half of the own cores are free. It is drawn only once: repeats would favour nodes that always accept.
+   * The machine that computed the first result may be in this fleet too, under any key. So an audit is drawn like a check,
+   * unless half of the own cores are free. It is drawn only once: repeats would favour nodes that always accept.
    */
-  #routeVerification(task: Task): NodePlace | "members" | undefined {
+  #routeAudit(task: Task): NodePlace | "members" | undefined {
     const { demand, draw, members, nodes } = this.parts;
     if (members.load < members.cores / 2) return "members";
     const chances = demand.hasRoom ? nodes.drawFor(demand) : undefined;
@@ -100,7 +95,9 @@ export class NodeRouter extends Component<NodeRouterParts> implements Router {
   }
 
   #leftFor(task: Task): Attempts {
-    return this.#left.get(task) ?? { attempts: this.#verifies ? 1 : MAX_ATTEMPTS, ms: deadlineMs(task, this.parts.run) };
+    return (
+      this.#left.get(task) ?? { attempts: this.parts.isAudit ? 1 : MAX_ATTEMPTS, ms: deadlineMs(task, this.parts.run) }
+    );
   }
 
   #placeOf(node: PublicNode, lease: (signal: AbortSignal) => Lease | Promise<Lease>): NodePlace {

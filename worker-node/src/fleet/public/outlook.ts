@@ -9,7 +9,7 @@ import type { FleetOutlook } from "./protocol.ts";
 
 interface OutlookParts {
   readonly accounts: Pick<NodeAccounts, "now" | "standing" | "store">;
-  readonly slots: Pick<NodeSlots, "all" | "taken">;
+  readonly slots: Pick<NodeSlots, "all" | "running" | "taken">;
   readonly sharePercent: number;
 }
 
@@ -34,8 +34,8 @@ export class Outlook extends Component<OutlookParts> {
     firstDay: { offeredHours: 0, busyHours: 0, pay: 0 },
     later: { offeredHours: 0, busyHours: 0, pay: 0 },
   };
-  /** When new nodes began to offer their cores, in steady time. Undefined once they have had a task. */
-  readonly #offeredAt = new WeakMap<PublicNode, number | undefined>();
+  /** For how long new nodes have waited while others had tasks. Undefined once they have had one. */
+  readonly #waitedMs = new WeakMap<PublicNode, number | undefined>();
   readonly #waitsMs: number[] = [];
   #ongoingWaitsMs: number[] = [];
   #sampledAt = steadyNow();
@@ -69,20 +69,20 @@ export class Outlook extends Component<OutlookParts> {
       const use = this.#useOf(node.address);
       use.offeredHours += hours * node.cores;
       use.busyHours += hours * Math.min(node.cores, slots.taken(node));
-      this.#noteWait(node, now);
+      this.#noteWait(node, slots.running > 0 ? hours * HOUR_MS : 0);
     }
     this.#waitsMs.splice(0, this.#waitsMs.length - KEPT_WAITS);
   }
 
-  #noteWait(node: PublicNode, now: number): void {
+  #noteWait(node: PublicNode, moreMs: number): void {
     const { accounts, slots } = this.parts;
     const isNew = accounts.standing(node.address).checksPassed === 0;
-    if (!this.#offeredAt.has(node)) this.#offeredAt.set(node, isNew ? now : undefined);
-    const since = this.#offeredAt.get(node);
-    if (since === undefined) return;
+    if (!this.#waitedMs.has(node)) this.#waitedMs.set(node, isNew ? 0 : undefined);
+    const waited = this.#waitedMs.get(node);
+    if (waited === undefined) return;
     const isWaiting = isNew && slots.taken(node) === 0;
-    (isWaiting ? this.#ongoingWaitsMs : this.#waitsMs).push(now - since);
-    if (!isWaiting) this.#offeredAt.set(node, undefined);
+    (isWaiting ? this.#ongoingWaitsMs : this.#waitsMs).push(waited);
+    this.#waitedMs.set(node, isWaiting ? waited + moreMs : undefined);
   }
 
   #useOf(node: Address): Use {

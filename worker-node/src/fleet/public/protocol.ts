@@ -52,7 +52,7 @@ const sha256 = z.string().check(z.regex(/^[0-9a-f]{64}$/));
 const useSchema = z.object({ busyPercent: percent, hourlyPay: wei });
 /** About the last hour. A figure is missing if no such node was connected. */
 const outlookSchema = z.object({
-  /** The median wait of new nodes for their first task. */
+  /** The median wait of new nodes for their first task, while the fleet had work. */
   waitSeconds: z.optional(count),
   /** Nodes in the first day of their earnings, and the others. */
   firstDay: z.optional(useSchema),

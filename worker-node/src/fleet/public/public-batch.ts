@@ -57,7 +57,8 @@ export class PublicBatch extends Component<PublicBatchParts> implements CheckedB
     const { node } = place as NodePlace;
     const answer = { node, task, outcome, isOrdinary: isOrdinary(outcome, task, run), batch: this };
     // Drawn only now, so that nothing can give it away before the node has answered.
-    const isDrawn = !answer.isOrdinary || !this.#reserve() || draw() < checkRate(this.stake, accounts.standing(node.address));
+    const isDrawn =
+      !answer.isOrdinary || !this.#reserve() || draw() < checkRate(this.stake, accounts.standing(node.address));
     const finding = isDrawn ? checker.check(answer) : checker.skip(answer, checkWaitMs({ outcome, seconds }, run));
     const accepted = finding.then((found) => this.#accept({ task, outcome, seconds }, found));
     accepted.catch(() => undefined);

@@ -38,7 +38,8 @@ export class SecondLook extends Component<SecondLookParts> {
   verify(task: Task, answers: readonly UncheckedAnswer[], run: PublicRun | undefined): Promise<Look> {
     const { members, nodes } = this.parts;
     if (run === undefined) return this.#decide(task, answers);
-    if (this.#queue.size === 0) this.#queue.concurrency = Math.ceil(Math.max(1, members.cores, NODE_SHARE * nodes.cores));
+    if (this.#queue.size === 0)
+      this.#queue.concurrency = Math.ceil(Math.max(1, members.cores, NODE_SHARE * nodes.cores));
     return this.#queue.add(() => this.#ask(task, answers, run));
   }
 
