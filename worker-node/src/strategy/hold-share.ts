@@ -21,7 +21,7 @@ const quarters = (count: bigint, amount: bigint): bigint => (count * amount) / 4
  * How many more batches of a job on hold may be taken, at most `want`. Such jobs get a quarter of the stake together, or three
  * quarters if that finishes a job that would otherwise wait for the end of the hold.
  *
- * @param unwanted The bonds of the job's remaining batches; undefined if another owner could take them.
+ * @param unwanted The bonds of the job's remaining batches; undefined if an owner that is not on hold there could take them.
  */
 export function roomOnHold({ want, bond, usable, held }: HoldShare, unwanted: bigint | undefined): Room {
   const finishes = unwanted !== undefined && held + unwanted <= quarters(3n, usable);

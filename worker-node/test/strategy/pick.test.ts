@@ -1,7 +1,9 @@
 import { mock } from "node:test";
 import { batchCount } from "@conun/sdk";
+import { encodeExtension } from "@conun/sdk/protocol";
 import { expect } from "chai";
 import fc from "fast-check";
+import { areAllOnHold } from "../../src/chain/holds.ts";
 import { room } from "../../src/strategy/capacity.ts";
 import { roomBeforeHold, roomOnHold } from "../../src/strategy/hold-share.ts";
 import { OpenBatches } from "../../src/strategy/open-batches.ts";
@@ -174,6 +176,15 @@ describe("picking batches", () => {
     const roomOf = (held, unwanted?) => shown(roomOnHold({ ...share, held }, unwanted));
     expect([0n, 90n, 91n, 300n].map((held) => roomOf(held))).to.deep.equal([10, 1, "job-on-hold", "job-on-hold"]);
     expect([roomOf(100n, 200n), roomOf(100n, 210n)]).to.deep.equal([20, "job-on-hold"]);
+  });
+
+  it("leaves a job's rest only to owners that are not on hold there", () => {
+    const attempt = (number, status) => assignmentOf({ owner: account(number), allotmentId: number, status });
+    const attempts = [attempt(1, "refuted"), attempt(2, "refuted"), attempt(3, "revealed")];
+    const batches = attempts.map((one, batch) => batchOf([one], { batch: BigInt(batch) }));
+    const job = jobOf({ resolver: account(5), version: 2, extension: encodeExtension({ replaySpeed: 1n }) }, batches);
+    const areAll = (...owners) => areAllOnHold(job, owners.map(account));
+    expect([areAll(1, 2), areAll(1, 3), areAll(1, 4)]).to.deep.equal([true, false, false]);
   });
 
   it("keeps a coordinator's last quarter out of any one job", () => {

@@ -1,8 +1,8 @@
-import { batchCount, batchRange, getBatch, getJob, type JobId, sameAddress, toUnits, UNIT } from "@conun/sdk";
+import { batchCount, batchRange, getBatch, getJob, type JobId, toUnits, UNIT } from "@conun/sdk";
 import { min, steadyNow, sum } from "@conun/sdk/internal";
 import { auditEnd, backupDelayOf, canBeJoined, fillEnd, firstSlots, hasHolds } from "@conun/sdk/protocol";
 import type { Allocation } from "../../chain/account.ts";
-import { holdsIn } from "../../chain/holds.ts";
+import { areAllOnHold, holdsIn } from "../../chain/holds.ts";
 import { Component } from "../../component.ts";
 import { isCoordinator } from "../../config/policy.ts";
 import { isDelegableJob } from "../../fleet/public/delegation.ts";
@@ -379,7 +379,10 @@ export class BatchChoice extends Component<
     const held = sum([...market.jobs].filter((one) => bondsIn(one) > 0n && isOnHold(one)).map(bondsIn));
     const share = { want, bond: job.spec.bond, usable, held };
     if (!isOnHold(job)) return roomBeforeHold(share, bondsIn(job));
-    const isAlone = market.atWork.every(({ owner }) => sameAddress(owner, self.owner));
+    const isAlone = areAllOnHold(
+      job,
+      market.atWork.map(({ owner }) => owner),
+    );
     const begun = job.batches.size + planned.filter((one) => one.job === job && !job.batches.has(one.batch)).length;
     return roomOnHold(share, isAlone ? (batchCount(job.spec) - BigInt(begun)) * share.bond : undefined);
   }
