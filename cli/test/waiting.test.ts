@@ -155,7 +155,8 @@ describe("what is said while one waits", () => {
     ]);
     const forgeries = { detected: 1, refuted: 1, accepted: 0, open: 0 };
     const run = { checked: { recomputed: 3, corrected: 0, unchecked: 0 }, results: 9, bought: 0, forgeries, cost: 0n };
-    const proved = { ...run, guarantee: { kind: "fraud-proof" } };
+    const evident = { assurance: { message: "" }, audits: { drawn: 0, answered: 0 } };
+    const proved = { ...run, ...evident, guarantee: { kind: "fraud-proof" } };
     const row = (foundEarlier) => Object.fromEntries(runRows("0x12", proved, foundEarlier)).forgeries;
     expect(row(false)).to.equal("1 wrong batch; 1 refuted");
     expect(row(true)).to.equal("1 wrong batch; 1 refuted (counting only what this command found)");

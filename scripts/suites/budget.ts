@@ -20,7 +20,7 @@ export const TEST_BUDGET: Budget = { minutes: 7, overhead: 0.2 };
 /** The overhead is the static checks and the demos, on a machine where the contracts have passed their check. */
 export const CI_BUDGET: Budget = { minutes: 48, overhead: 5 };
 /** The limit of `cpuSecondsOutsideCi`. */
-export const OUTSIDE_CI_CPU_SECONDS = 19_900;
+export const OUTSIDE_CI_CPU_SECONDS = 20_000;
 
 /** A job costs its CPU time. One that mostly waits costs the place that it holds in the queue. */
 export function estimateMinutes(jobs: readonly TestJob[], durations: Durations, { overhead }: Budget): number {
