@@ -16,7 +16,7 @@ const row = (name: string, value: number, unit: string, goal: number | null, not
 const percent = (share: number): string => `${Math.round(100 * share)} %`;
 
 const useNote = ({ busyShare, checkShare, startHours }: GrowthMeasured): string =>
-  `${percent(busyShare)} of the threads were busy, ${percent(checkShare)} of that with checks; half of them after ${Math.round(startHours)} h`;
+  `${percent(busyShare)} of the threads were busy, ${percent(checkShare)} of that with checks${startHours ? `; half of them after ${Math.round(startHours)} h` : ""}`;
 
 function forgingRow(name: string, { cheatOverHonest, forfeited, forgeries, wrongPaid }: GrowthMeasured): Row {
   const note = `${forgeries} forgeries, ${wrongPaid} batches with one became final; ${Math.round(forfeited)} CON forfeited`;

@@ -24,7 +24,9 @@ const PASSWORD = "correct horse battery staple";
 const TASKS = 6;
 
 const commandsOf = (page: string, url: string): string[] =>
-  blocksOf(page).flatMap(({ code }) => code.trim().replace("https://fleet.example.org", url).split("\n"));
+  blocksOf(page)
+    .filter(({ info }) => info === "sh")
+    .flatMap(({ code }) => code.trim().replace("https://fleet.example.org", url).split("\n"));
 
 describeWithEngines("a stranger's PC in a public fleet", function () {
   this.timeout(600_000);
@@ -84,7 +86,9 @@ describeWithEngines("a stranger's PC in a public fleet", function () {
     const { earned, heldBack, paid, tasks } = record().statement;
     expect(Number(earned) / Number(con("0.05")) / tasks, "its part of the fee").to.be.within(0.75, 0.86);
     expect(BigInt(heldBack) + BigInt(paid)).to.equal(BigInt(earned));
-    expect(node.log).to.contain("keeps 15 %");
+    expect(node.log)
+      .to.contain("keeps 15 %")
+      .and.match(/This fleet|this machine would earn/);
     const { out } = await pc.run(EARNINGS, atHome);
     expect(out).to.match(/earned +0\.\d+ CON\n +held back +0\.\d+ CON.*\n.*\n +paid +0\.\d+ CON/);
     const spend = new RegExp(SPEND.replace(/URL|FILE/g, "\\S+")).exec(out)[0];

@@ -14,6 +14,7 @@ import { spoiled } from "../../worker-node/test/lib/seats.ts";
 import { giveHistory } from "../../worker-node/test/lib/simulated-fleet.ts";
 import { Computer } from "../lib/lab.ts";
 import { until } from "../lib/until.ts";
+import { buildOldRelease, checkoutOf, Machine } from "../released/lib/machine.ts";
 
 const PROGRAM = at("examples", "primes", "primes.wasm");
 const PASSWORD = "correct horse battery staple";
@@ -93,8 +94,22 @@ class Fleet {
     await other.start("conun-worker start", { env: { ...env, CONUN_RUN_MODE: "always" } }).line();
   }
 
+  /** @returns The address of a node that runs the real program of that release. */
+  async joinWithRelease(commit: string) {
+    await buildOldRelease(commit);
+    const machine = new Machine(join(this.#folder, commit), this.opened);
+    machine.release = checkoutOf(commit);
+    const { address } = await machine.serve(`conun-worker join ${this.#url} --always`);
+    await this.waitFor("the old node is ready", () => machine.service.log.includes("It is accepting tasks."));
+    return address;
+  }
+
+  async statementOf(address: string) {
+    return (await fetch(`${this.#url}${PATHS.statement}${address}`)).json();
+  }
+
   async isExcluded({ key }: TestNode) {
-    return (await (await fetch(`${this.#url}${PATHS.statement}${key.address}`)).json()).excluded !== undefined;
+    return (await this.statementOf(key.address)).excluded !== undefined;
   }
 
   async post({ tasks, options = "" }) {
@@ -205,5 +220,11 @@ describeWithEngines("a public coordinator that gets a wrong answer from one of t
     expect(exclusions.nodes.map((node) => node.tasks)).to.deep.equal([tasks]);
     expect(log).to.contain(`node ${exclusions.nodes[0].node} computed`).and.contain("--check 1");
     expect((await fleet.expectRightResults(earlier, "--check 1")).log).not.to.contain("excluded");
+  });
+
+  it("gives work and pay to a node of 3ef99048", async () => {
+    const address = await fleet.joinWithRelease("3ef99048");
+    await fleet.expectRightResults(await fleet.post({ tasks: 40 }), "--check 0");
+    await fleet.waitFor("the old node has earned", async () => (await fleet.statementOf(address)).earned !== "0");
   });
 });

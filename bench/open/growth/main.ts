@@ -35,7 +35,7 @@ const markets = Array.from(
 for (const market of markets) market.rivals = markets.filter((other) => other !== market);
 const pcs = Array.from({ length: NODES }, (_, index) => pcOf(roleOf(index), index));
 const cores = markets.reduce((count, { coordinator }) => count + coordinator.cores, 0);
-const totals = { busyHours: 0, nodeTasks: 0, startHours: Number.NaN, tracedHours: 0 };
+const totals = { busyHours: 0, nodeTasks: 0, startHours: undefined as number | undefined, tracedHours: 0 };
 
 while (lapse.hours < WEEK_HOURS) await round();
 const first = snapshot();
@@ -68,7 +68,7 @@ async function round(factor?: number): Promise<void> {
     totals.nodeTasks += running / STEPS.task;
   }
   for (const market of markets) market.round();
-  if (Number.isNaN(totals.startHours) && busy >= (THREADS * NODES) / 2) totals.startHours = lapse.hours;
+  if (busy >= (THREADS * NODES) / 2) totals.startHours ??= lapse.hours;
   if (scenario.trace && lapse.hours >= totals.tracedHours + 12) trace(busy);
 }
 

@@ -21,7 +21,7 @@ export interface GrowthMeasured {
   /** The share of nodes' answers that were checks of other nodes. */
   readonly checkShare: number;
   /** Until the nodes were half used for the first time. */
-  readonly startHours: number;
+  readonly startHours: number | undefined;
   /** The colluders' earnings for their computing, over those of honest nodes. */
   readonly cheatOverHonest: number;
   readonly honestHourlyPay: number;

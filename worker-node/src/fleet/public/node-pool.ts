@@ -53,6 +53,8 @@ const MAX_CHECKS_PER_CORE: Readonly<Record<Group, number>> = { probation: 1, new
 /** The share of own cores in use from which checks are scarce. One turn in so many then still goes in order. */
 const SCARCE_LOAD = 0.75;
 const IN_ORDER_EVERY = 4;
+/** Own runs for each check below which the fleet has enough checkers, so that all newcomers get equal turns. */
+const CHEAP_CHECKS = 0.1;
 const MANY_TASKS_PER_CORE = 2;
 /** Drawn tasks that may wait for each core of a node. */
 const WAITING_PER_CORE = 1;
@@ -180,6 +182,7 @@ export class NodePool extends Component<NodePoolParts> implements NodeRegistry {
     if (first === undefined) return undefined;
     const { group } = first;
     if (group === "established" && this.#load.all < SCARCE_LOAD * this.parts.members.cores) return first;
+    if (group === "newcomer" && this.#ownShare(demand.stake) < CHEAP_CHECKS) return first;
     if (this.#turns[group]++ % IN_ORDER_EVERY === 0) return first;
     let best = first;
     for (const other of offers) if (other.rate < best.rate && other.group === group) best = other;
