@@ -1,5 +1,6 @@
 // Takes a training through an owner's return, a shutdown and a crash, while its requester is offline.
-import { globSync, readFileSync, writeFileSync } from "node:fs";
+import { globSync, readFileSync } from "node:fs";
+import { writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { expect } from "chai";
 import type { Computer, Lab } from "./lab.ts";
@@ -63,7 +64,11 @@ export async function moveTraining(lab: Lab, workers: Map<string, Program>, lapt
 
   await workers.get(first)?.end("SIGKILL");
   await wait("the killed task moves", () => isRunningOn(second));
-  for (const tmp of found(second, "work/*/tmp")) writeFileSync(join(lab.computer(second).folder, tmp, "last"), "");
-  await wait("the task ends, and its copies are freed", () => storedCopies(lab).length === 0);
+  // The folder that was found may be left from the run before the shutdown, so every later one is marked too.
+  const markLast = (tmp: string) => writeFile(join(lab.computer(second).folder, tmp, "last"), "");
+  await wait("the task ends, and its copies are freed", async () => {
+    await Promise.allSettled(found(second, "work/*/tmp").map(markLast));
+    return storedCopies(lab).length === 0;
+  });
   return { jobId, machines: [first, second, first, second] };
 }
