@@ -2,6 +2,7 @@
 import { round } from "../lib/figures.ts";
 import type { BenchContext, Row } from "../lib/report.ts";
 import { type FleetMeasured, type FleetScenario, measureFleets } from "./fleets/scenario.ts";
+import { row } from "./row.ts";
 
 const CHEATS = ["identities", "defector", "challenger", "two_fleets"] as const;
 
@@ -25,14 +26,6 @@ function resized(scenario: FleetScenario): FleetScenario {
     trace: process.env.CONUN_BENCH_SIZE !== undefined,
   };
 }
-
-const row = (name: string, value: number, unit: string, goal: number | null, note: string): Row => ({
-  name,
-  value: round(value),
-  unit,
-  goal,
-  note,
-});
 
 function netLossRow(name: string, { burned, roles, slashed }: FleetMeasured): Row {
   if (roles.honest.forfeited > 0) throw new Error(`honest nodes are still owed ${roles.honest.forfeited} CON`);

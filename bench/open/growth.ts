@@ -2,16 +2,9 @@
 import { round } from "../lib/figures.ts";
 import type { BenchContext, Row } from "../lib/report.ts";
 import { type GrowthMeasured, type GrowthScenario, measureGrowth } from "./growth/scenario.ts";
+import { row } from "./row.ts";
 
 const NEWCOMERS = 100;
-
-const row = (name: string, value: number, unit: string, goal: number | null, note?: string): Row => ({
-  name,
-  value: round(value),
-  unit,
-  goal,
-  ...(note !== undefined && { note }),
-});
 
 const percent = (share: number): string => `${Math.round(100 * share)} %`;
 
