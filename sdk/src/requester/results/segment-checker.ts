@@ -42,6 +42,11 @@ export class SegmentChecker {
   readonly #verdicts = new Map<string, Verdict>();
   /** Who revealed the segments that were not drawn. */
   readonly #passed = new Map<string, readonly string[]>();
+  /**
+   * Results that had left the chain when their check began, each with the state that still showed it. They count as wrong in that
+   * state only: a right result leaves too if its batch is reopened, and the next worker reveals the same root.
+   */
+  readonly #withdrawn = new Map<string, LongRunState>();
   readonly #checkedOwners = new Set<string>();
   readonly #dishonest: Set<string>;
   readonly #unused: UnusedSegments;
@@ -64,7 +69,10 @@ export class SegmentChecker {
   condemn(results: readonly WrongResult[]): void {
     for (const { jobId, batch, root, owner, isMisbilled } of results) {
       // The root of a misbilled result is right, and the next worker reveals it again.
-      if (!isMisbilled) this.#verdicts.set(keyOf(jobId, batch, root), "wrong");
+      if (!isMisbilled) {
+        this.#verdicts.set(keyOf(jobId, batch, root), "wrong");
+        this.#withdrawn.delete(keyOf(jobId, batch, root));
+      }
       this.#dishonest.add(owner.toLowerCase());
     }
   }
@@ -73,12 +81,17 @@ export class SegmentChecker {
   see(run: LongRunState): void {
     const { share = CHECKED_SHARE } = this.#parts;
     if (this.#parts.onWrong !== undefined) this.#unused.see(run);
+    for (const [key, state] of this.#withdrawn) {
+      if (state === run) continue;
+      this.#withdrawn.delete(key);
+      this.#verdicts.delete(key);
+    }
     for (const task of run.tasks) {
       for (const [number, segment] of task.segments.entries()) {
         const key = keyOfSegment(segment);
         const fromEnd = task.status === "ended" ? task.segments.length - 1 - number : Infinity;
         const isDisputed = segment.evidence === "disputed" && share > 0;
-        if (isDisputed) this.#checkDisputed(segment);
+        if (isDisputed) this.#checkDisputed(run, segment);
         if (segment.job.id === this.#parts.firstJob || key === undefined) continue;
         const isConfirmed = segment.evidence === "confirmed";
         const isSuspect = this.#isSuspect(this.#passed.get(key) ?? [], segment);
@@ -88,17 +101,18 @@ export class SegmentChecker {
           fromEnd === 0 ? kind !== "halted" || code !== 0 : fromEnd === 1 && endedWith(task, "badCheckpoint");
         const mayBeDrawn = share >= 1 || (share > 0 && (isOdd || fromEnd === 0 || segment.result?.final !== true));
         if (!mayBeDrawn && (isConfirmed || this.#dishonest.size === 0)) continue;
-        this.#start(segment, key, mayBeDrawn, isOdd);
+        this.#start(run, segment, key, mayBeDrawn, isOdd);
       }
     }
   }
 
   /** Recomputes a disputed segment. If it is right, its rivals are recomputed too, so that they can be challenged. */
-  #checkDisputed(segment: Segment): void {
+  #checkDisputed(run: LongRunState, segment: Segment): void {
     const open = segment.rivals?.filter(({ result }) => result?.final === false) ?? [];
     for (const one of this.#isRight(segment) ? open : [segment]) {
       const key = keyOfSegment(one);
-      if (key !== undefined && (this.#verdicts.get(key) ?? "passed") === "passed") this.#start(one, key, true, true);
+      if (key !== undefined && (this.#verdicts.get(key) ?? "passed") === "passed")
+        this.#start(run, one, key, true, true);
     }
   }
 
@@ -106,12 +120,15 @@ export class SegmentChecker {
     return evidence !== "confirmed" && owners.some((owner) => this.#dishonest.has(owner));
   }
 
-  #start(segment: Segment, key: string, mayBeDrawn: boolean, isOdd: boolean): void {
+  #start(run: LongRunState, segment: Segment, key: string, mayBeDrawn: boolean, isOdd: boolean): void {
     this.#passed.delete(key);
     this.#verdicts.set(key, "pending");
     void this.#check(segment, key, mayBeDrawn, isOdd).then((verdict) => {
       // The first job's own checks may have found it wrong meanwhile.
-      if (this.#verdicts.get(key) !== "wrong") this.#verdicts.set(key, verdict);
+      if (this.#verdicts.get(key) !== "wrong") {
+        this.#verdicts.set(key, verdict === "withdrawn" ? "wrong" : verdict);
+        if (verdict === "withdrawn") this.#withdrawn.set(key, run);
+      }
       this.#parts.onChange();
     });
   }
@@ -130,7 +147,7 @@ export class SegmentChecker {
     return segments.find((segment) => this.#verdicts.get(keyOfSegment(segment) ?? "") === verdict);
   }
 
-  async #check(segment: Segment, key: string, mayBeDrawn: boolean, isOdd: boolean): Promise<Verdict> {
+  async #check(segment: Segment, key: string, mayBeDrawn: boolean, isOdd: boolean): Promise<Verdict | "withdrawn"> {
     const { share = CHECKED_SHARE, signal } = this.#parts;
     try {
       const state = await segment.job.state({ signal });
@@ -154,12 +171,11 @@ export class SegmentChecker {
     }
   }
 
-  async #recompute(segment: Segment, before: JobState): Promise<Verdict> {
+  async #recompute(segment: Segment, before: JobState): Promise<Verdict | "withdrawn"> {
     const { job, index } = segment;
     const { run, onWrong, signal } = this.#parts;
     const found = await job.recheck(index, { run, signal, segment: true });
-    // Without a result, it has been refuted meanwhile.
-    if (found === undefined) return "wrong";
+    if (found === undefined) return "withdrawn";
     this.recomputed++;
     const verdict = found.found === segment.result?.root ? "right" : "wrong";
     // An audited batch can have another result beside the segment's.
