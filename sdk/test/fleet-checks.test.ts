@@ -48,6 +48,15 @@ describe("spot checks of a public fleet's coordinator", () => {
     expect(recomputed().size).to.be.within(12 + 8, 2 * 12 + 8 + 1);
   });
 
+  it("accuse no honest node when only the leaves of its results are fetched", async () => {
+    await start(inTurn);
+    job.readsOutputs = false;
+    await reveal(wrongAt());
+    expect(job.progress).to.include({ isComplete: true, corrected: 0 });
+    expect(job.wrong).to.deep.equal([]);
+    expect(recomputed().size).to.be.within(1, TASKS / 10);
+  });
+
   for (const wait of [false, true]) {
     it(`redo the earlier and later results of a wrong node, and sample the others${wait ? ", for a reader that waits" : ""}`, async () => {
       await start(inTurn, { caught: 303, wait, share: 0 });

@@ -8,9 +8,14 @@ import { encodeNodeLabel, pseudonymOf } from "../../src/fleets/node-label.ts";
 import { reduceBatch, untouched } from "../../src/protocol/batch.ts";
 import { encodeExtension } from "../../src/protocol/index.ts";
 import { readResults } from "../../src/requester/results/read.ts";
+import { fetchWithoutOutputs } from "../../src/requester/track/fetch-leaves.ts";
+import { withNodes } from "../../src/requester/track/nodes.ts";
 import { taskResults } from "../../src/requester/track/outputs.ts";
 import { progressOf } from "../../src/requester/track/progress.ts";
+import { encodeOutputsBundle } from "../../src/storage/codec/outputs-bundle.ts";
+import { outputsHead } from "../../src/storage/outputs/head.ts";
 
+const ANY_CID = "bafkreihdwdcefgh4dqkjv67uzcmw7ojee6xedzdetojuzjevtenxquvyku";
 export const SPEED = 3_000_000_000n;
 const PROGRAM_ID = pin(mixer).id;
 const now = () => performance.now() / 1000;
@@ -34,6 +39,8 @@ export class SimulatedJob {
   progress;
   completeAt;
   isClosed = false;
+  /** Whether outputs are fetched, or only their leaves, as for checkpoints and the stages of a pipeline. */
+  readsOutputs = true;
   /** The name of the node that a worker gives for a task. */
   nodeOf = (_task) => undefined;
   readonly #seconds;
@@ -149,7 +156,7 @@ export class SimulatedJob {
       },
       source: { job: async () => ({ spec: this.spec, program: mixer, inputs }) },
       runtime: { threads: this.#threads, run: (task) => this.#run(task) },
-      fetch: async (candidate) => taskResults(candidate, this.#published.get(candidate.root)),
+      fetch: async (candidate, _hints, signal) => withNodes(candidate, await this.#fetch(candidate, signal)),
     };
     const hooks = {
       onWrong: (wrong) => this.wrong.push(...wrong.map((one) => ({ ...one, at: this.time }))),
@@ -172,6 +179,13 @@ export class SimulatedJob {
     this.#stop.abort("stopped");
     const error = await this.#reading;
     if (error !== "stopped" && !(this.isClosed && error === undefined)) throw error;
+  }
+
+  async #fetch(candidate, signal) {
+    const results = this.#published.get(candidate.root);
+    if (this.readsOutputs) return taskResults(candidate, results);
+    const bundle = encodeOutputsBundle({ firstTask: Number(candidate.batch.firstTask), results });
+    return fetchWithoutOutputs(candidate, [ANY_CID], { describeOutputs: () => outputsHead(bundle) }, signal);
   }
 
   #hintOf(batch) {

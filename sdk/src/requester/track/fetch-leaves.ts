@@ -5,8 +5,11 @@ import { byFirstUri } from "../../storage/read/objects.ts";
 import type { Storage } from "../../storage/storage.ts";
 import { type Candidate, type TaskResult, taskResults } from "./outputs.ts";
 
-/** The leaves of the results that were fetched without their outputs. */
-export const publishedLeaves: WeakMap<TaskResult, ResultLeaf> = new WeakMap();
+/** The leaves of results that were fetched without their outputs, by the empty array that all copies of such a result share. */
+const publishedLeaves = new WeakMap<Uint8Array, ResultLeaf>();
+
+/** Undefined for a result that has its output. */
+export const publishedLeafOf = ({ output }: TaskResult): ResultLeaf | undefined => publishedLeaves.get(output);
 
 /**
  * The result leaves of a batch, as a storage service describes its outputs.
@@ -38,10 +41,10 @@ export async function fetchWithoutOutputs(
   if (storage.describeOutputs === undefined) return undefined;
   const described = await fetchLeaves(candidate, hints, storage as Required<Storage>, signal).catch(() => undefined);
   if (described === undefined) return undefined;
-  const results = taskResults(
-    candidate,
-    described.leaves.map((leaf) => ({ ...leaf, output: new Uint8Array(0) })),
-  );
-  for (const [at, leaf] of described.leaves.entries()) publishedLeaves.set(results[at] as TaskResult, leaf);
-  return results;
+  const results = described.leaves.map((leaf) => {
+    const output = new Uint8Array(0);
+    publishedLeaves.set(output, leaf);
+    return { ...leaf, output };
+  });
+  return taskResults(candidate, results);
 }

@@ -14,7 +14,7 @@ import { windowSeconds } from "../../protocol/windows.ts";
 import type { TriedTask } from "../local/measure.ts";
 import { runOn, type TaskRuntime } from "../local/runtime.ts";
 import { isOutOfSteps, SHORT_STEPS } from "../local/short-run.ts";
-import { publishedLeaves } from "../track/fetch-leaves.ts";
+import { publishedLeafOf } from "../track/fetch-leaves.ts";
 import { nodesOfResult } from "../track/nodes.ts";
 import { bytesOf, type Candidate, candidateOf, type TaskResult, taskResults } from "../track/outputs.ts";
 import type { Progress } from "../track/progress.ts";
@@ -64,7 +64,7 @@ const FETCHED_AT_ONCE = 8;
 /** For how long the report of a short wrong batch waits for its other tasks. */
 const REPORT_WITHIN_MS = 500;
 
-const leafOfResult = (result: TaskResult): ResultLeaf => publishedLeaves.get(result) ?? leafOf(result.index, result);
+const leafOfResult = (result: TaskResult): ResultLeaf => publishedLeafOf(result) ?? leafOf(result.index, result);
 const isRefuted = ({ status, resultRoot }: AssignmentState): boolean =>
   status === "refuted" && resultRoot !== undefined;
 
