@@ -35,8 +35,7 @@ const HEAD_START_MS = 20_000;
 const LATE_BLOCK_SECONDS = 15;
 /** Longer than a coordinator's pause between two payout lists. */
 const QUIET_MS = 360_000;
-/** A dispute may last until a move times out, and its reward then waits for a quarantine. */
-const MAX_SKIPS = 12;
+const MAX_SKIPS = 4;
 
 const scenario = JSON.parse(process.argv[2] as string) as FleetScenario;
 const folder = useScratchFolder();
