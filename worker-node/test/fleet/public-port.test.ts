@@ -1,6 +1,8 @@
 import { rejects } from "node:assert/strict";
 import { once } from "node:events";
+import { mkdtempDisposableSync, writeFileSync } from "node:fs";
 import { connect } from "node:net";
+import { tmpdir } from "node:os";
 import { expect } from "chai";
 import { WebSocket } from "ws";
 import { until } from "../../../test/lib/until.ts";
@@ -33,7 +35,7 @@ describe("the port of a public coordinator", () => {
   let lines: Record<string, number>[];
   let url: string;
 
-  async function open(limits: Partial<PortLimits> = {}, path = "") {
+  async function open(limits: Partial<PortLimits> = {}, path = "", release?: string) {
     const section = await publicSection();
     url = section.url + path;
     lines = [];
@@ -41,6 +43,7 @@ describe("the port of a public coordinator", () => {
       config: { host: "127.0.0.1", port: section.port },
       terms: () => termsAt(url),
       networks: {},
+      release,
       registry: {
         changed: (node) => nodes.set(node.address, node as NodeLink),
         left: (node) => nodes.delete(node.address),
@@ -108,6 +111,18 @@ describe("the port of a public coordinator", () => {
       );
     };
     await Promise.all([1, 2, 3].map(echo));
+  });
+
+  it("tells the size of a release's file, which the web app asks for with HEAD, and refuses writes", async () => {
+    using folder = mkdtempDisposableSync(`${tmpdir()}/conun-release-`);
+    writeFileSync(`${folder.path}/conun.zip`, "archive");
+    writeFileSync(`${folder.path}/SHA256SUMS`, `${"0".repeat(64)}  conun.zip\n`);
+    await open({}, "", folder.path);
+    const ask = (name: string, method: string) => fetch(`${url}/release/${name}`, { method });
+    const { status, headers } = await ask("conun.zip", "HEAD");
+    expect([status, headers.get("content-length")]).to.deep.equal([200, "7"]);
+    expect((await ask("other.zip", "HEAD")).status).to.equal(404);
+    expect((await ask("conun.zip", "PUT")).status).to.equal(400);
   });
 
   it("refuses a signature for another coordinator or challenge, and an excluded node", async () => {

@@ -1,4 +1,4 @@
-import { isOwn, readApp } from "@conun/cli-kit/internal";
+import { cloneRelease, isOwn, readApp } from "@conun/cli-kit/internal";
 import type { Address, Client } from "@conun/sdk";
 import { DAY_MS, isClearText, throughOutage } from "@conun/sdk/internal";
 import { getDirectory } from "@conun/sdk/internal/pools";
@@ -65,6 +65,7 @@ export async function openPublicPort(given: Given, signal: AbortSignal): Promise
   const shown = { id: name, name, chainId, deployment, ...network.money, ...publicServices(network, url) };
   return new PublicPort({
     app: await readApp(),
+    release: cloneRelease(),
     config: settings,
     log,
     registry,

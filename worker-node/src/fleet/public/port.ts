@@ -1,6 +1,6 @@
 import { createServer, type IncomingMessage, type Server, type ServerResponse } from "node:http";
 import type { Duplex } from "node:stream";
-import { type AppFile, appFiles, cloneRelease, isOwn, listen, placeOf, type Serving } from "@conun/cli-kit/internal";
+import { type AppFile, appFiles, isOwn, listen, placeOf, type Serving } from "@conun/cli-kit/internal";
 import { type Address, describeError } from "@conun/sdk";
 import { clientOf, isProxy, Quota, RateLimit } from "@conun/sdk/internal/node";
 import { getAddress } from "ethers";
@@ -19,6 +19,8 @@ export interface PortOptions extends AdmissionParts {
   readonly app?: ReadonlyMap<string, AppFile> | undefined;
   /** The web app's `networks.json`. */
   readonly networks: unknown;
+  /** The folder of a release, whose files the web app offers. */
+  readonly release?: string | undefined;
   readonly log: Logger;
   readonly limits?: PortLimits;
 }
@@ -75,7 +77,7 @@ export class PublicPort {
 
   #createServer(): Server {
     const { connections, helloMs } = this.#limits;
-    const sendFile = appFiles(this.#options.app, () => this.#options.networks, [cloneRelease()]);
+    const sendFile = appFiles(this.#options.app, () => this.#options.networks, [this.#options.release]);
     const server = createServer({
       headersTimeout: helloMs,
       requestTimeout: helloMs,
@@ -98,7 +100,8 @@ export class PublicPort {
     const client = clientOf(request, config.proxies);
     if (!this.#spend(client, "request")) return void response.writeHead(429).end();
     const place = this.#placeOf(request);
-    if (place === undefined || request.method !== "GET") return void response.writeHead(400).end();
+    const isRead = request.method === "GET" || request.method === "HEAD";
+    if (place === undefined || !isRead) return void response.writeHead(400).end();
     const node = STATEMENT.exec(place.pathname.toLowerCase())?.[1];
     if (node !== undefined) return void sendJson(response, statement(getAddress(node) as Address));
     if (place.pathname === PATHS.terms) return void sendJson(response, terms());
