@@ -53,6 +53,8 @@ export class HandOver extends Component<HandOverParts> implements Service, Suspe
   round(): void {
     if (this.#state !== "dropping" || this.#keepsClaims) return;
     for (const draft of this.parts.drafts.all) {
+      // Dropped now, it would be forgotten, and its claim would stand throughout the sleep.
+      if (draft.awaitsClaim) continue;
       // A commitment that is not revealed in time costs the whole bond, so computed batches go too.
       if (draft.stage === "running" || draft.stage === "computed") draft.drop("the machine goes to sleep");
     }
@@ -65,12 +67,15 @@ export class HandOver extends Component<HandOverParts> implements Service, Suspe
 
   async #giveUp(signal: AbortSignal): Promise<void> {
     const { drafts, isPublishing, loop, releaseLeases } = this.parts;
-    // A commitment that was just mined becomes a duty only in the next whole round.
-    for (let owedIn = loop.rounds; loop.rounds < owedIn + 2; ) {
+    let lastRound = Number.POSITIVE_INFINITY;
+    for (;;) {
       this.round();
       loop.wake();
       await releaseLeases(signal);
-      if ((drafts.size > 0 && !this.#keepsClaims) || isPublishing()) owedIn = loop.rounds;
+      const isBusy = (drafts.size > 0 && !this.#keepsClaims) || isPublishing();
+      // A commitment that was just mined becomes a duty only in the next whole round.
+      lastRound = isBusy ? Number.POSITIVE_INFINITY : Math.min(lastRound, loop.rounds + 2);
+      if (loop.rounds >= lastRound) return;
       await sleep(LOOK_MS, undefined, { signal });
     }
   }

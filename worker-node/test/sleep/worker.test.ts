@@ -140,7 +140,7 @@ describe("a machine with a sleep timer", function () {
         ...{ config: parseConfig(config), drafts, log, loop, saveTasks, signal: new AbortController().signal },
         ...{ releaseLeases: async () => {}, isPublishing: () => false },
       });
-      return { draft, drafts, handOver };
+      return { draft, drafts, handOver, loop };
     }
 
     it("lets tasks run until they are saved", async () => {
@@ -171,6 +171,34 @@ describe("a machine with a sleep timer", function () {
       const late = drafts.add({ job: jobOf(), batch: 1n, tasks: 1, mode: "run-first" });
       handOver.round();
       expect(late.stage).to.equal("ended");
+    });
+
+    it("waits for a release and for a whole round after it, however quickly rounds pass", async () => {
+      const { draft, handOver, loop } = handOverWith({});
+      const spinning = setInterval(loop.wake, 25);
+      draft.hold({ slot: 0, turn: 0, deadline: 1, block: 1 });
+      let endedIn: number;
+      const ended = handOver.beforeSuspend(30_000).then(() => (endedIn = loop.rounds));
+      await sleep(5_000);
+      clearInterval(spinning);
+      expect([draft.stage, endedIn]).to.deep.equal(["failed", undefined]);
+      draft.end();
+      const releasedIn = loop.rounds;
+      expect(await ended).to.be.at.least(releasedIn + 2);
+      expect(warnings).to.deep.equal([]);
+    });
+
+    it("waits for the claim of a running batch that is on its way, and hands it back", async () => {
+      const { draft, handOver } = handOverWith({});
+      draft.awaitsClaim = true;
+      const ended = handOver.beforeSuspend(30_000);
+      await sleep(5_000);
+      draft.hold({ slot: 0, turn: 0, deadline: 1, block: 1 });
+      await sleep(1_000);
+      expect(draft.stage).to.equal("failed");
+      draft.end();
+      await ended;
+      expect(warnings).to.deep.equal([]);
     });
 
     it("leaves a coordinator its batches", async () => {
