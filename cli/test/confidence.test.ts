@@ -47,7 +47,7 @@ describe("a job with a confidence", function () {
       [await map("--confidence", "99"), "a number from 0.5 to 0.999999"],
       [await map("--confidence", "0.9", "--check", "0"), "needs spot checks"],
       [await map("--confidence", "0.9", "--private", "--pool", "1"), "--confidence does not apply to private jobs"],
-      [await map("--confidence", "0.9", "--budget", "1", "--segment-seconds", "5"), "combined with a confidence"],
+      [await map("--confidence", "0.9", "--segment-seconds", "5"), "combined with a confidence"],
       [["gateway", "--port", "0", "--confidence", "0.9", "--check", "0"], "needs spot checks"],
       [["pipeline", "run", path("long.toml"), "--yes", "--confidence", "0.9"], "combined with a confidence"],
     ]) {

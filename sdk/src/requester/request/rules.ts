@@ -113,7 +113,6 @@ export const RULES: readonly Rule[] = [
   ...withoutProofs("private"),
   { options: ["project"], excludes: "pool", subject: "A research project", message: "does not pay for jobs in a pool" },
   { options: ["auditRate"], excludes: "quorum", subject: "An audit rate", message: "needs an optimistic job" },
-  { ...CHECKPOINTS, needs: "budget", message: "need a budget" },
   { ...CHECKPOINTS, excludes: "quorum", message: "need an optimistic job" },
   { ...CHECKPOINTS, excludes: "taskLimit", message: "cannot be combined with a limit on a task's steps or seconds" },
   {
@@ -125,6 +124,8 @@ export const RULES: readonly Rule[] = [
   { ...CHECKPOINTS, excludes: "prepaid", message: "cannot be paid from a prepaid balance" },
   { ...CHECKPOINTS, excludes: "project", message: "cannot be paid by a research project" },
   { ...CHECKPOINTS, excludes: "callback", message: "cannot be combined with a callback" },
+  // Last, so that nobody adds a budget only to be refused for another reason.
+  { ...CHECKPOINTS, needs: "budget", message: "need a budget" },
   {
     options: ["retries"],
     needs: "quorum",
