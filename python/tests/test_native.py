@@ -63,6 +63,14 @@ class Native(unittest.TestCase):
             with self.assertRaisesRegex(TypeError, message):
                 conun.Executor(**options)
 
+    def test_a_bad_confidence_is_refused_by_its_keyword(self):
+        for bad in 99, 1, 0.49, True, float("nan"), "high":
+            with self.assertRaisesRegex(ValueError, r"^confidence= must be a number from 0\.5 to 0\.999999"):
+                conun.map(abs, [1], confidence=bad)
+        self.assertRaisesRegex(ValueError, "not 99", conun.Executor, confidence=99)
+        for good in 0.5, 0.999999:
+            self.assertEqual(JobOptions.of(confidence=good).flags, [f"--confidence={good}"])
+
     def test_a_result_may_fill_the_disk_and_has_250_mib_beside_a_small_one(self):
         def limits(**options):
             flags = JobOptions.of(pool="lab", native=True, **options).map_flags

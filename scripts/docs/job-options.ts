@@ -9,6 +9,7 @@ import {
   THRESHOLDS,
 } from "../../sdk/src/requester/request/rules.ts";
 import type { ValueType } from "../../sdk/src/requester/request/values.ts";
+import { CONFIDENCE_RANGE } from "../../sdk/src/requester/verify/confidence.ts";
 import { heading, type Page, table } from "./page.ts";
 
 const FEATURES: Record<Feature, string> = {
@@ -126,6 +127,8 @@ ${KEYWORDS.map((name) => `    ${keyOf(name)}: ${PYTHON_TYPES[FIELDS[name].kind]}
 SWITCHES = ${ofKind("switch")}
 OPT_OUTS = ${ofKind("optOut")}
 AMOUNTS = ${ofKind("amount")}
+MIN_CONFIDENCE = ${CONFIDENCE_RANGE.min}
+MAX_CONFIDENCE = ${CONFIDENCE_RANGE.max}
 NEED_POOL = ${needing("pool")}
 NEED_NATIVE = ${needing("native", "container")}  # noqa: E501  # fmt: skip
 `,

@@ -2,10 +2,18 @@
 
 import sys
 from collections.abc import Mapping
+from decimal import Decimal
+from numbers import Real
 from typing import Any
 
 from .budget import con_text, wei_of
-from .request import AMOUNTS, NEED_NATIVE, OPT_OUTS, SWITCHES, Request
+from .request import AMOUNTS, MAX_CONFIDENCE, MIN_CONFIDENCE, NEED_NATIVE, OPT_OUTS, SWITCHES, Request
+
+
+def check_confidence(value: object) -> None:
+    if not (isinstance(value, Real | Decimal) and MIN_CONFIDENCE <= float(value) <= MAX_CONFIDENCE):
+        expected = f"a number from {MIN_CONFIDENCE} to {MAX_CONFIDENCE}, such as 0.99"
+        raise ValueError(f"confidence= must be {expected}, not {value!r}.")
 
 
 def flag_of(name: str, value: Any) -> str | None:
@@ -19,6 +27,8 @@ def flag_of(name: str, value: Any) -> str | None:
         if not isinstance(value, bool):
             raise TypeError(f"{name}= must be True or False.")
         return None if value else f"--no-{flag}"
+    if name == "confidence":
+        check_confidence(value)
     if name in ("compare_ignore", "models") and not isinstance(value, str):
         value = ",".join(value)
     if name == "models" and not value:

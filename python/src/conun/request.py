@@ -55,5 +55,7 @@ class Request(TypedDict, total=False):
 SWITCHES = ["votes", "sample_segments", "prepaid", "private", "native"]
 OPT_OUTS = ["relay", "checkpoints", "keeper"]
 AMOUNTS = ["task_fee", "step_price", "bond"]
+MIN_CONFIDENCE = 0.5
+MAX_CONFIDENCE = 0.999999
 NEED_POOL = ["private", "native", "env"]
 NEED_NATIVE = ["base", "platform", "threads", "processes", "gpus", "gpu_memory", "disk", "mount", "models", "tolerance", "compare", "compare_ignore"]  # noqa: E501  # fmt: skip

@@ -5,9 +5,10 @@ import type { JobManifest } from "../../storage/codec/manifest.ts";
 /** A confidence is the least probability of catching a worker that is wrong in this share of its results. */
 export const ERROR_RATE = 0.1;
 
-export const CONFIDENCE_EXPECTED = "a number from 0.5 to 0.999999, such as 0.99";
+export const CONFIDENCE_RANGE = { min: 0.5, max: 0.999999 } as const;
+export const CONFIDENCE_EXPECTED: string = `a number from ${CONFIDENCE_RANGE.min} to ${CONFIDENCE_RANGE.max}, such as 0.99`;
 export const isConfidence = (value: unknown): value is number =>
-  typeof value === "number" && value >= 0.5 && value <= 0.999999;
+  typeof value === "number" && value >= CONFIDENCE_RANGE.min && value <= CONFIDENCE_RANGE.max;
 
 /** Released workers refuse a manifest with another key, so the confidence is the last line of its description. */
 const RECORDED = /(?:^|\n)Spot checks: confidence (0\.\d+)$/;
