@@ -184,7 +184,7 @@ export function createProgram(
     .description("show why a task waits or where it runs, and its history with transactions and cost")
     .argument("<job>", JOB)
     .argument("<task>", "task number, from 0", whole(0, Number.MAX_SAFE_INTEGER))
-    .option("--replay", "run the task locally and show its standard error")
+    .option("--replay", "run the task locally, show its standard error, and compare it with the published result")
     .action(act(async () => (await import("./commands/job/track/explain.ts")).explainCommand));
   job
     .command("fund")

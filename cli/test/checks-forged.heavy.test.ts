@@ -18,6 +18,8 @@ describe("a map that only a liar works for", function () {
     );
     const job = await jobIn(stderr);
     expect((await job.state()).timeline.map(({ name }) => name)).not.to.include("ResultContested");
+    const replayed = await endOf(start("job", "explain", job.id, "0", "--replay", "--output", "json"));
+    expect(JSON.parse(replayed.stdout).replay.matches, replayed.stderr).to.equal(false);
     const named =
       /will be paid unless challenged.* (audit-job 0x\w+ --worker 0x\w+ --challenge)/.exec(stderr)?.[1] ?? "";
     const audit = await endOf(start(...named.split(" "), "--yes"));

@@ -197,7 +197,9 @@ describe("leaving a job and coming back to it", function () {
     // Jobs of earlier tests wait for the same reason, and the worker reports on this one a moment later.
     const ownReason = new RegExp(`${id} .*\n.*${reason.source}`);
     await until("the reason", async () => ownReason.test((await command("status")).stdout));
-    expect((await command("job", "explain", id, "0")).stdout).to.match(reason);
+    expect((await command("job", "explain", id, "0", "--replay")).stdout)
+      .to.match(reason)
+      .and.match(/published result +there is none/);
     await job.cancel();
     expect((await command("job", "explain", id, "0")).stdout)
       .to.match(/stage +stopped/)

@@ -167,7 +167,9 @@ describe("job commands on a local network", function () {
     const full = await command("job", "map", path("picky.wasm"), ...options);
     expect(full.stderr).to.match(/OUTPUT_EXISTS/);
     const explained = await command("job", "explain", value.jobId, "2", "--replay");
-    expect(explained.stdout).to.match(/local run +exit code 3[\s\S]*no x, please/);
+    expect(explained.stdout).to.match(
+      /local run +exit code 3[\s\S]*published result +matches the local run[\s\S]*no x, please/,
+    );
 
     await rm(path("mirror", "file10.txt"));
     await writeFile(path("in", "file10.txt"), "mended");

@@ -38,6 +38,8 @@ describeScenarios("a long task that nobody attends", con("1"), (stage) => {
     const { spent, refunded } = await json(["job", "get", jobId, "--out", path("hundred")]);
     expect(readMixed(onlyOutput("hundred"))).to.equal(mixedWhole(turns, 0x5eed));
     expect([BigInt(spent) + BigInt(refunded), await balance()]).to.deep.equal([con("5"), before - BigInt(spent)]);
-    expect((await ended(conun(["job", "explain", jobId, "0"]))).out).to.include(`ended after ${segments} segments`);
+    expect((await ended(conun(["job", "explain", jobId, "0", "--replay"]))).out)
+      .to.include(`ended after ${segments} segments`)
+      .and.match(/saved a checkpoint[\s\S]*published result +matches the local run/);
   });
 });

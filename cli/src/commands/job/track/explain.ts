@@ -16,13 +16,14 @@ import { taskInJob } from "../record/task-numbers.ts";
 import { guaranteeText } from "../results/guarantee.ts";
 import { outcome } from "../results/results.ts";
 import { obstaclesOf } from "./obstacles.ts";
+import { compareReplay } from "./replay-match.ts";
 import { segmentsTable, taskText, taskValue } from "./segments.ts";
 import { whereaboutsOf } from "./whereabouts.ts";
 
 /**
  * `conun job explain JOB TASK`: what happened to a task, with transactions, times and cost.
  *
- * @param options.replay Whether it is run here, to see what it writes to standard error.
+ * @param options.replay Whether it is run here, to see what it writes to standard error and whether its published result is the same.
  */
 export async function explainCommand(
   context: Context,
@@ -44,6 +45,7 @@ export async function explainCommand(
   const chain = (await (await job.longRun(context))?.state(context))?.tasks[task];
   const ending = replayed && chain && isSuspended(replayed) ? "its first segment saved a checkpoint" : undefined;
   const isCut = replayed?.trap === "outputLimit" && Number(taskLimitsOf(job.spec).outputBytes) === OPEN_OUTPUT_LIMIT;
+  const match = replayed && (await compareReplay(job, replayed, context.signal));
   const guarantee = await job.guarantee(context).catch(() => undefined);
   const finished = await finishedRuns(job, task, context.signal);
   const told = entries.map(({ told: _, ...entry }) => entry);
@@ -56,7 +58,9 @@ export async function explainCommand(
       ...whereabouts,
       timeline: told,
       ...(finished.runs.length > 0 && { runs: finished.runs }),
-      ...(replayed && { replay: ending ? { ...replayed, output: undefined, continues: true } : replayed }),
+      ...(replayed && {
+        replay: { ...replayed, ...(ending && { output: undefined, continues: true }), matches: match?.matches },
+      }),
       ...(chain && { run: taskValue(chain) }),
     },
     [
@@ -77,6 +81,7 @@ export async function explainCommand(
         ["paid", `${roughCon(paid)} for the batch`],
         ["local run", replayed && `${ending ?? outcome(replayed)}, ${replayed.steps} steps`],
         ["output SHA-256", replayed && hash("sha256", replayed.output)],
+        ["published result", match?.text],
         ["note", isCut ? "only a local run is limited to 10 MiB of output; workers store a larger one" : undefined],
       ]),
       ...(replayed === undefined ? [] : ["", quoted(replayed.log) || "it wrote nothing to standard error"]),
