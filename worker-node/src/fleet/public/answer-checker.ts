@@ -5,7 +5,7 @@ import { isSame, type Outcome, type Task } from "../../runtime/execute.ts";
 import type { Timed } from "../dispatcher.ts";
 import type { NodeAccounts } from "./accounts.ts";
 import { Backlog } from "./backlog.ts";
-import { sampleRate } from "./check-rules.ts";
+import { needsOwnRun } from "./check-rules.ts";
 import type { PublicNode } from "./node.ts";
 import type { OwnMachines } from "./own-machines.ts";
 
@@ -119,7 +119,8 @@ export class AnswerChecker extends Component<AnswerCheckerParts> {
     const allowsChecker = batch.allowsChecker(answer);
     const second = allowsChecker ? await batch.askChecker(answer) : undefined;
     const isAgreed = second !== undefined && isSame(second.outcome, outcome);
-    const isOwn = !isAgreed || draw() < sampleRate(batch.stake, accounts.standing(second.node.address).collateral);
+    const isOwn =
+      second === undefined || needsOwnRun(batch.stake, { ...accounts.standing(second.node.address), isAgreed }, draw);
     if (allowsChecker) this.ownShare += RECENT * (Number(isOwn) - this.ownShare);
     let finding: Finding;
     if (second === undefined) finding = await this.#decide(answer, [answer], !answer.isOrdinary);

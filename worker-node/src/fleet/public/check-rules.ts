@@ -41,6 +41,13 @@ export function checkRate(
 export const sampleRate = (stake: bigint, collateral: bigint): number =>
   Math.max(LEAST_SAMPLED, Number(stake) / (Number(stake) + 2 * Number(collateral)));
 
+/** Whether the coordinator computes a task after its checker has answered: for every mismatch, and for a sample of the others. */
+export const needsOwnRun = (
+  stake: bigint,
+  checker: { readonly isAgreed: boolean; readonly collateral: bigint },
+  draw: () => number,
+): boolean => !checker.isAgreed || draw() < sampleRate(stake, checker.collateral);
+
 export const isOnProbation = ({ checksPassed }: { readonly checksPassed: number }): boolean =>
   checksPassed < PROBATION_CHECKS;
 

@@ -124,7 +124,10 @@ export class NodePool extends Component<NodePoolParts> implements NodeRegistry {
   }
 
   /** @param isTied Whether a node has a known tie to the answer that is to be checked. */
-  drawFor({ spec, stake }: Demand, isTied: (node: PublicNode) => boolean = () => false): CheckerDraw<PublicNode> {
+  drawFor(
+    { spec, stake }: Pick<Demand, "spec" | "stake">,
+    isTied: (node: PublicNode) => boolean = () => false,
+  ): CheckerDraw<PublicNode> {
     const { slots } = this;
     const isAvailable = (node: PublicNode): boolean =>
       hasMemoryFor(node, spec) && !isTied(node) && slots.waiting(node) < WAITING_PER_CORE * slots.limit(node);

@@ -1,9 +1,8 @@
 import { steadyNow } from "@conun/sdk/internal";
 import { Component } from "../../component.ts";
 import type { Task } from "../../runtime/execute.ts";
-import { within } from "../../within.ts";
 import { HandedBack, type Place, type Router, type Timed } from "../dispatcher.ts";
-import type { Opinion } from "./answer-checker.ts";
+import { askNode, isLate } from "./ask-node.ts";
 import { checkerMs, deadlineMs, type PublicRun } from "./check-rules.ts";
 import type { PublicNode } from "./node.ts";
 import type { Demand, Lease, NodePool } from "./node-pool.ts";
@@ -20,10 +19,6 @@ export interface NodeRouterParts {
   readonly members: { readonly cores: number; readonly load: number };
   /** Unpredictable numbers from 0 to 1. */
   readonly draw: () => number;
-  /** A node's core has become free. */
-  readonly onFree: () => void;
-  /** The worker's. */
-  readonly signal: AbortSignal;
 }
 
 /** A public node, for one task. */
@@ -42,12 +37,17 @@ const MAX_ATTEMPTS = 2;
 /** The share of a task's time for which it may wait for a core of a drawn node. */
 const WAIT_SHARE = 1 / 3;
 
-/** Brings the tasks of one batch, and their checks, to public nodes. A node cannot tell the two apart. */
+/** Brings the tasks of one batch to public nodes. */
 export class NodeRouter extends Component<NodeRouterParts> implements Router {
   readonly key: string = `${this.parts.run.work.job.id} ${this.parts.isAudit}`;
   readonly #began = steadyNow();
   /** Of tasks that nodes have failed. */
   readonly #left = new Map<Task, Attempts>();
+
+  /** Of the batch. */
+  get ageMs(): number {
+    return steadyNow() - this.#began;
+  }
 
   route(task: Task): NodePlace | "members" | undefined {
     const { demand, isAudit, members, nodes } = this.parts;
@@ -62,22 +62,8 @@ export class NodeRouter extends Component<NodeRouterParts> implements Router {
   countFailure(task: Task): void {
     const left = this.#leftFor(task);
     // Another node needs time for the task and for its check.
-    const hasTime = checkerMs(task, this.parts.run, steadyNow() - this.#began + left.ms) > 0;
+    const hasTime = checkerMs(task, this.parts.run, this.ageMs + left.ms) > 0;
     this.#left.set(task, { ...left, attempts: hasTime ? Math.max(0, left.attempts - 1) : 0 });
-  }
-
-  /** Draws a node that computes a task again. Undefined if none is drawn, or it does not answer in time. */
-  async askChecker(task: Task, isTied: (node: PublicNode) => boolean): Promise<Opinion | undefined> {
-    const { demand, draw, nodes, onFree, run, signal } = this.parts;
-    const limitMs = checkerMs(task, run, steadyNow() - this.#began);
-    const node = limitMs > 0 ? nodes.drawFor(demand, isTied).pick(draw()) : undefined;
-    if (node === undefined) return undefined;
-    const ask = async (limited: AbortSignal): Promise<Opinion> => {
-      const lease = await nodes.leaseDrawn(node, limitMs, limited);
-      const { outcome } = await this.#ask(lease, task, deadlineMs(task, run), limited).finally(onFree);
-      return { node, outcome };
-    };
-    return within(limitMs, signal, ask).catch(() => undefined);
   }
 
   /**
@@ -111,34 +97,16 @@ export class NodeRouter extends Component<NodeRouterParts> implements Router {
     lease: (signal: AbortSignal) => Lease | Promise<Lease>,
     signal: AbortSignal,
   ): Promise<Timed> {
+    const { nodes, run } = this.parts;
     const { attempts, ms } = this.#leftFor(task);
     const began = steadyNow();
     try {
       const taken = await lease(signal);
-      return await this.#ask(taken, task, ms - (steadyNow() - began), signal);
+      return await askNode(nodes, taken, { task, run, limitMs: ms - (steadyNow() - began) }, signal);
     } catch (cause) {
       const tookMs = steadyNow() - began;
       this.#left.set(task, { attempts: isLate(tookMs, ms) ? 0 : attempts - 1, ms: ms - tookMs });
       throw new HandedBack("a public node has not answered", { cause });
     }
   }
-
-  /** @returns The seconds as the coordinator has measured them. */
-  async #ask(lease: Lease, task: Task, limitMs: number, signal: AbortSignal): Promise<Timed> {
-    const { nodes, run } = this.parts;
-    const { node } = lease;
-    const began = steadyNow();
-    try {
-      const { outcome } = await within(limitMs, signal, (limited) => node.run(task, run.work.program, limited));
-      return { outcome, seconds: (steadyNow() - began) / 1000 };
-    } catch (error) {
-      const tookMs = steadyNow() - began;
-      if (!signal.aborted) nodes.slots.failed(node, isLate(tookMs, limitMs) ? tookMs : 0);
-      throw error;
-    } finally {
-      lease.release();
-    }
-  }
 }
-
-const isLate = (tookMs: number, limitMs: number): boolean => tookMs >= limitMs / 2;

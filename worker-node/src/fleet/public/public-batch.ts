@@ -8,14 +8,16 @@ import { stakeOf } from "../trust.ts";
 import { type Judge, secondsOf, stepsOf } from "../trust-policy.ts";
 import type { NodeAccounts } from "./accounts.ts";
 import type { AnswerChecker, CheckedBatch, Finding, NodeAnswer, Opinion } from "./answer-checker.ts";
+import { type AskingParts, askChecker } from "./ask-node.ts";
 import { checkRate, checkWaitMs, isBrief, isOnProbation, isOrdinary } from "./check-rules.ts";
 import { type Exposure, outcomeDigest } from "./exposure.ts";
+import type { PublicNode } from "./node.ts";
 import type { Demand } from "./node-pool.ts";
 import { type NodePlace, NodeRouter, type NodeRouterParts } from "./node-router.ts";
 import type { Outlook } from "./outlook.ts";
 import { sharesOf } from "./pay/batch-pay.ts";
 
-interface PublicBatchParts extends Omit<NodeRouterParts, "demand" | "onRouted"> {
+interface PublicBatchParts extends AskingParts, Omit<NodeRouterParts, "demand" | "onRouted"> {
   readonly accounts: Pick<NodeAccounts, "record" | "standing">;
   readonly checker: AnswerChecker;
   readonly exposure: Exposure;
@@ -73,7 +75,8 @@ export class PublicBatch extends Component<PublicBatchParts> implements CheckedB
   }
 
   askChecker({ node, task }: NodeAnswer): Promise<Opinion | undefined> {
-    return this.router.askChecker(task, ({ address, client }) => address === node.address || client === node.client);
+    const isTied = ({ address, client }: PublicNode): boolean => address === node.address || client === node.client;
+    return askChecker(this.parts, { task, run: this.parts.run, stake: this.stake, ageMs: this.router.ageMs, isTied });
   }
 
   async close(): Promise<void> {

@@ -4,12 +4,15 @@ import { Component } from "../../component.ts";
 import type { Outcome, Task } from "../../runtime/execute.ts";
 import { stakeOf } from "../trust.ts";
 import type { NodeAccounts } from "./accounts.ts";
-import { isBrief, type PublicRun, sampleRate } from "./check-rules.ts";
+import { type AskingParts, askChecker } from "./ask-node.ts";
+import { needsOwnRun, type PublicRun } from "./check-rules.ts";
 import { outcomeDigest, type UncheckedAnswer } from "./exposure.ts";
-import { NodeRouter, type NodeRouterParts } from "./node-router.ts";
+import type { PublicNode } from "./node.ts";
 import type { OwnMachines } from "./own-machines.ts";
 
-interface SecondLookParts extends Pick<NodeRouterParts, "draw" | "members" | "nodes" | "onFree" | "signal"> {
+interface SecondLookParts extends AskingParts {
+  /** Of the coordinator's own machines. */
+  readonly members: { readonly cores: number };
   readonly accounts: Pick<NodeAccounts, "reassign" | "standing">;
   readonly own: Pick<OwnMachines, "compute" | "decide">;
   readonly exclude: (node: Address, task: Task, truth: Outcome) => void;
@@ -47,13 +50,12 @@ export class SecondLook extends Component<SecondLookParts> {
     const { accounts, draw } = this.parts;
     const { job, batch } = run.work;
     const stake = stakeOf(job.spec);
-    const demand = { spec: job.spec, stake, hasRoom: true, isBrief: isBrief(run) };
-    const router = new NodeRouter({ ...this.parts, run, demand, isAudit: false, onRouted: () => undefined });
-    const opinion = await router.askChecker(task, ({ address }) => answers.some(({ node }) => node === address));
+    const isTied = ({ address }: PublicNode): boolean => answers.some(({ node }) => node === address);
+    const opinion = await askChecker(this.parts, { task, run, stake, ageMs: 0, isTied });
     if (opinion === undefined) return this.#decide(task, answers);
     const second = { node: opinion.node.address, digest: outcomeDigest(opinion.outcome) };
     const isAgreed = second.digest === answers[0]?.digest;
-    const isOwn = !isAgreed || draw() < sampleRate(stake, accounts.standing(second.node).collateral);
+    const isOwn = needsOwnRun(stake, { ...accounts.standing(second.node), isAgreed }, draw);
     const look = isOwn ? await this.#decide(task, [...answers, second]) : { isRight: true, witness: second.node };
     accounts.reassign(job.id, batch, second.node);
     return look;
