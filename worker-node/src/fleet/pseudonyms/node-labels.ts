@@ -1,3 +1,4 @@
+import { isDeepStrictEqual } from "node:util";
 import type { Address, Hex } from "@conun/sdk";
 import { steadyNow } from "@conun/sdk/internal";
 import { encodeNodeLabel, pseudonymOf, withNodeLabel } from "@conun/sdk/internal/pools";
@@ -29,16 +30,12 @@ export class NodeLabels extends Component<NodeLabelsParts> implements Service {
 
   /** @param nodes For each task of the batch; undefined for the coordinator's own outcomes. */
   record(job: JobView, batch: bigint, resultRoot: Hex, nodes: readonly (Address | undefined)[]): void {
-    const { exclusions, keys, notes } = this.parts;
+    const { exclusions, keys } = this.parts;
     const names = new Map([...new Set(nodes)].map((node) => [node, node && pseudonymOf(keys.of(node), job.id)]));
     const pseudonyms = nodes.map((node) => names.get(node));
     const label = encodeNodeLabel(pseudonyms, pseudonymOf(keys.shared, job.id));
-    if (label === undefined) {
-      notes.delete(noteOf(job.id, batch));
-      return;
-    }
-    notes.set(noteOf(job.id, batch), { resultRoot, label } satisfies SavedLabel);
-    exclusions.addServicesOf(job);
+    this.#save(noteOf(job.id, batch), label === undefined ? undefined : { resultRoot, label });
+    if (label !== undefined) exclusions.addServicesOf(job);
   }
 
   /** The manifest URI of a result, with its label if nodes computed any of it. */
@@ -57,5 +54,12 @@ export class NodeLabels extends Component<NodeLabelsParts> implements Service {
       return !committed.has(note) && drafts.find(job, BigInt(batch)) === undefined;
     };
     notes.deleteAll(notes.keysWithPrefix(PREFIX).filter(isUnused));
+  }
+
+  #save(note: string, saved: SavedLabel | undefined): void {
+    const { notes } = this.parts;
+    if (isDeepStrictEqual(saved, notes.get<SavedLabel>(note)?.value)) return;
+    if (saved === undefined) notes.delete(note);
+    else notes.set(note, saved);
   }
 }
