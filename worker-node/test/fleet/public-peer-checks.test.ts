@@ -186,6 +186,16 @@ describe("public nodes that check each other", function () {
     });
   }
 
+  it("leave half of the own cores to their checks, however many free keys are on probation", async () => {
+    const fleet = new SimulatedFleet({ cores: 8 });
+    crowd(fleet, 20, { ...ESTABLISHED, cores: 1 });
+    const keys = crowd(fleet, 20, {});
+    const results = fleet.reveal(publicJob(), 10);
+    await run(wait(1));
+    expect(tasksOf(keys)).to.be.within(1, 4);
+    await run(results);
+  });
+
   it("check nothing once max_loss is reached", async () => {
     const fleet = new SimulatedFleet({ maxLoss: 0n });
     const nodes = crowd(fleet, 6);

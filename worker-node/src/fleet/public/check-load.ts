@@ -20,8 +20,9 @@ export class CheckLoad {
     return established + newcomer + probation;
   }
 
-  allows(task: TaskLoad, cores: number): boolean {
-    return this.#groups[task.group] < SURE[task.group] * cores || this.all + task.cores <= cores;
+  /** @param limit The load of all groups up to which the task may exceed its group's share. */
+  allows(task: TaskLoad, cores: number, limit: number = cores): boolean {
+    return this.#groups[task.group] < SURE[task.group] * cores || this.all + task.cores <= limit;
   }
 
   add({ cores, group }: TaskLoad, sign: 1 | -1 = 1): void {

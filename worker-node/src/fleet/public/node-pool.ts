@@ -201,9 +201,16 @@ export class NodePool extends Component<NodePoolParts> implements NodeRegistry {
     for (const node of slots.unfilled) {
       if (!hasMemoryFor(node, demand.spec)) continue;
       const offer = this.#offerOf(node, demand);
-      if (!this.#load.allows(offer, cores) || own.unfinished > cores * MAX_CHECKS_PER_CORE[offer.group]) continue;
+      if (!this.#allows(offer, demand) || own.unfinished > cores * MAX_CHECKS_PER_CORE[offer.group]) continue;
       if (slots.taken(node) < slots.limit(node) && !this.#awaitsChecks(node)) yield offer;
     }
+  }
+
+  /** Where checks are cheap, a task on probation displaces dozens of others, so it borrows only from half of the own cores. */
+  #allows(offer: Offer, { stake }: Risk): boolean {
+    const { cores } = this.parts.members;
+    const isCostly = offer.group === "probation" && this.#ownShare(stake) < CHEAP_CHECKS;
+    return this.#load.allows(offer, cores, isCostly ? cores / 2 : cores);
   }
 
   #awaitsChecks({ address, cores }: PublicNode): boolean {
