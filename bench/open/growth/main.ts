@@ -18,6 +18,8 @@ const WEEK_HOURS = 7 * 24;
 const STEPS = { task: 40, round: 20 } as const;
 /** A newcomer's use is measured over the time of so many tasks. */
 const USE_TASKS = 60;
+/** Such a period stands for two hours at most, until a day has passed. */
+const FINE = { periodHours: 2, untilHours: 24 } as const;
 /** Of each hour of the fleets' life, so many tasks are simulated at least. A week takes five challenge windows at least. */
 const TASKS_PER_HOUR = 300;
 const MOST_FACTOR = 300;
@@ -128,7 +130,7 @@ async function welcomeNewcomers(): Promise<number> {
   pcs.push(...waiting);
   while (waiting.size > 0 && lapse.hours < began + GIVE_UP_HOURS) {
     const before = { hours: lapse.hours, computed: new Map([...waiting].map((pc) => [pc, pc.computedHours])) };
-    const factor = Math.ceil(10 * (lapse.hours - began)) || 1;
+    const factor = periodFactor(lapse.hours - began);
     for (let rounds = 0; rounds < (USE_TASKS * STEPS.task) / STEPS.round; rounds++) await round(factor);
     for (const [pc, computed] of before.computed) {
       if (pc.computedHours - computed >= (THREADS * (lapse.hours - before.hours)) / 2) waiting.delete(pc);
@@ -136,4 +138,11 @@ async function welcomeNewcomers(): Promise<number> {
     if (scenario.trace) process.stderr.write(`${(lapse.hours - began).toFixed(1)} h: ${waiting.size} newcomers wait\n`);
   }
   return lapse.hours - began;
+}
+
+/** The time-lapse of the period that begins so many hours after the newcomers have joined. */
+function periodFactor(hours: number): number {
+  const factor = Math.ceil(10 * hours) || 1;
+  const fineFactor = Math.floor((3_600 * FINE.periodHours) / (USE_TASKS * work.seconds)) || 1;
+  return hours < FINE.untilHours ? Math.min(factor, fineFactor) : factor;
 }

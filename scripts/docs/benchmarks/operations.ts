@@ -14,7 +14,7 @@ real, and so are the jobs' plans, made for a busy network: batches of twelve 10 
 with unlimited work, windows, holds, audits and confirmations, and there are no sockets. Honest PCs are off for 30 s about once an hour.
 Two weeks are shortened by a time-lapse: tasks and windows take their full time on a virtual clock, but a task's pay and checks are credited
 up to 300 times, and the accounts' calendar runs that much faster. A forgery counts once. The first four rows are of the second week.
-Then 100 newcomers join the three fleets. They are watched in periods of ten virtual minutes, and count as half used after one such period. Each period stands for more time than all before it, so that row is an upper bound.
+Then 100 newcomers join the three fleets. They are watched in periods of ten virtual minutes, and count as half used after one such period. The periods end after 10, 30 and 80 minutes, and then every two hours during the first day. The row gives the end of the last newcomer's period.
 
 Every fifth PC colludes. The colluders agree with each other's answers, and copy every answer that they know. In all runs but one, a quarter
 of them also forge all answers with new keys, and another quarter one answer in ten from the second week on.
